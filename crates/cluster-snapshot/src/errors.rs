@@ -8,7 +8,7 @@ use crate::LogMessage;
 /// A common error, or a sign of a topic that is out of scope.
 #[derive(Debug, PartialEq, Eq)]
 pub struct KnownError {
-    /// The key of its meaning in `diagnosis.ftl`. Masked files store it, so it never changes.
+    /// The key of its meaning in `advice.ftl`. Masked files store it, so it never changes.
     pub key: &'static str,
     /// A line matches if it contains one of these. Empty if the reader knows it by other signs.
     phrases: &'static [&'static str],

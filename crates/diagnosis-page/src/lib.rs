@@ -36,7 +36,7 @@ impl Planner {
     /// Creates a planner without files. `lang` is a language tag, such as `zh-CN`.
     #[cfg_attr(target_arch = "wasm32", wasm_bindgen(constructor))]
     pub fn new(lang: &str) -> Planner {
-        text::provide_chinese(text::CHINESE);
+        text::provide_all();
         let lang = Lang::from_tag(lang);
         Planner { lang, ..Planner::default() }
     }

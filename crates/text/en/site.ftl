@@ -178,3 +178,4 @@ work-removing = PD is removing replicas
 figure-replay = Replay
 figure-replay-key = Replay (R)
 story-in-simulation = In the simulation: { $clause }
+site-plan = Check your cluster

@@ -5,6 +5,9 @@
 //! [`text!`] for one with. A test finds each missing key, each unused one and each wrong
 //! placeholder. To add a language, add its folder, and a variant to [`Lang`].
 //!
+//! A language's subfolder `reports` has the texts that only reports on real clusters need. The
+//! lab does not download them, and a browser test fails if its module names one.
+//!
 //! Write as TiDB's documentation does: short active sentences, sentence case, no full stop after a
 //! single sentence, and "…" on a control that asks for more. TiKV's terms stay as they are.
 //!
@@ -27,48 +30,60 @@ use std::sync::OnceLock;
 pub use brief::{rough_duration, short_list};
 pub use encoding::{Encoding, MixedEncodingDetector};
 
-/// The Fluent files of one language, joined into one string at compile time.
-macro_rules! files_in {
+/// The Fluent files of one language that every program has, joined at compile time.
+macro_rules! common_files {
     ($folder:literal) => {
         concat!(
-            include_str!(concat!("../", $folder, "/before.ftl")),
+            include_str!(concat!("../", $folder, "/advice.ftl")),
             include_str!(concat!("../", $folder, "/classroom.ftl")),
             include_str!(concat!("../", $folder, "/cluster.ftl")),
             include_str!(concat!("../", $folder, "/console.ftl")),
             include_str!(concat!("../", $folder, "/course.ftl")),
-            include_str!(concat!("../", $folder, "/cures.ftl")),
-            include_str!(concat!("../", $folder, "/diagnosis.ftl")),
             include_str!(concat!("../", $folder, "/embed.ftl")),
             include_str!(concat!("../", $folder, "/episodes.ftl")),
             include_str!(concat!("../", $folder, "/explore.ftl")),
             include_str!(concat!("../", $folder, "/findings.ftl")),
             include_str!(concat!("../", $folder, "/guide.ftl")),
             include_str!(concat!("../", $folder, "/health.ftl")),
-            include_str!(concat!("../", $folder, "/input.ftl")),
             include_str!(concat!("../", $folder, "/lab.ftl")),
             include_str!(concat!("../", $folder, "/links.ftl")),
             include_str!(concat!("../", $folder, "/monitoring.ftl")),
             include_str!(concat!("../", $folder, "/picture.ftl")),
-            include_str!(concat!("../", $folder, "/plan.ftl")),
             include_str!(concat!("../", $folder, "/search.ftl")),
             include_str!(concat!("../", $folder, "/site.ftl")),
-            include_str!(concat!("../", $folder, "/summary.ftl")),
         )
     };
 }
 
-const ENGLISH: &str = files_in!("en");
+/// The same for the files that the lab's module leaves out.
+macro_rules! report_files {
+    ($folder:literal) => {
+        concat!(
+            include_str!(concat!("../", $folder, "/reports/before.ftl")),
+            include_str!(concat!("../", $folder, "/reports/cures.ftl")),
+            include_str!(concat!("../", $folder, "/reports/diagnosis.ftl")),
+            include_str!(concat!("../", $folder, "/reports/input.ftl")),
+            include_str!(concat!("../", $folder, "/reports/plan.ftl")),
+            include_str!(concat!("../", $folder, "/reports/summary.ftl")),
+        )
+    };
+}
 
-/// The Chinese texts. A wasm module that does not use this constant is linked without them, and
-/// gets them at run time through [`provide_chinese`].
-pub const CHINESE: &str = files_in!("zh-CN");
+const COMMON_ENGLISH: &str = common_files!("en");
 
 static EN: OnceLock<Texts> = OnceLock::new();
 static ZH: OnceLock<Texts> = OnceLock::new();
 
-/// Gives a wasm module the content of [`CHINESE`]. Until then, its texts are all in English.
+/// Gives a wasm module the Chinese texts that it has downloaded. Until then, it shows English.
 pub fn provide_chinese(source: &'static str) {
-    ZH.get_or_init(|| Texts::parse(source));
+    ZH.get_or_init(|| Texts::parse(&[source]));
+}
+
+/// Links all texts of both languages into a wasm module. Call it before the first text is used.
+pub fn provide_all() {
+    for lang in Lang::ALL {
+        lang.all_texts();
+    }
 }
 
 /// A language of the screen. Terms of TiKV, PD and Raft stay English in all of them.
@@ -112,11 +127,11 @@ impl Lang {
         })
     }
 
-    /// The Fluent source of all texts of the language.
-    pub const fn source(self) -> &'static str {
+    /// The Fluent sources of the language: the common texts, and those of reports.
+    pub const fn sources(self) -> [&'static str; 2] {
         match self {
-            Lang::En => ENGLISH,
-            Lang::Zh => CHINESE,
+            Lang::En => [COMMON_ENGLISH, report_files!("en")],
+            Lang::Zh => [common_files!("zh-CN"), report_files!("zh-CN")],
         }
     }
 
@@ -130,15 +145,25 @@ impl Lang {
         pattern::format(self.text(key), arguments)
     }
 
-    /// The language's messages, parsed on first use. In wasm, Chinese falls back to English until
-    /// [`provide_chinese`] has been called.
+    /// The language's messages, parsed on first use. To stay small, a wasm module has only the
+    /// common English ones, unless it calls [`provide_chinese`] or [`provide_all`].
     fn texts(self) -> &'static Texts {
-        let english = || EN.get_or_init(|| Texts::parse(ENGLISH));
+        if !cfg!(target_arch = "wasm32") {
+            return self.all_texts();
+        }
+        let english = || EN.get_or_init(|| Texts::parse(&[COMMON_ENGLISH]));
         match self {
             Lang::En => english(),
-            Lang::Zh if cfg!(target_arch = "wasm32") => ZH.get().unwrap_or_else(english),
-            Lang::Zh => ZH.get_or_init(|| Texts::parse(CHINESE)),
+            Lang::Zh => ZH.get().unwrap_or_else(english),
         }
+    }
+
+    fn all_texts(self) -> &'static Texts {
+        let parsed = match self {
+            Lang::En => &EN,
+            Lang::Zh => &ZH,
+        };
+        parsed.get_or_init(|| Texts::parse(&self.sources()))
     }
 }
 
@@ -160,8 +185,8 @@ struct Texts {
 }
 
 impl Texts {
-    fn parse(file: &'static str) -> Texts {
-        let mut entries: Vec<(&str, &str)> = messages(file).collect();
+    fn parse(sources: &[&'static str]) -> Texts {
+        let mut entries: Vec<(&str, &str)> = sources.iter().copied().flat_map(messages).collect();
         entries.sort_unstable();
         Texts { entries }
     }

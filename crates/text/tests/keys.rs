@@ -41,6 +41,16 @@ fn each_file_is_fluent_and_has_the_same_keys_and_placeholders() {
 }
 
 #[test]
+fn the_lab_leaves_out_the_same_texts_in_each_language() {
+    let [english, chinese] = Lang::ALL.map(|lang| {
+        let [_common, reports] = lang.sources();
+        parse_messages(reports, lang).into_keys().collect::<BTreeSet<_>>()
+    });
+    let misplaced: Vec<_> = english.symmetric_difference(&chinese).collect();
+    assert!(misplaced.is_empty(), "only one language has these in `reports`: {misplaced:?}");
+}
+
+#[test]
 fn the_code_names_each_key_and_gives_it_its_placeholders() {
     let messages = messages(Lang::En);
     let mut faults = Vec::new();
@@ -295,7 +305,11 @@ fn end_of_argument(text: &str) -> usize {
 }
 
 fn messages(lang: Lang) -> Messages {
-    let resource: Resource<&str> = parser::parse(lang.source())
+    parse_messages(&lang.sources().concat(), lang)
+}
+
+fn parse_messages(source: &str, lang: Lang) -> Messages {
+    let resource: Resource<&str> = parser::parse(source)
         .unwrap_or_else(|(_, errors)| panic!("{} is not Fluent: {errors:?}", lang.tag()));
     let mut messages = Messages::new();
     for entry in &resource.body {

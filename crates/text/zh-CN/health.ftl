@@ -218,3 +218,4 @@ expect-region-flag = 一个 Region，例如 `-r 52973`
 expect-disk-percent = 百分比，例如 `85%`
 expect-disk-size = 以 MiB、GiB 或 TiB 为单位的大小，例如 `500GiB`
 missing-check = 预期的条件，如 `all regions led`
+expect-program = 程序名，因为这个变量可能改变命令的行为

@@ -155,3 +155,4 @@ work-removing = PD 正在移除副本
 figure-replay = 重播
 figure-replay-key = 重播 (R)
 story-in-simulation = 在模拟中：{ $clause }
+site-plan = 检查你的集群

@@ -38,6 +38,9 @@ const LIBRARY: [&str; 5] = [
     "scenario/revisions",
 ];
 
+/// The part of [`LIBRARY`] that the lab never shows.
+const REPORT_TEXTS: &str = "crates/text/zh-CN/reports";
+
 /// How the wasm modules are compiled.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Profile {
@@ -183,6 +186,9 @@ fn pack_library(root: &Path, packed: &Path) -> Result<()> {
     let mut text = String::new();
     for path in LIBRARY {
         for file in folder::files(&root.join("crates").join(path))? {
+            if file.starts_with(root.join(REPORT_TEXTS)) {
+                continue;
+            }
             let name = file.file_name().unwrap_or_default().display();
             let content =
                 fs::read_to_string(&file).with_context(|| format!("cannot read {name}"))?;

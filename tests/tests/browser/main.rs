@@ -11,6 +11,7 @@ mod compat;
 mod controls;
 mod course;
 mod deck;
+mod download;
 mod determinism;
 mod embeds;
 mod exercise;

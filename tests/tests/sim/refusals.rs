@@ -289,8 +289,8 @@ const NAMES: &[&str] = &[
 /// A command that changes something is advice, and that is tried first.
 #[test]
 fn the_texts_below_refusals_only_name_commands_that_show_something() {
-    let texts = view::Lang::ALL.map(view::Lang::source);
-    let lines = texts.into_iter().flat_map(str::lines);
+    let texts = view::Lang::ALL.map(view::Lang::sources);
+    let lines = texts.into_iter().flatten().flat_map(str::lines);
     let is_told = |line: &&str| line.starts_with("instead-") || line.starts_with("refused-");
     let mut queries = 0;
     for line in lines.filter(is_told) {

@@ -37,26 +37,11 @@ diagnosis-logs = { $count ->
    *[other] { $count } logs read
 }
 diagnosis-keep-data = Keep the data of { $stores }: a Tombstone may have the last copy of some Regions. Do not prune, scale in or wipe such a node
-summary-maybe-dead = a store may have just died
-meaning-dead-or-cut-off = Connections to a store fail. Either the store has stopped, or the network to it is broken.
-meaning-lookups-despite-restart = A store keeps asking PD for the address of a removed store. That only fills the logs. The lookups return after each restart for as long as a replica lists the removed store.
-meaning-no-leader-without-stores = PD knows no leader of these Regions. The files do not show which of their voters are alive.
-meaning-few-replicas-without-stores = These Regions have fewer working voters than their placement rules ask for. The files do not show whether the other voters are alive.
 summary-tiflash-building = TiFlash replicas are being built
 summary-tiflash-incomplete = TiFlash replicas are not complete yet
-summary-shared-pd-address = members of PD share a client URL
-summary-compute-peers = Regions have peers on a TiFlash compute node
 summary-stuck = a scale-in is stuck
-summary-crash-loop = a node fails at every start
 summary-store-down = { $store } does not report to PD
 summary-stores-down = { $count } stores do not report to PD
-summary-harmless-lookups = stores keep looking up a removed store, which does no harm
-summary-hosts = every known node on { $hosts } is down
-summary-role-down = every { $role } node is down
-summary-zones = { $count ->
-    [one] { $label } { $values } is down
-   *[other] { $count } values of `{ $label }` are down ({ $values })
-}
 diagnosis-long-cure = The cure has { $count } steps. The following command writes all of them to a script, including the waits
 severity-note = Note
 subject-stores = the stores and their states
@@ -151,35 +136,6 @@ log-tiflash-behind = a query waits for a learner that is far behind its leader
 log-voter-demoted = an unsafe recovery has treated store { $store } as failed
 log-error-names-store = an error names store { $store }
 log-unexplained = an error that no rule explains
-pasted-not-bootstrapped = `ErrNotBootstrapped`. PD has no record of any store. A store’s log shows why that store has not joined
-pasted-no-region-leader = PD knows no leader of the Region, so no operator can change it. Most of its voters are probably down
-pasted-no-such-peer = PD refuses the operator, because the Region has no peer on that store. The peer may have been moved or removed already
-pasted-no-pd-leader = PD has no leader. An election takes only seconds. If the error lasts longer, too few members of PD are running
-pasted-refused = nothing listens at the address. The process is down, or the address is wrong
-pasted-unjoined-member = PD lets no new member join while it lists a member that has never started
-pasted-port-timeout = TiUP has stopped waiting for a node to start. The node has failed, or needs longer than `--wait-timeout`. The node’s log shows which is the case
-pasted-pd-port-timeout = TiUP has stopped waiting for a member of PD to start. The member has failed, or needs longer than `--wait-timeout`. PD’s log shows which is the case
-pasted-tidb-port-timeout = TiUP has stopped waiting for a TiDB server to start. The server has failed, or needs longer than `--wait-timeout`. TiDB’s log shows which is the case
-pasted-tiflash-port-timeout = TiUP has stopped waiting for a TiFlash store to start. The store has failed, or needs longer than `--wait-timeout`. TiFlash’s log shows which is the case
-pasted-other-port-timeout = TiUP has stopped waiting for a node to start. The node has failed, or needs longer than `--wait-timeout`. Find the node by its port in `tiup cluster display`, and add its log
-pasted-store-zero = `invalid store ID 0`. No store has this ID. TiKV asks for it during follower reads if PD knows no leader of a Region (tikv#12478). That is fixed in 5.1.5, 5.3.2, 5.4.2 and 6.1.0
-pasted-ssh = a TiUP command has failed on a machine, or could not reach the machine
-pasted-too-few-stores = `ErrStoresNotEnough`. PD refuses to delete the store, because fewer Up stores than `max-replicas` would be left. Add stores first. Do not use `--force`, which destroys the node although PD keeps its store
-pasted-store-mismatch = `StoreNotMatch`. A store got a message that was meant for another store. It may have taken over that store’s address
-pasted-data-locked = a program such as tikv-ctl cannot open a store’s data, because another process holds its lock. That is usually the running store
-pasted-tool-panic = the tool itself has panicked, and not a node of the cluster
-pasted-pd-timeout = error 9001. TiDB gets no answer from PD
-pasted-region-unavailable = error 9005. TiDB has found no leader that answers for a Region
-pasted-tiflash-timeout = error 9012. TiFlash has not answered in time: it is down, busy, or catching up
-pasted-tikv-timeout = error 9002. A TiKV store has not answered in time: it is down, busy, or cut off from TiDB or from other stores
-pasted-disk-full = `tikv disk full`. TiKV has refused a write, because a store of its Region has too little free disk space
-pasted-no-tiflash-replica = error 1815. The session must read from TiFlash, but the table has no available replica there, or the statement cannot use one
-pasted-recovering = a Region has refused a request, because an unsafe recovery was repairing it
-outside-load = load, hot Regions or slow queries
-outside-tidb = a TiDB server
-outside-backups = a backup or a restore
-outside-rocksdb = RocksDB
-outside-reject-leader = the setting `reject-leader` of `label-property`. Stores with these labels may still lead Regions
 ## Causes
 
 cause-few-stores = Too few { $engine } stores: each replica needs a store of its own, and rule { $rule } asks for { $count }
@@ -278,35 +234,6 @@ cause-pd-works = PD answers in these files, but the store does not reach it
 cause-no-store-joined = A starting store does not reach PD. A new cluster is bootstrapped when its first store reaches PD
 cause-found-no-data = { $log } shows that { $store } was started, and found no data. Another start helps only if its data directory can be brought back
 cause-rule-stops-balancing = PD does not balance the replicas of a Region that lacks one for a rule, so new stores can stay empty
-step-label-or-change-rule = If an existing store is meant for these replicas, use `pd-ctl store label` to add a label that the rule asks for, or to remove a label that it excludes. If the rule is no longer wanted, change or delete it: in SQL if it comes from a placement policy, and otherwise with `pd-ctl config placement-rules`
-step-read-node-logs = Check the machines of these nodes, and diagnose again with their logs: { $nodes }
-step-no-node-is-down = `tiup cluster display` shows no node as down. If the errors go on, diagnose again with the latest logs of PD and of the stores
-step-check-down-nodes = Check the machines and the logs of the nodes that `tiup cluster display` shows as down: { $nodes }
-step-start-nodes = { $count ->
-    [one] Start the node, unless it is stopped on purpose
-   *[other] Start the nodes, unless they are stopped on purpose
-}. If that fails, check the machine, and diagnose again with the node’s log
-step-save-pd-again = Wait 30 seconds, save the output of pd-ctl again, and diagnose it with these logs, including their times. Stop no other store meanwhile
-step-check-path-to-pd = On the store’s machine or in its Pod, check the PD addresses from the store’s log: whether they are right, resolve in DNS and accept a connection, and whether the TLS settings match
-step-find-stale-process = Find the process that the error comes from: it may have kept the store in a cache. If the store was removed only minutes ago, such errors are normal and should end soon. If it is newer than PD’s files, save those again
-step-find-stale-replica = On the store that logs the lookups, use `tikv-ctl raft region` to find the replicas that list a removed store ({ $stores }). If `pd-ctl region` shows that such a Region no longer has a peer on this store, stop the store, remove the replica with `tikv-ctl --data-dir DIR tombstone -p PD_ADDRESS -r REGION`, and start the store. If no store has such a replica, the cause has ended since the restart
-step-find-force-leader = Search the logs of { $stores } for `enter force leader state`. If one has that line, and Regions are still missing six minutes after the recovery, that store has to register again, as the related incident shows
-step-register-stores = Compare `pd-ctl store` with the deployment. Start or restart each store that PD lacks, so that it registers, but none that was given up. Diagnose again two minutes later
-step-reset-policy = First reset the placement policy, with `ALTER TABLE … PLACEMENT POLICY=DEFAULT` or `ALTER RANGE global PLACEMENT POLICY=DEFAULT`. Then scale the compute nodes in, wait until PD has removed their peers, and deploy them again ({ $link })
-step-check-shared-address = Compare the `peer_urls` of the members that share a client URL. If one is gone for good, delete that member by its ID. Otherwise give each its own `advertise-client-urls`
-step-check-foreign-pd = Run `pd-ctl -u ADDRESS member` for each of these nodes: { $nodes }. If one has formed a cluster of its own that no store uses, remove it with `tiup cluster scale-in`
-step-check-unmanaged-member = Find out whether these members should run. If not, stop them once `pd-ctl health` shows that the others have a majority, and delete them with `pd-ctl member delete`
-step-separate-addresses = Give each store an address of its own, and restart the ones that you change. For TiFlash’s `peer_address`, set `advertise-addr` in the configuration of its proxy. Never start the node of a store that was given up
-step-find-keys = List the Regions of each store, and search the resulting files for a Region that has the missing keys. An empty file means that the command has failed
-step-find-keys-destroyed = The lists include destroyed replicas, whose `raft_local_state` is null. Those have no data
-step-find-keys-offline = Search each store for a Region that has the missing keys. In this release, `tikv-ctl raft region` can list the Regions only from the data of a stopped store. Stop one store at a time, and check each stop with `--before` first
-step-repair-keys = If a store has such a Region, keep its data: it may have the only copy of these rows, and needs an offline repair. The lists cover only the running TiKV stores. Stopped stores, TiFlash and the disks of given-up stores may still have the rows. Only if none of those has them either, create an empty Region for the keys. Both repairs are done with tikv-ctl ({ $link })
-step-read-store-logs = Read the logs of these stores, whose peers stay pending or down: { $stores }. Look for snapshots that fail or are never applied
-step-read-operators = Check whether PD has operators for these Regions. If so, PD’s log shows why they do not finish. If not, check `pd-ctl store limit` and the schedule limits
-step-check-balancing = Check the store’s `region_weight` and labels in `pd-ctl store`, its rate in `pd-ctl store limit`, and `region-schedule-limit`. If PD has operators for the store, PD’s log shows why they do not finish
-step-restore-balancer = Let the scheduler run again, unless it was stopped on purpose, as for a restore or an import
-step-check-slow-store = Check the latency of the store’s disk and network. Keep the scheduler: PD returns the leaders once the store has recovered
-step-search-slow-eviction = Search the logs of all PD members for `slow store`, and diagnose again with those lines. Before 8.5.5, `pd-ctl scheduler config` does not name the evicted store
 ends-by-itself = It ends by itself
 ends-usually-repair = PD usually begins this repair within minutes, and by default adds up to 15 replicas a minute to each store. These files do not show that the repair has begun. In ten minutes, save the files again and compare with `--earlier`
 ends-usually-scale-in = A scale-in usually takes minutes to hours: by default, PD adds up to 15 replicas a minute to each TiKV store. These files do not show whether the scale-in is making progress. In ten minutes, save the files again and compare with `--earlier`
@@ -344,9 +271,6 @@ rebuild-risks-writes = { $count ->
    *[other] One more failure can stop reads and writes in some or all of { $count } Regions
 }
 rebuild-risks-tiflash = If one more TiFlash store fails, queries on TiFlash can fail for { $tables }
-bug-fixed = { $issue } is fixed in { $fixed }
-bug-fixed-elsewhere = { $issue } is not fixed in any release of the { $line } line. { $fixed } has the fix
-bug-open = { $issue } is not fixed in any release
 
 ## Two samples
 

@@ -31,8 +31,6 @@ report-read-logs = { $count ->
    *[other] log positions of { $count } stores
 }
 report-next = The most useful addition would be the output of: { $command }
-report-store = store { $id }
-report-table = table { $id }
 report-problems = PROBLEMS
 report-bring-back-one = DO NOT RECOVER YET. One store is enough: bring back a store below that restores the majority of all affected Regions
 report-bring-back-group = DO NOT RECOVER YET. Bring back one of these groups of stores, and every Region has its majority again
@@ -149,25 +147,12 @@ report-labels = Labels
 report-label-missing = These stores lack the label `{ $label }`, which other stores have: { $stores }
 report-one-machine = Stores { $stores } run on { $machine }, but have different values of the label `{ $label }`. PD may put several replicas of a Region on this machine
 warn-not-named = These stores send no heartbeats, but you did not name them as failed: { $stores }. This plan assumes that they are running again before a recovery starts. Otherwise the recovery waits for them, and cannot finish
-warn-still-up = These stores still send heartbeats, so PD refuses to remove them: { $stores }
-warn-offline-named = These stores are being taken offline, and may be alive: { $stores }. PD would accept a recovery that names them, and would mark them as Tombstone at once. Name only stores that are dead
 warn-no-record = PD has no record of these stores, and refuses a command that names them: { $stores }
-warn-stores-in-doubt = No recovery is advised: the files do not show which stores are alive, or which of them vote, so the losses may be greater. Use the whole output of `pd-ctl store` and `pd-ctl region` instead
-warn-unlisted-leaders = No recovery is advised: these stores lead Regions, but are not in the list of stores: { $stores }. The list may be filtered. Add the whole output of `pd-ctl store` and `pd-ctl store check Tombstone`
 warn-may-return = If PD was restored with `pd-recover` and these stores still have their data, start them, and they register again: { $stores }. Do not start a store that an earlier recovery has removed
 warn-were-full = The last heartbeats of these stores reported a full disk: { $stores }. Make room before you start them
 warn-restart-after-return = TiKV 8.5.7 treats a store that PD has no record of as a Tombstone (tikv#19980). On that release, restart the other stores once the missing stores have registered
 warn-tombstones = Regions have members on stores that are Tombstone: { $stores }. These members are dead
 warn-silent-offline = These Offline stores count as failed, because they send no heartbeats or are marked as physically destroyed: { $stores }. Check that they are dead
-warn-offline-in-doubt = Nothing shows that these Offline stores are alive: { $stores }. If they are dead, { $lost ->
-    [0] no Region is
-    [one] one Region is
-   *[other] { $lost } Regions are
-} without a majority. No recovery is advised until you know whether these stores are alive. Add the whole output of `pd-ctl store`. If a store is dead, start it or count it as failed
-warn-offline = These stores are being taken offline: { $stores }. After a recovery, PD may mark them as Tombstone although they have the last replicas of Regions
-warn-no-tikv-store = No TiKV store is alive. `unsafe remove-failed-stores` cannot finish without one, and it marks all stores as Tombstone at once. Start a TiKV store that was not given up, or restore a backup
-warn-no-recovery = Before TiKV 6.1 there is no `unsafe remove-failed-stores`, or only an experimental command of that name. The surviving stores have to be repaired offline with tikv-ctl (https://docs.pingcap.com/tidb/stable/tikv-control). The plan’s forecast of a recovery applies only to later releases
-warn-only-witnesses = Only witnesses of these Regions are alive, and a witness has no data: { $regions }. `unsafe remove-failed-stores` cannot finish. Bring back one of their failed stores that was not given up
 warn-with-witness = These Regions have lost their majority, and a witness is among their living replicas: { $regions }. If PD chooses the witness as the leader, `unsafe remove-failed-stores` cannot finish. This case was not simulated
 warn-majority-in-doubt = PD shows peers of these Regions as down although their stores are alive: { $regions }. Save the files again after a minute. If these peers are still down, the Regions have no majority, and `unsafe remove-failed-stores` does not help: it gives up stores, not single peers
 warn-no-leader = The files show no leader for { $count ->
@@ -179,7 +164,6 @@ warn-beyond-return = { $regions ->
     [one] One Region stays without a majority even if every store that can be started comes back
    *[other] { $regions } Regions stay without a majority even if every store that can be started comes back
 }
-warn-metadata-lost = If the failed stores are gone for good, the whole database is lost: those stores hold TiDB’s definitions of all tables. Start those that were not given up, or restore a backup
 warn-outside-emptied = If the failed stores are gone for good, all data of { $count ->
     [one] one Region
    *[other] { $count } Regions
@@ -191,7 +175,6 @@ warn-unnamed = The files have no names for these affected table IDs: { $ids }. W
 
 plan-stores = stores
 plan-regions = Regions
-plan-and-more = { $first } and { $more } more
 plan-no-stores = No stores were found. Add the output of `pd-ctl store`
 plan-no-regions = No Regions were found. Add the output of `pd-ctl region`
 plan-count-too-high = { $place }: this list says that it has { $count } { $list }, but it contains { $read }
@@ -268,7 +251,6 @@ progress-not-led = These Regions have no majority and did not get a leader: { $r
 
 ## The plan's page
 
-site-plan = Check your cluster
 plan-page-description = Reads the output of pd-ctl and SQL, and logs. Says what is wrong with a TiKV cluster, why, and what to type.
 plan-page-what-it-does = Give this page what `pd-ctl` prints. It says what is wrong, why, and what to type. Where Regions have lost their majority, it says which store to start first, and what `unsafe remove-failed-stores` would lose.
 plan-page-choose = Choose files
@@ -425,10 +407,3 @@ ask-two-zones = What if a zone fails with DR Auto-Sync?
 answer-two-zones = If it is the primary zone, Regions lose their majority. They need a recovery only if that zone cannot return, and it loses no write only if the replication state was `sync`. If it is the other zone, writes wait for about a minute, until PD switches to asynchronous replication. PD does so only if the voters that are left are a majority, which three of six are not.
 answer-docs = TiDB documentation
 
-name-tiflash = TiFlash replica
-name-placement-rule = placement rule
-name-resolver = address resolver
-name-heartbeat = heartbeat
-name-snapshot = snapshot
-name-replica = replica
-name-quorum = quorum

@@ -64,11 +64,9 @@ summary-plan = `regionscope plan` shows the loss, table by table
 
 ## The next step
 
-next = Next
 next-for = Next, for [{ $code }]
 next-because = Next, because { $finding }
 next-labeled = { $label }: { $note }
-next-wait = Wait. This ends by itself
 next-add-output = { $count ->
     [one] Add the output of this command, and diagnose again.
    *[other] Add the output of these commands, and diagnose again.

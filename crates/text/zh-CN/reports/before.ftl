@@ -172,4 +172,3 @@ before-numbered-step = （{ $number }）{ $purpose }
 expect-one-command = 行尾，因为一次只能检查一条命令
 expect-patch-package = 集群名称和补丁包，例如 `prod tikv.tar.gz`
 expect-plain-argument = 普通参数，因为无法检查 shell 的重定向和命令替换
-expect-program = 程序名，因为这个变量可能改变命令的行为

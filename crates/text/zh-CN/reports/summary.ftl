@@ -55,11 +55,9 @@ summary-plan = `regionscope plan` 会按表列出损失
 
 ## 下一步
 
-next = 下一步
 next-for = 下一步（针对 [{ $code }]）
 next-because = 下一步（针对“{ $finding }”）
 next-labeled = { $label }：{ $note }
-next-wait = 等待即可，它会自行结束
 next-add-output = { $count ->
     [one] 添加这条命令的输出，再次诊断。
    *[other] 添加这些命令的输出，再次诊断。

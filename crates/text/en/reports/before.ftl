@@ -181,4 +181,3 @@ before-numbered-step = ({ $number }) { $purpose }
 expect-one-command = the end of the line, because only one command can be checked at a time
 expect-patch-package = the name of the cluster and a package, such as `prod tikv.tar.gz`
 expect-plain-argument = a plain argument, because the shell’s redirections and substitutions cannot be checked
-expect-program = a program, because this variable could change what the command does
