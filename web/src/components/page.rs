@@ -18,7 +18,7 @@ use super::guide::{self, ending, tour};
 use super::overlays::difference_search::search_dialog;
 use super::overlays::glossary::Glossary;
 use super::overlays::release_comparison::release_comparison;
-use super::overlays::settings::SettingsSheet;
+use super::overlays::settings::{self, settings_sheet};
 use super::overlays::share::share_dialog;
 use super::overlays::{key_hint, overlays};
 use super::panel::steps::{has_next_step_button, next_step_button};
@@ -26,6 +26,7 @@ use super::panel::{has_side_panel, instruments};
 use super::picture::live_picture::SceneFeed;
 use super::picture::{cluster_display, release_pickers, view_choices};
 use super::shared::deferred::Deferred;
+use super::shared::memo::memo;
 use super::time_bar::time_bar;
 use super::{classroom, send_if_some};
 use crate::effects;
@@ -74,10 +75,11 @@ pub(crate) fn page(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) ->
             { search_dialog(model, send) }
             if !is_embedded {
                 { share_dialog(model, send) }
-                <Deferred after=2 content={Some(html! {
-                    <SettingsSheet {lang} settings={model.choices.settings.clone()}
-                        send={send.clone()} />
-                })} />
+                <Deferred after=2 content={Some(memo(settings_sheet, settings::Props {
+                    lang,
+                    settings: model.choices.settings.clone(),
+                    send: send.clone(),
+                }))} />
                 <Deferred after=4 content={Some(html! {
                     <Glossary {lang} is_lab={model.choices.mode == LayoutMode::Lab} />
                 })} />

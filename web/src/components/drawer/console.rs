@@ -5,9 +5,10 @@ use scenario::{ClusterTarget, Completion};
 use view::Lang;
 use yew::{Callback, Component, Context, Html, KeyboardEvent, Properties, classes, html};
 
-use super::indented_json::{IndentedJson, is_worth_indenting};
+use super::indented_json::{self, indented_json, is_worth_indenting};
 use crate::app::console_input_msg;
 use crate::components::panel::inspectors::why_button;
+use crate::components::shared::memo::memo;
 use crate::components::{send_if_some, send_on_event, with_inline_code};
 use crate::effects;
 use crate::model::Model;
@@ -265,7 +266,7 @@ fn entry_output(entry: &ConsoleEntry) -> Html {
         return html! { <pre class="columns" tabindex="0">{ &entry.text }</pre> };
     }
     if is_worth_indenting(&entry.text) {
-        return html! { <IndentedJson json={entry.text.clone()} /> };
+        return memo(indented_json, indented_json::Props { json: entry.text.clone() });
     }
     let lines = entry.text.split_inclusive('\n');
     // A single line needs no element of its own, and too many would slow down each key press.

@@ -3,7 +3,7 @@
 
 use std::ops::RangeInclusive;
 
-use yew::{Html, Properties, component, html};
+use yew::{Html, html};
 
 /// A shorter answer is readable as it is. A longer one would need too many elements.
 const INDENTED_BYTES: RangeInclusive<usize> = 60..=40_000;
@@ -13,13 +13,12 @@ pub(super) fn is_worth_indenting(text: &str) -> bool {
     is_json && INDENTED_BYTES.contains(&text.len()) && text.lines().count() == 1
 }
 
-#[derive(PartialEq, Properties)]
+#[derive(PartialEq)]
 pub(crate) struct Props {
     pub(crate) json: String,
 }
 
-#[component]
-pub(crate) fn IndentedJson(props: &Props) -> Html {
+pub(crate) fn indented_json(props: &Props) -> Html {
     html! {
         <pre class="indented">
             { for split_into_lines(&props.json).into_iter().map(|(depth, line)| html! {

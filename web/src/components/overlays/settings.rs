@@ -1,7 +1,7 @@
 //! The settings popover: theme, contrast, motion, and single-character keyboard shortcuts.
 
 use view::Lang;
-use yew::{Callback, Html, Properties, classes, component, html};
+use yew::{Callback, Html, classes, html};
 
 use super::glossary;
 use crate::components::send_on_event;
@@ -11,7 +11,7 @@ use crate::model::messages::Msg;
 /// The popover's element ID, which buttons name in `popovertarget`.
 pub(crate) const POPOVER_ID: &str = "settings";
 
-#[derive(PartialEq, Properties)]
+#[derive(PartialEq)]
 pub(crate) struct Props {
     pub(crate) lang: Lang,
     pub(crate) settings: Settings,
@@ -19,8 +19,7 @@ pub(crate) struct Props {
 }
 
 /// The settings popover. The browser opens and closes it, so the model has no state for that.
-#[component]
-pub(crate) fn SettingsSheet(Props { lang, settings, send }: &Props) -> Html {
+pub(crate) fn settings_sheet(Props { lang, settings, send }: &Props) -> Html {
     let themes = Theme::ALL.map(|theme| SettingOption {
         id: theme.name(),
         label: lang.text(theme_key(theme)),

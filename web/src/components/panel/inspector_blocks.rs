@@ -6,7 +6,7 @@ use std::rc::Rc;
 use text::{short_list, text};
 use view::Lang;
 use view::inspect::{MergedBlock, MergedRow, Summary};
-use yew::{Callback, Html, Properties, classes, component, html};
+use yew::{Callback, Html, classes, html};
 
 use super::inspector_rows::{differing_row, shared_row};
 use super::inspectors::why_button;
@@ -15,7 +15,7 @@ use crate::components::shared::fold::Fold;
 use crate::model::messages::Msg;
 use crate::model::runs::advice::WhyQuestion;
 
-#[derive(Clone, PartialEq, Properties)]
+#[derive(Clone, PartialEq)]
 pub(crate) struct Props {
     pub(crate) lang: Lang,
     /// Each version of the sentence, with the indexes of the clusters that have it.
@@ -33,8 +33,7 @@ impl Props {
     }
 }
 
-#[component]
-pub(crate) fn InspectorBlocks(props: &Props) -> Html {
+pub(crate) fn blocks_view(props: &Props) -> Html {
     let mut fold_titles: Vec<&'static str> =
         props.blocks.iter().filter_map(|block| block.fold).collect();
     fold_titles.dedup();

@@ -5,9 +5,10 @@ use view::inspect::Tab;
 use view::words::clock::Elapsed;
 use yew::{Callback, Html, html};
 
-use super::inspector_blocks::InspectorBlocks;
+use super::inspector_blocks::{self, blocks_view};
 use super::just_happened::{JustHappened, divergence_row};
 use crate::components::send_on_event;
+use crate::components::shared::memo::memo;
 use crate::model::Model;
 use crate::model::choices::panel::SidePanelMsg;
 use crate::model::messages::Msg;
@@ -54,9 +55,14 @@ fn inspector_blocks(model: &Model, send: &Callback<Msg>) -> Html {
                     { Elapsed(content.at).to_string() }
                 </p>
             }
-            <InspectorBlocks {lang} blocks={content.blocks.clone()}
-                summaries={content.summaries.clone()} {cluster_names}
-                first_cluster={clusters.start} send={send.clone()} />
+            { memo(blocks_view, inspector_blocks::Props {
+                lang,
+                blocks: content.blocks.clone(),
+                summaries: content.summaries.clone(),
+                cluster_names,
+                first_cluster: clusters.start,
+                send: send.clone(),
+            }) }
         </>
     }
 }
