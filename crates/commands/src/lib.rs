@@ -16,8 +16,9 @@
 //! - `line`: parsing and printing a whole line, whichever tool it is for;
 //! - `console`: completion, help, menus and the status of a wait.
 //!
-//! Two modules of `families` call [`parse`] against this order: `ssh` contains another line, and
-//! `curl` is translated into a line of pd-ctl. [`look`] is in no layer, and imports none.
+//! Two modules of `families` call [`parse`] despite this order: `host` parses the command after
+//! `ssh`, and `pd::curl` translates a call into a line of pd-ctl. [`look`] is in no layer, and
+//! imports none.
 //!
 //! # One line
 //!
@@ -28,7 +29,7 @@
 //! # Adding a command
 //!
 //! Copy a row of `SYNTAX` in the module of `families` that has the related commands, and a row of
-//! `OFFERS` if a menu is to have it. The compiler asks for the arms that print the new request, and
+//! `OFFERS` to put it into a menu. The compiler asks for the arms that print the new request, and
 //! for its row in `line::recognize`. List a new module's tables in `line::catalog`.
 
 mod read;

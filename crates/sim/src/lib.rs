@@ -69,7 +69,7 @@
 //!
 //! A [`Cluster`] is built from a [`Setup`], the [`ReleaseBehaviors`] of a [`Release`], and a seed.
 //! It changes in two ways only: [`Cluster::apply`] carries out a [`Command`] or refuses it with a
-//! [`Refusal`]; [`Cluster::advance`] lets time pass, which its variants do in slices. Both return
+//! [`Refusal`]; [`Cluster::advance`] lets time pass (its variants do so in slices). Both return
 //! the [`Event`]s that happened, each with its causes. The same seed, setup, behaviors and commands
 //! give the same run, bit by bit, natively and in wasm, as [`Cluster::fingerprint`] shows.
 //!

@@ -1,4 +1,4 @@
-### Texts of the diagnosis that the lab’s module names. The others are in `reports`
+### Texts of the diagnosis that the lab also uses. The others are in `reports`
 
 bug-fixed = { $issue } is fixed in { $fixed }
 bug-fixed-elsewhere = { $issue } is not fixed in any release of the { $line } line. { $fixed } has the fix

@@ -6,7 +6,7 @@
 //! placeholder. To add a language, add its folder, and a variant to [`Lang`].
 //!
 //! A language's subfolder `reports` has the texts that only reports on real clusters need. The
-//! lab does not download them, and a browser test fails if its module names one.
+//! lab does not download them, and a browser test fails if its wasm module uses one of their keys.
 //!
 //! Write as TiDB's documentation does: short active sentences, sentence case, no full stop after a
 //! single sentence, and "…" on a control that asks for more. TiKV's terms stay as they are.
@@ -55,7 +55,7 @@ macro_rules! common_files {
     };
 }
 
-/// The same for the files that the lab's module leaves out.
+/// The Fluent files in one language's `reports`, which the lab's wasm module leaves out.
 macro_rules! report_files {
     ($folder:literal) => {
         concat!(

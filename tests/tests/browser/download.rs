@@ -14,7 +14,7 @@ fn literals_of_lab_module(texts: &str) -> Result<String> {
     let name = names.find(|name| name.to_string_lossy().starts_with("regionscope_bg."));
     let module = fs::read(assets.join(name.context("the site has no module for the lab")?))?;
 
-    // Searching the module's code too, for each of a thousand keys, would take minutes.
+    // Keep only words that could hold a key. Searching all bytes for each key takes minutes.
     let module = String::from_utf8_lossy(&module).replace(texts, " ");
     let words = module.split(|c: char| !matches!(c, 'a'..='z' | '0'..='9' | '-'));
     Ok(words.filter(|word| word.len() > 3).collect::<Vec<_>>().join(" "))

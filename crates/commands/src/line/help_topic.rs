@@ -1,5 +1,5 @@
 //! Parses `help`, and finds the commands that its topic names. It is in no family, because it
-//! searches the tables of all.
+//! searches every family's table.
 
 use crate::grammar::menu_item::{MenuGroup::Inspect, MenuItemSpec, MenuKind, offer, show};
 use crate::grammar::syntax::{CommandTool, Syntax, other};

@@ -1,5 +1,5 @@
-//! Finds a store's ID in a request. The matches name every variant, so that a new command cannot
-//! keep the author's IDs in a lesson whose stores vary.
+//! Finds a store's ID in a request. No `match` has a wildcard arm, so the compiler asks about
+//! each new command. A missed ID would not be renumbered in a lesson's variants.
 
 use commands::{ClusterMeasure, Condition, Query, Request, TikvCtlTarget, Wait};
 use sim::command::MachineCommand;

@@ -27,7 +27,7 @@ pub struct Measurement {
     pub panel_grade: Grade,
     /// The finding behind the amount, if that is a verdict other than Healthy.
     pub reason: Option<Code>,
-    /// Whether the verdict is Unavailable only because of other Regions than the enlarged one.
+    /// Whether the verdict is Unavailable although writes to the enlarged Region work.
     pub is_outage_elsewhere: bool,
 }
 

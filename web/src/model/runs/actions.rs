@@ -24,8 +24,8 @@ pub(crate) struct ActionLine {
     pub(crate) text: String,
 }
 
-/// The line that stands for a whole action: its first `heal`, because `delay`s may follow that, or
-/// else its last command.
+/// The line that stands for a whole action: its first `heal` if it has one, and otherwise its last
+/// request that is not a wait. A `heal` is preferred because `delay` commands may follow it.
 pub(crate) fn main_line(lines: &[ActionLine]) -> Option<&ActionLine> {
     let heal = lines.iter().find(|line| matches!(line.request, Request::Command(Command::Heal(_))));
     heal.or_else(|| lines.iter().rfind(|line| !matches!(line.request, Request::Wait(_))))

@@ -1,7 +1,7 @@
 //! Simulated files, such as topologies and placement rules, that commands read. `echo '…' > FILE`
 //! writes one, and `<(echo '…')` gives one inline, as in Bash.
 //!
-//! Start at [`command_with_file`], with which TiUP and pd-ctl take a file. [`topology`] and
+//! Start at [`command_with_file`], which handles a command's file argument. [`topology`] and
 //! [`rule_json`](mod@rule_json) read and write the two formats.
 
 pub(crate) mod rule_json;

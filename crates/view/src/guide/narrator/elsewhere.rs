@@ -21,7 +21,7 @@ pub struct TroubleElsewhere {
 
 impl TroubleElsewhere {
     /// The trouble of the first cluster that has some, under the names of the releases that share
-    /// it. `sentence` stands before the line.
+    /// it. `sentence` is the narrator's sentence, which is shown before this text.
     pub(super) fn in_any_cluster(
         accounts: &[Account<'_>],
         sentence: &Sentence,

@@ -30,7 +30,7 @@ pub enum Trend {
     Gone,
     Smaller,
     Stays,
-    /// The action has taken away what showed the symptom, which may or may not return with it.
+    /// No TiFlash replica is left, so only a new one can show whether the symptom is gone.
     Unknown,
 }
 
