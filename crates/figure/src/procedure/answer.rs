@@ -108,7 +108,8 @@ impl RecordedAnswers {
 
                 // A command's success is worth a line only beside the other release's refusal.
                 let mut outputs = [output(0), output(1)];
-                if outputs.iter().any(Option::is_some) {
+                let is_query = matches!(issued.request, Request::Query(_));
+                if !is_query && outputs.iter().any(Option::is_some) {
                     for (output, outcome) in outputs.iter_mut().zip(&issued.outcomes) {
                         if output.is_none() && outcome.is_some() {
                             *output = Some(text!(lang, "story-answer-accepted"));
