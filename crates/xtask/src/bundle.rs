@@ -168,7 +168,8 @@ fn bind(built: &Path, name: &str, wasm_opt: Option<&WasmOpt>) -> Result<PathBuf>
 
     let mut bindgen = Bindgen::new();
     bindgen.input_path(module).out_name(name).typescript(false).demangle(false);
-    bindgen.remove_name_section(true).remove_producers_section(true);
+    // wasm-opt orders the functions by their names, and then removes the names itself.
+    bindgen.remove_name_section(wasm_opt.is_none()).remove_producers_section(true);
     // The site's scripts name the file of their module themselves.
     bindgen.omit_default_module_path(name != PROBES).web(true)?;
     bindgen.generate(&bound).with_context(|| format!("wasm-bindgen cannot bind {name}"))?;

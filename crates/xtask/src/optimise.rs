@@ -16,10 +16,12 @@ const BINARYEN: &str = "132.0.0";
 const OLDEST_VERSION: u32 = 132;
 
 /// `-O1`, because the size after brotli is what counts for the first load: with `-Oz` the module is
-/// 3% smaller, but 1% larger once compressed. The `--enable` flags list the features that rustc may
-/// use, because binding has removed the section that declares them.
-const FLAGS: [&str; 9] = [
+/// 3% smaller, but 1% larger once compressed. Ordering by name puts the copies of a generic
+/// function side by side, where they compress better. The `--enable` flags list the features that
+/// rustc may use, because binding has removed the section that declares them.
+const FLAGS: [&str; 10] = [
     "-O1",
+    "--reorder-functions-by-name",
     "--strip-debug",
     "--enable-bulk-memory",
     "--enable-multivalue",
