@@ -56,6 +56,14 @@ jobs:
       - uses: actions/checkout@v7
       - run: cargo xtask quick
 
+  # Fails if the module is more than 1% larger than .ci/module-size says.
+  size:
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v7
+      - run: cargo xtask test size
+
   install:
     if: github.event_name != 'pull_request'
     runs-on: ubuntu-latest
@@ -80,7 +88,7 @@ jobs:
 
   pages:
     if: github.ref == 'refs/heads/main'
-    needs: [test, install]
+    needs: [test, size, install]
     runs-on: ubuntu-latest
     concurrency: pages
     permissions:
@@ -107,7 +115,7 @@ jobs:
   archive:
     # A run that is started by hand on a branch tries the archives without publishing them.
     if: github.ref_type == 'tag' || github.event_name == 'workflow_dispatch'
-    needs: [test, quick, install]
+    needs: [test, quick, size, install]
     strategy:
       matrix:
         os: [ubuntu-24.04, ubuntu-24.04-arm, macos-latest, windows-latest]

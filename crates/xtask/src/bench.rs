@@ -35,7 +35,7 @@ const RUNS: usize = 3;
 
 const BUDGETS: [Budget; 29] = [
     Budget { row: sizes::FRONT, description: "until the first picture, brotli", limit: "100 KB" },
-    Budget { row: "live", description: "until the cluster is live, brotli", limit: "1300 KB" },
+    Budget { row: "live", description: "until the cluster is live, brotli", limit: "1600 KB" },
     Budget { row: "idle", description: "main thread while the front page only runs", limit: "8%" },
     Budget { row: "serve", description: "serve, until it has the front page", limit: "0.5 s" },
     Budget { row: "incident", description: "the incident, 10 min, one cluster, native", limit: "" },

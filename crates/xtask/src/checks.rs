@@ -14,7 +14,7 @@ use crate::stopwatch::Stopwatch;
 use crate::test_program::{TestCounts, TestProgram};
 use crate::workspace::{WASM, Workspace};
 use crate::zig::ZigToolchain;
-use crate::{browsers, javascript, licences, native_tests, quiet, tools};
+use crate::{browsers, javascript, licences, native_tests, quiet, sizes, tools};
 
 struct Check {
     /// The name by which the command line selects it.
@@ -31,7 +31,7 @@ enum CheckFn {
 }
 
 /// All checks, in the order in which they run.
-const CHECKS: [Check; 23] = {
+const CHECKS: [Check; 24] = {
     use CheckFn::{Plain, Tests};
     const fn check(name: &'static str, claim: &'static str, run: CheckFn) -> Check {
         Check { name, claim, run }
@@ -52,6 +52,7 @@ const CHECKS: [Check; 23] = {
         check("unit", "all native tests and the doctests pass", Tests(unit)),
         check("random", "the random tests pass", Tests(random)),
         check("shell", "shellcheck accepts the scripts of the cures", Plain(shell)),
+        check("size", "the published module has not outgrown its record", Plain(size)),
         check("page", "the page builds", Plain(build_page)),
         check("journeys", "the main journeys work in Chromium", Tests(journeys)),
         check("details", "the other browser tests pass in Chromium", Tests(details)),
@@ -342,6 +343,10 @@ fn shell(checks: &CheckRun) -> Result<()> {
     let mut shellcheck = checks.workspace.command("shellcheck");
     shellcheck.args(scripts).arg(checks.workspace.root().join("tests/src/terminal/stand-in.sh"));
     quiet::run(shellcheck.env("LC_ALL", "C.UTF-8"), "checking the scripts").map(drop)
+}
+
+fn size(checks: &CheckRun) -> Result<()> {
+    sizes::check_module(checks.workspace)
 }
 
 fn build_page(checks: &CheckRun) -> Result<()> {
