@@ -94,6 +94,30 @@ pub(crate) enum Msg {
     CloseNotice,
 }
 
+impl Msg {
+    /// Whether a worker, a timer or the browser sends this by itself, whatever the visitor is doing
+    /// at that moment. Such a message must not end a drag on the timeline.
+    pub(crate) fn is_background(&self) -> bool {
+        matches!(
+            self,
+            Msg::Frame(_)
+                | Msg::Comparison(ComparisonMsg::Reports(_))
+                | Msg::Search(SearchMsg::Reports(_) | SearchMsg::PauseEnded(_))
+                | Msg::Console(ConsoleMsg::Filtered { .. })
+                | Msg::Screen(ScreenMsg::Resized(_) | ScreenMsg::InSight(_))
+                | Msg::Saving(SavingMsg::Stored(_))
+                | Msg::Share(ShareMsg::Copied(_))
+                | Msg::Library(LibraryMsg::Arrived | LibraryMsg::Failed)
+                | Msg::Classroom(
+                    ClassroomMsg::Refresh
+                        | ClassroomMsg::Drill(DrillMsg::Review)
+                        | ClassroomMsg::HandInAll(HandInAllMsg::JudgeSlice)
+                        | ClassroomMsg::Trainer(TrainerMsg::JudgeSlice)
+                )
+        )
+    }
+}
+
 /// Lets a part's message become a [`Msg`] with `into()`, through the variant that holds it.
 macro_rules! into_msg {
     ($($part:ty => $variant:path,)*) => {

@@ -35,7 +35,6 @@ mod tour;
 mod viewing;
 
 use crate::model::Model;
-use crate::model::choices::screen::ScreenMsg;
 use crate::model::choices::settings::{Preference, RegionDisplay, StoredValue};
 use crate::model::messages::{Effect, LibraryMsg, Msg, SeekTarget, Update};
 
@@ -59,8 +58,7 @@ impl Model {
         // While the timeline is dragged (scrubbed), the action bar and the panel stay as they are.
         // They catch up as soon as that ends, because the message's handler may read them.
         let was_scrubbing = self.runs.playback.is_scrubbing();
-        // The drag itself resizes the picture, whenever a headline needs another line.
-        if !matches!(msg, Msg::Screen(ScreenMsg::Resized(_))) {
+        if !msg.is_background() {
             self.runs.playback.note_input(matches!(msg, Msg::Seek(SeekTarget::SliderPosition(_))));
         }
         let has_caught_up = was_scrubbing && !self.runs.playback.is_scrubbing() && self.refresh();

@@ -4,7 +4,10 @@ use view::picture::Size;
 
 use super::tour::{click, front_page};
 use super::*;
+use crate::model::choices::difference_search::SearchMsg;
 use crate::model::choices::filter::FilterMsg;
+use crate::model::choices::notice::SavingMsg;
+use crate::model::choices::release_comparison::ComparisonMsg;
 use crate::model::choices::viewing::ViewMsg;
 use crate::model::messages::LibraryMsg;
 
@@ -49,12 +52,24 @@ fn events_and_controls_follow_a_scrub_when_the_hand_rests() {
 }
 
 #[test]
-fn neither_a_slow_frame_nor_a_resized_picture_ends_a_scrub() {
-    for interruption in [Msg::Frame(300.0), ScreenMsg::Resized(Size::new(900, 333)).into()] {
+fn only_the_visitors_input_ends_a_scrub() {
+    let interruptions = [
+        Msg::Frame(300.0),
+        ScreenMsg::Resized(Size::new(900, 333)).into(),
+        ScreenMsg::InSight(true).into(),
+        ComparisonMsg::Reports(String::new()).into(),
+        SearchMsg::Reports(String::new()).into(),
+        Msg::Saving(SavingMsg::Stored(true)),
+        Msg::Library(LibraryMsg::Arrived),
+    ];
+    for interruption in interruptions {
         let mut model = front_page();
         send(&mut model, Msg::Seek(SeekTarget::SliderPosition(0)));
         send(&mut model, interruption.clone());
         assert!(model.runs.playback.is_scrubbing(), "{interruption:?}");
+
+        send(&mut model, Msg::TogglePlay);
+        assert!(!model.runs.playback.is_scrubbing(), "{interruption:?}");
     }
 }
 
