@@ -13,7 +13,7 @@ pub(crate) fn intern_common_strings() {
     for tag in SVG_TAGS {
         intern(tag);
     }
-    // In a movement, most shapes change only their opacity.
+    // Each frame of a movement sets the opacity of all that fades.
     for percent in 0..100 {
         intern(&opacity_text(percent));
     }

@@ -80,6 +80,8 @@ pub struct Drawing {
     /// The language of the texts.
     lang: Lang,
     pub items: Vec<DrawingItem>,
+    /// In the order of their items. Only a [`Movement::grouped_frame`] has any.
+    fading_groups: Vec<movement::FadingGroup>,
     /// The clickable areas. The frames of a movement share them.
     pub controls: Rc<Vec<Control>>,
     /// The Region that is shown from close by, if any.

@@ -4,6 +4,7 @@
 //! animation get the same frames. Items are matched by their keys.
 
 use std::cmp::Ordering;
+use std::ops::Range;
 
 use sim::sorted::{SortedMap, StableSort};
 use view::picture::{Band, Span};
@@ -21,6 +22,9 @@ const POSES_PER_TRACK: usize = 7;
 
 /// A browser gives each track its own layer, and many layers cost more than redrawing each frame.
 const MAX_TRACKS: usize = 96;
+
+/// Fewer neighbors than this fade one by one, because their group would save next to nothing.
+const MIN_GROUP_ITEMS: usize = 3;
 
 /// When the panels split or merge, a text that would rise or sink by more ems than this fades
 /// instead, so that it does not slide through the texts on its way.
@@ -43,6 +47,30 @@ enum Transition {
     Changes(Box<DrawingItem>, DrawingItem),
     Appears(DrawingItem),
     Leaves(DrawingItem),
+}
+
+/// Neighbors among a frame's items that fade as one, so that a browser restyles only their group.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct FadingGroup {
+    pub(super) items: Range<usize>,
+    /// Applies on top of each item's own opacity.
+    pub(super) opacity: f64,
+}
+
+/// The direction in which an item fades while it keeps its place and form.
+#[derive(Clone, Copy, PartialEq)]
+enum Fade {
+    In,
+    Out,
+}
+
+impl Fade {
+    fn opacity(self, progress: f64) -> f64 {
+        match self {
+            Fade::In => progress,
+            Fade::Out => (1.0 - 1.6 * progress).max(0.0),
+        }
+    }
 }
 
 /// The keyframes of an item that only shifts and fades.
@@ -92,14 +120,13 @@ impl Movement {
         let leaving = old_items.into_values().filter(|(_, is_continued)| !is_continued);
         for (item, _) in leaving {
             let exit = exit_animation(item, before, after);
-            transitions.push(Transition::Leaves(DrawingItem { exit, ..item.clone() }));
+            transitions.push(Transition::Leaves(DrawingItem {
+                exit,
+                is_leaving: true,
+                ..item.clone()
+            }));
         }
-        transitions.stable_sort_by_key(|transition| match transition {
-            Transition::Stays(item)
-            | Transition::Changes(_, item)
-            | Transition::Appears(item)
-            | Transition::Leaves(item) => item.depth,
-        });
+        transitions.stable_sort_by_key(|transition| transition.item().depth);
         Movement { transitions, panel_change, after: after.clone() }
     }
 
@@ -128,8 +155,43 @@ impl Movement {
             let progress = self.progress_of(transition, progress.max(0.0));
             transition.draw(&mut items, progress, self.after.em);
         }
+        self.frame_with(items, Vec::new())
+    }
+
+    /// The frame at a `progress` below 1, in which items that only fade do so in groups. In a zoom,
+    /// those are most items. Only [`super::SceneView`] draws the groups.
+    pub fn grouped_frame(&self, progress: f64) -> Drawing {
+        let mut items = Vec::new();
+        let mut groups = Vec::new();
+        // A group has one depth, so that a fading symbol still lets the line behind it show.
+        let fade_alike = |a: &Transition, b: &Transition| {
+            a.fade() == b.fade() && a.item().depth == b.item().depth
+        };
+        for neighbors in self.transitions.chunk_by(fade_alike) {
+            if let Some(fade) = neighbors[0].fade()
+                && neighbors.len() >= MIN_GROUP_ITEMS
+            {
+                let start = items.len();
+                items.extend(neighbors.iter().map(|transition| transition.item().clone()));
+                let opacity = fade.opacity(self.progress_of(&neighbors[0], progress));
+                groups.push(FadingGroup { items: start..items.len(), opacity });
+            } else {
+                for transition in neighbors {
+                    transition.draw(
+                        &mut items,
+                        self.progress_of(transition, progress),
+                        self.after.em,
+                    );
+                }
+            }
+        }
+        self.frame_with(items, groups)
+    }
+
+    fn frame_with(&self, items: Vec<DrawingItem>, fading_groups: Vec<FadingGroup>) -> Drawing {
         Drawing {
             items,
+            fading_groups,
             summary: self.after.summary.clone(),
             controls: self.after.controls.clone(),
             message_paths: self.after.message_paths.clone(),
@@ -173,6 +235,25 @@ fn exit_animation(item: &DrawingItem, before: &Drawing, after: &Drawing) -> Exit
 }
 
 impl Transition {
+    /// The item, in its new state if it changes.
+    fn item(&self) -> &DrawingItem {
+        match self {
+            Transition::Stays(item)
+            | Transition::Changes(_, item)
+            | Transition::Appears(item)
+            | Transition::Leaves(item) => item,
+        }
+    }
+
+    /// The item's fade, if that is all that it does.
+    fn fade(&self) -> Option<Fade> {
+        match (self, self.item().exit) {
+            (Transition::Appears(_), _) => Some(Fade::In),
+            (Transition::Leaves(_), ExitAnimation::Fade | ExitAnimation::Break) => Some(Fade::Out),
+            _ => None,
+        }
+    }
+
     /// The keyframes of each item that this transition draws. Returns `None` if one of the items
     /// does more than shift and fade.
     fn poses_by_item(&self, movement: &Movement) -> Option<Vec<Vec<Pose>>> {
@@ -205,7 +286,8 @@ impl Transition {
             Transition::Stays(item) => items.push(item.clone()),
             Transition::Changes(old, new) => draw_changing(items, old, new, eased, progress),
             Transition::Appears(item) => {
-                items.push(DrawingItem { opacity: item.opacity * progress, ..item.clone() });
+                let opacity = item.opacity * Fade::In.opacity(progress);
+                items.push(DrawingItem { opacity, ..item.clone() });
             }
             Transition::Leaves(item) => draw_leaving(items, item, progress, em),
         }
@@ -329,14 +411,13 @@ fn draw_leaving(items: &mut Vec<DrawingItem>, item: &DrawingItem, progress: f64,
     // reaches 0 early, after 40% of the movement. `late_fade` stays near 1 until almost the end.
     let late_fade = 1.0 - progress.powi(3);
     let (offset, opacity) = match item.exit {
-        ExitAnimation::Fade | ExitAnimation::Break => ((0.0, 0.0), (1.0 - 1.6 * progress).max(0.0)),
+        ExitAnimation::Fade | ExitAnimation::Break => ((0.0, 0.0), Fade::Out.opacity(progress)),
         ExitAnimation::Sink => ((0.0, 0.9 * em * progress), (1.0 - 2.5 * progress).max(0.0)),
         ExitAnimation::Fall => ((2.5 * em * progress, 9.0 * em * progress * progress), late_fade),
         ExitAnimation::StrikeOut => ((0.0, 0.0), late_fade),
     };
     let shape = item.shape.clone().moved(offset);
-    let leaving =
-        DrawingItem { shape, opacity: item.opacity * opacity, is_leaving: true, ..item.clone() };
+    let leaving = DrawingItem { shape, opacity: item.opacity * opacity, ..item.clone() };
 
     // The line that strikes a text out grows from left to right.
     if let (ExitAnimation::StrikeOut, Shape::Text(text)) = (item.exit, &item.shape) {
@@ -440,6 +521,43 @@ impl Shape {
             }
             // Shapes of different kinds have nothing in between.
             _ => self.clone(),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::drawing::item::Depth;
+
+    fn dimmed_replicas(stores: Range<u64>) -> Drawing {
+        let replica = |store: u64| DrawingItem {
+            key: ItemKey { panel_index: 0, part: "replica", ids: (1, store) },
+            shape: Shape::Glyph(Glyph::Circle, (20.0 * store as f64, 0.0), 8.0),
+            paint: Paint::fill(Color::Kv),
+            depth: Depth::Mark,
+            opacity: 0.5,
+            exit: ExitAnimation::Break,
+            is_leaving: false,
+        };
+        Drawing { items: stores.map(replica).collect(), ..Drawing::default() }
+    }
+
+    #[test]
+    fn fading_groups_show_the_same_frame_without_changing_their_items() {
+        // One replica stays, three appear, and four leave.
+        let movement = Movement::between(&dimmed_replicas(0..5), &dimmed_replicas(4..8));
+        for progress in [0.25, 0.5, 0.75] {
+            let Drawing { mut items, fading_groups, .. } = movement.grouped_frame(progress);
+            assert_eq!(items, movement.grouped_frame(0.0).items);
+            assert_eq!(fading_groups.len(), 2);
+
+            for group in fading_groups {
+                for item in &mut items[group.items] {
+                    item.opacity *= group.opacity;
+                }
+            }
+            assert_eq!(items, movement.frame(progress).items);
         }
     }
 }

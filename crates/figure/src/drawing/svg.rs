@@ -42,7 +42,7 @@ impl Component for SceneView {
             <svg class="picture" viewBox={drawing.view_box()}
                 font-size={px(drawing.em)} aria-label={drawing.summary.clone()}
                 role={if *interactive { "group" } else { "img" }}>
-                <g class="p-shapes" aria-hidden="true">{ for keyed_elements(&drawing.items) }</g>
+                <g class="p-shapes" aria-hidden="true">{ for keyed_elements(drawing) }</g>
                 if *interactive {
                     <Controls controls={drawing.controls.clone()} />
                 }
@@ -51,24 +51,54 @@ impl Component for SceneView {
     }
 }
 
-/// The items' elements, each with a unique Yew key, so that adding or removing one does not rebuild
-/// the others.
-fn keyed_elements(items: &[DrawingItem]) -> impl Iterator<Item = Html> {
+/// The elements of a drawing's fading groups and other items. Each has a Yew key, so that adding or
+/// removing one does not rebuild the others.
+fn keyed_elements(drawing: &Drawing) -> Vec<Html> {
     let mut used_keys = SortedSet::new();
-    items.iter().map(move |item| {
-        // Yew needs unique keys, but during an animation several items can have the same one. An
-        // item that is leaving gets its top bit flipped, to differ from the one that replaces it.
-        // Other duplicates, such as the shards of a replica, take the next free number.
-        let mut key = item.key.hash_u32() ^ (u32::from(item.is_leaving) << 31);
-        while !used_keys.insert(key) {
-            key = key.wrapping_add(1);
+    let mut groups = drawing.fading_groups.iter().peekable();
+    let mut elements = Vec::new();
+    let mut index = 0;
+    while let Some(item) = drawing.items.get(index) {
+        let key = unique_key(item, &mut used_keys);
+        if let Some(group) = groups.next_if(|group| group.items.start == index) {
+            elements.push(html! {
+                <g {key} opacity={opacity_attribute(group.opacity)}>
+                    <Shapes items={drawing.items[group.items.clone()].to_vec()} />
+                </g>
+            });
+            index = group.items.end;
+        } else {
+            let mut element = element(item);
+            if let VNode::VTag(tag) = &mut element {
+                Rc::make_mut(tag).key = Some(key.into());
+            }
+            elements.push(element);
+            index += 1;
         }
-        let mut element = element(item);
-        if let VNode::VTag(tag) = &mut element {
-            Rc::make_mut(tag).key = Some(key.into());
-        }
-        element
-    })
+    }
+    elements
+}
+
+/// Yew needs unique keys, but during an animation several items can have the same one. An item that
+/// is leaving gets its top bit flipped, to differ from the one that replaces it. Other duplicates,
+/// such as the shards of a replica, take the next free number.
+fn unique_key(item: &DrawingItem, used_keys: &mut SortedSet<u32>) -> u32 {
+    let mut key = item.key.hash_u32() ^ (u32::from(item.is_leaving) << 31);
+    while !used_keys.insert(key) {
+        key = key.wrapping_add(1);
+    }
+    key
+}
+
+#[derive(PartialEq, Properties)]
+struct ShapesProps {
+    items: Vec<DrawingItem>,
+}
+
+/// The shapes of a fading group. As a component, they are rendered once for the whole movement.
+#[yew::component]
+fn Shapes(props: &ShapesProps) -> Html {
+    props.items.iter().map(element).collect()
 }
 
 #[derive(PartialEq, Properties)]
@@ -127,9 +157,7 @@ pub fn element(item: &DrawingItem) -> Html {
         classes.extend([" s-", color.name(), " ", stroke]);
     }
     let class = Some(classes.into());
-    // The opacity is left out if the item is all but opaque.
-    let opacity =
-        (item.opacity < 0.995).then(|| opacity_text((item.opacity * 100.0) as u32).into());
+    let opacity = opacity_attribute(item.opacity);
     let Shape::Text(text) = &item.shape else {
         let outline = Some(path_data(&item.shape).into());
         return tag("path", &["d", "opacity", "class"], [outline, opacity, class]).into();
@@ -166,6 +194,11 @@ fn tag<const N: usize>(
     let mut tag = VTag::new(name);
     tag.set_attributes(Attributes::Dynamic { keys, values: Box::new(values) });
     tag
+}
+
+/// The attribute is left out if the element is all but opaque.
+fn opacity_attribute(opacity: f64) -> Option<AttrValue> {
+    (opacity < 0.995).then(|| opacity_text((opacity * 100.0) as u32).into())
 }
 
 /// An opacity below 100%, with two decimals.

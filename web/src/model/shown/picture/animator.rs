@@ -67,7 +67,8 @@ impl Animator {
             self.movement = None;
         } else if self.target.needs_movement_to(&drawing) {
             // A movement that is interrupted continues from where it is.
-            let current = self.movement.as_ref().map(ActiveMovement::frame);
+            let current =
+                self.movement.as_ref().map(|movement| movement.path.frame(movement.progress()));
             let path = Movement::between(current.as_ref().unwrap_or(&self.target), &drawing);
             let first_frame = || Rc::new(path.frame(0.0));
             let glide = path.tracks().map(|tracks| (first_frame(), tracks.into()));
@@ -93,14 +94,14 @@ impl Animator {
             Some(ActiveMovement { glide: Some((first, tracks)), .. }) => {
                 (first.clone(), Some(tracks.clone()))
             }
-            Some(movement) => (Rc::new(movement.frame()), None),
+            Some(movement) => (Rc::new(movement.path.grouped_frame(movement.progress())), None),
             None => (self.target.clone(), None),
         }
     }
 }
 
 impl ActiveMovement {
-    fn frame(&self) -> Drawing {
-        self.path.frame(self.age_ms / MOVEMENT_MS)
+    fn progress(&self) -> f64 {
+        self.age_ms / MOVEMENT_MS
     }
 }
