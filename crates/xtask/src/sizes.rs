@@ -30,7 +30,7 @@ pub(crate) fn check_module(workspace: &Workspace) -> Result<()> {
     let record = fs::read_to_string(workspace.root().join(RECORD))
         .with_context(|| format!("cannot read {RECORD}"))?;
     let recorded = record.trim().parse().with_context(|| format!("{RECORD} is not a number"))?;
-    WasmOpt::find(workspace).context("the recorded size is that after wasm-opt")?;
+    WasmOpt::find(workspace).context("this check needs wasm-opt")?;
 
     tools::add_target(workspace, WASM)?;
     let out = workspace.target().join("measured");

@@ -7,15 +7,21 @@ use anyhow::{Context, Result};
 use tests::project;
 use view::Lang;
 
-/// Everything in the lab's module that can contain a key, except the Fluent source `texts`.
+/// Everything in the lab's module that can contain a text's key, except the Fluent source `texts`.
 fn literals_of_lab_module(texts: &str) -> Result<String> {
     let assets = project::root().join("dist/assets");
-    let mut names = fs::read_dir(&assets)?.flatten().map(|entry| entry.file_name());
+    let mut names = fs::read_dir(&assets)
+        .context("the site is not built")?
+        .flatten()
+        .map(|entry| entry.file_name());
     let name = names.find(|name| name.to_string_lossy().starts_with("regionscope_bg."));
     let module = fs::read(assets.join(name.context("the site has no module for the lab")?))?;
 
+    let module = String::from_utf8_lossy(&module);
+    let (before, after) = module.split_once(texts).context("the site has older texts: build it")?;
+
     // Keep only words that could hold a key. Searching all bytes for each key takes minutes.
-    let module = String::from_utf8_lossy(&module).replace(texts, " ");
+    let module = format!("{before} {after}");
     let words = module.split(|c: char| !matches!(c, 'a'..='z' | '0'..='9' | '-'));
     Ok(words.filter(|word| word.len() > 3).collect::<Vec<_>>().join(" "))
 }
@@ -26,7 +32,7 @@ fn keys(source: &str) -> impl Iterator<Item = &str> {
 }
 
 #[test]
-fn the_lab_names_no_text_that_it_leaves_out() -> Result<()> {
+fn the_lab_needs_no_text_of_reports() -> Result<()> {
     let [common, reports] = Lang::En.sources();
     let literals = literals_of_lab_module(common)?;
     assert!(literals.contains("symptom-gone"), "the module's keys cannot be found this way");
