@@ -86,7 +86,8 @@ impl TroubleElsewhere {
 /// The most important reason why other Regions than the enlarged one take no writes.
 fn cause_elsewhere(account: &Account<'_>) -> Option<OutageCause> {
     let view = account.cluster.view;
-    let others =
-        view.matrix.rows.iter().filter(|row| Some(row.region) != account.cluster.open_region);
-    others.filter_map(|row| OutageCause::from_row(row, view)).min()
+    let rows = view.matrix.rows.iter().map(|row| &**row);
+    let others: Vec<_> =
+        rows.filter(|row| Some(row.region) != account.cluster.open_region).collect();
+    FailingRegions::among(&others, view).map(|failing| failing.cause)
 }
