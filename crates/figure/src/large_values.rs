@@ -7,7 +7,7 @@ use yew::{Html, classes, html};
 
 use crate::Story;
 use crate::drawing::value_and_label;
-use crate::moment::SceneFormat;
+use crate::step_view::SceneFormat;
 
 /// The values of the last step that shows two releases, with the words and colors of that step's
 /// picture. Empty if the story is no comparison.

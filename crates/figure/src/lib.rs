@@ -2,7 +2,7 @@
 //! header, layout and controls around it.
 //!
 //! Start at `story.rs`. [`Story::from_scenario`] plays a scenario and records a [`Moment`] (the
-//! state of the clusters, with its texts) after each step. `moment.rs` renders that as HTML,
+//! state of the clusters, with its texts) after each step. `step_view.rs` renders that as HTML,
 //! `slides.rs` as a slide, and both use `drawing` to turn its scene into shapes and SVG.
 //! `procedure` has the commands, waits and answers of a step, and `phases` the lines that say what
 //! is running while it plays.
@@ -17,7 +17,7 @@ mod goals;
 pub mod header;
 mod issue;
 mod large_values;
-pub mod moment;
+pub mod step_view;
 pub mod phases;
 pub mod procedure;
 mod render;

@@ -132,7 +132,7 @@ mod tests {
             let story =
                 Story::from_scenario(&scenario::library::load(id).expect("it is in the library"));
             let moment = titled_moment(&story).expect("it has steps");
-            let drawing = figure::moment::thumbnail(moment, Lang::En);
+            let drawing = figure::step_view::thumbnail(moment, Lang::En);
             let texts = drawing.texts().collect::<Vec<_>>().join(" ");
             assert!(texts.contains(words), "{id}: {texts}");
         }

@@ -6,8 +6,8 @@
 mod escape;
 
 use figure::header::language_folder;
-use figure::moment::SceneFormat;
 use figure::procedure::{Procedure, ProcedureLine, ShownAnswer, answer_rows};
+use figure::step_view::SceneFormat;
 use figure::{Moment, Story, drawing};
 use text::{Lang, text};
 use view::guide::Health;

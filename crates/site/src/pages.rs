@@ -9,7 +9,7 @@ use std::ops::Deref;
 
 use figure::header::{SiteHeader, SiteSection, language_folder};
 use figure::terms::Glossary;
-use figure::{Story, moment};
+use figure::{Story, step_view};
 use futures::executor::block_on;
 use page_template::{COURSE, FRONT, LAB, PLAYGROUND, PLAYGROUND_STORY};
 use scenario::{Scenario, library};
@@ -250,7 +250,7 @@ impl<'a> Pages<'a> {
             for number in 1..=story.last_step_number() {
                 let moment = story.moment_of_step(number).expect("the story has this step");
                 let name = format!("pictures/{id}-{number}.svg");
-                self.add_file(lang, &name, || moment::svg_file(story, moment, lang));
+                self.add_file(lang, &name, || step_view::svg_file(story, moment, lang));
             }
             if is_front {
                 // Relative links differ in the top folder, so the steps are rendered again.
@@ -266,7 +266,7 @@ impl<'a> Pages<'a> {
     fn add_thumbnails(&mut self, story: &Story) {
         let Some(moment) = incidents_page::titled_moment(story) else { return };
         for lang in Lang::ALL {
-            let file = || figure::drawing::svg_file("", "", &moment::thumbnail(moment, lang));
+            let file = || figure::drawing::svg_file("", "", &step_view::thumbnail(moment, lang));
             self.add_file(lang, &format!("pictures/{}-card.svg", story.id), file);
         }
     }

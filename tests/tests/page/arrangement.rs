@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use figure::Story;
 use figure::drawing::{ControlRole, Drawing, Shape};
-use figure::moment::SceneFormat;
+use figure::step_view::SceneFormat;
 use scenario::library;
 use sim::ids::{MINUTE, SECOND};
 use sim::{RegionId, StoreId};

@@ -1,7 +1,7 @@
 //! The bubbles in which the sides of a story say what they have decided.
 
 use figure::drawing::Shape;
-use figure::moment::SceneFormat;
+use figure::step_view::SceneFormat;
 use figure::{Moment, Story, staging};
 use scenario::{ClusterConfig, Run, Scenario, library};
 use sim::decision::Decision;

@@ -2,7 +2,7 @@
 //! live pictures are checked in more windows, and also in Chinese.
 
 use figure::drawing::{Area, ControlRole, Shape};
-use figure::moment::{SceneFormat, thumbnail};
+use figure::step_view::{SceneFormat, thumbnail};
 use figure::{Moment, Story};
 use scenario::library;
 use tests::drawing::{faults, shortened_texts};

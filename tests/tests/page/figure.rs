@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use figure::drawing::{Drawing, Shape};
-use figure::moment::SceneFormat;
+use figure::step_view::SceneFormat;
 use figure::{Moment, ReleasePanel, Story, StoryTask};
 use scenario::story::{SceneSpec, SceneSubject, StatedHealth};
 use scenario::{Run, SavedRun, Scenario, Text, library};

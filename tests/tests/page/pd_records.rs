@@ -2,7 +2,7 @@
 
 use figure::Story;
 use figure::drawing::Drawing;
-use figure::moment::SceneFormat;
+use figure::step_view::SceneFormat;
 use scenario::library;
 use sim::RegionId;
 use sim::ids::SECOND;

@@ -1,6 +1,6 @@
 //! Each form of a runbook shows the lines of its file: every command, wait and answer, in order.
 
-use figure::{Story, moment, slides};
+use figure::{Story, slides, step_view};
 use scenario::story::StoryLayout;
 use scenario::{Run, SavedRun, Scenario, revision};
 use view::Lang;
@@ -100,7 +100,7 @@ fn slides_and_svg_files_show_the_lines_of_the_file() {
     assert_shows_the_file("slides", &slides.iter().map(|parts| parts.concat()).collect::<Vec<_>>());
 
     let files: Vec<_> =
-        moments().map(|moment| moment::svg_file(&story, moment, Lang::En)).collect();
+        moments().map(|moment| step_view::svg_file(&story, moment, Lang::En)).collect();
     assert_shows_the_file("SVG", &files);
 
     let frames = slides::animation_frames(&story, Lang::En);
@@ -111,7 +111,7 @@ fn slides_and_svg_files_show_the_lines_of_the_file() {
 #[test]
 fn all_cards_have_the_names_of_their_hosts_if_the_commands_use_one() {
     let story = story();
-    let drawing = story.moments[1].drawing(moment::SceneFormat::Wide.size(), Lang::En);
+    let drawing = story.moments[1].drawing(step_view::SceneFormat::Wide.size(), Lang::En);
     let texts: Vec<&str> = drawing.texts().collect();
     // A narrow card has the end of its host, which is the store's ID, on a second line.
     let names = texts.join("");
@@ -125,7 +125,7 @@ fn all_cards_have_the_names_of_their_hosts_if_the_commands_use_one() {
 fn a_narrow_card_keeps_its_id_below_a_host_that_ends_in_another_number() {
     let story = story();
     let moment = &story.moments[1];
-    let size = moment::SceneFormat::Narrow.size_in_story(&story, Lang::En);
+    let size = step_view::SceneFormat::Narrow.size_in_story(&story, Lang::En);
 
     let drawing = moment.drawing(size, Lang::En);
     let texts: Vec<&str> = drawing.texts().collect();
@@ -167,7 +167,7 @@ fn a_talk_shows_the_commands_without_the_waits() {
     let talk = Story::from_scenario(&talk());
     for (moment, expected) in talk.moments.iter().zip(expected_steps()) {
         let slides = slides::slides(&talk, moment, Lang::En).concat();
-        for markup in [slides, moment::svg_file(&talk, moment, Lang::En)] {
+        for markup in [slides, step_view::svg_file(&talk, moment, Lang::En)] {
             let text = plain_text(&markup);
             for line in &expected {
                 let is_shown = text.contains(&line.replace(' ', ""));

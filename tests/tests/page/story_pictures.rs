@@ -1,7 +1,7 @@
 //! The stories keep their drawing, and it shows what their texts name.
 
 use figure::drawing::Color;
-use figure::moment::SceneFormat;
+use figure::step_view::SceneFormat;
 use figure::{Moment, Story};
 use scenario::{Scenario, Step, library};
 use view::Lang;

@@ -2,7 +2,7 @@
 //! one has succeeded.
 
 use figure::Story;
-use figure::moment::SceneFormat;
+use figure::step_view::SceneFormat;
 use scenario::Scenario;
 use sim::health::{Code, Severity};
 use view::Lang;

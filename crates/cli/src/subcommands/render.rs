@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result, ensure};
 use clap::{Args, ValueEnum};
 use figure::drawing::{export, export_slide};
-use figure::{Story, moment, slides};
+use figure::{Story, slides, step_view};
 use scenario::{Releases, SavedRun};
 use sim::{Millis, Release};
 use view::export::itf::itf;
@@ -174,7 +174,7 @@ fn render_story(saved: SavedRun, options: &Options) -> Result<ExitReason> {
     let moment = story.moment_of_step(number);
     let moment = moment.with_context(|| format!("the steps are 1 to {step_count}"))?;
     if options.format == Format::Svg {
-        write_output(moment::svg_file(&story, moment, lang).as_bytes(), out, options.force)?;
+        write_output(step_view::svg_file(&story, moment, lang).as_bytes(), out, options.force)?;
     } else {
         let slides = slides::slides(&story, moment, lang);
         let painter = Painter::new(lang)?;

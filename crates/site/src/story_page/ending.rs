@@ -5,7 +5,7 @@ use std::rc::Rc;
 use figure::drawing::SceneView;
 use figure::story::StoryTask;
 use figure::terms::with_code;
-use figure::{Story, TriedCure, moment};
+use figure::{Story, TriedCure, step_view};
 use scenario::story::{IncidentCause, StatedHealth};
 use sim::ids::{MINUTE, SECOND};
 use text::{Lang, text};
@@ -43,7 +43,7 @@ fn causes(story: &Story, place: PageContext<'_>) -> Html {
         html! {
             <li>
                 if let Some(pictured) = pictured {
-                    <SceneView drawing={Rc::new(moment::thumbnail(pictured, lang))} />
+                    <SceneView drawing={Rc::new(step_view::thumbnail(pictured, lang))} />
                 }
                 <p>{ glossary.link_sentence(cause.text.get(lang)) }</p>
                 <a href={format!("#step-{step}")}>{ lang.text("site-show-moment") }</a>
@@ -65,10 +65,10 @@ fn exercise(task: &StoryTask, place: PageContext<'_>) -> Html {
     html! {
         <section class="exercise" id="exercise">
             <h2>{ lang.text("site-exercise") }</h2>
-            { moment::moment_section(
+            { step_view::moment_section(
                 &task.start,
                 "goal",
-                moment::SceneFormat::size,
+                step_view::SceneFormat::size,
                 None,
                 false,
                 &place.glossary(),

@@ -4,10 +4,10 @@
 //! each step.
 
 use explore::Comparison;
-use figure::moment::SceneFormat;
+use figure::step_view::SceneFormat;
 use figure::story::Moment;
 use figure::terms::with_code;
-use figure::{FrameHeights, Story, moment};
+use figure::{FrameHeights, Story, step_view};
 use scenario::{SavedRun, Text};
 use text::{Lang, text};
 use yew::{Html, classes, html};
@@ -27,7 +27,7 @@ pub(crate) fn render_moments(story: &Story, place: PageContext<'_>) -> Vec<Html>
         story.moments.iter().any(|moment| !story.lines_below_scene(moment, lang).is_empty());
     let render = |(moment, step): (&Moment, usize)| {
         let lines = story.lines_below_scene(moment, lang);
-        render_html(moment::moment_section(
+        render_html(step_view::moment_section(
             moment,
             &format!("step-{step}"),
             |format| format.size_in_story(story, lang),
@@ -100,7 +100,7 @@ pub(super) fn steps(
             // The first step has no step before it whose picture could stay until it plays.
             if let Some(start) = &story.start {
                 <template>
-                    { moment::scenes(start, scene_size, false, lang) }
+                    { step_view::scenes(start, scene_size, false, lang) }
                 </template>
             }
             if !story.is_comparison() {
