@@ -6,19 +6,19 @@ use std::rc::Rc;
 use text::Lang;
 use view::picture::{Arrangement, Size};
 
-use crate::Moment;
+use crate::PlayedStep;
 
 /// A step of a story, as the step after it needs it.
 pub(crate) struct EarlierStep {
-    moment: Moment,
+    step: PlayedStep,
     /// Its arrangement for each size that was asked for. Without this cache, each picture of a
     /// story would lay out all the steps before it again.
     arrangements: RefCell<Vec<(Size, Rc<Arrangement>)>>,
 }
 
 impl EarlierStep {
-    pub(crate) fn new(moment: Moment) -> EarlierStep {
-        EarlierStep { moment, arrangements: RefCell::default() }
+    pub(crate) fn new(step: PlayedStep) -> EarlierStep {
+        EarlierStep { step, arrangements: RefCell::default() }
     }
 
     pub(crate) fn arrangement(&self, size: Size) -> Option<Rc<Arrangement>> {
@@ -27,7 +27,7 @@ impl EarlierStep {
             return Some(known.clone());
         }
         // The arrangement is the same in every language.
-        let arrangement = self.moment.picture(size, Lang::En).arrangement?;
+        let arrangement = self.step.picture(size, Lang::En).arrangement?;
         arrangements.push((size, arrangement.clone()));
         Some(arrangement)
     }

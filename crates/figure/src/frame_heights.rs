@@ -8,7 +8,7 @@ use text::Lang;
 use crate::drawing::wrap;
 use crate::procedure::rows::{answer_rows, wrap_line};
 use crate::procedure::{ProcedureLine, ShownAnswer};
-use crate::{Moment, Story};
+use crate::{PlayedStep, Story};
 
 /// The controls and the label above a step, the margins of its sentence and its procedure, and its
 /// padding.
@@ -69,23 +69,23 @@ impl RunbookLayout {
             // Every step keeps the room of the longest heading, so that the scene stays in place.
             let mut heading = 0;
             let mut procedure = MIN_PROCEDURE;
-            for moment in &story.moments {
-                heading = heading.max(self.heading_height(moment, lang));
-                procedure = procedure.max(self.procedure_height(moment, lang));
+            for step in &story.steps {
+                heading = heading.max(self.heading_height(step, lang));
+                procedure = procedure.max(self.procedure_height(step, lang));
             }
             highest = highest.max(AROUND_STEP + self.fixed_height + heading + procedure);
         }
         highest.next_multiple_of(10)
     }
 
-    fn heading_height(&self, moment: &Moment, lang: Lang) -> usize {
-        let title = 25 * self.row_count(moment.title.get(lang), 21.0, 0.0);
-        let sentence = 20 * self.row_count(&moment.sentence(lang), 15.0, 0.0);
+    fn heading_height(&self, step: &PlayedStep, lang: Lang) -> usize {
+        let title = 25 * self.row_count(step.title.get(lang), 21.0, 0.0);
+        let sentence = 20 * self.row_count(&step.sentence(lang), 15.0, 0.0);
         title + sentence
     }
 
-    fn procedure_height(&self, moment: &Moment, lang: Lang) -> usize {
-        let lines = moment.procedure.lines(lang).iter();
+    fn procedure_height(&self, step: &PlayedStep, lang: Lang) -> usize {
+        let lines = step.procedure.lines(lang).iter();
         lines.map(|line| self.line_height(line, lang) + LINE_GAP).sum()
     }
 

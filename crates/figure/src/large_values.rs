@@ -12,7 +12,7 @@ use crate::step_view::SceneFormat;
 /// The values of the last step that shows two releases, with the words and colors of that step's
 /// picture. Empty if the story is no comparison.
 pub fn large_values(story: &Story, lang: Lang) -> Html {
-    let Some(contrast) = story.moments.iter().rfind(|moment| moment.panels.len() > 1) else {
+    let Some(contrast) = story.steps.iter().rfind(|step| step.panels.len() > 1) else {
         return Html::default();
     };
     let picture = contrast.picture(SceneFormat::Wide.size(), lang);

@@ -1,7 +1,7 @@
 //! The HTML that the static pages and the live page share: the drawing of a scene, and the
 //! header, layout and controls around it.
 //!
-//! Start at `story.rs`. [`Story::from_scenario`] plays a scenario and records a [`Moment`] (the
+//! Start at `story.rs`. [`Story::from_scenario`] plays a scenario and records a [`PlayedStep`] (the
 //! state of the clusters, with its texts) after each step. `step_view.rs` renders that as HTML,
 //! `slides.rs` as a slide, and both use `drawing` to turn its scene into shapes and SVG.
 //! `procedure` has the commands, waits and answers of a step, and `phases` the lines that say what
@@ -33,4 +33,4 @@ pub use issue::issue_link;
 pub use large_values::large_values;
 pub use render::render;
 pub use staging::{release_label, release_label_in};
-pub use story::{Moment, ReleasePanel, Story, StoryTask, TriedCure};
+pub use story::{PlayedStep, ReleasePanel, Story, StoryTask, TriedCure};

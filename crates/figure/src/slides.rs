@@ -11,7 +11,7 @@ use crate::drawing::{
     Drawing, MOVEMENT_MS, Movement, ROW_WIDTH, slide_file_with_rows, slide_scene_size,
 };
 use crate::procedure::rows::{RowKind, TextRow, line_rows};
-use crate::story::Moment;
+use crate::story::PlayedStep;
 
 /// The time between two frames of a movement, in milliseconds. GIF needs a multiple of 10.
 const FRAME_MS: u32 = 50;
@@ -42,9 +42,9 @@ pub struct SlideFrame {
 
 /// The slides of one step: its title, its sentence, its scene and the lines below that.
 /// There is more than one if the procedure does not fit.
-pub fn slides(story: &Story, moment: &Moment, lang: Lang) -> Vec<String> {
-    let step = StepSlides::new(story, moment, lang);
-    (0..step.parts.len()).map(|part| step.file(part, &step.drawing)).collect()
+pub fn slides(story: &Story, step: &PlayedStep, lang: Lang) -> Vec<String> {
+    let slides = StepSlides::new(story, step, lang);
+    (0..slides.parts.len()).map(|part| slides.file(part, &slides.drawing)).collect()
 }
 
 /// The content of a step's slides.
@@ -58,13 +58,13 @@ struct StepSlides<'a> {
 }
 
 impl<'a> StepSlides<'a> {
-    fn new(story: &Story, moment: &'a Moment, lang: Lang) -> StepSlides<'a> {
+    fn new(story: &Story, step: &'a PlayedStep, lang: Lang) -> StepSlides<'a> {
         let reserved_rows = reserved_rows(story, lang);
         StepSlides {
-            title: moment.title.get(lang),
-            sentence: moment.sentence(lang),
-            drawing: moment.drawing(slide_scene_size(reserved_rows), lang),
-            parts: split_into_parts(&rows_by_line(story, moment, lang), reserved_rows),
+            title: step.title.get(lang),
+            sentence: step.sentence(lang),
+            drawing: step.drawing(slide_scene_size(reserved_rows), lang),
+            parts: split_into_parts(&rows_by_line(story, step, lang), reserved_rows),
             reserved_rows,
         }
     }
@@ -80,8 +80,8 @@ impl<'a> StepSlides<'a> {
 }
 
 /// The rows of each line below a step's scene.
-pub(crate) fn rows_by_line(story: &Story, moment: &Moment, lang: Lang) -> Vec<Vec<TextRow>> {
-    let lines = story.lines_below_scene(moment, lang);
+pub(crate) fn rows_by_line(story: &Story, step: &PlayedStep, lang: Lang) -> Vec<Vec<TextRow>> {
+    let lines = story.lines_below_scene(step, lang);
     lines.iter().map(|line| line_rows(line, ROW_WIDTH, lang)).collect()
 }
 
@@ -89,8 +89,8 @@ pub(crate) fn rows_by_line(story: &Story, moment: &Moment, lang: Lang) -> Vec<Ve
 /// scene keeps its size.
 fn reserved_rows(story: &Story, lang: Lang) -> usize {
     let mut reserved = 0;
-    for moment in &story.moments {
-        let lines = rows_by_line(story, moment, lang);
+    for step in &story.steps {
+        let lines = rows_by_line(story, step, lang);
         reserved = reserved.max(lines.concat().len().min(MAX_ROWS));
         // A command stays on one slide, but its answer may continue on the next.
         for rows in &lines {
@@ -121,29 +121,29 @@ fn split_into_parts(lines: &[Vec<TextRow>], max_rows: usize) -> Vec<Vec<TextRow>
 pub fn animation_frames(story: &Story, lang: Lang) -> Vec<SlideFrame> {
     let mut frames = Vec::new();
     let mut previous_drawing: Option<Drawing> = None;
-    for moment in &story.moments {
-        let step = StepSlides::new(story, moment, lang);
+    for step in &story.steps {
+        let slides = StepSlides::new(story, step, lang);
 
         // The frames of the movement from the previous step, if anything moves.
         if let Some(previous) = &previous_drawing
-            && previous.needs_movement_to(&step.drawing)
+            && previous.needs_movement_to(&slides.drawing)
         {
-            let movement = Movement::between(previous, &step.drawing);
+            let movement = Movement::between(previous, &slides.drawing);
             for elapsed_ms in (FRAME_MS..MOVEMENT_MS as u32).step_by(FRAME_MS as usize) {
-                let svg = step.file(0, &movement.frame(f64::from(elapsed_ms) / MOVEMENT_MS));
+                let svg = slides.file(0, &movement.frame(f64::from(elapsed_ms) / MOVEMENT_MS));
                 frames.push(SlideFrame { svg, duration_ms: FRAME_MS, is_still: false });
             }
         }
 
         // A still frame for each slide, which is shown longer if it has more text.
-        for (part, rows) in step.parts.iter().enumerate() {
+        for (part, rows) in slides.parts.iter().enumerate() {
             let row_bytes: usize = rows.iter().map(|row| row.text.len()).sum();
-            let text_bytes = (step.title.len() + step.sentence.len() + row_bytes) as u32;
+            let text_bytes = (slides.title.len() + slides.sentence.len() + row_bytes) as u32;
             let duration_ms = (MIN_STILL_MS + READING_MS_PER_BYTE * text_bytes).min(MAX_STILL_MS);
-            let svg = step.file(part, &step.drawing);
+            let svg = slides.file(part, &slides.drawing);
             frames.push(SlideFrame { svg, duration_ms, is_still: true });
         }
-        previous_drawing = Some(step.drawing);
+        previous_drawing = Some(slides.drawing);
     }
     frames
 }

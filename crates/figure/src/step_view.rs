@@ -9,7 +9,7 @@ use yew::{Html, classes, html};
 
 use crate::drawing::{self, Drawing, SceneView};
 use crate::slides::rows_by_line;
-use crate::story::{Moment, Story};
+use crate::story::{PlayedStep, Story};
 use crate::terms::{Glossary, with_code};
 
 /// The size that a static scene is laid out for. A page contains the scene in every format, and its
@@ -62,11 +62,11 @@ impl SceneFormat {
             SceneFormat::Medium if story.is_talk() => MAX_MEDIUM_LINES_HEIGHT,
             SceneFormat::Medium | SceneFormat::Low => 0,
         };
-        let lines_height = |moment: &Moment| -> usize {
-            let lines = rows_by_line(story, moment, lang);
+        let lines_height = |step: &PlayedStep| -> usize {
+            let lines = rows_by_line(story, step, lang);
             lines.iter().map(|rows| rows.len() * ROW_HEIGHT + LINE_SPACING).sum()
         };
-        let lines_height = story.moments.iter().map(lines_height).max().unwrap_or(0);
+        let lines_height = story.steps.iter().map(lines_height).max().unwrap_or(0);
         let size = self.size();
         Size { height: size.height - lines_height.min(max_lines_height) as u32, ..size }
     }
@@ -83,8 +83,8 @@ impl SceneFormat {
 
 /// Renders a step as a section with the element ID `id`, and with `procedure` below the scene.
 /// If the scene is `interactive`, its parts are buttons and switches.
-pub fn moment_section(
-    moment: &Moment,
+pub fn step_section(
+    step: &PlayedStep,
     id: &str,
     scene_size: impl Fn(SceneFormat) -> Size,
     procedure: Option<Html>,
@@ -95,9 +95,9 @@ pub fn moment_section(
     let lang = glossary.lang;
     html! {
         <section class="moment" id={id.to_owned()} aria-labelledby={title_id.clone()}>
-            <h2 id={title_id}>{ with_code(moment.title.get(lang)) }</h2>
-            <p class="say">{ glossary.link_text_with_code(&moment.sentence(lang)) }</p>
-            { scenes(moment, scene_size, interactive, lang) }
+            <h2 id={title_id}>{ with_code(step.title.get(lang)) }</h2>
+            <p class="say">{ glossary.link_text_with_code(&step.sentence(lang)) }</p>
+            { scenes(step, scene_size, interactive, lang) }
             { procedure.unwrap_or_default() }
         </section>
     }
@@ -105,7 +105,7 @@ pub fn moment_section(
 
 /// Renders a step's scene in every format. The style sheet shows the one that fits.
 pub fn scenes(
-    moment: &Moment,
+    step: &PlayedStep,
     scene_size: impl Fn(SceneFormat) -> Size,
     interactive: bool,
     lang: Lang,
@@ -113,7 +113,7 @@ pub fn scenes(
     let scene = |format: SceneFormat| {
         let size = scene_size(format);
         let Size { width, height, font } = size;
-        let picture = moment.picture(size, lang);
+        let picture = step.picture(size, lang);
         let drawing = Rc::new(Drawing::with_still_messages(&picture, lang));
         html! {
             <div class={classes!("scene", format.class())}
@@ -127,19 +127,19 @@ pub fn scenes(
 }
 
 /// Draws the first panel of a step without its heading, as small as its text allows.
-pub fn thumbnail(moment: &Moment, lang: Lang) -> Drawing {
-    let first = Moment {
-        panels: moment.panels[..1].to_vec(),
+pub fn thumbnail(step: &PlayedStep, lang: Lang) -> Drawing {
+    let first = PlayedStep {
+        panels: step.panels[..1].to_vec(),
         is_shared: true,
         earlier: None,
-        ..moment.clone()
+        ..step.clone()
     };
     first.drawing(Size::new(350, 240), lang)
 }
 
 /// A step as a standalone SVG file in the wide format, with all lines below its scene.
-pub fn svg_file(story: &Story, moment: &Moment, lang: Lang) -> String {
-    let drawing = moment.drawing(SceneFormat::Wide.size(), lang);
-    let rows = rows_by_line(story, moment, lang).concat();
-    drawing::svg_file_with_rows(moment.title.get(lang), &moment.sentence(lang), &drawing, &rows)
+pub fn svg_file(story: &Story, step: &PlayedStep, lang: Lang) -> String {
+    let drawing = step.drawing(SceneFormat::Wide.size(), lang);
+    let rows = rows_by_line(story, step, lang).concat();
+    drawing::svg_file_with_rows(step.title.get(lang), &step.sentence(lang), &drawing, &rows)
 }

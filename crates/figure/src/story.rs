@@ -44,9 +44,9 @@ pub struct Story {
     /// The number of setup steps, which are played first and are not published.
     pub setup_step_count: usize,
     /// The state from which the first published step is played, in that step's scene.
-    pub start: Option<Moment>,
+    pub start: Option<PlayedStep>,
     /// The state after each published step.
-    pub moments: Vec<Moment>,
+    pub steps: Vec<PlayedStep>,
     /// For the end of each step, the query or fragment that opens it in the lab.
     pub addresses: Vec<String>,
     /// The same for the state before the first published step, from which that step is played.
@@ -65,14 +65,14 @@ pub struct StoryTask {
     /// Whether the exercise begins before the story ends, while the failure can still be prevented.
     pub is_early: bool,
     /// The state at the start of the exercise, with the replicas to fix highlighted.
-    pub start: Moment,
+    pub start: PlayedStep,
     /// The query or fragment that opens the exercise in the lab.
     pub address: String,
 }
 
-/// The clusters at the moment at which a step ends, with the step's texts.
+/// The clusters at the end of a step, with the step's texts.
 #[derive(Clone)]
-pub struct Moment {
+pub struct PlayedStep {
     pub at: Millis,
     /// The headline: the title of the step, or else of the scenario.
     pub title: Text,
@@ -145,28 +145,26 @@ impl Story {
     }
 
     fn play(scenario: &Scenario, jq: Option<JqFilter>) -> Story {
-        let (mut moments, mut addresses) = play_steps(scenario, jq);
+        let (mut steps, mut addresses) = play_steps(scenario, jq);
         let setup_step_count = scenario.setup_steps().len();
-        moments.drain(..setup_step_count);
+        steps.drain(..setup_step_count);
         addresses.drain(..setup_step_count);
         let start_address = addresses.remove(0);
 
-        clear_redundant_causes(&mut moments);
+        clear_redundant_causes(&mut steps);
         // Only a talk has the answers of both releases. Those of the first alone would mislead.
-        if scenario.layout != StoryLayout::Talk
-            && moments.iter().any(|moment| moment.panels.len() > 1)
-        {
-            for moment in &mut moments {
-                moment.procedure.remove_answers();
+        if scenario.layout != StoryLayout::Talk && steps.iter().any(|step| step.panels.len() > 1) {
+            for step in &mut steps {
+                step.procedure.remove_answers();
             }
         }
 
-        for index in 1..moments.len() {
-            moments[index].earlier = Some(Rc::new(EarlierStep::new(moments[index - 1].clone())));
+        for index in 1..steps.len() {
+            steps[index].earlier = Some(Rc::new(EarlierStep::new(steps[index - 1].clone())));
         }
 
         // The optional steps are the cures.
-        let cure_steps = (0..scenario.steps.len()).filter(|step| scenario.steps[*step].optional);
+        let cure_steps = (0..scenario.steps.len()).filter(|index| scenario.steps[*index].optional);
         Story {
             scenario: scenario.clone(),
             id: scenario.id.clone(),
@@ -176,13 +174,13 @@ impl Story {
             causes: scenario.causes.clone(),
             task: scenario.exercise.as_ref().map(|exercise| StoryTask::new(scenario, exercise)),
             cures: cure_steps
-                .map(|step| TriedCure::from_step(scenario, step, moments.last()))
+                .map(|index| TriedCure::from_step(scenario, index, steps.last()))
                 .collect(),
             setup_step_count,
-            start: moments.first().map(|first| first.at_story_start(scenario)),
+            start: steps.first().map(|first| first.at_story_start(scenario)),
             addresses,
             start_address,
-            moments,
+            steps,
         }
     }
 
@@ -193,7 +191,7 @@ impl Story {
     }
 
     pub fn last_step_number(&self) -> usize {
-        self.setup_step_count + self.moments.len()
+        self.setup_step_count + self.steps.len()
     }
 
     /// The step that an address with `number` opens: for a setup step, the first published one.
@@ -201,10 +199,10 @@ impl Story {
         number.max(self.setup_step_count + 1)
     }
 
-    /// The moment that an address with this step number opens, if the story has such a step.
-    pub fn moment_of_step(&self, number: usize) -> Option<&Moment> {
+    /// The step that an address with this number opens, if the story has such a step.
+    pub fn step_with_number(&self, number: usize) -> Option<&PlayedStep> {
         let index = number.checked_sub(1)?;
-        self.moments.get(index.saturating_sub(self.setup_step_count))
+        self.steps.get(index.saturating_sub(self.setup_step_count))
     }
 
     /// The real commands of the setup steps, which readers are not shown.
@@ -228,13 +226,13 @@ impl Story {
 
     /// Whether any step has a command for a real cluster.
     pub fn has_commands(&self) -> bool {
-        self.moments.iter().any(|moment| moment.procedure.has_commands())
+        self.steps.iter().any(|step| step.procedure.has_commands())
     }
 
     /// The lines that pages and slides show below a step's scene: a runbook's whole procedure,
     /// or a talk's commands.
-    pub fn lines_below_scene(&self, moment: &Moment, lang: Lang) -> Vec<ProcedureLine> {
-        let lines = moment.procedure.lines(lang);
+    pub fn lines_below_scene(&self, step: &PlayedStep, lang: Lang) -> Vec<ProcedureLine> {
+        let lines = step.procedure.lines(lang);
         if self.is_talk() {
             lines.iter().filter(|line| line.is_typed()).cloned().collect()
         } else if self.is_runbook() {
@@ -246,46 +244,46 @@ impl Story {
 
     /// Whether the story shows two releases side by side at some step.
     pub fn is_comparison(&self) -> bool {
-        self.moments.iter().any(|moment| moment.panels.len() > 1)
+        self.steps.iter().any(|step| step.panels.len() > 1)
     }
 }
 
-/// Plays a scenario's steps, except the optional ones, in each of its releases. Returns the moment
-/// after each step, and the addresses that open the run's start and each moment in the lab.
-fn play_steps(scenario: &Scenario, jq: Option<JqFilter>) -> (Vec<Moment>, Vec<String>) {
+/// Plays a scenario's steps, except the optional ones, in each of its releases. Returns the played
+/// steps, and the addresses that open the run's start and the end of each step in the lab.
+fn play_steps(scenario: &Scenario, jq: Option<JqFilter>) -> (Vec<PlayedStep>, Vec<String>) {
     let mut run = new_run(scenario, &scenario.releases);
     let answers = RecordedAnswers::attach(&mut run, jq);
     // A story has at most two releases. Each needs its own projector, which makes its views.
     let mut projectors = [Projector::default(), Projector::default()];
-    let mut moments = Vec::new();
+    let mut steps = Vec::new();
     let mut addresses = vec![lab_address(scenario, run.record())];
     while let Some(step_index) = run.start_next_step() {
         run.finish_script();
         let clusters = run.clusters().iter().zip(&mut projectors);
         let views: Vec<ClusterView> =
             clusters.map(|(simulated, projector)| projector.project(&simulated.cluster)).collect();
-        moments.push(Moment::after_step(&run, &scenario.steps[step_index], &views, &answers));
+        steps.push(PlayedStep::after_step(&run, &scenario.steps[step_index], &views, &answers));
         // The record has no later step yet, so the lab continues from exactly this moment.
         addresses.push(lab_address(scenario, run.record()));
     }
 
     // The last step also has to meet the scenario's `expect` lines.
-    if let Some(last) = moments.last_mut() {
+    if let Some(last) = steps.last_mut() {
         let expectations = (0..run.clusters().len()).filter_map(|index| run.expectation(index));
         let are_all_met = expectations.flat_map(|(_, results)| results).all(|is_met| is_met);
         last.is_as_expected = Some(last.is_as_expected.unwrap_or(true) && are_all_met);
     }
-    (moments, addresses)
+    (steps, addresses)
 }
 
-impl Moment {
-    /// The moment at the end of `step`. `views` has the state of each of the run's clusters.
+impl PlayedStep {
+    /// Records the end of `step`. `views` has the state of each of the run's clusters.
     fn after_step(
         run: &Run,
         step: &Step,
         views: &[ClusterView],
         answers: &RecordedAnswers,
-    ) -> Moment {
+    ) -> PlayedStep {
         let views: Vec<&ClusterView> = views.iter().collect();
         let releases: Vec<Option<Release>> =
             run.clusters().iter().map(|simulated| simulated.release).collect();
@@ -313,7 +311,7 @@ impl Moment {
         }
 
         let title = if step.has_title() { &step.title } else { &run.scenario().title };
-        Moment {
+        PlayedStep {
             at: run.now(),
             title: title.clone(),
             explanation: step.text.clone(),
@@ -327,7 +325,7 @@ impl Moment {
     }
 
     /// The scene and the panels of the story's first step, before it has begun.
-    fn at_story_start(&self, scenario: &Scenario) -> Moment {
+    fn at_story_start(&self, scenario: &Scenario) -> PlayedStep {
         let mut run = new_run(scenario, &scenario.releases);
         for _ in scenario.setup_steps() {
             run.start_next_step();
@@ -341,7 +339,7 @@ impl Moment {
             ReleasePanel::new(&run, index, &view, None, &scene)
         };
         let panels = self.panels.iter().map(panel).collect();
-        Moment { at: run.now(), scene, panels, ..self.clone() }
+        PlayedStep { at: run.now(), scene, panels, ..self.clone() }
     }
 
     /// The clusters that have a panel.
@@ -559,7 +557,7 @@ impl TriedCure {
     fn from_step(
         scenario: &Scenario,
         step_index: usize,
-        last_moment: Option<&Moment>,
+        last_step: Option<&PlayedStep>,
     ) -> TriedCure {
         let faulty = scenario.releases[0];
         let mut run = new_run(scenario, &[faulty]);
@@ -581,7 +579,7 @@ impl TriedCure {
 
         // Record the state after the cure. The run has one cluster, with the index 0.
         let step = &scenario.steps[step_index];
-        let last_spec = last_moment.and_then(|moment| moment.panels[0].scene_spec.as_ref());
+        let last_spec = last_step.and_then(|last| last.panels[0].scene_spec.as_ref());
         let spec = step.scenes.first().or(last_spec);
         let view = Projector::default().project(&run.clusters()[0].cluster);
         let panel = ReleasePanel::new(&run, 0, &view, spec, &Scene::default());
@@ -611,7 +609,7 @@ impl StoryTask {
         let goals: Vec<_> = exercise.goals.iter().map(|goal| &goal.condition).collect();
         panel.replicas_to_fix = panel.replicas.replicas_to_fix(&goals);
 
-        let start = Moment {
+        let start = PlayedStep {
             at: run.now(),
             title: exercise.title.clone(),
             explanation: Text::default(),
@@ -644,9 +642,9 @@ fn lab_address(scenario: &Scenario, record: &RunRecord) -> String {
 
 /// Clears the chains of causes that an earlier panel already has, and those that are too short to
 /// add anything to the picture.
-fn clear_redundant_causes(moments: &mut [Moment]) {
+fn clear_redundant_causes(steps: &mut [PlayedStep]) {
     let mut seen_chains: Vec<Vec<Text>> = Vec::new();
-    for panel in moments.iter_mut().flat_map(|moment| &mut moment.panels) {
+    for panel in steps.iter_mut().flat_map(|step| &mut step.panels) {
         if panel.cause_chain.len() < MIN_CAUSES || seen_chains.contains(&panel.cause_chain) {
             panel.cause_chain.clear();
         } else {

@@ -30,9 +30,9 @@ pub(crate) fn action_names() -> String {
 /// step, the language and the release.
 pub(crate) fn section(story: &Story, place: PageContext<'_>) -> Html {
     let lang = place.lang;
-    let numbered_moments = story.moments.iter().zip(story.step_numbers());
-    let steps = numbered_moments.enumerate().map(|(index, (moment, number))| {
-        (number.to_string(), format!("{}. {}", index + 1, moment.title.get(lang)))
+    let numbered_steps = story.steps.iter().zip(story.step_numbers());
+    let steps = numbered_steps.enumerate().map(|(index, (step, number))| {
+        (number.to_string(), format!("{}. {}", index + 1, step.title.get(lang)))
     });
     let languages = [lang, other_language(lang)];
     let languages = languages

@@ -1,6 +1,6 @@
 //! The page that lists the incidents, grouped by subject below the one to start with.
 
-use figure::{Moment, Story};
+use figure::{PlayedStep, Story};
 use page_template::PLAYGROUND_STORY;
 use scenario::Scenario;
 use yew::{Html, html};
@@ -22,13 +22,13 @@ const GROUPS: [(&str, &[&str]); 4] = [
 const TITLED_STEPS: [(&str, usize); 3] =
     [("tikv-18197", 2), ("cache-masks-the-change", 1), ("live-store-tombstone", 2)];
 
-/// The moment that a story's title describes, for its thumbnail: usually an incident's
+/// The step that a story's title describes, for its thumbnail: usually an incident's
 /// last step, or the step of the first cause in an act of the tour.
-pub(crate) fn titled_moment(story: &Story) -> Option<&Moment> {
+pub(crate) fn titled_step(story: &Story) -> Option<&PlayedStep> {
     match TITLED_STEPS.iter().find(|(id, _)| *id == story.id) {
-        Some((_, step)) => story.moments.get(*step),
-        None if story.scenario.is_tour() => story.moments.get(story.causes.first()?.step),
-        None => story.moments.last(),
+        Some((_, step)) => story.steps.get(*step),
+        None if story.scenario.is_tour() => story.steps.get(story.causes.first()?.step),
+        None => story.steps.last(),
     }
 }
 
@@ -131,8 +131,8 @@ mod tests {
         ] {
             let story =
                 Story::from_scenario(&scenario::library::load(id).expect("it is in the library"));
-            let moment = titled_moment(&story).expect("it has steps");
-            let drawing = figure::step_view::thumbnail(moment, Lang::En);
+            let step = titled_step(&story).expect("it has steps");
+            let drawing = figure::step_view::thumbnail(step, Lang::En);
             let texts = drawing.texts().collect::<Vec<_>>().join(" ");
             assert!(texts.contains(words), "{id}: {texts}");
         }

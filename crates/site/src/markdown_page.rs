@@ -8,7 +8,7 @@ mod escape;
 use figure::header::language_folder;
 use figure::procedure::{Procedure, ProcedureLine, ShownAnswer, answer_rows};
 use figure::step_view::SceneFormat;
-use figure::{Moment, Story, drawing};
+use figure::{PlayedStep, Story, drawing};
 use text::{Lang, text};
 use view::guide::Health;
 
@@ -24,8 +24,8 @@ pub fn markdown_files(story: &Story) -> Files {
         let folder = language_folder(lang);
         let mut blocks = opening_blocks(story, lang);
         for number in 1..=story.last_step_number() {
-            let moment = story.moment_of_step(number).expect("the story has this step");
-            let scene = moment.drawing(SceneFormat::Medium.size(), lang);
+            let step = story.step_with_number(number).expect("the story has this step");
+            let scene = step.drawing(SceneFormat::Medium.size(), lang);
             let path = format!("pictures/{}-{number}-scene.svg", story.id);
             files.insert(format!("{folder}{path}"), drawing::svg_file("", "", &scene).into());
             // A setup step's picture keeps its address, but the page does not have the step.
@@ -33,10 +33,11 @@ pub fn markdown_files(story: &Story) -> Files {
                 continue;
             }
 
-            let step = number - story.setup_step_count;
-            let description = text!(lang, "story-page-picture", step, summary = scene.summary);
+            let shown_number = number - story.setup_step_count;
+            let description =
+                text!(lang, "story-page-picture", step = shown_number, summary = scene.summary);
             let picture = format!("![{}]({path})", inline_text(&description));
-            blocks.extend(step_blocks(story, moment, step, picture, lang));
+            blocks.extend(step_blocks(story, step, shown_number, picture, lang));
         }
         blocks.extend(ending_blocks(story, lang));
 
@@ -72,29 +73,29 @@ fn opening_blocks(story: &Story, lang: Lang) -> Vec<String> {
 /// picture comes after the commands, because it shows their result.
 fn step_blocks(
     story: &Story,
-    moment: &Moment,
-    step: usize,
+    step: &PlayedStep,
+    number: usize,
     picture: String,
     lang: Lang,
 ) -> Vec<String> {
     let mut blocks = vec![
-        format!("## {step}. {}", inline_text(moment.title.get(lang))),
-        inline_text(&moment.sentence(lang)),
-        inline_text(moment.explanation.get(lang)),
+        format!("## {number}. {}", inline_text(step.title.get(lang))),
+        inline_text(&step.sentence(lang)),
+        inline_text(step.explanation.get(lang)),
     ];
     // Readers copy commands from a page, so even a talk's commands come with their waits.
     if story.has_commands() {
-        blocks.extend(procedure_blocks(&moment.procedure, lang));
+        blocks.extend(procedure_blocks(&step.procedure, lang));
     }
     blocks.push(picture);
-    blocks.extend(verdict_blocks(moment, lang));
+    blocks.extend(verdict_blocks(step, lang));
     blocks
 }
 
 /// Each verdict other than Healthy that a step's picture shows, with its full reason.
-fn verdict_blocks(moment: &Moment, lang: Lang) -> Vec<String> {
+fn verdict_blocks(step: &PlayedStep, lang: Lang) -> Vec<String> {
     let mut blocks = Vec::new();
-    for panel in moment.picture(SceneFormat::Medium.size(), lang).panels {
+    for panel in step.picture(SceneFormat::Medium.size(), lang).panels {
         let Some(verdict) = panel.verdict.filter(|verdict| verdict.health != Health::Healthy)
         else {
             continue;

@@ -9,13 +9,13 @@ use sim::ids::SECOND;
 use text::Lang;
 use view::state::replicas::ReplicaStatus;
 
-use figure::story::{Moment, ReleasePanel, Story};
+use figure::story::{PlayedStep, ReleasePanel, Story};
 
 /// The whole story in one language: its steps, causes, cures and exercise.
 pub fn outline(story: &Story, lang: Lang) -> String {
     let mut out = format!("{}\n{}\n", story.title.get(lang), story.opening.get(lang));
-    for (moment, number) in story.moments.iter().zip(story.step_numbers()) {
-        write_moment(&mut out, number, moment, lang).expect("writing to a String cannot fail");
+    for (step, number) in story.steps.iter().zip(story.step_numbers()) {
+        write_step(&mut out, number, step, lang).expect("writing to a String cannot fail");
     }
     for cause in &story.causes {
         let _ = writeln!(out, "\ncause (step {}): {}", cause.step + 1, cause.text.get(lang));
@@ -33,9 +33,9 @@ pub fn outline(story: &Story, lang: Lang) -> String {
     out
 }
 
-fn write_moment(out: &mut String, step: usize, moment: &Moment, lang: Lang) -> fmt::Result {
-    writeln!(out, "\n{step}. {}  ({} s)", moment.title.get(lang), moment.at.0 / SECOND)?;
-    moment.panels.iter().try_for_each(|panel| write_panel(out, panel, lang))
+fn write_step(out: &mut String, number: usize, step: &PlayedStep, lang: Lang) -> fmt::Result {
+    writeln!(out, "\n{number}. {}  ({} s)", step.title.get(lang), step.at.0 / SECOND)?;
+    step.panels.iter().try_for_each(|panel| write_panel(out, panel, lang))
 }
 
 /// Writes one panel: its releases and outcome, the replicas, the verdict, and the explanations.

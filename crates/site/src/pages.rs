@@ -232,31 +232,31 @@ impl<'a> Pages<'a> {
         for lang in Lang::ALL {
             let [top, place] = self.contexts(lang);
             // Rendering the steps is slow, so both pages share them.
-            let moments = LazyCell::new(|| story_page::render_moments(story, place));
+            let sections = LazyCell::new(|| story_page::render_steps(story, place));
             let name = story_path(id);
             self.add_file(lang, &name, || {
-                story_document(story, &moments, &comparison, &name, place)
+                story_document(story, &sections, &comparison, &name, place)
             });
 
             let name = format!("embed/{id}.html");
             self.add_file(lang, &name, || {
                 let embedded = PageContext { is_embedded: true, ..place };
-                let body = story_page::standalone_content(story, &moments, &comparison, embedded);
+                let body = story_page::standalone_content(story, &sections, &comparison, embedded);
                 let sides = sides::sides_json(&story.scenario, &comparison);
                 html_document(place, title_and_description(story, lang), &name, Some(&sides), body)
             });
 
             // A setup step's picture keeps its address, and shows the first published step.
             for number in 1..=story.last_step_number() {
-                let moment = story.moment_of_step(number).expect("the story has this step");
+                let step = story.step_with_number(number).expect("the story has this step");
                 let name = format!("pictures/{id}-{number}.svg");
-                self.add_file(lang, &name, || step_view::svg_file(story, moment, lang));
+                self.add_file(lang, &name, || step_view::svg_file(story, step, lang));
             }
             if is_front {
                 // Relative links differ in the top folder, so the steps are rendered again.
-                let moments = story_page::render_moments(story, top);
+                let sections = story_page::render_steps(story, top);
                 self.add_file(lang, FRONT, || {
-                    story_document(story, &moments, &comparison, FRONT, top)
+                    story_document(story, &sections, &comparison, FRONT, top)
                 });
             }
         }
@@ -264,9 +264,9 @@ impl<'a> Pages<'a> {
 
     /// Adds a story's thumbnail, which the tour's ending and other sites show.
     fn add_thumbnails(&mut self, story: &Story) {
-        let Some(moment) = incidents_page::titled_moment(story) else { return };
+        let Some(step) = incidents_page::titled_step(story) else { return };
         for lang in Lang::ALL {
-            let file = || figure::drawing::svg_file("", "", &step_view::thumbnail(moment, lang));
+            let file = || figure::drawing::svg_file("", "", &step_view::thumbnail(step, lang));
             self.add_file(lang, &format!("pictures/{}-card.svg", story.id), file);
         }
     }
@@ -289,16 +289,16 @@ fn incidents_document(stories: &[&Scenario], place: PageContext<'_>) -> String {
     html_document(place, about, INCIDENTS, None, body)
 }
 
-/// A story's complete page at path `name`, with the site's header and footer. `moments` are its
+/// A story's complete page at path `name`, with the site's header and footer. `sections` are its
 /// rendered steps, and `comparison` is its outcome in every release.
 fn story_document(
     story: &Story,
-    moments: &[Html],
+    sections: &[Html],
     comparison: &Comparison,
     name: &str,
     place: PageContext<'_>,
 ) -> String {
-    let main = story_page::full_content(story, moments, comparison, place);
+    let main = story_page::full_content(story, sections, comparison, place);
     let body = layout::with_header_and_footer(main, name, Some(story), place);
     let sides = sides::sides_json(&story.scenario, comparison);
     html_document(place, title_and_description(story, place.lang), name, Some(&sides), body)
@@ -339,7 +339,7 @@ pub(crate) fn single_file_document(story: &Story, lang: Lang, assets: &Assets) -
     let comparison = sides::comparison_for(&story.scenario);
     let body = story_page::standalone_content(
         story,
-        &story_page::render_moments(story, place),
+        &story_page::render_steps(story, place),
         &comparison,
         place,
     );

@@ -1,7 +1,7 @@
 //! The content of a story's page: its steps, what its fix changes, its outcome in every release,
 //! and its ending.
 //!
-//! `moments` are the story's steps, already rendered as HTML, and `comparison` is its outcome in
+//! `sections` are the story's steps, already rendered as HTML, and `comparison` is its outcome in
 //! every release.
 
 mod ending;
@@ -22,19 +22,19 @@ use ending::ending;
 pub(crate) use ending::{cure_result, cures_heading};
 use figure::{Story, terms};
 use fix::fix_section;
-pub(crate) use steps::render_moments;
+pub(crate) use steps::render_steps;
 use steps::steps;
 
 /// The `main` element of a story's own page.
 pub(crate) fn full_content(
     story: &Story,
-    moments: &[Html],
+    sections: &[Html],
     comparison: &Comparison,
     place: PageContext<'_>,
 ) -> Html {
     html! {
         <main>
-            { steps(story, moments, comparison, place) }
+            { steps(story, sections, comparison, place) }
             { fix_section(story, place) }
             { release_chart_section(story, comparison, place) }
             { ending(story, place) }
@@ -47,14 +47,14 @@ pub(crate) fn full_content(
 /// glossary, so it lists the terms itself.
 pub(crate) fn standalone_content(
     story: &Story,
-    moments: &[Html],
+    sections: &[Html],
     comparison: &Comparison,
     place: PageContext<'_>,
 ) -> Html {
     let glossary_entries = terms::linked_terms().map(|(entry, _)| entry).collect();
     html! {
         <main>
-            { steps(story, moments, comparison, place) }
+            { steps(story, sections, comparison, place) }
             if !place.is_embedded { { fix_section(story, place) } }
             { ending(story, place) }
             if !place.has_site {
@@ -77,8 +77,8 @@ fn release_chart_section(story: &Story, comparison: &Comparison, place: PageCont
 
     let mut finished_run = SavedRun::at_start(story.scenario.clone());
     finished_run.record.start_all_steps(&story.scenario);
-    if let Some(last_moment) = story.moments.last() {
-        finished_run.record.until = last_moment.at;
+    if let Some(last_step) = story.steps.last() {
+        finished_run.record.until = last_step.at;
     }
     let address = |release: Release| {
         let mut saved = finished_run.clone();

@@ -37,7 +37,7 @@ enum Node {
     Member(String),
 }
 
-/// The unexpected events during a cure. The moments are indexes of its steps.
+/// The unexpected events during a cure. Each comes at a step, which is given by its index.
 #[derive(Debug)]
 struct EventsDuringCure {
     node: Node,

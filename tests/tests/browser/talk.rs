@@ -144,7 +144,7 @@ fn the_picture_of_a_talk_or_a_runbook_has_one_box() -> Result<()> {
     let browser = Browser::blank()?;
     for file in [TALK, include_str!("../../runbook.scn")] {
         let story = story(file)?;
-        let (id, step_count) = (story.id.clone(), story.moments.len());
+        let (id, step_count) = (story.id.clone(), story.steps.len());
         let site = Site::start(&browser)?;
         site.publish(site::build_for_scenario(&bundle()?, story)?);
 

@@ -293,7 +293,7 @@ mod slow {
             scenario.steps.retain(|step| !step.optional);
             let story = Story::from_scenario(&scenario);
             for size in [SceneFormat::Wide.size(), Size::new(1_276, 460), LAB] {
-                let pictures = story.moments.iter().map(|moment| moment.picture(size, Lang::En));
+                let pictures = story.steps.iter().map(|step| step.picture(size, Lang::En));
                 steady_steps += check_steps(&pictures.collect::<Vec<_>>(), id);
             }
         }

@@ -2,7 +2,7 @@
 
 use figure::drawing::Shape;
 use figure::step_view::SceneFormat;
-use figure::{Moment, Story, staging};
+use figure::{PlayedStep, Story, staging};
 use scenario::{ClusterConfig, Run, Scenario, library};
 use sim::decision::Decision;
 use sim::fault::Node;
@@ -18,10 +18,10 @@ fn incident(id: &str) -> Scenario {
     scenario
 }
 
-/// The texts of a moment's bubbles, and of the tour's two remarks, which count as bubbles.
-fn spoken(moment: &Moment, format: SceneFormat, lang: Lang) -> Vec<String> {
-    let picture = moment.picture(format.size(), lang);
-    let drawing = moment.drawing(format.size(), lang);
+/// The texts of a step's bubbles, and of the tour's two remarks, which count as bubbles.
+fn spoken(step: &PlayedStep, format: SceneFormat, lang: Lang) -> Vec<String> {
+    let picture = step.picture(format.size(), lang);
+    let drawing = step.drawing(format.size(), lang);
     let mut texts = Vec::new();
     for item in &drawing.items {
         let Shape::Text(text) = &item.shape else { continue };
@@ -125,7 +125,7 @@ mod slow {
         let mut printed = String::new();
         for id in library::incident_ids() {
             let story = Story::from_scenario(&incident(id));
-            let last = story.moments.last().expect("it has steps");
+            let last = story.steps.last().expect("it has steps");
             for format in SceneFormat::ALL {
                 for lang in Lang::ALL {
                     let texts = spoken(last, format, lang);

@@ -3,7 +3,7 @@
 
 use figure::drawing::{Area, ControlRole, Shape};
 use figure::step_view::{SceneFormat, thumbnail};
-use figure::{Moment, Story};
+use figure::{PlayedStep, Story};
 use scenario::library;
 use tests::drawing::{faults, shortened_texts};
 use view::Lang;
@@ -31,8 +31,8 @@ const OTHER_SIZES: [Size; 8] = [
     Size::new(932, 276),
 ];
 
-/// The sizes and languages in which a moment is checked.
-fn screens(moment: &Moment) -> Vec<(Size, Lang)> {
+/// The sizes and languages in which a step is checked.
+fn screens(step: &PlayedStep) -> Vec<(Size, Lang)> {
     let wants_all = std::env::var_os("ALL_SCREENS").is_some();
     let mut screens = Vec::new();
     for lang in Lang::ALL {
@@ -44,7 +44,7 @@ fn screens(moment: &Moment) -> Vec<(Size, Lang)> {
             sizes.extend(OTHER_SIZES);
         }
         // A live page shows one release at a time if both do not fit.
-        sizes.retain(|size| size.fits_panels(moment.panels.len()));
+        sizes.retain(|size| size.fits_panels(step.panels.len()));
         sizes.extend(SceneFormat::ALL.map(SceneFormat::size));
         screens.extend(sizes.into_iter().map(|size| (size, lang)));
     }
@@ -61,26 +61,23 @@ fn play_story(id: &str) -> Story {
 fn assert_legible(ids: impl Iterator<Item = &'static str>) {
     let mut found = Vec::new();
     for story in ids.map(play_story) {
-        assert!(!story.moments.is_empty(), "{}", story.id);
+        assert!(!story.steps.is_empty(), "{}", story.id);
         let task = story.task.iter().map(|task| &task.start);
-        for moment in story.moments.iter().chain(task) {
+        for step in story.steps.iter().chain(task) {
             let mut drawings = Vec::new();
-            for (size, lang) in screens(moment) {
-                drawings.push((moment.drawing(size, lang), size, lang));
+            for (size, lang) in screens(step) {
+                drawings.push((step.drawing(size, lang), size, lang));
             }
-            if story
-                .causes
-                .iter()
-                .any(|cause| story.scenario.steps[cause.step].title == moment.title)
+            if story.causes.iter().any(|cause| story.scenario.steps[cause.step].title == step.title)
             {
                 let size = Size::new(350, 240);
-                drawings.extend(Lang::ALL.map(|lang| (thumbnail(moment, lang), size, lang)));
+                drawings.extend(Lang::ALL.map(|lang| (thumbnail(step, lang), size, lang)));
             }
 
             for (drawing, size, lang) in drawings {
                 let Size { width, height, .. } = size;
                 let place =
-                    format!("{}, “{}”, {width}×{height}, {lang:?}", story.id, moment.title.en);
+                    format!("{}, “{}”, {width}×{height}, {lang:?}", story.id, step.title.en);
                 for fault in faults(&drawing, size).into_iter().chain(shortened_texts(&drawing)) {
                     found.push(format!("{place}: {fault}"));
                 }
@@ -97,7 +94,7 @@ fn a_long_table_name_is_wrapped_before_it_is_cut() {
                 step\nlook all on 1\nwait 1s\n";
     let story = Story::from_scenario(&scenario::Scenario::parse("", file).expect("it is valid"));
 
-    let drawing = story.moments[0].drawing(Size::new(364, 474), Lang::En);
+    let drawing = story.steps[0].drawing(Size::new(364, 474), Lang::En);
 
     let texts = drawing.texts().collect::<Vec<_>>().join(" | ");
     assert!(texts.contains("customer_ | address"), "{texts}");
@@ -110,7 +107,7 @@ fn the_whole_cluster_names_the_roles_once() {
                 table shop.stock regions 1\nstep\nlook all on 1\nwait 1s\n";
     let story = Story::from_scenario(&scenario::Scenario::parse("", file).expect("it is valid"));
 
-    let drawing = story.moments[0].drawing(Size::new(984, 594), Lang::En);
+    let drawing = story.steps[0].drawing(Size::new(984, 594), Lang::En);
 
     for role in ["Leader", "Follower"] {
         assert_eq!(drawing.texts().filter(|text| *text == role).count(), 1, "{role}");
@@ -120,11 +117,11 @@ fn the_whole_cluster_names_the_roles_once() {
 #[test]
 fn the_first_lesson_leads_tidb_to_each_leader_and_labels_its_line_to_pd() {
     let story = play_story("cluster-parts");
-    let has_tidb = |moment: &&Moment| moment.title.en.starts_with("TiDB runs the SQL");
-    let moment = story.moments.iter().find(has_tidb).expect("it is the first step");
+    let has_tidb = |step: &&PlayedStep| step.title.en.starts_with("TiDB runs the SQL");
+    let step = story.steps.iter().find(has_tidb).expect("it is the first step");
 
     for size in USUAL_SIZES {
-        let drawing = moment.drawing(size, Lang::En);
+        let drawing = step.drawing(size, Lang::En);
         let texts = drawing.texts().collect::<Vec<_>>().join(" | ");
         for words in ["TiDB", "Your app", "rows", "timestamps"] {
             assert!(texts.contains(words), "no “{words}” at {size:?}: {texts}");
@@ -170,13 +167,13 @@ mod slow {
     #[test]
     fn the_story_of_18440_names_its_lists_and_counts() {
         let story = play_story("tikv-18440");
-        let texts = |moment: &Moment| {
-            let drawing = moment.drawing(SceneFormat::Wide.size(), Lang::En);
+        let texts = |step: &PlayedStep| {
+            let drawing = step.drawing(SceneFormat::Wide.size(), Lang::En);
             drawing.texts().collect::<Vec<_>>().join(" ")
         };
-        let [.., lookups, ending] = &story.moments[..] else { panic!("it has nine steps") };
+        let [.., lookups, ending] = &story.steps[..] else { panic!("it has nine steps") };
 
-        for (moment, words) in [
+        for (step, words) in [
             (ending, "PD lists the stores"),
             (ending, "No record"),
             (ending, "left the dead learner listed"),
@@ -184,7 +181,7 @@ mod slow {
             (ending, "stock ✓ Writes ✓ TiFlash"),
             (lookups, " times"),
         ] {
-            assert!(texts(moment).contains(words), "no “{words}” in {}", texts(moment));
+            assert!(texts(step).contains(words), "no “{words}” in {}", texts(step));
         }
         // The only count with this sign is that of the lost zone's stores.
         assert!(!texts(lookups).replace("lost ×4", "").contains('×'), "{}", texts(lookups));

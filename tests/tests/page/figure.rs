@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use figure::drawing::{Drawing, Shape};
 use figure::step_view::SceneFormat;
-use figure::{Moment, ReleasePanel, Story, StoryTask};
+use figure::{PlayedStep, ReleasePanel, Story, StoryTask};
 use scenario::story::{SceneSpec, SceneSubject, StatedHealth};
 use scenario::{Run, SavedRun, Scenario, Text, library};
 use view::guide::{self, Verdict};
@@ -43,9 +43,9 @@ fn a_story_without_a_difference_is_no_comparison() {
         let story = Story::from_scenario(&Scenario::parse("own.scn", &text).expect("it is valid"));
         assert!(!story.is_comparison(), "{releases}");
         let mut faults = Vec::new();
-        for (moment, address) in story.moments.iter().zip(&story.addresses) {
+        for (step, address) in story.steps.iter().zip(&story.addresses) {
             assert_eq!(opened(address).clusters().len(), clusters);
-            check_live(moment, address, releases, &mut faults);
+            check_live(step, address, releases, &mut faults);
         }
         assert!(faults.is_empty(), "{faults:?}");
     }
@@ -69,12 +69,12 @@ fn begins_there(task: &StoryTask) -> bool {
 }
 
 /// The run at a step's address has the time, members and verdict that the story shows.
-fn check_live(moment: &Moment, address: &str, place: &str, faults: &mut Vec<String>) {
+fn check_live(step: &PlayedStep, address: &str, place: &str, faults: &mut Vec<String>) {
     let run = opened(address);
-    if run.now() != moment.at || !run.is_idle() {
+    if run.now() != step.at || !run.is_idle() {
         faults.push(format!("{place}: the live run is not at the end of this step"));
     }
-    for half in &moment.panels {
+    for half in &step.panels {
         let worlds = run.clusters().iter();
         for world in worlds.filter(|it| it.release.is_some_and(|it| half.releases.contains(&it))) {
             let view = Projector::default().project(&world.cluster);
@@ -95,14 +95,14 @@ fn check_live(moment: &Moment, address: &str, place: &str, faults: &mut Vec<Stri
 fn check_scenes(story: &Story, faults: &mut Vec<String>) {
     for format in SceneFormat::ALL {
         let mut before: Option<Drawing> = None;
-        for moment in &story.moments {
-            let place = format!("{}, “{}”, {format:?}", story.id, moment.title.en);
-            let picture = moment.picture(format.size(), Lang::En);
-            if moment.scene.region().is_some_and(|it| picture.scene.region() != Some(it)) {
+        for step in &story.steps {
+            let place = format!("{}, “{}”, {format:?}", story.id, step.title.en);
+            let picture = step.picture(format.size(), Lang::En);
+            if step.scene.region().is_some_and(|it| picture.scene.region() != Some(it)) {
                 faults.push(format!("{place}: lacks the Region that it opens"));
             }
             let drawing = Drawing::from_picture(&picture, Lang::En);
-            let is_shown = !moment.scene.layers.has(Layer::Monitoring);
+            let is_shown = !step.scene.layers.has(Layer::Monitoring);
             if is_shown && before.is_some_and(|before| !is_told_apart(&before, &drawing)) {
                 faults.push(format!("{place}: looks like the step before"));
             }
@@ -213,10 +213,10 @@ mod slow {
     fn the_label_of_a_snapshot_covers_no_replica() {
         let story = story("tikv-18872");
         // Beside the fixed release, a bubble takes the label's place.
-        let mut moment = story.moments[1].clone();
-        moment.panels.truncate(1);
+        let mut step = story.steps[1].clone();
+        step.panels.truncate(1);
         for format in SceneFormat::ALL {
-            let drawing = moment.drawing(format.size(), Lang::En);
+            let drawing = step.drawing(format.size(), Lang::En);
             let mut labels = Vec::new();
             let mut symbols = Vec::new();
             for item in &drawing.items {
@@ -241,10 +241,10 @@ mod slow {
 
     #[test]
     fn blacklisted_entries_are_counted_and_an_old_answer_is_in_the_past() {
-        let mut moment = story("tikv-19980").moments.swap_remove(2);
-        moment.scene.subject = SceneSubject::Lookups;
-        moment.scene.stores = [1, 2, 3].map(sim::StoreId).into();
-        let drawing = moment.drawing(SceneFormat::Wide.size(), Lang::En);
+        let mut step = story("tikv-19980").steps.swap_remove(2);
+        step.scene.subject = SceneSubject::Lookups;
+        step.scene.stores = [1, 2, 3].map(sim::StoreId).into();
+        let drawing = step.drawing(SceneFormat::Wide.size(), Lang::En);
         let texts: Vec<&str> = drawing.texts().collect();
         assert!(texts.windows(2).any(|pair| pair == ["9", "blacklisted"]), "{texts:?}");
         assert!(texts.contains(&"Was not found: blacklisted"), "{texts:?}");
@@ -256,12 +256,12 @@ mod slow {
         for scenario in library::incident_ids().filter_map(library::load) {
             check_texts(&scenario, &mut faults);
             let story = Story::from_scenario(&scenario);
-            for (at, moment) in story.moments.iter().enumerate() {
+            for (at, step) in story.steps.iter().enumerate() {
                 let place = format!("{}, step {}", story.id, at + 1);
-                for half in &moment.panels {
+                for half in &step.panels {
                     check_half(half, &place, &mut faults);
                 }
-                check_live(moment, &story.addresses[at], &place, &mut faults);
+                check_live(step, &story.addresses[at], &place, &mut faults);
             }
             check_scenes(&story, &mut faults);
             if !story.task.as_ref().is_some_and(begins_there) {
@@ -289,12 +289,12 @@ mod slow {
             let steps = story.scenario.steps.iter().filter(|step| !step.optional);
             let steps = steps.skip(story.setup_step_count);
             // A step without a title only sets the cluster up.
-            let (shown, moments): (Vec<_>, _) =
-                steps.zip(story.moments).filter(|(step, _)| step.has_title()).unzip();
+            let (shown, played): (Vec<_>, _) =
+                steps.zip(story.steps).filter(|(step, _)| step.has_title()).unzip();
             for step in shown.iter().filter(|step| step.scenes.is_empty()) {
                 faults.push(format!("{}, “{}”: has no `look`", story.id, step.title.en));
             }
-            story.moments = moments;
+            story.steps = played;
             check_scenes(&story, &mut faults);
         }
         assert!(faults.is_empty(), "{}", faults.join("\n"));

@@ -66,7 +66,7 @@ fn a_member_that_pds_list_lacks_is_not_listed() {
 #[test]
 fn pds_bar_has_the_stored_region_for_which_it_rejects_a_report() {
     let story = play_story("recovered-region-refused");
-    let last = story.moments.last().expect("the story has steps");
+    let last = story.steps.last().expect("the story has steps");
 
     let picture = last.picture(SceneFormat::Wide.size(), Lang::En);
     let details = picture.panels.iter().filter_map(|panel| panel.region_detail.as_ref());
@@ -90,9 +90,9 @@ mod slow {
     #[test]
     fn each_record_in_two_lists_names_its_store() {
         let story = play_story("live-store-tombstone");
-        for moment in &story.moments[2..] {
+        for step in &story.steps[2..] {
             for format in SceneFormat::ALL {
-                let drawing = moment.drawing(format.size(), Lang::En);
+                let drawing = step.drawing(format.size(), Lang::En);
                 let is_cryptic = |text: &str| {
                     ["!", "Tombstone", "not listed"].contains(&text) || text.ends_with('?')
                 };

@@ -88,7 +88,7 @@ fn a_procedure_has_the_simulators_commands_in_words_with_their_refusals() {
     let story =
         Story::from_scenario(&scenario("stop store 1; wait 5s; pd-ctl store 1; start store 2"));
 
-    let lines = story.moments[0].procedure.lines(Lang::En);
+    let lines = story.steps[0].procedure.lines(Lang::En);
     let [stop, ProcedureLine::Wait(_), query, start] = lines else { panic!("{lines:?}") };
     let sentence = "In the simulation: TiKV 1 stops".to_owned();
     assert_eq!(*stop, ProcedureLine::Simulated { sentence, answer: None });
@@ -100,8 +100,8 @@ fn a_procedure_has_the_simulators_commands_in_words_with_their_refusals() {
 fn a_story_begins_in_the_look_of_its_first_step() {
     let story = Story::from_scenario(&scenario("stop store 1; wait 5s"));
 
-    let (start, end) = (story.start.expect("the story has a step"), &story.moments[0]);
+    let (start, end) = (story.start.expect("the story has a step"), &story.steps[0]);
     assert_eq!((start.scene.zoom, start.shown_panels()), (end.scene.zoom, end.shown_panels()));
-    let stopped = |moment: &figure::Moment| moment.panels[0].view.matrix.stores[0].is_stopped();
+    let stopped = |step: &figure::PlayedStep| step.panels[0].view.matrix.stores[0].is_stopped();
     assert_eq!([stopped(&start), stopped(end)], [false, true]);
 }

@@ -94,13 +94,12 @@ fn procedures(page: &str) -> Vec<String> {
 #[test]
 fn slides_and_svg_files_show_the_lines_of_the_file() {
     let story = story();
-    let moments = || story.moments.iter();
-    let slides: Vec<_> = moments().map(|moment| slides::slides(&story, moment, Lang::En)).collect();
+    let steps = || story.steps.iter();
+    let slides: Vec<_> = steps().map(|step| slides::slides(&story, step, Lang::En)).collect();
     assert_eq!(slides.iter().map(Vec::len).collect::<Vec<_>>(), [2, 1, 3, 1, 1]);
     assert_shows_the_file("slides", &slides.iter().map(|parts| parts.concat()).collect::<Vec<_>>());
 
-    let files: Vec<_> =
-        moments().map(|moment| step_view::svg_file(&story, moment, Lang::En)).collect();
+    let files: Vec<_> = steps().map(|step| step_view::svg_file(&story, step, Lang::En)).collect();
     assert_shows_the_file("SVG", &files);
 
     let frames = slides::animation_frames(&story, Lang::En);
@@ -111,7 +110,7 @@ fn slides_and_svg_files_show_the_lines_of_the_file() {
 #[test]
 fn all_cards_have_the_names_of_their_hosts_if_the_commands_use_one() {
     let story = story();
-    let drawing = story.moments[1].drawing(step_view::SceneFormat::Wide.size(), Lang::En);
+    let drawing = story.steps[1].drawing(step_view::SceneFormat::Wide.size(), Lang::En);
     let texts: Vec<&str> = drawing.texts().collect();
     // A narrow card has the end of its host, which is the store's ID, on a second line.
     let names = texts.join("");
@@ -124,10 +123,10 @@ fn all_cards_have_the_names_of_their_hosts_if_the_commands_use_one() {
 #[test]
 fn a_narrow_card_keeps_its_id_below_a_host_that_ends_in_another_number() {
     let story = story();
-    let moment = &story.moments[1];
+    let step = &story.steps[1];
     let size = step_view::SceneFormat::Narrow.size_in_story(&story, Lang::En);
 
-    let drawing = moment.drawing(size, Lang::En);
+    let drawing = step.drawing(size, Lang::En);
     let texts: Vec<&str> = drawing.texts().collect();
     assert!(texts.contains(&"2001") && !texts.contains(&"6"), "{texts:?}");
 }
@@ -165,9 +164,9 @@ fn the_markdown_page_of_a_talk_keeps_a_step_that_only_waits() -> anyhow::Result<
 #[test]
 fn a_talk_shows_the_commands_without_the_waits() {
     let talk = Story::from_scenario(&talk());
-    for (moment, expected) in talk.moments.iter().zip(expected_steps()) {
-        let slides = slides::slides(&talk, moment, Lang::En).concat();
-        for markup in [slides, step_view::svg_file(&talk, moment, Lang::En)] {
+    for (step, expected) in talk.steps.iter().zip(expected_steps()) {
+        let slides = slides::slides(&talk, step, Lang::En).concat();
+        for markup in [slides, step_view::svg_file(&talk, step, Lang::En)] {
             let text = plain_text(&markup);
             for line in &expected {
                 let is_shown = text.contains(&line.replace(' ', ""));
@@ -183,8 +182,8 @@ fn each_slide_of_a_talk_leaves_the_same_room_for_commands() {
 
     // The steps have different numbers of rows, and the first row is where the scene ends.
     let mut first_row_ys = Vec::new();
-    for moment in &talk.moments {
-        let slide = slides::slides(&talk, moment, Lang::En).remove(0);
+    for step in &talk.steps {
+        let slide = slides::slides(&talk, step, Lang::En).remove(0);
         let Some(row) = slide.lines().find(|line| line.contains("xml:space")) else { continue };
         let (_, rest) = row.split_once(" y=\"").expect("a row has a position");
         first_row_ys.extend(rest.split('"').next().map(str::to_owned));

@@ -45,7 +45,7 @@ mod slow {
     fn no_form_of_the_story_has_its_setup() -> anyhow::Result<()> {
         let story = Story::from_scenario(&parse(FILE));
         assert_eq!(story.unpublished_commands(), ["pd-ctl config set location-labels zone"]);
-        assert_eq!(story.moments[0].at, sim::Millis(77_000), "the setup is played");
+        assert_eq!(story.steps[0].at, sim::Millis(77_000), "the setup is played");
 
         let mut files = site::build_for_scenario(&bundle(), story.clone())?;
         assert_links_lead_somewhere(&files);

@@ -2,7 +2,7 @@
 
 use figure::drawing::Color;
 use figure::step_view::SceneFormat;
-use figure::{Moment, Story};
+use figure::{PlayedStep, Story};
 use scenario::{Scenario, Step, library};
 use view::Lang;
 use view::guide::Health;
@@ -13,21 +13,21 @@ fn play_story(id: &str) -> Story {
     Story::from_scenario(&library::load(id).expect(id))
 }
 
-/// All texts of a moment's drawing, with a space between two.
-fn words(moment: &Moment, format: SceneFormat) -> String {
-    moment.drawing(format.size(), Lang::En).texts().collect::<Vec<_>>().join(" ")
+/// All texts of a step's drawing, with a space between two.
+fn words(step: &PlayedStep, format: SceneFormat) -> String {
+    step.drawing(format.size(), Lang::En).texts().collect::<Vec<_>>().join(" ")
 }
 
-fn assert_drawn(moment: &Moment, format: SceneFormat, expected: &[&str]) {
-    let words = words(moment, format);
+fn assert_drawn(step: &PlayedStep, format: SceneFormat, expected: &[&str]) {
+    let words = words(step, format);
     for part in expected {
         assert!(words.contains(part), "{format:?} has no “{part}”: {words}");
     }
 }
 
 /// The number of shapes of one kind in each of two panels.
-fn count_parts(moment: &Moment, part: &str) -> [usize; 2] {
-    let drawing = moment.drawing(SceneFormat::Wide.size(), Lang::En);
+fn count_parts(step: &PlayedStep, part: &str) -> [usize; 2] {
+    let drawing = step.drawing(SceneFormat::Wide.size(), Lang::En);
     let items = || drawing.items.iter().filter(|item| item.part() == part);
     [0, 1].map(|panel| items().filter(|item| item.panel_index() == panel).count())
 }
@@ -83,27 +83,27 @@ title en Stop a node
 ";
     let story = Story::from_scenario(&Scenario::parse("hosts.scn", file).expect("it is sound"));
     for format in [SceneFormat::Wide, SceneFormat::Medium, SceneFormat::Low] {
-        assert_drawn(&story.moments[0], format, &["TiKV 3", "10.0.1.13", "TiFlash 6", "10.0.1.21"]);
+        assert_drawn(&story.steps[0], format, &["TiKV 3", "10.0.1.13", "TiFlash 6", "10.0.1.21"]);
     }
 }
 
 #[test]
 fn a_verdict_says_when_a_scale_in_is_stuck_and_counts_regions_once() {
     let scale_in = play_story("pd-10350");
-    let verdict = scale_in.moments[2].panels[0].verdict.text(Lang::En);
+    let verdict = scale_in.steps[2].panels[0].verdict.text(Lang::En);
     assert!(verdict.contains("store 4 stays Offline"), "{verdict}");
 
     let file = "scenario outage\nstore 1,2,3 tikv\ntable shop.orders regions 4\n\n\
         step\n    stop store 1,2\n    wait 30s\n";
     let outage = Story::from_scenario(&Scenario::parse("outage.scn", file).expect("it is sound"));
-    let words = words(&outage.moments[0], SceneFormat::Wide);
+    let words = words(&outage.steps[0], SceneFormat::Wide);
     assert!(words.contains("no majority") && !words.contains("Regions have"), "{words}");
 }
 
 #[test]
 fn the_loss_of_all_rows_is_drawn_and_is_not_green() {
     let story = play_story("pd-5044");
-    let [.., recovered, emptied] = &story.moments[..] else { panic!("it has four steps") };
+    let [.., recovered, emptied] = &story.steps[..] else { panic!("it has four steps") };
     for format in SceneFormat::ALL {
         assert_drawn(recovered, format, &["rows"]);
         assert_drawn(emptied, format, &["rows"]);
@@ -119,11 +119,11 @@ fn the_loss_of_all_rows_is_drawn_and_is_not_green() {
 #[test]
 fn learners_that_are_left_over_from_lost_regions_are_no_outage() {
     let story = play_story("pd-5044");
-    let view = &story.moments[3].panels[0].view;
+    let view = &story.steps[3].panels[0].view;
 
     assert!(view.can_write_everywhere());
     assert_eq!(view.totals.leaderless_regions, 0);
-    assert!(!words(&story.moments[3], SceneFormat::Wide).contains("Writes fail"));
+    assert!(!words(&story.steps[3], SceneFormat::Wide).contains("Writes fail"));
 }
 
 #[test]
@@ -134,10 +134,10 @@ fn an_outcome_that_is_marked_broken_is_never_green() {
         look 8.5.8 all on 3\nwhole en Four stores\n\
         wait 20s\npd-ctl store delete 3\nadd store 4 tikv\nwait 5m\n";
     let story = Story::from_scenario(&Scenario::parse("talk.scn", file).expect("it is sound"));
-    let moment = &story.moments[0];
-    assert!(moment.panels.iter().all(|panel| panel.verdict.health == Health::Healthy));
+    let step = &story.steps[0];
+    assert!(step.panels.iter().all(|panel| panel.verdict.health == Health::Healthy));
 
-    let picture = moment.picture(SceneFormat::Wide.size(), Lang::En);
+    let picture = step.picture(SceneFormat::Wide.size(), Lang::En);
 
     let grades = |panel: &Panel| (panel.measurement.map(|value| value.grade), panel.tint);
     assert_eq!(grades(&picture.panels[0]), (Some(Grade::Neutral), Some(Grade::Broken)));
@@ -157,16 +157,16 @@ fn a_halt_that_both_releases_share_is_not_told_of_one_alone() {
         Story::from_scenario(&Scenario::parse("halt.scn", &file(last_lines)).expect("it is sound"))
     };
     let halts =
-        |moment: &Moment| words(moment, SceneFormat::Wide).matches("Scheduling is halted").count();
-    let mut moment = play("").moments.remove(0);
-    assert_eq!(halts(&moment), 2);
+        |step: &PlayedStep| words(step, SceneFormat::Wide).matches("Scheduling is halted").count();
+    let mut step = play("").steps.remove(0);
+    assert_eq!(halts(&step), 2);
 
     // The first release now has a more important remark.
     let recovering = play("stop store 3\nwait 30s\npd-ctl unsafe remove-failed-stores 3\n");
-    moment.panels[0] = recovering.moments[0].panels[0].clone();
+    step.panels[0] = recovering.steps[0].panels[0].clone();
 
-    assert!(moment.panels[0].view.is_recovering());
-    assert_eq!(halts(&moment), 0);
+    assert!(step.panels[0].view.is_recovering());
+    assert_eq!(halts(&step), 0);
 }
 
 mod slow {
@@ -176,15 +176,15 @@ mod slow {
     fn pds_bar_says_what_it_lists_in_every_format() {
         for id in library::incident_ids() {
             let story = play_story(id);
-            for (moment, step) in story.moments.iter().zip(&story.scenario.steps) {
+            for (played, step) in story.steps.iter().zip(&story.scenario.steps) {
                 let expected: &[&str] = match drawing_kind(step) {
-                    _ if moment.scene.shows_both_pd_lists() => &["Members", "Stores"],
+                    _ if played.scene.shows_both_pd_lists() => &["Members", "Stores"],
                     DrawingKind::OneRegion => &["lists the members"],
                     DrawingKind::Lookup => &["address"],
                     DrawingKind::WholeCluster => &["lists the stores"],
                 };
                 for format in SceneFormat::ALL {
-                    assert_drawn(moment, format, expected);
+                    assert_drawn(played, format, expected);
                 }
             }
         }
@@ -192,10 +192,10 @@ mod slow {
 
     #[test]
     fn a_canceled_snapshot_is_drawn_only_in_the_release_that_cancels_it() {
-        let moment = &play_story("tikv-18872").moments[1];
+        let step = &play_story("tikv-18872").steps[1];
         for format in SceneFormat::ALL {
-            assert_eq!(words(moment, format).matches("I canceled the snapshot").count(), 1);
-            let mut alone = moment.clone();
+            assert_eq!(words(step, format).matches("I canceled the snapshot").count(), 1);
+            let mut alone = step.clone();
             alone.panels.truncate(1);
             assert_drawn(&alone, format, &["Snapshot canceled"]);
         }
@@ -204,12 +204,12 @@ mod slow {
     #[test]
     fn a_blacklist_between_running_members_is_drawn_in_their_region() {
         let story = play_story("tikv-19980");
-        assert_drawn(&story.moments[2], SceneFormat::Wide, &["5, 6", "is blacklisted"]);
-        assert_drawn(&story.moments[2], SceneFormat::Wide, &["✕ blacklisted"]);
+        assert_drawn(&story.steps[2], SceneFormat::Wide, &["5, 6", "is blacklisted"]);
+        assert_drawn(&story.steps[2], SceneFormat::Wide, &["✕ blacklisted"]);
         for format in SceneFormat::ALL {
-            assert_drawn(&story.moments[3], format, &["I blacklisted it"]);
+            assert_drawn(&story.steps[3], format, &["I blacklisted it"]);
         }
-        let picture = story.moments[3].picture(SceneFormat::Wide.size(), Lang::En);
+        let picture = story.steps[3].picture(SceneFormat::Wide.size(), Lang::En);
         assert_eq!(picture.panels[1].region_detail.as_ref().expect("a close-up").blacklists, []);
     }
 
@@ -218,57 +218,57 @@ mod slow {
         let story = play_story("tikv-18440");
         let phone = SceneFormat::Narrow;
         // The three followers in dc2 are counted in their symbol, and named in PD's bar.
-        assert_drawn(&story.moments[1], phone, &["×3 ", "and 2 followers"]);
-        assert_drawn(&story.moments[3], phone, &["on 3 stores", "No record"]);
-        assert_eq!(words(&story.moments[1], phone).matches("5,6,8").count(), 2);
-        assert!(!words(&story.moments[3], phone).contains('?'));
-        assert_drawn(&story.moments[4], phone, &["Region 52973"]);
-        assert_drawn(&story.moments[5], phone, &["Region 52808"]);
+        assert_drawn(&story.steps[1], phone, &["×3 ", "and 2 followers"]);
+        assert_drawn(&story.steps[3], phone, &["on 3 stores", "No record"]);
+        assert_eq!(words(&story.steps[1], phone).matches("5,6,8").count(), 2);
+        assert!(!words(&story.steps[3], phone).contains('?'));
+        assert_drawn(&story.steps[4], phone, &["Region 52973"]);
+        assert_drawn(&story.steps[5], phone, &["Region 52808"]);
     }
 
     #[test]
     fn the_main_story_marks_another_region_and_explains_its_counts() {
         let story = play_story("tikv-18440");
-        let is_marked = story.moments.iter().map(|moment| moment.scene.is_other_region);
+        let is_marked = story.steps.iter().map(|step| step.scene.is_other_region);
         let marked: Vec<usize> =
             (1..).zip(is_marked).filter(|(_, is)| *is).map(|(step, _)| step).collect();
         assert_eq!(marked, [6, 7]);
-        assert_drawn(&story.moments[5], SceneFormat::Wide, &["Region 52808 of table item"]);
-        assert_drawn(&story.moments[7], SceneFormat::Wide, &["lookups in all"]);
-        assert_eq!(words(&story.moments[7], SceneFormat::Wide).matches("502: ").count(), 2);
-        assert_eq!(count_parts(&story.moments[8], "leads"), [0, 0]);
+        assert_drawn(&story.steps[5], SceneFormat::Wide, &["Region 52808 of table item"]);
+        assert_drawn(&story.steps[7], SceneFormat::Wide, &["lookups in all"]);
+        assert_eq!(words(&story.steps[7], SceneFormat::Wide).matches("502: ").count(), 2);
+        assert_eq!(count_parts(&story.steps[8], "leads"), [0, 0]);
     }
 
     #[test]
     fn the_followers_do_not_seem_to_get_the_write_of_a_destroyed_learner() {
         let story = play_story("tikv-18440");
-        let blocks = |moment: &Moment| {
-            let drawing = moment.drawing(SceneFormat::Wide.size(), Lang::En);
+        let blocks = |step: &PlayedStep| {
+            let drawing = step.drawing(SceneFormat::Wide.size(), Lang::En);
             let blocks = drawing.items.iter().filter(|item| item.part() == "block");
             blocks.filter(|block| block.colors().any(|color| color == Color::KvTint)).count()
         };
 
         // Step 3 has the learner ahead, and in step 5 it is destroyed.
-        assert!(blocks(&story.moments[2]) > 0);
-        assert_eq!(blocks(&story.moments[4]), blocks(&story.moments[2]));
+        assert!(blocks(&story.steps[2]) > 0);
+        assert_eq!(blocks(&story.steps[4]), blocks(&story.steps[2]));
     }
 
     #[test]
     fn only_a_leader_that_waits_for_a_dead_learner_has_a_line_to_it() {
         let story = play_story("tikv-18197");
-        let red_links = |moment: &Moment| {
-            let drawing = moment.drawing(SceneFormat::Wide.size(), Lang::En);
+        let red_links = |step: &PlayedStep| {
+            let drawing = step.drawing(SceneFormat::Wide.size(), Lang::En);
             let links = drawing.items.iter().filter(|item| item.part() == "link");
             links.filter(|link| link.colors().any(|color| color == Color::Broken)).count()
         };
 
-        assert_eq!([red_links(&story.moments[2]), red_links(&story.moments[3])], [1, 0]);
+        assert_eq!([red_links(&story.steps[2]), red_links(&story.steps[3])], [1, 0]);
     }
 
     #[test]
     fn why_names_no_other_region_than_the_one_that_is_drawn() {
         let story = play_story("tikv-18197");
-        let panels = story.moments.iter().flat_map(|moment| &moment.panels);
+        let panels = story.steps.iter().flat_map(|step| &step.panels);
         let causes: Vec<&str> =
             panels.flat_map(|panel| &panel.cause_chain).map(|cause| cause.en.as_str()).collect();
 
@@ -282,8 +282,8 @@ mod slow {
         let mut scenario = library::load("tikv-17875").expect("it is in the library");
         scenario.steps[0].scenes = scenario.steps[1].scenes.clone();
         let story = Story::from_scenario(&scenario);
-        assert_drawn(&story.moments[0], SceneFormat::Wide, &["4: Tombstone"]);
-        assert_drawn(&story.moments[1], SceneFormat::Wide, &["4: No record"]);
-        assert!(!words(&story.moments[1], SceneFormat::Wide).contains("more Regions"));
+        assert_drawn(&story.steps[0], SceneFormat::Wide, &["4: Tombstone"]);
+        assert_drawn(&story.steps[1], SceneFormat::Wide, &["4: No record"]);
+        assert!(!words(&story.steps[1], SceneFormat::Wide).contains("more Regions"));
     }
 }

@@ -31,7 +31,7 @@ fn talk(more_lines: &str) -> Result<Story> {
 
 /// The answer to the slide's last command.
 fn last_answer(story: &Story) -> String {
-    let lines = story.lines_below_scene(&story.moments[0], Lang::En);
+    let lines = story.lines_below_scene(&story.steps[0], Lang::En);
     let Some(ProcedureLine::Command { answer: Some(answer), .. }) = lines.last() else {
         panic!("no answer: {lines:?}");
     };
@@ -85,7 +85,7 @@ fn a_low_picture_does_not_pass_other_data_off_as_a_table() -> Result<()> {
                 step\ntitle en Look\nlook all on 2 with counts\nwait 1s\n";
     let story = Story::from_scenario(&Scenario::parse("low.scn", file)?);
 
-    let drawing = story.moments[0].drawing(Size::new(616, 262), Lang::En);
+    let drawing = story.steps[0].drawing(Size::new(616, 262), Lang::En);
 
     let texts: Vec<String> = drawing.texts().map(ToString::to_string).collect();
     assert!(texts.iter().any(|text| text == "ledger + other"), "{texts:?}");

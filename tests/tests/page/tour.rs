@@ -163,9 +163,9 @@ fn only_the_bar_of_releases_warns_of_8_5_7() {
 #[test]
 fn the_names_of_pds_lists_keep_a_chinese_word_on_one_line() {
     let story = Story::from_scenario(&library::load("tour-check").expect("it is in the library"));
-    for moment in &story.moments {
+    for step in &story.steps {
         for size in [SIZE, Size::new(1_196, 440), Size::new(366, 508)] {
-            assert!(moment.drawing(size, Lang::Zh).texts().all(|line| line != "员"), "{size:?}");
+            assert!(step.drawing(size, Lang::Zh).texts().all(|line| line != "员"), "{size:?}");
         }
     }
 }
@@ -173,7 +173,7 @@ fn the_names_of_pds_lists_keep_a_chinese_word_on_one_line() {
 #[test]
 fn the_releases_part_and_join_without_colliding() {
     let story = Story::from_scenario(&library::load("tour-replica").expect("it is in the library"));
-    let [single, split] = [2, 3].map(|step| story.moments[step].drawing(SIZE, Lang::En));
+    let [single, split] = [2, 3].map(|step| story.steps[step].drawing(SIZE, Lang::En));
     let places_of_names = |drawing: &Drawing| -> Vec<_> {
         let visible = drawing.items.iter().filter(|item| item.opacity > 0.0);
         let texts = visible.filter_map(|item| match &item.shape {
@@ -267,7 +267,7 @@ fn the_first_act_keeps_its_surprise_and_explains_itself_on_a_phone() {
     let story = Story::from_scenario(&library::load("tour-replica").expect("it is in the library"));
     for size in [SIZE, Size::new(366, 508)] {
         let said = |step: usize| {
-            story.moments[step].drawing(size, Lang::En).texts().collect::<Vec<_>>().join(" ")
+            story.steps[step].drawing(size, Lang::En).texts().collect::<Vec<_>>().join(" ")
         };
         for words in ["the scheduler", "analytics", "is one write", "Your app"] {
             assert!(said(0).contains(words), "{size:?}: no “{words}” in {}", said(0));
@@ -283,7 +283,7 @@ fn the_first_act_keeps_its_surprise_and_explains_itself_on_a_phone() {
 /// The drawings before and after unsafe recovery.
 fn around_the_recovery() -> [Drawing; 2] {
     let story = Story::from_scenario(&library::load("tour-replica").expect("it is in the library"));
-    [1, 2].map(|step| Drawing::from_picture(&story.moments[step].picture(SIZE, Lang::En), Lang::En))
+    [1, 2].map(|step| Drawing::from_picture(&story.steps[step].picture(SIZE, Lang::En), Lang::En))
 }
 
 #[test]

@@ -29,7 +29,7 @@ fn a_picture_of_any_format_gives_the_reason_for_its_verdict() {
     let story = pruned();
 
     let texts = SceneFormat::ALL.map(|format| {
-        let drawing = story.moments[1].drawing(format.size(), Lang::En);
+        let drawing = story.steps[1].drawing(format.size(), Lang::En);
         assert_eq!(tests::drawing::faults(&drawing, format.size()), [""; 0]);
         assert!(drawing.summary.ends_with("Degraded: store 1 cannot look up store 4."));
         drawing.texts().collect::<Vec<_>>().join(" ")

@@ -171,12 +171,12 @@ fn render_story(saved: SavedRun, options: &Options) -> Result<ExitReason> {
 
     let step_count = story.last_step_number();
     let number = options.step.unwrap_or(step_count);
-    let moment = story.moment_of_step(number);
-    let moment = moment.with_context(|| format!("the steps are 1 to {step_count}"))?;
+    let step = story.step_with_number(number);
+    let step = step.with_context(|| format!("the steps are 1 to {step_count}"))?;
     if options.format == Format::Svg {
-        write_output(step_view::svg_file(&story, moment, lang).as_bytes(), out, options.force)?;
+        write_output(step_view::svg_file(&story, step, lang).as_bytes(), out, options.force)?;
     } else {
-        let slides = slides::slides(&story, moment, lang);
+        let slides = slides::slides(&story, step, lang);
         let painter = Painter::new(lang)?;
         if let Some(first) = out {
             check_step_files(first, slides.len(), options.force)?;
@@ -192,7 +192,7 @@ fn write_all_slides(story: &Story, folder: &Path, force: bool, lang: Lang) -> Re
     fs::create_dir_all(folder).with_context(|| format!("cannot create {}", folder.display()))?;
     let slide_path = |number: usize| folder.join(format!("{}-{number}.png", story.id));
     let steps: Vec<Vec<String>> =
-        story.moments.iter().map(|moment| slides::slides(story, moment, lang)).collect();
+        story.steps.iter().map(|step| slides::slides(story, step, lang)).collect();
 
     // Check all files first, so that a refusal leaves no mix of old and new slides.
     for (slides, number) in steps.iter().zip(story.step_numbers()) {

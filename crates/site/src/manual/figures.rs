@@ -47,22 +47,22 @@ impl Figures {
     /// The figure that replaces the picture at `link`; `None` if that is not one of the scenes.
     pub(super) fn html(&self, link: &str, place: PageContext<'_>) -> Option<Html> {
         let file = link.rsplit('/').next()?;
-        let (_, id, step) = scenes().find(|(name, ..)| *name == file)?;
+        let (_, id, index) = scenes().find(|(name, ..)| *name == file)?;
         let lang = place.lang;
         let story = &self.stories[id];
-        let moment = &story.moments[step];
+        let step = &story.steps[index];
         let scene = |size| {
-            html! { <SceneView drawing={Rc::new(moment.drawing(size, lang))} interactive=false /> }
+            html! { <SceneView drawing={Rc::new(step.drawing(size, lang))} interactive=false /> }
         };
         Some(html! {
             <figure class="manual-figure">
                 <figcaption>
-                    <b>{ moment.title.get(lang).replace('`', "") }</b>
-                    { moment.sentence(lang).replace('`', "") }
+                    <b>{ step.title.get(lang).replace('`', "") }</b>
+                    { step.sentence(lang).replace('`', "") }
                 </figcaption>
                 <div class="manual-wide">{ scene(WIDE) }</div>
                 <div class="manual-narrow">{ scene(NARROW) }</div>
-                <a href={place.lab_link(&story.addresses[step])}
+                <a href={place.lab_link(&story.addresses[index])}
                     data-title={lang.text("figure-live-cluster")}
                     data-back={lang.text("manual-back-to-picture")}>
                     { lang.text("figure-live") }

@@ -39,7 +39,7 @@ fn causes(story: &Story, place: PageContext<'_>) -> Html {
         // If several causes point at one step, only the first gets its picture.
         let is_new_step = story.causes[..index].iter().all(|earlier| step_of(earlier) != step);
         let pictured =
-            if is_new_step && !place.is_embedded { story.moment_of_step(step) } else { None };
+            if is_new_step && !place.is_embedded { story.step_with_number(step) } else { None };
         html! {
             <li>
                 if let Some(pictured) = pictured {
@@ -65,7 +65,7 @@ fn exercise(task: &StoryTask, place: PageContext<'_>) -> Html {
     html! {
         <section class="exercise" id="exercise">
             <h2>{ lang.text("site-exercise") }</h2>
-            { step_view::moment_section(
+            { step_view::step_section(
                 &task.start,
                 "goal",
                 step_view::SceneFormat::size,

@@ -35,7 +35,7 @@ pub(super) fn last_slide(
 
 /// The story's title, the state of each cluster after the last step, and that step's sentence.
 fn outcome(story: &Story, lang: Lang) -> Html {
-    let Some(last) = story.moments.last() else { return Html::default() };
+    let Some(last) = story.steps.last() else { return Html::default() };
     let result = |panel: &ReleasePanel| {
         let verdict = &panel.verdict;
         let (is_whole, mut words) = match panel.stated_outcome() {

@@ -5,7 +5,7 @@
 
 use explore::Comparison;
 use figure::step_view::SceneFormat;
-use figure::story::Moment;
+use figure::story::PlayedStep;
 use figure::terms::with_code;
 use figure::{FrameHeights, Story, step_view};
 use scenario::{SavedRun, Text};
@@ -19,31 +19,30 @@ use crate::sides::line_notes_json;
 
 /// Renders the steps of a story. Their pictures take most of a site's rendering time, so a
 /// story's page and its page for iframes share the result.
-pub(crate) fn render_moments(story: &Story, place: PageContext<'_>) -> Vec<Html> {
+pub(crate) fn render_steps(story: &Story, place: PageContext<'_>) -> Vec<Html> {
     let lang = place.lang;
     let glossary = place.glossary();
     // In a runbook or a talk with commands, an empty list keeps the room that other steps need.
-    let has_list =
-        story.moments.iter().any(|moment| !story.lines_below_scene(moment, lang).is_empty());
-    let render = |(moment, step): (&Moment, usize)| {
-        let lines = story.lines_below_scene(moment, lang);
-        render_html(step_view::moment_section(
-            moment,
-            &format!("step-{step}"),
+    let has_list = story.steps.iter().any(|step| !story.lines_below_scene(step, lang).is_empty());
+    let render = |(step, number): (&PlayedStep, usize)| {
+        let lines = story.lines_below_scene(step, lang);
+        render_html(step_view::step_section(
+            step,
+            &format!("step-{number}"),
             |format| format.size_in_story(story, lang),
             has_list.then(|| procedure::list(&lines, lang)),
             true,
             &glossary,
         ))
     };
-    let texts = story.moments.iter().zip(story.step_numbers()).map(render);
+    let texts = story.steps.iter().zip(story.step_numbers()).map(render);
     texts.map(|text| Html::from_html_unchecked(text.into())).collect()
 }
 
 /// The story as a slide show. All steps are in the HTML, and the script shows one at a time.
 pub(super) fn steps(
     story: &Story,
-    moments: &[Html],
+    sections: &[Html],
     comparison: &Comparison,
     place: PageContext<'_>,
 ) -> Html {
@@ -89,11 +88,11 @@ pub(super) fn steps(
             // The controls come first, so that Tab reaches them before the parts of the picture.
             { controls(story, lang) }
             <div class="moments">
-                { for moments.iter().zip(1..).map(|(moment, step)| html! {
-                    <div class={classes!("step", (step == 1).then_some("now"))}
-                        data-panels={story.moments[step - 1].shown_panels().to_word()}>
-                        { moment.clone() }
-                        { step_links(story, step - 1, place) }
+                { for sections.iter().zip(1..).map(|(section, number)| html! {
+                    <div class={classes!("step", (number == 1).then_some("now"))}
+                        data-panels={story.steps[number - 1].shown_panels().to_word()}>
+                        { section.clone() }
+                        { step_links(story, number - 1, place) }
                     </div>
                 }) }
             </div>
@@ -154,7 +153,7 @@ fn search_link(story: &Story, place: PageContext<'_>) -> Option<String> {
 /// The navigation of the slide show: next, back, replay, a link per step, and full screen. The
 /// filled button comes first, as on the tour, so that its place is the same in every story.
 fn controls(story: &Story, lang: Lang) -> Html {
-    let count = story.moments.len();
+    let count = story.steps.len();
     html! {
         <nav class="steps" aria-label={lang.text("figure-steps")}>
             <button type="button" class="go" data-begin={lang.text("figure-begin")}
@@ -190,20 +189,20 @@ fn controls(story: &Story, lang: Lang) -> Html {
 
 /// The row below a step: an expandable explanation, and links to the same moment live or in the
 /// lab.
-fn step_links(story: &Story, step: usize, place: PageContext<'_>) -> Html {
+fn step_links(story: &Story, index: usize, place: PageContext<'_>) -> Html {
     let lang = place.lang;
-    let moment = &story.moments[step];
-    let lab = place.lab_link(&story.addresses[step]);
-    let expectation_key = moment.is_as_expected.map(|is_as_expected| {
+    let step = &story.steps[index];
+    let lab = place.lab_link(&story.addresses[index]);
+    let expectation_key = step.is_as_expected.map(|is_as_expected| {
         if is_as_expected { "notes-as-expected" } else { "notes-not-as-expected" }
     });
-    let explanation = moment.explanation.get(lang);
+    let explanation = step.explanation.get(lang);
     // A runbook and a talk already show the commands with the step itself.
     let has_commands =
-        moment.procedure.has_commands() && story.lines_below_scene(moment, lang).is_empty();
-    let causes = moment.panels.iter().map(|panel| &panel.cause_chain).find(|why| !why.is_empty());
+        step.procedure.has_commands() && story.lines_below_scene(step, lang).is_empty();
+    let causes = step.panels.iter().map(|panel| &panel.cause_chain).find(|why| !why.is_empty());
     // While no time has passed since the first step, there is nothing to ask "Why?" about.
-    let has_reasons = causes.is_some() || story.moments[0].at < moment.at;
+    let has_reasons = causes.is_some() || story.steps[0].at < step.at;
     let cause = |cause: &Text| html! { <li>{ cause.get(lang) }</li> };
     html! {
         <div class="doors">
@@ -216,7 +215,7 @@ fn step_links(story: &Story, step: usize, place: PageContext<'_>) -> Html {
                         <div>
                             <p>{ place.glossary().link_text_with_code(explanation) }</p>
                             if has_commands {
-                                { procedure::list(moment.procedure.lines(lang), lang) }
+                                { procedure::list(step.procedure.lines(lang), lang) }
                             }
                         </div>
                         if let Some(causes) = causes {

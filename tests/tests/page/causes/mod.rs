@@ -251,7 +251,7 @@ fn a_story_does_not_explain_a_step_with_a_block_that_has_passed() {
 
     let story = figure::Story::from_scenario(&scenario);
 
-    let chain = &story.moments[1].panels[0].cause_chain;
+    let chain = &story.steps[1].panels[0].cause_chain;
     assert!(chain.iter().all(|cause| !cause.en.contains("cannot repair")), "{chain:?}");
 }
 

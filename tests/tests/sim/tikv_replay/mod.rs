@@ -38,7 +38,7 @@ enum DifferenceCause {
     OperatorRace,
 }
 
-/// The moments that differ: the recording, the step, what differs, and the main cause.
+/// The known differences: the recording, the step, what differs, and the main cause.
 const KNOWN_DIFFERENCES: [(&str, usize, &str, DifferenceCause); 13] = [
     ("forgotten-store-852", 3, "region 20", SampledLate),
     ("idle-recovery-852", 3, "region 60", Chance),

@@ -61,7 +61,7 @@ fn playing(id: &str, step: usize) -> (Model, Story) {
     tell(&mut model, &format!("open {}", start.trim_start_matches('?')));
     assert!(lines_until_ready(&mut model).is_empty());
 
-    tell(&mut model, &format!("play {}", story.moments[step].shown_panels().to_word()));
+    tell(&mut model, &format!("play {}", story.steps[step].shown_panels().to_word()));
     (model, story)
 }
 
@@ -113,7 +113,7 @@ fn a_wait_says_what_the_cluster_in_the_picture_is_doing() {
         }
     }
     let played = model.runs.run().clusters()[0].cluster.fingerprint();
-    assert_eq!(played, story.moments[4].panels[0].view.fingerprint);
+    assert_eq!(played, story.steps[4].panels[0].view.fingerprint);
 }
 
 #[test]
@@ -145,14 +145,14 @@ fn the_pauses_between_the_lines_leave_the_run_as_it_is() {
     lines_until_ready(&mut model);
 
     let played = model.runs.run().clusters()[0].cluster.fingerprint();
-    assert_eq!(played, story.moments[1].panels[0].view.fingerprint);
+    assert_eq!(played, story.steps[1].panels[0].view.fingerprint);
 }
 
 #[test]
 fn a_step_has_its_look_and_panels_from_the_start_and_its_values_only_at_the_end() {
     for step in [0, 2] {
         let (mut model, story) = playing("pd-10350", step);
-        let at_rest = &story.moments[step];
+        let at_rest = &story.steps[step];
 
         let lines = lines_until_ready(&mut model);
 
