@@ -13,8 +13,8 @@ pub(crate) fn header(current: SiteSection, name: &str, place: PageContext<'_>) -
     html! { <SiteHeader {lang} {root} {current} {translation} /> }
 }
 
-/// Puts the header and the footer around `main`, the content of a story or of the list of
-/// incidents. A story's footer links to its GitHub issue.
+/// Puts the header and the footer around `main`, the content of a story page or of the list of
+/// incidents. A story page's footer links to its GitHub issue.
 pub(crate) fn with_header_and_footer(
     main: Html,
     name: &str,

@@ -1,6 +1,6 @@
 //! Generates the static site in memory, from the stories and a [`Bundle`] of compiled files.
 //!
-//! A story is a scenario that has been played, with a picture of each step. The live pages (the
+//! A story page shows the story of a scenario, with a picture of each step. The live pages (the
 //! playground, the lab, the course and the embedded cluster) run the simulation in the browser; all
 //! other pages are static. Start at [`build`], then read `pages`. [`OnDemand`] makes the same files
 //! one at a time for a server, and [`single_file()`] packs one story into one HTML file.

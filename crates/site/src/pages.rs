@@ -37,7 +37,7 @@ pub(crate) struct PageContext<'a> {
     pub(crate) root: &'static str,
     /// The site's public URL, if known.
     pub(crate) address: Option<&'a str>,
-    /// Whether the lab and the other pages exist as well. False for a single-file story.
+    /// Whether the lab and the other pages exist as well. False for a single file.
     pub(crate) has_site: bool,
     /// Whether all incidents have a page. An author's site has only its own story.
     pub(crate) has_library: bool,
@@ -56,7 +56,7 @@ impl PageContext<'_> {
         format!("{}{}{page}", self.root, language_folder(lang))
     }
 
-    /// The glossary to which terms link. A single-file story has its own list of terms.
+    /// The glossary to which terms link. A single file has its own list of terms.
     pub(crate) fn glossary(self) -> Glossary {
         let page =
             if self.has_site { self.link_to(self.lang, glossary::PAGE) } else { String::new() };
@@ -68,7 +68,7 @@ impl PageContext<'_> {
     pub(crate) fn lab_link(self, run: &str) -> String {
         let lang = &self.lang.tag()[..2];
         let is_query = run.starts_with('?');
-        // A single-file story contains the lab, so it links to itself. The link needs a query,
+        // A single file contains the lab, so it links to itself. The link needs a query,
         // because a fragment alone would not reload the file.
         if !self.has_site {
             return if is_query { run.to_owned() } else { format!("?lang={lang}{run}") };
@@ -101,7 +101,7 @@ pub(crate) struct Pages<'a> {
     pub(crate) files: Files,
     /// The only path to generate; `None` to generate all.
     only_path: Option<&'a str>,
-    /// The scenarios that have a story on the site.
+    /// The scenarios that have a story page on the site.
     scenarios: &'a [&'a Scenario],
     assets: &'a Assets,
     address: Option<&'a str>,
@@ -308,7 +308,7 @@ fn title_and_description(story: &Story, lang: Lang) -> [&str; 2] {
     [story.title.get(lang), story.opening.get(lang)]
 }
 
-/// The content of `sitemap.xml`: the main pages and all stories, in every language.
+/// The content of `sitemap.xml`: the main pages and all story pages, in every language.
 fn sitemap(stories: &[&Scenario], address: &str) -> String {
     let mut pages = Vec::from(["", COURSE, INCIDENTS, crate::manual::INDEX].map(String::from));
     pages.extend(stories.iter().map(|story| story_path(&story.id)));
@@ -325,7 +325,7 @@ fn sitemap(stories: &[&Scenario], address: &str) -> String {
     )
 }
 
-/// The page of a single-file story. The caller inlines its styles and scripts.
+/// The story page of a single file. The caller inlines its styles and scripts.
 pub(crate) fn single_file_document(story: &Story, lang: Lang, assets: &Assets) -> String {
     let place = PageContext {
         lang,

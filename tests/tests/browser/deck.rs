@@ -90,7 +90,7 @@ fn a_remote_steps_through_a_story_and_on_and_switches_no_store() -> Result<()> {
     browser.press(PAGE_DOWN)?;
     is_on_slide(1)?;
 
-    // Nobody has touched the story. reveal.js disputes its focus for the first second.
+    // Nobody has touched the story page. reveal.js disputes its focus for the first second.
     has_focus("story")?;
     browser.within("#story", || browser.wait_for_rest())?;
     browser.press(PAGE_DOWN)?;

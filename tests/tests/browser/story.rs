@@ -17,10 +17,10 @@ const STORY: &str = "../incidents/tikv-18440.html";
 /// Where the figure changes its form: a desk, a frame, a phone.
 const SIZES: [(u32, u32); 3] = [(1280, 800), (700, 420), (390, 844)];
 
-/// The live cluster or the lab, while it covers the story.
+/// The live cluster or the lab, while it covers the story page.
 const OVER_THE_STORY: &str = "[data-detour=shown], dialog.lab[open]";
 
-/// Keeps the hidden frame from getting its address. The story is then never at rest after a step.
+/// Keeps the hidden frame from getting its address. The page is then never at rest after a step.
 pub(crate) const NO_SIMULATION: &str =
     "Object.defineProperty(HTMLIFrameElement.prototype, 'src', { set() {} })";
 
@@ -343,7 +343,7 @@ fn leave_and_return(browser: &Browser) -> Result<()> {
     Ok(())
 }
 
-/// Waits until the live cluster covers the story, with these stores running or stopped.
+/// Waits until the live cluster covers the story page, with these stores running or stopped.
 fn wait_for_live_switches(browser: &Browser, stores: [(u64, bool); 2]) -> Result<()> {
     browser.find("[data-detour=shown]")?;
     browser.within(".detour-frame", || {

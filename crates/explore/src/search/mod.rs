@@ -67,7 +67,7 @@ pub struct SearchFinding {
     pub try_number: u64,
     /// If a TiFlash replica is missing, its table's `PROGRESS` in each release, in percent.
     pub tiflash_progress: Vec<u64>,
-    /// The sequence as a story that expects the harm.
+    /// The sequence as a scenario that expects the harm.
     pub scenario: Scenario,
 }
 

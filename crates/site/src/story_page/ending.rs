@@ -17,7 +17,7 @@ use crate::pages::PageContext;
 const OWN_CLUSTER: &str = "?incident=own-cluster&a=8.5.8";
 
 /// The sections after a story's steps: its causes, its exercise, and its cures (the repairs that
-/// were tried). An embedded story has no exercise.
+/// were tried). An embedded story page has no exercise.
 pub(super) fn ending(story: &Story, place: PageContext<'_>) -> Html {
     let task = if place.is_embedded { None } else { story.task.as_ref() };
     html! {

@@ -25,7 +25,7 @@ fn tell(model: &mut Model, line: &str) {
     send(model, ScreenMsg::FromStory(line.to_owned()).into());
 }
 
-/// Lets frames pass until the story is told `ready`, and returns the lines that it got before.
+/// Lets frames pass until the story page is told `ready`, and returns the lines that it got before.
 fn lines_until_ready(model: &mut Model) -> Vec<ShownLine> {
     let mut lines: Vec<ShownLine> = Vec::new();
     for _ in 0..10_000 {
