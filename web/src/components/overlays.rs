@@ -5,10 +5,8 @@
 pub(super) mod build;
 pub(super) mod difference_search;
 pub(super) mod glossary;
-mod lab_history;
 mod menu;
 mod palette;
-pub(super) mod release_comparison;
 pub(super) mod settings;
 pub(super) mod share;
 mod sheet;
@@ -16,7 +14,6 @@ mod sheet;
 use view::Lang;
 use yew::{Callback, Html, html};
 
-use self::lab_history::LabHistory;
 use self::menu::MenuBox;
 use self::palette::PaletteBox;
 use self::sheet::sheet;
@@ -91,9 +88,6 @@ pub(crate) fn overlays(model: &Model, send: &Callback<Msg>) -> Html {
                 <PaletteBox {lang} palette={palette.clone()} {target} send={send.clone()} />
             }
             { sheet(model, send) }
-            if matches!(model.choices.mode, LayoutMode::Playground | LayoutMode::Lab) {
-                <LabHistory is_lab={model.choices.mode == LayoutMode::Lab} send={send.clone()} />
-            }
         </>
     }
 }

@@ -2,6 +2,7 @@
 //! share one layout. Start at [`page`], which arranges the other parts of the screen.
 
 mod header;
+mod lab_history;
 mod notices;
 
 use std::rc::Rc;
@@ -11,13 +12,14 @@ use figure::staging::ShownPanels;
 use yew::{Callback, Html, MouseEvent, PointerEvent, classes, html};
 
 use self::header::header;
+use self::lab_history::LabHistory;
 use self::notices::notices;
 use super::drawer::drawer;
 use super::guide::links::{compare_menu, link_row};
+use super::guide::release_comparison::release_comparison;
 use super::guide::{self, ending, tour};
 use super::overlays::difference_search::search_dialog;
 use super::overlays::glossary::Glossary;
-use super::overlays::release_comparison::release_comparison;
 use super::overlays::settings::{self, settings_sheet};
 use super::overlays::share::share_dialog;
 use super::overlays::{key_hint, overlays};
@@ -72,6 +74,9 @@ pub(crate) fn page(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) ->
             ) }
             if has_side_panel(model) { { instruments(model, send) } }
             { overlays(model, send) }
+            if matches!(model.choices.mode, LayoutMode::Playground | LayoutMode::Lab) {
+                <LabHistory is_lab={model.choices.mode == LayoutMode::Lab} send={send.clone()} />
+            }
             { search_dialog(model, send) }
             if !is_embedded {
                 { share_dialog(model, send) }

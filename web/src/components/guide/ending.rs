@@ -9,8 +9,8 @@ use text::text;
 use view::Lang;
 use yew::{Callback, Html, classes, html};
 
+use super::release_comparison;
 use crate::components::overlays::difference_search::search_button;
-use crate::components::overlays::release_comparison;
 use crate::components::send_on_event;
 use crate::components::shared::memo::memo;
 use crate::model::Model;
