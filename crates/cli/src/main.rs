@@ -6,12 +6,15 @@
 
 mod bundle;
 mod checks;
+mod comparison_output;
 mod cores;
+mod diagnosis_output;
 mod download;
 mod folder;
 mod help;
 mod input;
 mod jq_process;
+mod lesson_source;
 mod limited;
 #[cfg(test)]
 mod manual_tests;
@@ -22,6 +25,7 @@ mod report;
 mod pd;
 mod soundness;
 mod source;
+mod story;
 mod subcommands;
 mod terminal;
 mod transcript;

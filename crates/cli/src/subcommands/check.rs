@@ -7,15 +7,15 @@ use std::collections::BTreeMap;
 use std::io::Write as _;
 use std::path::Path;
 
-use anyhow::{Context, Result, anyhow, bail};
+use anyhow::{Result, anyhow, bail};
 use clap::Args;
 use course::drill::DrillKey;
-use course::{Course, FileKind, Lesson};
-use scenario::{Run, SavedRun, library};
+use course::{Course, Lesson};
+use scenario::{Run, library};
 
 use crate::terminal::{self, BAD, GOOD};
 use crate::transcript::Transcript;
-use crate::{ExitReason, soundness, source};
+use crate::{ExitReason, lesson_source, soundness, source};
 
 /// The lessons to check.
 #[derive(Args)]
@@ -97,7 +97,7 @@ impl Options {
         let mut lessons = Vec::new();
         for (name, variants) in self.names_and_variants() {
             let Some(course) = read_course(&name)? else {
-                let lesson = open(&name)?;
+                let lesson = lesson_source::open(&name)?;
                 lessons.push((name, lesson, variants));
                 continue;
             };
@@ -167,31 +167,4 @@ fn failed_lines(lesson: &Lesson, variant: u32) -> Vec<(u32, String)> {
     let strict = true;
     let failures = soundness::failed_lines(&transcript.take(), strict);
     failures.into_iter().map(|line| (variant, line)).collect()
-}
-
-/// Opens a lesson with its variants: a file, a link, or the ID of one that is built in.
-pub(crate) fn open(name: &str) -> Result<Lesson> {
-    // A file name such as `v2.scn` can look like a link, so `.scn` always means a file.
-    let text = match name {
-        "-" => source::read_standard_input()?,
-        _ if Path::new(name).is_file() => source::read_file_text(name)?,
-        _ if SavedRun::is_link(name) && !name.ends_with(".scn") => name.to_owned(),
-        _ => {
-            // Resolve the name as for any scenario, so that an incident's number works too.
-            let id = source::open_without_notices(name)?.saved.scenario.id;
-            return Lesson::built_in(&id).with_context(|| format!("there is no lesson {name}"));
-        }
-    };
-    parse_lesson(name, &text)
-}
-
-/// Parses a lesson from the text of its file or link. `name` appears in error messages.
-pub(crate) fn parse_lesson(name: &str, text: &str) -> Result<Lesson> {
-    // Open the text as a run first, only because that has the better error messages.
-    source::parse_file(name, text)?;
-    if let FileKind::Link(_) = FileKind::from_text(text) {
-        let link = Lesson::from_link_in(text);
-        return link.map_err(|error| anyhow!("the link cannot be opened: {}", error.en));
-    }
-    Ok(Lesson::parse(text)?)
 }

@@ -1,7 +1,7 @@
 //! `regionscope diagnose`: reports what is wrong with a real cluster (its *findings*), why, and
 //! which commands repair it (the *cures*). With `--before`, it says whether a command is safe.
 
-use std::io::{self, Write};
+use std::io::Write;
 use std::path::PathBuf;
 use std::thread;
 use std::time::Duration;
@@ -12,21 +12,15 @@ use cluster_files::{Reader, Snapshot};
 use diagnosis::Report;
 use diagnosis::before::{ProposedCommand, Safety, SafetyVerdict};
 use diagnosis::findings::Finding;
-use diagnosis::report::lines::{Line, LineStyle};
 use diagnosis::report::script::script;
 use sim::Release;
 use sim::health::{Code, Health};
-use textwrap::core::display_width;
 use view::Lang;
 
+use crate::diagnosis_output::print_lines;
 use crate::pd::PdConnection;
 use crate::source::Language;
-use crate::terminal::{self, BOLD, DIM};
-use crate::wrap::wrap;
-use crate::{ExitReason, input};
-
-/// The minimum width for wrapping text, however narrow the terminal is.
-const MIN_TEXT_WIDTH: usize = 20;
+use crate::{ExitReason, input, terminal};
 
 /// Where the cluster is read from, and what is asked.
 #[derive(Args)]
@@ -218,44 +212,4 @@ fn parse_cure(text: &str) -> Result<(Code, usize), String> {
     let (name, number) = text.split_once(':').unwrap_or((text, "1"));
     let number = number.parse().ok().filter(|number| *number > 0);
     Ok((parse_code(name)?, number.ok_or("expected the number of a cure, from 1")?))
-}
-
-/// Prints a report. Prose is wrapped. Commands are not, so that they can be copied.
-pub(crate) fn print_lines(out: &mut impl Write, lines: &[Line]) -> io::Result<()> {
-    for Line { indent, style, text } in lines {
-        let margin = " ".repeat(*indent);
-        match style {
-            LineStyle::Heading => {
-                write!(out, "{margin}{BOLD}")?;
-                print_wrapped(out, text, *indent)?;
-                write!(out, "{BOLD:#}")?;
-            }
-            LineStyle::Prose => {
-                write!(out, "{margin}")?;
-                print_wrapped(out, text, *indent)?;
-            }
-            LineStyle::Beside { heading } => {
-                // The heading takes the place of the start of the margin.
-                write!(out, "{BOLD}{heading}{BOLD:#}{}", &margin[display_width(heading)..])?;
-                print_wrapped(out, text, *indent)?;
-            }
-            LineStyle::Command => writeln!(out, "{margin}{text}")?,
-            LineStyle::Comment => {
-                let width = terminal::width().saturating_sub(indent + "# ".len());
-                for part in textwrap::wrap(text, width.max(MIN_TEXT_WIDTH)) {
-                    writeln!(out, "{margin}{DIM}# {part}{DIM:#}")?;
-                }
-            }
-        }
-    }
-    Ok(())
-}
-
-/// Prints a line, with the cursor already at `column`. Text that does not fit on the terminal
-/// continues below, indented by two more spaces.
-fn print_wrapped(out: &mut impl Write, line: &str, column: usize) -> io::Result<()> {
-    let width = terminal::width().saturating_sub(column).max(MIN_TEXT_WIDTH);
-    let lines = wrap(line, width);
-    let lines: Vec<&str> = lines.iter().map(|line| &**line).collect();
-    writeln!(out, "{}", lines.join(&format!("\n{}", " ".repeat(column))))
 }

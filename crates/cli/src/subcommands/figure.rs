@@ -6,13 +6,13 @@ use std::path::PathBuf;
 
 use anyhow::{Result, ensure};
 use clap::Args;
-use figure::{FrameHeights, Story};
-use scenario::Scenario;
+use figure::FrameHeights;
 
 use crate::folder::{self, FolderKind};
 use crate::overwrite::{self, FileOrigin};
 use crate::source::{self, Language};
-use crate::{ExitReason, bundle, soundness, terminal, transcript};
+use crate::story::play_story;
+use crate::{ExitReason, bundle, soundness, terminal};
 
 /// Begins the last line of a single file. That line holds the checksum of the rest of the file.
 const CHECKSUM_MARK: &str = "<!-- RegionScope checksum ";
@@ -41,18 +41,6 @@ pub(crate) struct Options {
     /// With --single-file: the language of the file
     #[arg(long, value_enum, default_value = "en")]
     lang: Language,
-}
-
-/// Plays a story for publishing, and tells its author which real commands readers will not see.
-pub(crate) fn play_story(scenario: &Scenario) -> Story {
-    let story = Story::with_jq(scenario, transcript::apply_jq_filter);
-    for command in story.unpublished_commands() {
-        terminal::print_note(&format!(
-            "The story leaves out `{command}`, because its step is setup. To publish the step, \
-             give it a title"
-        ));
-    }
-    story
 }
 
 /// Checks the scenario, writes its figure, and prints the path of the page to open.

@@ -12,7 +12,7 @@ use diagnosis::{MajorityVerdict, Report};
 use sim::{Release, StoreId};
 use view::Lang;
 
-use super::diagnose;
+use crate::diagnosis_output::print_lines;
 use crate::pd::PdConnection;
 use crate::source::{self, Language};
 use crate::{ExitReason, input, output, terminal};
@@ -74,13 +74,13 @@ pub(crate) fn plan(options: &Options) -> Result<ExitReason> {
         serde_json::to_writer(&mut out, &PlanJson::from_report(&report))?;
         writeln!(out)?;
     } else {
-        diagnose::print_lines(&mut out, &lines::plan(&report))?;
+        print_lines(&mut out, &lines::plan(&report))?;
         // If no recovery is needed, print the cluster's other faults. In the other cases, the plan
         // already names the next step: a recovery, or more input files.
         if report.plan_verdict() == MajorityVerdict::NoMajorityLost
             && report.faults().next().is_some()
         {
-            diagnose::print_lines(&mut out, &lines::findings(&report, PrintedCures::All))?;
+            print_lines(&mut out, &lines::findings(&report, PrintedCures::All))?;
         }
     }
     out.flush()?;

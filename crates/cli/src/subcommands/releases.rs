@@ -10,28 +10,20 @@ use std::io::{self, Write};
 
 use anyhow::Result;
 use clap::Args;
-use explore::{
-    Comparison, DecidingBehaviors, HarmKind, HarmQuestion, OutcomeFact, ReleaseGroup, Rerun,
-    RunOutcome, is_lts,
-};
+use explore::{Comparison, HarmQuestion, OutcomeFact, ReleaseGroup, Rerun, RunOutcome, is_lts};
 use serde_json::{Value, json};
 use sim::ids::MINUTE;
 use sim::{Millis, Release};
 use view::Lang;
 
 use crate::ExitReason;
+use crate::comparison_output::{JSON_FORMAT, behaviors_json, fact_json, print_behaviors, wrapped};
 use crate::source::{self, ScenarioSource};
 use crate::terminal::{self, BOLD};
 use provisional::ComparisonHost;
 
-/// The version of the JSON format of `releases` and `search`.
-pub(crate) const JSON_FORMAT: u64 = 1;
-
 /// A run of this many simulated hours takes minutes to play in every release, and gets a warning.
 const LONG_RUN_HOURS: u64 = 4;
-
-/// The minimum width for wrapping text, however narrow the terminal is.
-const MIN_TEXT_WIDTH: usize = 40;
 
 /// The run to play, and the form of the result.
 #[derive(Args)]
@@ -174,30 +166,6 @@ fn print_boundaries(out: &mut impl Write, question: &HarmQuestion<'_>) -> io::Re
     Ok(())
 }
 
-/// Prints a heading, and how each deciding behavior changes between the releases `from` and `to`.
-pub(crate) fn print_behaviors(
-    out: &mut impl Write,
-    behaviors: &DecidingBehaviors,
-    from: Release,
-    to: Release,
-) -> io::Result<()> {
-    writeln!(out, "    {}", behaviors.heading(Lang::En))?;
-    for change in behaviors.describe_changes(from, to, Lang::En) {
-        writeln!(out, "{}", wrapped(&change, "    - ", "      "))?;
-    }
-    Ok(())
-}
-
-/// Wraps a text to the terminal's width, without breaking any word.
-pub(crate) fn wrapped(text: &str, first_indent: &str, other_indent: &str) -> String {
-    let options = textwrap::Options::new(terminal::width().max(MIN_TEXT_WIDTH))
-        .break_words(false)
-        .word_splitter(textwrap::WordSplitter::NoHyphenation)
-        .initial_indent(first_indent)
-        .subsequent_indent(other_indent);
-    textwrap::fill(text, options)
-}
-
 /// The output of `--json`: the releases grouped by outcome, the boundaries, and the upgrades that
 /// help the user's release.
 fn comparison_json(
@@ -260,27 +228,4 @@ fn group_json(group: &ReleaseGroup, is_common: impl Fn(&OutcomeFact) -> bool) ->
 
 fn release_names(releases: &[Release]) -> Vec<&'static str> {
     releases.iter().map(|release| release.name()).collect()
-}
-
-/// One fact of a run's outcome, as JSON.
-pub(crate) fn fact_json(fact: &OutcomeFact) -> Value {
-    // The subject of dead members is a store's ID. It goes into `store`, because programs that read
-    // this JSON expect `subject` to be a table or a command, and `null` for dead members.
-    let (subject, store) = if fact.kind == HarmKind::DeadMembers {
-        (None, fact.subject.parse::<u64>().ok())
-    } else {
-        ((!fact.subject.is_empty()).then_some(&fact.subject), None)
-    };
-    let text = fact.text(Lang::En);
-    json!({ "kind": fact.kind.name(), "subject": subject, "store": store, "text": text })
-}
-
-/// The deciding behaviors as JSON, under the names that run files have for them.
-pub(crate) fn behaviors_json(behaviors: &DecidingBehaviors, from: Release, to: Release) -> Value {
-    let changes = behaviors.behaviors.iter().zip(behaviors.describe_changes(from, to, Lang::En));
-    let behavior_json = |(behavior, text): (&sim::release::ReleaseBehavior, String)| {
-        let pull_request = DecidingBehaviors::pull_request(*behavior, from, to);
-        json!({ "name": behavior.field(), "pull_request": pull_request, "text": text })
-    };
-    changes.map(behavior_json).collect()
 }

@@ -23,9 +23,9 @@ use view::{ClusterView, Lang, Projector};
 
 use self::checksum::recognize_image;
 use self::raster::Painter;
-use super::figure::play_story;
 use crate::overwrite::{self, FileOrigin};
 use crate::source::{self, FinishedRun, Language, Playback, ScenarioSource};
+use crate::story::play_story;
 use crate::{ExitReason, soundness, terminal};
 
 /// The width of a PNG: that of a projector.

@@ -18,7 +18,7 @@ use sim::ids::SECOND;
 use sim::{Command, Millis, Release};
 use view::Lang;
 
-use super::releases::{self, wrapped};
+use crate::comparison_output::{JSON_FORMAT, behaviors_json, fact_json, print_behaviors, wrapped};
 use crate::cores::ParallelHost;
 use crate::terminal::{self, BOLD};
 use crate::{ExitReason, help, input, output, source};
@@ -245,7 +245,7 @@ fn print_findings(out: &mut impl Write, search: &Search, goal: SearchGoal) -> io
         // A difference between two releases is explained by behaviors. A search in one release has
         // no unaffected release, and reports how few failures suffice.
         if let Some(unaffected) = finding.unaffected_release {
-            releases::print_behaviors(out, &finding.behaviors, finding.release, unaffected)?;
+            print_behaviors(out, &finding.behaviors, finding.release, unaffected)?;
         } else {
             writeln!(out, "    The fewest failures that were found: {}", finding.failure_count())?;
         }
@@ -282,11 +282,11 @@ fn findings_json(search: &Search, goal: SearchGoal, seed: u64) -> Value {
         // If only one release was searched, the behaviors are described for that one alone.
         let other_release = finding.unaffected_release.unwrap_or(finding.release);
         json!({
-            "fact": releases::fact_json(&finding.fact),
+            "fact": fact_json(&finding.fact),
             "release": finding.release.name(),
             "spared": finding.unaffected_release.map(Release::name),
             "behaviors":
-                releases::behaviors_json(&finding.behaviors, finding.release, other_release),
+                behaviors_json(&finding.behaviors, finding.release, other_release),
             "together": finding.behaviors.are_together,
             "failures": finding.failure_count(),
             "try": finding.try_number,
@@ -298,7 +298,7 @@ fn findings_json(search: &Search, goal: SearchGoal, seed: u64) -> Value {
         SearchGoal::Damage(release) => vec![release.name()],
     };
     json!({
-        "format": releases::JSON_FORMAT,
+        "format": JSON_FORMAT,
         "releases": searched,
         "seed": seed,
         "tries": search.tries(),

@@ -14,10 +14,9 @@ use scenario::{OpenedRun, Text};
 use textwrap::core::display_width;
 use view::Lang;
 
-use super::check;
-use crate::ExitReason;
 use crate::source::{self, Language};
 use crate::terminal::{self, BAD, BOLD, GOOD};
+use crate::{ExitReason, lesson_source};
 
 /// The spaces between two columns of the table.
 const COLUMN_GAP: usize = 2;
@@ -131,8 +130,8 @@ fn open_lessons(name: &str) -> Result<Vec<Lesson>> {
     match Course::from_file_or_link(&text) {
         Some(Ok(course)) => Ok(course.lessons),
         Some(Err(error)) => bail!("the course cannot be opened: {}", error.en),
-        None if is_stdin || is_file => Ok(vec![check::parse_lesson(name, &text)?]),
-        None => Ok(vec![check::open(name)?]),
+        None if is_stdin || is_file => Ok(vec![lesson_source::parse(name, &text)?]),
+        None => Ok(vec![lesson_source::open(name)?]),
     }
 }
 

@@ -8,7 +8,7 @@ use scenario::Scenario;
 use sim::Release;
 use view::Lang;
 
-use super::wrapped;
+use crate::comparison_output::wrapped;
 use crate::cores::ParallelHost;
 
 /// A [`ParallelHost`] that also prints the first provisional answer.
