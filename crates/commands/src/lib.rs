@@ -51,6 +51,7 @@ pub use console::status::{
 pub use families::files::file_text;
 pub use families::files::rule_json::{bundle_json, rule_json};
 pub use families::pd::abbreviations::SubcommandMatching;
+pub use families::pd::config_change::ConfigChange;
 pub use families::simulator::waits::parse_condition;
 pub use families::tiup::{cluster_name, with_cluster_name};
 pub use grammar::arguments;

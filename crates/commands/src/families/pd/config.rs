@@ -1,7 +1,5 @@
 //! `pd-ctl config set …`: the settings of PD.
 
-use std::fmt::Display;
-
 use sim::command::{ReplicationMode, ReplicationOption};
 use sim::ids::{HOUR, MINUTE};
 use sim::{Halt, PdCommand, Setting};
@@ -12,7 +10,7 @@ use crate::grammar::pattern::Slot;
 use crate::grammar::syntax::{Syntax, pd_ctl};
 use crate::grammar::when;
 use crate::read::error::{ParseError, Problem};
-use crate::read::words::{Span, Thousandths, Word, Words, is_number};
+use crate::read::words::{Thousandths, Word, Words, is_number};
 use crate::request::query::ConfigQuery;
 use crate::request::{Request, ok_command};
 
@@ -212,11 +210,6 @@ const UNSIMULATED_OPTIONS: &str = "\
     store-limit-mode store-limit-version switch-witness-interval \
     tolerant-size-ratio witness-schedule-limit";
 
-/// The text that sets an option.
-pub(crate) fn line(option: &str, value: impl Display) -> String {
-    format!("pd-ctl config set {option} {value}")
-}
-
 /// Parses the arguments of `config set replication-mode`: a mode, or `dr-auto-sync OPTION VALUE`.
 fn parse_replication_mode(words: &mut Words<'_>) -> Result<ReplicationOption, ParseError> {
     let expected_key = "expect-replication-mode";
@@ -245,43 +238,4 @@ fn parse_replication_mode(words: &mut Words<'_>) -> Result<ReplicationOption, Pa
 
 fn parse_label(words: &mut Words<'_>) -> Result<String, ParseError> {
     Ok(words.next_word("expect-label")?.text.to_owned())
-}
-
-/// The text that sets labels; none is `""`.
-pub(crate) fn labels_line(option: &str, labels: &str) -> String {
-    line(option, if labels.is_empty() { "\"\"" } else { labels })
-}
-
-/// The text that changes a setting.
-pub(crate) fn setting_line(setting: Setting) -> String {
-    match setting {
-        Setting::MaxStoreDownTime(ms) => line("max-store-down-time", Span(ms)),
-        Setting::MaxMergeRegionSize(mib) => line("max-merge-region-size", mib),
-        Setting::MaxMergeRegionKeys(keys) => line("max-merge-region-keys", keys),
-        Setting::SplitMergeInterval(ms) => line("split-merge-interval", Span(ms)),
-        Setting::LeaderScheduleLimit(value) => line("leader-schedule-limit", value),
-        Setting::RegionScheduleLimit(value) => line("region-schedule-limit", value),
-        Setting::ReplicaScheduleLimit(value) => line("replica-schedule-limit", value),
-        Setting::HotRegionScheduleLimit(value) => line("hot-region-schedule-limit", value),
-        Setting::MaxPendingPeerCount(value) => line("max-pending-peer-count", value),
-        Setting::MaxSnapshotCount(value) => line("max-snapshot-count", value),
-        Setting::StrictlyMatchLabel(is_strict) => line("strictly-match-label", is_strict),
-        Setting::LowSpaceRatio(value) => line("low-space-ratio", Thousandths(value)),
-        Setting::HighSpaceRatio(value) => line("high-space-ratio", Thousandths(value)),
-        Setting::MergeScheduleLimit(limit) => line("merge-schedule-limit", limit),
-    }
-}
-
-/// The text that sets an option of DR Auto-Sync.
-pub(crate) fn replication_line(option: &ReplicationOption) -> String {
-    let (name, value) = match option {
-        ReplicationOption::Mode(mode) => return line("replication-mode", mode.name()),
-        ReplicationOption::LabelKey(key) => ("label-key", key.clone()),
-        ReplicationOption::Primary(label) => ("primary", label.clone()),
-        ReplicationOption::Dr(label) => ("dr", label.clone()),
-        ReplicationOption::PrimaryReplicas(count) => ("primary-replicas", count.to_string()),
-        ReplicationOption::DrReplicas(count) => ("dr-replicas", count.to_string()),
-        ReplicationOption::WaitStoreTimeout(ms) => ("wait-store-timeout", Span(*ms).to_string()),
-    };
-    line("replication-mode", format!("dr-auto-sync {name} {value}"))
 }

@@ -2,7 +2,7 @@
 
 use sim::{Halt, PdCommand, Scheduler};
 
-use crate::families::pd::config::{self, line as set};
+use crate::families::pd::config_change::ConfigChange;
 use crate::families::pd::curl::API;
 use crate::families::pd::queries::store_limit_line;
 use crate::families::pd::{members, operators, recovery, rules, schedulers, store_config};
@@ -81,13 +81,13 @@ pub(crate) fn pd_line(command: &PdCommand) -> String {
             recovery::line(stores, *auto_detect, *timeout_s, *options)
         }
         PdCommand::AbortRecovery => "pd-ctl unsafe remove-failed-stores abort".to_owned(),
-        PdCommand::SetMaxReplicas(count) => set("max-replicas", count),
-        PdCommand::SetLocationLabels(labels) => {
-            config::labels_line("location-labels", &labels.join(","))
+        PdCommand::SetMaxReplicas(count) => ConfigChange::new("max-replicas", count).line(),
+        PdCommand::SetLocationLabels(labels) => ConfigChange::from_location_labels(labels).line(),
+        PdCommand::SetIsolationLevel(level) => ConfigChange::from_isolation_level(level).line(),
+        PdCommand::Set(setting) => ConfigChange::from_setting(*setting).line(),
+        PdCommand::SetHaltScheduling(halt) => {
+            ConfigChange::new("halt-scheduling", *halt == Halt::Halted).line()
         }
-        PdCommand::SetIsolationLevel(level) => config::labels_line("isolation-level", level),
-        PdCommand::Set(setting) => config::setting_line(*setting),
-        PdCommand::SetHaltScheduling(halt) => set("halt-scheduling", *halt == Halt::Halted),
-        PdCommand::SetReplication(option) => config::replication_line(option),
+        PdCommand::SetReplication(option) => ConfigChange::from_replication(option).line(),
     }
 }

@@ -1,7 +1,7 @@
 //! The clauses for commands that have no episode of their own, such as a setting of PD or a slow
 //! disk. `plain.rs` adds the sentence below such a headline.
 
-use commands::Request;
+use commands::ConfigChange;
 use sim::command::{Halt, MachineCommand, Scheduler, TableCommand};
 use sim::fault::{Links, MessageFault, MessageFaults, Node};
 use sim::placement::{Rule, RuleChange};
@@ -135,12 +135,13 @@ fn message_fault_clause(
 
 fn pd_clause(command: &PdCommand, view: &ClusterView, lang: Lang) -> Option<String> {
     let name = |store: &StoreId| store_name(view, *store, lang);
+    let changed = |setting: ConfigChange| text!(lang, "done-setting", setting);
     Some(match command {
         PdCommand::SetMaxReplicas(count) => text!(lang, "done-max-replicas", count),
-        PdCommand::Set(_)
-        | PdCommand::SetLocationLabels(_)
-        | PdCommand::SetIsolationLevel(_)
-        | PdCommand::SetReplication(_) => setting_clause(command, lang),
+        PdCommand::Set(setting) => changed(ConfigChange::from_setting(*setting)),
+        PdCommand::SetLocationLabels(labels) => changed(ConfigChange::from_location_labels(labels)),
+        PdCommand::SetIsolationLevel(level) => changed(ConfigChange::from_isolation_level(level)),
+        PdCommand::SetReplication(option) => changed(ConfigChange::from_replication(option)),
         PdCommand::SetHaltScheduling(Halt::Halted) => text!(lang, "done-halted"),
         PdCommand::SetHaltScheduling(Halt::Active) => text!(lang, "done-resumed-scheduling"),
         PdCommand::AddScheduler(Scheduler::EvictLeader(store)) => {
@@ -191,10 +192,4 @@ fn scheduler_kind(scheduler: Scheduler) -> SchedulerKind {
         Scheduler::BalanceRegion => SchedulerKind::BalanceRegion,
         Scheduler::EvictLeader(_) => SchedulerKind::EvictLeader,
     }
-}
-
-/// Quotes the option and the value of a `config set` as they are typed.
-fn setting_clause(command: &PdCommand, lang: Lang) -> String {
-    let line = Request::Command(command.clone().into()).to_string();
-    text!(lang, "done-setting", setting = line.trim_start_matches("pd-ctl config set "))
 }
