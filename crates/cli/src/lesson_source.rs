@@ -1,4 +1,4 @@
-//! Loads the lesson that a command names, for `check` and `verify`.
+//! Opens the lesson that a command names, for `check` and `verify`.
 
 use std::path::Path;
 

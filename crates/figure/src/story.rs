@@ -45,7 +45,7 @@ pub struct Story {
     pub setup_step_count: usize,
     /// The state from which the first published step is played, in that step's scene.
     pub start: Option<PlayedStep>,
-    /// The state after each published step.
+    /// The published steps. Unlike `scenario.steps`, they leave out setup and optional steps.
     pub steps: Vec<PlayedStep>,
     /// For the end of each step, the query or fragment that opens it in the lab.
     pub addresses: Vec<String>,
@@ -70,7 +70,8 @@ pub struct StoryTask {
     pub address: String,
 }
 
-/// The clusters at the end of a step, with the step's texts.
+/// The clusters at the end of a step, with the step's texts. The start of a story or of an exercise
+/// is recorded in the same form, so that it is drawn like a step.
 #[derive(Clone)]
 pub struct PlayedStep {
     pub at: Millis,
@@ -194,8 +195,8 @@ impl Story {
         self.setup_step_count + self.steps.len()
     }
 
-    /// The step that an address with `number` opens: for a setup step, the first published one.
-    pub fn published_step(&self, number: usize) -> usize {
+    /// `number` itself, or for a setup step the number of the first published step.
+    pub fn published_number(&self, number: usize) -> usize {
         number.max(self.setup_step_count + 1)
     }
 

@@ -1,4 +1,4 @@
-//! The glossary's list of terms, for the manual and for the end of a single file.
+//! The glossary's list of terms, for the manual and for the end of a single-file story page.
 
 use figure::terms;
 use text::Lang;

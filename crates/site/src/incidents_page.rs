@@ -24,9 +24,9 @@ const TITLED_STEPS: [(&str, usize); 3] =
 
 /// The step that a story's title describes, for its thumbnail: usually an incident's
 /// last step, or the step of the first cause in an act of the tour.
-pub(crate) fn titled_step(story: &Story) -> Option<&PlayedStep> {
+pub(crate) fn thumbnail_step(story: &Story) -> Option<&PlayedStep> {
     match TITLED_STEPS.iter().find(|(id, _)| *id == story.id) {
-        Some((_, step)) => story.steps.get(*step),
+        Some((_, index)) => story.steps.get(*index),
         None if story.scenario.is_tour() => story.steps.get(story.causes.first()?.step),
         None => story.steps.last(),
     }
@@ -131,7 +131,7 @@ mod tests {
         ] {
             let story =
                 Story::from_scenario(&scenario::library::load(id).expect("it is in the library"));
-            let step = titled_step(&story).expect("it has steps");
+            let step = thumbnail_step(&story).expect("it has steps");
             let drawing = figure::step_view::thumbnail(step, Lang::En);
             let texts = drawing.texts().collect::<Vec<_>>().join(" ");
             assert!(texts.contains(words), "{id}: {texts}");

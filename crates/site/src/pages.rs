@@ -37,7 +37,7 @@ pub(crate) struct PageContext<'a> {
     pub(crate) root: &'static str,
     /// The site's public URL, if known.
     pub(crate) address: Option<&'a str>,
-    /// Whether the lab and the other pages exist as well. False for a single file.
+    /// Whether the lab and the other pages exist as well. False for a single-file story page.
     pub(crate) has_site: bool,
     /// Whether all incidents have a page. An author's site has only its own story.
     pub(crate) has_library: bool,
@@ -56,7 +56,7 @@ impl PageContext<'_> {
         format!("{}{}{page}", self.root, language_folder(lang))
     }
 
-    /// The glossary to which terms link. A single file has its own list of terms.
+    /// The glossary to which terms link. A single-file story page has its own list of terms.
     pub(crate) fn glossary(self) -> Glossary {
         let page =
             if self.has_site { self.link_to(self.lang, glossary::PAGE) } else { String::new() };
@@ -68,7 +68,7 @@ impl PageContext<'_> {
     pub(crate) fn lab_link(self, run: &str) -> String {
         let lang = &self.lang.tag()[..2];
         let is_query = run.starts_with('?');
-        // A single file contains the lab, so it links to itself. The link needs a query,
+        // A single-file story page contains the lab, so it links to itself. The link needs a query,
         // because a fragment alone would not reload the file.
         if !self.has_site {
             return if is_query { run.to_owned() } else { format!("?lang={lang}{run}") };
@@ -264,7 +264,7 @@ impl<'a> Pages<'a> {
 
     /// Adds a story's thumbnail, which the tour's ending and other sites show.
     fn add_thumbnails(&mut self, story: &Story) {
-        let Some(step) = incidents_page::titled_step(story) else { return };
+        let Some(step) = incidents_page::thumbnail_step(story) else { return };
         for lang in Lang::ALL {
             let file = || figure::drawing::svg_file("", "", &step_view::thumbnail(step, lang));
             self.add_file(lang, &format!("pictures/{}-card.svg", story.id), file);
@@ -325,7 +325,7 @@ fn sitemap(stories: &[&Scenario], address: &str) -> String {
     )
 }
 
-/// The story page of a single file. The caller inlines its styles and scripts.
+/// A single-file story page. The caller inlines its styles and scripts.
 pub(crate) fn single_file_document(story: &Story, lang: Lang, assets: &Assets) -> String {
     let place = PageContext {
         lang,

@@ -37,7 +37,7 @@ enum Node {
     Member(String),
 }
 
-/// The unexpected events during a cure. Each comes at a step, which is given by its index.
+/// The unexpected events during a cure. Their times are indexes of the cure's steps.
 #[derive(Debug)]
 struct EventsDuringCure {
     node: Node,

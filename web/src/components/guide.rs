@@ -1,6 +1,6 @@
 //! The parts that lead the visitor: the narrator (a headline and a sentence), the action bar with
-//! its links, the commands of the last action, the tour, and the comparison of all releases below
-//! the screen. Start with the narrator, in this file.
+//! its links, the commands of the last action, the tour, and the comparison of all releases further
+//! down the page. Start with the narrator, in this file.
 
 pub(super) mod ending;
 pub(super) mod links;

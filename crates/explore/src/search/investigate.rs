@@ -1,8 +1,8 @@
 //! Turns a *hit* (a random sequence that ended with a harm) into a *finding*.
 //!
 //! The harm has to occur with most seeds, before and after shrinking. Shrinking removes every step
-//! and every store that the harm does not need. The sequence is written as a scenario and played
-//! once more, in which the harm has to outlast the longest settling time.
+//! and every store that the harm does not need. The sequence is then written as a scenario and
+//! played once more, in which the harm has to outlast the longest settling time.
 
 use sim::Command;
 use sim::ids::{MINUTE, SECOND};

@@ -62,8 +62,8 @@ pub(super) fn manual_page(
     document(main, [title, &first_paragraph(text)], &name, place)
 }
 
-/// The placeholder page for a bundle without a manual, to which the header and story pages still
-/// link.
+/// The placeholder page for a bundle without a manual, to which the header and the story pages
+/// still link.
 pub(super) fn placeholder_page(name: &str, place: PageContext<'_>) -> String {
     let title = SiteSection::Manual.name(place.lang);
     let notice = place.lang.text("manual-absent");

@@ -33,7 +33,7 @@ pub(super) fn ending(story: &Story, place: PageContext<'_>) -> Html {
 fn causes(story: &Story, place: PageContext<'_>) -> Html {
     let lang = place.lang;
     let glossary = place.glossary();
-    let step_of = |cause: &IncidentCause| story.published_step(cause.step + 1);
+    let step_of = |cause: &IncidentCause| story.published_number(cause.step + 1);
     let items = story.causes.iter().enumerate().map(|(index, cause)| {
         let step = step_of(cause);
         // If several causes point at one step, only the first gets its picture.

@@ -1,4 +1,4 @@
-//! Prints the arguments of `pd-ctl config set`, which `config` parses.
+//! Prints the arguments of `pd-ctl config set`, which the module `config` parses.
 
 use std::fmt::{self, Display};
 
