@@ -197,6 +197,15 @@ fn ensure_remote_works(browser: &Browser) -> Result<()> {
     browser.press(PAGE_DOWN)?;
     browser.find(".story:not([data-detour]) .now #step-2")?;
     browser.wait_for_rest()?;
+
+    // A menu takes the focus into the hidden frame as it closes, which can be after the story page
+    // has come to rest.
+    browser.within(".detour-frame", || browser.wait_for_count(".menu-box", 0))?;
+    let has_focus = "return !document.activeElement.matches('.detour-frame')";
+    browser.wait_until("the focus outside the frame", || {
+        Ok(browser.execute(has_focus, &[])? == true)
+    })?;
+
     browser.press(PAGE_DOWN)?;
     browser.find(".now #step-3")?;
     browser.press(PAGE_UP)?;
