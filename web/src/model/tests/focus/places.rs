@@ -11,6 +11,8 @@ pub(super) struct Places {
     picture: Picture,
     /// The `look` of the step, if one is shown.
     look: Option<Scene>,
+    /// Whether the rows were arranged for a step. Free play keeps them until its view changes.
+    has_rows_of_step: bool,
     /// For each Region in each panel, the stores that have a peer of it.
     placements: SortedSet<(usize, RegionId, Vec<StoreId>)>,
     /// The selection and the headline, either of which may call for a row.
@@ -20,8 +22,8 @@ pub(super) struct Places {
 }
 
 impl Places {
-    /// Reads the picture that was drawn last.
-    pub(super) fn new(model: &Model) -> Places {
+    /// Reads the picture that was drawn last, which follows `previous`.
+    pub(super) fn new(model: &Model, previous: Option<&Places>) -> Places {
         let picture = model.shown.picture().picture().expect("it was drawn").clone();
         let mut placements = SortedSet::new();
         for (index, panel) in picture.panels.iter().enumerate() {
@@ -37,7 +39,11 @@ impl Places {
         // Only a headline that names a Region can call for its row.
         let headline = &model.shown.narration().headline;
         let naming = if headline.contains("Region ") { headline.clone() } else { String::new() };
+        let keeps_rows_of_step = previous.is_some_and(|previous| {
+            previous.has_rows_of_step && is_same_view(&previous.picture.scene, &picture.scene)
+        });
         Places {
+            has_rows_of_step: picture.scene.is_authored || keeps_rows_of_step,
             picture,
             look,
             placements,
@@ -62,8 +68,7 @@ impl Places {
         assert_eq!(before.grid, after.grid);
         assert_eq!(before.panels[0].layout.cards, after.panels[0].layout.cards);
 
-        let has_other_view = before.scene.zoom != after.scene.zoom
-            || before.scene.tables() != after.scene.tables()
+        let has_other_view = !is_same_view(&before.scene, &after.scene)
             || next.look.is_some() && self.look != next.look;
         if has_other_view {
             return "new rows";
@@ -106,9 +111,8 @@ impl Places {
     fn check_rows(&self, next: &Places) -> &'static str {
         let (before, after) = (&self.picture.panels[0], &next.picture.panels[0]);
         // A step's picture that needs all its height has no room for badges before the first one.
-        let has_first_badge = self.picture.scene.is_authored
-            && before.layout.badges.height == 0.0
-            && next.has_badge();
+        let has_first_badge =
+            self.has_rows_of_step && before.layout.badges.height == 0.0 && next.has_badge();
         let has_same_bands =
             self.picture.scene.layers == next.picture.scene.layers && !has_first_badge;
         if has_same_bands {
@@ -150,6 +154,11 @@ impl Places {
     fn row_counts(&self) -> Vec<usize> {
         self.picture.panels[0].blocks.iter().map(|block| block.rows.len()).collect()
     }
+}
+
+/// Whether two scenes show the same tables from the same distance.
+fn is_same_view(a: &Scene, b: &Scene) -> bool {
+    a.zoom == b.zoom && a.tables() == b.tables()
 }
 
 /// Whether `whole` has all items of `part`, in their order.

@@ -189,7 +189,7 @@ fn check_move(model: &Model, msg: &Msg) {
 /// Draws and checks the screen. `places` has the picture of the previous call.
 fn check_screen(model: &mut Model, places: &mut Option<Places>, coverage: &mut Coverage) {
     let panels = panels(model);
-    let next = Places::new(model);
+    let next = Places::new(model, places.as_ref());
     coverage.extend(places.as_ref().map(|places| places.check_next(&next)));
     *places = Some(next);
 
