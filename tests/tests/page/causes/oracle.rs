@@ -30,6 +30,7 @@ pub(super) fn shows(mechanism: Mechanism, cluster: &Cluster, recent: &[Event]) -
             has_writers
                 || lately(|kind| matches!(kind, E::SnapshotApplied { .. } | E::PeerCreated { .. }))
                 || has_finding(&[Code::DownPeer, Code::PendingPeer, Code::SnapshotCanceled])
+                || has_returned_behind(cluster, recent)
         }
         Mechanism::Retries => has_writers && ever(is_failure),
         Mechanism::Blacklist => ever(|kind| {
@@ -115,6 +116,19 @@ pub(super) fn shows(mechanism: Mechanism, cluster: &Cluster, recent: &[Event]) -
         Mechanism::Reads => lately(|kind| matches!(kind, E::Commanded(Command::SetReads { .. }))),
         Mechanism::GarbageCollection => lately(|kind| matches!(kind, E::TableDropped { .. })),
     }
+}
+
+/// Whether a store that has started in the `recent` events has a shorter log than a Region's
+/// leader. Elections and changes of members add entries even if no client writes.
+fn has_returned_behind(cluster: &Cluster, recent: &[Event]) -> bool {
+    let started = recent.iter().filter_map(|event| match event.kind {
+        E::StoreStarted(id) => cluster.store(id),
+        _ => None,
+    });
+    started.flat_map(|store| store.peers()).any(|peer| {
+        let leader = cluster.leader_of(peer.region_id());
+        leader.is_some_and(|leader| peer.last_index() < leader.last_index())
+    })
 }
 
 /// Whether an event takes a store, a link or PD out of service.
