@@ -121,9 +121,9 @@ pub(super) fn shows(mechanism: Mechanism, cluster: &Cluster, recent: &[Event]) -
 /// Whether a store that has started in the `recent` events has a shorter log than a Region's
 /// leader. Elections and changes of members add entries even if no client writes.
 fn has_returned_behind(cluster: &Cluster, recent: &[Event]) -> bool {
-    let started = recent.iter().filter_map(|event| match event.kind {
-        E::StoreStarted(id) => cluster.store(id),
-        _ => None,
+    let started = recent.iter().filter_map(|event| {
+        let E::StoreStarted(id) = event.kind else { return None };
+        cluster.store(id)
     });
     started.flat_map(|store| store.peers()).any(|peer| {
         let leader = cluster.leader_of(peer.region_id());
