@@ -98,7 +98,7 @@ fn check_scenes(story: &Story, faults: &mut Vec<String>) {
         for step in &story.steps {
             let place = format!("{}, “{}”, {format:?}", story.id, step.title.en);
             let picture = step.picture(format.size(), Lang::En);
-            if step.scene.region().is_some_and(|it| picture.scene.region() != Some(it)) {
+            if step.scene.region().is_some_and(|region| picture.scene.region() != Some(region)) {
                 faults.push(format!("{place}: lacks the Region that it opens"));
             }
             let drawing = Drawing::from_picture(&picture, Lang::En);
