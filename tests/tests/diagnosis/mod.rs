@@ -34,6 +34,7 @@ mod rare;
 mod real_tikv;
 mod rebuild;
 mod recorded;
+mod recorded_steps;
 mod reference;
 mod safeguards;
 mod versions;

@@ -1,10 +1,8 @@
 //! The diagnosis of the logs and answers of real TiKV and PD.
 
 use std::collections::BTreeSet;
-use std::io::BufReader;
-use std::sync::LazyLock;
 
-use cluster_files::{Reader, Snapshot};
+use cluster_files::Snapshot;
 use diagnosis::before::Safety;
 use diagnosis::report::lines;
 use diagnosis::{FailurePlan, MajorityVerdict, Report};
@@ -13,29 +11,7 @@ use sim::health::{Code, Health};
 use tests::exam::{codes, report};
 
 use super::archives::gate;
-
-/// A tar archive with a folder `RECORDING/STEP` for each step that these tests read.
-static STEPS: LazyLock<Vec<u8>> = LazyLock::new(|| {
-    let packed = include_bytes!("../../recorded/tikv-steps.tar.xz");
-    let mut archive = Vec::new();
-    lzma_rs::xz_decompress(&mut &packed[..], &mut archive).expect("it is xz");
-    archive
-});
-
-/// The files after a step of a recording.
-fn files(recording: &str, step: u32) -> Snapshot {
-    let folder = format!("{recording}/{step}/");
-    let mut reader = Reader::default();
-    for entry in tar::Archive::new(&STEPS[..]).entries().expect("it is tar") {
-        let entry = entry.expect("the archive is whole");
-        let path = String::from_utf8_lossy(&entry.path_bytes()).into_owned();
-        if let Some(name) = path.strip_prefix(&folder).filter(|name| !name.is_empty()) {
-            reader.read(name, BufReader::new(entry)).expect("bytes can be read");
-        }
-    }
-    assert!(reader.used_file_count() > 0, "the archive lacks {folder}");
-    reader.finish()
-}
+use super::recorded_steps::files;
 
 fn stores_of(report: &Report<'_>, code: Code) -> Vec<u64> {
     let findings = report.findings.iter().filter(|finding| finding.code == code);
