@@ -4,7 +4,7 @@
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
 use tests::browser::Browser;
-use tests::page::{elapsed, ensure_no_errors, wait_for_text};
+use tests::page::{elapsed, ensure_no_errors, reload, wait_for_text};
 
 pub(crate) fn fill_storage(browser: &Browser, items: &str) -> Result<()> {
     browser.visit("../404.html")?;
@@ -118,6 +118,37 @@ fn the_tab_of_bf3e6be5_returns_to_its_solved_lesson() -> Result<()> {
     browser.visit("../course/?lesson=unsafe-recovery")?;
     wait_for_text(&browser, "body", "Solved with 2 commands")?;
     ensure_no_errors(&browser)
+}
+
+#[test]
+fn the_tabs_of_66e96601_return_with_their_console_and_prediction() -> Result<()> {
+    let link = include_str!("../../compat/66e96601/links.txt").lines().nth(2).context("line 3")?;
+    let (_site, fragment) = link.split_once('#').context("the link holds a run")?;
+    for (session, address, texts) in [
+        (
+            include_str!("../../compat/66e96601/session-storage.json"),
+            format!("#{fragment}"),
+            ["no store 99 here", "<b>café</b>"],
+        ),
+        (
+            include_str!("../../compat/66e96601/session-storage-lesson.json"),
+            "../course/?lesson=convergence".to_owned(),
+            ["Yes, PD cleans up", "pd-ctl operator show"],
+        ),
+    ] {
+        let browser = Browser::blank()?;
+        fill_storage(&browser, include_str!("../../compat/66e96601/local-storage.json"))?;
+        fill_session(&browser, session)?;
+
+        // Only a reload restores a tab's view, so change the address without loading the page.
+        browser.run("history.replaceState(null, '', 'lab/' + arguments[0])", &[json!(address)])?;
+        reload(&browser)?;
+        for text in texts {
+            wait_for_text(&browser, "body", text)?;
+        }
+        ensure_no_errors(&browser)?;
+    }
+    Ok(())
 }
 
 /// The addresses in a code for HTML or Markdown, below the root of the site.

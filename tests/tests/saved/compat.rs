@@ -15,7 +15,7 @@ use scenario::{ExerciseStatus, OpenedRun, Run, RunInput, SavedRun, Scenario, mig
 use serde_json::Value;
 use sim::Release;
 use sim::health::{Code, Diagnosis};
-use sim::release::ReleaseBehavior;
+use sim::release::{self, ReleaseBehavior, ReleaseBehaviors};
 use tests::project::{self, File};
 use view::export::summary::ClusterSummary;
 
@@ -37,6 +37,8 @@ const V0_4_0: &str = "8ea83bac";
 const V0_6_0: &str = "dd354009";
 /// The commit of version 0.7.0.
 const V0_7_0: &str = "bf3e6be5";
+/// The commit of version 0.9.0.
+const V0_9_0: &str = "66e96601";
 
 /// Each release behavior with its values, in the order of the numbers that saved runs hold.
 const FROZEN_BEHAVIORS: &str = include_str!("../../compat/behaviors.txt");
@@ -783,19 +785,22 @@ fn the_stories_since_dd354009_keep_their_title_and_steps() -> Result<()> {
 }
 
 #[test]
-fn links_and_files_of_bf3e6be5_hold_the_same_runs() -> Result<()> {
-    let links = fixture(V0_7_0, "links.txt");
-    for (index, file, id, revision, names, seconds) in [
-        (0, "cure-live-store-tombstone.scn", "live-store-tombstone", 2, &["8.5.2"][..], 553),
-        (1, "cure-pd-5044.scn", "pd-5044", 2, &["before-6.1.0"], 623),
-        (2, "pd-10924.scn", "pd-10924", 3, &["8.5.8", "master"], 60),
+fn links_and_files_since_bf3e6be5_hold_the_same_runs() -> Result<()> {
+    let tombstone = "live-store-tombstone";
+    for (commit, index, file, id, revision, names, seconds) in [
+        (V0_7_0, 0, "cure-live-store-tombstone.scn", tombstone, 2, &["8.5.2"][..], 553),
+        (V0_7_0, 1, "cure-pd-5044.scn", "pd-5044", 2, &["before-6.1.0"], 623),
+        (V0_7_0, 2, "pd-10924.scn", "pd-10924", 3, &["8.5.8", "master"], 60),
+        (V0_9_0, 0, "cure-live-store-tombstone.scn", tombstone, 3, &["8.5.2"], 652),
+        (V0_9_0, 2, "only-the-fix.scn", "pd-6107", 4, &["6.5.0"], 1546),
     ] {
+        let links = fixture(commit, "links.txt");
         let run = replay_line(&links, index)?;
         assert_eq!((run.scenario().id.as_str(), releases(&run)), (id, names.to_vec()));
         assert_eq!(scenario::revision::number_of(run.scenario()), Some(revision), "{id}");
         assert_eq!(run.now().0 / 1000, seconds, "{id}");
 
-        let saved = SavedRun::from_file(file, &fixture(V0_7_0, file))?;
+        let saved = SavedRun::from_file(file, &fixture(commit, file))?;
         assert_eq!(saved.record.inputs, open_line(&links, index).record.inputs, "{id}");
         // A file has the prose of the version that saved it, so only its script is compared.
         let [in_file, in_link] =
@@ -806,8 +811,41 @@ fn links_and_files_of_bf3e6be5_hold_the_same_runs() -> Result<()> {
 }
 
 #[test]
+fn patched_releases_of_66e96601_keep_their_behaviors() -> Result<()> {
+    let custom = replay_line(&fixture(V0_9_0, "links.txt"), 1)?;
+    assert_eq!((custom.now().0, is_running(&custom, 1)), (60_000, Some(false)));
+    let saved = SavedRun::from_file("behaviors.scn", &fixture(V0_9_0, "behaviors.scn"))?;
+    let from_file = Run::replay(saved.scenario, &saved.record)?;
+    let patched = |run: &Run| run.clusters()[1].cluster.behaviors();
+    let expected = ReleaseBehaviors {
+        show_words: release::ShowWords::CreatedRegions,
+        empty_store: release::EmptyStore::ByCachedSize,
+        available_when: release::AvailableWhen::OneReplicaCountingAll,
+        disconnected_peers: release::DisconnectedPeers::ReplacedIfPending,
+        single_replica: release::SingleReplica::ReplacedAnywhere,
+        ..Release::V6_5_0.behaviors()
+    };
+    assert_eq!([patched(&custom), patched(&from_file)], [expected; 2]);
+
+    let only_pd_5045 = ReleaseBehaviors {
+        tiflash_reports: release::TiflashReports::Collected,
+        ..Release::Before6_1_0.behaviors()
+    };
+    let fixed = Release::V8_5_5.behaviors();
+    let only_learner_fixes = ReleaseBehaviors {
+        orphaned_peers: fixed.orphaned_peers,
+        learners_on_demotion: fixed.learners_on_demotion,
+        ..Release::V8_5_2.behaviors()
+    };
+    for (index, seconds, expected) in [(0, 230, only_pd_5045), (1, 1963, only_learner_fixes)] {
+        let run = replay_line(&fixture(V0_9_0, "fix-links.txt"), index)?;
+        assert_eq!((run.now().0 / 1000, patched(&run)), (seconds, expected));
+    }
+    Ok(())
+}
+
+#[test]
 fn short_addresses_of_bf3e6be5_play_their_cures() -> Result<()> {
-    let addresses = fixture(V0_7_0, "cure-links.txt");
     let titles = [
         "Erase the record of store 6, and start it",
         "Add the TiFlash replicas by hand",
@@ -815,7 +853,28 @@ fn short_addresses_of_bf3e6be5_play_their_cures() -> Result<()> {
         "Add stores, but no location labels",
         "Upgrade, and do nothing else",
     ];
-    for (index, title) in titles.into_iter().enumerate() {
+    check_cure_links(V0_7_0, &titles)
+}
+
+#[test]
+fn short_addresses_of_66e96601_play_their_cures() -> Result<()> {
+    let titles = [
+        "Restart store 1",
+        "Erase the record of store 6, and start it",
+        "Keep the replicas in three zones",
+        "Transfer the PD leader, and recover again",
+        "Restart the stores that ask",
+        "Run unsafe recovery again",
+        "Move the leaders to the other healthy replica",
+        "Restart the other stores",
+    ];
+    check_cure_links(V0_9_0, &titles)
+}
+
+/// Checks that the lines of a commit's `cure-links.txt` play the cures with these titles.
+fn check_cure_links(commit: &str, titles: &[&str]) -> Result<()> {
+    let addresses = fixture(commit, "cure-links.txt");
+    for (index, &title) in titles.iter().enumerate() {
         let SavedRun { scenario, record, .. } = open_line(&addresses, index);
         let last_input = &record.inputs.last().context("the address has inputs")?.action;
         let RunInput::StartStep(step) = last_input else {

@@ -415,6 +415,24 @@ fn the_masked_file_of_bf3e6be5_remembers_that_its_stores_are_filtered() -> Resul
 }
 
 #[test]
+fn the_masked_file_of_66e96601_has_the_findings_of_its_original() -> Result<()> {
+    let codes = [
+        "store-panic",
+        "pd-member-down",
+        "store-down",
+        "few-replicas",
+        "store-slow",
+        "slow-store-evicted",
+        "scheduler-paused",
+    ];
+    for input in ["cluster", "masked.txt"] {
+        let report = json_of(&fixtures("66e96601"), &format!("diagnose {input} --json"))?;
+        assert_eq!(finding_codes(&report), codes, "{input}");
+    }
+    Ok(())
+}
+
+#[test]
 fn only_the_second_cure_of_dd354009_has_an_unsafe_recovery() -> Result<()> {
     let folder = fixtures("dd354009");
     for (flags, has_recovery) in [
@@ -455,6 +473,7 @@ fn verify_gives_answers_their_recorded_results() -> Result<()> {
         ("dd354009", "exercise-open.scn exercise-closed.scn", "verify-incidents.csv", 2),
         ("bf3e6be5", links_and_files, "verify.csv", 4),
         ("bf3e6be5", "links.txt", "verify-incidents.csv", 3),
+        ("66e96601", "hand-in.txt hand-in.scn", "verify.csv", 2),
     ] {
         let folder = fixtures(commit);
         let expected = results(&fs::read_to_string(folder.join("json").join(file))?);
@@ -529,6 +548,11 @@ mod slow {
     #[test]
     fn command_lines_of_bf3e6be5_keep_their_exit_statuses_and_json_fields() -> Result<()> {
         check_command_table("bf3e6be5", 15)
+    }
+
+    #[test]
+    fn command_lines_of_66e96601_keep_their_exit_statuses_and_json_fields() -> Result<()> {
+        check_command_table("66e96601", 12)
     }
 
     #[test]

@@ -447,6 +447,10 @@ fn stored_runs_since_89868bde_open() {
             storage_of_bf3e6be5(),
             &["convergence", "live-store-tombstone", "pd-10924", "pd-5044", "unsafe-recovery"],
         ),
+        (
+            MemoryArea::from_json(fixture!("compat/66e96601/local-storage.json")),
+            &["convergence", "live-store-tombstone", "own-cluster", "pd-6107"],
+        ),
     ] {
         let mut tab = Tab::new(&storage);
         assert_eq!(tab.model.choices.saving.unreadable, None);
