@@ -353,7 +353,7 @@ fn parse_stage(entry: &RecoveryStage) -> Option<Stage> {
 /// The error that an entry reports, in PD's words.
 fn parse_error(entry: &RecoveryStage) -> Option<String> {
     // When PD exits the force leaders because of an error, the first detail line is that error.
-    // Up to 6.2, the line has no prefix.
+    // Before 6.1.0, the line has no prefix.
     if parse_stage(entry) == Some(Stage::ExitForceLeader)
         && let Some(error) = entry.details.first()
     {

@@ -7,7 +7,7 @@ use super::{StoreProgress, UnsafeRecovery};
 use crate::base::calendar::{UTC_OFFSET_MS, civil_date};
 use crate::base::ids::{DAY, HOUR, MINUTE, Millis, SECOND, StoreId, WALL_CLOCK_START_MS};
 use crate::base::region::Region;
-use crate::base::release::ShowWords;
+use crate::base::release::{ShowWords, TiflashReports};
 use crate::pd::operator::format_go_duration;
 use crate::proto::event::{RecoveryStage, StageOutput};
 use crate::proto::message::{PeerReport, RecoveryPlan};
@@ -100,7 +100,13 @@ impl UnsafeRecovery {
     /// The line that names the error which led to the ExitForceLeader stage.
     fn trigger_line(&self, error: &RecoveryError) -> String {
         let text = error_text(error, self.behaviors.for_display().show_words);
-        format!("triggered by error: {text}")
+        if self.explains_failures() { format!("triggered by error: {text}") } else { text }
+    }
+
+    /// Whether `show` labels the error, and lists the stores that a failed recovery waited for.
+    /// Both came with pd#5045, the change that also collects TiFlash's reports.
+    fn explains_failures(&self) -> bool {
+        self.behaviors.for_display().tiflash_reports == TiflashReports::Collected
     }
 
     /// The details of the CollectReport stage: the failed stores and the command's options.
@@ -161,7 +167,7 @@ impl UnsafeRecovery {
     /// The details of the Failed stage: what was changed, and which reports are missing, if any.
     fn failure_lines(&self, now: Millis) -> Vec<String> {
         let mut lines = self.affected_lines();
-        if self.reports.len() != self.recovery_stores.alive.len() {
+        if self.explains_failures() && self.reports.len() != self.recovery_stores.alive.len() {
             lines.extend(self.report_status(now).details);
         }
         lines

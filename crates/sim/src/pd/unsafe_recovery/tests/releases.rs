@@ -138,6 +138,21 @@ fn recovery_abort_and_the_reports_of_an_earlier_run() {
 }
 
 #[test]
+fn a_failure_is_explained_only_from_pd_5045_on() {
+    for (release, is_explained) in [(Release::Before6_1_0, false), (Release::V6_1_0, true)] {
+        let mut pd = pd_with(release.behaviors(), &[1, 2], &[]);
+        pd.start(&[2], None);
+        let error = crate::pd::unsafe_recovery::error::RecoveryError::FailedStoreHeard(StoreId(2));
+        let details = |stage| pd.recovery.describe(stage, Some(&error), pd.now).details.join("\n");
+
+        let trigger = details(Stage::ExitForceLeader);
+        assert!(trigger.ends_with("Receive heartbeat from failed store 2"), "{trigger}");
+        assert_eq!(trigger.starts_with("triggered by error: "), is_explained);
+        assert_eq!(details(Stage::Failed).contains("have not reported"), is_explained);
+    }
+}
+
+#[test]
 fn show_words_of_four_releases() {
     let shown_for = |show_words| {
         let behaviors = ReleaseBehaviors { show_words, ..Release::V8_5_8.behaviors() };
