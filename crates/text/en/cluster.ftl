@@ -977,6 +977,7 @@ run-limit-history = The run has stopped at the limit of { $mib } MiB of history 
 invalid-json = invalid JSON: { $error }
 tiup-unused = TiUP has not changed this cluster yet.
 tiup-running = TiUP goes on in the background. `wait until tiup finished` waits for it, and `tiup cluster audit` shows its output.
+tiup-skipped-pd = The simulation skips the lost PD nodes: { $nodes }. The real TiUP can fail at them. Remove them first, with `tiup cluster scale-in --force`.
 tiup-skipped = The simulation leaves out the stores that are stopped or cannot start again: { $stores }. A real upgrade can fail at them. Never start a store that was given up: remove its node from TiUP before you upgrade.
 tiup-left-stopped = TiUP reports only its first error. None of stores { $stores } has started. To see a store’s error, start it by itself, unless it was given up.
 tiup-nothing-to-prune = No node was destroyed. `prune` removes only nodes that TiUP has scaled in and that are Tombstone.

@@ -959,6 +959,7 @@ run-limit-history = 历史数据（事件、Raft 日志和未送达的消息）�
 invalid-json = JSON 无效：{ $error }
 tiup-unused = TiUP 尚未变更过此集群。
 tiup-running = TiUP 在后台继续运行。可用 `wait until tiup finished` 等待其完成，用 `tiup cluster audit` 查看输出。
+tiup-skipped-pd = 模拟跳过了已丢失的 PD 节点：{ $nodes }。真实的 TiUP 可能在这些节点上失败。请先用 `tiup cluster scale-in --force` 移除它们。
 tiup-skipped = 模拟跳过了已停止或无法再次启动的 store：{ $stores }。真实的升级可能在这些节点上失败。切勿启动已被放弃的 store：请在升级前把它的节点从 TiUP 中移除。
 tiup-left-stopped = TiUP 只报告第一个错误。store { $stores } 都没有启动。可逐个启动以查看各自的错误，但不要启动已被放弃的 store。
 tiup-nothing-to-prune = 没有清理任何节点。`prune` 只清理由 TiUP 缩容且处于 Tombstone 状态的节点。

@@ -198,7 +198,8 @@ pub fn run_to_end(run: &mut Run, line: &str) -> Option<String> {
     }
     // The simulated upgrade skips the stores at which the real TiUP fails.
     let job = cluster(run).tiup().latest_job()?;
-    let is_complete = job.result == Some(Ok(())) && job.skipped.is_empty();
+    let is_complete =
+        job.result == Some(Ok(())) && job.skipped.is_empty() && job.skipped_pd.is_empty();
     (!is_complete).then(|| format!("it is abandoned: {:?}, {:?}", job.result, job.skipped))
 }
 

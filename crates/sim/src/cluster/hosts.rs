@@ -71,9 +71,12 @@ impl Cluster {
             HostSelector::Exec(nodes) => nodes,
         };
 
-        // Every host that the command names has to exist.
+        // Every host that the command names has to exist, and must not be that of a lost PD node.
         let (names, _roles) = selector.filters();
         for name in names {
+            if self.pd.members().lost().any(|node| node.name() == host_of(name)) {
+                return Err(HostError::Unreachable(name.clone()).into());
+            }
             if hosts.iter().all(|host| host.name != host_of(name)) {
                 return Err(HostError::Unknown(name.clone()).into());
             }

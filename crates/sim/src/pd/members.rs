@@ -15,8 +15,11 @@ use crate::proto::refusal::PdError;
 pub struct PdMembers {
     /// Those that count for the majority, ascending.
     all: Vec<PdMemberId>,
-    /// Those in TiUP's topology, ascending. PD and TiUP can each lose a member without the other.
+    /// Those that TiUP operates, ascending. PD and TiUP can each lose a member without the other.
     deployed: Vec<PdMemberId>,
+    /// The nodes that `--force-new-cluster` has left behind, ascending. They never run again, but
+    /// TiUP lists them until they are scaled in.
+    lost: Vec<PdMemberId>,
     stopped: Vec<PdMemberId>,
     /// The member that leads, or will after the next election. While none runs, the last such one.
     candidate: PdMemberId,
@@ -25,7 +28,13 @@ pub struct PdMembers {
 impl Default for PdMembers {
     fn default() -> PdMembers {
         let all = Vec::from(PdMemberId::ALL);
-        PdMembers { deployed: all.clone(), all, stopped: Vec::new(), candidate: PdMemberId(1) }
+        PdMembers {
+            deployed: all.clone(),
+            all,
+            lost: Vec::new(),
+            stopped: Vec::new(),
+            candidate: PdMemberId(1),
+        }
     }
 }
 
@@ -35,9 +44,21 @@ impl PdMembers {
         self.all.iter().copied()
     }
 
-    /// The nodes of PD in TiUP's topology, by ascending ID.
+    /// The nodes of PD in TiUP's topology, without the lost ones, by ascending ID.
     pub fn deployed(&self) -> impl Iterator<Item = PdMemberId> {
         self.deployed.iter().copied()
+    }
+
+    /// The nodes that `--force-new-cluster` has left behind in TiUP's topology, by ascending ID.
+    pub fn lost(&self) -> impl Iterator<Item = PdMemberId> {
+        self.lost.iter().copied()
+    }
+
+    /// All nodes of PD that `tiup cluster display` lists, by ascending ID.
+    pub fn listed_by_tiup(&self) -> impl Iterator<Item = PdMemberId> {
+        let mut nodes: Vec<_> = self.deployed().chain(self.lost()).collect();
+        nodes.stable_sort();
+        nodes.into_iter()
     }
 
     /// Whether a member's process runs. It may still be without a leader.
@@ -105,6 +126,7 @@ impl PdMembers {
 
     /// The member that ran last becomes a cluster of its own. etcd: `force-new-cluster`.
     pub(super) fn force_new_cluster(&mut self) {
+        self.lost = self.listed_by_tiup().filter(|node| *node != self.candidate).collect();
         self.all = vec![self.candidate];
         self.deployed = vec![self.candidate];
     }
@@ -140,13 +162,15 @@ impl Pd {
 
     /// Adds a running member, with a copy of the others' data. PD: `server/join/join.go`.
     pub(crate) fn add_member(&mut self, member: PdMemberId) {
-        let PdMembers { all, deployed, stopped, .. } = &mut self.members;
+        let PdMembers { all, deployed, lost, stopped, .. } = &mut self.members;
         for list in [all, deployed] {
             list.push(member);
             list.stable_sort();
             list.dedup();
         }
         stopped.retain(|other| *other != member);
+        // In saved runs, a new member takes the name of a lost node, and so replaces that node.
+        lost.retain(|other| *other != member);
     }
 
     /// Takes a member out of etcd, which ends its process.
@@ -165,6 +189,7 @@ impl Pd {
     /// TiUP has destroyed a stopped member. It counts for the majority until PD deletes it.
     pub(crate) fn undeploy_member(&mut self, member: PdMemberId) {
         self.members.deployed.retain(|other| *other != member);
+        self.members.lost.retain(|other| *other != member);
     }
 
     /// Kills the processes of members. PD keeps serving if its leader and a majority survive.

@@ -37,6 +37,10 @@ pub(super) fn output(cluster: &Cluster, lang: Lang) -> String {
     if !job.skipped.is_empty() {
         lines.insert(0, text!(lang, "tiup-skipped", stores = List(&job.skipped)));
     }
+    if !job.skipped_pd.is_empty() {
+        let nodes: Vec<String> = job.skipped_pd.iter().map(|node| node.address()).collect();
+        lines.insert(0, text!(lang, "tiup-skipped-pd", nodes = lang.list(&nodes)));
+    }
     // The last line says how the command has ended, or that it still runs.
     lines.push(match (&job.result, &job.action) {
         (None, _) => lang.text("tiup-running").to_owned(),
@@ -55,7 +59,7 @@ pub(super) fn display(cluster: &Cluster, selected: &NodeSelector) -> String {
     let heading = ["ID", "Role", "Host", "Ports", "Status", "Data Dir", "Deploy Dir"];
     let mut rows = vec![heading.map(str::to_owned)];
     let members =
-        cluster.pd().members().deployed().filter(|member| selected.includes_member(*member));
+        cluster.pd().members().listed_by_tiup().filter(|member| selected.includes_member(*member));
     rows.extend(members.map(|member| member_row(cluster, member)));
     if selected.includes(TiupRole::Tidb, |id| id == TIDB_ID) {
         let (host, _) = host_and_port(TIDB_ID);

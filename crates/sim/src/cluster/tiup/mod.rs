@@ -12,7 +12,7 @@ mod steps;
 use std::collections::VecDeque;
 
 use super::Cluster;
-use crate::base::ids::{EventId, Millis, SECOND, StoreId};
+use crate::base::ids::{EventId, Millis, PdMemberId, SECOND, StoreId};
 use crate::base::sorted::{SortedMap, SortedSet, StableSort};
 use crate::base::store::{StoreMeta, StoreState};
 use crate::pd::stores::StoreRecord;
@@ -44,6 +44,8 @@ pub struct TiupJob {
     pub output: Vec<String>,
     /// Stores that an upgrade leaves out, although TiUP itself would fail at them.
     pub skipped: Vec<StoreId>,
+    /// Lost nodes of PD that the job leaves out, although TiUP itself would contact them.
+    pub skipped_pd: Vec<PdMemberId>,
     /// After a failed start, the stores that the job should have started and that are stopped.
     pub left_stopped: Vec<StoreId>,
     /// How it ended; `None` while it runs.
@@ -140,6 +142,7 @@ impl Cluster {
             action: command.action.clone(),
             output: Vec::new(),
             skipped: plan.skipped,
+            skipped_pd: self.lost_pd_to_skip(command),
             left_stopped: Vec::new(),
             result: None,
             cause,

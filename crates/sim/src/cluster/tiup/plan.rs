@@ -114,7 +114,13 @@ impl Cluster {
                     .concat()
             }
             TiupAction::ScaleIn { force } => {
-                let pd_steps = self.plan_pd_scale_in(&pd)?;
+                let mut pd_steps = self.plan_pd_scale_in(&pd)?;
+                // Only `--force` removes a node whose machine does not answer.
+                for lost in self.pd.members().lost() {
+                    if *force && command.nodes.includes_member(lost) {
+                        pd_steps.push(TiupStep::DestroyPd(lost));
+                    }
+                }
                 [pd_steps, self.plan_scale_in(&nodes, &all, refreshed, *force)?].concat()
             }
             TiupAction::ScaleOut(new_nodes) => self.plan_scale_out(new_nodes, &all, refreshed)?,
@@ -124,11 +130,25 @@ impl Cluster {
         Ok(TiupPlan { steps, skipped })
     }
 
-    /// Checks that each ID after `-N` names a member of PD, or one of the stores in `all`.
+    /// The lost nodes of PD at which the real TiUP could fail in this command. Saved runs go on
+    /// after `--force-new-cluster` without scaling them in, so the simulation skips them.
+    pub(super) fn lost_pd_to_skip(&self, command: &TiupCommand) -> Vec<PdMemberId> {
+        if matches!(command.action, TiupAction::ScaleIn { force: true } | TiupAction::Prune { .. })
+        {
+            return Vec::new();
+        }
+        let is_contacted = |node: &PdMemberId| {
+            let is_selected = command.nodes.includes_member(*node);
+            is_selected || command.action.must_copy_files_to(is_selected)
+        };
+        self.pd.members().lost().filter(is_contacted).collect()
+    }
+
+    /// Checks that each ID after `-N` names a node of PD, or one of the stores in `all`.
     fn check_node_ids(&self, command: &TiupCommand, all: &[&StoreMeta]) -> Result<(), Refusal> {
         let is_known = |id: &str| {
             is_whole_pd(id)
-                || self.pd.members().deployed().any(|member| member.address() == id)
+                || self.pd.members().listed_by_tiup().any(|member| member.address() == id)
                 || all.iter().any(|node| has_node_id(node, id))
         };
         let (ids, _roles) = command.nodes.filters();
