@@ -113,12 +113,19 @@ fn a_link_brings_back_the_very_state() {
 fn damaged_links_are_refused() {
     let link = busy().to_link();
     assert!(link.len() < 400, "{} characters", link.len());
+    let mut harmless_changes = 0;
     for at in "v2.".len()..link.len() {
         assert!(SavedRun::from_link(&link[..at]).is_err(), "cut at {at}");
         let other = if link[at..].starts_with('A') { "B" } else { "A" };
         let changed = format!("{}{other}{}", &link[..at], &link[at + 1..]);
-        assert_eq!(SavedRun::from_link(&changed), Err(LinkError::Damaged), "changed at {at}");
+        let read = SavedRun::from_link(&changed);
+        if read != Err(LinkError::Damaged) {
+            assert_eq!(read, SavedRun::from_link(&link), "changed at {at}");
+            harmless_changes += 1;
+        }
     }
+    // Deflate fills its last byte with unused bits, which can lie in two characters of the link.
+    assert!(harmless_changes <= 2, "{harmless_changes}");
     assert_eq!(SavedRun::from_link(&link.replacen("v2", "v3", 1)), Err(LinkError::Course));
     assert_eq!(SavedRun::from_link(&link.replacen("v2", "v6", 1)), Err(LinkError::Newer(6)));
     for other in ["", "#", "v.", "vx.AAAA", "top", "v1", "-v1.AAA"] {
