@@ -67,7 +67,7 @@ pub const STORY_END_MS: &str = "2175100";
 
 /// Opens tikv-18440 after its last step. That draws few frames, and is much quicker than playing.
 pub fn open_story_end(browser: &Browser) -> Result<()> {
-    browser.visit(&format!("?incident=tikv-18440&a=8.5.2&b=8.5.8&at={STORY_END_MS}"))?;
+    browser.visit(&format!("?incident=tikv-18440&rev=3&a=8.5.2&b=8.5.8&at={STORY_END_MS}"))?;
     browser.wait_until("the end of the story", || Ok(elapsed(browser)? == STORY_END_MS))?;
     show_tools(browser)
 }

@@ -8,7 +8,7 @@ use tests::page::{STORY_END_MS, elapsed, ensure_no_errors, open_story_end, reloa
 use crate::access::Axe;
 
 /// Where the incident's page sends the reader.
-const EXERCISE: &str = "?incident=tikv-18440&a=8.5.2&at=2175100";
+const EXERCISE: &str = "?incident=tikv-18440&rev=3&a=8.5.2&at=2175100";
 
 fn begin() -> Result<Browser> {
     let browser = Browser::blank()?;

@@ -74,7 +74,7 @@ fn the_lab_says_what_it_waits_for_until_it_shows_the_run() -> Result<()> {
         eprintln!("left out: only Chromium runs a test's script before the page's");
         return Ok(());
     }
-    visit_poster(&browser, "?incident=tikv-18440&at=60000")?;
+    visit_poster(&browser, "?incident=tikv-18440&rev=3&at=60000")?;
     wait_for_text(&browser, ".poster-cover", "Loading the simulator")?;
 
     let once_loaded = "release();

@@ -59,7 +59,7 @@ const CUT_OFF: &str = "const all = selector => [...document.querySelectorAll(sel
 fn the_lab_shows_one_tab_and_cuts_nothing_off_on_a_laptop() -> Result<()> {
     let browser = Browser::blank()?;
     browser.resize(1366, 768)?;
-    browser.visit(&format!("?incident=tikv-18440&at={STORY_END_MS}"))?;
+    browser.visit(&format!("?incident=tikv-18440&rev=3&at={STORY_END_MS}"))?;
     browser.wait_until("the end of the story", || Ok(elapsed(&browser)? == STORY_END_MS))?;
     wait_for_text(&browser, "[data-testid=incident] :checked", "tikv#18440 · Tables")?;
     browser.find("[data-testid=step-4] ~ .divergence-row [data-testid=to-divergence]")?;

@@ -34,7 +34,7 @@ fn a_tap_and_a_long_press_open_the_menu_of_a_store() -> Result<()> {
 #[test]
 fn a_finger_moves_along_the_time_line_and_opens_the_layers() -> Result<()> {
     let Some(browser) = phone()? else { return Ok(()) };
-    browser.visit("?incident=tikv-18440&at=20000")?;
+    browser.visit("?incident=tikv-18440&rev=3&at=20000")?;
     let shown = || -> Result<u64> { Ok(elapsed(&browser)?.parse()?) };
     browser.wait_until("twenty seconds", || Ok(shown()? == 20_000))?;
     browser.tap("[data-testid=scrubber]")?;

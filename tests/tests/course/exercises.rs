@@ -36,6 +36,25 @@ fn is_spare(command: &Command) -> bool {
     )
 }
 
+/// Cures that go on after their exercise is solved: the scenario's ID, and the first such command.
+const BEYOND_THE_GOAL: &[(&str, &str)] = &[
+    // The simulated members of PD share one storage. Real ones bring the lost halves back.
+    ("recovered-region-refused", "SPLIT TABLE"),
+    // The given-up nodes are removed last, and a restart of store 6 ends its lookups of them.
+    ("live-store-tombstone", "tiup cluster scale-in"),
+];
+
+/// A cure without the lines that [`BEYOND_THE_GOAL`] excuses. The rest has to solve the exercise.
+fn up_to_the_goal(scenario: &Scenario, cure: &Step) -> Step {
+    let mut cure = cure.clone();
+    if let Some((id, command)) = BEYOND_THE_GOAL.iter().find(|(id, _)| *id == scenario.id) {
+        let first_excused = cure.lines.iter().position(|line| line.written.starts_with(command));
+        cure.lines.truncate(first_excused.expect("the cure has the excused command"));
+        assert!(is_solved(&mut attempt(scenario, &cure, None)), "{id} needs {command}");
+    }
+    cure
+}
+
 /// Carries out the step without one of its lines.
 fn attempt(scenario: &Scenario, step: &Step, without: Option<usize>) -> Run {
     let mut run = begin(scenario);
@@ -87,6 +106,7 @@ mod slow {
                     Request::Command(command) => !is_spare(command),
                     Request::Query(_) | Request::Wait(_) => false,
                 };
+                let step = &up_to_the_goal(&scenario, step);
                 let lines = step.lines.iter().enumerate();
                 for (at, line) in lines.filter(|(_, line)| is_solution && is_needed(&line.request))
                 {

@@ -4,6 +4,7 @@ mod exercises;
 mod author;
 mod class;
 mod class_grid;
+mod cures;
 mod drill_endings;
 mod drills;
 mod format;

@@ -3,7 +3,6 @@
 
 use diagnosis::before::{ProposedCommand, Safety, SafetyVerdict};
 use scenario::{ClusterTarget, Run, Scenario, Step, StepLine, library, revision};
-use sim::StoreId;
 use tests::console::type_line;
 use tests::{exam, operator};
 use view::Lang;
@@ -48,13 +47,13 @@ const EXCEPTIONS: &[Exception] = &[
     ),
     (
         "live-store-tombstone",
-        "tiup cluster start regionscope -N 10.0.1.6:20160",
-        CostIsTold("That start is unguarded: PD can no longer tell store 6 from a given-up store"),
+        "pd-ctl store remove-tombstone",
+        CostIsTold("Go on only when stores 1 and 2 are confirmed disabled or off the network"),
     ),
     ("live-store-tombstone", "tiup cluster scale-in", REMOVES_DEAD_NODE),
-    ("live-store-tombstone", "pd-ctl store remove-tombstone", LEADERLESS_REGIONS),
     ("live-store-tombstone", "tiup cluster stop", LEADERLESS_REGIONS),
     ("live-store-tombstone", "tiup cluster start", LEADERLESS_REGIONS),
+    ("tikv-19980", "tiup cluster scale-in", LEADERLESS_REGIONS),
     ("tikv-19980", "tiup cluster start", LEADERLESS_REGIONS),
     ("cache-masks-the-change", "tiup cluster scale-in", REMOVES_DEAD_NODE),
     ("tikv-17875", "tiup cluster scale-in", REMOVES_DEAD_NODE),
@@ -160,9 +159,11 @@ fn unreachable_logs(run: &mut Run) -> Vec<String> {
     names
 }
 
-/// The stores that the latest command of TiUP has left out. The real TiUP would fail at them.
-fn skipped_stores(run: &Run) -> &[StoreId] {
-    operator::cluster(run).tiup().latest_job().map_or(&[][..], |job| &job.skipped)
+/// The nodes that the latest command of TiUP has left out. The real TiUP would fail at them.
+fn skipped_nodes(run: &Run) -> Vec<String> {
+    let Some(job) = operator::cluster(run).tiup().latest_job() else { return Vec::new() };
+    let stores = job.skipped.iter().map(|store| format!("store {store}"));
+    stores.chain(job.skipped_pd.iter().map(|node| node.name())).collect()
 }
 
 /// Plays taught steps, and collects what is wrong with them.
@@ -184,7 +185,7 @@ impl Review {
             run.issue(line.request.clone(), ClusterTarget::All);
             run.finish_script();
 
-            let skipped = skipped_stores(&run);
+            let skipped = skipped_nodes(&run);
             if line.written.starts_with("tiup") && !skipped.is_empty() {
                 self.add_fault(taught, &line.written, &format!("TiUP skips {skipped:?}"));
             }
@@ -277,7 +278,7 @@ mod slow {
 
     #[test]
     fn a_cure_that_does_not_help_says_where_the_real_tiup_would_fail() {
-        let mut skipping = 0;
+        let mut skipping = Vec::new();
         for scenario in library::incident_ids().filter_map(library::load) {
             for (index, step) in scenario.steps.iter().enumerate() {
                 let upgrades = |line: &StepLine| line.written.starts_with("tiup cluster upgrade");
@@ -287,14 +288,15 @@ mod slow {
                 let mut run = Run::at_exercise_start(scenario.clone());
                 run.start_step(index);
                 run.finish_script();
-                if !skipped_stores(&run).is_empty() {
-                    skipping += 1;
+                if !skipped_nodes(&run).is_empty() {
+                    skipping.push(scenario.id.clone());
                     let words = "real TiUP fails at the nodes of lost stores";
                     assert!(step.text.en.contains(words), "{}: {}", scenario.id, step.title.en);
                 }
             }
         }
-        assert!(skipping >= 4, "{skipping}");
+        skipping.sort();
+        assert_eq!(skipping, ["pd-9624", "tikv-12644", "tikv-18458"]);
     }
 
     #[test]
@@ -303,6 +305,7 @@ mod slow {
             ("live-store-tombstone", 2, "pd-ctl store remove-tombstone: Unsafe", "split brain"),
             ("live-store-tombstone", 2, "tiup cluster stop", "Unsafe"),
             ("pd-6107", 3, "tiup cluster upgrade", "TiUP skips"),
+            ("tikv-19980", 2, "tiup cluster upgrade", r#"TiUP skips ["pd-2", "pd-3"]"#),
         ] {
             let scenario = revision::load(id, number).expect("it is kept");
             let mut review = Review::default();

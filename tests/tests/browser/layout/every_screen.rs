@@ -129,7 +129,7 @@ fn of_the_lab() -> Result<()> {
         enter(browser, WIDE_QUERY)?;
         survey.look_live(browser, "lab-incident", &[&id("next-step")])?;
 
-        browser.visit(&format!("?incident=tikv-18440&at={STORY_END_MS}"))?;
+        browser.visit(&format!("?incident=tikv-18440&rev=3&at={STORY_END_MS}"))?;
         browser.test_id("open-exercise")?;
         for button in ["to-divergence", "inspect-why", "inspect-story", "inspect-steps"] {
             click(browser, &id(button))?;

@@ -10,7 +10,7 @@ use crate::model::messages::GuideMsg;
 fn broken() -> Model {
     let mut model = page();
     let address =
-        Address { query: "?incident=tikv-18440&a=8.5.2&at=0".into(), ..Address::default() };
+        Address { query: "?incident=tikv-18440&rev=3&a=8.5.2&at=0".into(), ..Address::default() };
     send(&mut model, Msg::Address(AddressMsg::Open(address)));
     replay(&mut model);
     send(&mut model, Msg::PlayAll);
@@ -130,7 +130,7 @@ mod slow {
     #[test]
     fn address_with_a_cure_plays_it_to_its_end() {
         let mut model = page();
-        let query = "?incident=tikv-18440&a=8.5.2&at=2175100&cure=2".into();
+        let query = "?incident=tikv-18440&rev=3&a=8.5.2&at=2175100&cure=2".into();
         let address = Address { query, ..Address::default() };
         send(&mut model, Msg::Address(AddressMsg::Open(address)));
         assert!(model.state().shows_exercise(), "also while the story is replayed");

@@ -122,14 +122,14 @@ fn time_that_passes_step_by_step_is_kept() {
 fn a_link_to_the_same_scenario_keeps_the_run_that_it_takes_the_place_of() {
     let mut model = with_an_action();
     let before = prints(&model);
-    paste(&mut model, "?incident=tikv-18440&at=5000");
+    paste(&mut model, "?incident=tikv-18440&rev=3&at=5000");
     replay(&mut model);
     assert_eq!(model.runs.shown_at(), Millis(5_000));
     let rows = model.state().branch_rows();
     assert_eq!(rows.len(), 2, "{rows:?}");
     let kept = rows.iter().find(|row| !row.is_shown).expect("one of the two").number;
     // The same link again changes nothing.
-    paste(&mut model, "?incident=tikv-18440&at=5000");
+    paste(&mut model, "?incident=tikv-18440&rev=3&at=5000");
     replay(&mut model);
     assert_eq!(model.state().branch_rows().len(), 2);
     switch(&mut model, kept);
