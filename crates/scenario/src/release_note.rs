@@ -2,9 +2,11 @@
 //! simulated in their place, and the notice that tells the user.
 
 use sim::release::ReleaseMatch;
-use sim::{Release, Version};
+use sim::tiup::{TiupAction, TiupCommand};
+use sim::{Command, Release, Version};
 use text::text;
 
+use crate::Request;
 use crate::file::Text;
 use crate::migration::retired_release;
 
@@ -33,6 +35,17 @@ pub fn release_note(name: &str) -> Option<Text> {
             text!(lang, "release-not-recorded", given, known = release.name())
         }
     }))
+}
+
+/// The request with the simulated release in place of an upgrade's typed version.
+pub(crate) fn with_simulated_release(request: &Request) -> Request {
+    let mut request = request.clone();
+    if let Request::Command(Command::Tiup(TiupCommand { action, .. })) = &mut request
+        && let TiupAction::Upgrade(target, _) = action
+    {
+        *target = target.release.into();
+    }
+    request
 }
 
 /// The last minor version of each major version that was released.

@@ -9,6 +9,7 @@ use text::text;
 use crate::file::variant::with_variant;
 use crate::file::{ExerciseRules, Scenario, StepRole, Text};
 use crate::library;
+use crate::release_note::with_simulated_release;
 use crate::run::record::{RunInput, RunRecord};
 
 /// The revision of a run that names none: that of commit c5760fc, whose links had no revision. A
@@ -78,6 +79,13 @@ pub fn original(scenario: &Scenario) -> Option<Scenario> {
 pub fn essential_script(scenario: Scenario) -> String {
     let mut scenario = scenario.without_prose();
     scenario.steps.retain(|step| step.role != StepRole::Mistake);
+    // What is not simulated cannot affect an answer. Saved progress holds a hash of this script.
+    for step in &mut scenario.steps {
+        step.manual_commands.clear();
+        for line in &mut step.lines {
+            line.request = with_simulated_release(&line.request);
+        }
+    }
     if let Some(exercise) = &mut scenario.exercise {
         // The `keep` rules stay: they fail answers that used to pass, so adding one needs a new
         // revision.

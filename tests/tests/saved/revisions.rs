@@ -100,3 +100,21 @@ fn only_rewording_keeps_a_scenario_in_the_library() -> Result<()> {
     assert_eq!(revision::original(&scenario), None);
     Ok(())
 }
+
+#[test]
+fn a_typed_version_is_saved_and_matches_answers_that_name_its_release() -> Result<()> {
+    let lesson = |version: &str| {
+        let head = "scenario own\nstore 1,2,3 tikv\ntable a.b regions 1\nstep\ntitle en Upgrade";
+        Scenario::parse("own", &format!("{head}\n    tiup cluster upgrade prod v{version}\n"))
+    };
+    for version in ["8.5.6", "8.5.6-hotfix"] {
+        let link = SavedRun::at_start(lesson(version)?).to_link();
+        let file = SavedRun::from_link(&link)?.to_file();
+        assert!(file.contains(&format!("upgrade prod v{version}\n")), "{file}");
+        assert!(essential_script(lesson(version)?).ends_with("upgrade regionscope v8.5.5"));
+    }
+    let request = |version| lesson(version).map(|own| own.steps[0].lines[0].request.clone());
+    assert_eq!(request("8.5.6")?, request("8.5.5")?);
+    assert_ne!(request("8.5.6")?, request("8.5.8")?);
+    Ok(())
+}

@@ -61,8 +61,7 @@ pub struct TiupCall {
     pub verb: TiupVerb,
     /// The roles and nodes of `-R` and `-N`.
     pub nodes: NodeSelector,
-    /// The version of an upgrade. The verb's release stands for all patch releases that behave
-    /// alike, and so cannot tell an upgrade from a downgrade.
+    /// The version of an upgrade as a number, which tells an upgrade from a downgrade.
     pub version: Option<Version>,
 }
 

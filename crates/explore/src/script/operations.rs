@@ -61,7 +61,8 @@ impl ScriptGenerator<'_> {
         let rolling = Rolling { force, transfer_timeout_s: 60, ..Rolling::default() };
         if self.allows_upgrades && self.prng.once_in(3) {
             let release = self.prng.one_of(&Release::ALL);
-            return self.push_command(TiupAction::Upgrade(release, rolling).on(NodeSelector::All));
+            return self
+                .push_command(TiupAction::Upgrade(release.into(), rolling).on(NodeSelector::All));
         }
 
         let (_, single_node) = self.random_node();

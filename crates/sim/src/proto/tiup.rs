@@ -25,16 +25,15 @@ impl From<TiupCommand> for Command {
 impl Command {
     /// `tiup cluster upgrade`, without flags.
     pub fn upgrade(release: Release) -> Command {
-        TiupAction::Upgrade(release, Rolling::default()).on(NodeSelector::All)
+        TiupAction::Upgrade(release.into(), Rolling::default()).on(NodeSelector::All)
     }
 
     /// The target release, if this is `tiup cluster upgrade`.
     pub fn upgraded_to(&self) -> Option<Release> {
-        let Command::Tiup(TiupCommand { action: TiupAction::Upgrade(release, _), .. }) = self
-        else {
+        let Command::Tiup(TiupCommand { action: TiupAction::Upgrade(target, _), .. }) = self else {
             return None;
         };
-        Some(*release)
+        Some(target.release)
     }
 }
 
@@ -49,7 +48,7 @@ pub enum TiupAction {
     /// Restarts one node after the other.
     Reload(Rolling),
     /// Restarts one node after the other, into another release.
-    Upgrade(Release, Rolling),
+    Upgrade(UpgradeTarget, Rolling),
     /// Asks PD to take stores offline. Members of PD are deleted and destroyed at once.
     ScaleIn {
         /// Also destroys the nodes at once, whatever PD answers.
@@ -113,6 +112,29 @@ impl TiupAction {
                 false
             }
         }
+    }
+}
+
+/// The version that an upgrade installs.
+#[derive(Clone, Debug, Eq)]
+pub struct UpgradeTarget {
+    /// The version as it was typed, without its `v`, such as 8.5.6.
+    pub version: String,
+    /// The release that is simulated for it, such as 8.5.5.
+    pub release: Release,
+}
+
+impl From<Release> for UpgradeTarget {
+    fn from(release: Release) -> UpgradeTarget {
+        UpgradeTarget { version: release.name().to_owned(), release }
+    }
+}
+
+/// Versions that are simulated alike are equal. Runs that were saved before RegionScope 0.10.0
+/// name only the release, and still have to match the commands of their lesson.
+impl PartialEq for UpgradeTarget {
+    fn eq(&self, other: &UpgradeTarget) -> bool {
+        self.release == other.release
     }
 }
 

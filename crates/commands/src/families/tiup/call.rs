@@ -2,7 +2,7 @@
 //! [`Invocation`](crate::Invocation) both read them here, into a [`TiupCall`].
 
 use sim::limits::MAX_COUNT;
-use sim::tiup::{NodeSelector, Rolling, TiupAction, TiupRole, is_whole_pd};
+use sim::tiup::{NodeSelector, Rolling, TiupAction, TiupRole, UpgradeTarget, is_whole_pd};
 use sim::{PdCommand, Release, Version};
 
 use crate::families::tiup::options::{
@@ -83,7 +83,9 @@ pub(crate) fn parse_upgrade(words: &mut Words<'_>) -> Result<TiupCall, ParseErro
     let name = flags.positional.get(1).ok_or_else(|| words.expected(expected_key))?.word();
     let release = Release::from_name(name.text).ok_or_else(|| name.expected(expected_key))?;
 
-    let verb = TiupVerb::Action(TiupAction::Upgrade(release, rolling_options(&flags)?));
+    let version = name.text.strip_prefix('v').unwrap_or(name.text).to_owned();
+    let target = UpgradeTarget { version, release };
+    let verb = TiupVerb::Action(TiupAction::Upgrade(target, rolling_options(&flags)?));
     Ok(TiupCall { version: Version::parse(name.text), ..TiupCall::from_flags(verb, &flags)? })
 }
 

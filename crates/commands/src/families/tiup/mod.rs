@@ -119,8 +119,8 @@ pub(crate) fn line(TiupCommand { action, nodes }: &TiupCommand) -> String {
     }
 
     let mut line = format!("tiup cluster {} regionscope{}", action.name(), node_flags(nodes));
-    if let TiupAction::Upgrade(release, _) = action {
-        line += &format!(" v{}", release.name());
+    if let TiupAction::Upgrade(target, _) = action {
+        line += &format!(" v{}", target.version);
     }
     if action.is_forced() {
         line += " --force";

@@ -25,6 +25,7 @@ use sim::{Cluster, Command, Millis, Release, TableCommand};
 use super::record::{ClusterConfig, RunInput};
 use super::{ConsoleOutcome, IssuedRequest, Run, evaluate_checks, holds};
 use crate::file::{Ban, Criterion, Exercise, Step, StepRole, Text};
+use crate::release_note::with_simulated_release;
 pub use blame::Blame;
 pub use harm::{Harm, StartMismatch};
 pub use settings::PdSettings;
@@ -436,9 +437,10 @@ fn criterion_holds(
 }
 
 /// Whether the printed request starts with these whole words, ignoring case. A `--flag` among the
-/// words matches at any position.
+/// words matches at any position. An upgrade is matched by its simulated release, so that it is
+/// judged alike in every version that behaves alike.
 fn request_starts_with(request: &Request, words: &str) -> bool {
-    let line = request.to_string().to_lowercase();
+    let line = with_simulated_release(request).to_string().to_lowercase();
     let words = words.to_lowercase();
     let (flags, prefix): (Vec<&str>, Vec<&str>) =
         words.split(' ').partition(|word| word.starts_with("--"));

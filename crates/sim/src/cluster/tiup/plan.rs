@@ -99,7 +99,7 @@ impl Cluster {
                 self.check_ssh_reachable(&refreshed)?;
                 self.plan_rolling(&nodes, &pd, *rolling)?
             }
-            TiupAction::Upgrade(release, rolling) => {
+            TiupAction::Upgrade(target, rolling) => {
                 self.check_ssh_reachable(&refreshed)?;
                 if command.action.needs_stopped_cluster() && self.pd.has_leader() {
                     return Err(TiupError::NotStopped.into());
@@ -110,7 +110,7 @@ impl Cluster {
                     let lost = nodes.extract_if(.., |node| !self.can_restart(node));
                     skipped = lost.map(|node| node.id).collect();
                 }
-                [vec![TiupStep::Install(*release)], self.plan_rolling(&nodes, &pd, *rolling)?]
+                [vec![TiupStep::Install(target.release)], self.plan_rolling(&nodes, &pd, *rolling)?]
                     .concat()
             }
             TiupAction::ScaleIn { force } => {
