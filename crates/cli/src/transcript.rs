@@ -4,9 +4,10 @@
 use std::io::{self, Write};
 use std::sync::mpsc::{self, Receiver};
 
+use scenario::listing::CommandLabel;
 use scenario::{
     ConsoleOutcome, IssuedRequest, LineFilter, Request, RequestOrigin, Run, Scenario,
-    SimulatedCluster, Wait,
+    SimulatedCluster, Step, Wait,
 };
 use serde::Serialize;
 use sim::{Cluster, Command, Millis, StoreId};
@@ -159,6 +160,22 @@ impl Exchange {
             let title = run.scenario().steps[step].title.get(Lang::En);
             writeln!(out, "\n{BOLD}# {title}{BOLD:#}")?;
         }
+        let Some((step, index)) = step_and_line(run.scenario(), self.origin) else {
+            return self.print_command(out);
+        };
+
+        print_manual_commands(out, step, index)?;
+        if run.scenario().is_test_outage(step, index) {
+            writeln!(out, "# {}", CommandLabel::TestOutage.text(Lang::En))?;
+        }
+        self.print_command(out)?;
+        if index + 1 == step.lines.len() {
+            print_manual_commands(out, step, index + 1)?;
+        }
+        Ok(())
+    }
+
+    fn print_command(&self, out: &mut impl Write) -> io::Result<()> {
         let command = self.written.as_ref().unwrap_or(&self.command);
         writeln!(out, "{}{BOLD}{command}{BOLD:#}", prompt(Millis(self.at_ms)))?;
         self.print_answer(out)?;
@@ -191,10 +208,26 @@ impl Exchange {
     }
 }
 
+/// Prints the `manual` commands before a step's line. They have no prompt, as they are not run.
+fn print_manual_commands(out: &mut impl Write, step: &Step, line_index: usize) -> io::Result<()> {
+    let label = CommandLabel::Manual.text(Lang::En);
+    for command in step.manual_before(line_index) {
+        writeln!(out, "{DIM}# {label}{DIM:#}\n{BOLD}{command}{BOLD:#}")?;
+    }
+    Ok(())
+}
+
+/// The step that a request comes from, and the index of its line there.
+fn step_and_line(scenario: &Scenario, origin: RequestOrigin) -> Option<(&Step, usize)> {
+    let RequestOrigin::Step { step, line: number } = origin else { return None };
+    let step = &scenario.steps[step];
+    Some((step, step.lines.iter().position(|line| line.line_number == number)?))
+}
+
 /// The line of the scenario's file that a request comes from, if it is a real command.
 fn written_command(scenario: &Scenario, origin: RequestOrigin) -> Option<String> {
-    let RequestOrigin::Step { step, line: line_number } = origin else { return None };
-    let line = scenario.steps[step].lines.iter().find(|line| line.line_number == line_number)?;
+    let (step, index) = step_and_line(scenario, origin)?;
+    let line = &step.lines[index];
     scenario::is_real(&line.written).then(|| line.written.clone())
 }
 

@@ -101,6 +101,9 @@ impl RunbookLayout {
         };
         match line {
             ProcedureLine::Command { typed, answer } => command(typed) + answer_height(answer),
+            ProcedureLine::Demonstration { label, command: shown, answer } => {
+                note(label) + command(shown) + answer_height(answer)
+            }
             ProcedureLine::Simulated { sentence, answer } => note(sentence) + answer_height(answer),
             ProcedureLine::Manual(typed) => note(lang.text("story-not-simulated")) + command(typed),
             ProcedureLine::Wait(sentence) => 5 + ROW_HEIGHT * self.row_count(sentence, 14.0, 31.0),

@@ -235,7 +235,7 @@ impl Story {
     pub fn lines_below_scene(&self, step: &PlayedStep, lang: Lang) -> Vec<ProcedureLine> {
         let lines = step.procedure.lines(lang);
         if self.is_talk() {
-            lines.iter().filter(|line| line.is_typed()).cloned().collect()
+            lines.iter().filter(|line| line.is_real_command()).cloned().collect()
         } else if self.is_runbook() {
             lines.to_vec()
         } else {
@@ -563,6 +563,7 @@ impl TriedCure {
         let faulty = scenario.releases[0];
         let mut run = new_run(scenario, &[faulty]);
         run.play_to_exercise();
+        let answers = RecordedAnswers::attach(&mut run, None);
 
         // Take the address right after the cure starts, so that the lab plays the cure itself.
         let started_at = run.now();
@@ -587,7 +588,7 @@ impl TriedCure {
         TriedCure {
             title: step.title.clone(),
             text: step.text.clone(),
-            procedure: Procedure::from_cure(step, scenario),
+            procedure: Procedure::from_cure(step, scenario, &answers),
             duration: Millis(run.now().0 - started_at.0),
             has_failed: cure_requests.iter().any(has_failed),
             address,

@@ -11,6 +11,7 @@
 
 mod file;
 pub mod library;
+pub mod listing;
 pub mod migration;
 mod real_commands;
 mod release_note;

@@ -15,7 +15,7 @@ use view::guide::Health;
 use crate::Files;
 use crate::pages::story_path;
 use crate::story_page::{cure_result, cures_heading};
-use escape::{code_block, inline_text};
+use escape::{code_block, code_span, inline_text};
 
 /// The story's page `ID.md` and its pictures, in the folder of each language.
 pub fn markdown_files(story: &Story) -> Files {
@@ -141,6 +141,11 @@ fn procedure_blocks(procedure: &Procedure, lang: Lang) -> Vec<String> {
         match line {
             ProcedureLine::Command { typed, answer } => {
                 blocks.push(code_block(typed));
+                blocks.extend(answer_blocks(answer.as_ref(), lang));
+            }
+            // Documentation sites give every code block a Copy button.
+            ProcedureLine::Demonstration { label, command, answer } => {
+                blocks.push(format!("**{}** {}", inline_text(label), code_span(command)));
                 blocks.extend(answer_blocks(answer.as_ref(), lang));
             }
             ProcedureLine::Simulated { sentence, answer } => {

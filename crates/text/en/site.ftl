@@ -86,7 +86,7 @@ site-fix-play = { $count ->
    *[other] Play { $release } with only these changes
 }
 site-cures = What you can do now, simulated on { $release }
-site-prevention = What prevents it, tried on { $release }
+site-prevention = What prevents it, simulated on { $release }
 site-show-moment = Show this moment
 site-simulated = Everything here was simulated, with TiKV’s own Raft library and models of PD, TiKV and TiDB that were checked against PD.
 site-repair = Repair the cluster

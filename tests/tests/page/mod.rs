@@ -9,6 +9,7 @@ mod bubbles;
 mod causes;
 mod clients;
 mod cluster_name;
+mod copying;
 mod drawings;
 mod evidence;
 mod exports;

@@ -93,7 +93,7 @@ fn a_procedure_has_the_simulators_commands_in_words_with_their_refusals() {
     let sentence = "In the simulation: TiKV 1 stops".to_owned();
     assert_eq!(*stop, ProcedureLine::Simulated { sentence, answer: None });
     assert!(matches!(start, ProcedureLine::Simulated { answer: Some(_), .. }), "{start:?}");
-    assert_eq!([stop, query, start].map(ProcedureLine::is_typed), [false, true, false]);
+    assert_eq!([stop, query, start].map(ProcedureLine::is_real_command), [false, true, false]);
 }
 
 #[test]

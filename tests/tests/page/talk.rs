@@ -32,7 +32,11 @@ fn talk(more_lines: &str) -> Result<Story> {
 /// The answer to the slide's last command.
 fn last_answer(story: &Story) -> String {
     let lines = story.lines_below_scene(&story.steps[0], Lang::En);
-    let Some(ProcedureLine::Command { answer: Some(answer), .. }) = lines.last() else {
+    let Some(
+        ProcedureLine::Command { answer: Some(answer), .. }
+        | ProcedureLine::Demonstration { answer: Some(answer), .. },
+    ) = lines.last()
+    else {
         panic!("no answer: {lines:?}");
     };
     answer_rows(answer, 1_000).join("\n")

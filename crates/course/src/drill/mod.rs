@@ -40,7 +40,7 @@ pub struct Debrief {
     /// The result of the first known solution.
     pub solution_score: RepairScore,
     /// The explanation and the lines of each known solution.
-    pub solutions: Vec<(Text, Vec<String>)>,
+    pub solutions: Vec<(Text, Text)>,
 }
 
 impl Debrief {
@@ -99,10 +99,10 @@ impl Drill {
                 scenario.causes.iter().map(|cause| cause.text.get(lang)).collect();
             causes.join(" ")
         };
-        let solutions = scenario.steps.iter().filter(|step| step.is_solution()).map(|step| {
-            let lines = step.lines.iter().map(|line| scenario.with_cluster_name(&line.request));
-            (step.text.clone(), lines.collect())
-        });
+        let solutions =
+            scenario.steps.iter().filter(|step| step.is_solution()).map(|step| {
+                (step.text.clone(), Text::from_fn(|lang| scenario.listing(step, lang)))
+            });
 
         let learner_attempt = run.attempt(0)?;
         let first_solution = &scenario.steps[scenario.solution_step()?];

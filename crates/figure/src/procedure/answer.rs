@@ -5,8 +5,11 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use scenario::listing::CommandLabel;
 use scenario::story::StoryLayout;
-use scenario::{IssuedRequest, Request, RequestOrigin, Run, SimulatedCluster, Text};
+use scenario::{
+    ConsoleOutcome, IssuedRequest, Request, RequestOrigin, Run, SimulatedCluster, Text,
+};
 use text::{Lang, text};
 use tool_output::{Answer, AnswerStatus};
 
@@ -87,7 +90,12 @@ fn table_cells(line: &str) -> Vec<&str> {
 /// The answers of a run, by the number of their line in the scenario file. They are those of the
 /// first cluster, except that a talk has those of both releases where they differ.
 #[derive(Clone, Default)]
-pub(crate) struct RecordedAnswers(Rc<RefCell<BTreeMap<usize, Text>>>);
+pub(crate) struct RecordedAnswers(Rc<RefCell<BTreeMap<usize, RecordedAnswer>>>);
+
+struct RecordedAnswer {
+    text: Text,
+    refusal: Option<CommandLabel>,
+}
 
 impl RecordedAnswers {
     /// Starts recording. An answer depends on the cluster's state at the time of its request.
@@ -95,8 +103,9 @@ impl RecordedAnswers {
         let answers = RecordedAnswers::default();
         let RecordedAnswers(by_line) = answers.clone();
         let scenario = run.scenario();
-        let compared =
-            if scenario.layout == StoryLayout::Talk { scenario.releases.pair() } else { None };
+        // A cure is played in one release only.
+        let compares = scenario.layout == StoryLayout::Talk && run.clusters().len() > 1;
+        let compared = if compares { scenario.releases.pair() } else { None };
         let label = |release| Text::from_fn(|lang| release_label_in(scenario, release, lang));
         let labels = compared.map(|releases| releases.map(label));
 
@@ -119,16 +128,39 @@ impl RecordedAnswers {
                 let [first, second] = outputs.map(Option::unwrap_or_default);
                 compare_outputs(labels, &first, &second, lang)
             });
-            by_line.borrow_mut().insert(line, text);
+            let refusal = refusal_label(issued, clusters);
+            by_line.borrow_mut().insert(line, RecordedAnswer { text, refusal });
         }));
         answers
     }
 
     pub(super) fn get(&self, line_number: usize, lang: Lang) -> Option<ShownAnswer> {
         let RecordedAnswers(by_line) = self;
-        let answer = ShownAnswer::parse(by_line.borrow().get(&line_number)?.get(lang));
+        let answer = ShownAnswer::parse(by_line.borrow().get(&line_number)?.text.get(lang));
         (!answer.blocks.is_empty()).then_some(answer)
     }
+
+    pub(super) fn refusal(&self, line_number: usize) -> Option<CommandLabel> {
+        let RecordedAnswers(by_line) = self;
+        by_line.borrow().get(&line_number)?.refusal.clone()
+    }
+}
+
+/// The label of a command that a cluster has refused. It names the releases unless all refused.
+fn refusal_label(issued: &IssuedRequest, clusters: &[SimulatedCluster]) -> Option<CommandLabel> {
+    let mut refusing = Vec::new();
+    for (outcome, simulated) in issued.outcomes.iter().zip(clusters) {
+        if matches!(outcome, Some(ConsoleOutcome::Refused(_))) {
+            refusing.extend(simulated.release);
+        }
+    }
+    if refusing.is_empty() {
+        return None;
+    }
+    if refusing.len() == clusters.len() {
+        refusing.clear();
+    }
+    Some(CommandLabel::Refused(refusing))
 }
 
 /// The outputs of two releases as one text: once if they are equal, and otherwise each after its

@@ -8,6 +8,7 @@ mod answer;
 pub(crate) mod rows;
 mod waits;
 
+use scenario::listing::ListedCommand;
 use scenario::{Query, Request, Scenario, Step, StepLine, Wait, is_real};
 use sim::Command;
 use text::{Lang, text};
@@ -29,8 +30,11 @@ pub struct Procedure {
 /// One thing that an operator does.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ProcedureLine {
-    /// A real command. A query and a refused command have an answer.
+    /// A real command. A query has an answer.
     Command { typed: String, answer: Option<ShownAnswer> },
+    /// A real command that readers must not copy: a test outage, or a refused command. `label`
+    /// says which.
+    Demonstration { label: String, command: String, answer: Option<ShownAnswer> },
     /// A command that an operator has to run, but that is not simulated.
     Manual(String),
     /// A wait, as a sentence.
@@ -43,9 +47,13 @@ pub enum ProcedureLine {
 }
 
 impl ProcedureLine {
-    /// Whether it is a command to type.
-    pub fn is_typed(&self) -> bool {
-        matches!(self, ProcedureLine::Command { .. } | ProcedureLine::Manual(_))
+    pub fn is_real_command(&self) -> bool {
+        matches!(
+            self,
+            ProcedureLine::Command { .. }
+                | ProcedureLine::Demonstration { .. }
+                | ProcedureLine::Manual(_)
+        )
     }
 }
 
@@ -62,7 +70,7 @@ impl Procedure {
         let warm_up = warm_up_lines(scenario);
         let stores = view.matrix.stores.iter();
         let named_by_host: Vec<_> = stores.filter(|store| scene.uses_host(store)).collect();
-        Procedure::from_lines(step, |line, lang| {
+        Procedure::from_lines(step, scenario, answers, |line, lang| {
             if warm_up.contains(&line.line_number) {
                 return None;
             }
@@ -84,22 +92,37 @@ impl Procedure {
     }
 
     /// All lines of a cure (a step that repairs a failure).
-    pub(crate) fn from_cure(step: &Step, scenario: &Scenario) -> Procedure {
-        Procedure::from_lines(step, |line, lang| Some(cure_line(line, scenario, lang)))
+    pub(crate) fn from_cure(
+        step: &Step,
+        scenario: &Scenario,
+        answers: &RecordedAnswers,
+    ) -> Procedure {
+        Procedure::from_lines(step, scenario, answers, |line, lang| {
+            Some(cure_line(line, scenario, lang))
+        })
     }
 
-    /// Converts the lines of a step, and puts its `manual` commands between them.
+    /// Converts the lines of a step, labels them, and puts its `manual` commands between them.
     fn from_lines(
         step: &Step,
+        scenario: &Scenario,
+        answers: &RecordedAnswers,
         convert: impl Fn(&StepLine, Lang) -> Option<ProcedureLine>,
     ) -> Procedure {
         let lines_in = |lang| {
             let mut lines = Vec::new();
-            // A manual command may follow the last line, so the range includes the end.
-            for index in 0..=step.lines.len() {
-                let manual = step.manual_before(index);
-                lines.extend(manual.map(|typed| ProcedureLine::Manual(typed.to_owned())));
-                lines.extend(step.lines.get(index).and_then(|line| convert(line, lang)));
+            for ListedCommand { command, line_index, label } in scenario.listed_commands(step) {
+                let Some(line) = line_index.map(|index| &step.lines[index]) else {
+                    lines.push(ProcedureLine::Manual(command));
+                    continue;
+                };
+                match (convert(line, lang), answers.refusal(line.line_number).or(label)) {
+                    (Some(ProcedureLine::Command { typed, answer }), Some(label)) => {
+                        let label = label.text(lang);
+                        lines.push(ProcedureLine::Demonstration { label, command: typed, answer });
+                    }
+                    (converted, _) => lines.extend(converted),
+                }
             }
             lines
         };
@@ -113,16 +136,17 @@ impl Procedure {
         }
     }
 
-    /// Whether there is anything to type.
+    /// Whether there is any real command.
     pub fn has_commands(&self) -> bool {
-        self.en.iter().any(ProcedureLine::is_typed)
+        self.en.iter().any(ProcedureLine::is_real_command)
     }
 
     /// Removes the answers, which hold for one release only.
     pub(crate) fn remove_answers(&mut self) {
         for line in self.en.iter_mut().chain(&mut self.zh) {
-            if let ProcedureLine::Command { answer, .. } | ProcedureLine::Simulated { answer, .. } =
-                line
+            if let ProcedureLine::Command { answer, .. }
+            | ProcedureLine::Demonstration { answer, .. }
+            | ProcedureLine::Simulated { answer, .. } = line
             {
                 *answer = None;
             }
@@ -132,13 +156,7 @@ impl Procedure {
 
 /// A line as an operator types it. One that is not real as written may have a real equivalent.
 fn real_command(line: &StepLine, scenario: &Scenario) -> Option<String> {
-    if is_real(&line.written) {
-        Some(line.written.clone())
-    } else if line.request.is_real() {
-        Some(scenario.with_cluster_name(&line.request))
-    } else {
-        None
-    }
+    (is_real(&line.written) || line.request.is_real()).then(|| scenario.shown_command(line))
 }
 
 /// The real commands of a step, followed by its `manual` commands.
@@ -172,10 +190,8 @@ fn warm_up_lines(scenario: &Scenario) -> Vec<usize> {
 
 /// A line of a cure as a command for a real cluster, or in words if there is no such command.
 fn cure_line(line: &StepLine, scenario: &Scenario, lang: Lang) -> ProcedureLine {
-    // An upgrade is shown as the author wrote it. The parsed request would print another version
-    // number: the first of the patch releases that behave like the written one.
-    if line.written.starts_with("tiup cluster upgrade ") {
-        return ProcedureLine::Command { typed: line.written.clone(), answer: None };
+    if let Some(typed) = real_command(line, scenario) {
+        return ProcedureLine::Command { typed, answer: None };
     }
     let instruction = match &line.request {
         Request::Wait(wait) => return ProcedureLine::Wait(waits::instruction(wait, lang)),

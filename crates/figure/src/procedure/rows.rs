@@ -42,6 +42,10 @@ pub(crate) fn line_rows(line: &ProcedureLine, width: usize, lang: Lang) -> Vec<T
         ProcedureLine::Command { typed, answer } => {
             [rows_of(RowKind::Command, typed), rows_of_answer(answer)].concat()
         }
+        ProcedureLine::Demonstration { label, command, answer } => {
+            let note = rows_of(RowKind::Note, label);
+            [note, rows_of(RowKind::Command, command), rows_of_answer(answer)].concat()
+        }
         ProcedureLine::Simulated { sentence, answer } => {
             [rows_of(RowKind::Note, sentence), rows_of_answer(answer)].concat()
         }

@@ -179,15 +179,15 @@ impl Scenario {
         self.steps.iter().position(Step::is_solution)
     }
 
-    /// Strips titles, explanations and checks, and keeps what affects a run or its judging.
+    /// Strips titles, explanations and checks, and keeps the commands and what affects judging.
     pub(crate) fn without_prose(self) -> Scenario {
-        let strip_step = |Step { optional, role, lines, .. }| {
+        let strip_step = |Step { optional, role, lines, manual_commands, .. }| {
             let lines = lines.into_iter().map(|line| StepLine {
                 written: String::new(),
                 checks: Vec::new(),
                 ..line
             });
-            Step { optional, role, lines: lines.collect(), ..Step::default() }
+            Step { optional, role, lines: lines.collect(), manual_commands, ..Step::default() }
         };
         let exercise = self.exercise.map(|Exercise { before_step, goals, rules, .. }| Exercise {
             before_step,

@@ -28,9 +28,19 @@ pub(super) fn inline_text(text: &str) -> String {
 
 /// A fenced block, with a fence that `code` does not contain.
 pub(super) fn code_block(code: &str) -> String {
-    let longest_run = code.split(|character| character != '`').map(str::len).max().unwrap_or(0);
-    let fence = "`".repeat((longest_run + 1).max(3));
+    let fence = "`".repeat((longest_backtick_run(code) + 1).max(3));
     format!("{fence}text\n{code}\n{fence}")
+}
+
+/// Code within a line. It may contain backticks, as SQL does.
+pub(super) fn code_span(code: &str) -> String {
+    let fence = "`".repeat(longest_backtick_run(code) + 1);
+    let padding = if code.contains('`') { " " } else { "" };
+    format!("{fence}{padding}{code}{padding}{fence}")
+}
+
+fn longest_backtick_run(code: &str) -> usize {
+    code.split(|character| character != '`').map(str::len).max().unwrap_or(0)
 }
 
 fn escape_plain(text: &str) -> String {
@@ -109,6 +119,7 @@ mod tests {
 
     #[test]
     fn code_cannot_close_its_fence() {
+        assert_eq!(rendered(&code_span("DROP TABLE `<b>`")), "`DROP TABLE `<b>``");
         assert_eq!(code_block("```"), "````text\n```\n````");
     }
 }

@@ -1,4 +1,4 @@
-//! The procedure of a step or a cure as HTML. Each command has its own box and Copy button (see
+//! The procedure of a step or a cure as HTML. Each command to type has its own Copy button (see
 //! `copy.js`), so that a reader cannot copy several commands and skip the wait between them.
 
 use figure::procedure::{AnswerBlock, ProcedureLine, ShownAnswer};
@@ -11,6 +11,13 @@ pub(super) fn list(lines: &[ProcedureLine], lang: Lang) -> Html {
         ProcedureLine::Command { typed, answer } => html! {
             <div>
                 { command_box(typed, lang) }
+                if let Some(answer) = answer { { answer_box(answer, lang) } }
+            </div>
+        },
+        ProcedureLine::Demonstration { label, command, answer } => html! {
+            <div class="demonstration">
+                <p class="instruction">{ label }</p>
+                <div class="commands">{ command_text(command) }</div>
                 if let Some(answer) = answer { { answer_box(answer, lang) } }
             </div>
         },
@@ -32,7 +39,7 @@ pub(super) fn list(lines: &[ProcedureLine], lang: Lang) -> Html {
     html! { <div class="procedure">{ for lines.iter().map(item) }</div> }
 }
 
-fn command_box(typed: &str, lang: Lang) -> Html {
+fn command_text(command: &str) -> Html {
     // A browser would break a line after the first hyphen of `--force`.
     let word = |word: &str| {
         if word.starts_with('-') {
@@ -41,9 +48,13 @@ fn command_box(typed: &str, lang: Lang) -> Html {
             html! { { word } }
         }
     };
+    html! { <pre>{ for command.split_inclusive(' ').map(word) }</pre> }
+}
+
+fn command_box(typed: &str, lang: Lang) -> Html {
     html! {
         <div class="commands">
-            <pre>{ for typed.split_inclusive(' ').map(word) }</pre>
+            { command_text(typed) }
             <button type="button" data-copied={lang.text("plan-page-copied")}
                 data-failed={lang.text("site-not-copied")}>
                 { lang.text("plan-page-copy") }

@@ -40,7 +40,7 @@ pub(super) fn debrief(
                 <>
                     <h2>{ lang.text(if index == 0 { "oncall-known" } else { "oncall-other" }) }</h2>
                     <p>{ with_inline_code(text.get(lang)) }</p>
-                    <pre>{ lines.join("\n") }</pre>
+                    <pre>{ lines.get(lang) }</pre>
                 </>
             }) }
             <div class="in-sight after-debrief">

@@ -3,7 +3,7 @@
 //! incident that the learner can watch being played.
 
 use scenario::story::{Exercise, StepRole};
-use scenario::{Attempt, Step, StepLine};
+use scenario::{Attempt, Step};
 use text::text;
 use yew::{Callback, Event, Html, InputEvent, html};
 
@@ -181,12 +181,10 @@ pub(crate) fn solutions(model: &Model, send: &Callback<Msg>) -> Html {
 /// index among the scenario's steps.
 fn solution_item(model: &Model, index: usize, step: &Step, send: &Callback<Msg>) -> Html {
     let scenario = model.runs.on_screen().run().scenario();
-    let lines: Vec<_> =
-        step.lines.iter().map(|line| scenario.with_cluster_name(&line.request)).collect();
     html! {
         <div class="solution">
             <p>{ with_inline_code(step.text.get(model.choices.lang)) }</p>
-            <pre>{ lines.join("\n") }</pre>
+            <pre>{ scenario.listing(step, model.choices.lang) }</pre>
             <button type="button" data-testid="play-solution"
                 onclick={send_on_event(send, Msg::PlayStep(Some(index)))}>
                 { model.choices.lang.text("lesson-play-solution") }
@@ -239,12 +237,18 @@ fn watched_commands(model: &Model) -> Html {
         newest_first.take_while(|issued| issued.origin.step() == Some(step_index)).count();
     // The last command may be a wait that has not ended.
     let done = issued_count - usize::from(run.active_wait().is_some());
+    let mark = |line_index| match line_index {
+        Some(index) if index < done => "✓",
+        Some(_) => "○",
+        // The simulation does not run a manual command.
+        None => "–",
+    };
     html! {
         <ul class="typed">
-            { for step.lines.iter().enumerate().map(|(line, StepLine { request, .. })| html! {
+            { for run.scenario().listed_commands(step).iter().map(|listed| html! {
                 <li>
-                    <b aria-hidden="true">{ if line < done { "✓" } else { "○" } }</b>
-                    <code>{ run.scenario().with_cluster_name(request) }</code>
+                    <b aria-hidden="true">{ mark(listed.line_index) }</b>
+                    <code>{ listed.text(model.choices.lang) }</code>
                 </li>
             }) }
         </ul>
