@@ -11,6 +11,7 @@ use anyhow::{Context, Result, anyhow, bail, ensure};
 use clap::{Args, ValueEnum};
 use clap_complete::engine::ArgValueCompleter;
 use course::FileKind;
+use scenario::withdrawn::{Withdrawal, Withdrawals};
 use scenario::{
     ClusterConfig, ConsoleOutcome, FileError, OpenedRun, RecordedInput, RecordedOutcome, Replay,
     Run, RunInput, SavedRun, Scenario, library, release_named, release_note,
@@ -57,8 +58,16 @@ impl Language {
 }
 
 impl ScenarioSource {
-    /// Loads the named scenario or run, and applies `--seed`.
+    /// Loads the named scenario or run, and warns if it plays a withdrawn story or cure.
     pub(crate) fn load(&self) -> Result<SavedRun> {
+        let saved = self.load_without_warnings()?;
+        let played = Withdrawals::from_scenario(&saved.scenario).played_in(&saved.record);
+        warn_of_withdrawn(&saved.scenario, played);
+        Ok(saved)
+    }
+
+    /// Loads the named scenario or run, and applies `--seed`.
+    pub(crate) fn load_without_warnings(&self) -> Result<SavedRun> {
         let mut saved = load_saved(&self.scenario)?;
         saved.record.seed = self.seed.unwrap_or(saved.record.seed);
         Ok(saved)
@@ -80,6 +89,22 @@ impl ScenarioSource {
         let mut playback = Playback::begin(saved, until)?;
         playback.awaits_script |= is_cure_address && until.is_none();
         Ok(playback)
+    }
+}
+
+/// Prints a warning on standard error for each of these withdrawn parts of `scenario`.
+pub(crate) fn warn_of_withdrawn(
+    scenario: &Scenario,
+    withdrawals: impl IntoIterator<Item = Withdrawal>,
+) {
+    for withdrawal in withdrawals {
+        let title = withdrawal.step.map_or(&scenario.title, |step| &scenario.steps[step].title);
+        terminal::print_note(&format!(
+            "Warning about \"{}\":\n  {}\n  To open the corrected scenario: regionscope console {}",
+            title.get(Lang::En),
+            withdrawal.warning(Lang::En),
+            scenario.id
+        ));
     }
 }
 

@@ -11,6 +11,7 @@ use std::rc::Rc;
 use scenario::story::{
     Exercise, IncidentCause, SceneSpec, SceneSubject, StatedHealth, StoryLayout,
 };
+use scenario::withdrawn::{Withdrawal, Withdrawals};
 use scenario::{ConsoleOutcome, IssuedRequest, Run, RunRecord, SavedRun, Scenario, Step, Text};
 use sim::{Cluster, Millis, RegionId, Release, StoreId};
 use text::Lang;
@@ -164,18 +165,21 @@ impl Story {
             steps[index].earlier = Some(Rc::new(EarlierStep::new(steps[index - 1].clone())));
         }
 
+        let withdrawals = Withdrawals::from_scenario(scenario);
         // The optional steps are the cures.
         let cure_steps = (0..scenario.steps.len()).filter(|index| scenario.steps[*index].optional);
         Story {
             scenario: scenario.clone(),
             id: scenario.id.clone(),
             title: scenario.title.clone(),
-            opening: scenario.opening.clone(),
+            opening: warning_or(withdrawals.story(), &scenario.opening),
             releases: scenario.releases,
             causes: scenario.causes.clone(),
             task: scenario.exercise.as_ref().map(|exercise| StoryTask::new(scenario, exercise)),
             cures: cure_steps
-                .map(|index| TriedCure::from_step(scenario, index, steps.last()))
+                .map(|index| {
+                    TriedCure::from_step(scenario, index, steps.last(), withdrawals.cure(index))
+                })
                 .collect(),
             setup_step_count,
             start: steps.first().map(|first| first.at_story_start(scenario)),
@@ -246,6 +250,14 @@ impl Story {
     /// Whether the story shows two releases side by side at some step.
     pub fn is_comparison(&self) -> bool {
         self.steps.iter().any(|step| step.panels.len() > 1)
+    }
+}
+
+/// The warning of a withdrawn story or cure replaces the `text` that introduces it.
+fn warning_or(withdrawal: Option<Withdrawal>, text: &Text) -> Text {
+    match withdrawal {
+        Some(withdrawal) => Text::from_fn(|lang| withdrawal.warning(lang)),
+        None => text.clone(),
     }
 }
 
@@ -559,6 +571,7 @@ impl TriedCure {
         scenario: &Scenario,
         step_index: usize,
         last_step: Option<&PlayedStep>,
+        withdrawal: Option<Withdrawal>,
     ) -> TriedCure {
         let faulty = scenario.releases[0];
         let mut run = new_run(scenario, &[faulty]);
@@ -587,7 +600,7 @@ impl TriedCure {
         let panel = ReleasePanel::new(&run, 0, &view, spec, &Scene::default());
         TriedCure {
             title: step.title.clone(),
-            text: step.text.clone(),
+            text: warning_or(withdrawal, &step.text),
             procedure: Procedure::from_cure(step, scenario, &answers),
             duration: Millis(run.now().0 - started_at.0),
             has_failed: cure_requests.iter().any(has_failed),

@@ -16,6 +16,7 @@ pub mod migration;
 mod real_commands;
 mod release_note;
 pub mod revision;
+pub mod withdrawn;
 
 pub mod divergence;
 mod run;

@@ -47,3 +47,23 @@ outcome-offline = Offline stores
 outcome-tombstone = Tombstone stores
 outcome-refused = refused commands
 outcome-timestamps = TiDB gets timestamps from PD
+
+## Withdrawn cures and stories
+
+withdrawn-cure = Do not use this cure on a real cluster.
+withdrawn-story = This story was withdrawn as untrue.
+withdrawn-warning = { $headline } { $reason }
+withdrawn-open-story = Open the corrected story
+withdrawn-open-exercise = Open the corrected exercise
+withdrawn-split-brain = It lets given-up stores return, which can cause split brain.
+withdrawn-deletes-early = It deletes the data of two stores before a step that PD can refuse.
+withdrawn-fault-returns = It deletes only one half of the lost split, and the fault can return when PD's leader changes.
+withdrawn-lost-nodes = A real upgrade fails at the lost nodes that TiUP still lists.
+withdrawn-faulty-release = It upgrades to 8.5.7, whose bug tikv#19980 can cause an outage.
+withdrawn-pending-peers = While peers are pending, the upgrade restarts the stores that have the only current replicas.
+withdrawn-stops-all = It stops all working TiKV stores at once.
+withdrawn-nodes-remain = It leaves the given-up nodes in TiUP, which can start them again.
+withdrawn-no-wait = It does not make sure that the cluster is ready for the next command.
+withdrawn-disks-unchecked = It gives stores up without checking that their disks are lost.
+withdrawn-both-write = Both builds accept writes after this recovery. The bug leaves old learners on TiFlash.
+withdrawn-never-refused = No release refuses to delete this TiFlash store.

@@ -47,3 +47,23 @@ outcome-offline = Offline 状态的 store 数
 outcome-tombstone = Tombstone 状态的 store 数
 outcome-refused = 被拒绝的命令数
 outcome-timestamps = TiDB 能从 PD 获取时间戳
+
+## Withdrawn cures and stories
+
+withdrawn-cure = 请勿在真实集群上使用此修复方法。
+withdrawn-story = 此案例与事实不符，已撤回。
+withdrawn-warning = { $headline }{ $reason }
+withdrawn-open-story = 打开更正后的案例
+withdrawn-open-exercise = 打开更正后的练习
+withdrawn-split-brain = 它会让已放弃的 store 得以重新加入，可能导致脑裂。
+withdrawn-deletes-early = 它先删除了两个 store 的数据，而 PD 可能拒绝随后的步骤。
+withdrawn-fault-returns = 对于丢失的那次分裂，它只删除了其中一半，而且 PD 切换 Leader 后故障可能重现。
+withdrawn-lost-nodes = TiUP 仍列有已丢失的节点，真实的升级会在这些节点上失败。
+withdrawn-faulty-release = 它会升级到 8.5.7，而该版本的缺陷 tikv#19980 可能导致服务中断。
+withdrawn-pending-peers = 仍有 Pending Peer 时，升级会重启仅有的最新副本所在的 store。
+withdrawn-stops-all = 它会同时停止所有正常工作的 TiKV store。
+withdrawn-nodes-remain = 它把已放弃的节点留在 TiUP 中，这些节点可能被再次启动。
+withdrawn-no-wait = 它没有确认集群已就绪，就执行了下一条命令。
+withdrawn-disks-unchecked = 它没有确认磁盘确已丢失，就放弃了 store。
+withdrawn-both-write = 这次恢复之后，两个版本都能写入。该缺陷的后果是 TiFlash 上残留旧的 Learner。
+withdrawn-never-refused = 没有任何版本会拒绝删除这个 TiFlash store。

@@ -207,3 +207,16 @@ fn embed_codes_show_their_cluster_story_or_lesson() -> Result<()> {
     }
     ensure_no_errors(&browser)
 }
+
+#[test]
+fn a_withdrawn_cure_warns_and_leads_to_the_corrected_story() -> Result<()> {
+    let browser = Browser::blank()?;
+    browser.visit("?incident=live-store-tombstone&a=8.5.2&at=518200&cure=1")?;
+    wait_for_text(&browser, ".notices .withdrawn", "split brain")?;
+    wait_for_text(&browser, "[data-testid=exercise-outcome] strong", "Do not use this cure")?;
+    browser.wait_for_count("[data-testid=to-try] .withdrawn", 1)?;
+
+    browser.click_at(".notices .withdrawn a")?;
+    browser.find("#cures")?;
+    ensure_no_errors(&browser)
+}

@@ -465,3 +465,13 @@ fn why_covers_only_the_cards_of_a_comparison() -> Result<()> {
     }
     Ok(())
 }
+
+#[test]
+fn a_test_outage_has_no_copy_button() -> Result<()> {
+    let browser = Browser::blank()?;
+    browser.visit("../incidents/pd-5044.html")?;
+    browser.wait_for_count("#cures .demonstration pre", 3)?;
+    ensure!(browser.count("#cures .demonstration button")? == 0);
+    ensure!(browser.count("#cures .commands button")? == 2);
+    Ok(())
+}

@@ -8,6 +8,10 @@ use view::Lang;
 
 const PREVENTION: &str = include_str!("../../inputs/prevention.scn");
 
+fn parse(file: &str) -> Result<Scenario> {
+    Ok(SavedRun::from_file("prevention", file)?.scenario)
+}
+
 fn demonstrations(procedure: &Procedure, lang: Lang) -> Vec<String> {
     let lines = procedure.lines(lang).iter().filter_map(|line| {
         let ProcedureLine::Demonstration { label, command, .. } = line else { return None };
@@ -18,7 +22,7 @@ fn demonstrations(procedure: &Procedure, lang: Lang) -> Vec<String> {
 
 #[test]
 fn a_listing_has_the_manual_commands_and_comments_out_what_must_not_be_typed() -> Result<()> {
-    let scenario = Scenario::parse("prevention", PREVENTION)?;
+    let scenario = parse(PREVENTION)?;
     assert_eq!(
         scenario.listing(&scenario.steps[2], Lang::En),
         "\
@@ -39,7 +43,7 @@ ls /backup"
 
 #[test]
 fn manual_commands_survive_in_files_links_and_answers() -> Result<()> {
-    let saved = SavedRun::at_start(Scenario::parse("prevention", PREVENTION)?);
+    let saved = SavedRun::at_start(parse(PREVENTION)?);
     for opened in [
         SavedRun::from_file("saved", &saved.to_file())?,
         SavedRun::from_link(&saved.to_link())?,
@@ -53,7 +57,7 @@ fn manual_commands_survive_in_files_links_and_answers() -> Result<()> {
 
 #[test]
 fn markdown_has_code_blocks_only_for_what_is_typed() -> Result<()> {
-    let story = Story::from_scenario(&Scenario::parse("prevention", PREVENTION)?);
+    let story = Story::from_scenario(&parse(PREVENTION)?);
     let files = site::markdown_files(&story);
     let page = std::str::from_utf8(&files["prevention.md"])?;
 
@@ -74,7 +78,7 @@ fn markdown_has_code_blocks_only_for_what_is_typed() -> Result<()> {
 
 #[test]
 fn a_refusal_needs_no_check_and_names_the_release_if_the_other_accepts() -> Result<()> {
-    let unchecked = Scenario::parse("prevention", &PREVENTION.replace("check refused", ""))?;
+    let unchecked = parse(&PREVENTION.replace("check refused", ""))?;
     let cure = &Story::from_scenario(&unchecked).cures[0];
     assert_eq!(
         demonstrations(&cure.procedure, Lang::Zh)[0],

@@ -3,3 +3,4 @@
 mod compat;
 mod links;
 mod revisions;
+mod withdrawn;

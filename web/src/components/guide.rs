@@ -6,6 +6,7 @@ pub(super) mod ending;
 pub(super) mod links;
 pub(super) mod release_comparison;
 pub(super) mod tour;
+pub(super) mod withdrawn;
 
 use std::rc::Rc;
 

@@ -429,4 +429,5 @@ mod suspended;
 mod tab;
 mod time;
 mod tour;
+mod withdrawn;
 mod zones;

@@ -12,6 +12,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use anyhow::{Context, Result};
 use clap::Args;
 use clap_complete::engine::ArgValueCompleter;
+use scenario::withdrawn::Withdrawals;
 use scenario::{
     ClusterTarget, RecordedInput, Request, Run, RunInput, SavedRun, SimulatedCluster, lesson_help,
     split_pasted,
@@ -327,9 +328,13 @@ impl Console {
 
     fn list_steps(&self, out: &mut impl Write) -> io::Result<()> {
         let steps = &self.run.scenario().steps;
+        let withdrawals = Withdrawals::from_scenario(self.run.scenario());
         for (index, step) in steps.iter().enumerate() {
             let done = if self.run.is_step_started(index) { "  (done)" } else { "" };
             writeln!(out, "{:>3}  {}{done}", index + 1, step.title.get(Lang::En))?;
+            if let Some(withdrawal) = withdrawals.cure(index) {
+                writeln!(out, "     {}", withdrawal.warning(Lang::En))?;
+            }
         }
         writeln!(out, "`step 1` runs the first one.")
     }
@@ -354,6 +359,9 @@ impl Console {
             exchange.print(out, &self.run, &mut last_step)?;
             self.has_failed |= exchange.is_unexpected();
         }
+        out.flush()?;
+        let scenario = self.run.scenario();
+        source::warn_of_withdrawn(scenario, Withdrawals::from_scenario(scenario).cure(number - 1));
         Ok(self.print_reached_limit(out)?)
     }
 

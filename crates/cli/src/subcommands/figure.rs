@@ -7,6 +7,7 @@ use std::path::PathBuf;
 use anyhow::{Result, ensure};
 use clap::Args;
 use figure::FrameHeights;
+use scenario::withdrawn::Withdrawals;
 
 use crate::folder::{self, FolderKind};
 use crate::overwrite::{self, FileOrigin};
@@ -46,6 +47,7 @@ pub(crate) struct Options {
 /// Checks the scenario, writes its figure, and prints the path of the page to open.
 pub(crate) fn figure(options: &Options) -> Result<ExitReason> {
     let scenario = source::load_saved(&options.scenario)?.scenario;
+    source::warn_of_withdrawn(&scenario, Withdrawals::from_scenario(&scenario).all());
     // A scenario gets a story page if a step has a `look` line, which describes a scene to draw.
     let has_story = scenario.steps.iter().any(|step| !step.scenes.is_empty());
     ensure!(

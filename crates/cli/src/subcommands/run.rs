@@ -5,6 +5,7 @@ use std::io::{self, Write};
 
 use anyhow::Result;
 use clap::{Args, ValueEnum};
+use scenario::withdrawn::Withdrawals;
 use scenario::{Run, is_unknown_release};
 use serde::Serialize;
 use sim::{Millis, Release, StoreId};
@@ -80,7 +81,7 @@ struct RunJson<'a> {
 /// Plays the scenario, and prints the transcript, the final state, the expectations and failures.
 pub(crate) fn run(options: &Options) -> Result<ExitReason> {
     let release = options.tikv.as_ref().map(|(release, _)| *release);
-    let saved = options.source.load_single_cluster(release)?;
+    let saved = source::with_single_cluster(options.source.load_without_warnings()?, release);
     let mut playback = options.source.begin_playback(saved, options.until)?;
     let transcript = Transcript::attach(&mut playback.run);
     let FinishedRun { run, cut_short } = playback.play_to_end(|_| {});
@@ -132,12 +133,23 @@ pub(crate) fn run(options: &Options) -> Result<ExitReason> {
     {
         terminal::print_note(&warning);
     }
+    warn_of_played_withdrawals(&run);
+
     // A run that a limit has cut short has its own exit reason, in place of the verdict.
     Ok(match cut_short {
         Some(reason) => reason,
         None if !failures.is_empty() => ExitReason::NotAsExpected,
         None => ExpectationResult::exit_reason(&expected),
     })
+}
+
+/// Warns of a withdrawn story, and of each withdrawn cure that the run has reached. This comes
+/// last, because the transcript would push it off the screen.
+fn warn_of_played_withdrawals(run: &Run) {
+    let is_reached = |step| run.issued().iter().any(|issued| issued.origin.step() == Some(step));
+    let withdrawals = Withdrawals::from_scenario(run.scenario());
+    let played = withdrawals.all().filter(|withdrawal| withdrawal.step.is_none_or(is_reached));
+    source::warn_of_withdrawn(run.scenario(), played);
 }
 
 /// The failures of the run as a whole that only `--strict` reports: an unknown release, differing

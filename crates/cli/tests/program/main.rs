@@ -13,6 +13,7 @@ mod course_claims;
 // This needs the terminal that Linux's `script` provides.
 #[cfg(target_os = "linux")]
 mod ctrl_c;
+mod cures;
 mod diagnose;
 mod diagnose_flags;
 mod encodings;

@@ -3,6 +3,7 @@
 use text::text;
 use yew::{Callback, Html, html};
 
+use crate::components::guide::withdrawn::played_warnings;
 use crate::components::overlays::share::share_notice;
 use crate::components::send_on_event;
 use crate::model::Model;
@@ -14,8 +15,8 @@ use crate::model::messages::{BranchMsg, LibraryMsg, Msg};
 /// A button: its test ID, the key of its label, and its message.
 type NoticeButton = (&'static str, &'static str, Msg);
 
-/// The banners above the clusters: warnings that runs could not be saved or read, the model's
-/// current notice, and a notice about a shared link.
+/// The banners above the clusters: warnings of a withdrawn cure and that runs could not be saved or
+/// read, the model's current notice, and a notice about a shared link.
 pub(crate) fn notices(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.choices.lang;
     let banner =
@@ -62,6 +63,7 @@ pub(crate) fn notices(model: &Model, send: &Callback<Msg>) -> Html {
 
     html! {
         <div class="notices">
+            { played_warnings(model) }
             { for unsaved }
             { for unreadable }
             { for status }

@@ -10,6 +10,7 @@ use yew::{Callback, Event, Html, InputEvent, html};
 use super::exercise_status::watched_step;
 use super::steps::cure_list;
 use crate::components::classroom::link_field;
+use crate::components::guide::withdrawn::cure_warning;
 use crate::components::picture::target_names;
 use crate::components::{send_if_some, send_on_event, with_inline_code};
 use crate::effects;
@@ -183,6 +184,7 @@ fn solution_item(model: &Model, index: usize, step: &Step, send: &Callback<Msg>)
     let scenario = model.runs.on_screen().run().scenario();
     html! {
         <div class="solution">
+            { for cure_warning(model, index) }
             <p>{ with_inline_code(step.text.get(model.choices.lang)) }</p>
             <pre>{ scenario.listing(step, model.choices.lang) }</pre>
             <button type="button" data-testid="play-solution"

@@ -183,7 +183,9 @@ fn cure_outcome(model: &Model, attempt: &Attempt, step_index: usize, step: &Step
     let result = if has_finished { step.outcome() } else { None };
     html! {
         <>
-            if let Some((health, outcome)) = result {
+            if let Some(withdrawal) = model.runs.on_screen().withdrawals.cure(step_index) {
+                <strong class="bad">{ withdrawal.headline(lang) }</strong>
+            } else if let Some((health, outcome)) = result {
                 <strong class={classes!((*health == StatedHealth::Broken).then_some("bad"))}>
                     { if *health == StatedHealth::Broken { "✗ " } else { "✓ " } }
                     { outcome.get(lang) }

@@ -9,6 +9,7 @@ use yew::{Callback, Html, classes, html};
 
 use super::exercise::{exercise_task, exercise_title, solutions};
 use super::just_happened::divergence_row;
+use crate::components::guide::withdrawn::cure_warning;
 use crate::components::{send_on_event, with_inline_code};
 use crate::model::Model;
 use crate::model::choices::exercise::{ExerciseMsg, moment_to_go_back_to, turn_start};
@@ -193,6 +194,7 @@ pub(super) fn cure_list(model: &Model, send: &Callback<Msg>) -> Html {
             { for steps.filter(|(_, step)| step.optional).map(|(index, step)| html! {
                 <li key={index}>
                     { step_button(model, index, step, send) }
+                    { for cure_warning(model, index) }
                     if explained == Some(index) { { step_text(model, step) } }
                 </li>
             }) }
@@ -258,8 +260,10 @@ fn step_button(model: &Model, index: usize, step: &Step, send: &Callback<Msg>) -
         is_current.then_some("current"),
         step.optional.then_some("optional"),
     );
-    // An optional step, such as a cure, says in advance how it ends.
-    let outcome = if step.optional { step.outcome() } else { None };
+    // An optional step, such as a cure, says in advance how it ends. A withdrawn one must not
+    // promise success.
+    let is_withdrawn = model.runs.on_screen().withdrawals.cure(index).is_some();
+    let outcome = if step.optional && !is_withdrawn { step.outcome() } else { None };
     // A numbered step can be played only when it is the next one. A finished step stays enabled,
     // because a click on it goes back to the moment when it was played.
     let is_enabled = step.optional || is_done || run.next_step() == Some(index);

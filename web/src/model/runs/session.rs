@@ -7,6 +7,7 @@
 use std::borrow::Cow;
 use std::rc::Rc;
 
+use scenario::withdrawn::{Withdrawal, Withdrawals};
 use scenario::{
     ClusterConfig, ConsoleOutcome, ExerciseStatus, IssuedRequest, RecordedInput, RecordedOutcome,
     Replay, Request, Run, RunInput, RunRecord, SavedRun, Scenario, Text,
@@ -69,6 +70,7 @@ pub(crate) struct Session {
     pub(crate) recorded_outcome: Option<RecordedOutcome>,
     /// Shared with the other runs of this scenario.
     pub(crate) scenario: Rc<Scenario>,
+    pub(crate) withdrawals: Withdrawals,
     run: Run,
     state: RunState,
     projectors: Vec<Projector>,
@@ -139,6 +141,7 @@ impl Session {
             is_viewed: false,
             notices: Vec::new(),
             recorded_outcome: None,
+            withdrawals: Withdrawals::from_scenario(&scenario),
             scenario,
             run,
             state: if is_new { RunState::Ready } else { RunState::Replaying(replay, on_ready) },
@@ -171,6 +174,11 @@ impl Session {
         let queued = on_ready.inputs.iter().cloned();
         record.inputs.extend(queued.map(|action| RecordedInput { at: replay.until(), action }));
         Cow::Owned(record)
+    }
+
+    /// The withdrawn story and cures that this run plays.
+    pub(crate) fn played_withdrawals(&self) -> Vec<Withdrawal> {
+        self.withdrawals.played_in(self.run.record())
     }
 
     /// The run as it is stored and shared, with the timeline's `cursor`.
