@@ -206,7 +206,8 @@ mod slow {
                 let mut outcomes = step.scenes.iter().filter_map(|look| look.outcome.as_ref());
                 let helps = outcomes.any(|(health, _)| *health == StatedHealth::Whole);
                 for line in &step.lines {
-                    if let Some((_, release)) = line.written.split_once("upgrade regionscope v")
+                    if let Some((_, rest)) = line.written.split_once("upgrade regionscope v")
+                        && let Some(release) = rest.split(' ').next()
                         && (helps || step.title.en.contains(release))
                     {
                         assert!(newest.contains(&release), "{}: {}", story.id, line.written);
