@@ -24,6 +24,7 @@ use crate::RecoveryProgress;
 use crate::findings::member_lists::MemberDifferences;
 use crate::findings::{balancing, contradictions, down_nodes, given_up, key_gaps, slow_eviction};
 use crate::recovery::tables::TableIds;
+use crate::store_contents::{UndercountedStores, replica_counts};
 use cluster_snapshot::{Problem, Snapshot, Store};
 
 /// A Region count too high for PD's exception from `low-space-ratio` for stores with few Regions.
@@ -44,6 +45,7 @@ pub fn from_snapshot(snapshot: &Snapshot) -> Facts<'_> {
     let latest_heartbeat = if is_any_up { heartbeats.max() } else { None };
     let has_log_input = snapshot.logs_read > 0 || !snapshot.log_matches.is_empty();
     let recovery = RecoveryProgress::facts(snapshot);
+    let undercounted = UndercountedStores::from_snapshot(snapshot);
 
     let mut facts = Facts {
         // A release too old to be known is treated like the oldest known one.
@@ -59,7 +61,7 @@ pub fn from_snapshot(snapshot: &Snapshot) -> Facts<'_> {
         stores: snapshot
             .stores
             .iter()
-            .map(|(id, store)| (*id, store_facts(snapshot, store, latest_heartbeat)))
+            .map(|(id, store)| (*id, store_facts(snapshot, store, latest_heartbeat, &undercounted)))
             .collect(),
         knows_stores: !snapshot.problems.iter().any(Problem::may_hide_failed_stores),
         knows_tombstones: snapshot.has_tombstones,
@@ -162,8 +164,20 @@ pub(crate) fn has_no_regions(snapshot: &Snapshot) -> bool {
         && !snapshot.stores.is_empty()
         && snapshot.stores.values().all(|store| store.region_count == Some(0))
         && !has_new_pd_leader(snapshot)
-        && RecoveryProgress::facts(snapshot)
-            .is_none_or(|recovery| recovery.stage == RecoveryStage::Idle)
+        && !has_sign_of_recovery(snapshot)
+}
+
+/// Whether PD's account, a log or a Tombstone suggests that an unsafe recovery has run.
+pub(crate) fn has_sign_of_recovery(snapshot: &Snapshot) -> bool {
+    RecoveryProgress::facts(snapshot).is_some_and(|recovery| recovery.stage != RecoveryStage::Idle)
+        || snapshot.log_matches.iter().any(|line| line.demoted_store().is_some())
+        || snapshot.stores.values().any(is_undrained_tombstone)
+}
+
+/// Whether a store became a Tombstone with Regions on it, as in an unsafe recovery. A count of 0
+/// proves nothing, because a new leader of PD can show that for such a store, too.
+pub(crate) fn is_undrained_tombstone(store: &Store) -> bool {
+    store.status == Some(StoreStatus::Tombstone) && store.region_count > Some(0)
 }
 
 pub(crate) fn has_new_pd_leader(snapshot: &Snapshot) -> bool {
@@ -222,15 +236,8 @@ fn store_facts<'a>(
     snapshot: &Snapshot,
     store: &'a Store,
     latest_heartbeat: Option<u64>,
+    undercounted: &UndercountedStores,
 ) -> StoreFacts<'a> {
-    let is_heard = match store.status {
-        Some(StoreStatus::Up) => Some(true),
-        Some(StoreStatus::Disconnected | StoreStatus::Down) => Some(false),
-        // PD shows an Offline store as Offline whether it is dead or alive.
-        Some(StoreStatus::Offline) => snapshot.has_recent_heartbeat(store),
-        Some(StoreStatus::Tombstone) | None => None,
-    };
-
     // A time of 0 means that the store has no heartbeat on record.
     let heartbeat = store.last_heartbeat.filter(|ms| *ms > 0);
     StoreFacts {
@@ -238,7 +245,7 @@ fn store_facts<'a>(
         version: Some(store.version.as_str()).filter(|version| !version.is_empty()),
         is_compute: store.is_compute,
         record: store.status.map_or(StoreRecordState::Unknown, StoreRecordState::Status),
-        is_connected: is_heard,
+        is_connected: is_heard(snapshot, store),
         silent_ms: latest_heartbeat
             .zip(heartbeat)
             .map(|(now, last)| now - last)
@@ -248,8 +255,19 @@ fn store_facts<'a>(
         process: None,
         space: store.space.map(|disk| space_state(snapshot, store, disk)),
         is_past_space_ratio: store.space.is_some_and(|disk| is_past_space_ratio(snapshot, disk)),
-        region_count: store.region_count,
+        region_count: undercounted.corrected_count(store),
         slow_score: store.slow_score,
+    }
+}
+
+/// Whether PD gets heartbeats from a store; `None` if the files do not tell.
+pub(crate) fn is_heard(snapshot: &Snapshot, store: &Store) -> Option<bool> {
+    match store.status {
+        Some(StoreStatus::Up) => Some(true),
+        Some(StoreStatus::Disconnected | StoreStatus::Down) => Some(false),
+        // PD shows an Offline store as Offline whether it is dead or alive.
+        Some(StoreStatus::Offline) => snapshot.has_recent_heartbeat(store),
+        Some(StoreStatus::Tombstone) | None => None,
     }
 }
 
@@ -260,8 +278,8 @@ pub(crate) fn is_past_space_ratio(snapshot: &Snapshot, disk: DiskSpace) -> bool 
 
 /// Whether the store's `disk` has enough space, is low on space, or is full.
 pub(crate) fn space_state(snapshot: &Snapshot, store: &Store, disk: DiskSpace) -> SpaceState {
-    // PD exempts a store with few Regions from `low-space-ratio`. If the count is unknown, assume
-    // that the store is not exempt.
+    // PD exempts a store with few Regions from `low-space-ratio`, and goes by its own count even
+    // where that is too low. If the count is unknown, assume that the store is not exempt.
     let regions = || store.region_count.unwrap_or(MANY_REGIONS);
     let is_low = is_low_space(disk, low_space_ratio(snapshot), regions);
 
@@ -440,17 +458,32 @@ fn has_only_gaps(snapshot: &Snapshot) -> bool {
 /// Whether PD itself has no Region for some keys, long after an unsafe recovery has finished.
 pub(crate) fn has_lasting_gaps(snapshot: &Snapshot) -> bool {
     let is_overdue = RecoveryProgress::finished_ms_ago(snapshot) >= Some(REPORTS_DUE_MS);
-    is_overdue && has_only_gaps(snapshot) && lists_all_counted_peers(snapshot)
+    is_overdue && has_only_gaps(snapshot) && seems_unfiltered(snapshot)
 }
 
 /// Whether two samples each have PD's whole list of Regions, and the same keys are missing in both.
 pub(crate) fn have_same_gaps(earlier: &Snapshot, later: &Snapshot) -> bool {
-    let is_whole = |snapshot| has_only_gaps(snapshot) && lists_all_counted_peers(snapshot);
+    let is_whole = |snapshot| has_only_gaps(snapshot) && seems_unfiltered(snapshot);
     is_whole(earlier) && is_whole(later) && key_gaps::gaps(earlier) == key_gaps::gaps(later)
 }
 
-/// Whether the Regions have as many peers as PD counts on its Up stores. That tells a gap in PD
-/// from a list that was filtered, as by `pd-ctl region store 1`.
+/// Tells a gap in PD from a list of Regions that was filtered, as by `pd-ctl region store 1`.
+fn seems_unfiltered(snapshot: &Snapshot) -> bool {
+    if UndercountedStores::from_snapshot(snapshot).ids().is_empty() {
+        return lists_all_counted_peers(snapshot);
+    }
+    // Even a filtered list can reach counts that are too low. It gives itself away by a store
+    // that is in all its Regions, while another TiKV store is not.
+    let listed = replica_counts(&snapshot.regions);
+    let is_in_all = |id: &StoreId| listed.get(id) == Some(&(snapshot.regions.len() as u64));
+    let mut up_tikv = snapshot
+        .stores
+        .values()
+        .filter(|store| store.meta.engine == Engine::TiKv && store.status == Some(StoreStatus::Up));
+    !listed.keys().any(is_in_all) || up_tikv.all(|store| is_in_all(&store.meta.id))
+}
+
+/// Whether the Regions have as many peers as PD counts on its Up stores.
 fn lists_all_counted_peers(snapshot: &Snapshot) -> bool {
     let is_up = |store: &&Store| store.status == Some(StoreStatus::Up);
     let mut counted = 0_u64;

@@ -9,6 +9,7 @@
 
 pub mod words;
 pub mod facts;
+pub mod store_contents;
 mod releases;
 pub mod setup;
 pub mod cure;

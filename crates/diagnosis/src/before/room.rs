@@ -150,12 +150,13 @@ pub(crate) fn shortage_for_pending_copies<'a>(
     let overflows = find_overflows(snapshot, replicas.clone());
     let full: Vec<StoreId> = overflows.iter().map(|overflow| overflow.store).collect();
     let mut groups = std::iter::once(&full[..]).chain(full.chunks(1));
-    groups.find_map(|stores| shortage_on(snapshot, stores, &replicas))
+    groups.find_map(|stores| shortage_on(snapshot, facts, stores, &replicas))
 }
 
 /// Compares the room on the `stores` with those of the `replicas` that can go nowhere else.
 fn shortage_on(
     snapshot: &Snapshot,
+    facts: &Facts<'_>,
     stores: &[StoreId],
     replicas: &[NewReplicas],
 ) -> Option<RoomShortage> {
@@ -176,7 +177,9 @@ fn shortage_on(
         let disk = store.space?;
         total_room_mib += room_mib(snapshot, disk);
         let available_mib = disk.available_mib.saturating_sub(needed_mib / store_count);
-        let regions = || store.region_count.unwrap_or(0).saturating_add(forced_count / store_count);
+        // Only files give the facts a count.
+        let held = facts.stores[&store.meta.id].region_count.or(store.region_count);
+        let regions = || held.unwrap_or(0).saturating_add(forced_count / store_count);
         does_pd_stop |=
             is_low_space(DiskSpace { available_mib, ..disk }, low_space_ratio(snapshot), regions);
     }

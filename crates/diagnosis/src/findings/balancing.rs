@@ -12,6 +12,7 @@ use sim::{PeerId, StoreId, Version};
 
 use super::replicas::stores_with_working_peers;
 use crate::facts::has_new_pd_leader;
+use crate::store_contents::UndercountedStores;
 
 const BALANCERS: [&str; 2] = ["balance-leader-scheduler", "balance-region-scheduler"];
 
@@ -37,8 +38,10 @@ fn unfilled_stores(snapshot: &Snapshot, divisor: u64) -> Vec<StoreId> {
         store.meta.engine == Engine::TiKv && store.status == Some(StoreStatus::Up) && is_admitted
     };
     let stores = snapshot.stores.values().filter(takes_replicas);
-    let counts: Vec<_> =
-        stores.filter_map(|store| Some((store.meta.id, store.region_count?))).collect();
+    let undercounted = UndercountedStores::from_snapshot(snapshot);
+    let counts: Vec<_> = stores
+        .filter_map(|store| Some((store.meta.id, undercounted.corrected_count(store)?)))
+        .collect();
 
     let total = counts.iter().fold(0_u64, |sum, (_, count)| sum.saturating_add(*count));
     let average = total / counts.len().max(1) as u64;
@@ -76,7 +79,8 @@ pub(crate) fn stores_due_to_fill(snapshot: &Snapshot) -> Vec<StoreId> {
         let admitted: u64 =
             rules.filter(|rule| rule.admits(&store.meta)).map(|rule| rule.count).sum();
         let share = admitted.saturating_mul(weight(*id)) / total_weight.max(1);
-        store.region_count < Some(share / divisor) && Some(free_mib(*id)) >= least_free_mib
+        facts.stores[id].region_count < Some(share / divisor)
+            && Some(free_mib(*id)) >= least_free_mib
     });
     stores
 }

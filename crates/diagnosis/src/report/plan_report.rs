@@ -14,6 +14,7 @@ use sim::{StoreId, TableId, Version};
 use text::{Lang, short_list, text};
 use unicode_width::UnicodeWidthStr;
 
+use super::ReportProblem;
 use crate::cure::commands::PlannedCommand;
 use crate::cure::listing::{ListedCommand, list_commands};
 use crate::cure::shell;
@@ -160,8 +161,10 @@ fn opening_sections(report: &Report<'_>) -> Vec<PlanSection> {
     if !problems.is_empty() {
         // Put the problems first if they may hide a failure: if they leave the verdict open, or the
         // report has some that the snapshot lacks, such as a file that could not be read.
+        let may_hide_failure =
+            |problem: &&ReportProblem| !matches!(problem, ReportProblem::LowCounts(_));
         let comes_first = report.plan_verdict() == MajorityVerdict::NotEnoughData
-            || report.problems.len() > snapshot.problems.len();
+            || report.problems.iter().filter(may_hide_failure).count() > snapshot.problems.len();
         let index = if comes_first { 0 } else { sections.len() };
         sections.insert(index, builder.section("report-problems", problems));
     }

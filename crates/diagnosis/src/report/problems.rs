@@ -1,11 +1,12 @@
 //! The *problems* of a report: what is wrong with its files or options, as opposed to the cluster.
 
 use cluster_snapshot::{Problem, Snapshot};
-use sim::Release;
 use sim::health::{Code, Diagnosis, Health};
-use text::{Lang, text};
+use sim::{Release, StoreId};
+use text::{Lang, short_list, text};
 
 use super::ReportOptions;
+use crate::store_contents::UndercountedStores;
 use crate::{FailurePlan, not_simulated_reason};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -20,6 +21,8 @@ pub enum ReportProblem {
     SamplesIncomparable,
     /// Both samples lack a Region for the same keys.
     SameGaps,
+    /// PD counts far fewer Regions on these running stores than it lists for them.
+    LowCounts(Vec<StoreId>),
 }
 
 impl ReportProblem {
@@ -31,6 +34,9 @@ impl ReportProblem {
             Self::Old => text!(lang, "diagnosis-old"),
             Self::SamplesIncomparable => text!(lang, "motion-none"),
             Self::SameGaps => text!(lang, "motion-same-gaps"),
+            Self::LowCounts(stores) => {
+                text!(lang, "diagnosis-low-counts", stores = short_list(lang, stores))
+            }
         }
     }
 }
@@ -68,6 +74,11 @@ pub(super) fn find_problems(
         if can_pd_list || !matches!(problem, Problem::NoStores | Problem::NoRegions) {
             problems.push(ReportProblem::InFiles(problem.clone()));
         }
+    }
+
+    let undercounted = UndercountedStores::from_snapshot(snapshot).ids();
+    if !undercounted.is_empty() {
+        problems.push(ReportProblem::LowCounts(undercounted));
     }
     problems
 }

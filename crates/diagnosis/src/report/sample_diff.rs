@@ -15,6 +15,7 @@ use text::{Lang, rough_duration, text};
 
 use crate::facts::{has_lasting_gaps, have_same_gaps};
 use crate::findings::{Finding, balancing};
+use crate::store_contents::replica_counts;
 
 /// A change that is under way in the later sample.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -222,8 +223,8 @@ impl SampleDiff {
     /// Adds the Offline stores that still have replicas, and the stores that are filling up to the
     /// average of their engine, or should be.
     fn add_scaling(&mut self, earlier: &Snapshot, later: &Snapshot, lang: Lang) {
-        let earlier_counts = replica_counts(earlier);
-        let later_counts = replica_counts(later);
+        let earlier_counts = replica_counts(&earlier.regions);
+        let later_counts = replica_counts(&later.regions);
         let count = |counts: &BTreeMap<StoreId, u64>, id| counts.get(&id).copied().unwrap_or(0);
         let unfilled = balancing::stores_due_to_fill(later);
         for (&id, store) in &later.stores {
@@ -336,13 +337,4 @@ fn average_replica_count(
     };
     let total: u64 = stores().filter_map(|store| counts.get(&store.meta.id)).sum();
     total / stores().count().max(1) as u64
-}
-
-/// How many peers each store has.
-fn replica_counts(snapshot: &Snapshot) -> BTreeMap<StoreId, u64> {
-    let mut counts = BTreeMap::new();
-    for peer in snapshot.regions.iter().flat_map(|region| &region.peers) {
-        *counts.entry(peer.store).or_default() += 1;
-    }
-    counts
 }

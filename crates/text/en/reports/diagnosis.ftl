@@ -25,6 +25,7 @@ diagnosis-new-leader = Unknown. PD seems to have a new leader: diagnose again in
 diagnosis-as-of = As of { $time }
 diagnosis-as-of-old = As of { $time }, over an hour ago
 diagnosis-old = The latest heartbeat in these files is more than an hour old. The cluster may have changed since then
+diagnosis-low-counts = PD counts far fewer Regions than it lists for these stores: { $stores }. Unless the files are from different times, the likely cause is pd#9657: after an unsafe recovery, PD before 26.3 can leave Regions out of `region_count` and `region store`. Take neither as proof that a store is empty
 diagnosis-muted = muted
 diagnosis-same-cure = The same steps as under [{ $code }]
 diagnosis-many-regions = Region { $first } and others, which `--json` lists

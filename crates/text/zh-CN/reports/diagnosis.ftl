@@ -25,6 +25,7 @@ diagnosis-new-leader = 未知。PD 似乎刚切换了 Leader，请在两分钟�
 diagnosis-as-of = 数据时间 { $time }
 diagnosis-as-of-old = 截至 { $time }，已超过一小时
 diagnosis-old = 按最新的心跳时间看，这些文件已保存超过一小时，集群状态可能已经变化
+diagnosis-low-counts = PD 为这些 store 统计的 Region 数远少于它列出的数量：{ $stores }。除非文件保存于不同时间，否则原因很可能是 pd#9657：unsafe recovery 之后，26.3 之前的 PD 可能在 `region_count` 和 `region store` 中遗漏 Region。不要据此认定 store 为空
 diagnosis-muted = 已静音
 diagnosis-same-cure = 与 [{ $code }] 中的步骤相同
 diagnosis-many-regions = Region { $first } 等，完整列表见 `--json`
