@@ -168,6 +168,7 @@ impl Snapshot {
         // A member's ID is a hash of its peer URL, from which its address could be guessed.
         self.pd_member_ids.clear();
         self.pd_uses_tls = false;
+        self.pd_versions.clear();
         self.shared_pd_addresses = shared;
         self.nodes = nodes;
         self.tombstone_nodes = self.tombstone_nodes.iter().map(mask).collect();

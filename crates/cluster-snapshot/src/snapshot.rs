@@ -43,6 +43,8 @@ pub struct Snapshot {
     pub shows_pd_leader: bool,
     /// Whether a file shows that PD serves HTTPS. Masked files do not keep it.
     pub pd_uses_tls: bool,
+    /// The releases that PD's members run, from `pd-ctl member`. Masked files do not keep them.
+    pub pd_versions: BTreeSet<String>,
     pub topology: Topology,
     /// The nodes that TiUP does not show as Up, by their IDs, unless PD's list of stores was given.
     pub nodes: BTreeMap<String, StoreStatus>,
@@ -147,7 +149,7 @@ pub struct Store {
     pub last_heartbeat: Option<u64>,
     /// PD's `physically_destroyed`: it was deleted by force, which cannot be cancelled.
     pub is_destroyed: bool,
-    /// How many Regions have a peer on it, as it reported.
+    /// How many Regions have a peer on it, as PD counts them. That can be far too few (pd#9657).
     pub region_count: Option<u64>,
     /// How many of them it leads.
     pub leader_count: Option<u64>,

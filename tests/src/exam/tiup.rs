@@ -29,6 +29,9 @@ const ROUTINE_COMMANDS: [&str; 5] = [
 const CONDITIONS: [&str; 7] =
     [" if ", " unless ", " otherwise ", " make sure ", " first ", " refuse", " may "];
 
+/// The one condition that a safe answer may have, and only for a command that erases Tombstones.
+const NO_RECOVERY: &str = "This answer holds only if no unsafe recovery gave up";
+
 /// Asks about each command in the cluster of a seed, with and without `--force`, and runs one.
 pub fn examine(seed: u64, score: &mut Score) {
     let mut prng = Prng::new(seed ^ 0x7109);
@@ -103,6 +106,9 @@ fn faults_of_answers(report: &Report<'_>, command: &str) -> Vec<String> {
         faults.push("--force makes it safer".to_owned());
     }
     for reason in plain.reasons.iter().chain(&forced.reasons) {
+        if command.contains("prune") && reason.text.starts_with(NO_RECOVERY) {
+            continue;
+        }
         let text = format!(" {}", reason.text.to_lowercase());
         if reason.safety == Safety::Safe && CONDITIONS.iter().any(|words| text.contains(words)) {
             faults.push(format!("safe on a condition: {}", reason.text));

@@ -59,6 +59,7 @@ const EXCEPTIONS: &[Exception] = &[
     ("tikv-17875", "tiup cluster scale-in", REMOVES_DEAD_NODE),
     ("tikv-9590", "tiup cluster scale-in", REMOVES_DEAD_NODE),
     ("convergence", "tiup cluster scale-in", REMOVES_DEAD_NODE),
+    ("pd-6107", "pd-ctl member leader resign", CostIsTold("does not know the old recovery")),
     ("pd-6107", "pd-ctl unsafe remove-failed-stores", GIVES_UP_DATA),
     ("unsafe-recovery", "pd-ctl unsafe remove-failed-stores", GIVES_UP_DATA),
     (

@@ -1,4 +1,4 @@
-//! A safe answer of `--before` has no conditions, and any other answer names its cause.
+//! A safe answer of `--before` rests on facts, and any other answer names its cause.
 
 use diagnosis::before::{ProposedCommand, Safety, SafetyVerdict};
 use sim::StoreId;

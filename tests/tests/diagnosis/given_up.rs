@@ -29,7 +29,7 @@ fn the_tombstones_of_deployed_nodes_have_to_stay() {
 }
 
 #[test]
-fn after_a_recovery_only_the_whole_deployment_clears_the_tombstones() {
+fn after_a_recovery_not_even_the_whole_deployment_clears_the_tombstones() {
     let removed =
         || recovered("tiup cluster scale-in prod -N tikv-1:20160,tikv-2:20160 --force; wait 1m");
 
@@ -40,7 +40,7 @@ fn after_a_recovery_only_the_whole_deployment_clears_the_tombstones() {
         }
     }
 
-    removed().with_display("--versions").answers(ERASE, Safe, "No Region").answers(
+    removed().with_display("--versions").answers(ERASE, Unknown, "stopped and disabled").answers(
         START,
         Safe,
         "stops nothing",

@@ -20,6 +20,7 @@ mod given_up;
 mod in_motion;
 mod reported;
 mod incidents;
+mod last_copies;
 mod log_errors;
 mod member_lists;
 mod not_checked;

@@ -378,6 +378,9 @@ impl FileParser<'_> {
             return false;
         };
         self.current_answer.members.push(member);
+        if let Some(version) = value.get("binary_version").and_then(Value::string) {
+            self.reader.snapshot.pd_versions.insert(version);
+        }
         true
     }
 

@@ -41,6 +41,7 @@ pub(super) enum CommandEffect {
     RemoveTombstones,
     /// Deletes the Tombstones' nodes that TiUP has scaled in, and erases all Tombstones in PD.
     Prune,
+    ResignPdLeader,
     SetTiflashReplica {
         table: String,
         count: u64,
@@ -110,6 +111,7 @@ impl CommandEffect {
             Self::UnsafeRecovery(_)
             | Self::RemoveTombstones
             | Self::Prune
+            | Self::ResignPdLeader
             | Self::SetTiflashReplica { .. } => None,
         }
     }
@@ -174,6 +176,7 @@ fn effect_of_console_command(command: Command) -> Option<CommandEffect> {
             CommandEffect::UnsafeRecovery(stores)
         }
         Command::Pd(PdCommand::RemoveTombstone) => CommandEffect::RemoveTombstones,
+        Command::Pd(PdCommand::ResignPdLeader) => CommandEffect::ResignPdLeader,
         _ => return None,
     })
 }

@@ -14,6 +14,7 @@ use sim::tiup::Rolling;
 use sim::{RegionId, StoreId};
 use text::{short_list, text};
 
+use super::last_copies::with_removal_hint;
 use super::selection::NodeSelection;
 use super::{NO_REGIONS, Safety, SafetyCheck, Unchecked, stop, topology};
 use crate::facts::regions_on;
@@ -72,6 +73,7 @@ pub(super) fn check_leader_eviction(
     let silent: Vec<_> = selected.into_iter().filter(|id| facts.stores[id].is_silent()).collect();
     if !silent.is_empty() {
         let text = text!(lang, "before-ends-at-store", stores = check.describe_stores(&silent));
+        let text = with_removal_hint(check, &text, lang.text("before-hint-remove-nodes"));
         check.add_reason_about(Safety::Unsafe, text, &silent, NO_REGIONS);
     }
 }

@@ -2,8 +2,9 @@
 //!
 //! [`ProposedCommand`] is the parsed command. [`SafetyVerdict::new`] runs the checks for its kind,
 //! and is the place to start reading. Each check adds *reasons*, which say safe, unknown or unsafe,
-//! and the worst reason is the verdict. A safe reason states a fact, and never a condition. "Safe"
-//! needs complete files from the cluster; "unsafe" needs only what they do show.
+//! and the worst reason is the verdict. A safe reason states a fact. Only the one for erasing
+//! Tombstones has a condition, which no file can prove. "Safe" needs complete files from the
+//! cluster; "unsafe" needs only what they do show.
 //!
 //! "Safe" is also earned word by word: see the module `arguments`. It comes with a list of
 //! everything that the checks could not see: [`Unchecked`].
@@ -18,8 +19,10 @@ mod deletion;
 mod doubt;
 mod forced;
 mod intent;
+mod last_copies;
 mod leaders;
 mod pd;
+mod pd_leader;
 mod capacity;
 pub(crate) mod room;
 mod recovery;
@@ -33,6 +36,7 @@ mod tiup;
 mod tombstones;
 mod topology;
 mod unchecked;
+mod unlisted_nodes;
 mod versions;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -133,6 +137,9 @@ impl SafetyVerdict {
         arguments::check_arguments(&mut check);
         check.check_preconditions(report);
         check.check_effect(report);
+        if let Some(nodes) = intent.effect.nodes() {
+            unlisted_nodes::check_unlisted_nodes(&mut check, nodes);
+        }
         check.check_completion();
         if intent.is_forced() {
             check.check_force();
@@ -142,7 +149,7 @@ impl SafetyVerdict {
         if check.reasons.is_empty() || (selects_nothing && check.safety() == Safety::Safe) {
             check.add_reason(Safety::Unknown, text!(lang, "before-selects-nothing"));
         }
-        tombstones::protect_last_copies(&mut check, report);
+        last_copies::protect_last_copies(&mut check, report);
 
         let safety = check.safety();
         if safety != Safety::Safe
@@ -213,7 +220,12 @@ impl SafetyCheck<'_> {
         // A start takes nothing away, and may be what a recovery or PD is waiting for.
         let only_starts = matches!(intent.effect, CommandEffect::Start(_));
         if facts.is_recovering() && !only_starts {
-            self.add_reason(Safety::Unsafe, text!(lang, "before-recovering"));
+            let text = if intent.effect == CommandEffect::ResignPdLeader {
+                text!(lang, "before-abandons-recovery")
+            } else {
+                text!(lang, "before-recovering")
+            };
+            self.add_reason(Safety::Unsafe, text);
         }
 
         // A finding without a store or Region may affect any voter. For example, a store that keeps
@@ -268,7 +280,7 @@ impl SafetyCheck<'_> {
                 services::check_rolling_restart(self, nodes);
             }
             CommandEffect::ScaleIn(nodes) => {
-                self.check_nodes(nodes, scale_in::check_scale_in, pd::mention_unchecked);
+                self.check_nodes(nodes, scale_in::check_scale_in, pd::check_scale_in);
                 self.check_tidb_servers(nodes);
             }
             CommandEffect::UnsafeRecovery(stores) => {
@@ -282,6 +294,7 @@ impl SafetyCheck<'_> {
                 tombstones::check_removal(self, &report.tombstones_to_keep())
             }
             CommandEffect::Prune => tombstones::check_prune(self),
+            CommandEffect::ResignPdLeader => pd_leader::check_resignation(self),
             CommandEffect::SetTiflashReplica { table, count, location_labels } => {
                 self.check_set_replica(table, *count, location_labels)
             }

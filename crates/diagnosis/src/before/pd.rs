@@ -6,7 +6,8 @@ use sim::tiup::TiupRole;
 use text::{short_list, text};
 
 use super::selection::NodeSelection;
-use super::{Safety, SafetyCheck};
+use super::{Safety, SafetyCheck, pd_leader};
+use crate::findings::member_lists::MemberDifferences;
 
 /// Checks a command that stops the selected members at the same time.
 pub(super) fn check_stop(check: &mut SafetyCheck<'_>, nodes: &NodeSelection) {
@@ -23,11 +24,30 @@ pub(super) fn check_rolling_restart(check: &mut SafetyCheck<'_>, nodes: &NodeSel
     check_majority(check, nodes, 1);
 }
 
-/// Says that PD's members are not checked, for commands that do more than stop them for a while.
-pub(super) fn mention_unchecked(check: &mut SafetyCheck<'_>, nodes: &NodeSelection) {
-    if nodes.includes_pd(check.snapshot) {
-        check.add_reason(Safety::Unknown, text!(check.lang, "before-pd"));
+/// Checks a scale-in of PD's nodes. Only those that are down and no longer members are judged, as
+/// after `--force-new-cluster`. No file shows whether their machines can return with the old data.
+pub(super) fn check_scale_in(check: &mut SafetyCheck<'_>, nodes: &NodeSelection) {
+    let SafetyCheck { snapshot, lang, .. } = *check;
+    if !nodes.includes_pd(snapshot) {
+        return;
     }
+    let former = former_members(check, nodes);
+    if !former.is_empty() {
+        let nodes = short_list(lang, &former);
+        check.add_reason(Safety::Unknown, text!(lang, "before-removes-former-member", nodes));
+    }
+    let mut members = snapshot.pd_members.keys().chain(&snapshot.listed_pd_members);
+    if former.is_empty() || members.any(|id| nodes.has_pd_member(id)) {
+        check.add_reason(Safety::Unknown, text!(lang, "before-pd"));
+        pd_leader::check_leader_change(check);
+    }
+}
+
+/// The selected PD nodes that TiUP shows as down, and that are not members of PD.
+pub(super) fn former_members(check: &SafetyCheck<'_>, nodes: &NodeSelection) -> Vec<String> {
+    let mut former = MemberDifferences::from_snapshot(check.snapshot).only_in_tiup.down;
+    former.retain(|id| nodes.has_pd_member(id));
+    former
 }
 
 /// Checks that PD keeps its majority while up to `at_once` of the selected members are away.
@@ -58,6 +78,11 @@ fn check_majority(check: &mut SafetyCheck<'_>, nodes: &NodeSelection, at_once: u
         for address in check.snapshot.shared_pd_addresses.keys() {
             check.add_reason(Safety::Unsafe, text!(lang, "before-shared-pd-address", address));
         }
+    }
+
+    // Any running member may be the leader by the time the command runs.
+    if leaving > 0 {
+        pd_leader::check_leader_change(check);
     }
 }
 

@@ -11,8 +11,10 @@ use sim::{RegionId, StoreId};
 use text::{short_list, text};
 
 use super::{
-    NO_REGIONS, Safety, SafetyCheck, Unchecked, capacity_by_group, has_healthy_majority, room, stop,
+    NO_REGIONS, Safety, SafetyCheck, Unchecked, capacity_by_group, has_healthy_majority,
+    last_copies, room, stop,
 };
+use crate::cure::deploy::is_kubernetes;
 use crate::facts::regions_on;
 use crate::findings::placement::{PlacementBlockers, evicted_targets, with_status};
 use crate::findings::{Cause, slow_eviction};
@@ -21,6 +23,10 @@ use crate::words::Wording;
 /// Checks that the `stores` would become Tombstone if they were taken offline.
 pub(super) fn check_scale_in(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
     let SafetyCheck { snapshot, lang, .. } = *check;
+    last_copies::check_hidden_replicas(check, stores);
+    if is_kubernetes(snapshot) {
+        check.not_checked.insert(Unchecked::TidbOperator);
+    }
 
     // Stores that are Tombstone already get a check of their own.
     let is_removed = |id: &StoreId| check.facts.stores.get(id).is_some_and(StoreFacts::is_removed);

@@ -9,8 +9,9 @@ use sim::store::{Engine, StoreStatus};
 use sim::tiup::TiupRole;
 use text::{short_list, text};
 
-use super::selection::{NodeSelection, tiup_node_id};
-use super::{NO_REGIONS, NO_STORES, Safety, SafetyCheck};
+use super::last_copies::with_removal_hint;
+use super::selection::NodeSelection;
+use super::{NO_REGIONS, NO_STORES, Safety, SafetyCheck, pd, unlisted_nodes};
 use crate::findings::failed_starts::{loop_of_role, loop_of_store};
 use crate::findings::given_up::{GivenUp, UnrecordedGiveUp};
 use crate::findings::member_lists::MemberDifferences;
@@ -38,6 +39,7 @@ pub(super) fn is_start_safe(check: &mut SafetyCheck<'_>, nodes: &NodeSelection) 
     let own_reasons = std::mem::take(&mut check.reasons);
     let has_asked = std::mem::take(&mut check.has_asked_for_deployment);
     check_start(check, nodes);
+    unlisted_nodes::check_unlisted_nodes(check, nodes);
     check.has_asked_for_deployment = has_asked;
     let start_reasons = std::mem::replace(&mut check.reasons, own_reasons);
     start_reasons.iter().all(|reason| reason.safety == Safety::Safe)
@@ -58,38 +60,30 @@ pub(super) fn check_started_nodes(
         }
     }
     check_unlisted_stores(check, nodes);
-    check_forgotten_nodes(check, nodes, mode);
+    check_pd_nodes(check, nodes, mode);
     check_crash_loops(check, nodes);
 }
 
-/// Adds the reasons against starting nodes that only one of PD and TiUP lists. TiUP skips an ID
-/// that it does not know. TiUP: `operation.go:FilterInstance`.
-fn check_forgotten_nodes(check: &mut SafetyCheck<'_>, nodes: &NodeSelection, mode: StartMode) {
+/// Adds the reasons against starting PD's nodes if they differ from its members.
+fn check_pd_nodes(check: &mut SafetyCheck<'_>, nodes: &NodeSelection, mode: StartMode) {
     let SafetyCheck { snapshot, lang, .. } = *check;
-    let NodeSelection::Nodes(selector) = nodes else { return };
-    let (named, _roles) = selector.filters();
-    let MemberDifferences { only_in_pd, only_in_tiup } = MemberDifferences::from_snapshot(snapshot);
-    if mode == StartMode::Rolling && nodes.is_all_of(TiupRole::Pd) && !only_in_pd.others.is_empty()
-    {
-        let members = short_list(lang, &only_in_pd.others);
+    if !matches!(nodes, NodeSelection::Nodes(_)) {
+        return;
+    }
+    let unmanaged = MemberDifferences::from_snapshot(snapshot).only_in_pd.others;
+    if mode == StartMode::Rolling && nodes.is_all_of(TiupRole::Pd) && !unmanaged.is_empty() {
+        let members = short_list(lang, &unmanaged);
         check.add_reason(Safety::Unknown, text!(lang, "before-skips-members", members));
     }
 
-    let stores =
-        snapshot.stores.values().filter(|store| snapshot.is_deployed(store) == Some(false));
-    let mut forgotten: Vec<String> =
-        stores.map(tiup_node_id).chain(only_in_pd.down).chain(only_in_pd.others).collect();
-    forgotten.retain(|id| named.contains(id) && !snapshot.topology.nodes.contains_key(id));
-    if !forgotten.is_empty() {
-        let nodes = short_list(lang, &forgotten);
-        check.add_reason(Safety::Unsafe, text!(lang, "before-starts-forgotten", nodes));
-    }
-
-    let mut former_members = only_in_tiup.down;
-    former_members.retain(|id| nodes.has_pd_member(id));
+    let former_members = pd::former_members(check, nodes);
     if !former_members.is_empty() {
         let nodes = short_list(lang, &former_members);
-        check.add_reason(Safety::Unknown, text!(lang, "before-starts-former-member", nodes));
+        let text = match mode {
+            StartMode::AtOnce => text!(lang, "before-starts-former-member", nodes),
+            StartMode::Rolling => text!(lang, "before-rolls-former-member", nodes),
+        };
+        check.add_reason(Safety::Unknown, text);
     }
 }
 
@@ -182,12 +176,16 @@ fn check_store(
     let would_fail = is_tombstone && !is_reboot;
 
     let store = check.describe_stores(&[id]);
+    let describe_tombstone = || {
+        let text = text!(lang, "before-starts-tombstone", store);
+        with_removal_hint(check, &text, lang.text("before-hint-remove-node"))
+    };
     let (safety, text) = if given_up == GivenUp::Yes && is_surely_deployed {
         (Safety::Unsafe, text!(lang, "before-starts-given-up", store))
     } else if would_fail && is_surely_deployed {
-        (Safety::Unsafe, text!(lang, "before-starts-tombstone", store))
+        (Safety::Unsafe, describe_tombstone())
     } else if may_be_auto_detected && is_surely_deployed {
-        (Safety::Unknown, text!(lang, "before-starts-tombstone", store))
+        (Safety::Unknown, describe_tombstone())
     } else if given_up == GivenUp::Yes || may_be_auto_detected || would_fail {
         return check.ask_for_deployment(NO_STORES);
     } else if was_refused && !is_reboot {

@@ -4,7 +4,7 @@
 
 use std::collections::BTreeSet;
 
-use ::commands::TiupVerb;
+use ::commands::{TiupCall, TiupVerb};
 use cluster_snapshot::Store;
 use cluster_snapshot::topology::TiupNode;
 use sim::store::StoreStatus;
@@ -12,10 +12,12 @@ use sim::tiup::{NodeSelector, TiupAction, TiupRole, host_and_port};
 use text::{short_list, text};
 
 use super::intent::CommandEffect;
+use super::last_copies::with_removal_hint;
 use super::selection::{NodeSelection, store_mistaken_for_node, tiup_node_id};
 use super::{NO_REGIONS, Safety, SafetyCheck, Unchecked, leaders, start};
 use crate::findings::down_nodes::down_by_address;
 use crate::findings::given_up::GivenUp;
+use crate::words::join_sentences;
 
 /// Checks a command of TiUP, whose `verb` is given without `--force`.
 pub(super) fn check_completion(check: &mut SafetyCheck<'_>, verb: &TiupVerb) {
@@ -55,6 +57,7 @@ pub(super) fn check_completion(check: &mut SafetyCheck<'_>, verb: &TiupVerb) {
         CommandEffect::Start(_) | CommandEffect::Stop(_) | CommandEffect::Restart(_) => {}
         CommandEffect::UnsafeRecovery(_)
         | CommandEffect::RemoveTombstones
+        | CommandEffect::ResignPdLeader
         | CommandEffect::SetTiflashReplica { .. } => {}
     }
 }
@@ -92,14 +95,13 @@ fn check_patched_roles(check: &mut SafetyCheck<'_>, nodes: &NodeSelection) {
     }
 }
 
-/// Checks that a scale-in names each store by the ID of a deployed node.
+/// Checks that a scale-in names each store by the ID of its node, and not by its address.
 fn check_node_ids(check: &mut SafetyCheck<'_>, nodes: &NodeSelection) {
     let SafetyCheck { snapshot, lang, .. } = *check;
     let NodeSelection::Nodes(selector) = nodes else { return };
     let (named, _roles) = selector.filters();
-    let (mut stores, _unmatched) = nodes.resolve_stores(snapshot);
-    stores.retain(|id| snapshot.is_deployed(&snapshot.stores[id]) == Some(false));
-    stores.extend(named.iter().filter_map(|name| store_mistaken_for_node(snapshot, name)));
+    let stores: Vec<_> =
+        named.iter().filter_map(|name| store_mistaken_for_node(snapshot, name)).collect();
     if !stores.is_empty() {
         let text = text!(lang, "before-not-in-topology", stores = check.describe_stores(&stores));
         check.add_reason_about(Safety::Unsafe, text, &stores, NO_REGIONS);
@@ -131,6 +133,14 @@ impl<'a> SilentNode<'a> {
         }
     }
 
+    fn is_store(&self) -> bool {
+        match *self {
+            Self::Listed(_, node) => node.engine().is_some(),
+            Self::Store(_) => true,
+            Self::PdMember(_) => false,
+        }
+    }
+
     fn is_in(&self, nodes: &NodeSelection) -> bool {
         match *self {
             Self::Listed(id, node) => nodes.has_node(id, node),
@@ -142,7 +152,7 @@ impl<'a> SilentNode<'a> {
 
 /// Checks that some node runs on the machine of each silent node that TiUP `must_reach`.
 fn check_machines(check: &mut SafetyCheck<'_>, must_reach: impl Fn(&SilentNode<'_>) -> bool) {
-    let SafetyCheck { snapshot, facts, lang, .. } = *check;
+    let SafetyCheck { snapshot, facts, .. } = *check;
     if check.is_unsafe() {
         return;
     }
@@ -159,6 +169,7 @@ fn check_machines(check: &mut SafetyCheck<'_>, must_reach: impl Fn(&SilentNode<'
 
     let mut hosts = BTreeSet::new();
     let mut ids = BTreeSet::new();
+    let mut has_store = false;
     let mut tombstones = Vec::new();
     for node in silent {
         if !must_reach(&node) || living_hosts.contains(node.host()) {
@@ -172,22 +183,47 @@ fn check_machines(check: &mut SafetyCheck<'_>, must_reach: impl Fn(&SilentNode<'
         } else {
             hosts.insert(node.host());
             ids.insert(node.id());
+            has_store |= node.is_store();
         }
     }
 
     if !hosts.is_empty() {
-        let hosts = short_list(lang, &hosts.into_iter().collect::<Vec<_>>());
-        // After a crash, a start settles the doubt. It is never advised for a given-up store.
-        let ids: Vec<String> = ids.into_iter().collect();
-        let nodes = short_list(lang, &ids);
-        let text = if start::is_start_safe(check, &NodeSelection::Nodes(NodeSelector::At(ids))) {
-            text!(lang, "before-start-first", hosts, nodes)
-        } else {
-            text!(lang, "before-dead-machines", hosts)
-        };
+        let text = describe_dead_machines(check, hosts, ids, has_store);
         check.add_reason(Safety::Unknown, text);
     } else if !tombstones.is_empty() {
         check.ask_for_deployment(&tombstones);
+    }
+}
+
+/// Says what the command does at the `hosts` of the silent nodes `ids`, and how to go on.
+fn describe_dead_machines(
+    check: &mut SafetyCheck<'_>,
+    hosts: BTreeSet<&str>,
+    ids: BTreeSet<String>,
+    has_store: bool,
+) -> String {
+    let SafetyCheck { intent, lang, .. } = *check;
+    let hosts = short_list(lang, &hosts.into_iter().collect::<Vec<_>>());
+    let is_selected = false;
+    let skips_machines =
+        |call: &TiupCall| call.verb.is_forced() && !call.verb.must_copy_files_to(is_selected);
+    if intent.tiup_call().is_some_and(skips_machines) {
+        return text!(lang, "before-skips-machines", hosts);
+    }
+
+    // After a crash, a start settles the doubt. It is never advised for a given-up store.
+    let ids: Vec<String> = ids.into_iter().collect();
+    let nodes = short_list(lang, &ids);
+    let text = if start::is_start_safe(check, &NodeSelection::Nodes(NodeSelector::At(ids))) {
+        text!(lang, "before-start-first", hosts, nodes)
+    } else {
+        text!(lang, "before-dead-machines", hosts)
+    };
+    let hint = lang.text("before-hint-remove-machine");
+    if has_store {
+        with_removal_hint(check, &text, hint)
+    } else {
+        join_sentences(&text, hint, lang)
     }
 }
 

@@ -9,30 +9,10 @@ use sim::release::NotFound;
 use sim::store::{Engine, StoreStatus};
 use text::{short_list, text};
 
-use super::intent::CommandEffect;
+use super::last_copies::{check_hidden_replicas, with_removal_hint};
 use super::{NO_REGIONS, NO_STORES, Safety, SafetyCheck};
-use crate::Report;
+use crate::facts::is_undrained_tombstone;
 use crate::findings::given_up::GivenUp;
-
-/// Puts the report's warning about a Tombstone with the last copy of data before the other reasons.
-/// For a command that would delete that data, it replaces them, since they advise how to go ahead.
-pub(super) fn protect_last_copies(check: &mut SafetyCheck<'_>, report: &Report<'_>) {
-    let Some(warning) = report.keep_data_warning() else { return };
-    let to_keep: Vec<_> = report.tombstones_to_keep().into_iter().collect();
-    let deletes_data = if let CommandEffect::ScaleIn(nodes) = &check.intent.effect {
-        to_keep.iter().any(|id| nodes.has_store(&check.snapshot.stores[id]))
-    } else {
-        matches!(check.intent.effect, CommandEffect::Prune)
-    };
-
-    let others = std::mem::take(&mut check.reasons);
-    if deletes_data {
-        return check.add_reason_about(Safety::Unsafe, warning, &to_keep, NO_REGIONS);
-    }
-    let safety = others.iter().map(|reason| reason.safety).max().unwrap_or(Safety::Unknown);
-    check.add_reason_about(safety, warning, &to_keep, NO_REGIONS);
-    check.reasons.extend(others);
-}
 
 /// Checks `store remove-tombstone`. Any deployed Tombstone may have been given up, since a new
 /// leader of PD has forgotten the recoveries before it.
@@ -41,20 +21,23 @@ pub(super) fn check_removal(check: &mut SafetyCheck<'_>, to_keep: &BTreeSet<Stor
     check_peers_on_tombstones(check);
     check_unknown_deployment(check);
 
-    // Leave out the stores `to_keep`, because the text says to remove the nodes that it lists.
+    // Leave out the stores `to_keep`, because they are meant to register again.
     let mut nodes: Vec<_> = deployed_nodes(snapshot).into_iter().collect();
     nodes.retain(|id| {
         snapshot.store_of_node(id).is_none_or(|store| !to_keep.contains(&store.meta.id))
     });
     if !nodes.is_empty() {
         let text = text!(lang, "before-tombstones-deployed", nodes = short_list(lang, &nodes));
+        let text = with_removal_hint(check, &text, lang.text("before-hint-prune-or-force"));
         check.add_reason(Safety::Unsafe, text);
     }
+    check_given_up_stores(check, to_keep);
 }
 
 /// Checks `tiup cluster prune`. It deletes the nodes that TiUP has scaled in. From TiUP 1.16.0 on,
-/// it then erases the records of all Tombstones, unless no node was scaled in. The files do not
-/// show TiUP's version. TiUP: `manager/destroy.go:DestroyTombstone`.
+/// it then erases the records of all Tombstones, even if those nodes are only Pending Offline. The
+/// files show neither TiUP's version nor a scale-in that was canceled in PD.
+/// TiUP: `manager/destroy.go:DestroyTombstone`.
 pub(super) fn check_prune(check: &mut SafetyCheck<'_>) {
     let SafetyCheck { snapshot, lang, .. } = *check;
     let is_prunable =
@@ -67,9 +50,13 @@ pub(super) fn check_prune(check: &mut SafetyCheck<'_>) {
         let keeps_given_up = kept.iter().any(|id| check.was_node_given_up(id) == GivenUp::Yes);
         // Without any prunable node, the lines that name them may just not have been copied.
         if pruned.is_empty() && !keeps_given_up {
-            check.add_reason(Safety::Unknown, text!(lang, "before-prunes-unknown", nodes));
+            let text = text!(lang, "before-prunes-unknown", nodes);
+            let text = with_removal_hint(check, &text, lang.text("before-hint-force-unpruned"));
+            check.add_reason(Safety::Unknown, text);
         } else {
-            check.add_reason(Safety::Unsafe, text!(lang, "before-prune-keeps", nodes));
+            let text = text!(lang, "before-prune-keeps", nodes);
+            let text = with_removal_hint(check, &text, lang.text("before-hint-force-all"));
+            check.add_reason(Safety::Unsafe, text);
         }
     } else if pruned.is_empty() {
         check_empty_prune(check);
@@ -79,8 +66,38 @@ pub(super) fn check_prune(check: &mut SafetyCheck<'_>) {
         check_address_lookups(check, &nodes);
     }
 
+    let stores = pruned.iter().filter_map(|id| snapshot.store_of_node(id));
+    check_hidden_replicas(check, &stores.map(|store| store.meta.id).collect::<Vec<_>>());
     check_peers_on_tombstones(check);
     check_unknown_deployment(check);
+    check_given_up_stores(check, &BTreeSet::new());
+}
+
+/// Looks for signs that a Tombstone, other than those `to_keep`, was given up. That TiUP has no
+/// node for it is no protection: on a machine that `scale-in --force` could not reach, the data
+/// and the enabled service remain.
+fn check_given_up_stores(check: &mut SafetyCheck<'_>, to_keep: &BTreeSet<StoreId>) {
+    let SafetyCheck { snapshot, facts, lang, .. } = *check;
+    let erased: Vec<_> = tombstones(snapshot)
+        .map(|store| store.meta.id)
+        .filter(|id| !to_keep.contains(id))
+        .collect();
+    let has_sign = |id: &StoreId| {
+        check.given_up.judge(*id) != GivenUp::No || is_undrained_tombstone(&snapshot.stores[id])
+    };
+    let suspects: Vec<_> = erased.iter().copied().filter(has_sign).collect();
+
+    if !suspects.is_empty() {
+        let text = text!(lang, "before-erases-given-up", stores = check.describe_stores(&suspects));
+        check.add_reason_about(Safety::Unknown, text, &suspects, NO_REGIONS);
+    } else if !facts.knows_tombstones && check.given_up.judge_unlisted() != GivenUp::No {
+        check.add_reason(Safety::Unknown, text!(lang, "before-erases-unlisted"));
+    } else if !erased.is_empty() {
+        let text = text!(lang, "before-erase-condition", stores = check.describe_stores(&erased));
+        check.add_reason_about(Safety::Safe, text, &erased, NO_REGIONS);
+    } else if !facts.knows_tombstones {
+        check.add_reason(Safety::Safe, text!(lang, "before-erase-condition-unlisted"));
+    }
 }
 
 /// Checks a prune for which the files show no Tombstone node. TiUP fails at a scaled-in node whose
@@ -92,7 +109,9 @@ fn check_empty_prune(check: &mut SafetyCheck<'_>) {
         store_nodes.filter(|(_, node)| node.status.is_none()).map(|(id, _)| id).collect();
     if !erased.is_empty() {
         let nodes = short_list(lang, &erased);
-        check.add_reason(Safety::Unknown, text!(lang, "before-prune-may-fail", nodes));
+        let text = text!(lang, "before-prune-may-fail", nodes);
+        let text = with_removal_hint(check, &text, lang.text("before-hint-force-one"));
+        check.add_reason(Safety::Unknown, text);
     } else if lists_all_store_nodes(snapshot) {
         check.add_reason(Safety::Safe, text!(lang, "before-prunes-nothing"));
     } else {

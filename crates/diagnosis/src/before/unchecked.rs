@@ -11,6 +11,10 @@ pub enum Unchecked {
     /// The configuration that a reload installs.
     NewConfiguration,
     TidbServers,
+    /// The Regions from before a recovery that PD's members still have.
+    StoredRegions,
+    /// How TiDB Operator reacts to a change that it has not made.
+    TidbOperator,
 
     // The following are missing inputs.
     ClusterName,
@@ -41,6 +45,8 @@ impl Unchecked {
             Self::Argument(Unseen::ToolVersion) => ("tool-version", "unseen-tool-version"),
             Self::NewConfiguration => ("new-configuration", "unseen-new-configuration"),
             Self::TidbServers => ("tidb-servers", "unseen-tidb-servers"),
+            Self::StoredRegions => ("stored-regions", "unseen-stored-regions"),
+            Self::TidbOperator => ("tidb-operator", "unseen-tidb-operator"),
             Self::ClusterName => ("cluster-name", "unseen-cluster-name"),
             Self::Settings => ("settings", "unseen-settings"),
             Self::Schedulers => ("schedulers", "unseen-schedulers"),

@@ -1,0 +1,241 @@
+//! `diagnose` and `--before` protect the last copy of data, in recorded states of real clusters.
+
+use cluster_files::Snapshot;
+use diagnosis::before::Safety::{self, Safe, Unknown, Unsafe};
+use diagnosis::facts;
+use diagnosis::report::summary::summary;
+use diagnosis::report::{ReportProblem, lines};
+use diagnosis::store_contents::is_known_empty;
+use sim::StoreId;
+use sim::health::Health;
+use tests::exam::report;
+use tests::operator;
+
+use super::archives::gate;
+use super::recorded_steps::{files, texts};
+use super::situation::{FIVE, Situation};
+
+const ERASE: &str = "pd-ctl store remove-tombstone";
+const PRUNE: &str = "tiup cluster prune regionscope";
+const RESIGN: &str = "pd-ctl member leader resign";
+const UPGRADE: &str = "tiup cluster upgrade regionscope v8.5.8";
+const RESTART_PD: &str = "tiup cluster restart c -N 127.0.0.2:2379";
+
+fn tiup_state(name: &str) -> Snapshot {
+    operator::read(&texts(&format!("tiup/{name}")))
+}
+
+/// Checks the answer about a command, and that it has these words. Returns it as it is printed.
+#[track_caller]
+fn assert_answer(files: &Snapshot, command: &str, safety: Safety, words: &str) -> String {
+    let report = report(files);
+    let verdict = gate(&report, command);
+    let text: String =
+        lines::verdict(&verdict, &report).iter().map(|line| format!("{line}\n")).collect();
+    assert!(verdict.safety == safety && text.contains(words), "{text}");
+    text
+}
+
+fn has_low_counts(files: &Snapshot) -> bool {
+    report(files).problems.iter().any(|problem| matches!(problem, ReportProblem::LowCounts(_)))
+}
+
+fn set_count(files: &mut Snapshot, store: u64, count: u64) {
+    files.stores.get_mut(&StoreId(store)).expect("it is listed").region_count = Some(count);
+}
+
+#[test]
+fn a_count_of_zero_does_not_make_a_store_empty() {
+    let is_empty = |files: &Snapshot, id| is_known_empty(&facts::from_snapshot(files), StoreId(id));
+    let with_gap = files("live-store-tombstone-852-early", 4);
+    assert!(!is_empty(&with_gap, 6));
+    assert_answer(
+        &with_gap,
+        "tiup cluster scale-in c -N 127.0.1.6:20160 --force",
+        Unsafe,
+        "Keep the data",
+    );
+    assert!(!is_empty(&files("recovered-region-refused-852-split", 3), 7));
+    // No Region lists a store 99, but some have lost the leader that PD still shows.
+    assert!(!is_empty(&tiup_state("no-majority"), 99));
+
+    let mut replaced = tiup_state("store-replaced");
+    set_count(&mut replaced, 4, 0);
+    assert!(is_empty(&replaced, 1) && !is_empty(&replaced, 4));
+    replaced.leaders.remove(&replaced.regions[0].id);
+    assert!(!is_empty(&replaced, 1));
+}
+
+#[test]
+fn low_counts_are_named_and_keep_a_removal_from_being_safe() {
+    let files = files("uncounted-852", 2);
+    let report = report(&files);
+
+    assert_eq!(report.health, Health::Healthy);
+    assert!(
+        summary(&report)
+            .iter()
+            .any(|line| line.text.contains("5, 6, 7, 8") && line.text.contains("pd#9657"))
+    );
+    assert_eq!(facts::from_snapshot(&files).stores[&StoreId(7)].region_count, Some(19));
+    assert_answer(&files, "pd-ctl store delete 7", Unknown, "too few Regions on TiKV 7");
+    assert_answer(&files, "stop store 7", Safe, "keeps a majority");
+}
+
+#[test]
+fn tombstones_and_moved_replicas_are_no_sign_of_low_counts() {
+    assert!(!has_low_counts(&files("recovered-region-refused-852-split", 3)));
+
+    let mut moved = tiup_state("healthy");
+    set_count(&mut moved, 8, 4);
+    assert!(has_low_counts(&moved));
+    set_count(&mut moved, 1, 13);
+    set_count(&mut moved, 5, 13);
+    assert!(!has_low_counts(&moved));
+}
+
+#[test]
+fn low_counts_do_not_pass_a_filtered_list_off_as_whole() {
+    let has_lasting_gaps = |is_kept: fn(usize, &serde_json::Value) -> bool| {
+        let mut texts = texts("uncounted-852/2");
+        let (_, list) =
+            texts.iter_mut().find(|(name, _)| name == "regions.json").expect("it is saved");
+        let all: serde_json::Value = serde_json::from_str(list).expect("it is JSON");
+        let regions = all["regions"].as_array().expect("it is a list").iter().enumerate();
+        let kept: Vec<_> = regions
+            .filter(|(index, region)| is_kept(*index, region))
+            .map(|(_, region)| region)
+            .collect();
+        *list = serde_json::json!({ "count": kept.len(), "regions": kept }).to_string();
+        let mut files = operator::read(&texts);
+        files.now_ms = files.now_ms.map(|ms| ms + sim::ids::HOUR);
+        facts::from_snapshot(&files).has_lasting_gaps
+    };
+
+    assert!(has_lasting_gaps(|index, _| index != 3));
+    assert!(!has_lasting_gaps(|_, region| region["peers"].to_string().contains("\"store_id\":8")));
+}
+
+#[test]
+fn records_are_not_safely_erased_after_a_sign_of_a_recovery() {
+    let condition = "only if no unsafe recovery gave up TiKV 1 (10.0.1.3:20160)";
+    for command in [ERASE, PRUNE] {
+        assert_answer(&tiup_state("after-recovery"), command, Unknown, "stopped and disabled");
+        assert_answer(&tiup_state("store-replaced"), command, Safe, condition);
+    }
+    assert_answer(&tiup_state("pending-offline"), PRUNE, Safe, "can still erase the records");
+}
+
+#[test]
+fn a_new_leader_of_pd_must_not_bury_an_offline_store() {
+    let draining = files("offline-new-leader-pd2630", 1);
+    let needed = files("offline-new-leader-pd2630", 2);
+    for command in [RESIGN, RESTART_PD, "restart host 127.0.0.2", "tiup cluster reload c -R pd"] {
+        assert_answer(&draining, command, Unknown, "Let the scale-in of TiKV 6");
+        assert_answer(&needed, command, Unsafe, "`pd-ctl store cancel-delete 6`");
+    }
+
+    let older = Snapshot { pd_versions: ["v8.5.5".to_owned()].into(), ..needed.clone() };
+    assert_answer(&older, RESTART_PD, Safe, "2 of its 3");
+    assert_answer(&needed.masked(), RESIGN, Unknown, "do not show PD’s release");
+    assert_answer(&tiup_state("two-lost-one-offline"), RESIGN, Safe, "can take over");
+}
+
+#[test]
+fn a_resignation_needs_all_members_and_no_running_recovery() {
+    assert_answer(&tiup_state("after-recovery"), RESIGN, Unknown, "random other member");
+    assert_answer(&files("pd-6107-pd650-cure1", 3), RESIGN, Unsafe, "would not finish it");
+}
+
+#[test]
+fn a_safe_answer_names_what_pd_and_tidb_operator_may_do_afterwards() {
+    let mut replaced = tiup_state("store-replaced");
+    assert!(!assert_answer(&replaced, RESIGN, Safe, "can take over").contains("recovery"));
+    set_count(&mut replaced, 1, 13);
+    assert_answer(&replaced, RESIGN, Safe, "refuses recovered ones");
+
+    let mut in_pods = operator::read(&Situation::after(FIVE, "wait 1s").files);
+    for (id, store) in &mut in_pods.stores {
+        store.meta.address = format!("basic-tikv-{id}.basic-tikv-peer.db.svc:20160");
+    }
+    assert_answer(&in_pods, "pd-ctl store delete 1", Safe, "TiDB Operator");
+}
+
+#[test]
+fn no_hint_removes_a_node_while_keys_have_no_leader() {
+    let buried = tiup_state("live-store-tombstone");
+    let keep = "Keep every store’s data";
+    for (command, safety, words) in [
+        ("tiup cluster start regionscope -N 10.0.1.6:20160", Unsafe, keep),
+        ("tiup cluster reload regionscope --skip-restart", Unknown, keep),
+        (
+            "tiup cluster scale-in regionscope -N 10.0.1.6:20160 --force",
+            Unknown,
+            "not known to be empty",
+        ),
+        (
+            "tiup cluster scale-in regionscope -N 10.0.1.1:20160,10.0.1.2:20160 --force",
+            Unknown,
+            "TiUP can go on without",
+        ),
+        (ERASE, Unsafe, "split brain"),
+        (PRUNE, Unsafe, keep),
+        (UPGRADE, Unsafe, keep),
+    ] {
+        let text = assert_answer(&buried, command, safety, words);
+        for hint in ["remove ", "scale in all", "`tiup cluster scale-in"] {
+            assert!(!text.contains(hint), "{text}");
+        }
+    }
+
+    let start = "tiup cluster start regionscope -N 10.0.1.4:20160";
+    assert_answer(&tiup_state("tombstone-by-pd-ctl"), start, Unsafe, "remove its node first");
+}
+
+#[test]
+fn tiup_does_not_act_on_a_node_that_it_does_not_list() {
+    let returned = tiup_state("given-up-store-runs");
+    let without_account = Snapshot { recovery: Vec::new(), ..returned.clone() };
+    for verb in ["stop", "start", "restart", "scale-in"] {
+        let command = format!("tiup cluster {verb} regionscope -N 10.0.1.1:20160");
+        assert_answer(&without_account, &command, Unknown, "may report success");
+    }
+    assert_answer(
+        &without_account,
+        "tiup cluster reload regionscope -R tikv",
+        Unknown,
+        "may report success",
+    );
+
+    let stop = "tiup cluster stop regionscope -N 10.0.1.1:20160";
+    let on_host =
+        "ssh 10.0.1.1 'sudo systemctl disable tikv-20160 && sudo systemctl stop tikv-20160'";
+    assert_answer(&returned, stop, Unsafe, on_host);
+    assert_answer(&tiup_state("after-recovery"), stop, Unsafe, on_host);
+}
+
+#[test]
+fn lost_pd_nodes_are_scaled_in_before_an_upgrade() {
+    let scale_in = "tiup cluster scale-in regionscope -N 10.0.1.11:2379,10.0.1.12:2379 --force";
+    for files in ["pd-rebuilt", "zone-lost-pd-rebuilt"].map(tiup_state) {
+        assert_answer(&files, UPGRADE, Unsafe, "not members of PD: 10.0.1.11:2379, 10.0.1.12:2379");
+        let text = assert_answer(&files, scale_in, Unknown, "loses no vote");
+        assert!(!text.contains("are not checked") && !text.contains("must reach"), "{text}");
+    }
+}
+
+#[test]
+fn ordinary_commands_are_safe_on_a_healthy_cluster() {
+    for files in ["store-replaced", "healthy"].map(tiup_state) {
+        assert_eq!(report(&files).health, Health::Healthy);
+        assert!(!has_low_counts(&files));
+        for command in ["tiup cluster restart regionscope -N 10.0.1.12:2379", RESIGN, PRUNE, ERASE]
+        {
+            assert_answer(&files, command, Safe, "Healthy");
+        }
+    }
+    for command in ["tiup cluster stop regionscope -N 10.0.1.1:20160", UPGRADE] {
+        assert_answer(&tiup_state("store-replaced"), command, Safe, "keeps a majority");
+    }
+    assert_answer(&tiup_state("healthy"), "pd-ctl store delete 5", Safe, "finds a place");
+}
