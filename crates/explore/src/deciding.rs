@@ -93,16 +93,18 @@ pub(crate) fn switch_behaviors(
     behaviors
 }
 
-/// The pull request that changes a behavior between two releases, if it is known and `to` is the
-/// one that has it.
-pub(crate) fn pull_request_gained(
+/// The pull requests that change a behavior between two releases, if they are known and `to` is
+/// the one that has them.
+pub(crate) fn pull_requests_gained(
     behavior: ReleaseBehavior,
     from: Release,
     to: Release,
-) -> Option<&'static str> {
+) -> Vec<&'static str> {
     let [from_value, to_value] = [from, to].map(|release| behavior.get(&release.behaviors()));
-    let (source, value_with_pr) = behavior::pull_request(behavior, from_value, to_value)?;
-    (value_with_pr == to_value).then_some(source)
+    match behavior::pull_request(behavior, from_value, to_value) {
+        Some((source, value_with_pr)) if value_with_pr == to_value => source.split(", ").collect(),
+        Some(_) | None => Vec::new(),
+    }
 }
 
 /// The number of seeds, out of [`SEED_COUNT`], with which a release ends with a fact.
@@ -160,7 +162,7 @@ impl DecidingBehaviors {
         self.behaviors.iter().map(describe).collect()
     }
 
-    /// The pull request that only one of two releases has for a behavior, if that is known.
+    /// The first pull request that only one of two releases has for a behavior, if that is known.
     pub fn pull_request(
         behavior: ReleaseBehavior,
         from: Release,
@@ -171,7 +173,7 @@ impl DecidingBehaviors {
             behavior.get(&from.behaviors()),
             behavior.get(&to.behaviors()),
         )?;
-        Some(source)
+        source.split(", ").next()
     }
 
     /// The pull requests that brought these behaviors into `to`. Empty unless `to` is the newer.
@@ -180,7 +182,7 @@ impl DecidingBehaviors {
             return Vec::new();
         }
         let behaviors = self.behaviors.iter();
-        behaviors.filter_map(|behavior| pull_request_gained(*behavior, from, to)).collect()
+        behaviors.flat_map(|behavior| pull_requests_gained(*behavior, from, to)).collect()
     }
 
     /// The words before the list of [`DecidingBehaviors::describe_changes`].

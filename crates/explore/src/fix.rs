@@ -10,7 +10,7 @@ use sim::{Release, ReleaseBehaviors};
 use text::{Lang, text};
 use view::words::behavior;
 
-use crate::deciding::{pull_request_gained, switch_behaviors};
+use crate::deciding::{pull_requests_gained, switch_behaviors};
 
 /// Some of the behaviors in which a story's two releases differ.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -22,7 +22,7 @@ pub struct Fix {
 }
 
 /// One behavior of a [`Fix`], in words.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FixChange {
     pub behavior: ReleaseBehavior,
     /// The question that the behavior decides.
@@ -30,7 +30,7 @@ pub struct FixChange {
     pub faulty_answer: &'static str,
     pub fixed_answer: &'static str,
     /// Such as `pd#9554`. A proposed fix has none.
-    pub pull_request: Option<&'static str>,
+    pub pull_requests: Vec<&'static str>,
 }
 
 impl Fix {
@@ -48,7 +48,9 @@ impl Fix {
         });
 
         let fix = Fix { faulty, fixed, behaviors };
-        let has_sources = fix.is_proposed() || fix.pull_requests().len() == fix.behaviors.len();
+        let is_upstream =
+            |behavior: &ReleaseBehavior| !pull_requests_gained(*behavior, faulty, fixed).is_empty();
+        let has_sources = fix.is_proposed() || fix.behaviors.iter().all(is_upstream);
         let is_fix = !fix.behaviors.is_empty() && fix.patched_behaviors() == config.behaviors;
         (is_fix && has_sources).then_some(fix)
     }
@@ -86,7 +88,7 @@ impl Fix {
                 question: behavior::question(behavior, lang),
                 faulty_answer: answer_in(self.faulty),
                 fixed_answer: answer_in(self.fixed),
-                pull_request: pull_request_gained(behavior, self.faulty, self.fixed),
+                pull_requests: pull_requests_gained(behavior, self.faulty, self.fixed),
             }
         };
         self.behaviors.iter().map(describe).collect()
@@ -108,7 +110,7 @@ impl Fix {
     fn pull_requests(&self) -> Vec<String> {
         let behaviors = self.behaviors.iter();
         behaviors
-            .filter_map(|behavior| pull_request_gained(*behavior, self.faulty, self.fixed))
+            .flat_map(|behavior| pull_requests_gained(*behavior, self.faulty, self.fixed))
             .map(str::to_owned)
             .collect()
     }

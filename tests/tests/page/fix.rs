@@ -48,16 +48,25 @@ mod slow {
 
             let changes = fix.changes(Lang::En);
             for change in &changes {
-                assert_eq!(change.pull_request.is_none(), fix.is_proposed(), "{id}: {change:?}");
+                assert_eq!(change.pull_requests.is_empty(), fix.is_proposed(), "{id}: {change:?}");
             }
             // The panels name the program that the pull requests change.
             if !fix.is_proposed() {
-                let mut pull_requests = changes.iter().filter_map(|change| change.pull_request);
+                let mut pull_requests = changes.iter().flat_map(|change| &change.pull_requests);
                 let is_all_in_pd = pull_requests.all(|name| name.starts_with("pd#"));
                 assert_eq!(story.faulty_program() == "PD", is_all_in_pd, "{id}");
             }
         }
     }
+}
+
+/// With pd#9919 alone, PD would refuse to delete a TiFlash store of this cluster.
+#[test]
+fn a_behavior_that_took_two_pull_requests_names_both() {
+    let story = scenario::library::load("pd-10350").expect("it is in the library");
+    let fix = site::sides::recorded_fix(&story).expect("each incident has one");
+    assert_eq!(fix.changes(view::Lang::En)[0].pull_requests, ["pd#9919", "pd#10349"]);
+    assert_eq!(fix.patched_role(view::Lang::En), "with only pd#9919, pd#10349");
 }
 
 #[test]

@@ -70,8 +70,11 @@ mod slow {
             let story = library::load(id).expect("it is in the library");
             let fix = site::sides::recorded_fix(&story).expect("each incident has one");
             for change in fix.changes(Lang::En) {
-                let source = change.pull_request.unwrap_or("proposal");
-                assert!(report.contains(source), "{id} does not name {source}:\n{report}");
+                let sources =
+                    if fix.is_proposed() { vec!["proposal"] } else { change.pull_requests };
+                for source in sources {
+                    assert!(report.contains(source), "{id} does not name {source}:\n{report}");
+                }
             }
             assert!(report.contains("first decided that at"), "{id}:\n{report}");
         }

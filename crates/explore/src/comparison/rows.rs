@@ -9,7 +9,7 @@ use text::Lang;
 use super::words::format_span;
 use super::{Boundary, HarmQuestion, ReleaseAnswer};
 use crate::DecidingBehaviors;
-use crate::deciding::pull_request_gained;
+use crate::deciding::pull_requests_gained;
 
 /// One LTS line, several lines with the same answer, or a single release outside the LTS lines.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -135,10 +135,10 @@ impl<'a> HarmQuestion<'a> {
         for boundary in self.boundaries().filter(|boundary| boundary.to == fix) {
             let DecidingBehaviors { behaviors, .. } = &boundary.behaviors;
             for behavior in behaviors {
-                if let Some(source) = pull_request_gained(*behavior, boundary.from, fix)
-                    && !sources.contains(&source)
-                {
-                    sources.push(source);
+                for source in pull_requests_gained(*behavior, boundary.from, fix) {
+                    if !sources.contains(&source) {
+                        sources.push(source);
+                    }
                 }
             }
         }

@@ -41,11 +41,12 @@ fn change_html(fix: &Fix, change: &FixChange, lang: Lang) -> Html {
                 <h3>{ change.question }</h3>
                 if fix.is_proposed() {
                     <span>{ lang.text("site-fix-proposed") }</span>
-                } else if let Some(name) = change.pull_request {
+                }
+                { for change.pull_requests.iter().map(|name| html! {
                     <a href={pull_request_address(name)}>
                         { text!(lang, "site-fix-pull-request", name) }
                     </a>
-                }
+                }) }
             </div>
             <dl>
                 <div class="fix-before">

@@ -62,7 +62,7 @@ const BEHAVIOR_TEXTS: [BehaviorTexts; ReleaseBehavior::ALL.len()] = [
         question: "behavior-tombstone-answer",
         values: &[
             ("value-retries-forever", "tikv#9590"),
-            ("value-blacklists-it-by-the-error-text", "tikv#9593"),
+            ("value-blacklists-the-tombstone", "tikv#9593"),
             ("value-blacklists-it-by-the-error-type", "tikv#15677"),
         ],
     },
@@ -190,7 +190,7 @@ const BEHAVIOR_TEXTS: [BehaviorTexts; ReleaseBehavior::ALL.len()] = [
         values: &[
             ("value-no-stores", "6.0"),
             ("value-all-stores", "6.1"),
-            ("value-tikv-stores", "pd#9919"),
+            ("value-tikv-stores", "pd#9919, pd#10349"),
         ],
     },
     BehaviorTexts {
@@ -373,6 +373,7 @@ pub fn values(behavior: ReleaseBehavior, lang: Lang) -> Vec<BehaviorValueText> {
 
 /// The pull request that makes the difference between two values of a behavior, given as indexes.
 /// Returns it with the index of the value that it introduced, or `None` if none is known.
+/// Where a value took several pull requests, commas separate them.
 pub fn pull_request(
     behavior: ReleaseBehavior,
     first: usize,

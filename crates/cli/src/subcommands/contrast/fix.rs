@@ -87,7 +87,7 @@ impl DecidingFix {
         if self.fix.is_proposed() {
             return " (our proposal, not in any release)".to_owned();
         }
-        change.pull_request.map_or(String::new(), |name| format!(" ({name})"))
+        format!(" ({})", change.pull_requests.join(", "))
     }
 }
 
