@@ -98,6 +98,7 @@ const begin = () => {
     const term = event.target.closest(".term");
     closeOthers(event.target);
     if (event.target.closest(".exercise .picture")) document.querySelector(".exercise .go").click();
+    if (event.target.closest('.real [href="#cures"]')) document.querySelector("#cures .solutions")?.setAttribute("open", "");
     if (!term) return;
     event.preventDefault();
     explain(term);
@@ -355,6 +356,16 @@ const begin = () => {
       note.textContent = lineNote ?? document.body.dataset.like.replace("%1", asked.get("release")).replace("%2", like);
       story.dataset.side = side;
       headline.before(note);
+    }
+
+    // The section "On a real cluster" lies outside a frame's story, and outside the full screen.
+    for (const label of all(".real-label")) {
+      if (isEmbedded) label.target = "_blank";
+      label.onclick = (event) => {
+        if (isEmbedded || !document.fullscreenElement) return;
+        event.preventDefault();
+        document.exitFullscreen().then(() => requestAnimationFrame(() => label.click()));
+      };
     }
 
     // On a stage the lab opens over the story, at the same moment. The next key of a clicker leads

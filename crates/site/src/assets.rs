@@ -24,6 +24,7 @@ pub(crate) fn figure_css() -> String {
         include_str!("../assets/incidents.css"),
         include_str!("../assets/story.css"),
         include_str!("../assets/fix.css"),
+        include_str!("../assets/real-cluster.css"),
         include_str!("../assets/runbook.css"),
         include_str!("../assets/embed-dialog.css"),
     ]

@@ -5,6 +5,7 @@ use page_template::PLAYGROUND_STORY;
 use scenario::Scenario;
 use yew::{Html, html};
 
+use crate::evidence::Evidence;
 use crate::pages::{PageContext, story_path};
 
 /// The text key of each group's name, and its incidents. Any other story comes after them.
@@ -57,6 +58,9 @@ pub(crate) fn list(stories: &[&Scenario], place: PageContext<'_>) -> Html {
             <p>{ place.lang.text("incidents-description") }</p>
             { for featured.into_iter().map(|story| featured_card(story, place)) }
             { for groups.map(group) }
+            if place.has_library {
+                <p class="incidents-legend">{ place.lang.text("real-legend") }</p>
+            }
         </main>
     }
 }
@@ -72,6 +76,9 @@ fn featured_card(story: &Scenario, place: PageContext<'_>) -> Html {
                 <p class="start-here">
                     { lang.text("incidents-start-here") }
                     if let Some((issue, _)) = figure::issue_link(&story.id) { { " · " }{ issue } }
+                    if let Some(evidence) = Evidence::from_scenario(story) {
+                        { " · " }{ evidence.label(lang) }
+                    }
                 </p>
                 <h2>{ story.title.get(lang) }</h2>
                 <p>{ story.opening.get(lang) }</p>
@@ -84,11 +91,17 @@ fn featured_card(story: &Scenario, place: PageContext<'_>) -> Html {
     }
 }
 
-/// A story's row: its title and opening, its GitHub issue, and the releases that it compares.
+/// A story's row: its title and opening, its GitHub issue, the releases that it compares, and
+/// whether its bug was reproduced.
 fn row(story: &Scenario, place: PageContext<'_>) -> Html {
     let lang = place.lang;
     let href = place.link_to(lang, &story_path(&story.id));
-    let issue = figure::issue_link(&story.id).map(|(name, _)| name);
+    let evidence = Evidence::from_scenario(story);
+    let origin = if evidence.is_some_and(Evidence::is_found_here) {
+        lang.text("real-found-here").to_owned()
+    } else {
+        figure::issue_link(&story.id).map(|(name, _)| name).unwrap_or_default()
+    };
     let name = |release| figure::release_label(release, lang).replace("TiKV ", "");
     let mark = |sign: &'static str, key: &'static str| {
         html! { <span role="img" aria-label={lang.text(key)}>{ sign }</span> }
@@ -100,7 +113,7 @@ fn row(story: &Scenario, place: PageContext<'_>) -> Html {
             <h3><a {href}>{ story.title.get(lang) }</a></h3>
             <p>{ story.opening.get(lang) }</p>
             <p class="incident-facts">
-                <span>{ issue.unwrap_or_default() }</span>
+                <span>{ origin }</span>
                 if let Some([faulty, fixed]) = bug_and_fix {
                     <span>{ mark("✕ ", "cluster-with-bug") }{ name(faulty) }</span>
                     <span>{ mark("✓ ", "cluster-fixed") }{ name(fixed) }</span>
@@ -109,6 +122,7 @@ fn row(story: &Scenario, place: PageContext<'_>) -> Html {
                         <span>{ name(release) }</span>
                     }) }
                 }
+                if let Some(evidence) = evidence { <span>{ evidence.short_label(lang) }</span> }
             </p>
         </li>
     }

@@ -15,6 +15,7 @@
 mod assets;
 mod bundle;
 mod embedding;
+pub mod evidence;
 mod glossary;
 mod incidents_page;
 mod layout;

@@ -1,5 +1,5 @@
-//! The content of a story's page: its steps, what its fix changes, its outcome in every release,
-//! and its ending.
+//! The content of a story's page: its steps, what its fix changes, what real programs showed, its
+//! outcome in every release, and its ending.
 //!
 //! `sections` are the story's steps, already rendered as HTML, and `comparison` is its outcome in
 //! every release.
@@ -8,6 +8,7 @@ mod ending;
 mod fix;
 mod last_slide;
 mod procedure;
+mod real_cluster;
 mod steps;
 
 use explore::Comparison;
@@ -36,6 +37,7 @@ pub(crate) fn full_content(
         <main>
             { steps(story, sections, comparison, place) }
             { fix_section(story, place) }
+            { real_cluster::section(story, place) }
             { release_chart_section(story, comparison, place) }
             { ending(story, place) }
             { crate::embedding::section(story, place) }
@@ -55,7 +57,10 @@ pub(crate) fn standalone_content(
     html! {
         <main>
             { steps(story, sections, comparison, place) }
-            if !place.is_embedded { { fix_section(story, place) } }
+            if !place.is_embedded {
+                { fix_section(story, place) }
+                { real_cluster::section(story, place) }
+            }
             { ending(story, place) }
             if !place.has_site {
                 <section>

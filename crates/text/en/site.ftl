@@ -19,7 +19,7 @@ incidents-other = Other stories
 figure-more = More
 figure-why = Why?
 figure-what-happened = In order:
-figure-simulation = Simulation · { $title }
+figure-simulation = Simulation
 figure-steps = Steps
 figure-step-count = { $count ->
     [one] 1 step
@@ -88,7 +88,7 @@ site-fix-play = { $count ->
 site-cures = What you can do now, simulated on { $release }
 site-prevention = What prevents it, simulated on { $release }
 site-show-moment = Show this moment
-site-simulated = Everything here was simulated, with TiKV’s own Raft library and models of PD, TiKV and TiDB that were checked against PD.
+site-simulated = All pictures and their numbers are simulated, with TiKV’s own Raft library and models of PD, TiKV and TiDB that were checked against PD.
 site-repair = Repair the cluster
 site-prevent = Prevent the failure
 site-own-cluster = Or stop the stores of a healthy cluster, one by one
@@ -107,6 +107,32 @@ site-not-copied = The browser does not allow copying here
 site-missing = There is no such page. These are the incidents:
 site-source = Source:
 site-what-helps = Causes and cures
+
+## What real programs showed of an incident
+
+real-heading = On a real cluster
+real-reproduced = Reproduced on real TiKV and PD
+real-reproduced-short = Bug reproduced
+real-modelled = Modelled from the source
+real-modelled-short = From the source
+real-held = Held on a real cluster
+real-absent-later = Bug absent in a later release
+real-absent-why = Since we have not reproduced the bug, this does not show that the fix is the reason.
+real-worked = Worked on a real cluster
+real-worked-in-part = Worked in part on a real cluster
+real-only-simulated = Only simulated
+real-bug = The bug
+real-bug-not-tried = We have no recording of this bug on real programs.
+real-fix = The fix
+real-cures = The cures
+real-cures-tried = { $tried } of { $count } tried
+real-cures-show = Show each cure with its result
+real-tried-on = Tried on { $programs }
+real-limits = Each result is from one run on one machine, with long waits shortened. No real TiFlash, TiDB or TiUP took part.
+real-method = Method and recordings
+real-finding = This project found the bug: steps and cause
+real-found-here = Found here
+real-legend = “Bug reproduced”: we saw it on real TiKV and PD, without TiFlash or TiDB, and not always in the release that the story simulates. “From the source”: it is modelled after the source code. Each story has the details.
 
 ## Glossary
 

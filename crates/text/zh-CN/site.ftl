@@ -19,7 +19,7 @@ incidents-other = 其他故事
 figure-more = 详细说明
 figure-why = 为什么？
 figure-what-happened = 事件顺序：
-figure-simulation = 模拟 · { $title }
+figure-simulation = 模拟
 figure-steps = 步骤
 figure-step-count = 共 { $count } 步
 figure-live = 动手试试
@@ -76,7 +76,7 @@ site-fix-play = { $count ->
 site-cures = 现在可以怎么做（在 { $release } 上模拟）
 site-prevention = 如何提前避免（在 { $release } 上模拟）
 site-show-moment = 查看对应步骤
-site-simulated = 本站内容均为模拟结果：使用 TiKV 自身的 Raft 库，以及与 PD 对照检验过的 PD、TiKV 和 TiDB 模型。
+site-simulated = 所有图示及其中的数字均为模拟结果：使用 TiKV 自身的 Raft 库，以及与 PD 对照检验过的 PD、TiKV 和 TiDB 模型。
 site-repair = 修复集群
 site-prevent = 避免这次故障
 site-own-cluster = 或者在一个健康的集群中逐个停止 store
@@ -95,6 +95,32 @@ site-not-copied = 浏览器不允许在此页面复制
 site-missing = 没有这个页面。以下是所有故障案例：
 site-source = 来源：
 site-what-helps = 原因与解决办法
+
+## 真实集群上的结果
+
+real-heading = 在真实集群上
+real-reproduced = 已在真实的 TiKV 和 PD 上复现
+real-reproduced-short = 已实测复现
+real-modelled = 依据源码建模
+real-modelled-short = 依据源码
+real-held = 在真实集群上有效
+real-absent-later = 较新的版本中未出现该 bug
+real-absent-why = 我们没有复现过这个 bug，所以这不能说明是该修复起了作用。
+real-worked = 在真实集群上奏效
+real-worked-in-part = 在真实集群上部分奏效
+real-only-simulated = 仅经过模拟
+real-bug = Bug
+real-bug-not-tried = 我们没有这个 bug 在真实程序上的实测记录。
+real-fix = 代码修复
+real-cures = 解决办法
+real-cures-tried = 共 { $count } 个，实测了 { $tried } 个
+real-cures-show = 查看每个办法及其结果
+real-tried-on = 实测环境：{ $programs }
+real-limits = 每项结果都来自单台机器上的一次运行，较长的等待有所缩短。没有使用真实的 TiFlash、TiDB 和 TiUP。
+real-method = 方法与实测记录（英文）
+real-finding = 本项目发现的 bug：复现步骤与原因（英文）
+real-found-here = 本项目发现
+real-legend = “已实测复现”：我们在真实的 TiKV 和 PD 上见到了这个 bug，未使用 TiFlash 和 TiDB，版本也不一定是故事所模拟的版本。“依据源码”：参照源码建模。详情见各个故事。
 
 ## 术语表
 

@@ -241,6 +241,19 @@ fn causes_and_cures_lead_to_the_fix_whose_link_plays_only_that_change() -> Resul
 }
 
 #[test]
+fn the_label_leads_from_the_stage_to_the_real_cluster_and_on_to_the_marked_cures() -> Result<()> {
+    let browser = Browser::blank()?;
+    browser.visit(STORY)?;
+    browser.find(".live .stage")?.click()?;
+    browser.find(".on-stage:fullscreen .story-name .real-label")?.click()?;
+    browser.wait_for_count(":fullscreen", 0)?;
+    browser.find("#real-cluster:target [href='#cures']")?.click()?;
+    let mark = browser.find("#cures [open] .real-tried")?.text()?;
+    ensure!(mark == "Worked on a real cluster", "the cure is marked {mark:?}");
+    Ok(())
+}
+
+#[test]
 fn an_unknown_step_is_answered_with_those_there_are() -> Result<()> {
     let browser = Browser::blank()?;
     browser.visit("../embed/tikv-18440.html?step=99")?;

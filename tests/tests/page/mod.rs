@@ -24,6 +24,7 @@ mod pd_records;
 mod playground;
 mod playing;
 mod precheck;
+mod real_cluster;
 mod runbook;
 mod setup_steps;
 pub(crate) mod site;

@@ -21,7 +21,7 @@ pub(crate) fn bundle() -> Bundle {
     bundle
 }
 
-static SITE: LazyLock<Files> = LazyLock::new(|| {
+pub(super) static SITE: LazyLock<Files> = LazyLock::new(|| {
     let scenarios = ["tikv-18440", "pd-5044"].map(library::load);
     let stories: Vec<Story> = scenarios.iter().flatten().map(Story::from_scenario).collect();
     site::build(&bundle(), &stories, Some("https://example.org/site")).expect("it is complete")

@@ -1,4 +1,4 @@
-//! The counts in FIDELITY.md are written by this test, not by hand.
+//! The counts and the table of evidence in FIDELITY.md are written by this test, not by hand.
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -11,10 +11,14 @@ use sim::{EventKind, Release, invariants};
 use sim_checks::sweep::RandomPlan;
 use sim_checks::sweep::convergence::SweepRun;
 use sim_checks::sweep::summary::{Summary, TABLED, table};
+use site::evidence::{ClaimSubject, Evidence, EvidenceClaim, TrialResult, claims};
 use tests::golden;
+use view::Lang;
 
 const BEGIN: &str =
     "<!-- Written by tests/tests/repository/fidelity.rs; UPDATE_EXPECT=1 writes it anew. -->\n";
+const BEGIN_EVIDENCE: &str =
+    "<!-- Written from crates/site/evidence.txt; UPDATE_EXPECT=1 writes it anew. -->\n";
 const END: &str = "<!-- End of what is written. -->";
 
 /// How many seeds of the sweep are compared with the recorded findings. `cargo xtask sweep --table`
@@ -73,6 +77,62 @@ fn own_cases() -> usize {
     files.map(text).map(cases).sum()
 }
 
+/// A row for each incident's bug, and for each fix and cure that was tried.
+fn evidence_table() -> String {
+    let mut out =
+        String::from("\n| Subject | Result | What happened | Recording |\n|---|---|---|---|\n");
+    for story in library::incident_ids().filter_map(library::load) {
+        let id = &story.id;
+        let evidence = Evidence::from_scenario(&story).expect("it is the library's");
+        if evidence.claim(ClaimSubject::Bug).is_none() {
+            let modelled = TrialResult::Modelled.label(Lang::En);
+            out += &format!("| `{id}`, the bug | {modelled} | | None |\n");
+        }
+        out.extend(claims().iter().filter(|claim| claim.incident == id).map(evidence_row));
+    }
+    out + "\n"
+}
+
+fn evidence_row(claim: &EvidenceClaim) -> String {
+    let EvidenceClaim { incident, programs, seen, departures, proof, .. } = claim;
+    let subject = match claim.subject {
+        ClaimSubject::Bug => "the bug".to_owned(),
+        ClaimSubject::Fix => "the fix".to_owned(),
+        ClaimSubject::Cure(number) => format!("cure {number}"),
+    };
+    let mut result = claim.result.label(Lang::En).to_owned();
+    if !programs.is_empty() {
+        result += &format!(" ({})", programs.en);
+    }
+    let account = format!("{} {}", seen.en, departures.en);
+    format!("| `{incident}`, {subject} | {result} | {} | `{}` |\n", account.trim(), proof.recording)
+}
+
+/// Puts `content` between the mark `begin` and the next end mark.
+fn replace_marked(text: &str, begin: &str, content: &str) -> String {
+    let (before, rest) = text.split_once(begin).expect("the place is marked");
+    let (_, after) = rest.split_once(END).expect("the end is marked");
+    format!("{before}{begin}{content}{END}{after}")
+}
+
+#[test]
+fn the_readme_counts_the_reproduced_incidents_and_the_tried_cures() {
+    let count = |result| claims().iter().filter(|claim| claim.result == result).count();
+    let stories: Vec<_> = library::incident_ids().filter_map(library::load).collect();
+    let cures = stories.iter().flat_map(|story| &story.steps).filter(|step| step.optional).count();
+    let worked = count(TrialResult::Worked);
+    let in_part = count(TrialResult::WorkedInPart);
+
+    let readme = include_str!("../../../README.md").replace('\n', " ");
+    for words in [
+        format!("reproduced {} of the {} incidents", count(TrialResult::Reproduced), stories.len()),
+        format!("tried {} of the {cures} cures", worked + in_part),
+        format!("{worked} worked, and {in_part} worked in part"),
+    ] {
+        assert!(readme.contains(&words), "the README does not say: {words}");
+    }
+}
+
 #[test]
 fn each_incident_has_a_row_with_its_deciding_behaviors() {
     let text = include_str!("../../../FIDELITY.md");
@@ -92,13 +152,11 @@ mod slow {
     use super::*;
 
     #[test]
-    fn the_counts_are_those_of_the_code() {
+    fn the_counts_and_the_evidence_are_those_of_the_code() {
         let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../FIDELITY.md");
         let text = fs::read_to_string(&path).expect("it is part of the project");
-        let (before, rest) = text.split_once(BEGIN).expect("the place is marked");
-        let (_, after) = rest.split_once(END).expect("the end is marked");
-        let content = counts();
-        let now = format!("{before}{BEGIN}{content}{END}{after}");
+        let with_counts = replace_marked(&text, BEGIN, &counts());
+        let now = replace_marked(&with_counts, BEGIN_EVIDENCE, &evidence_table());
         expect_test::expect_file![path].assert_eq(&now);
     }
 

@@ -17,6 +17,8 @@ use clap::Args;
 use scenario::{ClusterConfig, Run, SavedRun};
 use serde::Serialize;
 use sim::{Millis, Release};
+use site::evidence::Evidence;
+use view::Lang;
 use view::export::summary::ClusterSummary;
 
 use crate::ExitReason;
@@ -151,6 +153,10 @@ impl Contrast {
             Some(_) | None => {}
         }
 
+        if let Some(line) = evidence_line(&self.run) {
+            writeln!(out, "\n{}", fill("", &line, width))?;
+        }
+
         // Whether the scenario has expected that.
         if is_full {
             return ExpectationResult::print(&self.expected, &self.run, width, out);
@@ -163,6 +169,20 @@ impl Contrast {
         };
         writeln!(out, "\n{}", fill("", &last_line, width))
     }
+}
+
+/// Says whether real programs showed the bug. `None` unless the run plays an incident of the
+/// library, and nothing else.
+fn evidence_line(run: &Run) -> Option<String> {
+    if !source::has_only_required_steps(run) {
+        return None;
+    }
+    Some(match Evidence::from_scenario(run.scenario())?.reproduction() {
+        Some(claim) => {
+            format!("The bug was reproduced on a real cluster: {}.", claim.programs.get(Lang::En))
+        }
+        None => "The bug is modelled from the source. We have not reproduced it.".to_owned(),
+    })
 }
 
 /// Gives the run exactly two clusters, A and B. The release of each comes from its option, or else

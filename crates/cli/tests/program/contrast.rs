@@ -24,6 +24,18 @@ fn a_fix_is_told_only_of_a_run_that_it_decides() {
 }
 
 #[test]
+fn one_line_says_whether_the_bug_of_an_incident_was_reproduced() {
+    let line = |arguments| {
+        contrast(arguments).1.lines().find(|line| line.starts_with("The bug ")).map(str::to_owned)
+    };
+    let reproduced = "The bug was reproduced on a real cluster: PD 8.5.5; a modified TiKV 8.5.2.";
+    let modelled = "The bug is modelled from the source. We have not reproduced it.";
+    assert_eq!(line("pd-10350").as_deref(), Some(reproduced));
+    assert_eq!(line("pd-5044").as_deref(), Some(modelled));
+    assert_eq!(line("scale-in.scn"), None);
+}
+
+#[test]
 fn the_full_report_has_equal_values_causes_and_met_expectations() {
     let (_, short) = contrast("pd-10350");
     let (_, full) = contrast("pd-10350 --full");

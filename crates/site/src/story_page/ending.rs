@@ -11,6 +11,8 @@ use sim::ids::{MINUTE, SECOND};
 use text::{Lang, text};
 use yew::{Html, html};
 
+use super::real_cluster::{cure_account, cure_mark};
+use crate::evidence::{ClaimSubject, Evidence};
 use crate::pages::PageContext;
 
 /// The lab's query for a healthy cluster to experiment with.
@@ -86,7 +88,10 @@ fn exercise(task: &StoryTask, place: PageContext<'_>) -> Html {
 fn cures(story: &Story, place: PageContext<'_>) -> Html {
     let lang = place.lang;
     let heading = cures_heading(story, lang);
-    let list = html! { <ol>{ for story.cures.iter().map(|tried| cure_item(tried, place)) }</ol> };
+    let evidence = Evidence::from_scenario(&story.scenario);
+    let items =
+        (1..).zip(&story.cures).map(|(number, cure)| cure_item(cure, number, evidence, place));
+    let list = html! { <ol>{ for items }</ol> };
     html! {
         <section id="cures">
             <h2>{ heading }</h2>
@@ -102,16 +107,27 @@ fn cures(story: &Story, place: PageContext<'_>) -> Html {
     }
 }
 
-/// One cure: whether it worked and how long it took, a link to watch it, and its commands.
-fn cure_item(cure: &TriedCure, place: PageContext<'_>) -> Html {
+/// One cure: whether it worked and how long it took, what real programs showed of it, a link to
+/// watch it, and its commands.
+fn cure_item(
+    cure: &TriedCure,
+    number: usize,
+    evidence: Option<Evidence>,
+    place: PageContext<'_>,
+) -> Html {
     let lang = place.lang;
     let class = if cure.is_repaired() { "whole" } else { "broken" };
     let result = cure_result(cure, lang);
+    let claim = evidence.and_then(|evidence| evidence.claim(ClaimSubject::Cure(number)));
     html! {
         <li>
             <h3>{ with_code(cure.title.get(lang)) }</h3>
-            <p><b {class}>{ result }</b></p>
+            <p>
+                <b {class}>{ result }</b>
+                if evidence.is_some() { { cure_mark(claim, lang) } }
+            </p>
             <p>{ place.glossary().link_text_with_code(cure.text.get(lang)) }</p>
+            if let Some(claim) = claim { { cure_account(claim, lang) } }
             <a href={place.lab_link(&cure.address)}>{ lang.text("cure-watch") }</a>
             <details>
                 <summary>{ lang.text("cure-commands") }</summary>

@@ -9,11 +9,13 @@ use text::{Lang, text};
 use view::guide::Health;
 use yew::{Html, html};
 
-/// The last slide, with the issue and the first release that has its fix. The script puts the
-/// causes and cures before these. A story without any shows its outcome instead.
+/// The last slide, with the issue, the first release that has its fix, and the `label` that says
+/// whether the bug was reproduced. The script puts the causes and cures before these. A story
+/// without any shows its outcome instead.
 pub(super) fn last_slide(
     story: &Story,
     issue: Option<String>,
+    label: Option<Html>,
     comparison: &Comparison,
     lang: Lang,
 ) -> Html {
@@ -21,9 +23,10 @@ pub(super) fn last_slide(
     html! {
         <div class="ending" tabindex="0">
             if story.causes.is_empty() && story.cures.is_empty() { { outcome(story, lang) } }
-            if issue.is_some() || fix.is_some() {
+            if issue.is_some() || fix.is_some() || label.is_some() {
                 <p class="last-words">
                     if let Some(issue) = issue { <span>{ issue }</span> }
+                    if let Some(label) = label { { label } }
                     if let Some(release) = fix {
                         <b class="whole">{ text!(lang, "figure-fixed", release) }</b>
                     }

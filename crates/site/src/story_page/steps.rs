@@ -13,7 +13,7 @@ use text::{Lang, text};
 use yew::{Html, classes, html};
 
 use super::last_slide::last_slide;
-use super::procedure;
+use super::{procedure, real_cluster};
 use crate::pages::{PageContext, render_html, story_path};
 use crate::sides::line_notes_json;
 
@@ -57,6 +57,7 @@ pub(super) fn steps(
         .map(|release| figure::release_label_in(&story.scenario, *release, lang))
         .collect();
     let issue = figure::issue_link(&story.id).map(|(name, _)| name);
+    let label = real_cluster::label(story, place);
     let FrameHeights { wide, narrow } = FrameHeights::from_story(story);
     let scene_size = |format: SceneFormat| format.size_in_story(story, lang);
     let class = classes!(
@@ -76,7 +77,9 @@ pub(super) fn steps(
             if place.is_embedded || !place.has_site { { frame_notes(story, place) } }
             <p class="story-name">
                 if let Some(issue) = &issue { <b>{ issue }</b>{ " · " } }
-                { with_code(&text!(lang, "figure-simulation", title)) }
+                { lang.text("figure-simulation") }
+                if let Some(label) = &label { { " · " }{ label.clone() } }
+                <span class="story-title"><span>{ " · " }</span>{ with_code(title) }</span>
                 if !story.is_comparison() && !opening.is_empty() {
                     { with_code(&format!(" · {opening}")) }
                 }
@@ -108,7 +111,7 @@ pub(super) fn steps(
                     <p>{ place.glossary().link_text_with_code(opening) }</p>
                 </div>
             }
-            { last_slide(story, issue, comparison, lang) }
+            { last_slide(story, issue, label, comparison, lang) }
             <div class="detour" hidden=true data-title={lang.text("figure-live-cluster")}
                 data-loading={lang.text("figure-live-loading")}>
                 <button type="button" class="go">{ lang.text("figure-live-return") }</button>
@@ -136,7 +139,10 @@ fn frame_notes(story: &Story, place: PageContext<'_>) -> Html {
             <p class="whole-story">
                 { lang.text("story-printed-frame") }{ " " }<a {href}></a>
             </p>
-            <p class="simulated">{ lang.text("story-simulated") }</p>
+            <p class="simulated">
+                { lang.text("story-simulated") }
+                if let Some(label) = real_cluster::label(story, place) { { " · " }{ label } }
+            </p>
         </>
     }
 }

@@ -6,6 +6,10 @@ use anyhow::{Context, Result, bail};
 use sim::region::PeerRole;
 use sim::{Cluster, EventKind};
 
+/// A Region that a recovery has created has no ID in the scenario, and a recording calls it `new`.
+/// Such Regions are numbered from here, in the order of their keys.
+const FIRST_NEW_REGION: u64 = 1_000_000;
+
 #[derive(Debug, Default)]
 pub(super) struct StepMoment {
     /// The state of each store that PD has a record of.
@@ -23,13 +27,18 @@ struct RegionMembers {
 }
 
 impl StepMoment {
-    pub(super) fn from_cluster(cluster: &Cluster) -> StepMoment {
+    /// Any Region that is not among `named_regions` counts as new.
+    pub(super) fn from_cluster(cluster: &Cluster, named_regions: &BTreeSet<u64>) -> StepMoment {
         let mut moment = StepMoment::default();
         for (store, record) in cluster.pd().stores().iter() {
             moment.states.insert(store.0, format!("{:?}", record.status(cluster.now())));
         }
-        for info in cluster.pd().regions() {
-            let members = moment.regions.entry(info.region.id.0).or_default();
+        let mut regions: Vec<_> = cluster.pd().regions().collect();
+        regions.sort_by_key(|info| &info.region.start);
+        for info in regions {
+            let id = info.region.id.0;
+            let id = if named_regions.contains(&id) { id } else { moment.next_new_region() };
+            let members = moment.regions.entry(id).or_default();
             for peer in &info.region.peers {
                 if peer.role == PeerRole::Learner {
                     members.learners.insert(peer.store.0);
@@ -44,6 +53,14 @@ impl StepMoment {
             }
         }
         moment
+    }
+
+    pub(super) fn region_ids(&self) -> impl Iterator<Item = u64> {
+        self.regions.keys().copied()
+    }
+
+    fn next_new_region(&self) -> u64 {
+        FIRST_NEW_REGION + self.regions.range(FIRST_NEW_REGION..).count() as u64
     }
 
     /// Adds a line of `observed.txt` about a store or a Region.
@@ -63,7 +80,8 @@ impl StepMoment {
             ["region", id, ..] => {
                 let voters = parse_stores(field("voters ")?)?;
                 let learners = parse_stores(field("learners ")?)?;
-                self.regions.insert(id.parse()?, RegionMembers { voters, learners });
+                let id = if id == "new" { self.next_new_region() } else { id.parse()? };
+                self.regions.insert(id, RegionMembers { voters, learners });
             }
             _ => bail!("neither a store nor a Region: {line}"),
         }

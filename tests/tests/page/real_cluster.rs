@@ -1,0 +1,72 @@
+//! What the pages say about real programs. `sim/tikv_replay/claims.rs` checks that it is true.
+
+use figure::Story;
+use scenario::{library, revision};
+use site::evidence::Evidence;
+use view::Lang;
+
+use super::site::bundle;
+
+/// The texts of the elements whose start tag has `attribute`, each up to its next tag.
+fn texts_after<'a>(page: &'a str, attribute: &str) -> Vec<&'a str> {
+    page.split(attribute).skip(1).filter_map(|rest| rest.split(['>', '<']).nth(1)).collect()
+}
+
+#[test]
+fn only_the_current_incidents_of_the_library_have_evidence() {
+    let has_evidence =
+        |scenario: Option<_>| Evidence::from_scenario(&scenario.expect("it exists")).is_some();
+    assert!(has_evidence(library::load("pd-10350")));
+    assert!(!has_evidence(revision::load("pd-10350", 1)));
+    assert!(!has_evidence(library::load(library::PLAYGROUND)));
+}
+
+mod slow {
+    use super::*;
+    use crate::page::site::SITE;
+
+    fn page(path: &str) -> &'static str {
+        str::from_utf8(&SITE[path]).expect("a page is text")
+    }
+
+    #[test]
+    fn a_reproduced_story_names_its_programs_and_marks_only_the_cure_that_was_tried() {
+        let story = page("incidents/tikv-18440.html");
+        assert_eq!(texts_after(story, "\"real-long")[0], "Reproduced on real TiKV and PD");
+        assert_eq!(
+            texts_after(story, "\"real-mark"),
+            ["Only simulated", "Worked on a real cluster", "Only simulated", "Only simulated"]
+        );
+        for words in ["<p>TiKV and PD 8.5.2</p>", "A TiKV stood in for TiFlash.", "1 of 4 tried"] {
+            assert!(story.contains(words), "{words}");
+        }
+        assert!(page("zh/incidents/tikv-18440.html").contains("两张表都得到了副本。"));
+        assert!(page("embed/tikv-18440.html").contains("incidents/tikv-18440.html#real-cluster"));
+    }
+
+    #[test]
+    fn a_story_without_a_claim_on_its_bug_is_modelled() {
+        let story = page("incidents/pd-5044.html");
+        assert_eq!(texts_after(story, "\"real-long")[0], "Modelled from the source");
+        assert_eq!(texts_after(story, "\"real-mark"), ["Only simulated"; 3]);
+        assert!(story.contains("does not show that the fix is the reason"));
+        assert!(!story.contains("Reproduced") && !story.to_lowercase().contains("tried on"));
+
+        let list = page("incidents/index.html");
+        assert!(list.contains("<span>From the source</span>"));
+        assert!(list.contains("tikv#18440 · Reproduced on real TiKV and PD"));
+    }
+
+    #[test]
+    fn a_changed_copy_of_a_story_has_no_label_section_or_mark() {
+        let mut scenario = library::load("pd-10924").expect("it is in the library");
+        let parts = |scenario: &_| {
+            let file = site::single_file(&Story::from_scenario(scenario), Lang::En, &bundle());
+            let file = file.expect("the bundle is complete");
+            ["\"real-label", "id=\"real-cluster", "\"real-mark"].map(|part| file.contains(part))
+        };
+        assert_eq!(parts(&scenario), [true; 3]);
+        scenario.seed += 1;
+        assert_eq!(parts(&scenario), [false; 3]);
+    }
+}

@@ -1,0 +1,212 @@
+//! Holds each claim of `crates/site/evidence.txt`, and those of `docs/findings`, against its
+//! recording and against the story as it is today. Nothing is simulated here.
+
+use anyhow::{Context, Result, bail, ensure};
+use commands::Request;
+use scenario::{Scenario, Step, library};
+use site::evidence::{ClaimSubject, Evidence, EvidenceClaim, ObservedLine, TrialResult, claims};
+use tests::project;
+
+use super::recording::{Recording, has_line, read_file};
+
+/// Runs a check on each claim and its story, and reports all that fail.
+fn check_each_claim(check: impl Fn(&EvidenceClaim, &Scenario) -> Result<()>) {
+    let mut faults = Vec::new();
+    for claim in claims() {
+        let story = library::load(claim.incident).expect(claim.incident);
+        if let Err(error) = check(claim, &story) {
+            faults.push(format!("{}, {:?}: {error}", claim.incident, claim.subject));
+        }
+    }
+    assert!(faults.is_empty(), "in crates/site/evidence.txt:\n{}", faults.join("\n"));
+}
+
+/// The story's steps that play a subject.
+fn subject_steps(story: &Scenario, subject: ClaimSubject) -> Result<Vec<&Step>> {
+    let (cures, plot): (Vec<&Step>, Vec<&Step>) =
+        story.steps.iter().partition(|step| step.optional);
+    Ok(match subject {
+        ClaimSubject::Bug | ClaimSubject::Fix => plot,
+        ClaimSubject::Cure(number) => vec![*cures.get(number - 1).context("no such cure")?],
+    })
+}
+
+/// The wanted requests of some steps, and the `manual` commands among them, in their order.
+fn printed_lines(steps: &[&Step], is_wanted: fn(&Request) -> bool) -> Vec<String> {
+    // A story's `manual` command can be an ordinary one in its recording.
+    let print_manual = |typed: &str| {
+        commands::parse(typed).map_or(typed.to_owned(), |request| request.to_string())
+    };
+    let mut printed = Vec::new();
+    for step in steps {
+        for (index, line) in step.lines.iter().enumerate() {
+            printed.extend(step.manual_before(index).map(print_manual));
+            if is_wanted(&line.request) {
+                printed.push(line.request.to_string());
+            }
+        }
+        printed.extend(step.manual_before(step.lines.len()).map(print_manual));
+    }
+    printed
+}
+
+/// A cure's checksum also covers the story before it. Waits count: in tikv#18440, only a wait
+/// separates the second cure from the commands that fail.
+fn checksum(story: &Scenario, subject: ClaimSubject) -> Result<String> {
+    let mut steps = subject_steps(story, ClaimSubject::Bug)?;
+    if let ClaimSubject::Cure(_) = subject {
+        steps.extend(subject_steps(story, subject)?);
+    }
+    let lines = printed_lines(&steps, |request| !matches!(request, Request::Query(_)));
+    Ok(site::digest(lines.join("\n").as_bytes())[..12].to_owned())
+}
+
+/// The commands of some steps that change the cluster, without the first of each departure.
+fn commands_without(steps: &[&Step], departures: &[&str]) -> Result<Vec<String>> {
+    let mut commands = printed_lines(steps, |request| matches!(request, Request::Command(_)));
+    for departure in departures {
+        let index = commands.iter().position(|command| command == departure);
+        commands.remove(index.with_context(|| format!("{departure} is not in {commands:#?}"))?);
+    }
+    Ok(commands)
+}
+
+#[test]
+fn no_claim_outlives_the_commands_that_it_is_about() {
+    check_each_claim(|claim, story| {
+        let found = checksum(story, claim.subject)?;
+        ensure!(
+            found == claim.proof.checksum,
+            "the commands have changed, and their checksum is now {found}. \
+             Record them again on real TiKV and PD, or withdraw the claim"
+        );
+        Ok(())
+    });
+}
+
+#[test]
+fn a_checksum_follows_the_commands_and_waits_of_its_subject() -> Result<()> {
+    let text = library::source_text("pd-10924").context("it is in the library")?;
+    let original = Scenario::parse("original", text)?;
+    for (from, to, changes_bug, changes_cure) in [
+        (" en ", " en Reworded ", false, false),
+        ("    pd-ctl operator show\n", "", false, false),
+        ("store delete 3", "store delete 2", true, true),
+        ("wait 19s", "wait 9s", true, true),
+        ("add-learner 50", "add-learner 60", false, true),
+    ] {
+        ensure!(text.contains(from), "{from}");
+        let changed = Scenario::parse("changed", &text.replace(from, to))?;
+        let differs =
+            |subject| anyhow::Ok(checksum(&changed, subject)? != checksum(&original, subject)?);
+        assert_eq!(differs(ClaimSubject::Bug)?, changes_bug, "{from}");
+        assert_eq!(differs(ClaimSubject::Cure(1))?, changes_cure, "{from}");
+    }
+    Ok(())
+}
+
+#[test]
+fn each_recording_has_the_commands_of_its_subject_apart_from_the_stated_departures() {
+    check_each_claim(|claim, story| {
+        let proof = &claim.proof;
+        let recorded = Recording::read(proof.recording)?.scenario;
+        let steps: Vec<&Step> = proof.steps().map(|number| &recorded.steps[number - 1]).collect();
+        let in_run = commands_without(&steps, &proof.run_only)?;
+        let in_story = commands_without(&subject_steps(story, claim.subject)?, &proof.story_only)?;
+        ensure!(in_story == in_run, "the story has {in_story:#?}, but the run had {in_run:#?}");
+
+        let is_same = proof.story_only.is_empty() && proof.run_only.is_empty();
+        ensure!(is_same || !claim.departures.is_empty(), "no departure tells the reader");
+        Ok(())
+    });
+}
+
+#[test]
+fn each_recording_shows_what_is_claimed() {
+    check_each_claim(|EvidenceClaim { proof, .. }, _| {
+        for ObservedLine { recording, step, text } in &proof.shows {
+            ensure!(has_line(recording, *step, text)?, "{recording}/{step} lacks: {text}");
+        }
+        let end = (proof.recording, *proof.steps().end());
+        let shows_end = proof.shows.iter().any(|line| (line.recording, line.step) == end);
+        ensure!(shows_end, "no line shows how its last step ended");
+        Ok(())
+    });
+}
+
+#[test]
+fn each_claim_names_the_programs_that_ran() {
+    check_each_claim(|claim, story| {
+        if claim.result == TrialResult::Modelled {
+            ensure!(claim.programs.is_empty(), "it names programs, but claims nothing of them");
+            return Ok(());
+        }
+        let case = read_file(claim.proof.recording, "case.scn")?;
+        let builds = case.lines().find_map(|line| line.strip_prefix("#! programs "));
+        // The runs in `tikv` have no such line.
+        let mut programs = match builds.unwrap_or("tikv-852 pd-v8.5.2").split_once(" pd-v") {
+            Some(("tikv-852", "8.5.2")) => "TiKV and PD 8.5.2".to_owned(),
+            Some(("tikv-852", pd)) => format!("PD {pd}; TiKV 8.5.2"),
+            Some((_, pd)) if story.faulty_program() == "PD" => {
+                format!("PD {pd}; a modified TiKV 8.5.2")
+            }
+            _ => bail!("the program with the bug was no release"),
+        };
+        if claim.proof.recording.ends_with("-fix") {
+            programs += " with tikv#18760, pd#9554 and pd#9656";
+        }
+        ensure!(claim.programs.en == programs, "the run had {programs}");
+        Ok(())
+    });
+}
+
+#[test]
+fn each_claim_is_complete_and_fits_the_others() {
+    check_each_claim(|claim, story| {
+        ensure!(!claim.seen.is_empty(), "it does not say what happened");
+        for text in [&claim.programs, &claim.seen, &claim.departures] {
+            ensure!(text.en.is_empty() == text.zh.is_empty(), "one language lacks {text:?}");
+        }
+
+        let evidence = Evidence::from_scenario(story).context("it is no incident")?;
+        let first = evidence.claim(claim.subject).context("it is not found")?;
+        ensure!(std::ptr::eq(first, claim), "its subject has two claims");
+        let needs_bug = !matches!(claim.result, TrialResult::Modelled | TrialResult::AbsentLater);
+        ensure!(needs_bug == evidence.reproduction().is_some(), "it contradicts the bug's claim");
+
+        let has_page = project::root().join(format!("docs/findings/{}.md", story.id)).exists();
+        let is_finding = has_page && claim.subject == ClaimSubject::Bug;
+        ensure!(claim.is_found_here == is_finding, "`found-here` disagrees with docs/findings");
+        Ok(())
+    });
+}
+
+#[test]
+fn the_leaders_of_tikv_18872_canceled_ten_snapshots() -> Result<()> {
+    let log = read_file("tikv-18872-852-cure1", "canceled-snapshots.txt")?;
+    assert_eq!(log.matches("canceled generating snap").count(), 10);
+    Ok(())
+}
+
+#[test]
+fn the_recordings_show_what_the_findings_add() -> Result<()> {
+    let new_leader = "offline-new-leader-pd2630";
+    let each_member = "recovered-region-refused-852-each-member";
+    for (recording, step, line) in [
+        (new_leader, 2, "store 3 Offline; runs; failed lookups 0"),
+        (new_leader, 3, "store 3 Tombstone; runs; failed lookups 0"),
+        (new_leader, 3, "no reads in 10 20 30"),
+        (new_leader, 4, "no reads in -"),
+        ("recovered-region-refused-852-cure1", 4, "check healthy shop.orders: FAILS"),
+        (each_member, 6, "check healthy shop.orders: holds"),
+        (each_member, 7, "check healthy shop.orders: FAILS"),
+    ] {
+        ensure!(has_line(recording, step, line)?, "{recording}/{step} lacks: {line}");
+    }
+
+    let transcript = read_file(new_leader, "transcript.txt")?;
+    for answer in ["\"region_size\": 4,", "\"region_size\": 0,", "is not offline"] {
+        ensure!(transcript.contains(answer), "PD never answered {answer}");
+    }
+    Ok(())
+}
