@@ -137,6 +137,8 @@ pub(crate) fn follow_without_gates(
             (PlannedCommand::ByHand { .. }, _) => {}
             (PlannedCommand::MayFail(_) | PlannedCommand::RecoverAgain(_), _) => {}
             (PlannedCommand::SeeMemberCures(_) | PlannedCommand::SeeStoreCures(_), _) => {}
+            (PlannedCommand::CopyData(_) | PlannedCommand::CopyLostData(_), _) => {}
+            (PlannedCommand::SplitRecovered(_), _) => split_listed_regions(run, &line)?,
             // The new stores get new hosts.
             (PlannedCommand::FreeAddress { .. }, _) => {}
             (PlannedCommand::Check(check), _) => run_check(run, check, sleep)?,
@@ -162,6 +164,13 @@ pub(crate) fn follow_without_gates(
         }
     }
     Ok(())
+}
+
+/// Splits each Region whose ID the `query` prints.
+fn split_listed_regions(run: &mut Run, query: &str) -> Result<(), StepError> {
+    let ids = type_line(run, query);
+    ids.split_whitespace()
+        .try_for_each(|id| enter(run, &format!("pd-ctl operator add split-region {id}")))
 }
 
 /// A command as a shell passes it on.
@@ -213,7 +222,11 @@ pub(crate) fn slurp(answers: &str) -> String {
 /// Types the `line` of a step, and goes on after the errors that the step's note foresees.
 fn enter_step(run: &mut Run, step: &PlannedCommand, line: &str) -> Result<(), StepError> {
     // The simulation has no systemd.
-    if matches!(step.task(), Some(DeployTask::Disable(_))) {
+    if matches!(step.task(), Some(DeployTask::Disable(_) | DeployTask::Enable(_))) {
+        return Ok(());
+    }
+    if let Some(DeployTask::StopOnHost(store)) = step.task() {
+        type_line(run, &format!("stop store {store}"));
         return Ok(());
     }
     let result = enter(run, line);

@@ -89,7 +89,7 @@ pub(crate) struct StoredLogMatch {
 
 /// Each message with its stored name. Those about a store, Region or table get this ID. The common
 /// errors are not here: they are stored under their keys.
-fn named_messages(id: u64) -> [(&'static str, LogMessage); 35] {
+fn named_messages(id: u64) -> [(&'static str, LogMessage); 36] {
     [
         ("store-not-found", LogMessage::StoreNotFound(StoreId(id))),
         ("store-tombstone", LogMessage::StoreTombstone(StoreId(id))),
@@ -123,6 +123,7 @@ fn named_messages(id: u64) -> [(&'static str, LogMessage); 35] {
         ("tiflash-not-ready", LogMessage::TiflashNotReady(TableId(id))),
         ("voter-demoted", LogMessage::VoterDemoted(StoreId(id))),
         ("reachable-voter-demoted", LogMessage::ReachableVoterDemoted(StoreId(id))),
+        ("hides-recovered-region", LogMessage::HidesRecoveredRegion(RegionId(id))),
         ("unexplained-error", LogMessage::UnexplainedError),
         ("error-names-store", LogMessage::ErrorNamesStore(StoreId(id))),
         ("epoch-behind", LogMessage::EpochBehind(RegionId(id))),

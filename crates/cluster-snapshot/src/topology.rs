@@ -111,12 +111,17 @@ impl Snapshot {
     /// Whether a node with this store's data may still be deployed. Of several stores with one
     /// address, only the last has the node.
     pub fn may_have_node(&self, store: &Store) -> bool {
+        self.is_deployed(store) != Some(false) && !self.has_successor(store)
+    }
+
+    /// Whether a later store has taken this store's address.
+    pub fn has_successor(&self, store: &Store) -> bool {
         let is_successor = |other: &Store| {
             !store.meta.address.is_empty()
                 && other.meta.address == store.meta.address
                 && succession_order(other) > succession_order(store)
         };
-        self.is_deployed(store) != Some(false) && !self.stores.values().any(is_successor)
+        self.stores.values().any(is_successor)
     }
 
     /// Whether the files list every node of an engine, so that an unlisted one is not deployed.

@@ -95,6 +95,7 @@ pub fn obstacle_text(obstacle: &RecoveryObstacle, lang: Lang) -> String {
         RecoveryObstacle::OfflineInDoubt { stores, lost } => {
             text!(lang, "warn-offline-in-doubt", stores = short_list(lang, stores), lost)
         }
+        RecoveryObstacle::AlreadyRecovered => text!(lang, "warn-already-recovered"),
         RecoveryObstacle::NoTikvStore => text!(lang, "warn-no-tikv-store"),
         RecoveryObstacle::MetadataLost => text!(lang, "warn-metadata-lost"),
         RecoveryObstacle::NoRecovery => text!(lang, "warn-no-recovery"),

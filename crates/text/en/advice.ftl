@@ -9,6 +9,7 @@ caution-maybe-auto-detected = Caution: the recovery with `--auto-detect` may hav
 caution-unlisted = Caution: PD does not list at least one of these stores, so an earlier recovery may have given it up. Never start a store that was given up: that would split the cluster in two
 caution-other-nodes = If a machine is gone for good, add its other nodes, such as TiDB servers, to the command. Never add a node that is still running
 caution-start-others = Start the other nodes now
+caution-reused-host = First make sure that no other cluster uses this host and port now
 caution-upgrade-path = PingCAP’s guide does not cover a direct upgrade from the cluster’s release, so upgrade to the next LTS release first
 
 late = If the wait takes over { $time }, { $next }
@@ -66,8 +67,9 @@ report-store = store { $id }
 report-table = table { $id }
 
 script-started-partly = TiUP could not start every store. The others may be enough for a majority. Go on?
+script-upgraded-partly = The upgrade has stopped. Does `pd-ctl store` show the new version for every surviving store?
 script-removed-already = TiUP has failed. If it cannot find a node, repeat this step’s checks, which `--cure` prints. Only if they pass, run the command at once without that node. Go on?
-script-unreachable = TiUP has failed, or you have declined. That is expected for a machine that is gone. Go on?
+script-unreachable = The command has failed, or you have declined. That is expected for a machine that is gone. Go on?
 
 step-delete = Take the store offline, so that PD replaces its replicas now. PD may answer that the store has been removed or destroyed already. Never start the store again with its old data
 step-free-logged-disk = Free disk space on the machines that wrote these logs ({ $logs }). First delete rotated logs in the log directory, such as `tikv-*.log`. In the data directory, delete only `space_placeholder_file`, as a last resort. The numbered .log and .raftlog files there are data: never delete them
@@ -102,7 +104,7 @@ step-separate-addresses = Give each store an address of its own, and restart the
 step-find-keys = List the Regions of each store, and search the resulting files for a Region that has the missing keys. An empty file means that the command has failed
 step-find-keys-destroyed = The lists include destroyed replicas, whose `raft_local_state` is null. Those have no data
 step-find-keys-offline = Search each store for a Region that has the missing keys. In this release, `tikv-ctl raft region` can list the Regions only from the data of a stopped store. Stop one store at a time, and check each stop with `--before` first
-step-repair-keys = If a store has such a Region, keep its data: it may have the only copy of these rows, and needs an offline repair. The lists cover only the running TiKV stores. Stopped stores, TiFlash and the disks of given-up stores may still have the rows. Only if none of those has them either, create an empty Region for the keys. Both repairs are done with tikv-ctl ({ $link })
+step-repair-keys = If a store has such a Region, keep its data: it may have the only copy of these rows, and needs an offline repair. The lists cover only the running TiKV stores. Stopped stores, TiFlash and the disks of given-up stores may still have the rows. Only if none of those has them either, create an empty Region for the keys. Both repairs are done with tikv-ctl ({ $link }). They are a last resort, so copy the store’s data first
 step-read-store-logs = Read the logs of these stores, whose peers stay pending or down: { $stores }. Look for snapshots that fail or are never applied
 step-read-operators = Check whether PD has operators for these Regions. If so, PD’s log shows why they do not finish. If not, check `pd-ctl store limit` and the schedule limits
 step-check-balancing = Check the store’s `region_weight` and labels in `pd-ctl store`, its rate in `pd-ctl store limit`, and `region-schedule-limit`. If PD has operators for the store, PD’s log shows why they do not finish
@@ -135,6 +137,7 @@ warn-offline-in-doubt = Nothing shows that these Offline stores are alive: { $st
 } without a majority. No recovery is advised until you know whether these stores are alive. Add the whole output of `pd-ctl store`. If a store is dead, start it or count it as failed
 warn-offline = These stores are being taken offline: { $stores }. After a recovery, PD may mark them as Tombstone although they have the last replicas of Regions
 warn-no-tikv-store = No TiKV store is alive. `unsafe remove-failed-stores` cannot finish without one, and it marks all stores as Tombstone at once. Start a TiKV store that was not given up, or restore a backup
+warn-already-recovered = No recovery is advised: the logs show that these Regions were recovered already. PD lists dead copies of them; see [region-refused]
 warn-no-recovery = Before TiKV 6.1 there is no `unsafe remove-failed-stores`, or only an experimental command of that name. The surviving stores have to be repaired offline with tikv-ctl (https://docs.pingcap.com/tidb/stable/tikv-control). The plan’s forecast of a recovery applies only to later releases
 warn-only-witnesses = Only witnesses of these Regions are alive, and a witness has no data: { $regions }. `unsafe remove-failed-stores` cannot finish. Bring back one of their failed stores that was not given up
 warn-metadata-lost = If the failed stores are gone for good, the whole database is lost: those stores hold TiDB’s definitions of all tables. Start those that were not given up, or restore a backup

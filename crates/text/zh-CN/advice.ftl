@@ -9,6 +9,7 @@ caution-maybe-auto-detected = 注意：使用 `--auto-detect` 的那次恢复可
 caution-unlisted = 注意：其中至少有一个 store 不在 PD 的列表中，可能已被之前的恢复放弃。切勿启动已被放弃的 store，否则集群会脑裂
 caution-other-nodes = 如果某台机器已永久丢失，请把其上的其他节点（如 TiDB）也加入命令。切勿加入仍在运行的节点
 caution-start-others = 其余节点请立即启动
+caution-reused-host = 请先确认该主机和端口现在没有被其他集群使用
 caution-upgrade-path = PingCAP 的升级文档不包含从集群当前版本直接升级的路径，请先升级到下一个 LTS 版本
 
 late = 如果超过 { $time }，{ $next }
@@ -66,8 +67,9 @@ report-store = store { $id }
 report-table = 表 { $id }
 
 script-started-partly = TiUP 未能启动所有 store。其余 store 可能已足以构成多数派。是否继续？
+script-upgraded-partly = 升级已中断。`pd-ctl store` 是否显示每个存活的 store 都已是新版本？
 script-removed-already = TiUP 执行失败。如果是找不到某个节点，请重新执行这一步的检查（`--cure` 会输出它们）。只有检查通过，才能去掉该节点并立即重新执行命令。是否继续？
-script-unreachable = TiUP 执行失败，或者你拒绝了它的询问。如果机器已丢失，这是正常的。是否继续？
+script-unreachable = 命令执行失败，或你拒绝了确认。对于已丢失的机器，这是预期结果。是否继续？
 
 step-delete = 下线该 store，让 PD 立即替换其副本。PD 可能回复该 store 已被移除或已被销毁。之后不要再用旧数据启动它
 step-free-logged-disk = 释放写出这些日志（{ $logs }）的机器上的磁盘空间。先清理日志目录中已轮转的日志，如 `tikv-*.log`。数据目录中只有 `space_placeholder_file` 可在万不得已时删除；其中以数字命名的 .log 和 .raftlog 文件是数据，切勿删除
@@ -99,7 +101,7 @@ step-separate-addresses = 请为每个 store 配置各自的地址，并重启�
 step-find-keys = 列出每个 store 上的 Region，并在这些文件中查找包含缺失 key 的 Region。文件为空说明命令执行失败
 step-find-keys-destroyed = 列表中也包含已销毁的副本，其 `raft_local_state` 为 null，这些副本没有数据
 step-find-keys-offline = 在每个 store 上查找包含缺失 key 的 Region。该版本的 `tikv-ctl raft region` 只能从已停止的 store 的数据中列出 Region。请每次只停止一个 store，并先用 `--before` 检查
-step-repair-keys = 如果某个 store 上有这样的 Region，请保留其数据：它可能是这些行仅存的副本，需要离线修复。这些文件只涵盖正在运行的 TiKV store：已停止的 store、TiFlash 以及已放弃的 store 的磁盘上仍可能有这些行。只有这些地方也都没有时，才为这些 key 创建空 Region。两种修复都用 tikv-ctl 完成（{ $link }）
+step-repair-keys = 如果某个 store 上有这样的 Region，请保留其数据：它可能是这些行仅存的副本，需要离线修复。这些文件只涵盖正在运行的 TiKV store：已停止的 store、TiFlash 以及已放弃的 store 的磁盘上仍可能有这些行。只有这些地方也都没有时，才为这些 key 创建空 Region。两种修复都用 tikv-ctl 完成（{ $link }）。它们是最后的手段，请先复制该 store 的数据
 step-read-store-logs = 查看这些 store 的日志，其上的 peer 一直处于 pending 或 down 状态：{ $stores }。重点查找失败或始终未应用的快照
 step-read-operators = 查看 PD 是否有针对这些 Region 的 operator。如果有，PD 的日志会说明它们为何无法完成；如果没有，请检查 `pd-ctl store limit` 和各项调度限制
 step-check-balancing = 检查 `pd-ctl store` 中该 store 的 `region_weight` 和 label、`pd-ctl store limit` 中的速率，以及 `region-schedule-limit`。如果 PD 有针对该 store 的 operator，PD 的日志会说明它们为何无法完成
@@ -125,6 +127,7 @@ warn-unlisted-leaders = 不提供恢复命令：以下 store 上有 Region 的 l
 warn-offline-in-doubt = 无法确认以下 Offline store 是否存活：{ $stores }。如果它们已失效，则有 { $lost } 个 Region 没有多数派。确认之前不提供恢复命令：请添加 `pd-ctl store` 的完整输出，并启动已失效的 store，或将其指定为故障 store
 warn-offline = 以下 store 正在下线：{ $stores }。恢复之后，即使它们拥有某些 Region 的最后副本，PD 也可能将它们标记为 Tombstone
 warn-no-tikv-store = 没有 TiKV store 仍在运行。`unsafe remove-failed-stores` 至少需要一个运行中的 TiKV store 才能完成，却会立即将所有 store 标记为 Tombstone。请启动一个未被放弃的 TiKV store，或者从备份中恢复数据
+warn-already-recovered = 不建议执行恢复：日志表明这些 Region 已经恢复过。PD 列出的是它们已失效的记录，见 [region-refused]
 warn-no-recovery = TiKV 6.1 之前没有 `unsafe remove-failed-stores`，或只有同名的实验功能。需要用 tikv-ctl 离线修复存活的 store（https://docs.pingcap.com/tidb/stable/tikv-control）。计划中对恢复的预测适用于更高的版本
 warn-only-witnesses = 以下 Region 只有 witness 仍在运行，而 witness 没有数据：{ $regions }。`unsafe remove-failed-stores` 无法完成，请让它们的一个未被放弃的故障 store 恢复运行
 warn-metadata-lost = 如果故障 store 永久丢失，整个数据库都会丢失：TiDB 所有表的定义都保存在其中。请重新启动其中未被放弃的 store，或者从备份中恢复数据

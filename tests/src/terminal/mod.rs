@@ -1,6 +1,8 @@
 //! Runs a Bash script against a simulated cluster. Each tool that it calls is a stand-in, which
 //! passes the call to the cluster and ends with the exit status of the real tool.
 
+mod machines;
+
 use std::fs;
 use std::io::{BufRead, BufReader, Read, Write};
 use std::os::unix::fs::symlink;
@@ -11,13 +13,14 @@ use scenario::{Run, parse};
 use tempfile::TempDir;
 use tool_output::AnswerStatus;
 
+pub use self::machines::Machines;
 use crate::console::{last_answer, type_line};
 use crate::operator::{cluster, slurp};
 use crate::project;
 
 /// A script that calls `kubectl` fails its test, and never reaches a real one.
-const TOOLS: [&str; 9] =
-    ["pd-ctl", "tiup", "mysql", "curl", "tikv-ctl", "pd-recover", "jq", "sleep", "kubectl"];
+const TOOLS: [&str; 10] =
+    ["pd-ctl", "tiup", "mysql", "curl", "tikv-ctl", "pd-recover", "jq", "sleep", "ssh", "kubectl"];
 
 /// The ends of the questions of a script and of TiUP, each with the answer that agrees.
 const QUESTIONS: [(&str, &str); 2] = [("[yes/no] ", "yes"), ("(default=N) ", "y")];
@@ -37,6 +40,17 @@ pub struct ScriptResult {
 /// Runs the script to its end. `agrees` answers each question of it or of TiUP, given the output so
 /// far.
 pub fn run_script(
+    script: &str,
+    run: &mut Run,
+    wait_minutes: u64,
+    agrees: impl FnMut(&mut Run, &str) -> bool,
+) -> ScriptResult {
+    run_script_on(&mut Machines::default(), script, run, wait_minutes, agrees)
+}
+
+/// The same on machines that the test has prepared, or wants to look at afterwards.
+pub fn run_script_on(
+    machines: &mut Machines,
     script: &str,
     run: &mut Run,
     wait_minutes: u64,
@@ -70,7 +84,7 @@ pub fn run_script(
         if byte == [0] {
             calls += 1;
             assert!(calls < MAX_CALLS, "it never ends:\n{}", String::from_utf8_lossy(&output));
-            let (status, answer) = Call::read(&mut screen).answer(run, folder.path());
+            let (status, answer) = Call::read(&mut screen).answer(run, machines, folder.path());
             write!(keyboard, "{status}\0{answer}\0").expect("the stand-in reads");
             continue;
         }
@@ -107,7 +121,12 @@ impl Call {
     }
 
     /// Runs the call on the cluster, and returns the exit status and the output of the real tool.
-    fn answer(mut self, run: &mut Run, folder: &Path) -> (u8, String) {
+    fn answer(mut self, run: &mut Run, machines: &mut Machines, folder: &Path) -> (u8, String) {
+        if self.tool == "tiup"
+            && let Some(answer) = machines.answer_tiup(run, &mut self.arguments)
+        {
+            return answer;
+        }
         let last = self.arguments.last().cloned().unwrap_or_default();
         let has_fail = self.arguments.iter().any(|argument| argument == "--fail");
         self.arguments.retain(|argument| {
@@ -140,8 +159,7 @@ impl Call {
                 (0, answer) if !answer.contains(" in set") => (0, String::new()),
                 other => other,
             },
-            // The simulation has no systemd.
-            "tiup" if line.starts_with("tiup cluster disable ") => (0, String::new()),
+            "ssh" => machines.answer_ssh(run, &self.arguments),
             "tiup" => {
                 if last == "scale-out.yml" {
                     let file = fs::read_to_string(folder.join(&last)).expect("it was written");

@@ -232,7 +232,7 @@ fn no_question_lies_between_the_gate_and_the_stop() {
     // Only the question before the gate is answered with yes.
     let ended = run_script(&script, &mut run, 1, |_, output| !output.contains("still silent"));
 
-    assert!(ended.output.contains("TiUP has failed"), "{}", ended.output);
+    assert!(ended.output.contains("The command has failed"), "{}", ended.output);
     assert!(ended.output.contains("Stopped cluster"), "{}", ended.output);
 }
 

@@ -63,6 +63,17 @@ pub(super) fn assert_in_order(steps: &[PlannedCommand], all_words: &[&str]) {
 }
 
 #[test]
+fn an_offline_store_is_kept_before_pd_changes_its_leader() {
+    let cluster = "store 1,2,3,4,5,6 tikv; table db.t; \
+        region 10 table db.t rows .. leader 1 voters 1 2 6";
+    let fault = "stop store 1,2,4; pd-ctl store delete 6; wait 40s; \
+        pd-ctl unsafe remove-failed-stores 1,2; wait 2m";
+    let steps = cure_if_lost(&mut after(cluster, Release::V8_5_8, fault), Code::RecoveryHangs);
+
+    assert_in_order(&steps, &["cancel-delete 6", "leader resign"]);
+}
+
+#[test]
 fn a_node_is_stopped_first_and_checked_just_before_it_is_destroyed() {
     let hold = "pd-ctl config set replica-schedule-limit 0; pd-ctl config set halt-scheduling true";
     let mut run = after(FOUR, Release::V8_5_8, &format!("{hold}; stop store 4; wait 40s"));
@@ -73,6 +84,11 @@ fn a_node_is_stopped_first_and_checked_just_before_it_is_destroyed() {
     );
     assert!(matches!(steps[0], PlannedCommand::Check(StepCheck::Silent(_))));
     let silent = &steps[0].command();
+    let is_empty = concat!(
+        "pd-ctl region --jq='[.regions[]?] | length > 0 and ",
+        "(map(.start_key) | sort) == (map(.end_key) | sort) and all(.[]; .leader.store_id > 0) ",
+        "and all(.[]; any(.peers[]; .store_id == 4) | not)'"
+    );
     assert_eq!(
         with_gates(&steps).iter().map(PlannedCommand::command).collect::<Vec<_>>(),
         [
@@ -85,14 +101,16 @@ fn a_node_is_stopped_first_and_checked_just_before_it_is_destroyed() {
             silent,
             "pd-ctl store delete 4",
             r#"pd-ctl store --jq='all(.stores[].store; .id != 4 or .state_name == "Tombstone")'"#,
+            is_empty,
             silent,
             check,
+            is_empty,
             "tiup cluster scale-in CLUSTER_NAME -N tikv-4:20160 --force",
         ]
     );
 
     // Somebody starts the node with an empty disk while the cure is under way.
-    let (until_tombstone, removal) = steps.split_at(8);
+    let (until_tombstone, removal) = steps.split_at(9);
     assert_eq!(operator::follow(&mut run, until_tombstone), Ok(()));
     type_all(&mut run, "lose disk of 4; start store 4; wait 20s");
     let stopped = operator::follow(&mut run, removal);
@@ -323,7 +341,7 @@ fn operator_v2_deletes_the_stores_itself() {
     let mut run = after(cluster, Release::V8_5_8, "stop store 1; wait 40s");
     let steps = cure_if_lost(&mut run, Code::StoreDown);
     assert_in_order(&steps, &["no other store", "Delete the TiKV", r#"== "Tombstone""#]);
-    assert_eq!(steps.len(), 5, "Operator also adds the new store: {steps:#?}");
+    assert_eq!(steps.len(), 6, "Operator also adds the new store: {steps:#?}");
 
     type_all(&mut run, "stop store 2; wait 40s");
     let steps = cure_if_lost(&mut run, Code::NoMajority);
@@ -342,7 +360,7 @@ fn the_wait_for_a_tombstone_ends_for_an_erased_store_and_has_a_next_step() {
     assert_eq!(type_line(&mut run, &wait.command()).trim(), "true");
 
     let instruction = wait.instruction(Lang::En);
-    assert!(instruction.contains("the wait takes over 24 hours, or if the store"), "{instruction}");
+    assert!(instruction.contains("the wait takes over 24 hours, or if `pd-ctl"), "{instruction}");
 }
 
 #[test]

@@ -32,12 +32,15 @@ mod own_evidence;
 mod summary;
 mod random;
 mod rare;
+mod real_cures;
 mod real_tikv;
 mod rebuild;
 mod recorded;
 mod recorded_steps;
 mod reference;
 mod safeguards;
+#[cfg(unix)]
+mod script_results;
 mod versions;
 mod situation;
 mod waiting;

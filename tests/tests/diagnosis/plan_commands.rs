@@ -7,6 +7,7 @@ use cluster_files::{Reader, Snapshot};
 use diagnosis::cure::commands::{NewStore, PlannedCommand};
 use diagnosis::cure::deploy::DeployTask;
 use diagnosis::cure::gate::Gate;
+use diagnosis::cure::region_list::RegionCondition;
 use diagnosis::cure::waits::StepWait;
 use diagnosis::recovery::warning::PlanWarning;
 use diagnosis::report::lines;
@@ -117,6 +118,7 @@ fn stores_without_a_record_are_detected() {
             PlannedCommand::ShowOperators,
             PlannedCommand::AutoDetect(gate, Default::default()),
             PlannedCommand::AwaitRecovery(ShowWords::CreatedRegions),
+            StepWait::Regions(RegionCondition::NoLeaderOn(vec![StoreId(1), StoreId(2)])).into(),
             DeployTask::CheckTopology.into_step(&Snapshot::default()),
         ]
     );
@@ -133,6 +135,7 @@ fn stores_with_a_record_are_given_up_before_others_are_detected() {
     let gate = Gate::for_stores(&before, &lost).also_needing(&before, &[StoreId(70)]);
     let node_gate =
         Gate::for_nodes(&before, &lost, &listed, &[]).also_needing(&before, &[StoreId(70)]);
+    let recovered = RegionCondition::NoLeaderOn(lost.to_vec());
     let named =
         PlannedCommand::RemoveFailedStores(listed.clone(), gate.clone(), Default::default());
 
@@ -148,8 +151,13 @@ fn stores_with_a_record_are_given_up_before_others_are_detected() {
             PlannedCommand::AwaitRecovery(ShowWords::CreatedRegions),
             PlannedCommand::AutoDetect(gate, Default::default()),
             PlannedCommand::AwaitRecovery(ShowWords::CreatedRegions),
-            DeployTask::Remove { stores: listed, members: Vec::new(), gate: node_gate }
-                .into_step(&before),
+            StepWait::Regions(recovered.clone()).into(),
+            DeployTask::Remove {
+                stores: listed,
+                members: Vec::new(),
+                gate: node_gate.also_checking(recovered)
+            }
+            .into_step(&before),
             DeployTask::CheckTopology.into_step(&before),
             PlannedCommand::DescribeStores(vec![tikv()]),
             DeployTask::ScaleOut(Engine::TiKv, 1).into_step(&Snapshot::default()),

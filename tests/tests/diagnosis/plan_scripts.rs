@@ -43,7 +43,8 @@ const KINDS: &str = "AddLearner AddressesUnused AllRegions AutoDetect AwaitRecov
     Removed RepairOffline Repaired ResignLeader Restart RestartAll RetainVolumes SaveOutput \
     ScaleOut ScaleOutPd SetConfig SetTiflashReplica ShowOperators Start StartPd Stop StopLost \
     StopTiflash TiflashReady Tombstone Up UpCount Upgrade Majority MembersDown MemberUnstarted \
-    SeeMemberCures SeeStoreCures Silent NoOtherTombstones Scheduling EnlargeDisk NoMembers";
+    SeeMemberCures SeeStoreCures Silent NoOtherTombstones Scheduling EnlargeDisk NoMembers \
+    CopyData CopyLostData Enable Regions Settled ShowObsolete SplitRecovered StopOnHost";
 
 /// A block of the file.
 struct Case(String);
@@ -118,6 +119,9 @@ impl Case {
                 return true;
             }
             let step = current_step(cure, output);
+            if let PlannedCommand::SplitRecovered(_) = step {
+                return operator::follow(run, std::slice::from_ref(step)).is_ok();
+            }
             let is_by_hand = step.tool() == StepTool::Manual
                 || step.is_for_tidb_operator()
                 || matches!(
@@ -129,7 +133,11 @@ impl Case {
             }
             !output.contains("If it cannot find a node")
         });
-        if ended.status != 0 || !ended.output.contains("All steps are done") {
+        // Nobody can confirm the stop of a node on a machine that is cut off.
+        let is_cut_off = self.value("then").starts_with("heal");
+        let ending =
+            if is_cut_off { "could not confirm every result" } else { "All steps are done" };
+        if ended.status != 0 || !ended.output.contains(ending) {
             return Err(ended.output);
         }
         type_lines(&mut run, self.value("then"));

@@ -172,8 +172,10 @@ fn a_node_with_a_duplicated_address_first_gets_its_disk_back() {
           Silent([StoreId(2), StoreId(3)])
           pd-ctl unsafe remove-failed-stores 2,3
           AwaitRecovery(CreatedRegions)
+          Await(Regions(NoLeaderOn([StoreId(2), StoreId(3)])))
           Silent([StoreId(2), StoreId(3)])
           AddressesUnused(["10.0.1.2:20160", "10.0.1.3:20160"])
+          Check(Regions(NoLeaderOn([StoreId(2), StoreId(3)])))
           tiup cluster scale-in CLUSTER_NAME -N 10.0.1.2:20160,10.0.1.3:20160 --force
           DescribeStores([{ engine: TiKv, labels: {} }, { engine: TiKv, labels: {} }])
           ScaleOut(TiKv, 2)
@@ -207,8 +209,10 @@ fn a_store_with_an_erased_disk_is_deleted() {
           pd-ctl store delete 6
           Await(Tombstone(StoreId(1)))
           Await(Tombstone(StoreId(6)))
+          Await(Regions(NoPeerOn([StoreId(1), StoreId(6)])))
           Silent([StoreId(1), StoreId(6)])
           AddressesUnused(["10.0.1.1:20160", "10.0.1.6:20160"])
+          Check(Regions(NoPeerOn([StoreId(1), StoreId(6)])))
           tiup cluster scale-in CLUSTER_NAME -N 10.0.1.1:20160,10.0.1.6:20160 --force
         StartRefused:
           CheckMount
@@ -221,8 +225,10 @@ fn a_store_with_an_erased_disk_is_deleted() {
           Silent([StoreId(6)])
           pd-ctl store delete 6
           Await(Tombstone(StoreId(6)))
+          Await(Regions(NoPeerOn([StoreId(6)])))
           Silent([StoreId(6)])
           AddressesUnused(["10.0.1.6:20160"])
+          Check(Regions(NoPeerOn([StoreId(6)])))
           tiup cluster scale-in CLUSTER_NAME -N 10.0.1.6:20160 --force
     "#]]
     .assert_eq(&cure_steps("erased-disks"));

@@ -190,7 +190,7 @@ fn each_refusal_has_its_reason() {
 #[test]
 fn a_wait_for_pd_follows_a_check_if_the_files_lack_the_settings() {
     let leaving = Situation::after(FIVE, "pd-ctl store limit all 1; pd-ctl store delete 5");
-    assert_eq!(commands(&leaving, Code::StoreOffline).len(), 1);
+    assert_eq!(commands(&leaving, Code::StoreOffline).len(), 2);
 
     let mut leaving = leaving.without("config.json");
     let check = &leaving.finding(Code::StoreOffline).cures[0].steps[..1];

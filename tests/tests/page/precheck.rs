@@ -391,7 +391,18 @@ fn a_live_store_that_pd_marked_as_tombstone_is_let_in_again() {
     let cluster = &run.clusters()[0].cluster;
     let table = cluster.tidb().table("shop.orders").expect("there is such a table").id;
     let found = Advice::all(cluster, HealthScope::Table(table));
-    assert_eq!(lines(&found)[0][..2], ["pd-ctl store remove-tombstone", "start store 6"]);
+    let mut commands = lines(&found).remove(0);
+    commands.retain(|line| !line.starts_with("wait"));
+    assert_eq!(
+        commands[..5],
+        [
+            "pd-ctl store remove-tombstone",
+            "restart store 3",
+            "restart store 4",
+            "restart store 5",
+            "start store 6"
+        ]
+    );
     assert_eq!((found[0].lost_writes, found[0].gives_up.as_slice()), (0, &[][..]));
     assert_eq!(found[1].gives_up, [1, 2, 6].map(StoreId), "if its disk is lost");
 }

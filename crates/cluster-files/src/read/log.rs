@@ -18,6 +18,7 @@ use super::log_details::{
 };
 use super::log_errors::{self, is_crash_trace, is_fatal};
 use super::log_line::{LogLevel, LogLine};
+use super::log_recovered::{Demotions, hiding_region};
 use super::log_restarts::RestartHistory;
 use super::log_unexplained::UnexplainedErrors;
 use super::{ContentKind, to_printable};
@@ -54,6 +55,7 @@ pub(super) struct LogScanner {
     pub(super) unexplained: UnexplainedErrors,
     /// The failed stores of the last unsafe recovery in PD's log.
     failed_stores: Vec<StoreId>,
+    demotions: Demotions,
     /// The time of the last line with a level, if the lines after it may continue its message.
     continued_line_ms: Option<u64>,
     /// The time of the last start, if that was successful.
@@ -108,6 +110,10 @@ const SLOW_EVICTION_BEGINS: [&str; 2] = [
 ];
 const SLOW_EVICTION_ENDS: [&str; 2] =
     ["slow store has been ", "store evicted by slow trend has been "];
+
+/// PD's message when a recovery has succeeded, as different releases spell it.
+const RECOVERY_ENDS: [&str; 2] =
+    [r#"{\"info\":\"Unsafe recovery Finished"#, r#"{\"info\":\"Unsafe recovery finished"#];
 
 impl LogScanner {
     /// Handles a line that is neither JSON data nor a table row: one of a log, of a program's
@@ -366,6 +372,8 @@ impl LogScanner {
             self.clear_on_successful_start();
         } else if starts_with("Unsafe recovery, demoting failed voters") {
             self.add_demotions(line, time_ms);
+        } else if starts_with("Unsafe recovery, exiting joint state") {
+            self.demotions.apply_in(region()?);
         } else if starts_with("store not match") || line.contains("StoreNotMatch {") {
             self.add_known_error(parsed)?;
         } else if line.contains("[<unknown>]") {
@@ -381,6 +389,9 @@ impl LogScanner {
     fn add_demotions(&mut self, line: &str, time_ms: Option<u64>) {
         let is_any_unreachable = demoted_stores(line).any(|store| self.is_unreachable(store));
         for store in demoted_stores(line) {
+            if let Some(region) = number_field(line, "region_id") {
+                self.demotions.propose(RegionId(region), store);
+            }
             if is_any_unreachable && !self.is_unreachable(store) {
                 self.add(LogMessage::ReachableVoterDemoted, store, ANY_STORE, time_ms);
             } else {
@@ -394,7 +405,9 @@ impl LogScanner {
     fn handle_recovery_stage(&mut self, message: &str, time_ms: Option<u64>) {
         if message.contains("collect report stage") {
             self.failed_stores = failed_stores(message);
+            self.demotions.discard_proposed();
         } else if message.contains("demotes peers") {
+            self.demotions.propose_plan(message);
             for store in std::mem::take(&mut self.failed_stores) {
                 self.add(LogMessage::VoterDemoted, store, ANY_STORE, time_ms);
             }
@@ -484,6 +497,10 @@ impl LogScanner {
             );
         } else if starts_with(r#"{\"info\":\"Unsafe recovery enters "#) {
             self.handle_recovery_stage(message, time_ms);
+        } else if RECOVERY_ENDS.into_iter().any(starts_with) {
+            self.demotions.apply_all();
+        } else if starts_with("region is stale") {
+            self.add(LogMessage::HidesRecoveredRegion, hiding_region(line)?, ANY_REGION, time_ms);
         } else if log_errors::is_pd_or_tidb_ready(message) {
             self.active.remove(&LogMessage::Fatal);
             self.has_pd_or_tidb_fatal = false;
@@ -626,6 +643,9 @@ impl LogScanner {
         let mut matches = self.unexplained.finish(file, self.end_ms);
         for (message, lines) in active {
             let mut log_match = lines.into_match(separate_store_zero(message), file, self.end_ms);
+            if let Some(store) = log_match.demoted_store() {
+                log_match.details = self.demotions.regions_without(store);
+            }
             self.restarts.mark_survivor(&mut log_match);
             matches.push(log_match);
         }

@@ -22,6 +22,7 @@ mod log_details;
 mod log_errors;
 mod log_line;
 mod log_merge;
+mod log_recovered;
 mod log_restarts;
 mod log_sources;
 mod log_unexplained;

@@ -7,6 +7,7 @@
 use sim::StoreId;
 
 use super::command_text::{CommandText, format_command};
+use super::region_list::RegionCondition;
 use super::shell::jq_is_any_of;
 use super::waits::ExpectedAnswer;
 use crate::cure::note::{StepNote, note};
@@ -36,6 +37,8 @@ pub enum StepCheck {
     /// The PD at this URL serves no cluster. `pd-recover` overwrites any cluster ID other than the
     /// one that it is given. PD: `pd-recover/main.go:recoverFromNewPDCluster`.
     PdIsEmpty(CommandText),
+    /// The Regions do not need the data that the next step deletes.
+    Regions(RegionCondition),
     /// No setting keeps PD from adding and removing replicas.
     Scheduling,
 }
@@ -130,6 +133,7 @@ impl StepCheck {
                 format_command!("pd-ctl store --state Tombstone --jq='{are_gone}'")
             }
             StepCheck::PdIsEmpty(url) => format_command!("pd-ctl -u {url} store", url),
+            StepCheck::Regions(condition) => condition.query().into(),
             StepCheck::Scheduling => concat!(
                 r#"pd-ctl config show | jq '.schedule | .["replica-schedule-limit"] > 0 "#,
                 r#"and .["halt-scheduling"] != "true"'"#
@@ -148,6 +152,7 @@ impl StepCheck {
             | StepCheck::NoMembers(_)
             | StepCheck::NoOtherTombstones(_)
             | StepCheck::Scheduling
+            | StepCheck::Regions(_)
             | StepCheck::Erased(_) => ExpectedAnswer::True,
             StepCheck::PdIsEmpty(_) => ExpectedAnswer::Says("not bootstrapped"),
         }
@@ -168,6 +173,7 @@ impl StepCheck {
             StepCheck::NoOtherTombstones(_) => note!("step-check-tombstones"),
             StepCheck::Erased(_) => note!("step-check-erased"),
             StepCheck::PdIsEmpty(_) => note!("step-check-pd-empty"),
+            StepCheck::Regions(_) => note!("step-check-regions"),
             StepCheck::Scheduling => note!("step-check-scheduling"),
         }
     }

@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use ::commands::Request;
 use ::commands::words::List;
+use sim::region::Region;
 use sim::release::{PdCommands, ShowWords};
 use sim::sorted::{SortedMap, StableSort};
 use sim::store::{Engine, StoreStatus};
@@ -20,9 +21,9 @@ use crate::cure::deploy::{DeployStep, DeployTask, is_kubernetes};
 use crate::cure::gate::Gate;
 use crate::cure::note::{NoteValue, StepNote, note};
 use crate::cure::settings::SchedulingSetting;
-use crate::cure::shell;
 use crate::cure::traits::StepProgram;
 use crate::cure::waits::{Deadline, ExpectedAnswer, StepWait};
+use crate::cure::{region_list, shell};
 use crate::recovery::forecast::FailureRisk;
 use cluster_snapshot::{Placeholder, Snapshot};
 
@@ -111,6 +112,14 @@ pub enum PlannedCommand {
         from_storage: bool,
         api: CommandText,
     },
+    /// Shows the versions of obsolete Regions, before they are deleted.
+    ShowObsolete(Vec<Region>),
+    /// Splits the recovered Regions until they have the versions of these obsolete ones.
+    SplitRecovered(Vec<Region>),
+    /// Copies the data of stopped stores, which may be the last copy of some Regions.
+    CopyData(Vec<StoreId>),
+    /// The same for lost stores, as far as their machines still answer.
+    CopyLostData(Vec<StoreId>),
     /// Restores the default of a setting of PD.
     SetConfig(SchedulingSetting),
     /// Keeps all leaders off a store.
@@ -428,6 +437,7 @@ impl PlannedCommand {
             | StepProgram::TikvCtl
             | StepProgram::Tiup
             | StepProgram::Curl
+            | StepProgram::Ssh
             | StepProgram::Shell => StepTool::Shell,
         }
     }
@@ -529,10 +539,14 @@ impl PlannedCommand {
                 let table = CommandText::from_files(table);
                 format_command!("ADMIN CHECK TABLE {table};", table)
             }
+            Self::ShowObsolete(regions) => region_list::show_command(regions).into(),
+            Self::SplitRecovered(obsolete) => region_list::list_older_command(obsolete).into(),
             Self::Await(wait) => wait.query().into(),
             Self::Check(check) => check.query(),
             Self::FreeDisk(_)
             | Self::EnlargeDisk(_)
+            | Self::CopyData(_)
+            | Self::CopyLostData(_)
             | Self::RetainVolumes
             | Self::SeeMemberCures(_)
             | Self::SeeStoreCures(_)
@@ -643,6 +657,14 @@ impl PlannedCommand {
             Self::SeeStoreCures(stores) => {
                 return note!("step-see-store-cures", stores = NoteValue::short_list(stores));
             }
+            Self::CopyData(stores) => {
+                return note!("step-copy-data", stores = NoteValue::short_list(stores));
+            }
+            Self::CopyLostData(stores) => {
+                return note!("step-copy-lost-data", stores = NoteValue::short_list(stores));
+            }
+            Self::ShowObsolete(_) => "step-show-obsolete",
+            Self::SplitRecovered(_) => "step-split-recovered",
             Self::PauseWrites => "step-pause-writes",
             Self::ByHand { note, .. } | Self::CheckNetwork { note, .. } => return note.clone(),
         };

@@ -5,6 +5,7 @@ use sim::{RegionId, TableId};
 use text::{Lang, short_list, text};
 
 use super::commands::PlannedCommand;
+use super::traits::PermanentLoss;
 use crate::FailurePlan;
 use crate::words::join_sentences;
 
@@ -62,11 +63,18 @@ impl EmptiedData {
 /// Says what the gravest of the `steps` loses for good, and which working TiFlash replicas they
 /// remove. `None` if all steps can be undone.
 pub fn describe_cost(steps: &[PlannedCommand], lang: Lang) -> Option<String> {
-    let loss = steps.iter().filter_map(PlannedCommand::loss).min()?.text(lang);
-    let cost = match steps.iter().find_map(emptied_data) {
+    let losses = || steps.iter().filter_map(PlannedCommand::loss);
+    let gravest = losses().min()?;
+    let loss = gravest.text(lang);
+    let mut cost = match steps.iter().find_map(emptied_data) {
         Some(emptied) => emptied.text_after(loss, lang),
         None => loss.to_owned(),
     };
+    // The graver losses include the nodes' data.
+    if gravest == PermanentLoss::Tombstones && losses().any(|loss| loss == PermanentLoss::NodeData)
+    {
+        cost = join_sentences(&cost, lang.text("loses-other-nodes"), lang);
+    }
 
     let tables: Vec<&str> =
         steps.iter().filter_map(PlannedCommand::dropped_tiflash_table).collect();

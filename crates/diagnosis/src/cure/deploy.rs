@@ -6,7 +6,7 @@
 use cluster_snapshot::{Placeholder, Snapshot};
 use sim::sorted::SortedMap;
 use sim::store::{Engine, StoreStatus};
-use sim::tiup::host_and_port;
+use sim::tiup::{TiupRole, host_and_port};
 use sim::{Release, StoreId, Version};
 
 use super::command_text::{CommandText, format_command};
@@ -36,8 +36,12 @@ pub enum DeployTask {
     StopTiflash(Vec<StoreId>),
     /// Keep systemd from starting lost stores at a reboot. Only for TiUP.
     Disable(Vec<StoreId>),
+    /// Let systemd start disabled stores again. Only for TiUP.
+    Enable(Vec<StoreId>),
     /// Keep lost stores from being restarted now. Under TiDB Operator, that is a manual step.
     StopLost(Vec<StoreId>),
+    /// Disable and stop a store whose node TiUP no longer lists, and so would silently ignore.
+    StopOnHost(StoreId),
     /// Show the nodes, to find those of lost stores whose addresses the files lack.
     FindLost,
     /// Restart TiKV stores at the same time.
@@ -84,6 +88,33 @@ pub struct DeployStep {
     pub(crate) caution: Option<&'static str>,
     /// Whether the cure can go on if the task fails for some of its nodes.
     pub(crate) may_fail_partly: bool,
+    pub(crate) cluster_name: CommandText,
+    /// The nodes that the command names. There are none with TiDB Operator.
+    pub(crate) nodes: Vec<DeployedNode>,
+}
+
+/// A node that TiUP has deployed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct DeployedNode {
+    pub(crate) role: TiupRole,
+    pub(crate) id: CommandText,
+    /// Whether it is a store that reports to PD in the files.
+    pub(crate) is_reporting: bool,
+}
+
+impl DeployedNode {
+    pub(super) fn from_store(snapshot: &Snapshot, id: StoreId) -> DeployedNode {
+        let engine = snapshot.stores.get(&id).map_or(Engine::TiKv, |store| store.meta.engine);
+        DeployedNode {
+            role: TiupRole::from_engine(engine),
+            id: shell::node_ids(snapshot, &[id], &[]),
+            is_reporting: snapshot.reporting_stores(engine).contains(&id),
+        }
+    }
+
+    fn from_member(address: &str) -> DeployedNode {
+        DeployedNode { role: TiupRole::Pd, id: shell::member_address(address), is_reporting: false }
+    }
 }
 
 /// The Pods, guide and wait that stand in for a command in a cluster of TiDB Operator.
@@ -158,6 +189,8 @@ impl DeployTask {
             Deployment::Tiup => DeployStep {
                 command: self.tiup_command(snapshot),
                 caution: self.caution(snapshot),
+                cluster_name: shell::cluster_name(snapshot),
+                nodes: self.nodes(snapshot),
                 task: self,
                 operator: None,
                 may_fail_partly: false,
@@ -165,6 +198,32 @@ impl DeployTask {
             Deployment::OperatorV1 => self.for_operator(snapshot, false),
             Deployment::OperatorV2 => self.for_operator(snapshot, true),
         })
+    }
+
+    /// The nodes that the task names.
+    fn nodes(&self, snapshot: &Snapshot) -> Vec<DeployedNode> {
+        let (stores, members): (&[StoreId], &[String]) = match self {
+            Self::Start(stores)
+            | Self::Stop(stores)
+            | Self::StopTiflash(stores)
+            | Self::Disable(stores)
+            | Self::Enable(stores)
+            | Self::StopLost(stores)
+            | Self::Restart(stores)
+            | Self::Reload(_, stores) => (stores, &[]),
+            Self::StopOnHost(store) => (std::slice::from_ref(store), &[]),
+            Self::StartPd(members) => (&[], members),
+            Self::Remove { stores, members, .. } => (stores, members),
+            Self::FindLost
+            | Self::RestartAll
+            | Self::Upgrade(_)
+            | Self::ScaleOut(..)
+            | Self::ScaleOutPd
+            | Self::Display
+            | Self::CheckTopology => (&[], &[]),
+        };
+        let stores = stores.iter().map(|id| DeployedNode::from_store(snapshot, *id));
+        stores.chain(members.iter().map(|address| DeployedNode::from_member(address))).collect()
     }
 
     /// The text key of the warning that the task needs in this cluster.
@@ -179,6 +238,11 @@ impl DeployTask {
                 GivenUp::No if is_unlisted(store) => Some("caution-unlisted"),
                 GivenUp::Yes | GivenUp::No => None,
             });
+        }
+        if let DeployTask::StopOnHost(store) = self
+            && !DeployedNode::from_store(snapshot, *store).is_reporting
+        {
+            return Some("caution-reused-host");
         }
         if let DeployTask::Upgrade(release) = self
             && let Some(current) = snapshot.version().and_then(Version::parse)
@@ -211,6 +275,8 @@ impl DeployTask {
             | DeployTask::StopTiflash(stores)
             | DeployTask::StopLost(stores) => on_nodes("stop", stores, &[]),
             DeployTask::Disable(stores) => on_nodes("disable", stores, &[]),
+            DeployTask::Enable(stores) => on_nodes("enable", stores, &[]),
+            DeployTask::StopOnHost(store) => shell::stop_on_host_command(snapshot, *store),
             DeployTask::Restart(stores) => on_nodes("restart", stores, &[]),
             DeployTask::RestartAll => format_command!("tiup cluster restart {name}", name),
             DeployTask::Reload(_, stores) => on_nodes("reload", stores, &[]),
@@ -243,7 +309,12 @@ impl DeployTask {
         };
         // The Pods, the page of Operator's documentation, and the wait that shows the result.
         let (pods, page, result) = match &self {
-            DeployTask::Start(stores) => (pods_of(stores), Some("deploy-failures"), None),
+            DeployTask::StopOnHost(store) => {
+                (pods_of(&[*store]), Some("maintain-a-kubernetes-node"), None)
+            }
+            DeployTask::Start(stores) | DeployTask::Enable(stores) => {
+                (pods_of(stores), Some("deploy-failures"), None)
+            }
             DeployTask::StartPd(members) => {
                 let pods = members.iter().filter_map(|address| Pod::from_address(address));
                 (pods.collect(), Some("deploy-failures"), None)
@@ -289,6 +360,8 @@ impl DeployTask {
             task: self,
             command: commands.join("; ").into(),
             operator: Some(operator),
+            cluster_name: CommandText::default(),
+            nodes: Vec::new(),
             caution,
             may_fail_partly: false,
         }
@@ -372,13 +445,20 @@ impl DeployStep {
                 DeployTask::StopTiflash(_) => "step-stop-tiflash",
                 DeployTask::Disable(_) | DeployTask::StopLost(_) => "step-keep-stopped",
                 DeployTask::FindLost => "step-find-lost",
+                DeployTask::StopOnHost(_) => "step-stop-on-host",
+                DeployTask::Enable(_) => "step-enable",
+                DeployTask::Restart(stores) if stores.len() == 1 => "step-restart-store",
                 DeployTask::Restart(_) => "step-restart",
                 DeployTask::RestartAll => "step-restart-all",
                 DeployTask::Reload(Engine::TiKv, _) => "step-reload",
                 DeployTask::Reload(Engine::TiFlash, _) => "step-reload-tiflash",
+                DeployTask::Upgrade(_) if self.may_fail_partly => "step-upgrade-in-outage",
                 DeployTask::Upgrade(_) => "step-upgrade",
                 DeployTask::ScaleOut(..) => "step-scale-out",
                 DeployTask::ScaleOutPd => "step-scale-out-pd",
+                DeployTask::Remove { gate, .. } if gate.is_for_former_members() => {
+                    "step-remove-former-members"
+                }
                 DeployTask::Remove { .. } => "step-remove-nodes",
                 DeployTask::Display => "step-display",
                 DeployTask::CheckTopology => "step-check-topology",
@@ -389,10 +469,12 @@ impl DeployStep {
         let pods = NoteValue::FullList(operator.pods.clone());
         let link = self.link().unwrap_or_default();
         match &self.task {
-            DeployTask::Start(_) | DeployTask::StartPd(_) => note!("step-pod-down", link),
+            DeployTask::Start(_) | DeployTask::Enable(_) | DeployTask::StartPd(_) => {
+                note!("step-pod-down", link)
+            }
             DeployTask::Stop(_) => note!("step-stop-stores"),
             DeployTask::StopTiflash(_) => note!("step-stop-tiflash"),
-            DeployTask::Disable(_) | DeployTask::StopLost(_) => {
+            DeployTask::Disable(_) | DeployTask::StopOnHost(_) | DeployTask::StopLost(_) => {
                 note!("step-keep-pods-stopped", link)
             }
             DeployTask::Restart(_) => note!("step-restart-pods", pods, link),

@@ -9,6 +9,7 @@ use sim::store::{Engine, StoreStatus};
 use super::checks::{SilenceCheck, StepCheck, SurvivingStore};
 use super::command_text::CommandText;
 use super::commands::PlannedCommand;
+use super::region_list::RegionCondition;
 use super::shell;
 use crate::findings::given_up::GivenUpStores;
 
@@ -107,6 +108,12 @@ impl Gate {
         self
     }
 
+    /// The same gate for a step that deletes data, which the Regions must no longer need.
+    pub fn also_checking(mut self, condition: RegionCondition) -> Gate {
+        self.checks.push(StepCheck::Regions(condition));
+        self
+    }
+
     fn from_silence(snapshot: &Snapshot, silence: SilenceCheck) -> Gate {
         let nodes = store_names(snapshot, &silence.stores);
         Gate { checks: vec![StepCheck::Silent(silence)], nodes }
@@ -115,6 +122,10 @@ impl Gate {
     /// The checks as steps, in their order.
     pub fn steps(&self) -> Vec<PlannedCommand> {
         self.checks.iter().cloned().map(PlannedCommand::Check).collect()
+    }
+
+    pub(super) fn is_for_former_members(&self) -> bool {
+        matches!(self.checks[..], [StepCheck::NoMembers(_)])
     }
 
     pub(crate) fn nodes(&self) -> &[String] {

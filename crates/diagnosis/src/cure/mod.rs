@@ -6,7 +6,8 @@
 //! [`settings`] the settings of PD that cures restore, [`shell`] the quoting of text from the
 //! files, and [`play`] the translation of steps for a simulated cluster. [`traits`] classifies
 //! every step, and [`gate`] guards those that cannot be undone. [`listing`] prepares steps for
-//! reading. [`command_text`] keeps track of the placeholders in a command.
+//! reading. [`command_text`] keeps track of the placeholders in a command. [`region_list`] has the
+//! queries of PD's Regions.
 
 pub mod checks;
 pub mod command_text;
@@ -18,6 +19,7 @@ pub mod listing;
 pub mod note;
 pub mod play;
 mod purpose;
+pub mod region_list;
 pub mod settings;
 pub mod shell;
 mod subject;

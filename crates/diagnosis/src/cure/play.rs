@@ -74,9 +74,11 @@ impl StepTranslator<'_> {
                 vec![wait_until(Condition::RecoveryFinished), Request::Query(Query::Recovery)]
             }
             Step::ShowOperators => vec![Request::Query(Query::Operators(None))],
-            Step::Check(_) | Step::CheckTable(_) | Step::FindRegion(_) | Step::SaveOutput(_) => {
-                Vec::new()
-            }
+            Step::Check(_)
+            | Step::ShowObsolete(_)
+            | Step::CheckTable(_)
+            | Step::FindRegion(_)
+            | Step::SaveOutput(_) => Vec::new(),
 
             Step::CancelDelete { store, has_command: true, .. } => {
                 one(PdCommand::CancelDeleteStore(*store))
@@ -124,13 +126,19 @@ impl StepTranslator<'_> {
             | Step::SeeMemberCures(_)
             | Step::SeeStoreCures(_)
             | Step::CheckMount
+            | Step::CopyData(_)
+            | Step::CopyLostData(_)
             | Step::CheckPdData
             | Step::MayFail(_)
             | Step::RecoverAgain(_) => return Ok(Translation::Skipped(NotSimulated::Manual)),
             Step::RetainVolumes => return Ok(Translation::Skipped(NotSimulated::Kubernetes)),
             Step::DescribeMember(_) => return Ok(Translation::Skipped(NotSimulated::PdMachines)),
             // For `pd-recover`, a person has to find an ID that the old PD has not reached.
-            Step::PauseWrites | Step::ByHand { .. } | Step::RecoverPd { .. } | Step::RebuildPd => {
+            Step::PauseWrites
+            | Step::SplitRecovered(_)
+            | Step::ByHand { .. }
+            | Step::RecoverPd { .. }
+            | Step::RebuildPd => {
                 return Ok(Translation::Blocked(NotSimulated::Manual));
             }
         };
@@ -156,7 +164,10 @@ impl StepTranslator<'_> {
             DeployTask::StopLost(_) if is_kubernetes => {
                 return Ok(Translation::Skipped(NotSimulated::Kubernetes));
             }
-            DeployTask::Disable(_) | DeployTask::StopLost(_) => {
+            DeployTask::Disable(_)
+            | DeployTask::Enable(_)
+            | DeployTask::StopOnHost(_)
+            | DeployTask::StopLost(_) => {
                 return Ok(Translation::Skipped(NotSimulated::Systemd));
             }
             DeployTask::ScaleOutPd => return Ok(Translation::Skipped(NotSimulated::PdMachines)),
@@ -200,6 +211,9 @@ impl StepTranslator<'_> {
             | StepWait::Majority(stores, _)
             | StepWait::Restarted(stores, _)
             | StepWait::Upgraded(stores, _) => vec![Condition::Running(stores.clone())],
+            StepWait::Settled(store) => vec![Condition::Running(vec![*store])],
+            // These only confirm the wait before them, which the simulation judges exactly.
+            StepWait::Regions(_) => Vec::new(),
             // These follow a command whose own requests wait for the nodes.
             StepWait::UpCount(_) | StepWait::Members(_) => Vec::new(),
             StepWait::Tombstone(store) | StepWait::Repaired(store) => {

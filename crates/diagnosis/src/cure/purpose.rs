@@ -30,6 +30,10 @@ impl PlannedCommand {
             Self::DescribeStores(_) | Self::DescribeMember(_) => "purpose-topology",
             Self::AwaitRecovery(_) => "purpose-await-recovery",
             Self::FindRegion(_) => "purpose-find-region",
+            Self::ShowObsolete(_) => "purpose-note-versions",
+            Self::SplitRecovered(_) => "purpose-split",
+            Self::CopyData(_) | Self::CopyLostData(_) => "purpose-copy-data",
+            Self::RemoveTombstones(_) => "purpose-erase-tombstones",
             Self::ForgetRegion { .. } => "purpose-forget-region",
             Self::DeleteTiflashRule { .. } => "purpose-delete-rule",
             Self::RemovePeer(..) => "purpose-remove-peer",
@@ -56,7 +60,11 @@ fn deploy_purpose(step: &DeployStep, lang: Lang) -> String {
         DeployTask::Start(stores) => text!(lang, "purpose-start-stores", count = stores.len()),
         DeployTask::StartPd(members) => text!(lang, "purpose-start-pd", count = members.len()),
         DeployTask::Stop(_) | DeployTask::StopTiflash(_) => text!(lang, "purpose-stop"),
-        DeployTask::Disable(_) | DeployTask::StopLost(_) => text!(lang, "purpose-keep-stopped"),
+        DeployTask::Enable(_) => text!(lang, "step-enable"),
+        DeployTask::Restart(stores) if stores.len() == 1 => text!(lang, "purpose-restart-store"),
+        DeployTask::Disable(_) | DeployTask::StopOnHost(_) | DeployTask::StopLost(_) => {
+            text!(lang, "purpose-keep-stopped")
+        }
         DeployTask::Restart(_) | DeployTask::RestartAll => text!(lang, "purpose-restart"),
         DeployTask::Reload(engine, _) => text!(lang, "purpose-reload", engine = engine.name()),
         DeployTask::Upgrade(_) => text!(lang, "purpose-upgrade"),

@@ -8,7 +8,7 @@ use sim::tiup::{host_and_port, node_id};
 use sim::{RegionId, StoreId, Version};
 
 use super::command_text::{CommandText, format_command};
-use super::deploy::is_kubernetes;
+use super::deploy::{DeployedNode, is_kubernetes};
 use cluster_snapshot::{Placeholder, Problem, Snapshot, Store};
 
 /// The end of a TiFlash store's address in PD, if it has the default port.
@@ -118,6 +118,22 @@ pub(crate) fn node_ids(snapshot: &Snapshot, stores: &[StoreId], members: &[Strin
     };
     let members = members.iter().map(|id| member_address(id));
     CommandText::join(stores.iter().map(node).chain(members), ",")
+}
+
+/// The command that disables and stops a store's service without TiUP, which names the service
+/// after the role and the port in the node's ID.
+pub(super) fn stop_on_host_command(snapshot: &Snapshot, store: StoreId) -> CommandText {
+    let DeployedNode { role, id, .. } = DeployedNode::from_store(snapshot, store);
+    let address = snapshot.stores.get(&store).map_or("", |store| &store.meta.address);
+    let host = host_and_port(address).0.trim_matches(['[', ']']);
+    let host = plain_or(host, Placeholder::StoreHost(store));
+    let port = plain_or(host_and_port(id.as_str()).1, Placeholder::Port);
+    let role = role.name();
+    format_command!(
+        "ssh {host} 'sudo systemctl disable {role}-{port} && sudo systemctl stop {role}-{port}'",
+        host,
+        port
+    )
 }
 
 /// The command that starts the nodes with these IDs of TiUP.

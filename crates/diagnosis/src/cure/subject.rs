@@ -16,10 +16,13 @@ impl PlannedCommand {
             Self::RemoveFailedStores(stores, ..)
             | Self::RepairOffline { failed: stores, .. }
             | Self::SeeStoreCures(stores)
+            | Self::CopyData(stores)
+            | Self::CopyLostData(stores)
             | Self::FreeDisk(stores)
             | Self::EnlargeDisk(stores)
             | Self::CheckNetwork { stores, .. } => !stores.is_empty(),
             Self::DescribeStores(stores) => !stores.is_empty(),
+            Self::ShowObsolete(regions) | Self::SplitRecovered(regions) => !regions.is_empty(),
             Self::SeeMemberCures(members) => !members.is_empty(),
             Self::SetTiflashReplica { table, .. }
             | Self::RemoveTiflashReplicas { table, .. }
@@ -63,6 +66,7 @@ fn task_has_subject(task: &DeployTask) -> bool {
         | DeployTask::Stop(stores)
         | DeployTask::StopTiflash(stores)
         | DeployTask::Disable(stores)
+        | DeployTask::Enable(stores)
         | DeployTask::StopLost(stores)
         | DeployTask::Restart(stores)
         | DeployTask::Reload(_, stores) => !stores.is_empty(),
@@ -70,6 +74,7 @@ fn task_has_subject(task: &DeployTask) -> bool {
         DeployTask::Remove { stores, members, .. } => !stores.is_empty() || !members.is_empty(),
         DeployTask::ScaleOut(_, count) => *count > 0,
         DeployTask::FindLost
+        | DeployTask::StopOnHost(_)
         | DeployTask::RestartAll
         | DeployTask::Upgrade(_)
         | DeployTask::ScaleOutPd
@@ -85,7 +90,9 @@ fn wait_has_subject(wait: &StepWait) -> bool {
         | StepWait::Restarted(stores, _)
         | StepWait::Upgraded(stores, _) => !stores.is_empty(),
         StepWait::NoLearners { tables, .. } => !tables.is_empty(),
+        StepWait::Regions(condition) => condition.has_subject(),
         StepWait::UpCount(_)
+        | StepWait::Settled(_)
         | StepWait::Members(_)
         | StepWait::Tombstone(_)
         | StepWait::Repaired(_)
@@ -99,6 +106,7 @@ fn wait_has_subject(wait: &StepWait) -> bool {
 fn check_has_subject(check: &StepCheck) -> bool {
     match check {
         StepCheck::Silent(silence) => !silence.stores.is_empty(),
+        StepCheck::Regions(condition) => condition.has_subject(),
         StepCheck::Erased(stores) => !stores.is_empty(),
         StepCheck::AddressesUnused { addresses, .. }
         | StepCheck::MembersDown(addresses)

@@ -31,6 +31,7 @@ pub enum StepProgram {
     TikvCtl,
     Tiup,
     Curl,
+    Ssh,
     Sql,
     /// The shell itself, or a program that no script runs.
     Shell,
@@ -57,12 +58,12 @@ pub enum PermanentLoss {
     Writes,
     /// Stores, whose replicas PD rebuilds.
     Stores,
+    /// The records by which PD refuses given-up stores.
+    Tombstones,
     /// The data directories of nodes.
     NodeData,
     /// The data of the old PD.
     PdData,
-    /// The records by which PD refuses given-up stores.
-    Tombstones,
     /// A member's place in PD.
     Membership,
 }
@@ -129,7 +130,7 @@ impl PlannedCommand {
     pub fn traits(&self) -> StepTraits<'_> {
         use ScriptMode::{AskAndRun, Offer, Run, Show};
         use StepEffect::{Changes, Irreversible, Looks, Ungated};
-        use StepProgram::{Curl, Manual, PdCtl, PdRecover, Shell, Sql, TikvCtl};
+        use StepProgram::{Curl, Manual, PdCtl, PdCtlWithJq, PdRecover, Shell, Sql, TikvCtl};
         use SuccessSign::{Answer, FileWritten, Prints, Status};
 
         let (program, effect, script_mode, is_reproducible) = match self {
@@ -139,6 +140,7 @@ impl PlannedCommand {
             Self::Check(check) => (check_program(check), Looks, Run(Answer), true),
             Self::AwaitRecovery(_) => (PdCtl, Looks, Run(Answer), true),
             Self::ShowOperators => (PdCtl, Looks, Run(Status), true),
+            Self::ShowObsolete(_) => (PdCtlWithJq, Looks, Run(Status), false),
             Self::FindRegion(_) => (TikvCtl, Looks, Run(NO_REPLICA), false),
             Self::CheckTable(_) => (Sql, Looks, Show, true),
             Self::SaveOutput(_) => (Shell, Looks, Show, false),
@@ -157,6 +159,8 @@ impl PlannedCommand {
             | Self::RemoveEvictLeader(_) => (PdCtl, Changes, Run(ACCEPTED), true),
             Self::ResignLeader => (PdCtl, Changes, Run(ACCEPTED), false),
             Self::ForgetRegion { .. } => (Curl, Changes, Run(Status), false),
+            // The recovered Regions' IDs are unknown until they have reported.
+            Self::SplitRecovered(_) => (PdCtlWithJq, Changes, Show, false),
             Self::DeleteTiflashRule { .. } => (Curl, Changes, AskAndRun(Status), false),
             Self::SetTiflashReplica { drops_working, .. }
             | Self::RemoveTiflashReplicas { drops_working, .. } => {
@@ -172,6 +176,8 @@ impl PlannedCommand {
             | Self::MayFail(_)
             | Self::RecoverAgain(_)
             | Self::CheckPdData
+            | Self::CopyData(_)
+            | Self::CopyLostData(_)
             | Self::FreeDisk(_)
             | Self::EnlargeDisk(_)
             | Self::SeeMemberCures(_)
@@ -262,9 +268,13 @@ fn deploy_traits(step: &DeployStep) -> StepTraits<'_> {
         DeployTask::Start(_) if step.may_fail_partly => {
             (Changes, Run(StatusOrAsk("script-started-partly")), true)
         }
-        DeployTask::Start(_) | DeployTask::ScaleOut(..) | DeployTask::ScaleOutPd => {
-            (Changes, Run(Status), true)
+        DeployTask::Upgrade(_) if step.may_fail_partly => {
+            (Changes, Run(StatusOrAsk("script-upgraded-partly")), false)
         }
+        DeployTask::Enable(_)
+        | DeployTask::Start(_)
+        | DeployTask::ScaleOut(..)
+        | DeployTask::ScaleOutPd => (Changes, Run(Status), true),
         DeployTask::StartPd(_)
         | DeployTask::Restart(_)
         | DeployTask::Reload(Engine::TiKv, _)
@@ -273,7 +283,7 @@ fn deploy_traits(step: &DeployStep) -> StepTraits<'_> {
         DeployTask::RestartAll | DeployTask::Reload(Engine::TiFlash, _) => {
             (Changes, AskAndRun(Status), false)
         }
-        DeployTask::Disable(_) | DeployTask::StopLost(_) => {
+        DeployTask::Disable(_) | DeployTask::StopOnHost(_) | DeployTask::StopLost(_) => {
             (Changes, Run(StatusOrAsk("script-unreachable")), true)
         }
         DeployTask::Remove { gate, .. } => (
@@ -283,14 +293,17 @@ fn deploy_traits(step: &DeployStep) -> StepTraits<'_> {
         ),
     };
 
+    let is_on_host = matches!(step.task, DeployTask::StopOnHost(_));
+    let program = if is_on_host { StepProgram::Ssh } else { StepProgram::Tiup };
+
     // No command changes anything through TiDB Operator. A script can only wait for the result.
     let (program, script_mode) = match (&step.operator, tiup_mode) {
         (Some(operator), _) => match &operator.result {
             Some(wait) => (wait_program(wait), AskAndRun(Answer)),
             None => (shell_or_manual(step.command.as_str()), Show),
         },
-        (None, Run(success)) if step.caution.is_some() => (StepProgram::Tiup, AskAndRun(success)),
-        (None, mode) => (StepProgram::Tiup, mode),
+        (None, Run(success)) if step.caution.is_some() => (program, AskAndRun(success)),
+        (None, mode) => (program, mode),
     };
     StepTraits { program, effect, script_mode, is_reproducible }
 }
@@ -307,6 +320,8 @@ fn wait_program(wait: &StepWait) -> StepProgram {
         | StepWait::Repaired(_)
         | StepWait::Removed(..)
         | StepWait::AllRegions
+        | StepWait::Regions(_)
+        | StepWait::Settled(_)
         | StepWait::NoLearners { .. } => StepProgram::PdCtlWithJq,
         StepWait::NoRecovery => StepProgram::PdCtl,
         StepWait::TiflashReady(_) => StepProgram::Sql,
@@ -322,6 +337,7 @@ fn check_program(check: &StepCheck) -> StepProgram {
         | StepCheck::NoMembers(_)
         | StepCheck::NoOtherTombstones(_)
         | StepCheck::Scheduling
+        | StepCheck::Regions(_)
         | StepCheck::Erased(_) => StepProgram::PdCtlWithJq,
         StepCheck::PdIsEmpty(_) => StepProgram::PdCtl,
     }

@@ -9,6 +9,7 @@ use sim::store::{Engine, StoreStatus};
 use sim::{PeerId, RegionId, StoreId, TableId};
 use text::{Lang, text};
 
+use super::region_list::{JQ_IS_COMPLETE, RegionCondition, jq_overlaps};
 use super::shell::{self, jq_is_any_of};
 use cluster_snapshot::Snapshot;
 
@@ -25,6 +26,8 @@ pub enum StepWait {
     Restarted(Vec<StoreId>, u64),
     /// These stores are Up, with another release than this one.
     Upgraded(Vec<StoreId>, String),
+    /// A restarted store is Up, and has had time to catch up.
+    Settled(StoreId),
     /// At least so many members of PD answer.
     Members(usize),
     /// PD shows the store as Tombstone, or has erased that already.
@@ -35,8 +38,10 @@ pub enum StepWait {
     Repaired(StoreId),
     /// The Region no longer has this peer. PD may add a new one on the same store at once.
     Removed(RegionId, PeerId),
-    /// PD has a Region for every key.
+    /// PD has a Region with a leader for every key.
     AllRegions,
+    /// The same, and each Region meets a condition.
+    Regions(RegionCondition),
     /// No Region of these tables has a learner on a TiFlash store.
     NoLearners {
         /// The tables and partitions.
@@ -51,6 +56,9 @@ pub enum StepWait {
     /// PD's new leader knows of no recovery.
     NoRecovery,
 }
+
+/// How long a restarted store has to run before the next one may stop, in seconds.
+const SETTLE_S: u64 = 30;
 
 // How long a condition may take, in minutes.
 const SHORT_TIMEOUT_MIN: u64 = 15;
@@ -83,6 +91,16 @@ pub enum ExpectedAnswer {
 }
 
 impl StepWait {
+    /// The waits until PD has moved all replicas off the `stores`. A Tombstone alone does not show
+    /// that, since PD goes by its own count.
+    pub(crate) fn drained(stores: &[StoreId]) -> Vec<StepWait> {
+        let mut waits: Vec<_> = stores.iter().copied().map(StepWait::Tombstone).collect();
+        if !stores.is_empty() {
+            waits.push(StepWait::Regions(RegionCondition::NoPeerOn(stores.to_vec())));
+        }
+        waits
+    }
+
     /// The wait until these stores have restarted: until they have a later start time than any in
     /// the snapshot. If the snapshot has no times, only until they are Up.
     pub(super) fn restarted(snapshot: &Snapshot, stores: Vec<StoreId>) -> StepWait {
@@ -142,6 +160,10 @@ impl StepWait {
             StepWait::Restarted(stores, second) => {
                 all_up(stores, &format!(" | select(.start_timestamp > {second})"))
             }
+            StepWait::Settled(store) => all_up(
+                &[*store],
+                &format!(" | select(.last_heartbeat / 1e9 > .start_timestamp + {SETTLE_S})"),
+            ),
             // TiFlash puts a `v` before its version.
             StepWait::Upgraded(stores, old) => {
                 all_up(stores, &format!(r#" | select(.version | ltrimstr("v") != "{old}")"#))
@@ -159,17 +181,10 @@ impl StepWait {
             StepWait::Removed(region, peer) => {
                 format!("pd-ctl region {region} --jq='all(.peers[]; .id != {peer})'")
             }
-            // Without gaps, every end key is some Region's start key, so both sorted lists are
-            // equal. The empty key is the first Region's start and the last one's end.
-            StepWait::AllRegions => concat!(
-                "pd-ctl region --jq='[.regions[]?] | length > 0 and ",
-                "(map(.start_key) | sort) == (map(.end_key) | sort)'"
-            )
-            .to_owned(),
+            StepWait::AllRegions => format!("pd-ctl region --jq='{JQ_IS_COMPLETE}'"),
+            StepWait::Regions(condition) => condition.query(),
             StepWait::NoLearners { ranges, stores, .. } => {
-                let overlaps = |(from, to): &(Key, Key)| {
-                    format!(r#".start_key < "{to}" and (.end_key == "" or .end_key > "{from}")"#)
-                };
+                let overlaps = |(from, to): &(Key, Key)| jq_overlaps(from, to);
                 let regions = ranges.iter().map(overlaps).collect::<Vec<_>>().join(" or ");
                 let learners = format!(".peers[] | select({})", jq_is_any_of(".store_id", stores));
                 format!("pd-ctl region --jq='[.regions[] | select({regions}) | {learners}] == []'")
@@ -195,6 +210,8 @@ impl StepWait {
             | StepWait::Repaired(_)
             | StepWait::Removed(..)
             | StepWait::AllRegions
+            | StepWait::Regions(_)
+            | StepWait::Settled(_)
             | StepWait::NoLearners { .. } => ExpectedAnswer::True,
             StepWait::TiflashReady(_) => ExpectedAnswer::Row,
             StepWait::NoRecovery => ExpectedAnswer::Says("No on-going recovery"),
@@ -207,6 +224,7 @@ impl StepWait {
             StepWait::Tombstone(_) | StepWait::NoLearners { .. } | StepWait::TiflashReady(_) => {
                 true
             }
+            StepWait::Regions(condition) => matches!(condition, RegionCondition::NoPeerOn(_)),
             // After an offline repair, the store has no replica left to move.
             StepWait::Repaired(_)
             | StepWait::Up(_)
@@ -217,6 +235,7 @@ impl StepWait {
             | StepWait::Majority(..)
             | StepWait::Removed(..)
             | StepWait::AllRegions
+            | StepWait::Settled(_)
             | StepWait::NoRecovery => false,
         }
     }
@@ -228,16 +247,22 @@ impl StepWait {
             StepWait::Up(_)
             | StepWait::UpCount(_)
             | StepWait::Majority(..)
+            | StepWait::Settled(_)
             | StepWait::Members(_) => (SHORT_TIMEOUT_MIN, SHORT_INTERVAL_S, "late-read-logs"),
             StepWait::Removed(..) => (SHORT_TIMEOUT_MIN, SHORT_INTERVAL_S, "late-diagnose"),
             StepWait::Repaired(_) => (SHORT_TIMEOUT_MIN, SHORT_INTERVAL_S, "late-repair"),
             StepWait::NoRecovery => (SHORT_TIMEOUT_MIN, SHORT_INTERVAL_S, "late-restart-pd"),
-            StepWait::AllRegions => (SHORT_TIMEOUT_MIN, LONG_INTERVAL_S, "late-diagnose"),
+            StepWait::AllRegions
+            | StepWait::Regions(
+                RegionCondition::NoLeaderOn(_) | RegionCondition::NotOlderThan(_),
+            ) => (SHORT_TIMEOUT_MIN, LONG_INTERVAL_S, "late-diagnose"),
             StepWait::NoLearners { .. } => (LONG_TIMEOUT_MIN, LONG_INTERVAL_S, "late-diagnose"),
             StepWait::Restarted(..) | StepWait::Upgraded(..) => {
                 (DAY_TIMEOUT_MIN, LONG_INTERVAL_S, "late-pods")
             }
-            StepWait::Tombstone(_) => (DAY_TIMEOUT_MIN, LONG_INTERVAL_S, "late-drain"),
+            StepWait::Tombstone(_) | StepWait::Regions(RegionCondition::NoPeerOn(_)) => {
+                (DAY_TIMEOUT_MIN, LONG_INTERVAL_S, "late-drain")
+            }
             StepWait::TiflashReady(_) => (DAY_TIMEOUT_MIN, LONG_INTERVAL_S, "late-tiflash"),
         };
         Deadline { minutes, interval_s, next_step }
@@ -255,7 +280,12 @@ impl StepWait {
             StepWait::Tombstone(_) => "wait-tombstone",
             StepWait::Repaired(_) => "wait-repaired",
             StepWait::Removed(..) => "wait-removed",
-            StepWait::AllRegions => "step-await-regions",
+            StepWait::AllRegions | StepWait::Regions(RegionCondition::NoLeaderOn(_)) => {
+                "step-await-regions"
+            }
+            StepWait::Regions(RegionCondition::NoPeerOn(_)) => "wait-no-peers",
+            StepWait::Regions(RegionCondition::NotOlderThan(_)) => "wait-versions",
+            StepWait::Settled(_) => "wait-caught-up",
             StepWait::NoLearners { .. } => "wait-learners-gone",
             StepWait::TiflashReady(_) => "wait-tiflash",
             StepWait::NoRecovery => "wait-no-recovery",

@@ -67,7 +67,8 @@ pub enum Cause {
     // Lost majorities, and recoveries.
     MayStillServe,
     MaybeStaleRegion,
-    ConfirmRefusal,
+    LostOrObsolete,
+    LoggedAsRecovered,
     TombstoneByMistake(Vec<StoreId>),
     MaybeTombstoneByMistake(Vec<StoreId>),
     RecoveryWaits(Vec<StoreId>),
@@ -242,7 +243,8 @@ impl Cause {
             }
             Self::MayStillServe => text!(lang, "cause-may-serve"),
             Self::MaybeStaleRegion => text!(lang, "cause-maybe-stale"),
-            Self::ConfirmRefusal => text!(lang, "cause-confirm-refused"),
+            Self::LostOrObsolete => text!(lang, "cause-lost-or-obsolete"),
+            Self::LoggedAsRecovered => text!(lang, "cause-logged-as-recovered"),
             Self::TombstoneByMistake(stores) => {
                 text!(lang, "cause-tombstone-by-mistake", stores = short_list(lang, stores))
             }

@@ -20,6 +20,7 @@ use crate::RecoveryProgress;
 use crate::before::has_healthy_majority;
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::{DeployTask, is_kubernetes};
+use crate::cure::region_list::RegionCondition;
 use crate::facts::regions_on;
 
 /// Whether a store was given up.
@@ -203,10 +204,18 @@ pub(super) fn explain_running_stores(
     }
 
     // The stop is the urgent step. There is no gate, since the stores are known to run.
-    let mut tasks = vec![DeployTask::StopLost(stores.clone())];
-    if !is_kubernetes(snapshot) {
-        tasks.push(DeployTask::Disable(stores.clone()));
+    // Even if TiUP's list lacks a node only because it was filtered, the stop on its host works.
+    let is_forgotten =
+        |id: &&StoreId| !snapshot.topology.nodes.is_empty() && snapshot.stores[*id].node.is_none();
+    let (forgotten, deployed): (Vec<StoreId>, Vec<StoreId>) = stores.iter().partition(is_forgotten);
+    let mut tasks = Vec::new();
+    if !deployed.is_empty() {
+        tasks.push(DeployTask::StopLost(deployed.clone()));
+        if !is_kubernetes(snapshot) {
+            tasks.push(DeployTask::Disable(deployed));
+        }
     }
+    tasks.extend(forgotten.into_iter().map(DeployTask::StopOnHost));
     explanation.cured_by(tasks.into_iter().map(|task| task.into_step(snapshot)))
 }
 
@@ -259,6 +268,7 @@ pub(super) fn explain_deployed_nodes(
     }
 
     let gives_up = observation.stores.clone();
-    let steps = give_up::removal_steps(snapshot, &gives_up, Vec::new(), &[]);
+    let recovered = RegionCondition::NoLeaderOn(gives_up.clone());
+    let steps = give_up::removal_steps(snapshot, &gives_up, Vec::new(), &[], Some(recovered));
     explanation.with_draft(CureDraft { kind: CureKind::Resume, gives_up, steps })
 }

@@ -27,6 +27,7 @@ mod outages;
 pub(crate) mod outlook;
 mod tool_errors;
 pub(crate) mod placement;
+mod readmit;
 pub mod rebuild;
 mod replicas;
 mod room;

@@ -13,18 +13,17 @@ use sim::health::{Code, HealthFinding, PdMismatch, StoreRecordState};
 use sim::store::{Engine, StoreStatus};
 
 use super::given_up::GivenUpStores;
+use super::readmit::readmit_steps;
 use super::silent_stores::{AfterStart, StartPlan};
 use super::{
     Cause, Cure, CureDraft, CureKind, ExplainContext, Explanation, Prognosis, bugs, give_up,
 };
-use crate::cure::checks::StepCheck;
 use crate::cure::commands::{NamedTable, PlannedCommand};
 use crate::cure::deploy::DeployTask;
-use crate::cure::gate::Gate;
 use crate::cure::note::note;
+use crate::cure::region_list::RegionCondition;
 use crate::cure::shell;
 use crate::cure::waits::StepWait;
-use crate::facts::regions_on;
 use crate::recovery::steps::{recovery_draft, retry_step};
 use crate::recovery::warning::PlanWarning;
 
@@ -38,6 +37,9 @@ pub(super) fn explain_no_majority(
     let returning = stores_that_can_return(context, observation);
 
     let mut explanation = Explanation::new(Prognosis::Stays);
+    if context.regions_of(observation).any(|listed| context.facts.may_be_obsolete(listed.region)) {
+        explanation.causes.push(Cause::LostOrObsolete);
+    }
     if !plan.may_return.is_empty() {
         explanation
             .causes
@@ -217,43 +219,6 @@ pub(super) fn explain_unreported_regions(
     explanation.because([cause]).with_bug(&bugs::LIVE_TOMBSTONE)
 }
 
-/// The steps that let Tombstones register again: erase their records, start them, and restart the
-/// running stores, which do not connect to a store that they have seen as Tombstone.
-fn readmit_steps(context: ExplainContext<'_>, stores: &[StoreId]) -> Vec<PlannedCommand> {
-    let ExplainContext { snapshot, facts, .. } = context;
-    // PD erases all Tombstones at once, and then no longer refuses the stores that were given up.
-    // Any other Tombstone may be one of those, since PD shows only the latest recovery.
-    let mut removed = GivenUpStores::new(snapshot, facts.recovery.as_ref()).certain;
-    let tombstones = facts.stores.values().filter(|store| store.is_removed());
-    removed.extend(tombstones.map(|store| store.meta.id));
-    let others: Vec<_> = removed.into_iter().filter(|id| !stores.contains(id)).collect();
-    let known = [&others, stores].concat();
-
-    let mut steps = vec![StepCheck::NoOtherTombstones(known.clone()).into()];
-    steps.extend(give_up::keep_stopped_steps(snapshot, &others, &[], &[]));
-
-    // PD keeps a Tombstone on which it knows a Region. PD: `cluster.go:RemoveTombStoneRecords`.
-    for region_facts in regions_on(facts, stores) {
-        // A simulated cluster also names Regions that PD does not know, and refuses to delete.
-        if matches!(
-            region_facts.pd_mismatch,
-            Some(PdMismatch::Unreported | PdMismatch::RefusedFor { .. })
-        ) {
-            continue;
-        }
-        steps.push(PlannedCommand::forget_region(snapshot, region_facts.region.id));
-    }
-    let gate = Gate::for_tombstones(snapshot, &known);
-    steps.extend([
-        PlannedCommand::RemoveTombstones(gate),
-        StepCheck::Erased(stores.to_vec()).into(),
-    ]);
-
-    steps.extend(PlannedCommand::start_stores(snapshot, stores));
-    steps.extend(context.task_on_running_stores(Engine::TiKv, DeployTask::Restart));
-    steps
-}
-
 /// Explains Regions that have a majority but no leader. Unless another finding accounts for them,
 /// it asks for logs, and suggests that PD may hold stale Regions.
 pub(super) fn explain_no_leader(
@@ -320,18 +285,30 @@ fn forget_region_steps(
         .collect()
 }
 
-/// Advises deleting the stale Region for which PD refuses the heartbeats of another.
+/// Advises deleting the obsolete Regions for which PD refuses the heartbeats of recovered ones.
+/// That changes only PD's leader. The other members keep their copies until splits have given the
+/// recovered Regions the same versions. PD: `admin.go:DeleteRegionStorage`, `region.go:check`.
 pub(super) fn explain_region_refused(
     context: ExplainContext<'_>,
     observation: &HealthFinding,
 ) -> Explanation {
+    let mut steps = forget_region_steps(context, observation);
+    steps.push(StepWait::AllRegions.into());
+
+    // A simulation names the refused Regions instead, and its members of PD share one storage.
+    let listed = context.regions_of(observation).filter(|listed| listed.pd_mismatch.is_none());
+    let obsolete: Vec<_> = listed.map(|listed| listed.region.clone()).collect();
+    let confirmed = context.facts.obsolete_regions();
+    let is_confirmed = obsolete.iter().all(|region| confirmed.contains(&region.id));
+    if !obsolete.is_empty() {
+        steps.insert(0, PlannedCommand::ShowObsolete(obsolete.clone()));
+        steps.push(PlannedCommand::SplitRecovered(obsolete.clone()));
+        steps.push(StepWait::Regions(RegionCondition::NotOlderThan(obsolete)).into());
+    }
+
     Explanation::new(Prognosis::Stays)
-        .because([Cause::ConfirmRefusal])
-        .cured_by(
-            forget_region_steps(context, observation)
-                .into_iter()
-                .chain([StepWait::AllRegions.into()]),
-        )
+        .because([if is_confirmed { Cause::LoggedAsRecovered } else { Cause::LostOrObsolete }])
+        .cured_by(steps)
         .with_bug(&bugs::STORED_REGION)
 }
 

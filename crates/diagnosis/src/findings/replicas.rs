@@ -17,6 +17,7 @@ use super::outlook::Course;
 use super::placement::PlacementBlockers;
 use super::{Cause, ExplainContext, Explanation, Prognosis, bugs, network, settings};
 use crate::cure::commands::{NamedTable, PlannedCommand, ResetReason};
+use crate::cure::deploy::DeployTask;
 use crate::cure::waits::StepWait;
 
 /// Advises replacing dead TiFlash learners: by a reset where the table has no working replica to
@@ -546,7 +547,14 @@ pub(super) fn explain_pending_peer(
         .if_affects(context.snapshot)
         .and_then(|bug| bug.upgrade_step(context.snapshot));
     // An upgrade restarts the stores with the only current replicas, so the others catch up first.
-    let upgrade = upgrade.map(|upgrade| [PlannedCommand::PauseWrites, upgrade]);
+    let upgrade = upgrade.map(|upgrade| {
+        let mut steps = vec![PlannedCommand::PauseWrites];
+        if !upgrade.is_for_tidb_operator() {
+            steps.push(DeployTask::CheckTopology.into_step(context.snapshot));
+        }
+        steps.push(upgrade);
+        steps
+    });
     Explanation::new(Prognosis::Stays)
         .cured_by([PlannedCommand::PauseWrites])
         .cured_by(upgrade.into_iter().flatten())

@@ -208,7 +208,10 @@ fn allow_scheduling(facts: &Facts<'_>, mut steps: Vec<PlannedCommand>) -> Vec<Pl
 fn opening_step_count(steps: &[PlannedCommand]) -> usize {
     let is_opening = |step: &PlannedCommand| {
         matches!(step, PlannedCommand::Check(StepCheck::Silent(_) | StepCheck::MembersDown(_)))
-            || matches!(step.task(), Some(DeployTask::StopLost(_) | DeployTask::FindLost))
+            || matches!(
+                step.task(),
+                Some(DeployTask::StopLost(_) | DeployTask::StopOnHost(_) | DeployTask::FindLost)
+            )
     };
     steps.iter().rposition(is_opening).map_or(0, |last| last + 1)
 }

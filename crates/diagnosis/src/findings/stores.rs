@@ -76,7 +76,7 @@ fn await_scale_in(
     }
     Explanation { prognosis: Prognosis::WithOthers, ..explanation }
         .because([Cause::LeavesAnyway])
-        .cured_by_waiting(dead.iter().map(|store| StepWait::Tombstone(*store)))
+        .cured_by_waiting(StepWait::drained(dead))
 }
 
 /// Whether all of the `dead` stores are being scaled in, and nothing in the files keeps PD from
@@ -163,7 +163,7 @@ pub(super) fn explain_offline_stores(
     }
 
     // Nothing is in the way, so the scale-in only takes time.
-    let waits = observation.stores.iter().map(|store| StepWait::Tombstone(*store));
+    let waits = StepWait::drained(&observation.stores);
     Explanation::new(replicas::repair_prognosis(context))
         .because([Cause::StoreLimit])
         .cured_by_waiting(waits)

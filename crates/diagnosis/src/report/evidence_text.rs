@@ -211,6 +211,7 @@ fn describe_log_match(
         LogMessage::VoterDemoted(store) | LogMessage::ReachableVoterDemoted(store) => {
             text!(lang, "log-voter-demoted", store)
         }
+        LogMessage::HidesRecoveredRegion(region) => text!(lang, "log-hides-recovered", region),
         LogMessage::ErrorNamesStore(store) => text!(lang, "log-error-names-store", store),
         LogMessage::UnexplainedError | LogMessage::EpochBehind(_) => text!(lang, "log-unexplained"),
         LogMessage::NoSpaceLeft => text!(lang, "log-no-space"),

@@ -14,6 +14,7 @@ pub mod summary;
 pub mod sample_diff;
 pub mod plan_json;
 pub mod script;
+mod script_results;
 pub mod plan_report;
 
 use std::collections::BTreeSet;

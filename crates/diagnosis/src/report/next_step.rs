@@ -219,6 +219,7 @@ pub(super) fn is_preparation(step: &PlannedCommand) -> bool {
         step,
         PlannedCommand::Check(_)
             | PlannedCommand::CheckMount
+            | PlannedCommand::ShowObsolete(_)
             | PlannedCommand::DescribeStores(_)
             | PlannedCommand::DescribeMember(_)
     ) || step.task() == Some(&DeployTask::CheckTopology)

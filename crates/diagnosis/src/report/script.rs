@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 
 use text::{Lang, text};
 
+use super::script_results::{self, result_lines};
 use crate::cure::commands::{PlannedCommand, StepTool};
 use crate::cure::cost::describe_cost;
 use crate::cure::gate::with_gates;
@@ -15,7 +16,9 @@ use crate::cure::waits::ExpectedAnswer;
 use crate::findings::Cure;
 
 /// The variables of `script.sh` that hold its messages, with the keys of those.
-const MESSAGES: [(&str, &str); 11] = [
+const MESSAGES: [(&str, &str); 13] = [
+    ("all_done", "script-done"),
+    ("left_to_check", "script-left-to-check"),
     ("silent", "script-silent"),
     ("returned", "script-returned"),
     ("way_on", "script-way-on"),
@@ -31,9 +34,11 @@ const MESSAGES: [(&str, &str); 11] = [
 
 /// The whole script. It asks before a step that deletes data or depends on what the operator sees.
 pub fn script(cure: &Cure, lang: Lang) -> String {
-    // The script begins with `script.sh`, in which the translated messages replace a marker.
-    let messages = MESSAGES.map(|(name, key)| format!("{name}={}", shell_quote(lang.text(key))));
-    let mut lines = vec![include_str!("script.sh").replace("# TEXTS", &messages.join("\n"))];
+    let mut lines = vec![with_messages(include_str!("script.sh"), &MESSAGES, lang)];
+    let groups = cure.numbered_steps();
+    if groups.iter().any(|steps| !result_lines(steps, true, lang).is_empty()) {
+        lines.push(script_results::functions(lang));
+    }
 
     // The steps form the function `cure`, which is called after the startup checks.
     lines.push("cure() {".to_owned());
@@ -46,9 +51,10 @@ pub fn script(cure: &Cure, lang: Lang) -> String {
         lines.extend(question.map(|line| format!("    {line}")));
     }
     let mut follows_check = false;
-    for (steps, number) in cure.numbered_steps().into_iter().zip(1..) {
+    for (steps, number) in groups.iter().zip(1..) {
         lines.push(format!("    step {number} {}", shell_quote(&steps[0].note(lang))));
-        let group = group_lines(steps, &condition, follows_check, lang);
+        let mut group = group_lines(steps, &condition, follows_check, lang);
+        group.extend(result_lines(steps, number == groups.len(), lang));
         lines.extend(group.iter().map(|line| format!("    {line}")));
         follows_check = matches!(steps[0], PlannedCommand::Check(_));
     }
@@ -56,8 +62,15 @@ pub fn script(cure: &Cure, lang: Lang) -> String {
 
     lines.extend(startup_checks(cure, lang));
     lines.push("cure".to_owned());
-    lines.push(format!("printf '\\n%s\\n' {}\n", shell_quote(lang.text("script-done"))));
+    lines.push("finish\n".to_owned());
     lines.join("\n")
+}
+
+/// A part of the script, in which variables with the translated `messages` replace a marker.
+pub(super) fn with_messages(source: &str, messages: &[(&str, &'static str)], lang: Lang) -> String {
+    let variables =
+        messages.iter().map(|(name, key)| format!("{name}={}", shell_quote(lang.text(key))));
+    source.replace("# TEXTS", &variables.collect::<Vec<_>>().join("\n"))
 }
 
 /// The script's lines that stop it before its first step, rather than halfway through the cure, if
@@ -100,6 +113,7 @@ fn needed_programs(step: &PlannedCommand) -> &'static [&'static str] {
         StepProgram::PdRecover => &["pd-recover"],
         StepProgram::TikvCtl => &["tikv-ctl"],
         StepProgram::Tiup => &["tiup"],
+        StepProgram::Ssh => &["ssh"],
         StepProgram::Curl => &["curl"],
         StepProgram::Shell | StepProgram::Manual => &[],
     }
@@ -147,8 +161,8 @@ fn group_lines(
             lines.extend(query_lines(&check, &check.command(), lang));
         }
     } else if let ScriptMode::AskAndRun(_) = traits.script_mode {
-        // Only the statements name their tables.
-        if traits.program == StepProgram::Sql {
+        // Only the commands name their tables or hosts.
+        if matches!(traits.program, StepProgram::Sql | StepProgram::Ssh) {
             lines.extend(shown.clone());
         }
         lines.push(confirm("script-go-on", lang));
@@ -184,7 +198,6 @@ fn run_lines(
     let mut lines: Vec<_> =
         steps.iter().flat_map(|step| step_lines(step, success, is_gated, lang)).collect();
     if let SuccessSign::StatusOrAsk(key) = success {
-        lines.insert(0, "has_failed=no".to_owned());
         lines.push(format!("[[ $has_failed == no ]] || {}", confirm(key, lang)));
     }
     if success == SuccessSign::Reviewed {
@@ -198,7 +211,7 @@ fn say(text: &str) -> String {
 }
 
 /// The line that asks the question with this text key.
-fn confirm(key: &'static str, lang: Lang) -> String {
+pub(super) fn confirm(key: &'static str, lang: Lang) -> String {
     format!("confirm {}", shell_quote(lang.text(key)))
 }
 
@@ -266,6 +279,6 @@ fn answer_pattern(answer: ExpectedAnswer) -> String {
 }
 
 /// Quotes a text as one word that the shell does not interpret.
-fn shell_quote(text: &str) -> String {
+pub(super) fn shell_quote(text: &str) -> String {
     format!("'{}'", text.replace('\'', r"'\''"))
 }

@@ -3,11 +3,12 @@
 # MYSQL is the SQL client with its login, such as: mysql -h 10.0.1.20 -P 4000 -u root
 # WAIT_MINUTES, if it is set, is the deadline of every wait.
 # shellcheck disable=SC1112,SC2016 # What stands in quotes is text.
-# shellcheck disable=SC2317,SC2329 # No cure calls every function.
+# shellcheck disable=SC2034,SC2317,SC2329 # No cure uses every variable and function.
 set -euo pipefail
 
 # TEXTS
 if_late=
+to_check=
 number=1
 
 # need COMMAND: ends the script unless the program in the first word is installed.
@@ -31,7 +32,15 @@ curl() { command curl --fail --silent --show-error "$@"; }
 
 step() {
     number=$1
+    has_failed=no
     printf '\n%s. %s\n' "$1" "$2"
+}
+finish() {
+    if [[ -z $to_check ]]; then
+        printf '\n%s\n' "$all_done"
+    else
+        printf '\n%s\n' "$left_to_check$to_check"
+    fi
 }
 stop() {
     printf '\n%s\n%s\n' "$1" "${stopped/\%/$number}" >&2

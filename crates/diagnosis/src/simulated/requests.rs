@@ -36,6 +36,10 @@ impl CureTranslator<'_> {
         let mut requests = Vec::new();
         let mut stopped_by_cure: &[StoreId] = &[];
         for step in &cure.steps {
+            // Only the clean-up follows this wait, and the next diagnosis finds what is left of it.
+            if matches!(step, PlannedCommand::Await(StepWait::Regions(_))) {
+                break;
+            }
             if let Some(DeployTask::Stop(stores)) = step.task() {
                 stopped_by_cure = stores;
             }

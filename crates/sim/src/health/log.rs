@@ -79,9 +79,12 @@ pub enum LogMessage {
     /// The text is about the subject of this name, which no rule checks.
     OutOfScope(&'static str),
     /// An unsafe recovery has demoted a voter on this store, or names it as failed in PD's log.
+    /// The details are the IDs of the Regions in which the demotion has taken effect.
     VoterDemoted(StoreId),
     /// A demotion in a store's log, which shows only the other demoted stores as unreachable.
     ReachableVoterDemoted(StoreId),
+    /// PD has refused a Region that has missed a split, because of its copy of this Region.
+    HidesRecoveredRegion(RegionId),
     /// An error that is none of the messages above.
     UnexplainedError,
     /// An unexplained error that names this store.
@@ -226,6 +229,7 @@ impl LogMessage {
             | LogMessage::OutOfScope(_)
             | LogMessage::UnexplainedError
             | LogMessage::EpochBehind(_)
+            | LogMessage::HidesRecoveredRegion(_)
             | LogMessage::OperatorTimeout(_)
             | LogMessage::TiflashNotReady(_) => None,
         }
@@ -233,10 +237,13 @@ impl LogMessage {
 
     /// The Region that the message names, if any.
     pub fn region(self) -> Option<RegionId> {
-        use LogMessage::{DestroyedPeer, EpochBehind, OperatorTimeout, SnapshotCanceled};
+        use LogMessage::{
+            DestroyedPeer, EpochBehind, HidesRecoveredRegion, OperatorTimeout, SnapshotCanceled,
+        };
         let (DestroyedPeer(region)
         | SnapshotCanceled(region)
         | OperatorTimeout(region)
+        | HidesRecoveredRegion(region)
         | EpochBehind(region)) = self
         else {
             return None;

@@ -14,6 +14,7 @@ mod finding;
 mod issues;
 pub mod log;
 mod losses;
+mod obsolete;
 pub mod placement;
 pub mod quorum;
 pub mod recovery;

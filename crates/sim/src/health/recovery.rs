@@ -64,6 +64,8 @@ pub enum RecoveryObstacle {
     MetadataLost,
     /// The release has no `unsafe remove-failed-stores`, or only its experimental version.
     NoRecovery,
+    /// The Regions without a majority are only PD's copies from before an earlier recovery.
+    AlreadyRecovered,
     /// Only witnesses of these Regions are alive.
     OnlyWitnesses(Vec<RegionId>),
     /// PD hears from these stores, so it refuses to give them up.
@@ -278,11 +280,21 @@ impl RecoveryAssessment {
         if is_needed && !may_be_supported {
             obstacles.push(RecoveryObstacle::NoRecovery);
         }
+        if is_needed && self.concerns_only_obsolete_regions(cluster) {
+            obstacles.push(RecoveryObstacle::AlreadyRecovered);
+        }
         let only_witnesses = self.regions_with_only_witnesses(cluster);
         if !only_witnesses.is_empty() {
             obstacles.push(RecoveryObstacle::OnlyWitnesses(only_witnesses));
         }
         obstacles
+    }
+
+    fn concerns_only_obsolete_regions(&self, cluster: &Facts<'_>) -> bool {
+        let obsolete = cluster.obsolete_regions();
+        cluster.regions.iter().zip(&self.actions).all(|(facts, action)| {
+            *action == RecoveryAction::None || obsolete.contains(&facts.region.id)
+        })
     }
 
     /// Finds the stores about which this recovery may be wrong: those that it keeps although they

@@ -135,6 +135,7 @@ log-damaged-data = the store’s data is damaged
 log-damaged-file = the store’s data is damaged in { $files }
 log-tiflash-behind = a query waits for a learner that is far behind its leader
 log-voter-demoted = an unsafe recovery has treated store { $store } as failed
+log-hides-recovered = PD refuses a recovered Region because of Region { $region }
 log-error-names-store = an error names store { $store }
 log-unexplained = an error that no rule explains
 ## Causes
@@ -167,7 +168,8 @@ cause-tiflash-ahead = The recovery has destroyed a TiFlash learner, and on this 
 cause-members-left = These Regions still have members on the stores that are being looked up: { $regions }. A restart stops the lookups only after those members are removed
 cause-maybe-network = If no unsafe recovery has run, check first that the TiKV stores reach this TiFlash store: a broken network looks the same in these files
 cause-restart-unsafe = No restart is advised now, since it would make Regions unavailable
-cause-confirm-refused = To confirm this, look for `region is stale` in PD’s log. If no unsafe recovery has run, these Regions have simply lost their majority
+cause-logged-as-recovered = The logs show that a recovery has replaced these Regions. Another recovery would not cure this
+cause-lost-or-obsolete = A majority on Tombstones has two likely causes. Either an unsafe recovery did not finish, and has to run again. Or it finished, and PD’s new leader lists dead copies of the Regions, which another recovery does not remove. To tell which, add the logs of PD and the surviving stores from the time of the recovery, or run `tikv-ctl --host ADDRESS raft region -r ID` for the surviving store. If its replica has the same voters as in PD, recover. If it has a lower version and no voter on a Tombstone, follow the cure of the incident recovered-region-refused
 cause-assumed-rules = The placement rules were not given, so the usual ones are assumed
 cause-address-in-use = { $store } reports to PD, so two processes advertise its address. Check which of them listens at that address, and correct the address of the other one
 cause-empty-directory = A store that finds no data asks for a new ID, while its address is still registered under the old ID. This happens if the disk is lost, the disk is not mounted, or `data_dir` has changed

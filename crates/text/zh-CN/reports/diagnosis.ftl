@@ -123,6 +123,7 @@ log-damaged-data = 该 store 的数据已损坏
 log-damaged-file = 该 store 的数据文件 { $files } 已损坏
 log-tiflash-behind = 有查询正在等待远远落后于 Leader 的 Learner
 log-voter-demoted = unsafe recovery 已将 store { $store } 视为故障 store
+log-hides-recovered = PD 因 Region { $region } 而拒绝已恢复的 Region
 log-error-names-store = 错误中提到了 store { $store }
 log-unexplained = 没有规则能够解释的错误
 ## 原因
@@ -152,7 +153,8 @@ cause-tiflash-ahead = 恢复过程销毁了一个 TiFlash learner，而在此版
 cause-members-left = 以下 Region 在被查询的 store 上仍有成员：{ $regions }。只有移除这些成员之后，重启才能终止地址解析
 cause-maybe-network = 如果没有运行过 unsafe recovery，请先检查 TiKV store 能否连接该 TiFlash store：在这些文件中，网络故障的表现与此相同
 cause-restart-unsafe = 目前不建议重启，因为重启期间会有 Region 不可用
-cause-confirm-refused = PD 日志中的 `region is stale` 可以证实这一点。如果没有运行过 unsafe recovery，这些 Region 只是失去了多数派
+cause-logged-as-recovered = 日志表明，一次恢复已经取代了这些 Region。再次恢复无法解决此问题
+cause-lost-or-obsolete = 多数派位于 Tombstone 上，可能的原因有两个。一是 unsafe recovery 没有完成，需要重新运行。二是恢复已经完成，但 PD 的新 leader 列出了这些 Region 已失效的记录，再次恢复也无法清除它们。要区分两者，请加入恢复期间 PD 和存活 store 的日志，或对存活的 store 运行 `tikv-ctl --host ADDRESS raft region -r ID`。如果其副本的 voter 与 PD 中的相同，请执行恢复。如果其 version 更低，且没有 voter 位于 Tombstone 上，请按事故 recovered-region-refused 的方法修复
 cause-assumed-rules = 未提供放置规则，因此按常见规则推断
 cause-address-in-use = { $store } 正在向 PD 上报，说明有两个进程公布了同一个地址。请确认哪个进程真正监听该地址，并修正另一个
 cause-empty-directory = store 找不到数据时会申请新的 ID，而旧 ID 仍占用着该地址。磁盘损坏会导致这种情况，磁盘未挂载或 `data_dir` 被修改也会

@@ -8,6 +8,7 @@ use sim::store::Engine;
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::{DeployTask, is_kubernetes};
 use crate::cure::gate::Gate;
+use crate::cure::region_list::RegionCondition;
 
 /// The steps that keep the nodes of `lost` stores from running. systemd restarts a failed node
 /// every 15 s, and starts it at boot (TiUP: `system.service.tpl`). A node with an empty disk would
@@ -27,7 +28,9 @@ pub(crate) fn keep_stopped_steps(
         return Vec::new();
     }
     let deployed = deployed_stores(snapshot, lost);
-    let mut steps = Gate::for_nodes(snapshot, lost, &deployed, members)
+    let forgotten = forgotten_stores(snapshot, lost);
+    let addressed = [&deployed[..], &forgotten].concat();
+    let mut steps = Gate::for_nodes(snapshot, lost, &addressed, members)
         .also_needing(snapshot, also_needed)
         .steps();
     if is_kubernetes(snapshot) {
@@ -45,6 +48,7 @@ pub(crate) fn keep_stopped_steps(
             steps.push(DeployTask::StopLost(stores).into_step(snapshot));
         }
     }
+    steps.extend(forgotten.into_iter().map(|id| DeployTask::StopOnHost(id).into_step(snapshot)));
     if has_unlisted(snapshot, lost) {
         steps.push(DeployTask::FindLost.into_step(snapshot));
     }
@@ -52,18 +56,22 @@ pub(crate) fn keep_stopped_steps(
 }
 
 /// The steps that take `lost` stores and `members` of PD out of the deployment. The operator has to
-/// look for the nodes that the files do not name.
+/// look for the nodes that the files do not name. The gate also checks the `condition`, if any.
 pub(crate) fn removal_steps(
     snapshot: &Snapshot,
     lost: &[StoreId],
     members: Vec<String>,
     also_needed: &[StoreId],
+    condition: Option<RegionCondition>,
 ) -> Vec<PlannedCommand> {
     let stores = deployed_stores(snapshot, lost);
     let mut steps = Vec::new();
     if !stores.is_empty() || !members.is_empty() {
-        let gate =
+        let mut gate =
             Gate::for_nodes(snapshot, lost, &stores, &members).also_needing(snapshot, also_needed);
+        if let Some(condition) = condition {
+            gate = gate.also_checking(condition);
+        }
         steps.push(DeployTask::Remove { stores, members, gate }.into_step(snapshot));
     }
     if !is_kubernetes(snapshot) && has_unlisted(snapshot, lost) {
@@ -81,6 +89,15 @@ fn has_unlisted(snapshot: &Snapshot, lost: &[StoreId]) -> bool {
 fn deployed_stores(snapshot: &Snapshot, lost: &[StoreId]) -> Vec<StoreId> {
     let listed = lost.iter().filter_map(|id| snapshot.stores.get(id));
     listed.filter(|store| snapshot.may_have_node(store)).map(|store| store.meta.id).collect()
+}
+
+/// Those of the `lost` stores whose nodes TiUP no longer lists, and whose addresses no other store
+/// has taken. `scale-in --force` leaves the service enabled on a machine that it cannot reach.
+fn forgotten_stores(snapshot: &Snapshot, lost: &[StoreId]) -> Vec<StoreId> {
+    let listed = lost.iter().filter_map(|id| snapshot.stores.get(id));
+    let forgotten =
+        listed.filter(|store| has_left_topology(snapshot, store) && !snapshot.has_successor(store));
+    forgotten.map(|store| store.meta.id).collect()
 }
 
 /// Whether `tiup cluster display` lists all nodes of this store's engine, and none for it.

@@ -12,9 +12,10 @@ use super::{
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::{DeployTask, Deployment};
 use crate::cure::gate::Gate;
+use crate::cure::region_list::RegionCondition;
 use crate::cure::shell;
 use crate::cure::waits::StepWait;
-use crate::findings::pd_members;
+use crate::findings::{member_lists, pd_members};
 
 impl GiveUpPlan<'_> {
     /// The whole procedure.
@@ -48,6 +49,8 @@ impl GiveUpPlan<'_> {
             &self.also_needed(),
         ));
         if self.removal == NodeRemovalTime::BeforeUpgrade {
+            // The recovery can still fail, and the removal deletes the data that TiUP reaches.
+            steps.push(PlannedCommand::CopyLostData(self.stores.clone()));
             steps.extend(self.removal_steps());
         }
         match &self.method {
@@ -66,8 +69,20 @@ impl GiveUpPlan<'_> {
         if self.deployment != Deployment::Tiup {
             steps.push(PlannedCommand::RetainVolumes);
         }
+        // An upgrade and a resignation change PD's leader, which in 26.3 can make a Tombstone of an
+        // Offline store whose Regions have no leader.
+        for step in &recovery.commands {
+            if let RecoveryStep::CancelDelete(store) = step {
+                steps.push(PlannedCommand::cancel_delete(snapshot, *store));
+            }
+        }
         if let Some(release) = recovery.upgrade {
-            steps.push(DeployTask::Upgrade(release).into_step(snapshot));
+            // TiDB may not start while Regions have no leader, but TiUP upgrades it after TiKV.
+            let mut upgrade = DeployTask::Upgrade(release).into_step(snapshot);
+            if let PlannedCommand::Deploy(deployed) = &mut upgrade {
+                deployed.may_fail_partly = self.deployment == Deployment::Tiup;
+            }
+            steps.push(upgrade);
         }
         if recovery.must_resign {
             steps.extend([PlannedCommand::ResignLeader, StepWait::NoRecovery.into()]);
@@ -81,10 +96,7 @@ impl GiveUpPlan<'_> {
         let emptied = || recovery.emptied.clone();
         for step in &recovery.commands {
             let command = match step {
-                RecoveryStep::CancelDelete(store) => {
-                    steps.push(PlannedCommand::cancel_delete(snapshot, *store));
-                    continue;
-                }
+                RecoveryStep::CancelDelete(_) => continue,
                 RecoveryStep::RemoveFailedStores(stores) => {
                     PlannedCommand::RemoveFailedStores(stores.clone(), self.gate(), emptied())
                 }
@@ -132,7 +144,7 @@ impl GiveUpPlan<'_> {
         }
 
         steps.extend(PlannedCommand::start_stores(snapshot, &repair.survivors));
-        steps.extend(self.tombstone_waits(StepWait::Repaired));
+        steps.extend(self.not_tombstones().into_iter().map(|id| StepWait::Repaired(id).into()));
         steps
     }
 
@@ -164,7 +176,9 @@ impl GiveUpPlan<'_> {
             }
         }
         // Stores that were Offline before have to be waited for too.
-        steps.extend(self.tombstone_waits(StepWait::Tombstone));
+        steps.extend(
+            StepWait::drained(&self.not_tombstones()).into_iter().map(PlannedCommand::Await),
+        );
         steps
     }
 
@@ -182,12 +196,22 @@ impl GiveUpPlan<'_> {
 
     /// The steps that remove the nodes, and replace the members of PD among them.
     fn removal_steps(&self) -> Vec<PlannedCommand> {
+        let condition = self.removal_condition();
         let mut steps = nodes::removal_steps(
             self.snapshot,
             &self.stores,
             self.members.clone(),
             &self.also_needed(),
+            condition.clone(),
         );
+        // A recovery empties PD's list of Regions, so the gate could not pass at once.
+        if let Some(recovered @ RegionCondition::NoLeaderOn(_)) = condition
+            && !steps.is_empty()
+        {
+            steps.insert(0, StepWait::Regions(recovered).into());
+        }
+        self.remove_former_members(&mut steps);
+
         // Only now can TiUP replace other members, and the next steps may need their machines.
         if !self.other_members.is_empty() {
             steps.push(PlannedCommand::SeeMemberCures(self.other_members.clone()));
@@ -196,10 +220,38 @@ impl GiveUpPlan<'_> {
         steps
     }
 
-    /// A `wait` for each store that is not a Tombstone yet.
-    fn tombstone_waits(&self, wait: fn(StoreId) -> StepWait) -> Vec<PlannedCommand> {
-        let draining = self.store_ids(|store| store.status != Some(StoreStatus::Tombstone));
-        draining.into_iter().map(|store| wait(store).into()).collect()
+    /// What shows that the Regions can do without the nodes' data; `None` if the nodes have to
+    /// leave before that.
+    fn removal_condition(&self) -> Option<RegionCondition> {
+        let stores = self.stores.clone();
+        match self.method {
+            GiveUpMethod::Drain => {
+                (self.removal == NodeRemovalTime::Last).then_some(RegionCondition::NoPeerOn(stores))
+            }
+            GiveUpMethod::Online(_) | GiveUpMethod::Offline(_) => (self.removal
+                != NodeRemovalTime::BeforeUpgrade)
+                .then_some(RegionCondition::NoLeaderOn(stores)),
+        }
+    }
+
+    /// Adds the steps for the nodes of PD that TiUP still lists after PD was rebuilt without them.
+    /// An upgrade or a scale-out would fail at their machines.
+    fn remove_former_members(&self, steps: &mut Vec<PlannedCommand>) {
+        let snapshot = self.snapshot;
+        let former = member_lists::MemberDifferences::from_snapshot(snapshot).only_in_tiup.down;
+        let upgrades = self.removal == NodeRemovalTime::BeforeUpgrade;
+        if upgrades && !former.is_empty() {
+            steps.extend(member_lists::remove_nodes_draft(snapshot, &former).steps);
+        }
+        let look = DeployTask::CheckTopology.into_step(snapshot);
+        if upgrades || (self.removal == NodeRemovalTime::BeforeNewStores && !former.is_empty()) {
+            steps.retain(|step| *step != look);
+            steps.push(look);
+        }
+    }
+
+    fn not_tombstones(&self) -> Vec<StoreId> {
+        self.store_ids(|store| store.status != Some(StoreStatus::Tombstone))
     }
 
     /// The gate covers all stores, whichever a step names: any of them may restore a majority.

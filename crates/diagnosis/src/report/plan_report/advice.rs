@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 
 use sim::StoreId;
 use sim::health::Code;
+use sim::health::recovery::RecoveryObstacle;
 use sim::store::StoreStatus;
 use text::{Lang, text};
 
@@ -152,6 +153,10 @@ fn advice_sentence(report: &Report<'_>, living: &[StoreId]) -> String {
     }
     if lost_regions == 0 {
         return text!(lang, "plan-page-healthy");
+    }
+
+    if plan.recovery.obstacles.contains(&RecoveryObstacle::AlreadyRecovered) {
+        return text!(lang, "plan-page-already-recovered");
     }
 
     // Regions are lost. Advise bringing stores back wherever that may avoid a recovery.

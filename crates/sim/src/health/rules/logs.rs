@@ -142,6 +142,8 @@ fn finding_code(cluster: &Facts<'_>, log_match: &LogMatch) -> Option<Code> {
         LogMessage::VoterDemoted(store) | LogMessage::ReachableVoterDemoted(store) => {
             return runs_given_up(store).then_some(Code::GivenUpStoreRuns);
         }
+        // The rule for the Region uses this message.
+        LogMessage::HidesRecoveredRegion(_) => return None,
         // The other stores are right to refuse a store that was given up.
         LogMessage::StoreTombstone(store) if runs_given_up(store) => return None,
         // TiDB only fails the request, so there is no loop that a restart would have to end.

@@ -61,12 +61,14 @@ impl<'a> Case<'a> {
 /// Runs all rules, and passes each case to `sink`. The cases of Regions come in key order.
 pub(super) fn check_all<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
     let evidence = logs::LogEvidence::from_facts(cluster);
+    let obsolete = cluster.obsolete_regions();
     let mut tiflash = replicas::TiflashCheck::default();
     let mut has_lost_majority = false;
 
     // The rules for single Regions run in one pass. The later rules use what it has found.
     for region in &cluster.regions {
-        has_lost_majority |= regions::check_availability(cluster, region, sink);
+        let is_obsolete = obsolete.contains(&region.region.id);
+        has_lost_majority |= regions::check_availability(cluster, region, is_obsolete, sink);
         regions::check_pd_view(cluster, region, sink);
         let dead_learners = members::check_members(cluster, &evidence, region, sink);
         replicas::check_voters(cluster, region, sink);

@@ -5,9 +5,7 @@ use super::{Case, Sink};
 use crate::base::ids::StoreId;
 use crate::base::region::{Key, Peer, PeerRole, Region};
 use crate::base::store::{Engine, StoreStatus};
-use crate::health::facts::{
-    Facts, LeaderState, PdMismatch, ProcessState, RegionFacts, SpaceState, StoreRecordState,
-};
+use crate::health::facts::{Facts, LeaderState, PdMismatch, ProcessState, RegionFacts, SpaceState};
 use crate::health::finding::Code;
 use crate::health::log::LogMatch;
 use crate::health::quorum::has_majority;
@@ -15,10 +13,11 @@ use crate::proto::event::RecoveryStage;
 use crate::proto::health::HealthIssue;
 
 /// Reports a Region that accepts no writes. Returns whether it is without a leader because too few
-/// of its voters run.
+/// of its voters run. `is_obsolete` says whether the logs show that a recovery has replaced it.
 pub(super) fn check_availability<'a>(
     cluster: &'a Facts<'a>,
     facts: &'a RegionFacts<'a>,
+    is_obsolete: bool,
     sink: Sink<'_, 'a>,
 ) -> bool {
     let region = facts.region;
@@ -52,7 +51,7 @@ pub(super) fn check_availability<'a>(
         Code::OperatorRunning
     } else if can_elect {
         Code::NoLeader
-    } else if is_left_from_recovery(cluster, facts) {
+    } else if is_obsolete || is_left_from_recovery(cluster, facts) {
         Code::RegionRefused
     } else {
         Code::NoMajority
@@ -144,22 +143,9 @@ fn voters(region: &Region) -> impl Iterator<Item = Peer> {
     region.peers.iter().copied().filter(|peer| peer.role != PeerRole::Learner)
 }
 
-/// Whether PD's copy of a Region is an obsolete one from before an unsafe recovery. The signs are
-/// that PD has only loaded it from storage, and that its majority is on Tombstones. Only a recovery
-/// makes a Tombstone of a store with voters, and after a recovery every key has a leader, so newer
-/// Regions must hold these keys.
-/// See `docs/findings/recovered-region-refused.md`.
+/// Whether PD's copy of a Region is probably obsolete, because PD has only loaded it from storage.
 fn is_left_from_recovery(cluster: &Facts<'_>, facts: &RegionFacts<'_>) -> bool {
-    let is_tombstone = |peer: Peer| {
-        cluster.store_record(peer.store) == StoreRecordState::Status(StoreStatus::Tombstone)
-    };
-    // PD keeps a recovery's status in memory. If it still shows one, it has not restarted since,
-    // and so has not reloaded old Regions from its storage.
-    let shows_recovery =
-        cluster.recovery.as_ref().is_some_and(|recovery| recovery.stage != RecoveryStage::Idle);
-    facts.leader == LeaderState::Unreported
-        && !shows_recovery
-        && !has_majority(facts.region, |peer| !is_tombstone(peer))
+    facts.leader == LeaderState::Unreported && cluster.may_be_obsolete(facts.region)
 }
 
 /// Reports a Region that PD is changing, or whose copy in PD differs from its leader's.
