@@ -250,7 +250,9 @@ fn the_label_leads_from_the_stage_to_the_real_cluster_and_on_to_the_marked_cures
     browser.find("#real-cluster:target [href='#cures']")?.click()?;
     let mark = browser.find("#cures [open] .real-tried")?.text()?;
     ensure!(mark == "Worked on a real cluster", "the cure is marked {mark:?}");
-    Ok(())
+
+    browser.find(".real-links a")?.click()?;
+    browser.find("#recordings-of-tikv:target").map(drop)
 }
 
 #[test]

@@ -6,6 +6,7 @@ use text::{Lang, text};
 use yew::{Html, classes, html};
 
 use crate::evidence::{ClaimSubject, Evidence, EvidenceClaim, TrialResult};
+use crate::manual;
 use crate::pages::{PageContext, story_path};
 
 const SECTION_ID: &str = "real-cluster";
@@ -34,6 +35,8 @@ pub(super) fn section(story: &Story, place: PageContext<'_>) -> Html {
     let lang = place.lang;
     let bug = evidence.claim(ClaimSubject::Bug);
     let fix = evidence.claim(ClaimSubject::Fix);
+    // A single file has no manual, and neither has a site that reuses the lab of an early version.
+    let has_manual = place.has_site && place.assets.by_name.contains_key(manual::FILE);
     let finding = place.link_to(lang, &format!("docs/findings-{}.html", story.id));
     html! {
         <section class="real" id={SECTION_ID}>
@@ -55,7 +58,7 @@ pub(super) fn section(story: &Story, place: PageContext<'_>) -> Html {
                 { cures_row(story, evidence, lang) }
             </dl>
             if bug.is_some() || fix.is_some() { <p>{ lang.text("real-limits") }</p> }
-            if place.has_site {
+            if has_manual {
                 <p class="real-links">
                     <a href={place.link_to(lang, METHOD_PAGE)}>{ lang.text("real-method") }</a>
                     if evidence.is_found_here() {
