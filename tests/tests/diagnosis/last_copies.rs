@@ -137,7 +137,7 @@ fn a_new_leader_of_pd_must_not_bury_an_offline_store() {
 
     let older = Snapshot { pd_versions: ["v8.5.5".to_owned()].into(), ..needed.clone() };
     assert_answer(&older, RESTART_PD, Safe, "2 of its 3");
-    assert_answer(&needed.masked(), RESIGN, Unknown, "do not show PD’s release");
+    assert_answer(&needed.masked(), RESIGN, Unknown, "do not show whether this PD has");
     assert_answer(&tiup_state("two-lost-one-offline"), RESIGN, Safe, "can take over");
 }
 

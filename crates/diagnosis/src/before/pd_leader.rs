@@ -1,7 +1,7 @@
 //! The safety checks for a change of PD's leader. A new leader knows less than the old one: it has
 //! no sizes of Regions until they report, and may still have Regions that a recovery has replaced.
 
-use sim::release::EmptyStore;
+use sim::release::{EmptyStore, ReleaseMatch};
 use sim::store::StoreStatus;
 use sim::{Release, StoreId};
 use text::text;
@@ -70,16 +70,38 @@ fn check_offline_store(check: &mut SafetyCheck<'_>, id: StoreId) {
 /// Whether PD takes a store for empty if its Regions have no size; `None` if the files do not tell.
 fn does_pd_go_by_size(check: &SafetyCheck<'_>) -> Option<bool> {
     let snapshot = check.snapshot;
-    let goes_by_size = |version: &str| {
-        Release::from_name(version)
-            .is_some_and(|release| release.behaviors().empty_store == EmptyStore::ByCachedSize)
-    };
     if !snapshot.pd_versions.is_empty() {
-        return Some(snapshot.pd_versions.iter().any(|version| goes_by_size(version)));
+        let answers: Vec<_> = snapshot.pd_versions.iter().map(|name| goes_by_size(name)).collect();
+        // Any member can become the leader, so the worst answer counts.
+        return [Some(true), None, Some(false)]
+            .into_iter()
+            .find(|worst| answers.contains(worst))?;
     }
     // TiKV has no release 26.3, so an older version of the stores does not rule that PD out.
-    if snapshot.version().is_some_and(goes_by_size) {
+    if snapshot.version().and_then(goes_by_size) == Some(true) {
         return Some(true);
     }
-    snapshot.topology.version.as_deref().map(goes_by_size)
+    snapshot.topology.version.as_deref().and_then(goes_by_size)
+}
+
+/// Whether this version of PD has pd#9333. That is unknown for a special build: v8.5.6 lacks it,
+/// but v8.5.6-20260422-6b14078 has it.
+fn goes_by_size(version: &str) -> Option<bool> {
+    let (release, release_match) = Release::closest(version)?;
+    if release.behaviors().empty_store == EmptyStore::ByCachedSize {
+        return Some(true);
+    }
+    let is_special_build = version.contains('-') && release_match != ReleaseMatch::Same;
+    if is_special_build { None } else { Some(false) }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::goes_by_size;
+
+    #[test]
+    fn a_special_build_is_not_taken_for_its_release() {
+        let versions = ["v26.3.0", "v8.5.6", "v8.5.6-20260422-6b14078", "None"];
+        assert_eq!(versions.map(goes_by_size), [Some(true), Some(false), None, None]);
+    }
 }
