@@ -35,14 +35,14 @@ impl CommandLabel {
 
 /// A command, query or wait of a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ListedCommand {
+pub struct LabelledCommand {
     pub command: String,
     /// Its index in [`Step::lines`]; `None` for a `manual` command.
     pub line_index: Option<usize>,
     pub label: Option<CommandLabel>,
 }
 
-impl ListedCommand {
+impl LabelledCommand {
     /// The command below its label, as text that may be copied along with the step's other
     /// commands. So the label is a comment, and so is a command that must not be typed.
     pub fn text(&self, lang: Lang) -> String {
@@ -54,11 +54,11 @@ impl ListedCommand {
 
 impl Scenario {
     /// All commands of one of the scenario's steps.
-    pub fn listed_commands(&self, step: &Step) -> Vec<ListedCommand> {
+    pub fn listed_commands(&self, step: &Step) -> Vec<LabelledCommand> {
         let mut listed = Vec::new();
         // A manual command may follow the last line, so the range includes the end.
         for index in 0..=step.lines.len() {
-            listed.extend(step.manual_before(index).map(|command| ListedCommand {
+            listed.extend(step.manual_before(index).map(|command| LabelledCommand {
                 command: command.to_owned(),
                 line_index: None,
                 label: Some(CommandLabel::Manual),
@@ -71,7 +71,7 @@ impl Scenario {
                 expected_refusal(line)
             };
             let command = self.shown_command(line);
-            listed.push(ListedCommand { command, line_index: Some(index), label });
+            listed.push(LabelledCommand { command, line_index: Some(index), label });
         }
         listed
     }

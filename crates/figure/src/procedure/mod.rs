@@ -8,7 +8,7 @@ mod answer;
 pub(crate) mod rows;
 mod waits;
 
-use scenario::listing::ListedCommand;
+use scenario::listing::LabelledCommand;
 use scenario::{Query, Request, Scenario, Step, StepLine, Wait, is_real};
 use sim::Command;
 use text::{Lang, text};
@@ -111,7 +111,7 @@ impl Procedure {
     ) -> Procedure {
         let lines_in = |lang| {
             let mut lines = Vec::new();
-            for ListedCommand { command, line_index, label } in scenario.listed_commands(step) {
+            for LabelledCommand { command, line_index, label } in scenario.listed_commands(step) {
                 let Some(line) = line_index.map(|index| &step.lines[index]) else {
                     lines.push(ProcedureLine::Manual(command));
                     continue;
