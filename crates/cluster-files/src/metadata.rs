@@ -13,7 +13,7 @@ use crate::topology::Topology;
 use crate::{LogMatch, LogMessage, Problem};
 
 /// The version of the masked files that are written. Version 1 had no metadata lines.
-pub(crate) const FORMAT_VERSION: u64 = 9;
+pub(crate) const FORMAT_VERSION: u64 = 10;
 
 /// The first version with metadata lines. Later ones only add problems, messages and fields.
 pub(crate) const FIRST_VERSIONED_FORMAT: u64 = 2;
