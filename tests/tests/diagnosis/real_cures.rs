@@ -81,9 +81,23 @@ fn without_evidence_of_a_finished_recovery_both_causes_are_given() {
     for (_, text) in &mut only_proposed {
         *text = text.replace("exiting joint state", "waiting");
     }
+    let mut neighbor_unfinished = texts(NEW_LEADER);
+    for (_, text) in &mut neighbor_unfinished {
+        let is_demotion =
+            |line: &&str| line.contains("demoting failed") && line.contains("region_id=12]");
+        if let Some(line) = text.lines().find(is_demotion) {
+            let of_neighbor = line.replace("region_id=12]", "region_id=1083]");
+            *text = text.replace(line, &format!("{line}\n{of_neighbor}"));
+        }
+    }
     let interrupted = Snapshot { recovery: Vec::new(), ..files("pd-6107-pd650-cure1", 3) };
 
-    for files in [with_pd_log(""), operator::read(&only_proposed), interrupted] {
+    for files in [
+        with_pd_log(""),
+        operator::read(&only_proposed),
+        operator::read(&neighbor_unfinished),
+        interrupted,
+    ] {
         assert!(finding(&files, Code::NoMajority).causes.contains(&Cause::LostOrObsolete));
         assert!(advises_recovery(&files));
     }
@@ -142,6 +156,7 @@ fn the_last_copy_is_back_before_any_data_is_deleted() {
             "remove-tombstone",
             "admin/cache/region",
             "cluster restart",
+            "no pending or down peer",
             "cluster restart",
             "cluster restart",
             "enable CLUSTER_NAME -N 127.0.1.6:20160",

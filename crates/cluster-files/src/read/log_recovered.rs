@@ -52,6 +52,11 @@ impl Demotions {
 
     /// The Regions that were recovered without a store, as the details of a log match.
     pub(super) fn regions_without(&self, store: StoreId) -> Vec<String> {
+        // After an interrupted recovery, a recovered Region's neighbor can still be lost. It must
+        // not pass for the other half of a split.
+        if !self.proposed.is_subset(&self.applied) {
+            return Vec::new();
+        }
         let on_store = self.applied.iter().filter(|(_, demoted)| *demoted == store);
         let ids: BTreeSet<String> = on_store.map(|(region, _)| region.to_string()).collect();
         ids.into_iter().collect()

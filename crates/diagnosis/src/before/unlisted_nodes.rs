@@ -2,8 +2,8 @@
 //! TiUP skips an ID that it does not know, and reports success.
 //! TiUP: `operation.go:FilterInstance`.
 
-use cluster_snapshot::Store;
 use cluster_snapshot::topology::DisplayScope;
+use cluster_snapshot::{Placeholder, Store};
 use sim::StoreId;
 use sim::store::StoreStatus;
 use sim::tiup::{TiupRole, host_and_port};
@@ -12,6 +12,7 @@ use text::{short_list, text};
 use super::intent::CommandEffect;
 use super::selection::{NodeSelection, tiup_node_id};
 use super::{NO_REGIONS, NO_STORES, Safety, SafetyCheck};
+use crate::cure::shell::stop_service_command;
 use crate::findings::member_lists::MemberDifferences;
 
 /// Checks that TiUP has a node for each store and member that its command is meant for.
@@ -64,8 +65,10 @@ fn report_unlisted(check: &mut SafetyCheck<'_>, node: &str, role: TiupRole, stor
     let text = match check.intent.effect {
         CommandEffect::Stop(_) => {
             let (host, port) = host_and_port(node);
-            let service = format!("{}-{port}", role.name());
-            text!(lang, "before-stops-forgotten", node, host, service)
+            let fallback =
+                stores.first().map_or(Placeholder::PdHost(1), |id| Placeholder::StoreHost(*id));
+            let command = stop_service_command(role, host, port, fallback);
+            text!(lang, "before-stops-forgotten", node, command = command.as_str())
         }
         CommandEffect::Start(_) | CommandEffect::Restart(_) | CommandEffect::RollingRestart(_) => {
             text!(lang, "before-starts-forgotten", nodes = node)

@@ -213,7 +213,7 @@ impl StepTranslator<'_> {
             | StepWait::Upgraded(stores, _) => vec![Condition::Running(stores.clone())],
             StepWait::Settled(store) => vec![Condition::Running(vec![*store])],
             // These only confirm the wait before them, which the simulation judges exactly.
-            StepWait::Regions(_) => Vec::new(),
+            StepWait::Regions(_) | StepWait::CaughtUp(_) => Vec::new(),
             // These follow a command whose own requests wait for the nodes.
             StepWait::UpCount(_) | StepWait::Members(_) => Vec::new(),
             StepWait::Tombstone(store) | StepWait::Repaired(store) => {

@@ -4,7 +4,7 @@
 use std::fmt::Display;
 
 use sim::store::{Engine, StoreMeta, StoreStatus};
-use sim::tiup::{host_and_port, node_id};
+use sim::tiup::{TiupRole, host_and_port, node_id};
 use sim::{RegionId, StoreId, Version};
 
 use super::command_text::{CommandText, format_command};
@@ -125,9 +125,20 @@ pub(crate) fn node_ids(snapshot: &Snapshot, stores: &[StoreId], members: &[Strin
 pub(super) fn stop_on_host_command(snapshot: &Snapshot, store: StoreId) -> CommandText {
     let DeployedNode { role, id, .. } = DeployedNode::from_store(snapshot, store);
     let address = snapshot.stores.get(&store).map_or("", |store| &store.meta.address);
-    let host = host_and_port(address).0.trim_matches(['[', ']']);
-    let host = plain_or(host, Placeholder::StoreHost(store));
-    let port = plain_or(host_and_port(id.as_str()).1, Placeholder::Port);
+    let (host, _port) = host_and_port(address);
+    let (_host, port) = host_and_port(id.as_str());
+    stop_service_command(role, host, port, Placeholder::StoreHost(store))
+}
+
+/// The command that disables and stops a service. `fallback` replaces a host that is not plain.
+pub(crate) fn stop_service_command(
+    role: TiupRole,
+    host: &str,
+    port: &str,
+    fallback: Placeholder,
+) -> CommandText {
+    let host = plain_or(host.trim_matches(['[', ']']), fallback);
+    let port = plain_or(port, Placeholder::Port);
     let role = role.name();
     format_command!(
         "ssh {host} 'sudo systemctl disable {role}-{port} && sudo systemctl stop {role}-{port}'",

@@ -93,6 +93,7 @@ fn wait_has_subject(wait: &StepWait) -> bool {
         StepWait::Regions(condition) => condition.has_subject(),
         StepWait::UpCount(_)
         | StepWait::Settled(_)
+        | StepWait::CaughtUp(_)
         | StepWait::Members(_)
         | StepWait::Tombstone(_)
         | StepWait::Repaired(_)

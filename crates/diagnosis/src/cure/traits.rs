@@ -322,6 +322,7 @@ fn wait_program(wait: &StepWait) -> StepProgram {
         | StepWait::AllRegions
         | StepWait::Regions(_)
         | StepWait::Settled(_)
+        | StepWait::CaughtUp(_)
         | StepWait::NoLearners { .. } => StepProgram::PdCtlWithJq,
         StepWait::NoRecovery => StepProgram::PdCtl,
         StepWait::TiflashReady(_) => StepProgram::Sql,

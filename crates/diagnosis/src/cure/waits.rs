@@ -26,8 +26,10 @@ pub enum StepWait {
     Restarted(Vec<StoreId>, u64),
     /// These stores are Up, with another release than this one.
     Upgraded(Vec<StoreId>, String),
-    /// A restarted store is Up, and has had time to catch up.
+    /// A restarted store has run for long enough that leaders have reported on its peers.
     Settled(StoreId),
+    /// No Region has a pending or down peer on the store.
+    CaughtUp(StoreId),
     /// At least so many members of PD answer.
     Members(usize),
     /// PD shows the store as Tombstone, or has erased that already.
@@ -57,7 +59,7 @@ pub enum StepWait {
     NoRecovery,
 }
 
-/// How long a restarted store has to run before the next one may stop, in seconds.
+/// How long a restarted store has to run before its peers are judged, in seconds.
 const SETTLE_S: u64 = 30;
 
 // How long a condition may take, in minutes.
@@ -160,9 +162,14 @@ impl StepWait {
             StepWait::Restarted(stores, second) => {
                 all_up(stores, &format!(" | select(.start_timestamp > {second})"))
             }
-            StepWait::Settled(store) => all_up(
-                &[*store],
-                &format!(" | select(.last_heartbeat / 1e9 > .start_timestamp + {SETTLE_S})"),
+            // The store may be Offline, so its heartbeat counts, and not its state.
+            StepWait::Settled(store) => format!(
+                "pd-ctl store --jq='any(.stores[].store; .id == {store} and \
+                 .last_heartbeat / 1e9 > .start_timestamp + {SETTLE_S})'"
+            ),
+            StepWait::CaughtUp(store) => format!(
+                "pd-ctl region --jq='[.regions[]? | .pending_peers[]?, (.down_peers[]? | .peer)] \
+                 | all(.[]; .store_id != {store})'"
             ),
             // TiFlash puts a `v` before its version.
             StepWait::Upgraded(stores, old) => {
@@ -212,6 +219,7 @@ impl StepWait {
             | StepWait::AllRegions
             | StepWait::Regions(_)
             | StepWait::Settled(_)
+            | StepWait::CaughtUp(_)
             | StepWait::NoLearners { .. } => ExpectedAnswer::True,
             StepWait::TiflashReady(_) => ExpectedAnswer::Row,
             StepWait::NoRecovery => ExpectedAnswer::Says("No on-going recovery"),
@@ -236,6 +244,7 @@ impl StepWait {
             | StepWait::Removed(..)
             | StepWait::AllRegions
             | StepWait::Settled(_)
+            | StepWait::CaughtUp(_)
             | StepWait::NoRecovery => false,
         }
     }
@@ -256,7 +265,9 @@ impl StepWait {
             | StepWait::Regions(
                 RegionCondition::NoLeaderOn(_) | RegionCondition::NotOlderThan(_),
             ) => (SHORT_TIMEOUT_MIN, LONG_INTERVAL_S, "late-diagnose"),
-            StepWait::NoLearners { .. } => (LONG_TIMEOUT_MIN, LONG_INTERVAL_S, "late-diagnose"),
+            StepWait::CaughtUp(_) | StepWait::NoLearners { .. } => {
+                (LONG_TIMEOUT_MIN, LONG_INTERVAL_S, "late-diagnose")
+            }
             StepWait::Restarted(..) | StepWait::Upgraded(..) => {
                 (DAY_TIMEOUT_MIN, LONG_INTERVAL_S, "late-pods")
             }
@@ -285,7 +296,8 @@ impl StepWait {
             }
             StepWait::Regions(RegionCondition::NoPeerOn(_)) => "wait-no-peers",
             StepWait::Regions(RegionCondition::NotOlderThan(_)) => "wait-versions",
-            StepWait::Settled(_) => "wait-caught-up",
+            StepWait::Settled(_) => "wait-settled",
+            StepWait::CaughtUp(_) => "wait-caught-up",
             StepWait::NoLearners { .. } => "wait-learners-gone",
             StepWait::TiflashReady(_) => "wait-tiflash",
             StepWait::NoRecovery => "wait-no-recovery",

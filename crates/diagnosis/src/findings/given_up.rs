@@ -21,7 +21,7 @@ use crate::before::has_healthy_majority;
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::{DeployTask, is_kubernetes};
 use crate::cure::region_list::RegionCondition;
-use crate::facts::regions_on;
+use crate::facts::{is_heard, regions_on};
 
 /// Whether a store was given up.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -150,13 +150,7 @@ pub(crate) fn running_stores(
     recovery: Option<&RecoveryFacts>,
 ) -> Vec<StoreId> {
     let reports = |id: &StoreId| {
-        snapshot.stores.get(id).is_some_and(|store| match store.status {
-            Some(StoreStatus::Up) => true,
-            Some(StoreStatus::Offline) => snapshot.has_recent_heartbeat(store) == Some(true),
-            Some(StoreStatus::Disconnected | StoreStatus::Down | StoreStatus::Tombstone) | None => {
-                false
-            }
-        })
+        snapshot.stores.get(id).is_some_and(|store| is_heard(snapshot, store) == Some(true))
     };
     let recovery = recovery.filter(|recovery| !store_list_predates(snapshot, recovery));
     let given_up = GivenUpStores::new(snapshot, recovery).certain.into_iter();

@@ -116,6 +116,7 @@ fn restart_in_turn(snapshot: &Snapshot, stores: &[StoreId]) -> Vec<PlannedComman
     for &store in stores {
         steps.push(DeployTask::Restart(vec![store]).into_step(snapshot));
         steps.push(StepWait::Settled(store).into());
+        steps.push(StepWait::CaughtUp(store).into());
     }
     steps
 }

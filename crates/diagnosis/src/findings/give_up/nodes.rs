@@ -49,7 +49,7 @@ pub(crate) fn keep_stopped_steps(
         }
     }
     steps.extend(forgotten.into_iter().map(|id| DeployTask::StopOnHost(id).into_step(snapshot)));
-    if has_unlisted(snapshot, lost) {
+    if lacks_address(snapshot, lost) {
         steps.push(DeployTask::FindLost.into_step(snapshot));
     }
     steps
@@ -74,14 +74,14 @@ pub(crate) fn removal_steps(
         }
         steps.push(DeployTask::Remove { stores, members, gate }.into_step(snapshot));
     }
-    if !is_kubernetes(snapshot) && has_unlisted(snapshot, lost) {
+    if !is_kubernetes(snapshot) && lacks_address(snapshot, lost) {
         steps.push(DeployTask::CheckTopology.into_step(snapshot));
     }
     steps
 }
 
 /// Whether the files lack the address of one of the `lost` stores.
-fn has_unlisted(snapshot: &Snapshot, lost: &[StoreId]) -> bool {
+fn lacks_address(snapshot: &Snapshot, lost: &[StoreId]) -> bool {
     lost.iter().any(|id| !snapshot.stores.contains_key(id))
 }
 
