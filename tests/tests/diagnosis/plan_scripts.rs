@@ -44,7 +44,7 @@ const KINDS: &str = "AddLearner AddressesUnused AllRegions AutoDetect AwaitRecov
     ScaleOut ScaleOutPd SetConfig SetTiflashReplica ShowOperators Start StartPd Stop StopLost \
     StopTiflash TiflashReady Tombstone Up UpCount Upgrade Majority MembersDown MemberUnstarted \
     SeeMemberCures SeeStoreCures Silent NoOtherTombstones Scheduling EnlargeDisk NoMembers \
-    CopyData CopyLostData Enable Regions Settled ShowObsolete SplitRecovered StopOnHost";
+    CaughtUp CopyData CopyLostData Enable Regions Settled ShowObsolete SplitRecovered StopOnHost";
 
 /// A block of the file.
 struct Case(String);

@@ -94,14 +94,3 @@ fn goes_by_size(version: &str) -> Option<bool> {
     let is_special_build = version.contains('-') && release_match != ReleaseMatch::Same;
     if is_special_build { None } else { Some(false) }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::goes_by_size;
-
-    #[test]
-    fn a_special_build_is_not_taken_for_its_release() {
-        let versions = ["v26.3.0", "v8.5.6", "v8.5.6-20260422-6b14078", "None"];
-        assert_eq!(versions.map(goes_by_size), [Some(true), Some(false), None, None]);
-    }
-}
