@@ -40,8 +40,8 @@ figure-return = Back to the story (Page Up)
 figure-fixed = Fixed in { $release }
 figure-search = Let the simulator search
 figure-search-loading = Starting the search…
-cure-seconds = { $result } after { $count } s
-cure-minutes = { $result } after { $count } min
+cure-seconds = { $result } after { $count } s in the simulation
+cure-minutes = { $result } after { $count } min in the simulation
 cure-works = Helps
 cure-fails = Does not help
 cure-commands = Commands
@@ -112,7 +112,7 @@ site-what-helps = Causes and cures
 
 real-heading = On a real cluster
 real-reproduced = Reproduced on real TiKV and PD
-real-reproduced-short = Bug reproduced
+real-reproduced-short = Seen on real TiKV
 real-modelled = Modelled from the source
 real-modelled-short = From the source
 real-held = Held on a real cluster
@@ -122,7 +122,7 @@ real-worked = Worked on a real cluster
 real-worked-in-part = Worked in part on a real cluster
 real-only-simulated = Only simulated
 real-bug = The bug
-real-bug-not-tried = We have no recording of this bug on real programs.
+real-bug-not-tried = We have not tried to reproduce this bug on real programs.
 real-fix = The fix
 real-cures = The cures
 real-cures-tried = { $tried } of { $count } tried
@@ -132,7 +132,7 @@ real-limits = Each result is from one run on one machine, with long waits shorte
 real-method = Method and recordings
 real-finding = This project found the bug: steps and cause
 real-found-here = Found here
-real-legend = “Bug reproduced”: we saw it on real TiKV and PD, without TiFlash or TiDB, and not always in the release that the story simulates. “From the source”: it is modelled after the source code. Each story has the details.
+real-legend = “Seen on real TiKV”: we saw it on real TiKV and PD, without TiFlash or TiDB, and not always with the story’s release or its exact steps. “From the source”: it is modelled after the source code. Each story has the details.
 
 ## Glossary
 

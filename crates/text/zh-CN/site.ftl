@@ -37,8 +37,8 @@ figure-return = 返回案例（Page Up）
 figure-fixed = 已在 { $release } 中修复
 figure-search = 让模拟器自己搜索
 figure-search-loading = 正在启动搜索…
-cure-seconds = { $result }，用时 { $count } 秒
-cure-minutes = { $result }，用时 { $count } 分钟
+cure-seconds = { $result }，模拟中用时 { $count } 秒
+cure-minutes = { $result }，模拟中用时 { $count } 分钟
 cure-works = 有效
 cure-fails = 无效
 cure-commands = 命令
@@ -110,7 +110,7 @@ real-worked = 在真实集群上奏效
 real-worked-in-part = 在真实集群上部分奏效
 real-only-simulated = 仅经过模拟
 real-bug = Bug
-real-bug-not-tried = 我们没有这个 bug 在真实程序上的实测记录。
+real-bug-not-tried = 我们没有在真实程序上尝试复现这个 bug。
 real-fix = 代码修复
 real-cures = 解决办法
 real-cures-tried = 共 { $count } 个，实测了 { $tried } 个
@@ -120,7 +120,7 @@ real-limits = 每项结果都来自单台机器上的一次运行，较长的等
 real-method = 方法与实测记录（英文）
 real-finding = 本项目发现的 bug：复现步骤与原因（英文）
 real-found-here = 本项目发现
-real-legend = “已实测复现”：我们在真实的 TiKV 和 PD 上见到了这个 bug，未使用 TiFlash 和 TiDB，版本也不一定是故事所模拟的版本。“依据源码”：参照源码建模。详情见各个故事。
+real-legend = “已实测复现”：我们在真实的 TiKV 和 PD 上见到了这个 bug，未使用 TiFlash 和 TiDB，版本和步骤也不一定与故事完全相同。“依据源码”：参照源码建模。详情见各个故事。
 
 ## 术语表
 
