@@ -140,8 +140,9 @@ fn the_tabs_of_66e96601_return_with_their_console_and_prediction() -> Result<()>
         fill_storage(&browser, include_str!("../../compat/66e96601/local-storage.json"))?;
         fill_session(&browser, session)?;
 
-        // Only a reload restores a tab's view, so change the address without loading the page.
-        browser.run("history.replaceState(null, '', 'lab/' + arguments[0])", &[json!(address)])?;
+        // Only a reload restores a tab's view. The page knows one by the state of its history.
+        let as_visited = "history.replaceState({ crashes: 0 }, '', 'lab/' + arguments[0])";
+        browser.run(as_visited, &[json!(address)])?;
         reload(&browser)?;
         for text in texts {
             wait_for_text(&browser, "body", text)?;
