@@ -13,6 +13,7 @@ pub mod exam;
 pub mod facts;
 pub mod golden;
 pub mod keys;
+pub mod manifest;
 pub mod named_stores;
 pub mod operator;
 pub mod page;

@@ -1,9 +1,9 @@
-//! The browser storage and the embed codes of earlier commits open in the pages that their READMEs
-//! name.
+//! The browser storage and the embed codes of earlier versions open in the pages.
 
 use anyhow::{Context, Result, ensure};
-use serde_json::json;
+use serde_json::{Value, json};
 use tests::browser::Browser;
+use tests::manifest::{self, fixture, strings};
 use tests::page::{elapsed, ensure_no_errors, reload, wait_for_text};
 
 pub(crate) fn fill_storage(browser: &Browser, items: &str) -> Result<()> {
@@ -15,16 +15,53 @@ fn fill_session(browser: &Browser, items: &str) -> Result<()> {
     browser.run("Object.assign(sessionStorage, JSON.parse(arguments[0]))", &[json!(items)])
 }
 
+/// Opens the address of one visit in a manifest, and waits for its texts.
+fn check_visit(browser: &Browser, commit: &str, visit: &Value) -> Result<()> {
+    let address = match visit["link"].as_str() {
+        Some(name) => {
+            let link = fixture(commit, name);
+            link[link.find('#').context("the link holds no run")?..].to_owned()
+        }
+        None => visit["address"].as_str().context("no `address` or `link`")?.to_owned(),
+    };
+    if visit["reload"] == true {
+        // Only a reload restores a tab's view. The page knows one by the state of its history.
+        let as_visited = "history.replaceState({ crashes: 0 }, '', 'lab/' + arguments[0])";
+        browser.run(as_visited, &[json!(address)])?;
+        reload(browser)?;
+    } else {
+        browser.visit(&address)?;
+    }
+
+    for (selector, texts) in visit["texts"].as_object().context("no `texts`")? {
+        for text in strings(texts) {
+            wait_for_text(browser, selector, text)?;
+        }
+    }
+    Ok(())
+}
+
 #[test]
-fn the_storage_and_the_embed_code_of_89868bde_open() -> Result<()> {
+fn stored_data_shows_in_the_pages_that_its_manifest_names() -> Result<()> {
+    for entry in manifest::entries("page") {
+        let browser = Browser::blank()?;
+        fill_storage(&browser, &entry.text())?;
+        if let Some(session) = entry.text_of("session") {
+            fill_session(&browser, &session)?;
+        }
+        for visit in entry.table["expect"].as_array().context("`expect` lists the visits")? {
+            check_visit(&browser, &entry.commit, visit)
+                .with_context(|| format!("{}: {visit}", entry.commit))?;
+        }
+        ensure_no_errors(&browser)?;
+    }
+    Ok(())
+}
+
+#[test]
+fn a_stored_form_and_an_embed_code_with_a_poster_open() -> Result<()> {
     let browser = Browser::blank()?;
     fill_storage(&browser, include_str!("../../compat/89868bde/local-storage.json"))?;
-    browser.visit("../course/")?;
-    wait_for_text(&browser, ".learner", "learner-2")?;
-    wait_for_text(&browser, "[data-testid=drill] + span", "1 of 1")?;
-    for title in ["Storage on call: <A> & \"B\"", "Retire a store", "An unfinished draft"] {
-        wait_for_text(&browser, "[data-testid=own-items]", title)?;
-    }
     browser.visit("../course/?page=write&own=lesson-181230653d")?;
     ensure!(browser.test_id("draft-title")?.property("value")? == "Draft from a run");
 
@@ -41,17 +78,9 @@ fn the_storage_and_the_embed_code_of_89868bde_open() -> Result<()> {
 }
 
 #[test]
-fn the_course_shows_the_stored_progress_run_and_drafts() -> Result<()> {
+fn the_editor_offers_both_drafts_of_the_fixed_keys() -> Result<()> {
     let browser = Browser::blank()?;
     fill_storage(&browser, include_str!("../../compat/89ff3086/local-storage.json"))?;
-
-    browser.visit("../course/")?;
-    wait_for_text(&browser, ".learner", "learner-1")?;
-    wait_for_text(&browser, "[data-testid=progress]", "3 of ")?;
-    wait_for_text(&browser, "[data-testid=drill] + span", "1 of 1")?;
-
-    browser.visit("../course/?lesson=scale-in")?;
-    wait_for_text(&browser, "[data-testid=exercise-outcome]", "Solved with 4 commands")?;
 
     browser.visit("../course/?page=write")?;
     let source = || -> Result<String> {
@@ -61,95 +90,6 @@ fn the_course_shows_the_stored_progress_run_and_drafts() -> Result<()> {
     let earlier = browser.find("[data-testid=own-lessons] option + option")?.property("value")?;
     browser.type_all("own-lessons", earlier.as_str().context("the earlier draft's ID")?)?;
     browser.wait_until("the earlier draft", || Ok(source()?.starts_with("scenario earlier-draft")))
-}
-
-#[test]
-fn the_storage_of_8ea83bac_opens_in_the_course_and_the_lab() -> Result<()> {
-    let browser = Browser::blank()?;
-    fill_storage(&browser, include_str!("../../compat/8ea83bac/local-storage.json"))?;
-    let session = include_str!("../../compat/8ea83bac/session-storage.json");
-    browser.run("Object.assign(sessionStorage, JSON.parse(arguments[0]))", &[json!(session)])?;
-
-    browser.visit("../course/")?;
-    wait_for_text(&browser, ".learner", "learner-1")?;
-    wait_for_text(&browser, "[data-testid=progress]", "1 of ")?;
-    browser.visit("../course/?lesson=scale-out")?;
-    wait_for_text(&browser, "[data-testid=exercise-outcome]", "Solved with 3 commands")?;
-    browser.visit("../course/?page=trainer")?;
-    wait_for_text(&browser, "table", "learner-1")?;
-
-    let links = include_str!("../../compat/8ea83bac/links.txt");
-    let (_, link) = links.lines().nth(1).and_then(|line| line.split_once('#')).context("a link")?;
-    browser.visit(&format!("#{link}"))?;
-    wait_for_text(&browser, ".panel-foot", "0 of 1 goal")?;
-    ensure_no_errors(&browser)
-}
-
-#[test]
-fn the_tab_of_dd354009_returns_to_its_exercise_with_its_hint() -> Result<()> {
-    let browser = Browser::blank()?;
-    fill_storage(&browser, include_str!("../../compat/dd354009/local-storage.json"))?;
-    fill_session(&browser, include_str!("../../compat/dd354009/session-storage.json"))?;
-
-    browser.visit("")?;
-    wait_for_text(&browser, ".panel-foot", "0 of 1 goal")?;
-    wait_for_text(&browser, "body", "Hint 2/2")?;
-    ensure_no_errors(&browser)
-}
-
-#[test]
-fn the_tab_of_bf3e6be5_returns_to_its_exercise_with_its_hint() -> Result<()> {
-    let browser = Browser::blank()?;
-    fill_storage(&browser, include_str!("../../compat/bf3e6be5/local-storage.json"))?;
-    fill_session(&browser, include_str!("../../compat/bf3e6be5/session-storage.json"))?;
-
-    browser.visit("")?;
-    wait_for_text(&browser, ".panel-foot", "0 of 1 goal")?;
-    wait_for_text(&browser, "body", "Hint 2/2")?;
-    ensure_no_errors(&browser)
-}
-
-#[test]
-fn the_tab_of_bf3e6be5_returns_to_its_solved_lesson() -> Result<()> {
-    let browser = Browser::blank()?;
-    fill_storage(&browser, include_str!("../../compat/bf3e6be5/local-storage.json"))?;
-    fill_session(&browser, include_str!("../../compat/bf3e6be5/session-storage-lesson.json"))?;
-
-    browser.visit("../course/?lesson=unsafe-recovery")?;
-    wait_for_text(&browser, "body", "Solved with 2 commands")?;
-    ensure_no_errors(&browser)
-}
-
-#[test]
-fn the_tabs_of_66e96601_return_with_their_console_and_prediction() -> Result<()> {
-    let link = include_str!("../../compat/66e96601/links.txt").lines().nth(2).context("line 3")?;
-    let (_site, fragment) = link.split_once('#').context("the link holds a run")?;
-    for (session, address, texts) in [
-        (
-            include_str!("../../compat/66e96601/session-storage.json"),
-            format!("#{fragment}"),
-            ["no store 99 here", "<b>café</b>"],
-        ),
-        (
-            include_str!("../../compat/66e96601/session-storage-lesson.json"),
-            "../course/?lesson=convergence".to_owned(),
-            ["Yes, PD cleans up", "pd-ctl operator show"],
-        ),
-    ] {
-        let browser = Browser::blank()?;
-        fill_storage(&browser, include_str!("../../compat/66e96601/local-storage.json"))?;
-        fill_session(&browser, session)?;
-
-        // Only a reload restores a tab's view. The page knows one by the state of its history.
-        let as_visited = "history.replaceState({ crashes: 0 }, '', 'lab/' + arguments[0])";
-        browser.run(as_visited, &[json!(address)])?;
-        reload(&browser)?;
-        for text in texts {
-            wait_for_text(&browser, "body", text)?;
-        }
-        ensure_no_errors(&browser)?;
-    }
-    Ok(())
 }
 
 /// The addresses in a code for HTML or Markdown, below the root of the site.

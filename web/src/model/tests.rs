@@ -402,6 +402,10 @@ fn an_inspector_shows_the_past_as_it_was() {
 mod after_story;
 mod classroom;
 mod compat;
+#[path = "../../../tests/src/manifest.rs"]
+#[allow(dead_code, unreachable_pub, reason = "other packages share this file")]
+mod manifest;
+mod storage_migration;
 mod course_tab;
 mod learners;
 mod own_lessons;

@@ -3,16 +3,13 @@
 
 use std::collections::BTreeSet;
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, bail, ensure};
 use serde_json::{Value, json};
 
-use crate::{TESTS, call, command, outcome};
-
-pub(crate) fn fixtures(commit: &str) -> PathBuf {
-    Path::new(TESTS).join("compat").join(commit)
-}
+use crate::manifest::{self, ManifestEntry, check_each};
+use crate::{call, command, outcome};
 
 /// Collects `PATH TYPE` for each value. Keys that are data, such as store IDs, become `*`.
 fn fields(value: &Value, path: &str, found: &mut BTreeSet<String>) {
@@ -67,32 +64,44 @@ fn promised<'a>(folder: &Path, lines: impl Iterator<Item = &'a str>) -> Result<B
     Ok(promised)
 }
 
-/// Runs a command line, and returns a message for each promised status or field that it lacks.
-fn broken_promises(commit: &str, line: &str, promised: &BTreeSet<String>) -> Result<Vec<String>> {
-    let output = call(&fixtures(commit), line);
-    let status = format!("exit {}", output.status.code().context("it exits by itself")?);
-    let mut found = BTreeSet::from([status]);
-    shape(&output.stdout, &mut found);
-    let missing = promised.difference(&found);
-    Ok(missing.map(|missing| format!("{commit}: {line}: no `{missing}`")).collect())
-}
-
 fn json_of(folder: &Path, line: &str) -> Result<Value> {
     serde_json::from_slice(&call(folder, line).stdout).with_context(|| line.to_owned())
 }
 
-fn finding_codes(report: &Value) -> Vec<&str> {
-    let findings = report["findings"].as_array().expect("it lists findings");
-    findings.iter().map(|finding| finding["code"].as_str().expect("it has a code")).collect()
+/// Runs a command line, and returns its output. Fails if it lacks a promised status or field.
+fn keep_promises(folder: &Path, line: &str, promised: &BTreeSet<String>) -> Result<String> {
+    let output = call(folder, line);
+    let status = format!("exit {}", output.status.code().context("it exits by itself")?);
+    let mut found = BTreeSet::from([status]);
+    shape(&output.stdout, &mut found);
+
+    let missing: Vec<_> = promised.difference(&found).collect();
+    ensure!(missing.is_empty(), "`{line}` lacks {missing:?}");
+    Ok(String::from_utf8_lossy(&output.stdout).into_owned())
 }
 
-/// Runs the lines of a commit's `commands.tsv`, which must have `count` of them.
-fn check_command_table(commit: &str, count: usize) -> Result<()> {
-    let folder = fixtures(commit);
-    let table = fs::read_to_string(folder.join("commands.tsv"))?;
+/// Runs the calls of a `commands.txt`, and counts them.
+fn run_command_list(folder: &Path, list: &str) -> Result<Value> {
+    let calls: Vec<&str> = list.split("$ regionscope ").skip(1).collect();
+    for recorded in &calls {
+        let mut lines = recorded.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
+        let line = lines.next().context("a command line")?;
+        keep_promises(folder, line, &promised(folder, lines)?)?;
+    }
+    Ok(json!({ "calls": calls.len() }))
+}
+
+/// The rows of `verify --csv`, up to the number of commands. Later columns have text for people.
+fn answer_results(table: &str) -> Vec<Vec<&str>> {
+    let rows = table.lines().filter(|line| line.starts_with(|c: char| c.is_ascii_digit()));
+    rows.map(|row| row.split(',').take(5).collect()).collect()
+}
+
+/// Runs the calls of a `commands.tsv`, and counts them. For each table of `verify` that still has
+/// its recorded results, it also counts the answers.
+fn run_command_table(folder: &Path, table: &str) -> Result<Value> {
     let rows: Vec<Vec<&str>> = table.lines().skip(1).map(|row| row.split('\t').collect()).collect();
-    assert_eq!(rows.len(), count);
-    let mut faults = Vec::new();
+    let mut facts = json!({ "calls": rows.len() });
     for row in rows {
         let [command, status, file] = row[..] else { bail!("not three columns: {row:?}") };
         // `figure` needs a built site, so `site.rs` runs it.
@@ -106,10 +115,64 @@ fn check_command_table(commit: &str, count: usize) -> Result<()> {
         }
         promised.insert(format!("exit {status}"));
         let line = command.strip_prefix("regionscope ").context("it calls the program")?;
-        faults.extend(broken_promises(commit, line, &promised)?);
+        let output = keep_promises(folder, line, &promised)?;
+
+        if file.ends_with(".csv") {
+            let results = answer_results(&output);
+            let is_same = results == answer_results(&fs::read_to_string(folder.join(file))?);
+            facts["same_results"][file] =
+                if is_same { json!(results.len()) } else { json!(results) };
+        }
     }
-    assert!(faults.is_empty(), "{}", faults.join("\n"));
-    Ok(())
+    Ok(facts)
+}
+
+/// A temporary folder with writable copies of a commit's files.
+fn copy_fixtures(commit: &str) -> Result<tempfile::TempDir> {
+    let folder = tempfile::tempdir()?;
+    for file in manifest::files(commit) {
+        let copy = folder.path().join(&file);
+        fs::create_dir_all(copy.parent().context("it is in the folder")?)?;
+        fs::write(copy, fs::read(manifest::folder(commit).join(file))?)?;
+    }
+    Ok(folder)
+}
+
+/// Runs an entry's `line` in a copy of its folder, and describes the result.
+fn call_facts(entry: &ManifestEntry) -> Result<Value> {
+    let folder = copy_fixtures(&entry.commit)?;
+    let mut line = entry.get("line").context("no `line`")?.replace("FROM", &entry.from);
+    if line.contains("LINK") {
+        line = line.replace("LINK", entry.text().trim());
+    }
+    if let Some(typed) = entry.get("typed") {
+        fs::write(folder.path().join("typed.txt"), typed.replace("FROM", &entry.from) + "\n")?;
+        line += " < typed.txt";
+    }
+
+    let output = call(folder.path(), &line);
+    let stdout = String::from_utf8(output.stdout)?;
+    let report: Value = serde_json::from_str(&stdout).unwrap_or_default();
+    let findings = report["findings"].as_array().into_iter().flatten();
+    let mut facts = json!({
+        "status": output.status.code(),
+        "stdout": stdout,
+        "messages": stdout.clone() + &String::from_utf8(output.stderr)?,
+        "first_word": stdout.split([' ', ':']).next(),
+        "passed_lessons": stdout.lines().filter(|line| line.starts_with("ok ")).count(),
+        "codes": findings.map(|finding| finding["code"].clone()).collect::<Value>(),
+        "json": report,
+    });
+    if let Some(file) = entry.get("writes") {
+        let bytes = fs::read(folder.path().join(file))?;
+        facts["signature"] = json!(bytes[..6].escape_ascii().to_string());
+    }
+    Ok(facts)
+}
+
+#[test]
+fn saved_files_give_the_answers_of_their_manifests() {
+    check_each("call", call_facts);
 }
 
 #[test]
@@ -120,7 +183,7 @@ fn deprecated_fields_equal_their_replacements() -> Result<()> {
         ("run pd-9624 --until 10m --json", ["/ghost_peers", "/dead_peers"]),
         ("run tikv-9590 --until 10m --json", loops),
     ] {
-        let json = json_of(&fixtures(""), line)?;
+        let json = json_of(&manifest::folder(""), line)?;
         assert!(json.pointer(&format!("{old}/0")).is_some(), "{line}: {old} is empty");
         assert_eq!(json.pointer(old), json.pointer(new), "{line}");
     }
@@ -140,7 +203,7 @@ fn notices_go_to_standard_error_once() -> Result<()> {
         (&format!("contrast {link} --until 1s"), 0, differs),
         (&format!("render {link} --format svg"), 0, differs),
     ] {
-        let output = call(&fixtures("55eb78a"), line);
+        let output = call(&manifest::folder("55eb78a"), line);
         assert_eq!(output.status.code(), Some(status), "{line}");
         assert_eq!(String::from_utf8(output.stderr)?.matches(notice).count(), 1, "{line}");
         assert!(!String::from_utf8(output.stdout)?.contains(notice), "{line}");
@@ -150,7 +213,7 @@ fn notices_go_to_standard_error_once() -> Result<()> {
 
 #[test]
 fn a_list_of_links_may_come_from_mail_or_windows() -> Result<()> {
-    let links = fs::read_to_string(fixtures("c5760fc").join("solved-links.txt"))?;
+    let links = fs::read_to_string(manifest::folder("c5760fc").join("solved-links.txt"))?;
     let (front, back) = links.lines().next().context("a link")?.split_at(72);
     let short = "https://example.org/lab/?lang=en&amp;incident=pd%2D10350&at=700000&cure=2";
     let list = format!("\u{feff}<{front}\r\n{back}>.\r\n{short}\r\n{front} {back}。\r\n");
@@ -188,468 +251,34 @@ fn contrast_takes_the_first_two_clusters_of_a_run() -> Result<()> {
 }
 
 #[test]
-fn a_masked_file_holds_the_same_cluster() -> Result<()> {
-    let plan = json_of(&fixtures("c5760fc"), "plan masked-plan.txt --tikv 8.5.8 --json")?;
-    assert_eq!(plan["read"]["stores"], 7);
-    assert_eq!(plan["read"]["regions"], 70);
-    assert_eq!(plan["failed"], json!([1, 4, 5, 6]));
-    assert_eq!(plan["regions"]["majority_lost"], 38);
-    Ok(())
-}
+fn a_run_that_was_edited_after_its_checksum_is_not_replaced() -> Result<()> {
+    let folder = tempfile::tempdir()?;
+    let run = manifest::fixture("bf39e856", "console-run.scn");
+    fs::write(folder.path().join("edited.scn"), run + "# A note\n")?;
+    fs::write(folder.path().join("typed.txt"), "save edited.scn\n")?;
 
-#[test]
-fn a_snapshot_and_its_masked_file_hold_the_same_cluster() -> Result<()> {
-    for folder in ["89ff3086", "89868bde", "079480ee"].map(fixtures) {
-        for input in ["snapshot", "masked.txt"] {
-            let place = folder.join(input).display().to_string();
-            let plan = json_of(&folder, &format!("plan {input} --json"))?;
-            assert_eq!(plan["read"]["stores"], 5, "{place}");
-            assert_eq!(plan["read"]["regions"], 12, "{place}");
-            assert_eq!(plan["failed"], json!([4, 5]), "{place}");
-            assert_eq!(plan["regions"]["majority_lost"], 4, "{place}");
-            let regained = |store| json!({ "store": store, "regions_regained": 4 });
-            assert_eq!(plan["alone"], json!([regained(4), regained(5)]), "{place}");
-
-            let output = call(&folder, &format!("diagnose {input} --full"));
-            assert_eq!(output.status.code(), Some(1), "{place}");
-            let text = String::from_utf8(output.stdout)?;
-            let verdict = "Unavailable: 4 of 12 Regions can be neither read nor written";
-            let finding = "Regions have lost their majority";
-            for part in ["3 tables", "1 placement rule", verdict, finding] {
-                assert!(text.contains(part), "{place}: no `{part}` in {text}");
-            }
-        }
-    }
-    Ok(())
-}
-
-#[test]
-fn a_member_of_pd_is_down_in_the_snapshot_and_the_masked_file_of_89868bde() -> Result<()> {
-    let folder = fixtures("89868bde");
-    for (input, has_addresses) in [("snapshot", true), ("masked.txt", false)] {
-        let report = json_of(&folder, &format!("diagnose {input} --json"))?;
-        let findings = report["findings"].as_array().context("it lists findings")?;
-        assert!(findings.iter().any(|finding| finding["code"] == "pd-member-down"), "{report}");
-        assert_eq!(report.to_string().contains("10.0."), has_addresses, "{report}");
-    }
-    let report = json_of(&folder, "diagnose snapshot --before 'restart host 10.0.1.11' --json")?;
-    assert_eq!(report["before"]["answer"], "unsafe");
-    assert!(report["before"]["reasons"].to_string().contains("1 of its 3 members"), "{report}");
-    Ok(())
-}
-
-#[test]
-fn the_masked_files_of_079480ee_have_the_findings_of_their_originals() -> Result<()> {
-    let all = [
-        "no-majority",
-        "node-down",
-        "pd-member-down",
-        "store-down",
-        "few-replicas",
-        "store-panic",
-        "tool-error",
-        "out-of-scope",
-    ];
-    let in_display = ["node-down", "pd-member-down", "store-down"];
-    for (input, expected, has_addresses) in [
-        ("snapshot tools-output", &all[..], true),
-        ("masked.txt", &all, false),
-        ("tools-output/display.txt", &in_display, true),
-        ("masked-display.txt", &in_display, false),
-    ] {
-        // Masked files of that format do not hold the TiDB server that is Down.
-        let mut expected = expected.to_vec();
-        expected.retain(|code| has_addresses || *code != "node-down");
-
-        let report = json_of(&fixtures("079480ee"), &format!("diagnose {input} --json"))?;
-        assert_eq!(finding_codes(&report), expected, "{input}");
-        assert_eq!(report.to_string().contains("10.0."), has_addresses, "{report}");
-    }
-    Ok(())
-}
-
-#[test]
-fn verify_judges_the_answers_of_89868bde_whose_exercise_it_has() -> Result<()> {
-    let (own, ticket) = (r#"Retire a store: <old> & ""new"""#, "Data disks are not mounted");
-    let answers =
-        [("learner-1", own), ("learner-1", ticket), ("learner-2", ticket), ("learner-2", own)];
-    let (unchecked, solved) = (r#""not checked","""#, r#""solved",2"#);
-    for (flags, results) in [
-        ("", [unchecked, r#""not solved",4"#, r#""solved",3"#, unchecked]),
-        ("--exercise own-course.txt", [solved, unchecked, unchecked, solved]),
-    ] {
-        let output = call(&fixtures("89868bde"), &format!("verify {flags} --csv - < hand-ins.txt"));
-        let table = String::from_utf8(output.stdout)?;
-        for (number, ((name, exercise), result)) in (1..).zip(answers.into_iter().zip(results)) {
-            let row = format!(r#"{number},"{name}","{exercise}",{result},"#);
-            assert!(table.lines().any(|line| line.starts_with(&row)), "no {row} in {table}");
-        }
-    }
-    Ok(())
-}
-
-#[test]
-fn masked_files_since_dac5397d_hold_the_same_cluster_as_their_originals() -> Result<()> {
-    for (commit, codes, notices) in [
-        (
-            "dac5397d",
-            &[
-                "no-majority",
-                "pd-member-down",
-                "store-down",
-                "few-replicas",
-                "offline-at-risk",
-                "store-offline",
-                "tool-error",
-            ][..],
-            &["scale-in of these stores ended", "name of a known export", "workbook"][..],
-        ),
-        (
-            "bf39e856",
-            &[
-                "no-majority",
-                "node-down",
-                "store-down",
-                "few-replicas",
-                "fatal-error",
-                "no-space-left",
-            ],
-            &[],
-        ),
-    ] {
-        let folder = fixtures(commit);
-        for (input, has_addresses) in [("snapshot tools-output", true), ("masked.txt", false)] {
-            let place = format!("{commit}: {input}");
-            let plan = json_of(&folder, &format!("plan {input} --json"))?;
-            assert_eq!(plan["read"]["stores"], 5, "{place}");
-            assert_eq!(plan["read"]["regions"], 5, "{place}");
-            assert_eq!(plan["failed"], json!([4, 5]), "{place}");
-            assert_eq!(plan["regions"]["majority_lost"], 2, "{place}");
-
-            let report = json_of(&folder, &format!("diagnose {input} --json"))?;
-            assert_eq!(finding_codes(&report), codes, "{place}");
-            assert_eq!(report.to_string().contains("10.0."), has_addresses, "{report}");
-
-            assert_eq!(report["read"]["logs"], 2, "{place}");
-            let problems = report["read"]["problems"].to_string();
-            for notice in notices {
-                assert!(problems.contains(notice), "{place}: no `{notice}` in {problems}");
-            }
-        }
-    }
-    Ok(())
-}
-
-#[test]
-fn the_filtered_masked_file_of_bf39e856_has_stores_and_no_regions() -> Result<()> {
-    let report = json_of(&fixtures("bf39e856"), "diagnose masked-filtered.txt --json")?;
-
-    assert_eq!(report["read"]["stores"], 5);
-    assert_eq!(report["read"]["regions"], 0);
-    assert_eq!(finding_codes(&report), ["store-down"]);
-    Ok(())
-}
-
-#[test]
-fn the_masked_files_of_8ea83bac_have_the_findings_of_their_originals() -> Result<()> {
-    let folder = fixtures("8ea83bac");
-    let of_cluster = [
-        "no-majority",
-        "node-down",
-        "store-down",
-        "few-replicas",
-        "removed-store-errors",
-        "unexplained-errors",
-    ];
-    let of_recovery =
-        ["no-majority", "given-up-store-runs", "store-down", "few-replicas", "past-errors"];
-    for (input, codes, has_addresses) in [
-        ("cluster", &of_cluster[..], true),
-        ("masked.txt", &of_cluster, false),
-        ("cluster/store.json cluster/region.json recovery-tikv.log", &of_recovery, true),
-        ("masked-recovery.txt", &of_recovery, false),
-    ] {
-        let report = json_of(&folder, &format!("diagnose {input} --json"))?;
-        assert_eq!(finding_codes(&report), codes, "{input}");
-        assert_eq!(report.to_string().contains("10.0."), has_addresses, "{report}");
-    }
-
-    for input in ["cluster", "masked.txt"] {
-        let plan = json_of(&folder, &format!("plan {input} --json"))?;
-        assert_eq!(plan["read"]["stores"], 5, "{input}");
-        assert_eq!(plan["read"]["regions"], 5, "{input}");
-        assert_eq!(plan["failed"], json!([4, 5]), "{input}");
-        assert_eq!(plan["regions"]["majority_lost"], 2, "{input}");
-    }
-    Ok(())
-}
-
-#[test]
-fn the_masked_files_since_dd354009_have_the_findings_of_their_originals() -> Result<()> {
-    let codes = [
-        "no-majority",
-        "node-down",
-        "store-down",
-        "few-replicas",
-        "removed-store-errors",
-        "unexplained-errors",
-    ];
-    for commit in ["dd354009", "bf3e6be5"] {
-        for (input, has_addresses) in [("cluster", true), ("masked.txt", false)] {
-            let report = json_of(&fixtures(commit), &format!("diagnose {input} --json"))?;
-            assert_eq!(finding_codes(&report), codes, "{commit}/{input}");
-            assert_eq!(report.to_string().contains("10.0."), has_addresses, "{report}");
-        }
-    }
-    Ok(())
-}
-
-#[test]
-fn the_masked_file_of_bf3e6be5_remembers_that_its_stores_are_filtered() -> Result<()> {
-    let report = json_of(&fixtures("bf3e6be5"), "diagnose masked-filtered.txt --json")?;
-
-    assert_eq!(finding_codes(&report), ["down-peer", "few-replicas"]);
-    let problems = report["read"]["problems"].to_string();
-    assert!(problems.contains("left some out") && problems.contains("4, 5"), "{problems}");
-    Ok(())
-}
-
-#[test]
-fn the_masked_file_of_66e96601_has_the_findings_of_its_original() -> Result<()> {
-    let codes = [
-        "store-panic",
-        "pd-member-down",
-        "store-down",
-        "few-replicas",
-        "store-slow",
-        "slow-store-evicted",
-        "scheduler-paused",
-    ];
-    for input in ["cluster", "masked.txt"] {
-        let report = json_of(&fixtures("66e96601"), &format!("diagnose {input} --json"))?;
-        assert_eq!(finding_codes(&report), codes, "{input}");
-    }
-    Ok(())
-}
-
-#[test]
-fn only_the_second_cure_of_dd354009_has_an_unsafe_recovery() -> Result<()> {
-    let folder = fixtures("dd354009");
-    for (flags, has_recovery) in [
-        ("", false),
-        ("--full", false),
-        ("--cure no-majority", false),
-        ("--cure no-majority:2", true),
-    ] {
-        let report = String::from_utf8(call(&folder, &format!("diagnose cluster {flags}")).stdout)?;
-        assert_eq!(report.contains("unsafe remove-failed-stores 4,5"), has_recovery, "{report}");
-        assert!(flags.starts_with("--cure") || report.starts_with("Unavailable"), "{report}");
-    }
-    Ok(())
-}
-
-#[test]
-fn verify_gives_answers_their_recorded_results() -> Result<()> {
-    // The columns up to the number of commands. The later ones have text for people, and links.
-    let results = |table: &str| -> Vec<String> {
-        let rows = table.lines().filter(|line| line.starts_with(|c: char| c.is_ascii_digit()));
-        rows.map(|row| row.split(',').take(5).collect::<Vec<_>>().join(",")).collect()
-    };
-    let chat = "- < hand-ins.txt";
-    let chat_with_course = "--exercise own-course.txt - < hand-ins.txt";
-    let all_of_learner = "--exercise own-course.txt regionscope-answers-learner2.txt";
-    let links_and_files = "hand-ins.txt hand-in-convergence.scn hand-in-unsafe-recovery.scn";
-    for (commit, arguments, file, answer_count) in [
-        ("079480ee", chat, "verify.csv", 4),
-        ("079480ee", chat_with_course, "verify-own-course.csv", 4),
-        ("dac5397d", chat, "verify.csv", 3),
-        ("dac5397d", chat_with_course, "verify-own-course.csv", 3),
-        ("bf39e856", chat, "verify.csv", 3),
-        ("bf39e856", chat_with_course, "verify-own-course.csv", 3),
-        ("bf39e856", all_of_learner, "verify-hand-in-all.csv", 2),
-        ("bf39e856", "hand-in-drill.scn", "verify-drill.csv", 1),
-        ("8ea83bac", "hand-in.txt hand-in.scn", "verify.csv", 2),
-        ("dd354009", "hand-in.txt hand-in.scn", "verify.csv", 2),
-        ("dd354009", "exercise-open.scn exercise-closed.scn", "verify-incidents.csv", 2),
-        ("bf3e6be5", links_and_files, "verify.csv", 4),
-        ("bf3e6be5", "links.txt", "verify-incidents.csv", 3),
-        ("66e96601", "hand-in.txt hand-in.scn", "verify.csv", 2),
-    ] {
-        let folder = fixtures(commit);
-        let expected = results(&fs::read_to_string(folder.join("json").join(file))?);
-        assert_eq!(expected.len(), answer_count);
-
-        let output = call(&folder, &format!("verify --csv {arguments}"));
-        assert_eq!(results(&String::from_utf8(output.stdout)?), expected, "{commit}/{file}");
-    }
+    let (status, text) = outcome(&mut command(folder.path(), "console < typed.txt"));
+    assert!(status == Some(1) && text.contains("was edited"), "{text}");
     Ok(())
 }
 
 mod slow {
     use super::*;
 
-    /// A temporary folder with writable copies of a commit's files.
-    fn copy_fixtures(commit: &str, files: &[&str]) -> Result<tempfile::TempDir> {
-        let folder = tempfile::tempdir()?;
-        for file in files {
-            fs::write(folder.path().join(file), fs::read(fixtures(commit).join(file))?)?;
-        }
-        Ok(folder)
+    #[test]
+    fn saved_files_can_be_checked_rendered_and_overwritten() {
+        check_each("slow_call", call_facts);
     }
 
     #[test]
-    fn command_lines_keep_their_exit_statuses_and_json_fields() -> Result<()> {
-        let mut faults = Vec::new();
-        for (commit, least) in [("55eb78a", 21), ("c5760fc", 21), ("89ff3086", 10)] {
-            let folder = fixtures(commit);
-            let recorded = fs::read_to_string(folder.join("commands.txt"))?;
-            let calls: Vec<&str> = recorded.split("$ regionscope ").skip(1).collect();
-            assert!(calls.len() >= least, "{commit}");
-            for recorded in calls {
-                let mut lines = recorded.lines().filter(|l| !l.is_empty() && !l.starts_with('#'));
-                let line = lines.next().context("a command line")?;
-                faults.extend(broken_promises(commit, line, &promised(&folder, lines)?)?);
+    fn command_lines_keep_their_exit_statuses_and_json_fields() {
+        check_each("recorded_calls", |entry| {
+            let folder = manifest::folder(&entry.commit);
+            if entry.from.ends_with(".tsv") {
+                run_command_table(&folder, &entry.text())
+            } else {
+                run_command_list(&folder, &entry.text())
             }
-        }
-        assert!(faults.is_empty(), "{}", faults.join("\n"));
-        Ok(())
-    }
-
-    #[test]
-    fn command_lines_of_89868bde_keep_their_exit_statuses_and_json_fields() -> Result<()> {
-        check_command_table("89868bde", 16)
-    }
-
-    #[test]
-    fn command_lines_of_079480ee_keep_their_exit_statuses_and_json_fields() -> Result<()> {
-        check_command_table("079480ee", 22)
-    }
-
-    #[test]
-    fn command_lines_of_dac5397d_keep_their_exit_statuses_and_json_fields() -> Result<()> {
-        check_command_table("dac5397d", 15)
-    }
-
-    #[test]
-    fn command_lines_of_bf39e856_keep_their_exit_statuses_and_json_fields() -> Result<()> {
-        check_command_table("bf39e856", 22)
-    }
-
-    #[test]
-    fn command_lines_of_8ea83bac_keep_their_exit_statuses_and_json_fields() -> Result<()> {
-        check_command_table("8ea83bac", 14)
-    }
-
-    #[test]
-    fn command_lines_of_dd354009_keep_their_exit_statuses_and_json_fields() -> Result<()> {
-        check_command_table("dd354009", 17)
-    }
-
-    #[test]
-    fn command_lines_of_bf3e6be5_keep_their_exit_statuses_and_json_fields() -> Result<()> {
-        check_command_table("bf3e6be5", 15)
-    }
-
-    #[test]
-    fn command_lines_of_66e96601_keep_their_exit_statuses_and_json_fields() -> Result<()> {
-        check_command_table("66e96601", 12)
-    }
-
-    #[test]
-    fn the_files_of_bf39e856_are_replaced_unless_they_are_edited_or_an_answer() -> Result<()> {
-        let folder = copy_fixtures(
-            "bf39e856",
-            &["talk.scn", "talk.png", "console-run.scn", "hand-in-drill.scn"],
-        )?;
-        let run = fs::read_to_string(folder.path().join("console-run.scn"))?;
-        fs::write(folder.path().join("edited.scn"), run + "# A note\n")?;
-
-        let output = call(folder.path(), "render talk.scn --format png --out talk.png");
-        assert!(output.status.success(), "{output:?}");
-
-        for (file, expected_status, words) in [
-            ("console-run.scn", 0, "replaced"),
-            ("edited.scn", 1, "was edited"),
-            ("hand-in-drill.scn", 1, "a learner's answer"),
-        ] {
-            fs::write(folder.path().join("typed.txt"), format!("save {file}\n"))?;
-            let (status, text) = outcome(&mut command(folder.path(), "console < typed.txt"));
-            assert!(status == Some(expected_status) && text.contains(words), "{file}: {text}");
-        }
-        Ok(())
-    }
-
-    #[test]
-    fn the_files_of_dac5397d_can_be_played_and_overwritten() -> Result<()> {
-        let folder = copy_fixtures(
-            "dac5397d",
-            &["still.scn", "still.gif", "still.png", "hand-in-drill.scn", "dead-learners-run.scn"],
-        )?;
-        fs::write(folder.path().join("typed.txt"), "save --force hand-in-drill.scn\n")?;
-
-        for line in [
-            "run dead-learners-run.scn",
-            // Without `--force`, an image is overwritten only if its checksum is recognized.
-            "render still.scn --format gif --out still.gif",
-            "render still.scn --format png --out still.png",
-            "render still.scn --format gif --out still.gif --force",
-            "console < typed.txt",
-        ] {
-            let output = call(folder.path(), line);
-            assert!(output.status.success(), "{line}: {output:?}");
-        }
-        Ok(())
-    }
-
-    #[test]
-    fn an_own_lesson_passes_its_check_and_judges_its_answer() -> Result<()> {
-        let folder = fixtures("89ff3086");
-        let link = fs::read_to_string(folder.join("own-lesson-link.txt"))?;
-        for line in [
-            "check own-lesson.scn",
-            &format!("check {}", link.trim()),
-            "verify --exercise own-lesson.scn - < own-lesson-hand-in.txt",
-        ] {
-            let output = call(&folder, line);
-            assert!(output.status.success(), "{line}: {output:?}");
-        }
-        Ok(())
-    }
-
-    #[test]
-    fn the_own_courses_and_the_drafted_lesson_pass_their_checks() -> Result<()> {
-        let files = [
-            ("89868bde", "own-course.txt", 3),
-            ("89868bde", "lesson-from-run.scn", 1),
-            ("079480ee", "own-course.txt", 3),
-            ("dac5397d", "own-course.txt", 2),
-            ("bf39e856", "own-course.txt", 2),
-        ];
-        for (commit, file, lessons) in files {
-            let output = call(&fixtures(commit), &format!("check {file}"));
-            assert!(output.status.success(), "{file}: {output:?}");
-            let text = String::from_utf8(output.stdout)?;
-            assert_eq!(
-                text.lines().filter(|line| line.starts_with("ok ")).count(),
-                lessons,
-                "{text}"
-            );
-        }
-        Ok(())
-    }
-
-    #[test]
-    fn the_runbook_of_89868bde_becomes_a_slide_and_an_animation() -> Result<()> {
-        let folder = tempfile::tempdir()?;
-        fs::copy(fixtures("89868bde").join("runbook.scn"), folder.path().join("runbook.scn"))?;
-        for (flags, file, signature) in [
-            ("--format png --step 1", "a.png", &b"\x89PNG"[..]),
-            ("--format gif", "a.gif", b"GIF89a"),
-        ] {
-            let output = call(folder.path(), &format!("render runbook.scn {flags} --out {file}"));
-            assert!(output.status.success(), "{flags}: {output:?}");
-            assert!(fs::read(folder.path().join(file))?.starts_with(signature), "{file}");
-        }
-        Ok(())
+        });
     }
 }

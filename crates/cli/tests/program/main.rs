@@ -6,6 +6,9 @@
 
 mod command_line;
 mod compat;
+#[path = "../../../../tests/src/manifest.rs"]
+#[allow(dead_code, unreachable_pub, reason = "other packages share this file")]
+mod manifest;
 mod console;
 mod contrast;
 mod course;

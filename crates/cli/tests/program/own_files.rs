@@ -1,16 +1,17 @@
 //! A file that RegionScope wrote is opened, or refused with the command or page that opens it.
 
-use crate::compat::fixtures;
+use crate::manifest;
 use crate::{call, command, outcome};
 
 fn run(line: &str) -> (Option<i32>, String) {
-    let (status, text) = outcome(&mut command(&fixtures("bf39e856"), line));
+    let (status, text) = outcome(&mut command(&manifest::folder("bf39e856"), line));
     (status, text.split_whitespace().collect::<Vec<_>>().join(" "))
 }
 
 #[test]
 fn a_file_with_one_link_opens_as_its_run() {
-    let play = |input| call(&fixtures("bf39e856"), &format!("run --until 1s --json {input}"));
+    let play =
+        |input| call(&manifest::folder("bf39e856"), &format!("run --until 1s --json {input}"));
     for (link, same_run) in [
         ("own-lesson-link.txt", "own-lesson.scn"),
         ("- < own-lesson-link.txt", "own-lesson.scn"),

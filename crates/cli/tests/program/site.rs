@@ -159,7 +159,7 @@ mod slow {
     fn the_markdown_pages_of_bf39e856_are_replaced_unless_they_are_edited() -> Result<()> {
         let folder = Folder::new()?;
         let fixture =
-            |name: &str| fs::read_to_string(crate::compat::fixtures("bf39e856").join(name));
+            |name: &str| fs::read_to_string(crate::manifest::folder("bf39e856").join(name));
         for name in ["talk.scn", "figure/.regionscope.json", "figure/zh/silent-voter.md"] {
             folder.put(name, fixture(name)?)?;
         }
