@@ -1,4 +1,5 @@
-//! Lists the files of `incidents/`, `course/` and `revisions/`, so that adding one changes no Rust.
+//! Lists the files of `incidents/`, `course/` and `revisions/`.
+//! An incident also needs an entry in `src/incidents.rs`.
 
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};

@@ -10,6 +10,7 @@
 //! This crate uses no screen, clock or file system: a scenario arrives as text.
 
 mod file;
+pub mod incidents;
 pub mod library;
 pub mod listing;
 pub mod migration;

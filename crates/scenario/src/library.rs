@@ -12,6 +12,7 @@ use sim::Millis;
 
 use crate::file::variant::with_variant;
 use crate::file::{Scenario, Text};
+use crate::incidents::{INCIDENTS, Incident};
 
 /// The ID of the cluster on the front page.
 pub const PLAYGROUND: &str = "playground";
@@ -48,25 +49,6 @@ macro_rules! scenarios {
     };
 }
 
-const INCIDENTS: &[&str] = &[
-    "tikv-18440",
-    "pd-5044",
-    "pd-9624",
-    "tikv-18197",
-    "tikv-18458",
-    "tikv-9590",
-    "tikv-17875",
-    "cache-masks-the-change",
-    "tikv-12644",
-    "tikv-19980",
-    "pd-10350",
-    "live-store-tombstone",
-    "recovered-region-refused",
-    "tikv-18872",
-    "pd-10924",
-    "pd-6107",
-];
-
 /// Starter clusters, in which nothing happens until the user acts.
 const CLUSTERS: &[LibraryFile] = scenarios!["clusters", "own-cluster", "playground"];
 
@@ -93,21 +75,12 @@ pub const DRILLS: &[&str] = include!(concat!(env!("OUT_DIR"), "/drills.rs"));
 /// The file that lists the parts of the course, and their lessons in order.
 pub const LESSON_ORDER: &str = include_str!("../course/lessons.txt");
 
-/// The incidents whose fix changes only PD.
-const BUGS_OF_PD: [&str; 6] = [
-    "pd-5044",
-    "pd-6107",
-    "pd-10350",
-    "pd-10924",
-    "live-store-tombstone",
-    "recovered-region-refused",
-];
-
 impl Scenario {
     /// The program after which the scenario's releases are named. It is TiKV unless only PD has
     /// the bug.
     pub fn faulty_program(&self) -> &'static str {
-        if BUGS_OF_PD.contains(&self.id.as_str()) { "PD" } else { "TiKV" }
+        let is_bug_of_pd = Incident::find(&self.id).is_some_and(|incident| incident.is_bug_of_pd);
+        if is_bug_of_pd { "PD" } else { "TiKV" }
     }
 
     /// Whether the scenario is a part of the front page's tour.
@@ -139,7 +112,7 @@ impl Scenario {
 
 /// The IDs of all incidents, in the order in which they are listed.
 pub fn incident_ids() -> impl Iterator<Item = &'static str> {
-    INCIDENTS.iter().copied()
+    INCIDENTS.iter().map(|incident| incident.id)
 }
 
 /// The IDs of the tour's files, in order.
@@ -199,7 +172,7 @@ fn id_and_title(id: &'static str) -> Option<(&'static str, Text)> {
 
 /// The text of the library scenario's file.
 pub fn source_text(id: &str) -> Option<&'static str> {
-    if [INCIDENTS, LESSONS, DRILLS].iter().any(|ids| ids.contains(&id)) {
+    if Incident::find(id).is_some() || LESSONS.contains(&id) || DRILLS.contains(&id) {
         return file_text(id);
     }
     CLUSTERS.iter().chain(TOUR).find(|(file_name, _)| *file_name == id).map(|(_, text)| *text)
@@ -216,6 +189,17 @@ mod tests {
 
     fn regions(scenario: &Scenario) -> Vec<&Region> {
         scenario.setup.regions.iter().map(|setup| &setup.region).collect()
+    }
+
+    #[test]
+    fn each_incident_has_a_file_and_an_entry() {
+        let files: &[&str] = include!(concat!(env!("OUT_DIR"), "/incidents.rs"));
+        for id in files {
+            assert!(Incident::find(id).is_some(), "add {id} to crates/scenario/src/incidents.rs");
+        }
+        for id in incident_ids() {
+            assert!(files.contains(&id), "add the file crates/scenario/incidents/{id}.scn");
+        }
     }
 
     #[test]

@@ -34,6 +34,16 @@ pub fn include_all(seeds: &Range<u64>, all: u64) -> bool {
     seeds.start == 0 && seeds.end >= all
 }
 
+/// Chooses an item for a seed, from a list that grows at its end, such as that of the incidents.
+/// A new item takes over a share of the seeds, and every other seed keeps its item. With
+/// `seed % length`, nearly all would change, and could uncover faults unrelated to the new item.
+pub fn choose<T>(seed: u64, items: impl IntoIterator<Item = T>) -> T {
+    // The first items take turns, so that a few seeds reach each of them.
+    const TURNS: u64 = 16;
+    let candidates = (0..).zip(items).filter(|(index, _)| seed % TURNS.max(index + 1) == *index);
+    candidates.last().expect("the list has an item for each turn").1
+}
+
 fn env_number(name: &str) -> Option<u64> {
     let value = env::var(name).ok()?;
     Some(value.parse().unwrap_or_else(|_| panic!("{name}={value} is not a number")))
@@ -44,6 +54,16 @@ mod tests {
     use std::process::Command;
 
     use super::*;
+
+    #[test]
+    fn a_new_item_takes_some_seeds_and_leaves_the_others_their_items() {
+        for new in 16..24 {
+            let changed: Vec<u64> =
+                (0..48).filter(|seed| choose(*seed, 0..new) != choose(*seed, 0..=new)).collect();
+            assert_eq!(changed.len(), 2);
+            assert!(changed.iter().all(|seed| choose(*seed, 0..=new) == new));
+        }
+    }
 
     /// The test starts itself again for each environment, because it cannot change its own.
     #[test]

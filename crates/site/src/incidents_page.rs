@@ -3,31 +3,27 @@
 use figure::{PlayedStep, Story};
 use page_template::PLAYGROUND_STORY;
 use scenario::Scenario;
+use scenario::incidents::{Incident, IncidentGroup};
 use yew::{Html, html};
 
 use crate::evidence::Evidence;
 use crate::pages::{PageContext, story_path};
 
-/// The text key of each group's name, and its incidents. Any other story comes after them.
-const GROUPS: [(&str, &[&str]); 4] = [
-    ("incidents-tiflash", &["pd-9624", "tikv-18458", "pd-10924"]),
-    ("incidents-recovery", &["pd-5044", "tikv-18197", "tikv-12644", "pd-6107"]),
-    ("incidents-lookups", &["tikv-9590", "tikv-17875", "cache-masks-the-change", "tikv-19980"]),
-    (
-        "incidents-records",
-        &["pd-10350", "live-store-tombstone", "recovered-region-refused", "tikv-18872"],
-    ),
+/// The groups in the order of the page, each with the text key of its heading. Stories that are no
+/// incidents of the library come last.
+const GROUPS: [(Option<IncidentGroup>, &str); 5] = [
+    (Some(IncidentGroup::Tiflash), "incidents-tiflash"),
+    (Some(IncidentGroup::Recovery), "incidents-recovery"),
+    (Some(IncidentGroup::Lookups), "incidents-lookups"),
+    (Some(IncidentGroup::Records), "incidents-records"),
+    (None, "incidents-other"),
 ];
-
-/// The incidents whose title describes a step before their last, with the index of that step.
-const TITLED_STEPS: [(&str, usize); 3] =
-    [("tikv-18197", 2), ("cache-masks-the-change", 1), ("live-store-tombstone", 2)];
 
 /// The step that a story's title describes, for its thumbnail: usually an incident's
 /// last step, or the step of the first cause in an act of the tour.
 pub(crate) fn thumbnail_step(story: &Story) -> Option<&PlayedStep> {
-    match TITLED_STEPS.iter().find(|(id, _)| *id == story.id) {
-        Some((_, index)) => story.steps.get(*index),
+    match Incident::find(&story.id).and_then(|incident| incident.thumbnail_step) {
+        Some(index) => story.steps.get(index),
         None if story.scenario.is_tour() => story.steps.get(story.causes.first()?.step),
         None => story.steps.last(),
     }
@@ -37,11 +33,10 @@ pub(crate) fn thumbnail_step(story: &Story) -> Option<&PlayedStep> {
 pub(crate) fn list(stories: &[&Scenario], place: PageContext<'_>) -> Html {
     let (featured, listed): (Vec<&Scenario>, Vec<&Scenario>) =
         stories.iter().copied().partition(|story| story.id == PLAYGROUND_STORY);
-    let group_of =
-        |story: &Scenario| GROUPS.iter().position(|(_, ids)| ids.contains(&story.id.as_str()));
-    let group = |(index, key): (Option<usize>, &'static str)| {
+    let group_of = |story: &Scenario| Incident::find(&story.id).map(|incident| incident.group);
+    let section = |(group, key): (Option<IncidentGroup>, &'static str)| {
         let members: Vec<&Scenario> =
-            listed.iter().copied().filter(|story| group_of(story) == index).collect();
+            listed.iter().copied().filter(|story| group_of(story) == group).collect();
         html! {
             if !members.is_empty() {
                 <h2>{ place.lang.text(key) }</h2>
@@ -49,15 +44,12 @@ pub(crate) fn list(stories: &[&Scenario], place: PageContext<'_>) -> Html {
             }
         }
     };
-    // Stories that are in no group come last.
-    let named_groups = GROUPS.iter().enumerate().map(|(index, (key, _))| (Some(index), *key));
-    let groups = named_groups.chain([(None, "incidents-other")]);
     html! {
         <main class="incidents" id="incidents">
             <h1>{ place.lang.text("header-incidents") }</h1>
             <p>{ place.lang.text("incidents-description") }</p>
             { for featured.into_iter().map(|story| featured_card(story, place)) }
-            { for groups.map(group) }
+            { for GROUPS.map(section) }
             if place.has_library {
                 <p class="incidents-legend">{ place.lang.text("real-legend") }</p>
             }

@@ -20,6 +20,9 @@ use text::{Lang, text};
 /// The comparison of each incident, after a line with its ID.
 const TABLE: &str = include_str!("../sides.txt");
 
+/// The message of a test that finds an incident missing from `sides.txt`, or recorded wrongly.
+pub const OUTDATED: &str = "sides.txt is outdated: run `cargo xtask sides`";
+
 /// The comparison that `sides.txt` has for an incident of the library.
 pub fn recorded(id: &str) -> Option<Comparison> {
     let (_, rest) = TABLE.split_once(&format!("\n# {id}\n"))?;
@@ -50,7 +53,7 @@ pub fn generate_table() -> String {
             incidents.map(|scenario| scope.spawn(move || entry(scenario))).collect();
         threads.into_iter().map(|thread| thread.join().expect("it does not panic")).collect()
     });
-    format!("# Generated: cargo run -p regionscope-site -- --sides\n{entries}")
+    format!("# Generated: cargo xtask sides\n{entries}")
 }
 
 /// Simulates the first act of the tour, for [`Comparison::for_first_act`].

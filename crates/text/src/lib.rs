@@ -3,7 +3,8 @@
 //! The files are in the format of [Project Fluent](https://projectfluent.org), which translators'
 //! editors read. The code names a text by its key: [`Lang::text`] for one without placeholders,
 //! [`text!`] for one with. A test finds each missing key, each unused one and each wrong
-//! placeholder. To add a language, add its folder, and a variant to [`Lang`].
+//! placeholder. A new language needs a folder, a variant of [`Lang`], and the further steps in
+//! `docs/common-changes.md`.
 //!
 //! A language's subfolder `reports` has the texts that only reports on real clusters need. The
 //! lab does not download them, and a browser test fails if its wasm module uses one of their keys.

@@ -64,6 +64,7 @@ cargo xtask dist                 pack the program with the site inside into targ
 cargo xtask try-install          install the last commit both ways, and play an incident with each
 cargo xtask screenshots          take pictures of the page in every size, theme and language
 cargo xtask animation            render the README's animation of the tour
+cargo xtask sides                record how each incident ends in each release
 cargo xtask lighthouse           print how Lighthouse judges the page
 cargo xtask embed                put figures into sites of mdBook, Hugo and Docusaurus, and try them
 cargo xtask bench                print the budgets beside what is measured
@@ -121,6 +122,7 @@ fn run(arguments: &[String]) -> Result<()> {
             lighthouse::run(&workspace)
         }
         ["screenshots"] => pictures::screenshots(&workspace),
+        ["sides"] => page::record_sides(&workspace),
         ["animation"] => pictures::animation(&workspace),
         ["fuzz", arguments @ ..] => fuzz::run(&workspace, &fuzz::FUZZ, arguments),
         ["exam" | "judge", arguments @ ..] => fuzz::run(&workspace, &fuzz::EXAM, arguments),

@@ -70,15 +70,10 @@ pub(crate) fn build_with_progress(
     bundle::build_modules(workspace, options.profile, &modules, &bundle, on_progress)?;
 
     on_stage(BuildStage::Generator)?;
-    let mut cargo = workspace.cargo(&["build", "--bin", "site"]);
-    cargo.args(TESTED_PACKAGES);
-    quiet::run_with_progress(&mut cargo, "compiling the site's generator", on_progress)
-        .context("the site generator does not compile")?;
+    let generator = build_generator(workspace, on_progress)?;
 
     on_stage(BuildStage::Pages)?;
     let site = workspace.target().join("site");
-    let generator =
-        workspace.target().join("debug/site").with_extension(env::consts::EXE_EXTENSION);
     folder::remove(&site)?;
     let mut generator = workspace.command(generator);
     quiet::run(generator.args([&bundle, &site]).args(options.address), "writing the pages")
@@ -87,6 +82,21 @@ pub(crate) fn build_with_progress(
     folder::remove(&workspace.dist())?;
     // Renaming fails if the target folder is on another disk.
     fs::rename(&site, workspace.dist()).or_else(|_| folder::copy(&site, &workspace.dist()))
+}
+
+/// Compiles the site's generator, and returns its path.
+fn build_generator(workspace: &Workspace, on_progress: OnProgress) -> Result<PathBuf> {
+    let mut cargo = workspace.cargo(&["build", "--bin", "site"]);
+    cargo.args(TESTED_PACKAGES);
+    quiet::run_with_progress(&mut cargo, "compiling the site's generator", on_progress)
+        .context("the site generator does not compile")?;
+    Ok(workspace.target().join("debug/site").with_extension(env::consts::EXE_EXTENSION))
+}
+
+/// Plays each incident in each release, and records the outcomes in `crates/site/sides.txt`.
+pub(crate) fn record_sides(workspace: &Workspace) -> Result<()> {
+    let mut generator = workspace.command(build_generator(workspace, &|_| {})?);
+    quiet::run(generator.arg("--sides"), "comparing the releases").map(drop)
 }
 
 /// Takes the lock on building and copying the page, which lasts until the file is dropped. It lets

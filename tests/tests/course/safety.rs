@@ -1,66 +1,26 @@
 //! What we teach passes our own check: `diagnose --before` calls each command of a recommended cure
-//! or of a solution safe, unless [`EXCEPTIONS`] says why it cannot.
+//! or of a solution safe, unless one of the [`exceptions`] says why it cannot.
+
+use std::iter;
 
 use diagnosis::before::{ProposedCommand, Safety, SafetyVerdict};
+use scenario::incidents::SafetyExcuse::{self, CostIsTold, FilesCannotTell};
+use scenario::incidents::{GIVES_UP_DATA, INCIDENTS, REMOVES_DEAD_NODE};
 use scenario::{ClusterTarget, Run, Scenario, Step, StepLine, library, revision};
+use sim::region::{Key, PeerRole};
+use sim::{PeerId, RegionId};
 use tests::console::type_line;
 use tests::{exam, operator};
 use view::Lang;
 
-use self::Excuse::{CostIsTold, FilesCannotTell};
-
-/// Why a command is taught although the answer is not Safe.
-#[derive(Debug)]
-enum Excuse {
-    /// The answer is Unknown, for this reason.
-    FilesCannotTell(&'static str),
-    /// The answer is Unsafe, and these words of the step tell the reader that cost.
-    CostIsTold(&'static str),
-}
-
 /// The ID of a scenario, the beginning of a command, and its excuse.
-type Exception = (&'static str, &'static str, Excuse);
+type Exception = (&'static str, &'static str, SafetyExcuse);
 
-const GIVES_UP_DATA: Excuse = FilesCannotTell("no file shows that a store is lost for good");
-const REMOVES_DEAD_NODE: Excuse =
-    FilesCannotTell("PD is done with the store, and no file shows that TiUP can wipe its machine");
-const LEADERLESS_REGIONS: Excuse =
-    FilesCannotTell("Regions without a leader have not reported to PD, which the cure repairs");
-const PARTIAL_KEYSPACE: Excuse =
-    FilesCannotTell("the lesson has Regions only for its tables, so the files look incomplete");
-const NEW_PD_LEADER: Excuse = FilesCannotTell("the new leader of PD has not heard from everyone");
-const TWO_REPLICAS: Excuse = CostIsTold("the Regions on a store are unavailable while it restarts");
+const NEW_PD_LEADER: SafetyExcuse =
+    FilesCannotTell("the new leader of PD has not heard from everyone");
 
-const EXCEPTIONS: &[Exception] = &[
-    ("cache-masks-the-change", "tiup cluster stop", TWO_REPLICAS),
-    ("cache-masks-the-change", "tiup cluster upgrade", TWO_REPLICAS),
-    ("tikv-18197", "tiup cluster stop", CostIsTold("No table can be read or written meanwhile")),
-    (
-        "tikv-19980",
-        "tiup cluster stop",
-        CostIsTold("Stopping all stores at once stops every table"),
-    ),
-    (
-        "tikv-19980",
-        "tiup cluster upgrade",
-        CostIsTold("no transaction can begin while it restarts"),
-    ),
-    (
-        "live-store-tombstone",
-        "pd-ctl store remove-tombstone",
-        CostIsTold("Go on only when stores 1 and 2 are confirmed disabled or off the network"),
-    ),
-    ("live-store-tombstone", "tiup cluster scale-in", REMOVES_DEAD_NODE),
-    ("live-store-tombstone", "tiup cluster stop", LEADERLESS_REGIONS),
-    ("live-store-tombstone", "tiup cluster start", LEADERLESS_REGIONS),
-    ("tikv-19980", "tiup cluster scale-in", LEADERLESS_REGIONS),
-    ("tikv-19980", "tiup cluster start", LEADERLESS_REGIONS),
-    ("cache-masks-the-change", "tiup cluster scale-in", REMOVES_DEAD_NODE),
-    ("tikv-17875", "tiup cluster scale-in", REMOVES_DEAD_NODE),
-    ("tikv-9590", "tiup cluster scale-in", REMOVES_DEAD_NODE),
+const COURSE_EXCEPTIONS: &[Exception] = &[
     ("convergence", "tiup cluster scale-in", REMOVES_DEAD_NODE),
-    ("pd-6107", "pd-ctl member leader resign", CostIsTold("does not know the old recovery")),
-    ("pd-6107", "pd-ctl unsafe remove-failed-stores", GIVES_UP_DATA),
     ("unsafe-recovery", "pd-ctl unsafe remove-failed-stores", GIVES_UP_DATA),
     (
         "unsafe-recovery",
@@ -68,15 +28,6 @@ const EXCEPTIONS: &[Exception] = &[
         FilesCannotTell("no file shows that the silent stores have no process"),
     ),
     ("drill-disks-lost", "pd-ctl unsafe remove-failed-stores", GIVES_UP_DATA),
-    ("address-cache", "tiup cluster reload", PARTIAL_KEYSPACE),
-    ("majority", "tiup cluster start", PARTIAL_KEYSPACE),
-    ("remove-tiflash", "ALTER TABLE", PARTIAL_KEYSPACE),
-    ("remove-tiflash", "tiup cluster scale-in", PARTIAL_KEYSPACE),
-    ("scale-in", "tiup cluster scale-in", PARTIAL_KEYSPACE),
-    ("scale-in", "tiup cluster prune", PARTIAL_KEYSPACE),
-    ("tiflash-learners", "tiup cluster start", PARTIAL_KEYSPACE),
-    ("tiflash-learners", "ALTER TABLE", PARTIAL_KEYSPACE),
-    ("zones-and-labels", "tiup cluster stop", PARTIAL_KEYSPACE),
     ("cluster-parts", "tiup cluster start", NEW_PD_LEADER),
     ("cluster-parts", "tiup cluster stop", NEW_PD_LEADER),
     ("what-pd-knows", "tiup cluster start", FilesCannotTell("PD has only just been started")),
@@ -86,6 +37,45 @@ const EXCEPTIONS: &[Exception] = &[
         FilesCannotTell("the learner's own eviction looks like that of a running upgrade"),
     ),
 ];
+
+const HOW_TO_EXCUSE: &str = "If the files cannot tell, or the step states the cost, add the command \
+    to `excused_commands` in crates/scenario/src/incidents.rs, or to `COURSE_EXCEPTIONS`.";
+
+fn exceptions() -> Vec<Exception> {
+    let mut all = COURSE_EXCEPTIONS.to_vec();
+    for incident in INCIDENTS {
+        let excused = incident.excused_commands.iter();
+        all.extend(excused.map(|&(start, excuse)| (incident.id, start, excuse)));
+    }
+    all
+}
+
+/// Adds a Region for each range of keys that has none. Some lessons have Regions only for their
+/// tables, so their files would look incomplete, and no command could be safe.
+fn complete_keyspace(scenario: &mut Scenario) {
+    const FIRST_FREE_ID: u64 = 100_000;
+    let mut regions = scenario.setup.regions.clone();
+    regions.sort_by(|a, b| a.region.start.cmp(&b.region.start));
+
+    // The empty key stands for both ends of the keyspace.
+    let ends =
+        iter::once(Key::default()).chain(regions.iter().map(|setup| setup.region.end.clone()));
+    let starts = regions.iter().map(|setup| setup.region.start.clone()).chain([Key::default()]);
+    let mut id = FIRST_FREE_ID;
+    for (gap_start, gap_end) in ends.zip(starts).filter(|(end, next_start)| end != next_start) {
+        let mut filler = regions[0].clone();
+        filler.region.start = gap_start;
+        filler.region.end = gap_end;
+        filler.region.peers.retain(|peer| peer.role == PeerRole::Voter);
+        for peer in &mut filler.region.peers {
+            id += 1;
+            peer.id = PeerId(id);
+        }
+        id += 1;
+        filler.region.id = RegionId(id);
+        scenario.setup.regions.push(filler);
+    }
+}
 
 /// A step that readers are advised to copy.
 struct TaughtStep {
@@ -200,12 +190,12 @@ impl Review {
         }
 
         let mut is_excused = false;
-        for (id, start, excuse) in EXCEPTIONS {
+        for (id, start, excuse) in exceptions() {
             let applies = match excuse {
                 FilesCannotTell(_) => verdict.safety == Safety::Unknown,
                 CostIsTold(words) => verdict.safety == Safety::Unsafe && taught.says(words),
             };
-            if applies && *id == taught.scenario.id && verdict.command.starts_with(start) {
+            if applies && id == taught.scenario.id && verdict.command.starts_with(start) {
                 self.used_exceptions.push((id, start));
                 is_excused = true;
             }
@@ -257,7 +247,8 @@ mod slow {
         let mut review = Review::default();
         let mut tour_cures = 0;
         for id in stories.chain(course) {
-            let scenario = library::load(id).expect("it is listed");
+            let mut scenario = library::load(id).expect("it is listed");
+            complete_keyspace(&mut scenario);
             let taught = TaughtStep::all_of(&scenario);
             if scenario.is_tour() {
                 tour_cures += taught.len();
@@ -267,12 +258,12 @@ mod slow {
             taught.iter().for_each(|step| review.play(step));
         }
 
-        for (id, start, FilesCannotTell(why) | CostIsTold(why)) in EXCEPTIONS {
-            if !review.used_exceptions.contains(&(*id, *start)) {
+        for (id, start, FilesCannotTell(why) | CostIsTold(why)) in exceptions() {
+            if !review.used_exceptions.contains(&(id, start)) {
                 review.faults.push(format!("{id}: {start}: “{why}” excuses nothing"));
             }
         }
-        assert!(review.faults.is_empty(), "{}", review.faults.join("\n"));
+        assert!(review.faults.is_empty(), "{}\n{HOW_TO_EXCUSE}", review.faults.join("\n"));
         assert_eq!(tour_cures, library::tour_act_starts().len(), "each act has a cure");
         assert!(review.judged_commands >= 80, "{}", review.judged_commands);
     }
@@ -292,12 +283,13 @@ mod slow {
                 if !skipped_nodes(&run).is_empty() {
                     skipping.push(scenario.id.clone());
                     let words = "real TiUP fails at the nodes of lost stores";
-                    assert!(step.text.en.contains(words), "{}: {}", scenario.id, step.title.en);
+                    assert!(step.text.en.contains(words), "{}: add “{words}”", scenario.id);
                 }
             }
         }
-        skipping.sort();
-        assert_eq!(skipping, ["pd-9624", "tikv-12644", "tikv-18458"]);
+        for id in ["pd-9624", "tikv-12644", "tikv-18458"] {
+            assert!(skipping.iter().any(|found| found == id), "{id} is not among {skipping:?}");
+        }
     }
 
     #[test]

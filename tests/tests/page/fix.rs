@@ -10,14 +10,15 @@ mod slow {
     fn with_only_its_fix_each_incident_ends_like_its_fixed_release() {
         for id in library::incident_ids() {
             let story = library::load(id).expect("it is in the library");
-            let fix = sides::recorded_fix(&story).unwrap_or_else(|| panic!("{id} has no fix"));
+            let fix = sides::recorded_fix(&story)
+                .unwrap_or_else(|| panic!("{id} has no fix, or {}", sides::OUTDATED));
             let linked = SavedRun::from_link(&fix.trial_run(&story).to_link()).expect("it opens");
             let [unchanged, patched] = linked.record.clusters[..] else { panic!("{id}: not two") };
             assert_eq!(unchanged.release, Some(fix.faulty), "{id}");
             assert_eq!(Fix::from_mixture(&patched, &story).as_ref(), Some(&fix), "{id}: its name");
 
             // The harms in which the story's own releases differ.
-            let comparison = sides::recorded(id).expect("each incident is recorded");
+            let comparison = sides::recorded(id).expect(sides::OUTDATED);
             let [faulty_facts, fixed_facts] = [fix.faulty, fix.fixed].map(|release| {
                 comparison.group(release).and_then(|group| group.outcome.facts()).expect("it plays")
             });

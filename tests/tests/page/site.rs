@@ -92,6 +92,8 @@ fn sides_on<const N: usize>(page: &str, releases: [&str; N]) -> [Option<u64>; N]
 }
 
 mod slow {
+    use site::sides::OUTDATED;
+
     use super::*;
 
     #[test]
@@ -227,7 +229,6 @@ mod slow {
 
     #[test]
     fn the_table_of_sides_is_complete_and_agrees_with_the_simulation() {
-        const STALE: &str = "run `cargo run -p regionscope-site -- --sides`";
         for (id, release, is_like_second) in [
             // Older than the bug.
             ("tikv-18872", Release::V8_5_0, true),
@@ -239,17 +240,20 @@ mod slow {
             ("live-store-tombstone", Release::V5_4_3, false),
         ] {
             let pair = library::load(id).and_then(|it| it.releases.pair()).expect("it has two");
-            let recorded = sides::recorded(id).expect(STALE);
+            let recorded = sides::recorded(id).expect(OUTDATED);
             assert_eq!(sides::is_like_second(&recorded, pair, release), is_like_second, "{id}");
         }
         for (id, sample) in library::incident_ids().zip(Release::ALL.into_iter().cycle().step_by(7))
         {
-            let recorded = sides::recorded(id).expect(STALE);
-            assert!(Release::ALL.iter().all(|it| recorded.group(*it).is_some()), "{id}: {STALE}");
+            let recorded = sides::recorded(id).expect(OUTDATED);
+            assert!(
+                Release::ALL.iter().all(|it| recorded.group(*it).is_some()),
+                "{id}: {OUTDATED}"
+            );
             let scenario = library::load(id).expect("it is in the library");
             let simulated =
                 explore::Rerun::from_saved(scenario::SavedRun::at_start(scenario)).outcome(sample);
-            let group = recorded.group(sample).expect(STALE);
+            let group = recorded.group(sample).expect(OUTDATED);
             let certain = |outcome: &explore::RunOutcome| {
                 Some(
                     outcome
@@ -259,7 +263,11 @@ mod slow {
                         .collect::<Vec<_>>(),
                 )
             };
-            assert_eq!(certain(&group.outcome), certain(&simulated), "{id} in {sample}: {STALE}");
+            assert_eq!(
+                certain(&group.outcome),
+                certain(&simulated),
+                "{id} in {sample}: {OUTDATED}"
+            );
         }
     }
 }

@@ -1,4 +1,4 @@
-//! The counts and the table of evidence in FIDELITY.md are written by this test, not by hand.
+//! These tests write the counts and the tables of incidents in FIDELITY.md and the README.
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -12,13 +12,15 @@ use sim_checks::sweep::RandomPlan;
 use sim_checks::sweep::convergence::SweepRun;
 use sim_checks::sweep::summary::{Summary, TABLED, table};
 use site::evidence::{ClaimSubject, Evidence, EvidenceClaim, TrialResult, claims};
-use tests::golden;
+use tests::{golden, project};
 use view::Lang;
 
 const BEGIN: &str =
     "<!-- Written by tests/tests/repository/fidelity.rs; UPDATE_EXPECT=1 writes it anew. -->\n";
 const BEGIN_EVIDENCE: &str =
     "<!-- Written from crates/site/evidence.txt; UPDATE_EXPECT=1 writes it anew. -->\n";
+const BEGIN_INCIDENTS: &str =
+    "<!-- UPDATE_EXPECT=1 adds new incidents. You may edit the last two columns. -->\n";
 const END: &str = "<!-- End of what is written. -->";
 
 /// How many seeds of the sweep are compared with the recorded findings. `cargo xtask sweep --table`
@@ -123,29 +125,55 @@ fn the_readme_counts_the_reproduced_incidents_and_the_tried_cures() {
     let worked = count(TrialResult::Worked);
     let in_part = count(TrialResult::WorkedInPart);
 
-    let readme = include_str!("../../../README.md").replace('\n', " ");
+    let mut english = include_str!("../../../README.md").to_owned();
+    set_count(&mut english, " incidents](FIDELITY.md", stories.len());
+    set_count(&mut english, " cures there", cures);
+    expect_test::expect_file![project::root().join("README.md")].assert_eq(&english);
+
+    let mut chinese = include_str!("../../../docs/zh/README.md").to_owned();
+    set_count(&mut chinese, " 个故障案例中的", stories.len());
+    set_count(&mut chinese, " 个解决办法中的", cures);
+    expect_test::expect_file![project::root().join("docs/zh/README.md")].assert_eq(&chinese);
+
     for words in [
         format!("reproduced {} of the {} incidents", count(TrialResult::Reproduced), stories.len()),
         format!("tried {} of the {cures} cures", worked + in_part),
         format!("{worked} worked, and {in_part} worked in part"),
     ] {
-        assert!(readme.contains(&words), "the README does not say: {words}");
+        assert!(english.replace('\n', " ").contains(&words), "the README does not say: {words}");
     }
 }
 
-#[test]
-fn each_incident_has_a_row_with_its_deciding_behaviors() {
-    let text = include_str!("../../../FIDELITY.md");
-    for id in library::incident_ids() {
-        let start = format!("| `{id}` | ");
-        let row = text.lines().find_map(|line| line.strip_prefix(&start)).expect(id);
-        let (named, _) = row.split_once(" | ").expect("the row has more cells");
+/// Replaces the number that stands before `words`.
+fn set_count(text: &mut String, words: &str, count: usize) {
+    let end = text.find(words).expect(words);
+    let start = text[..end].trim_end_matches(|c: char| c.is_ascii_digit()).len();
+    text.replace_range(start..end, &count.to_string());
+}
 
-        let fix = site::sides::recorded_fix(&library::load(id).expect("it is listed")).expect(id);
+/// A row for each incident, with its deciding behaviors. A row that `text` already has keeps its
+/// other cells, which may have been edited.
+fn incident_table(text: &str) -> String {
+    let mut out = String::from(
+        "\n| Incident | Deciding behavior | Upstream change | Note |\n|---|---|---|---|\n",
+    );
+    for story in library::incident_ids().filter_map(library::load) {
+        let fix = site::sides::recorded_fix(&story).expect(site::sides::OUTDATED);
         let deciding: Vec<String> =
             fix.behaviors.iter().map(|behavior| format!("`{}`", behavior.field())).collect();
-        assert_eq!(named, deciding.join(", "), "{id}");
+        let pull_requests: Vec<_> =
+            fix.changes(Lang::En).into_iter().flat_map(|change| change.pull_requests).collect();
+
+        let start = format!("| `{}` | ", story.id);
+        let row = text.lines().find_map(|line| line.strip_prefix(&start)?.split_once(" | "));
+        let other_cells = match row {
+            Some((_, cells)) => cells.to_owned(),
+            None if fix.is_proposed() => "None: the fix is our proposal | |".to_owned(),
+            None => format!("{} | |", pull_requests.join(", ")),
+        };
+        out += &format!("{start}{} | {other_cells}\n", deciding.join(", "));
     }
+    out + "\n"
 }
 
 mod slow {
@@ -156,7 +184,8 @@ mod slow {
         let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../FIDELITY.md");
         let text = fs::read_to_string(&path).expect("it is part of the project");
         let with_counts = replace_marked(&text, BEGIN, &counts());
-        let now = replace_marked(&with_counts, BEGIN_EVIDENCE, &evidence_table());
+        let with_incidents = replace_marked(&with_counts, BEGIN_INCIDENTS, &incident_table(&text));
+        let now = replace_marked(&with_incidents, BEGIN_EVIDENCE, &evidence_table());
         expect_test::expect_file![path].assert_eq(&now);
     }
 

@@ -39,7 +39,11 @@ fn no_revision_changes_and_each_has_a_checksum() -> Result<()> {
         missing.extend(numbers.filter_map(|number| checksum_line(id, number)));
     }
     missing.retain(|line| !listed.contains(&line.as_str()));
-    assert!(missing.is_empty(), "add to revisions/checksums.txt:\n{}", missing.join("\n"));
+
+    // `UPDATE_EXPECT` only appends. A changed revision has already failed above.
+    let new_lines: String = missing.into_iter().map(|line| line + "\n").collect();
+    let path = project::root().join("crates/scenario/revisions/checksums.txt");
+    expect_test::expect_file![path].assert_eq(&format!("{CHECKSUMS}{new_lines}"));
     Ok(())
 }
 

@@ -17,7 +17,7 @@ use tests::golden;
 use view::Lang;
 
 fn recorded(id: &str) -> Comparison {
-    sides::recorded(id).expect("each incident is recorded")
+    sides::recorded(id).expect(sides::OUTDATED)
 }
 
 /// The first act of the tour and each incident, with its comparison.
@@ -200,7 +200,7 @@ mod slow {
     fn a_cure_that_helps_or_names_a_release_upgrades_to_the_newest_of_a_line() {
         let newest = Release::ALL.into_iter().filter_map(Release::newest_of_line);
         let newest: Vec<_> = newest.map(Release::last_patch).collect();
-        let mut checked = 0;
+        let mut checked = Vec::new();
         for (story, _) in stories() {
             for step in story.steps.iter().filter(|step| step.optional) {
                 let mut outcomes = step.scenes.iter().filter_map(|look| look.outcome.as_ref());
@@ -211,12 +211,21 @@ mod slow {
                         && (helps || step.title.en.contains(release))
                     {
                         assert!(newest.contains(&release), "{}: {}", story.id, line.written);
-                        checked += 1;
+                        checked.push(format!("{} to {release}", story.id));
                     }
                 }
             }
         }
-        assert!(checked >= 6, "{checked}");
+        for cure in [
+            "tikv-18440 to 8.5.8",
+            "tikv-18197 to 8.5.8",
+            "tikv-17875 to 8.5.8",
+            "cache-masks-the-change to 8.5.8",
+            "tikv-19980 to 8.5.8",
+            "tikv-9590 to 5.4.3",
+        ] {
+            assert!(checked.iter().any(|found| found == cure), "{cure} is not among {checked:?}");
+        }
     }
 
     #[test]

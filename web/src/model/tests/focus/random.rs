@@ -50,10 +50,13 @@ fn each_part_of_the_screen_follows_the_focus() {
     }
 }
 
+pub(super) fn random_incident(random: &mut Prng) -> &'static str {
+    seeds::choose(random.between(0, u32::MAX.into()), library::incident_ids())
+}
+
 fn play(seed: u64, moves: &mut Vec<String>, coverage: &mut Coverage) {
     let random = &mut Prng::new(seed);
-    let incidents: Vec<_> = library::incident_ids().collect();
-    let id = if random.once_in(4) { library::PLAYGROUND } else { random.one_of(&incidents) };
+    let id = if random.once_in(4) { library::PLAYGROUND } else { random_incident(random) };
     let model = &mut lab(id);
     moves.push(id.to_owned());
 

@@ -35,7 +35,7 @@ mod random {
 
 /// The front page, the lab, a lesson, a drill or an embed.
 fn open_page(seed: u64, random: &mut Prng) -> Model {
-    let incident = random.one_of(&library::incident_ids().collect::<Vec<_>>());
+    let incident = super::random::random_incident(random);
     match seed % 7 {
         0 => front_page(),
         1 => lab(library::PLAYGROUND),
