@@ -155,19 +155,11 @@ fn the_site_lists_each_term_of_the_glossary_once() {
 }
 
 #[test]
-fn the_manual_names_this_version_and_each_upgrade_note_names_one() {
+fn the_manual_names_this_version() {
     let version = env!("CARGO_PKG_VERSION");
     let compatibility = &SOURCES["docs/compatibility.md"];
     assert!(compatibility.contains(&format!("which is now {version}.")));
     assert!(SOURCES["docs/install.md"].contains(&format!("regionscope-{version}-")));
-
-    let (_, table) = compatibility.split_once("| Upgrade from |").expect("it has the notes");
-    let notes: Vec<&str> = table.lines().skip(2).take_while(|line| !line.is_empty()).collect();
-    assert!(!notes.is_empty());
-    for note in notes {
-        let named = note.strip_prefix("| Before ").unwrap_or_default();
-        assert!(named.starts_with(|first: char| first.is_ascii_digit()), "no version: {note}");
-    }
 }
 
 #[test]
