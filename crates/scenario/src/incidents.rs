@@ -161,7 +161,7 @@ pub const INCIDENTS: &[Incident] = &[
             incident: "tikv-12644",
             is_curable: true,
         }),
-        ..Incident::new("tikv-12644", IncidentGroup::Recovery, Health::Unavailable)
+        ..Incident::new("tikv-12644", IncidentGroup::Recovery, Health::Degraded)
     },
     Incident {
         named_bug: Some(NamedBug {
@@ -205,7 +205,7 @@ pub const INCIDENTS: &[Incident] = &[
             ("tiup cluster stop", LEADERLESS_REGIONS),
             ("tiup cluster start", LEADERLESS_REGIONS),
         ],
-        ..Incident::new("live-store-tombstone", IncidentGroup::Records, Health::Unavailable)
+        ..Incident::new("live-store-tombstone", IncidentGroup::Records, Health::Degraded)
     },
     Incident {
         is_bug_of_pd: true,

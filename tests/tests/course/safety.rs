@@ -28,6 +28,11 @@ const COURSE_EXCEPTIONS: &[Exception] = &[
         FilesCannotTell("no file shows that the silent stores have no process"),
     ),
     ("drill-disks-lost", "pd-ctl unsafe remove-failed-stores", GIVES_UP_DATA),
+    (
+        "scale-in",
+        "tiup cluster scale-in",
+        FilesCannotTell("the new store has not reported its disk yet"),
+    ),
     ("cluster-parts", "tiup cluster start", NEW_PD_LEADER),
     ("cluster-parts", "tiup cluster stop", NEW_PD_LEADER),
     ("what-pd-knows", "tiup cluster start", FilesCannotTell("PD has only just been started")),
@@ -38,8 +43,9 @@ const COURSE_EXCEPTIONS: &[Exception] = &[
     ),
 ];
 
-const HOW_TO_EXCUSE: &str = "If the files cannot tell, or the step states the cost, add the command \
-    to `excused_commands` in crates/scenario/src/incidents.rs, or to `COURSE_EXCEPTIONS`.";
+const HOW_TO_EXCUSE: &str = "\
+If the files cannot tell, or the step states the cost, add the command to `excused_commands` in
+crates/scenario/src/incidents.rs, or to `COURSE_EXCEPTIONS`.";
 
 fn exceptions() -> Vec<Exception> {
     let mut all = COURSE_EXCEPTIONS.to_vec();

@@ -17,7 +17,7 @@ fn open_run(commit: &str, name: &str) -> Result<SavedRun> {
     if name.ends_with(".scn") {
         return Ok(SavedRun::from_file(name, &text)?);
     }
-    Ok(OpenedRun::from_address(&text)?.context("the line is no link")?.saved)
+    Ok(OpenedRun::from_address(&text).context("the line is no link")?.expect(name).saved)
 }
 
 /// Plays a run up to the moment that it shows.
@@ -103,8 +103,11 @@ fn each_fixture_is_named_in_its_manifest() {
         let Manifest { file_count, entries } = Manifest::read(&commit);
         let mut inputs = vec!["README.md".to_owned()];
         for entry in &entries {
-            let values = entry.table.as_object().expect("it is a table").values();
-            inputs.extend(values.flat_map(strings).map(str::to_owned));
+            for (key, value) in entry.table.as_object().expect("it is a table") {
+                if key != "expect" {
+                    inputs.extend(strings(value).into_iter().map(str::to_owned));
+                }
+            }
             if entry.kind == "recorded_calls" {
                 inputs.push(entry.text());
             }

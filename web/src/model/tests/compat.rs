@@ -215,7 +215,9 @@ fn open_trainer(entry: &ManifestEntry) -> CourseTab {
 
 /// The rows of a class's CSV file, from the name to the number of hints.
 fn csv_results(csv: &str) -> Vec<Vec<&str>> {
-    csv.lines().skip(1).map(|row| row.split(',').skip(1).take(5).collect()).collect()
+    // A cell with several commands has line breaks, so not every line begins a row.
+    let rows = csv.lines().filter(|line| line.starts_with(|c: char| c.is_ascii_digit()));
+    rows.map(|row| row.split(',').skip(1).take(5).collect()).collect()
 }
 
 fn trainer_csv(tab: &CourseTab) -> String {
