@@ -2,7 +2,7 @@
 
 use text::Lang;
 use view::picture::Panel;
-use view::scene::Grade;
+use view::scene::{Grade, Measurement};
 use yew::{Html, classes, html};
 
 use crate::Story;
@@ -21,6 +21,12 @@ pub fn large_values(story: &Story, lang: Lang) -> Html {
             { for picture.panels.iter().filter_map(|panel| card(panel, lang)) }
         </div>
     }
+}
+
+/// A large value with its label, for screen readers: "TiFlash replica: 0%".
+pub fn spoken_value(value: Measurement, lang: Lang) -> String {
+    let (amount, label) = value_and_label(value, lang);
+    format!("{label}: {amount}")
 }
 
 fn card(panel: &Panel, lang: Lang) -> Option<Html> {

@@ -17,6 +17,7 @@ mod goals;
 pub mod header;
 mod issue;
 mod large_values;
+pub mod step_play;
 pub mod step_view;
 pub mod phases;
 pub mod procedure;
@@ -29,8 +30,8 @@ pub mod release_chart;
 pub mod terms;
 
 pub use frame_heights::FrameHeights;
-pub use issue::issue_link;
-pub use large_values::large_values;
+pub use issue::{issue_label, issue_link};
+pub use large_values::{large_values, spoken_value};
 pub use render::render;
 pub use staging::{release_label, release_label_in};
 pub use story::{PlayedStep, ReleasePanel, Story, StoryTask, TriedCure};

@@ -1,21 +1,16 @@
 //! Divides a step into *phases*, each with one line that says what is running while the step plays:
 //! "Now: TiKV 1 and 2 stop", then "Now: waiting 30 minutes". Queries change nothing, and have none.
-//! While time passes in a phase, a [`WorkNarrator`] replaces that line with what the clusters do.
+//! [`crate::step_play`] decides for which of these lines there is time.
 
 use scenario::{ConsoleOutcome, IssuedRequest, Request, RequestOrigin, Run, Step, Wait};
 use sim::ids::{MINUTE, SECOND};
-use sim::{Command, Millis};
+use sim::{Command, PdCommand};
 use text::{Lang, text};
 use view::ClusterView;
-use view::guide::{ClusterWork, are_of_one_kind, running_clause};
-use view::scene::Scene;
+use view::guide::{are_of_one_kind, running_clause};
 
-/// The most lines about the clusters' work in one phase. Time stands still while each is read, so
-/// work that keeps changing would make the step endless.
-const MAX_WORK_LINES: usize = 8;
-
-/// PD's work on replicas still counts as going on during a pause of this length.
-const MAX_WORK_PAUSE_MS: u64 = 30 * SECOND;
+/// A wait of this length is part of a step's event, as in "Half an hour later".
+const LONG_WAIT_MS: u64 = 2 * MINUTE;
 
 /// A part of a step that has one line.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -29,6 +24,8 @@ pub struct StepPhase {
 enum PhaseActivity {
     /// Commands of one kind, between which no time passes.
     Commands(Vec<Command>),
+    /// Commands with one purpose, and with short waits between them.
+    Sequence(Vec<Command>),
     /// A wait for so many milliseconds.
     WaitFor(u64),
     /// A wait for a condition.
@@ -54,8 +51,8 @@ impl StepPhase {
                     earlier.push(command.clone());
                     continue;
                 }
-                (Request::Wait(wait), Some(Commands(_)))
-                    if !has_waited && is_wait_for_effect(wait) =>
+                (Request::Wait(wait), Some(Commands(earlier)))
+                    if !has_waited && is_wait_for_effect(wait, &earlier[0]) =>
                 {
                     has_waited = true;
                     continue;
@@ -72,37 +69,66 @@ impl StepPhase {
             phases.push(StepPhase { line_number: line.line_number, activity });
             has_waited = false;
         }
-        phases
+        join_sequences(&phases, step)
     }
 
-    /// Whether it only lets time pass.
-    pub fn is_wait(&self) -> bool {
-        !matches!(self.activity, PhaseActivity::Commands(_))
+    /// Its commands; none if it only lets time pass.
+    fn commands(&self) -> &[Command] {
+        match &self.activity {
+            PhaseActivity::Commands(commands) | PhaseActivity::Sequence(commands) => commands,
+            PhaseActivity::WaitFor(_) | PhaseActivity::WaitUntil => &[],
+        }
     }
 
-    /// Its first line, once `run` has executed its commands. `view` names the stores.
+    pub(crate) fn is_wait(&self) -> bool {
+        self.commands().is_empty()
+    }
+
+    /// Whether time has to pass before all that its line says has happened.
+    pub(crate) fn is_sequence(&self) -> bool {
+        matches!(self.activity, PhaseActivity::Sequence(_))
+    }
+
+    pub(crate) fn starts_recovery(&self) -> bool {
+        self.commands().iter().any(is_recovery)
+    }
+
+    /// Whether the step cannot be followed without its line. A short wait and a preparation, which
+    /// changes no store or replica, can do without one.
+    pub(crate) fn is_essential(&self) -> bool {
+        match &self.activity {
+            PhaseActivity::Commands(commands) => !matches!(
+                commands[0],
+                Command::SetLoad { .. }
+                    | Command::Heal(_)
+                    | Command::Pd(PdCommand::SetMaxReplicas(_) | PdCommand::RemoveOperator(_))
+            ),
+            PhaseActivity::Sequence(_) => true,
+            PhaseActivity::WaitFor(ms) => *ms >= LONG_WAIT_MS,
+            PhaseActivity::WaitUntil => false,
+        }
+    }
+
+    /// Its line, once `run` has begun it. `view` names the stores.
     pub fn line(&self, run: &Run, view: &ClusterView, lang: Lang) -> String {
-        let PhaseActivity::Commands(commands) = &self.activity else {
-            return self.waiting_line(None, lang);
-        };
-        let clause = running_clause(&commands.iter().collect::<Vec<_>>(), view, lang);
-        let clause = with_refusal(clause, &self.issued_commands(commands.len(), run), run, lang);
-        text!(lang, "running-line", clause).replace('`', "")
-    }
-
-    /// The line while time passes, and the clusters do this `work`, or none.
-    pub fn waiting_line(&self, work: Option<ClusterWork>, lang: Lang) -> String {
-        let clause = match (work, &self.activity) {
-            (Some(work), _) => work.clause(lang),
-            (None, PhaseActivity::WaitFor(ms)) if ms % MINUTE == 0 => {
+        let clause = match &self.activity {
+            PhaseActivity::Sequence(commands) if matches!(commands[0], Command::Pd(_)) => {
+                text!(lang, "running-pd-rebuild")
+            }
+            PhaseActivity::Commands(commands) | PhaseActivity::Sequence(commands) => {
+                running_clause(&commands.iter().collect::<Vec<_>>(), view, lang)
+            }
+            PhaseActivity::WaitFor(ms) if ms % MINUTE == 0 => {
                 text!(lang, "running-wait-minutes", count = ms / MINUTE)
             }
-            (None, PhaseActivity::WaitFor(ms)) => {
+            PhaseActivity::WaitFor(ms) => {
                 text!(lang, "running-wait-seconds", count = ms.div_ceil(SECOND))
             }
-            (None, _) => text!(lang, "running-wait"),
+            PhaseActivity::WaitUntil => text!(lang, "running-wait"),
         };
-        text!(lang, "running-line", clause)
+        let issued = self.issued_commands(self.commands().len(), run);
+        let clause = with_refusal(clause, &issued, run, lang);
+        text!(lang, "running-line", clause).replace('`', "")
     }
 
     /// The first `count` commands that `run` has issued since the phase began.
@@ -116,55 +142,52 @@ impl StepPhase {
     }
 }
 
-/// Decides which work of the clusters the line tells, during one phase.
-#[derive(Debug, Default)]
-pub struct WorkNarrator {
-    told: Option<ClusterWork>,
-    /// When that work was last seen.
-    seen_at: Millis,
-    line_count: usize,
-}
-
-impl WorkNarrator {
-    pub fn told(&self) -> Option<ClusterWork> {
-        self.told
-    }
-
-    /// Looks at the `views` of the shown clusters. Returns whether the line has to change. It names
-    /// no release, so it tells only the work that all of them do.
-    pub fn follow(&mut self, views: &[&ClusterView], scene: &Scene) -> bool {
-        let Some(first) = views.first() else { return false };
-        let mut work = ClusterWork::from_view(first, scene);
-        let is_shared = views[1..].iter().all(|view| ClusterWork::from_view(view, scene) == work);
-        if !is_shared {
-            work = None;
-        }
-        if work == self.told {
-            self.seen_at = first.at;
-            return false;
-        }
-
-        let is_pause = is_shared
-            && work.is_none()
-            && self.told.is_some_and(ClusterWork::has_pauses)
-            && first.at.since(self.seen_at) <= MAX_WORK_PAUSE_MS;
-        if is_pause {
-            return false;
-        }
-        if self.line_count >= MAX_WORK_LINES {
-            return self.told.take().is_some();
-        }
-        *self = WorkNarrator { told: work, seen_at: first.at, line_count: self.line_count + 1 };
-        true
-    }
-}
-
-/// Whether a wait only lets the commands before it take effect. Their line then stays.
-fn is_wait_for_effect(wait: &Wait) -> bool {
+/// Whether a wait only lets the `command` before it take effect. The command's line then stays.
+fn is_wait_for_effect(wait: &Wait, command: &Command) -> bool {
     match wait {
-        Wait::For(ms) => *ms < MINUTE,
+        Wait::For(ms) => *ms < MINUTE || is_recovery(command),
         Wait::Until { .. } => true,
     }
+}
+
+fn is_recovery(command: &Command) -> bool {
+    matches!(command, Command::Pd(PdCommand::RemoveFailedStores { .. }))
+}
+
+/// Joins the neighboring phases that rebuild PD, and those that start stores which the step's
+/// `look` does not name.
+fn join_sequences(phases: &[StepPhase], step: &Step) -> Vec<StepPhase> {
+    use PdCommand::{ForceNewPdCluster, RebuildPd, RecoverPd, StartPd, StopPd};
+
+    let runs_pd_recover =
+        |phase: &StepPhase| matches!(phase.commands(), [Command::Pd(RecoverPd | RebuildPd { .. })]);
+    let is_part_of_rebuild = |phase: &StepPhase| {
+        runs_pd_recover(phase)
+            || matches!(phase.commands(), [Command::Pd(StopPd | StartPd | ForceNewPdCluster)])
+    };
+    let starts_other_stores = |phase: &StepPhase| match (phase.commands(), step.scenes.first()) {
+        ([Command::StartStores(stores)], Some(look)) => {
+            !look.stores.is_empty() && stores.iter().all(|store| !look.stores.contains(store))
+        }
+        _ => false,
+    };
+    let belong_together = |a: &StepPhase, b: &StepPhase| {
+        (is_part_of_rebuild(a) && is_part_of_rebuild(b))
+            || (starts_other_stores(a) && starts_other_stores(b))
+    };
+
+    let mut joined = Vec::new();
+    for group in phases.chunk_by(belong_together) {
+        let is_sequence = starts_other_stores(&group[0]) || group.iter().any(runs_pd_recover);
+        if is_sequence && group.len() > 1 {
+            let commands = group.iter().flat_map(StepPhase::commands).cloned().collect();
+            let activity = PhaseActivity::Sequence(commands);
+            joined.push(StepPhase { line_number: group[0].line_number, activity });
+        } else {
+            joined.extend_from_slice(group);
+        }
+    }
+    joined
 }
 
 /// Adds which releases have refused one of the `requests`, because the clause is not true of them.

@@ -5,8 +5,8 @@
 //! has a sentence, either for one release or for all. A *panel* (or side) shows one cluster.
 
 use scenario::story::{SceneSpec, StatedHealth};
-use scenario::{Scenario, Step};
-use sim::Release;
+use scenario::{Request, Scenario, Step};
+use sim::{Command, Release};
 use text::{Lang, text};
 use view::ClusterView;
 use view::picture::{Heading, look_alike};
@@ -74,9 +74,16 @@ pub fn scene_from_looks(specs: &[SceneSpec]) -> Option<Scene> {
 
 /// The scene of a step; `None` if the step has no `look` line.
 pub fn scene_for_step(scenario: &Scenario, step: &Step) -> Option<Scene> {
+    let mut requests = step.lines.iter().map(|line| &line.request);
+    let sets_replica_count = requests
+        .any(|request| matches!(request, Request::Command(Command::SetTiflashReplica { .. })));
+    // PD's remarks answer a new replica count. The end of a story tells the decisions behind them.
+    let is_ending =
+        step.optional || scenario.steps.iter().rfind(|step| !step.optional) == Some(step);
     Some(Scene {
         is_tour: scenario.is_tour(),
-        shows_decisions: !scenario.is_tour(),
+        shows_decisions: !scenario.is_tour() && (is_ending || !sets_replica_count),
+        shows_replica_counts: !scenario.is_tour() && sets_replica_count,
         is_other_region: opens_other_region(scenario, step),
         command_words: command_words(scenario),
         ..scene_from_looks(&step.scenes)?

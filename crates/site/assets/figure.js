@@ -176,10 +176,36 @@ const begin = () => {
     let stagePart = 0;
     let stagePartCount = 1;
     /** @type {() => void} At the story's end, the button keeps its place even if no search follows. */
-    const offerSearch = () => {
-      go.textContent = canSearch() ? go.dataset.search : go.dataset.next;
-      go.ariaDisabled = canSearch() ? null : "true";
+    const labelFilledButton = () => {
+      const isLast = at === steps.length && part === parts.length - 1;
+      go.ariaDisabled = null;
+      if (story.matches("[data-playing], [data-stage-playing]")) {
+        go.textContent = go.dataset.skip;
+      } else if (story.matches(".ended") || (isLast && !hasEnding())) {
+        go.textContent = canSearch() ? go.dataset.search : go.dataset.next;
+        if (!canSearch()) go.ariaDisabled = "true";
+      } else {
+        go.textContent = at === 0 ? go.dataset.begin : isLast && causes ? go.dataset.end : go.dataset.next;
+      }
     };
+    /** @type {() => void} Like the screen, a screen reader gets a step's result only after its play. */
+    const announceStep = () => {
+      const status = find(":scope > [role=status]");
+      let said = [];
+      if (at > 0 && story.matches("[data-playing]")) {
+        said = [dots[at - 1].ariaLabel, status.dataset.inPlay];
+      } else if (part > 0) {
+        said = [find(".step-count"), ...parts[part]].map((line) => line.textContent);
+      } else if (at > 0) {
+        said = [...all(".now h2, .now .say").map((text) => text.textContent), find(".now .picture").getAttribute("aria-label")];
+      }
+      const text = said.map((sentence) => sentence.replace(/[^.?!。？！]$/, "$&.")).join(" ");
+      if (status.textContent !== text) status.textContent = text;
+    };
+    story.addEventListener("playchange", () => {
+      labelFilledButton();
+      announceStep();
+    });
     const showPart = (to) => {
       part = to;
       parts.forEach((lines, index) => lines.forEach((line) => (line.hidden = index !== part)));
@@ -188,10 +214,7 @@ const begin = () => {
       const ofParts = parts.length > 1 ? ` (${part + 1}/${parts.length})` : "";
       count.textContent = at === 0 ? count.dataset.all : `${at} / ${steps.length}${ofParts}`;
       back.disabled = at === first() && part === 0;
-      const isLast = at === steps.length && part === parts.length - 1;
-      go.textContent = at === 0 ? go.dataset.begin : isLast && causes ? go.dataset.end : go.dataset.next;
-      if (isLast && !hasEnding()) offerSearch();
-      else go.ariaDisabled = null;
+      labelFilledButton();
       savePlace();
     };
     /** @type {(step: Element) => HTMLElement[][]} The parts of the procedure of a step that is laid out. */
@@ -285,23 +308,24 @@ const begin = () => {
       showPart(0);
       find(".moments").scrollTop = 0;
       story.dispatchEvent(new CustomEvent("step", { detail: { isNext: hasOpened && at === before + 1 } }));
-      const said = [...shown.querySelectorAll("h2, .say")].map((one) => one.textContent);
-      said.push(shown.querySelector(".picture").getAttribute("aria-label"));
-      find(":scope > [role=status]").textContent = at === 0 ? "" : said.map((one) => one.replace(/[^.?!。？！]$/, "$&.")).join(" ");
+      announceStep();
     };
     const showEnding = () => {
       story.classList.add("ended");
       story.dispatchEvent(new CustomEvent("ending"));
       find(".step-count").textContent = `${at} / ${at}`;
       if (story.getBoundingClientRect().top < 0) bringIntoView(story);
-      offerSearch();
+      labelFilledButton();
       back.disabled = false;
       ending.focus({ preventScroll: true });
       savePlace();
     };
     const move = (by) => {
       const isOver = story.matches(".ended");
-      if (!isOver && parts[part + by]) return showPart(part + by);
+      if (!isOver && parts[part + by]) {
+        showPart(part + by);
+        return announceStep();
+      }
       if (isNotes && !isOver && stagePart + by >= 0 && stagePart + by < stagePartCount) {
         stagePart += by;
         return channel.postMessage({ partsOf: story.dataset.story, wantedPart: stagePart });
@@ -444,10 +468,17 @@ const begin = () => {
     if (isNotes) all("details").forEach((details) => (details.open = true));
     addEventListener("hashchange", followAddress);
     back.onclick = () => move(-1);
+    /** @type {() => void} The focus follows, so that a screen reader and Tab go on from there. */
+    const goToCauses = () => {
+      const heading = causes.querySelector("h2");
+      heading.tabIndex = -1;
+      heading.focus({ preventScroll: true });
+      causes.scrollIntoView();
+    };
     go.onclick = () => {
       hasSearched = false;
       const isLast = at === steps.length;
-      if (isLast && !parts[part + 1] && causes && !isOnStage() && !isEmbedded && !isFramed && !story.matches(".ended")) causes.scrollIntoView();
+      if (isLast && !parts[part + 1] && causes && !isOnStage() && !isEmbedded && !isFramed && !story.matches(".ended")) goToCauses();
       else move(1);
     };
     stage.hidden = !document.fullscreenEnabled;

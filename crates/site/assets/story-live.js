@@ -6,7 +6,8 @@
 // describes the messages.
 //
 // A step that is to play is first *due*: the picture before it stays until the frame is ready. Then it
-// is *playing* in the frame. In both states the story has `data-playing`, and claims no result.
+// is *playing* in the frame. In both states the story has `data-playing`, and claims no result. The
+// event `playchange` tells figure.js that a play has begun or ended.
 "use strict";
 addEventListener("DOMContentLoaded", () => {
   /** After this time the frame is shown even if it is not ready, because it says what went wrong. */
@@ -44,8 +45,6 @@ addEventListener("DOMContentLoaded", () => {
   let leadIn;
   /** @type {number | undefined} The timer after which a due step gives up. */
   let deadline;
-  /** In the speaker's notes: whether the stage plays a step. Next then ends that play, as on the stage. */
-  let isStagePlaying = false;
   const channel = new BroadcastChannel("regionscope");
   /** Whether the frame has drawn what it was last asked for. */
   let isReady = false;
@@ -79,6 +78,14 @@ addEventListener("DOMContentLoaded", () => {
   const tell = (message) => frame?.contentWindow?.postMessage(message, "*");
 
   const isPlaying = () => "playing" in story.dataset;
+  /** In the speaker's notes: whether the stage plays a step. The filled button then ends that play, as on the stage. */
+  const isStagePlaying = () => "stagePlaying" in story.dataset;
+  /** @type {(attribute: "data-playing" | "data-stage-playing", isOn: boolean) => void} */
+  const markPlay = (attribute, isOn) => {
+    if (story.hasAttribute(attribute) === isOn) return;
+    story.toggleAttribute(attribute, isOn);
+    story.dispatchEvent(new CustomEvent("playchange"));
+  };
   // The speaker's notes give a step's sentence at once, while the stage plays it.
   const canPlay = () => current() > 0 && !hasFailed && !isNotes && !story.matches(".ended") && !matchMedia("(prefers-reduced-motion: reduce)").matches;
   const updateReplayButton = () => (replayButton.ariaDisabled = canPlay() && !isPlaying() ? null : "true");
@@ -126,7 +133,7 @@ addEventListener("DOMContentLoaded", () => {
    */
   const makeStepDue = ({ hasLeadIn, maxDueMs }) => {
     isStepDue = true;
-    story.dataset.playing = "";
+    markPlay("data-playing", true);
     channel.postMessage({ playOf: story.dataset.story, isPlaying: true });
     story.style.setProperty("--played", "0%");
     showEarlierPicture();
@@ -170,7 +177,7 @@ addEventListener("DOMContentLoaded", () => {
     clearTimeout(deadline);
     clearTimeout(leadIn);
     leadIn = undefined;
-    delete story.dataset.playing;
+    markPlay("data-playing", false);
     if (story.dataset.detour === "playing") delete story.dataset.detour;
     for (const cover of story.querySelectorAll(".earlier")) cover.remove();
     story.querySelector("[data-running]")?.removeAttribute("data-running");
@@ -308,19 +315,19 @@ addEventListener("DOMContentLoaded", () => {
   const complete = (event) => {
     event.preventDefault();
     event.stopPropagation();
-    if (isStagePlaying) channel.postMessage({ playOf: story.dataset.story, wantsResult: true });
-    isStagePlaying = false;
+    if (isStagePlaying()) channel.postMessage({ playOf: story.dataset.story, wantsResult: true });
+    markPlay("data-stage-playing", false);
     showResult();
     prepare();
   };
 
   controls.addEventListener("click", (event) => {
     const isNext = event.target instanceof Element && event.target.closest(".go");
-    if (isNext && (isPlaying() || isStagePlaying)) complete(event);
+    if (isNext && (isPlaying() || isStagePlaying())) complete(event);
   }, true);
   channel.addEventListener("message", (event) => {
     if (event.data.playOf !== story.dataset.story) return;
-    if (isNotes) isStagePlaying = event.data.isPlaying === true;
+    if (isNotes) markPlay("data-stage-playing", event.data.isPlaying === true);
     else if (event.data.wantsResult && isPlaying()) complete(event);
   });
 
@@ -337,7 +344,7 @@ addEventListener("DOMContentLoaded", () => {
     // On a blank screen, any key only brings the picture back.
     if (story.matches(".black")) return;
     if (!live && ["ArrowRight", "PageDown"].includes(event.key)) {
-      if (isPlaying() || isStagePlaying) return complete(event);
+      if (isPlaying() || isStagePlaying()) return complete(event);
       setTimeout(prepare);
     }
     const isTyping = event.target instanceof Element && event.target.matches("input, textarea, select");

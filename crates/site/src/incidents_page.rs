@@ -100,7 +100,7 @@ fn row(story: &Scenario, place: PageContext<'_>) -> Html {
     let origin = if evidence.is_some_and(Evidence::is_found_here) {
         lang.text("real-found-here").to_owned()
     } else {
-        figure::issue_link(&story.id).map(|(name, _)| name).unwrap_or_default()
+        figure::issue_label(&story.id, lang).unwrap_or_default()
     };
     let name = |release| figure::release_label(release, lang).replace("TiKV ", "");
     let mark = |sign: &'static str, key: &'static str| {

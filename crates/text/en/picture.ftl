@@ -97,11 +97,28 @@ picture-pre-vote = Pre-vote?
 picture-granted = Granted
 picture-vote-refused = Vote refused
 picture-snapshot = Snapshot
-picture-snapshot-canceled = ✕ Snapshot canceled
-picture-snapshot-canceled-times = { $count ->
-    [one] ✕ Snapshot canceled
-   *[other] ✕ Snapshot canceled, { $count } times
+picture-snapshots-canceled = { $count ->
+    [one] { $count } snapshot canceled
+   *[other] { $count } snapshots canceled
 }
+picture-needs-snapshot = Needs a snapshot: the leader has deleted entries that it lacks
+picture-needs-snapshot-short = Needs a snapshot
+picture-entries = { $count } entries
+picture-old-learners = { $count ->
+    [one] Old learner
+   *[other] Old learners
+}
+picture-old = Old
+picture-of-regions = { $count ->
+    [one] of Region { $regions }
+   *[other] of Regions { $regions }
+}
+picture-in-the-way = in the way
+picture-learner-refused = New learner refused
+picture-new = New
+picture-start-refused = Start refused
+picture-replica-counts = TiFlash replica count: { $counts }
+picture-replica-counts-short = Replica count { $counts }
 picture-blacklists = blacklists { $stores }
 picture-has-blacklisted = has blacklisted { $stores }
 picture-old-rows-lost = all old rows lost
@@ -174,6 +191,8 @@ bubble-kept-learner = “In the recovery, I kept the dead learner as a member”
 bubble-kept-learner-short = “I kept the dead learner”
 bubble-removed-learner = “In the recovery, I removed the dead learner”
 bubble-removed-learner-short = “I removed the dead learner”
+bubble-kept-it = “I kept it”
+bubble-removed-it = “I removed it”
 bubble-omitted-orphan = “My recovery plan left the dead learner listed”
 bubble-omitted-orphan-short = “I left the dead learner listed”
 bubble-named-orphan = “My recovery plan said to remove the dead learner”
@@ -250,6 +269,10 @@ picture-pd-stored-medium = Stored, newer Region { $region }
 picture-pd-stored-short = Newer Region { $region }
 picture-pd-rejected = ✕ Report rejected
 picture-pd-rejected-short = ✕ Rejected
+picture-listed-demoted = { $store }: former voter
+picture-listed-demoted-short = { $store }: ex-voter
+picture-listed-dead = { $store }: dead learner
+picture-listed-dead-short = { $store }: dead
 picture-not-listed = not listed
 picture-no-record = No record
 picture-no-record-of = No record of { $stores }

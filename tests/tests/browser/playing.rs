@@ -100,6 +100,32 @@ fn a_result_that_came_before_the_simulation_stays_until_it_is_replayed() -> Resu
 }
 
 #[test]
+fn the_filled_button_skips_ahead_in_place_and_each_press_is_announced() -> Result<()> {
+    let browser = before_the_last_step()?;
+
+    let press_three_times = "const button = document.querySelector('.steps .go');
+        return [1, 2, 3].map(() => {
+            button.focus();
+            button.click();
+            return {
+                label: button.textContent,
+                size: [button.offsetWidth, button.offsetHeight],
+                status: document.querySelector('.story > [role=status]').textContent,
+                focus: document.activeElement.textContent,
+            };
+        });";
+    let presses = browser.execute(press_three_times, &[])?;
+
+    let [playing, skipped, left] = [0, 1, 2].map(|press| &presses[press]);
+    ensure!(playing["label"] == "Skip ahead", "{playing}");
+    ensure!(playing["status"] == "Step 4 of 4. Playing.", "{playing}");
+    ensure!(skipped["label"] == "Causes and cures" && has(skipped, "status", "100%"), "{skipped}");
+    ensure!(skipped["size"] == playing["size"], "{presses}");
+    ensure!(left["focus"] == "What the fix changes", "{left}");
+    Ok(())
+}
+
+#[test]
 fn with_reduced_motion_a_step_gives_its_result_at_once_and_has_no_replay() -> Result<()> {
     let browser = Browser::blank()?;
     browser.visit("../incidents/pd-5044.html?step=3")?;

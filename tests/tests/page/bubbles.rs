@@ -8,7 +8,7 @@ use sim::decision::Decision;
 use sim::fault::Node;
 use sim::release::ReleaseBehavior;
 use sim::{RegionId, Release};
-use view::picture::{PanelInput, PdActivity, Picture, PictureFocus, RaftDetail, compose};
+use view::picture::{PanelInput, Picture, PictureFocus, RaftDetail, compose};
 use view::scene::{ContrastMeasure, Scene, ZoomLevel};
 use view::{ClusterView, Lang, Projector};
 
@@ -18,18 +18,13 @@ fn incident(id: &str) -> Scenario {
     scenario
 }
 
-/// The texts of a step's bubbles, and of the tour's two remarks, which count as bubbles.
-fn spoken(step: &PlayedStep, format: SceneFormat, lang: Lang) -> Vec<String> {
-    let picture = step.picture(format.size(), lang);
-    let drawing = step.drawing(format.size(), lang);
+/// The texts of one part of a step's drawing, such as its bubbles.
+fn texts_of(part: &str, step: &PlayedStep, format: SceneFormat, lang: Lang) -> Vec<String> {
     let mut texts = Vec::new();
-    for item in &drawing.items {
-        let Shape::Text(text) = &item.shape else { continue };
-        let is_remark_of_tour = matches!(
-            picture.panels[item.panel_index()].pd_activity,
-            Some(PdActivity::LearnerInTheWay(_) | PdActivity::LearnerAdded(_))
-        );
-        if item.part() == "bubble" || (item.part() == "remark" && is_remark_of_tour) {
+    for item in &step.drawing(format.size(), lang).items {
+        if let Shape::Text(text) = &item.shape
+            && item.part() == part
+        {
             texts.push(text.content.clone());
         }
     }
@@ -128,7 +123,7 @@ mod slow {
             let last = story.steps.last().expect("it has steps");
             for format in SceneFormat::ALL {
                 for lang in Lang::ALL {
-                    let texts = spoken(last, format, lang);
+                    let texts = texts_of("bubble", last, format, lang);
                     let are_both = matches!(&texts[..], [faulty, fixed] if faulty != fixed);
                     assert!(are_both, "{id}, {format:?}, {lang:?}: {texts:?}");
                 }
@@ -136,21 +131,35 @@ mod slow {
 
             printed += &format!("{id}\n");
             let panels = last.picture(SceneFormat::Wide.size(), Lang::En).panels;
-            let [long, short] =
-                [SceneFormat::Wide, SceneFormat::Narrow].map(|size| spoken(last, size, Lang::En));
+            let [long, short] = [SceneFormat::Wide, SceneFormat::Narrow]
+                .map(|size| texts_of("bubble", last, size, Lang::En));
             for (side, panel) in panels.iter().enumerate() {
                 let release = &panel.heading.as_ref().expect("it stands beside another").release;
                 printed += &format!("    {release:<18}{}  {}\n", long[side], short[side]);
             }
 
-            // The panels are named after PD if only PD has changed. The tour's remarks, and the
-            // decision about a dead learner, are about a fix in both programs.
+            // The panels are named after PD if only PD has changed. The decision about a dead
+            // learner is about a fix in both programs.
             let is_of_pd = panels[0].bubble.is_some_and(|decision| {
                 decision.actor == Node::Pd && decision.behavior != ReleaseBehavior::OrphanedPeers
             });
             assert_eq!(story.scenario.faulty_program() == "PD", is_of_pd, "{id}");
         }
         tests::golden::compare("bubbles.golden", &printed);
+    }
+
+    #[test]
+    fn a_fix_in_both_programs_has_a_bubble_of_each() {
+        for id in ["tikv-18440", "tikv-18458", "pd-9624"] {
+            let story = Story::from_scenario(&incident(id));
+            let last = story.steps.last().expect("it has steps");
+            for format in SceneFormat::ALL {
+                let [of_pd, of_tikv] = ["bubble", "second-bubble"]
+                    .map(|part| texts_of(part, last, format, Lang::En).pop().unwrap_or_default());
+                assert!(of_pd.starts_with("PD: ") && of_pd.contains("remove"), "{id}: {of_pd}");
+                assert!(of_tikv.starts_with("TiKV: “I removed"), "{id}, {format:?}: {of_tikv}");
+            }
+        }
     }
 
     /// Each step of one release stands beside the end of the other, so that the large values differ

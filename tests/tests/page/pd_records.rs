@@ -1,7 +1,7 @@
 //! PD's bar tells a member that its list lacks from a Region of which it has no list at all.
 
 use figure::Story;
-use figure::drawing::Drawing;
+use figure::drawing::{Drawing, Shape};
 use figure::step_view::SceneFormat;
 use scenario::library;
 use sim::RegionId;
@@ -86,6 +86,31 @@ fn pds_bar_has_the_stored_region_for_which_it_rejects_a_report() {
 
 mod slow {
     use super::*;
+
+    #[test]
+    fn each_store_has_its_record_above_its_card_and_tombstones_look_alike() {
+        let story = play_story("live-store-tombstone");
+        for step in &story.steps {
+            for format in SceneFormat::ALL {
+                let drawing = step.drawing(format.size(), Lang::En);
+                let items = || drawing.items.iter().filter(|item| item.panel_index() == 0);
+                let mut middles = Vec::new();
+                for item in items().filter(|item| item.part() == "record") {
+                    if let Shape::Box(area, _) = item.shape {
+                        middles.push(area.span.middle());
+                    }
+                }
+
+                let cards = &step.picture(format.size(), Lang::En).panels[0].layout.cards;
+                assert_eq!(middles.len(), cards.len(), "{format:?}");
+                for (x, card) in middles.iter().zip(cards) {
+                    assert!((card.left..card.right()).contains(x), "{format:?}: {x}, {card:?}");
+                }
+                let struck_out = items().filter(|item| item.part() == "struck").count();
+                assert!([0, 3].contains(&struck_out), "{format:?}: {struck_out}");
+            }
+        }
+    }
 
     #[test]
     fn each_record_in_two_lists_names_its_store() {

@@ -67,6 +67,12 @@ fn commands_of_one_kind_share_a_line_and_a_short_wait_keeps_it() {
                 "Now: waiting 15 seconds.",
             ],
         ),
+        (
+            "stop pd; pd-server --force-new-cluster; wait 10s; pd-recover --from-old-member; \
+             stop pd; start pd; wait 10s",
+            &["Now: PD is rebuilt with pd-recover."],
+        ),
+        ("stop pd; wait 2s; start pd", &["Now: PD stops.", "Now: PD starts."]),
         ("pd-ctl store", &[]),
     ] {
         assert_eq!(running_lines(lines, Lang::En), expected, "{lines}");

@@ -156,6 +156,6 @@ fn many_missing_entries_are_one_gap_with_their_number() {
     let behind = drawing.texts().find_map(|text| text.strip_suffix(" entries behind"));
 
     assert_eq!(blocks(&play, 2).iter().filter(is_missing).count(), 1);
-    let label = format!("×{}", behind.expect("TiKV 2 is behind"));
+    let label = format!("{} entries", behind.expect("TiKV 2 is behind"));
     assert!(drawing.texts().any(|text| text == label), "{}", play.texts(CLOSE));
 }

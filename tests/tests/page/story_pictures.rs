@@ -7,7 +7,7 @@ use scenario::{Scenario, Step, library};
 use view::Lang;
 use view::guide::Health;
 use view::picture::Panel;
-use view::scene::{Grade, SceneSubject};
+use view::scene::{Amount, ContrastMeasure, Grade, SceneSubject};
 
 fn play_story(id: &str) -> Story {
     Story::from_scenario(&library::load(id).expect(id))
@@ -117,6 +117,18 @@ fn the_loss_of_all_rows_is_drawn_and_is_not_green() {
 }
 
 #[test]
+fn old_learners_are_drawn_with_the_new_one_that_they_keep_out() {
+    let story = play_story("pd-5044");
+    for step in &story.steps[2..] {
+        assert_drawn(step, SceneFormat::Wide, &["Old learners", "30, 40", "refused"]);
+        assert_eq!(count_parts(step, "delivery"), [2, 0]);
+        for format in SceneFormat::ALL {
+            assert_drawn(step, format, &["Old", "New"]);
+        }
+    }
+}
+
+#[test]
 fn learners_that_are_left_over_from_lost_regions_are_no_outage() {
     let story = play_story("pd-5044");
     let view = &story.steps[3].panels[0].view;
@@ -192,12 +204,16 @@ mod slow {
 
     #[test]
     fn a_canceled_snapshot_is_drawn_only_in_the_release_that_cancels_it() {
-        let step = &play_story("tikv-18872").steps[1];
+        let story = play_story("tikv-18872");
+        assert_drawn(&story.steps[0], SceneFormat::Wide, &["the leader has deleted entries"]);
+        let step = &story.steps[1];
+        assert_eq!(count_parts(step, "delivery"), [2, 0]);
+        assert_drawn(step, SceneFormat::Wide, &["100 snapshots canceled"]);
         for format in SceneFormat::ALL {
             assert_eq!(words(step, format).matches("I canceled the snapshot").count(), 1);
             let mut alone = step.clone();
             alone.panels.truncate(1);
-            assert_drawn(&alone, format, &["Snapshot canceled"]);
+            assert_drawn(&alone, format, &["100 snapshots canceled"]);
         }
     }
 
@@ -205,12 +221,64 @@ mod slow {
     fn a_blacklist_between_running_members_is_drawn_in_their_region() {
         let story = play_story("tikv-19980");
         assert_drawn(&story.steps[2], SceneFormat::Wide, &["5, 6", "is blacklisted"]);
-        assert_drawn(&story.steps[2], SceneFormat::Wide, &["✕ blacklisted"]);
         for format in SceneFormat::ALL {
+            assert_drawn(&story.steps[2], format, &["Where is", "Was not found"]);
             assert_drawn(&story.steps[3], format, &["I blacklisted it"]);
         }
         let picture = story.steps[3].picture(SceneFormat::Wide.size(), Lang::En);
         assert_eq!(picture.panels[1].region_detail.as_ref().expect("a close-up").blacklists, []);
+    }
+
+    #[test]
+    fn a_refused_start_is_drawn_and_the_stores_regions_stay_counted() {
+        let story = play_story("live-store-tombstone");
+        for format in SceneFormat::ALL {
+            let refusals =
+                |step: usize| words(&story.steps[step], format).matches("Start refused").count();
+            assert_eq!([refusals(2), refusals(3)], [0, 1], "{format:?}");
+        }
+        assert_eq!(words(&story.steps[3], SceneFormat::Wide).matches("14 more Regions").count(), 2);
+    }
+
+    #[test]
+    fn the_large_value_at_the_end_is_that_of_the_exercise() {
+        let mut compared = Vec::new();
+        for id in library::incident_ids() {
+            let story = play_story(id);
+            let Some(task) = story.task.as_ref().filter(|task| !task.is_early) else { continue };
+            let [end, exercise] = [story.steps.last().expect("it has steps"), &task.start]
+                .map(|step| step.picture(SceneFormat::Wide.size(), Lang::En).panels.remove(0));
+            let value = end.measurement.expect("a story ends side by side");
+
+            let in_exercise = match (value.measure, value.amount) {
+                (ContrastMeasure::Unavailable, _) => {
+                    let count =
+                        exercise.verdict.and_then(|verdict| verdict.unavailable_region_count());
+                    count.map(|count| Amount::Count(count as u64))
+                }
+                (_, Amount::Health(_)) => {
+                    exercise.verdict.map(|verdict| Amount::Health(verdict.health))
+                }
+                (_, Amount::Percent(_)) => {
+                    let lowest = exercise.blocks.iter().filter_map(|block| block.tiflash).min();
+                    lowest.map(|(percent, _)| Amount::Percent(percent))
+                }
+                _ => None,
+            };
+            if let Some(amount) = in_exercise {
+                assert_eq!(value.amount, amount, "{id}");
+                compared.push(id);
+            }
+        }
+        assert!(compared.len() >= 6 && compared.contains(&"live-store-tombstone"), "{compared:?}");
+    }
+
+    #[test]
+    fn a_scene_about_states_also_lists_the_stores_that_are_up() {
+        let story = play_story("tikv-17875");
+        for format in SceneFormat::ALL {
+            assert_drawn(&story.steps[0], format, &[": Up", "Tombstone"]);
+        }
     }
 
     #[test]
@@ -234,7 +302,15 @@ mod slow {
             (1..).zip(is_marked).filter(|(_, is)| *is).map(|(step, _)| step).collect();
         assert_eq!(marked, [6, 7]);
         assert_drawn(&story.steps[5], SceneFormat::Wide, &["Region 52808 of table item"]);
-        assert_drawn(&story.steps[7], SceneFormat::Wide, &["lookups in all"]);
+        assert_drawn(&story.steps[7], SceneFormat::Wide, &["log lines in all"]);
+        for format in SceneFormat::ALL {
+            assert_eq!(
+                words(&story.steps[6], format).matches("2 → 0 → 1").count(),
+                2,
+                "{format:?}"
+            );
+            assert_drawn(&story.steps[6], format, &["Still listed"]);
+        }
         assert_eq!(words(&story.steps[7], SceneFormat::Wide).matches("502: ").count(), 2);
         assert_eq!(count_parts(&story.steps[8], "leads"), [0, 0]);
     }

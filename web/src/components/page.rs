@@ -152,7 +152,8 @@ fn screen_rows(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) -> Scr
 }
 
 /// The status that screen readers announce: each cluster's release and health. On the tour, the
-/// narrator's text comes first. Empty during a replay.
+/// narrator's text comes first, and a comparison has its large values in place of the health.
+/// Empty during a replay.
 fn announcement(model: &Model) -> String {
     if model.runs.current.is_replaying() {
         return String::new();
@@ -175,8 +176,9 @@ fn announcement(model: &Model) -> String {
     };
     let verdicts: String = (0..model.runs.frame.clusters.len()).map(sentence).collect();
     if model.state().is_on_tour() {
+        let outcome = model.shown.focus().spoken_values(model.state()).unwrap_or(verdicts);
         format!(
-            "{} {} {verdicts}",
+            "{} {} {outcome}",
             model.shown.narration().headline,
             model.shown.narration().sentence
         )

@@ -30,6 +30,7 @@ mod screen;
 mod sharing;
 mod sheets;
 mod story_frame;
+mod story_play;
 mod time;
 mod tour;
 mod viewing;

@@ -112,9 +112,9 @@ pub(super) fn box_area(pen: &Pen<'_>, body: ReplicaLayout) -> Option<Area> {
     }
 
     // Without a gutter, the box goes into the gap between PD and the cards. It is left out when
-    // clusters are side by side, when that gap is too low, or when PD's remark is in it.
-    let has_pd_remark = pen.panel.pd_activity.is_some();
-    if pen.is_contrast() || layout.pd_gap.height <= 3.0 * em || has_pd_remark {
+    // clusters are side by side, when that gap is too low, or when a remark or lookup is in it.
+    let is_gap_taken = pen.panel.pd_activity.is_some() || pen.panel.lookup.is_some();
+    if pen.is_contrast() || layout.pd_gap.height <= 3.0 * em || is_gap_taken {
         return None;
     }
     let (_, label) = one_line_label(pen, detail);

@@ -1,5 +1,6 @@
 //! Draws a panel's *bubble*, in which a store or PD says what it has decided. It stands in the
-//! *lane* between PD's bar and the cards, with a *tail* that points at the speaker.
+//! *lane* between PD's bar and the cards, with a *tail* that points at the speaker. Where a fix
+//! has changed both programs, the store's bubble stands in the footer, below its card.
 //!
 //! *Wordings* are alternative texts, longest first. Lengths are multiples of `em`, the text size.
 
@@ -21,32 +22,58 @@ const PADDING: f64 = 1.0;
 const TAIL: f64 = 0.5;
 
 pub(super) fn draw(pen: &mut Pen<'_>) {
-    let Pen { em, layout, panel, .. } = *pen;
-    let Some(decision) = &panel.bubble else { return };
+    let Some(decision) = &pen.panel.bubble else { return };
     let (text, font) = fitting_text(pen, decision);
+    let room = Area::new(pen.layout.content, band(pen, decision));
+    draw_in(pen, "bubble", decision, &text, font, room);
+}
 
-    // The bubble is centered on its speaker, as far as the panel's edges allow.
-    let content = layout.content;
+/// Draws the store's bubble into a part of the footer. Returns its area, if a wording fits.
+pub(super) fn draw_second(pen: &mut Pen<'_>, decision: &Decision, room: Area) -> Option<Area> {
+    let lang = pen.lang;
+    let is_removed = decision.choice == Choice::RemovedFailedLearner;
+    let [_, short] = keys(decision);
+    let shortest = if is_removed { "bubble-removed-it" } else { "bubble-kept-it" };
+    let wordings = [short, shortest]
+        .map(|key| text!(lang, "bubble-by", speaker = "TiKV", words = lang.text(key)));
+
+    let font = Font::small(color(pen)).bold();
+    let text = pen.first_fitting(&wordings, font, room.span.width - PADDING * pen.em)?;
+    Some(draw_in(pen, "second-bubble", decision, text, font, room))
+}
+
+/// Draws a bubble that is centered on its speaker, as far as `room` allows. Returns its area.
+fn draw_in(
+    pen: &mut Pen<'_>,
+    part: &'static str,
+    decision: &Decision,
+    text: &str,
+    font: Font,
+    room: Area,
+) -> Area {
+    let Pen { em, layout, panel, .. } = *pen;
     let speaker_x = match speaker_column(panel, decision) {
         Some(column) => pen.column_x(column),
-        None => f64::midpoint(layout.gutter.right(), content.right()),
+        None => f64::midpoint(layout.gutter.right(), room.span.right()),
     };
-    let width = pen.text_width(&text, font) + PADDING * em;
-    let left = (speaker_x - width / 2.0).min(content.right() - width).max(content.left);
-    let area = Area::new(Span { left, width }, band(pen, decision));
+    let width = pen.text_width(text, font) + PADDING * em;
+    let left = (speaker_x - width / 2.0).min(room.span.right() - width).max(room.span.left);
+    let area = Area::new(Span { left, width }, room.band);
 
     // The tail is the half of a diamond that the bubble does not cover. A second diamond, without
     // an outline, opens the bubble's outline there.
     let rounding = 0.45;
     let margin = (rounding + TAIL) * em;
     let tail_x = speaker_x.min(area.span.right() - margin).max(left + margin);
-    let tail_y = if decision.actor == Node::Pd { area.band.top } else { area.band.bottom() };
+    let is_below_speaker = decision.actor == Node::Pd || area.band.top > layout.body.top;
+    let tail_y = if is_below_speaker { area.band.top } else { area.band.bottom() };
     let diamond = |ems: f64| Shape::Glyph(Glyph::Diamond, (tail_x, tail_y), ems * em);
     let paint = Paint::outline(font.color, Stroke::Thin).with_fill(Color::Paper);
-    pen.add_shape(("bubble", 0, 0), Depth::Label, diamond(TAIL), paint);
-    pen.draw_rect(("bubble", 1, 0), Depth::Label, area, rounding, paint);
-    pen.add_shape(("bubble", 2, 0), Depth::Label, diamond(0.85 * TAIL), Paint::fill(Color::Paper));
-    pen.draw_text(("bubble", 3, 0), &text, area.center(), font);
+    pen.add_shape((part, 0, 0), Depth::Label, diamond(TAIL), paint);
+    pen.draw_rect((part, 1, 0), Depth::Label, area, rounding, paint);
+    pen.add_shape((part, 2, 0), Depth::Label, diamond(0.85 * TAIL), Paint::fill(Color::Paper));
+    pen.draw_text((part, 3, 0), text, area.center(), font);
+    area
 }
 
 /// The part of the lane that the bubble takes, without its tail.
@@ -67,13 +94,17 @@ fn speaker_column(panel: &Panel, decision: &Decision) -> Option<usize> {
     panel.columns.iter().position(|column| column.stores.contains(&store))
 }
 
+fn color(pen: &Pen<'_>) -> Color {
+    match pen.panel.measurement.map(|value| value.grade) {
+        Some(Grade::Neutral) | None => Color::Ink,
+        Some(grade) => grade.into(),
+    }
+}
+
 /// The longest wording, in the largest font, with which the bubbles of all panels fit. They then
 /// differ only where the decisions do.
 fn fitting_text(pen: &Pen<'_>, decision: &Decision) -> (String, Font) {
-    let color = match pen.panel.measurement.map(|value| value.grade) {
-        Some(Grade::Neutral) | None => Color::Ink,
-        Some(grade) => grade.into(),
-    };
+    let color = color(pen);
     let (normal, small) = (Font::normal(color).bold(), Font::small(color).bold());
     let max_width = pen.layout.content.width - PADDING * pen.em;
     let [long, short] = wordings(decision, pen.lang);

@@ -25,10 +25,20 @@ use super::{bubble, labels};
 
 /// Draws the caches and the lookup, if the panel shows them. A scene about lookups gets details.
 pub(super) fn draw(pen: &mut Pen<'_>) {
-    let Pen { em, layout, .. } = *pen;
-    if layout.caches.height == 0.0 {
-        return;
+    if pen.layout.caches.height != 0.0 {
+        draw_caches(pen);
     }
+    if let Some(lookup) = &pen.panel.lookup {
+        draw_lookup(pen, lookup);
+        if is_about_lookups(pen) {
+            draw_failure_count(pen, lookup);
+            draw_log_line(pen, lookup);
+        }
+    }
+}
+
+fn draw_caches(pen: &mut Pen<'_>) {
+    let Pen { em, layout, .. } = *pen;
 
     // One label in the gutter serves all caches, unless each card has its own heading.
     let is_about_lookups = is_about_lookups(pen);
@@ -53,14 +63,6 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
             draw_cache(pen, column, card);
         } else if is_about_lookups && column.is_dark() && !column.is_lost_zone {
             draw_stopped_label(pen, column, card);
-        }
-    }
-
-    if let Some(lookup) = &pen.panel.lookup {
-        draw_lookup(pen, lookup);
-        if is_about_lookups {
-            draw_failure_count(pen, lookup);
-            draw_log_line(pen, lookup);
         }
     }
 }
@@ -252,9 +254,10 @@ pub(super) fn lookup_paths(pen: &Pen<'_>, lookup: &ShownLookup) -> [[Point; 3]; 
 /// Draws a lookup's request and response as two labeled arrows.
 fn draw_lookup(pen: &mut Pen<'_>, lookup: &ShownLookup) {
     let response_color = if lookup.answer.is_ok() { Color::Whole } else { Color::Broken };
-    // The arrows of a store that asks no more are gray: they show its last lookup.
-    let colors =
-        if lookup.final_state.is_some() { [Color::Soft; 2] } else { [Color::Kv, response_color] };
+    // The arrows of a store that asks no more are gray: they show its last lookup. A close view
+    // draws a lookup only as the cause of a fault.
+    let is_settled = lookup.final_state.is_some() && pen.panel.region_detail.is_none();
+    let colors = if is_settled { [Color::Soft; 2] } else { [Color::Kv, response_color] };
     let paths = lookup_paths(pen, lookup);
     for (index, (path, color)) in paths.into_iter().zip(colors).enumerate() {
         draw_arrow(pen, index as u64, path, color);
@@ -322,10 +325,20 @@ fn draw_arrow_label(
             for size in sizes {
                 let font = Font::normal(color).sized(*size).bold();
                 let font = if x == left { font.align_right() } else { font.align_left() };
-                if pen.text_width(text, font) <= max_width {
-                    pen.draw_text(("lookup-words", id, 0), text, (x, y), font);
-                    return;
+                let width = pen.text_width(text, font);
+                let center = (if x == left { x - width / 2.0 } else { x + width / 2.0 }, y);
+                if width > max_width || pen.has_text_in(Area::centered_at(center, width, 0.8 * em))
+                {
+                    continue;
                 }
+                // In a close view, the label may lie on a dark zone or on the replicas' arcs.
+                if pen.panel.region_detail.is_some() {
+                    let area = Area::centered_at(center, width + 0.5 * em, 1.2 * em);
+                    let paint = Paint::fill(Color::Paper);
+                    pen.draw_rect(("lookup-ground", id, 0), Depth::Mark, area, 0.4, paint);
+                }
+                pen.draw_text(("lookup-words", id, 0), text, (x, y), font);
+                return;
             }
         }
     }

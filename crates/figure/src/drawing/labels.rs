@@ -24,6 +24,7 @@ use view::words::faults::{status_name, texts};
 
 use super::item::Color;
 use super::log_summary::LogOffset;
+use super::mechanisms::FailedDelivery;
 
 /// Describes the picture for screen readers, panel by panel.
 pub(super) fn summary(picture: &Picture, lang: Lang) -> String {
@@ -43,10 +44,9 @@ fn describe_panel(panel: &Panel, lang: Lang) -> Vec<String> {
         parts.push(format!("{} {}", heading.release, heading.role));
     }
     if let Some(measurement) = panel.measurement {
-        let (amount, label) = value_and_label(measurement, lang);
-        parts.push(format!("{label}: {amount}"));
+        parts.push(crate::spoken_value(measurement, lang));
     }
-    if let Some(decision) = &panel.bubble {
+    for decision in panel.bubble.iter().chain(&panel.second_bubble) {
         parts.push(super::bubble::describe(decision, lang));
     }
 
@@ -61,6 +61,12 @@ fn describe_panel(panel: &Panel, lang: Lang) -> Vec<String> {
     }
     if let Some(detail) = &panel.region_detail {
         parts.push(describe_row(&detail.row, lang));
+        for member in &detail.row.members {
+            if let Some(delivery) = FailedDelivery::for_store(detail, member.store) {
+                let card = panel.columns[member.column].name();
+                parts.push(format!("{card}: {}", delivery.wordings(lang)[0]));
+            }
+        }
     }
     if let Some(verdict) = &panel.verdict {
         parts.push(verdict.text(lang));
@@ -414,6 +420,9 @@ pub(super) fn status_with_store_names(columns: &[Column], state: &str, lang: Lan
 pub(super) fn describe_store(column: &Column, lang: Lang) -> String {
     let mut facts =
         texts(&[if column.is_running { "picture-running" } else { "picture-stopped" }], lang);
+    if column.is_start_refused {
+        facts.push(text!(lang, "picture-start-refused"));
+    }
     if let Some(status) = column.pd_status {
         facts.push(text!(lang, "picture-in-pd", state = status_name(status, lang)));
     }

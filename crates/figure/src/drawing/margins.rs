@@ -13,10 +13,12 @@ use view::scene::{Grade, Measurement, SubjectName};
 
 use super::item::{Area, Color, ControlRole, Depth, Paint};
 use super::pen::{Font, ItemName, Pen};
-use super::{application, caches, labels, verdict};
+use super::{application, bubble, caches, labels, verdict};
 
 /// A footer with less room has only the release and the verdict.
 const MIN_EMS_FOR_QUIET_NOTE: f64 = 16.0;
+
+const REGION_NOTE: ItemName = ("region", 0, 0);
 
 /// Draws the header of a panel in a contrast, and the other texts in the footer or the gutter.
 pub(super) fn draw(pen: &mut Pen<'_>) {
@@ -192,7 +194,15 @@ fn draw_footer(pen: &mut Pen<'_>) {
     let Pen { em, layout, lang, .. } = *pen;
     let y = layout.footer.bottom() - 0.5 * em;
     let mut left = layout.content.left;
-    for (name, color, note) in footer_notes(pen) {
+    let mut notes = footer_notes(pen);
+    // Only the Region's name gives way, because PD's caption has it too.
+    if notes.iter().all(|(name, ..)| *name == REGION_NOTE)
+        && let Some(area) = draw_event_in_footer(pen)
+    {
+        notes.clear();
+        left = area.span.right() + 0.4 * em;
+    }
+    for (name, color, note) in notes {
         let font = Font::small_label(color);
         pen.draw_text(name, &note, (left, y), font.align_left());
         left += pen.text_width(&note, font) + 0.7 * em;
@@ -222,6 +232,32 @@ fn draw_footer(pen: &mut Pen<'_>) {
     );
     let span = Span { left, width: layout.content.right() - left };
     add_show_all_button(pen, Area::new(span, layout.footer));
+}
+
+/// Draws the store's bubble into the footer of a contrast, or else the change of the TiFlash replica
+/// count. Returns the area that it takes.
+fn draw_event_in_footer(pen: &mut Pen<'_>) -> Option<Area> {
+    let Pen { em, layout, lang, panel, .. } = *pen;
+    // The rest of the footer counts the hidden Regions.
+    let span = Span { left: layout.content.left, width: 0.68 * layout.content.width };
+    let band = Band { top: layout.footer.top + 0.3 * em, height: 1.35 * em };
+    if let Some(decision) = &panel.second_bubble {
+        return bubble::draw_second(pen, decision, Area::new(span, band));
+    }
+
+    let counts = &panel.region_detail.as_ref()?.replica_counts;
+    let is_subject = pen.picture.scene.shows_replica_counts && panel.bubble.is_none();
+    if !pen.is_contrast() || !is_subject || counts.len() < 2 {
+        return None;
+    }
+    let counts = counts.iter().map(u64::to_string).collect::<Vec<_>>().join(" → ");
+    let wordings = [
+        text!(lang, "picture-replica-counts", counts),
+        text!(lang, "picture-replica-counts-short", counts),
+    ];
+    let font = Font::small(Color::Flash).bold();
+    let text = pen.first_fitting(&wordings, font, span.width - em)?;
+    Some(pen.draw_pill(("replica-counts", 0, 0), text, (span.left, band.middle()), font))
 }
 
 /// The notes on the left of the footer, each as its item's name, its color and its text.
@@ -257,7 +293,7 @@ fn footer_notes(pen: &Pen<'_>) -> Vec<(ItemName, Color, String)> {
                 lang.text("picture-writes-fail").to_owned(),
             ));
         } else if notes.is_empty() {
-            notes.push((("region", 0, 0), Color::Soft, labels::region_name(&detail.row, lang)));
+            notes.push((REGION_NOTE, Color::Soft, labels::region_name(&detail.row, lang)));
             // PD's remark has taken the place of the application's box.
             if !pen.is_contrast() && pen.panel.pd_activity.is_some() {
                 let (color, label) = application::one_line_label(pen, detail);

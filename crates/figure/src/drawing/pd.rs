@@ -173,8 +173,12 @@ fn list_entries<'a>(
     // bar has room for all entries. That must hold in every panel, so that the panels look alike.
     let min_entry_width = 2.9;
     let mut details = pen.picture.panels.iter().filter_map(|panel| panel.region_detail.as_ref());
-    let has_room = details
-        .all(|detail| detail.pd_entries.len() as f64 * min_entry_width * pen.em <= available.width);
+    let has_room = details.all(|detail| {
+        // More entries on one card would push their neighbors over the wrong stores.
+        let mut by_card = detail.pd_entries.chunk_by(|a, b| a.column == b.column);
+        by_card.all(|entries| entries.len() <= 3)
+            && detail.pd_entries.len() as f64 * min_entry_width * pen.em <= available.width
+    });
 
     let mut entries = Vec::new();
     for members in detail.pd_entries.chunk_by(|a, b| a.column == b.column) {
@@ -243,12 +247,27 @@ fn preferred_place(
 /// authored scene leaves stopped stores without, so that its list is only about membership.
 fn status_wordings(pen: &Pen<'_>, listed: &PdEntry) -> Option<Vec<String>> {
     let column = &pen.panel.columns[listed.column];
+    // A newcomer first meets stale entries in the tour, after its recovery, and in two colors.
+    if listed.status == PdEntryStatus::Stale && pen.picture.scene.is_tour && !pen.is_contrast() {
+        return stale_wordings(pen, listed);
+    }
     if listed.status == PdEntryStatus::StruckOut
         || (pen.picture.scene.is_authored && !column.is_running)
     {
         return None;
     }
     labels::member_status(column, pen.lang)
+}
+
+/// The wordings that tell a voter which the recovery has demoted from a dead TiFlash learner.
+fn stale_wordings(pen: &Pen<'_>, listed: &PdEntry) -> Option<Vec<String>> {
+    let mut members = pen.panel.region_detail.as_ref()?.row.members.iter();
+    let store = members.find(|member| member.store == listed.store && member.is_learner)?.store;
+    let keys = match listed.engine {
+        Engine::TiKv => ["picture-listed-demoted", "picture-listed-demoted-short"],
+        Engine::TiFlash => ["picture-listed-dead", "picture-listed-dead-short"],
+    };
+    Some(keys.map(|key| pen.lang.format(key, &[("store", &store)])).into())
 }
 
 /// The font of an entry: `font`, or the small one if the entry has a status.

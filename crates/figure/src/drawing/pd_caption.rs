@@ -9,6 +9,7 @@ use view::scene::SceneSubject;
 use view::state::missing_record::MissingRecord;
 
 use super::item::{Area, Color};
+use super::pd_list_names::ListRows;
 use super::pen::{Font, Pen};
 
 /// The width of the name "PD" and of the space after it, in ems.
@@ -67,7 +68,8 @@ pub(super) fn draw(pen: &mut Pen<'_>, bar: Span, is_unavailable: bool) -> Span {
     if pen.picture.scene.shows_both_pd_lists() {
         let color = if is_unavailable { Color::OnDark } else { Color::Ink };
         let font = Font::normal(color).bold().align_left();
-        pen.draw_text(("pd", 0, 1), "PD", (bar.left + 0.55 * em, layout.pd.middle()), font);
+        let y = ListRows::new(pen).pd_name_y;
+        pen.draw_text(("pd", 0, 1), "PD", (bar.left + 0.55 * em, y), font);
         let used = (NAME_WIDTH + 0.7) * em;
         return Span { left: bar.left + used, width: bar.width - used };
     }

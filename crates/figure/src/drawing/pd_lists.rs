@@ -4,173 +4,170 @@
 //! The first argument of a `pen.draw_...` call identifies the shape from one frame to the next.
 
 use sim::StoreId;
-use sim::sorted::StableSort;
 use sim::store::{Engine, StoreStatus};
 use text::{Lang, text};
 use view::picture::{PdActivity, PdEntry, PdEntryStatus, RegionDetail, Span, ids_or_count};
 use view::state::cluster_view::StatusInPd;
+use view::words::faults::status_name;
 
 use super::item::{Area, Color, Depth, ExitAnimation, Paint, Stroke};
 use super::pd::{place_without_overlap, strike_out};
+use super::pd_list_names::{self, ListRows};
 use super::pd_missing_record;
 use super::pen::{Font, Pen};
 use super::replica_symbols::engine_color;
 
-/// The upper box of a pair: one member, or several alike whose stores share a card.
-struct Member<'a> {
-    entry: &'a PdEntry,
-    /// The IDs of the stores, or their number.
-    label: String,
+/// The record of a store, or of several alike that share a card, with their members above it.
+struct Pair {
+    entry: PdEntry,
+    stores: Vec<StoreId>,
+    /// Whether the stores have members of the Region. Otherwise the upper box is left out.
+    has_member: bool,
 }
 
-impl<'a> Member<'a> {
-    fn from_alike(entries: &[&'a PdEntry]) -> Member<'a> {
-        let stores: Vec<StoreId> = entries.iter().map(|entry| entry.store).collect();
-        Member { entry: entries[0], label: ids_or_count(&stores) }
+impl Pair {
+    fn label(&self) -> String {
+        ids_or_count(&self.stores)
     }
 
-    /// The long and the short text of its box, which say so if PD's list lacks it.
-    fn wordings(&self, lang: Lang) -> [String; 2] {
-        match self.entry.status {
-            PdEntryStatus::Unlisted => {
-                [text!(lang, "picture-not-listed"), format!("{}?", self.label)]
-            }
-            _ => [self.label.clone(), self.label.clone()],
-        }
+    /// The texts of the member and of the record. Unless they are spelled out, they are only IDs.
+    fn texts(&self, detail: &RegionDetail, is_spelled_out: bool, lang: Lang) -> [String; 2] {
+        let is_listed = self.entry.status != PdEntryStatus::Unlisted;
+        let member = if !self.has_member || detail.missing_record.is_some() {
+            String::new()
+        } else if is_listed {
+            self.label()
+        } else if is_spelled_out {
+            text!(lang, "picture-not-listed")
+        } else {
+            format!("{}?", self.label())
+        };
+
+        // Each record names its store, unless the member above it does.
+        let status = self.entry.store_status;
+        let record = if !is_spelled_out || status == UP {
+            self.label()
+        } else if is_listed {
+            status_name(status, lang).to_owned()
+        } else {
+            state_of(&self.label(), status, lang)
+        };
+        [member, record]
     }
 }
 
-/// Draws the names of the two lists and their entries into `available`, a part of PD's bar.
+const UP: StatusInPd = StatusInPd::Known(StoreStatus::Up);
+
+fn state_of(stores: &str, status: StatusInPd, lang: Lang) -> String {
+    text!(lang, "picture-state-of", stores, state = status_name(status, lang))
+}
+
+/// Draws the two lists and their names. `available` is the part of the bar beside the name "PD".
 pub(super) fn draw(pen: &mut Pen<'_>, detail: &RegionDetail, available: Span) {
-    let em = pen.em;
-    let bar = pen.layout.pd;
+    let Pen { em, lang, layout, .. } = *pen;
+    let rows = ListRows::new(pen);
+    let pairs = collect_pairs(pen, detail);
 
-    // The rows are near a quarter and three quarters of the height. Their names are on the left.
-    let row_ys = [0.26, 0.74].map(|share| bar.top + share * bar.height);
-    let names_width = (0.22 * available.width).clamp(4.0 * em, 6.2 * em);
-    let names = Span { left: available.left, width: names_width };
-    draw_names(pen, detail, names, row_ys);
-
-    // To save room, the voters of a lost zone (a zone of stopped stores) are left out: the zone's
-    // learner already shows the stores' state. So is an entry that PD has removed.
-    let is_shown = |listed: &&PdEntry| {
-        let is_lost_voter =
-            pen.panel.columns[listed.column].is_lost_zone && listed.engine == Engine::TiKv;
-        !is_lost_voter && listed.status != PdEntryStatus::StruckOut
-    };
-    let shown: Vec<&PdEntry> = detail.pd_entries.iter().filter(is_shown).collect();
-    let group_key =
-        |listed: &PdEntry| (listed.column, listed.engine, listed.status, listed.store_status);
-    let members: Vec<Member<'_>> =
-        shown.chunk_by(|a, b| group_key(a) == group_key(b)).map(Member::from_alike).collect();
-
-    // A tall bar with enough width per member gets larger text and boxes.
-    let entries = Span { left: names.right(), width: available.width - names.width };
-    let is_large = bar.height > 5.0 * em && entries.width > 5.5 * em * members.len() as f64;
+    // A tall bar with enough width per pair gets larger text and boxes.
+    let left = layout.gutter.right();
+    let room = Span { left, width: available.right() - left };
+    let is_large = rows.is_tall && room.width > 5.5 * em * pairs.len() as f64;
     let font = if is_large { Font::normal(Color::Ink) } else { Font::small(Color::Ink) }.bold();
-    let min_width = if is_large { 4.0 * em } else { 0.0 };
-    let (texts, spans) = lay_out_pairs(pen, detail, &members, entries, font, min_width);
-
-    let height = (0.3 * bar.height).max(1.3 * em);
-    for ((member, texts), span) in members.iter().zip(texts).zip(spans) {
-        let [upper, lower] =
-            row_ys.map(|y| Area::centered_at((span.middle(), y), span.width, height));
-        let [member_text, record_text] = &texts;
-        if detail.missing_record.is_none() {
-            draw_member(pen, member.entry, member_text, [upper, lower], font);
+    let min_width = if is_large { 4.0 * em } else { 2.0 * em };
+    let place = |spelled_out: &[StatusInPd]| {
+        let mut preferred = Vec::new();
+        for pair in &pairs {
+            let texts = pair.texts(detail, spelled_out.contains(&pair.entry.store_status), lang);
+            let width = pen.text_width(&texts[0], font).max(pen.text_width(&texts[1], font));
+            preferred.push((pen.column_x(pair.entry.column), (width + 0.7 * em).max(min_width)));
         }
-        draw_record(pen, member, record_text, lower, font);
+        place_without_overlap(&preferred, room, 0.2 * em)
+    };
+
+    // A state is spelled out for all its stores or for none, so that they look alike, and only if
+    // every pair stays above its card. Otherwise it is named once, beside the list's name.
+    let mut spelled_out = Vec::new();
+    let mut other_states = Vec::new();
+    for status in states_by_importance(pen, &pairs) {
+        spelled_out.push(status);
+        let is_in_place = |(pair, span): (&Pair, Span)| {
+            let card = layout.cards[pair.entry.column];
+            span.left >= room.left && (span.middle() - card.middle()).abs() < 0.4 * card.width
+        };
+        if pairs.iter().zip(place(&spelled_out)).all(is_in_place) {
+            continue;
+        }
+        spelled_out.pop();
+        if status != UP {
+            let alike = pairs.iter().filter(|pair| pair.entry.store_status == status);
+            let labels: Vec<String> = alike.map(Pair::label).collect();
+            other_states.push(state_of(&labels.join(","), status, lang));
+        }
+    }
+    let spans = place(&spelled_out);
+
+    pd_list_names::draw(pen, detail, available, &other_states);
+    let boxes_in = |span: Span| {
+        rows.entry_ys.map(|y| Area::centered_at((span.middle(), y), span.width, rows.entry_height))
+    };
+    for (pair, span) in pairs.iter().zip(spans) {
+        let [upper, lower] = boxes_in(span);
+        let [member, record] =
+            pair.texts(detail, spelled_out.contains(&pair.entry.store_status), lang);
+        if !member.is_empty() {
+            draw_member(pen, &pair.entry, &member, [upper, lower], font);
+        }
+        draw_record(pen, pair, &record, lower, font);
     }
     if let Some(reason) = detail.missing_record {
-        let room = Area::centered_at((entries.middle(), row_ys[0]), entries.width, height);
-        pd_missing_record::draw(pen, detail, reason, room);
+        let [upper, _] = boxes_in(room);
+        pd_missing_record::draw(pen, detail, reason, upper);
     }
 }
 
-/// Returns the texts of each pair's member and record, and the pair's span. Pairs get their long
-/// wordings while there is width to spare.
-fn lay_out_pairs(
-    pen: &Pen<'_>,
-    detail: &RegionDetail,
-    members: &[Member<'_>],
-    available: Span,
-    font: Font,
-    min_width: f64,
-) -> (Vec<[String; 2]>, Vec<Span>) {
-    // On a phone, smaller gaps make room for one long wording.
-    let gap = if available.width < 16.0 * pen.em { 0.2 * pen.em } else { 0.4 * pen.em };
-    let box_width = |text: &str| pen.text_width(text, font) + 0.7 * pen.em;
-
-    // Each pair needs at least the width of its short wordings. The rest is spare.
-    let pair_width = |texts: &[String; 2]| box_width(&texts[0]).max(box_width(&texts[1]));
-    let mut short_pairs = Vec::new();
-    let mut long_pairs = Vec::new();
-    for member in members {
-        let [long_member, short_member] = match detail.missing_record {
-            Some(_) => [String::new(), String::new()],
-            None => member.wordings(pen.lang),
+/// The pairs from left to right: those of the members, and the records of the other cards.
+fn collect_pairs(pen: &Pen<'_>, detail: &RegionDetail) -> Vec<Pair> {
+    let mut pairs = Vec::new();
+    for (index, column, _) in pen.cards() {
+        // To save room, the voters of a lost zone (a zone of stopped stores) are left out: the
+        // zone's learner already shows the stores' state. So is an entry that PD has removed.
+        let is_shown = |listed: &&PdEntry| {
+            let is_lost_voter = column.is_lost_zone && listed.engine == Engine::TiKv;
+            listed.column == index && !is_lost_voter && listed.status != PdEntryStatus::StruckOut
         };
-        let [long_record, short_record] = record_wordings(member, pen.lang);
-        short_pairs.push([short_member, short_record]);
-        long_pairs.push([long_member, long_record]);
-    }
-    let needed: f64 = short_pairs.iter().map(|texts| pair_width(texts).max(min_width) + gap).sum();
-    let mut spare = available.width - gap - needed;
+        let members: Vec<&PdEntry> = detail.pd_entries.iter().filter(is_shown).collect();
+        let group_key = |listed: &PdEntry| (listed.engine, listed.status, listed.store_status);
+        for alike in members.chunk_by(|a, b| group_key(a) == group_key(b)) {
+            let stores = alike.iter().map(|listed| listed.store).collect();
+            pairs.push(Pair { entry: *alike[0], stores, has_member: true });
+        }
 
-    // The scene's own stores get their long wordings first.
-    let mut order: Vec<usize> = (0..members.len()).collect();
-    order.stable_sort_by_key(|index| pen.panel.columns[members[*index].entry.column].is_dimmed);
-    let mut pairs = short_pairs;
-    for index in order {
-        let extra = pair_width(&long_pairs[index]) - pair_width(&pairs[index]).max(min_width);
-        if extra <= spare {
-            spare -= extra.max(0.0);
-            pairs[index] = long_pairs[index].clone();
+        if members.is_empty()
+            && let Some(store_status @ StatusInPd::Known(_)) = column.pd_status
+        {
+            let entry = PdEntry {
+                column: index,
+                store: column.stores[0],
+                engine: column.engine.unwrap_or(Engine::TiKv),
+                status: PdEntryStatus::Unlisted,
+                store_status,
+            };
+            pairs.push(Pair { entry, stores: column.stores.clone(), has_member: false });
         }
     }
-
-    let place = |(member, texts): (&Member<'_>, &[String; 2])| {
-        (pen.column_x(member.entry.column), pair_width(texts).max(min_width))
-    };
-    let preferred: Vec<(f64, f64)> = members.iter().zip(&pairs).map(place).collect();
-    (pairs, place_without_overlap(&preferred, available, gap))
+    pairs
 }
 
-/// Draws each list's name, centered on its row: the long name if it fits when wrapped.
-fn draw_names(pen: &mut Pen<'_>, detail: &RegionDetail, available: Span, row_ys: [f64; 2]) {
-    let lang = pen.lang;
-    let font = Font::small(Color::Soft).align_left();
-    let members = text!(lang, "picture-list-members", region = detail.row.regions[0]);
-    let names = [
-        [members, text!(lang, "picture-list-members-short")],
-        [text!(lang, "picture-list-stores"), text!(lang, "picture-list-stores-short")],
-    ];
-
-    // A tall bar has room for two lines per name.
-    let max_lines = if pen.layout.pd.height > 5.0 * pen.em { 2 } else { 1 };
-    for (row, ([long, short], row_y)) in names.into_iter().zip(row_ys).enumerate() {
-        let lines = pen.wrapped(&long, font, available.width, max_lines).unwrap_or(vec![short]);
-        for (index, line) in lines.iter().enumerate() {
-            let lines_from_middle = index as f64 - (lines.len() - 1) as f64 / 2.0;
-            let y = row_y + lines_from_middle * 1.05 * pen.em;
-            pen.draw_text(("list-name", row as u64, index as u64), line, (available.left, y), font);
+/// The different states of the pairs' stores, those of the scene's own stores first.
+fn states_by_importance(pen: &Pen<'_>, pairs: &[Pair]) -> Vec<StatusInPd> {
+    let own = pairs.iter().filter(|pair| !pen.panel.columns[pair.entry.column].is_dimmed);
+    let mut states = Vec::new();
+    for pair in own.chain(pairs) {
+        if !states.contains(&pair.entry.store_status) {
+            states.push(pair.entry.store_status);
         }
     }
-}
-
-/// The long and the short text for the record of a member's store. A pair may stand beside its
-/// card, so each record names its store, unless the member above it does.
-fn record_wordings(member: &Member<'_>, lang: Lang) -> [String; 2] {
-    let stores = member.label.as_str();
-    let is_named_above = member.entry.status != PdEntryStatus::Unlisted;
-    let long = match member.entry.store_status {
-        StatusInPd::Known(StoreStatus::Up) => stores.to_owned(),
-        StatusInPd::Known(status) if is_named_above => status.name().to_owned(),
-        StatusInPd::Known(status) => text!(lang, "picture-state-of", stores, state = status.name()),
-        StatusInPd::Unknown if is_named_above => text!(lang, "picture-no-record"),
-        StatusInPd::Unknown => text!(lang, "picture-no-record-of", stores),
-    };
-    [long, stores.to_owned()]
+    states
 }
 
 /// The look of a pair. Each box has a paint and a text color.
@@ -220,27 +217,35 @@ fn draw_box(
     pen.draw_text((part, store, 1), text, area.center(), font).exit = ExitAnimation::StrikeOut;
 }
 
-/// Draws the box of a store's record, and joins it to the store's card.
-fn draw_record(pen: &mut Pen<'_>, member: &Member<'_>, text: &str, area: Area, font: Font) {
-    let listed = member.entry;
+/// Draws the box of a store's record, and joins it to the card of a running member.
+fn draw_record(pen: &mut Pen<'_>, pair: &Pair, text: &str, area: Area, font: Font) {
+    let listed = &pair.entry;
     let store = listed.store.0;
-    let is_running = pen.panel.columns[listed.column].is_running;
-    draw_box(pen, ("record", store), text, area, pair_style(listed, is_running).record, font);
+    let has_running_member = pair.has_member && pen.panel.columns[listed.column].is_running;
+    draw_box(
+        pen,
+        ("record", store),
+        text,
+        area,
+        pair_style(listed, has_running_member).record,
+        font,
+    );
 
     // As in PD's list of addresses, the bare ID of a store that is gone is struck out.
     let is_gone = matches!(
         listed.store_status,
         StatusInPd::Unknown | StatusInPd::Known(StoreStatus::Tombstone)
     );
-    if is_gone && text == member.label {
+    if is_gone && text == pair.label() {
         strike_out(pen, store, area.center(), pen.text_width(text, font));
     }
 
-    // A stopped store gets the line only if its record would seem to be that of another card.
+    // Any other store gets the line only if its record would seem to be that of another card.
     let x = area.span.middle();
     let card = pen.layout.cards[listed.column];
     let is_above_card = (card.left..card.right()).contains(&x);
-    if listed.store_status != StatusInPd::Unknown && (is_running || !is_above_card) {
+    let needs_line = (has_running_member || !is_above_card) && pen.panel.lookup.is_none();
+    if listed.store_status != StatusInPd::Unknown && needs_line {
         let card_top = (card.middle(), pen.layout.body.top);
         let thin_line = Paint::outline(Color::Dim, Stroke::Thin);
         pen.draw_line(("list-joint", store, 1), (x, area.band.bottom()), card_top, thin_line);
@@ -261,7 +266,11 @@ fn draw_member(
 
     let x = upper.span.middle();
     let (from, to) = ((x, upper.band.bottom()), (x, lower.band.top));
-    pen.draw_line(("list-joint", store, 0), from, to, style.connector);
+    // The name of the lower list may stand between the two boxes.
+    let between = upper.band.next_below(lower.band.top - upper.band.bottom());
+    if !pen.has_text_in(Area::centered_at((x, between.middle()), 0.4 * pen.em, 1.0)) {
+        pen.draw_line(("list-joint", store, 0), from, to, style.connector);
+    }
 
     // Frame the pair in which PD's health check has found the record missing, or the member dead.
     if let Some(PdActivity::ChangeHeld { unknown, dead }) = pen.panel.pd_activity

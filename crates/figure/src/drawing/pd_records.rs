@@ -19,6 +19,10 @@ use super::pen::{Font, Pen, equal_ranges};
 use super::replica_symbols::engine_color;
 use super::stores::card_id;
 
+/// The space between two labels of states, and the width that each needs beyond its text, in ems.
+const LABEL_GAP: f64 = 0.15;
+const LABEL_PADDING: f64 = 0.75;
+
 /// The wordings of a card's entry in PD's list of addresses. That of a single store without an
 /// address says why, because PD's answer to a lookup depends on it.
 fn address_wordings(pen: &Pen<'_>, column: &Column) -> Vec<String> {
@@ -100,7 +104,14 @@ impl StateLabel {
 
 /// Draws the stores' states that are worth mentioning, or "All stores are Up".
 pub(super) fn draw_states(pen: &mut Pen<'_>, available: Span) {
-    let labels = state_labels(pen);
+    let mut labels = state_labels(pen);
+    // In a crowded bar, the good news about the other stores gives way.
+    if fitting_level(pen, &labels, available).is_none() {
+        labels.retain(|label| {
+            let column = &pen.panel.columns[label.first_column];
+            !is_healthy(column) || is_highlighted(pen, column)
+        });
+    }
     // A card without a status has stores in different states, so not all of them are Up.
     let mut present = pen.panel.columns.iter().filter(|column| column.presence != Presence::Absent);
     if labels.is_empty() && present.all(|column| column.pd_status.is_some()) {
@@ -120,16 +131,19 @@ pub(super) fn is_highlighted(pen: &Pen<'_>, column: &Column) -> bool {
     pen.picture.scene.subject == SceneSubject::States && !column.is_dimmed
 }
 
+fn is_healthy(column: &Column) -> bool {
+    column.pd_status == Some(StatusInPd::Known(StoreStatus::Up))
+        && !column.is_report_overdue
+        && column.pd_belief.is_none()
+}
+
 /// A label for each run of adjacent cards in the same state. Healthy stores get none, unless the
-/// scene is about them.
+/// scene is about the stores' states.
 fn state_labels(pen: &Pen<'_>) -> Vec<StateLabel> {
     let columns = &pen.panel.columns;
     let is_about_states = pen.picture.scene.subject == SceneSubject::States;
     let state = |column: &Column| {
-        let is_healthy = column.pd_status == Some(StatusInPd::Known(StoreStatus::Up))
-            && !column.is_report_overdue
-            && column.pd_belief.is_none();
-        if is_healthy && !is_highlighted(pen, column) {
+        if is_healthy(column) && !is_about_states {
             return None;
         }
         let is_about_records = is_about_states || pen.panel.lookup.is_some();
@@ -141,7 +155,8 @@ fn state_labels(pen: &Pen<'_>) -> Vec<StateLabel> {
         columns.iter().any(|column| has_plain_state(column) && state(column).is_some());
 
     let mut labels = Vec::new();
-    for (first, last) in equal_ranges(columns, state) {
+    let appearance = |column: &Column| (state(column), is_highlighted(pen, column));
+    for (first, last) in equal_ranges(columns, appearance) {
         let column = &columns[first];
         let Some((color, mut wordings)) = state(column) else { continue };
 
@@ -169,6 +184,16 @@ fn state_labels(pen: &Pen<'_>) -> Vec<StateLabel> {
     labels
 }
 
+/// The level of the longest wordings with which all labels fit side by side.
+fn fitting_level(pen: &Pen<'_>, labels: &[StateLabel], available: Span) -> Option<usize> {
+    let padding = LABEL_PADDING * pen.em;
+    let total_width = |level: usize| -> f64 {
+        labels.iter().map(|label| pen.text_width(label.wording(level), label.font) + padding).sum()
+    };
+    // A label has at most three wordings: with long store names, with short ones, and bare.
+    (0..3).find(|level| total_width(*level) <= available.width - LABEL_GAP * pen.em)
+}
+
 /// Returns the text and the span of each label. All labels use the same level of wording: the
 /// longest with which they fit side by side. If none does, each is cut down to an equal share.
 fn lay_out_labels(
@@ -177,13 +202,9 @@ fn lay_out_labels(
     available: Span,
 ) -> (Vec<String>, Vec<Span>) {
     let em = pen.em;
-    let gap = 0.15 * em;
-    let padding = 0.75 * em;
-    let total_width = |level: usize| -> f64 {
-        labels.iter().map(|label| pen.text_width(label.wording(level), label.font) + padding).sum()
-    };
-    // A label has at most three wordings: with long store names, with short ones, and bare.
-    let level = (0..3).find(|level| total_width(*level) <= available.width - gap);
+    let gap = LABEL_GAP * em;
+    let padding = LABEL_PADDING * em;
+    let level = fitting_level(pen, labels, available);
     let equal_share = (available.width - gap) / labels.len().max(1) as f64 - padding;
 
     let mut texts = Vec::new();

@@ -18,9 +18,10 @@ use super::item::{
     Area, Color, ControlRole, Depth, ExitAnimation, Glyph, Paint, Point, Shape, Stroke,
 };
 use super::log_summary::{LogOffset, LogSummary};
+use super::mechanisms::FailedDelivery;
 use super::pen::{Font, Pen, straight_curve};
 use super::still_log::StillLog;
-use super::{application, labels, log_window, mechanisms, replica_symbols};
+use super::{application, labels, log_window, mechanisms, replica_symbols, stopped_notes};
 
 /// The height of a line of a note, in ems.
 const NOTE_LINE_HEIGHT: f64 = 1.1;
@@ -162,6 +163,7 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
         draw_leader_link(pen, detail, member, body);
     }
     mechanisms::draw(pen, detail, body);
+    stopped_notes::draw(pen, detail);
     draw_lost_writes(pen, detail, body);
     draw_block_legend(pen, detail, body, indexes.len() as u64);
 }
@@ -181,7 +183,12 @@ fn draw_replica(
     let center = (card.middle(), body.symbol_y);
     let radius = body.radius.min(0.42 * card.width);
     let opacity = 1.0;
-    replica_symbols::draw(pen, region.0, member, center, radius, opacity);
+    // Old learners take the place of the member that they keep out.
+    let mut occupant = *member;
+    if detail.old_learners.iter().any(|learner| learner.store == store) {
+        occupant.state = ReplicaState::Learner;
+    }
+    replica_symbols::draw(pen, region.0, &occupant, center, radius, opacity);
 
     // A dotted circle marks a replica that the exercise wants changed.
     if detail.row.columns_to_fix.contains(&member.column) {
@@ -211,7 +218,7 @@ fn draw_replica(
 
     let max_width = card.width - 0.35 * pen.em;
     if body.role.height > 0.0 {
-        draw_role(pen, detail, member, body.role, max_width);
+        draw_role(pen, detail, &occupant, body.role, max_width);
     }
     let log_offset = match still_log {
         Some(still_log) => still_log.offset(),
@@ -304,7 +311,12 @@ fn draw_role(
     let name = ("role-name", member.store.0, 0);
     let position = (pen.column_x(member.column), band.middle());
     let color = replica_symbols::color(pen, member);
-    let wordings = labels::role(member, detail.replaced_on == Some(member.store), pen.lang);
+    let wordings = match mechanisms::old_regions_on(detail, member.store).len() {
+        0 => labels::role(member, detail.replaced_on == Some(member.store), pen.lang),
+        count => {
+            vec![text!(pen.lang, "picture-old-learners", count), text!(pen.lang, "picture-old")]
+        }
+    };
     let full_wording = &wordings[..1];
     let normal = Font::normal(color).bold();
     let fits_in_full = pen.draw_first_fitting(name, full_wording, position, normal, max_width);
@@ -576,7 +588,7 @@ pub(super) fn replica_path(
 }
 
 /// Draws the arc from the leader to a member that it can reach. The arc is dotted if the link has
-/// a fault, the member does not answer, or its snapshots are canceled.
+/// a fault, the member does not answer, or a delivery to it fails.
 fn draw_leader_link(
     pen: &mut Pen<'_>,
     detail: &RegionDetail,
@@ -601,13 +613,13 @@ fn draw_leader_link(
         return;
     }
 
-    let lacks_snapshot = detail.canceled_snapshots.iter().any(|(store, _)| *store == member.store);
+    let has_failed_delivery = FailedDelivery::for_store(detail, member.store).is_some();
     let paint = match member.link_fault {
         Some(LinkFault::Cut | LinkFault::DropsAll(_)) => return,
         Some(LinkFault::Slow(_) | LinkFault::Unreliable) => {
             Paint::outline(Color::Warn, Stroke::Dotted)
         }
-        None if member.state.is_unresponsive() || lacks_snapshot => {
+        None if member.state.is_unresponsive() || has_failed_delivery => {
             Paint::outline(Color::Broken, Stroke::Dotted)
         }
         None => Paint::outline(Color::Kv, Stroke::Thin),

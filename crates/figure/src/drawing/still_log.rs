@@ -191,7 +191,8 @@ impl StillLog {
             let gap = Area::new(lowest.span, highest.band.through(lowest.band));
             areas = vec![gap];
             if gap.band.height >= 0.95 * pen.em {
-                let count = [format!("×{}", self.behind)];
+                let entries = text!(pen.lang, "picture-entries", count = self.behind);
+                let count = [entries, format!("−{}", self.behind)];
                 let name = ("block-label", member.store.0, 2);
                 let font = Font::small(Color::Warn);
                 pen.draw_first_fitting(name, &count, gap.center(), font, gap.span.width);

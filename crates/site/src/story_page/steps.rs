@@ -56,7 +56,7 @@ pub(super) fn steps(
         .iter()
         .map(|release| figure::release_label_in(&story.scenario, *release, lang))
         .collect();
-    let issue = figure::issue_link(&story.id).map(|(name, _)| name);
+    let issue = figure::issue_label(&story.id, lang);
     let label = real_cluster::label(story, place);
     let FrameHeights { wide, narrow } = FrameHeights::from_story(story);
     let scene_size = |format: SceneFormat| format.size_in_story(story, lang);
@@ -117,7 +117,7 @@ pub(super) fn steps(
                 <button type="button" class="go">{ lang.text("figure-live-return") }</button>
                 <p aria-live="polite"></p>
             </div>
-            <p class="unseen" role="status"></p>
+            <p class="unseen" role="status" data-in-play={lang.text("figure-playing")}></p>
             <dialog class="lab" aria-label={lang.text("figure-lab")}>
                 <p role="status" data-search={lang.text("figure-search-loading")}
                     data-lab={lang.text("poster-starting")}></p>
@@ -164,7 +164,7 @@ fn controls(story: &Story, lang: Lang) -> Html {
         <nav class="steps" aria-label={lang.text("figure-steps")}>
             <button type="button" class="go" data-begin={lang.text("figure-begin")}
                 data-next={lang.text("figure-next")} data-end={lang.text("site-what-helps")}
-                data-search={lang.text("figure-search")}>
+                data-search={lang.text("figure-search")} data-skip={lang.text("tour-skip")}>
                 { lang.text(if story.is_comparison() { "figure-begin" } else { "figure-next" }) }
             </button>
             <button type="button" class="back" disabled=true>{ lang.text("figure-back") }</button>

@@ -1,12 +1,13 @@
 //! What a cluster is doing by itself, for the line of a story's step while it waits.
 
-use sim::StoreId;
-use sim::event::RecoveryStage;
+use sim::event::{RecoveryStage, ResolveVerdict};
+use sim::{EventKind, StoreId};
 use text::text;
 
 use super::situation::{Situation, WaitReason};
-use crate::picture::overdue_reports;
+use crate::picture::{drawn_blacklisting, overdue_reports};
 use crate::scene::{Scene, SceneSubject};
+use crate::state::blacklists::Blacklisting;
 use crate::state::cluster_view::{LookupState, OperatorView, RegionRow};
 use crate::state::missing_record::MissingRecord;
 use crate::{ClusterView, Lang};
@@ -18,6 +19,8 @@ pub enum ClusterWork {
     RecoveryAwaits(StoreId),
     Recovery(RecoveryStage),
     PdElection,
+    /// A store gives up on another one that has yet to register with PD.
+    Blacklisting(Blacklisting),
     /// Stores retry a failed address lookup.
     Lookups,
     Election,
@@ -41,6 +44,12 @@ impl ClusterWork {
         }
         if waits_for == Some(WaitReason::PdElection) {
             return Some(ClusterWork::PdElection);
+        }
+
+        if let Some(entry) = drawn_blacklisting(view, scene)
+            && view.matrix.store(entry.target).is_some_and(|store| store.is_gone())
+        {
+            return Some(ClusterWork::Blacklisting(entry));
         }
 
         // A scene about lookups draws no Regions.
@@ -81,6 +90,27 @@ impl ClusterWork {
         }
     }
 
+    /// Whether a step cannot be followed without a line about it.
+    pub fn is_essential(self) -> bool {
+        matches!(
+            self,
+            ClusterWork::RecoveryAwaits(_)
+                | ClusterWork::Recovery(_)
+                | ClusterWork::Blacklisting(_)
+        )
+    }
+
+    /// Whether an event can be the start of essential work in `scene`.
+    pub fn may_begin_with(event: &EventKind, scene: &Scene) -> bool {
+        match event {
+            EventKind::RecoveryStage { .. } => true,
+            EventKind::ResolveFailed { verdict: ResolveVerdict::Blacklisted, .. } => {
+                scene.shows_both_pd_lists()
+            }
+            _ => false,
+        }
+    }
+
     /// Whether PD does it in turns, with pauses that its store limits impose.
     pub fn has_pauses(self) -> bool {
         matches!(
@@ -100,6 +130,9 @@ impl ClusterWork {
             ClusterWork::Recovery(S::DemoteFailedVoter) => "work-demote",
             ClusterWork::Recovery(S::CreateEmptyRegion) => "work-create-empty",
             ClusterWork::Recovery(S::ExitForceLeader | S::Finished | S::Failed) => "work-exit",
+            ClusterWork::Blacklisting(Blacklisting { owner, target }) => {
+                return text!(lang, "work-blacklisting", owner, target);
+            }
             ClusterWork::PdElection => "work-pd-election",
             ClusterWork::Lookups => "work-lookups",
             ClusterWork::Election => "work-election",

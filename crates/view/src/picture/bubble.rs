@@ -10,7 +10,7 @@ use sim::decision::{Decision, DecisionSubject};
 use sim::fault::Node;
 use sim::release::ReleaseBehavior;
 
-use super::{Panel, PdActivity};
+use super::Panel;
 use crate::ClusterView;
 use crate::scene::{ContrastMeasure, Scene, SceneSubject};
 
@@ -29,9 +29,6 @@ pub(super) fn add_bubbles(panels: &mut [Panel], views: &[&ClusterView], scene: &
     }
 
     let Some(topic) = choose_topic(&candidates, scene) else { return };
-    if is_about_dead_learner(topic) && has_remarks_of_tour(panels) {
-        return;
-    }
     for (panel, own) in panels.iter_mut().zip(&candidates) {
         // Of an actor's decisions about one subject, the last one counts: a store may first look
         // for an unknown store, and later stop asking for it.
@@ -40,6 +37,8 @@ pub(super) fn add_bubbles(panels: &mut [Panel], views: &[&ClusterView], scene: &
         let Some(decision) = closest else { continue };
 
         panel.bubble = Some(**decision);
+        panel.second_bubble =
+            own.iter().copied().find(|other| carries_out(other, decision)).copied();
         // The bubble takes the room between PD and the stores. An outage is told in PD's bar.
         panel.pd_activity = panel.pd_activity.filter(|activity| activity.is_outage());
         if scene.subject != SceneSubject::Lookups {
@@ -144,17 +143,10 @@ fn likeness(a: &Decision, b: &Decision) -> (bool, bool) {
     (a.subject == b.subject, a.actor == b.actor)
 }
 
-fn is_about_dead_learner(decision: &Decision) -> bool {
-    matches!(
-        decision.behavior,
-        ReleaseBehavior::LearnersOnDemotion | ReleaseBehavior::OrphanedPeers
-    )
-}
-
-/// Whether PD says in one panel that a dead learner is in the way, and in another that it has added
-/// a new one. These two remarks count as the bubbles.
-fn has_remarks_of_tour(panels: &[Panel]) -> bool {
-    let remarks = || panels.iter().filter_map(|panel| panel.pd_activity);
-    remarks().any(|remark| matches!(remark, PdActivity::LearnerInTheWay(_)))
-        && remarks().any(|remark| matches!(remark, PdActivity::LearnerAdded(_)))
+/// Whether `decision` is TiKV's part in the recovery `plan` of PD. A dead learner leaves its Region
+/// only if the plan names it (pd#9554), and the forced leader removes it (tikv#18760).
+fn carries_out(decision: &Decision, plan: &Decision) -> bool {
+    plan.behavior == ReleaseBehavior::OrphanedPeers
+        && decision.behavior == ReleaseBehavior::LearnersOnDemotion
+        && decision.subject == plan.subject
 }

@@ -14,6 +14,7 @@ use super::Column;
 use super::columns::running_store_column;
 use crate::ClusterView;
 use crate::scene::{Layer, Scene, SceneSubject};
+use crate::state::blacklists::Blacklisting;
 use crate::state::cluster_view::{
     ConnectionState, FailedLookups, LookupState, ResolverTarget, StatusInPd, StoreView,
 };
@@ -195,6 +196,18 @@ impl ShownLookup {
         None
     }
 
+    /// The lookup after which one member of a close-up has blacklisted another.
+    pub(super) fn behind_blacklist(
+        view: &ClusterView,
+        columns: &[Column],
+        scene: &Scene,
+    ) -> Option<ShownLookup> {
+        let Blacklisting { owner, target } = drawn_blacklisting(view, scene)?;
+        let mut lookups = view.matrix.failed_lookups.iter();
+        let failed = lookups.find(|lookup| lookup.from == owner && lookup.to == target)?;
+        ShownLookup::from_failure(failed, view, columns, scene)
+    }
+
     /// A failed lookup with PD's error; `None` if the store that asked no longer runs.
     fn from_failure(
         failed: &FailedLookups,
@@ -290,6 +303,23 @@ impl ShownLookup {
     }
 }
 
+/// The blacklisting whose lookup a close-up draws. It needs PD's list of stores to point at, and
+/// the room that PD's remark takes during a recovery.
+pub(crate) fn drawn_blacklisting(view: &ClusterView, scene: &Scene) -> Option<Blacklisting> {
+    if !scene.shows_both_pd_lists() || view.is_recovering() {
+        return None;
+    }
+    let row = view.matrix.row(scene.region()?)?;
+    let first = *view.matrix.blacklistings_in(row.region).first()?;
+
+    // A store asks for all missing members within moments. The picture waits for the one with the
+    // lowest ID, or its arrows would jump from one to the next.
+    let mut members = view.matrix.members(row);
+    let awaits_another = members
+        .any(|(_, store)| store.id < first.target && store.is_gone() && store.is_safe_to_start());
+    if awaits_another { None } else { Some(first) }
+}
+
 /// The failed lookup to draw: preferably one that is still retried, and then one by a store that
 /// the scene names. Only a scene about lookups also shows those that are no longer a fault.
 fn most_relevant_failure<'a>(
@@ -324,10 +354,10 @@ fn final_state(lookup: &FailedLookups, columns: &[Column]) -> Option<CacheState>
     has_given_up.then_some(CacheState::GivenUp)
 }
 
-/// The column above which a request from `column` meets PD's bar. In a scene about lookups, the
+/// The column above which a request from `column` meets PD's bar. If the bar lists each store, the
 /// request points at PD's record of the target. Otherwise it goes straight up.
 fn pd_column(column: usize, target: StoreId, columns: &[Column], scene: &Scene) -> usize {
-    if scene.subject != SceneSubject::Lookups {
+    if scene.subject != SceneSubject::Lookups && !scene.shows_both_pd_lists() {
         return column;
     }
     columns.iter().position(|column| column.stores.contains(&target)).unwrap_or(column)

@@ -35,6 +35,8 @@ pub struct Column {
     pub presence: Presence,
     /// Whether they run. Running and stopped stores never share a card.
     pub is_running: bool,
+    /// Whether PD has refused the last start of one of them.
+    pub is_start_refused: bool,
     /// Whether the card is a whole zone of stopped stores.
     pub is_lost_zone: bool,
     /// Their state in PD, if they have the same.
@@ -81,6 +83,7 @@ impl Column {
             zone: card.zone.clone(),
             presence: Presence::Absent,
             is_running: false,
+            is_start_refused: false,
             is_lost_zone: card.is_lost_zone,
             pd_status: None,
             disk_space: SpaceState::Enough,
@@ -254,6 +257,7 @@ impl<'a> PanelStores<'a> {
             presence: if is_destroyed { Presence::Destroyed } else { Presence::Deployed },
             // Running and stopped stores never share a card, so the first store stands for all.
             is_running: !stores[0].is_stopped(),
+            is_start_refused: card.stores.iter().any(|id| view.refused_starts.contains(id)),
             pd_status,
             // The card shows the fullest of its disks.
             disk_space: disk_space.unwrap_or(SpaceState::Enough),

@@ -94,6 +94,7 @@ pub fn compose_from_files(
         has_timestamps: true,
         pd_activity: None,
         bubble: None,
+        second_bubble: None,
         columns,
         lookup: None,
         region_detail: None,
@@ -103,7 +104,7 @@ pub fn compose_from_files(
             .map(|(index, tables)| table_block(index, tables, cards))
             .collect(),
         hidden_regions: None,
-        shown_messages: super::ShownMessages::for_scene(&scene),
+        shown_messages: super::ShownMessages::for_scene(&scene, None),
         messages: Vec::new(),
     };
     Picture {
@@ -126,6 +127,7 @@ fn card_column(card: &FileStores) -> Column {
         zone: card.zone.clone(),
         presence: Presence::Deployed,
         is_running: !card.is_failed,
+        is_start_refused: false,
         is_lost_zone: false,
         pd_status: card.pd_status,
         disk_space: SpaceState::Enough,

@@ -326,7 +326,8 @@ impl PanelLayout {
         let caption_overlap =
             if_needed(has_caption_line && head > 0.0 && !has_components, by_height(0.3, 1.0));
         let pd = if scene.shows_both_pd_lists() {
-            by_height(3.5, 6.0)
+            // Without a gutter, the lists' names take a line of the bar.
+            by_height(if gutter.width == 0.0 { 3.8 } else { 3.5 }, 6.0)
         } else if has_caption_line {
             by_height(1.7, if has_verdict_in_gutter { 1.8 } else { 2.1 })
         } else {

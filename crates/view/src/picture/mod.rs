@@ -50,6 +50,7 @@ use arrangement::{CardArrangement, CardSharing, RowArrangement};
 pub use badges::FaultBadge;
 pub(crate) use badges::badges_of;
 pub use beliefs::PdBelief;
+pub(crate) use caches::drawn_blacklisting;
 pub use caches::{CacheEntry, CacheState, LookupLogLine, ShownLookup};
 pub(crate) use columns::overdue_reports;
 pub use columns::{Column, Presence, ids_or_count};
@@ -59,7 +60,7 @@ use groups::RegionGrouper;
 use layout::OptionalBands;
 pub use layout::{Band, Grid, NameLayout, PanelLayout, Size, Span};
 pub use pd::PdActivity;
-pub use region_detail::{PdEntry, PdEntryStatus, RegionDetail, ReplicaLog};
+pub use region_detail::{OldLearner, PdEntry, PdEntryStatus, RegionDetail, ReplicaLog};
 pub use replica_state::{RegionHealth, ReplicaState, region_health};
 pub use rows::{HiddenRegions, Row, RowMember, TableBlock};
 pub use target::ClickTarget;
@@ -116,6 +117,8 @@ pub struct Panel {
     pub pd_activity: Option<PdActivity>,
     /// The decision that its actor tells in a bubble, in place of `pd_activity`.
     pub bubble: Option<Decision>,
+    /// A store's decision that goes with PD's, where a fix has changed both programs.
+    pub second_bubble: Option<Decision>,
     /// The stores, from left to right.
     pub columns: Vec<Column>,
     /// The address lookup that is drawn with its request and answer.
@@ -184,6 +187,8 @@ pub struct RaftDetail {
     lost_writes: u64,
     /// See [`RegionDetail::has_unfilled_place`].
     has_unfilled_place: bool,
+    /// See [`RegionDetail::old_learners`].
+    old_learners: Vec<OldLearner>,
     /// The log index of that Region's last acknowledged write.
     acknowledged_index: Option<u64>,
     /// In a contrast of TiFlash replicas: the store on which unsafe recovery last destroyed a
@@ -217,6 +222,10 @@ impl RaftDetail {
                 .region()
                 .and_then(|region| view.matrix.row(region))
                 .is_some_and(|row| region_detail::has_unfilled_place(cluster, row)),
+            old_learners: scene
+                .region()
+                .and_then(|region| view.matrix.row(region))
+                .map_or_else(Vec::new, |row| OldLearner::all_in_the_way_of(row, cluster)),
             acknowledged_index: scene
                 .region()
                 .and_then(|region| cluster.client_stats().last_acknowledged_index(region)),
@@ -394,7 +403,7 @@ fn compose_fitting(
         let lookup = if bands.has_lookup {
             ShownLookup::for_scene(view, &columns[index].list, &scene)
         } else {
-            None
+            ShownLookup::behind_blacklist(view, &columns[index].list, &scene)
         };
         let source =
             rows::RowSource { view, detail, panel_index: index, columns: &columns[index], focus };
@@ -426,12 +435,13 @@ fn compose_fitting(
                 grid.is_side_by_side(),
             ),
             bubble: None,
+            second_bubble: None,
             columns: columns[index].list.clone(),
             lookup,
             blocks: plan.blocks.iter().map(|block| source.block(block)).collect(),
             hidden_regions: if scene.is_tour { None } else { source.count_hidden(&plan.hidden) },
+            shown_messages: ShownMessages::for_scene(&scene, region_detail.as_ref()),
             region_detail,
-            shown_messages: ShownMessages::for_scene(&scene),
             messages: Vec::new(),
         };
         panels.push(panel);

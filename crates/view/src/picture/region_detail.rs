@@ -15,6 +15,7 @@ use sim::{Cluster, RegionId, StoreId};
 use super::rows::RowSource;
 use super::{Row, TableBlock};
 use crate::ClusterView;
+use crate::state::blacklists::Blacklisting;
 use crate::state::cluster_view::{Cell, RegionRow, StatusInPd, StoreView};
 use crate::state::missing_record::MissingRecord;
 use crate::state::participation::Participation;
@@ -56,8 +57,37 @@ pub struct RegionDetail {
     pub has_lost_rows: bool,
     /// The members that still wait for a snapshot, each with the number of its canceled ones.
     pub canceled_snapshots: Vec<(StoreId, u64)>,
-    /// Each running member that has blacklisted another running member, with that other one.
-    pub blacklists: Vec<(StoreId, StoreId)>,
+    pub blacklists: Vec<Blacklisting>,
+    /// The learners that keep its new members off their stores.
+    pub old_learners: Vec<OldLearner>,
+    /// The last few TiFlash replica counts of its table, oldest first.
+    pub replica_counts: Vec<u64>,
+}
+
+/// A learner that is left over from a lost Region. Its store refuses any new peer for its keys.
+/// TiKV: `fsm/store.rs:maybe_create_peer`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct OldLearner {
+    pub store: StoreId,
+    pub region: RegionId,
+}
+
+impl OldLearner {
+    pub(super) fn all_in_the_way_of(row: &RegionRow, cluster: &Cluster) -> Vec<OldLearner> {
+        let mut learners = Vec::new();
+        for store in row.configuration.peers.iter().filter_map(|peer| cluster.store(peer.store)) {
+            if store.peer(row.region).is_some_and(PeerFsm::is_initialized) {
+                continue;
+            }
+            for peer in store.peers().filter(|peer| peer.is_initialized()) {
+                let region = peer.region_id();
+                if peer.region().overlaps(&row.configuration) && cluster.is_left_over(region) {
+                    learners.push(OldLearner { store: store.id(), region });
+                }
+            }
+        }
+        learners
+    }
 }
 
 /// An entry of PD's list.
@@ -91,6 +121,8 @@ pub enum PdEntryStatus {
 pub struct ReplicaLog {
     pub store: StoreId,
     pub term: u64,
+    /// The index of its oldest entry. The earlier ones are deleted.
+    pub first_index: u64,
     pub last_index: u64,
     /// The last index that is drawn, because its message's dot has arrived; at most `last_index`.
     pub drawn_index: u64,
@@ -164,10 +196,6 @@ impl RegionDetail {
             matrix.has_member(region, id)
                 && matrix.store(id).is_some_and(|store| !store.is_stopped())
         };
-        let blacklists = matrix
-            .harmful_blacklistings()
-            .map(|lookup| (lookup.from, lookup.to))
-            .filter(|(from, to)| is_running_member(*from) && is_running_member(*to));
         let canceled_snapshots = source
             .view
             .canceled_snapshots
@@ -176,10 +204,13 @@ impl RegionDetail {
             .map(|((_, to), count)| (*to, *count));
 
         let logs = source.detail.logs.get(&region).map_or(&[][..], Vec::as_slice);
+        let table = source.view.tables.iter().find(|table| Some(table.id) == row.table_id);
         Some(RegionDetail {
             has_lost_rows: row.table.is_some() && source.view.is_emptied(row),
             canceled_snapshots: canceled_snapshots.collect(),
-            blacklists: blacklists.collect(),
+            blacklists: matrix.blacklistings_in(region),
+            old_learners: source.detail.old_learners.clone(),
+            replica_counts: table.map_or_else(Vec::new, |table| table.replica_counts.clone()),
             row: source.row(&[row]),
             table: source.table_status(&SortedSet::from_iter([row.table_id])),
             pd_entries: entries,
@@ -384,11 +415,13 @@ impl ReplicaLog {
         // Only a voter that is awake and does not lead can start an election.
         let has_timer = is_voter && !is_hibernated && role != Some(RaftRole::Leader);
 
+        let (last_deleted, _term) = disk.truncated;
         let last_index = peer.map_or(disk.last_index, PeerFsm::last_index);
         let commit_index = peer.map_or(disk.commit, PeerFsm::commit_index);
         Some(ReplicaLog {
             store: store.id(),
             term: peer.map_or(disk.term, PeerFsm::term),
+            first_index: last_deleted + 1,
             last_index,
             drawn_index: last_index,
             commit_index,

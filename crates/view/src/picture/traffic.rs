@@ -12,8 +12,9 @@ use sim::traffic::{TrafficContent, TrafficMessage};
 use sim::{Cluster, Millis, StoreId};
 
 use super::columns::running_store_column;
-use super::{Panel, PdActivity, ReplicaState, Row};
+use super::{Panel, PdActivity, RegionDetail, ReplicaState, Row};
 use crate::scene::{Layer, Layers, Scene, SceneSubject};
+use crate::state::cluster_view::StatusInPd;
 use crate::state::links::LinkFault;
 
 /// The minimum wall time of a flight. A dot with a label takes longer, so that it can be read.
@@ -143,13 +144,17 @@ pub struct ShownMessages {
 impl ShownMessages {
     /// While a step plays, a message about anything but its subject would draw the eye away: votes
     /// in a step about PD's records, or address lookups in a step about a Region's replicas.
-    pub(super) fn for_scene(scene: &Scene) -> ShownMessages {
+    pub(super) fn for_scene(scene: &Scene, close_up: Option<&RegionDetail>) -> ShownMessages {
         if !scene.awaits_result {
             return ShownMessages { between_stores: true, with_pd: true };
         }
+        // Lookups belong to a step about PD's records while the record of a member is missing.
+        let mut entries = close_up.iter().flat_map(|detail| &detail.pd_entries);
+        let shows_missing_record = scene.shows_both_pd_lists()
+            && entries.any(|entry| entry.store_status == StatusInPd::Unknown);
         ShownMessages {
             between_stores: matches!(scene.subject, SceneSubject::Tables(_)),
-            with_pd: scene.layers.has(Layer::Caches),
+            with_pd: scene.layers.has(Layer::Caches) || shows_missing_record,
         }
     }
 }

@@ -60,6 +60,8 @@ pub struct Scene {
     /// Whether each side says in a bubble what it has decided, as in a story. The tour has PD's
     /// remarks instead.
     pub shows_decisions: bool,
+    /// Whether its step sets the number of TiFlash replicas, so that the change is drawn.
+    pub shows_replica_counts: bool,
     /// Whether its close-up takes the place of another Region's. The name then stands out, or the
     /// replicas would seem to have changed.
     pub is_other_region: bool,
@@ -107,6 +109,7 @@ impl Scene {
             is_authored: false,
             is_tour: false,
             shows_decisions: false,
+            shows_replica_counts: false,
             is_other_region: false,
             shows_data_path: false,
             marks_menus: false,

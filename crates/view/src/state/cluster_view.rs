@@ -57,6 +57,8 @@ pub struct ClusterView {
     pub emptied_ranges: Rc<Vec<Arc<Region>>>,
     /// For a Region and a store, the snapshots that were canceled since one last arrived there.
     pub canceled_snapshots: Rc<SortedMap<(RegionId, StoreId), u64>>,
+    /// The stores whose last start PD has refused, because they are Tombstones.
+    pub refused_starts: Rc<SortedSet<StoreId>>,
     /// The uncommitted writes that were last discarded in each Region.
     pub discarded_writes: Rc<SortedMap<RegionId, DiscardedWrites>>,
     /// The result of the health rules.
@@ -626,6 +628,8 @@ pub struct TableView {
     /// `db.name`.
     pub name: Rc<str>,
     pub replica_count: u64,
+    /// Its last few replica counts, oldest first. The present one is the last.
+    pub replica_counts: Vec<u64>,
     /// The replica count of a change that is held back.
     pub held_replica_count: Option<u64>,
     /// Whether it has had a TiFlash replica at any time of the run.

@@ -7,6 +7,7 @@
 #![warn(clippy::wildcard_enum_match_arm, reason = "goals are checked against this state")]
 
 pub mod affected;
+pub mod blacklists;
 pub mod branches;
 pub mod cluster_view;
 pub mod entity;

@@ -20,7 +20,7 @@ use std::sync::Arc;
 
 use sim::event::{RecoveryStage, ResolveVerdict};
 use sim::health::{Code, Diagnosis};
-use sim::{Cluster, Command, Event, EventKind, Millis, RegionId, StoreId, TableId};
+use sim::{Cluster, Command, Event, EventKind, Millis, Refusal, RegionId, StoreId, TableId};
 use tool_output::log;
 
 use crate::state::affected::AffectedTable;
@@ -32,6 +32,9 @@ use crate::state::flags::RegionFlag;
 use crate::state::write_counts::{
     WriteCounts, has_hanging_writes, writes_by_region, written_tables,
 };
+
+/// The number of replica counts that a table's view keeps: enough for a change such as 2, 0, 1.
+const KEPT_REPLICA_COUNTS: usize = 3;
 
 /// Turns one cluster into views, moment by moment.
 #[derive(Clone, Debug, Default)]
@@ -82,6 +85,7 @@ impl Projector {
             lost_entries: self.counts.lost_entries.clone(),
             emptied_ranges: self.counts.emptied_ranges.clone(),
             canceled_snapshots: self.counts.canceled_snapshots.clone(),
+            refused_starts: self.counts.refused_starts.clone(),
             discarded_writes: reuse_if_equal(
                 previous.as_ref().map(|view| &view.discarded_writes),
                 cluster.client_stats().discarded_writes().clone(),
@@ -188,8 +192,10 @@ struct EventCounts {
     emptied_ranges: Rc<Vec<Arc<Region>>>,
     /// See `ClusterView::canceled_snapshots`. The views share this map.
     canceled_snapshots: Rc<SortedMap<(RegionId, StoreId), u64>>,
-    /// The tables that have had a TiFlash replica.
-    tiflash_tables: SortedSet<TableId>,
+    /// See `ClusterView::refused_starts`. The views share this set.
+    refused_starts: Rc<SortedSet<StoreId>>,
+    /// See `TableView::replica_counts`. A table without an entry has always had the count 0.
+    replica_counts: SortedMap<TableId, Vec<u64>>,
     /// The stages of the latest unsafe recovery, and when the last of them began.
     stages: Vec<RecoveryStage>,
     stage_since: Millis,
@@ -209,7 +215,9 @@ impl EventCounts {
     fn update(&mut self, cluster: &Cluster) {
         if self.events_read == 0 {
             let tables = cluster.setup().tables.iter().filter(|table| table.tiflash_replicas > 0);
-            self.tiflash_tables.extend(tables.map(|table| table.id));
+            for table in tables {
+                self.replica_counts.insert(table.id, vec![table.tiflash_replicas]);
+            }
         }
         let behaviors = cluster.behaviors();
         for event in &cluster.events()[self.events_read..] {
@@ -238,6 +246,11 @@ impl EventCounts {
             }
         } else if let EventKind::StoreStarted(store) = event.kind {
             self.started_at.insert(store, event.at);
+            Rc::make_mut(&mut self.refused_starts).remove(&store);
+        } else if let EventKind::StoreStartFailed { store, error } = &event.kind
+            && matches!(**error, Refusal::StoreBuried(_))
+        {
+            Rc::make_mut(&mut self.refused_starts).insert(*store);
         } else if let EventKind::Commanded(Command::Heal(_)) = event.kind {
             self.healed_at = Some(event.at);
         } else if let EventKind::RepairBlocked { region, .. } = event.kind {
@@ -256,8 +269,14 @@ impl EventCounts {
             if self.canceled_snapshots.contains_key(&(region, store)) {
                 Rc::make_mut(&mut self.canceled_snapshots).remove(&(region, store));
             }
-        } else if let EventKind::ReplicaRuleSet { table, count: 1.. } = event.kind {
-            self.tiflash_tables.insert(table);
+        } else if let EventKind::ReplicaRuleSet { table, count } = event.kind {
+            let counts = self.replica_counts.entry(table).or_insert_with(|| vec![0]);
+            if counts.last() != Some(&count) {
+                counts.push(count);
+            }
+            if counts.len() > KEPT_REPLICA_COUNTS {
+                counts.remove(0);
+            }
         } else if let EventKind::RecoveryStage { stage, .. } = &event.kind {
             // Every recovery begins with `CollectReport`, so forget the stages of an earlier one.
             if *stage == RecoveryStage::CollectReport {
@@ -299,6 +318,7 @@ fn table_views(
     let previous_tables = previous.into_iter().flat_map(|tables| tables.iter());
     names.extend(previous_tables.map(|table| (table.id, table.name.clone())));
 
+    let replica_counts = |id| counts.replica_counts.get(&id).map_or(&[0][..], Vec::as_slice);
     let rows: Vec<TableView> = cluster
         .tidb()
         .tables()
@@ -307,8 +327,9 @@ fn table_views(
             id: table.id,
             name: names.get(&table.id).cloned().unwrap_or_else(|| table.name.as_str().into()),
             replica_count: table.replica_count,
+            replica_counts: replica_counts(table.id).to_vec(),
             held_replica_count: table.held_replica_count,
-            has_had_tiflash: table.replica_count > 0 || counts.tiflash_tables.contains(&table.id),
+            has_had_tiflash: table.replica_count > 0 || replica_counts(table.id) != [0],
             available: table.available,
             progress_bp: table.progress_bp,
             regions_without_replica: table.missing_regions.len(),

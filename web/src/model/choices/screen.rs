@@ -4,6 +4,7 @@
 //! is such a page with steps.
 
 use figure::staging::ShownPanels;
+use figure::step_play::StepPlay;
 use scenario::library::PLAYGROUND;
 use sim::RegionId;
 use view::picture::{ClickTarget, Size};
@@ -93,9 +94,13 @@ impl Screen {
         self.story_frame.as_ref().is_some_and(|frame| !frame.is_live)
     }
 
+    pub(crate) fn step_play(&self) -> Option<&StepPlay> {
+        self.story_frame.as_ref()?.play.as_ref()
+    }
+
     /// The panels of the story's step that is playing, if one is.
     pub(crate) fn playing_panels(&self) -> Option<ShownPanels> {
-        Some(self.story_frame.as_ref()?.play.as_ref()?.panels)
+        Some(self.step_play()?.panels)
     }
 }
 

@@ -14,8 +14,7 @@
 //! phases, and the phase's line. It sends `now` again whenever that line changes.
 //! While the reader has taken over, it sends `say` with the narrator's lines, and `back` to return.
 
-use figure::phases::{StepPhase, WorkNarrator};
-use figure::staging::ShownPanels;
+use figure::step_play::StepPlay;
 use view::picture::Size;
 
 /// The state of the conversation with the story page.
@@ -31,19 +30,8 @@ pub(crate) struct StoryFrame {
     pub(crate) last_say_line: String,
     /// The step that is playing.
     pub(crate) play: Option<StepPlay>,
-}
-
-/// How far a step of the story has played.
-#[derive(Debug)]
-pub(crate) struct StepPlay {
-    pub(crate) panels: ShownPanels,
-    pub(crate) phases: Vec<StepPhase>,
-    /// The number of phases that have begun. The script pauses before the next one.
-    pub(crate) begun_count: usize,
-    /// The clusters' work that the line of the present phase tells.
-    pub(crate) work: WorkNarrator,
-    /// How much longer the shown line is being read. Simulated time stands still meanwhile.
-    pub(crate) reading_ms: f64,
+    /// Whether an event may have changed the line of that step, which then needs a new view.
+    pub(crate) is_line_outdated: bool,
     /// The `now` line that the story page has not got yet.
     pub(crate) unsent_line: Option<String>,
 }

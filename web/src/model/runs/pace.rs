@@ -24,7 +24,7 @@ const PRESENTATION_SPEED: f64 = 20.0;
 /// Such a step doubles its speed after this long.
 const PRESENTATION_DOUBLING_MS: f64 = 450.0;
 /// Such a step stands still this long at a highlight: for its movement, and for PD's remark.
-const PRESENTATION_HOLD_MS: f64 = 1_000.0;
+pub(crate) const PRESENTATION_HOLD_MS: f64 = 1_000.0;
 /// How long a write is shown in slow motion.
 const WRITE_MS: u64 = 6;
 /// How long time stands still for a vote in the enlarged Region: the flight of its dot.

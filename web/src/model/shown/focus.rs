@@ -8,6 +8,7 @@
 
 mod inspected;
 mod scene;
+mod spoken_values;
 mod step;
 
 use std::ops::Range;

@@ -100,7 +100,10 @@ impl ShownPicture {
         // After a drag on the timeline, the picture jumps to the chosen moment.
         let may_move = has_motion && !state.runs.playback.is_scrubbed;
         let inputs = self.collect_inputs(composer, size);
-        if !self.can_stay(&inputs, may_move) {
+        // The picture must not lag behind the line of a story's step.
+        let has_new_line =
+            state.choices.screen.step_play().is_some_and(|play| play.hold_ms() > 0.0);
+        if !self.can_stay(&inputs, may_move && !has_new_line) {
             let picture = compose_in_place(composer, &inputs, kept);
             self.show(state, inputs, picture, may_move);
         }

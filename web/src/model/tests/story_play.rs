@@ -19,6 +19,10 @@ const FRAME_MS: f64 = 50.0;
 struct ShownLine {
     text: String,
     pictures: Vec<Picture>,
+    /// The time until the next line, or until the story page shows the result.
+    duration_ms: f64,
+    /// The most messages that were in flight at once.
+    message_count: usize,
 }
 
 fn tell(model: &mut Model, line: &str) {
@@ -29,19 +33,26 @@ fn tell(model: &mut Model, line: &str) {
 fn lines_until_ready(model: &mut Model) -> Vec<ShownLine> {
     let mut lines: Vec<ShownLine> = Vec::new();
     for _ in 0..10_000 {
-        model.draw_scene(FRAME_MS, true);
+        let drawn = model.draw_scene(FRAME_MS, true);
         match model.line_for_story() {
             Some(line) if line == "ready" => return lines,
             Some(line) => {
                 let text = line.rsplit('\n').next().unwrap_or_default().to_owned();
-                lines.push(ShownLine { text, pictures: Vec::new() });
+                lines.push(ShownLine {
+                    text,
+                    pictures: Vec::new(),
+                    duration_ms: 0.0,
+                    message_count: 0,
+                });
             }
             None => {}
         }
-        if let Some(line) = lines.last_mut()
-            && model.choices.screen.playing_panels().is_some()
-        {
-            line.pictures.extend(model.shown.picture().picture().cloned());
+        if let Some(line) = lines.last_mut() {
+            line.duration_ms += FRAME_MS;
+            line.message_count = line.message_count.max(drawn.messages.len());
+            if model.choices.screen.playing_panels().is_some() {
+                line.pictures.extend(model.shown.picture().picture().cloned());
+            }
         }
         send(model, Msg::Frame(FRAME_MS));
         while model.work_slice() {}
@@ -53,6 +64,10 @@ fn lines_until_ready(model: &mut Model) -> Vec<ShownLine> {
 /// A frame that stands at the start of a story's step, and has just been told to play it.
 fn playing(id: &str, step: usize) -> (Model, Story) {
     let story = Story::from_scenario(&library::load(id).expect("it is in the library"));
+    (playing_step(&story, step), story)
+}
+
+fn playing_step(story: &Story, step: usize) -> Model {
     let mut model = front_page();
     model.choices.mode = LayoutMode::Embed;
     model.choices.screen.story_frame = Some(StoryFrame::default());
@@ -62,7 +77,7 @@ fn playing(id: &str, step: usize) -> (Model, Story) {
     assert!(lines_until_ready(&mut model).is_empty());
 
     tell(&mut model, &format!("play {}", story.steps[step].shown_panels().to_word()));
-    (model, story)
+    model
 }
 
 #[test]
@@ -136,6 +151,59 @@ fn a_wait_tells_only_shared_work_and_no_remark_is_red_before_the_result() {
     };
     let remark = drawing.items.iter().find(is_timeout).expect("PD says why it has ended");
     assert_eq!(remark.colors().collect::<Vec<_>>(), [Color::Soft]);
+}
+
+#[test]
+fn the_lookup_and_the_blacklist_are_drawn_before_the_store_returns() {
+    let (mut model, _) = playing("tikv-19980", 2);
+
+    let lines = lines_until_ready(&mut model);
+
+    let texts: Vec<&str> = lines.iter().map(|line| line.text.as_str()).collect();
+    let expected = [
+        "Now: TiKV 1, 2 and 3 start.",
+        "Now: TiKV 4 starts.",
+        "Now: PD does not find store 5, so store 4 blacklists it.",
+        "Now: TiKV 5 starts.",
+        "Now: TiKV 6 starts.",
+    ];
+    assert_eq!(texts, expected);
+    assert!(lines[2].message_count >= 2, "the question and the answer travel");
+    for picture in &lines[2].pictures {
+        assert!(!picture.panels[0].columns[4].is_running);
+        let words = Drawing::from_picture(picture, Lang::En).texts().collect::<Vec<_>>().join(" ");
+        for part in ["Where is store 5?", "Not found: blacklisted"] {
+            assert!(words.contains(part), "{part}: {words}");
+        }
+    }
+}
+
+/// Plays a step, and checks that it ends in time, with each line read, and in the story's state.
+#[expect(clippy::print_stdout, reason = "authors want to see where the time goes")]
+fn assert_plays_in_time(story: &Story, step: usize) {
+    let mut model = playing_step(story, step);
+
+    let lines = lines_until_ready(&mut model);
+
+    let times: Vec<_> = lines.iter().map(|line| (line.duration_ms, &line.text)).collect();
+    let total_ms: f64 = lines.iter().map(|line| line.duration_ms).sum();
+    let report = format!("{total_ms} ms: {}, step {}: {times:?}", story.id, step + 1);
+    println!("{report}");
+    assert!(total_ms <= 12_000.0, "{report}");
+    assert!(times.iter().all(|(ms, text)| text.is_empty() || *ms >= 1_500.0), "{report}");
+    let played = model.runs.run().clusters()[0].cluster.fingerprint();
+    assert_eq!(played, story.steps[step].panels[0].view.fingerprint, "{report}");
+}
+
+#[test]
+fn a_step_with_too_many_commands_has_fewer_lines_and_no_faster_ones() {
+    let restarts = "stop store 1\nwait 30s\nstart store 1\nwait 2m\n".repeat(5);
+    let file = format!(
+        "scenario restarts\nstore 1,2,3 tikv\ntable shop.orders\n\nstep\ntitle en Restarts\n{restarts}"
+    );
+    let scenario = scenario::Scenario::parse("restarts.scn", &file).expect("it is sound");
+
+    assert_plays_in_time(&Story::from_scenario(&scenario), 0);
 }
 
 #[test]
@@ -220,4 +288,19 @@ fn a_lesson_has_the_look_of_its_first_step_while_it_is_set_up() {
 
     assert!(during_setup.is_authored);
     assert_eq!(model.shown.focus().scene, during_setup);
+}
+
+mod slow {
+    use super::*;
+
+    /// With `--nocapture`, this prints the time of each step and line.
+    #[test]
+    fn no_step_of_the_library_plays_for_more_than_twelve_seconds() {
+        for id in library::incident_ids() {
+            let story = Story::from_scenario(&library::load(id).expect("it is in the library"));
+            for step in 0..story.steps.len() {
+                assert_plays_in_time(&story, step);
+            }
+        }
+    }
 }

@@ -73,6 +73,16 @@ fn shared_link(model: &mut Model) -> String {
 }
 
 #[test]
+fn a_screen_reader_gets_both_large_values_of_the_contrast() {
+    let spoken = |model: &Model| model.shown.focus().spoken_values(model.state());
+    assert_eq!(spoken(&front_page()), None);
+
+    let values = spoken(&at_the_contrast()).expect("the releases stand side by side");
+
+    assert_eq!(values, "8.5.2, TiFlash replica: 0%. 8.5.8, TiFlash replica: 100%. ");
+}
+
+#[test]
 fn three_clicks_reveal_the_contrast_and_the_fourth_repairs_it() {
     let mut model = front_page();
     assert_eq!(model.shown.focus().scene.region(), Some(RegionId(60)));

@@ -80,7 +80,7 @@ impl Model {
 
         let played_ms = elapsed_ms.min(MAX_FRAME_MS);
         self.advance_step_play(played_ms);
-        if self.is_reading_phase() {
+        if self.is_held_by_line() {
             self.runs.pace.advance_timers(played_ms, now);
             self.runs.playback.frame_goal = now;
             return Update::nothing();
@@ -194,7 +194,7 @@ impl Model {
         // has begun, or a step is over.
         let has_written = self.echo_lesson_steps();
         self.advance_step_play(0.0);
-        let is_reading = self.is_reading_phase();
+        let is_reading = self.is_held_by_line();
         if has_written || is_reading || self.state().is_between_lesson_steps() || has_step_ended {
             self.runs.playback.frame_goal = self.runs.run().now();
             return self.work_on_advice();
@@ -275,9 +275,7 @@ impl Model {
         if self.runs.playback.cursor.is_none() {
             if self.is_view_due() {
                 self.show_newest_view();
-                if !self.is_reading_phase() {
-                    self.tell_cluster_work();
-                }
+                self.tell_cluster_work();
             }
             if is_playing && self.report_limit() {
                 return self.pause();
@@ -327,7 +325,7 @@ impl Model {
     }
 
     fn is_view_due(&self) -> bool {
-        let is_urgent = self.runs.pace.needs_view_now();
+        let is_urgent = self.runs.pace.needs_view_now() || self.does_line_need_view();
         let is_animating = self.shown.picture().needs_frames();
         let interval_ms = if self.state().is_fast_forwarding() {
             FAST_VIEW_INTERVAL_MS

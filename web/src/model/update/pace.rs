@@ -3,7 +3,7 @@
 //! Start at [`Model::simulated_ms_in_frame`].
 
 use sim::RegionId;
-use view::guide::{Awaited, Highlight};
+use view::guide::{Awaited, ClusterWork, Highlight};
 
 use crate::model::Model;
 use crate::model::choices::activity::Activity;
@@ -73,10 +73,11 @@ impl Model {
     /// How many simulated milliseconds pass in a frame that lasts `elapsed_ms`.
     pub(crate) fn simulated_ms_in_frame(&mut self, elapsed_ms: f64) -> u64 {
         let is_live = self.runs.is_live();
-        // A hurried step of a lesson and a learner's `wait` pass as fast as possible.
+        // A hurried step of a lesson and a learner's `wait` pass as fast as possible. So does a
+        // story's step that has no time to spare.
         let is_hurried_step =
             is_live && self.state().is_lesson_step_playing() && self.is_lesson_hurried();
-        if is_hurried_step || self.is_in_learners_wait() {
+        if is_hurried_step || self.is_in_learners_wait() || self.is_step_rushing() {
             return self.runs.playback.clock.advance_at_speed(elapsed_ms, HURRIED_SPEED);
         }
         let pace = &self.runs.pace;
@@ -217,7 +218,7 @@ impl Model {
     }
 
     /// Begins a hold if the clusters have had a new highlight since `old_counts`, or have sent a
-    /// vote for the Region whose `election` is watched. Returns whether a hold begins.
+    /// vote for the Region whose `election` is watched. Returns whether the frame ends here.
     fn pause_at_new_activity(
         &mut self,
         old_counts: &[ActivityCounts],
@@ -236,9 +237,21 @@ impl Model {
         }
 
         let mut has_highlight = false;
-        let new_events = clusters().flat_map(|(cluster, old)| &cluster.events()[old.events..]);
-        for highlight in new_events.filter_map(|event| Highlight::from_event(&event.kind)) {
-            has_highlight |= self.runs.pace.pause_at(highlight, is_presenting);
+        let mut new_events = clusters().flat_map(|(cluster, old)| &cluster.events()[old.events..]);
+        for highlight in new_events.clone().filter_map(|event| Highlight::from_event(&event.kind)) {
+            if !self.does_step_pass_over(highlight) {
+                has_highlight |= self.runs.pace.pause_at(highlight, is_presenting);
+            }
+        }
+
+        // At any speed, a story's step has to see each stage of the work that its lines tell.
+        let scene = &self.shown.focus().scene;
+        if let Some(frame) = &mut self.choices.screen.story_frame
+            && frame.play.is_some()
+            && new_events.any(|event| ClusterWork::may_begin_with(&event.kind, scene))
+        {
+            frame.is_line_outdated = true;
+            return true;
         }
         has_vote || has_highlight
     }

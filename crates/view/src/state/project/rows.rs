@@ -8,7 +8,6 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use sim::disk::{DiskSpace, DiskUsage};
-use sim::event::RecoveryStage;
 use sim::fault::Fault;
 use sim::pd::region_tree::RegionInfo;
 use sim::pd::store_load::is_low_space;
@@ -218,7 +217,7 @@ impl RowCache {
         }
 
         // Collect the current state of all Regions, and the other inputs of their rows.
-        let forgotten = forgotten_regions(cluster, stores);
+        let forgotten = forgotten_regions(cluster);
         let surveys = survey_regions(cluster, &forgotten);
         let lacking_tiflash =
             cluster.tidb().tables().flat_map(|table| table.missing_regions.iter().copied());
@@ -343,19 +342,33 @@ struct RegionSurvey<'a> {
     digest: u64,
 }
 
-/// The Regions that PD has forgotten in an unsafe recovery, and that only a stopped store can bring
-/// back. Without their rows, stopping that store would seem to leave fewer Regions unavailable.
-fn forgotten_regions(cluster: &Cluster, stores: &[StoreView]) -> Vec<Arc<Region>> {
-    let startable: Vec<StoreId> =
-        stores.iter().filter(|store| store.can_start_with_data()).map(|store| store.id).collect();
-    if startable.is_empty() || cluster.pd().recovery().stage() != RecoveryStage::Finished {
+/// The Regions that only stopped stores have, even if those are Tombstones. PD forgets them in an
+/// unsafe recovery, or with its own data. Without their rows, stopping a store would seem to leave
+/// fewer Regions unavailable.
+fn forgotten_regions(cluster: &Cluster) -> Vec<Arc<Region>> {
+    let is_stopped =
+        |peer: &Peer| cluster.store(peer.store).is_some_and(|store| !store.is_running());
+    // The search visits every peer, so it is left out while PD has a Region for every key.
+    if cluster.stores().all(Store::is_running) || does_pd_cover_all_keys(cluster) {
         return Vec::new();
     }
-    let can_come_back = |region: &Arc<Region>| {
-        cluster.newest_region(region.id).is_none()
-            && region.peers.iter().any(|peer| startable.contains(&peer.store))
+    let is_only_on_stopped_stores = |region: &Arc<Region>| {
+        cluster.newest_region(region.id).is_none() && region.peers.iter().any(is_stopped)
     };
-    cluster.leaderless().filter(can_come_back).collect()
+    cluster.leaderless().filter(is_only_on_stopped_stores).collect()
+}
+
+fn does_pd_cover_all_keys(cluster: &Cluster) -> bool {
+    // The empty key is both the start and the end of all keys.
+    let unbounded = Key::new(&[]);
+    let mut covered_to = None;
+    for info in cluster.pd().regions_in(&unbounded, &unbounded) {
+        if info.region.start != *covered_to.unwrap_or(&unbounded) {
+            return false;
+        }
+        covered_to = Some(&info.region.end);
+    }
+    covered_to == Some(&unbounded)
 }
 
 /// Collects the state of every Region, in one pass over the running peers.
