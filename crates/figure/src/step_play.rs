@@ -143,7 +143,10 @@ impl StepPlay {
         let phase = self.phases[..self.begun_count].last()?;
         let has_time = self.has_time_for(READING_MS, phase.is_essential());
         let essential_count = self.phases.iter().filter(|phase| phase.is_essential()).count();
-        if !phase.is_essential() && (!has_time || essential_count >= MANY_PHASES) {
+        let would_repeat =
+            phase.is_wait() && self.topic == LineTopic::Work && self.work == context.shared_work();
+        if would_repeat || (!phase.is_essential() && (!has_time || essential_count >= MANY_PHASES))
+        {
             return None;
         }
         if !has_time {

@@ -4,8 +4,8 @@ use anyhow::{Result, bail, ensure};
 use serde_json::json;
 use tests::keys::{ENTER, ESCAPE, TAB};
 use tests::page::{
-    DRAWN, STORES, choose, elapsed, ensure_no_errors, part, pause_if_playing, state, text_of,
-    wait_for_switch, wait_for_text,
+    DRAWN, STORES, choose, elapsed, ensure_no_errors, part, state, text_of, wait_for_switch,
+    wait_for_text,
 };
 use tests::playground::{self, SUGGESTION, SUGGESTIONS};
 use tests::{browser::Browser, engine::Engine};
@@ -218,17 +218,16 @@ fn keys_lead_to_the_bug_and_each_verdict_is_announced() -> Result<()> {
     browser
         .execute("window.region = document.querySelector(arguments[0])", &[json!(ANNOUNCEMENT)])?;
     tab_to(&browser, SUGGESTION)?;
-    for (words, health) in SUGGESTIONS.into_iter().zip(["Unavailable", "Degraded", "Degraded"]) {
+    let outcomes = ["8.5.2: Unavailable", "8.5.2: Degraded", "8.5.2, TiFlash replica: 0%"];
+    for (words, outcome) in SUGGESTIONS.into_iter().zip(outcomes) {
         wait_for_text(&browser, SUGGESTION, words)?;
         ensure!(has_focus(&browser, SUGGESTION)?, "the focus is lost before {words:?}");
         browser.press(ENTER)?;
-        wait_for_text(&browser, ANNOUNCEMENT, &format!("8.5.2: {health}"))?;
+        wait_for_text(&browser, ANNOUNCEMENT, outcome)?;
     }
     shows_the_bug_beside_its_fix(&browser)?;
-    // Both releases are degraded, so only the finding tells them apart. It is read out in a pause,
-    // which may have begun by itself.
-    pause_if_playing(&browser)?;
-    wait_for_text(&browser, ANNOUNCEMENT, "block TiFlash")?;
+    // Both releases are degraded, so only their large values tell them apart.
+    wait_for_text(&browser, ANNOUNCEMENT, "8.5.8, TiFlash replica: 100%")?;
     let is_read = "return window.region.checkVisibility() && !region.closest('[aria-hidden]')";
     ensure!(browser.execute(is_read, &[])? == true, "the live region was replaced or hidden");
     ensure_no_errors(&browser)

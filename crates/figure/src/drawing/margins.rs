@@ -234,8 +234,8 @@ fn draw_footer(pen: &mut Pen<'_>) {
     add_show_all_button(pen, Area::new(span, layout.footer));
 }
 
-/// Draws the store's bubble into the footer of a contrast, or else the change of the TiFlash replica
-/// count. Returns the area that it takes.
+/// Draws the store's bubble into the footer of a contrast, or else the change of the TiFlash
+/// replica count. Returns the area that it takes.
 fn draw_event_in_footer(pen: &mut Pen<'_>) -> Option<Area> {
     let Pen { em, layout, lang, panel, .. } = *pen;
     // The rest of the footer counts the hidden Regions.

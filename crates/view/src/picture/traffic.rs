@@ -139,6 +139,8 @@ struct SlowDotPace {
 pub struct ShownMessages {
     between_stores: bool,
     with_pd: bool,
+    /// The failed lookups of the scene's own stores, each with its question.
+    failed_lookups: bool,
 }
 
 impl ShownMessages {
@@ -146,7 +148,7 @@ impl ShownMessages {
     /// in a step about PD's records, or address lookups in a step about a Region's replicas.
     pub(super) fn for_scene(scene: &Scene, close_up: Option<&RegionDetail>) -> ShownMessages {
         if !scene.awaits_result {
-            return ShownMessages { between_stores: true, with_pd: true };
+            return ShownMessages { between_stores: true, with_pd: true, failed_lookups: false };
         }
         // Lookups belong to a step about PD's records while the record of a member is missing.
         let mut entries = close_up.iter().flat_map(|detail| &detail.pd_entries);
@@ -155,6 +157,7 @@ impl ShownMessages {
         ShownMessages {
             between_stores: matches!(scene.subject, SceneSubject::Tables(_)),
             with_pd: scene.layers.has(Layer::Caches) || shows_missing_record,
+            failed_lookups: shows_missing_record,
         }
     }
 }
@@ -187,6 +190,9 @@ impl Traffic {
             if is_close_up && self.claim_new_write(message, cluster) {
                 let flight = self.new_flight(message, APP_FLIGHT_MS);
                 self.flights.push(Flight { is_from_app: true, ..flight });
+            }
+            if let Some(question) = question_before(message, route, panel) {
+                self.launch_if_room(&question, is_close_up, layers);
             }
             self.launch_if_room(message, is_close_up, layers);
         }
@@ -420,6 +426,28 @@ impl Flight {
             WAITING_PROGRESS
         }
     }
+}
+
+/// The question to which PD has sent this `answer`, if the panel draws that lookup. The simulation
+/// logs only the answer.
+fn question_before(
+    answer: &TrafficMessage,
+    route: DotRoute,
+    panel: &Panel,
+) -> Option<TrafficMessage> {
+    let DotRoute::FromPd(column) = route else { return None };
+    let is_drawn = panel.shown_messages.failed_lookups && !panel.columns[column].is_dimmed;
+    if !is_drawn || answer.content != TrafficContent::NoAddress {
+        return None;
+    }
+    let content = TrafficContent::Lookup;
+    Some(TrafficMessage {
+        from: answer.to,
+        to: answer.from,
+        content,
+        arrives_at: answer.sent_at,
+        ..*answer
+    })
 }
 
 fn is_slow(message: &TrafficMessage) -> bool {

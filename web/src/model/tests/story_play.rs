@@ -199,7 +199,8 @@ fn assert_plays_in_time(story: &Story, step: usize) {
 fn a_step_with_too_many_commands_has_fewer_lines_and_no_faster_ones() {
     let restarts = "stop store 1\nwait 30s\nstart store 1\nwait 2m\n".repeat(5);
     let file = format!(
-        "scenario restarts\nstore 1,2,3 tikv\ntable shop.orders\n\nstep\ntitle en Restarts\n{restarts}"
+        "scenario restarts\nstore 1,2,3 tikv\ntable shop.orders\n\n\
+         step\ntitle en Restarts\n{restarts}"
     );
     let scenario = scenario::Scenario::parse("restarts.scn", &file).expect("it is sound");
 
