@@ -23,7 +23,7 @@ use crate::staging::ShownPanels;
 /// the picture's last movement.
 const PLANNED_MS: f64 = 10_400.0;
 
-/// Not even an essential line ends later than this.
+/// Only the line of a recovery's stage may end later than this.
 const LAST_LINE_END_MS: f64 = 11_200.0;
 
 const READING_MS: f64 = 1_500.0;
@@ -178,7 +178,9 @@ impl StepPlay {
         if let Some(work) = self.work {
             let is_lookup = matches!(work, ClusterWork::Blacklisting(_));
             let reading_ms = if is_lookup { LOOKUP_READING_MS } else { READING_MS };
-            if self.has_time_for(reading_ms, work.is_essential()) {
+            // A recovery keeps its stages even if a slow machine has used up the time.
+            let is_stage = matches!(work, ClusterWork::Recovery(_));
+            if is_stage || self.has_time_for(reading_ms, work.is_essential()) {
                 self.reading_ms = reading_ms;
                 self.topic = LineTopic::Work;
                 return Some(context.work_line(work));
