@@ -1,5 +1,5 @@
 //! Places and names the two lists in PD's bar. The names stand in the *gutter*, the margin left of
-//! the cards. Without one they stand above the lists, so that each entry can be above its own card.
+//! the cards. Without one they get lines of their own, so that each entry can be above its card.
 
 use text::text;
 use view::picture::{RegionDetail, Span};
@@ -34,9 +34,9 @@ impl ListRows {
         }
 
         // A low bar has only one line for both names.
-        let name_ys = if is_tall { [y(0.13), y(0.61)] } else { [y(0.16); 2] };
-        let entry_ys = if is_tall { [y(0.36), y(0.84)] } else { [y(0.47), y(0.81)] };
-        let entry_height = if is_tall { 1.45 * pen.em } else { 1.15 * pen.em };
+        let name_ys = if is_tall { [y(0.12), y(0.885)] } else { [y(0.16); 2] };
+        let entry_ys = if is_tall { [y(0.365), y(0.645)] } else { [y(0.47), y(0.81)] };
+        let entry_height = if is_tall { 1.3 * pen.em } else { 1.15 * pen.em };
         ListRows { pd_name_y: name_ys[0], name_ys, entry_ys, entry_height, is_tall }
     }
 }
@@ -59,7 +59,7 @@ pub(super) fn draw(pen: &mut Pen<'_>, detail: &RegionDetail, available: Span, st
     if pen.layout.gutter.width > 0.0 {
         names.draw_in_gutter(pen, available.left);
     } else {
-        names.draw_above_lists(pen, available);
+        names.draw_in_own_lines(pen, available);
     }
 }
 
@@ -104,7 +104,7 @@ impl ListNames {
         }
     }
 
-    fn draw_above_lists(self, pen: &mut Pen<'_>, available: Span) {
+    fn draw_in_own_lines(self, pen: &mut Pen<'_>, available: Span) {
         let em = pen.em;
         let rows = ListRows::new(pen);
         let font = Font::small(Color::Soft).align_left();

@@ -248,7 +248,9 @@ fn draw_record(pen: &mut Pen<'_>, pair: &Pair, text: &str, area: Area, font: Fon
     if listed.store_status != StatusInPd::Unknown && needs_line {
         let card_top = (card.middle(), pen.layout.body.top);
         let thin_line = Paint::outline(Color::Dim, Stroke::Thin);
-        pen.draw_line(("list-joint", store, 1), (x, area.band.bottom()), card_top, thin_line);
+        // Without a gutter, the list's name may stand below the record.
+        let start = if pen.layout.gutter.width > 0.0 { area.band } else { pen.layout.pd };
+        pen.draw_line(("list-joint", store, 1), (x, start.bottom()), card_top, thin_line);
     }
 }
 
@@ -266,11 +268,7 @@ fn draw_member(
 
     let x = upper.span.middle();
     let (from, to) = ((x, upper.band.bottom()), (x, lower.band.top));
-    // The name of the lower list may stand between the two boxes.
-    let between = upper.band.next_below(lower.band.top - upper.band.bottom());
-    if !pen.has_text_in(Area::centered_at((x, between.middle()), 0.4 * pen.em, 1.0)) {
-        pen.draw_line(("list-joint", store, 0), from, to, style.connector);
-    }
+    pen.draw_line(("list-joint", store, 0), from, to, style.connector);
 
     // Frame the pair in which PD's health check has found the record missing, or the member dead.
     if let Some(PdActivity::ChangeHeld { unknown, dead }) = pen.panel.pd_activity
