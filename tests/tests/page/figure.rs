@@ -212,7 +212,7 @@ mod slow {
     #[test]
     fn the_label_of_a_snapshot_covers_no_replica() {
         let story = story("tikv-18872");
-        // Beside the fixed release, a bubble takes the label's place.
+        // Beside the fixed release, a bubble may shorten the label.
         let mut step = story.steps[1].clone();
         step.panels.truncate(1);
         for format in SceneFormat::ALL {
@@ -221,7 +221,7 @@ mod slow {
             let mut symbols = Vec::new();
             for item in &drawing.items {
                 match &item.shape {
-                    Shape::Text(text) if text.content.contains("Snapshot") => {
+                    Shape::Text(text) if text.content.contains("snapshots canceled") => {
                         labels.push(text.position)
                     }
                     Shape::Glyph(_, center, radius) if *radius > 0.7 * drawing.em => {
