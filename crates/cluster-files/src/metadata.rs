@@ -13,7 +13,7 @@ use crate::topology::Topology;
 use crate::{LogMatch, LogMessage, Problem};
 
 /// The version of the masked files that are written. Version 1 had no metadata lines.
-pub(crate) const FORMAT_VERSION: u64 = 10;
+pub(crate) const FORMAT_VERSION: u64 = 11;
 
 /// The first version with metadata lines. Later ones only add problems, messages and fields.
 pub(crate) const FIRST_VERSIONED_FORMAT: u64 = 2;
@@ -43,6 +43,9 @@ pub(crate) struct EndLine {
     pub(crate) pd_members: BTreeMap<String, bool>,
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub(crate) listed_pd_members: BTreeSet<String>,
+    /// Missing before format 11.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub(crate) pd_versions: BTreeSet<String>,
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub(crate) pd_member_ids: BTreeMap<String, u64>,
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
@@ -89,7 +92,7 @@ pub(crate) struct StoredLogMatch {
 
 /// Each message with its stored name. Those about a store, Region or table get this ID. The common
 /// errors are not here: they are stored under their keys.
-fn named_messages(id: u64) -> [(&'static str, LogMessage); 36] {
+fn named_messages(id: u64) -> [(&'static str, LogMessage); 37] {
     [
         ("store-not-found", LogMessage::StoreNotFound(StoreId(id))),
         ("store-tombstone", LogMessage::StoreTombstone(StoreId(id))),
@@ -120,6 +123,7 @@ fn named_messages(id: u64) -> [(&'static str, LogMessage); 36] {
         ("tombstone-kept", LogMessage::TombstoneKept(StoreId(id))),
         ("stays-offline", LogMessage::StaysOffline(StoreId(id))),
         ("evicted-as-slow", LogMessage::EvictedAsSlow(StoreId(id))),
+        ("slow-network", LogMessage::SlowNetwork(StoreId(id))),
         ("tiflash-not-ready", LogMessage::TiflashNotReady(TableId(id))),
         ("voter-demoted", LogMessage::VoterDemoted(StoreId(id))),
         ("reachable-voter-demoted", LogMessage::ReachableVoterDemoted(StoreId(id))),

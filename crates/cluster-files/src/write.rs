@@ -37,7 +37,12 @@ pub fn write(snapshot: &Snapshot, out: &mut impl Write) -> io::Result<()> {
         regions.map(|(index, region)| region_json(snapshot, region, index < regions_with_ranges));
     write_list(out, "regions", regions)?;
     for rule in &snapshot.rules {
-        writeln!(out, "{}", rule_json(rule))?;
+        // Assumed settings of a group must not become facts.
+        if snapshot.assumed_rule_groups.contains(&rule.group.id) {
+            writeln!(out, "{}", rule_json(rule))?;
+        } else {
+            writeln!(out, "{}", bundle_json(rule))?;
+        }
     }
     for stage in &snapshot.recovery {
         writeln!(out, "{}", stage_json(stage))?;
@@ -73,6 +78,7 @@ fn end_line(snapshot: &Snapshot) -> EndLine {
         settings: ParsedSettings::from_snapshot(snapshot),
         pd_members: snapshot.pd_members.clone(),
         listed_pd_members: snapshot.listed_pd_members.clone(),
+        pd_versions: snapshot.pd_versions.clone(),
         pd_member_ids: snapshot.pd_member_ids.clone(),
         unstarted_pd_members: snapshot.unstarted_pd_members.clone(),
         shared_pd_addresses: snapshot.shared_pd_addresses.clone(),
@@ -360,6 +366,15 @@ fn without_nulls(mut object: Value) -> Value {
 }
 
 /// A rule inside its group, so that the group's settings are written, too.
+fn bundle_json(rule: &Rule) -> Value {
+    json!({
+        "group_id": rule.group.id,
+        "group_index": rule.group.index,
+        "group_override": rule.group.overrides,
+        "rules": [rule_json(rule)],
+    })
+}
+
 fn rule_json(rule: &Rule) -> Value {
     let constraint = |LabelConstraint { key, op, values }: &LabelConstraint| {
         json!({
@@ -370,21 +385,16 @@ fn rule_json(rule: &Rule) -> Value {
     };
     json!({
         "group_id": rule.group.id,
-        "group_index": rule.group.index,
-        "group_override": rule.group.overrides,
-        "rules": [{
-            "group_id": rule.group.id,
-            "id": rule.id,
-            "index": rule.index,
-            "override": rule.overrides,
-            "start_key": rule.start.to_string(),
-            "end_key": rule.end.to_string(),
-            "role": rule.role.name(),
-            "count": rule.count,
-            "label_constraints": rule.constraints.iter().map(constraint).collect::<Value>(),
-            "location_labels": rule.location_labels,
-            "isolation_level": rule.isolation_level,
-        }],
+        "id": rule.id,
+        "index": rule.index,
+        "override": rule.overrides,
+        "start_key": rule.start.to_string(),
+        "end_key": rule.end.to_string(),
+        "role": rule.role.name(),
+        "count": rule.count,
+        "label_constraints": rule.constraints.iter().map(constraint).collect::<Value>(),
+        "location_labels": rule.location_labels,
+        "isolation_level": rule.isolation_level,
     })
 }
 

@@ -37,6 +37,7 @@ pub const REJECT_LEADER: &str = "outside-reject-leader";
 const NOT_BOOTSTRAPPED: &str = "pasted-not-bootstrapped";
 const DATA_LOCKED: &str = "pasted-data-locked";
 const TOOL_PANIC: &str = "pasted-tool-panic";
+pub const STORE_MISMATCH: &str = "pasted-store-mismatch";
 const STORE_ZERO: &str = "pasted-store-zero";
 
 /// The error that a client gets for a write to a full store. client-go: `ErrTiKVDiskFull`.
@@ -73,7 +74,7 @@ static KNOWN_ERRORS: [KnownError; 29] = [
     error(STORE_ZERO, &["invalid store ID 0,"], NextInput::Stores),
     error("pasted-too-few-stores", &["ErrStoresNotEnough", "the number of up stores would be"],
         NextInput::Stores),
-    error("pasted-store-mismatch", &["store not match", "StoreNotMatch", "store_not_match"],
+    error(STORE_MISMATCH, &["store not match", "StoreNotMatch", "store_not_match"],
         NextInput::Stores),
     error(DATA_LOCKED, &["While lock file"], NextInput::Nodes),
     error(TOOL_PANIC, &[], NextInput::Stores),
@@ -106,6 +107,10 @@ pub fn separate_store_zero(message: LogMessage) -> LogMessage {
 impl KnownError {
     /// The first entry that matches a line.
     pub fn find_in_line(line: &str) -> Option<&'static KnownError> {
+        // TiKV's own text for `StoreNotMatch` is `to store id 4, mine 40`.
+        if line.contains(", mine ") && line.contains("to store id ") {
+            return KnownError::from_key(STORE_MISMATCH);
+        }
         KNOWN_ERRORS.iter().find(|known| known.phrases.iter().any(|phrase| line.contains(phrase)))
     }
 

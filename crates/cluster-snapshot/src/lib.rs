@@ -6,6 +6,7 @@
 //! addresses, keys and names. Nothing here judges the cluster: `diagnosis` does.
 
 mod snapshot;
+pub mod created_regions;
 pub mod errors;
 pub mod keys;
 mod names;

@@ -2,12 +2,15 @@
 //! diagnosis can go into a ticket. The same cluster gets the same placeholders each time.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 use std::slice;
 
 use sim::region::Key;
+use sim::store::{SPECIAL_USE, SPECIAL_USES};
 use sim::tiup::host_and_port;
 use sim::{StoreId, TableId};
 
+use crate::created_regions::CreatedRegion;
 use crate::keys::{in_keyspace, keyspace_and_table};
 use crate::{LogMessage, Placeholder, Problem, Snapshot, Store};
 
@@ -119,13 +122,15 @@ impl Snapshot {
             groups.chain(self.rules.iter().map(|rule| rule.id.clone())).collect();
         let user_names: Vec<&String> =
             names.iter().filter(|name| !is_system_rule_name(name)).collect();
+        let mask = |name: &String| match user_names.binary_search(&name) {
+            Ok(index) => format!("rule-{}", index + 1),
+            Err(_) => name.clone(),
+        };
         for rule in &mut self.rules {
-            for name in [&mut rule.group.id, &mut rule.id] {
-                if let Ok(index) = user_names.binary_search(&&*name) {
-                    *name = format!("rule-{}", index + 1);
-                }
-            }
+            rule.group.id = mask(&rule.group.id);
+            rule.id = mask(&rule.id);
         }
+        self.assumed_rule_groups = self.assumed_rule_groups.iter().map(mask).collect();
     }
 
     /// Replaces the file names in problems and log matches by `file 1`, `file 2`, ...
@@ -168,7 +173,6 @@ impl Snapshot {
         // A member's ID is a hash of its peer URL, from which its address could be guessed.
         self.pd_member_ids.clear();
         self.pd_uses_tls = false;
-        self.pd_versions.clear();
         self.shared_pd_addresses = shared;
         self.nodes = nodes;
         self.tombstone_nodes = self.tombstone_nodes.iter().map(mask).collect();
@@ -232,15 +236,18 @@ impl Snapshot {
         }
     }
 
-    /// Masks PD's output about a recovery, which may have addresses, and the keys of Regions that
-    /// it created.
+    /// Masks PD's output about a recovery, which may have addresses and keys. The actions that
+    /// give the range of a created Region are left to `mask_keys`.
     fn mask_recovery(&mut self) {
         let real_addresses = self.stores.values().map(|store| store.meta.address.clone());
         let replacements: Vec<(String, String)> =
             real_addresses.zip(masked_addresses(&self.stores)).collect();
         for stage in &mut self.recovery {
             mask_recovery_line(&mut stage.info, &replacements);
-            for line in stage.actions.values_mut().flatten().chain(&mut stage.details) {
+            let actions = stage.actions.values_mut().flatten().filter(|action| {
+                CreatedRegion::parse(action).is_none_or(|region| region.keys.is_none())
+            });
+            for line in actions.chain(&mut stage.details) {
                 mask_recovery_line(line, &replacements);
             }
         }
@@ -251,6 +258,10 @@ impl Snapshot {
     fn mask_stores(&mut self) {
         let label_values = self.label_values();
         let mask_label = |label: &str, value: &mut String| {
+            // PD gives these values a meaning, and they identify nobody.
+            if label.eq_ignore_ascii_case(SPECIAL_USE) && SPECIAL_USES.contains(&value.as_str()) {
+                return;
+            }
             if let Some(values) = label_values.get(label) {
                 // Number the values in their sorted order.
                 let index = values.range(..value.clone()).count();
@@ -303,6 +314,9 @@ impl Snapshot {
         let region_keys = self.regions.iter().flat_map(|region| [&region.start, &region.end]);
         let rule_keys = self.rules.iter().flat_map(|rule| [&rule.start, &rule.end]);
         let mut keys: Vec<Key> = region_keys.chain(rule_keys).cloned().collect();
+        for range in self.created_regions().filter_map(|region| region.keys) {
+            keys.extend([range.start, range.end]);
+        }
         keys.sort_unstable();
         keys.dedup();
 
@@ -327,6 +341,17 @@ impl Snapshot {
         for rule in &mut self.rules {
             replace(&mut rule.start);
             replace(&mut rule.end);
+        }
+        for action in
+            self.recovery.iter_mut().flat_map(|stage| stage.actions.values_mut().flatten())
+        {
+            if let Some(CreatedRegion { id, keys: Some(Range { mut start, mut end }) }) =
+                CreatedRegion::parse(action)
+            {
+                replace(&mut start);
+                replace(&mut end);
+                *action = format!(r#"create region {id}: start_key:"{start}" end_key:"{end}""#);
+            }
         }
     }
 }

@@ -348,6 +348,18 @@ impl Problem {
 
     /// The command whose output would help most to resolve the problem.
     pub fn suggested_command(&self) -> Option<&'static str> {
+        if let Problem::UnknownStores { .. } = self {
+            return Some("pd-ctl store check Tombstone");
+        }
+        match self.list_to_save()? {
+            ListKind::Stores => Some("pd-ctl store"),
+            ListKind::Regions => Some("pd-ctl region"),
+            ListKind::Tables | ListKind::Rules => None,
+        }
+    }
+
+    /// The list that has to be saved, or saved again, to resolve the problem.
+    pub fn list_to_save(&self) -> Option<ListKind> {
         match self {
             Problem::NoStores
             | Problem::FilteredStores
@@ -357,14 +369,10 @@ impl Problem {
             | Problem::OtherCounts { .. }
             | Problem::UncheckedRows
             | Problem::UnknownEngines { .. }
-            | Problem::StoresDiffer { .. } => Some("pd-ctl store"),
+            | Problem::StoresDiffer { .. } => Some(ListKind::Stores),
             Problem::CountTooHigh { of, .. }
             | Problem::Cut { of, .. }
-            | Problem::Unreadable { of, .. } => match of {
-                ListKind::Stores => Some("pd-ctl store"),
-                ListKind::Regions => Some("pd-ctl region"),
-                ListKind::Tables | ListKind::Rules => None,
-            },
+            | Problem::Unreadable { of, .. } => Some(*of),
             Problem::NoRegions
             | Problem::Gaps { .. }
             | Problem::NoRanges { .. }
@@ -372,9 +380,9 @@ impl Problem {
             | Problem::NoPeerStatus { .. }
             | Problem::MissingRows { .. }
             | Problem::ScaleInEnded { .. }
-            | Problem::RegionsDiffer { .. } => Some("pd-ctl region"),
-            Problem::UnknownStores { .. } => Some("pd-ctl store check Tombstone"),
-            Problem::Archive { .. }
+            | Problem::RegionsDiffer { .. } => Some(ListKind::Regions),
+            Problem::UnknownStores { .. }
+            | Problem::Archive { .. }
             | Problem::NewLeader { .. }
             | Problem::FailedExport { .. }
             | Problem::Dropped { .. }
@@ -387,6 +395,22 @@ impl Problem {
             | Problem::ShortDump { .. }
             | Problem::NotUsed { .. } => None,
         }
+    }
+
+    /// The file that could not be read whole, if that is the problem.
+    pub fn damaged_file(&self) -> Option<&str> {
+        use Problem::{Archive, CountTooHigh, Cut, Damaged, FailedExport, Unreadable};
+        if let Archive { file, .. } | FailedExport { file, .. } = self {
+            return Some(file);
+        }
+        let (CountTooHigh { place, .. }
+        | Cut { place, .. }
+        | Damaged { place, .. }
+        | Unreadable { place, .. }) = self
+        else {
+            return None;
+        };
+        Some(&place.file)
     }
 
     /// Whether entries of this list were lost when it was read.

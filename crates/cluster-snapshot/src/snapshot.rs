@@ -43,7 +43,7 @@ pub struct Snapshot {
     pub shows_pd_leader: bool,
     /// Whether a file shows that PD serves HTTPS. Masked files do not keep it.
     pub pd_uses_tls: bool,
-    /// The releases that PD's members run, from `pd-ctl member`. Masked files do not keep them.
+    /// The releases that PD's members run, from `pd-ctl member`.
     pub pd_versions: BTreeSet<String>,
     pub topology: Topology,
     /// The nodes that TiUP does not show as Up, by their IDs, unless PD's list of stores was given.
@@ -102,6 +102,8 @@ pub struct Snapshot {
     pub rules: Vec<Rule>,
     /// Whether an uncut list of rules was read whose voter rules cover all keys.
     pub has_all_rules: bool,
+    /// The users' rule groups whose index and `override` no file gives. They count as 0 and false.
+    pub assumed_rule_groups: BTreeSet<String>,
     pub config: Config,
     /// The output of `scheduler show`.
     pub schedulers: Option<BTreeSet<String>>,

@@ -6,7 +6,7 @@ use sim::sorted::SortedMap;
 use sim::store::{DISCONNECTED_AFTER, Engine, StoreStatus};
 use sim::{Release, StoreId, Version};
 
-use crate::{Snapshot, Store};
+use crate::{Problem, Snapshot, Store};
 
 impl Snapshot {
     /// The stores that PD does not hear from. An Offline store keeps that state when it dies, so
@@ -20,6 +20,16 @@ impl Snapshot {
             Some(StoreStatus::Up | StoreStatus::Tombstone) | None => false,
         };
         self.stores.values().filter(is_silent).map(|store| store.meta.id).collect()
+    }
+
+    /// Whether PD lists a store, but its leader is too new for the store's state to mean anything.
+    pub fn is_awaited_by_new_leader(&self, store: &Store) -> bool {
+        let is_listed = !store.meta.address.is_empty();
+        let awaits_store = |problem: &Problem| {
+            let Problem::NewLeader { stores, .. } = problem else { return false };
+            stores.contains(&store.meta.id)
+        };
+        is_listed && self.problems.iter().any(awaits_store)
     }
 
     /// The stores of an engine that are in service, can hold replicas, and are not known to be

@@ -89,6 +89,21 @@ impl TiupNode {
     }
 }
 
+/// Whether `tiup cluster display` has a row for a store, in the order of growing certainty that
+/// TiUP has no node for it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum NodeListing {
+    Listed,
+    /// The files have no row at all.
+    NotGiven,
+    /// A filter or a cut may have left its row out.
+    MaybeUnlisted,
+    /// The rows of its engine seem whole. But they lack a store that is Up, as after a filter that
+    /// the file does not show.
+    ProbablyUnlisted,
+    Unlisted,
+}
+
 /// Orders the stores that have had one address: Tombstones first, and then by age.
 pub fn succession_order(store: &Store) -> (bool, StoreId) {
     (store.status != Some(StoreStatus::Tombstone), store.meta.id)
@@ -102,10 +117,31 @@ pub fn url_address(url: &str) -> &str {
 impl Snapshot {
     /// Whether TiUP has a node for the store; `None` if the files do not tell.
     pub fn is_deployed(&self, store: &Store) -> Option<bool> {
-        if store.node.is_some() {
-            return Some(true);
+        match self.node_listing(store) {
+            NodeListing::Listed => Some(true),
+            NodeListing::NotGiven | NodeListing::MaybeUnlisted | NodeListing::ProbablyUnlisted => {
+                None
+            }
+            NodeListing::Unlisted => Some(false),
         }
-        self.lists_all_nodes(store.meta.engine).then_some(false)
+    }
+
+    pub fn node_listing(&self, store: &Store) -> NodeListing {
+        let engine = store.meta.engine;
+        let has_row = |other: &Store| other.meta.engine == engine && other.node.is_some();
+        if store.node.is_some() {
+            NodeListing::Listed
+        } else if self.lists_all_nodes(engine) {
+            NodeListing::Unlisted
+        } else if self.topology.nodes.is_empty() {
+            NodeListing::NotGiven
+        } else if self.topology.scope > Some(DisplayScope::SomeNodes)
+            && self.stores.values().any(has_row)
+        {
+            NodeListing::ProbablyUnlisted
+        } else {
+            NodeListing::MaybeUnlisted
+        }
     }
 
     /// Whether a node with this store's data may still be deployed. Of several stores with one

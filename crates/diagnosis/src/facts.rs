@@ -22,7 +22,9 @@ use sim::{PeerId, Release, ScheduleConfig, StoreId, TableId};
 
 use crate::RecoveryProgress;
 use crate::findings::member_lists::MemberDifferences;
+use crate::findings::tiflash_rules::rule_for_table;
 use crate::findings::{balancing, contradictions, down_nodes, given_up, key_gaps, slow_eviction};
+use crate::recovery::damage::RecoveryDamage;
 use crate::recovery::tables::TableIds;
 use crate::store_contents::{UndercountedStores, replica_counts};
 use cluster_snapshot::{Problem, Snapshot, Store};
@@ -84,7 +86,7 @@ pub fn from_snapshot(snapshot: &Snapshot) -> Facts<'_> {
             .collect(),
         do_settings_disagree: !contradictions::disagreeing_settings(snapshot).is_empty(),
         leftover_tiflash_rules: contradictions::leftover_tiflash_rules(snapshot),
-        stores_left_empty: balancing::stores_left_empty(snapshot),
+        stores_left_empty: Vec::new(),
         // It takes a second sample to show this.
         stores_with_stuck_work: Vec::new(),
         do_pd_members_differ: MemberDifferences::from_snapshot(snapshot).may_any_run(),
@@ -113,6 +115,13 @@ pub fn from_snapshot(snapshot: &Snapshot) -> Facts<'_> {
         knows_logs: snapshot.logs_read > snapshot.pd_or_tidb_logs,
     };
     facts.routine.lagging_peers = balancing::moving_learners(&facts);
+    facts.stores_left_empty = balancing::stores_left_empty(snapshot, &facts);
+    if let Some(recovery) = &mut facts.recovery {
+        let damage = RecoveryDamage::from_snapshot(snapshot);
+        recovery.affected_tables = damage.tables();
+        recovery.affects_metadata = damage.affects_metadata();
+        recovery.has_created_empty_regions = damage.has_lost_data();
+    }
     facts
 }
 
@@ -292,14 +301,17 @@ pub(crate) fn space_state(snapshot: &Snapshot, store: &Store, disk: DiskSpace) -
     SpaceState::from_disk(disk, store.meta.engine, is_low)
 }
 
+/// Whether some Regions were given in a form that cannot show their leaders.
+pub(crate) fn omits_leaders(snapshot: &Snapshot) -> bool {
+    snapshot.problems.iter().any(|problem| matches!(problem, Problem::NoPeerStatus { .. }))
+}
+
 /// The facts about each Region. If the files show no leader for a Region, that means either that no
 /// leader has reported to PD, or only that the files do not tell.
 fn region_facts(snapshot: &Snapshot) -> Vec<RegionFacts<'_>> {
     // A missing leader proves nothing if the files leave out all leaders, or if PD's own leader is
     // new, and has not heard from every Region yet.
-    let omits_leaders =
-        snapshot.problems.iter().any(|problem| matches!(problem, Problem::NoPeerStatus { .. }));
-    let shows_leaders = !omits_leaders && !has_new_pd_leader(snapshot);
+    let shows_leaders = !omits_leaders(snapshot) && !has_new_pd_leader(snapshot);
 
     // The Regions with a known key range come first. The others are only partly known, so they may
     // have a leader that the files do not show.
@@ -375,13 +387,10 @@ fn table_facts(snapshot: &Snapshot) -> Vec<TableFacts> {
         let progress = snapshot.tiflash_progress.get(&id);
         let progress = progress.or_else(|| by_name.get(snapshot.base_table_name(id)?).copied());
         TableFacts {
-            id,
-            start: snapshot.table_prefix(id),
-            rows_start: snapshot.record_prefix(id),
-            end: snapshot.table_prefix(TableId(id.0.wrapping_add(1))),
             tiflash_replicas: snapshot.tiflash_replicas.get(&id).copied(),
             is_tiflash_ready: progress
                 .map(|progress| progress.is_available && progress.progress_bp >= PROGRESS_FULL),
+            ..table_keys(snapshot, id)
         }
     };
 
@@ -390,6 +399,18 @@ fn table_facts(snapshot: &Snapshot) -> Vec<TableFacts> {
     tables.retain(|table| table.start < table.end);
     tables.stable_sort_by(|a, b| a.start.cmp(&b.start));
     tables
+}
+
+/// The facts about a table that follow from its ID: where its keys are.
+pub(crate) fn table_keys(snapshot: &Snapshot, id: TableId) -> TableFacts {
+    TableFacts {
+        id,
+        start: snapshot.table_prefix(id),
+        rows_start: snapshot.record_prefix(id),
+        end: snapshot.table_prefix(TableId(id.0.wrapping_add(1))),
+        tiflash_replicas: None,
+        is_tiflash_ready: None,
+    }
 }
 
 /// The placement rules in the files. If those are incomplete, adds the default rule and the rules
@@ -414,11 +435,7 @@ fn rule_set(snapshot: &Snapshot, tables: &[TableFacts]) -> RuleSet {
     let given: SortedSet<_> = snapshot.rules.iter().map(|rule| rule.id.as_str()).collect();
     for table in tables {
         let Some(count @ 1..) = table.tiflash_replicas else { continue };
-        let rule = Rule {
-            start: table.rows_start.clone(),
-            end: table.end.clone(),
-            ..Rule::tiflash(table.id, count, None)
-        };
+        let rule = rule_for_table(snapshot, table.id, count);
         if !given.contains(rule.id.as_str()) {
             rules.push(rule);
         }
@@ -468,7 +485,7 @@ pub(crate) fn have_same_gaps(earlier: &Snapshot, later: &Snapshot) -> bool {
 }
 
 /// Tells a gap in PD from a list of Regions that was filtered, as by `pd-ctl region store 1`.
-fn seems_unfiltered(snapshot: &Snapshot) -> bool {
+pub(crate) fn seems_unfiltered(snapshot: &Snapshot) -> bool {
     if UndercountedStores::from_snapshot(snapshot).ids().is_empty() {
         return lists_all_counted_peers(snapshot);
     }

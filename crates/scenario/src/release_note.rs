@@ -43,7 +43,9 @@ pub(crate) fn with_simulated_release(request: &Request) -> Request {
     if let Request::Command(Command::Tiup(TiupCommand { action, .. })) = &mut request
         && let TiupAction::Upgrade(target, _) = action
     {
-        *target = target.release.into();
+        // Old files of tikv-9590 upgrade to 5.0.0, which its revisions and answers have as 5.4.3.
+        let release = if target.version == "5.0.0" { Release::V5_4_3 } else { target.release };
+        *target = release.into();
     }
     request
 }

@@ -6,6 +6,7 @@
 
 use text::{Lang, text};
 
+use crate::release_note::with_simulated_release;
 use crate::story::StepRole;
 use crate::{Request, RunInput, RunRecord, Scenario, Step, library, revision};
 
@@ -131,10 +132,10 @@ fn is_offered(step: &Step) -> bool {
     step.optional && step.role != StepRole::Mistake
 }
 
-fn requests(step: &Step) -> impl Iterator<Item = &Request> {
-    step.lines.iter().map(|line| &line.request)
+fn requests(step: &Step) -> impl Iterator<Item = Request> {
+    step.lines.iter().map(|line| with_simulated_release(&line.request))
 }
 
-fn story_requests(scenario: &Scenario) -> impl Iterator<Item = &Request> {
+fn story_requests(scenario: &Scenario) -> impl Iterator<Item = Request> {
     scenario.steps.iter().filter(|step| !step.optional).flat_map(requests)
 }

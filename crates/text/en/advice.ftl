@@ -15,6 +15,8 @@ caution-upgrade-path = PingCAP’s guide does not cover a direct upgrade from th
 late = If the wait takes over { $time }, { $next }
 
 meaning-dead-or-cut-off = Connections to a store fail. Either the store has stopped, or the network to it is broken.
+meaning-data-lost = Where no replica is left, a recovery creates an empty Region. Queries then succeed without the lost rows.
+meaning-node-not-pruned = `tiup cluster prune` removes only the nodes that `display` names below its table, and skips a store that was deleted with pd-ctl. A reload or an upgrade can fail at such a node. Remove it with `tiup cluster scale-in --force`, which deletes its data. Check either command with `--before` first.
 meaning-lookups-despite-restart = A store keeps asking PD for the address of a removed store. That only fills the logs. The lookups return after each restart for as long as a replica lists the removed store.
 meaning-no-leader-without-stores = PD knows no leader of these Regions. The files do not show which of their voters are alive.
 meaning-few-replicas-without-stores = These Regions have fewer working voters than their placement rules ask for. The files do not show whether the other voters are alive.
@@ -83,6 +85,9 @@ step-delete-member-by-name = If the members that TiUP does not list are gone for
 step-correct-pd-addresses = Correct PD’s addresses in the store’s start command first. Its log shows the old addresses even after a restart
 step-remove-crash-cause = Remove the cause of the fatal error in { $log } before you start that node again. Check its disk and its configuration, and delete none of its data. If the data is damaged, the node has to be replaced
 step-label-or-change-rule = If an existing store is meant for these replicas, use `pd-ctl store label` to add a label that the rule asks for, or to remove a label that it excludes. If the rule is no longer wanted, change or delete it: in SQL if it comes from a placement policy, and otherwise with `pd-ctl config placement-rules`
+step-unreserve = If these stores need not stay reserved, remove that label with `pd-ctl store label`, and from their configuration: { $stores }
+step-check-unreported = Find out why these stores did not report to the recovery: { $stores }. Check that they reach PD, and search their logs for `Unsafe recovery` and for errors. A store reports only after it has applied its Raft logs. If it is merely slow, give the next recovery a longer `--timeout`
+step-end-override = Let the TiFlash rules apply: give an overriding group an index below 120 with `pd-ctl config placement-rules rule-group set`, or take `override` off an overriding rule. Ask its author first, because the other rules that it hides may then apply too
 step-read-node-logs = Check the machines of these nodes, and diagnose again with their logs: { $nodes }
 step-no-node-is-down = `tiup cluster display` shows no node as down. If the errors go on, diagnose again with the latest logs of PD and of the stores
 step-check-down-nodes = Check the machines and the logs of the nodes that `tiup cluster display` shows as down: { $nodes }
@@ -91,6 +96,7 @@ step-start-nodes = { $count ->
    *[other] Start the nodes, unless they are stopped on purpose
 }. If that fails, check the machine, and diagnose again with the node’s log
 step-save-pd-again = Wait 30 seconds, save the output of pd-ctl again, and diagnose it with these logs, including their times. Stop no other store meanwhile
+step-await-reports = Save all files again when the stores and Regions have reported to PD. That takes a minute, or six if Regions hibernate
 step-check-path-to-pd = On the store’s machine or in its Pod, check the PD addresses from the store’s log: whether they are right, resolve in DNS and accept a connection, and whether the TLS settings match
 step-find-stale-process = Find the process that the error comes from: it may have kept the store in a cache. If the store was removed only minutes ago, such errors are normal and should end soon. If it is newer than PD’s files, save those again
 step-find-stale-replica = On the store that logs the lookups, use `tikv-ctl raft region` to find the replicas that list a removed store ({ $stores }). If `pd-ctl region` shows that such a Region no longer has a peer on this store, stop the store, remove the replica with `tikv-ctl --data-dir DIR tombstone -p PD_ADDRESS -r REGION`, and start the store. If no store has such a replica, the cause has ended since the restart
@@ -113,6 +119,8 @@ step-check-slow-store = Check the latency of the store’s disk and network. Kee
 step-search-slow-eviction = Search the logs of all PD members for `slow store`, and diagnose again with those lines. Before 8.5.5, `pd-ctl scheduler config` does not name the evicted store
 
 summary-maybe-dead = a store may have just died
+summary-connections-fail = connections to a store fail
+summary-data-lost = unsafe recovery has lost data
 summary-shared-pd-address = members of PD share a client URL
 summary-compute-peers = Regions have peers on a TiFlash compute node
 summary-crash-loop = a node fails at every start

@@ -106,7 +106,7 @@ fn keys_of_codes() -> Vec<String> {
 }
 
 /// Where text stands that is no sentence of ours.
-const NOT_OURS: [&str; 48] = [
+const NOT_OURS: [&str; 50] = [
     // What the real tools print and log.
     "tool-output/src/answer/",
     "tool-output/src/log",
@@ -124,6 +124,8 @@ const NOT_OURS: [&str; 48] = [
     "cluster-snapshot/src/errors.rs",
     "cluster-snapshot/src/names.rs",
     "cluster-files/src/read/origin.rs",
+    "diagnosis/src/recovery/damage.rs",
+    "diagnosis/src/recovery/failure.rs",
     "diagnosis/src/recovery/progress.rs",
     "cluster-files/src/read/log.rs",
     "cluster-files/src/read/log_details.rs",

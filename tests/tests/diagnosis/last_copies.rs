@@ -139,7 +139,8 @@ fn a_new_leader_of_pd_must_not_bury_an_offline_store() {
     assert_answer(&older, RESTART_PD, Safe, "2 of its 3");
     let special = Snapshot { pd_versions: ["v8.5.6-20260422-6b14078".to_owned()].into(), ..older };
     assert_answer(&special, RESTART_PD, Unknown, "special build");
-    assert_answer(&needed.masked(), RESIGN, Unknown, "do not show whether this PD has");
+    let unnamed = Snapshot { pd_versions: [].into(), ..needed };
+    assert_answer(&unnamed, RESIGN, Unknown, "do not show whether this PD has");
     assert_answer(&tiup_state("two-lost-one-offline"), RESIGN, Safe, "can take over");
 }
 

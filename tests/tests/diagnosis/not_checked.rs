@@ -50,7 +50,7 @@ fn each_command_names_what_no_file_shows() {
         ("tiup cluster upgrade prod v8.5.8", "safe [release-notes, tidb-servers]"),
         ("tiup cluster upgrade prod v8.5.1", "unsafe []"),
         ("tiup cluster reload prod -R tikv,tidb", "safe [new-configuration, tidb-servers]"),
-        ("ALTER TABLE shop.items SET TIFLASH REPLICA 1", "safe [table-definition]"),
+        ("ALTER TABLE shop.items SET TIFLASH REPLICA 1", "safe [table-definition, store-load]"),
     ] {
         assert_eq!(answer(&cluster, command), expected, "{command}");
     }
@@ -60,8 +60,15 @@ fn each_command_names_what_no_file_shows() {
 fn a_missing_file_is_named_only_where_it_matters() {
     let no_settings = complete().without("config.json");
     assert_eq!(answer(&no_settings, RELOAD), "safe [new-configuration, settings]");
-    assert_eq!(answer(&no_settings, "pd-ctl store delete 5"), "safe [settings]");
+    assert_eq!(answer(&no_settings, "pd-ctl store delete 5"), "safe [store-load, settings]");
     assert_eq!(answer(&no_settings, "stop store 5"), "safe []");
+
+    let no_rules = complete().without("rules.json");
+    let add_replica = "ALTER TABLE shop.items SET TIFLASH REPLICA 1";
+    assert_eq!(
+        answer(&no_rules, add_replica),
+        "safe [table-definition, store-load, placement-rules]"
+    );
 
     let no_schedulers = complete().without("scheduler.json").without("evict-leader.json");
     assert_eq!(answer(&no_schedulers, RELOAD), "safe [new-configuration, schedulers]");

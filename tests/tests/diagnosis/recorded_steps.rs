@@ -1,6 +1,7 @@
 //! Loads the folders of files that were saved from real clusters. `tests/recorded/README.md`
 //! describes them.
 
+use std::collections::BTreeSet;
 use std::io::Read;
 use std::sync::LazyLock;
 
@@ -29,6 +30,12 @@ static FILES: LazyLock<Vec<(String, String)>> = LazyLock::new(|| {
     }
     files
 });
+
+/// All folders with the state of a cluster.
+pub(super) fn folders() -> BTreeSet<&'static str> {
+    let folders = FILES.iter().filter_map(|(path, _)| Some(path.rsplit_once('/')?.0));
+    folders.filter(|folder| folder.contains('/')).collect()
+}
 
 /// The name and the text of each file in a folder, such as `uncounted-852/2` or `tiup/healthy`.
 pub(super) fn texts(folder: &str) -> Vec<(String, String)> {

@@ -29,12 +29,18 @@ impl Situation {
     /// The commands have `; ` between them.
     pub(super) fn after(setup: &str, commands: &str) -> Situation {
         let run = Run::from_releases(cluster_of("situation", setup), &[Release::V8_5_2], None);
-        let mut run = run.expect("the cluster is whole");
-        for line in ["wait 15s"].into_iter().chain(commands.split("; ")) {
-            let answer = type_line(&mut run, line);
+        let run = run.expect("the cluster is whole");
+        Situation { run, files: Vec::new() }.then(&format!("wait 15s; {commands}"))
+    }
+
+    /// Types further commands, and saves the files anew.
+    pub(super) fn then(mut self, commands: &str) -> Situation {
+        for line in commands.split("; ") {
+            let answer = type_line(&mut self.run, line);
             assert!(!answer.to_lowercase().starts_with("error"), "{line}: {answer}");
         }
-        Situation { files: operator::files(&mut run), run }
+        self.files = operator::files(&mut self.run);
+        self
     }
 
     pub(super) fn with(mut self, name: &str, text: &str) -> Situation {

@@ -358,7 +358,7 @@ fn a_reason_not_to_do_the_obvious_is_in_the_short_report() {
         ("duplicated-address", "found no data"),
         ("forced-scale-in", "TiUP cannot start"),
         ("leader-changed", "Give up no store now"),
-        ("recovery-emptied", "ADMIN CHECK TABLE"),
+        ("recovery-emptied", "Do not replace the tables here"),
         ("tidb-operator-3349", "Do not delete the stores’ data"),
         ("pd-5417", "[uneven-stores]"),
     ] {

@@ -28,6 +28,11 @@ fn an_upgrade_needs_a_supported_path_to_a_sound_release() {
         (FIVE, "8.2.0", "8.5.8", Safe, ROLLS),
         (FIVE, "8.5.2", "8.5.7", Unsafe, "tikv#19980"),
         (FIVE, "8.5.2", "26.3.4", Unknown, "no release of TiKV"),
+        (FIVE, "9.0.0-beta.1", "9.0.0-beta.1", Unknown, "9.0.0-beta.1"),
+        (FIVE, "9.0.0-beta.2", "9.0.0-beta.10", Unknown, "9.0.0-beta.10"),
+        (FIVE, "9.0.0-beta.2", "9.0.0-beta.1", Unsafe, "runs 9.0.0-beta.2"),
+        (FIVE, "8.5.2", "8.5.2-rc.1", Unsafe, "runs 8.5.2"),
+        (FIVE, "8.5.2-hotfix", "8.5.2", Safe, ROLLS),
     ] {
         running(setup, own).answers(&format!("tiup cluster upgrade prod v{target}"), safety, words);
     }
@@ -74,4 +79,29 @@ fn a_well_formed_value_can_still_be_refused() {
         .answers("tiup ctl:v1.16.5 pd store delete 5", Unsafe, "no `ctl:v1.16.5`")
         .answers("ALTER TABLE MySQL.stats_meta SET TIFLASH REPLICA 1", Unsafe, "system table")
         .answers("ALTER TABLE stats_meta SET TIFLASH REPLICA 1", Unsafe, "system table");
+}
+
+#[test]
+fn a_neighboring_release_earns_no_safe_that_rests_on_pds_decisions() {
+    for version in ["4.0.16", "5.0.1", "8.4.0", "8.5.99", "7.5.6-hotfix"] {
+        let doubt = format!("no model of {version}");
+        running(FIVE, version)
+            .answers("pd-ctl store delete 5", Unknown, &doubt)
+            .answers("ALTER TABLE shop.items SET TIFLASH REPLICA 1", Unknown, &doubt)
+            .answers("stop store 5", Safe, "majority");
+    }
+    running(FIVE, "8.5.3").answers("pd-ctl store delete 5", Safe, "TiKV 5");
+    assert_eq!(Release::from_name("5.0.0"), Some(Release::V5_2_4));
+}
+
+#[test]
+fn old_releases_refuse_tiflash_for_a_table_with_a_policy() {
+    let commands =
+        "CREATE PLACEMENT POLICY p FOLLOWERS=2; ALTER TABLE shop.items PLACEMENT POLICY=p; wait 2m";
+    for (version, safety, words) in
+        [("6.1.1", Unsafe, "tidb#37171"), ("6.2.0", Unsafe, "tidb#37171"), ("6.1.2", Safe, "")]
+    {
+        let cluster = Situation::after(FIVE, commands).with_version(version);
+        cluster.answers("ALTER TABLE shop.items SET TIFLASH REPLICA 1", safety, words);
+    }
 }

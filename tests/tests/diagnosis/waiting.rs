@@ -213,6 +213,8 @@ fn an_eviction_for_slowness_is_read_from_the_scheduler_or_the_log() {
         ("disk.json", r#"{"recovery-duration":1800,"evict-stores":[3]}"#),
         ("network.json", r#"{"evict-stores":[],"paused-network-slow-stores":[3]}"#),
         ("pd.log", &pd_line("detected slow store, start to evict leaders")),
+        ("paused.log", &pd_line("detected network slow store, start to pause scheduler")),
+        ("evicted.log", &pd_line("evicted network slow store")),
     ] {
         let evicted = without_leaders().with(name, text).masked();
         assert_eq!(evicted.finding(Code::SlowStoreEvicted).stores, [StoreId(3)], "{name}");
@@ -225,8 +227,10 @@ fn an_eviction_for_slowness_is_read_from_the_scheduler_or_the_log() {
 fn a_logged_eviction_that_has_ended_is_no_fault() {
     let begins = pd_line("detected slow store, start to evict leaders");
     let ends = pd_line("slow store has been recovered");
+    let network = pd_line("evicted network slow store") + &pd_line("deleting network slow store");
     for ended in [
         without_leaders().with("pd.log", &format!("{begins}{ends}")),
+        without_leaders().with("pd.log", &network),
         without_leaders().with("pd.log", &begins).with("slow.json", r#"{"evict-stores":[]}"#),
         Situation::after(THREE, "wait 10m").with("old-leader.log", &begins),
     ] {

@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use std::thread;
 use std::time::Duration;
 
-use anyhow::{Context, Result, anyhow, ensure};
+use anyhow::{Context, Result, anyhow, bail, ensure};
 use clap::{ArgGroup, Args};
 use cluster_files::{Reader, Snapshot};
 use diagnosis::Report;
@@ -175,30 +175,36 @@ fn earlier_sample(options: &Options) -> Result<Option<Snapshot>> {
 
 /// Prints a cure of the finding with this `code` as a Bash script. `number` counts from 1.
 fn print_script(report: &Report<'_>, code: Code, number: usize) -> Result<ExitReason> {
-    let finding = finding_with_cure(report, code, number, "--script")?;
-    terminal::print_document(script(&finding.cures[number - 1], report.lang).as_bytes())?;
+    let (finding, index) = find_cure(report, code, number, "--script")?;
+    terminal::print_document(script(&finding.cures[index], report.lang).as_bytes())?;
     Ok(ExitReason::AsExpected)
 }
 
 /// Prints the same as numbered steps.
 fn print_cure(report: &Report<'_>, code: Code, number: usize) -> Result<ExitReason> {
-    let finding = finding_with_cure(report, code, number, "--cure")?;
+    let (finding, index) = find_cure(report, code, number, "--cure")?;
     let mut out = terminal::stdout();
-    print_lines(&mut out, &diagnosis::report::lines::cure(finding, number - 1, report.lang))?;
+    print_lines(&mut out, &diagnosis::report::lines::cure(finding, index, report.lang))?;
     out.flush()?;
     Ok(ExitReason::AsExpected)
 }
 
-/// The finding with this `code`, or an error about the `flag` if it has no cure with this `number`.
-fn finding_with_cure<'a>(
+/// The finding with this `code` and the index of its cure `number`, or an error about the `flag`.
+fn find_cure<'a>(
     report: &'a Report<'_>,
     code: Code,
     number: usize,
     flag: &str,
-) -> Result<&'a Finding> {
-    let has_cure = |finding: &&Finding| finding.code == code && number <= finding.cures.len();
-    let finding = report.findings.iter().find(has_cure);
-    finding.with_context(|| format!("{flag}: {} has no cure {number} here", code.name()))
+) -> Result<(&'a Finding, usize)> {
+    let missing = || format!("{flag}: {} has no cure {number} here", code.name());
+    let finding =
+        report.findings.iter().find(|finding| finding.code == code).with_context(missing)?;
+    let withheld = finding.withheld.iter().find(|cure| cure.number == number);
+    if let Some(reason) = withheld.and_then(|cure| cure.refusal.text(report.lang)) {
+        bail!("{}. {reason}", missing());
+    }
+    let index = (0..finding.cures.len()).find(|index| finding.cure_number(*index) == number);
+    Ok((finding, index.with_context(missing)?))
 }
 
 /// Parses the code of a finding, for clap.

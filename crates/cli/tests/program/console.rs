@@ -21,3 +21,12 @@ fn a_script_may_end_its_lines_with_carriage_returns() {
 
     assert!(status == Some(0) && text.contains("> wait 1s\n"), "{text}");
 }
+
+#[test]
+fn the_version_flag_of_a_tool_is_no_mistake() {
+    for line in ["pd-ctl -V\n", "tikv-ctl --version\n", "tiup cluster --version\n"] {
+        let (_, text) = outcome(&mut regionscope(CAPS, "console", line));
+
+        assert!(text.contains("not modelled"), "{text}");
+    }
+}

@@ -63,3 +63,11 @@ fn an_irreversible_cure_is_printed_on_request() {
     assert_eq!(diagnose("store-down", &["--cure", "store-down:3"]).0, Some(64));
     assert_eq!(diagnose("store-down", &["--cure", "store-down", "--json"]).0, Some(64));
 }
+
+#[test]
+fn asking_for_a_withheld_cure_says_why() {
+    for flag in ["--cure", "--script"] {
+        let (status, text) = diagnose("write-node", &[flag, "store-down:2"]);
+        assert!(status == Some(64) && text.contains("tiflash_write"), "{status:?}: {text}");
+    }
+}

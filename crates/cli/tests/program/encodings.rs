@@ -54,7 +54,8 @@ fn a_log_that_changes_its_encoding_is_named_and_never_healthy() {
 
 #[test]
 fn a_short_line_in_another_encoding_is_noticed() {
-    for content in mixtures(LOG_LINE, "[]\r\n") {
+    let lines = ["[]\r\n", "[ ]\n", "null\n", "null"];
+    for content in lines.into_iter().flat_map(|line| mixtures(LOG_LINE, line)) {
         let (status, text) = diagnose_healthy_cluster_with(&content);
 
         assert_eq!(status, Some(2), "{text}");
@@ -98,4 +99,15 @@ fn the_console_reads_commands_in_every_encoding() {
     for content in [utf16(script), utf16(&marked), big_endian, marked.into_bytes(), gbk.to_vec()] {
         assert_eq!(call_with_file("console < saved.txt", &content), expected);
     }
+}
+
+#[test]
+fn a_line_of_utf8_in_gbk_is_named() {
+    let gbk = b"# \xD2\xB9\xB0\xE0\xA3\xBA\xCD\xA3\xD6\xB9\xD3\xEB\xC6\xF4\xB6\xAF\n";
+    let content = [gbk, "# 再次启动\n".as_bytes()].concat();
+
+    let (_, text) = call_with_file("console < saved.txt", &content);
+    assert!(text.contains("changes in the middle"), "{text}");
+    let (status, text) = diagnose_healthy_cluster_with(&content);
+    assert!(status == Some(2) && text.contains("changes its encoding"), "{text}");
 }

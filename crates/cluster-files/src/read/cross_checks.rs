@@ -57,8 +57,9 @@ pub(super) fn find_problems(snapshot: &Snapshot) -> Vec<Problem> {
 
     // Stores whose state no file gives. Those that have yet to report to a new PD leader are left
     // to the problem `NewLeader`.
-    let without_state =
-        snapshot.stores.values().filter(|store| store.status.is_none() && !store.is_unreported);
+    let without_state = snapshot.stores.values().filter(|store| {
+        store.status.is_none() && !store.is_unreported && !snapshot.is_awaited_by_new_leader(store)
+    });
     let stores: Vec<StoreId> = without_state.map(|store| store.meta.id).collect();
     if !stores.is_empty() {
         problems.push(Problem::UnknownStates { stores });

@@ -41,6 +41,7 @@ pub(super) struct DecodingReader<'a> {
     input: &'a mut dyn Read,
     decoder: Option<Decoder>,
     detector: MixedEncodingDetector,
+    has_utf8_in_gbk: bool,
     /// Decoded text that has not been read yet.
     text: io::Cursor<String>,
     has_ended: bool,
@@ -61,15 +62,16 @@ impl DecodingReader<'_> {
             input,
             decoder,
             detector: MixedEncodingDetector::new(head),
+            has_utf8_in_gbk: false,
             text: io::Cursor::default(),
             has_ended: false,
             has_bare_returns,
         }
     }
 
-    /// Whether the encoding has changed in the input so far, which makes the rest nonsense.
+    /// Whether the encoding has changed in the input, which makes a part of it nonsense.
     pub(super) fn has_mixed_encodings(&self) -> bool {
-        self.detector.is_mixed()
+        self.detector.is_mixed() || self.has_utf8_in_gbk
     }
 
     /// Decodes `bytes` and the next chunk of the input into `self.text`. Unless the input is
@@ -81,6 +83,8 @@ impl DecodingReader<'_> {
 
         let decoder =
             self.decoder.get_or_insert_with(|| new_decoder(Encoding::utf8_or_gbk(&bytes)));
+        self.has_utf8_in_gbk |=
+            decoder.encoding() == GB18030 && Encoding::has_chinese_utf8_line(&bytes);
         let capacity = decoder.max_utf8_buffer_length(bytes.len()).expect("a chunk is small");
         let mut text = String::with_capacity(capacity);
         // The capacity suffices, and invalid bytes are replaced, so the result is of no interest.

@@ -10,7 +10,6 @@ use std::io::{self, Read};
 
 use sim::RegionId;
 use sim::placement::Rule;
-use sim::tiup::TiupRole;
 
 use super::encoding::DecodingReader;
 use super::json::{self, Tape};
@@ -22,14 +21,14 @@ use super::regions::ParsedRegion;
 use super::source::ByteSource;
 use super::table::{self, TableParser};
 use super::tikv_ctl::{self, RaftLogDump};
-use super::tiup::{self, DisplayedNode};
+use super::tiup::{self, DisplayHeader, DisplayedNode};
 use super::{Reader, log_errors, pd, rules, settings};
 use crate::errors::KnownError;
 use crate::problem::{ContentKind, DamageCause, ExportFault, FileLine, ListKind};
 use crate::topology::DisplayScope;
 use crate::{Problem, RecoveryStage};
 
-/// The state of reading one file. `json_values` and `rows` have more of its methods.
+/// The state of reading one file. `json_values`, `rows` and `display` have more of its methods.
 pub(super) struct FileParser<'a> {
     pub(super) name: &'a str,
     pub(super) reader: &'a mut Reader,
@@ -38,11 +37,11 @@ pub(super) struct FileParser<'a> {
     /// Whether an answer was cut that is not a list of stores, Regions, tables or rules.
     pub(super) is_cut: bool,
     /// Whether TiUP's table of nodes has begun and not ended.
-    is_in_node_table: bool,
+    pub(super) is_in_node_table: bool,
     /// The nodes that the command of that table has asked for.
-    display_scope: DisplayScope,
+    pub(super) display_scope: DisplayScope,
     /// How many rows of that table were read.
-    node_rows: usize,
+    pub(super) node_rows: usize,
     /// Whether a part of it could not be read, because it is in another encoding.
     has_mixed_encodings: bool,
     /// Whether a line is a tool's error.
@@ -295,23 +294,11 @@ impl<'a> FileParser<'a> {
         if let Some(count) = table::parse_row_count(text) {
             self.handle_row_count(count, table, line);
         } else if let Some(row) = DisplayedNode::parse(text) {
-            if row.node.role() == Some(TiupRole::Pd) {
-                self.reader.pd_members.add_tiup_row(&row);
-            }
-            self.reader.stores.tiup_nodes.insert(row);
-            self.node_rows += 1;
-            self.is_used = true;
-        } else if let Some(name) = tiup::parse_cluster_name(text) {
-            // The greater name wins, so that the order of the files does not matter.
-            let cluster_name = &mut self.reader.snapshot.cluster_name;
-            *cluster_name = cluster_name.take().max(Some(name));
+            self.add_node(row);
+        } else if let Some(header) = DisplayHeader::parse(text) {
+            self.add_display_header(header);
         } else if let Some(addresses) = tiup::parse_prunable_addresses(text) {
             self.reader.stores.prunable_addresses.extend(addresses);
-        } else if tiup::shows_tls(text) {
-            self.reader.snapshot.pd_uses_tls = true;
-        } else if let Some(version) = tiup::parse_cluster_version(text) {
-            let known = &mut self.reader.snapshot.topology.version;
-            *known = known.take().max(Some(version));
         } else if let Some(parsed) = settings::parse_no_evict_leader(text, &self.origin) {
             self.reader.settings.add(parsed);
             self.is_used = true;
@@ -344,33 +331,6 @@ impl<'a> FileParser<'a> {
         let Some(error) = KnownError::from_panic(text, follows_tool) else { return false };
         self.logs.current().add_without_quote(error.message(), None);
         true
-    }
-
-    /// Follows the command, the header and the footer of `tiup cluster display`.
-    fn track_node_table(&mut self, text: &str) {
-        if let Some(scope) = tiup::parse_display_command(text) {
-            self.end_node_table(None);
-            // TiUP may repeat the command line, but not a pipe after it.
-            self.display_scope = self.display_scope.min(scope);
-        } else if tiup::is_table_header(text) {
-            self.is_in_node_table = true;
-        } else if let Some(total) = tiup::parse_total_nodes(text) {
-            self.is_in_node_table = false;
-            self.end_node_table(Some(total));
-        }
-    }
-
-    /// Records the scope of the rows since the last command. Only the footer's `total` shows that
-    /// none is missing.
-    fn end_node_table(&mut self, total: Option<usize>) {
-        let rows = std::mem::take(&mut self.node_rows);
-        if rows == 0 {
-            return;
-        }
-        let asked = std::mem::replace(&mut self.display_scope, DisplayScope::All);
-        let scope = if total == Some(rows) { asked } else { DisplayScope::SomeNodes };
-        let widest = &mut self.reader.snapshot.topology.scope;
-        *widest = (*widest).max(Some(scope));
     }
 
     /// Handles the line with which MySQL's client ends a result: `3 rows in set`, or `Empty set`.

@@ -65,6 +65,8 @@ impl FileParser<'_> {
             }
             b"client_urls" | b"peer_urls" => Some(FileParser::handle_pd_member),
             b"members" => Some(FileParser::handle_pd_member_list),
+            b"ports" => Some(FileParser::handle_json_node),
+            b"cluster_meta" => Some(FileParser::handle_json_display),
             b"info" => Some(FileParser::handle_recovery_stage),
             b"regionscope" => Some(FileParser::handle_metadata_line),
             // A client names columns as the query does. PD has `store_id` and `region_id`, too.
@@ -488,6 +490,7 @@ impl FileParser<'_> {
         snapshot.other_logs_read += end.other_logs_read as usize;
         snapshot.quiet_logs += end.quiet_logs as usize;
         snapshot.pd_utc_offset_s = snapshot.pd_utc_offset_s.max(end.pd_utc_offset_s);
+        snapshot.pd_versions.extend(end.pd_versions.iter().map(|version| to_printable(version)));
         snapshot.shows_pd_leader |= end.shows_pd_leader;
         snapshot.has_empty_region_list |= end.has_empty_region_list;
 

@@ -22,7 +22,7 @@ use super::log_recovered::{Demotions, hiding_region};
 use super::log_restarts::RestartHistory;
 use super::log_unexplained::UnexplainedErrors;
 use super::{ContentKind, to_printable};
-use crate::errors::{DISK_FULL_MESSAGE, KnownError, separate_store_zero};
+use crate::errors::{DISK_FULL_MESSAGE, KnownError, STORE_MISMATCH, separate_store_zero};
 use crate::{LastError, LogMatch, LogMessage};
 
 // The subjects in a message's kind. No real store, Region or table has the ID 0.
@@ -111,6 +111,15 @@ const SLOW_EVICTION_BEGINS: [&str; 2] = [
 const SLOW_EVICTION_ENDS: [&str; 2] =
     ["slow store has been ", "store evicted by slow trend has been "];
 
+/// The same for a store with a slow network, if `enable-network-slow-store` is on.
+const SLOW_NETWORK_BEGINS: [&str; 2] =
+    ["detected network slow store, start to pause", "evicted network slow store"];
+const SLOW_NETWORK_ENDS: [&str; 3] = [
+    "deleting network slow store",
+    "recovered network evicted slow store",
+    "network slow store has been removed",
+];
+
 /// PD's message when a recovery has succeeded, as different releases spell it.
 const RECOVERY_ENDS: [&str; 2] =
     [r#"{\"info\":\"Unsafe recovery Finished"#, r#"{\"info\":\"Unsafe recovery finished"#];
@@ -145,15 +154,32 @@ impl LogScanner {
         let is_trace = self.handle_crash_trace(&line);
         let is_known = self.handle_message(kind, &line).is_some() || has_fault || is_trace;
 
-        let is_error = is_in_log && log_errors::is_error(&line);
-        if is_error && !is_known {
-            self.unexplained.add(&line);
-        }
+        let is_error = if is_known {
+            is_in_log && log_errors::is_error(&line)
+        } else {
+            is_in_log && self.handle_other_error(&line)
+        };
         let is_log_line = is_error || has_fault || is_trace || line.message_and_fields().is_some();
         self.has_database_line |= is_log_line && is_tikv_pd_or_tidb;
         self.has_tikv_line |= is_log_line && kind == ContentKind::TikvLog;
         self.has_other_log_line |= is_log_line && !is_tikv_pd_or_tidb;
         is_known || is_log_line
+    }
+
+    /// Records a line without a modeled message if it is an error, and returns whether it is. A
+    /// known error is one at any level: TiFlash, for example, logs failed requests as warnings.
+    fn handle_other_error(&mut self, line: &LogLine<'_>) -> bool {
+        let known = KnownError::find_in_line(&line.text).filter(|known| known.next_input.is_some());
+        if let Some(mismatch) = known.filter(|known| known.key == STORE_MISMATCH) {
+            self.add_without_quote(mismatch.message(), line.time_ms);
+            self.unexplained.add_named_stores(line, &line.quote());
+        } else if known.is_some() || log_errors::is_error(line) {
+            // Healthy clusters log the other known errors too, such as a client's timeout.
+            self.unexplained.add(line);
+        } else {
+            return false;
+        }
+        true
     }
 
     /// Follows the entries of TiDB's slow query log. Returns whether the line belongs to a
@@ -374,8 +400,6 @@ impl LogScanner {
             self.add_demotions(line, time_ms);
         } else if starts_with("Unsafe recovery, exiting joint state") {
             self.demotions.apply_in(region()?);
-        } else if starts_with("store not match") || line.contains("StoreNotMatch {") {
-            self.add_known_error(parsed)?;
         } else if line.contains("[<unknown>]") {
             // Older releases of TiFlash name no source file.
             self.handle_tiflash_message(message, time_ms)?;
@@ -480,6 +504,12 @@ impl LogScanner {
         } else if SLOW_EVICTION_ENDS.into_iter().any(starts_with) {
             let store = StoreId(number_field(line, "store-id")?);
             self.clear(LogMessage::EvictedAsSlow(ANY_STORE), LogMessage::EvictedAsSlow(store));
+        } else if SLOW_NETWORK_BEGINS.into_iter().any(starts_with) {
+            let store = StoreId(number_field(line, "store-id")?);
+            self.add(LogMessage::SlowNetwork, store, ANY_STORE, time_ms);
+        } else if SLOW_NETWORK_ENDS.into_iter().any(starts_with) {
+            let store = StoreId(number_field(line, "store-id")?);
+            self.clear(LogMessage::SlowNetwork(ANY_STORE), LogMessage::SlowNetwork(store));
         } else if starts_with("tikv reports `DiskFull`") {
             let (_, rest) = line.split_once("store_id:")?;
             let store = StoreId(leading_number(rest)?);

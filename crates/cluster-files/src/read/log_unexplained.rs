@@ -44,9 +44,7 @@ impl UnexplainedErrors {
     pub(super) fn add(&mut self, line: &LogLine<'_>) {
         let quote = line.quote();
         self.all.add(line.time_ms, None);
-        for store in named_stores(&line.text) {
-            add_bounded(&mut self.by_store, store, line, &quote);
-        }
+        self.add_named_stores(line, &quote);
         if let Some(address) = line.error_field().and_then(dialed_address) {
             add_bounded(&mut self.by_dialed_address, address.to_owned(), line, &quote);
         }
@@ -65,6 +63,13 @@ impl UnexplainedErrors {
         similar.last_quote = quote;
     }
 
+    /// Counts an error for each store that it names, which may turn out to have been removed.
+    pub(super) fn add_named_stores(&mut self, line: &LogLine<'_>, quote: &str) {
+        for store in named_stores(&line.text) {
+            add_bounded(&mut self.by_store, store, line, quote);
+        }
+    }
+
     /// The errors about failed connections, by address. Only PD's files tell whose address it is.
     pub(super) fn take_failed_dials(
         &mut self,
@@ -79,16 +84,13 @@ impl UnexplainedErrors {
     }
 
     pub(super) fn finish(self, file: &str, log_end_ms: Option<u64>) -> Vec<LogMatch> {
-        if self.all.count == 0 {
-            return Vec::new();
-        }
         let mut all = self.all.into_match(LogMessage::UnexplainedError, file, log_end_ms);
         for (pattern, lines) in most_frequent(self.by_pattern, MAX_QUOTED) {
             let SimilarLines { count, last_quote: quote, .. } = lines;
             all.frequent_errors.push(FrequentError { pattern, count, quote });
         }
 
-        let mut matches = vec![all];
+        let mut matches = if all.count > 0 { vec![all] } else { Vec::new() };
         for (store, lines) in self.by_store {
             matches.push(lines.into_match(LogMessage::ErrorNamesStore(store), file, log_end_ms));
         }

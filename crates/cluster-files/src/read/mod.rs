@@ -12,6 +12,7 @@
 //! cannot know yet (`new_leader`), and compares the files with each other (`cross_checks`).
 
 mod archive;
+mod display;
 mod encoding;
 mod file;
 mod json;

@@ -6,6 +6,7 @@
 
 use std::collections::BTreeMap;
 
+use cluster_snapshot::keys::parse_hex_key;
 use sim::disk::DiskSpace;
 use sim::placement::{LabelConstraint, LabelOp, Rule, RuleGroup, RuleRole};
 use sim::region::{Key, Peer, PeerRole, Region, RegionEpoch};
@@ -322,16 +323,6 @@ fn parse_role(peer: Value<'_>) -> Option<PeerRole> {
 /// A key in hexadecimal.
 fn parse_key(value: Value<'_>) -> Option<Key> {
     parse_hex_key(value.text()?)
-}
-
-/// Parses a key in hexadecimal. `None` for any other character, or an odd number of digits.
-pub(super) fn parse_hex_key(digits: &[u8]) -> Option<Key> {
-    let digit = |index: usize| char::from(*digits.get(index)?).to_digit(16);
-    let mut bytes = Vec::with_capacity(digits.len() / 2);
-    for index in (0..digits.len()).step_by(2) {
-        bytes.push((digit(index)? << 4 | digit(index + 1)?) as u8);
-    }
-    Some(Key::new(&bytes))
 }
 
 /// Parses an element of a rule's `label_constraints`.

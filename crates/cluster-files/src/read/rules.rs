@@ -37,30 +37,29 @@ impl RuleMerger {
         for rule in &mut snapshot.rules {
             let group = &mut rule.group;
             let given = self.groups.get(&group.id).copied();
-            (group.index, group.overrides) =
-                given.unwrap_or_else(|| default_group_settings(&group.id));
+            let settings = given.or_else(|| system_group_settings(&group.id));
+            if settings.is_none() {
+                snapshot.assumed_rule_groups.insert(group.id.clone());
+            }
+            (group.index, group.overrides) = settings.unwrap_or_default();
         }
     }
 }
 
-/// The index and the override flag of a group whose settings no file gave (`placement-rules show`
-/// omits them). TiDB uses fixed values for its own groups. The group of a table's placement policy
-/// overrides, because it replaces PD's default rule.
-fn default_group_settings(group: &str) -> (u64, bool) {
-    const PLACEMENT_POLICY_INDEX: u64 = 40;
-    const TIFLASH_INDEX: u64 = 120;
+/// The index and the override flag that PD and TiDB give their own groups, since `placement-rules
+/// show` omits them. The group of a placement policy overrides, because it replaces PD's default
+/// rule. TiDB: `ddl/placement/common.go`, `bundle.go`.
+fn system_group_settings(group: &str) -> Option<(u64, bool)> {
     // The group of a table's placement policy is named after the table's ID.
-    let table_id = group.strip_prefix("TiDB_DDL_");
-    let is_placement_policy = table_id.is_some_and(|id| id.parse::<u64>().is_ok());
-    let index = if is_placement_policy {
-        PLACEMENT_POLICY_INDEX
-    } else if group == "tiflash" {
-        TIFLASH_INDEX
-    } else {
-        0
-    };
-    let overrides = is_placement_policy;
-    (index, overrides)
+    let is_of_table = group.strip_prefix("TiDB_DDL_").is_some_and(|id| id.parse::<u64>().is_ok());
+    match group {
+        "pd" => Some((0, false)),
+        "TiDB_GLOBAL" => Some((20, true)),
+        "TiDB_META" => Some((21, true)),
+        _ if is_of_table => Some((40, true)),
+        "tiflash" => Some((120, false)),
+        _ => None,
+    }
 }
 
 /// Whether each key is covered by a rule with voters. PD refuses any set of rules that leaves a key

@@ -1,13 +1,16 @@
-//! Parses `tiup cluster display`. It has no store IDs, so it cannot replace PD's list of stores.
+//! Parses `tiup cluster display`, as text or as JSON. It has no store IDs, so it cannot replace
+//! PD's list of stores.
 
 use sim::Version;
 use sim::store::StoreStatus;
 use sim::tiup::host_and_port;
 
+use super::json::Value;
 use crate::topology::{DisplayScope, TiupNode};
 
 /// The flags of `tiup cluster display` that are known to leave out no node.
-const UNFILTERING_FLAGS: [&str; 14] = [
+const UNFILTERING_FLAGS: [&str; 15] = [
+    "--format",
     "--versions",
     "--uptime",
     "--process",
@@ -61,15 +64,43 @@ fn scope_of_flag(flag: &str) -> DisplayScope {
     }
 }
 
-/// Parses the line above the table that names the release, without a suffix such as `-hotfix`.
-pub(super) fn parse_cluster_version(line: &str) -> Option<String> {
-    let name = line.trim().strip_prefix("Cluster version:")?.split_whitespace().next()?;
-    Version::parse(name).map(|version| version.to_string())
+/// The facts about the whole cluster, which stand above the table of nodes.
+#[derive(Default)]
+pub(super) struct DisplayHeader {
+    pub(super) name: Option<String>,
+    pub(super) version: Option<String>,
+    pub(super) uses_tls: bool,
 }
 
-/// Parses the line above the table that names the cluster.
-pub(super) fn parse_cluster_name(line: &str) -> Option<String> {
-    Some(super::to_printable(line.trim().strip_prefix("Cluster name:")?.trim()))
+impl DisplayHeader {
+    /// Parses a line with one of these facts.
+    pub(super) fn parse(line: &str) -> Option<DisplayHeader> {
+        let (label, value) = line.trim().split_once(':')?;
+        let mut header = DisplayHeader::default();
+        match label {
+            "Cluster name" => header.name = Some(super::to_printable(value.trim())),
+            "Cluster version" => header.version = Some(parse_version(value)?),
+            "TLS encryption" if value.contains("enabled") => header.uses_tls = true,
+            _ => return None,
+        }
+        Some(header)
+    }
+
+    /// Reads the object `cluster_meta`.
+    pub(super) fn from_json(meta: Value<'_>) -> DisplayHeader {
+        let field = |name| meta.get(name).and_then(Value::string);
+        DisplayHeader {
+            name: field("cluster_name"),
+            version: field("cluster_version").and_then(|text| parse_version(&text)),
+            uses_tls: field("tls_enabled").is_some_and(|text| text == "true"),
+        }
+    }
+}
+
+/// A version with its suffix, and without the `v`. `None` for a name such as `nightly`.
+fn parse_version(text: &str) -> Option<String> {
+    let (version, suffix) = Version::parse_with_suffix(text.split_whitespace().next()?)?;
+    Some(super::to_printable(&format!("{version}{suffix}")))
 }
 
 /// Whether the line is the header of the table of nodes.
@@ -88,11 +119,6 @@ pub(super) fn parse_total_nodes(line: &str) -> Option<usize> {
 pub(super) fn parse_prunable_addresses(line: &str) -> Option<Vec<String>> {
     let list = line.trim().strip_prefix("Nodes: [")?.strip_suffix(']')?;
     Some(list.split_whitespace().map(str::to_owned).collect())
-}
-
-/// Whether this is the line above the table that TiUP prints for a cluster with TLS.
-pub(super) fn shows_tls(line: &str) -> bool {
-    line.trim().strip_prefix("TLS encryption:").is_some_and(|value| value.contains("enabled"))
 }
 
 /// The column `Data Dir` of a row. Only the `Deploy Dir` right after it shows that it is whole.
@@ -139,6 +165,17 @@ impl DisplayedNode {
             ports: ports.split('/').map(str::to_owned).collect(),
             is_leader: flags.any(|flag| flag == "L"),
         })
+    }
+
+    /// Reads an element of `instances`, whose fields are the cells of a row.
+    /// TiUP: `manager/display.go:InstInfo`.
+    pub(super) fn from_json(instance: Value<'_>) -> Option<DisplayedNode> {
+        let cell = |name| instance.get(name).and_then(Value::string);
+        let mut cells =
+            vec![cell("id")?, cell("role")?, cell("host")?, cell("ports")?, cell("status")?];
+        cells.extend(cell("data_dir"));
+        cells.extend(cell("deploy_dir"));
+        DisplayedNode::parse(&cells.join(" "))
     }
 
     /// Whether a store with this address is this node.

@@ -70,6 +70,8 @@ const NEAREST: &[(&str, &str)] = &[
     ("tiup mirror|playground|status|tidb-lightning|uninstall|update", "tiup cluster display"),
     ("tiup cluster clean|destroy|disable|enable|help|import|list", "tiup cluster display"),
     ("tiup cluster meta|pull|push|rename|replay|rotatessh|template|tls", "tiup cluster display"),
+    ("tiup cluster --version|-v", "tiup cluster display"),
+    ("tikv-ctl --version|-v", "tiup cluster display"),
     ("tiup cluster check|deploy", "tiup cluster scale-out … …"),
     ("tiup cluster edit-config|show-config", "pd-ctl config show"),
     ("tiup cluster audit …", "tiup cluster audit"),

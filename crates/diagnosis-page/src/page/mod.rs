@@ -64,6 +64,9 @@ impl<'a> ReportPage<'a> {
                 if let Some(warning) = self.report.keep_data_warning() {
                     <p class="first-step"><b>{ sentence(&warning, self.lang) }</b></p>
                 }
+                { for self.report.leaderless.iter().map(|warning| html! {
+                    <p class="first-step"><b>{ sentence(warning, self.lang) }</b></p>
+                }) }
                 { self.recovery_progress() }
                 { notices(advice::warnings(self.report), self.lang) }
                 if !is_complete { { notices(self.report.problem_texts(), self.lang) } }

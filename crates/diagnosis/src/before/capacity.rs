@@ -73,7 +73,7 @@ pub(crate) fn capacity_by_group<'a>(
         };
         let sources = facts.stores.values().filter(is_drained).filter(is_in_group);
         let targets =
-            facts.up_stores(engine).filter(|store| !is_drained(store)).filter(is_in_group);
+            facts.target_stores(engine).filter(|store| !is_drained(store)).filter(is_in_group);
         capacities.push(GroupCapacity {
             example: example.meta,
             needed_mib: sources.map(|store| Some(disk(store)?.used_mib)).sum(),
@@ -87,7 +87,7 @@ pub(crate) fn capacity_by_group<'a>(
 }
 
 /// The part of a disk beyond `low-space-ratio`, into which PD moves nothing.
-fn reserved_mib(snapshot: &Snapshot, disk: DiskSpace) -> u64 {
+pub(crate) fn reserved_mib(snapshot: &Snapshot, disk: DiskSpace) -> u64 {
     disk.capacity_mib / RATIO_ONE * RATIO_ONE.saturating_sub(low_space_ratio(snapshot))
 }
 
@@ -104,9 +104,9 @@ pub(super) fn confining_label(
     store: &StoreFacts<'_>,
     leaving: &[StoreId],
 ) -> Option<String> {
-    let rule = facts.rules.all().iter().find(|rule| rule.is_default())?;
+    let rule = facts.rules.main_voter_rule()?;
     let key = rule.location_labels.first()?;
-    let stores = || facts.up_stores(Engine::TiKv).map(|store| store.meta);
+    let stores = || facts.target_stores(Engine::TiKv).map(|store| store.meta);
     let mut zones: Vec<_> = stores().map(|meta| meta.label(key)).collect();
     zones.stable_sort();
     zones.dedup();

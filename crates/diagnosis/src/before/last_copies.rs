@@ -15,7 +15,7 @@ use crate::words::join_sentences;
 /// For a command that would delete that data, it replaces them, since they advise how to go ahead.
 pub(super) fn protect_last_copies(check: &mut SafetyCheck<'_>, report: &Report<'_>) {
     let Some(warning) = report.keep_data_warning() else { return };
-    let to_keep: Vec<_> = report.tombstones_to_keep().into_iter().collect();
+    let to_keep: Vec<_> = report.tombstones_to_keep.iter().copied().collect();
     let deletes_data = if let CommandEffect::ScaleIn(nodes) = &check.intent.effect {
         to_keep.iter().any(|id| nodes.has_store(&check.snapshot.stores[id]))
     } else {

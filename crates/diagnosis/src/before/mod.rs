@@ -32,6 +32,7 @@ mod services;
 mod start;
 mod stop;
 mod tiflash;
+mod tiflash_placement;
 mod tiup;
 mod tombstones;
 mod topology;
@@ -49,7 +50,7 @@ use sim::sorted::StableSort;
 use sim::tiup::{NodeSelector, TiupRole};
 use sim::{RegionId, StoreId, TableId};
 
-pub(crate) use self::capacity::capacity_by_group;
+pub(crate) use self::capacity::{capacity_by_group, reserved_mib};
 use self::intent::CommandEffect;
 pub use self::intent::ProposedCommand;
 use self::selection::{NodeSelection, store_mistaken_for_node};
@@ -59,7 +60,7 @@ pub use self::unchecked::Unchecked;
 use crate::Report;
 use crate::cure::deploy::is_kubernetes;
 use crate::findings::given_up::{GivenUp, GivenUpStores};
-use crate::findings::{Finding, down_nodes, settings};
+use crate::findings::{Cause, Finding, down_nodes, settings};
 use cluster_snapshot::Snapshot;
 
 /// For a reason that concerns no particular store, or no particular Region.
@@ -291,7 +292,7 @@ impl SafetyCheck<'_> {
                 self.add_reason(Safety::Safe, text!(lang, "before-no-restart"))
             }
             CommandEffect::RemoveTombstones => {
-                tombstones::check_removal(self, &report.tombstones_to_keep())
+                tombstones::check_removal(self, &report.tombstones_to_keep)
             }
             CommandEffect::Prune => tombstones::check_prune(self),
             CommandEffect::ResignPdLeader => pd_leader::check_resignation(self),
@@ -362,6 +363,10 @@ impl SafetyCheck<'_> {
 
     fn add_reason(&mut self, safety: Safety, text: String) {
         self.add_reason_about(safety, text, NO_STORES, NO_REGIONS);
+    }
+
+    fn add_cause(&mut self, safety: Safety, cause: &Cause) {
+        self.add_reason(safety, cause.text(Wording::full(self.snapshot, self.lang)));
     }
 
     /// Adds a reason that concerns some stores and Regions, and names those Regions' tables. A
@@ -503,6 +508,14 @@ impl SafetyCheck<'_> {
                 &[id],
                 NO_REGIONS,
             );
+        }
+    }
+
+    /// Lists the inputs of PD's choice of stores that the model of its rule checker has not seen.
+    fn note_placement_limits(&mut self) {
+        self.not_checked.insert(Unchecked::StoreLoad);
+        if !self.facts.knows_rules || !self.snapshot.assumed_rule_groups.is_empty() {
+            self.not_checked.insert(Unchecked::PlacementRules);
         }
     }
 

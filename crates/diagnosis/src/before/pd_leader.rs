@@ -6,7 +6,7 @@ use sim::store::StoreStatus;
 use sim::{Release, StoreId};
 use text::text;
 
-use super::{NO_REGIONS, Safety, SafetyCheck, Unchecked, has_healthy_majority};
+use super::{NO_REGIONS, Safety, SafetyCheck, Unchecked, has_healthy_majority, versions};
 use crate::facts::{has_sign_of_recovery, regions_on};
 use crate::store_contents::is_known_empty;
 
@@ -63,7 +63,11 @@ fn check_offline_store(check: &mut SafetyCheck<'_>, id: StoreId) {
             let text = text!(lang, "before-pd-release-unknown", store);
             check.add_reason_about(Safety::Unknown, text, &stores, &dependent);
         }
-        Some(false) | None => {}
+        None => {
+            versions::check_pd_is_modelled(check);
+            check.not_checked.insert(Unchecked::PdVersion);
+        }
+        Some(false) => {}
     }
 }
 
@@ -84,13 +88,13 @@ fn does_pd_go_by_size(check: &SafetyCheck<'_>) -> Option<bool> {
     snapshot.topology.version.as_deref().and_then(goes_by_size)
 }
 
-/// Whether this version of PD has pd#9333. That is unknown for a special build: v8.5.6 lacks it,
-/// but v8.5.6-20260422-6b14078 has it.
+/// Whether this version of PD has pd#9333. That is unknown for a newer patch than the model has,
+/// and for a special build: v8.5.6 lacks it, but v8.5.6-20260422-6b14078 has it.
 fn goes_by_size(version: &str) -> Option<bool> {
     let (release, release_match) = Release::closest(version)?;
     if release.behaviors().empty_store == EmptyStore::ByCachedSize {
         return Some(true);
     }
     let is_special_build = version.contains('-') && release_match != ReleaseMatch::Same;
-    if is_special_build { None } else { Some(false) }
+    if is_special_build || release_match == ReleaseMatch::Newer { None } else { Some(false) }
 }

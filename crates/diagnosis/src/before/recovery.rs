@@ -13,6 +13,7 @@ use text::{short_list, text};
 
 use super::{NO_REGIONS, Safety, SafetyCheck};
 use crate::MajorityVerdict;
+use crate::recovery::failure::RecoveryFailure;
 use crate::words::join_sentences;
 
 /// Checks a recovery that gives up the `named` stores.
@@ -31,6 +32,9 @@ pub(super) fn check_recovery(
             let uses_auto_detect = named.is_empty();
             if !uses_auto_detect {
                 check_omitted_voters(check, named);
+            }
+            if let Some(failure) = RecoveryFailure::from_snapshot(check.snapshot) {
+                check.add_cause(Safety::Unknown, &failure.cause());
             }
             check.add_reason(Safety::Unknown, text!(check.lang, "before-gives-up"));
         }

@@ -7,6 +7,7 @@ use sim::StoreId;
 use sim::disk::DiskSpace;
 use sim::health::{Facts, RegionFacts, StoreFacts};
 use sim::pd::store_load::is_low_space;
+use sim::placement::Rule;
 use sim::region::{Peer, Region};
 use sim::sorted::{SortedMap, StableSort};
 use sim::store::{Engine, StoreStatus};
@@ -71,7 +72,7 @@ pub(crate) fn overflows_after_scale_in(
             !drained_ids.contains(&store.meta.id)
                 && zone_label.iter().all(|key| store.meta.label(key) == source.meta.label(key))
         };
-        let targets: Vec<_> = facts.up_stores(source.meta.engine).filter(is_target).collect();
+        let targets: Vec<_> = facts.target_stores(source.meta.engine).filter(is_target).collect();
 
         for region in facts.regions.iter().filter(|region| region.region.peer_on(id).is_some()) {
             let Some(mib) = usage.share_mib(id, region.region) else { continue };
@@ -86,22 +87,26 @@ pub(crate) fn overflows_after_scale_in(
     find_overflows(snapshot, replicas)
 }
 
-/// The TiFlash stores that would overflow if each of the `regions` had `count` TiFlash replicas of
-/// its full size.
+/// The TiFlash stores that would overflow if each of the `regions` had the replicas of a TiFlash
+/// `rule`, at its full size.
 pub(super) fn overflows_with_tiflash_replicas<'a>(
     snapshot: &Snapshot,
     facts: &Facts<'_>,
     regions: impl Iterator<Item = &'a Region>,
-    count: u64,
+    rule: &Rule,
 ) -> Vec<Overflow> {
-    let stores: Vec<StoreId> =
-        facts.up_stores(Engine::TiFlash).map(|store| store.meta.id).collect();
+    let stores = || facts.up_stores(Engine::TiFlash).map(|store| store.meta);
     let new_replicas = |region: &Region| {
-        let is_free = |store: &StoreId| region.peer_on(*store).is_none();
-        let candidates: Vec<StoreId> = stores.iter().copied().filter(is_free).collect();
-        let present = stores.len() - candidates.len();
-        let count = (count as usize).saturating_sub(present);
-        NewReplicas { mib: region_mib(snapshot, region), count, candidates }
+        let present = stores().filter(|store| region.peer_on(store.id).is_some()).count();
+        let free = stores().filter(|store| region.peer_on(store.id).is_none());
+        NewReplicas {
+            mib: region_mib(snapshot, region),
+            count: (rule.count as usize).saturating_sub(present),
+            candidates: free
+                .filter(|store| rule.admits_new_peer(store))
+                .map(|store| store.id)
+                .collect(),
+        }
     };
     find_overflows(snapshot, regions.map(new_replicas).collect())
 }
@@ -261,7 +266,8 @@ fn can_take(
             let is_too_close = |other: &StoreFacts<'_>| {
                 rule.admits(other.meta) && other.meta.label(&rule.isolation_level) == location
             };
-            rule.admits(store.meta) && (location.is_empty() || !staying().any(is_too_close))
+            rule.admits_new_peer(store.meta)
+                && (location.is_empty() || !staying().any(is_too_close))
         })
 }
 

@@ -12,7 +12,7 @@ use text::{short_list, text};
 
 use super::{
     NO_REGIONS, Safety, SafetyCheck, Unchecked, capacity_by_group, has_healthy_majority,
-    last_copies, room, stop,
+    last_copies, room, stop, versions,
 };
 use crate::cure::deploy::is_kubernetes;
 use crate::facts::regions_on;
@@ -65,8 +65,11 @@ pub(super) fn check_scale_in(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
         check.add_reason(Safety::Unknown, text!(lang, "before-rules-unknown"));
     }
 
+    versions::check_pd_is_modelled(check);
+
     // These checks are about moving replicas, which empty stores do not need.
     if has_replicas {
+        check.note_placement_limits();
         check_leaders(check, stores);
         check_evicted_targets(check, stores);
         check_target_stores(check, stores);
@@ -102,7 +105,7 @@ fn mention_blockers(check: &mut SafetyCheck<'_>, facts: &Facts<'_>, stores: &[St
         let is_leaving = |store: &StoreId| stores.contains(store);
         let blockage = PlacementBlockers::check_regions(facts, regions_on(facts, stores))
             .retain_shortfalls(|shortfall| shortfall.leaving.iter().any(is_leaving));
-        causes.extend(blockage.causes(facts));
+        causes.extend(blockage.causes(check.snapshot, facts));
         // A peer that PD never removes is named only if nothing else explains the blockage.
         if causes.is_empty() && blockage.kept_peers.iter().any(|(_, store)| is_leaving(store)) {
             causes.push(Cause::PeersKept);
@@ -223,7 +226,7 @@ fn check_target_stores(check: &mut SafetyCheck<'_>, leaving: &[StoreId]) {
                 .filter(|region_facts| region_facts.region.peers.iter().any(must_move))
         };
 
-        let mut rules = facts.rules.all().iter().filter(|rule| rule.engine() == engine);
+        let mut rules = facts.rules.in_force().filter(|rule| rule.engine() == engine);
         let has_location_labels = rules.any(|rule| !rule.location_labels.is_empty());
         let waits_for_store = |region_facts: &RegionFacts<'_>| match region_facts.region.peer_on(id)
         {
@@ -311,9 +314,9 @@ fn check_capacity(check: &mut SafetyCheck<'_>, leaving: &[StoreId]) {
 /// accepts that unless a rule has an isolation level.
 fn check_isolation(check: &mut SafetyCheck<'_>, leaving: &[StoreId]) {
     let facts = check.facts;
-    let Some(rule) = facts.rules.all().iter().find(|rule| rule.is_default()) else { return };
+    let Some(rule) = facts.rules.main_voter_rule() else { return };
     let Some(label) = rule.location_labels.first() else { return };
-    let stores = || facts.up_stores(Engine::TiKv).map(|store| store.meta);
+    let stores = || facts.target_stores(Engine::TiKv).map(|store| store.meta);
     let zones_before = stores().map(|meta| meta.label(label)).collect::<BTreeSet<_>>().len();
     let staying = stores().filter(|meta| !leaving.contains(&meta.id));
     let zones_after = staying.map(|meta| meta.label(label)).collect::<BTreeSet<_>>().len();

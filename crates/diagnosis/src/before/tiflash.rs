@@ -3,16 +3,15 @@
 
 use std::collections::BTreeSet;
 
-use sim::disk::GIB;
-use sim::health::{
-    Code, Facts, HealthIssue, HealthScope, RegionFacts, SpaceState, StoreFacts, TableFacts,
-};
+use sim::health::{Code, Facts, HealthIssue, HealthScope, RegionFacts, StoreFacts, TableFacts};
 use sim::region::Peer;
 use sim::store::{Engine, StoreStatus};
-use sim::{PeerId, TableId};
+use sim::{PeerId, TableId, Version};
 use text::{short_list, text};
 
-use super::{NO_REGIONS, NO_STORES, Safety, SafetyCheck, has_healthy_majority, room, stop};
+use super::{
+    NO_REGIONS, NO_STORES, Safety, SafetyCheck, has_healthy_majority, stop, tiflash_placement,
+};
 use crate::recovery::plan::TABLE_NAMES_QUERY;
 use crate::words::issue_text;
 
@@ -80,8 +79,8 @@ impl SafetyCheck<'_> {
         self.check_tiflash_addresses();
         let surplus = surplus_learners(facts, &ids, count);
         self.check_table_health(&ids, &surplus);
-        self.check_tiflash_space(count);
-        self.check_tiflash_room(&ids, count);
+        self.check_placement_policy(&ids);
+        tiflash_placement::check_new_replicas(self, &ids, count, labels);
         let leaving_stores = [];
         self.mention_unreliable_stores(Safety::Unknown, &leaving_stores);
         if surplus.is_empty() {
@@ -158,38 +157,17 @@ impl SafetyCheck<'_> {
         }
     }
 
-    /// Checks that each of `count` replicas finds a TiFlash store of its own with free space.
-    fn check_tiflash_space(&mut self, count: u64) {
-        let SafetyCheck { facts, lang, .. } = *self;
-        let spaces = || facts.up_stores(Engine::TiFlash).map(|store| store.space);
-        // A store with unknown space counts as usable here, and makes the answer unknown below.
-        let has_space = |space: &Option<SpaceState>| *space <= Some(SpaceState::Enough);
-        let stores = spaces().filter(has_space).count() as u64;
-        if stores < count && facts.knows_stores {
-            self.add_reason(
-                Safety::Unsafe,
-                text!(lang, "before-few-tiflash-stores", count, stores),
-            );
-        } else if spaces().any(|space| space.is_none()) {
-            self.add_reason(Safety::Unknown, text!(lang, "before-space-unknown"));
-        }
-    }
-
-    /// Compares the size of the tables `ids` with the room on the TiFlash stores. TiFlash
-    /// compresses by an unknown factor, so too little room makes the answer only unknown.
-    fn check_tiflash_room(&mut self, ids: &[TableId], count: u64) {
-        let SafetyCheck { snapshot, facts, lang, .. } = *self;
-        let has_rows = |region: &&RegionFacts<'_>| {
-            let mut tables = facts.tables_of(region).iter();
-            tables.any(|table| ids.contains(&table.id) && table.has_rows_in(region.region))
-        };
-        let regions = facts.regions.iter().filter(has_rows).map(|region_facts| region_facts.region);
-        for overflow in room::overflows_with_tiflash_replicas(snapshot, facts, regions, count) {
-            let store = self.describe_stores(&[overflow.store]);
-            let room = overflow.room_mib / GIB;
-            let needed = overflow.needed_mib.div_ceil(GIB);
-            let text = text!(lang, "before-table-may-not-fit", store, room, needed);
-            self.add_reason_about(Safety::Unknown, text, &[overflow.store], NO_REGIONS);
+    /// Checks that TiDB does not refuse TiFlash replicas because of the table's placement policy
+    /// (tidb#37171). It is not known which releases before 6.1 do so.
+    fn check_placement_policy(&mut self, ids: &[TableId]) {
+        let SafetyCheck { snapshot, lang, .. } = *self;
+        let Some(version) = snapshot.version().and_then(Version::parse) else { return };
+        let has_policy = snapshot.rules.iter().any(|rule| {
+            rule.group.id.starts_with("TiDB_DDL_") && rule.table.is_some_and(|id| ids.contains(&id))
+        });
+        if has_policy && !version.allows_tiflash_with_policy() {
+            let safety = if version.line() < (6, 1) { Safety::Unknown } else { Safety::Unsafe };
+            self.add_reason(safety, text!(lang, "before-tiflash-with-policy"));
         }
     }
 

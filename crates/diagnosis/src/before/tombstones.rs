@@ -12,7 +12,9 @@ use text::{short_list, text};
 use super::last_copies::{check_hidden_replicas, with_removal_hint};
 use super::{NO_REGIONS, NO_STORES, Safety, SafetyCheck};
 use crate::facts::is_undrained_tombstone;
+use crate::findings::Cause;
 use crate::findings::given_up::GivenUp;
+use crate::releases::is_approximated;
 
 /// Checks `store remove-tombstone`. Any deployed Tombstone may have been given up, since a new
 /// leader of PD has forgotten the recoveries before it.
@@ -123,7 +125,13 @@ fn check_empty_prune(check: &mut SafetyCheck<'_>) {
 /// Tombstones, and keep asking PD for their addresses (tikv#17875).
 fn check_address_lookups(check: &mut SafetyCheck<'_>, nodes: &str) {
     let lang = check.lang;
-    match check.facts.behaviors.map(|behaviors| behaviors.not_found) {
+    let not_found = check.facts.behaviors.map(|behaviors| behaviors.not_found);
+    if let Some(name) = check.snapshot.version().filter(|name| is_approximated(name))
+        && not_found != Some(NotFound::Retry)
+    {
+        check.add_cause(Safety::Unknown, &Cause::ReleaseNotModelled(name.to_owned()));
+    }
+    match not_found {
         Some(NotFound::Retry) | None => {
             check.add_reason(Safety::Unknown, text!(lang, "before-stop-tombstones", nodes));
         }

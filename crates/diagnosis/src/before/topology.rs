@@ -60,7 +60,7 @@ fn regions_depending_on(
     is_relevant: fn(&Rule) -> bool,
 ) -> Vec<RegionId> {
     let facts = check.facts;
-    if !facts.rules.all().iter().any(|rule| is_relevant(rule)) {
+    if !facts.rules.in_force().any(is_relevant) {
         return Vec::new();
     }
 

@@ -15,10 +15,14 @@ pub enum Unchecked {
     StoredRegions,
     /// How TiDB Operator reacts to a change that it has not made.
     TidbOperator,
+    /// The filters of PD's `SelectStoreToAdd` that hold a store back only for a while.
+    StoreLoad,
 
     // The following are missing inputs.
     ClusterName,
     Settings,
+    PlacementRules,
+    PdVersion,
     Schedulers,
     PausedSchedulers,
     SlowStoreEviction,
@@ -49,6 +53,9 @@ impl Unchecked {
             Self::TidbOperator => ("tidb-operator", "unseen-tidb-operator"),
             Self::ClusterName => ("cluster-name", "unseen-cluster-name"),
             Self::Settings => ("settings", "unseen-settings"),
+            Self::StoreLoad => ("store-load", "unseen-store-load"),
+            Self::PlacementRules => ("placement-rules", "unseen-placement-rules"),
+            Self::PdVersion => ("pd-version", "unseen-pd-version"),
             Self::Schedulers => ("schedulers", "unseen-schedulers"),
             Self::PausedSchedulers => ("paused-schedulers", "unseen-paused-schedulers"),
             Self::SlowStoreEviction => ("slow-store-eviction", "unseen-slow-store-eviction"),

@@ -2,8 +2,8 @@
 //! TiUP skips an ID that it does not know, and reports success.
 //! TiUP: `operation.go:FilterInstance`.
 
-use cluster_snapshot::topology::DisplayScope;
-use cluster_snapshot::{Placeholder, Store};
+use cluster_snapshot::Placeholder;
+use cluster_snapshot::topology::NodeListing;
 use sim::StoreId;
 use sim::store::StoreStatus;
 use sim::tiup::{TiupRole, host_and_port};
@@ -30,14 +30,15 @@ pub(super) fn check_unlisted_nodes(check: &mut SafetyCheck<'_>, nodes: &NodeSele
     let (stores, _unmatched) = nodes.resolve_stores(snapshot);
     for store in stores.iter().map(|id| &snapshot.stores[id]) {
         let id = tiup_node_id(store);
-        if store.node.is_some() || snapshot.topology.nodes.contains_key(&id) {
+        let listing = snapshot.node_listing(store);
+        if listing == NodeListing::Listed || snapshot.topology.nodes.contains_key(&id) {
             continue;
         }
         // A given-up store has usually lost its node to `scale-in --force`. For any other store
         // that is Up, a missing row may only mean that the output was filtered.
         let has_returned = facts.running_given_up_stores.contains(&store.meta.id);
-        let lacks_row = is_missing_among_rows(check, store);
-        let is_unlisted = snapshot.is_deployed(store) == Some(false) || (has_returned && lacks_row);
+        let lacks_row = listing >= NodeListing::ProbablyUnlisted;
+        let is_unlisted = listing == NodeListing::Unlisted || (has_returned && lacks_row);
         if is_unlisted && named.contains(&id) {
             report_unlisted(check, &id, TiupRole::from_engine(store.meta.engine), &[store.meta.id]);
         } else if has_returned
@@ -50,13 +51,6 @@ pub(super) fn check_unlisted_nodes(check: &mut SafetyCheck<'_>, nodes: &NodeSele
         let nodes = short_list(lang, &in_doubt);
         check.add_reason(Safety::Unknown, text!(lang, "before-maybe-unlisted", nodes));
     }
-}
-
-/// Whether `tiup cluster display` seems to have all rows for the engine of a store without a node.
-fn is_missing_among_rows(check: &SafetyCheck<'_>, store: &Store) -> bool {
-    let snapshot = check.snapshot;
-    let has_row = |other: &Store| other.meta.engine == store.meta.engine && other.node.is_some();
-    snapshot.topology.scope > Some(DisplayScope::SomeNodes) && snapshot.stores.values().any(has_row)
 }
 
 /// Says that the command cannot act on the `node`, which runs these `stores`.

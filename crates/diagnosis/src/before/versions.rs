@@ -6,9 +6,9 @@ use sim::store::{Engine, StoreStatus};
 use sim::{Release, Version};
 use text::text;
 
-use super::{Safety, SafetyCheck};
-use crate::findings::bugs;
-use crate::releases::intermediate_line;
+use super::{Safety, SafetyCheck, Unchecked};
+use crate::findings::{Cause, bugs};
+use crate::releases::{approximated_pd, compare_versions, intermediate_line};
 
 /// TiUP's own versions are 0.x and 1.x, and those of the TiDB that it deploys are higher.
 const LAST_TIUP_MAJOR: u32 = 1;
@@ -20,6 +20,17 @@ pub(super) fn check_versions(check: &mut SafetyCheck<'_>) {
     check_tool_version(check);
     check_upgrade(check);
     check_package(check);
+}
+
+/// Checks that the model has the cluster's own release, for an answer that rests on PD's decisions.
+/// For example, 5.2.4 stands for 5.0.1, which cannot move replicas out of a removed zone (pd#3705).
+pub(super) fn check_pd_is_modelled(check: &mut SafetyCheck<'_>) {
+    let snapshot = check.snapshot;
+    if let Some(name) = approximated_pd(snapshot) {
+        check.add_cause(Safety::Unknown, &Cause::ReleaseNotModelled(name.to_owned()));
+    } else if snapshot.version().is_none() {
+        check.not_checked.insert(Unchecked::PdVersion);
+    }
 }
 
 /// Checks that the versions of TiUP and TiDB are not mixed up, as in `tiup cluster:v8.5.2`.
@@ -47,17 +58,19 @@ fn check_upgrade(check: &mut SafetyCheck<'_>) {
     // After an interrupted upgrade, the stores run different releases.
     let in_service =
         snapshot.stores.values().filter(|store| store.status != Some(StoreStatus::Tombstone));
-    let running: Vec<Version> =
-        in_service.filter_map(|store| Version::parse(&store.version)).collect();
-    let (Some(&oldest), Some(&newest)) = (running.iter().min(), running.iter().max()) else {
+    let running = in_service.map(|store| store.version.as_str());
+    let Some(oldest) = running.clone().filter_map(Version::parse).min() else {
         return check.add_reason(Safety::Unknown, text!(lang, "before-own-version-unknown"));
     };
-    // A pre-release, such as 7.5.5-rc.1, is older than the release with its numbers.
-    let is_pre_release = release.contains('-');
-    if target < newest || (target == newest && is_pre_release) {
-        return check.add_reason(Safety::Unsafe, text!(lang, "before-downgrade", own = newest));
+    // TiUP compares with its own record of the version, which a patch does not change.
+    let names = running.chain(snapshot.topology.version.as_deref());
+    if let Some(own) = names.max_by(|a, b| compare_versions(a, b))
+        && compare_versions(release, own).is_lt()
+    {
+        return check.add_reason(Safety::Unsafe, text!(lang, "before-downgrade", own));
     }
 
+    let is_pre_release = release.contains('-');
     match Release::closest(release) {
         Some((Release::V26_3_0, ReleaseMatch::Same)) => {
             check.add_reason(Safety::Unknown, text!(lang, "before-no-tikv-release", release));

@@ -1,18 +1,18 @@
 //! PD's balancing as the files show it: the moves that are under way, and why the replicas may stay
 //! uneven: a scheduler is missing, or the Regions are empty.
 
-use cluster_snapshot::{Snapshot, Store};
+use cluster_snapshot::Snapshot;
 use sim::disk::GIB;
-use sim::health::{Facts, RegionFacts};
+use sim::health::{Facts, RegionFacts, StoreFacts};
 use sim::region::{Peer, PeerRole};
 use sim::setting::SchedulerKind;
 use sim::sorted::SortedSet;
-use sim::store::{Engine, StoreStatus};
+use sim::store::Engine;
 use sim::{PeerId, StoreId, Version};
 
 use super::replicas::stores_with_working_peers;
+use crate::before::reserved_mib;
 use crate::facts::has_new_pd_leader;
-use crate::store_contents::UndercountedStores;
 
 const BALANCERS: [&str; 2] = ["balance-leader-scheduler", "balance-region-scheduler"];
 
@@ -30,59 +30,73 @@ pub(crate) fn missing_balancers(snapshot: &Snapshot) -> Vec<&'static str> {
     BALANCERS.into_iter().filter(|name| !running.contains(*name)).collect()
 }
 
-/// The TiKV stores that may take replicas, and have less than the average divided by `divisor`.
-fn unfilled_stores(snapshot: &Snapshot, divisor: u64) -> Vec<StoreId> {
-    let takes_replicas = |store: &&Store| {
-        let is_admitted =
-            !snapshot.has_all_rules || snapshot.rules.iter().any(|rule| rule.admits(&store.meta));
-        store.meta.engine == Engine::TiKv && store.status == Some(StoreStatus::Up) && is_admitted
+/// PD balances the replicas of both engines with the same scheduler.
+const ENGINES: [Engine; 2] = [Engine::TiKv, Engine::TiFlash];
+
+/// The stores of an engine to which the balancer may move replicas.
+fn balanced_stores(facts: &Facts<'_>, engine: Engine) -> Vec<StoreId> {
+    let is_admitted = |store: &&StoreFacts<'_>| {
+        !facts.knows_rules || facts.rules.in_force().any(|rule| rule.admits(store.meta))
     };
-    let stores = snapshot.stores.values().filter(takes_replicas);
-    let undercounted = UndercountedStores::from_snapshot(snapshot);
-    let counts: Vec<_> = stores
-        .filter_map(|store| Some((store.meta.id, undercounted.corrected_count(store)?)))
-        .collect();
+    facts.target_stores(engine).filter(is_admitted).map(|store| store.meta.id).collect()
+}
+
+/// Those of them that have less than their average divided by `divisor`.
+fn unfilled_stores(facts: &Facts<'_>, engine: Engine, divisor: u64) -> Vec<StoreId> {
+    let stores = balanced_stores(facts, engine).into_iter();
+    let counts: Vec<_> =
+        stores.filter_map(|id| Some((id, facts.stores[&id].region_count?))).collect();
 
     let total = counts.iter().fold(0_u64, |sum, (_, count)| sum.saturating_add(*count));
     let average = total / counts.len().max(1) as u64;
     counts.into_iter().filter(|(_, count)| *count < average / divisor).map(|(id, _)| id).collect()
 }
 
-/// Below this free space, PD scores a store as fuller than any other. PD: `regionScoreV2`.
-const MIN_FREE_MIB: u64 = 50 * GIB;
+/// How many thousandths a disk lacks of the free space that PD wants: 50 GiB, or the part beyond
+/// `low-space-ratio` if that is more. Any lack outweighs the replicas in a store's score.
+/// PD: `regionScoreV2`.
+fn lack_of_space(snapshot: &Snapshot, id: StoreId) -> u64 {
+    let Some(disk) = snapshot.stores[&id].space else { return 0 };
+    let wanted_mib = reserved_mib(snapshot, disk).max(50 * GIB);
+    wanted_mib.saturating_sub(disk.available_mib).saturating_mul(1_000).div_ceil(wanted_mib)
+}
 
 /// The unfilled stores that PD should fill: the Regions have data, the store's disk is not the
 /// reason, and its weight and the placement rules let it take far more replicas than it has.
-pub(crate) fn stores_due_to_fill(snapshot: &Snapshot) -> Vec<StoreId> {
+pub(crate) fn stores_due_to_fill(snapshot: &Snapshot, facts: &Facts<'_>) -> Vec<StoreId> {
     // Labels and disks can leave a store well below the average. But if the balancer does not run,
     // that is the likelier reason.
     let balancer = SchedulerKind::BalanceRegion.name();
-    let is_paused =
-        snapshot.paused_schedulers.as_ref().is_some_and(|names| names.contains(balancer));
-    let divisor = if is_paused || missing_balancers(snapshot).contains(&balancer) { 2 } else { 10 };
-    let mut stores = unfilled_stores(snapshot, divisor);
-    if stores.is_empty() || !stores_left_empty(snapshot).is_empty() {
-        return Vec::new();
-    }
+    let is_paused = facts.scheduling.paused_schedulers.iter().any(|name| name == balancer);
+    let is_missing = facts.scheduling.missing_balancers.contains(&balancer);
+    let divisor = if is_paused || is_missing { 2 } else { 10 };
+    let weight = |id: &StoreId| snapshot.stores[id].region_weight_percent.unwrap_or(100);
 
-    let facts = crate::facts::from_snapshot(snapshot);
-    let up_stores = || facts.up_stores(Engine::TiKv).map(|store| store.meta.id);
-    let free_mib = |id: StoreId| {
-        snapshot.stores[&id].space.map_or(MIN_FREE_MIB, |disk| disk.available_mib.min(MIN_FREE_MIB))
-    };
-    let least_free_mib = up_stores().filter(|id| !stores.contains(id)).map(free_mib).min();
-    let weight = |id: StoreId| snapshot.stores[&id].region_weight_percent.unwrap_or(100);
-    let total_weight: u64 = up_stores().map(weight).sum();
-    stores.retain(|id| {
-        let store = &snapshot.stores[id];
-        let rules = snapshot.regions.iter().flat_map(|region| facts.rules.at(&region.start));
-        let admitted: u64 =
-            rules.filter(|rule| rule.admits(&store.meta)).map(|rule| rule.count).sum();
-        let share = admitted.saturating_mul(weight(*id)) / total_weight.max(1);
-        facts.stores[id].region_count < Some(share / divisor)
-            && Some(free_mib(*id)) >= least_free_mib
-    });
-    stores
+    let mut due = Vec::new();
+    for engine in ENGINES {
+        let unfilled = unfilled_stores(facts, engine, divisor);
+        if unfilled.is_empty() || are_regions_empty(snapshot, facts, engine) {
+            continue;
+        }
+        let stores = balanced_stores(facts, engine);
+        let filled = stores.iter().filter(|id| !unfilled.contains(id));
+        let worst_lack = filled.map(|id| lack_of_space(snapshot, *id)).max().unwrap_or(0);
+        let total_weight: u64 = stores.iter().map(weight).sum();
+
+        for id in unfilled {
+            let store = &facts.stores[&id];
+            let rules = snapshot.regions.iter().flat_map(|region| facts.rules.at(&region.start));
+            let admitted: u64 =
+                rules.filter(|rule| rule.admits(store.meta)).map(|rule| rule.count).sum();
+            let share = admitted.saturating_mul(weight(&id)) / total_weight.max(1);
+            if store.region_count < Some(share / divisor)
+                && lack_of_space(snapshot, id) <= worst_lack
+            {
+                due.push(id);
+            }
+        }
+    }
+    due
 }
 
 /// From so many Regions on, PD does not balance the empty ones. PD: `isEmptyRegionAllowBalance`,
@@ -92,14 +106,27 @@ fn empty_region_threshold(snapshot: &Snapshot) -> usize {
     if is_old == Some(true) { 50 } else { 100 }
 }
 
-/// The unfilled stores, if nine in ten Regions are so small that PD does not balance them.
-pub(crate) fn stores_left_empty(snapshot: &Snapshot) -> Vec<StoreId> {
-    let all = snapshot.regions.len();
-    let empty = snapshot.region_sizes_mib.values().filter(|mib| **mib <= EMPTY_REGION_MIB).count();
-    if all < empty_region_threshold(snapshot) || 10 * empty < 9 * all {
-        return Vec::new();
+/// Whether nine in ten Regions on an engine are so small that PD does not balance them.
+fn are_regions_empty(snapshot: &Snapshot, facts: &Facts<'_>, engine: Engine) -> bool {
+    let is_on_engine = |peer: &Peer| facts.engine(peer.store) == Some(engine);
+    let regions = snapshot.regions.iter().filter(|region| region.peers.iter().any(is_on_engine));
+    let sizes = regions.clone().filter_map(|region| snapshot.region_sizes_mib.get(&region.id));
+    let empty = sizes.filter(|mib| **mib <= EMPTY_REGION_MIB).count();
+    snapshot.regions.len() >= empty_region_threshold(snapshot)
+        && empty > 0
+        && 10 * empty >= 9 * regions.count()
+}
+
+/// The stores that stay unfilled because their engine's Regions are empty.
+pub(crate) fn stores_left_empty(snapshot: &Snapshot, facts: &Facts<'_>) -> Vec<StoreId> {
+    let mut stores = Vec::new();
+    for engine in ENGINES {
+        let unfilled = unfilled_stores(facts, engine, 10);
+        if !unfilled.is_empty() && are_regions_empty(snapshot, facts, engine) {
+            stores.extend(unfilled);
+        }
     }
-    unfilled_stores(snapshot, 10)
+    stores
 }
 
 /// The pending learners that look like those of a move, whose operator may have ended before the

@@ -10,6 +10,7 @@ use text::{Lang, short_list, text};
 
 use super::CureRefusal;
 use crate::before::room::RoomShortage;
+use crate::recovery::damage::DamagePart;
 use crate::recovery::plan::TABLE_NAMES_QUERY;
 use crate::recovery::warning::PlanWarning;
 use crate::words::{Wording, obstacle_text};
@@ -22,11 +23,16 @@ pub enum Cause {
     Constraints { rule: String, count: u64, constraints: Vec<LabelConstraint> },
     Isolation { rule: String, level: String, count: u64 },
     LowSpace(Vec<StoreId>),
+    ReservedStores { rule: String, stores: Vec<StoreId>, labels: Vec<String> },
+    GroupOverridesTiflash { group: String, index: u64 },
+    RuleOverridesTiflash { id: String },
     CheckerBug { rule: String, issues: Vec<&'static str> },
     StoreNotChosen { rule: String },
     LearnerInTheWay(StoreId),
     LeftoverRules(Vec<TableId>),
     AssumedRules,
+    AssumedGroups(Vec<String>),
+    ReleaseNotModelled(String),
     RuleStopsBalancing,
 
     // What else holds up a repair or a scale-in.
@@ -72,6 +78,10 @@ pub enum Cause {
     TombstoneByMistake(Vec<StoreId>),
     MaybeTombstoneByMistake(Vec<StoreId>),
     RecoveryWaits(Vec<StoreId>),
+    RecoveryTimedOut(Vec<StoreId>),
+    NamedStoreRan(StoreId),
+    NoRecoveryPlan,
+    Damage(DamagePart),
     TiflashLearnerAhead,
     AutoDetectFails,
     RegionSkipped,
@@ -87,6 +97,7 @@ pub enum Cause {
     NeedGivenUpStores(Vec<RegionId>),
     KeepGivenUpStopped(Vec<StoreId>),
     KeepGivenUpData,
+    NodesHaveEmptiedData,
     NodesMayReturn,
     TombstoneNodes(Vec<String>),
 
@@ -161,6 +172,14 @@ impl Cause {
             Self::LowSpace(stores) => {
                 text!(lang, "cause-low-space", stores = short_list(lang, stores))
             }
+            Self::ReservedStores { rule, stores, labels } => {
+                let labels = short_list(lang, labels);
+                text!(lang, "cause-reserved", rule, labels, stores = wording.stores(stores))
+            }
+            Self::GroupOverridesTiflash { group, index } => {
+                text!(lang, "cause-group-overrides", group, index)
+            }
+            Self::RuleOverridesTiflash { id } => text!(lang, "cause-rule-overrides", id),
             Self::CheckerBug { rule, issues } => {
                 text!(lang, "cause-checker", rule, issues = short_list(lang, issues))
             }
@@ -170,6 +189,10 @@ impl Cause {
                 text!(lang, "cause-leftover-rule", tables = short_list(lang, tables))
             }
             Self::AssumedRules => text!(lang, "cause-assumed-rules"),
+            Self::AssumedGroups(groups) => {
+                text!(lang, "cause-assumed-groups", groups = short_list(lang, groups))
+            }
+            Self::ReleaseNotModelled(release) => text!(lang, "cause-release-not-modelled", release),
             Self::RuleStopsBalancing => text!(lang, "cause-rule-stops-balancing"),
             Self::SchedulingHalted => text!(lang, "cause-halted"),
             Self::ReplicaLimitZero => text!(lang, "cause-limit"),
@@ -257,6 +280,14 @@ impl Cause {
                 stores = short_list(lang, stores),
                 count = stores.len()
             ),
+            Self::RecoveryTimedOut(stores) => {
+                text!(lang, "cause-recovery-timed-out", stores = wording.stores(stores))
+            }
+            Self::NamedStoreRan(id) => {
+                text!(lang, "cause-named-store-ran", store = wording.stores(&[*id]))
+            }
+            Self::NoRecoveryPlan => text!(lang, "cause-no-recovery-plan"),
+            Self::Damage(part) => part.text(wording),
             Self::TiflashLearnerAhead => text!(lang, "cause-tiflash-ahead"),
             Self::AutoDetectFails => text!(lang, "cause-auto-detect"),
             Self::RegionSkipped => text!(lang, "cause-region-skipped"),
@@ -285,6 +316,7 @@ impl Cause {
                 text!(lang, "cause-keep-given-up-stopped", stores = short_list(lang, stores))
             }
             Self::KeepGivenUpData => text!(lang, "cause-keep-given-up-data"),
+            Self::NodesHaveEmptiedData => text!(lang, "cause-nodes-have-emptied-data"),
             Self::NodesMayReturn => text!(lang, "cause-nodes-may-return"),
             Self::TombstoneNodes(nodes) => {
                 text!(lang, "cause-tombstone-nodes", nodes = short_list(lang, nodes))

@@ -73,7 +73,7 @@ pub(crate) fn leftover_tiflash_rules(snapshot: &Snapshot) -> Vec<TableId> {
     unlisted.iter().copied().filter(is_leftover).collect()
 }
 
-/// TiUP's nodes whose ordinary scale-in has ended, each with its store if PD lists that. Pruning
+/// TiUP's nodes whose ordinary scale-in has ended, each with its store if PD lists that. Removal
 /// deletes their data, so none counts while the files may hide a Region that needs it.
 pub(crate) fn nodes_to_prune<'a>(
     snapshot: &'a Snapshot,
@@ -85,6 +85,7 @@ pub(crate) fn nodes_to_prune<'a>(
     let mut peers = snapshot.regions.iter().flat_map(|region| &region.peers);
     if snapshot.tombstone_nodes.is_empty()
         || !snapshot.is_complete()
+        || snapshot.leaders.len() < snapshot.regions.len()
         || !peers.all(|peer| is_in_service(peer.store))
     {
         return Vec::new();
@@ -92,7 +93,7 @@ pub(crate) fn nodes_to_prune<'a>(
 
     let given_up = GivenUpStores::new(snapshot, recovery);
     let mut nodes = Vec::new();
-    for (id, _) in snapshot.topology.nodes.iter().filter(|(_, node)| node.is_prunable) {
+    for id in &snapshot.tombstone_nodes {
         let store = snapshot.store_of_node(id).map(|store| store.meta.id);
         let verdict = store.map_or_else(|| given_up.judge_unlisted(), |id| given_up.judge(id));
         if verdict == GivenUp::No && !store.is_some_and(is_in_service) {
@@ -100,4 +101,10 @@ pub(crate) fn nodes_to_prune<'a>(
         }
     }
     nodes
+}
+
+/// Whether TiUP has a Tombstone node that it does not name as one to prune.
+pub(super) fn may_prune_skip_nodes(snapshot: &Snapshot) -> bool {
+    let mut nodes = snapshot.topology.nodes.values();
+    nodes.any(|node| node.status == Some(StoreStatus::Tombstone) && !node.is_prunable)
 }

@@ -8,6 +8,7 @@ use sim::health::quorum::has_majority;
 use sim::health::{Code, HealthFinding, LeaderState, SpaceState};
 use sim::region::Peer;
 use sim::store::Engine;
+use sim::store::SPECIAL_USE;
 
 use super::silent_stores::can_come_back;
 use super::{Cause, ExplainContext, Explanation, Prognosis};
@@ -114,7 +115,7 @@ pub(super) fn stores_beside(context: ExplainContext<'_>, full: &[StoreId]) -> Ve
     let full = full.iter().filter_map(|id| context.facts.stores.get(id));
     let mut stores = Vec::new();
     for (store, number) in full.filter(|store| !store.is_compute).zip(1..) {
-        let labels = store.meta.labels.iter();
+        let labels = store.meta.labels.iter().filter(|(key, _)| *key != SPECIAL_USE);
         let labels = labels.map(|(key, value)| (key.clone(), value.as_str().into())).collect();
         let mut new = NewStore { engine: store.meta.engine, labels };
         if let Some(host) = new.labels.get_mut("host") {

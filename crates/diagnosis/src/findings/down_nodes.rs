@@ -31,7 +31,9 @@ pub(crate) fn unexplained(snapshot: &Snapshot) -> impl Iterator<Item = (&String,
         Some(TiupRole::Tikv | TiupRole::Tiflash) => {
             is_pd_down
                 || snapshot.nodes.contains_key(id)
-                || snapshot.store_of_node(id).is_some_and(|store| silent.contains(&store.meta.id))
+                || snapshot.store_of_node(id).is_some_and(|store| {
+                    silent.contains(&store.meta.id) || snapshot.is_awaited_by_new_leader(store)
+                })
         }
         Some(TiupRole::Tidb) | None => false,
     };

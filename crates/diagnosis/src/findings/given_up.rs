@@ -6,6 +6,7 @@
 use std::collections::BTreeSet;
 
 use cluster_snapshot::Snapshot;
+use cluster_snapshot::topology::NodeListing;
 use sim::event::RecoveryStage;
 use sim::health::log::{LogMatch, LogMessage};
 use sim::health::{Code, HealthFinding, RecoveryFacts};
@@ -200,7 +201,7 @@ pub(super) fn explain_running_stores(
     // The stop is the urgent step. There is no gate, since the stores are known to run.
     // Even if TiUP's list lacks a node only because it was filtered, the stop on its host works.
     let is_forgotten =
-        |id: &&StoreId| !snapshot.topology.nodes.is_empty() && snapshot.stores[*id].node.is_none();
+        |id: &&StoreId| snapshot.node_listing(&snapshot.stores[*id]) >= NodeListing::MaybeUnlisted;
     let (forgotten, deployed): (Vec<StoreId>, Vec<StoreId>) = stores.iter().partition(is_forgotten);
     let mut tasks = Vec::new();
     if !deployed.is_empty() {
@@ -255,7 +256,10 @@ pub(super) fn explain_deployed_nodes(
         return Explanation::new(Prognosis::WithOthers).because([keep, danger]);
     }
 
-    let explanation = Explanation::new(Prognosis::Stays).because([danger]);
+    let mut explanation = Explanation::new(Prognosis::Stays).because([danger]);
+    if context.has_lost_data() {
+        explanation.causes.push(Cause::NodesHaveEmptiedData);
+    }
     if observation.stores.is_empty() {
         let save = "pd-ctl store --state Tombstone > tombstones.json";
         return explanation.cured_by([PlannedCommand::SaveOutput(save.to_owned())]);

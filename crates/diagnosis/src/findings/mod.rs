@@ -21,6 +21,9 @@ pub(crate) mod given_up;
 pub(crate) mod key_gaps;
 pub(crate) mod member_lists;
 mod network;
+mod missing_tiflash;
+mod recovery_damage;
+pub(crate) mod tiflash_rules;
 mod pd_members;
 mod ordering;
 mod outages;
@@ -55,13 +58,14 @@ use self::ordering::Impact;
 pub(crate) use self::ordering::order_by_cause;
 use self::outlook::Course;
 use self::rebuild::RebuildOutlook;
-pub use self::safeguards::{Cure, CureRefusal};
+pub use self::safeguards::{Cure, CureRefusal, WithheldCure};
 pub use self::traits::CodeTraits;
 use crate::cure::commands::{NewStore, PlannedCommand};
 use crate::cure::deploy::DeployTask;
 use crate::cure::note::note;
 use crate::cure::traits::PermanentLoss;
 use crate::cure::waits::StepWait;
+use crate::store_contents::tombstones_to_keep;
 use crate::words::{Wording, join_sentences};
 use crate::{FailurePlan, Forecast};
 use cluster_snapshot::Snapshot;
@@ -95,6 +99,8 @@ pub struct Finding {
     pub prognosis: Prognosis,
     /// The ways to end it, the recommended one first.
     pub cures: Vec<Cure>,
+    /// The cures that are not offered, by ascending number.
+    pub withheld: Vec<WithheldCure>,
     /// The release that fixes its cause, in a sentence.
     pub fix: Option<String>,
     /// The first release of the cluster's line that fixes its cause.
@@ -133,6 +139,20 @@ impl Finding {
             return lang.text("summary-tiflash-incomplete");
         }
         self.specific_summary.as_deref().unwrap_or(crate::words::code_name(self.code, lang))
+    }
+
+    /// The number by which `--cure` knows the cure with this `index`. Withheld cures count too.
+    pub fn cure_number(&self, index: usize) -> usize {
+        let mut number = index + 1;
+        for withheld in &self.withheld {
+            number += usize::from(withheld.number <= number);
+        }
+        number
+    }
+
+    /// Its first cure. If that is withheld, an alternative does not become the recommendation.
+    pub(crate) fn recommended_cure(&self) -> Option<&Cure> {
+        if self.cure_number(0) == 1 { self.cures.first() } else { None }
     }
 
     /// Its causes, each in a sentence or two.
@@ -303,10 +323,18 @@ impl Explanation {
 impl<'a> ExplainContext<'a> {
     /// Explains all observations, with their evidence from the files. Causes come first.
     pub(crate) fn explain_all(self) -> Vec<Finding> {
-        let explain = |observation| Finding {
-            evidence: evidence::collect_evidence(self, observation),
-            rebuild: rebuild::outlook(self, observation),
-            ..self.explain_without_evidence(observation)
+        let explain = |observation: &HealthFinding| {
+            // Only files show this damage. Explaining it here keeps its code out of the lab.
+            let finding = if observation.code == Code::RecoveryDamage {
+                self.build_finding(observation, recovery_damage::explain(self.snapshot))
+            } else {
+                self.explain_without_evidence(observation)
+            };
+            Finding {
+                evidence: evidence::collect_evidence(self, observation),
+                rebuild: rebuild::outlook(self, observation),
+                ..finding
+            }
         };
         order_by_cause(self.diagnosis.findings.iter().map(explain).collect())
     }
@@ -318,7 +346,11 @@ impl<'a> ExplainContext<'a> {
         let mut explanation = room::require_room(self, observation, explanation);
         failed_starts::put_errors_first(self.snapshot, observation, &mut explanation);
         explanation.prognosis = outlook::require_evidence(self, observation, explanation.prognosis);
-        let explanation = outlook::follow_course(self, observation, explanation);
+        self.build_finding(observation, outlook::follow_course(self, observation, explanation))
+    }
+
+    /// Checks the drafts of an explanation, and joins it with its observation.
+    fn build_finding(self, observation: &HealthFinding, explanation: Explanation) -> Finding {
         let Explanation { mut causes, mut prognosis, follows_from, mut drafts, bug } = explanation;
 
         // While a recovery runs, give cures only for the findings about that recovery. It takes
@@ -336,11 +368,16 @@ impl<'a> ExplainContext<'a> {
         }
 
         let mut cures = Vec::new();
+        let mut withheld = Vec::new();
         for draft in drafts {
             match Cure::check(draft, self.snapshot, self.facts) {
                 Ok(cure) => cures.push(cure),
                 Err(CureRefusal::NothingToDo) => {}
-                Err(refusal) => causes.push(Cause::CureWithheld(refusal)),
+                Err(refusal) => {
+                    let number = cures.len() + withheld.len() + 1;
+                    withheld.push(WithheldCure { number, refusal });
+                    causes.push(Cause::CureWithheld(refusal));
+                }
             }
         }
 
@@ -349,9 +386,11 @@ impl<'a> ExplainContext<'a> {
         // no node may be removed yet, and the cures remove them in time.
         let mut tasks = cures.iter().flat_map(|cure| &cure.steps).filter_map(PlannedCommand::task);
         let tombstones = &self.snapshot.tombstone_nodes;
+        // The warning says how to remove such a node, which would contradict that to keep its data.
         if !tombstones.is_empty()
             && tasks.any(DeployTask::reaches_all_machines)
             && !self.facts.is_recovering()
+            && tombstones_to_keep(self.snapshot, self.facts, self.diagnosis).is_empty()
         {
             causes.push(Cause::TombstoneNodes(tombstones.iter().cloned().collect()));
         }
@@ -374,6 +413,7 @@ impl<'a> ExplainContext<'a> {
             causes,
             prognosis,
             cures,
+            withheld,
             fix: bug.and_then(|bug| bug.fix_text(self.snapshot, self.lang)),
             fixed_in: bug
                 .and_then(|bug| bug.fixed_in_line(self.snapshot))
@@ -398,6 +438,10 @@ impl<'a> ExplainContext<'a> {
             Some(text!(self.lang, "summary-compute-peers"))
         } else if *code == Code::NetworkFault && !self.facts.possibly_dead_stores().is_empty() {
             Some(text!(self.lang, "summary-maybe-dead"))
+        } else if *code == Code::NetworkFault && !network::are_unreachable_stores_alive(self) {
+            Some(text!(self.lang, "summary-connections-fail"))
+        } else if *code == Code::RecoveryDamage && self.has_lost_data() {
+            Some(text!(self.lang, "summary-data-lost"))
         } else if *code == Code::AddressLookup && stores::are_lookups_harmless(self, observation) {
             Some(text!(self.lang, "summary-harmless-lookups"))
         } else {
@@ -410,10 +454,14 @@ impl<'a> ExplainContext<'a> {
         let ExplainContext { facts, lang, .. } = self;
         let knows_liveness =
             facts.knows_stores && facts.stores.values().all(|store| store.is_running().is_some());
-        if code == Code::NetworkFault && !network::are_unreachable_stores_alive(facts) {
+        if code == Code::NetworkFault && !network::are_unreachable_stores_alive(self) {
             lang.text("meaning-dead-or-cut-off")
         } else if code == Code::AddressLookup && stores::lookups_despite_restart(self).is_some() {
             lang.text("meaning-lookups-despite-restart")
+        } else if code == Code::RecoveryDamage && self.has_lost_data() {
+            lang.text("meaning-data-lost")
+        } else if code == Code::NodeToPrune && contradictions::may_prune_skip_nodes(self.snapshot) {
+            lang.text("meaning-node-not-pruned")
         } else if code == Code::NoLeader && !facts.knows_stores {
             lang.text("meaning-no-leader-without-stores")
         } else if code == Code::FewReplicas && !knows_liveness {
@@ -442,6 +490,7 @@ impl<'a> ExplainContext<'a> {
             | Code::SettingsDisagree
             | Code::LeftoverRule
             | Code::NodeToPrune
+            | Code::RecoveryDamage
             | Code::BalancerMissing
             | Code::EmptyRegions => Explanation::new(Prognosis::Stays),
             Code::AddressShared => Explanation::new(Prognosis::Stays)
@@ -463,9 +512,8 @@ impl<'a> ExplainContext<'a> {
             }
             Code::PdNoMajority | Code::PdMemberDown => pd_members::explain_down_members(self),
             Code::StartRefused => refused_starts::explain_refused_start(self, observation),
-            Code::RecoveryDamage => outages::explain_recovery_damage(self, observation),
             Code::DeadLearner => replicas::explain_dead_learner(self, observation),
-            Code::TiflashMissing => replicas::explain_missing_tiflash(self, observation),
+            Code::TiflashMissing => missing_tiflash::explain(self, observation),
             Code::FewReplicas | Code::RuleUnmet => {
                 replicas::explain_missing_voters(self, observation)
             }
@@ -487,7 +535,9 @@ impl<'a> ExplainContext<'a> {
             Code::NetworkFault => network::explain_network_fault(self, observation),
             Code::StoreBlacklisted => stores::explain_blacklisted_store(self),
             Code::AddressLookup => stores::explain_address_lookups(self, observation),
-            Code::RemovedStoreErrors => unexplained_errors::explain_removed_stores(self),
+            Code::RemovedStoreErrors => {
+                unexplained_errors::explain_removed_stores(self, observation)
+            }
             Code::SchedulingHalted => settings::explain_halted_scheduling(),
             Code::LimitZero => settings::explain_zero_limits(self),
             Code::EvictLeader => settings::explain_evict_leader(self, observation),
@@ -514,6 +564,11 @@ impl<'a> ExplainContext<'a> {
                 Explanation::new(Prognosis::ByItself)
             }
         }
+    }
+
+    /// Whether an unsafe recovery has replaced data by empty Regions.
+    pub(crate) fn has_lost_data(self) -> bool {
+        self.facts.recovery.as_ref().is_some_and(|recovery| recovery.has_created_empty_regions)
     }
 
     fn has_logged(self, message: LogMessage) -> bool {

@@ -3,7 +3,7 @@
 
 use sim::StoreId;
 use sim::health::log::LogMessage;
-use sim::health::{Facts, HealthFinding, LeaderState};
+use sim::health::{Code, HealthFinding, LeaderState};
 use sim::sorted::{SortedMap, SortedSet};
 
 use super::{Cause, ExplainContext, Explanation, Prognosis};
@@ -12,8 +12,11 @@ use crate::cure::note::{NoteValue, StepNote, note};
 use crate::cure::shell;
 
 /// Whether the files show that all stores to which connections fail have been alive since.
-pub(super) fn are_unreachable_stores_alive(facts: &Facts<'_>) -> bool {
-    !facts.stores.is_empty() && facts.possibly_dead_stores().is_empty()
+pub(super) fn are_unreachable_stores_alive(context: ExplainContext<'_>) -> bool {
+    let ExplainContext { facts, diagnosis, .. } = context;
+    let mut stores =
+        diagnosis.finding(Code::NetworkFault).into_iter().flat_map(|fault| &fault.stores);
+    stores.all(|id| facts.is_running(*id) == Some(true)) && facts.possibly_dead_stores().is_empty()
 }
 
 /// Explains failing connections. The network is to blame only if the stores are known to run.
@@ -23,15 +26,15 @@ pub(super) fn explain_network_fault(
     observation: &HealthFinding,
 ) -> Explanation {
     let facts = context.facts;
-    if are_unreachable_stores_alive(facts) {
+    if are_unreachable_stores_alive(context) {
         let checks = check_steps(context, observation, &observation.stores);
         return Explanation::new(Prognosis::Stays).cured_by(checks);
     }
     let explanation = Explanation::new(Prognosis::Unknown);
-    if facts.stores.is_empty() {
+    let possibly_dead: Vec<_> = facts.possibly_dead_stores().into_iter().collect();
+    if possibly_dead.is_empty() {
         return explanation.cured_by(context.save_missing_lists());
     }
-    let possibly_dead: Vec<_> = facts.possibly_dead_stores().into_iter().collect();
     explanation
         .because([Cause::NoHeartbeatSince(possibly_dead)])
         .cured_by([PlannedCommand::by_hand(note!("step-save-pd-again"))])

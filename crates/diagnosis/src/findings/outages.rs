@@ -18,12 +18,13 @@ use super::silent_stores::{AfterStart, StartPlan};
 use super::{
     Cause, Cure, CureDraft, CureKind, ExplainContext, Explanation, Prognosis, bugs, give_up,
 };
-use crate::cure::commands::{NamedTable, PlannedCommand};
+use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::DeployTask;
 use crate::cure::note::note;
 use crate::cure::region_list::RegionCondition;
 use crate::cure::shell;
 use crate::cure::waits::StepWait;
+use crate::recovery::failure::{RecoveryFailure, check_blockers_step, check_reports_step};
 use crate::recovery::steps::{recovery_draft, retry_step};
 use crate::recovery::warning::PlanWarning;
 
@@ -177,21 +178,6 @@ fn tombstones_by_mistake(context: ExplainContext<'_>, stores: &[StoreId]) -> Vec
     stores.iter().copied().filter(is_mistake).collect()
 }
 
-/// Advises comparing the rows and indexes of the tables that a recovery has affected, or asks for
-/// their names.
-pub(super) fn explain_recovery_damage(
-    context: ExplainContext<'_>,
-    observation: &HealthFinding,
-) -> Explanation {
-    let tables = NamedTable::from_ids(context.snapshot, observation.tables.iter().copied());
-    let checks = tables.into_iter().map(|table| PlannedCommand::CheckTable(table.name));
-    let mut explanation = Explanation::new(Prognosis::Stays).cured_by(checks);
-    if explanation.drafts.is_empty() {
-        explanation.causes.push(Cause::TableNamesMissing);
-    }
-    explanation
-}
-
 /// Explains Regions that have not reported to PD. Their leaders do so within six minutes, unless
 /// the store with their last voters has become a Tombstone.
 pub(super) fn explain_unreported_regions(
@@ -327,6 +313,7 @@ pub(super) fn explain_hanging_recovery(
     let Some(bug) = bugs::bug_in_recovery(snapshot, context.facts.recovery.as_ref()) else {
         // The cause is unknown. Some releases have a bug by which a store never reports.
         return Explanation::new(Prognosis::Unknown)
+            .cured_by(check_reports_step(&observation.stores))
             .with_bug(bugs::NEVER_REPORTS.if_affects(snapshot));
     };
 
@@ -379,10 +366,15 @@ pub(super) fn explain_failed_recovery(context: ExplainContext<'_>) -> Explanatio
     let recovery = recovery_draft(context.snapshot, context.plan, context.recovery_steps.to_vec());
     let is_offered = Cure::check(recovery, context.snapshot, context.facts).is_ok();
     let steps = match retry_step(context.snapshot, context.recovery_steps) {
+        Some(retry @ PlannedCommand::RecoverAgain(None)) if is_offered => {
+            let check = check_blockers_step(context.snapshot, &context.plan.given_up());
+            check.into_iter().chain([retry]).collect()
+        }
         Some(retry) if is_offered => vec![retry],
         Some(_) | None => context.save_missing_lists(),
     };
-    let mut explanation = Explanation::new(prognosis).cured_by(steps);
+    let cause = RecoveryFailure::from_snapshot(context.snapshot).map(RecoveryFailure::cause);
+    let mut explanation = Explanation::new(prognosis).because(cause).cured_by(steps);
     if bugs::auto_detect_fails(context.snapshot) {
         return explanation.because([Cause::AutoDetectFails]);
     }

@@ -18,7 +18,7 @@ use sim::{RegionId, Release, StoreId, TableId};
 use super::{Cause, disks};
 use crate::cure::command_text::CommandText;
 use crate::cure::commands::{NewStore, PlannedCommand};
-use crate::cure::note::note;
+use crate::cure::note::{NoteValue, note};
 use crate::facts::regions_on;
 
 /// How many different causes are listed.
@@ -95,7 +95,7 @@ impl PlacementBlockers {
     }
 
     /// The first few distinct causes of the shortfalls, and a remark if the rules were assumed.
-    pub(crate) fn causes(&self, facts: &Facts<'_>) -> Vec<Cause> {
+    pub(crate) fn causes(&self, snapshot: &Snapshot, facts: &Facts<'_>) -> Vec<Cause> {
         let mut causes = Vec::new();
         for cause in self.shortfalls.iter().map(|shortfall| cause_of(shortfall, facts)) {
             if causes.len() < MAX_CAUSES && !causes.contains(&cause) {
@@ -104,6 +104,10 @@ impl PlacementBlockers {
         }
         if !causes.is_empty() && !facts.knows_rules {
             causes.push(Cause::AssumedRules);
+        }
+        if !causes.is_empty() && !snapshot.assumed_rule_groups.is_empty() {
+            causes
+                .push(Cause::AssumedGroups(snapshot.assumed_rule_groups.iter().cloned().collect()));
         }
         causes
     }
@@ -133,9 +137,26 @@ impl PlacementBlockers {
     pub(crate) fn relabel_step(&self) -> Option<PlannedCommand> {
         let lacks_labels = |shortfall: &Shortfall| shortfall.hindrance == Hindrance::Constraints;
         if self.shortfalls.is_empty() || !self.shortfalls.iter().all(lacks_labels) {
-            return None;
+            return self.unreserve_step();
         }
         Some(PlannedCommand::by_hand(note!("step-label-or-change-rule")))
+    }
+
+    /// The step that removes the labels which reserve stores, if that would end all shortfalls.
+    pub(crate) fn unreserve_step(&self) -> Option<PlannedCommand> {
+        let mut stores = SortedSet::new();
+        for shortfall in &self.shortfalls {
+            let Hindrance::Reserved(reserved) = &shortfall.hindrance else { return None };
+            if (reserved.len() as u64) < shortfall.missing {
+                return None;
+            }
+            stores.extend(reserved.iter().copied());
+        }
+        if stores.is_empty() {
+            return None;
+        }
+        let stores = NoteValue::short_list(&stores.into_iter().collect::<Vec<_>>());
+        Some(PlannedCommand::by_hand(note!("step-unreserve", stores)))
     }
 
     /// The stores to add, with the labels that the rules need.
@@ -269,6 +290,18 @@ fn cause_of(shortfall: &Shortfall, facts: &Facts<'_>) -> Cause {
             Cause::Constraints { rule, count, constraints: relevant.cloned().collect() }
         }
         Hindrance::Isolation => Cause::Isolation { rule, level: isolation_level.clone(), count },
+        Hindrance::Reserved(stores) => {
+            let mut labels = SortedSet::new();
+            for store in stores.iter().map(|id| facts.stores[id].meta) {
+                let key = shortfall.rule.reserving_label(store);
+                labels.extend(key.map(|key| format!("`{key}={}`", store.label(key))));
+            }
+            Cause::ReservedStores {
+                rule,
+                stores: stores.clone(),
+                labels: labels.into_iter().collect(),
+            }
+        }
         Hindrance::LowSpace(stores) => Cause::LowSpace(stores.clone()),
         Hindrance::Checker => {
             let behaviors = facts.behaviors.unwrap_or(Release::latest().behaviors());
@@ -318,7 +351,8 @@ pub(crate) fn evicted_targets(facts: &Facts<'_>, leaving: &[StoreId]) -> Evicted
             continue;
         }
         let is_free = |id: StoreId| region.peer_on(id).is_none() && !leaving.contains(&id);
-        let candidates = || facts.up_stores(Engine::TiKv).filter(|store| is_free(store.meta.id));
+        let candidates =
+            || facts.target_stores(Engine::TiKv).filter(|store| is_free(store.meta.id));
         stores.extend(candidates().map(|store| store.meta.id).filter(|id| is_evicted(*id)));
         // Among equally empty stores, one that may lead is taken to be chosen.
         let emptiest =

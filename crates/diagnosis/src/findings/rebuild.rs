@@ -164,7 +164,7 @@ fn stage(context: ExplainContext<'_>, silent: &[StoreId]) -> RebuildStage {
         regions_on(facts, silent).partition(|listed| is_unavailable(listed));
     let blockers = PlacementBlockers::check_regions(facts, available.into_iter())
         .retain_shortfalls(|shortfall| shortfall.leaving.iter().any(|id| silent.contains(id)));
-    let mut causes = blockers.causes(facts);
+    let mut causes = blockers.causes(context.snapshot, facts);
     if !unavailable.is_empty() {
         let ids = unavailable.iter().map(|listed| listed.region.id).collect();
         causes.insert(0, Cause::UnavailableRegions(ids));

@@ -78,7 +78,10 @@ pub(super) fn explain_dead_learner(
 }
 
 /// The steps that reset the broken TiFlash replicas of `tables`, and wait for the new ones.
-fn reset_steps(context: ExplainContext<'_>, tables: &[NamedTable]) -> Vec<PlannedCommand> {
+pub(super) fn reset_steps(
+    context: ExplainContext<'_>,
+    tables: &[NamedTable],
+) -> Vec<PlannedCommand> {
     let ExplainContext { snapshot, facts, .. } = context;
     let mut steps = Vec::new();
     // PD lacks hibernated Regions for minutes after a recovery, and their learners would seem gone.
@@ -114,153 +117,6 @@ fn tables_to_reset(context: ExplainContext<'_>, observation: &HealthFinding) -> 
     tables
 }
 
-/// Explains tables that lack TiFlash replicas. It tries these causes in turn: PD finds no store,
-/// TiDB has written no placement rule, or PD waits for something else.
-pub(super) fn explain_missing_tiflash(
-    context: ExplainContext<'_>,
-    observation: &HealthFinding,
-) -> Explanation {
-    let ExplainContext { snapshot, facts, .. } = context;
-    if !facts.knows_stores || !facts.knows_regions {
-        return Explanation::new(Prognosis::Unknown).cured_by(context.save_missing_lists());
-    }
-    let named = NamedTable::from_ids(snapshot, observation.tables.iter().copied());
-
-    let blockers = tiflash_placement_blockers(context, observation);
-    if !blockers.shortfalls.is_empty() {
-        return explain_too_few_tiflash_stores(context, &blockers, &named);
-    }
-
-    // PD adds no learner for a table without a placement rule for TiFlash.
-    let has_rule = |id: &TableId| {
-        let rules = facts.rules.at(&snapshot.record_prefix(*id));
-        rules.iter().any(|rule| rule.engine() == Engine::TiFlash)
-    };
-    let (with_rule, without_rule): (Vec<_>, Vec<_>) =
-        named.into_iter().partition(|table| table.ids.iter().any(has_rule));
-    if !without_rule.is_empty() {
-        return explain_missing_tiflash_rules(context, &without_rule);
-    }
-
-    // PD has the rules and the stores, so the repair is either held up or under way.
-    let silent = silent_stores(context, Engine::TiFlash);
-    if let Some(explanation) = waiting_for_others(context, &silent) {
-        return explanation;
-    }
-    if context.has_finding(Code::DownPeer) {
-        return Explanation::new(Prognosis::WithOthers);
-    }
-    if let Some(explanation) = explain_offline_peer_bug(context, observation) {
-        return explanation;
-    }
-    let waits = with_rule.iter().filter_map(|table| wait_until_ready(context, table));
-    Explanation::new(repair_prognosis(context)).cured_by_waiting(waits)
-}
-
-/// Asks PD's rule checker which TiFlash rules of the observation's tables it cannot meet, even if
-/// the silent stores come back.
-fn tiflash_placement_blockers(
-    context: ExplainContext<'_>,
-    observation: &HealthFinding,
-) -> PlacementBlockers {
-    let facts = context.facts;
-    // Check all Regions of the tables, not only those that lack a learner. TiDB does not count a
-    // learner on an Offline store, so a Region that has one can keep its table incomplete too.
-    let is_of_tables = |region: &&RegionFacts<'_>| {
-        facts
-            .tiflash_tables_of(region)
-            .any(|table| observation.tables.binary_search(&table.id).is_ok())
-    };
-    let regions = facts.regions.iter().filter(is_of_tables);
-    PlacementBlockers::check_regions(facts, regions).retain_shortfalls(|shortfall| {
-        shortfall.rule.engine() == Engine::TiFlash && !is_met_by_silent_stores(context, shortfall)
-    })
-}
-
-/// Explains `tables` that ask for TiFlash replicas but have no placement rule for them. The cure is
-/// a reset, because TiDB ignores a statement that asks for the same replica count again.
-fn explain_missing_tiflash_rules(
-    context: ExplainContext<'_>,
-    tables: &[NamedTable],
-) -> Explanation {
-    let names = tables.iter().map(|table| table.name.clone()).collect();
-    Explanation::new(Prognosis::Unknown)
-        .because([Cause::NoTiflashRule(names)])
-        .cured_by(reset_steps(context, tables))
-}
-
-/// Explains `tables` for whose TiFlash replicas PD finds too few stores. The cures free disk space,
-/// lower the replica count, or add stores.
-fn explain_too_few_tiflash_stores(
-    context: ExplainContext<'_>,
-    blockers: &PlacementBlockers,
-    tables: &[NamedTable],
-) -> Explanation {
-    let ExplainContext { snapshot, facts, .. } = context;
-    let causes = blockers.causes(facts);
-    // The scale-in of a running store has a finding and cures of its own.
-    let is_due_to_scale_in = |shortfall: &Shortfall| {
-        shortfall.leaving.iter().any(|id| facts.is_running(*id) == Some(true))
-    };
-    if blockers.shortfalls.iter().all(is_due_to_scale_in) {
-        return Explanation::new(Prognosis::WithOthers).because(causes);
-    }
-
-    let fewer_replicas = fewer_tiflash_replicas(context, tables);
-    let new_stores = blockers.new_stores(facts);
-    let explanation = Explanation::new(Prognosis::Stays)
-        .because(causes)
-        .cured_by(blockers.make_room_step(snapshot));
-    if tiflash_store_count(context) == 0 {
-        // A lower count would give up TiFlash altogether, so it is the last choice.
-        return explanation.cured_by_adding(snapshot, new_stores).cured_by(fewer_replicas);
-    }
-    explanation.cured_by(fewer_replicas).cured_by_adding(snapshot, new_stores)
-}
-
-/// The steps that lower the TiFlash replica count of `tables` to the number of stores that stay.
-pub(super) fn fewer_tiflash_replicas(
-    context: ExplainContext<'_>,
-    tables: &[NamedTable],
-) -> Vec<PlannedCommand> {
-    let snapshot = context.snapshot;
-    let store_count = tiflash_store_count(context);
-    let too_many =
-        tables.iter().filter(|table| table.tiflash_replicas(snapshot) > Some(store_count));
-    too_many.map(|table| table.set_tiflash_step(snapshot, store_count)).collect()
-}
-
-/// With pd#10924, PD adds a missing learner only after it has moved the Region's peer off an
-/// Offline store. The cure adds the learner by hand. `None` if the bug does not apply.
-fn explain_offline_peer_bug(
-    context: ExplainContext<'_>,
-    observation: &HealthFinding,
-) -> Option<Explanation> {
-    let ExplainContext { snapshot, facts, .. } = context;
-    let bug = bugs::BEHIND_OFFLINE.if_affects(snapshot)?;
-    let is_offline = |peer: &Peer| {
-        facts
-            .stores
-            .get(&peer.store)
-            .is_some_and(|store| store.status() == Some(StoreStatus::Offline))
-    };
-    let regions = context.regions_of(observation).map(|region_facts| region_facts.region);
-    let blocked: Vec<_> = regions.filter(|region| region.peers.iter().any(is_offline)).collect();
-    if blocked.is_empty() {
-        return None;
-    }
-
-    let mut steps = Vec::new();
-    for region in blocked {
-        let mut tiflash = facts.up_stores(Engine::TiFlash).map(|store| store.meta.id);
-        if let Some(store) = tiflash.find(|store| region.peer_on(*store).is_none()) {
-            steps.push(PlannedCommand::AddLearner(region.id, store));
-        }
-    }
-    let explanation = Explanation::new(Prognosis::WithOthers).because([Cause::BehindOfflinePeer]);
-    Some(explanation.cured_by(steps).with_bug(bug))
-}
-
 /// Explains Regions with too few voters. If PD finds no store for them, the cures free disk space
 /// or add stores. Otherwise PD repairs them, perhaps after other findings are cured.
 pub(super) fn explain_missing_voters(
@@ -276,11 +132,12 @@ pub(super) fn explain_missing_voters(
             shortfall.rule.engine() == Engine::TiKv && !is_met_by_silent_stores(context, shortfall)
         });
     if blockers.wait_for_down_learners() {
-        return Explanation::new(Prognosis::WithOthers).because(blockers.causes(facts));
+        return Explanation::new(Prognosis::WithOthers)
+            .because(blockers.causes(context.snapshot, facts));
     }
     // Advice on stores would be premature during an outage, whose cure changes what is needed.
     if !blockers.shortfalls.is_empty() && !has_outage(context) {
-        let mut causes = blockers.causes(facts);
+        let mut causes = blockers.causes(context.snapshot, facts);
         let relabel = blockers.relabel_step();
         if relabel.is_some() {
             // PD: `NewRegionReplicatedFilter`.
@@ -344,7 +201,7 @@ pub(super) fn explain_dead_peer(
         && !others.iter().any(|code| context.has_finding(*code))
     {
         return Explanation::new(Prognosis::Stays)
-            .because(blockers.causes(facts))
+            .because(blockers.causes(context.snapshot, facts))
             .cured_by_adding(context.snapshot, new_stores);
     }
     let PlacementBlockers { shortfalls, mut kept_peers, .. } = blockers;
@@ -516,7 +373,9 @@ fn explain_lagging_peers(context: ExplainContext<'_>, observation: &HealthFindin
 
     let has_kept_running = |id: &StoreId| {
         facts.stores.get(id).is_some_and(|store| {
-            store.started_ms.is_some() && !store.has_just_started(facts.now_ms)
+            store.is_running() == Some(true)
+                && store.started_ms.is_some()
+                && !store.has_just_started(facts.now_ms)
         })
     };
     let peers = context.regions_of(observation).flat_map(|region_facts| &region_facts.region.peers);
@@ -594,7 +453,10 @@ pub(super) fn fault_of_running_store(context: ExplainContext<'_>) -> Option<Code
 
 /// The explanation for a repair that waits for a setting, for the `silent` stores, or for the end
 /// of an outage; `None` if it waits for none of these.
-fn waiting_for_others(context: ExplainContext<'_>, silent: &[StoreId]) -> Option<Explanation> {
+pub(super) fn waiting_for_others(
+    context: ExplainContext<'_>,
+    silent: &[StoreId],
+) -> Option<Explanation> {
     let mut causes: Vec<_> = settings::blocking_setting(context.facts).into_iter().collect();
     if !silent.is_empty() {
         causes.push(Cause::SilentStores(silent.to_vec()));
@@ -612,7 +474,7 @@ pub(super) fn has_outage(context: ExplainContext<'_>) -> bool {
     codes.any(|code| code.severity() == Severity::Unavailable && code != Code::WritesRefused)
 }
 
-fn silent_stores(context: ExplainContext<'_>, engine: Engine) -> Vec<StoreId> {
+pub(super) fn silent_stores(context: ExplainContext<'_>, engine: Engine) -> Vec<StoreId> {
     let stores = context
         .facts
         .stores
@@ -622,7 +484,7 @@ fn silent_stores(context: ExplainContext<'_>, engine: Engine) -> Vec<StoreId> {
 }
 
 /// Whether the rule would be met again if the silent stores came back. Starting them comes first.
-fn is_met_by_silent_stores(context: ExplainContext<'_>, shortfall: &Shortfall) -> bool {
+pub(super) fn is_met_by_silent_stores(context: ExplainContext<'_>, shortfall: &Shortfall) -> bool {
     let may_serve = |store: &&StoreFacts<'_>| {
         store.is_silent()
             && store.status() != Some(StoreStatus::Offline)
@@ -632,7 +494,7 @@ fn is_met_by_silent_stores(context: ExplainContext<'_>, shortfall: &Shortfall) -
 }
 
 /// How many TiFlash stores stay in the cluster, alive or not.
-fn tiflash_store_count(context: ExplainContext<'_>) -> u64 {
+pub(super) fn tiflash_store_count(context: ExplainContext<'_>) -> u64 {
     let stores = context
         .facts
         .stores
@@ -644,7 +506,10 @@ fn tiflash_store_count(context: ExplainContext<'_>) -> u64 {
 }
 
 /// The wait until TiDB shows the table's TiFlash replicas as complete.
-fn wait_until_ready(context: ExplainContext<'_>, table: &NamedTable) -> Option<StepWait> {
+pub(super) fn wait_until_ready(
+    context: ExplainContext<'_>,
+    table: &NamedTable,
+) -> Option<StepWait> {
     // TiDB reports the progress under the ID of the table, not of a partition.
     let id = table.ids.iter().find(|id| !context.snapshot.partitions.contains_key(id))?;
     let (_keyspace, id_in_tidb) = context.snapshot.keyspace_of(*id);

@@ -3,6 +3,7 @@
 //! - Every step has a subject: none acts on an empty list of stores, nodes or tables.
 //! - Without the list of stores, no cure gives up a store or deletes a Region.
 //! - No step starts a store that was given up, since the report says that it must stay stopped.
+//! - No step adds TiFlash to a disaggregated cluster, whose nodes need settings that no file has.
 //! - No step asks for TiUP's list of nodes if the files already have its answer.
 //! - A cure that relies on PD's scheduling first makes sure that no setting prevents it.
 
@@ -13,7 +14,7 @@ use cluster_snapshot::Snapshot;
 use cluster_snapshot::topology::TiupNode;
 use sim::StoreId;
 use sim::health::Facts;
-use sim::store::StoreStatus;
+use sim::store::{Engine, StoreStatus};
 use text::Lang;
 
 use super::given_up::GivenUpStores;
@@ -40,6 +41,15 @@ pub enum CureRefusal {
     StoresUnknown,
     /// It cannot do without starting a store that was given up.
     StartsGivenUpStore,
+    /// It adds a TiFlash node, which would have to be a write node.
+    NeedsWriteNode,
+}
+
+/// A cure that is not offered. It keeps its number, so that no other cure answers to that.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct WithheldCure {
+    pub number: usize,
+    pub refusal: CureRefusal,
 }
 
 impl Deref for Cure {
@@ -69,6 +79,9 @@ impl Cure {
         if removes && !facts.knows_stores {
             return Err(CureRefusal::StoresUnknown);
         }
+        if steps.iter().any(adds_tiflash) && is_disaggregated(snapshot) {
+            return Err(CureRefusal::NeedsWriteNode);
+        }
         steps.retain(|step| !is_answered(snapshot, step));
         if steps.is_empty() {
             return Err(CureRefusal::NothingToDo);
@@ -82,14 +95,32 @@ impl Cure {
 
 impl CureRefusal {
     /// Tells the operator why a cure is missing; `None` if nothing of use was withheld.
-    pub(crate) fn text(self, lang: Lang) -> Option<&'static str> {
+    pub fn text(self, lang: Lang) -> Option<&'static str> {
         match self {
             CureRefusal::NothingToDo => None,
             CureRefusal::NoSubject => Some(lang.text("cause-withheld-without-subject")),
             CureRefusal::StoresUnknown => Some(lang.text("cause-withheld-without-stores")),
             CureRefusal::StartsGivenUpStore => Some(lang.text("cause-withheld-start")),
+            CureRefusal::NeedsWriteNode => Some(lang.text("cause-withheld-write-node")),
         }
     }
+}
+
+fn adds_tiflash(step: &PlannedCommand) -> bool {
+    if let PlannedCommand::DescribeStores(stores) = step {
+        return stores.iter().any(|store| store.engine == Engine::TiFlash);
+    }
+    matches!(step.task(), Some(DeployTask::ScaleOut(Engine::TiFlash, _)))
+}
+
+/// Whether TiFlash runs as write nodes and compute nodes, which cannot be mixed with ordinary ones.
+/// Tombstones count only if no other TiFlash store is left, since a cluster may have been migrated.
+fn is_disaggregated(snapshot: &Snapshot) -> bool {
+    let tiflash = snapshot.stores.values().filter(|store| store.meta.engine == Engine::TiFlash);
+    let (removed, in_service): (Vec<_>, Vec<_>) =
+        tiflash.partition(|store| store.status == Some(StoreStatus::Tombstone));
+    let stores = if in_service.is_empty() { removed } else { in_service };
+    stores.iter().any(|store| store.is_compute || !store.meta.label("engine_role").is_empty())
 }
 
 /// Whether a step only shows TiUP's nodes, and the files have that list. The look for dead machines

@@ -1,6 +1,7 @@
 //! Finds in the logs and in TiUP's topology why a store is *silent*, that is sends PD no
 //! heartbeats, so that a start is advised only where it can help.
 
+use cluster_snapshot::topology::NodeListing;
 use cluster_snapshot::{Snapshot, Store};
 use sim::StoreId;
 use sim::health::log::{LogMatch, LogMessage};
@@ -11,8 +12,7 @@ use sim::store::{Engine, StoreMeta, StoreStatus};
 use text::{short_list, text};
 
 use super::{
-    Cause, CureDraft, CureKind, ExplainContext, Explanation, Prognosis, disks, give_up, given_up,
-    outages,
+    Cause, CureDraft, CureKind, ExplainContext, Explanation, Prognosis, disks, given_up, outages,
 };
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::DeployTask;
@@ -254,7 +254,7 @@ fn start_obstacle<'a>(
 fn is_removed_from_topology(snapshot: &Snapshot, store: &Store) -> bool {
     // Only the stores that are Up can show that a list without its command is not filtered.
     let is_any_up = snapshot.stores.values().any(|other| other.status == Some(StoreStatus::Up));
-    is_any_up && give_up::has_left_topology(snapshot, store)
+    is_any_up && snapshot.node_listing(store) == NodeListing::Unlisted
 }
 
 /// Finds a `message` that was logged since the store's last heartbeat: older lines cannot tell why
@@ -293,7 +293,7 @@ pub(super) fn lost_location(context: ExplainContext<'_>, silent: &[StoreId]) -> 
 /// ones. The widest location label stands for the zone.
 fn lost_zones(context: ExplainContext<'_>, silent: &[StoreId]) -> Option<String> {
     let ExplainContext { facts, lang, .. } = context;
-    let rule = facts.rules.all().iter().find(|rule| rule.is_default());
+    let rule = facts.rules.main_voter_rule();
     let label = rule.and_then(|rule| rule.location_labels.first()).map_or("zone", String::as_str);
 
     let mut zones: SortedMap<&str, Vec<&StoreMeta>> = SortedMap::new();

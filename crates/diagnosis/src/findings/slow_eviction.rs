@@ -2,6 +2,7 @@
 //! at the score 1, and in recent releases after `recovery-duration`. PD: `evict_slow_store.go`.
 
 use cluster_snapshot::{LogMatch, LogMessage, Snapshot};
+use sim::health::log::QUIET_MS;
 use sim::store::StoreStatus;
 use sim::{StoreId, Version};
 
@@ -36,9 +37,15 @@ pub(crate) fn evicted_stores(snapshot: &Snapshot) -> Vec<StoreId> {
 /// The store whose eviction was logged, unless it leads Regions again. The end of the eviction may
 /// be in the log of another member of PD.
 fn lasting_eviction(snapshot: &Snapshot, lines: &LogMatch) -> Option<StoreId> {
-    let LogMessage::EvictedAsSlow(id) = lines.message else { return None };
+    let (LogMessage::EvictedAsSlow(id) | LogMessage::SlowNetwork(id)) = lines.message else {
+        return None;
+    };
     let leads = snapshot.stores.get(&id).is_some_and(|store| store.leader_count > Some(0));
-    (!leads || lines.is_fresh(snapshot.now_ms)).then_some(id)
+    // A store with a slow network may keep its leaders, so only a current log shows the end.
+    let is_log_current =
+        lines.log_end_ms.map(|end| end.saturating_add(QUIET_MS)) >= snapshot.now_ms;
+    let is_paused = lines.message == LogMessage::SlowNetwork(id) && is_log_current;
+    if !leads || is_paused || lines.is_fresh(snapshot.now_ms) { Some(id) } else { None }
 }
 
 /// Whether PD runs the scheduler, and the files lack the list of its stores.

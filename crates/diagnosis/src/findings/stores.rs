@@ -16,8 +16,8 @@ use super::outlook::Course;
 use super::placement::{PlacementBlockers, evicted_targets, leftover_table};
 use super::silent_stores::{AfterStart, StartPlan};
 use super::{
-    Cause, CureKind, ExplainContext, Explanation, Prognosis, bugs, down_nodes, give_up, replicas,
-    room, settings,
+    Cause, CureKind, ExplainContext, Explanation, Prognosis, bugs, down_nodes, give_up,
+    missing_tiflash, replicas, room, settings,
 };
 use crate::before;
 use crate::cure::commands::{NamedTable, PlannedCommand};
@@ -25,6 +25,8 @@ use crate::cure::deploy::{DeployTask, is_kubernetes};
 use crate::cure::note::{NoteValue, note};
 use crate::cure::waits::StepWait;
 use crate::facts::regions_on;
+use crate::missing_input::MissingInput;
+use crate::releases::approximated_pd;
 
 /// Explains stores that are down. The first cure starts them. The second, for stores that are lost
 /// for good, lets PD replace their replicas. During their scale-in, waiting comes before both.
@@ -166,6 +168,10 @@ pub(super) fn explain_offline_stores(
     let waits = StepWait::drained(&observation.stores);
     Explanation::new(replicas::repair_prognosis(context))
         .because([Cause::StoreLimit])
+        .because(
+            approximated_pd(context.snapshot)
+                .map(|name| Cause::ReleaseNotModelled(name.to_owned())),
+        )
         .cured_by_waiting(waits)
 }
 
@@ -212,7 +218,7 @@ fn explain_blocked_scale_in(
 ) -> Explanation {
     let ExplainContext { snapshot, facts, .. } = context;
     if blockers.wait_for_down_learners() {
-        let causes = [blockers.causes(facts), other_causes].concat();
+        let causes = [blockers.causes(snapshot, facts), other_causes].concat();
         return Explanation::new(Prognosis::WithOthers).because(causes);
     }
     let leftover = blockers.shortfalls.iter().filter_map(|short| leftover_table(short, facts));
@@ -238,7 +244,7 @@ fn explain_blocked_scale_in(
     let tables =
         rules.filter(|rule| rule.engine() == Engine::TiFlash).filter_map(|rule| rule.table);
     let fewer_replicas =
-        replicas::fewer_tiflash_replicas(context, &NamedTable::from_ids(snapshot, tables));
+        missing_tiflash::fewer_tiflash_replicas(context, &NamedTable::from_ids(snapshot, tables));
 
     // Before pd#9919, PD counts TiFlash stores when it checks that enough TiKV stores are left.
     let lacks_tikv_stores = blockers.shortfalls.iter().any(|shortfall| {
@@ -246,11 +252,12 @@ fn explain_blocked_scale_in(
     });
     let is_miscounted = lacks_tikv_stores && facts.up_stores(Engine::TiFlash).next().is_some();
     Explanation::new(Prognosis::Stays)
-        .because(blockers.causes(facts))
+        .because(blockers.causes(snapshot, facts))
         .because(other_causes)
         .cured_by(cancel)
         .cured_by_adding(snapshot, blockers.new_stores(facts))
         .cured_by(fewer_replicas)
+        .cured_by(blockers.unreserve_step())
         .with_bug(if is_miscounted { bugs::DELETE_CHECK.if_affects(snapshot) } else { None })
 }
 
@@ -427,13 +434,6 @@ impl<'a> ExplainContext<'a> {
         if self.has_finding(Code::PdNotBootstrapped) {
             return Vec::new();
         }
-        let mut steps = Vec::new();
-        if !self.facts.knows_stores {
-            steps.push(PlannedCommand::SaveOutput("pd-ctl store > store.json".to_owned()));
-        }
-        if !self.facts.knows_regions && !self.facts.has_lasting_gaps && !self.facts.has_no_regions {
-            steps.push(PlannedCommand::SaveOutput("pd-ctl region > region.json".to_owned()));
-        }
-        steps
+        MissingInput::new(self.snapshot, self.facts).steps()
     }
 }

@@ -12,7 +12,7 @@ use crate::cure::note::{NoteValue, note};
 /// or a colleague may have stopped the scheduler on purpose, so no script restores it.
 pub(super) fn explain(context: ExplainContext<'_>, observation: &HealthFinding) -> Explanation {
     let ExplainContext { snapshot, facts, .. } = context;
-    let unfilled = balancing::stores_due_to_fill(snapshot);
+    let unfilled = balancing::stores_due_to_fill(snapshot, facts);
     if !observation.stores.iter().any(|store| unfilled.contains(store)) {
         let note =
             note!("step-read-store-logs", stores = NoteValue::short_list(&observation.stores));

@@ -7,6 +7,7 @@ use sim::health::log::LogMessage;
 use super::{Cause, ExplainContext, Explanation, Prognosis};
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::{DeployTask, is_kubernetes};
+use crate::missing_input::MissingInput;
 
 /// For each error, advises saving the one file that tells more about it, unless that was given.
 pub(super) fn explain_tool_errors(
@@ -14,17 +15,14 @@ pub(super) fn explain_tool_errors(
     observation: &HealthFinding,
 ) -> Explanation {
     let ExplainContext { snapshot, facts, .. } = context;
+    let missing = MissingInput::new(snapshot, facts);
     let save = |command: &str| PlannedCommand::SaveOutput(command.to_owned());
     let mut steps = Vec::new();
     for index in &observation.log_matches {
         let Some(next) = next_input(snapshot.log_matches[*index].message) else { continue };
         let step = match next {
-            NextInput::Regions
-                if facts.knows_regions || facts.has_lasting_gaps || facts.has_no_regions =>
-            {
-                continue;
-            }
-            NextInput::Stores if facts.knows_stores => continue,
+            NextInput::Regions if !missing.needs_regions => continue,
+            NextInput::Stores if !missing.needs_stores => continue,
             NextInput::Members | NextInput::Nodes if facts.pd_members.is_some() => continue,
             NextInput::Nodes if is_kubernetes(snapshot) => DeployTask::Display.into_step(snapshot),
             NextInput::Nodes => save("tiup cluster display CLUSTER_NAME > display.txt"),

@@ -1,6 +1,6 @@
 //! The advice for errors in logs that no rule explains.
 
-use sim::health::Code;
+use sim::health::{Code, HealthFinding};
 
 use super::{ExplainContext, Explanation, Prognosis};
 use crate::cure::commands::PlannedCommand;
@@ -8,7 +8,17 @@ use crate::cure::note::note;
 
 /// Explains errors that keep naming removed stores. The process that logs them is to blame only if
 /// no other finding says why it still uses those stores.
-pub(super) fn explain_removed_stores(context: ExplainContext<'_>) -> Explanation {
+pub(super) fn explain_removed_stores(
+    context: ExplainContext<'_>,
+    observation: &HealthFinding,
+) -> Explanation {
+    // A running store that PD has no record of logs such errors about itself.
+    if let Some(unregistered) = context.diagnosis.finding(Code::StoreUnregistered)
+        && unregistered.stores == observation.stores
+    {
+        let follows_from = Some(Code::StoreUnregistered);
+        return Explanation { follows_from, ..Explanation::new(Prognosis::WithOthers) };
+    }
     if context.has_finding(Code::AddressLookup) {
         return Explanation::new(Prognosis::WithOthers);
     }

@@ -6,6 +6,7 @@
 //! [`bring_back`] finds the stores whose return makes a recovery unnecessary.
 //! [`forecast::Forecast`] adds the results of simulating the recovery, `steps` turns both into
 //! commands, and [`progress::RecoveryProgress`] reads how far a real recovery has come.
+//! [`damage`] reads what it has cost, and `failure` why it has failed.
 
 pub mod plan;
 pub mod bring_back;
@@ -16,4 +17,6 @@ pub mod tolerance;
 pub mod warning;
 pub(crate) mod tiflash;
 pub mod progress;
+pub mod damage;
+pub(crate) mod failure;
 pub(crate) mod steps;

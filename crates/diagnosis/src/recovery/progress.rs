@@ -10,9 +10,10 @@ use sim::ids::SECOND;
 use sim::release::RecoveryTimeout;
 use sim::sorted::StableSort;
 use sim::store::StoreStatus;
-use sim::{RegionId, StoreId, TableId};
+use sim::{RegionId, StoreId};
 use text::{Lang, short_list, text};
 
+use super::failure::RecoveryFailure;
 use crate::FailurePlan;
 use cluster_snapshot::{RecoveryStage, Snapshot};
 
@@ -39,10 +40,7 @@ pub struct RecoveryProgress {
     /// Whether PD has marked stores as Tombstone since the files were saved: it does so with all
     /// that a command names, at once. PD: `RemoveFailedStores`.
     pub has_given_up: bool,
-    /// The tables that PD calls affected when it has finished. It leaves out those in the middle of
-    /// an emptied range.
-    pub affected: Vec<TableId>,
-    /// The Regions outside tables that PD calls affected then.
+    /// The Regions outside tables that PD calls affected when it has ended.
     pub affected_meta: Vec<RegionId>,
     /// The differences from the plan.
     pub deviations: Vec<Deviation>,
@@ -71,6 +69,11 @@ impl RecoveryProgress {
         Some(progress)
     }
 
+    /// The latest recovery in the snapshot as PD describes it, without deviations from the plan.
+    pub(super) fn as_shown(snapshot: &Snapshot) -> Option<RecoveryProgress> {
+        RecoveryProgress::parse(snapshot).map(|(progress, _)| progress)
+    }
+
     /// The latest recovery in the snapshot, as facts for the health rules.
     pub(crate) fn facts(snapshot: &Snapshot) -> Option<RecoveryFacts> {
         let (progress, actions) = RecoveryProgress::parse(snapshot)?;
@@ -83,13 +86,18 @@ impl RecoveryProgress {
             .zip(started_s)
             .map(|(latest_s, started_s)| latest_s.saturating_sub(started_s) * SECOND);
 
+        let failure = RecoveryFailure::from_progress(&progress);
         Some(RecoveryFacts {
+            blocking_stores: failure.map_or(Vec::new(), |failure| failure.stores()),
             stage: progress.stage,
             elapsed_ms,
             named_stores: progress.failed.into_iter().collect(),
             awaited_stores: [progress.unheard, progress.busy].concat(),
             destroyed_learner_regions: actions.destroyed.into_iter().collect(),
-            affected_tables: progress.affected,
+            // `facts::from_snapshot` adds the damage, which takes a pass over all Regions.
+            affected_tables: Vec::new(),
+            affects_metadata: false,
+            has_created_empty_regions: false,
         })
     }
 
@@ -138,7 +146,6 @@ impl RecoveryProgress {
             // `compare_with_plan` fills in these two and the deviations.
             tiflash_ahead: Vec::new(),
             has_given_up: false,
-            affected: sorted_ids(last, "affected table ids").into_iter().map(TableId).collect(),
             affected_meta: sorted_ids(last, "affected meta regions")
                 .into_iter()
                 .map(RegionId)
@@ -378,7 +385,7 @@ fn parse_failed_stores(entry: &RecoveryStage) -> BTreeSet<StoreId> {
 }
 
 /// The IDs at the end of the entry's detail lines that begin with `prefix`, in any case.
-fn sorted_ids(entry: &RecoveryStage, prefix: &str) -> Vec<u64> {
+pub(super) fn sorted_ids(entry: &RecoveryStage, prefix: &str) -> Vec<u64> {
     let lines = entry.details.iter().filter(|line| line.to_ascii_lowercase().starts_with(prefix));
     let mut ids: Vec<u64> = lines.flat_map(|line| trailing_numbers(line)).collect();
     ids.stable_sort();

@@ -15,6 +15,7 @@ use crate::cure::waits::StepWait;
 use crate::findings::disks::was_full;
 use crate::findings::give_up::{self, required_upgrade};
 use crate::findings::{Cure, CureDraft, CureKind, CureRefusal};
+use crate::recovery::damage::RecoveryDamage;
 use crate::recovery::simulation::Chance;
 use crate::recovery::tiflash::TiflashResets;
 use crate::{FailurePlan, Forecast, RecoveryProgress};
@@ -49,7 +50,7 @@ pub(crate) fn draft_plan(
         .as_ref()
         .is_some_and(|progress| progress.stage == RecoveryStage::Finished && progress.has_given_up);
     let steps = if plan.regions.lost() == 0 || is_over {
-        check_table_steps(snapshot, progress.into_iter().flat_map(|progress| progress.affected))
+        RecoveryDamage::from_snapshot(snapshot).repair_steps(snapshot)
     } else {
         // The forecast simulates a later release, so it does not apply to an offline repair.
         let forecast = if plan.can_repair_offline { None } else { forecast };

@@ -8,8 +8,8 @@ use text::{Lang, rough_duration, text};
 use unicode_width::UnicodeWidthStr;
 
 use crate::Report;
-use crate::findings::Finding;
 use crate::findings::evidence::{FindingEvidence, StoreEvidence, StoreFact, as_printed};
+use crate::findings::{Cause, Finding};
 use crate::words::{Wording, few_names};
 
 /// The room for evidence other than the states of stores, in columns: three lines of a terminal.
@@ -160,8 +160,11 @@ fn describe_subjects(finding: &Finding, stores: &[StoreId], report: &Report<'_>)
     let count = if is_outage && !report.losses.is_empty() { 0 } else { finding.regions.len() };
     let regions = text!(lang, "report-read-regions", count);
     let of_tables = [Code::DeadLearner, Code::TiflashMissing, Code::RecoveryDamage];
-    let names_tables =
-        !finding.tables.is_empty() && (is_outage || of_tables.contains(&finding.code));
+    // Such causes name each table with its own damage.
+    let has_damage = finding.causes.iter().any(|cause| matches!(cause, Cause::Damage(_)));
+    let names_tables = !has_damage
+        && !finding.tables.is_empty()
+        && (is_outage || of_tables.contains(&finding.code));
     let tables = few_names(&finding.tables, lang);
 
     let data = match (count, names_tables) {

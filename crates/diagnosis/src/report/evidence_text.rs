@@ -219,6 +219,7 @@ fn describe_log_match(
         LogMessage::OperatorTimeout(region) => text!(lang, "log-operator-timeout", region),
         LogMessage::TombstoneKept(store) => text!(lang, "log-tombstone-kept", store),
         LogMessage::EvictedAsSlow(store) => text!(lang, "log-evicted-as-slow", store),
+        LogMessage::SlowNetwork(store) => text!(lang, "log-slow-network", store),
         LogMessage::StaysOffline(store) => text!(lang, "log-stays-offline", store),
         LogMessage::TiflashNotReady(table) => {
             text!(lang, "log-tiflash-not-ready", table = snapshot.table_label(table, lang))

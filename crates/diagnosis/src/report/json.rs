@@ -102,9 +102,14 @@ fn finding_json(finding: &Finding, report: &Report<'_>) -> Value {
     let lang = report.lang;
     // A user's script may run `commands` without anybody reading them, so that field never holds a
     // cure that gives up a store.
-    let harmless_cure = finding.cures.first().filter(|cure| cure.gives_up.is_empty());
+    let harmless_cure = finding.recommended_cure().filter(|cure| cure.gives_up.is_empty());
     let commands =
         harmless_cure.iter().flat_map(|cure| with_gates(&cure.steps)).map(|step| step.command());
+    let cures = finding
+        .cures
+        .iter()
+        .enumerate()
+        .map(|(index, cure)| cure_json(cure, finding.cure_number(index), lang));
     json!({
         "code": finding.code.name(),
         "severity": finding.code.severity().name(),
@@ -123,7 +128,7 @@ fn finding_json(finding: &Finding, report: &Report<'_>) -> Value {
             Prognosis::Usually | Prognosis::Unknown => None,
         },
         "commands": Value::from_iter(commands.filter(|command| !command.is_empty())),
-        "cures": Value::from_iter(finding.cures.iter().map(|cure| cure_json(cure, lang))),
+        "cures": cures.collect::<Value>(),
         "fixed_in": finding.fixed_in,
         "fix": finding.fix,
         "incident": finding.incident,
@@ -132,7 +137,7 @@ fn finding_json(finding: &Finding, report: &Report<'_>) -> Value {
 
 /// A cure: the stores that it gives up, and its steps. A manual step has no `command`, and only a
 /// wait has `until`, the answer that ends it, and a deadline.
-fn cure_json(cure: &Cure, lang: Lang) -> Value {
+fn cure_json(cure: &Cure, number: usize, lang: Lang) -> Value {
     let step = |step: &PlannedCommand| {
         json!({
             "tool": step.tool().name(),
@@ -144,7 +149,7 @@ fn cure_json(cure: &Cure, lang: Lang) -> Value {
         })
     };
     let steps = Value::from_iter(with_gates(&cure.steps).iter().map(step));
-    json!({"gives_up": store_ids(&cure.gives_up), "steps": steps})
+    json!({"number": number, "gives_up": store_ids(&cure.gives_up), "steps": steps})
 }
 
 fn store_ids(ids: &[StoreId]) -> Value {

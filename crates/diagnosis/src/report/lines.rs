@@ -169,6 +169,9 @@ pub(super) fn add_opening(lines: &mut Lines, report: &Report<'_>, counts: Vec<St
     if let Some(warning) = report.keep_data_warning() {
         lines.add(NO_INDENT, LineStyle::Heading, warning);
     }
+    for warning in &report.leaderless {
+        lines.add(NO_INDENT, LineStyle::Heading, warning);
+    }
     let sources = [report.origin(), counts].concat();
     if !sources.is_empty() {
         lines.add(NO_INDENT, LineStyle::Prose, sources.join(" · "));
@@ -265,7 +268,7 @@ pub(super) fn add_next_step<'a>(
     lines.add(indent, LineStyle::Prose, text!(lang, "next-labeled", label, note));
 
     match next {
-        NextStep::Wait(_) => {}
+        NextStep::Wait(_) | NextStep::ReplaceFiles | NextStep::AwaitReports => {}
         NextStep::AddOutput => {
             for command in report.missing_commands() {
                 lines.add(command_indent, LineStyle::Command, command);
@@ -350,7 +353,7 @@ fn add_first_commands(lines: &mut Lines, report: &Report<'_>, finding: &Finding,
 
 /// The flag that prints the cure with this `index` among those of a finding.
 pub(crate) fn cure_flag(finding: &Finding, index: usize) -> String {
-    format!("--cure {}:{}", finding.code.name(), index + 1)
+    format!("--cure {}:{}", finding.code.name(), finding.cure_number(index))
 }
 
 /// The findings, each after an empty line.
@@ -550,7 +553,7 @@ fn add_cures(
         } else if let Some(other) = earlier.iter().find(has_cure) {
             lines.labeled(&heading, &text!(lang, "diagnosis-same-cure", code = other.code.name()));
         } else {
-            add_cure(lines, finding.code, cure, index, lang);
+            add_cure(lines, finding, index, lang);
         }
     }
     if finding.code == Code::NoMajority {
@@ -575,7 +578,8 @@ pub(super) fn includes(whole: &Cure, part: &Cure) -> bool {
 }
 
 /// Adds the cure with this `index` among those of a finding.
-fn add_cure(lines: &mut Lines, code: Code, cure: &Cure, index: usize, lang: Lang) {
+fn add_cure(lines: &mut Lines, finding: &Finding, index: usize, lang: Lang) {
+    let cure = &finding.cures[index];
     lines.add(BODY_INDENT, LineStyle::Heading, format!("{}:", cure.heading(index, lang)));
     // A cure that is too long to print is replaced by the command that writes it as a script.
     if cure.steps.len() > MAX_PRINTED_STEPS {
@@ -584,7 +588,8 @@ fn add_cure(lines: &mut Lines, code: Code, cure: &Cure, index: usize, lang: Lang
             LineStyle::Prose,
             text!(lang, "diagnosis-long-cure", count = cure.steps.len()),
         );
-        let script = format!("--script {}:{} > cure.sh", code.name(), index + 1);
+        let script =
+            format!("--script {}:{} > cure.sh", finding.code.name(), finding.cure_number(index));
         return lines.add(
             STEP_COMMAND_INDENT,
             LineStyle::Command,

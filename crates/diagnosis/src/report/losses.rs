@@ -4,15 +4,17 @@
 use std::collections::BTreeSet;
 
 use cluster_snapshot::topology::TSO_ROLE;
-use sim::health::{Code, Health, RegionFacts};
+use sim::health::{Code, Health, LeaderState, RegionFacts, Severity};
 use sim::region::Peer;
 use sim::store::Engine;
 use sim::tiup::TiupRole;
 use sim::{RegionId, TableId};
 use text::{short_list, text};
 
-use crate::findings::ExplainContext;
+use crate::facts::omits_leaders;
 use crate::findings::down_nodes::is_role_down;
+use crate::findings::{ExplainContext, key_gaps};
+use crate::missing_input::has_whole_region_list;
 
 /// Each loss as a clause without a full stop, the gravest first.
 pub(super) fn describe_losses(context: ExplainContext<'_>) -> Vec<String> {
@@ -42,6 +44,50 @@ pub(super) fn describe_losses(context: ExplainContext<'_>) -> Vec<String> {
     }
     losses.extend(lost_tiflash_queries(context));
     losses
+}
+
+/// Says where PD knows no leader, unless a loss covers that. The files cannot prove an outage
+/// there, since a leader may only have yet to report.
+pub(super) fn describe_leaderless(context: ExplainContext<'_>) -> Vec<String> {
+    let ExplainContext { snapshot, facts, diagnosis, lang, .. } = context;
+    let mut warnings = Vec::new();
+
+    let outages = diagnosis
+        .findings
+        .iter()
+        .filter(|finding| finding.code.severity() == Severity::Unavailable);
+    let in_losses: BTreeSet<&RegionId> = outages.flat_map(|finding| &finding.regions).collect();
+    let ids = snapshot.regions_with_ranges().iter().map(|region| &region.id);
+    let leaderless: Vec<_> = ids.filter(|id| !snapshot.leaders.contains_key(id)).collect();
+    if !omits_leaders(snapshot) && leaderless.iter().any(|id| !in_losses.contains(id)) {
+        let total = snapshot.regions.len();
+        let regions = text!(lang, "loss-share", count = leaderless.len(), total);
+        warnings.push(text!(lang, "leaderless-regions", regions));
+    }
+
+    // A new leader of PD lists the leaders that its predecessor knew.
+    let awaited = snapshot.stores.values().filter(|store| snapshot.is_awaited_by_new_leader(store));
+    let unheard: Vec<_> = awaited.map(|store| LeaderState::Reported(store.meta.id)).collect();
+    if let count @ 1.. =
+        facts.regions.iter().filter(|listed| unheard.contains(&listed.leader)).count()
+    {
+        let regions = text!(lang, "loss-share", count, total = snapshot.regions.len());
+        warnings.push(text!(lang, "leaderless-unheard", regions));
+    }
+
+    if facts.knows_regions
+        || facts.has_lasting_gaps
+        || facts.has_no_regions
+        || !has_whole_region_list(snapshot)
+    {
+        return warnings;
+    }
+    if snapshot.regions.is_empty() {
+        warnings.push(text!(lang, "leaderless-everywhere"));
+    } else if let count @ 1.. = key_gaps::gaps(snapshot).len() {
+        warnings.push(text!(lang, "leaderless-ranges", count));
+    }
+    warnings
 }
 
 /// The losses of reads and writes on TiKV.

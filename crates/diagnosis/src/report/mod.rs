@@ -17,12 +17,11 @@ pub mod script;
 mod script_results;
 pub mod plan_report;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use sim::health::{CheckSubject, Code, Diagnosis, Health, Severity};
 use sim::ids::HOUR;
 use sim::region::Peer;
-use sim::store::StoreStatus;
 use sim::{RegionId, Release, StoreId};
 use text::{Lang, text};
 
@@ -30,10 +29,11 @@ use self::evidence_text::running_releases;
 pub use self::problems::ReportProblem;
 use self::sample_diff::SampleDiff;
 use crate::cure::commands::{PlannedCommand, StepTool};
-use crate::findings::given_up::GivenUpStores;
 use crate::findings::rebuild::RebuildOutlook;
 use crate::findings::{CodeTraits, Cure, CureRefusal, ExplainContext, Finding, outlook};
+use crate::missing_input::MissingInput;
 use crate::recovery::steps::{draft_plan, start_cures};
+use crate::store_contents::tombstones_to_keep;
 use crate::words::Wording;
 use crate::{FailurePlan, Forecast, MajorityVerdict};
 use cluster_snapshot::{Problem, Snapshot};
@@ -59,6 +59,11 @@ pub struct Report<'a> {
     pub health: Health,
     /// The reads, writes, queries and connections that fail, as clauses, the gravest first.
     pub losses: Vec<String>,
+    /// The warnings about further keys for which PD knows no leader.
+    pub leaderless: Vec<String>,
+    has_lost_data: bool,
+    pub(crate) tombstones_to_keep: BTreeSet<StoreId>,
+    missing_input: MissingInput,
     /// The findings, the most important first.
     pub findings: Vec<Finding>,
     /// The subjects that the files do not cover.
@@ -118,25 +123,18 @@ impl<'a> Report<'a> {
         };
         let findings = context.explain_all();
 
-        // A PD that is not bootstrapped has no stores and no Regions to ask for.
-        let is_bootstrapped = diagnosis.finding(Code::PdNotBootstrapped).is_none();
-        let subjects = if is_bootstrapped { &diagnosis.unchecked[..] } else { &[] };
-        // Saving the Regions again would not fill a lasting gap, or an empty list.
-        let has_all_regions_of_pd = facts.has_lasting_gaps || facts.has_no_regions;
-        let can_be_added =
-            |subject: CheckSubject| subject != CheckSubject::Regions || !has_all_regions_of_pd;
-        let unchecked = subjects
-            .iter()
-            .filter(|(subject, _)| can_be_added(*subject))
-            .map(|&(subject, is_essential)| UncheckedSubject { subject, is_essential });
-
+        let missing_input = MissingInput::new(snapshot, &facts);
         let mut report = Report {
             snapshot,
             lang,
             health: diagnosis.health,
             losses: losses::describe_losses(context),
             findings,
-            unchecked: unchecked.collect(),
+            unchecked: unchecked_subjects(&diagnosis, missing_input),
+            leaderless: losses::describe_leaderless(context),
+            has_lost_data: context.has_lost_data(),
+            tombstones_to_keep: tombstones_to_keep(snapshot, &facts, &diagnosis),
+            missing_input,
             problems: problems::find_problems(snapshot, options, &plan, &diagnosis),
             read_all_files: were_all_files_read(snapshot, options),
             is_old: false,
@@ -225,7 +223,7 @@ impl<'a> Report<'a> {
             self.problems
                 .retain(|problem| !matches!(problem, ReportProblem::InFiles(Problem::Gaps { .. })));
             self.problems.push(ReportProblem::SameGaps);
-            self.unchecked.retain(|unchecked| unchecked.subject != CheckSubject::Regions);
+            self.missing_input = MissingInput::new(snapshot, &facts);
         }
 
         let context = ExplainContext {
@@ -328,6 +326,7 @@ impl<'a> Report<'a> {
         let losses = losses.reduce(|first, next| text!(lang, "advice-and", first, next));
         let finding = losses.or(name).unwrap_or_default();
         match self.health {
+            Health::Healthy if self.has_lost_data => text!(lang, "diagnosis-healthy-after-loss"),
             Health::Healthy => text!(lang, "diagnosis-healthy"),
             Health::Unknown if self.awaits_new_pd_leader() => text!(lang, "diagnosis-new-leader"),
             Health::Unknown => text!(lang, "diagnosis-unknown"),
@@ -374,25 +373,16 @@ impl<'a> Report<'a> {
         missing.map(|unchecked| unchecked.command()).collect()
     }
 
-    /// The Tombstones that were not given up, and may have the last replicas of missing or lost
-    /// Regions. Removing their nodes would delete those.
-    pub(crate) fn tombstones_to_keep(&self) -> BTreeSet<StoreId> {
-        let snapshot = self.snapshot;
-        let given_up = GivenUpStores::from_snapshot(snapshot).certain;
-        let is_suspect = |id: &&StoreId| {
-            let status = snapshot.stores.get(id).and_then(|store| store.status);
-            status == Some(StoreStatus::Tombstone) && !given_up.contains(id)
-        };
-        let losses = self
-            .faults()
-            .filter(|finding| matches!(finding.code, Code::RegionUnreported | Code::NoMajority));
-        losses.flat_map(|finding| &finding.stores).filter(is_suspect).copied().collect()
+    /// The files that could not be read whole.
+    fn damaged_files(&self) -> Vec<&str> {
+        let files = self.snapshot.problems.iter().filter_map(Problem::damaged_file);
+        files.collect::<BTreeSet<_>>().into_iter().collect()
     }
 
     /// The warning for the first lines, if there are Tombstones whose data has to be kept.
     pub fn keep_data_warning(&self) -> Option<String> {
         let Report { snapshot, lang, .. } = *self;
-        let stores: Vec<_> = self.tombstones_to_keep().into_iter().collect();
+        let stores: Vec<_> = self.tombstones_to_keep.iter().copied().collect();
         (!stores.is_empty()).then(|| {
             text!(lang, "diagnosis-keep-data", stores = snapshot.describe_stores(&stores, lang))
         })
@@ -403,7 +393,7 @@ impl<'a> Report<'a> {
         let errors = self.findings.iter().filter(|finding| finding.code == Code::ToolError);
         let findings = self.faults().chain(errors).filter(|finding| !self.is_muted(finding));
         let mut cures: Vec<_> =
-            findings.filter_map(|finding| Some((finding, finding.cures.first()?))).collect();
+            findings.filter_map(|finding| Some((finding, finding.recommended_cure()?))).collect();
 
         // Bringing a store, a link or a disk back protects the data, so TiFlash replicas wait.
         let position =
@@ -461,6 +451,28 @@ impl<'a> Report<'a> {
     pub fn faults(&self) -> impl Iterator<Item = &Finding> + Clone {
         self.findings.iter().filter(|finding| finding.code.severity() > Severity::Note)
     }
+}
+
+/// The subjects that further output would cover. A list that the files have whole is not among
+/// them, even if something else keeps the rules from relying on it.
+fn unchecked_subjects(diagnosis: &Diagnosis, missing: MissingInput) -> Vec<UncheckedSubject> {
+    // A PD that is not bootstrapped has no stores and no Regions to ask for.
+    if diagnosis.finding(Code::PdNotBootstrapped).is_some() {
+        return Vec::new();
+    }
+    let mut subjects: BTreeMap<CheckSubject, bool> = diagnosis.unchecked.iter().copied().collect();
+    if missing.needs_stores {
+        subjects.insert(CheckSubject::Stores, true);
+    } else if missing.awaits_reports {
+        subjects.remove(&CheckSubject::Stores);
+    }
+    if !missing.needs_regions {
+        subjects.remove(&CheckSubject::Regions);
+    }
+    subjects
+        .into_iter()
+        .map(|(subject, is_essential)| UncheckedSubject { subject, is_essential })
+        .collect()
 }
 
 /// Simulates the plan's recovery on the releases that the user chose, or else on the default ones.

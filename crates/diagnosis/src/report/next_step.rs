@@ -1,7 +1,7 @@
 //! The one thing that the operator should do next. The terminal and the page both show it.
 
 use sim::health::{Code, Health, Severity};
-use text::{Lang, text};
+use text::{Lang, short_list, text};
 
 use super::plan_report::advice;
 use crate::Report;
@@ -10,6 +10,7 @@ use crate::cure::cost::describe_cost;
 use crate::cure::deploy::DeployTask;
 use crate::cure::traits::PermanentLoss;
 use crate::findings::{CodeTraits, Cure, CureKind, Finding, Prognosis};
+use crate::missing_input::await_reports_step;
 use crate::words::join_sentences;
 
 /// The most urgent thing to do.
@@ -17,6 +18,10 @@ use crate::words::join_sentences;
 pub enum NextStep<'a> {
     /// Add the output that a verdict needs.
     AddOutput,
+    /// Give the files again that could not be read whole.
+    ReplaceFiles,
+    /// Save the files again when PD has heard from all stores and Regions.
+    AwaitReports,
     /// Give the finding time to end.
     Wait(&'a Finding),
     /// Begin the finding's first cure, all of which can be undone.
@@ -33,7 +38,7 @@ impl<'a> NextStep<'a> {
         if report.awaits_new_pd_leader() {
             return None;
         }
-        let add_output = (!report.missing_commands().is_empty()).then_some(NextStep::AddOutput);
+        let add_output = NextStep::for_missing_input(report);
 
         // The step is for the gravest fault. But giving up stores waits for any cure that may spare
         // them, or says how to go about it.
@@ -42,7 +47,8 @@ impl<'a> NextStep<'a> {
             let is_relevant = finding.code.severity() == Severity::Unavailable
                 || finding.code == Code::RecoveryFailed
                 || CodeTraits::from_code(finding.code).cure_restores
-                || cure.steps.iter().any(saves_output);
+                || cure.steps.iter().any(saves_output)
+                || cure.steps == [await_reports_step()];
             is_relevant && cure.gives_up.is_empty()
         };
         let most_urgent = match cures.first() {
@@ -61,7 +67,7 @@ impl<'a> NextStep<'a> {
         let wait = first_fault.filter(is_passing).map(NextStep::Wait);
 
         // A note can have work left too, such as the checks after a recovery.
-        let remaining_work = findings().find(|finding| !finding.cures.is_empty());
+        let remaining_work = findings().find(|finding| finding.recommended_cure().is_some());
         let remaining_work = remaining_work.map(|finding| NextStep::from_cure(finding, report));
 
         if report.health == Health::Unknown {
@@ -72,6 +78,21 @@ impl<'a> NextStep<'a> {
             return if names_file { cure } else { add_output.or(cure) };
         }
         cure.or(add_output).or(wait).or(remaining_work)
+    }
+
+    /// The step that completes the input, if a verdict needs more of it.
+    fn for_missing_input(report: &Report<'_>) -> Option<NextStep<'a>> {
+        if report.missing_input.has_unread_archive {
+            Some(NextStep::ReplaceFiles)
+        } else if !report.missing_commands().is_empty() {
+            Some(NextStep::AddOutput)
+        } else if report.health == Health::Unknown && !report.damaged_files().is_empty() {
+            Some(NextStep::ReplaceFiles)
+        } else if report.missing_input.awaits_reports {
+            Some(NextStep::AwaitReports)
+        } else {
+            None
+        }
     }
 
     /// The step that begins the first cure of a finding.
@@ -90,7 +111,7 @@ impl<'a> NextStep<'a> {
     /// The finding that the step is for.
     pub fn finding(self) -> Option<&'a Finding> {
         match self {
-            NextStep::AddOutput => None,
+            NextStep::AddOutput | NextStep::ReplaceFiles | NextStep::AwaitReports => None,
             NextStep::Wait(finding) | NextStep::Run(finding) | NextStep::Decide(finding) => {
                 Some(finding)
             }
@@ -124,6 +145,10 @@ impl<'a> NextStep<'a> {
             NextStep::AddOutput => {
                 text!(lang, "next-add-output", count = report.missing_commands().len())
             }
+            NextStep::ReplaceFiles => {
+                text!(lang, "next-replace-files", files = short_list(lang, &report.damaged_files()))
+            }
+            NextStep::AwaitReports => await_reports_step().instruction(lang),
             NextStep::Wait(finding) if finding.prognosis == Prognosis::ByItself => {
                 text!(lang, "next-wait")
             }
@@ -243,8 +268,17 @@ fn decision(cure: &Cure, lang: Lang) -> String {
 
 /// A cure in a few words: the purpose of its main step.
 pub(super) fn cure_purpose(cure: &Cure, lang: Lang) -> String {
+    distinct_purpose(cure, &[], lang)
+}
+
+/// The same for an alternative to `earlier` cures. It may begin like one of them, so its main step
+/// is the first that they lack.
+pub(super) fn distinct_purpose(cure: &Cure, earlier: &[Cure], lang: Lang) -> String {
     let is_main = |step: &&PlannedCommand| step.loss() == cure.loss() && !is_preparation(step);
-    cure.steps.iter().find(is_main).unwrap_or(&cure.steps[0]).purpose(lang)
+    let is_new = |step: &&PlannedCommand| earlier.iter().all(|other| !other.steps.contains(step));
+    let mut main_steps = cure.steps.iter().filter(is_main);
+    let main = main_steps.clone().find(is_new).or(main_steps.next());
+    main.unwrap_or(&cure.steps[0]).purpose(lang)
 }
 
 /// The `opening` words on a cure, followed by what it loses for good, or else by its warning.

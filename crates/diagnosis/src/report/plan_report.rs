@@ -19,6 +19,8 @@ use crate::cure::commands::PlannedCommand;
 use crate::cure::listing::{ListedCommand, list_commands};
 use crate::cure::shell;
 use crate::recovery::bring_back::BringBack;
+use crate::recovery::damage::RecoveryDamage;
+use crate::recovery::failure::RecoveryFailure;
 use crate::recovery::forecast::{Forecast, Frequency};
 use crate::recovery::simulation::{Chance, TiflashRepair};
 use crate::recovery::steps::{is_retry, retry_step};
@@ -103,6 +105,14 @@ impl PlanReport {
             && progress.stage != RecoveryStage::Idle
         {
             let mut lines = progress.lines(lang);
+            let failure = RecoveryFailure::from_snapshot(snapshot);
+            lines.extend(failure.map(|failure| failure.cause().text(report.wording())));
+            for part in RecoveryDamage::from_snapshot(snapshot).parts() {
+                let line = part.text(report.wording());
+                if !lines.contains(&line) {
+                    lines.push(line);
+                }
+            }
             lines.extend(retry_step(snapshot, steps).map(|step| step.note(lang)));
             sections.push(builder.section("report-progress", lines));
         }
@@ -405,10 +415,8 @@ impl SectionBuilder<'_> {
         let SectionBuilder { snapshot, plan, lang, .. } = *self;
         let mut lines = Vec::new();
         // A finished recovery names the tables that it has affected.
-        if plan.regions.lost() == 0
-            && let Some(RecoveryProgress { affected, .. }) = self.finished_recovery()
-            && !affected.is_empty()
-        {
+        let affected = RecoveryDamage::from_snapshot(snapshot).tables();
+        if plan.regions.lost() == 0 && self.finished_recovery().is_some() && !affected.is_empty() {
             lines.push(text!(lang, "report-check", tables = self.table_names(&affected)));
         }
         // The plan's commands check the tables with known names. For the others, advise a check.

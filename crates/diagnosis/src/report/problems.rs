@@ -6,6 +6,7 @@ use sim::{Release, StoreId};
 use text::{Lang, short_list, text};
 
 use super::ReportOptions;
+use crate::missing_input::has_whole_region_list;
 use crate::store_contents::UndercountedStores;
 use crate::{FailurePlan, not_simulated_reason};
 
@@ -68,7 +69,7 @@ pub(super) fn find_problems(
         if has_lasting_gaps && matches!(problem, Problem::Gaps { .. }) {
             continue;
         }
-        if *problem == Problem::NoRegions && crate::facts::has_no_regions(snapshot) {
+        if *problem == Problem::NoRegions && has_whole_region_list(snapshot) {
             continue;
         }
         if can_pd_list || !matches!(problem, Problem::NoStores | Problem::NoRegions) {

@@ -226,7 +226,7 @@ impl SampleDiff {
         let earlier_counts = replica_counts(&earlier.regions);
         let later_counts = replica_counts(&later.regions);
         let count = |counts: &BTreeMap<StoreId, u64>, id| counts.get(&id).copied().unwrap_or(0);
-        let unfilled = balancing::stores_due_to_fill(later);
+        let unfilled = balancing::stores_due_to_fill(later, &crate::facts::from_snapshot(later));
         for (&id, store) in &later.stores {
             let before = count(&earlier_counts, id);
             let after = count(&later_counts, id);
@@ -318,9 +318,9 @@ fn is_behind(snapshot: &Snapshot, peer: PeerId) -> bool {
     snapshot.pending_peers.contains(&peer) || snapshot.down_peers.contains(&peer)
 }
 
-/// Whether a store is Up, and is not a compute node, which holds no replicas.
+/// Whether a store is Up, and is neither a compute node nor set aside for a special use.
 fn takes_replicas(store: &Store) -> bool {
-    store.status == Some(StoreStatus::Up) && !store.is_compute
+    store.status == Some(StoreStatus::Up) && !store.is_compute && !store.meta.has_special_use()
 }
 
 /// The average of the replica `counts` of an engine's stores that take replicas; 0 without any.

@@ -15,7 +15,7 @@ use super::lines::{
     BODY_INDENT, Line, LineStyle, Lines, NO_INDENT, add_next_step, add_opening, add_sample_diff,
     add_second_start, cure_flag, includes,
 };
-use super::next_step::{NextStep, cure_purpose, with_cost};
+use super::next_step::{NextStep, distinct_purpose, with_cost};
 use crate::Report;
 use crate::findings::evidence::StoreEvidence;
 use crate::findings::{Cause, Cure, Finding, Prognosis};
@@ -291,7 +291,7 @@ impl<'a> Summary<'a> {
                 self.offered_cures.push(cure);
 
                 let flag = cure_flag(finding, index);
-                let purpose = cure_purpose(cure, lang);
+                let purpose = distinct_purpose(cure, &finding.cures[..index], lang);
                 let offer = if let Some(condition) = cure.brief_condition(lang) {
                     text!(lang, "summary-cure-if", condition, flag)
                 } else if index > 0 && follows_cure {
@@ -309,13 +309,13 @@ impl<'a> Summary<'a> {
         }
     }
 
-    /// Adds the problems with the files, but for those that the first two lines have.
+    /// Adds the problems with the files, but for those that the opening or a paragraph has.
     fn add_problems(&mut self) {
         let Summary { report, lang, .. } = *self;
         let is_said = |problem: &ReportProblem| {
             let is_new_leader =
                 matches!(problem, ReportProblem::InFiles(Problem::NewLeader { .. }));
-            *problem == ReportProblem::Old || (is_new_leader && report.awaits_new_pd_leader())
+            *problem == ReportProblem::Old || is_new_leader
         };
         let problems = report.problems.iter().filter(|problem| !is_said(problem));
         if problems.clone().next().is_some() {

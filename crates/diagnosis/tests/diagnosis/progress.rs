@@ -97,7 +97,8 @@ fn files_from_after_the_recovery_are_not_compared_with_it() {
     }
     let progress = RecoveryProgress::from_snapshot(&snapshot).expect("it was shown");
     assert_eq!(progress.deviations, []);
-    assert!(progress.affected.contains(&TableId(99)), "{:?}", progress.affected);
+    let recovery = diagnosis::facts::from_snapshot(&snapshot).recovery.expect("it was shown");
+    assert!(recovery.affected_tables.contains(&TableId(99)), "{recovery:?}");
 }
 
 /// The files say that Region 34 has lost its majority, and PD does not name it.

@@ -1007,9 +1007,7 @@ pub enum ReleaseMatch {
 
 /// Exceptions to the rule that a missing line is represented by the first release of the line
 /// before. Here PD's recovery or its rule checker is closer to another release.
-const SUBSTITUTES: [(&str, Release, ReleaseMatch); 3] = [
-    // The cure of tikv-9590 upgrades to it, and saved answers have that line as 5.4.3.
-    ("5.0.0", Release::V5_4_3, ReleaseMatch::NotRecorded),
+const SUBSTITUTES: [(&str, Release, ReleaseMatch); 2] = [
     ("7.6.0", Release::V7_5_1, ReleaseMatch::NotRecorded),
     // It has no tag, but saved runs name it.
     ("9.0.0-beta.2", Release::V9_0_0Beta1, ReleaseMatch::Same),

@@ -34,6 +34,12 @@ pub struct StoreMeta {
     pub labels: SortedMap<String, String>,
 }
 
+/// The label that sets a store aside. PD: `filters.go:SpecialUseKey`.
+pub const SPECIAL_USE: &str = "specialUse";
+
+/// The values of that label that have an effect. PD: `filters.go:allSpecialUses`.
+pub const SPECIAL_USES: [&str; 2] = ["hotRegion", "reserved"];
+
 impl StoreMeta {
     /// The address of a store that is given none. It is unique, and shows engine and ID.
     pub fn default_address(id: StoreId, engine: Engine) -> String {
@@ -74,6 +80,12 @@ impl StoreMeta {
         let mut labels = self.labels.iter();
         let matching = labels.find(|(label, _)| label.eq_ignore_ascii_case(key));
         matching.map_or("", |(_, value)| value)
+    }
+
+    /// Whether the rule checker and the balancers give the store nothing new, whatever the
+    /// placement rules say. PD: `NewSpecialUseFilter`.
+    pub fn has_special_use(&self) -> bool {
+        SPECIAL_USES.contains(&self.label(SPECIAL_USE))
     }
 
     /// How far apart two stores are, by the first location label in which they differ: 1 for the

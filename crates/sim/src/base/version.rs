@@ -73,6 +73,11 @@ impl Version {
         self.line() >= (5, 3) || (self.line() == (5, 0) && self.patch >= 4)
     }
 
+    /// Whether TiDB gives TiFlash replicas to a table with a placement policy (tidb#37171).
+    pub fn allows_tiflash_with_policy(self) -> bool {
+        self.line() >= (6, 3) || (self.line() == (6, 1) && self.patch >= 2)
+    }
+
     /// The line as it is written: `8.5`.
     pub fn line_name(self) -> String {
         format!("{}.{}", self.major, self.minor)

@@ -59,7 +59,7 @@ pub struct Facts<'a> {
     pub deployed_given_up_nodes: Vec<Option<StoreId>>,
     /// The stores in service that advertise an address of another one.
     pub stores_sharing_addresses: Vec<StoreId>,
-    /// The store of each node that only waits for `tiup cluster prune`. `None` stands for a node
+    /// The store of each node that is still deployed after its scale-in. `None` stands for a node
     /// whose Tombstone PD's list leaves out.
     pub nodes_to_prune: Vec<Option<StoreId>>,
     /// The stores that balancing does not fill, because nearly all Regions are empty.
@@ -294,10 +294,16 @@ pub struct RecoveryFacts {
     pub named_stores: Vec<StoreId>,
     /// The stores whose reports PD waits for.
     pub awaited_stores: Vec<StoreId>,
+    /// The stores that have made it fail: they did not report in time, or ran although the command
+    /// named them.
+    pub blocking_stores: Vec<StoreId>,
     /// The Regions of which it has destroyed a TiFlash learner, ascending.
     pub destroyed_learner_regions: Vec<RegionId>,
-    /// The tables that PD names at its end: their Regions got a leader by force, or are empty now.
+    /// The tables with Regions that got a leader by force, or were created empty.
     pub affected_tables: Vec<TableId>,
+    /// Whether the same holds for a Region of TiDB's metadata.
+    pub affects_metadata: bool,
+    pub has_created_empty_regions: bool,
 }
 
 /// A store's failing attempts to get the address of another store from PD.
@@ -483,7 +489,13 @@ impl<'a> Facts<'a> {
         })
     }
 
-    /// The stores of an engine that PD may give new peers, if their disks have room.
+    /// The stores of an engine that PD may give new peers, if a rule admits them and their disks
+    /// have room.
+    pub fn target_stores(&self, engine: Engine) -> impl Iterator<Item = &StoreFacts<'a>> {
+        self.up_stores(engine).filter(|store| !store.meta.has_special_use())
+    }
+
+    /// The stores of an engine that are Up, and can hold replicas.
     pub fn up_stores(&self, engine: Engine) -> impl Iterator<Item = &StoreFacts<'a>> {
         let stores = self.stores.values();
         stores

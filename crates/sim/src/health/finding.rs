@@ -162,7 +162,7 @@ codes! {
     SettingsDisagree: "settings-disagree", Note;
     /// PD has a TiFlash rule that belongs to no table or partition with TiFlash replicas.
     LeftoverRule: "leftover-tiflash-rule", Note;
-    /// The scale-in of a node has finished, and TiUP has not pruned it.
+    /// The scale-in of a node has finished, and TiUP still lists it.
     NodeToPrune: "node-to-prune", Note;
     /// The labels force far more replicas onto some stores than onto others.
     UnevenStores: "uneven-stores", Note;
@@ -176,7 +176,7 @@ codes! {
     EmptyRegions: "empty-regions", Note;
     /// TiUP shows a node of another role, such as Grafana, as Down or N/A.
     OtherNodeDown: "other-node-down", Note;
-    /// A finished unsafe recovery may have left rows and indexes that do not match.
+    /// An unsafe recovery has lost data, or may have left rows and indexes that do not match.
     RecoveryDamage: "recovery-damage", Note;
     /// An operator of PD timed out.
     OperatorTimeout: "operator-timeout", Note;

@@ -68,6 +68,8 @@ pub enum LogMessage {
     StaysOffline(StoreId),
     /// PD has found this store slow, and keeps leaders off it.
     EvictedAsSlow(StoreId),
+    /// PD has found this store's network slow. It moves no leader there, and may evict the others.
+    SlowNetwork(StoreId),
     /// TiDB waits for the TiFlash replica of a table.
     TiflashNotReady(TableId),
     /// A query waits for a TiFlash learner that is far behind its leader.
@@ -87,7 +89,7 @@ pub enum LogMessage {
     HidesRecoveredRegion(RegionId),
     /// An error that is none of the messages above.
     UnexplainedError,
-    /// An unexplained error that names this store.
+    /// An error that names this store, and that PD's list of stores may explain.
     ErrorNamesStore(StoreId),
     /// An unexplained error by which a store has an older epoch of this Region than a request.
     EpochBehind(RegionId),
@@ -206,6 +208,7 @@ impl LogMessage {
             | LogMessage::ErrorNamesStore(store)
             | LogMessage::StaysOffline(store)
             | LogMessage::EvictedAsSlow(store)
+            | LogMessage::SlowNetwork(store)
             | LogMessage::TombstoneKept(store) => Some(store),
             LogMessage::DestroyedPeer(_)
             | LogMessage::SnapshotCanceled(_)

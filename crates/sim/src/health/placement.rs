@@ -10,7 +10,7 @@ use crate::base::ids::{Millis, StoreId};
 use crate::base::region::{Key, Peer, PeerRole, Region};
 use crate::base::release::ReleaseBehaviors;
 use crate::base::sorted::{SortedMap, StableSort};
-use crate::base::store::{DOWN_AFTER, Engine, StoreState, StoreStatus};
+use crate::base::store::{DOWN_AFTER, StoreState, StoreStatus};
 use crate::pd::forecast::{CheckerForecast, NOW};
 pub use crate::pd::forecast::{Hindrance, Shortfall};
 use crate::pd::stores::{StoreRecord, Weights};
@@ -99,12 +99,11 @@ impl<'a> RepairForecast<'a> {
 /// returns it with those stores. For example, with five replicas on six racks, no rack holds more
 /// than a fifth of all replicas. A rack with four of ten stores then leaves more to the others.
 pub fn crowded_stores<'a>(cluster: &'a Facts<'_>) -> Option<(&'a str, Vec<StoreId>)> {
-    let rule = cluster.rules.all().iter().find(|rule| rule.is_default())?;
+    let rule = cluster.rules.main_voter_rule()?;
     // A silent store still counts for its location. That it is down is a fault of its own.
     let is_in_service = |store: &&StoreFacts<'_>| {
         use StoreStatus::{Disconnected, Down, Up};
-        store.meta.engine == Engine::TiKv
-            && matches!(store.status(), Some(Up | Disconnected | Down))
+        rule.admits_new_peer(store.meta) && matches!(store.status(), Some(Up | Disconnected | Down))
     };
     for (depth, label) in rule.location_labels.iter().enumerate() {
         // Group the stores, with their Region counts, by their location down to this label.

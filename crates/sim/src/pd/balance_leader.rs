@@ -89,6 +89,7 @@ impl Pd {
             store.meta.engine == Engine::TiKv
                 && store.state == StoreState::Up
                 && !store.is_disconnected(now)
+                && !self.is_exempt_from_balancing(store.meta.id)
         };
 
         // Score each store as a source with `TOLERANCE` leaders fewer, and as a target with that
@@ -107,6 +108,7 @@ impl Pd {
         targets.stable_sort_by_key(|target| *target);
         // An evicted store is no target: the evict-leader scheduler would move the leader away.
         targets.retain(|(_, store)| !self.schedulers.evicts(*store));
+        targets.retain(|(_, store)| !self.stores[store].meta.has_special_use());
 
         // A move is worthwhile only to a store with a lower score than the source's.
         for &(source_score, from) in &sources {

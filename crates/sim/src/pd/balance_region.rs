@@ -167,7 +167,7 @@ impl Pd {
         let can_receive = |scores: &&StoreScores| {
             let record = &self.stores[&scores.store];
             let is_up = record.state == StoreState::Up && !record.is_disconnected(now);
-            is_up && is_within_limit(scores, StoreLimitType::Add)
+            is_up && !record.meta.has_special_use() && is_within_limit(scores, StoreLimitType::Add)
         };
 
         // Rank the stores by score. One that may not give up a peer now is left out altogether.
@@ -175,6 +175,7 @@ impl Pd {
         let stores = self.stores.keys().map(|store| self.store_scores(now, *store, tolerated));
         let mut stores: Vec<StoreScores> =
             stores.filter(|scores| is_within_limit(scores, StoreLimitType::Remove)).collect();
+        stores.retain(|scores| !self.is_exempt_from_balancing(scores.store));
         stores.stable_sort_by_key(|scores| (Reverse(scores.expected), scores.store));
 
         // `stores` is sorted by descending score, so a source's targets are those after it.
@@ -185,6 +186,13 @@ impl Pd {
             let targets = lowest_first.filter(can_receive).filter(is_worthwhile);
             self.movable_peer(from.store, &targets.map(|to| to.store).collect::<Vec<_>>())
         })
+    }
+
+    /// Whether the balancers take nothing from a store. PD: `specialUseFilter.Source`.
+    pub(super) fn is_exempt_from_balancing(&self, store: StoreId) -> bool {
+        let record = &self.stores[&store];
+        record.meta.has_special_use()
+            && !record.is_low_space(|| self.regions.count_on(store), &self.config)
     }
 
     /// A store's scores, allowing for the peers that are being moved to it or off it.

@@ -59,6 +59,8 @@ pub enum Hindrance {
     Constraints,
     /// Every other store is in the same place as a peer, at the rule's isolation level.
     Isolation,
+    /// Only these stores would do, and each has a [reserving label](Rule::reserving_label).
+    Reserved(Vec<StoreId>),
     /// Only these stores would do, and they are low on space.
     LowSpace(Vec<StoreId>),
     /// A store would do, and the rule checker of this release does not use it.
@@ -194,7 +196,18 @@ impl<'a> CheckerForecast<'a> {
                 && self.stays_in_service(store.meta.id)
                 && region.peer_on(store.meta.id).is_none()
         };
+        let is_apart =
+            |store: &StoreRecord| staying.is_empty() || is_isolated(&store.meta, rule, staying);
         let mut candidates: Vec<&StoreRecord> = self.stores.values().filter(is_free).collect();
+
+        // A label on a store that would do says more than the filters that the others fail.
+        if !candidates.iter().any(|store| rule.admits_new_peer(&store.meta) && is_apart(store)) {
+            let mut reserved = self.reserved_stores(region, rule);
+            reserved.retain(|id| is_apart(&self.stores[id]));
+            if !reserved.is_empty() {
+                return Hindrance::Reserved(reserved);
+            }
+        }
         if candidates.is_empty() {
             // No store is free, so the user has to add one. If the rule restricts where that store
             // may be, the restriction is the more useful explanation.
@@ -207,11 +220,11 @@ impl<'a> CheckerForecast<'a> {
             };
         }
 
-        candidates.retain(|store| rule.admits(&store.meta));
+        candidates.retain(|store| rule.meets_constraints(&store.meta));
         if candidates.is_empty() {
             return Hindrance::Constraints;
         }
-        candidates.retain(|store| staying.is_empty() || is_isolated(&store.meta, rule, staying));
+        candidates.retain(|store| rule.admits_new_peer(&store.meta) && is_apart(store));
         if candidates.is_empty() {
             return Hindrance::Isolation;
         }
@@ -222,6 +235,22 @@ impl<'a> CheckerForecast<'a> {
         }
         // A store passes every filter, so it is this release's checker that fails to use it.
         Hindrance::Checker
+    }
+
+    /// The stores in service that a label keeps from the rule, unless their peers of the Region
+    /// count for a rule already.
+    fn reserved_stores(&self, region: &Region, rule: &Rule) -> Vec<StoreId> {
+        let has_counted_peer = |store: &StoreMeta| {
+            region.peer_on(store.id).is_some()
+                && self.rules.at(&region.start).iter().any(|other| other.admits(store))
+        };
+        let is_reserved = |store: &&StoreMeta| {
+            rule.reserving_label(store).is_some()
+                && self.stays_in_service(store.id)
+                && !has_counted_peer(store)
+        };
+        let stores = self.stores.values().map(|record| &record.meta);
+        stores.filter(is_reserved).map(|store| store.id).collect()
     }
 }
 

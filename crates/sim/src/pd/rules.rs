@@ -55,6 +55,22 @@ impl RuleSet {
         &self.rules
     }
 
+    /// The rules that are in force after overrides, once for each range of keys in which they are.
+    pub fn in_force(&self) -> impl Iterator<Item = &Rule> + Clone {
+        self.ranges.iter().flat_map(|range| &range.rules).map(|rule| &**rule)
+    }
+
+    /// The rule for the voters of most Regions: `pd/default`, or else the only rule that has taken
+    /// its place.
+    pub fn main_voter_rule(&self) -> Option<&Rule> {
+        if let Some(default) = self.in_force().find(|rule| rule.is_default()) {
+            return Some(default);
+        }
+        let mut rules = self.ranges[0].rules.iter().filter(|rule| rule.role != RuleRole::Learner);
+        let first = rules.next()?;
+        if rules.next().is_none() { Some(first) } else { None }
+    }
+
     /// The rule `pd/default`, unless it was deleted.
     pub(super) fn default_rule(&self) -> Option<&Rule> {
         self.rules.iter().map(|rule| &**rule).find(|rule| rule.is_default())
@@ -247,6 +263,12 @@ impl RuleSet {
         let edges =
             self.ranges[self.range_index(&region.start) + 1..].iter().map(|range| &range.start);
         edges.take_while(|edge| region.contains(edge)).cloned().collect()
+    }
+
+    /// `start`, and each key before `end` at which other rules come into force.
+    pub fn boundaries_in<'a>(&'a self, start: &'a Key, end: &Key) -> Vec<&'a Key> {
+        let later = self.ranges[self.range_index(start) + 1..].iter().map(|range| &range.start);
+        [start].into_iter().chain(later.take_while(|key| end.is_empty() || *key < end)).collect()
     }
 
     /// Whether any rule spreads its peers by location labels.

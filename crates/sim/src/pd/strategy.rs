@@ -1,7 +1,8 @@
 //! Selects the store for a new peer. PD: `checker/replica_strategy.go` and the filters of
 //! `pkg/schedule/filter`. Distances between stores are measured by the rule's location labels.
 //!
-//! Left out: snapshot and pending-peer counts.
+//! Three filters that only delay a peer are left out: `isBusy`, `tooManySnapshots` and
+//! `tooManyPendingPeers`.
 
 use super::limits::StoreLimits;
 use super::region_tree::{RegionInfo, RegionTree};
@@ -108,6 +109,8 @@ impl ClusterInfo<'_> {
 
     /// Whether a store could get a new peer of the region under `rule`, now or after a wait: it is
     /// in service, has room and no such peer, suits the rule, and is isolated from the `others`.
+    /// These are the first-stage filters of `SelectStoreToAdd`: store state, excluded stores, label
+    /// constraints, special use, storage threshold and isolation.
     fn may_hold_peer(
         &self,
         store: &StoreRecord,
@@ -122,7 +125,7 @@ impl ClusterInfo<'_> {
         store.state == StoreState::Up
             && !store.is_down(self.now)
             && info.region.peer_on(id).is_none()
-            && rule.admits(&store.meta)
+            && rule.admits_new_peer(&store.meta)
             && !store.is_low_space(|| self.regions.count_on(id), self.config)
             && (is_isolated(&store.meta, rule, others) || needs_no_isolation())
     }

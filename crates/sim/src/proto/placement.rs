@@ -3,7 +3,7 @@
 
 use crate::base::ids::{EventId, TableId};
 use crate::base::region::{Key, PeerRole};
-use crate::base::store::{Engine, StoreMeta};
+use crate::base::store::{Engine, SPECIAL_USE, StoreMeta};
 
 /// The role that a rule requires of its peers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -254,12 +254,39 @@ impl Rule {
     /// for rules with a constraint on that label (`engine` for TiFlash).
     /// PD: `label_constraint.go:MatchLabelConstraints`.
     pub fn admits(&self, store: &StoreMeta) -> bool {
-        let constraints = || self.constraints.iter();
-        let is_named = |label: &str| constraints().any(|constraint| constraint.key == label);
+        self.meets_constraints(store) && self.exclusive_label(store).is_none()
+    }
+
+    /// Whether the store's labels let PD add a peer for the rule there.
+    pub fn admits_new_peer(&self, store: &StoreMeta) -> bool {
+        self.admits(store) && !store.has_special_use()
+    }
+
+    /// The label that keeps the rule's new peers off a store that meets its constraints.
+    pub fn reserving_label<'a>(&self, store: &'a StoreMeta) -> Option<&'a str> {
+        if !self.meets_constraints(store) {
+            None
+        } else if store.has_special_use() {
+            Some(SPECIAL_USE)
+        } else {
+            self.exclusive_label(store)
+        }
+    }
+
+    pub(crate) fn meets_constraints(&self, store: &StoreMeta) -> bool {
+        let mut constraints = self.constraints.iter();
+        (store.engine == Engine::TiKv || self.constrains("engine"))
+            && constraints.all(|constraint| constraint.admits(store.label(&constraint.key)))
+    }
+
+    /// The store's first label that reserves it for other rules.
+    fn exclusive_label<'a>(&self, store: &'a StoreMeta) -> Option<&'a str> {
         let is_exclusive = |label: &str| label == "exclusive" || label.starts_with('$');
-        let is_engine_allowed = store.engine == Engine::TiKv || is_named("engine");
-        is_engine_allowed
-            && store.labels.keys().all(|label| !is_exclusive(label) || is_named(label))
-            && constraints().all(|constraint| constraint.admits(store.label(&constraint.key)))
+        let mut labels = store.labels.keys().map(String::as_str);
+        labels.find(|label| is_exclusive(label) && !self.constrains(label))
+    }
+
+    fn constrains(&self, label: &str) -> bool {
+        self.constraints.iter().any(|constraint| constraint.key == label)
     }
 }

@@ -3,6 +3,7 @@
 ## Verdict
 
 diagnosis-healthy = Healthy. No fault was found in these files
+diagnosis-healthy-after-loss = Healthy now, but an unsafe recovery has lost data
 diagnosis-unknown = Unknown. These files are not enough to judge the cluster’s health
 diagnosis-degraded = Degraded: { $finding }
 diagnosis-unavailable = Unavailable: { $finding }
@@ -118,6 +119,7 @@ log-cluster-id = the store has another cluster ID than PD. If PD has lost its da
 log-pd-unreachable = the starting store cannot reach PD
 log-panic = a fatal error ended the process
 log-evicted-as-slow = PD began to keep leaders off store { $store }
+log-slow-network = PD found the network of store { $store } slow, and stopped moving leaders there
 log-operator-timeout = an operator on Region { $region } timed out
 log-tombstone-kept = PD does not remove the record of store { $store }
 log-stays-offline = PD warns that store { $store } may stay Offline, because fewer stores than `max-replicas` are Up and have enough space
@@ -237,6 +239,24 @@ cause-pd-works = PD answers in these files, but the store does not reach it
 cause-no-store-joined = A starting store does not reach PD. A new cluster is bootstrapped when its first store reaches PD
 cause-found-no-data = { $log } shows that { $store } was started, and found no data. Another start helps only if its data directory can be brought back
 cause-rule-stops-balancing = PD does not balance the replicas of a Region that lacks one for a rule, so new stores can stay empty
+cause-reserved = Rule { $rule } needs another store, but PD adds none of its replicas to a store with { $labels }. That rules out { $stores }
+cause-group-overrides = The rule group { $group } has `override` and the index { $index }, so PD ignores TiDB’s TiFlash rules for the keys that this group covers
+cause-rule-overrides = The rule tiflash/{ $id } has `override`, so PD ignores TiDB’s TiFlash rules for the keys that this rule covers
+cause-assumed-groups = The files do not show whether these rule groups override other rules: { $groups }. Add the output of `pd-ctl config placement-rules rule-bundle load --out=/dev/stdout`
+cause-release-not-modelled = RegionScope has no model of { $release }, and judges it by another release. The real cluster may behave differently
+cause-recovery-timed-out = The last recovery timed out without a report from { $stores }. Another one also waits for each store that it does not give up
+cause-named-store-ran = The last recovery named { $store } as failed, and then got a heartbeat from it. Keep that store stopped, and copy its data before another recovery: it may have the latest writes
+cause-no-recovery-plan = In the last recovery, PD could not make a plan from the stores’ reports. Another one fails in the same way unless those reports change
+cause-nodes-have-emptied-data = Keep the data of these nodes until the lost rows are back, or copy it first: they had the last replicas of the Regions that the recovery created empty
+cause-withheld-write-node = A cure is withheld, because it would add an ordinary TiFlash node to a disaggregated cluster. If you need another store, add a write node with `flash.disaggregated_mode: tiflash_write` and the cluster’s S3 settings, and diagnose again
+damage-all-rows = All rows of { $tables } are lost: no replica was left, so empty Regions take their place
+damage-some-rows = A range of the rows of { $tables } is lost: no replica was left, so an empty Region takes its place
+damage-indexes = An empty Region takes the place of index entries of { $tables }. They can be rebuilt from the rows
+damage-last-writes = The last writes to { $tables } may be missing, and so may those to other tables in the same Regions
+damage-metadata = These Regions were created empty where TiDB keeps the definitions of its tables: { $regions }. A table whose definition is lost has to be restored whole. If TiDB does not start, all tables do
+damage-unknown = These Regions were created empty, and their data is lost: { $regions }. The files lack their keys, so any table may be affected
+damage-outside = These Regions were created empty outside the known tables, and any data there is lost: { $regions }
+damage-new-tables = Of these tables, one that was created after the recovery has lost nothing
 ends-by-itself = It ends by itself
 ends-usually-repair = PD usually begins this repair within minutes, and by default adds up to 15 replicas a minute to each store. These files do not show that the repair has begun. In ten minutes, save the files again and compare with `--earlier`
 ends-usually-scale-in = A scale-in usually takes minutes to hours: by default, PD adds up to 15 replicas a minute to each TiKV store. These files do not show whether the scale-in is making progress. In ten minutes, save the files again and compare with `--earlier`

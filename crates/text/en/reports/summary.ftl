@@ -26,6 +26,13 @@ loss-at-least = { $count ->
     [one] at least one Region
    *[other] at least { $count } Regions
 }
+leaderless-regions = PD knows no leader for { $regions }, which may be unavailable
+leaderless-unheard = PD has not heard from the stores that lead { $regions }, which may be unavailable
+leaderless-ranges = { $count ->
+    [one] PD knows no leader for one range of keys, which may be unavailable
+   *[other] PD knows no leader for { $count } ranges of keys, which may be unavailable
+}
+leaderless-everywhere = PD knows no Region and no leader, so all keys may be unavailable
 summary-any-store = If any one store fails, every Region keeps its majority
 summary-no-recovery = Do not run `unsafe remove-failed-stores`: it does not repair this fault
 
@@ -71,6 +78,7 @@ next-add-output = { $count ->
     [one] Add the output of this command, and diagnose again.
    *[other] Add the output of these commands, and diagnose again.
 }
+next-replace-files = Diagnose again with a whole, readable copy of { $files }
 next-only-if = { $condition }, { $advice }
 decide-recover = give up the failed stores, all at once
 decide-give-up = take the lost stores offline, so that PD replaces their replicas

@@ -3,6 +3,7 @@
 ## 结论
 
 diagnosis-healthy = 健康。在这些文件中没有发现故障
+diagnosis-healthy-after-loss = 目前健康，但 unsafe recovery 丢失了数据
 diagnosis-unknown = 未知。仅凭这些文件无法判断集群状态
 diagnosis-degraded = 部分异常：{ $finding }
 diagnosis-unavailable = 不可用：{ $finding }
@@ -106,6 +107,7 @@ log-cluster-id = 该 store 的集群 ID 与 PD 不同。如果 PD 丢失了数�
 log-pd-unreachable = 正在启动的 store 无法连接 PD
 log-panic = 致命错误导致进程退出
 log-evicted-as-slow = PD 开始驱逐 store { $store } 上的 leader
+log-slow-network = PD 发现 store { $store } 的网络变慢，不再向它迁入 leader
 log-operator-timeout = Region { $region } 上的 operator 已超时
 log-tombstone-kept = PD 没有删除 store { $store } 的记录
 log-stays-offline = PD 警告 store { $store } 可能一直处于 Offline 状态，因为处于 Up 状态且空间充足的 store 少于 `max-replicas`
@@ -222,6 +224,24 @@ cause-pd-works = 从这些文件看，PD 能够响应，但该 store 连接不�
 cause-no-store-joined = 正在启动的 store 连接不上 PD。新集群要等第一个 store 连上之后才会完成初始化
 cause-found-no-data = { $log } 显示 { $store } 启动过，但没有找到数据。只有找回其数据目录，再次启动才有用
 cause-rule-stops-balancing = Region 缺少规则要求的副本时，PD 不会均衡它的副本，因此新 store 可能一直为空
+cause-reserved = 规则 { $rule } 还需要一个 store，但 PD 不会把它的副本添加到带有 { $labels } 的 store 上，因此不能使用 { $stores }
+cause-group-overrides = 规则组 { $group } 设置了 `override`，且 index 为 { $index }，因此在该组覆盖的 key 范围内，PD 会忽略 TiDB 的 TiFlash 规则
+cause-rule-overrides = 规则 tiflash/{ $id } 设置了 `override`，因此在该规则覆盖的 key 范围内，PD 会忽略 TiDB 的 TiFlash 规则
+cause-assumed-groups = 文件没有表明这些规则组是否会覆盖其他规则：{ $groups }。请提供 `pd-ctl config placement-rules rule-bundle load --out=/dev/stdout` 的输出
+cause-release-not-modelled = RegionScope 没有 { $release } 的模型，只能按其他版本来判断。真实集群的行为可能不同
+cause-recovery-timed-out = 上一次恢复因没有收到 { $stores } 的上报而超时。再次恢复时，同样要等待每个未被放弃的 store
+cause-named-store-ran = 上一次恢复把 { $store } 指定为故障 store，随后却收到了它的心跳。请让它保持停止，并在再次恢复前复制其数据：其中可能有最新的写入
+cause-no-recovery-plan = 上一次恢复中，PD 无法根据各 store 的上报生成计划。除非上报内容有变化，否则再次恢复仍会同样失败
+cause-nodes-have-emptied-data = 在找回丢失的行之前，请保留这些节点的数据，或先复制一份：恢复时被重建为空的 Region，其最后的副本就在这些节点上
+cause-withheld-write-node = 有一个修复方案未予提供，因为它会向存算分离的集群添加普通 TiFlash 节点。如果需要新的 store，请自行添加 Write Node（配置 `flash.disaggregated_mode: tiflash_write` 和集群的 S3 设置），然后重新诊断
+damage-all-rows = { $tables } 的所有行都已丢失：没有副本幸存，因此由空 Region 取代
+damage-some-rows = { $tables } 有一段范围内的行已丢失：没有副本幸存，因此由空 Region 取代
+damage-indexes = { $tables } 的索引条目由空 Region 取代。它们可以根据行数据重建
+damage-last-writes = { $tables } 最后的写入可能缺失，同一 Region 中的其他表也是如此
+damage-metadata = 这些 Region 被重建为空，而 TiDB 的表结构就存放在其范围内：{ $regions }。表结构已丢失的表必须整表恢复。如果 TiDB 无法启动，则要恢复所有表
+damage-unknown = 这些 Region 被重建为空，其数据已丢失：{ $regions }。文件中没有它们的 key，因此任何表都可能受影响
+damage-outside = 这些 Region 被重建为空，它们不属于任何已知的表，其中原有的数据已丢失：{ $regions }
+damage-new-tables = 其中在恢复之后才创建的表没有任何损失
 ends-by-itself = 会自行结束
 ends-usually-repair = PD 通常会在几分钟内开始修复，默认每分钟最多向每个 store 添加 15 个副本。这些文件没有显示修复已经开始。请十分钟后重新保存，并用 `--earlier` 比较
 ends-usually-scale-in = 缩容通常需要几分钟到几小时：PD 默认每分钟最多向每个 TiKV store 添加 15 个副本。仅凭这些文件无法判断它是否在推进。请十分钟后重新保存，并用 `--earlier` 比较

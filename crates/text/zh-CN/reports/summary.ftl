@@ -17,6 +17,10 @@ loss-maybe-majorities = { $count }/{ $total } 个 TiKV store 没有心跳，部�
 loss-some-regions = 部分 Region
 loss-share = { $count }/{ $total } 个 Region
 loss-at-least = 至少 { $count } 个 Region
+leaderless-regions = PD 不知道其 leader，因此可能不可用：{ $regions }
+leaderless-unheard = leader 所在的 store 尚未向 PD 上报，因此可能不可用：{ $regions }
+leaderless-ranges = PD 不知道 { $count } 段 key 范围的 leader，它们可能不可用
+leaderless-everywhere = PD 不知道任何 Region 及其 leader，所有 key 都可能不可用
 summary-any-store = 任意一个 store 发生故障，所有 Region 仍拥有多数派
 summary-no-recovery = 不要运行 `unsafe remove-failed-stores`：它无法修复这个故障
 
@@ -62,6 +66,7 @@ next-add-output = { $count ->
     [one] 添加这条命令的输出，再次诊断。
    *[other] 添加这些命令的输出，再次诊断。
 }
+next-replace-files = 请提供 { $files } 的完整、可读的副本，然后重新诊断
 next-only-if = { $condition }：{ $advice }
 decide-recover = 一次性放弃所有故障 store
 decide-give-up = 下线丢失的 store，让 PD 替换其上的副本

@@ -41,6 +41,9 @@ pub(crate) fn parse_pd_ctl_flags(words: &mut Words<'_>) -> Result<Vec<String>, P
         while words.next().is_some() {}
     }
 
+    if let Some(flag) = words.peek().filter(|word| matches!(word.text, "-V" | "--version")) {
+        return Err(flag.error(Problem::NotModelled("pd-ctl member".to_owned())));
+    }
     // Any other flag before the command is unknown.
     if let Some(flag) = words.peek().filter(|word| word.text.starts_with('-')) {
         return Err(flag.error(Problem::UnknownFlag(flag.text.to_owned())));

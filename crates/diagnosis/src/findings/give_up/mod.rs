@@ -26,7 +26,7 @@ use sim::store::StoreStatus;
 use sim::{Release, StoreId};
 
 pub(crate) use self::majority::{recovery_steps, required_upgrade, steps_until_recovered};
-pub(super) use self::nodes::{has_left_topology, keep_stopped_steps, removal_steps};
+pub(super) use self::nodes::{keep_stopped_steps, removal_steps};
 use super::pd_members;
 use crate::cure::commands::{NewStore, PlannedCommand};
 use crate::cure::cost::EmptiedData;

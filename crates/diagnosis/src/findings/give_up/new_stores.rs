@@ -54,7 +54,7 @@ pub(super) fn after_recovery(
 /// be left. PD would put two voters of each Region into one zone, whose failure is then an outage.
 /// The widest location label stands for the zone.
 fn add_for_zones(new_stores: &mut Vec<NewStore>, facts: &Facts<'_>, lost: &[StoreId]) {
-    let Some(rule) = facts.rules.all().iter().find(|rule| rule.is_default()) else { return };
+    let Some(rule) = facts.rules.main_voter_rule() else { return };
     let Some(key) = rule.location_labels.first() else { return };
 
     let mut kept_zones = SortedSet::new();

@@ -1,7 +1,8 @@
 //! The steps that stop and remove the nodes of lost stores. TiUP and Kubernetes know a node by its
 //! address, and act on whatever runs there. So PD is first asked whether that is a living store.
 
-use cluster_snapshot::{Snapshot, Store};
+use cluster_snapshot::Snapshot;
+use cluster_snapshot::topology::NodeListing;
 use sim::StoreId;
 use sim::store::Engine;
 
@@ -95,12 +96,8 @@ fn deployed_stores(snapshot: &Snapshot, lost: &[StoreId]) -> Vec<StoreId> {
 /// has taken. `scale-in --force` leaves the service enabled on a machine that it cannot reach.
 fn forgotten_stores(snapshot: &Snapshot, lost: &[StoreId]) -> Vec<StoreId> {
     let listed = lost.iter().filter_map(|id| snapshot.stores.get(id));
-    let forgotten =
-        listed.filter(|store| has_left_topology(snapshot, store) && !snapshot.has_successor(store));
+    let forgotten = listed.filter(|store| {
+        snapshot.node_listing(store) == NodeListing::Unlisted && !snapshot.has_successor(store)
+    });
     forgotten.map(|store| store.meta.id).collect()
-}
-
-/// Whether `tiup cluster display` lists all nodes of this store's engine, and none for it.
-pub(crate) fn has_left_topology(snapshot: &Snapshot, store: &Store) -> bool {
-    snapshot.is_deployed(store) == Some(false)
 }

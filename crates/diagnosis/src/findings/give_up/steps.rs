@@ -16,6 +16,7 @@ use crate::cure::region_list::RegionCondition;
 use crate::cure::shell;
 use crate::cure::waits::StepWait;
 use crate::findings::{member_lists, pd_members};
+use crate::recovery::failure::check_blockers_step;
 
 impl GiveUpPlan<'_> {
     /// The whole procedure.
@@ -41,6 +42,10 @@ impl GiveUpPlan<'_> {
         let mut steps = Vec::new();
         if !self.start_first.is_empty() {
             steps.extend(PlannedCommand::start_stores(self.snapshot, &self.start_first));
+        }
+        // Where an upgrade is needed, its bug already explains the missing reports.
+        if let GiveUpMethod::Online(OnlineRecovery { upgrade: None, .. }) = self.method {
+            steps.extend(check_blockers_step(self.snapshot, &self.stores));
         }
         steps.extend(nodes::keep_stopped_steps(
             self.snapshot,

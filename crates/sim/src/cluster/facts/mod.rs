@@ -378,6 +378,9 @@ impl Cluster {
             named_stores: Vec::new(),
             destroyed_learner_regions: Vec::new(),
             affected_tables: Vec::new(),
+            blocking_stores: Vec::new(),
+            affects_metadata: false,
+            has_created_empty_regions: false,
         }
     }
 

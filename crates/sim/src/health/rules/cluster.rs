@@ -48,25 +48,28 @@ pub(super) fn check_pd<'a>(cluster: &'a Facts<'a>, has_lost_majority: bool, sink
 /// Reports an unsafe recovery that is running, has failed, or may have damaged tables.
 /// `has_lost_majority` says whether any Region has lost its majority.
 fn check_recovery<'a>(cluster: &'a Facts<'a>, has_lost_majority: bool, sink: Sink<'_, 'a>) {
-    match &cluster.recovery {
-        Some(recovery) if recovery.stage.is_running() => {
-            check_running_recovery(cluster, recovery, sink)
+    let Some(recovery) = &cluster.recovery else { return };
+    // A failed recovery matters only while there may be something left to recover.
+    let needs_retry = recovery.stage == RecoveryStage::Failed
+        && (has_lost_majority || !cluster.knows_regions || has_members_left(cluster, recovery));
+    if recovery.stage.is_running() {
+        check_running_recovery(cluster, recovery, sink);
+    } else if needs_retry {
+        sink(Case::new(Code::RecoveryFailed));
+        for store in &recovery.blocking_stores {
+            sink(Case::on_store(Code::RecoveryFailed, *store));
         }
-        // A failed recovery matters only while there may be something left to recover.
-        Some(failed @ RecoveryFacts { stage: RecoveryStage::Failed, .. })
-            if has_lost_majority || !cluster.knows_regions || has_members_left(cluster, failed) =>
-        {
-            sink(Case::new(Code::RecoveryFailed));
-        }
-        // A finished recovery may have lost writes in the tables that it names.
-        Some(RecoveryFacts {
-            stage: RecoveryStage::Finished, affected_tables: affected, ..
-        }) => {
-            for table in affected {
-                sink(Case { table: Some(*table), ..Case::new(Code::RecoveryDamage) });
-            }
-        }
-        Some(_) | None => {}
+    }
+
+    // The next attempt checks the tables anyway, but does not show the empty Regions of this one.
+    if needs_retry && !recovery.has_created_empty_regions {
+        return;
+    }
+    if recovery.has_created_empty_regions || recovery.affects_metadata {
+        sink(Case::new(Code::RecoveryDamage));
+    }
+    for table in &recovery.affected_tables {
+        sink(Case { table: Some(*table), ..Case::new(Code::RecoveryDamage) });
     }
 }
 

@@ -137,7 +137,7 @@ fn finding_code(cluster: &Facts<'_>, log_match: &LogMatch) -> Option<Code> {
             (Code::RemovedStoreErrors, true)
         }
         LogMessage::UnexplainedError => (Code::UnexplainedErrors, true),
-        // These lines are counted among the unexplained errors too.
+        // These lines are counted under another message too.
         LogMessage::ErrorNamesStore(_) | LogMessage::EpochBehind(_) => return None,
         LogMessage::VoterDemoted(store) | LogMessage::ReachableVoterDemoted(store) => {
             return runs_given_up(store).then_some(Code::GivenUpStoreRuns);
@@ -165,6 +165,10 @@ fn finding_code(cluster: &Facts<'_>, log_match: &LogMatch) -> Option<Code> {
         }
         LogMessage::ConnectFailed(_) if cluster.fails_since_last_heartbeat(log_match) => {
             (Code::NetworkFault, true)
+        }
+        // The store has sent the new leader no heartbeat, so nothing points at the network.
+        LogMessage::ConnectFailed(store) if cluster.is_pd_new && is_unknown(store) => {
+            (Code::PdLeaderNew, is_fresh)
         }
         LogMessage::ConnectFailed(store) => {
             let is_back = target.is_some_and(|store| is_after_last_line(store.started_ms));
@@ -223,7 +227,7 @@ fn finding_code(cluster: &Facts<'_>, log_match: &LogMatch) -> Option<Code> {
         LogMessage::OutOfScope(_) => (Code::OutOfScope, true),
         LogMessage::OperatorTimeout(_) => (Code::OperatorTimeout, true),
         LogMessage::TombstoneKept(_) => (Code::TombstoneKept, true),
-        LogMessage::EvictedAsSlow(store) => {
+        LogMessage::EvictedAsSlow(store) | LogMessage::SlowNetwork(store) => {
             (Code::SlowStoreEvicted, cluster.scheduling.slow_evicted_stores.contains(&store))
         }
         LogMessage::StaysOffline(store) => {

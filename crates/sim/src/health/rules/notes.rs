@@ -66,14 +66,14 @@ fn check_stores_without_leaders<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) 
     /// With three replicas, a store would lead about ten of so many Regions.
     const MANY_VOTERS: usize = 30;
 
-    let mut rules = cluster.rules.all().iter();
+    let mut rules = cluster.rules.in_force();
     let places_leaders =
         rules.any(|rule| matches!(rule.role, RuleRole::Leader | RuleRole::Follower));
     if places_leaders || !cluster.knows_regions {
         return;
     }
 
-    for store in cluster.up_stores(Engine::TiKv) {
+    for store in cluster.target_stores(Engine::TiKv) {
         let id = store.meta.id;
         let is_explained = store.has_just_started(cluster.now_ms)
             || store.slow_score.is_some_and(|score| score >= SLOW_SCORE)

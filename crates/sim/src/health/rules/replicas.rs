@@ -80,7 +80,10 @@ fn are_voters_misplaced<'a>(
     working: impl Iterator<Item = &'a Peer> + Clone,
 ) -> bool {
     let admitted = working.filter(|peer| may_admit(cluster, rule, peer));
-    if !rule.constraints.is_empty() && (admitted.clone().count() as u64) < rule.count {
+    // Even a rule without constraints excludes a store with an exclusive label. But a rule that the
+    // files lack may be meant for that store.
+    let can_judge = cluster.knows_rules || !rule.constraints.is_empty();
+    if can_judge && (admitted.clone().count() as u64) < rule.count {
         return true;
     }
 
