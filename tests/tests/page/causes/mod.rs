@@ -4,10 +4,15 @@
 mod oracle;
 mod releases;
 
+use std::slice;
+
 use scenario::{ClusterTarget, Request, Run, library, parse};
 use sim::ids::SECOND;
 use sim::{Cluster, EventId, EventKind, RegionId};
-use view::guide::{LastAction, Mechanism, NarratedCluster, Narration, Verdict};
+use view::guide::{
+    LastAction, Mechanism, NarratedCluster, Narration, Symptom, SymptomHistory, Verdict,
+};
+use view::scene::Scene;
 use view::why::{CausePath, CauseRole, Question};
 use view::words::narration::TableNames;
 use view::{ClusterView, Lang, Projector};
@@ -77,6 +82,31 @@ impl Play {
     fn narrate(&self, open_region: Option<RegionId>) -> Narration {
         let verdict = Verdict::from_view(&self.view);
         Narration::new(&[self.narrated("it", &verdict, open_region)], Lang::En)
+    }
+
+    /// The scene of the story's last step.
+    fn last_scene(&self) -> Scene {
+        let scenario = self.run.scenario();
+        let step = scenario.steps.iter().rfind(|step| !step.optional).expect("it has steps");
+        figure::staging::scene_for_step(scenario, step).expect("the last step has a look")
+    }
+
+    /// The narration in that scene, which also tells the incident's symptom.
+    fn narrate_with_symptom(&self, at_story_end: &ClusterView) -> Narration {
+        let scene = self.last_scene();
+        let history = SymptomHistory {
+            at_story_end: slice::from_ref(at_story_end),
+            before_action: slice::from_ref(self.view_before_action.as_ref().unwrap_or(&self.view)),
+            now: slice::from_ref(&self.view),
+        };
+        let symptoms = Symptom::for_each_cluster(&scene, history);
+        let verdict = Verdict::from_view(&self.view);
+        let cluster = NarratedCluster {
+            symptom: symptoms[0].as_ref(),
+            shown_tables: scene.tables(),
+            ..self.narrated("it", &verdict, scene.region())
+        };
+        Narration::new(&[cluster], Lang::En)
     }
 
     fn narrated<'a>(
@@ -256,6 +286,8 @@ fn a_story_does_not_explain_a_step_with_a_block_that_has_passed() {
 }
 
 mod random {
+    use std::collections::BTreeMap;
+
     use sim::prng::Prng;
     use view::EntityRef;
     use view::guide::{AllowedActions, top_actions};
@@ -284,18 +316,9 @@ mod random {
         if actions.is_empty() { Vec::new() } else { random.one_of(&actions).requests }
     }
 
-    /// Holds a narration's mechanism and its chain of causes against the events.
-    fn check(play: &Play, narration: &Narration) -> Result<(), String> {
+    /// Holds a narration's chain of causes against the events.
+    fn check_chain(play: &Play, narration: &Narration) -> Result<(), String> {
         let events = play.cluster().events();
-        let recent = &events[play.action_start().unwrap_or(0)..];
-        // Where no data is left, the narrator explains why unsafe recovery cannot help.
-        if let Some(mechanism) = narration.mechanism
-            && !Verdict::from_view(&play.view).is_hopeless()
-            && !oracle::shows(mechanism, play.cluster(), recent)
-        {
-            return Err(format!("no event shows {mechanism:?}"));
-        }
-
         let Some(question) = narration.question else { return Ok(()) };
         let causes = play.chain(question).causes;
         if causes.iter().filter(|cause| cause.role == CauseRole::RootCause).count() > 1 {
@@ -310,8 +333,9 @@ mod random {
         Ok(())
     }
 
-    /// Plays one seed, and collects the mechanisms that the narrator names.
-    fn play(seed: u64, named: &mut Vec<Mechanism>) -> Result<(), String> {
+    /// Plays one seed, and collects the mechanisms that the narrator names. Returns the first case
+    /// of each objection.
+    fn play(seed: u64, named: &mut Vec<Mechanism>) -> BTreeMap<String, String> {
         let random = &mut Prng::new(seed);
         let incidents: Vec<_> = library::incident_ids().collect();
         let id = incidents[seed as usize % incidents.len()];
@@ -319,6 +343,8 @@ mod random {
         let release_index = usize::from(random.once_in(4));
         let mut play = Play::at_end_of(id, release_index);
         let mut lines = vec![format!("{id} in release {release_index}")];
+        let at_story_end = play.view.clone();
+        let mut cases = BTreeMap::new();
 
         for _ in 0..ACTIONS {
             let requests = random_action(&play.view, random);
@@ -327,28 +353,35 @@ mod random {
             for wait_ms in WAITS_MS {
                 play.wait(wait_ms);
                 let region = random.one_of(&play.view.matrix.rows).region;
-                for shown in [None, Some(region)] {
-                    let narration = play.narrate(shown);
+                for (shown, narration) in [
+                    (None, play.narrate(None)),
+                    (Some(region), play.narrate(Some(region))),
+                    (play.last_scene().region(), play.narrate_with_symptom(&at_story_end)),
+                ] {
                     named.extend(narration.mechanism);
-                    check(&play, &narration).map_err(|fault| {
+                    let mut objections = oracle::objections(&play, &narration, shown);
+                    objections.extend(check_chain(&play, &narration).err());
+                    for objection in objections {
                         let Narration { headline, sentence, .. } = &narration;
-                        format!("{fault} in “{headline} {sentence}” after {}", lines.join("; "))
-                    })?;
+                        let lines = lines.join("; ");
+                        let case = format!("“{headline} {sentence}” of {shown:?} after {lines}");
+                        cases.entry(objection).or_insert(case);
+                    }
                 }
             }
         }
-        Ok(())
+        cases
     }
 
     #[test]
-    fn each_mechanism_that_is_named_after_an_incident_shows_in_the_events() {
+    fn each_mechanism_and_change_that_is_told_after_an_incident_shows_in_the_events() {
         const SEEDS: u64 = 48;
         let seeds = seeds::range(SEEDS);
         let mut named = Vec::new();
         let mut failures = Vec::new();
         for seed in seeds.clone() {
-            if let Err(fault) = play(seed, &mut named) {
-                failures.push(format!("seed {seed}: {fault}"));
+            for (objection, case) in play(seed, &mut named) {
+                failures.push(format!("seed {seed}: {objection} in {case}"));
             }
         }
         assert!(failures.is_empty(), "{}", failures.join("\n"));

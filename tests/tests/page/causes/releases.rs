@@ -45,11 +45,8 @@ impl Pair {
         Narration::new(&clusters, Lang::En)
     }
 
-    /// The scene of the story's last step.
     fn last_scene(&self) -> Scene {
-        let scenario = self.plays[0].run.scenario();
-        let step = scenario.steps.iter().rfind(|step| !step.optional).expect("it has steps");
-        figure::staging::scene_for_step(scenario, step).expect("the last step has a look")
+        self.plays[0].last_scene()
     }
 
     fn views_before_action(&self) -> [ClusterView; 2] {

@@ -1,0 +1,220 @@
+//! The event that each statement of change needs. A sentence with "now" or "again" that no rule
+//! knows is rejected too, so a new wording cannot pass unchecked.
+
+use sim::command::MachineCommand;
+use sim::event::RecoveryStage;
+use sim::store::StoreStatus;
+use sim::{Command, EventKind as E, PdCommand};
+
+use super::{Evidence, named_region, named_stores};
+
+pub(super) struct Rule {
+    /// The wordings of one claim, in lower case, with `#` for each number.
+    pub(super) phrases: &'static [&'static str],
+    is_true: fn(&Evidence<'_>) -> bool,
+}
+
+pub(super) const RULES: &[Rule] = &[
+    Rule {
+        phrases: &["leads now", "leads region # now", "won the election", "handed the lead"],
+        is_true: |run| run.was_elected(),
+    },
+    Rule {
+        phrases: &["has a leader again", "enough to elect a leader", "elected a leader"],
+        is_true: |run| run.on_any_store().was_elected(),
+    },
+    Rule {
+        phrases: &[
+            "lost its leader",
+            "lost their leaders",
+            "is electing a leader.",
+            "electing leaders",
+        ],
+        is_true: |run| run.lacks_leader() || !run.cluster.pd().gives_timestamps(),
+    },
+    Rule {
+        phrases: &["leads pd now"],
+        is_true: |run| run.since_action(|kind| *kind == E::PdLeaderElected),
+    },
+    Rule {
+        phrases: &["writes work again", "takes writes again", "recovery forced"],
+        is_true: |run| run.was_leader_forced() || run.was_region_recreated(),
+    },
+    Rule { phrases: &["created empty regions"], is_true: |run| run.was_region_recreated() },
+    Rule {
+        phrases: &["every remaining store has reported", "recovery has finished"],
+        is_true: |run| {
+            run.since_action(|kind| {
+                matches!(kind, E::RecoveryStage { stage: RecoveryStage::Finished, .. })
+            })
+        },
+    },
+    Rule {
+        phrases: &[
+            "# is back",
+            "are back",
+            "back at work",
+            "there work again",
+            "links work again",
+            "reliable again",
+        ],
+        is_true: |run| run.has_returned() || run.has_pd_started(),
+    },
+    Rule {
+        phrases: &["towards the majority again"],
+        is_true: |run| run.has_returned() && run.has_voter_on(|store| run.is_store(store)),
+    },
+    Rule {
+        phrases: &["can connect again", "cleared the blacklist"],
+        is_true: |run| run.has_started() && run.has_blacklist(),
+    },
+    Rule { phrases: &["a restart ended the lookups"], is_true: |run| run.has_started() },
+    Rule {
+        phrases: &["stores again", "and registered again", "# has registered with pd"],
+        is_true: |run| {
+            run.since_action(|kind| matches!(kind, E::StoreRegistered(id) if run.is_store(*id)))
+        },
+    },
+    Rule {
+        phrases: &["as disconnected now"],
+        is_true: |run| run.has_become(StoreStatus::Disconnected),
+    },
+    Rule {
+        phrases: &["is now a tombstone", "is empty now", "moved all replicas off"],
+        is_true: |run| run.has_become(StoreStatus::Tombstone),
+    },
+    Rule {
+        phrases: &["as up again.", "scale-in was canceled"],
+        is_true: |run| run.has_become(StoreStatus::Up),
+    },
+    Rule {
+        phrases: &[
+            "all its replicas again",
+            "removed it again",
+            "pd rebuilt",
+            "pd removed the replica",
+        ],
+        is_true: |run| run.have_members_changed(),
+    },
+    Rule {
+        phrases: &[
+            "tiflash is back",
+            "pd added a learner",
+            "pd replaced the",
+            "snapshot has reached",
+            "the snapshot for",
+            "repaired; #",
+        ],
+        is_true: |run| run.has_got_snapshot(),
+    },
+    Rule {
+        phrases: &["pd accepted a report"],
+        is_true: |run| {
+            run.since_action(
+                |kind| matches!(kind, E::LeaderKnown { region, .. } if run.is_region(*region)),
+            )
+        },
+    },
+    Rule {
+        phrases: &["disk space again", "accepts writes again"],
+        is_true: |run| {
+            run.was_commanded(|command| {
+                matches!(command, Command::Machine(MachineCommand::FillDisk { store, percent: 0 })
+                    if run.is_store(*store))
+            })
+        },
+    },
+    Rule {
+        phrases: &["is wanted now", "are wanted now"],
+        is_true: |run| run.since_action(|kind| matches!(kind, E::ReplicaRuleSet { .. })),
+    },
+    Rule {
+        phrases: &["cluster id again"],
+        is_true: |run| {
+            run.was_commanded(|command| matches!(command, Command::Pd(PdCommand::RebuildPd { .. })))
+        },
+    },
+];
+
+/// Wordings with "now" or "again" that report no change: advice, general rules and negations.
+const TIMELESS: &[&str] = &[
+    "start tikv",
+    "start the stopped",
+    "run unsafe recovery again",
+    "set the replicas again",
+    "registers it again",
+    "to register again",
+    "not registered again",
+    "as up again when",
+    "are then a majority again",
+    "would rebuild",
+    "from now on",
+    "for now",
+];
+
+/// Good news, which has to go on with "because" and a phrase of the [`RULES`].
+const REPAIRS: &[&str] =
+    &["the problem is gone", "the problem is smaller", "this region is repaired"];
+
+impl Evidence<'_> {
+    /// An objection to each sentence of `text` that reports a change without its event.
+    pub(super) fn unfounded_changes(&self, text: &str) -> Vec<String> {
+        text.split_inclusive(". ").filter_map(|sentence| self.objection(sentence)).collect()
+    }
+
+    fn objection(&self, sentence: &str) -> Option<String> {
+        let pattern = without_numbers(sentence);
+        let mut evidence = self.clone();
+        // An incident's problem is not limited to the enlarged Region.
+        if pattern.starts_with("the problem") {
+            evidence = evidence.in_any_region().on_any_store();
+        }
+        evidence.region = named_region(sentence).or(evidence.region);
+        let stores = named_stores(sentence);
+        if !stores.is_empty() {
+            evidence.stores = stores;
+        }
+
+        let mut is_checked = false;
+        for rule in RULES {
+            if let Some(phrase) = rule.phrases.iter().find(|phrase| pattern.contains(**phrase)) {
+                if !(rule.is_true)(&evidence) {
+                    return Some(format!("no event for “{phrase}”"));
+                }
+                is_checked = true;
+            }
+        }
+
+        let is_repair = REPAIRS.iter().any(|phrase| pattern.starts_with(phrase));
+        if is_repair && !(is_checked && pattern.contains("because")) {
+            return Some("a repair has no reason".to_owned());
+        }
+        let mut words = pattern.split(|letter: char| !letter.is_alphabetic());
+        let tells_change = words.any(|word| word == "now" || word == "again")
+            && !TIMELESS.iter().any(|phrase| pattern.contains(phrase));
+        (tells_change && !is_checked).then(|| format!("no rule for “{}”", pattern.trim_end()))
+    }
+
+    fn has_become(&self, status: StoreStatus) -> bool {
+        self.since_action(|kind| {
+            matches!(kind, E::StoreStatusChanged { store, to, .. }
+                if self.is_store(*store) && *to == status)
+        })
+    }
+
+    fn was_region_recreated(&self) -> bool {
+        self.since_action(|kind| matches!(kind, E::EmptyRegionCreated(_)))
+    }
+}
+
+fn without_numbers(sentence: &str) -> String {
+    let mut pattern = String::new();
+    for letter in sentence.chars() {
+        if !letter.is_ascii_digit() {
+            pattern.push(letter.to_ascii_lowercase());
+        } else if !pattern.ends_with('#') {
+            pattern.push('#');
+        }
+    }
+    pattern
+}
