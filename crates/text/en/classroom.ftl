@@ -140,6 +140,8 @@ oncall-failed = Not passed
 oncall-yours = Your commands
 oncall-useful = Useful
 oncall-needless = Needless
+oncall-mistake = Mistake
+oncall-correction = Correction
 oncall-harmful = Harmful
 oncall-refused = Refused
 oncall-replay = Replay from { $time }
@@ -270,5 +272,7 @@ console-new-stores = { $count ->
 }
 console-wait-unfinished = Not over yet. The next command ran at { $time }, during this wait.
 oncall-needless-why = It did not help the repair.
+oncall-mistake-why = It did not help the repair, and had to be undone.
+oncall-correction-why = It was needed to undo an earlier mistake.
 oncall-caused-warning = It caused the warning above.
 oncall-harmless = The result is the same without it. It did no harm, and may still be good practice.

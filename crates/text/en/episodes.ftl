@@ -136,6 +136,12 @@ compared-better = { $count ->
     [one] { $done }, and { $release } is better off
    *[other] { $done }, and { $release } are better off
 }
+compared-better-unsafely = { $count ->
+    [one] { $done }. { $release } copes, but is unsafe
+   *[other] { $done }. { $release } cope, but are unsafe
+}
+compared-risk = { $sentence } △ In { $release }, a blacklist can cause an outage (tikv#19980).
+compared-analytics-fail-too = { $done }, and analytics fail in { $release } too
 compared-takes-writes = { $count ->
     [one] takes writes
    *[other] take writes
@@ -186,10 +192,14 @@ compared-analytics-work = writes and analytics work
 ## What has become of an incident's symptom: the answer, and then what is left of it
 
 symptom-answer = { $answer } { $details }
-symptom-gone = The problem is gone.
-symptom-gone-with-loss = The problem is gone, but so is the data of some Regions.
-symptom-only-on-record = The problem remains only on record: every Region takes writes again.
-symptom-smaller = The problem is smaller.
+symptom-gone = The problem is gone, because { $reason }.
+symptom-data-lost = but the rows that had no replica left are lost
+symptom-only-on-record = The problem remains only on record: every Region takes writes.
+symptom-smaller = The problem is smaller, because { $reason }.
+symptom-region-repaired = { $count ->
+    [one] This Region is repaired, because { $reason }. One other is still broken.
+   *[other] This Region is repaired, because { $reason }. { $count } others are still broken.
+}
 symptom-unknown = Only a new TiFlash replica can show whether the problem is gone.
 symptom-stays = The problem remains.
 symptom-stays-so-far = The problem remains so far.
@@ -197,6 +207,11 @@ symptom-tiflash = { $percent ->
     [0] TiFlash cannot serve { $tables }
     [100] TiFlash serves { $tables }
    *[other] TiFlash has only { $percent }% of { $tables }
+}
+symptom-unserved = { $count ->
+    [0] TiDB has yet to count the new learners
+    [one] one Region still has no working learner
+   *[other] { $count } Regions still have no working learner
 }
 symptom-unavailable = { $count ->
     [0] every Region takes writes
@@ -219,8 +234,11 @@ symptom-askers-stopped = { $count ->
 }
 symptom-recovery-running = the recovery has not ended
 symptom-recovery-failed = the last recovery has failed
-symptom-offline = { $store } is still Offline
-symptom-up = PD lists { $store } as Up again
+symptom-offline = { $store } is still leaving (Offline)
+symptom-up = PD lists { $store } as Up
+symptom-left = { $store } has left for good (Tombstone)
+symptom-unnoticed = PD has yet to notice that { $store } stopped
+symptom-silent = { $store } is not leaving, only silent
 symptom-lagging = { $count ->
     [0] no replica waits for its snapshot any more
     [one] one replica on { $stores } is still behind
@@ -230,7 +248,9 @@ symptom-lagging = { $count ->
 ## Why a symptom stays
 
 obstacle-dead-learner = { $clause }, because PD still counts a dead learner on { $store }
+obstacle-dead-learner-up = { $clause }, because PD keeps a dead learner while its store, { $store }, is Up
 obstacle-old-learners = { $clause }, because old learners on { $store } block the new one
+obstacle-old-learners-dead = { $clause }, because old learners on { $store } block the new one. PD stopped waiting, so it is dead
 obstacle-earlier-move = { $clause }, because PD first waits for a move to { $store }
 obstacle-blacklist = { $clause }. Only a restart clears a blacklist, and { $from } still blacklists { $to }
 obstacle-tombstone = { $clause }. A majority needs { $store }, which is a Tombstone and cannot start
@@ -244,6 +264,31 @@ obstacle-old-result = { $clause }, and PD keeps that result
 obstacle-no-spare-store = { $clause }, because no other store of its kind can take its replicas
 obstacle-canceled-snapshots = { $clause }, because the leader keeps canceling snapshots
 obstacle-stopped-store = { $clause }, because { $store } is stopped
+
+## Changes since the last action. Each needs its event
+
+change-leader = { $store } leads now
+change-leader-of = { $store } leads Region { $region } now
+change-all-led = every Region has a leader again
+change-pd-leader = { $leader } leads PD now
+change-writes-resumed = writes work again
+change-leader-forced = unsafe recovery forced a survivor to lead
+change-recreated = unsafe recovery created empty Regions
+change-all-reported = every remaining store has reported to PD
+change-blacklisted = { $from } blacklisted { $to }, and stopped asking
+change-blacklist-cleared = a restart cleared the blacklist of { $store }
+change-lookups-ended = a restart ends the retries of a store
+change-registered = { $store } has registered with PD, which gives out its address
+change-started-as-new = { $old } had no data, and started as the new { $new }
+change-report-accepted = PD accepted a report of Region { $region }
+change-learner-added = PD added a learner on { $store }
+change-dead-replaced = PD replaced the dead learner with a new one on { $store }
+change-lost-replaced = PD replaced the learner of the lost { $old } with one on { $new }
+change-snapshot = a snapshot has reached { $store }
+change-snapshot-spared = writes paused, so nothing canceled the snapshot for { $store }
+change-replica-removed = PD removed the replica on { $store }
+change-emptied = PD moved all replicas off { $store }
+change-scale-in-canceled = the scale-in was canceled
 
 ## Sentences for actions without stages of their own
 episode-unharmed = Each Region has a leader and all its replicas.
@@ -323,7 +368,7 @@ episode-voters-left = { $working ->
 episode-only-voter-gone = { $done }: it had the only voter, so writes stop
 episode-no-side-has-majority = { $done }: no majority is left, so writes stop
 episode-no-majority = { $count ->
-    [one] { $done }, and one Region lost its majority
+    [one] { $done }, and Region { $region } lost its majority
    *[other] { $done }, and { $count } Regions lost their majority
 }
 episode-regions-fail = { $done }, and { $count } Regions take no writes
@@ -352,8 +397,8 @@ episode-election-goes-on = { $count ->
 episode-election-takes-time = A majority is connected. An election starts when a voter's timer runs out, after 10 to 20 seconds.
 episode-leader-is-not-enough = A new leader will not be enough: a write needs a majority with room, and the disk of { $store } is full.
 episode-leader-not-applying = { $store } leads, but applies nothing, so no write completes. It still sends heartbeats, so nobody replaces it.
-episode-leads-but-stalled = { $store } leads now, but applies nothing, so writes stop
-episode-voter-needs-snapshot = The majority now needs { $store }. It is so far behind that it can confirm no write until it has got a snapshot.
+episode-leads-but-stalled = { $store } leads, but applies nothing, so writes stop
+episode-voter-needs-snapshot = The majority needs { $store }. It is so far behind that it can confirm no write until it has got a snapshot.
 episode-recovery-goes-on = { $done }, and the recovery goes on
 episode-pd-silent = { $done }: your app can neither read nor write
 episode-pd-no-majority = With { $running } of its { $total } members, PD has no majority and no leader. Writes and most reads need a timestamp from that leader.
@@ -379,17 +424,21 @@ episode-others-unaffected = A store's failure affects only the Regions that have
 episode-still-has = { $done }: Region { $region } still has { $working } of { $total } voters
 episode-writes-go-on = { $done }: writes go on, with { $working } of { $total } voters
 episode-majority-left = That is a majority, so writes go on. PD tries to replace a store only after a long silence.
-episode-majority-left-noticed = That is a majority, so writes go on. PD lists { $stores } as Disconnected now, and tries to replace replicas only much later.
+episode-majority-left-noticed = That is a majority, so writes go on. PD lists { $stores } as Disconnected, and tries to replace replicas only much later.
 episode-data-gone = That is a majority, so writes go on. But the data on that disk is gone, and the store cannot start as it was.
 episode-falls-behind = That is a majority, so writes go on. The store that is out of reach gets none of them, and falls behind.
-episode-new-leader = { $store } leads now, and writes go on
-episode-new-leaders = every Region has a leader again, and writes go on
+episode-no-vote = The replicas there are learners. They have no vote, so writes do not wait for them.
+episode-may-get-vote = That replica has no vote yet. PD may still make it a voter, and writes stop if the majority then needs it.
+episode-during-move = { $done } while PD was copying Region { $region } there
+episode-commits-alone = A Region with one voter commits its writes alone, and clients still reach that store.
+episode-and-writes-go-on = { $change }, and writes go on
 episode-elected = { $done }, but { $working } of { $total } voters are a majority. That is enough to elect a leader and to commit writes.
 episode-analytics-go-on = { $done }, but analytics and writes go on
 episode-other-tiflash = Analytics read the other copy, on { $store }. TiFlash replicas are learners: they have no vote.
 episode-analytics-fail = { $done }: analytics on { $tables } fail
 episode-analytics-still-fail = { $done }. Analytics still fail
 episode-no-tiflash = Analytics read from TiFlash, where no copy of these rows works. Writes go on: they need only the voters, on TiKV.
+episode-tiflash-cut = { $store } has to ask the leader before each read, and cannot reach it. Writes go on: they need only the voters, on TiKV.
 episode-rebuilding = { $store } is Down, and PD is rebuilding its replicas
 episode-not-rebuilt-yet = { $store } is Down, and its replicas have yet to be rebuilt
 episode-pd-queues = PD has not begun that yet. It runs one operator at a time in each Region, and limits how fast each store changes.
@@ -410,7 +459,7 @@ episode-rebuilt-by-balance = PD did that to even out the stores, before { $absen
 
 episode-missed-writes = A replica that is behind gets what it lacks from its leader: the rest of the log, or a snapshot.
 episode-missed-writes-from = { $leader } leads Region { $region }. A replica that is behind gets what it lacks from there: the rest of the log, or a snapshot.
-episode-deposed-leader = { $leader } leads Region { $region } now. Any write that { $store } logged while it was cut off was never confirmed, so the leader's log replaces it.
+episode-deposed-leader = { $leader } leads Region { $region }. Any write that { $store } logged while it was cut off was never confirmed, so the leader's log replaces it.
 episode-catching-up = { $count ->
     [one] { $stores } is catching up with the leader
    *[other] { $stores } are catching up with the leader
@@ -441,6 +490,7 @@ episode-writes-discarded = { $count ->
 episode-got-missed-writes = The missed writes have arrived, so the replicas there count towards the majority again.
 episode-counts-again = The replicas there count towards the majority again.
 episode-rejoining = The replicas there are rejoining their Regions.
+episode-new-identity = A store's ID is on its disk. With an empty disk, it gets a new ID from PD, and none of its old replicas return.
 episode-removed-meanwhile = Meanwhile, PD has removed the Region's replica on { $store }. It adds a new one if the Region has too few.
 episode-replaced-meanwhile = Meanwhile, PD has removed the Region's replica on { $store }, and has put a new one on { $new }.
 episode-pd-has-older-news = The replicas there work again. PD does not know that yet, and will learn it from the next heartbeats.
@@ -542,17 +592,20 @@ episode-takes-writes-again = With room on its disk, a store accepts writes again
 
 ## PD
 
-episode-pd-new-leader = { $leader } leads PD now, and writes go on
 episode-pd-serves = PD has a leader, { $leader }, so reads and writes get their timestamps. { $running } of PD's { $total } members are running.
 episode-pd-awaits-reports = { $leader } leads PD, and gives out timestamps. Its view of the cluster is incomplete until each Region has reported.
-episode-pd-new-view = { $leader } leads PD now. It may list a running store as Disconnected until that store's next heartbeat.
+episode-pd-new-view = { $change }. It may list a running store as Disconnected until that store's next heartbeat.
 episode-stores-register = PD was rebuilt, and knows no store. Each store has to restart in order to register again.
 episode-pd-knows-all = PD was rebuilt, and knows all { $known } stores again
 episode-registered = Each store restarted, and registered again. No data was lost: it is on the stores, not in PD.
 episode-pd-knows-some = PD was rebuilt, and knows only { $known } of { $total } stores
 episode-stopped-unknown = A store registers when it starts. So PD has no record of a stopped store, and cannot give out its address.
-episode-not-registered-again = PD lost its records, and { $store } has not registered again. So each lookup of its address ends in “not found”.
+episode-not-registered-again = PD lost its records, so it answers “not found” for { $store }.
+episode-blacklist-unsafe = It takes “not found” for “removed”. That is unsafe: { $store } stays blacklisted even when it runs, which can cause an outage.
 episode-erased-not-found = From now on, PD answers “not found” if a store asks for the address of one of them.
+unchanged-still-member = { $release } keeps asking too, as long as a Region has a member on { $store }
+unchanged-logs-less = { $release } keeps asking too, and only logs less
+unchanged-no-fix = { $release } has no fix for that, and keeps asking too
 
 ## Unsafe recovery
 
@@ -563,30 +616,30 @@ episode-recovery-not-needed = No Region has lost its majority, so no leader has 
 episode-recovery-failed = unsafe recovery has failed
 episode-recovery-unfinished = It stopped before it had finished.
 episode-recovered-empty = { $count ->
-    [one] writes work again, but one Region lost its data
-   *[other] writes work again, but { $count } Regions lost their data
+    [one] { $change }, but one Region lost its data
+   *[other] { $change }, but { $count } Regions lost their data
 }
 episode-recreated-empty = Some rows had no replica left, so the recovery created empty Regions in their place.
 episode-recovered-dead-learner = { $count ->
-    [one] writes work again, but a dead learner stays listed
-   *[other] writes work again, but { $count } dead learners stay listed
+    [one] { $change }, but a dead learner stays listed
+   *[other] { $change }, but { $count } dead learners stay listed
 }
 episode-learner-left-unreported = { $count ->
-    [one] The learner on { $stores } was ahead of the new leader, so the recovery destroyed it. The leader still lists it.
-   *[other] The learners on { $stores } were ahead of the new leader, so the recovery destroyed them. The leader still lists them.
+    [one] The learner on { $stores } was ahead of the new leader, so unsafe recovery destroyed it. The leader still lists it.
+   *[other] The learners on { $stores } were ahead of the new leader, so unsafe recovery destroyed them. The leader still lists them.
 }
 episode-learner-left-listed = { $count ->
-    [one] The learner on { $stores } was ahead of the new leader, so the recovery destroyed it. PD still counts it.
-   *[other] The learners on { $stores } were ahead of the new leader, so the recovery destroyed them. PD still counts them.
+    [one] The learner on { $stores } was ahead of the new leader, so unsafe recovery destroyed it. PD still counts it.
+   *[other] The learners on { $stores } were ahead of the new leader, so unsafe recovery destroyed them. PD still counts them.
 }
-episode-recovered-clean = writes work again, and no dead learner is listed
+episode-recovered-clean = { $change }, and no dead learner is listed
 episode-learner-unlisted = { $count ->
     [one] The recovery destroyed the learner on { $stores }, which was ahead of the new leader, and took it off the list.
    *[other] The recovery destroyed the learners on { $stores }, which were ahead of the new leader, and took them off the list.
 }
-episode-bug-did-not-strike = writes work again, and the bug did not strike
+episode-bug-did-not-strike = { $change }, and the bug did not strike
 episode-no-learner-ahead = The bug tikv#18440 needs a TiFlash learner that is ahead of the last voter. None was, so recovery destroyed none.
-episode-recovered = writes work again, with { $working } of { $wanted } replicas
+episode-recovered = { $change }, with { $working } of { $wanted } replicas
 episode-survivors-lead = The failed stores are given up for good, and the surviving voters are a majority by themselves.
 episode-recovery-idle = recovery has finished, and found nothing to do
 episode-no-store-failed = No store had to be given up, and every Region has its majority.
@@ -683,10 +736,9 @@ episode-cannot-lead = { $store } cannot take the lead of Region { $region }
 episode-successor-out-of-reach = The leader hands over only after { $store } has answered, and cannot reach it. PD tries for a while, then gives up.
 episode-successor-full = The disk of { $store } is full, so it refuses the role: it could not take writes. PD tries for a while, then gives up.
 episode-asks-for-votes = The old leader has told { $store } to ask for votes at once. No write succeeds until it has them.
-episode-leads-now = { $store } leads Region { $region } now
 episode-handed-over = The old leader handed over directly. Writes paused only until the new one had its votes.
 episode-leads-over-slow-link = Across the slow link, the handover holds writes up for a few seconds. After that, each write still takes longer than before.
-episode-lead-moved-on = { $store } took the lead, but { $leader } has it now
+episode-lead-moved-on = { $store } took the lead, but { $change }
 episode-pd-moves-leaders = A transfer does not pin a leader. PD itself moves leaders, to spread them evenly over the stores.
 episode-leader-not-pinned = A transfer does not pin a leader.
 episode-removing = PD is removing the replica of Region { $region } on { $store }
@@ -720,6 +772,19 @@ episode-removing-dead = { $count ->
 }
 episode-makes-room = Once a dead learner is off the list, PD sees that a replica is missing, and adds a new one.
 episode-one-dead-left = one dead learner is removed, but another is listed on { $store }
+episode-dead-unlisted = { $count ->
+    [one] one dead learner is off the list
+   *[other] { $count } dead learners are off the list
+}
+episode-partly-repaired = { $repaired ->
+    [one] Region { $region } is repaired; { $rest }
+   *[other] { $repaired } Regions are repaired; { $rest }
+}
+episode-regions-remain = { $count ->
+    [one] one remains
+   *[other] { $count } remain
+}
+episode-others-list-dead = { $change }. The remaining Regions still list a dead learner, and a query needs every Region of its table.
 
 ## Trouble in another Region than the enlarged one
 

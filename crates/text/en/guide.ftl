@@ -193,7 +193,7 @@ now-release-lost = { $count ->
     [one] { $sentence } { $release } lost { $count } write.
    *[other] { $sentence } { $release } lost { $count } writes.
 }
-now-repaired = Every Region has all its replicas again, and no dead replica is left.
+now-repaired = Every Region has all its replicas, and no dead replica is left.
 now-event = { $event }.
 now-elected = { $store } won the election in Region { $region }: a majority of the voters made it the leader.
 now-new-replica = Region { $region } has a new, empty replica on { $store }. The leader sends it a snapshot of the data.
@@ -220,7 +220,6 @@ now-demote = The forced leaders take the vote from the failed replicas. The surv
 now-create-empty = Some key ranges have no replica left. Recovery creates empty Regions for them: their data is lost.
 now-exit-force = The forced leaders step down, and the Regions hold regular elections.
 now-learners-removed = The destroyed learners are no longer listed. But { $table } wants more TiFlash replicas than there are TiFlash stores.
-now-tiflash-back = The destroyed learners are no longer listed, so PD could add new ones. TiFlash is back.
 now-tiflash-coming = TiFlash for { $table } needs a learner in each Region. Its progress lags, because TiDB asks for it only from time to time.
 now-tiflash-lacking = Some Regions of { $table } have fewer working TiFlash replicas than it asks for.
 now-tiflash-no-store = Too few TiFlash stores are up for the replicas that { $table } asks for.
@@ -298,7 +297,7 @@ experiment-fill-disk = Fill the disk of { $store }
 experiment-fill-disk-question = Can a store be Up and refuse writes?
 experiment-stop-pd-question = Does the cluster need its scheduler to write?
 experiment-forget-store = Stop { $store }, and make PD forget it
-experiment-forget-store-question = How do stores find each other's addresses?
+experiment-forget-store-question = PD is rebuilt, and the other stores restart. How do they find each other?
 experiment-lose-majority-question = What is left without a majority?
 experiment-tried = ✓ Tried
 disabled-store-stopped = The store is stopped.
@@ -417,6 +416,11 @@ choice-reset-tiflash = Reset the TiFlash replicas
 choice-reset-tiflash-with-wait = Set 0 TiFlash replicas, wait, set them again
 choice-resume-scheduling = Resume scheduling
 choice-give-up = Give up { $stores }
+choice-raise-limit = Raise the schedule limit
+choice-remove-scheduler = Remove the scheduler
+choice-delete-stored-region = Delete PD's old Region
+choice-cancel-operator = Cancel PD's operator
+choice-remove-members = Remove the dead replicas
 choice-cure = Repair: { $finding }
 choice-in-release = { $action } (only { $release })
 

@@ -127,6 +127,11 @@ compared-as-before = { $done }。和之前一样，只有 { $release } { $works 
 compared-better = { $count ->
    *[other] { $done }，{ $release } 的结果更好
 }
+compared-better-unsafely = { $count ->
+   *[other] { $done }。{ $release } 能应付，但并不安全
+}
+compared-risk = { $sentence }△ { $release } 的黑名单可能导致服务中断（tikv#19980）。
+compared-analytics-fail-too = { $done }，{ $release } 的分析查询也失败了
 compared-takes-writes = { $count ->
    *[other] 可以写入
 }
@@ -173,10 +178,11 @@ compared-analytics-work = 写入和分析查询都正常
 ## What has become of an incident's symptom: the answer, and then what is left of it
 
 symptom-answer = { $answer }{ $details }
-symptom-gone = 问题已消失。
-symptom-gone-with-loss = 问题已消失，但部分 Region 的数据也丢失了。
-symptom-only-on-record = 问题只留在记录中：所有 Region 都已恢复写入。
-symptom-smaller = 问题有所缓解。
+symptom-gone = 问题已消失：{ $reason }。
+symptom-data-lost = 但已没有任何副本的数据丢失了
+symptom-only-on-record = 问题只留在记录中：所有 Region 都可以写入。
+symptom-smaller = 问题有所缓解：{ $reason }。
+symptom-region-repaired = 这个 Region 已修复：{ $reason }。还有 { $count } 个未修复。
 symptom-unknown = 只有重新创建 TiFlash 副本，才能看出问题是否已消失。
 symptom-stays = 问题仍然存在。
 symptom-stays-so-far = 问题目前仍然存在。
@@ -184,6 +190,10 @@ symptom-tiflash = { $percent ->
     [0] 无法通过 TiFlash 查询 { $tables }
     [100] 可以通过 TiFlash 查询 { $tables }
    *[other] { $tables } 的 TiFlash 副本只完成了 { $percent }%
+}
+symptom-unserved = { $count ->
+    [0] TiDB 还没有统计到新的 Learner
+   *[other] 还有 { $count } 个 Region 没有可用的 Learner
 }
 symptom-unavailable = { $count ->
     [0] 所有 Region 都可以写入
@@ -203,8 +213,11 @@ symptom-askers-stopped = { $count ->
 }
 symptom-recovery-running = 恢复尚未结束
 symptom-recovery-failed = 上一次恢复失败了
-symptom-offline = { $store } 仍处于 Offline 状态
-symptom-up = { $store } 在 PD 中恢复为 Up
+symptom-offline = { $store } 仍在下线中（Offline）
+symptom-up = { $store } 在 PD 中的状态是 Up
+symptom-left = { $store } 已永久下线（Tombstone）
+symptom-unnoticed = PD 还没发现 { $store } 已停止
+symptom-silent = { $store } 没有在下线，只是没有心跳
 symptom-lagging = { $count ->
     [0] 不再有副本等待快照
    *[other] { $stores } 上的 { $count } 个副本仍然落后
@@ -213,7 +226,9 @@ symptom-lagging = { $count ->
 ## Why a symptom stays
 
 obstacle-dead-learner = { $clause }，因为 PD 仍把 { $store } 上残留的 Learner 算作副本
+obstacle-dead-learner-up = { $clause }，因为 { $store } 仍是 Up，PD 不会替换它上面残留的 Learner
 obstacle-old-learners = { $clause }，因为 { $store } 上的旧 Learner 挡住了新的 Learner
+obstacle-old-learners-dead = { $clause }，因为 { $store } 上的旧 Learner 挡住了新的。PD 已不再等待，它已失效
 obstacle-earlier-move = { $clause }，因为 PD 要先等副本迁到 { $store }
 obstacle-blacklist = { $clause }。只有重启才能清空黑名单，而 { $to } 仍在 { $from } 的黑名单中
 obstacle-tombstone = { $clause }。多数派需要 { $store }，但它已是 Tombstone，无法启动
@@ -227,6 +242,31 @@ obstacle-old-result = { $clause }，PD 仍保留这个结果
 obstacle-no-spare-store = { $clause }，因为没有其他同类 store 能接收它的副本
 obstacle-canceled-snapshots = { $clause }，因为 Leader 不断取消快照
 obstacle-stopped-store = { $clause }，因为 { $store } 已停止
+
+## Changes since the last action. Each needs its event
+
+change-leader = { $store } 接任 Leader
+change-leader-of = { $store } 现在是 Region { $region } 的 Leader
+change-all-led = 每个 Region 都重新有了 Leader
+change-pd-leader = { $leader } 接任 PD 的 Leader
+change-writes-resumed = 写入已恢复
+change-leader-forced = unsafe recovery 强制幸存的副本担任 Leader
+change-recreated = unsafe recovery 创建了空的 Region
+change-all-reported = 剩余的 store 都已向 PD 上报
+change-blacklisted = { $from } 把 { $to } 加入黑名单，不再查询
+change-blacklist-cleared = 重启清空了 { $store } 的黑名单
+change-lookups-ended = 重启会终止 store 的重试
+change-registered = { $store } 已向 PD 注册，PD 能给出它的地址
+change-started-as-new = { $old } 已没有数据，以新的 { $new } 启动
+change-report-accepted = PD 接受了 Region { $region } 的上报
+change-learner-added = PD 在 { $store } 上添加了 Learner
+change-dead-replaced = PD 用 { $store } 上的新 Learner 替换了残留的 Learner
+change-lost-replaced = PD 用 { $new } 上的 Learner 替换了已丢失的 { $old } 上的 Learner
+change-snapshot = 快照已到达 { $store }
+change-snapshot-spared = 写入暂停过，发给 { $store } 的快照没有被取消
+change-replica-removed = PD 移除了 { $store } 上的副本
+change-emptied = PD 迁走了 { $store } 上的所有副本
+change-scale-in-canceled = 缩容已取消
 
 ## Sentences for actions without stages of their own
 episode-unharmed = 每个 Region 都有 Leader，副本也齐全。
@@ -291,7 +331,10 @@ episode-voters-left = { $working ->
 }
 episode-only-voter-gone = { $done }：唯一的 Voter 不可用，写入中断
 episode-no-side-has-majority = { $done }：已凑不齐多数派，写入中断
-episode-no-majority = { $done }，{ $count } 个 Region 失去多数派
+episode-no-majority = { $count ->
+    [1] { $done }，Region { $region } 失去多数派
+   *[other] { $done }，{ $count } 个 Region 失去多数派
+}
 episode-regions-fail = { $done }，{ $count } 个 Region 无法写入
 episode-some-lost-majority = 其中 { $count } 个没有多数派。{ $sentence }
 episode-no-majority-to-rebuild = PD 此时本应重建丢失的副本。但成员变更和写入一样，也需要多数派。
@@ -315,8 +358,8 @@ episode-election-goes-on = { $count ->
 episode-election-takes-time = 能互相通信的 Voter 已经足够。但 Voter 要等计时器到期（10 到 20 秒）才会请求投票。
 episode-leader-is-not-enough = 选出新的 Leader 还不够：写入需要多数 Voter 都有空间，而 { $store } 的磁盘已满。
 episode-leader-not-applying = { $store } 是 Leader，但不应用日志，因此写入无法完成。它仍在发送心跳，所以不会被替换。
-episode-leads-but-stalled = { $store } 成为 Leader，却不应用日志，写入中断
-episode-voter-needs-snapshot = 现在多数派离不开 { $store }。它落后太多，收到快照之前无法确认任何写入。
+episode-leads-but-stalled = { $store } 是 Leader，却不应用日志，写入中断
+episode-voter-needs-snapshot = 多数派离不开 { $store }。它落后太多，收到快照之前无法确认任何写入。
 episode-recovery-goes-on = { $done }，恢复仍在进行
 episode-pd-silent = { $done }：应用无法读写
 episode-pd-no-majority = PD 的 { $total } 个成员只剩 { $running } 个，不构成多数派，选不出 Leader。而写入和大多数读取都需要 Leader 分配的时间戳。
@@ -342,17 +385,21 @@ episode-others-unaffected = store 故障只影响在它上面有副本的 Region
 episode-still-has = { $done }：Region { $region } 的 { $total } 个 Voter 还剩 { $working } 个
 episode-writes-go-on = { $done }：{ $total } 个 Voter 还剩 { $working } 个，写入继续
 episode-majority-left = 剩下的仍是多数派，所以写入继续。store 长时间没有响应，PD 才会尝试替换它。
-episode-majority-left-noticed = 剩下的仍是多数派，所以写入继续。PD 现在把 { $stores } 列为 Disconnected，但要等很久才会尝试补副本。
+episode-majority-left-noticed = 剩下的仍是多数派，所以写入继续。PD 把 { $stores } 列为 Disconnected，但要等很久才会尝试补副本。
 episode-data-gone = 剩下的仍是多数派，所以写入继续。但那块磁盘上的数据已丢失，这个 store 无法按原样启动。
 episode-falls-behind = 剩下的仍是多数派，所以写入继续。联系不上的 store 收不到这些写入，会逐渐落后。
-episode-new-leader = { $store } 接任 Leader，写入继续
-episode-new-leaders = 每个 Region 都重新有了 Leader，写入继续
+episode-no-vote = 那里的副本是 Learner，没有投票权，所以写入不需要等待它们。
+episode-may-get-vote = 这个副本还没有投票权。PD 仍可能把它提升为 Voter，如果届时多数派离不开它，写入就会中断。
+episode-during-move = { $done }，当时 PD 正在把 Region { $region } 复制过去
+episode-commits-alone = 只有一个 Voter 的 Region 可以独自提交写入，客户端也仍能访问这个 store。
+episode-and-writes-go-on = { $change }，写入继续
 episode-elected = { $done }，但 { $total } 个 Voter 中的 { $working } 个仍是多数派，足以选出 Leader 并提交写入。
 episode-analytics-go-on = { $done }，但分析查询和写入仍可进行
 episode-other-tiflash = 分析查询改读 { $store } 上的另一份副本。TiFlash 副本是 Learner，不参与投票。
 episode-analytics-fail = { $done }：{ $tables } 的分析查询失败
 episode-analytics-still-fail = { $done }，分析查询仍然失败
 episode-no-tiflash = 分析查询从 TiFlash 读取，而这些数据在那里已没有可用的副本。写入只需要 TiKV 上的 Voter，所以不受影响。
+episode-tiflash-cut = { $store } 每次读取前都要询问 Leader，却联系不上它。写入只需要 TiKV 上的 Voter，所以不受影响。
 episode-rebuilding = { $store } 已变为 Down，PD 正在重建它的副本
 episode-not-rebuilt-yet = { $store } 已变为 Down，它的副本还有待重建
 episode-pd-queues = PD 还没有开始处理。它在每个 Region 上一次只执行一个 operator，并限制每个 store 的变更速度。
@@ -370,7 +417,7 @@ episode-rebuilt-by-balance = PD 是为了均衡各个 store 才这样做的，�
 
 episode-missed-writes = 落后的副本会从 Leader 那里补上缺少的内容：剩余的日志，或者一份快照。
 episode-missed-writes-from = { $leader } 是 Region { $region } 的 Leader。落后的副本会从那里补上缺少的内容：剩余的日志，或者一份快照。
-episode-deposed-leader = 现在 { $leader } 是 Region { $region } 的 Leader。{ $store } 在断开期间记入日志的写入从未得到确认，会被 Leader 的日志覆盖。
+episode-deposed-leader = { $leader } 是 Region { $region } 的 Leader。{ $store } 在断开期间记入日志的写入从未得到确认，会被 Leader 的日志覆盖。
 episode-catching-up = { $count ->
    *[other] { $stores } 正在追赶 Leader 的日志
 }
@@ -395,6 +442,7 @@ episode-writes-discarded = { $count ->
 episode-got-missed-writes = 错过的写入已经补齐，那里的副本重新计入多数派。
 episode-counts-again = 那里的副本重新计入多数派。
 episode-rejoining = 那里的副本正在重新加入各自的 Region。
+episode-new-identity = store 的 ID 保存在磁盘上。磁盘为空时，它会从 PD 得到新的 ID，原有的副本都不会回来。
 episode-removed-meanwhile = 与此同时，PD 移除了该 Region 在 { $store } 上的副本。如果副本不够，PD 会再补一个。
 episode-replaced-meanwhile = 与此同时，PD 移除了该 Region 在 { $store } 上的副本，并在 { $new } 上放了一个新副本。
 episode-pd-has-older-news = 那里的副本已恢复工作。PD 还不知道，它会从之后的心跳得知。
@@ -470,17 +518,20 @@ episode-takes-writes-again = 磁盘有了空间，store 就重新接受写入，
 
 ## PD
 
-episode-pd-new-leader = { $leader } 接任 PD 的 Leader，写入继续
 episode-pd-serves = PD 的 Leader 是 { $leader }，读写可以取得时间戳。PD 的 { $total } 个成员中有 { $running } 个在运行。
 episode-pd-awaits-reports = { $leader } 是 PD 的 Leader，可以分配时间戳。在所有 Region 上报之前，它掌握的集群状态还不完整。
-episode-pd-new-view = 现在 { $leader } 是 PD 的 Leader。在收到某个 store 的下一次心跳之前，它可能把运行中的 store 列为 Disconnected。
+episode-pd-new-view = { $change }。在收到某个 store 的下一次心跳之前，它可能把运行中的 store 列为 Disconnected。
 episode-stores-register = PD 已被重建，没有任何 store 的记录。每个 store 都要重启才能重新注册。
 episode-pd-knows-all = PD 已重建，{ $known } 个 store 均已重新注册
 episode-registered = 每个 store 都已重启并重新注册。数据没有丢失：数据存放在 store 上，而不在 PD 里。
 episode-pd-knows-some = PD 已重建，{ $total } 个 store 中只有 { $known } 个重新注册
 episode-stopped-unknown = store 在启动时注册。所以 PD 没有已停止的 store 的记录，也无法提供它的地址。
-episode-not-registered-again = PD 丢失了记录，而 { $store } 还没有重新注册。所以每次查询它的地址，得到的都是“not found”。
+episode-not-registered-again = PD 丢失了记录，所以对 { $store } 的查询都回答“not found”。
+episode-blacklist-unsafe = 它把“not found”当成了“已移除”。这并不安全：即使 { $store } 在运行，也仍留在黑名单中，可能导致服务中断。
 episode-erased-not-found = 此后如果有 store 查询它们的地址，PD 会回答“not found”。
+unchanged-still-member = 只要还有 Region 的成员在 { $store } 上，{ $release } 也会继续查询
+unchanged-logs-less = { $release } 同样不断查询，只是日志更少
+unchanged-no-fix = { $release } 没有相应的修复，同样不断查询
 
 ## Unsafe recovery
 
@@ -490,16 +541,16 @@ episode-recovery-waits = unsafe recovery 正在等待 { $store }
 episode-recovery-not-needed = 没有 Region 失去多数派，因此不需要强制指定 Leader。故障的 store 仍会被永久放弃。
 episode-recovery-failed = unsafe recovery 失败
 episode-recovery-unfinished = 恢复没有完成。
-episode-recovered-empty = 写入已恢复，但 { $count } 个 Region 的数据已丢失
+episode-recovered-empty = { $change }，但 { $count } 个 Region 的数据已丢失
 episode-recreated-empty = 一些数据已没有任何副本，恢复流程便在原处创建了空 Region。
-episode-recovered-dead-learner = 写入已恢复，但 { $count } 个已销毁的 Learner 仍在成员列表中
+episode-recovered-dead-learner = { $change }，但 { $count } 个已销毁的 Learner 仍在成员列表中
 episode-learner-left-unreported = { $stores } 上的 { $count } 个 Learner 领先于新 Leader，所以被恢复流程销毁了，但 Leader 仍将其列为成员。
 episode-learner-left-listed = { $stores } 上的 { $count } 个 Learner 领先于新 Leader，所以被恢复流程销毁了，但 PD 仍将其算作副本。
-episode-recovered-clean = 写入已恢复，列表中没有残留的 Learner
+episode-recovered-clean = { $change }，列表中没有残留的 Learner
 episode-learner-unlisted = { $stores } 上的 { $count } 个 Learner 领先于新 Leader，恢复流程将其销毁，并移出了列表。
-episode-bug-did-not-strike = 写入已恢复，bug 没有触发
+episode-bug-did-not-strike = { $change }，bug 没有触发
 episode-no-learner-ahead = 只有 TiFlash Learner 领先于幸存的 Voter，才会触发 tikv#18440。这次没有，所以没有 Learner 被销毁。
-episode-recovered = 写入已恢复，{ $wanted } 个副本还剩 { $working } 个
+episode-recovered = { $change }，{ $wanted } 个副本还剩 { $working } 个
 episode-survivors-lead = 故障的 store 已被永久放弃，幸存的 Voter 自己构成多数派。
 episode-recovery-idle = 恢复已完成，没有需要处理的内容
 episode-no-store-failed = 没有需要放弃的 store，每个 Region 都有多数派。
@@ -577,10 +628,9 @@ episode-cannot-lead = { $store } 无法接任 Region { $region } 的 Leader
 episode-successor-out-of-reach = Leader 要等 { $store } 应答后才会交接，但现在无法连通它。PD 会重试一段时间，然后放弃。
 episode-successor-full = { $store } 的磁盘已满，当了 Leader 也无法接收写入，所以拒绝接任。PD 会重试一段时间，然后放弃。
 episode-asks-for-votes = 原 Leader 已通知 { $store } 立即请求投票。在它得到多数票之前，写入不会成功。
-episode-leads-now = { $store } 现在是 Region { $region } 的 Leader
 episode-handed-over = 原 Leader 直接交接，写入只在新 Leader 得到多数票之前短暂停顿。
 episode-leads-over-slow-link = 交接要经过慢速链路，写入会被耽搁几秒。之后每次写入也仍然比原来慢。
-episode-lead-moved-on = { $store } 接任过 Leader，但现在是 { $leader }
+episode-lead-moved-on = { $store } 接任过 Leader，但 { $change }
 episode-pd-moves-leaders = 转移不会固定 Leader。PD 自己也会迁移 Leader，让它们均匀分布在各个 store 上。
 episode-leader-not-pinned = 转移不会固定 Leader。
 episode-removing = PD 正在移除 Region { $region } 在 { $store } 上的副本
@@ -602,6 +652,13 @@ episode-replica-gone = Region { $region } 在 { $store } 上已经没有副本�
 episode-removing-dead = PD 正在移除 { $count } 个残留的 Learner
 episode-makes-room = 残留的 Learner 移出列表后，PD 就会发现缺少副本，并补一个新的。
 episode-one-dead-left = 已移除一个残留的 Learner，但 { $store } 上还有一个
+episode-dead-unlisted = { $count } 个残留的 Learner 已从列表中移除
+episode-partly-repaired = { $repaired ->
+    [1] Region { $region } 已修复，{ $rest }
+   *[other] { $repaired } 个 Region 已修复，{ $rest }
+}
+episode-regions-remain = 还剩 { $count } 个
+episode-others-list-dead = { $change }。其余 Region 仍有残留的 Learner，而查询需要表的所有 Region。
 
 ## Trouble in another Region than the enlarged one
 

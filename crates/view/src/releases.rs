@@ -2,7 +2,14 @@
 //!
 //! `explore` plays a run in every release and fills these types, and `figure` renders them.
 
-use sim::Release;
+use sim::release::NotFound;
+use sim::{Release, ReleaseBehaviors};
+
+/// Whether a release treats a store that PD does not know yet as removed. That fix of the endless
+/// lookups was reverted, because it can cause an outage (tikv#19980).
+pub fn has_reverted_fix(behaviors: &ReleaseBehaviors) -> bool {
+    behaviors.not_found == NotFound::Blacklist
+}
 
 /// One question about a run, such as "Does the TiFlash replica return?", with all answers.
 #[derive(Clone, Debug, PartialEq, Eq)]

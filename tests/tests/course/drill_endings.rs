@@ -152,11 +152,29 @@ fn a_changed_setting_gets_a_warning_until_it_is_changed_back() {
 }
 
 #[test]
+fn a_command_that_had_to_be_undone_is_a_mistake() {
+    use CommandRating::{Correction, Mistake, Needless, Useful};
+    let idle = "tiup cluster start regionscope";
+    for (mistake, undo) in [
+        (NO_REPAIRS, "pd-ctl config set replica-schedule-limit 64"),
+        (
+            "pd-ctl scheduler add evict-leader-scheduler 2",
+            "pd-ctl scheduler remove evict-leader-scheduler",
+        ),
+    ] {
+        let lines = format!("{idle} / {mistake} / {idle} / {undo} / {EVICT} / wait 3m");
+        let commands = reviewed(&played("slow-store", &lines));
+
+        let ratings: Vec<_> = commands.iter().map(|command| command.rating).collect();
+        assert_eq!(ratings, [Needless, Mistake, Needless, Correction, Useful], "{lines}");
+        assert!(!commands[1].is_harmless && !commands[3].is_harmless, "{lines}");
+    }
+}
+
+#[test]
 fn a_needless_command_is_called_harmless_only_if_its_trial_shows_that() {
-    let undone = format!("{NO_REPAIRS} / pd-ctl config set replica-schedule-limit 64");
     for (lines, is_harmless, has_warning) in [
         ("tiup cluster start regionscope", true, false),
-        (&undone, true, false),
         (NO_REPAIRS, false, true),
         ("pd-ctl scheduler add evict-leader-scheduler 2", false, true),
         ("tiup cluster stop regionscope -N pd-3:2379", false, false),

@@ -287,13 +287,13 @@ pub(super) fn reviewed(run: &Run) -> Vec<ReviewedCommand> {
 
 #[test]
 fn the_review_marks_each_command() {
-    use CommandRating::{Harmful, Needless, Refused, Useful};
+    use CommandRating::{Correction, Harmful, Mistake, Needless, Refused, Useful};
     let marks = |run: &Run| reviewed(run).iter().map(|command| command.rating).collect::<Vec<_>>();
     let extra = "start store 1 / stop store 6 / wait 5s / start store 6 / start store 7 \
                  / tiup cluster start regionscope";
     let run = played("tiflash-stopped", extra);
     assert_eq!(reason(&run), "");
-    assert_eq!(marks(&run), [Refused, Needless, Needless, Useful, Needless]);
+    assert_eq!(marks(&run), [Refused, Mistake, Correction, Useful, Needless]);
 
     let run =
         played("tiflash-stopped", &format!("start store 7 / {RESTART} / wait 2s / heal / wait 2m"));

@@ -919,7 +919,8 @@ mod slow {
                 "{}",
                 visit.sentence(0)
             );
-            assert!(visit.sentence(1).ends_with("TiFlash is back."), "{}", visit.sentence(1));
+            assert!(visit.views[1].tables.iter().all(|table| table.is_tiflash_ready()));
+            assert!(visit.sentence(1).contains("too few TiKV stores"), "{}", visit.sentence(1));
             let lost = |world: usize| Verdict::from_view(&visit.views[world]).lost_writes;
             assert!(lost(0) > 0 && lost(0) == lost(1), "pause {pause}");
         }

@@ -204,12 +204,14 @@ const SELECTION_MENU_BUTTON_ID: &str = "tools";
 /// 3. beside `entity` in the picture or, without an entity, above the selection's menu button,
 /// 4. in the center of the window.
 ///
+/// A popup about one `cluster` then moves sideways, until it is over that cluster's panel.
 /// The stylesheet may override this: on a phone, the popup is at the bottom.
 pub(crate) fn position_popup(
     id: &str,
     entity: Option<EntityRef>,
     point: Option<(i32, i32)>,
     button: Option<&str>,
+    cluster: Option<usize>,
 ) {
     let (Some(element), Some(window)) = (element_by_id(id), web_sys::window()) else { return };
     let Some(popup) = element.dyn_ref::<HtmlElement>() else { return };
@@ -231,11 +233,17 @@ pub(crate) fn position_popup(
         None => point_above(SELECTION_MENU_BUTTON_ID, height),
     };
     let centered = ((window_width - width) / 2, (window_height - height) / 2);
-    let (x, y) = point
+    let (mut x, y) = point
         .map(beside)
         .or_else(|| point_above(button?, height))
         .or_else(near_entity)
         .unwrap_or(centered);
+    if let Some(cluster) = cluster
+        && let Some(panel) = query_selector(&format!("[data-world='{cluster}']"))
+    {
+        let panel = panel.get_bounding_client_rect();
+        x = x.min(panel.right() as i32 - width).max(panel.left() as i32);
+    }
 
     // Keep the popup inside the window. The stylesheet reads the position from two variables.
     let x = x.min(window_width - width - WINDOW_MARGIN_PX).max(WINDOW_MARGIN_PX);

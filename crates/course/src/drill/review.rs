@@ -1,10 +1,10 @@
-//! Rates each of the learner's commands in a drill as useful, needless or harmful.
+//! Rates each of the learner's commands in a drill as useful, needless, mistaken or harmful.
 //!
 //! The judge identifies the harmful ones. Each other command gets a *trial*: a replay without it.
 //! If that ends no worse than the *baseline*, the replay with all commands, the command was
-//! needless and stays out of later trials. A command that only undid a needless one becomes
-//! needless in turn, so the trials repeat in *rounds* until nothing changes. A needless command
-//! counts as harmless only if its trial shows that.
+//! needless and stays out of later trials. The trials then begin anew. If a later command was
+//! needed until then, and no longer is, it has only undone the omitted one, which was a mistake. A
+//! needless command counts as harmless only if its trial shows that.
 
 use scenario::{
     ConsoleOutcome, IssuedRequest, Request, RequestOrigin, Run, RunInput, RunRecord, Scenario, Text,
@@ -28,6 +28,10 @@ pub enum CommandRating {
     Useful,
     /// The run ends no worse without it.
     Needless,
+    /// It did not help, and a later command had to undo it.
+    Mistake,
+    /// It was needed, but only to undo a mistake.
+    Correction,
     /// It caused a harm.
     Harmful,
     /// It was refused, and changed nothing.
@@ -48,6 +52,9 @@ pub struct ReviewedCommand {
     pub has_warning: bool,
     /// Whether it is needless, and its trial has shown that it did no harm.
     pub is_harmless: bool,
+    /// Whether a trial has ended worse without it.
+    was_needed: bool,
+    is_in_a_solution: bool,
     /// The command's index in the record's inputs.
     input_index: usize,
 }
@@ -63,11 +70,11 @@ pub struct DrillReview {
     shortened: Option<ReplayEnding>,
     /// The current replay, with the index of the command that it omits (`None` for the baseline).
     trial: Option<(Option<usize>, AnswerReplay)>,
-    /// The indices of the commands that this round has yet to try. The last is tried first, so that
+    /// The indices of the commands that are yet to be tried. The last is tried first, so that
     /// of two commands with the same effect, the earlier one counts as useful.
     untried: Vec<usize>,
-    /// Whether another round is needed: at first, and whenever a command turns out to be needless.
-    needs_another_round: bool,
+    /// The index of the command that was last found to be needless.
+    last_needless: Option<usize>,
     /// The [`Run::work`] of all replays so far.
     work_spent: u64,
 }
@@ -84,10 +91,11 @@ impl DrillReview {
             shortened: None,
             trial: None,
             untried: Vec::new(),
-            needs_another_round: true,
+            last_needless: None,
             work_spent: 0,
         };
-        if review.commands.iter().any(|command| command.rating == CommandRating::Unknown) {
+        review.untried = review.unrated();
+        if !review.untried.is_empty() {
             review.start_replay_without(None);
         }
         review
@@ -138,6 +146,7 @@ impl DrillReview {
         };
         let (Some(baseline), Some(trial)) = (&self.baseline, ending) else { return };
         if trial.is_worse_than(baseline) {
+            self.commands[omitted].was_needed = true;
             return;
         }
 
@@ -149,37 +158,55 @@ impl DrillReview {
         command.is_harmless =
             baseline.is_repaired() && !command.has_warning && with_command.shows_no_harm(&trial);
         self.shortened = Some(trial);
-        self.needs_another_round = true;
+        self.untried = self.unrated();
+
+        if let Some(mistake) = self.mistake_undone_by(omitted) {
+            for (index, rating) in
+                [(mistake, CommandRating::Mistake), (omitted, CommandRating::Correction)]
+            {
+                self.commands[index].rating = rating;
+                self.commands[index].is_harmless = false;
+            }
+        } else {
+            self.last_needless = Some(omitted);
+        }
     }
 
-    /// Starts the next trial, in a new round if one is needed. Once a whole round has found nothing
-    /// needless, the remaining commands are useful.
-    fn start_next_trial(&mut self) {
-        let unrated: Vec<usize> = (0..self.commands.len())
-            .filter(|index| self.commands[*index].rating == CommandRating::Unknown)
-            .collect();
-        if self.untried.is_empty() && self.needs_another_round {
-            self.needs_another_round = false;
-            self.untried.clone_from(&unrated);
+    /// The earlier command without which the one at `index` has ceased to be needed. A precaution
+    /// of the known solution, such as evicting leaders for a restart, is no mistake.
+    fn mistake_undone_by(&self, index: usize) -> Option<usize> {
+        if !self.commands[index].was_needed {
+            return None;
         }
+        self.last_needless
+            .filter(|earlier| *earlier < index && !self.commands[*earlier].is_in_a_solution)
+    }
 
+    fn unrated(&self) -> Vec<usize> {
+        let indexes = 0..self.commands.len();
+        indexes.filter(|index| self.commands[*index].rating == CommandRating::Unknown).collect()
+    }
+
+    /// Starts the next trial. If none is left, the remaining commands are useful.
+    fn start_next_trial(&mut self) {
         if let Some(index) = self.untried.pop() {
             self.start_replay_without(Some(index));
         } else {
-            for index in unrated {
+            for index in self.unrated() {
                 self.commands[index].rating = CommandRating::Useful;
             }
         }
     }
 
     /// Starts a replay without the command at the index `omitted`, and without the commands that
-    /// were refused or are known to be needless.
+    /// were refused or are known not to help.
     fn start_replay_without(&mut self, omitted: Option<usize>) {
+        use CommandRating::{Correction, Mistake, Needless, Refused};
         let mut record = self.record.clone();
         // Remove from the back, so that the remaining indices stay valid.
         for (index, command) in self.commands.iter().enumerate().rev() {
             if omitted == Some(index)
-                || matches!(command.rating, CommandRating::Needless | CommandRating::Refused)
+                || matches!(command.rating, Needless | Mistake | Correction | Refused)
             {
                 record.inputs.remove(command.input_index);
             }
@@ -241,6 +268,8 @@ fn list_commands(run: &Run) -> Vec<ReviewedCommand> {
                 .iter()
                 .any(|warning| warning.request_index == Some(request_index)),
             is_harmless: false,
+            was_needed: false,
+            is_in_a_solution: is_in_a_solution(run.scenario(), issued),
             input_index,
         });
     }

@@ -6,8 +6,9 @@
 
 use scenario::Scenario;
 use sim::Release;
-use sim::release::{NotFound, ReleaseBehavior};
+use sim::release::ReleaseBehavior;
 use sim::sorted::SortedSet;
+use view::releases::has_reverted_fix;
 
 use super::{Boundary, Comparison, ReleaseGroup};
 use crate::{Fix, HarmKind, OutcomeFact};
@@ -171,7 +172,7 @@ impl<'a> HarmQuestion<'a> {
         let Some(group) = self.comparison.group(release) else { return ReleaseAnswer::NotPlayable };
         let answer = self.group_answer(group);
         if answer == ReleaseAnswer::Yes
-            && blacklists_unknown_stores(release)
+            && has_reverted_fix(&release.behaviors())
             && self.is_about_reverted_fix()
         {
             return ReleaseAnswer::Reverted;
@@ -267,7 +268,7 @@ impl<'a> HarmQuestion<'a> {
         let is_reverted_fix = |boundary: &&Boundary| {
             // A build outside the release series, such as master, is not a released fix.
             let is_in_a_line = boundary.to.line().is_some();
-            let starts_blacklisting = blacklists_unknown_stores(boundary.to)
+            let starts_blacklisting = has_reverted_fix(&boundary.to.behaviors())
                 && boundary.behaviors.behaviors.contains(&ReleaseBehavior::NotFound);
             let ends_harm = |group: &ReleaseGroup| !self.group_answer(group).is_affected();
             is_in_a_line
@@ -304,12 +305,9 @@ pub(super) fn upgrade_candidates(present: Release) -> impl Iterator<Item = Relea
 pub(super) fn avoided_from(first: Release) -> Option<(Release, &'static str)> {
     let mut releases = Release::ALL.into_iter();
     let avoided = releases.find(|release| {
-        *release >= first && release.line() == first.line() && blacklists_unknown_stores(*release)
+        *release >= first
+            && release.line() == first.line()
+            && has_reverted_fix(&release.behaviors())
     })?;
     Some((avoided, REVERT_INCIDENT_ID))
-}
-
-/// Whether a release treats a store that PD does not know yet as removed (tikv#19980).
-fn blacklists_unknown_stores(release: Release) -> bool {
-    release.behaviors().not_found == NotFound::Blacklist
 }

@@ -95,7 +95,9 @@ fn speaker_column(panel: &Panel, decision: &Decision) -> Option<usize> {
 }
 
 fn color(pen: &Pen<'_>) -> Color {
+    let is_bug = pen.panel.bubble.is_some_and(|decision| is_mistake(decision.choice));
     match pen.panel.measurement.map(|value| value.grade) {
+        Some(Grade::Good) if is_bug => Color::Ink,
         Some(Grade::Neutral) | None => Color::Ink,
         Some(grade) => grade.into(),
     }
@@ -115,6 +117,26 @@ fn fitting_text(pen: &Pen<'_>, decision: &Decision) -> (String, Font) {
         }
     }
     (pen.ellipsized(&short, small, max_width), small)
+}
+
+/// Whether a choice is the bug of an incident. It stays one after its harm has been repaired.
+fn is_mistake(choice: Choice) -> bool {
+    matches!(
+        choice,
+        Choice::KeptFailedLearner
+            | Choice::OmittedOrphan
+            | Choice::BlacklistedUnknownStore
+            | Choice::RetriedTombstone
+            | Choice::WaitedPastTimeout
+            | Choice::SkippedTiflash
+            | Choice::CanceledSnapshot(_)
+            | Choice::WithheldReport
+            | Choice::WaitedForLearner(_)
+            | Choice::AcceptedDeletion
+            | Choice::MovedReplicaFirst
+            | Choice::TookStoreForEmpty
+            | Choice::TrustedStorage
+    )
 }
 
 /// The bubble for screen readers, which cannot follow its tail.

@@ -6,6 +6,7 @@
 //! The first argument of a `pen.draw_...` call identifies the shape from one frame to the next.
 
 use sim::fault::Node;
+use sim::message::GetStoreError;
 use sim::sorted::StableSort;
 use sim::store::StoreStatus;
 use text::text;
@@ -259,7 +260,9 @@ fn draw_lookup(pen: &mut Pen<'_>, lookup: &ShownLookup) {
     let is_settled = lookup.final_state.is_some() && pen.panel.region_detail.is_none();
     let colors = if is_settled { [Color::Soft; 2] } else { [Color::Kv, response_color] };
     let paths = lookup_paths(pen, lookup);
-    for (index, (path, color)) in paths.into_iter().zip(colors).enumerate() {
+    // No arrow comes back from a PD that does not answer.
+    let arrow_count = if lookup.answer == Err(GetStoreError::Unreachable) { 1 } else { 2 };
+    for (index, (path, color)) in paths.into_iter().zip(colors).take(arrow_count).enumerate() {
         draw_arrow(pen, index as u64, path, color);
     }
 

@@ -11,12 +11,13 @@ use sim::command::MachineCommand;
 use sim::file::{FileCommand, FileContent};
 use sim::health::Code;
 use sim::store::Engine;
-use sim::{Cluster, Command, Millis, PdCommand, StoreId};
+use sim::{AddOperator, Cluster, Command, Millis, PdCommand, StoreId};
 use text::text;
 
 use super::allowed::ActionKind;
 use super::names::zone_or_store_names;
 use super::quick_action::{self, QuickAction};
+use super::verdict::short_reason;
 use crate::state::cluster_view::{TableView, short_table_name};
 use crate::state::findings::Findings;
 use crate::{ClusterView, Lang};
@@ -219,6 +220,21 @@ fn label_and_kind(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> (Strin
         Command::Pd(PdCommand::AddOperator(_)) if cure.code == Code::DeadLearner => {
             (text!(lang, "choice-remove-learners"), ActionKind::Region)
         }
+        Command::Pd(PdCommand::AddOperator(AddOperator::RemovePeer { .. })) => {
+            (text!(lang, "choice-remove-members"), ActionKind::Scale)
+        }
+        Command::Pd(PdCommand::RemoveOperator(_)) => {
+            (text!(lang, "choice-cancel-operator"), ActionKind::Scale)
+        }
+        Command::Pd(PdCommand::DeleteRegionStorage(_) | PdCommand::DeleteRegionCache(_)) => {
+            (text!(lang, "choice-delete-stored-region"), ActionKind::Scale)
+        }
+        Command::Pd(PdCommand::RemoveEvictLeader | PdCommand::RemoveScheduler(_)) => {
+            (text!(lang, "choice-remove-scheduler"), ActionKind::Scale)
+        }
+        Command::Pd(PdCommand::Set(_)) if cure.code == Code::LimitZero => {
+            (text!(lang, "choice-raise-limit"), ActionKind::Scale)
+        }
         Command::Pd(PdCommand::CancelDeleteStore(_)) => {
             (text!(lang, "choice-cancel-scale-in"), ActionKind::Scale)
         }
@@ -230,7 +246,7 @@ fn label_and_kind(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> (Strin
             (text!(lang, "choice-recover"), ActionKind::Recovery)
         }
         _ => {
-            let finding = diagnosis::words::code_name(cure.code, lang);
+            let finding = short_reason(cure.code, lang);
             (text!(lang, "choice-cure", finding), ActionKind::Scale)
         }
     }

@@ -21,6 +21,7 @@ pub(super) fn add_bubbles(panels: &mut [Panel], views: &[&ClusterView], scene: &
     for (panel, view) in panels.iter().zip(views) {
         let is_candidate = |decision: &&Decision| {
             tells_apart(decision, view, views)
+                && can_speak(decision.actor, view)
                 && can_affect(decision, measure, view)
                 && is_drawn(decision, panel, view, scene)
                 && !precedes_running_stage(decision, view)
@@ -62,6 +63,14 @@ fn story_measure(panels: &[Panel], scene: &Scene) -> Option<ContrastMeasure> {
 fn tells_apart(decision: &Decision, view: &ClusterView, views: &[&ClusterView]) -> bool {
     !decision.differs_in(&view.behaviors)
         && views.iter().any(|other| decision.differs_in(&other.behaviors))
+}
+
+/// A bubble from a stopped PD or store would look like a sign of life.
+fn can_speak(actor: Node, view: &ClusterView) -> bool {
+    match actor {
+        Node::Pd => view.pd.is_serving,
+        Node::Store(id) => view.matrix.store(id).is_some_and(|store| !store.is_stopped()),
+    }
 }
 
 /// Whether such a decision can make the clusters differ in `measure`.

@@ -190,7 +190,10 @@ impl ShownLookup {
             return ShownLookup::from_failure(failed, view, columns, scene);
         }
         // A lookup that has worked is only a sample of the messages.
-        if scene.subject == SceneSubject::Lookups && scene.layers.has(Layer::Messages) {
+        if scene.subject == SceneSubject::Lookups
+            && scene.layers.has(Layer::Messages)
+            && view.pd.is_serving
+        {
             return ShownLookup::recent_success(view, columns, scene);
         }
         None
@@ -230,11 +233,10 @@ impl ShownLookup {
             }
             Some(StatusInPd::Known(_) | StatusInPd::Unknown) | None => GetStoreError::NotFound,
         };
-        // The last answer of a PD that has stopped since would look like a new one.
-        let error = if failed.state == LookupState::Retrying && !view.pd.is_serving {
-            GetStoreError::Unreachable
-        } else {
+        let error = if view.pd.is_serving {
             last_error(view, failed.from, failed.to).unwrap_or(inferred_error)
+        } else {
+            GetStoreError::Unreachable
         };
 
         let is_known = |store: &StoreView| store.pd_status != StatusInPd::Unknown;
@@ -328,8 +330,9 @@ fn most_relevant_failure<'a>(
     scene: &Scene,
 ) -> Option<&'a FailedLookups> {
     let is_candidate = |lookup: &&FailedLookups| {
-        let is_retried_or_given_up =
-            lookup.state == LookupState::Retrying || final_state(lookup, columns).is_some();
+        // The last answer of a PD that has stopped since would look like a new one.
+        let is_retried_or_given_up = lookup.state == LookupState::Retrying
+            || (view.pd.is_serving && final_state(lookup, columns).is_some());
         let is_fault = || view.matrix.failing_lookups().any(|failing| failing == *lookup);
         is_retried_or_given_up && (scene.subject == SceneSubject::Lookups || is_fault())
     };

@@ -237,9 +237,6 @@ impl Measurement {
             (Amount::Count(_), Amount::Count(_)) => {
                 self.grade.max(Grade::Neutral) != other.grade.max(Grade::Neutral)
             }
-            (Amount::OutOf(..), _) if self.measure == ContrastMeasure::Unavailable => {
-                self.grade.max(Grade::Neutral) != other.grade.max(Grade::Neutral)
-            }
             // Both replicas are complete, and one cluster is still electing a leader.
             (Amount::Waiting, Amount::Percent(100)) | (Amount::Percent(100), Amount::Waiting) => {
                 false
@@ -253,26 +250,14 @@ impl Measurement {
     }
 }
 
-/// Rewrites the counts of unavailable Regions if the clusters have different numbers of Regions.
-/// "12" beside "15" would make the second look worse, although each is wholly down.
+/// Says "all" in place of the counts of unavailable Regions if each cluster is wholly down. "12"
+/// beside "15" would make the second look worse.
 fn make_counts_comparable(values: &mut [(Amount, Grade)], views: &[&ClusterView]) {
-    let mut shares = Vec::new();
-    for (&(amount, _), view) in values.iter().zip(views) {
-        let Amount::Count(count) = amount else { return };
-        shares.push((count, view.matrix.rows.len() as u64));
-    }
-    if shares.iter().filter(|(count, _)| *count > 0).count() < 2 {
-        return;
-    }
-
-    let are_all_down = shares.iter().all(|(count, total)| count == total);
-    let have_same_total = shares.iter().all(|(_, total)| *total == shares[0].1);
-    for ((amount, _), (count, total)) in values.iter_mut().zip(shares) {
-        if are_all_down {
-            *amount = Amount::All;
-        } else if !have_same_total {
-            *amount = Amount::OutOf(count, total);
-        }
+    let are_all_down = values.iter().zip(views).all(|((amount, grade), view)| {
+        *grade == Grade::Broken && *amount == Amount::Count(view.matrix.rows.len() as u64)
+    });
+    if are_all_down && views.len() > 1 {
+        values.fill((Amount::All, Grade::Broken));
     }
 }
 

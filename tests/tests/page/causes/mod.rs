@@ -1,6 +1,7 @@
 //! The narrator and *Why?* name a cause only if the run shows it. These plays begin at the ends of
 //! incidents, where an older fault is present, so the last action is seldom the whole explanation.
 
+mod news;
 mod oracle;
 mod releases;
 
@@ -98,6 +99,7 @@ impl Play {
             at_story_end: slice::from_ref(at_story_end),
             before_action: slice::from_ref(self.view_before_action.as_ref().unwrap_or(&self.view)),
             now: slice::from_ref(&self.view),
+            events: &[self.cluster().events()],
         };
         let symptoms = Symptom::for_each_cluster(&scene, history);
         let verdict = Verdict::from_view(&self.view);

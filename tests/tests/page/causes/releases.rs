@@ -12,19 +12,19 @@ use super::*;
 const NAMES: [&str; 2] = ["Bug", "Fix"];
 
 /// Both releases of an incident, which get the same actions.
-struct Pair {
+pub(super) struct Pair {
     plays: [Play; 2],
     /// The clusters at the end of the story.
     at_end: [ClusterView; 2],
 }
 
 impl Pair {
-    fn at_end_of(id: &str) -> Pair {
+    pub(super) fn at_end_of(id: &str) -> Pair {
         let plays = [0, 1].map(|release| Play::at_end_of(id, release));
         Pair { at_end: plays.each_ref().map(|play| play.view.clone()), plays }
     }
 
-    fn enter(&mut self, lines: &str, seconds: u64) {
+    pub(super) fn enter(&mut self, lines: &str, seconds: u64) {
         for play in &mut self.plays {
             play.enter(lines, 0);
             // The view follows each Region from its outage to its first write.
@@ -34,7 +34,7 @@ impl Pair {
         }
     }
 
-    fn views(&self) -> [&ClusterView; 2] {
+    pub(super) fn views(&self) -> [&ClusterView; 2] {
         self.plays.each_ref().map(|play| &play.view)
     }
 
@@ -45,7 +45,7 @@ impl Pair {
         Narration::new(&clusters, Lang::En)
     }
 
-    fn last_scene(&self) -> Scene {
+    pub(super) fn last_scene(&self) -> Scene {
         self.plays[0].last_scene()
     }
 
@@ -56,12 +56,13 @@ impl Pair {
     }
 
     /// The narration in that scene, which also tells the incident's symptom.
-    fn narrate_with_symptom(&self) -> Narration {
+    pub(super) fn narrate_with_symptom(&self) -> Narration {
         let scene = self.last_scene();
         let history = SymptomHistory {
             at_story_end: &self.at_end,
             before_action: &self.views_before_action(),
             now: &self.views().map(Clone::clone),
+            events: &self.plays.each_ref().map(|play| play.cluster().events()),
         };
         let symptoms = Symptom::for_each_cluster(&scene, history);
         let verdicts = self.views().map(Verdict::from_view);
@@ -282,17 +283,28 @@ fn a_release_without_a_tiflash_replica_is_not_better_off_when_tiflash_stops() {
 
     pair.enter("stop store 502", 2);
 
-    assert_eq!(pair.narrate_with_symptom().headline, "TiFlash 502 stopped.");
+    assert_eq!(
+        pair.narrate_with_symptom().headline,
+        "TiFlash 502 stopped, and analytics fail in Fix too."
+    );
 }
 
 mod random {
     use sim::prng::Prng;
-    use view::guide::{Progress, Trend, short_reason};
+    use view::guide::{Progress, short_reason};
 
     use super::super::random::{WAITS_MS, random_action};
     use super::*;
 
     const ACTIONS: usize = 3;
+
+    /// The answers to "Did that help?".
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    enum Trend {
+        Gone,
+        Smaller,
+        Stays,
+    }
 
     /// Whether the simulation itself knows a reason why writes to the subject fail.
     fn has_outage(play: &Play, open_region: Option<RegionId>) -> bool {
@@ -348,6 +360,10 @@ mod random {
             HeadlineKind::WritesFail => {
                 let fails = |own: &Narration| own.stages[0].writes != Writes::Work;
                 require(alone.iter().all(fails), "writes work in one release")?;
+            }
+            HeadlineKind::QueriesFailToo(_) => {
+                let fails = |own: &Narration| own.stages[0].can_query == Some(false);
+                require(alone.iter().all(fails), "queries work in one release")?;
             }
             HeadlineKind::Alike => {
                 let [bug, fix] = alone.each_ref().map(|own| own.stages[0].progress);
@@ -430,11 +446,14 @@ mod random {
         let is_replaced =
             FailedService::find(&pair.at_end.each_ref(), &pair.views(), &scene, None).is_some();
 
-        let answers =
-            [("is gone", Trend::Gone), ("is smaller", Trend::Smaller), ("remains", Trend::Stays)];
-        let told = answers.into_iter().find_map(|(words, trend)| {
-            words_of(&narration, 0).starts_with(&format!("The problem {words}")).then_some(trend)
-        });
+        let answers = [
+            ("The problem is gone", Trend::Gone),
+            ("The problem is smaller", Trend::Smaller),
+            ("This Region is repaired", Trend::Smaller),
+            ("The problem remains", Trend::Stays),
+        ];
+        let answer = answers.iter().find(|(words, _)| words_of(&narration, 0).starts_with(words));
+        let told = answer.map(|(_, trend)| *trend);
         // A count of lookups never falls, and is gray once it has stopped growing.
         let is_total = matches!(measure, ContrastMeasure::Lookups | ContrastMeasure::LogLines);
         let agrees = match (told, before.amount, now.amount) {
@@ -448,7 +467,14 @@ mod random {
             (Some(Trend::Smaller), Amount::Count(old), Amount::Count(new)) => {
                 (1..old).contains(&new)
             }
-            (Some(Trend::Smaller), Amount::Percent(old), Amount::Percent(new)) => new > old,
+            (Some(Trend::Smaller), Amount::Percent(old), Amount::Percent(new)) => {
+                // The value is that of the worst table, and lags behind a Region's new learner.
+                let [served_before, served] = [&earlier_views[0], pair.views()[0]].map(|view| {
+                    let rows = view.matrix.rows.iter();
+                    rows.filter_map(|row| view.matrix.serving_tiflash_stores(row).next()).count()
+                });
+                new > old || served > served_before
+            }
             (Some(_), ..) => now.grade != Grade::Good,
             // An outcome beside the incident's own red value needs an answer.
             (None, ..) => {

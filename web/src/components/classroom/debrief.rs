@@ -111,6 +111,8 @@ fn reviewed_command(
     let (class, rating_key) = match command.rating {
         CommandRating::Useful => ("met", "oncall-useful"),
         CommandRating::Needless => ("mute", "oncall-needless"),
+        CommandRating::Mistake => ("bad", "oncall-mistake"),
+        CommandRating::Correction => ("met", "oncall-correction"),
         CommandRating::Harmful => ("bad", "oncall-harmful"),
         CommandRating::Refused => ("mute", "oncall-refused"),
         CommandRating::Unknown if is_review_done => ("mute", "class-not-checked"),
@@ -128,6 +130,10 @@ fn reviewed_command(
             <code>{ &command.command }</code>
             if command.has_warning {
                 <p>{ "△ " }{ lang.text("oncall-caused-warning") }</p>
+            } else if command.rating == CommandRating::Mistake {
+                <p>{ lang.text("oncall-mistake-why") }</p>
+            } else if command.rating == CommandRating::Correction {
+                <p class="mute">{ lang.text("oncall-correction-why") }</p>
             } else if command.is_harmless {
                 <p class="mute">{ lang.text("oncall-harmless") }</p>
             } else if command.rating == CommandRating::Needless {

@@ -93,9 +93,7 @@ fn draw_links(props: &LinkProps) -> Html {
 /// The menu that goes to where this run's releases diverge, plays the run in all releases, or
 /// searches for another run in which two differ.
 pub(crate) fn compare_menu(model: &Model, send: &Callback<Msg>) -> Html {
-    if model.state().is_on_tour()
-        || !matches!(model.choices.mode, LayoutMode::Playground | LayoutMode::Lab)
-    {
+    if !model.state().offers_comparison() {
         return Html::default();
     }
     let has_divergence = model.runs.on_screen().divergence().is_some();

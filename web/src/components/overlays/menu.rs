@@ -110,6 +110,7 @@ impl Component for MenuBox {
                 self.anchor,
                 menu.place.point,
                 menu.place.button.as_deref(),
+                menu.note.as_ref().and_then(|note| note.cluster),
             );
             effects::focus("menu");
         }

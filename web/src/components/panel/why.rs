@@ -18,6 +18,7 @@ use crate::components::shared::fold::Fold;
 use crate::components::{send_if_some, send_on_event, with_inline_code};
 use crate::model::Model;
 use crate::model::choices::panel::{NARRATOR_WHY_ID, SidePanelMsg};
+use crate::model::choices::release_comparison::ComparisonMsg;
 use crate::model::choices::screen::LayoutMode;
 use crate::model::messages::{Msg, SeekTarget};
 use crate::model::runs::advice::{SuggestedFix, WhyQuestion};
@@ -37,7 +38,10 @@ pub(crate) fn why_panel(model: &Model, send: &Callback<Msg>) -> Html {
     let releases = model.state().cluster_names();
     let lang = model.choices.lang;
     let fix = model.runs.advice.fix().cloned();
-    html! { <WhyPanel {lang} {answer} {fix} {is_card} {releases} send={send.clone()} /> }
+    let can_compare = model.state().offers_comparison();
+    html! {
+        <WhyPanel {lang} {answer} {fix} {is_card} {can_compare} {releases} send={send.clone()} />
+    }
 }
 
 #[derive(Clone, PartialEq, Properties)]
@@ -47,6 +51,7 @@ struct Props {
     fix: Option<Rc<SuggestedFix>>,
     /// Whether it floats above the page, and so needs a title and a button that closes it.
     is_card: bool,
+    can_compare: bool,
     /// The release of each cluster.
     releases: Vec<String>,
     send: Callback<Msg>,
@@ -94,6 +99,7 @@ impl Component for WhyPanel {
                 <div class="in-short" data-testid="why-summary" aria-live="polite">
                     { short_answer(props) }
                 </div>
+                { release_fix(props) }
                 if props.answer.path.is_some() || props.answer.log.is_some() {
                     { cause_details(props) }
                 }
@@ -128,6 +134,22 @@ fn short_answer(props: &Props) -> Html {
         },
         // No event in this cluster answers the question.
         (None, None) => heading(props, props.lang.text("why-not-so")),
+    }
+}
+
+/// Says what the fix of the answer's bug changes, and links to the comparison of all releases.
+fn release_fix(props: &Props) -> Html {
+    let Some(fix) = props.answer.release_fix else { return Html::default() };
+    html! {
+        <p data-testid="why-fix">
+            { fix.text(props.lang) }{ " " }
+            if props.can_compare {
+                <button type="button" class="screen-link"
+                    onclick={send_on_event(&props.send, ComparisonMsg::Open.into())}>
+                    { props.lang.text("why-compare") }
+                </button>
+            }
+        </p>
     }
 }
 

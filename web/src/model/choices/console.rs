@@ -229,6 +229,26 @@ impl Console {
         }
     }
 
+    /// Gives the refusals of the present run their *Why?* buttons back after a reload. The stored
+    /// transcript has only their texts.
+    pub(crate) fn restore_questions(&mut self, run: &Run, lang: Lang) {
+        let divider = self.entries.iter().rposition(|entry| entry.is_last_of_run);
+        let start = divider.map_or(0, |index| index + 1);
+        for (index, issued) in run.issued().iter().enumerate() {
+            let mut outcomes = issued.outcomes.iter().flatten();
+            if !outcomes.any(|outcome| matches!(outcome, ConsoleOutcome::Refused(_))) {
+                continue;
+            }
+            for answer in answer_entries(run, index, lang) {
+                for entry in &mut Rc::make_mut(&mut self.entries)[start..] {
+                    if entry.line == answer.line && entry.text == answer.text {
+                        entry.why = entry.why.or(answer.why);
+                    }
+                }
+            }
+        }
+    }
+
     /// Adapts the console to another run. The answers stay, but lose their *Why?* buttons, which
     /// refer to the events of the previous run.
     pub(crate) fn forget_run(&mut self, cluster_count: usize) {

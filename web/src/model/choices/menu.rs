@@ -71,6 +71,8 @@ pub(crate) struct MenuNote {
     pub(crate) text: String,
     /// The question of the note's *Why?* button.
     pub(crate) why: Option<WhyQuestion>,
+    /// The index of the cluster that has refused, if the others have not done the same.
+    pub(crate) cluster: Option<usize>,
 }
 
 impl MenuNote {
@@ -86,6 +88,7 @@ impl MenuNote {
             refused: Some((entry.line.clone(), entry.text.clone())),
             text: entry.hint.map(|hint| hint.text(can_type_commands, lang)).unwrap_or_default(),
             why: entry.why,
+            cluster: entry.cluster,
         }
     }
 }

@@ -98,8 +98,10 @@ pub(crate) fn length_in_intervals(record: &RunRecord) -> u64 {
 impl State<'_> {
     /// Whether the visitor has asked for the run in every release, and is not back on the tour.
     pub(crate) fn shows_comparison(self) -> bool {
-        self.choices.comparison.is_open
-            && matches!(self.choices.mode, LayoutMode::Playground | LayoutMode::Lab)
-            && !self.is_on_tour()
+        self.choices.comparison.is_open && self.offers_comparison()
+    }
+
+    pub(crate) fn offers_comparison(self) -> bool {
+        matches!(self.choices.mode, LayoutMode::Playground | LayoutMode::Lab) && !self.is_on_tour()
     }
 }

@@ -140,14 +140,16 @@ fn update_cures(state: State<'_>, cures: &mut Vec<CureCache>) {
     }
 }
 
-/// The experiments for a cluster. Which of them are tried is read from the run's inputs up to
-/// the shown moment.
+/// The experiments for a cluster. Which of them are tried is read from the visitor's own inputs up
+/// to the shown moment.
 pub(super) fn experiments(state: State<'_>, focus: &Focus, cluster: usize) -> Vec<Experiment> {
     let session = state.runs.on_screen();
     let open_region = focus.scene.region();
     let mut tried = Vec::new();
     for issued in session.run().issued().iter().filter(|issued| {
-        issued.at <= state.runs.shown_at() && issued.outcomes[cluster] == Some(ConsoleOutcome::Done)
+        issued.origin.step().is_none()
+            && issued.at <= state.runs.shown_at()
+            && issued.outcomes[cluster] == Some(ConsoleOutcome::Done)
     }) {
         let just_before = Millis(issued.at.0.saturating_sub(1));
         let Some(frame) = session.timeline().frame_at(just_before) else { continue };

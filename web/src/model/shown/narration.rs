@@ -15,9 +15,11 @@ use text::text;
 use view::Lang;
 use view::guide::{
     Awaited, LastAction, Mechanism, NarratedCluster, Narration, Situation, Symptom, SymptomHistory,
-    TroubleElsewhere, WaitReason, zone_or_store_names,
+    TroubleElsewhere, WaitReason, explain_unchanged_lookup, zone_or_store_names,
 };
+use view::scene::Scene;
 use view::state::cluster_view::TiupState;
+use view::why::Question;
 
 use super::focus::{Focus, SceneStep};
 use super::inputs::FocusInputs;
@@ -276,8 +278,28 @@ impl Narrator<'_> {
         }
 
         // The narration numbers only the shown clusters, so its index has to be mapped back.
-        let narration = Narration::new(&narrated, self.state.choices.lang);
+        let lang = self.state.choices.lang;
+        let mut narration = Narration::new(&narrated, lang);
+        if let Some(advice) = self.unchanged_lookup_sentence(&narration) {
+            narration.sentence = text!(lang, "advice-after", sentence = narration.sentence, advice);
+        }
         (shown_clusters[narration.cluster_index], narration)
+    }
+
+    /// Says why the second release does not end the lookups of the headline. Clusters that look
+    /// alike share one panel, so the narration itself has not seen that release.
+    fn unchanged_lookup_sentence(&self, narration: &Narration) -> Option<String> {
+        let Some(Question::Resolve(_, target)) = narration.question else { return None };
+        let [first, second, ..] = &self.state.runs.frame.clusters[self.focus.clusters.clone()]
+        else {
+            return None;
+        };
+        let is_about_both = narration.is_shared && narration.release_labels.is_empty();
+        if !is_about_both || narration.mechanism != Some(Mechanism::AddressLookup) {
+            return None;
+        }
+        let release = release_name(self.state, 1);
+        explain_unchanged_lookup(target, first, second, &release, self.state.choices.lang)
     }
 
     /// The incident's symptom in each cluster. `None` unless the visitor has acted at the end of a
@@ -292,16 +314,20 @@ impl Narrator<'_> {
         }
         // Without an author's measure, the large value changes with the visitor's actions.
         let measure = staging::scene_for_step(scenario, &scenario.steps[step])?.measure?;
-        if self.focus.scene.measure != Some(measure) {
+        if self.focus.scene.measure != Some(measure) && self.focus.scene.failed_service.is_none() {
             return None;
         }
+        let scene = Scene { measure: Some(measure), ..self.focus.scene.clone() };
+        let clusters = 0..runs.frame.clusters.len();
+        let events: Vec<_> = clusters.map(|cluster| runs.on_screen().events(cluster)).collect();
 
         let history = SymptomHistory {
             at_story_end: &at_story_end.clusters,
             before_action: &runs.frame_before(runs.last_action()?)?.clusters,
             now: &runs.frame.clusters,
+            events: &events,
         };
-        Some(Symptom::for_each_cluster(&self.focus.scene, history))
+        Some(Symptom::for_each_cluster(&scene, history))
     }
 
     fn allows_advice(&self) -> bool {

@@ -185,3 +185,17 @@ fn a_reload_keeps_the_learners_step_and_predictions() {
     let place = reloaded.choices.classroom.lesson().expect("it is open").place();
     assert_eq!(place.predictions, [(2, 1), (3, 0)]);
 }
+
+#[test]
+fn a_refusal_keeps_its_why_after_a_reload() {
+    let mut model = super::time::played_through("pd-9624");
+    type_line(&mut model, "start store 2");
+    let last_why = |model: &Model| model.choices.console.entries.last()?.why;
+    assert!(last_why(&model).is_some());
+
+    let mut reloaded = page().with_restored_runs(&model.runs.journal(&[]), PreviousExit::Left);
+    reloaded.restore_view(&stored_view(&model));
+    replay(&mut reloaded);
+
+    assert_eq!(last_why(&reloaded), last_why(&model));
+}

@@ -417,6 +417,7 @@ impl Model {
         let difference = recorded_outcome.and_then(|outcome| outcome.notice(self.runs.run()));
         self.choices.share.run_notices.extend(difference);
 
+        self.choices.console.restore_questions(self.runs.run(), self.choices.lang);
         self.record_exercise_status();
         self.drop_previous_run();
         self.resume_after_replay(after_replay);

@@ -8,6 +8,7 @@ use crate::model::choices::release_comparison::{
     COMPARISON_ID, ComparedRun, ComparisonMsg, ComparisonState, RunningComparison,
     length_in_intervals,
 };
+use crate::model::choices::screen::LayoutMode;
 use crate::model::choices::tour::TourMsg;
 use crate::model::messages::{ClusterMsg, Effect, Update};
 use crate::model::runs::workers::{ComparisonReport, WorkerTask};
@@ -19,6 +20,10 @@ impl Model {
         match msg {
             ComparisonMsg::Open => {
                 self.choices.comparison.is_open = true;
+                // Outside the lab, *Why?* is a card that would cover the comparison.
+                if self.choices.mode != LayoutMode::Lab {
+                    effects.extend(self.choices.panel.close_why());
+                }
                 // Opening the comparison again retries one that has failed.
                 if self.choices.comparison.state == ComparisonState::Failed {
                     self.choices.comparison.compared_run = None;

@@ -10,7 +10,7 @@ use crate::model::Model;
 use crate::model::choices::action::InputSubmission;
 use crate::model::choices::exercise::turn_start;
 use crate::model::choices::notice::Notice;
-use crate::model::messages::{SeekTarget, Update};
+use crate::model::messages::{Effect, SeekTarget, Update};
 use crate::model::runs::clock::PlayMode;
 use crate::model::runs::landmark::{Landmark, moment_of_result};
 use crate::model::runs::playback::{StepUnit, TimeDirection};
@@ -88,7 +88,10 @@ impl Model {
             }
             SeekTarget::Divergence => {
                 let Some(place) = self.runs.current.divergence() else { return Update::nothing() };
-                return self.visit(Landmark::Divergence(place.cause), place.at);
+                let mut update = self.visit(Landmark::Divergence(place.cause), place.at);
+                // The comparison of all releases may have scrolled the headline out of view.
+                update.effects.push(Effect::ScrollToPicture);
+                return update;
             }
             SeekTarget::Event(event) => {
                 let Some(moment) = event.first_shown_at(&self.runs.current) else {

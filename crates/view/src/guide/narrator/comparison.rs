@@ -18,6 +18,9 @@ pub enum HeadlineKind {
     BetterOff(Advantage, Vec<usize>),
     /// What was done, and that writes fail in all clusters, though not in the same way.
     WritesFail,
+    /// What was done, and that queries on TiFlash fail in these clusters, as they already did in
+    /// the others.
+    QueriesFailToo(Vec<usize>),
     /// Only what was done. The stages differ, but no cluster is better off for good.
     Action,
 }
@@ -27,7 +30,8 @@ pub enum HeadlineKind {
 pub enum Advantage {
     Writes,
     Queries,
-    /// The action has reached its outcome there, and is stuck elsewhere.
+    /// The action has reached its outcome there, and is stuck elsewhere. A decision of the release
+    /// has to account for that.
     Outcome,
 }
 
@@ -71,10 +75,22 @@ impl HeadlineKind {
             return HeadlineKind::Alike;
         }
 
+        let broken = indexes_where(accounts, |account| {
+            Reaction::from_account(account).changed_queries == Some(false)
+                && account.stage.progress == Progress::Stuck
+        });
+        let do_queries_fail = accounts.iter().all(|other| other.stage.can_query == Some(false));
+        if do_queries_fail && (1..accounts.len()).contains(&broken.len()) {
+            return HeadlineKind::QueriesFailToo(broken);
+        }
+
         for advantage in [Advantage::Writes, Advantage::Queries, Advantage::Outcome] {
             let better = indexes_where(accounts, |account| advantage.is_in(&account.stage));
             let worse = indexes_where(accounts, |account| advantage.is_lost_in(&account.stage));
-            if !better.is_empty()
+            let has_reason = advantage != Advantage::Outcome
+                || accounts.iter().any(|account| account.has_decided_otherwise(accounts));
+            if has_reason
+                && !better.is_empty()
                 && !worse.is_empty()
                 && better.len() + worse.len() == accounts.len()
             {
@@ -115,6 +131,15 @@ impl Advantage {
 }
 
 impl Account<'_> {
+    /// Whether its release has done something since the action that another one would not have.
+    fn has_decided_otherwise(&self, accounts: &[Account<'_>]) -> bool {
+        let Some(action) = &self.action else { return false };
+        self.cluster.view.decisions.iter().any(|decision| {
+            decision.at >= action.at
+                && accounts.iter().any(|other| decision.differs_in(&other.cluster.view.behaviors))
+        })
+    }
+
     /// Whether the incident's goals are met, and nothing on the screen contradicts that.
     pub(super) fn shows_repair(&self) -> bool {
         self.cluster.has_met_goals

@@ -5,6 +5,7 @@ use sim::{Event, EventId, EventKind};
 use text::text;
 
 use super::sentence::{NarratorSentence, blocks_new_tiflash_replica, leaderless_region_to_name};
+use super::stage::{Writes, service};
 use super::{Mechanism, NarratedCluster, Statement, Urgency};
 use crate::guide::names::store_name;
 use crate::guide::verdict::{Health, LeadingFinding, table_names};
@@ -43,11 +44,8 @@ pub(super) fn worst_finding(cluster: &NarratedCluster<'_>, lang: Lang) -> Statem
 /// Region, or else every Region, has had its write or needs none.
 pub(super) fn first_write_pending(cluster: &NarratedCluster<'_>, lang: Lang) -> Option<Statement> {
     let NarratedCluster { view, open_region, .. } = *cluster;
-    let waiting = &view.awaiting_first_write;
-    let (region, count) = match open_region.filter(|open| view.matrix.row(*open).is_some()) {
-        Some(open) if waiting.contains(&open) => (open, 1),
-        Some(_) => return None,
-        None => (*waiting.first()?, waiting.len()),
+    let (Writes::Unconfirmed { first: region, count }, _) = service(view, open_region) else {
+        return None;
     };
     let clause = text!(lang, "state-first-write", region, count);
     // The outage may have been PD's or a disk's, so no election is known to explain the wait.

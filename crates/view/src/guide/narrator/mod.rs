@@ -173,7 +173,7 @@ impl<'a> Account<'a> {
     fn symptom_to_tell(&self) -> Option<&'a Symptom> {
         let symptom = self.cluster.symptom?;
         let is_due = match (symptom.trend, self.stage.writes) {
-            (Trend::Gone, writes) => writes == Writes::Work,
+            (Trend::Gone(_), writes) => writes == Writes::Work,
             // The headline reports a repair, which "the problem remains" would contradict.
             _ if self.shows_repair() => false,
             (_, Writes::Paused(_) | Writes::Unconfirmed { .. }) => false,

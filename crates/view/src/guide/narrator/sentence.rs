@@ -414,14 +414,9 @@ fn explain_lost_members(view: &ClusterView, lang: Lang) -> NarratorSentence {
 
     // Too few TiKV stores are left. A change in the TiFlash replicas is reported before that.
     let tiflash_stores = usable_store_count(view, Engine::TiFlash);
-    let tiflash_tables = || view.tables.iter().filter(|table| table.wants_tiflash());
-    if let Some(table) = tiflash_tables().find(|table| table.replica_count > tiflash_stores) {
+    let mut tiflash_tables = view.tables.iter().filter(|table| table.wants_tiflash());
+    if let Some(table) = tiflash_tables.find(|table| table.replica_count > tiflash_stores) {
         return with_question(explain_missing_tiflash(view, table.id, lang), Question::FewStores);
-    }
-    if has_destroyed_learners(view)
-        && let Some(table) = tiflash_tables().next_back()
-    {
-        return with_question(text!(lang, "now-tiflash-back"), Question::Table(table.id));
     }
     with_question(text!(lang, "now-few-stores"), Question::FewStores)
 }

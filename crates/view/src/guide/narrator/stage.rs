@@ -84,8 +84,11 @@ pub(super) fn service(view: &ClusterView, open_region: Option<RegionId>) -> (Wri
     let open_row = open_region.and_then(|region| view.matrix.row(region));
     let Situation { outage, can_query, .. } = Situation::new(view, open_row.map(|row| &**row));
 
-    let mut unconfirmed: Vec<RegionId> = view.awaiting_first_write.iter().copied().collect();
-    unconfirmed.retain(|region| open_row.is_none_or(|row| row.region == *region));
+    // A dead Region that only PD still lists has no leader, and will never confirm a write.
+    let subject = open_row.map_or(&*view.matrix.rows, std::slice::from_ref);
+    let led = subject.iter().filter(|row| row.leader.is_some()).map(|row| row.region);
+    let unconfirmed: Vec<RegionId> =
+        led.filter(|id| view.awaiting_first_write.contains(id)).collect();
     let writes = match (outage, unconfirmed.first()) {
         (Some(outage), _) if outage.is_lasting(view) => Writes::Fail(outage),
         (Some(outage), _) => Writes::Paused(outage),

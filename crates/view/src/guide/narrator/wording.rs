@@ -10,6 +10,7 @@ use super::fact::Fact;
 use super::stage::{Progress, Writes, service};
 use super::{Account, capitalized, full_sentence};
 use crate::Lang;
+use crate::releases::has_reverted_fix;
 
 /// The length that fits into the two lines below the headline. It is in bytes, because a Chinese
 /// character is wider than a letter.
@@ -80,13 +81,17 @@ pub(super) fn words(
         HeadlineKind::BetterOff(advantage, better) => {
             better_off_clause(*advantage, better, accounts, &done, lang)
         }
+        HeadlineKind::QueriesFailToo(broken) => {
+            let release = release_names(broken, accounts, lang);
+            text!(lang, "compared-analytics-fail-too", done, release)
+        }
         HeadlineKind::Alike if !do_writes_fail_everywhere(accounts) => done,
         HeadlineKind::Alike | HeadlineKind::WritesFail => text!(lang, "episode-writes-fail", done),
         HeadlineKind::Action => done,
     };
     let headline = text!(lang, "headline", clause = capitalized(&clause, told.cluster.view, lang));
 
-    let sentence = match symptoms(accounts, lang) {
+    let mut sentence = match symptoms(accounts, lang) {
         // Omit a shared reaction: it would appear only under the release without the symptom.
         Some(symptoms) if is_shared || *kind == HeadlineKind::Alike => symptoms,
         Some(symptoms) => {
@@ -94,9 +99,24 @@ pub(super) fn words(
             if whole.text.len() <= MAX_SENTENCE_BYTES { whole } else { symptoms }
         }
         None if is_shared => below_shared_headline(accounts, worst, lang),
-        None => reactions(accounts, lang),
+        None => match kind {
+            HeadlineKind::QueriesFailToo(broken) => explanation(accounts, broken[0], lang),
+            _ => reactions(accounts, lang),
+        },
     };
+    if let HeadlineKind::BetterOff(_, better) = kind
+        && let Some(release) = unsafe_releases(better, accounts, lang)
+    {
+        sentence.text = text!(lang, "compared-risk", sentence = sentence.text, release);
+    }
     (headline, sentence)
+}
+
+/// The names of those clusters at `indexes` whose release has a fix that was later reverted.
+fn unsafe_releases(indexes: &[usize], accounts: &[Account<'_>], lang: Lang) -> Option<String> {
+    let mut risky = indexes.to_vec();
+    risky.retain(|index| has_reverted_fix(&accounts[*index].cluster.view.behaviors));
+    (!risky.is_empty()).then(|| release_names(&risky, accounts, lang))
 }
 
 /// Whether one cluster's own headline can stand for all. Even clusters that react alike can have
@@ -212,6 +232,9 @@ fn better_off_clause(
     let count = better.len();
     let is_about_one_region = accounts[0].cluster.open_region.is_some();
     let works = match (advantage, is_about_one_region) {
+        (Advantage::Outcome, _) if unsafe_releases(better, accounts, lang).is_some() => {
+            return text!(lang, "compared-better-unsafely", done, release, count);
+        }
         (Advantage::Outcome, _) => return text!(lang, "compared-better", done, release, count),
         (Advantage::Writes, true) => text!(lang, "compared-takes-writes", count),
         (Advantage::Writes, false) => text!(lang, "compared-takes-all-writes", count),

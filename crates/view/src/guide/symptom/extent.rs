@@ -35,6 +35,8 @@ pub(super) enum Extent {
     RecoveryFailed,
     RecoveryFinished,
     OfflineStore(StoreId),
+    /// A store that is not leaving, and does not answer.
+    SilentStore(StoreId),
     /// A store that has left the cluster, or is Up.
     SettledStore {
         store: StoreId,
@@ -75,6 +77,7 @@ impl Extent {
             (M::Recovery, _) => Extent::RecoveryFailed,
             (_, Amount::StoreStatus(store, status)) => match status {
                 StatusInPd::Known(StoreStatus::Offline) => Extent::OfflineStore(store),
+                _ if value.grade == Grade::AtRisk => Extent::SilentStore(store),
                 _ if !is_good => return None,
                 _ => {
                     let has_left = status != StatusInPd::Known(StoreStatus::Up);
@@ -103,8 +106,24 @@ impl Extent {
             Extent::Lookups { asking, stopped, .. } => asking.len() + stopped.len(),
             Extent::LaggingReplicas(replicas) => replicas.len(),
             Extent::RecoveryRunning | Extent::RecoveryFailed | Extent::OfflineStore(_) => 1,
-            Extent::RecoveryFinished | Extent::SettledStore { .. } => 0,
+            Extent::RecoveryFinished | Extent::SilentStore(_) | Extent::SettledStore { .. } => 0,
         }
+    }
+
+    /// The Regions that have this kind of symptom in `view`. Empty if it is not one of Regions.
+    pub(super) fn affected_regions(&self, view: &ClusterView, scene: &Scene) -> Vec<RegionId> {
+        let affected = view.matrix.rows.iter().filter(|row| match self {
+            Extent::Tiflash { .. } => {
+                !row.is_index
+                    && view.tables.get(row.table_index).is_some_and(|table| table.has_had_tiflash)
+                    && (scene.tables().is_empty() || scene.names_table(row.table.as_deref()))
+                    && view.matrix.serving_tiflash_stores(row).next().is_none()
+            }
+            Extent::UnavailableRegions(_) => is_unavailable(row, view),
+            Extent::WrongRecords(_) => view.missing_record(row).is_some(),
+            _ => false,
+        });
+        affected.map(|row| row.region).collect()
     }
 }
 

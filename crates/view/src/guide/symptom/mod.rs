@@ -3,43 +3,55 @@
 //!
 //! Start at [`Symptom::for_each_cluster`], which compares that value before and after the action.
 //! `extent` says how much of the symptom a value shows, `obstacle` finds what keeps it from ending,
-//! and `words` makes a sentence of both.
+//! `repair` finds the event that has ended it, and `words` makes sentences of these.
 
 mod extent;
 mod obstacle;
+mod repair;
 mod words;
 
+use sim::Event;
+
+use super::change::{Change, RecentEvents};
 use crate::ClusterView;
 use crate::scene::{FailedService, Measurement, Scene};
 use extent::Extent;
 use obstacle::Obstacle;
+pub(super) use repair::RepairSearch;
 
 /// The state of an incident's symptom in one cluster, after the user's last action.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Symptom {
-    pub trend: Trend,
+    pub(super) trend: Trend,
     extent: Extent,
     /// `None` if the symptom is gone, or if the run shows no reason why it stays.
     obstacle: Option<Obstacle>,
     /// Whether a recovery since the story's end has replaced Regions by empty ones.
     has_cost_data: bool,
+    /// The number of Regions that still have the symptom.
+    remaining_regions: usize,
+    /// Whether the enlarged Region has lost the symptom since the action.
+    is_shown_repaired: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Trend {
-    Gone,
-    Smaller,
+pub(super) enum Trend {
+    Gone(Change),
+    Smaller(Change),
     Stays,
+    /// No event since the action explains the extent, so only the extent is told.
+    Unexplained,
     /// No TiFlash replica is left, so only a new one can show whether the symptom is gone.
     Unknown,
 }
 
-/// The clusters at three moments. Each list has a view for each cluster.
+/// The clusters at three moments. Each list has an entry for each cluster.
 #[derive(Clone, Copy, Debug)]
 pub struct SymptomHistory<'a> {
     pub at_story_end: &'a [ClusterView],
     pub before_action: &'a [ClusterView],
     pub now: &'a [ClusterView],
+    pub events: &'a [&'a [Event]],
 }
 
 impl Symptom {
@@ -49,9 +61,10 @@ impl Symptom {
     pub fn for_each_cluster(scene: &Scene, history: SymptomHistory<'_>) -> Vec<Option<Symptom>> {
         let moments = [history.at_story_end, history.before_action, history.now]
             .map(|views| views.iter().collect::<Vec<_>>());
-        let [at_end, _, now] = &moments;
-        let has_new_failure = scene.failed_service.is_some()
-            || FailedService::find(at_end, now, scene, None).is_some();
+        let [at_end, before, now] = &moments;
+        let has_new_failure =
+            FailedService::find(at_end, now, scene, scene.failed_service).is_some();
+        let scene = &Scene { failed_service: None, ..scene.clone() };
         let measure = match scene.measure {
             Some(measure) if !has_new_failure => measure,
             Some(_) | None => return vec![None; now.len()],
@@ -64,19 +77,42 @@ impl Symptom {
                 let view = moments[moment][cluster];
                 Extent::new(values[moment][cluster], view, at_end[cluster], scene)
             });
+            let original = original?;
             let extent = extent?;
-            let trend = Trend::new(&original?, earlier.as_ref(), &extent)?;
+            let remaining = original.affected_regions(now[cluster], scene);
+            let mut repaired = original.affected_regions(at_end[cluster], scene);
+            let affected_before = original.affected_regions(before[cluster], scene);
+            repaired
+                .retain(|region| affected_before.contains(region) && !remaining.contains(region));
+
+            let start = before[cluster].event_count;
+            let search = RepairSearch {
+                events: RecentEvents::new(history.events[cluster], start, now[cluster]),
+                before: at_end[cluster],
+                now: now[cluster],
+                regions: &repaired,
+            };
+            let trend = Trend::new(&original, earlier.as_ref(), &extent, &search)?;
+            let is_shown_repaired = scene.region().is_some_and(|shown| repaired.contains(&shown));
             let obstacle = Obstacle::find(&extent, now[cluster], scene.region());
             let has_cost_data =
                 now[cluster].emptied_ranges.len() > at_end[cluster].emptied_ranges.len();
-            Some(Symptom { trend, extent, obstacle, has_cost_data })
+            Some(Symptom {
+                trend,
+                extent,
+                obstacle,
+                has_cost_data,
+                remaining_regions: remaining.len(),
+                is_shown_repaired,
+            })
         };
         (0..now.len()).map(symptom_of).collect()
     }
 
     /// Whether it still does harm. The mere record of a failed recovery does none.
     pub(super) fn is_harmful(&self) -> bool {
-        matches!(self.trend, Trend::Smaller | Trend::Stays)
+        self.trend != Trend::Unknown
+            && self.extent.size() > 0
             && self.obstacle != Some(Obstacle::OldResult)
     }
 
@@ -87,15 +123,37 @@ impl Symptom {
 
 impl Trend {
     /// `None` if there was nothing to help with.
-    fn new(at_story_end: &Extent, before_action: Option<&Extent>, now: &Extent) -> Option<Trend> {
+    fn new(
+        at_story_end: &Extent,
+        before_action: Option<&Extent>,
+        now: &Extent,
+        search: &RepairSearch<'_>,
+    ) -> Option<Trend> {
+        // Beside "Offline" in the release with the bug, "Up" for a stopped store needs a word.
+        if matches!(now, Extent::SilentStore(_)) && before_action != Some(now) {
+            return Some(Trend::Unexplained);
+        }
+        if at_story_end.size() == 0 || *at_story_end == Extent::NoTiflashReplica {
+            return None;
+        }
+        if *now == Extent::NoTiflashReplica {
+            return Some(Trend::Unknown);
+        }
+
         // Taking one's own failure back is no help with the incident. In tikv#19980, starting PD
         // again lowers the number of unavailable Regions, but only to what the story has left.
         let earlier = at_story_end.size().min(before_action.map_or(usize::MAX, Extent::size));
+        // TiFlash's progress is that of the worst table, and so hides the repair of another one.
+        let has_new_learner = matches!(now, Extent::Tiflash { .. }) && !search.regions.is_empty();
+        let repair = || search.find(before_action.unwrap_or(at_story_end));
         match now.size() {
-            _ if at_story_end.size() == 0 || *at_story_end == Extent::NoTiflashReplica => None,
-            _ if *now == Extent::NoTiflashReplica => Some(Trend::Unknown),
-            0 => (earlier > 0).then_some(Trend::Gone),
-            size if size < earlier => Some(Trend::Smaller),
+            0 if earlier == 0 => None,
+            // Such a symptom has neither a known repair nor words for its extent.
+            size if size < earlier && matches!(now, Extent::Other(_)) => None,
+            0 => Some(repair().map_or(Trend::Unexplained, Trend::Gone)),
+            size if size < earlier || has_new_learner => {
+                Some(repair().map_or(Trend::Unexplained, Trend::Smaller))
+            }
             _ => Some(Trend::Stays),
         }
     }

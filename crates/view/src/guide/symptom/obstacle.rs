@@ -19,8 +19,12 @@ use crate::state::missing_record::MissingRecord;
 pub(super) enum Obstacle {
     /// PD counts a destroyed learner on this store as a replica.
     DeadLearner(StoreId),
-    /// This store keeps learners of lost Regions, which overlap the new one.
-    OldLearners(StoreId),
+    /// This store keeps learners of lost Regions, which overlap the new one. That one is drawn as
+    /// dead once PD's operator has ended.
+    OldLearners {
+        store: StoreId,
+        is_dead: bool,
+    },
     /// The Region's one operator is moving a TiKV replica to this store.
     EarlierMove(StoreId),
     Blacklist {
@@ -71,6 +75,7 @@ impl Obstacle {
             Extent::LaggingReplicas(replicas) => for_lagging_replica(replicas[0], view),
             Extent::NoTiflashReplica
             | Extent::RecoveryFinished
+            | Extent::SilentStore(_)
             | Extent::SettledStore { .. }
             | Extent::Other(_) => None,
         }
@@ -99,7 +104,10 @@ fn for_region_without_tiflash(row: &RegionRow, view: &ClusterView) -> Option<Obs
         };
         let is_refused = view.is_emptied(row) && !matches!(cell.disk, PeerOnDisk::Peer(_));
         if is_refused && store.is_up() && view.decisions.iter().any(is_skipped) {
-            return Some(Obstacle::OldLearners(store.id));
+            return Some(Obstacle::OldLearners {
+                store: store.id,
+                is_dead: cell.condition.is_dead(),
+            });
         }
     }
 

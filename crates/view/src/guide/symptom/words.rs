@@ -10,6 +10,7 @@ use super::{Symptom, Trend};
 use crate::guide::names::{listed_stores, store_name};
 use crate::guide::narrator::full_sentence;
 use crate::guide::verdict::table_names;
+use crate::state::cluster_view::StoreView;
 use crate::{ClusterView, Lang};
 
 impl Symptom {
@@ -30,17 +31,35 @@ impl Symptom {
             return full_sentence(&clause, view, lang);
         }
 
+        let mut details = extent_clause(&self.extent, view, lang);
         let answer = match self.trend {
-            Trend::Gone if self.has_cost_data => text!(lang, "symptom-gone-with-loss"),
-            Trend::Gone => text!(lang, "symptom-gone"),
+            Trend::Gone(repair) => {
+                if self.has_cost_data {
+                    details = Some(text!(lang, "symptom-data-lost"));
+                }
+                text!(lang, "symptom-gone", reason = repair.clause(view, lang))
+            }
+            Trend::Smaller(repair) => {
+                let reason = repair.clause(view, lang);
+                let count = self.remaining_regions;
+                if self.is_shown_repaired && count > 0 {
+                    return text!(lang, "symptom-region-repaired", reason, count);
+                }
+                // A progress of 0% would not show how much is repaired.
+                if matches!(self.extent, Extent::Tiflash { percent: 0, .. }) {
+                    details = Some(text!(lang, "symptom-unserved", count));
+                }
+                text!(lang, "symptom-smaller", reason)
+            }
+            Trend::Unexplained => return full_sentence(&details.unwrap_or_default(), view, lang),
             Trend::Unknown => text!(lang, "symptom-unknown"),
-            Trend::Smaller => text!(lang, "symptom-smaller"),
             Trend::Stays if !self.is_harmful() => text!(lang, "symptom-only-on-record"),
             Trend::Stays if is_under_way => text!(lang, "symptom-stays-so-far"),
             Trend::Stays => text!(lang, "symptom-stays"),
         };
-        let Some(mut clause) = extent_clause(&self.extent, view, lang) else { return answer };
-        if let Some(obstacle) = self.obstacle {
+        let Some(mut clause) = details else { return answer };
+        // There is room for one reason, and that of a repair is the news.
+        if let (Trend::Stays, Some(obstacle)) = (self.trend, self.obstacle) {
             clause = with_obstacle(&clause, obstacle, view, lang);
         }
         text!(lang, "symptom-answer", answer, details = full_sentence(&clause, view, lang))
@@ -65,8 +84,12 @@ fn extent_clause(extent: &Extent, view: &ClusterView, lang: Lang) -> Option<Stri
         Extent::RecoveryFailed => text!(lang, "symptom-recovery-failed"),
         Extent::RecoveryFinished => text!(lang, "done-recovered"),
         Extent::OfflineStore(store) => text!(lang, "symptom-offline", store = names(&[*store])),
+        Extent::SilentStore(id) if view.matrix.store(*id)?.pd_status.is_silent() => {
+            text!(lang, "symptom-silent", store = names(&[*id]))
+        }
+        Extent::SilentStore(id) => text!(lang, "symptom-unnoticed", store = names(&[*id])),
         Extent::SettledStore { store, has_left: true } => {
-            text!(lang, "episode-has-left", stores = names(&[*store]), count = 1)
+            text!(lang, "symptom-left", store = names(&[*store]))
         }
         Extent::SettledStore { store, has_left: false } => {
             text!(lang, "symptom-up", store = names(&[*store]))
@@ -83,8 +106,16 @@ fn extent_clause(extent: &Extent, view: &ClusterView, lang: Lang) -> Option<Stri
 fn with_obstacle(clause: &str, obstacle: Obstacle, view: &ClusterView, lang: Lang) -> String {
     let name = |store| store_name(view, store, lang);
     match obstacle {
+        Obstacle::DeadLearner(id) if view.matrix.store(id).is_some_and(StoreView::is_up) => {
+            text!(lang, "obstacle-dead-learner-up", clause, store = name(id))
+        }
         Obstacle::DeadLearner(id) => text!(lang, "obstacle-dead-learner", clause, store = name(id)),
-        Obstacle::OldLearners(id) => text!(lang, "obstacle-old-learners", clause, store = name(id)),
+        Obstacle::OldLearners { store, is_dead: false } => {
+            text!(lang, "obstacle-old-learners", clause, store = name(store))
+        }
+        Obstacle::OldLearners { store, is_dead: true } => {
+            text!(lang, "obstacle-old-learners-dead", clause, store = name(store))
+        }
         Obstacle::EarlierMove(id) => text!(lang, "obstacle-earlier-move", clause, store = name(id)),
         Obstacle::Blacklist { from, to } => {
             text!(lang, "obstacle-blacklist", clause, from = name(from), to = name(to))

@@ -20,7 +20,7 @@ pub(super) const RULES: &[Rule] = &[
         is_true: |run| run.was_elected(),
     },
     Rule {
-        phrases: &["has a leader again", "enough to elect a leader", "elected a leader"],
+        phrases: &["has a leader again", "enough to elect a leader"],
         is_true: |run| run.on_any_store().was_elected(),
     },
     Rule {
@@ -31,6 +31,22 @@ pub(super) const RULES: &[Rule] = &[
             "electing leaders",
         ],
         is_true: |run| run.lacks_leader() || !run.cluster.pd().gives_timestamps(),
+    },
+    Rule {
+        phrases: &["now a raft group"],
+        is_true: |run| {
+            run.since_action(
+                |kind| matches!(kind, E::RegionSplit { region, .. } if run.is_region(region.id)),
+            )
+        },
+    },
+    Rule {
+        phrases: &["started as the new"],
+        is_true: |run| {
+            run.since_action(
+                |kind| matches!(kind, E::StoreReplaced { by, .. } if run.is_store(*by)),
+            )
+        },
     },
     Rule {
         phrases: &["leads pd now"],
@@ -68,7 +84,7 @@ pub(super) const RULES: &[Rule] = &[
         phrases: &["can connect again", "cleared the blacklist"],
         is_true: |run| run.has_started() && run.has_blacklist(),
     },
-    Rule { phrases: &["a restart ended the lookups"], is_true: |run| run.has_started() },
+    Rule { phrases: &["a restart ends the retries"], is_true: |run| run.has_started() },
     Rule {
         phrases: &["stores again", "and registered again", "# has registered with pd"],
         is_true: |run| {
@@ -150,6 +166,7 @@ const TIMELESS: &[&str] = &[
     "would rebuild",
     "from now on",
     "for now",
+    "only a backup helps now",
 ];
 
 /// Good news, which has to go on with "because" and a phrase of the [`RULES`].

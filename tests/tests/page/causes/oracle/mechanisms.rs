@@ -131,9 +131,12 @@ impl Evidence<'_> {
 
     fn has_missed_entries(&self) -> bool {
         let is_behind = self.has_member(|region, member| {
+            let Some(leader) = self.cluster.leader_of(region.id) else { return false };
             let peer = self.cluster.store(member.store).and_then(|store| store.peer(region.id));
-            let committed = self.cluster.leader_of(region.id).map(|leader| leader.commit_index());
-            self.is_store(member.store) && peer.map(|peer| peer.last_index()) < committed
+            let progress = leader.progress().into_iter().find(|known| known.peer == member.id);
+            let confirmed =
+                progress.map(|known| known.matched).min(peer.map(|peer| peer.last_index()));
+            self.is_store(member.store) && confirmed < Some(leader.commit_index())
         });
         is_behind || self.has_got_snapshot() || (self.has_returned() && self.is_written())
     }

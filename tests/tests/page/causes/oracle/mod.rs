@@ -10,6 +10,7 @@ mod tests;
 
 use std::sync::Arc;
 
+use sim::fault::Fault;
 use sim::region::{Peer, PeerRole, Region};
 use sim::store::Engine;
 use sim::{Cluster, Command, EventKind, RegionId, StoreId};
@@ -125,11 +126,12 @@ impl<'a> Evidence<'a> {
         self.cluster.store(id).is_some_and(|store| store.is_running())
     }
 
-    /// Whether a store is stopped, has an injected fault, or cannot be looked up.
+    /// Whether a store is stopped, has a fault worse than a slow link, or cannot be looked up.
     fn is_impaired(&self, id: StoreId) -> bool {
         let mut blacklisted = self.cluster.stores().flat_map(|store| store.client().blacklist());
+        let mut faults = self.cluster.faults().into_iter();
         !self.is_running(id)
-            || self.cluster.faults().iter().any(|fault| fault.concerns(id))
+            || faults.any(|fault| fault.concerns(id) && !matches!(fault, Fault::Delay(..)))
             || blacklisted.any(|store| store == id)
             || !self.cluster.pd().stores().contains_key(&id)
     }

@@ -27,6 +27,7 @@ const RECOVERY: [&str; 2] = ["stop store 1,2,502", "pd-ctl unsafe remove-failed-
 
 #[test]
 fn a_mechanism_is_rejected_for_another_subject() {
+    let mut misjudged = Vec::new();
     // Each subject is a Region and a store. Region 50 has no learners, and TiKV 5 leads it.
     for (mechanism, actions, right, wrong) in [
         (Majority, &["stop store 503"][..], (60, 2), (60, 503)),
@@ -54,8 +55,11 @@ fn a_mechanism_is_rejected_for_another_subject() {
         let play = after(actions);
         let verdicts =
             [right, wrong].map(|(region, store)| about(&play, region, store).shows(mechanism));
-        assert_eq!(verdicts, [true, false], "{mechanism:?}");
+        if verdicts != [true, false] {
+            misjudged.push((mechanism, verdicts));
+        }
     }
+    assert_eq!(misjudged, []);
 }
 
 #[test]

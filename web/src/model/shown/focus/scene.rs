@@ -2,9 +2,10 @@
 //! *sides* (which clusters get a panel). Start at [`choose_scene`].
 
 use figure::staging::{self, ShownPanels};
-use scenario::Scenario;
 use scenario::story::InputMode;
-use sim::{Millis, RegionId};
+use scenario::{Request, Scenario};
+use sim::command::MachineCommand;
+use sim::{Command, Millis, PdCommand, RegionId};
 use view::EntityRef;
 use view::picture::adapt_scene;
 use view::scene::{
@@ -30,7 +31,17 @@ pub(crate) struct SceneMemory {
     /// The measure by which the clusters differed when they were last at rest.
     settled_measure: Option<ContrastMeasure>,
     /// The service whose failure has taken the place of an incident's large value.
-    failed_service: Option<FailedService>,
+    failed_service: Option<ShownFailure>,
+}
+
+#[derive(Clone, Copy)]
+struct ShownFailure {
+    service: FailedService,
+    /// The `serial` of the session.
+    session: u32,
+    /// The moment at which it was first shown for its action.
+    since: Millis,
+    action_at: Millis,
 }
 
 /// The fields of [`Focus`] that describe the picture.
@@ -118,7 +129,7 @@ pub(super) fn choose_scene(
     let failed_service =
         if may_replace_value { failed_service(runs, &scene, memory.failed_service) } else { None };
     memory.failed_service = failed_service;
-    if let Some(service) = failed_service {
+    if let Some(ShownFailure { service, .. }) = failed_service {
         scene.failed_service = Some(service);
         scene.measure = Some(service.measure());
         scene.has_value = true;
@@ -127,15 +138,45 @@ pub(super) fn choose_scene(
 }
 
 /// The service that the visitor's actions since the last step have made fail, if there is one.
-fn failed_service(
-    runs: &Runs,
-    scene: &Scene,
-    shown: Option<FailedService>,
-) -> Option<FailedService> {
-    let (_, before) = runs.step_before_actions()?;
+///
+/// The large value keeps its measure during an episode. So a service stays until the next action,
+/// and a repair returns to the incident's measure when it begins, and not when it succeeds.
+fn failed_service(runs: &Runs, scene: &Scene, shown: Option<ShownFailure>) -> Option<ShownFailure> {
+    let action = runs.last_action()?;
+    let session = runs.on_screen().serial;
+    let kept = shown.filter(|shown| {
+        shown.session == session && shown.action_at == action.at && shown.since <= runs.frame.at
+    });
+    // Only failing writes may still take over, which queries must not hide.
+    if kept.is_some_and(|kept| kept.service != FailedService::Queries) {
+        return kept;
+    }
+
+    let (_, at_step) = runs.step_before_actions()?;
+    let is_repair = action.requests.iter().any(ends_fault);
+    let before = if is_repair { runs.frame_before(action)? } else { at_step };
     let before: Vec<&ClusterView> = before.clusters.iter().collect();
     let now: Vec<&ClusterView> = runs.frame.clusters.iter().collect();
-    FailedService::find(&before, &now, scene, shown)
+    match FailedService::find(&before, &now, scene, None) {
+        Some(service) if kept.is_none_or(|kept| kept.service != service) => {
+            Some(ShownFailure { service, session, since: runs.frame.at, action_at: action.at })
+        }
+        Some(_) | None => kept,
+    }
+}
+
+fn ends_fault(request: &Request) -> bool {
+    use MachineCommand::{FillDisk, Resume, ResumeApply};
+    use PdCommand::{RemoveFailedStores, StartMembers, StartPd};
+    matches!(
+        request,
+        Request::Command(
+            Command::StartStores(_)
+                | Command::Heal(_)
+                | Command::Machine(Resume(_) | ResumeApply(_) | FillDisk { percent: 0, .. })
+                | Command::Pd(StartPd | StartMembers(_) | RemoveFailedStores { .. })
+        )
+    )
 }
 
 /// The time of the first command that only one cluster got, if the shown moment has reached it.

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use scenario::Run;
 use sim::RegionId;
-use view::guide::Mechanism;
+use view::guide::{Mechanism, ReleaseFix};
 use view::why::{CausePath, Question, WhySummary, broken_scope};
 
 use super::texts::{LogEntry, connection_log};
@@ -35,6 +35,8 @@ pub(crate) struct WhyAnswer {
     pub(crate) summary: Option<WhySummary>,
     /// The chain of events that led to it.
     pub(crate) path: Option<CausePath>,
+    /// The fix of a bug in that chain.
+    pub(crate) release_fix: Option<ReleaseFix>,
     /// The log lines about the address, if the question is about an address cache.
     pub(crate) log: Option<Vec<LogEntry>>,
     /// The fault to search advice for, if something is broken and holds still.
@@ -96,7 +98,9 @@ impl Explainer<'_> {
             }
         }
 
+        let events = self.state.runs.events_so_far(asked.cluster);
         Some(WhyAnswer {
+            release_fix: path.as_ref().and_then(|path| ReleaseFix::from_path(path, events)),
             asked,
             fault: self.fault_to_advise_on(asked, &clusters),
             clusters,

@@ -1,10 +1,13 @@
 //! The experiments of *Fail something* and of the filled button, and actions that do not apply.
 
-use view::guide::AllowedActions;
+use sim::Release;
+use view::guide::{AllowedActions, ReleaseFix};
 use view::scene::Layer;
 
 use super::*;
 use crate::model::choices::menu::{MenuItem, MenuMsg};
+use crate::model::choices::panel::SidePanelMsg;
+use crate::model::choices::release_comparison::ComparisonMsg;
 use crate::model::choices::viewing::ViewMsg;
 
 fn menu_items(visitor: &mut Visitor, name: &str) -> Vec<MenuItem> {
@@ -133,6 +136,34 @@ fn one_experiment_opens_the_address_caches_and_makes_lookups_fail() {
         "{}",
         visitor.transcript
     );
-    assert!(tried_questions(&mut visitor).contains(&"How do stores find each other's addresses?"));
+    assert!(
+        tried_questions(&mut visitor).contains(&Lang::En.text("experiment-forget-store-question"))
+    );
     assert_eq!(visitor.model.runs.on_screen().actions().list.len(), 1, "one Undo takes it back");
+}
+
+#[test]
+fn a_failing_lookup_leads_to_its_fix_and_to_the_risk_of_that() {
+    let mut model = after(&["Fail something > Stop TiKV 2, and make PD forget it"]).model;
+
+    send(&mut model, Msg::SidePanel(SidePanelMsg::AskNarrator));
+    let why = model.shown.panel().why.clone().expect("it is open");
+    assert_eq!(why.release_fix, Some(ReleaseFix::UnknownStoreLookups));
+
+    for (release, words) in [
+        (Release::Proposed, "keeps asking too, as long as a Region has a member on TiKV 2."),
+        (Release::V8_5_5, "8.5.5 has no fix for that"),
+        (Release::V8_5_7, "blacklisted TiKV 2, and stopped asking. △ In 8.5.7"),
+    ] {
+        send(&mut model, ComparisonMsg::Choose(release).into());
+        replay(&mut model);
+        let narration = model.shown.narration();
+        assert!(narration.sentence.contains(words), "{narration:?}");
+        assert!(!narration.headline.contains("better off"), "{narration:?}");
+    }
+}
+
+#[test]
+fn the_steps_of_a_story_do_not_count_as_tried() {
+    assert_eq!(tried_questions(&mut Visitor::at_end_of("tikv-19980")), [""; 0]);
 }

@@ -7,9 +7,9 @@ fn a_store_that_asks_in_vain_is_cured_by_a_restart_and_not_by_a_stop() {
     let mut visitor = Visitor::at_end_of("tikv-17875");
     for (line, answer) in [
         ("switch 3", "8.5.2: The problem remains. TiKV 1 and 2 still ask"),
-        ("switch 3", "8.5.2: The problem is smaller. TiKV 1 and 2 still ask"),
+        ("switch 3", "8.5.2: The problem is smaller, because a restart ends the retries"),
         ("type delay 1 2 5ms", "8.5.2: The problem remains."),
-        ("type restart store 1,2", "8.5.2: The problem is gone."),
+        ("type restart store 1,2", "8.5.2: The problem is gone, because a restart"),
     ] {
         visitor.act(line);
         let sentence = &visitor.model.shown.narration().sentence;
@@ -40,6 +40,17 @@ fn an_action_is_a_setback_until_the_faults_change() {
 
     visitor.act("switch 4");
     assert_eq!(visitor.model.runs.setbacks(0..1), []);
+}
+
+#[test]
+fn the_large_value_keeps_its_measure_during_an_episode() {
+    let mut visitor = Visitor::at_end_of("recovered-region-refused");
+    for (kept, other) in [("Unavailable: ", "Routes: "), ("Routes: ", "Unavailable: ")] {
+        visitor.transcript.clear();
+        visitor.act("switch 3");
+        let transcript = &visitor.transcript;
+        assert!(transcript.contains(kept) && !transcript.contains(other), "{transcript}");
+    }
 }
 
 mod slow {

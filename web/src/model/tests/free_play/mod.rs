@@ -182,7 +182,7 @@ fn the_headline_names_what_a_second_action_has_done_to_the_writes() {
         ),
         (
             ["store 2 > More > Pause applying", "replica 2 > Make it the leader"],
-            "TiKV 2 leads now, but applies nothing, so writes stop.",
+            "TiKV 2 leads, but applies nothing, so writes stop.",
         ),
         (["PD > Stop PD", "store 1 > Restart"], "TiKV 1 cannot finish starting without PD."),
     ] {

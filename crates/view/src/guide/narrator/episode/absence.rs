@@ -10,8 +10,11 @@ use text::text;
 
 use super::action::Action;
 use super::pd_work::WorkClauses;
-use super::replicas::{affected_rows, has_member_on, has_spare_store, is_being_changed};
+use super::replicas::{
+    affected_rows, has_member_on, has_spare_store, has_voter_on, is_being_changed,
+};
 use super::{Episode, Mechanism, Statement, analytics};
+use crate::guide::change::ChangeKind;
 use crate::guide::narrator::capitalized;
 use crate::state::cluster_view::{RegionRow, StatusInPd, StoreView};
 use crate::state::participation::{Participation, VoterCount};
@@ -26,6 +29,11 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
     if !is_out_of_reach && !episode.stores(stores).iter().all(|store| store.is_stopped()) {
         return None;
     }
+    // The harm that the action has done comes before the things that it has left alone.
+    let harm = harm_elsewhere_stage(episode).or_else(|| analytics::broken_stage(episode));
+    if harm.is_some() {
+        return harm;
+    }
     let affected = affected_rows(episode, stores);
     if affected.is_empty() {
         return Some(replaced_stage(episode, stores).unwrap_or_else(|| unaffected_stage(episode)));
@@ -33,6 +41,23 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
     new_leader_stage(episode, stores, &affected)
         .or_else(|| analytics_stage(episode, stores, &affected))
         .or_else(|| fewer_voters_stage(episode, stores, &affected))
+}
+
+/// The outcome in which the action has cost other Regions than the enlarged one their majority.
+fn harm_elsewhere_stage(episode: &Episode<'_>) -> Option<Statement> {
+    let Episode { view, lang, .. } = *episode;
+    let region = episode.open_row?.region;
+    let before = episode.cluster.view_before_action?;
+    let rows = view.matrix.rows.iter();
+    let mut lost = rows.filter(|row| !view.matrix.can_elect(row) && before.matrix.can_elect(row));
+    let first = lost.next()?.region;
+    let count = 1 + lost.count();
+
+    let clause =
+        text!(lang, "episode-no-majority", done = episode.action_clause, region = first, count);
+    let sentence = text!(lang, "episode-region-works", region);
+    let stage = Statement::stuck(clause, sentence, Mechanism::Majority);
+    Some(stage.with_question(Question::Leader(first)).repeating_action())
 }
 
 /// The outcome for a subject that has no replica on the absent stores.
@@ -113,24 +138,32 @@ pub(super) fn down_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Statement
     stage.with_question(Question::Record(down.id))
 }
 
-/// The outcome in which other stores have taken the lead from the absent `stores`. `None` if these
-/// led no Region of the subject.
+/// The outcome in which other stores have taken the lead from the absent `stores`. `None` if no
+/// Region of the subject has elected a successor.
 fn new_leader_stage(
     episode: &Episode<'_>,
     stores: &[StoreId],
     affected: &[&RegionRow],
 ) -> Option<Statement> {
-    let lang = episode.lang;
-    let formerly_led = regions_led_before(episode, stores);
-    let led: Vec<&RegionRow> =
-        affected.iter().copied().filter(|row| formerly_led.contains(&row.region)).collect();
-    let first = led.first()?;
+    let Episode { view, lang, .. } = *episode;
+    let earlier_rows = episode.cluster.view_before_action?.matrix.rows.iter();
+    let led = earlier_rows.filter(|row| row.leader.is_some_and(|store| stores.contains(&store)));
+    let led: SortedSet<RegionId> = led.map(|row| row.region).collect();
+    let election = episode.recent().find(&|kind| {
+        let EventKind::BecameLeader { region, peer, .. } = kind else { return None };
+        if !led.contains(region) || !episode.is_about(*region) || stores.contains(&peer.store) {
+            return None;
+        }
+        Some(match episode.open_row {
+            Some(_) => ChangeKind::Leader(peer.store),
+            None => ChangeKind::AllRegionsLed,
+        })
+    })?;
 
-    let clause = match episode.open_row {
-        Some(row) => text!(lang, "episode-new-leader", store = episode.store_name(row.leader?)),
-        None => text!(lang, "episode-new-leaders"),
-    };
-    let VoterCount { working, total } = VoterCount::lowest(led.iter().copied())?;
+    let led_rows = || affected.iter().copied().filter(|row| led.contains(&row.region));
+    let first = led_rows().next()?;
+    let clause = text!(lang, "episode-and-writes-go-on", change = election.clause(view, lang));
+    let VoterCount { working, total } = VoterCount::lowest(led_rows())?;
     let sentence = text!(
         lang,
         "episode-elected",
@@ -140,21 +173,6 @@ fn new_leader_stage(
     );
     let stage = Statement::outcome(clause, sentence, Mechanism::Election);
     Some(stage.with_question(Question::Leader(first.region)))
-}
-
-/// The Regions that one of the `stores` led when the action began.
-fn regions_led_before(episode: &Episode<'_>, stores: &[StoreId]) -> SortedSet<RegionId> {
-    let mut led = SortedSet::new();
-    for event in episode.earlier_events {
-        if let EventKind::BecameLeader { region, peer, .. } = &event.kind {
-            if stores.contains(&peer.store) {
-                led.insert(*region);
-            } else {
-                led.remove(region);
-            }
-        }
-    }
-    led
 }
 
 /// The outcome for absent TiFlash stores. `None` if a TiKV store is among the `stores`, since its
@@ -179,7 +197,15 @@ fn fewer_voters_stage(
     affected: &[&RegionRow],
 ) -> Option<Statement> {
     let Episode { lang, ref action_clause, .. } = *episode;
-    let VoterCount { working, total } = VoterCount::lowest(affected.iter().copied())?;
+    // A dead Region that only PD still lists has no outage, but no majority either.
+    let affected: Vec<_> = affected.iter().copied().filter(|row| row.leader.is_some()).collect();
+    if affected.is_empty() {
+        return None;
+    }
+    let voting = affected.iter().copied().filter(|row| has_voter_on(row, stores));
+    let Some(VoterCount { working, total }) = VoterCount::lowest(voting) else {
+        return Some(learners_stage(episode, &affected));
+    };
     let clause = match episode.open_row {
         Some(row) => text!(
             lang,
@@ -194,6 +220,7 @@ fn fewer_voters_stage(
     let is_disconnected =
         |store: &StoreView| store.pd_status == StatusInPd::Known(StoreStatus::Disconnected);
     let sentence = match episode.action {
+        _ if total == 1 => text!(lang, "episode-commits-alone"),
         Action::LoseDisk(_) | Action::ScaleInByForce(_) => text!(lang, "episode-data-gone"),
         Action::Isolate(..) | Action::Pause(_) => text!(lang, "episode-falls-behind"),
         // While PD's bar still says "Up" of one of the stores, this would seem to contradict it.
@@ -203,6 +230,29 @@ fn fewer_voters_stage(
         _ => text!(lang, "episode-majority-left"),
     };
     Some(Statement::outcome(clause, sentence, Mechanism::Majority).repeating_action())
+}
+
+/// The outcome for absent stores that have no vote in the `affected` Regions. An operator that is
+/// under way may still give them one, which can cost a Region with two voters its majority.
+fn learners_stage(episode: &Episode<'_>, affected: &[&RegionRow]) -> Statement {
+    let Episode { view, lang, ref action_clause, .. } = *episode;
+    let is_on_tikv =
+        |id: StoreId| view.matrix.store(id).is_some_and(|store| store.engine == Engine::TiKv);
+    let unfinished_move = view.pd.operators.iter().find(|operator| {
+        let row = affected.iter().find(|row| row.region == operator.region);
+        let target = row.and_then(|row| row.replica_on(operator.store?));
+        operator.adds_replica
+            && target.is_some_and(|replica| !replica.is_working() && is_on_tikv(replica.store))
+    });
+    let stage = match unfinished_move {
+        Some(operator) => Statement::outcome(
+            text!(lang, "episode-during-move", done = action_clause, region = operator.region),
+            text!(lang, "episode-may-get-vote"),
+            Mechanism::MemberChange,
+        ),
+        None => Statement::unexplained(action_clause.clone(), text!(lang, "episode-no-vote")),
+    };
+    stage.repeating_action()
 }
 
 /// Explains why some leaders without a majority have not stepped down, long after the failure.

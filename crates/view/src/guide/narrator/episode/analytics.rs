@@ -2,11 +2,28 @@
 
 use std::rc::Rc;
 
+use sim::store::Engine;
 use text::text;
 
 use super::{Episode, Mechanism, Statement};
 use crate::guide::verdict::table_names;
 use crate::state::cluster_view::RegionRow;
+use crate::state::participation::Participation;
+
+/// The outcome in which a Region has lost its last working TiFlash replica since the action.
+pub(super) fn broken_stage(episode: &Episode<'_>) -> Option<Statement> {
+    let before = episode.cluster.view_before_action?;
+    let has_broken = episode.subject_rows().iter().any(|row| {
+        episode.view.matrix.is_tiflash_unresponsive(row)
+            && episode
+                .earlier_row(row.region)
+                .is_some_and(|row| !before.matrix.is_tiflash_unresponsive(row))
+    });
+    if !has_broken {
+        return None;
+    }
+    failed_stage(episode).map(Statement::repeating_action)
+}
 
 /// The outcome in which none of a Region's TiFlash replicas serves. `None` if the subject has no
 /// such Region.
@@ -23,17 +40,24 @@ pub(super) fn failed_stage(episode: &Episode<'_>) -> Option<Statement> {
     let tables = table_names(&names, lang);
 
     let has_failed_before = episode.cluster.view_before_action.is_some_and(|before| {
-        before
-            .matrix
-            .row(first.region)
-            .is_some_and(|row| before.matrix.is_tiflash_unresponsive(row))
+        let mut earlier = unserved.iter().filter_map(|row| episode.earlier_row(row.region));
+        earlier.all(|row| before.can_query(row) == Some(false))
     });
     let clause = if has_failed_before {
         text!(lang, "episode-analytics-still-fail", done = action_clause)
     } else {
         text!(lang, "episode-analytics-fail", done = action_clause, tables)
     };
-    Some(Statement::stuck(clause, text!(lang, "episode-no-tiflash"), Mechanism::TiflashLearners))
+    let cut_off = view.matrix.members(first).find(|(cell, store)| {
+        store.engine == Engine::TiFlash && cell.participation == Participation::CutOff
+    });
+    let sentence = match cut_off {
+        Some((_, store)) => {
+            text!(lang, "episode-tiflash-cut", store = episode.store_name(store.id))
+        }
+        None => text!(lang, "episode-no-tiflash"),
+    };
+    Some(Statement::stuck(clause, sentence, Mechanism::TiflashLearners))
 }
 
 /// The outcome in which the `affected` Regions have another TiFlash replica that serves.

@@ -6,9 +6,10 @@ use sim::{EventKind, RegionId, StoreId};
 use text::text;
 
 use super::action::Action;
-use super::replicas::affected_rows;
-use super::{Episode, Mechanism, Statement, Urgency};
+use super::replicas::{affected_rows, has_member_on, has_voter_on};
+use super::{Episode, Mechanism, Statement, Urgency, scaling};
 use crate::ClusterView;
+use crate::guide::change::ChangeKind;
 use crate::state::cluster_view::{ConnectionState, PeerCondition, RegionRow, TiupState};
 use crate::state::links::LinkFault;
 use crate::state::participation::{Replica, VoterCount};
@@ -33,7 +34,7 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
         return Some(Statement::stuck(clause, sentence, Mechanism::Registration));
     }
     if returned.iter().any(|store| store.is_stopped()) {
-        return None;
+        return new_identity_stage(episode, stores);
     }
 
     let affected = affected_rows(episode, stores);
@@ -49,6 +50,13 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
         );
     }
 
+    // A store that came back empty has missed nothing. PD fills it like a new one.
+    if let Some(before) = episode.cluster.view_before_action
+        && !before.matrix.rows.iter().any(|row| has_member_on(row, stores, before))
+    {
+        return scaling::scale_out_stage(episode, stores);
+    }
+
     let members = || {
         let members = affected
             .iter()
@@ -56,11 +64,13 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
         members.filter(|(_, _, store)| stores.contains(&store.id))
     };
     let unreached = members().find(|(_, cell, _)| cell.participation.is_out_of_reach());
-    if let Some((_, _, store)) = unreached {
+    if let Some((row, _, store)) = unreached {
         let clause =
             text!(lang, "episode-still-out-of-reach", store = episode.store_name(store.id));
         let sentence = text!(lang, "episode-gets-no-messages");
-        return Some(Statement::stuck(clause, sentence, Mechanism::Majority));
+        let mechanism =
+            if has_voter_on(row, stores) { Mechanism::Majority } else { Mechanism::CatchUp };
+        return Some(Statement::stuck(clause, sentence, mechanism));
     }
     // A destroyed member does not catch up at all.
     if members().any(|(_, cell, _)| !cell.is_working()) {
@@ -84,6 +94,20 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
         return Some(catching_up(action_clause.clone()).repeating_action());
     }
     Some(catching_up(text!(lang, "episode-catching-up", stores = names, count)))
+}
+
+/// The outcome in which one of the `stores` had lost its disk, and has started as a new store.
+fn new_identity_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Statement> {
+    let Episode { view, lang, .. } = *episode;
+    let change = episode.recent().find(&|kind| match *kind {
+        EventKind::StoreReplaced { store, by } if stores.contains(&store) => {
+            Some(ChangeKind::StartedAsNew { old: store, new: by })
+        }
+        _ => None,
+    })?;
+    let stage =
+        Statement::unexplained(change.clause(view, lang), text!(lang, "episode-new-identity"));
+    Some(stage.with_question(change.question()))
 }
 
 /// Whether the run shows that a replica on one of the `stores` had something to catch up on: it has
@@ -222,7 +246,8 @@ fn rejoined_stage(
         let sentence = text!(lang, "episode-learner-follows");
         return Some(Statement::outcome(clause, sentence, Mechanism::TiflashLearners));
     }
-    let VoterCount { working, total } = VoterCount::lowest(affected.iter().copied())?;
+    let voting = affected.iter().copied().filter(|row| has_voter_on(row, stores));
+    let VoterCount { working, total } = VoterCount::lowest(voting)?;
     // A leader has nobody to catch up with.
     if let Some(row) = episode.open_row
         && let Some(leader) = row.leader.filter(|leader| stores.contains(leader))
@@ -230,9 +255,7 @@ fn rejoined_stage(
         let store = episode.store_name(leader);
         let clause = text!(lang, "episode-back-and-leads", store, region = row.region);
         let sentence = text!(lang, "episode-voters-are-up", working, total);
-        let is_elected = episode.event_kinds().any(
-            |kind| matches!(kind, EventKind::BecameLeader { region, .. } if *region == row.region),
-        );
+        let is_elected = episode.recent().election(row).is_some();
         let mechanism = if is_elected { Mechanism::Election } else { Mechanism::Majority };
         return Some(Statement::outcome(clause, sentence, mechanism));
     }

@@ -1,7 +1,7 @@
 //! The episodes of a disk that was filled or freed, while writes go on.
 
+use sim::StoreId;
 use sim::health::Code;
-use sim::{EventKind, StoreId};
 use text::text;
 
 use super::{Episode, Mechanism, Statement};
@@ -51,14 +51,8 @@ fn full_leader_stage(episode: &Episode<'_>) -> Statement {
 /// not the leader at the time of the action, or still is.
 fn successor(episode: &Episode<'_>, full: StoreId) -> Option<StoreId> {
     let row = episode.open_row?;
-    let earlier_leader =
-        episode.earlier_events.iter().rev().find_map(|event| match event.kind {
-            EventKind::BecameLeader { region, peer, .. } if region == row.region => {
-                Some(peer.store)
-            }
-            _ => None,
-        })?;
-    row.leader.filter(|leader| earlier_leader == full && *leader != full)
+    episode.recent().election(row)?;
+    row.leader.filter(|leader| *leader != full && episode.led_before_action(row.region, full))
 }
 
 /// The outcome for the `stores` whose disks were freed.

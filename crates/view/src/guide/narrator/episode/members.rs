@@ -12,6 +12,7 @@ use super::replicas::{
 };
 use super::{Episode, Mechanism, Statement, tiflash};
 use crate::guide::situation::WaitReason;
+use crate::guide::symptom::RepairSearch;
 use crate::guide::verdict::dead_learners;
 use crate::state::cluster_view::RegionRow;
 use crate::why::Question;
@@ -49,7 +50,7 @@ pub(super) fn removal_stage(
     if !episode.removed_replicas().contains(&(region, store)) {
         let clause = text!(lang, "episode-removing", store = name, region);
         let sentence = match row.leader {
-            _ if !led_before_action(episode, region, store) => text!(lang, "episode-change-in-log"),
+            _ if !episode.led_before_action(region, store) => text!(lang, "episode-change-in-log"),
             Some(leader) if leader != store => {
                 text!(lang, "episode-leader-handed-over", leader = episode.store_name(leader))
             }
@@ -95,7 +96,7 @@ pub(super) fn removal_stage(
 /// The stage in which the leader on `store` hands over, so that its replica can be removed. `None`
 /// if writes fail for another reason.
 fn handover_stage(episode: &Episode<'_>, region: RegionId, store: StoreId) -> Option<Statement> {
-    let is_handover = led_before_action(episode, region, store)
+    let is_handover = episode.led_before_action(region, store)
         && episode.situation.waits_for == Some(WaitReason::Election)
         && is_being_changed(region, episode.view);
     if !is_handover {
@@ -104,11 +105,6 @@ fn handover_stage(episode: &Episode<'_>, region: RegionId, store: StoreId) -> Op
     let clause = text!(episode.lang, "episode-removing", store = episode.store_name(store), region);
     let sentence = text!(episode.lang, "episode-leader-hands-over-first");
     Some(Statement::under_way(clause, sentence, Mechanism::LeaderTransfer))
-}
-
-/// Whether `store` led a Region before the action.
-fn led_before_action(episode: &Episode<'_>, region: RegionId, store: StoreId) -> bool {
-    episode.earlier_row(region).is_some_and(|row| row.leader == Some(store))
 }
 
 /// The outcome in which the voter on `store` stays, because the others would be no majority without
@@ -169,7 +165,45 @@ fn repair_stage(episode: &Episode<'_>, learners: &[(RegionId, StoreId)]) -> Opti
     }
     let tables: Vec<TableId> =
         learners.iter().filter_map(|(region, _)| view.matrix.row(*region)?.table_id).collect();
-    tiflash::stage(episode, &tables)
+    partial_repair_stage(episode, learners).or_else(|| tiflash::stage(episode, &tables))
+}
+
+/// The stage in which the removed `learners` were not the only dead ones of the shown tables.
+fn partial_repair_stage(
+    episode: &Episode<'_>,
+    learners: &[(RegionId, StoreId)],
+) -> Option<Statement> {
+    let Episode { view, lang, .. } = *episode;
+    let whole_cluster = episode.about_all_regions();
+    let mut remaining: Vec<_> =
+        dead_learners(view).filter(|(row, _)| whole_cluster.is_drawn(row)).collect();
+    remaining.dedup_by_key(|(row, _)| row.region);
+    let (other, store) = *remaining.first()?;
+    let count = remaining.len();
+
+    let regions: Vec<RegionId> = learners.iter().map(|(region, _)| *region).collect();
+    let mut rows = regions.iter().filter_map(|region| view.matrix.row(*region));
+    let do_all_serve = rows.all(|row| view.matrix.serving_tiflash_stores(row).next().is_some());
+    let before = episode.cluster.view_before_action?;
+    let search = RepairSearch { events: episode.recent(), before, now: view, regions: &regions };
+    let (clause, sentence) = match search.new_learner() {
+        Some(change) if do_all_serve => (
+            text!(
+                lang,
+                "episode-partly-repaired",
+                region = regions[0],
+                repaired = regions.len(),
+                rest = text!(lang, "episode-regions-remain", count)
+            ),
+            text!(lang, "episode-others-list-dead", change = change.clause(view, lang)),
+        ),
+        Some(_) | None => (
+            text!(lang, "episode-dead-unlisted", count = learners.len()),
+            text!(lang, "episode-makes-room"),
+        ),
+    };
+    let stage = Statement::stuck(clause, sentence, Mechanism::DeadLearner);
+    Some(stage.with_question(Question::Member(other.region, store)))
 }
 
 /// The stage of an operator that adds or moves a replica of a Region.

@@ -36,9 +36,10 @@ use sim::event::OperatorName;
 use sim::health::Code;
 use sim::ids::{MINUTE, SECOND};
 use sim::store::StoreStatus;
-use sim::{Command, Event, EventId, EventKind, PdCommand, RegionId, StoreId};
+use sim::{Command, Event, EventId, EventKind, Millis, PdCommand, RegionId, StoreId};
 
 use super::{LastAction, Mechanism, NarratedCluster, Statement, Urgency};
+use crate::guide::change::RecentEvents;
 use crate::guide::names::{listed_stores, store_name};
 use crate::guide::situation::{OutageCause, Situation};
 use crate::state::cluster_view::{RegionRow, StatusInPd, StoreView};
@@ -70,6 +71,7 @@ pub(super) fn summary(cluster: &NarratedCluster<'_>, lang: Lang) -> Option<Actio
     Some(ActionSummary {
         clause: episode.action.clause_without_result(episode.view, lang),
         region: episode.action.region(),
+        at: episode.events[0].at,
     })
 }
 
@@ -78,6 +80,7 @@ pub(super) struct ActionSummary {
     pub(super) clause: String,
     /// The one Region that the action was for.
     pub(super) region: Option<RegionId>,
+    pub(super) at: Millis,
 }
 
 /// Whether the last action is an unsafe recovery whose command is still to come at the time of the
@@ -156,8 +159,23 @@ impl<'a> Episode<'a> {
         } else {
             Action::from_events(events, view)?
         };
-        let action_clause = action.clause(view, lang);
-        let open_row = cluster.open_region.and_then(|region| view.matrix.row(region));
+        // A started store is not back while it waits for PD.
+        let is_back = |id: &StoreId| {
+            let returns = [EventKind::StoreStarted(*id), EventKind::StoreResumed(*id)];
+            events.iter().any(|event| returns.contains(&event.kind))
+        };
+        let action_clause = match &action {
+            Action::Start(ids) if !ids.iter().all(is_back) => {
+                action.clause_without_result(view, lang)
+            }
+            _ => action.clause(view, lang),
+        };
+        // A write does not fail for the outage of another Region.
+        let subject = match action {
+            Action::Write(region) => cluster.open_region.or(Some(region)),
+            _ => cluster.open_region,
+        };
+        let open_row = subject.and_then(|region| view.matrix.row(region));
         Some(Episode {
             cluster,
             view,
@@ -181,7 +199,7 @@ impl<'a> Episode<'a> {
         let no_effect = no_effect::stage(self);
         let stage = match &self.action {
             // An outage is a normal stage of these, so they decide when to tell it.
-            Action::Recover => recovery::stage(self, outage),
+            Action::Recover => Some(recovery::stage(self, outage)),
             Action::Split(region) => regions::split_stage(self, *region, outage),
             Action::TransferLeader(region, store) => {
                 regions::transfer_stage(self, *region, *store, outage)
@@ -220,6 +238,14 @@ impl<'a> Episode<'a> {
         let stage = comeback::with_discarded_writes(self, stage);
         let stage = absence::with_hibernated_leaders(self, stage);
         Some(blacklist::with_cleared_blacklist(self, stage))
+    }
+
+    fn recent(&self) -> RecentEvents<'a> {
+        RecentEvents::new(self.cluster.events, self.earlier_events.len(), self.view)
+    }
+
+    fn led_before_action(&self, region: RegionId, store: StoreId) -> bool {
+        self.earlier_row(region).is_some_and(|row| row.leader == Some(store))
     }
 
     /// A Region as it was before the action, if that is known.

@@ -174,7 +174,13 @@ fn no_majority_stage(
         None if has_other_outages => {
             text!(lang, "episode-regions-fail", done = action_clause, count = unavailable)
         }
-        None => text!(lang, "episode-no-majority", done = action_clause, count = failing.count),
+        None => text!(
+            lang,
+            "episode-no-majority",
+            done = action_clause,
+            region = failing.first,
+            count = failing.count
+        ),
     };
     let events = &episode.cluster.events[..view.event_count];
     let mut sentence =

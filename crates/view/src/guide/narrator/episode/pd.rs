@@ -1,14 +1,16 @@
 //! The episodes of PD's members and of its records, while PD serves.
 
 use sim::EventKind;
+use sim::message::GetStoreError;
 use text::text;
 
 use super::action::Action;
 use super::{Episode, Mechanism, Statement, Urgency};
+use crate::guide::change::ChangeKind;
 use crate::guide::narrator::condition::endless_lookup_clause;
 use crate::guide::narrator::sentence::explain_lookup;
 use crate::guide::verdict::LeadingFinding;
-use crate::state::cluster_view::{MemberRole, StatusInPd};
+use crate::state::cluster_view::{FailedLookups, LookupState, MemberRole, StatusInPd};
 use crate::why::Question;
 
 /// The outcome after members of PD were stopped or started. `None` if PD has no leader.
@@ -17,13 +19,12 @@ pub(super) fn members_stage(episode: &Episode<'_>) -> Option<Statement> {
     let leader = view.pd.members.iter().find(|member| member.role == MemberRole::Leader)?.id.name();
     let running = view.pd.running_members().count();
     let total = view.pd.members.len();
-    let has_new_leader = episode.event_kinds().any(|kind| *kind == EventKind::PdLeaderElected);
 
-    let clause = match episode.action {
-        Action::PdMembers { are_started: false, .. } if has_new_leader => {
-            text!(lang, "episode-pd-new-leader", leader)
+    let clause = match (&episode.action, episode.recent().pd_election(view)) {
+        (Action::PdMembers { are_started: false, .. }, Some(election)) => {
+            text!(lang, "episode-and-writes-go-on", change = election.clause(view, lang))
         }
-        Action::PdMembers { are_started: false, .. } => {
+        (Action::PdMembers { are_started: false, .. }, None) => {
             text!(lang, "episode-but-writes-go-on", done = action_clause)
         }
         _ => text!(lang, "episode-and-writes-work", done = action_clause),
@@ -50,13 +51,15 @@ pub(super) fn records_stage(episode: &Episode<'_>) -> Option<Statement> {
         let question = Question::Resolve(lookup.from, lookup.to);
         return Some(stage.with_urgency(Urgency::Lookups).with_question(question));
     }
+    if let Some(stage) = blacklisted_stage(episode) {
+        return Some(stage);
+    }
     if matches!(episode.action, Action::EraseTombstones) {
         let sentence = text!(lang, "episode-erased-not-found");
-        return Some(Statement::outcome(
-            episode.action_clause.clone(),
-            sentence,
-            Mechanism::StoreRecords,
-        ));
+        return Some(
+            Statement::outcome(episode.action_clause.clone(), sentence, Mechanism::StoreRecords)
+                .repeating_action(),
+        );
     }
 
     let stores = &view.matrix.stores;
@@ -72,5 +75,25 @@ pub(super) fn records_stage(episode: &Episode<'_>) -> Option<Statement> {
         let clause = text!(lang, "episode-pd-knows-all", known);
         Statement::outcome(clause, text!(lang, "episode-registered"), Mechanism::StoreRecords)
     };
-    Some(stage)
+    // PD's records are the same in each release, so they never explain a difference.
+    Some(stage.repeating_action())
+}
+
+/// The outcome in which a store has taken "not found" for "removed", as 8.5.7 does.
+fn blacklisted_stage(episode: &Episode<'_>) -> Option<Statement> {
+    let Episode { view, lang, .. } = *episode;
+    let mut lookups = view.matrix.failed_lookups.iter();
+    let FailedLookups { from, to, .. } =
+        *lookups.find(|lookup| lookup.state == LookupState::Blacklisted)?;
+    let change = episode.recent().find(&|kind| match *kind {
+        EventKind::ResolveFailed { store, target, error: GetStoreError::NotFound, .. }
+            if store == from && target == to =>
+        {
+            Some(ChangeKind::Blacklisted { from, to })
+        }
+        _ => None,
+    })?;
+    let sentence = text!(lang, "episode-blacklist-unsafe", store = episode.store_name(to));
+    let stage = Statement::outcome(change.clause(view, lang), sentence, Mechanism::Blacklist);
+    Some(stage.with_question(change.question()))
 }

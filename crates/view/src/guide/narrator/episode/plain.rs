@@ -14,14 +14,12 @@ use super::{Episode, Mechanism, Statement, Urgency, analytics, quiet_commands};
 use crate::guide::narrator::condition;
 use crate::guide::quick_action::usable_store_count;
 use crate::guide::verdict::Verdict;
-use crate::state::cluster_view::{MemberRole, TableView, TiupState, short_table_name};
+use crate::state::cluster_view::{TableView, TiupState, short_table_name};
 
 /// The fallback stage. The subject's writes work here, because `outage.rs` tells of failing ones.
 pub(super) fn stage(episode: &Episode<'_>) -> Statement {
-    if may_keep_writes_from_tiflash(&episode.action)
-        && let Some(stage) = analytics::failed_stage(episode)
-    {
-        return stage.repeating_action();
+    if let Some(stage) = analytics::broken_stage(episode) {
+        return stage;
     }
     let condition = condition::worst_finding(episode.cluster, episode.lang);
     let (sentence, mechanism) = match explain_effect(episode) {
@@ -53,18 +51,6 @@ fn finished_split_clause(episode: &Episode<'_>) -> Option<String> {
     has_split.then(|| text!(episode.lang, "done-table-has-split", table = short_table_name(table)))
 }
 
-/// Whether the action can keep new writes from taking effect on a TiFlash replica.
-fn may_keep_writes_from_tiflash(action: &Action) -> bool {
-    matches!(
-        action,
-        Action::CutLinks(_)
-            | Action::Other(
-                Command::Machine(MachineCommand::PauseApply(_))
-                    | Command::SetMessageFaults { percent: 100, .. }
-            )
-    )
-}
-
 /// The sentence and the mechanism for an action that has no effect of its own to tell. In a healthy
 /// cluster, the sentence says what the command is for. Otherwise it tells the trouble, and only
 /// *Why?* is about the command, as the headline is.
@@ -93,6 +79,9 @@ fn explain_without_effect(
 fn explain_condition(episode: &Episode<'_>, condition: &Statement) -> String {
     let lang = episode.lang;
     match episode.open_row {
+        Some(row) if row.leader.is_none() => {
+            text!(lang, "elsewhere-no-leader", region = row.region, count = 1)
+        }
         // The outage is in another Region, which a separate line below the headline reports.
         Some(row) if condition.urgency <= Urgency::Outage => {
             text!(lang, "episode-region-works", region = row.region)
@@ -155,9 +144,8 @@ fn explain_effect(episode: &Episode<'_>) -> Option<(String, Mechanism)> {
             (text!(lang, "episode-weights"), Mechanism::Balance)
         }
         Command::Pd(PdCommand::ResignPdLeader | PdCommand::LosePdLeader) => {
-            let mut members = episode.view.pd.members.iter();
-            let leader = members.find(|member| member.role == MemberRole::Leader)?.id.name();
-            (text!(lang, "episode-pd-new-view", leader), Mechanism::Heartbeats)
+            let change = episode.recent().pd_election(episode.view)?.clause(episode.view, lang);
+            (text!(lang, "episode-pd-new-view", change), Mechanism::Heartbeats)
         }
         Command::SetLoad { writes_per_minute: 0, .. } if is_idle_and_writable(episode) => {
             (text!(lang, "episode-clients-idle"), Mechanism::Majority)

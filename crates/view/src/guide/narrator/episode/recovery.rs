@@ -9,6 +9,7 @@ use text::text;
 
 use super::{Episode, Mechanism, Statement, Urgency};
 use crate::Lang;
+use crate::guide::change::ChangeKind;
 use crate::guide::narrator::sentence::{
     describe_recovery_stage, failed_recovery_advice, running_recovery_advice,
 };
@@ -63,20 +64,20 @@ pub(super) fn running_stage(episode: &Episode<'_>) -> Statement {
 }
 
 /// The stage of the recovery that the user has started. `outage` tells why writes fail, if they do.
-pub(super) fn stage(episode: &Episode<'_>, outage: Option<Statement>) -> Option<Statement> {
+pub(super) fn stage(episode: &Episode<'_>, outage: Option<Statement>) -> Statement {
     if episode.view.is_recovering() {
-        return Some(running_stage(episode));
+        return running_stage(episode);
     }
-    let mut stage = ended_stage(episode, outage)?;
+    let mut stage = ended_stage(episode, outage);
     // The advice would be to run the recovery that has just changed nothing.
     let before = episode.cluster.view_before_action;
     if before.is_some_and(|before| has_same_faults(before, episode.view)) {
         stage.advice = None;
     }
-    Some(stage)
+    stage
 }
 
-fn ended_stage(episode: &Episode<'_>, outage: Option<Statement>) -> Option<Statement> {
+fn ended_stage(episode: &Episode<'_>, outage: Option<Statement>) -> Statement {
     let lang = episode.lang;
     if episode.view.pd.recovery.stage == RecoveryStage::Failed {
         let clause = match outage {
@@ -90,26 +91,40 @@ fn ended_stage(episode: &Episode<'_>, outage: Option<Statement>) -> Option<State
         let advice = failed_recovery_advice(&episode.situation.repairs, lang);
         let stage =
             Statement { advice, ..Statement::stuck(clause, sentence, Mechanism::RecoveryReports) };
-        return Some(stage.with_urgency(Urgency::NoMajority).with_question(Question::Recovery));
+        return stage.with_urgency(Urgency::NoMajority).with_question(Question::Recovery);
     }
 
-    let stage = outage
-        .or_else(|| emptied_stage(episode))
-        .or_else(|| dead_learner_stage(episode))
-        .or_else(|| finished_stage(episode))?;
+    let stage =
+        outage.or_else(|| resumed_stage(episode)).unwrap_or_else(|| needless_stage(episode));
     let question = stage.question.unwrap_or(Question::Recovery);
-    Some(stage.with_question(question))
+    stage.with_question(question)
+}
+
+/// The outcome of a recovery that has brought the subject's writes back. `None` if it has neither
+/// forced a leader there nor created a Region.
+fn resumed_stage(episode: &Episode<'_>) -> Option<Statement> {
+    let resumed = episode.recent().find(&|kind| match kind {
+        EventKind::ForceLeaderEntered { region, .. } if episode.is_about(*region) => {
+            Some(ChangeKind::WritesResumed)
+        }
+        EventKind::EmptyRegionCreated(_) => Some(ChangeKind::WritesResumed),
+        _ => None,
+    })?;
+    let change = resumed.clause(episode.view, episode.lang);
+    emptied_stage(episode, &change)
+        .or_else(|| dead_learner_stage(episode, &change))
+        .or_else(|| finished_stage(episode, &change))
 }
 
 /// The outcome in which Regions had no replica left. `None` if the recovery created no Region.
-fn emptied_stage(episode: &Episode<'_>) -> Option<Statement> {
+fn emptied_stage(episode: &Episode<'_>, change: &str) -> Option<Statement> {
     let kinds = episode.event_kinds();
     let count = kinds.filter(|kind| matches!(kind, EventKind::EmptyRegionCreated(_))).count();
     if count == 0 {
         return None;
     }
     Some(Statement::stuck(
-        text!(episode.lang, "episode-recovered-empty", count),
+        text!(episode.lang, "episode-recovered-empty", change, count),
         text!(episode.lang, "episode-recreated-empty"),
         Mechanism::UnsafeRecovery,
     ))
@@ -117,7 +132,7 @@ fn emptied_stage(episode: &Episode<'_>) -> Option<Statement> {
 
 /// The outcome in which a learner that the recovery destroyed is still a member. This is the bug of
 /// tikv#18440. `None` if the subject has no such member.
-fn dead_learner_stage(episode: &Episode<'_>) -> Option<Statement> {
+fn dead_learner_stage(episode: &Episode<'_>, change: &str) -> Option<Statement> {
     let lang = episode.lang;
     let dead: Vec<_> =
         dead_learners(episode.view).filter(|(row, _)| episode.is_about(row.region)).collect();
@@ -130,7 +145,7 @@ fn dead_learner_stage(episode: &Episode<'_>) -> Option<Statement> {
         None => text!(lang, "episode-learner-left-listed", stores, count),
     };
     let stage = Statement::stuck(
-        text!(lang, "episode-recovered-dead-learner", count),
+        text!(lang, "episode-recovered-dead-learner", change, count),
         sentence,
         Mechanism::DeadLearner,
     );
@@ -142,7 +157,7 @@ fn dead_learner_stage(episode: &Episode<'_>) -> Option<Statement> {
 }
 
 /// The outcome of a recovery that has left no dead learner.
-fn finished_stage(episode: &Episode<'_>) -> Option<Statement> {
+fn finished_stage(episode: &Episode<'_>, change: &str) -> Option<Statement> {
     let Episode { view, lang, .. } = *episode;
     let forced: Vec<RegionId> = episode
         .event_kinds()
@@ -152,9 +167,7 @@ fn finished_stage(episode: &Episode<'_>) -> Option<Statement> {
         })
         .collect();
     let rows = || episode.subject_rows().iter().filter(|row| forced.contains(&row.region));
-    let Some(voters) = VoterCount::lowest(rows().map(|row| &**row)) else {
-        return Some(needless_stage(episode, !forced.is_empty()));
-    };
+    let voters = VoterCount::lowest(rows().map(|row| &**row))?;
 
     let has_surviving_learner = rows().any(|row| {
         let mut members = view.matrix.members(row);
@@ -168,27 +181,29 @@ fn finished_stage(episode: &Episode<'_>) -> Option<Statement> {
         let stores = distinct_store_names(episode, destroyed.iter().copied());
         let sentence = text!(lang, "episode-learner-unlisted", stores, count = destroyed.len());
         Statement::outcome(
-            text!(lang, "episode-recovered-clean"),
+            text!(lang, "episode-recovered-clean", change),
             sentence,
             Mechanism::LearnerAhead,
         )
     } else if has_surviving_learner && !has_slow_link {
         let sentence = text!(lang, "episode-no-learner-ahead");
         Statement::outcome(
-            text!(lang, "episode-bug-did-not-strike"),
+            text!(lang, "episode-bug-did-not-strike", change),
             sentence,
             Mechanism::LearnerAhead,
         )
     } else {
         let wanted = view.matrix.max_replicas;
-        let clause = text!(lang, "episode-recovered", working = voters.working, wanted);
+        let clause = text!(lang, "episode-recovered", change, working = voters.working, wanted);
         Statement::outcome(clause, text!(lang, "episode-survivors-lead"), Mechanism::UnsafeRecovery)
     })
 }
 
 /// The outcome of a recovery that has forced no leader in the subject's Regions.
-fn needless_stage(episode: &Episode<'_>, has_forced_elsewhere: bool) -> Statement {
+fn needless_stage(episode: &Episode<'_>) -> Statement {
     let Episode { view, lang, .. } = *episode;
+    let has_forced_elsewhere =
+        episode.event_kinds().any(|kind| matches!(kind, EventKind::ForceLeaderEntered { .. }));
     let was_gone = |id: StoreId| {
         let before = episode.cluster.view_before_action;
         before.and_then(|before| before.matrix.store(id)).is_some_and(StoreView::is_gone)

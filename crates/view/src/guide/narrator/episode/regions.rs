@@ -187,8 +187,9 @@ pub(super) fn transfer_stage(
             if *led == region && peer.store == target)
     });
 
+    let election = episode.recent().election(row).map(|change| change.clause(episode.view, lang));
     let stage = if leader == target {
-        let clause = text!(lang, "episode-leads-now", store, region);
+        let clause = election?;
         let sentence = if matrix.commits_slowly(row) {
             text!(lang, "episode-leads-over-slow-link")
         } else {
@@ -196,8 +197,7 @@ pub(super) fn transfer_stage(
         };
         Statement::outcome(clause, sentence, Mechanism::LeaderTransfer)
     } else if has_led {
-        let clause =
-            text!(lang, "episode-lead-moved-on", store, leader = episode.store_name(leader));
+        let clause = text!(lang, "episode-lead-moved-on", store, change = election?);
         if episode.has_operator(region, &[OperatorName::BalanceLeader]) {
             let sentence = text!(lang, "episode-pd-moves-leaders");
             Statement::outcome(clause, sentence, Mechanism::LeaderTransfer)

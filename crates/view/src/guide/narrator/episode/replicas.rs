@@ -20,6 +20,10 @@ pub(super) fn has_member_on(row: &RegionRow, stores: &[StoreId], view: &ClusterV
     view.matrix.members(row).any(|(_, store)| stores.contains(&store.id))
 }
 
+pub(super) fn has_voter_on(row: &RegionRow, stores: &[StoreId]) -> bool {
+    row.voters().any(|voter| stores.contains(&voter.store))
+}
+
 /// The Regions of an episode's subject that have a member on one of the `stores`.
 pub(super) fn affected_rows<'a>(episode: &Episode<'a>, stores: &[StoreId]) -> Vec<&'a RegionRow> {
     let rows = episode.subject_rows().iter().map(|row| &**row);
