@@ -600,7 +600,7 @@ episode-pd-knows-all = PD was rebuilt, and knows all { $known } stores again
 episode-registered = Each store restarted, and registered again. No data was lost: it is on the stores, not in PD.
 episode-pd-knows-some = PD was rebuilt, and knows only { $known } of { $total } stores
 episode-stopped-unknown = A store registers when it starts. So PD has no record of a stopped store, and cannot give out its address.
-episode-not-registered-again = PD lost its records, so it answers “not found” for { $store }.
+episode-not-registered-again = PD lost its records, so each lookup of { $store } ends in “not found”.
 episode-blacklist-unsafe = It takes “not found” for “removed”. That is unsafe: { $store } stays blacklisted even when it runs, which can cause an outage.
 episode-erased-not-found = From now on, PD answers “not found” if a store asks for the address of one of them.
 unchanged-still-member = { $release } keeps asking too, as long as a Region has a member on { $store }
@@ -753,7 +753,7 @@ episode-will-add = { $wanted ->
    *[other] PD wants { $wanted } such replicas, so it will add a new one.
 }
 episode-enough-left = The Region still has as many replicas as PD wants, so PD adds none.
-episode-adding-again = you removed a replica, so PD is adding one on { $store }
+episode-adding-again = PD is adding a new replica of Region { $region } on { $store }
 episode-wants-and-copies = { $wanted ->
     [one] PD wants one replica on { $engine }. The new one starts empty, and gets a snapshot from the leader.
    *[other] PD wants { $wanted } replicas on { $engine }. The new one starts empty, and gets a snapshot from the leader.

@@ -17,7 +17,6 @@ use text::text;
 use super::allowed::ActionKind;
 use super::names::zone_or_store_names;
 use super::quick_action::{self, QuickAction};
-use super::verdict::short_reason;
 use crate::state::cluster_view::{TableView, short_table_name};
 use crate::state::findings::Findings;
 use crate::{ClusterView, Lang};
@@ -220,16 +219,22 @@ fn label_and_kind(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> (Strin
         Command::Pd(PdCommand::AddOperator(_)) if cure.code == Code::DeadLearner => {
             (text!(lang, "choice-remove-learners"), ActionKind::Region)
         }
-        Command::Pd(PdCommand::AddOperator(AddOperator::RemovePeer { .. })) => {
+        Command::Pd(PdCommand::AddOperator(AddOperator::RemovePeer { .. }))
+            if cure.code == Code::DeadPeer =>
+        {
             (text!(lang, "choice-remove-members"), ActionKind::Scale)
         }
-        Command::Pd(PdCommand::RemoveOperator(_)) => {
-            (text!(lang, "choice-cancel-operator"), ActionKind::Scale)
+        Command::Pd(PdCommand::AddOperator(AddOperator::AddLearner { .. })) => {
+            (text!(lang, "choice-add-learners"), ActionKind::Scale)
         }
-        Command::Pd(PdCommand::DeleteRegionStorage(_) | PdCommand::DeleteRegionCache(_)) => {
+        Command::Pd(PdCommand::DeleteRegionStorage(_) | PdCommand::DeleteRegionCache(_))
+            if cure.code == Code::RegionRefused =>
+        {
             (text!(lang, "choice-delete-stored-region"), ActionKind::Scale)
         }
-        Command::Pd(PdCommand::RemoveEvictLeader | PdCommand::RemoveScheduler(_)) => {
+        Command::Pd(PdCommand::RemoveEvictLeader | PdCommand::RemoveScheduler(_))
+            if cure.code == Code::EvictLeader =>
+        {
             (text!(lang, "choice-remove-scheduler"), ActionKind::Scale)
         }
         Command::Pd(PdCommand::Set(_)) if cure.code == Code::LimitZero => {
@@ -246,7 +251,7 @@ fn label_and_kind(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> (Strin
             (text!(lang, "choice-recover"), ActionKind::Recovery)
         }
         _ => {
-            let finding = short_reason(cure.code, lang);
+            let finding = diagnosis::words::code_name(cure.code, lang);
             (text!(lang, "choice-cure", finding), ActionKind::Scale)
         }
     }

@@ -105,6 +105,12 @@ impl<'a> Evidence<'a> {
     /// The subject's Regions, including those of which no replica runs.
     fn regions(&self) -> Vec<Arc<Region>> {
         let cluster = self.cluster;
+        if let Some(id) = self.region
+            && let Some(region) =
+                cluster.newest_region(id).or(cluster.pd().region(id).map(|info| &info.region))
+        {
+            return vec![region.clone()];
+        }
         let running = cluster.region_ids().filter_map(|id| cluster.newest_region(id)).cloned();
         running.chain(cluster.leaderless()).filter(|region| self.is_region(region.id)).collect()
     }

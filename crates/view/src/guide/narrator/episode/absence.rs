@@ -17,7 +17,7 @@ use super::{Episode, Mechanism, Statement, analytics};
 use crate::guide::change::ChangeKind;
 use crate::guide::narrator::capitalized;
 use crate::state::cluster_view::{RegionRow, StatusInPd, StoreView};
-use crate::state::participation::{Participation, VoterCount};
+use crate::state::participation::{Participation, Replica, VoterCount};
 use crate::why::Question;
 
 /// A leader that is awake steps down within two election timeouts after it has lost its majority.
@@ -47,9 +47,12 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
 fn harm_elsewhere_stage(episode: &Episode<'_>) -> Option<Statement> {
     let Episode { view, lang, .. } = *episode;
     let region = episode.open_row?.region;
-    let before = episode.cluster.view_before_action?;
-    let rows = view.matrix.rows.iter();
-    let mut lost = rows.filter(|row| !view.matrix.can_elect(row) && before.matrix.can_elect(row));
+    let before = &episode.cluster.view_before_action?.matrix;
+    let mut lost = before.rows.iter().filter(|row| {
+        before.can_elect(row)
+            && row.has_majority(Replica::is_working)
+            && !view.matrix.can_elect(row)
+    });
     let first = lost.next()?.region;
     let count = 1 + lost.count();
 

@@ -7,7 +7,7 @@ use super::Episode;
 use super::action::Action;
 use crate::guide::situation::{FailingRegions, OutageCause};
 use crate::state::cluster_view::RegionRow;
-use crate::state::participation::Replica;
+use crate::state::participation::{Participation, Replica};
 use crate::why::Question;
 
 /// The origin of an outage.
@@ -63,10 +63,13 @@ impl OutageBlame {
 
 /// Whether a voter has ceased to work because of the action.
 fn is_disabled_by_action(episode: &Episode<'_>, row: &RegionRow, voter: Replica) -> bool {
+    let earlier = episode.earlier_row(row.region).and_then(|row| row.replica_on(voter.store));
+    if earlier.is_some_and(|earlier| earlier.participation == Participation::Gone) {
+        return false;
+    }
     if voter.participation.is_out_of_reach() {
         // No event follows from a cut or a pause. But only the user causes these, so it is enough
         // that the voter worked before the action.
-        let earlier = episode.earlier_row(row.region).and_then(|row| row.replica_on(voter.store));
         return earlier.is_some_and(Replica::is_working);
     }
     !voter.is_working() && is_caused_by_action(episode, Question::Process(voter.store))

@@ -37,7 +37,7 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
         return new_identity_stage(episode, stores);
     }
 
-    let affected = affected_rows(episode, stores);
+    let mut affected = affected_rows(episode, stores);
     if affected.is_empty() {
         let sentence = match episode.open_row {
             Some(row) if awaits_progress_poll(row, view) => text!(lang, "episode-progress-lags"),
@@ -50,6 +50,11 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
         );
     }
 
+    // A dead Region that only PD still lists has no leader to catch up with.
+    affected.retain(|row| row.leader.is_some());
+    if affected.is_empty() {
+        return None;
+    }
     // A store that came back empty has missed nothing. PD fills it like a new one.
     if let Some(before) = episode.cluster.view_before_action
         && !before.matrix.rows.iter().any(|row| has_member_on(row, stores, before))
@@ -247,7 +252,12 @@ fn rejoined_stage(
         return Some(Statement::outcome(clause, sentence, Mechanism::TiflashLearners));
     }
     let voting = affected.iter().copied().filter(|row| has_voter_on(row, stores));
-    let VoterCount { working, total } = VoterCount::lowest(voting)?;
+    let Some(VoterCount { working, total }) = VoterCount::lowest(voting) else {
+        let sentence = text!(lang, "episode-no-vote");
+        return Some(
+            Statement::unexplained(episode.action_clause.clone(), sentence).repeating_action(),
+        );
+    };
     // A leader has nobody to catch up with.
     if let Some(row) = episode.open_row
         && let Some(leader) = row.leader.filter(|leader| stores.contains(leader))

@@ -68,7 +68,7 @@ pub(super) fn removal_stage(
     let removed = text!(lang, "episode-removed", store = name, region);
     let stage = match successor {
         Some(new) if is_being_changed(region, view) => Statement::under_way(
-            text!(lang, "episode-adding-again", store = episode.store_name(new)),
+            text!(lang, "episode-adding-again", region, store = episode.store_name(new)),
             text!(lang, "episode-wants-and-copies", wanted, engine = engine.name()),
             Mechanism::ReplicaCount,
         ),

@@ -172,7 +172,7 @@ impl<'a> Episode<'a> {
         };
         // A write does not fail for the outage of another Region.
         let subject = match action {
-            Action::Write(region) => cluster.open_region.or(Some(region)),
+            Action::Write(region) => Some(region),
             _ => cluster.open_region,
         };
         let open_row = subject.and_then(|region| view.matrix.row(region));
