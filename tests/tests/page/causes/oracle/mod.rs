@@ -4,6 +4,8 @@
 //! Start at [`objections`]. `mechanisms` has the evidence for each mechanism, `changes` that for
 //! each statement of change, and `tests` the cases that both have to reject.
 
+#![allow(clippy::wildcard_enum_match_arm, reason = "each rule looks for a few kinds of events")]
+
 mod changes;
 mod mechanisms;
 mod tests;
