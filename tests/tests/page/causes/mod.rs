@@ -318,6 +318,12 @@ mod random {
         if actions.is_empty() { Vec::new() } else { random.one_of(&actions).requests }
     }
 
+    /// `None` if neither PD nor a running store knows a Region any more.
+    pub(super) fn random_region(view: &ClusterView, random: &mut Prng) -> Option<RegionId> {
+        let rows = &view.matrix.rows;
+        (!rows.is_empty()).then(|| random.one_of(rows).region)
+    }
+
     /// Holds a narration's chain of causes against the events.
     fn check_chain(play: &Play, narration: &Narration) -> Result<(), String> {
         let events = play.cluster().events();
@@ -354,10 +360,10 @@ mod random {
             play.act(requests);
             for wait_ms in WAITS_MS {
                 play.wait(wait_ms);
-                let region = random.one_of(&play.view.matrix.rows).region;
+                let region = random_region(&play.view, random);
                 for (shown, narration) in [
                     (None, play.narrate(None)),
-                    (Some(region), play.narrate(Some(region))),
+                    (region, play.narrate(region)),
                     (play.last_scene().region(), play.narrate_with_symptom(&at_story_end)),
                 ] {
                     named.extend(narration.mechanism);

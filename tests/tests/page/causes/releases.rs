@@ -293,7 +293,7 @@ mod random {
     use sim::prng::Prng;
     use view::guide::{Progress, short_reason};
 
-    use super::super::random::{WAITS_MS, random_action};
+    use super::super::random::{WAITS_MS, random_action, random_region};
     use super::*;
 
     const ACTIONS: usize = 3;
@@ -545,9 +545,9 @@ mod random {
                 }
                 let with_lines = |fault| format!("{fault} after {}", lines.join("; "));
                 trends.extend(check_symptom(&pair).map_err(with_lines)?);
-                let region = random.one_of(&pair.plays[0].view.matrix.rows).region;
-                let is_in_both = pair.plays[1].view.matrix.row(region).is_some();
-                for shown in [None, is_in_both.then_some(region)] {
+                let region = random_region(&pair.plays[0].view, random);
+                let in_both = region.filter(|id| pair.plays[1].view.matrix.row(*id).is_some());
+                for shown in [None, in_both] {
                     let kind =
                         check_values(&pair, shown).and_then(|()| check_narration(&pair, shown));
                     kinds.push(kind.map_err(with_lines)?);
