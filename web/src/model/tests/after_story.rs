@@ -77,7 +77,7 @@ fn the_filled_button_takes_a_failure_back_and_never_returns_to_the_exercise() {
 }
 
 #[test]
-fn a_failure_of_writes_is_the_large_value_until_they_work_again() {
+fn a_failure_of_writes_is_the_large_value_until_its_repair_begins() {
     let mut model = played_through(INCIDENT);
     let incidents_value = model.shown.focus().scene.measure;
     let failed_service = |model: &Model| model.shown.focus().scene.failed_service;
@@ -90,11 +90,11 @@ fn a_failure_of_writes_is_the_large_value_until_they_work_again() {
 
     type_line(&mut model, "start store 1,5");
     model.runs.playback.clock.speed_index = clock::AUTO_SPEED;
-    watch(&mut model, |model| failed_service(model).is_none());
-    for view in &model.runs.frame.clusters {
-        assert!(view.do_writes_work(view.matrix.row(region).expect("the Region exists")));
-    }
-    assert_eq!(model.shown.focus().scene.measure, incidents_value);
+    watch(&mut model, |model| {
+        assert_eq!(model.shown.focus().scene.measure, incidents_value);
+        let mut views = model.runs.frame.clusters.iter();
+        views.all(|view| view.do_writes_work(view.matrix.row(region).expect("the Region exists")))
+    });
 }
 
 #[test]

@@ -41,7 +41,8 @@ struct ShownFailure {
     session: u32,
     /// The moment at which it was first shown for its action.
     since: Millis,
-    action_at: Millis,
+    /// The number of actions by then. While the clock is paused, several have the same time.
+    action_count: usize,
 }
 
 /// The fields of [`Focus`] that describe the picture.
@@ -144,8 +145,12 @@ pub(super) fn choose_scene(
 fn failed_service(runs: &Runs, scene: &Scene, shown: Option<ShownFailure>) -> Option<ShownFailure> {
     let action = runs.last_action()?;
     let session = runs.on_screen().serial;
+    let actions = &runs.on_screen().actions().list;
+    let action_count = actions.partition_point(|other| other.at <= action.at);
     let kept = shown.filter(|shown| {
-        shown.session == session && shown.action_at == action.at && shown.since <= runs.frame.at
+        shown.session == session
+            && shown.action_count == action_count
+            && shown.since <= runs.frame.at
     });
     // Only failing writes may still take over, which queries must not hide.
     if kept.is_some_and(|kept| kept.service != FailedService::Queries) {
@@ -159,7 +164,7 @@ fn failed_service(runs: &Runs, scene: &Scene, shown: Option<ShownFailure>) -> Op
     let now: Vec<&ClusterView> = runs.frame.clusters.iter().collect();
     match FailedService::find(&before, &now, scene, None) {
         Some(service) if kept.is_none_or(|kept| kept.service != service) => {
-            Some(ShownFailure { service, session, since: runs.frame.at, action_at: action.at })
+            Some(ShownFailure { service, session, since: runs.frame.at, action_count })
         }
         Some(_) | None => kept,
     }
