@@ -188,7 +188,8 @@ impl Evidence<'_> {
         }
         evidence.region = named_region(sentence).or(evidence.region);
         let stores = named_stores(sentence);
-        if !stores.is_empty() {
+        // Stores that are only counted are not those that another sentence names.
+        if !stores.is_empty() || pattern.contains("# stores") {
             evidence.stores = stores;
         }
 

@@ -53,6 +53,16 @@ fn the_large_value_keeps_its_measure_during_an_episode() {
     }
 }
 
+#[test]
+fn a_failure_that_ends_by_itself_keeps_the_large_value() {
+    let mut visitor = Visitor::at_end_of("tikv-18872");
+
+    visitor.act("switch 2");
+
+    let (_, later) = visitor.transcript.split_once("Unavailable: ").expect("writes have failed");
+    assert!(later.contains("The problem is gone") && !later.contains("Verdict: "), "{later}");
+}
+
 mod slow {
     use std::fmt::Write;
 

@@ -170,9 +170,9 @@ impl<'a> Episode<'a> {
             }
             _ => action.clause(view, lang),
         };
-        // A write does not fail for the outage of another Region.
+        // A write or a transfer does not fail for the outage of another Region.
         let subject = match action {
-            Action::Write(region) => Some(region),
+            Action::Write(region) | Action::TransferLeader(region, _) => Some(region),
             _ => cluster.open_region,
         };
         let open_row = subject.and_then(|region| view.matrix.row(region));
