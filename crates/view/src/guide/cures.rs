@@ -11,7 +11,7 @@ use sim::command::MachineCommand;
 use sim::file::{FileCommand, FileContent};
 use sim::health::Code;
 use sim::store::Engine;
-use sim::{Cluster, Command, Millis, PdCommand, StoreId};
+use sim::{AddOperator, Cluster, Command, Millis, PdCommand, StoreId};
 use text::text;
 
 use super::allowed::ActionKind;
@@ -218,6 +218,27 @@ fn label_and_kind(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> (Strin
         }
         Command::Pd(PdCommand::AddOperator(_)) if cure.code == Code::DeadLearner => {
             (text!(lang, "choice-remove-learners"), ActionKind::Region)
+        }
+        Command::Pd(PdCommand::AddOperator(AddOperator::RemovePeer { .. }))
+            if cure.code == Code::DeadPeer =>
+        {
+            (text!(lang, "choice-remove-members"), ActionKind::Scale)
+        }
+        Command::Pd(PdCommand::AddOperator(AddOperator::AddLearner { .. })) => {
+            (text!(lang, "choice-add-learners"), ActionKind::Scale)
+        }
+        Command::Pd(PdCommand::DeleteRegionStorage(_) | PdCommand::DeleteRegionCache(_))
+            if cure.code == Code::RegionRefused =>
+        {
+            (text!(lang, "choice-delete-stored-region"), ActionKind::Scale)
+        }
+        Command::Pd(PdCommand::RemoveEvictLeader | PdCommand::RemoveScheduler(_))
+            if cure.code == Code::EvictLeader =>
+        {
+            (text!(lang, "choice-remove-scheduler"), ActionKind::Scale)
+        }
+        Command::Pd(PdCommand::Set(_)) if cure.code == Code::LimitZero => {
+            (text!(lang, "choice-raise-limit"), ActionKind::Scale)
         }
         Command::Pd(PdCommand::CancelDeleteStore(_)) => {
             (text!(lang, "choice-cancel-scale-in"), ActionKind::Scale)

@@ -14,6 +14,7 @@ use super::Column;
 use super::columns::running_store_column;
 use crate::ClusterView;
 use crate::scene::{Layer, Scene, SceneSubject};
+use crate::state::blacklists::Blacklisting;
 use crate::state::cluster_view::{
     ConnectionState, FailedLookups, LookupState, ResolverTarget, StatusInPd, StoreView,
 };
@@ -189,10 +190,25 @@ impl ShownLookup {
             return ShownLookup::from_failure(failed, view, columns, scene);
         }
         // A lookup that has worked is only a sample of the messages.
-        if scene.subject == SceneSubject::Lookups && scene.layers.has(Layer::Messages) {
+        if scene.subject == SceneSubject::Lookups
+            && scene.layers.has(Layer::Messages)
+            && view.pd.is_serving
+        {
             return ShownLookup::recent_success(view, columns, scene);
         }
         None
+    }
+
+    /// The lookup after which one member of a close-up has blacklisted another.
+    pub(super) fn behind_blacklist(
+        view: &ClusterView,
+        columns: &[Column],
+        scene: &Scene,
+    ) -> Option<ShownLookup> {
+        let Blacklisting { owner, target } = drawn_blacklisting(view, scene)?;
+        let mut lookups = view.matrix.failed_lookups.iter();
+        let failed = lookups.find(|lookup| lookup.from == owner && lookup.to == target)?;
+        ShownLookup::from_failure(failed, view, columns, scene)
     }
 
     /// A failed lookup with PD's error; `None` if the store that asked no longer runs.
@@ -217,11 +233,10 @@ impl ShownLookup {
             }
             Some(StatusInPd::Known(_) | StatusInPd::Unknown) | None => GetStoreError::NotFound,
         };
-        // The last answer of a PD that has stopped since would look like a new one.
-        let error = if failed.state == LookupState::Retrying && !view.pd.is_serving {
-            GetStoreError::Unreachable
-        } else {
+        let error = if view.pd.is_serving {
             last_error(view, failed.from, failed.to).unwrap_or(inferred_error)
+        } else {
+            GetStoreError::Unreachable
         };
 
         let is_known = |store: &StoreView| store.pd_status != StatusInPd::Unknown;
@@ -290,6 +305,23 @@ impl ShownLookup {
     }
 }
 
+/// The blacklisting whose lookup a close-up draws. It needs PD's list of stores to point at, and
+/// the room that PD's remark takes during a recovery.
+pub(crate) fn drawn_blacklisting(view: &ClusterView, scene: &Scene) -> Option<Blacklisting> {
+    if !scene.shows_both_pd_lists() || view.is_recovering() {
+        return None;
+    }
+    let row = view.matrix.row(scene.region()?)?;
+    let first = *view.matrix.blacklistings_in(row.region).first()?;
+
+    // A store asks for all missing members within moments. The picture waits for the one with the
+    // lowest ID, or its arrows would jump from one to the next.
+    let mut members = view.matrix.members(row);
+    let awaits_another = members
+        .any(|(_, store)| store.id < first.target && store.is_gone() && store.is_safe_to_start());
+    if awaits_another { None } else { Some(first) }
+}
+
 /// The failed lookup to draw: preferably one that is still retried, and then one by a store that
 /// the scene names. Only a scene about lookups also shows those that are no longer a fault.
 fn most_relevant_failure<'a>(
@@ -298,8 +330,9 @@ fn most_relevant_failure<'a>(
     scene: &Scene,
 ) -> Option<&'a FailedLookups> {
     let is_candidate = |lookup: &&FailedLookups| {
-        let is_retried_or_given_up =
-            lookup.state == LookupState::Retrying || final_state(lookup, columns).is_some();
+        // The last answer of a PD that has stopped since would look like a new one.
+        let is_retried_or_given_up = lookup.state == LookupState::Retrying
+            || (view.pd.is_serving && final_state(lookup, columns).is_some());
         let is_fault = || view.matrix.failing_lookups().any(|failing| failing == *lookup);
         is_retried_or_given_up && (scene.subject == SceneSubject::Lookups || is_fault())
     };
@@ -324,10 +357,10 @@ fn final_state(lookup: &FailedLookups, columns: &[Column]) -> Option<CacheState>
     has_given_up.then_some(CacheState::GivenUp)
 }
 
-/// The column above which a request from `column` meets PD's bar. In a scene about lookups, the
+/// The column above which a request from `column` meets PD's bar. If the bar lists each store, the
 /// request points at PD's record of the target. Otherwise it goes straight up.
 fn pd_column(column: usize, target: StoreId, columns: &[Column], scene: &Scene) -> usize {
-    if scene.subject != SceneSubject::Lookups {
+    if scene.subject != SceneSubject::Lookups && !scene.shows_both_pd_lists() {
         return column;
     }
     columns.iter().position(|column| column.stores.contains(&target)).unwrap_or(column)

@@ -12,8 +12,9 @@ use sim::traffic::{TrafficContent, TrafficMessage};
 use sim::{Cluster, Millis, StoreId};
 
 use super::columns::running_store_column;
-use super::{Panel, PdActivity, ReplicaState, Row};
+use super::{Panel, PdActivity, RegionDetail, ReplicaState, Row};
 use crate::scene::{Layer, Layers, Scene, SceneSubject};
+use crate::state::cluster_view::StatusInPd;
 use crate::state::links::LinkFault;
 
 /// The minimum wall time of a flight. A dot with a label takes longer, so that it can be read.
@@ -138,18 +139,25 @@ struct SlowDotPace {
 pub struct ShownMessages {
     between_stores: bool,
     with_pd: bool,
+    /// The failed lookups of the scene's own stores, each with its question.
+    failed_lookups: bool,
 }
 
 impl ShownMessages {
     /// While a step plays, a message about anything but its subject would draw the eye away: votes
     /// in a step about PD's records, or address lookups in a step about a Region's replicas.
-    pub(super) fn for_scene(scene: &Scene) -> ShownMessages {
+    pub(super) fn for_scene(scene: &Scene, close_up: Option<&RegionDetail>) -> ShownMessages {
         if !scene.awaits_result {
-            return ShownMessages { between_stores: true, with_pd: true };
+            return ShownMessages { between_stores: true, with_pd: true, failed_lookups: false };
         }
+        // Lookups belong to a step about PD's records while the record of a member is missing.
+        let mut entries = close_up.iter().flat_map(|detail| &detail.pd_entries);
+        let shows_missing_record = scene.shows_both_pd_lists()
+            && entries.any(|entry| entry.store_status == StatusInPd::Unknown);
         ShownMessages {
             between_stores: matches!(scene.subject, SceneSubject::Tables(_)),
-            with_pd: scene.layers.has(Layer::Caches),
+            with_pd: scene.layers.has(Layer::Caches) || shows_missing_record,
+            failed_lookups: shows_missing_record,
         }
     }
 }
@@ -182,6 +190,9 @@ impl Traffic {
             if is_close_up && self.claim_new_write(message, cluster) {
                 let flight = self.new_flight(message, APP_FLIGHT_MS);
                 self.flights.push(Flight { is_from_app: true, ..flight });
+            }
+            if let Some(question) = question_before(message, route, panel) {
+                self.launch_if_room(&question, is_close_up, layers);
             }
             self.launch_if_room(message, is_close_up, layers);
         }
@@ -415,6 +426,28 @@ impl Flight {
             WAITING_PROGRESS
         }
     }
+}
+
+/// The question to which PD has sent this `answer`, if the panel draws that lookup. The simulation
+/// logs only the answer.
+fn question_before(
+    answer: &TrafficMessage,
+    route: DotRoute,
+    panel: &Panel,
+) -> Option<TrafficMessage> {
+    let DotRoute::FromPd(column) = route else { return None };
+    let is_drawn = panel.shown_messages.failed_lookups && !panel.columns[column].is_dimmed;
+    if !is_drawn || answer.content != TrafficContent::NoAddress {
+        return None;
+    }
+    let content = TrafficContent::Lookup;
+    Some(TrafficMessage {
+        from: answer.to,
+        to: answer.from,
+        content,
+        arrives_at: answer.sent_at,
+        ..*answer
+    })
 }
 
 fn is_slow(message: &TrafficMessage) -> bool {
