@@ -345,8 +345,7 @@ mod random {
     /// of each objection.
     fn play(seed: u64, named: &mut Vec<Mechanism>) -> BTreeMap<String, String> {
         let random = &mut Prng::new(seed);
-        let incidents: Vec<_> = library::incident_ids().collect();
-        let id = incidents[seed as usize % incidents.len()];
+        let id = seeds::choose(seed, library::incident_ids());
         // The first release has the bug, and so most often an older fault.
         let release_index = usize::from(random.once_in(4));
         let mut play = Play::at_end_of(id, release_index);

@@ -528,8 +528,7 @@ mod random {
         trends: &mut Vec<Trend>,
     ) -> Result<(), String> {
         let random = &mut Prng::new(seed);
-        let incidents: Vec<_> = library::incident_ids().collect();
-        let id = incidents[seed as usize % incidents.len()];
+        let id = seeds::choose(seed, library::incident_ids());
         let mut pair = Pair::at_end_of(id);
         let mut lines = vec![id.to_owned()];
 
