@@ -77,7 +77,7 @@ pub fn scene_for_step(scenario: &Scenario, step: &Step) -> Option<Scene> {
     let mut requests = step.lines.iter().map(|line| &line.request);
     let sets_replica_count = requests
         .any(|request| matches!(request, Request::Command(Command::SetTiflashReplica { .. })));
-    // PD's remarks answer a new replica count. The end of a story tells the decisions behind them.
+    // A step that sets a replica count shows PD's remarks instead of bubbles, unless it is last.
     let is_ending =
         step.optional || scenario.steps.iter().rfind(|step| !step.optional) == Some(step);
     Some(Scene {

@@ -34,7 +34,7 @@ const LOOKUP_READING_MS: f64 = 2_800.0;
 /// A line that is not essential has to leave this much spare time for the later phases.
 const MIN_WATCHING_MS: f64 = 2_000.0;
 
-/// In a step with so many essential phases, the others have no line.
+/// In a step with at least this many essential phases, the others have no line.
 const MANY_PHASES: usize = 3;
 
 /// PD's work on replicas still counts as going on during a pause of this length.
@@ -117,7 +117,7 @@ impl StepPlay {
         if self.topic == LineTopic::Sequence { 0.0 } else { self.reading_ms }
     }
 
-    /// Whether the simulation runs at full speed: there is no line to watch it by, or no time.
+    /// Whether the simulation runs at full speed: no line is shown, or the spare time is used up.
     pub fn is_rushing(&self) -> bool {
         self.topic == LineTopic::Nothing || (!self.is_reading() && self.spare_ms() <= 0.0)
     }

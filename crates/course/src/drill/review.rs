@@ -172,7 +172,7 @@ impl DrillReview {
         }
     }
 
-    /// The earlier command without which the one at `index` has ceased to be needed. A precaution
+    /// The earlier command that the one at `index` only undid. A precaution
     /// of the known solution, such as evicting leaders for a restart, is no mistake.
     fn mistake_undone_by(&self, index: usize) -> Option<usize> {
         if !self.commands[index].was_needed {

@@ -129,7 +129,7 @@ impl Trend {
         now: &Extent,
         search: &RepairSearch<'_>,
     ) -> Option<Trend> {
-        // Beside "Offline" in the release with the bug, "Up" for a stopped store needs a word.
+        // Beside "Offline" in the release with the bug, "Up" for a stopped store must be explained.
         if matches!(now, Extent::SilentStore(_)) && before_action != Some(now) {
             return Some(Trend::Unexplained);
         }

@@ -84,7 +84,7 @@ impl RepairSearch<'_> {
         })
     }
 
-    /// The snapshot that has filled a new TiFlash learner, told with the learner that made room.
+    /// The snapshot that has filled a new TiFlash learner, and the old learner that it replaced.
     pub(in crate::guide) fn new_learner(&self) -> Option<Change> {
         self.events.find(&|kind| {
             let E::SnapshotApplied { region, store: new, .. } = *kind else { return None };

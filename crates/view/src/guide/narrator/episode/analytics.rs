@@ -40,8 +40,9 @@ pub(super) fn failed_stage(episode: &Episode<'_>) -> Option<Statement> {
     let tables = table_names(&names, lang);
 
     let has_failed_before = episode.cluster.view_before_action.is_some_and(|before| {
-        let mut earlier = unserved.iter().filter_map(|row| episode.earlier_row(row.region));
-        earlier.all(|row| before.can_query(row) == Some(false))
+        let mut earlier =
+            unserved.iter().filter_map(|row| episode.earlier_row(row.region)).peekable();
+        earlier.peek().is_some() && earlier.all(|row| before.can_query(row) == Some(false))
     });
     let clause = if has_failed_before {
         text!(lang, "episode-analytics-still-fail", done = action_clause)

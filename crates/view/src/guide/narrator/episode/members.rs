@@ -181,7 +181,9 @@ fn partial_repair_stage(
     let (other, store) = *remaining.first()?;
     let count = remaining.len();
 
-    let regions: Vec<RegionId> = learners.iter().map(|(region, _)| *region).collect();
+    let regions: sim::sorted::SortedSet<RegionId> =
+        learners.iter().map(|(region, _)| *region).collect();
+    let regions: Vec<RegionId> = regions.iter().copied().collect();
     let mut rows = regions.iter().filter_map(|region| view.matrix.row(*region));
     let do_all_serve = rows.all(|row| view.matrix.serving_tiflash_stores(row).next().is_some());
     let before = episode.cluster.view_before_action?;

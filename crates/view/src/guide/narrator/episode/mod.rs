@@ -137,7 +137,7 @@ struct Episode<'a> {
     earlier_events: &'a [Event],
     /// The events since the action, beginning with its first command.
     events: &'a [Event],
-    /// The enlarged Region, if any.
+    /// The Region of a write or transfer, or else the enlarged one.
     open_row: Option<&'a Rc<RegionRow>>,
     /// The situation of the enlarged Region, or else of the whole cluster.
     situation: Situation,
