@@ -165,6 +165,7 @@ fn call_facts(entry: &ManifestEntry) -> Result<Value> {
     });
     if let Some(file) = entry.get("writes") {
         let bytes = fs::read(folder.path().join(file))?;
+        facts["written"] = json!(String::from_utf8_lossy(&bytes));
         facts["signature"] = json!(bytes[..6].escape_ascii().to_string());
     }
     Ok(facts)
