@@ -27,11 +27,13 @@ pub(crate) fn is_approximated(name: &str) -> bool {
     !matches!(Release::closest(name), Some((_, ReleaseMatch::Same)))
 }
 
-/// A version in the files because of which the real PD may decide otherwise than the model. That of
+/// The first version in the files that may be PD's, and that the model only approximates. That of
 /// the stores counts too, since it selects the model's release.
 pub(crate) fn approximated_pd(snapshot: &Snapshot) -> Option<&str> {
     let members = snapshot.pd_versions.iter().map(String::as_str);
-    snapshot.version().into_iter().chain(members).find(|name| is_approximated(name))
+    let mut versions =
+        snapshot.version().into_iter().chain(members).chain(snapshot.topology.version.as_deref());
+    versions.find(|name| is_approximated(name))
 }
 
 /// Compares two names by semantic versioning: 9.0.0-beta.2 is older than 9.0.0-beta.10, and both

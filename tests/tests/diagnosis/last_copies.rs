@@ -145,6 +145,14 @@ fn a_new_leader_of_pd_must_not_bury_an_offline_store() {
 }
 
 #[test]
+fn a_special_build_counts_if_only_tiup_names_it() {
+    let mut cluster = tiup_state("two-lost-one-offline");
+    cluster.pd_versions.clear();
+    cluster.topology.version = Some("v8.5.6-20260422-6b14078".to_owned());
+    assert_answer(&cluster, RESIGN, Unknown, "PD");
+}
+
+#[test]
 fn a_resignation_needs_all_members_and_no_running_recovery() {
     assert_answer(&tiup_state("after-recovery"), RESIGN, Unknown, "random other member");
     assert_answer(&files("pd-6107-pd650-cure1", 3), RESIGN, Unsafe, "would not finish it");

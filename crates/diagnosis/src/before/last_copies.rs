@@ -32,10 +32,17 @@ pub(super) fn protect_last_copies(check: &mut SafetyCheck<'_>, report: &Report<'
 }
 
 /// Ends a `reason` with a `hint` to remove nodes of stores. While some keys have no leader, any
-/// store may have their last copy, so a warning takes the hint's place.
+/// store may have their last copy, so a warning takes the hint's place. The same holds after a
+/// recovery has created empty Regions, whose keys have a leader again but not their data.
 pub(super) fn with_removal_hint(check: &SafetyCheck<'_>, reason: &str, hint: &str) -> String {
     let SafetyCheck { facts, lang, .. } = *check;
-    let advice = if are_all_keys_led(facts) { hint } else { lang.text("before-keep-data") };
+    let advice = if !are_all_keys_led(facts) {
+        lang.text("before-keep-data")
+    } else if facts.recovery.as_ref().is_some_and(|recovery| recovery.has_created_empty_regions) {
+        lang.text("cause-nodes-have-emptied-data")
+    } else {
+        hint
+    };
     join_sentences(reason, advice, lang)
 }
 

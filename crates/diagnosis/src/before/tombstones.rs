@@ -126,7 +126,11 @@ fn check_empty_prune(check: &mut SafetyCheck<'_>) {
 fn check_address_lookups(check: &mut SafetyCheck<'_>, nodes: &str) {
     let lang = check.lang;
     let not_found = check.facts.behaviors.map(|behaviors| behaviors.not_found);
-    if let Some(name) = check.snapshot.version().filter(|name| is_approximated(name))
+    // Each store does its own lookups, so one on another release is enough for a doubt.
+    let snapshot = check.snapshot;
+    let tikv = snapshot.stores.values().filter(|store| store.meta.engine == Engine::TiKv);
+    let mut versions = tikv.map(|store| store.version.as_str());
+    if let Some(name) = versions.find(|name| !name.is_empty() && is_approximated(name))
         && not_found != Some(NotFound::Retry)
     {
         check.add_cause(Safety::Unknown, &Cause::ReleaseNotModelled(name.to_owned()));

@@ -41,7 +41,7 @@ fn balanced_stores(facts: &Facts<'_>, engine: Engine) -> Vec<StoreId> {
     facts.target_stores(engine).filter(is_admitted).map(|store| store.meta.id).collect()
 }
 
-/// Those of them that have less than their average divided by `divisor`.
+/// The balanced stores with fewer replicas than average divided by `divisor`.
 fn unfilled_stores(facts: &Facts<'_>, engine: Engine, divisor: u64) -> Vec<StoreId> {
     let stores = balanced_stores(facts, engine).into_iter();
     let counts: Vec<_> =

@@ -115,7 +115,8 @@ pub(super) fn stores_beside(context: ExplainContext<'_>, full: &[StoreId]) -> Ve
     let full = full.iter().filter_map(|id| context.facts.stores.get(id));
     let mut stores = Vec::new();
     for (store, number) in full.filter(|store| !store.is_compute).zip(1..) {
-        let labels = store.meta.labels.iter().filter(|(key, _)| *key != SPECIAL_USE);
+        let labels =
+            store.meta.labels.iter().filter(|(key, _)| !key.eq_ignore_ascii_case(SPECIAL_USE));
         let labels = labels.map(|(key, value)| (key.clone(), value.as_str().into())).collect();
         let mut new = NewStore { engine: store.meta.engine, labels };
         if let Some(host) = new.labels.get_mut("host") {

@@ -386,7 +386,7 @@ impl<'a> ExplainContext<'a> {
         // no node may be removed yet, and the cures remove them in time.
         let mut tasks = cures.iter().flat_map(|cure| &cure.steps).filter_map(PlannedCommand::task);
         let tombstones = &self.snapshot.tombstone_nodes;
-        // The warning says how to remove such a node, which would contradict that to keep its data.
+        // The warning says how to remove such a node, which would contradict keeping its data.
         if !tombstones.is_empty()
             && tasks.any(DeployTask::reaches_all_machines)
             && !self.facts.is_recovering()
