@@ -247,7 +247,7 @@ mod slow {
         {
             let recorded = sides::recorded(id).expect(OUTDATED);
             assert!(
-                Release::ALL.iter().all(|it| recorded.group(*it).is_some()),
+                Release::ALL.iter().all(|release| recorded.group(*release).is_some()),
                 "{id}: {OUTDATED}"
             );
             let scenario = library::load(id).expect("it is in the library");
