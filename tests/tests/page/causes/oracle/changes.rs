@@ -84,7 +84,7 @@ pub(super) const RULES: &[Rule] = &[
         phrases: &["can connect again", "cleared the blacklist"],
         is_true: |run| run.has_started() && run.has_blacklist(),
     },
-    Rule { phrases: &["a restart ends the retries"], is_true: |run| run.has_started() },
+    Rule { phrases: &["a restart ended the retries"], is_true: |run| run.has_started() },
     Rule {
         phrases: &["stores again", "and registered again", "# has registered with pd"],
         is_true: |run| {

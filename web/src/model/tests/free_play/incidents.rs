@@ -7,7 +7,7 @@ fn a_store_that_asks_in_vain_is_cured_by_a_restart_and_not_by_a_stop() {
     let mut visitor = Visitor::at_end_of("tikv-17875");
     for (line, answer) in [
         ("switch 3", "8.5.2: The problem remains. TiKV 1 and 2 still ask"),
-        ("switch 3", "8.5.2: The problem is smaller, because a restart ends the retries"),
+        ("switch 3", "8.5.2: The problem is smaller, because a restart ended the retries"),
         ("type delay 1 2 5ms", "8.5.2: The problem remains."),
         ("type restart store 1,2", "8.5.2: The problem is gone, because a restart"),
     ] {
