@@ -106,7 +106,7 @@ fn keys_of_codes() -> Vec<String> {
 }
 
 /// Where text stands that is no sentence of ours.
-const NOT_OURS: [&str; 50] = [
+const NOT_OURS: [&str; 51] = [
     // What the real tools print and log.
     "tool-output/src/answer/",
     "tool-output/src/log",
@@ -158,6 +158,8 @@ const NOT_OURS: [&str; 50] = [
     // Errors of the build and the command line, which are in English.
     "site/src/assets.rs",
     "site/src/manifest.rs",
+    // The excuses of commands, which only tests read.
+    "scenario/src/incidents.rs",
     // Files for other programs.
     "view/src/export/",
     // Reports of broken invariants, which are for programmers, as an assertion is.
