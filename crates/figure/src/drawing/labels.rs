@@ -19,15 +19,15 @@ use view::state::cluster_view::StatusInPd;
 use view::state::links::LinkFault;
 use view::state::missing_record::MissingRecord;
 use view::state::participation::Participation;
-pub(super) use view::words::faults::{fault_badge, link_fault};
+pub(crate) use view::words::faults::{fault_badge, link_fault};
 use view::words::faults::{status_name, texts};
 
-use super::item::Color;
-use super::log_summary::LogOffset;
-use super::mechanisms::FailedDelivery;
+use super::canvas::item::Color;
+use super::close_view::log_summary::LogOffset;
+use super::close_view::mechanisms::FailedDelivery;
 
 /// Describes the picture for screen readers, panel by panel.
-pub(super) fn summary(picture: &Picture, lang: Lang) -> String {
+pub(crate) fn summary(picture: &Picture, lang: Lang) -> String {
     let mut summary = String::new();
     for panel in &picture.panels {
         for part in describe_panel(panel, lang) {
@@ -47,7 +47,7 @@ fn describe_panel(panel: &Panel, lang: Lang) -> Vec<String> {
         parts.push(crate::spoken_value(measurement, lang));
     }
     for decision in panel.bubble.iter().chain(&panel.second_bubble) {
-        parts.push(super::bubble::describe(decision, lang));
+        parts.push(super::annotations::bubble::describe(decision, lang));
     }
 
     let deployed = panel.columns.iter().filter(|column| column.presence == Presence::Deployed);
@@ -57,7 +57,7 @@ fn describe_panel(panel: &Panel, lang: Lang) -> Vec<String> {
     parts.push(text!(lang, "picture-summary", stores, regions));
 
     if let Some(components) = &panel.components {
-        parts.extend(super::components::describe(components, lang));
+        parts.extend(super::pd_bar::components::describe(components, lang));
     }
     if let Some(detail) = &panel.region_detail {
         parts.push(describe_row(&detail.row, lang));
@@ -129,7 +129,7 @@ pub(crate) fn value_and_label(value: Measurement, lang: Lang) -> (String, String
 }
 
 /// The symbol that shows a grade without relying on its color.
-pub(super) fn grade_sign(grade: Grade) -> char {
+pub(crate) fn grade_sign(grade: Grade) -> char {
     match grade {
         Grade::Good => '✓',
         Grade::Neutral => '–',
@@ -139,13 +139,13 @@ pub(super) fn grade_sign(grade: Grade) -> char {
 }
 
 /// One of a verdict's `words`, after the sign of its health.
-pub(super) fn signed_verdict(verdict: &Verdict, words: &str) -> String {
+pub(crate) fn signed_verdict(verdict: &Verdict, words: &str) -> String {
     format!("{} {words}", grade_sign(verdict.health.into()))
 }
 
 /// The wordings for the number of a panel's Regions that have no row. They are "more" only if some
 /// Region has one.
-pub(super) fn hidden_regions(hidden: HiddenRegions, panel: &Panel, lang: Lang) -> [String; 3] {
+pub(crate) fn hidden_regions(hidden: HiddenRegions, panel: &Panel, lang: Lang) -> [String; 3] {
     let count = hidden.regions;
     if panel.rows().next().is_none() {
         let all = text!(lang, "picture-verdict-regions", count);
@@ -159,7 +159,7 @@ pub(super) fn hidden_regions(hidden: HiddenRegions, panel: &Panel, lang: Lang) -
 }
 
 /// The worst problem among the Regions that have no row, if there is one.
-pub(super) fn hidden_regions_problem(hidden: HiddenRegions, lang: Lang) -> Option<(Grade, String)> {
+pub(crate) fn hidden_regions_problem(hidden: HiddenRegions, lang: Lang) -> Option<(Grade, String)> {
     if hidden.broken > 0 {
         Some((Grade::Broken, text!(lang, "picture-rest-broken", count = hidden.broken)))
     } else if hidden.at_risk > 0 {
@@ -170,7 +170,7 @@ pub(super) fn hidden_regions_problem(hidden: HiddenRegions, lang: Lang) -> Optio
 }
 
 /// The color and the wordings of PD's remark on what it is doing.
-pub(super) fn pd_remark(activity: PdActivity, lang: Lang) -> (Color, Vec<String>) {
+pub(crate) fn pd_remark(activity: PdActivity, lang: Lang) -> (Color, Vec<String>) {
     let (color, keys): (Color, &[&'static str]) = match activity {
         PdActivity::Unavailable => (Color::Broken, &["picture-pd-silent"]),
         PdActivity::WrongClusterId => (Color::Broken, &["picture-pd-wrong-id"]),
@@ -275,7 +275,7 @@ fn stage_key(stage: RecoveryStage) -> &'static str {
 
 /// "PD", with its remark if it has one. The members' stores follow if PD's bar may show some of
 /// them only as a count, such as "×3".
-pub(super) fn describe_pd(panel: &Panel, lang: Lang) -> String {
+pub(crate) fn describe_pd(panel: &Panel, lang: Lang) -> String {
     let mut description = "PD".to_owned();
     if let Some(activity) = panel.pd_activity {
         let (_, wordings) = pd_remark(activity, lang);
@@ -312,7 +312,7 @@ pub(super) fn describe_pd(panel: &Panel, lang: Lang) -> String {
 }
 
 /// The wordings of a card's entry in PD's bar: the IDs of its stores, or else their zone or number.
-pub(super) fn store_ids(column: &Column, lang: Lang) -> Vec<String> {
+pub(crate) fn store_ids(column: &Column, lang: Lang) -> Vec<String> {
     let ids = column.id_label();
     if !ids.starts_with('×') {
         return vec![ids];
@@ -322,7 +322,7 @@ pub(super) fn store_ids(column: &Column, lang: Lang) -> Vec<String> {
 }
 
 /// Whether PD would accept a card's stores if they started again.
-pub(super) fn can_return(column: &Column) -> bool {
+pub(crate) fn can_return(column: &Column) -> bool {
     !matches!(
         column.pd_status,
         Some(StatusInPd::Unknown | StatusInPd::Known(StoreStatus::Tombstone))
@@ -331,7 +331,7 @@ pub(super) fn can_return(column: &Column) -> bool {
 
 /// The color and wordings of the state that a card's stores have in PD; `None` if their states
 /// differ. `is_subject` says that the scene is about PD's records of the stores.
-pub(super) fn store_status(
+pub(crate) fn store_status(
     column: &Column,
     is_subject: bool,
     lang: Lang,
@@ -381,7 +381,7 @@ fn pd_belief(belief: PdBelief, lang: Lang) -> Vec<String> {
 
 /// The wordings of a store's entry in PD's list of a Region's members, if PD has an outdated belief
 /// about the store or misses its heartbeats.
-pub(super) fn member_status(column: &Column, lang: Lang) -> Option<Vec<String>> {
+pub(crate) fn member_status(column: &Column, lang: Lang) -> Option<Vec<String>> {
     let [store] = column.stores[..] else { return None };
     // A belief omits the store's ID, or it would read as the store's belief and not as PD's. The
     // entry stands above the store's card, so the ID is not needed.
@@ -393,7 +393,7 @@ pub(super) fn member_status(column: &Column, lang: Lang) -> Option<Vec<String>> 
 }
 
 /// A long and a short wording of `state` that also name the stores of `columns`, which have it.
-pub(super) fn status_with_store_names(columns: &[Column], state: &str, lang: Lang) -> Vec<String> {
+pub(crate) fn status_with_store_names(columns: &[Column], state: &str, lang: Lang) -> Vec<String> {
     let stores: Vec<_> = columns.iter().flat_map(|column| &column.stores).collect();
     let (long, short) = match (columns, &stores[..]) {
         ([zone], _) if zone.is_lost_zone => {
@@ -417,7 +417,7 @@ pub(super) fn status_with_store_names(columns: &[Column], state: &str, lang: Lan
 }
 
 /// Describes a card: whether its store runs, its state in PD, its disk and its faults.
-pub(super) fn describe_store(column: &Column, lang: Lang) -> String {
+pub(crate) fn describe_store(column: &Column, lang: Lang) -> String {
     let mut facts =
         texts(&[if column.is_running { "picture-running" } else { "picture-stopped" }], lang);
     if column.is_start_refused {
@@ -433,7 +433,7 @@ pub(super) fn describe_store(column: &Column, lang: Lang) -> String {
 }
 
 /// The wordings of a replica's role or state. `is_renewed` says that it replaces a destroyed one.
-pub(super) fn role(member: &RowMember, is_renewed: bool, lang: Lang) -> Vec<String> {
+pub(crate) fn role(member: &RowMember, is_renewed: bool, lang: Lang) -> Vec<String> {
     let keys: &[&'static str] = match member.state {
         _ if member.participation == Participation::Paused => &["picture-paused"],
         ReplicaState::Leader => &["picture-leader"],
@@ -463,7 +463,7 @@ pub(super) fn role(member: &RowMember, is_renewed: bool, lang: Lang) -> Vec<Stri
 /// The note below a replica's role in the close view of a Region. It gives the replica's Raft term
 /// if `shows_terms`, or else says that its log is ahead or behind, or else explains the role.
 /// Returns whether the note is a warning, and its wordings.
-pub(super) fn role_note(
+pub(crate) fn role_note(
     row: &Row,
     member: &RowMember,
     log_offset: Option<LogOffset>,
@@ -543,7 +543,7 @@ pub(super) fn role_note(
 }
 
 /// The note for the other replicas that the symbol of `member` stands for, if its card has any.
-pub(super) fn shared_card_note(row: &Row, member: &RowMember, lang: Lang) -> Option<String> {
+pub(crate) fn shared_card_note(row: &Row, member: &RowMember, lang: Lang) -> Option<String> {
     let on_card = row.members.iter().filter(|other| other.column == member.column);
     let others: Vec<&RowMember> = on_card.filter(|other| other.store != member.store).collect();
     let count = others.len();
@@ -607,7 +607,7 @@ fn term_note(member: &RowMember, lang: Lang) -> Option<Vec<String>> {
 }
 
 /// The name of a block of rows: its caption, its table without the database, or "3 tables".
-pub(super) fn table_name(block: &TableBlock, lang: Lang) -> String {
+pub(crate) fn table_name(block: &TableBlock, lang: Lang) -> String {
     if let Some(caption) = &block.caption {
         return caption.name.clone();
     }
@@ -626,15 +626,15 @@ pub(super) fn table_name(block: &TableBlock, lang: Lang) -> String {
 }
 
 /// A line of a table's status.
-pub(super) struct StatusLine {
-    pub(super) grade: Grade,
-    pub(super) wordings: Vec<String>,
+pub(crate) struct StatusLine {
+    pub(crate) grade: Grade,
+    pub(crate) wordings: Vec<String>,
 }
 
 /// The status lines of a block (the rows of one or several tables): writes, then TiFlash, then lost
 /// rows, or else lost writes if `shows_losses`. A block that comes from a real cluster's files has
 /// a caption instead, and its only line is the fault that the caption names.
-pub(super) fn table_status(block: &TableBlock, shows_losses: bool, lang: Lang) -> Vec<StatusLine> {
+pub(crate) fn table_status(block: &TableBlock, shows_losses: bool, lang: Lang) -> Vec<StatusLine> {
     if let Some(caption) = &block.caption {
         let status = |(grade, wordings)| StatusLine { grade, wordings };
         return caption.fault.clone().into_iter().map(status).collect();
@@ -725,12 +725,12 @@ fn tiflash_status(block: &TableBlock, lang: Lang) -> Option<StatusLine> {
     Some(StatusLine { grade, wordings })
 }
 
-pub(super) fn lost_writes(count: u64, lang: Lang) -> Vec<String> {
+pub(crate) fn lost_writes(count: u64, lang: Lang) -> Vec<String> {
     vec![text!(lang, "picture-lost", count), text!(lang, "picture-lost-short", count)]
 }
 
 /// The ID of a row's Region, or the number of its Regions if it stands for several.
-pub(super) fn row_number(row: &Row) -> String {
+pub(crate) fn row_number(row: &Row) -> String {
     let shown = row.regions.len();
     match row.regions[..] {
         // Without the total, it would seem that the row had lost Regions.
@@ -740,7 +740,7 @@ pub(super) fn row_number(row: &Row) -> String {
     }
 }
 
-pub(super) fn region_name(row: &Row, lang: Lang) -> String {
+pub(crate) fn region_name(row: &Row, lang: Lang) -> String {
     match row.regions[..] {
         [region] => format!("Region {region}"),
         _ => text!(lang, "picture-regions", count = row.regions.len()),
@@ -752,29 +752,29 @@ fn role_on_store(member: &RowMember, lang: Lang) -> String {
     text!(lang, "picture-member", role = role(member, false, lang)[0], store)
 }
 
-pub(super) fn describe_member(row: &Row, member: &RowMember, lang: Lang) -> String {
+pub(crate) fn describe_member(row: &Row, member: &RowMember, lang: Lang) -> String {
     let mut parts = vec![role_on_store(member, lang)];
     if only_thinks_it_leads(member) {
         parts.push(text!(lang, "picture-thinks-it-leads"));
     }
-    if super::leader_share::leads_some(member) {
+    if super::overview::leader_share::leads_some(member) {
         parts.push(text!(lang, "picture-leads", count = member.leader_count));
     }
     format!("{}: {}", region_name(row, lang), lang.list(&parts))
 }
 
-pub(super) fn describe_row(row: &Row, lang: Lang) -> String {
+pub(crate) fn describe_row(row: &Row, lang: Lang) -> String {
     let members: Vec<String> =
         row.members.iter().map(|member| role_on_store(member, lang)).collect();
     format!("{}: {}", region_name(row, lang), lang.list(&members))
 }
 
-pub(super) fn cache_name(column: &Column, lang: Lang) -> String {
+pub(crate) fn cache_name(column: &Column, lang: Lang) -> String {
     text!(lang, "picture-cache-of", store = column.name())
 }
 
 /// The wordings of an address cache's entry, from `502 → host` down to `502 ✓`.
-pub(super) fn cache_entry(entry: &CacheEntry, lang: Lang) -> Vec<String> {
+pub(crate) fn cache_entry(entry: &CacheEntry, lang: Lang) -> Vec<String> {
     let host = entry.host.as_str();
     // The state in words, and as a short sign. If room is short, a colored entry drops its
     // address, and keeps the words that explain its color.
@@ -814,7 +814,7 @@ pub(super) fn cache_entry(entry: &CacheEntry, lang: Lang) -> Vec<String> {
 
 /// The wordings of an address lookup's request, and those of PD's response. With `with_count`, a
 /// repeated error says how often it came.
-pub(super) fn lookup(lookup: &ShownLookup, with_count: bool, lang: Lang) -> [Vec<String>; 2] {
+pub(crate) fn lookup(lookup: &ShownLookup, with_count: bool, lang: Lang) -> [Vec<String>; 2] {
     let answer = match &lookup.answer {
         Ok(address) => address.clone(),
         Err(_) if lookup.is_answer_outdated => text!(lang, "picture-was-not-found"),
@@ -845,7 +845,7 @@ pub(super) fn lookup(lookup: &ShownLookup, with_count: bool, lang: Lang) -> [Vec
 
 /// The label of a message between peers, if it has one. Log entries and the answers to them have
 /// one only `with_indexes`.
-pub(super) fn message_label(
+pub(crate) fn message_label(
     content: TrafficContent,
     with_indexes: bool,
     lang: Lang,

@@ -6,44 +6,20 @@
 //!
 //! A picture has one *panel* for each cluster shown; two or more side by side are a *contrast*. In
 //! a panel, PD's *bar* is at the top, each store is a *card* below it, and the *gutter* on the left
-//! holds labels. Each module here draws one such part with a `Pen` (`pen.rs`), so start there.
-//! Lengths are multiples of `em`, the size of ordinary text.
+//! holds labels. The folders here are named after the parts that they draw. All use the `Pen` of
+//! `canvas/pen.rs`, so start there. Lengths are multiples of `em`, the size of ordinary text.
 //!
 //! A drawing has no event handlers. Its controls name their [`view::picture::ClickTarget`] in
 //! `data-target`, and the page around them listens.
 
-mod application;
-mod bubble;
-mod caches;
-mod clear_path;
-mod components;
-mod data_path;
-mod file;
-mod item;
-mod leader_share;
-mod log_summary;
-mod log_window;
-mod still_log;
-mod pd_list_names;
-mod pd_lists;
-mod margins;
-mod mechanisms;
+mod canvas;
+mod pd_bar;
+mod cards;
+mod overview;
+mod close_view;
+mod annotations;
+mod motion;
 mod replica_symbols;
-mod messages;
-mod movement;
-mod region_detail;
-mod pd;
-mod pd_caption;
-mod pd_missing_record;
-mod pen;
-mod pointer;
-mod pd_records;
-mod rows;
-mod row_labels;
-mod stopped_notes;
-mod stores;
-mod svg;
-mod verdict;
 mod labels;
 
 use std::rc::Rc;
@@ -53,15 +29,23 @@ use sim::sorted::StableSort;
 use view::Lang;
 use view::picture::{Dot, Picture};
 
-pub(crate) use file::{ROW_WIDTH, slide_file_with_rows, slide_scene_size, svg_file_with_rows};
-pub use file::{SLIDE_SCENE_SIZE, SLIDE_SIZE, export, export_slide, slide_file, svg_file};
-pub use item::{Area, Color, Control, ControlRole, DrawingItem, Shape, TextShape};
+use annotations::{bubble, margins, verdict};
+pub(crate) use canvas::file::{
+    ROW_WIDTH, slide_file_with_rows, slide_scene_size, svg_file_with_rows,
+};
+pub use canvas::file::{SLIDE_SCENE_SIZE, SLIDE_SIZE, export, export_slide, slide_file, svg_file};
+pub use canvas::item::{Area, Color, Control, ControlRole, DrawingItem, Shape, TextShape};
+use canvas::pen::Pen;
+pub(crate) use canvas::pen::wrap;
+pub use canvas::svg::{SceneView, element, opacity_text, px};
+use cards::{caches, stores};
+use close_view::{application, data_path, region_detail};
 pub(crate) use labels::value_and_label;
-pub use messages::DrawnMessage;
-pub use movement::{MOVEMENT_MS, Movement, Pose, Track};
-use pen::Pen;
-pub(crate) use pen::wrap;
-pub use svg::{SceneView, element, opacity_text, px};
+pub use motion::messages::DrawnMessage;
+pub use motion::movement::{MOVEMENT_MS, Movement, Pose, Track};
+use motion::{messages, movement};
+use overview::rows;
+use pd_bar::{components, pd};
 
 /// The colours and fonts of all pages.
 pub const TOKENS_CSS: &str = include_str!("../../assets/tokens.css");

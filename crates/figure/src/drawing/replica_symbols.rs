@@ -6,13 +6,13 @@
 use sim::store::Engine;
 use view::picture::{ReplicaState, RowMember};
 
-use super::item::{Area, Color, Depth, ExitAnimation, Glyph, Paint, Point, Shape, Stroke};
-use super::pen::Pen;
+use super::canvas::item::{Area, Color, Depth, ExitAnimation, Glyph, Paint, Point, Shape, Stroke};
+use super::canvas::pen::Pen;
 
 /// The opacity of replicas that the scene is not about.
-pub(super) const DIMMED_OPACITY: f64 = 0.4;
+pub(crate) const DIMMED_OPACITY: f64 = 0.4;
 
-pub(super) fn engine_color(engine: Engine) -> Color {
+pub(crate) fn engine_color(engine: Engine) -> Color {
     match engine {
         Engine::TiKv => Color::Kv,
         Engine::TiFlash => Color::Flash,
@@ -20,7 +20,7 @@ pub(super) fn engine_color(engine: Engine) -> Color {
 }
 
 /// The colour of a member's symbol and label.
-pub(super) fn color(pen: &Pen<'_>, member: &RowMember) -> Color {
+pub(crate) fn color(pen: &Pen<'_>, member: &RowMember) -> Color {
     match member.state {
         // A missing or unresponsive replica is red only if it harms its Region.
         ReplicaState::Dead | ReplicaState::Down if member.is_harmful => {
@@ -46,7 +46,7 @@ pub(super) fn color(pen: &Pen<'_>, member: &RowMember) -> Color {
 
 /// Draws a replica's symbol, and over it the ring or badge of its state. `outer_radius` is that of
 /// a leader's ring. `region` is only part of the items' keys.
-pub(super) fn draw(
+pub(crate) fn draw(
     pen: &mut Pen<'_>,
     region: u64,
     member: &RowMember,
