@@ -11,37 +11,39 @@ use std::io::{self, Read};
 use sim::RegionId;
 use sim::placement::Rule;
 
-use super::encoding::DecodingReader;
-use super::json::{self, Tape};
+use super::Reader;
 use super::json_values::{AnswerContents, MaskedState};
-use super::line::{self, LineKind};
-use super::log_sources::LogSources;
+use super::logs::log_errors;
+use super::logs::log_sources::LogSources;
+use super::merge::regions::ParsedRegion;
 use super::origin::{self, AnswerOrigin};
-use super::regions::ParsedRegion;
-use super::source::ByteSource;
-use super::table::{self, TableParser};
+use super::pd_ctl::{pd, rules, settings};
+use super::syntax::encoding::DecodingReader;
+use super::syntax::json::{self, Tape};
+use super::syntax::line::{self, LineKind};
+use super::syntax::source::ByteSource;
+use super::syntax::table::{self, TableParser};
 use super::tikv_ctl::{self, RaftLogDump};
-use super::tiup::{self, DisplayHeader, DisplayedNode};
-use super::{Reader, log_errors, pd, rules, settings};
+use super::tiup_cluster::tiup::{self, DisplayHeader, DisplayedNode};
 use crate::errors::KnownError;
 use crate::problem::{ContentKind, DamageCause, ExportFault, FileLine, ListKind};
 use crate::topology::DisplayScope;
 use crate::{Problem, RecoveryStage};
 
 /// The state of reading one file. `json_values`, `rows` and `display` have more of its methods.
-pub(super) struct FileParser<'a> {
-    pub(super) name: &'a str,
-    pub(super) reader: &'a mut Reader,
+pub(crate) struct FileParser<'a> {
+    pub(crate) name: &'a str,
+    pub(crate) reader: &'a mut Reader,
     /// Whether anything in it could be used.
-    pub(super) is_used: bool,
+    pub(crate) is_used: bool,
     /// Whether an answer was cut that is not a list of stores, Regions, tables or rules.
-    pub(super) is_cut: bool,
+    pub(crate) is_cut: bool,
     /// Whether TiUP's table of nodes has begun and not ended.
-    pub(super) is_in_node_table: bool,
+    pub(crate) is_in_node_table: bool,
     /// The nodes that the command of that table has asked for.
-    pub(super) display_scope: DisplayScope,
+    pub(crate) display_scope: DisplayScope,
     /// How many rows of that table were read.
-    pub(super) node_rows: usize,
+    pub(crate) node_rows: usize,
     /// Whether a part of it could not be read, because it is in another encoding.
     has_mixed_encodings: bool,
     /// Whether a line is a tool's error.
@@ -53,30 +55,30 @@ pub(super) struct FileParser<'a> {
     /// For each list that is cut, the first line where that shows.
     cut_lines: BTreeMap<ListKind, u64>,
     /// For each kind of list, the first one that has fewer entries than its `count` field says.
-    pub(super) short_lists: BTreeMap<ListKind, Problem>,
+    pub(crate) short_lists: BTreeMap<ListKind, Problem>,
     /// For each list, how many entries could not be read, and the line of the first.
     unreadable: BTreeMap<ListKind, (u64, u64)>,
     /// The first line with each kind of damage.
     damage_lines: BTreeMap<DamageCause, u64>,
     /// The list that the last entry belonged to. A cut is attributed to this list.
-    pub(super) current_list: Option<ListKind>,
-    pub(super) origin: AnswerOrigin,
+    pub(crate) current_list: Option<ListKind>,
+    pub(crate) origin: AnswerOrigin,
     /// The contents of the outermost JSON value so far.
-    pub(super) current_answer: AnswerContents,
+    pub(crate) current_answer: AnswerContents,
     /// The Regions that are being assembled from rows of `tikv_region_peers`.
-    pub(super) regions_from_rows: BTreeMap<RegionId, ParsedRegion>,
+    pub(crate) regions_from_rows: BTreeMap<RegionId, ParsedRegion>,
     /// Whether the file has a result of `information_schema.tiflash_replica`, cut or not.
-    pub(super) has_tiflash_replicas: bool,
+    pub(crate) has_tiflash_replicas: bool,
     /// The placement rules from the file's unfiltered lists.
-    pub(super) listed_rules: Vec<Rule>,
-    pub(super) recovery: Vec<RecoveryStage>,
-    pub(super) dump: RaftLogDump,
-    pub(super) masked_state: MaskedState,
-    pub(super) logs: LogSources,
+    pub(crate) listed_rules: Vec<Rule>,
+    pub(crate) recovery: Vec<RecoveryStage>,
+    pub(crate) dump: RaftLogDump,
+    pub(crate) masked_state: MaskedState,
+    pub(crate) logs: LogSources,
 }
 
 /// Reads a plain file to its end. `head` is a copy of the first bytes of `input`.
-pub(super) fn read(
+pub(crate) fn read(
     reader: &mut Reader,
     name: &str,
     head: &[u8],
@@ -109,7 +111,7 @@ pub(super) fn read(
 }
 
 /// Lists a file as unused without reading it.
-pub(super) fn skip(reader: &mut Reader, name: &str, kind: ContentKind) {
+pub(crate) fn skip(reader: &mut Reader, name: &str, kind: ContentKind) {
     reader.file_names.push(name.to_owned());
     reader.unused_files.entry(kind).or_default().push(name.to_owned());
 }
@@ -348,28 +350,28 @@ impl<'a> FileParser<'a> {
         self.origin.end_answer();
     }
 
-    pub(super) fn file_line(&self, line: u64) -> FileLine {
+    pub(crate) fn file_line(&self, line: u64) -> FileLine {
         FileLine { file: self.name.to_owned(), line }
     }
 
     /// Counts a line or value that adds nothing to the snapshot.
-    pub(super) fn note_unused(&mut self, kind: ContentKind) {
+    pub(crate) fn note_unused(&mut self, kind: ContentKind) {
         *self.unused_counts.entry(kind).or_default() += 1;
     }
 
     /// Notes that something is missing in the list that is being read.
-    pub(super) fn note_cut(&mut self, line: u64) {
+    pub(crate) fn note_cut(&mut self, line: u64) {
         if let Some(list) = self.current_list {
             self.cut_lines.entry(list).or_insert(line);
         }
     }
 
-    pub(super) fn note_unreadable(&mut self, list: ListKind, line: u64) {
+    pub(crate) fn note_unreadable(&mut self, list: ListKind, line: u64) {
         let (count, _first_line) = self.unreadable.entry(list).or_insert((0, line));
         *count += 1;
     }
 
-    pub(super) fn note_damage(&mut self, cause: DamageCause, line: u64) {
+    pub(crate) fn note_damage(&mut self, cause: DamageCause, line: u64) {
         self.damage_lines.entry(cause).or_insert(line);
     }
 

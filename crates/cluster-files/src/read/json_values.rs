@@ -11,12 +11,14 @@ use sim::placement::Rule;
 use sim::store::StoreStatus;
 
 use super::file::FileParser;
-use super::json::Value;
-use super::list_command::PdList;
-use super::pd_members::PdMemberEntry;
-use super::regions::ParsedRegion;
-use super::table::PrintedRow;
-use super::{insert_max, pd, settings, tikv_ctl, to_printable, units};
+use super::merge::pd_members::PdMemberEntry;
+use super::merge::regions::ParsedRegion;
+use super::pd_ctl::list_command::PdList;
+use super::pd_ctl::{pd, settings};
+use super::syntax::json::Value;
+use super::syntax::table::PrintedRow;
+use super::syntax::units;
+use super::{insert_max, tikv_ctl, to_printable};
 use crate::errors::KnownError;
 use crate::metadata::{EndLine, FIRST_VERSIONED_FORMAT, FORMAT_VERSION, MetadataLine};
 use crate::problem::{ContentKind, DamageCause, ListKind};
@@ -24,7 +26,7 @@ use crate::{Problem, RecoveryStage};
 
 /// The contents of the current answer's elements so far.
 #[derive(Default)]
-pub(super) struct AnswerContents {
+pub(crate) struct AnswerContents {
     has_store_up: bool,
     has_tombstone: bool,
     has_rows: bool,
@@ -34,7 +36,7 @@ pub(super) struct AnswerContents {
 
 /// Whether the reader is inside a masked file, which begins with a line that gives its format.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum MaskedState {
+pub(crate) enum MaskedState {
     Unmasked,
     /// The end line has not been read yet.
     Open,
@@ -45,7 +47,7 @@ pub(super) enum MaskedState {
 impl FileParser<'_> {
     /// Passes a value to the handler that its first distinctive field selects. Returns whether the
     /// value was consumed.
-    pub(super) fn handle_value(&mut self, value: Value<'_>) -> bool {
+    pub(crate) fn handle_value(&mut self, value: Value<'_>) -> bool {
         let handler = value.children().find_map(|member| match member.name() {
             b"peers" | b"peer_stores" => {
                 Some(FileParser::handle_region as fn(&mut Self, Value<'_>) -> bool)

@@ -2,49 +2,23 @@
 //!
 //! Start at [`Reader::read`], which makes one pass over a file:
 //!
-//! 1. `archive` unpacks it, `encoding` decodes it, and `source` buffers it.
-//! 2. `file` asks `line` to classify each line, and passes it to the `json` or the `table` parser.
-//! 3. `json_values` and `rows` recognise the parsed values and rows. `pd`, `settings`, `tikv_ctl`,
-//!    `tiup` and `log` know the fields of each tool.
+//! 1. `file` has `syntax` turn the bytes into lines, JSON values and tables.
+//! 2. `json_values` and `origin` recognise the command that printed them.
+//! 3. `pd_ctl`, `tidb`, `tikv_ctl`, `tiup_cluster` and `logs` know the fields of each program.
 //!
-//! Several files may describe the same store or Region. [`Reader::finish`] merges the descriptions
-//! (`pd_members`, `stores`, `regions`, `rules`), discards the store states that a new PD leader
-//! cannot know yet (`new_leader`), and compares the files with each other (`cross_checks`).
+//! Several files may describe the same store or Region. [`Reader::finish`] has `merge` combine the
+//! descriptions, and compare the files with each other.
 
-mod archive;
-mod display;
-mod encoding;
+mod syntax;
+mod pd_ctl;
+mod tidb;
+mod tiup_cluster;
+mod logs;
+mod merge;
 mod file;
-mod json;
-mod line;
-mod log;
-mod log_counts;
-mod log_details;
-mod log_errors;
-mod log_line;
-mod log_merge;
-mod log_recovered;
-mod log_restarts;
-mod log_sources;
-mod log_unexplained;
-mod cut_peers;
-mod pd_members;
-mod new_leader;
 mod origin;
-mod list_command;
-mod pd;
-mod regions;
-mod rows;
-mod rules;
-mod settings;
-mod source;
-mod stores;
-mod table;
 mod tikv_ctl;
-mod tiup;
-mod units;
 mod json_values;
-mod cross_checks;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, BufRead};
@@ -56,14 +30,18 @@ use sim::{RegionId, StoreId, TableId};
 
 use crate::problem::ContentKind;
 use crate::{Problem, RecoveryStage, Snapshot, Store};
-pub use encoding::decode;
-use pd_members::PdMemberMerger;
-use regions::{Contradictions, ParsedRegion, RegionDetailLevel, RegionRange};
-use rows::ParsedTableName;
-use rules::RuleMerger;
-pub(crate) use settings::ParsedSettings;
-use settings::SettingsMerger;
-use stores::StoreMerger;
+use logs::log_merge;
+use merge::pd_members::PdMemberMerger;
+use merge::regions::{Contradictions, ParsedRegion, RegionDetailLevel, RegionRange};
+use merge::stores::StoreMerger;
+use merge::{cross_checks, new_leader, regions};
+use pd_ctl::rules::RuleMerger;
+pub(crate) use pd_ctl::settings::ParsedSettings;
+use pd_ctl::settings::SettingsMerger;
+use syntax::archive;
+pub use syntax::encoding::decode;
+use tidb::cut_peers;
+use tidb::rows::ParsedTableName;
 use tikv_ctl::RaftLogDump;
 
 /// Reads files and pastes, in any order, and merges them into a snapshot of one cluster.

@@ -1,25 +1,25 @@
 //! Tracks which command printed the next answer in a file. `[]`, `Empty set` and filtered lists do
 //! not say what they list, so the prompt before them decides, or else the name of the file.
 
-use super::list_command::{CONNECTION_FLAGS, PdList};
+use super::pd_ctl::list_command::{CONNECTION_FLAGS, PdList};
 
 /// How much of a command is kept.
 const MAX_COMMAND_BYTES: usize = 1 << 11;
 
 /// The file's name and the last command in it, both in lower case.
-pub(super) struct AnswerOrigin {
+pub(crate) struct AnswerOrigin {
     file_name: String,
     command: String,
 }
 
 impl AnswerOrigin {
-    pub(super) fn new(path: &str) -> AnswerOrigin {
+    pub(crate) fn new(path: &str) -> AnswerOrigin {
         let file = path.rsplit(['/', '\\']).next().unwrap_or_default().to_lowercase();
         AnswerOrigin { file_name: file, command: String::new() }
     }
 
     /// Handles a line outside any answer, which may begin a command or continue one.
-    pub(super) fn handle_line(&mut self, line: &str) {
+    pub(crate) fn handle_line(&mut self, line: &str) {
         let line = line.to_lowercase();
         if let Some(start) = self.command.trim_end().strip_suffix('\\')
             && start.len() < MAX_COMMAND_BYTES
@@ -34,22 +34,22 @@ impl AnswerOrigin {
     }
 
     /// Whether an SQL statement has begun and not ended.
-    pub(super) fn is_in_query(&self) -> bool {
+    pub(crate) fn is_in_query(&self) -> bool {
         self.command.contains("select") && !self.command_contains_any(&[";", "\\g"])
     }
 
     /// Forgets the command, whose answer has ended.
-    pub(super) fn end_answer(&mut self) {
+    pub(crate) fn end_answer(&mut self) {
         self.command.clear();
     }
 
     /// Whether the command, or without one the file's name, has this text.
-    pub(super) fn mentions(&self, text: &str) -> bool {
+    pub(crate) fn mentions(&self, text: &str) -> bool {
         self.request().contains(text)
     }
 
     /// The same for a whole word, which `vagrant` is not for `grant`.
-    pub(super) fn mentions_word(&self, word: &str) -> bool {
+    pub(crate) fn mentions_word(&self, word: &str) -> bool {
         self.request().split(|c: char| !c.is_alphanumeric()).any(|other| other == word)
     }
 
@@ -60,12 +60,12 @@ impl AnswerOrigin {
     }
 
     /// Whether the command calls pd-ctl or PD's API, and is not known to print all of a list.
-    pub(super) fn may_filter(&self, list: PdList) -> bool {
+    pub(crate) fn may_filter(&self, list: PdList) -> bool {
         list.may_be_filtered_by(&self.command)
     }
 
     /// Whether the command asks PD for only some of the stores that are in service or Offline.
-    pub(super) fn filters_stores(&self) -> bool {
+    pub(crate) fn filters_stores(&self) -> bool {
         if self.may_filter(PdList::Stores) {
             return true;
         }
@@ -82,7 +82,7 @@ impl AnswerOrigin {
     }
 
     /// Whether the file is named like the saved output of a command that a diagnosis asks for.
-    pub(super) fn is_named_like_export(&self) -> bool {
+    pub(crate) fn is_named_like_export(&self) -> bool {
         const SUBJECTS: &str = "store region health member rule config schedul evict operator \
             replica recovery display tomb input";
         !self.file_name.ends_with(".log")
@@ -90,12 +90,12 @@ impl AnswerOrigin {
     }
 
     /// Whether the command itself has one of these texts.
-    pub(super) fn command_contains_any(&self, texts: &[&str]) -> bool {
+    pub(crate) fn command_contains_any(&self, texts: &[&str]) -> bool {
         texts.iter().any(|text| self.command.contains(text))
     }
 
     /// Whether the answer is that of an SQL query that leaves out rows.
-    pub(super) fn is_filtered_query(&self) -> bool {
+    pub(crate) fn is_filtered_query(&self) -> bool {
         let mut words = self.command.split(|c: char| !c.is_alphanumeric() && c != '_');
         words.any(|word| matches!(word, "where" | "limit" | "having" | "join"))
     }
@@ -128,7 +128,7 @@ fn request_in(line: &str) -> String {
 
 /// Whether a line is a prompt, or a command of a tool or of SQL. `»` is pd-ctl's prompt, `]> `
 /// ends that of MariaDB's client, and `]# ` and `]$ ` end those of a shell.
-pub(super) fn is_command(line: &str) -> bool {
+pub(crate) fn is_command(line: &str) -> bool {
     let line = line.trim_start().to_ascii_lowercase();
     let prefixes = ["»", "$ ", "select ", "mysql ", "curl ", "tikv-ctl ", "./tikv-ctl "];
     let fragments = ["pd-ctl", "tiup ctl", "/pd/api/", "mysql>", "]> ", "> select", "]# ", "]$ "];

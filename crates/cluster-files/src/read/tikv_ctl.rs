@@ -5,30 +5,30 @@ use std::collections::BTreeSet;
 
 use sim::{RegionId, StoreId};
 
-use super::json::Value;
-use super::pd;
-use super::regions::ParsedRegion;
+use super::merge::regions::ParsedRegion;
+use super::pd_ctl::pd;
+use super::syntax::json::Value;
 use crate::LogPosition;
 
 /// The Raft log positions on one store. The output does not say which store that is.
 #[derive(Default)]
-pub(super) struct RaftLogDump {
-    pub(super) logs: Vec<(RegionId, LogPosition)>,
+pub(crate) struct RaftLogDump {
+    pub(crate) logs: Vec<(RegionId, LogPosition)>,
     /// The stores that have a peer in every Region of the dump.
-    pub(super) candidate_stores: BTreeSet<StoreId>,
+    pub(crate) candidate_stores: BTreeSet<StoreId>,
 }
 
 /// An element of `region_infos`.
-pub(super) struct DumpedReplica {
+pub(crate) struct DumpedReplica {
     /// The Region as the store knows it.
-    pub(super) parsed: ParsedRegion,
+    pub(crate) parsed: ParsedRegion,
     log: Option<LogPosition>,
 }
 
 /// Whether an element of `region_infos` has no replica: the replica was removed (Tombstone), or is
 /// not initialized and knows no peers. Before 7.1.6, 7.5.2 and 8.1.1, tikv-ctl does not print
 /// `state`, and a removed replica is recognised by its missing Raft state.
-pub(super) fn has_no_replica(value: Value<'_>) -> bool {
+pub(crate) fn has_no_replica(value: Value<'_>) -> bool {
     let region = value.get("region_local_state").and_then(|state| state.get("region"));
     let is_removed = |region: Value<'_>| {
         region.get("state").and_then(Value::text) == Some(b"Tombstone")
@@ -39,7 +39,7 @@ pub(super) fn has_no_replica(value: Value<'_>) -> bool {
 }
 
 /// Parses an element of `region_infos`. Its log position is `None` if any part is missing.
-pub(super) fn parse_replica(value: Value<'_>) -> Option<DumpedReplica> {
+pub(crate) fn parse_replica(value: Value<'_>) -> Option<DumpedReplica> {
     let region = value.get("region_local_state")?.get("region")?;
     let number = |value: Option<Value<'_>>, name| value?.get(name)?.number();
     let raft = value.get("raft_local_state");
@@ -61,7 +61,7 @@ pub(super) fn parse_replica(value: Value<'_>) -> Option<DumpedReplica> {
 /// The message has kvproto's text format, in which a list is a repeated field and empty fields are
 /// left out: `id: 4 region_epoch { version: 2 } peers { id: 5 store_id: 1 }, leader: Some(id: 5
 /// store_id: 1) }`.
-pub(super) fn region_info_to_json(text: &str) -> Option<String> {
+pub(crate) fn region_info_to_json(text: &str) -> Option<String> {
     // Turns `id: 5 store_id: 1` into `"id":"5","store_id":"1",`.
     let json_members = |text: &str| {
         let text = text.replace(['{', '}', ')'], "").replace(": ", ":");
@@ -87,7 +87,7 @@ pub(super) fn region_info_to_json(text: &str) -> Option<String> {
 
 impl RaftLogDump {
     /// Adds a replica's log position, if it has one, and narrows down the dump's store.
-    pub(super) fn add(&mut self, replica: &DumpedReplica) {
+    pub(crate) fn add(&mut self, replica: &DumpedReplica) {
         let Some(log) = replica.log else { return };
         let region = &replica.parsed.region;
 
@@ -101,7 +101,7 @@ impl RaftLogDump {
 
     /// The store that the dump is from: the only candidate, or else the only candidate whose ID is
     /// in the file's name, as in `store-4.json`.
-    pub(super) fn identify_store(&self, path: &str) -> Option<StoreId> {
+    pub(crate) fn identify_store(&self, path: &str) -> Option<StoreId> {
         let file_name = path.rsplit(['/', '\\']).next().unwrap_or_default();
         let numbers =
             file_name.split(|c: char| !c.is_ascii_digit()).filter_map(|id| id.parse().ok());
