@@ -172,6 +172,19 @@ fn a_command_that_had_to_be_undone_is_a_mistake() {
 }
 
 #[test]
+fn one_command_can_undo_two_mistakes() {
+    use CommandRating::{Correction, Mistake, Useful};
+    let add = "pd-ctl scheduler add evict-leader-scheduler";
+    let undo = "pd-ctl scheduler remove evict-leader-scheduler";
+    let lines = format!("{add} 1 / {add} 2 / {undo} / start store 7 / wait 2m");
+
+    let commands = reviewed(&played("tiflash-stopped", &lines));
+
+    let ratings: Vec<_> = commands.iter().map(|command| command.rating).collect();
+    assert_eq!(ratings, [Mistake, Mistake, Correction, Useful]);
+}
+
+#[test]
 fn a_needless_command_is_called_harmless_only_if_its_trial_shows_that() {
     for (lines, is_harmless, has_warning) in [
         ("tiup cluster start regionscope", true, false),

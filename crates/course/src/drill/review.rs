@@ -3,8 +3,9 @@
 //! The judge identifies the harmful ones. Each other command gets a *trial*: a replay without it.
 //! If that ends no worse than the *baseline*, the replay with all commands, the command was
 //! needless and stays out of later trials. The trials then begin anew. If a later command was
-//! needed until then, and no longer is, it has only undone the omitted one, which was a mistake. A
-//! needless command counts as harmless only if its trial shows that.
+//! needed until then, and no longer is, it has only undone the omitted one, which was a mistake.
+//! Such a *correction* may have undone several commands, so each needless one before it is put back
+//! for a last trial. A needless command counts as harmless only if its trial shows that.
 
 use scenario::{
     ConsoleOutcome, IssuedRequest, Request, RequestOrigin, Run, RunInput, RunRecord, Scenario, Text,
@@ -59,6 +60,15 @@ pub struct ReviewedCommand {
     input_index: usize,
 }
 
+/// The commands that a replay includes. Each number is the index of a command.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum ReplayKind {
+    Baseline,
+    Without(usize),
+    /// With a needless command put back, and without the corrections.
+    Uncorrected(usize),
+}
+
 /// The review of a run, which [`DrillReview::work_slice`] completes bit by bit.
 pub struct DrillReview {
     scenario: Scenario,
@@ -68,11 +78,12 @@ pub struct DrillReview {
     baseline: Option<ReplayEnding>,
     /// How it ends without the commands that are known to be needless, once there are any.
     shortened: Option<ReplayEnding>,
-    /// The current replay, with the index of the command that it omits (`None` for the baseline).
-    trial: Option<(Option<usize>, AnswerReplay)>,
+    trial: Option<(ReplayKind, AnswerReplay)>,
     /// The indices of the commands that are yet to be tried. The last is tried first, so that
     /// of two commands with the same effect, the earlier one counts as useful.
     untried: Vec<usize>,
+    /// The indices of the needless commands that have not been put back for a trial.
+    suspects: Vec<usize>,
     /// The index of the command that was last found to be needless.
     last_needless: Option<usize>,
     /// The [`Run::work`] of all replays so far.
@@ -91,12 +102,13 @@ impl DrillReview {
             shortened: None,
             trial: None,
             untried: Vec::new(),
+            suspects: Vec::new(),
             last_needless: None,
             work_spent: 0,
         };
         review.untried = review.unrated();
         if !review.untried.is_empty() {
-            review.start_replay_without(None);
+            review.start_replay(ReplayKind::Baseline);
         }
         review
     }
@@ -114,7 +126,7 @@ impl DrillReview {
     /// Replays for about one frame of the page. The review stops early, and leaves commands
     /// unrated, if it exceeds its budget or a limit of the simulation.
     pub fn work_slice(&mut self) {
-        let Some((omitted, mut replay)) = self.trial.take() else { return };
+        let Some((kind, mut replay)) = self.trial.take() else { return };
 
         let work_before = replay.run.work();
         let mut status = ReplayStatus::Running;
@@ -127,23 +139,33 @@ impl DrillReview {
 
         match status {
             ReplayStatus::Running if self.work_spent < REVIEW_BUDGET => {
-                self.trial = Some((omitted, replay));
+                self.trial = Some((kind, replay));
             }
-            ReplayStatus::Running | ReplayStatus::Stopped(_) => {}
+            ReplayStatus::Running | ReplayStatus::Stopped(_) => self.clear_unproven_harmlessness(),
             ReplayStatus::Done => {
-                self.record_result(omitted, ReplayEnding::from_run(&replay.run));
+                self.record_result(kind, ReplayEnding::from_run(&replay.run));
                 self.start_next_trial();
             }
         }
     }
 
-    /// Records how a replay ended: as the baseline if it omitted nothing, and otherwise by rating
-    /// the omitted command as needless if the run ends no worse.
-    fn record_result(&mut self, omitted: Option<usize>, ending: Option<ReplayEnding>) {
-        let Some(omitted) = omitted else {
-            self.baseline = ending;
-            return;
-        };
+    fn record_result(&mut self, kind: ReplayKind, ending: Option<ReplayEnding>) {
+        match kind {
+            ReplayKind::Baseline => self.baseline = ending,
+            ReplayKind::Without(index) => self.rate_omitted(index, ending),
+            ReplayKind::Uncorrected(index) => {
+                if let (Some(baseline), Some(trial)) = (&self.baseline, ending)
+                    && trial.is_worse_than(baseline)
+                {
+                    self.commands[index].rating = CommandRating::Mistake;
+                    self.commands[index].is_harmless = false;
+                }
+            }
+        }
+    }
+
+    /// Rates a command as needless if the run ends no worse without it.
+    fn rate_omitted(&mut self, omitted: usize, ending: Option<ReplayEnding>) {
         let (Some(baseline), Some(trial)) = (&self.baseline, ending) else { return };
         if trial.is_worse_than(baseline) {
             self.commands[omitted].was_needed = true;
@@ -169,6 +191,7 @@ impl DrillReview {
             }
         } else {
             self.last_needless = Some(omitted);
+            self.suspects.push(omitted);
         }
     }
 
@@ -187,25 +210,49 @@ impl DrillReview {
         indexes.filter(|index| self.commands[*index].rating == CommandRating::Unknown).collect()
     }
 
-    /// Starts the next trial. If none is left, the remaining commands are useful.
+    /// Starts the next trial. Once all commands are tried, the unrated ones are useful.
     fn start_next_trial(&mut self) {
         if let Some(index) = self.untried.pop() {
-            self.start_replay_without(Some(index));
-        } else {
-            for index in self.unrated() {
-                self.commands[index].rating = CommandRating::Useful;
+            self.start_replay(ReplayKind::Without(index));
+            return;
+        }
+        for index in self.unrated() {
+            self.commands[index].rating = CommandRating::Useful;
+        }
+        while let Some(index) = self.suspects.pop() {
+            if self.may_have_been_undone(index) {
+                self.start_replay(ReplayKind::Uncorrected(index));
+                return;
             }
         }
     }
 
-    /// Starts a replay without the command at the index `omitted`, and without the commands that
-    /// were refused or are known not to help.
-    fn start_replay_without(&mut self, omitted: Option<usize>) {
+    /// A review that stops early has not ruled out that these commands were mistakes.
+    fn clear_unproven_harmlessness(&mut self) {
+        for index in 0..self.commands.len() {
+            if self.may_have_been_undone(index) {
+                self.commands[index].is_harmless = false;
+            }
+        }
+    }
+
+    fn may_have_been_undone(&self, index: usize) -> bool {
+        let command = &self.commands[index];
+        command.rating == CommandRating::Needless
+            && !command.is_in_a_solution
+            && self.commands[index..].iter().any(|later| later.rating == CommandRating::Correction)
+    }
+
+    /// Starts a replay. It leaves out the commands that were refused or are known not to help.
+    fn start_replay(&mut self, kind: ReplayKind) {
         use CommandRating::{Correction, Mistake, Needless, Refused};
         let mut record = self.record.clone();
         // Remove from the back, so that the remaining indices stay valid.
         for (index, command) in self.commands.iter().enumerate().rev() {
-            if omitted == Some(index)
+            if kind == ReplayKind::Uncorrected(index) {
+                continue;
+            }
+            if kind == ReplayKind::Without(index)
                 || matches!(command.rating, Needless | Mistake | Correction | Refused)
             {
                 record.inputs.remove(command.input_index);
@@ -219,7 +266,7 @@ impl DrillReview {
         });
 
         let replay = AnswerReplay::new(self.scenario.clone(), &record, None);
-        self.trial = replay.ok().map(|replay| (omitted, replay));
+        self.trial = replay.ok().map(|replay| (kind, replay));
     }
 }
 
