@@ -67,7 +67,7 @@ impl Cluster {
         !self.has_peer(old.id) && self.has_leader_in(old)
     }
 
-    /// Whether a Region has only learners left, and PD lists other Regions for all its keys, as
+    /// Whether a Region has only learners left, and other Regions have taken over its keys, as
     /// after a recovery that has not asked TiFlash (pd#5044). No client is sent to such a Region,
     /// so its lack of a leader is no outage. Its learners still keep new peers off their stores.
     pub fn is_left_over(&self, id: RegionId) -> bool {
@@ -90,6 +90,26 @@ impl Cluster {
                 self.leader_of(info.id()).is_some_and(|leader| leader.region().overlaps(old));
             if has_replaced_it {
                 fill_gaps(&mut gaps, &info.region);
+            }
+        }
+        gaps.is_empty() || self.is_recreated(old)
+    }
+
+    /// Whether a recovery has gone on without all voters of `old`, and Regions on the disks of
+    /// other voters hold all its keys. That stays true while those stores are stopped.
+    fn is_recreated(&self, old: &Region) -> bool {
+        let has_lost_all_voters = |region: &Region| {
+            let mut voters = region.peers.iter().filter(|peer| peer.role != PeerRole::Learner);
+            voters.all(|voter| self.replaced_stores().any(|store| store == voter.store))
+        };
+        if !has_lost_all_voters(old) {
+            return false;
+        }
+        let mut gaps = vec![(old.start.clone(), old.end.clone())];
+        for region in self.stores.values().flat_map(|store| store.local_regions()) {
+            // A recreated Region has a new ID, but starts with the lowest epoch.
+            if region.id > old.id && !has_lost_all_voters(&region) {
+                fill_gaps(&mut gaps, &region);
             }
         }
         gaps.is_empty()

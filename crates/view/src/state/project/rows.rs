@@ -384,14 +384,14 @@ fn survey_regions<'a>(
     }
 
     // Only PD knows a Region whose stores have all stopped, or have yet to apply its split. A
-    // learner that a recovery has destroyed does not run either, although its store does.
+    // learner that was destroyed or refused does not run either, although its store does.
     for info in cluster.pd().regions() {
         let region = &info.region;
         let has_no_running_peer = |member: &Peer| {
             let Some(store) = cluster.store(member.store) else { return false };
             let is_dead_learner = member.role == PeerRole::Learner
                 && info.leader.is_some()
-                && store.tombstone_of(region.id) == Some(member.id);
+                && store.peer(region.id).is_none();
             !store.is_running() || is_dead_learner || cluster.awaits_split(region, *member)
         };
         if region.peers.iter().all(has_no_running_peer) {
