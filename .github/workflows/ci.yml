@@ -39,6 +39,8 @@ jobs:
         env:
           # Firefox refuses to run as root in GitHub's home folder, which another user owns.
           HOME: /root
+          # These jobs run side by side, so they have time for the whole sweeps.
+          ALL_SEEDS: 1
       - if: failure() && matrix.name == 'browser'
         uses: actions/upload-artifact@v7
         with:

@@ -3,6 +3,7 @@
 //! | Environment | Seeds |
 //! |---|---|
 //! | | As many as the test asks for, from 0 |
+//! | `ALL_SEEDS=1` | The whole sweep, of which a test otherwise tries a [`sample`] |
 //! | `FUZZ_SEEDS=N` | N of them |
 //! | `FUZZ_FROM=S` | The same number, from S |
 
@@ -29,6 +30,12 @@ pub fn range(count: u64) -> Range<u64> {
     from..from + env_number("FUZZ_SEEDS").unwrap_or(count)
 }
 
+/// Like [`range`], for a sweep of `all` seeds that takes too long for `.ci/run`: it tries only the
+/// first `count`, unless `ALL_SEEDS` is set.
+pub fn sample(count: u64, all: u64) -> Range<u64> {
+    range(if env_number("ALL_SEEDS").is_some_and(|value| value > 0) { all } else { count })
+}
+
 /// Whether `seeds` include `0..all`. Only then may a test assert that they reach every case.
 pub fn include_all(seeds: &Range<u64>, all: u64) -> bool {
     seeds.start == 0 && seeds.end >= all
@@ -38,7 +45,8 @@ pub fn include_all(seeds: &Range<u64>, all: u64) -> bool {
 /// A new item takes over a share of the seeds, and every other seed keeps its item. With
 /// `seed % length`, nearly all would change, and could uncover faults unrelated to the new item.
 pub fn choose<T>(seed: u64, items: impl IntoIterator<Item = T>) -> T {
-    // The first items take turns, so that a few seeds reach each of them.
+    // The first 16 items share the seeds by `seed % 16`, so the list needs at least that many. The
+    // 17th item takes over every 17th seed, and so on.
     const TURNS: u64 = 16;
     let candidates = (0..).zip(items).filter(|(index, _)| seed % TURNS.max(index + 1) == *index);
     candidates.last().expect("the list has an item for each turn").1
@@ -70,15 +78,18 @@ mod tests {
     fn the_environment_chooses_other_seeds() -> std::io::Result<()> {
         if let Ok(expected) = env::var("EXPECTED_SEEDS") {
             // A thread without a name may ask for seeds outside a module `random`.
-            let seeds = thread::spawn(|| range(10)).join().expect("it gets its seeds");
+            let seeds = thread::spawn(|| sample(10, 50)).join().expect("it gets its seeds");
             assert_eq!(format!("{seeds:?}"), expected);
             return Ok(());
         }
-        for (variable, expected) in
-            [("UNRELATED", "0..10"), ("FUZZ_SEEDS", "0..3"), ("FUZZ_FROM", "3..13")]
-        {
+        for (variable, expected) in [
+            ("UNRELATED", "0..10"),
+            ("ALL_SEEDS", "0..50"),
+            ("FUZZ_SEEDS", "0..3"),
+            ("FUZZ_FROM", "3..13"),
+        ] {
             let mut test = Command::new(env::current_exe()?);
-            test.env_remove("FUZZ_SEEDS").env_remove("FUZZ_FROM");
+            test.env_remove("ALL_SEEDS").env_remove("FUZZ_SEEDS").env_remove("FUZZ_FROM");
             let output = test.env(variable, "3").env("EXPECTED_SEEDS", expected).output()?;
             assert!(output.status.success(), "{variable}: {output:?}");
         }

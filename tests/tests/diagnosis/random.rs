@@ -35,7 +35,7 @@ const PROMISES: [&str; 7] = [
 #[test]
 #[expect(clippy::print_stdout, reason = "a long run is there to print its figures")]
 fn the_simulation_examines_the_diagnosis() {
-    let seeds = seeds::range(SEEDS);
+    let seeds = seeds::sample(120, SEEDS);
     let count = seeds.end - seeds.start;
     let mut score = Score::default();
     seeds.clone().for_each(|seed| examine_seed(seed, &mut score));
@@ -43,9 +43,9 @@ fn the_simulation_examines_the_diagnosis() {
         println!("{}", Case::from_seed(seeds.start).script());
     }
     println!("{score}");
-    assert!(score.violations.is_empty(), "{score}");
+    assert_no_violation(&score, count);
     for promise in PROMISES {
-        // The gate is strict on purpose. The other promises allow no exception among CI's seeds.
+        // The gate is strict on purpose. The other promises allow no exception among the `SEEDS`.
         let allows_exceptions = promise == PROMISES[1] || count > SEEDS;
         // A few seeds give no rate, and may not test every promise.
         if count < SEEDS && (allows_exceptions || !score.rates.contains_key(promise)) {
@@ -59,19 +59,19 @@ fn the_simulation_examines_the_diagnosis() {
 #[test]
 #[expect(clippy::print_stdout, reason = "a long run is there to print its figures")]
 fn the_diagnosis_holds_at_any_moment_of_a_busy_cluster() {
-    let seeds = seeds::range(BUSY_SEEDS);
+    let seeds = seeds::sample(30, BUSY_SEEDS);
     let count = seeds.end - seeds.start;
     let mut score = Score::default();
     seeds.for_each(|seed| busy::examine(seed, &mut score));
     println!("{score}");
-    assert!(score.violations.is_empty(), "{score}");
+    assert_no_violation(&score, count);
     assert!(count < BUSY_SEEDS || score.percent(busy::HEALTHY) >= 99, "{score}");
 }
 
 #[test]
 #[expect(clippy::print_stdout, reason = "a long run is there to print its figures")]
 fn no_harm_comes_from_a_second_trouble_or_the_next_shift() {
-    let seeds = seeds::range(TROUBLED_SEEDS);
+    let seeds = seeds::sample(25, TROUBLED_SEEDS);
     let count = seeds.end - seeds.start;
     let mut score = Score::default();
     seeds.clone().for_each(|seed| shifts::examine(seed, &mut score));
@@ -79,37 +79,38 @@ fn no_harm_comes_from_a_second_trouble_or_the_next_shift() {
         println!("{}", TroubledCase::from_seed(seeds.start).case.script());
     }
     println!("{score}");
-    assert!(score.violations.is_empty(), "{score}");
+    assert_no_violation(&score, count);
     assert!(count < TROUBLED_SEEDS || score.percent(shifts::HEALED) >= 95, "{score}");
 }
 
 #[test]
 #[expect(clippy::print_stdout, reason = "a long run is there to print its figures")]
 fn no_cure_hits_a_node_that_has_returned() {
-    let seeds = seeds::range(TROUBLED_SEEDS);
+    let seeds = seeds::sample(25, TROUBLED_SEEDS);
     let count = seeds.end - seeds.start;
     let mut score = Score::default();
     seeds.for_each(|seed| returns::examine(seed, &mut score));
 
     println!("{score}");
-    assert!(score.violations.is_empty(), "{score}");
+    assert_no_violation(&score, count);
     for promise in
         [returns::PASSES, returns::NAMES_STORE, returns::NAMES_MEMBER, returns::NAMES_SURVIVOR]
     {
-        assert!(count < TROUBLED_SEEDS || score.percent(promise) == 100, "{promise}\n{score}");
+        let is_untested = count < TROUBLED_SEEDS && !score.rates.contains_key(promise);
+        assert!(is_untested || score.percent(promise) == 100, "{promise}\n{score}");
     }
 }
 
 #[test]
 #[expect(clippy::print_stdout, reason = "a long run is there to print its figures")]
 fn tiup_finishes_a_safe_command_and_force_makes_none_safer() {
-    let seeds = seeds::range(TROUBLED_SEEDS);
+    let seeds = seeds::sample(25, TROUBLED_SEEDS);
     let count = seeds.end - seeds.start;
     let mut score = Score::default();
     seeds.for_each(|seed| tiup::examine(seed, &mut score));
 
     println!("{score}");
-    assert!(score.violations.is_empty(), "{score}");
+    assert_no_violation(&score, count);
     for promise in [tiup::FAILS, tiup::ROUTINE] {
         assert!(count < TROUBLED_SEEDS || score.percent(promise) >= 95, "{promise}\n{score}");
     }
@@ -118,13 +119,13 @@ fn tiup_finishes_a_safe_command_and_force_makes_none_safer() {
 #[test]
 #[expect(clippy::print_stdout, reason = "a long run is there to print its figures")]
 fn a_silent_store_fares_as_its_report_says() {
-    let seeds = seeds::range(REBUILD_SEEDS);
+    let seeds = seeds::sample(20, REBUILD_SEEDS);
     let count = seeds.end - seeds.start;
     let mut score = Score::default();
     seeds.for_each(|seed| rebuild::examine(seed, &mut score));
 
     println!("{score}");
-    assert!(score.violations.is_empty(), "{score}");
+    assert_no_violation(&score, count);
     assert!(count < REBUILD_SEEDS || score.percent(rebuild::FORETOLD) >= 95, "{score}");
 }
 
@@ -166,6 +167,12 @@ fn a_command_beside_another_fault_is_not_called_safe() {
     assert!(score.violations.is_empty(), "{score}");
     let (refused, unknown) = &score.rates["a harmful command is unsafe"];
     assert_eq!(refused + unknown.len(), 9, "these seeds no longer give those cases\n{score}");
+}
+
+fn assert_no_violation(score: &Score, seed_count: u64) {
+    assert!(score.violations.is_empty(), "{score}");
+    // A single seed may give no case to judge.
+    assert!(seed_count == 1 || !score.rates.is_empty(), "nothing was examined");
 }
 
 fn examine_seed(seed: u64, score: &mut Score) {

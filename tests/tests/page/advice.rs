@@ -244,7 +244,7 @@ mod random {
     #[test]
     fn advice_in_random_runs_keeps_its_promise() {
         let mut count = Count::default();
-        let seeds = seeds::range(SEEDS);
+        let seeds = seeds::sample(4, SEEDS);
         for seed in seeds.clone() {
             let RandomPlan { setup, release, actions, .. } =
                 RandomPlan::for_release(seed, Release::V8_5_8);

@@ -53,7 +53,7 @@ mod random {
 
     #[test]
     fn no_seed_breaks_an_invariant() {
-        for seed in seeds::range(CHECKED) {
+        for seed in seeds::sample(100, CHECKED) {
             let outcome = random_run(seed);
             assert!(
                 outcome.violations.is_empty(),

@@ -13,7 +13,7 @@ use sim::prng::Prng;
 use sim::{Cluster, Millis, Release};
 use tests::project;
 
-/// The number of seeds in CI.
+/// The number of seeds in the whole sweep.
 const SEEDS: u64 = 2_000;
 
 /// What has broken readers before, here and elsewhere.
@@ -83,7 +83,9 @@ fn damaged(text: &str, corpus: &[String], prng: &mut Prng) -> String {
 
 fn lines() -> Vec<String> {
     let typed = commands::all_syntaxes().map(|syntax| format!("{} 1,2", syntax.words));
-    let texts = library::incident_ids().filter_map(library::source_text).flat_map(str::lines);
+    // Further incidents are left out, because each would change the lines of all seeds.
+    let texts =
+        library::incident_ids().take(16).filter_map(library::source_text).flat_map(str::lines);
     let commands = texts.filter_map(|line| line.strip_prefix("    ")).map(str::to_owned);
     typed.chain(commands).collect()
 }
@@ -204,7 +206,7 @@ fn try_cases(text: &str) {
 
 /// Tries what each seed makes of a corpus; `share` of the seeds, since some tries cost more.
 fn fuzz(corpus: &[String], share: u64, attempt: impl FnMut(&str)) {
-    let Range { start, end } = seeds::range(SEEDS);
+    let Range { start, end } = seeds::sample(500, SEEDS);
     try_seeds(start..start + (end - start).div_ceil(share), corpus, attempt);
 }
 

@@ -28,7 +28,7 @@ const LIVE_TIFLASH: StoreId = StoreId(503);
 
 /// The scenario's own seed, and others.
 fn seeds() -> impl Iterator<Item = Option<u64>> {
-    std::iter::once(None).chain(seeds::range(SEEDS).map(|seed| Some(seed + 1)))
+    std::iter::once(None).chain(seeds::sample(5, SEEDS).map(|seed| Some(seed + 1)))
 }
 
 fn incident() -> Scenario {

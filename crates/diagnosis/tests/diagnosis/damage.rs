@@ -218,7 +218,7 @@ mod random {
         for folder in env::var_os("FUZZ_FOLDERS").iter().flat_map(env::split_paths) {
             add_files(&folder, &mut corpus);
         }
-        for seed in seeds::range(2_000) {
+        for seed in seeds::sample(500, 2_000) {
             let mut prng = Prng::new(seed);
             let files = [(); 2].map(|()| {
                 let text = damaged(&corpus, &mut prng);

@@ -559,7 +559,7 @@ mod random {
     #[test]
     fn what_is_said_after_an_incident_is_true_of_each_release() {
         const SEEDS: u64 = 32;
-        let seeds = seeds::range(SEEDS);
+        let seeds = seeds::sample(library::incident_ids().count() as u64, SEEDS);
         let mut kinds = Vec::new();
         let mut trends = Vec::new();
         let mut failures = Vec::new();

@@ -377,7 +377,7 @@ mod random {
     #[test]
     fn the_judgement_of_a_steady_cluster_agrees_with_a_trial() {
         const SEEDS: u64 = 60;
-        let seeds = seeds::range(SEEDS);
+        let seeds = seeds::sample(20, SEEDS);
         let mut coverage = Coverage::default();
         let mut failures = Vec::new();
         for seed in seeds.clone() {
