@@ -194,11 +194,15 @@ compared-analytics-work = writes and analytics work
 symptom-answer = { $answer } { $details }
 symptom-gone = The problem is gone, because { $reason }.
 symptom-data-lost = but the rows that had no replica left are lost
+symptom-fewer-replicas = { $count ->
+    [one] but PD keeps only one replica of each Region, which is less safe
+   *[other] but PD keeps only { $count } replicas of each Region, which is less safe
+}
 symptom-only-on-record = The problem remains only on record: every Region takes writes.
 symptom-smaller = The problem is smaller, because { $reason }.
 symptom-region-repaired = { $count ->
     [one] This Region is repaired, because { $reason }. One other is still broken.
-   *[other] This Region is repaired, because { $reason }. { $count } others are still broken.
+   *[other] This Region is repaired, because { $reason }. Another { $count } are still broken.
 }
 symptom-unknown = Only a new TiFlash replica can show whether the problem is gone.
 symptom-stays = The problem remains.
@@ -287,7 +291,7 @@ change-lost-replaced = PD replaced the learner of the lost { $old } with one on 
 change-snapshot = a snapshot has reached { $store }
 change-snapshot-spared = writes paused, so nothing canceled the snapshot for { $store }
 change-replica-removed = PD removed the replica on { $store }
-change-emptied = PD moved all replicas off { $store }
+change-emptied = PD took all replicas off { $store }
 change-scale-in-canceled = the scale-in was canceled
 
 ## Sentences for actions without stages of their own
@@ -582,7 +586,7 @@ episode-keeps-replicas = The scale-in is cancelled. The store keeps the replicas
 ## Disks
 
 episode-no-new-replicas = PD places no new replica on { $store } while it is short of disk space.
-episode-full-leader = { $done }, so it has to give up the lead
+episode-full-leader = { $done }, so a write will end its lead
 episode-full-leader-refuses = A leader without room hands over to a voter with room when the next write arrives. That write has to wait for the new leader.
 episode-full-handed-over = { $store } has no room for new writes, so it handed the lead to { $leader }. Writes were only delayed.
 episode-full-still-leads = The voters with room are a majority. { $store } still leads some Regions, and hands each one over when a write arrives for it.

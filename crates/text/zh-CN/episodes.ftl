@@ -180,6 +180,7 @@ compared-analytics-work = 写入和分析查询都正常
 symptom-answer = { $answer }{ $details }
 symptom-gone = 问题已消失：{ $reason }。
 symptom-data-lost = 但有些数据没有副本幸存，已经丢失
+symptom-fewer-replicas = 但 PD 只为每个 Region 保留 { $count } 个副本，安全性降低了
 symptom-only-on-record = 问题只留在记录中：所有 Region 都可以写入。
 symptom-smaller = 问题有所缓解：{ $reason }。
 symptom-region-repaired = 这个 Region 已修复：{ $reason }。还有 { $count } 个未修复。
@@ -217,7 +218,7 @@ symptom-offline = { $store } 仍在下线中（Offline）
 symptom-up = { $store } 在 PD 中的状态是 Up
 symptom-left = { $store } 已永久下线（Tombstone）
 symptom-unnoticed = PD 还没发现 { $store } 已停止
-symptom-silent = { $store } 没有在下线，只是没有心跳
+symptom-silent = { $store } 并未下线，只是没有心跳
 symptom-lagging = { $count ->
     [0] 不再有副本等待快照
    *[other] { $stores } 上的 { $count } 个副本仍然落后
@@ -265,7 +266,7 @@ change-lost-replaced = PD 用 { $new } 上的 Learner 替换了已丢失的 { $o
 change-snapshot = 快照已到达 { $store }
 change-snapshot-spared = 写入暂停过，发给 { $store } 的快照没有被取消
 change-replica-removed = PD 移除了 { $store } 上的副本
-change-emptied = PD 迁走了 { $store } 上的所有副本
+change-emptied = PD 移除了 { $store } 上的所有副本
 change-scale-in-canceled = 缩容已取消
 
 ## Sentences for actions without stages of their own
@@ -508,7 +509,7 @@ episode-keeps-replicas = 缩容已取消。PD 尚未迁走的副本仍留在这�
 ## Disks
 
 episode-no-new-replicas = { $store } 磁盘空间不足期间，PD 不会在它上面放置新副本。
-episode-full-leader = { $done }，所以它必须交出 Leader
+episode-full-leader = { $done }，一有写入就会交出 Leader
 episode-full-leader-refuses = 没有空间的 Leader 会在下一次写入到来时，交接给还有空间的 Voter。这次写入要等新 Leader 就位。
 episode-full-handed-over = { $store } 没有空间保存新的写入，所以把 Leader 交给了 { $leader }。写入只是稍有延迟。
 episode-full-still-leads = 还有空间的 Voter 仍是多数。{ $store } 仍是一些 Region 的 Leader，哪个 Region 有写入到来，它就交出哪个。
@@ -657,7 +658,7 @@ episode-partly-repaired = { $repaired ->
     [1] Region { $region } 已修复，{ $rest }
    *[other] { $repaired } 个 Region 已修复，{ $rest }
 }
-episode-regions-remain = 还剩 { $count } 个
+episode-regions-remain = 还有 { $count } 个未修复
 episode-others-list-dead = { $change }。其余 Region 仍有残留的 Learner，而查询需要表的所有 Region。
 
 ## Trouble in another Region than the enlarged one

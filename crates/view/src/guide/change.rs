@@ -1,8 +1,8 @@
 //! Statements of change, such as "TiKV 5 leads now", and the reasons of repairs.
 //!
-//! A state does not tell whether it is new: a store that leads may have led for an hour. So only a
-//! [`Change`] has these words, and only [`RecentEvents::find`] builds one, from an event of the
-//! same cluster since the user's action.
+//! A state does not tell whether it is new: a store that leads may have led for an hour. So these
+//! words need an [`ObservedChange`], and only [`RecentEvents::find`] builds one, from an event of
+//! the same cluster since the user's action.
 
 use sim::{Event, EventId, EventKind, PdMemberId, RegionId, StoreId};
 use text::text;
@@ -13,7 +13,7 @@ use crate::why::Question;
 use crate::{ClusterView, Lang};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Change {
+pub(super) struct ObservedChange {
     event: EventId,
     kind: ChangeKind,
 }
@@ -73,15 +73,15 @@ impl<'a> RecentEvents<'a> {
     pub(super) fn find(
         self,
         recognize: &dyn Fn(&EventKind) -> Option<ChangeKind>,
-    ) -> Option<Change> {
+    ) -> Option<ObservedChange> {
         self.events.iter().enumerate().rev().find_map(|(index, event)| {
             let kind = recognize(&event.kind)?;
-            Some(Change { event: EventId((self.start + index) as u64), kind })
+            Some(ObservedChange { event: EventId((self.start + index) as u64), kind })
         })
     }
 
     /// The election of a Region's present leader.
-    pub(super) fn election(self, row: &RegionRow) -> Option<Change> {
+    pub(super) fn election(self, row: &RegionRow) -> Option<ObservedChange> {
         self.find(&|kind| match *kind {
             EventKind::BecameLeader { region, peer, .. }
                 if region == row.region && row.leader == Some(peer.store) =>
@@ -93,7 +93,7 @@ impl<'a> RecentEvents<'a> {
     }
 
     /// The election of PD's present leader.
-    pub(super) fn pd_election(self, view: &ClusterView) -> Option<Change> {
+    pub(super) fn pd_election(self, view: &ClusterView) -> Option<ObservedChange> {
         let leader = view.pd.members.iter().find(|member| member.role == MemberRole::Leader)?;
         self.find(&|kind| match kind {
             EventKind::PdLeaderElected => Some(ChangeKind::PdLeader(leader.id)),
@@ -102,7 +102,7 @@ impl<'a> RecentEvents<'a> {
     }
 }
 
-impl Change {
+impl ObservedChange {
     /// The question whose chain of causes begins with the change's event.
     pub(super) fn question(self) -> Question {
         Question::Event(self.event)

@@ -6,13 +6,14 @@
 
 use std::cmp::Reverse;
 
-use sim::decision::{Decision, DecisionSubject};
+use sim::decision::{Choice, Decision, DecisionSubject};
 use sim::fault::Node;
 use sim::release::ReleaseBehavior;
 
 use super::Panel;
 use crate::ClusterView;
 use crate::scene::{ContrastMeasure, Scene, SceneSubject};
+use crate::state::cluster_view::LookupState;
 
 /// Gives each panel its bubble, if it has one. `views` has the cluster of each panel.
 pub(super) fn add_bubbles(panels: &mut [Panel], views: &[&ClusterView], scene: &Scene) {
@@ -22,6 +23,7 @@ pub(super) fn add_bubbles(panels: &mut [Panel], views: &[&ClusterView], scene: &
         let is_candidate = |decision: &&Decision| {
             tells_apart(decision, view, views)
                 && can_speak(decision.actor, view)
+                && !is_cleared_blacklisting(decision, view)
                 && can_affect(decision, measure, view)
                 && is_drawn(decision, panel, view, scene)
                 && !precedes_running_stage(decision, view)
@@ -71,6 +73,16 @@ fn can_speak(actor: Node, view: &ClusterView) -> bool {
         Node::Pd => view.pd.is_serving,
         Node::Store(id) => view.matrix.store(id).is_some_and(|store| !store.is_stopped()),
     }
+}
+
+/// A restart clears a store's blacklist. Its bubble would then blame an entry that is gone.
+fn is_cleared_blacklisting(decision: &Decision, view: &ClusterView) -> bool {
+    decision.choice == Choice::BlacklistedUnknownStore
+        && !view.matrix.failed_lookups.iter().any(|lookup| {
+            lookup.state == LookupState::Blacklisted
+                && decision.actor == Node::Store(lookup.from)
+                && decision.subject == DecisionSubject::Store(lookup.to)
+        })
 }
 
 /// Whether such a decision can make the clusters differ in `measure`.

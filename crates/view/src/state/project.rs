@@ -247,6 +247,8 @@ impl EventCounts {
         } else if let EventKind::StoreStarted(store) = event.kind {
             self.started_at.insert(store, event.at);
             Rc::make_mut(&mut self.refused_starts).remove(&store);
+        } else if let EventKind::StoreErased(store) = event.kind {
+            Rc::make_mut(&mut self.refused_starts).remove(&store);
         } else if let EventKind::StoreStartFailed { store, error } = &event.kind
             && matches!(**error, Refusal::StoreBuried(_))
         {

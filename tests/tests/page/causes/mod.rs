@@ -360,10 +360,13 @@ mod random {
             for wait_ms in WAITS_MS {
                 play.wait(wait_ms);
                 let region = random_region(&play.view, random);
+                // The page zooms out if neither PD nor a running store knows the story's Region.
+                let of_story =
+                    play.last_scene().region().filter(|id| play.view.matrix.row(*id).is_some());
                 for (shown, narration) in [
                     (None, play.narrate(None)),
                     (region, play.narrate(region)),
-                    (play.last_scene().region(), play.narrate_with_symptom(&at_story_end)),
+                    (of_story, play.narrate_with_symptom(&at_story_end)),
                 ] {
                     named.extend(narration.mechanism);
                     let mut objections = oracle::objections(&play, &narration, shown);

@@ -44,7 +44,7 @@ fn a_repair_names_the_event_that_has_ended_the_fault() {
             "add store 504 tiflash zone dc2",
             "PD replaced the learner of the lost TiFlash 502 with one on TiFlash 504",
         ),
-        ("pd-10350", "add store 6 tikv", "PD moved all replicas off TiKV 4"),
+        ("pd-10350", "add store 6 tikv", "PD took all replicas off TiKV 4"),
         ("cache-masks-the-change", "start store 4", "TiKV 4 has registered with PD"),
         ("tikv-19980", "restart store 1,2,3,4,5,6", "a restart cleared the blacklist"),
     ] {
@@ -106,4 +106,58 @@ fn a_mistaken_decision_does_not_turn_green_with_the_repair() {
     });
 
     assert_eq!(colors, [Some(Color::Ink), Some(Color::Whole)]);
+}
+
+#[test]
+fn a_recreated_region_does_not_give_way_to_the_lost_ones_when_its_voter_stops() {
+    let pair = after("pd-5044", "stop store 5", 10);
+
+    for view in pair.views() {
+        let regions: Vec<_> = view.matrix.rows.iter().map(|row| row.region.0).collect();
+        assert_eq!(regions, [1006, 1004, 1002]);
+    }
+}
+
+#[test]
+fn a_stop_gets_no_credit_for_lookups_that_had_ended_before() {
+    for repair in ["start store 4", "restart store 1"] {
+        let mut pair = after("tikv-17875", repair, 30);
+        pair.enter("stop store 1", 30);
+
+        let sentence = pair.narrate_with_symptom().sentence;
+        assert!(!sentence.contains("only because"), "{repair}: {sentence}");
+    }
+}
+
+#[test]
+fn a_repair_by_fewer_replicas_names_its_price() {
+    let pair = after("pd-10350", "pd-ctl config set max-replicas 2", 120);
+
+    let sentence = pair.narrate_with_symptom().sentence;
+    assert!(sentence.contains("But PD keeps only 2 replicas"), "{sentence}");
+}
+
+#[test]
+fn a_dropped_table_needs_no_new_replica() {
+    let sentence = after("pd-9624", "DROP TABLE test.orders", 15).narrate_with_symptom().sentence;
+
+    assert!(sentence.starts_with("Bug: Writes go on"), "{sentence}");
+}
+
+#[test]
+fn the_bubble_passes_from_a_restarted_store_to_one_that_still_has_its_blacklist() {
+    let bubble = picture(&after("tikv-19980", "restart store 4", 40)).panels[0].bubble;
+
+    assert_eq!(bubble.map(|bubble| bubble.actor), Some(sim::fault::Node::Store(sim::StoreId(5))));
+}
+
+#[test]
+fn a_refused_start_ends_with_the_record_of_its_tombstone() {
+    let mut play = Play::at_end_of("live-store-tombstone", 0);
+    play.enter("start store 6", 5);
+    assert_eq!(play.view.refused_starts.len(), 1);
+
+    play.enter("pd-ctl store remove-tombstone", 5);
+
+    assert_eq!(play.view.refused_starts.len(), 0);
 }

@@ -18,7 +18,7 @@ pub enum HeadlineKind {
     BetterOff(Advantage, Vec<usize>),
     /// What was done, and that writes fail in all clusters, though not in the same way.
     WritesFail,
-    /// What was done, and that queries on TiFlash fail in these clusters, as they already did in
+    /// The action, and that queries on TiFlash fail in these clusters, as they already did in
     /// the others.
     QueriesFailToo(Vec<usize>),
     /// Only what was done. The stages differ, but no cluster is better off for good.

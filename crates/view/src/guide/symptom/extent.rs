@@ -3,7 +3,7 @@
 use sim::event::RecoveryStage;
 use sim::sorted::SortedSet;
 use sim::store::StoreStatus;
-use sim::{RegionId, StoreId, TableId};
+use sim::{Event, EventKind, RegionId, StoreId, TableId};
 
 use crate::ClusterView;
 use crate::scene::{
@@ -55,15 +55,19 @@ impl Extent {
         value: Measurement,
         view: &ClusterView,
         at_story_end: &ClusterView,
+        events: &[Event],
         scene: &Scene,
     ) -> Option<Extent> {
         use ContrastMeasure as M;
         let is_good = value.grade == Grade::Good;
         Some(match (value.measure, value.amount) {
-            (M::Lookups | M::LogLines, _) => lookups(view, at_story_end)?,
+            (M::Lookups | M::LogLines, _) => lookups(view, at_story_end, events)?,
             // PD forgets a recovery when it restarts, which repairs no Region.
             (M::Recovery, Amount::Stage(RecoveryStage::Idle)) if !view.matrix.has_majorities() => {
                 unavailable_regions(view)
+            }
+            (M::Tiflash, Amount::Nothing) if are_tables_dropped(view, at_story_end, scene) => {
+                return None;
             }
             (M::Tiflash, Amount::Nothing) => Extent::NoTiflashReplica,
             _ if value.grade == Grade::Neutral => return None,
@@ -127,6 +131,11 @@ impl Extent {
     }
 }
 
+fn are_tables_dropped(view: &ClusterView, at_story_end: &ClusterView, scene: &Scene) -> bool {
+    tiflash_tables(at_story_end, scene)
+        .all(|old| view.tables.iter().all(|table| table.id != old.id))
+}
+
 fn unavailable_regions(view: &ClusterView) -> Extent {
     let rows = view.matrix.rows.iter();
     Extent::UnavailableRegions(rows.filter(|row| is_unavailable(row, view)).count())
@@ -151,7 +160,7 @@ fn tiflash(percent: u64, view: &ClusterView, scene: &Scene) -> Extent {
 
 /// A count of failed lookups never falls. The symptom is that it grows, so the stores that make it
 /// grow are counted instead. `None` if they ask for another store than in the story.
-fn lookups(view: &ClusterView, at_story_end: &ClusterView) -> Option<Extent> {
+fn lookups(view: &ClusterView, at_story_end: &ClusterView, events: &[Event]) -> Option<Extent> {
     let targets = stores_in_retries(view, |lookup| lookup.to);
     let story_targets = stores_in_retries(at_story_end, |lookup| lookup.to);
     if !targets.iter().all(|target| story_targets.contains(target)) {
@@ -160,6 +169,14 @@ fn lookups(view: &ClusterView, at_story_end: &ClusterView) -> Option<Extent> {
 
     let mut stopped = stores_in_retries(at_story_end, |lookup| lookup.from);
     stopped.retain(|id| view.matrix.store(*id).is_some_and(StoreView::can_return));
+    // Lookups that a restart or an answer has ended do not count when their store stops later.
+    for event in events.get(at_story_end.event_count..view.event_count).unwrap_or_default() {
+        match event.kind {
+            EventKind::StoreStarted(store) => stopped.retain(|id| *id != store),
+            EventKind::StoreRegistered(store) if story_targets.contains(&store) => stopped.clear(),
+            _ => {}
+        }
+    }
     Some(Extent::Lookups {
         asking: stores_in_retries(view, |lookup| lookup.from),
         stopped,

@@ -12,7 +12,7 @@ mod words;
 
 use sim::Event;
 
-use super::change::{Change, RecentEvents};
+use super::change::{ObservedChange, RecentEvents};
 use crate::ClusterView;
 use crate::scene::{FailedService, Measurement, Scene};
 use extent::Extent;
@@ -26,8 +26,7 @@ pub struct Symptom {
     extent: Extent,
     /// `None` if the symptom is gone, or if the run shows no reason why it stays.
     obstacle: Option<Obstacle>,
-    /// Whether a recovery since the story's end has replaced Regions by empty ones.
-    has_cost_data: bool,
+    cost: Option<RepairCost>,
     /// The number of Regions that still have the symptom.
     remaining_regions: usize,
     /// Whether the enlarged Region has lost the symptom since the action.
@@ -36,13 +35,34 @@ pub struct Symptom {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Trend {
-    Gone(Change),
-    Smaller(Change),
+    Gone(ObservedChange),
+    Smaller(ObservedChange),
     Stays,
     /// No event since the action explains the extent, so only the extent is told.
     Unexplained,
     /// No TiFlash replica is left, so only a new one can show whether the symptom is gone.
     Unknown,
+}
+
+/// The price of the user's actions since the story's end.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum RepairCost {
+    /// A recovery has replaced Regions by empty ones.
+    LostRows,
+    /// `max-replicas` was lowered to this number.
+    FewerReplicas(u64),
+}
+
+impl RepairCost {
+    fn find(at_story_end: &ClusterView, now: &ClusterView) -> Option<RepairCost> {
+        if now.emptied_ranges.len() > at_story_end.emptied_ranges.len() {
+            Some(RepairCost::LostRows)
+        } else if now.matrix.max_replicas < at_story_end.matrix.max_replicas {
+            Some(RepairCost::FewerReplicas(now.matrix.max_replicas))
+        } else {
+            None
+        }
+    }
 }
 
 /// The clusters at three moments. Each list has an entry for each cluster.
@@ -75,7 +95,13 @@ impl Symptom {
         let symptom_of = |cluster: usize| {
             let [original, earlier, extent] = std::array::from_fn(|moment| {
                 let view = moments[moment][cluster];
-                Extent::new(values[moment][cluster], view, at_end[cluster], scene)
+                Extent::new(
+                    values[moment][cluster],
+                    view,
+                    at_end[cluster],
+                    history.events[cluster],
+                    scene,
+                )
             });
             let original = original?;
             let extent = extent?;
@@ -95,13 +121,11 @@ impl Symptom {
             let trend = Trend::new(&original, earlier.as_ref(), &extent, &search)?;
             let is_shown_repaired = scene.region().is_some_and(|shown| repaired.contains(&shown));
             let obstacle = Obstacle::find(&extent, now[cluster], scene.region());
-            let has_cost_data =
-                now[cluster].emptied_ranges.len() > at_end[cluster].emptied_ranges.len();
             Some(Symptom {
                 trend,
                 extent,
                 obstacle,
-                has_cost_data,
+                cost: RepairCost::find(at_end[cluster], now[cluster]),
                 remaining_regions: remaining.len(),
                 is_shown_repaired,
             })

@@ -7,7 +7,7 @@ use sim::{EventKind as E, RegionId, StoreId};
 
 use super::extent::Extent;
 use crate::ClusterView;
-use crate::guide::change::{Change, ChangeKind, RecentEvents};
+use crate::guide::change::{ChangeKind, ObservedChange, RecentEvents};
 
 pub(in crate::guide) struct RepairSearch<'a> {
     pub(in crate::guide) events: RecentEvents<'a>,
@@ -20,7 +20,7 @@ pub(in crate::guide) struct RepairSearch<'a> {
 
 impl RepairSearch<'_> {
     /// The repair of a symptom that had the extent `earlier`.
-    pub(super) fn find(&self, earlier: &Extent) -> Option<Change> {
+    pub(super) fn find(&self, earlier: &Extent) -> Option<ObservedChange> {
         match earlier {
             Extent::Tiflash { .. } | Extent::NoTiflashReplica => self.new_learner(),
             Extent::UnavailableRegions(_) => self.for_writes(),
@@ -85,7 +85,7 @@ impl RepairSearch<'_> {
     }
 
     /// The snapshot that has filled a new TiFlash learner, and the old learner that it replaced.
-    pub(in crate::guide) fn new_learner(&self) -> Option<Change> {
+    pub(in crate::guide) fn new_learner(&self) -> Option<ObservedChange> {
         self.events.find(&|kind| {
             let E::SnapshotApplied { region, store: new, .. } = *kind else { return None };
             if !self.regions.contains(&region)
@@ -112,7 +112,7 @@ impl RepairSearch<'_> {
     }
 
     /// Each such repair ends with an election, so the event that made it possible is preferred.
-    fn for_writes(&self) -> Option<Change> {
+    fn for_writes(&self) -> Option<ObservedChange> {
         let had_blacklist =
             |id| self.before.matrix.harmful_blacklistings().any(|lookup| lookup.from == id);
         let is_member =

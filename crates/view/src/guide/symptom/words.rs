@@ -6,7 +6,7 @@ use text::text;
 
 use super::extent::Extent;
 use super::obstacle::Obstacle;
-use super::{Symptom, Trend};
+use super::{RepairCost, Symptom, Trend};
 use crate::guide::names::{listed_stores, store_name};
 use crate::guide::narrator::full_sentence;
 use crate::guide::verdict::table_names;
@@ -34,9 +34,13 @@ impl Symptom {
         let mut details = extent_clause(&self.extent, view, lang);
         let answer = match self.trend {
             Trend::Gone(repair) => {
-                if self.has_cost_data {
-                    details = Some(text!(lang, "symptom-data-lost"));
-                }
+                details = match self.cost {
+                    Some(RepairCost::LostRows) => Some(text!(lang, "symptom-data-lost")),
+                    Some(RepairCost::FewerReplicas(count)) => {
+                        Some(text!(lang, "symptom-fewer-replicas", count))
+                    }
+                    None => details,
+                };
                 text!(lang, "symptom-gone", reason = repair.clause(view, lang))
             }
             Trend::Smaller(repair) => {

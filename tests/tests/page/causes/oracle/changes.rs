@@ -6,24 +6,24 @@ use sim::event::RecoveryStage;
 use sim::store::StoreStatus;
 use sim::{Command, EventKind as E, PdCommand};
 
-use super::{Evidence, named_region, named_stores};
+use super::{RunEvidence, named_region, named_stores};
 
-pub(super) struct Rule {
+pub(super) struct ChangeRule {
     /// The wordings of one claim, in lower case, with `#` for each number.
     pub(super) phrases: &'static [&'static str],
-    is_true: fn(&Evidence<'_>) -> bool,
+    is_true: fn(&RunEvidence<'_>) -> bool,
 }
 
-pub(super) const RULES: &[Rule] = &[
-    Rule {
+pub(super) const RULES: &[ChangeRule] = &[
+    ChangeRule {
         phrases: &["leads now", "leads region # now", "won the election", "handed the lead"],
         is_true: |run| run.was_elected(),
     },
-    Rule {
+    ChangeRule {
         phrases: &["has a leader again", "enough to elect a leader"],
         is_true: |run| run.on_any_store().was_elected(),
     },
-    Rule {
+    ChangeRule {
         phrases: &[
             "lost its leader",
             "lost their leaders",
@@ -32,7 +32,7 @@ pub(super) const RULES: &[Rule] = &[
         ],
         is_true: |run| run.lacks_leader() || !run.cluster.pd().gives_timestamps(),
     },
-    Rule {
+    ChangeRule {
         phrases: &["now a raft group"],
         is_true: |run| {
             run.since_action(
@@ -40,7 +40,7 @@ pub(super) const RULES: &[Rule] = &[
             )
         },
     },
-    Rule {
+    ChangeRule {
         phrases: &["started as the new"],
         is_true: |run| {
             run.since_action(
@@ -48,16 +48,16 @@ pub(super) const RULES: &[Rule] = &[
             )
         },
     },
-    Rule {
+    ChangeRule {
         phrases: &["leads pd now"],
         is_true: |run| run.since_action(|kind| *kind == E::PdLeaderElected),
     },
-    Rule {
+    ChangeRule {
         phrases: &["writes work again", "takes writes again", "recovery forced"],
         is_true: |run| run.was_leader_forced() || run.was_region_recreated(),
     },
-    Rule { phrases: &["created empty regions"], is_true: |run| run.was_region_recreated() },
-    Rule {
+    ChangeRule { phrases: &["created empty regions"], is_true: |run| run.was_region_recreated() },
+    ChangeRule {
         phrases: &["every remaining store has reported", "recovery has finished"],
         is_true: |run| {
             run.since_action(|kind| {
@@ -65,7 +65,7 @@ pub(super) const RULES: &[Rule] = &[
             })
         },
     },
-    Rule {
+    ChangeRule {
         phrases: &[
             "# is back",
             "are back",
@@ -76,34 +76,34 @@ pub(super) const RULES: &[Rule] = &[
         ],
         is_true: |run| run.has_returned() || run.has_pd_started(),
     },
-    Rule {
+    ChangeRule {
         phrases: &["towards the majority again"],
         is_true: |run| run.has_returned() && run.has_voter_on(|store| run.is_store(store)),
     },
-    Rule {
+    ChangeRule {
         phrases: &["can connect again", "cleared the blacklist"],
         is_true: |run| run.has_started() && run.has_blacklist(),
     },
-    Rule { phrases: &["a restart ended the retries"], is_true: |run| run.has_started() },
-    Rule {
+    ChangeRule { phrases: &["a restart ended the retries"], is_true: |run| run.has_started() },
+    ChangeRule {
         phrases: &["stores again", "and registered again", "# has registered with pd"],
         is_true: |run| {
             run.since_action(|kind| matches!(kind, E::StoreRegistered(id) if run.is_store(*id)))
         },
     },
-    Rule {
+    ChangeRule {
         phrases: &["as disconnected now"],
         is_true: |run| run.has_become(StoreStatus::Disconnected),
     },
-    Rule {
-        phrases: &["is now a tombstone", "is empty now", "moved all replicas off"],
+    ChangeRule {
+        phrases: &["is now a tombstone", "is empty now", "took all replicas off"],
         is_true: |run| run.has_become(StoreStatus::Tombstone),
     },
-    Rule {
+    ChangeRule {
         phrases: &["as up again.", "scale-in was canceled"],
         is_true: |run| run.has_become(StoreStatus::Up),
     },
-    Rule {
+    ChangeRule {
         phrases: &[
             "all its replicas again",
             "removed it again",
@@ -112,7 +112,7 @@ pub(super) const RULES: &[Rule] = &[
         ],
         is_true: |run| run.have_members_changed(),
     },
-    Rule {
+    ChangeRule {
         phrases: &[
             "tiflash is back",
             "pd added a learner",
@@ -123,7 +123,7 @@ pub(super) const RULES: &[Rule] = &[
         ],
         is_true: |run| run.has_got_snapshot(),
     },
-    Rule {
+    ChangeRule {
         phrases: &["pd accepted a report"],
         is_true: |run| {
             run.since_action(
@@ -131,7 +131,7 @@ pub(super) const RULES: &[Rule] = &[
             )
         },
     },
-    Rule {
+    ChangeRule {
         phrases: &["disk space again", "accepts writes again"],
         is_true: |run| {
             run.was_commanded(|command| {
@@ -140,11 +140,11 @@ pub(super) const RULES: &[Rule] = &[
             })
         },
     },
-    Rule {
+    ChangeRule {
         phrases: &["is wanted now", "are wanted now"],
         is_true: |run| run.since_action(|kind| matches!(kind, E::ReplicaRuleSet { .. })),
     },
-    Rule {
+    ChangeRule {
         phrases: &["cluster id again"],
         is_true: |run| {
             run.was_commanded(|command| matches!(command, Command::Pd(PdCommand::RebuildPd { .. })))
@@ -173,7 +173,7 @@ const TIMELESS: &[&str] = &[
 const REPAIRS: &[&str] =
     &["the problem is gone", "the problem is smaller", "this region is repaired"];
 
-impl Evidence<'_> {
+impl RunEvidence<'_> {
     /// An objection to each sentence of `text` that reports a change without its event.
     pub(super) fn unfounded_changes(&self, text: &str) -> Vec<String> {
         text.split_inclusive(". ").filter_map(|sentence| self.objection(sentence)).collect()

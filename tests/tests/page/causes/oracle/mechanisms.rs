@@ -10,9 +10,9 @@ use sim::store::{StoreState, StoreStatus};
 use sim::{Command, EventKind as E, PdCommand, StoreId};
 use view::guide::Mechanism;
 
-use super::Evidence;
+use super::RunEvidence;
 
-impl Evidence<'_> {
+impl RunEvidence<'_> {
     pub(super) fn shows(&self, mechanism: Mechanism) -> bool {
         let pd = self.cluster.pd();
         match mechanism {

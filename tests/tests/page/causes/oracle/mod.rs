@@ -22,7 +22,7 @@ use super::Play;
 
 /// A run, narrowed to the subject of one statement.
 #[derive(Clone)]
-struct Evidence<'a> {
+struct RunEvidence<'a> {
     cluster: &'a Cluster,
     /// The index of the last action's first event.
     action_start: usize,
@@ -42,7 +42,7 @@ pub(super) fn objections(
     // Without an action, the narrator tells the condition of the whole cluster.
     let is_about_shown = play.action_start().is_some() && !narration.headline.contains("Regions");
     let region = named_region(&narration.headline).or(if is_about_shown { shown } else { None });
-    let evidence = Evidence::new(play, region, named_stores(&words));
+    let evidence = RunEvidence::new(play, region, named_stores(&words));
 
     let mut objections = evidence.unfounded_changes(&words);
     // The words on a symptom take the place of the sentence that the mechanism explains.
@@ -78,10 +78,10 @@ fn numbers_after(text: &str, nouns: &[&str]) -> Vec<u64> {
     numbers
 }
 
-impl<'a> Evidence<'a> {
-    fn new(play: &'a Play, region: Option<RegionId>, stores: Vec<StoreId>) -> Evidence<'a> {
+impl<'a> RunEvidence<'a> {
+    fn new(play: &'a Play, region: Option<RegionId>, stores: Vec<StoreId>) -> RunEvidence<'a> {
         let action_start = play.action_start().unwrap_or(0);
-        Evidence { cluster: play.cluster(), action_start, region, stores }
+        RunEvidence { cluster: play.cluster(), action_start, region, stores }
     }
 
     fn is_region(&self, region: RegionId) -> bool {
@@ -92,8 +92,8 @@ impl<'a> Evidence<'a> {
         self.stores.is_empty() || self.stores.contains(&store)
     }
 
-    fn in_any_region(&self) -> Evidence<'a> {
-        Evidence { region: None, ..self.clone() }
+    fn in_any_region(&self) -> RunEvidence<'a> {
+        RunEvidence { region: None, ..self.clone() }
     }
 
     fn since_action(&self, is_evidence: impl Fn(&EventKind) -> bool) -> bool {
@@ -152,8 +152,8 @@ impl<'a> Evidence<'a> {
         })
     }
 
-    fn on_any_store(&self) -> Evidence<'a> {
-        Evidence { stores: Vec::new(), ..self.clone() }
+    fn on_any_store(&self) -> RunEvidence<'a> {
+        RunEvidence { stores: Vec::new(), ..self.clone() }
     }
 
     fn has_started(&self) -> bool {

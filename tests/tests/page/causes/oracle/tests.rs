@@ -6,7 +6,7 @@ use sim::{RegionId, StoreId};
 use view::guide::Mechanism::{self, *};
 
 use super::changes::RULES;
-use super::{Evidence, Play};
+use super::{Play, RunEvidence};
 
 /// The playground after these actions, each of which gets two minutes.
 fn after(actions: &[&str]) -> Play {
@@ -17,8 +17,8 @@ fn after(actions: &[&str]) -> Play {
     play
 }
 
-fn about(play: &Play, region: u64, store: u64) -> Evidence<'_> {
-    Evidence::new(play, Some(RegionId(region)), vec![StoreId(store)])
+fn about(play: &Play, region: u64, store: u64) -> RunEvidence<'_> {
+    RunEvidence::new(play, Some(RegionId(region)), vec![StoreId(store)])
 }
 
 /// An action that sets no mechanism off.
@@ -80,7 +80,7 @@ fn a_mechanism_is_rejected_if_it_was_over_before_the_action() {
         let mut play = after(actions);
         play.enter(IDLE, 1);
         for mechanism in mechanisms {
-            let evidence = Evidence::new(&play, Some(RegionId(60)), Vec::new());
+            let evidence = RunEvidence::new(&play, Some(RegionId(60)), Vec::new());
             assert!(!evidence.shows(*mechanism), "{mechanism:?}");
         }
     }
@@ -93,7 +93,8 @@ fn a_fault_of_the_address_cache_is_rejected_after_its_restart() {
         (AddressLookup, "tikv-17875", "restart store 1,2,3"),
     ] {
         let mut play = Play::at_end_of(incident, 0);
-        let is_shown = |play: &Play| Evidence::new(play, None, vec![StoreId(4)]).shows(mechanism);
+        let is_shown =
+            |play: &Play| RunEvidence::new(play, None, vec![StoreId(4)]).shows(mechanism);
         assert!(is_shown(&play), "{mechanism:?}");
 
         play.enter(restart, 30);

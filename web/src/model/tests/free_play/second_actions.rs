@@ -318,7 +318,7 @@ fn the_picture_leaves_the_tours_scene_after_a_click_on_a_switch() {
 #[test]
 fn a_full_leader_is_not_said_to_fall_behind() {
     let transcript = after(&["store 1 > Fill the disk"]).transcript;
-    assert!(transcript.contains("is full, so it has to give up the lead."), "{transcript}");
+    assert!(transcript.contains("is full, so a write will end its lead."), "{transcript}");
     assert!(!transcript.contains("falls behind"), "{transcript}");
 }
 

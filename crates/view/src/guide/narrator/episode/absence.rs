@@ -46,7 +46,7 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
 /// The outcome in which the action has cost other Regions than the enlarged one their majority.
 fn harm_elsewhere_stage(episode: &Episode<'_>) -> Option<Statement> {
     let Episode { view, lang, .. } = *episode;
-    let region = episode.open_row?.region;
+    let region = episode.open_row.filter(|row| row.leader.is_some())?.region;
     let before = &episode.cluster.view_before_action?.matrix;
     let mut lost = before.rows.iter().filter(|row| {
         before.can_elect(row)
@@ -157,10 +157,11 @@ fn new_leader_stage(
         if !led.contains(region) || !episode.is_about(*region) || stores.contains(&peer.store) {
             return None;
         }
-        Some(match episode.open_row {
-            Some(_) => ChangeKind::Leader(peer.store),
-            None => ChangeKind::AllRegionsLed,
-        })
+        match episode.open_row {
+            Some(row) if row.leader == Some(peer.store) => Some(ChangeKind::Leader(peer.store)),
+            Some(_) => None,
+            None => Some(ChangeKind::AllRegionsLed),
+        }
     })?;
 
     let led_rows = || affected.iter().copied().filter(|row| led.contains(&row.region));
