@@ -38,22 +38,22 @@ const CHECKS: [Check; 24] = {
     }
     [
         check("format", "the sources are formatted", Plain(format)),
+        check("chromium", "Chrome or Chromium is there, with its driver", Plain(chromium)),
+        check("compile", "the native tests compile", Plain(compile)),
         check("js", "ESLint and tsc accept the JavaScript", Plain(javascript)),
         check("licences", "cargo-deny accepts each licence", Plain(licences)),
         check("lint", "clippy has nothing to say", Plain(lint)),
         check("lint-wasm", "nor has it in the page for wasm32", Plain(lint_wasm)),
         check("systems", "everything type-checks for macOS and Windows", Plain(systems)),
         check("doc", "the documentation builds, and its links lead somewhere", Plain(doc)),
-        check("chromium", "Chrome or Chromium is there, with its driver", Plain(chromium)),
-        check("compile", "the native tests compile", Plain(compile)),
         check("quick", "the native tests pass, without the slow and random ones", Tests(quick)),
         check("doctests", "the examples in the documentation work", Tests(doctests)),
         check("slow", "the slow and the random tests pass", Tests(slow)),
         check("unit", "all native tests and the doctests pass", Tests(unit)),
         check("random", "the random tests pass", Tests(random)),
-        check("shell", "shellcheck accepts the scripts of the cures", Plain(shell)),
         check("size", "the published module has not outgrown its record", Plain(size)),
         check("page", "the page builds", Plain(build_page)),
+        check("shell", "shellcheck accepts the scripts of the cures", Plain(shell)),
         check("journeys", "the main journeys work in Chromium", Tests(journeys)),
         check("details", "the other browser tests pass in Chromium", Tests(details)),
         check(
@@ -88,17 +88,18 @@ Left to CI: the slow and the random tests, the other browser tests, and the lint
 `cargo xtask test remaining` runs them all, and `cargo xtask test slow` only the native ones.";
 
 /// `cargo xtask test remaining`, which CI runs after the README's command.
-const REMAINING: [&str; 10] =
-    ["format", "js", "licences", "lint", "doc", "slow", "shell", "page", "details", "smoke"];
+const REMAINING: [&str; 11] = [
+    "format", "compile", "js", "licences", "lint", "doc", "slow", "shell", "page", "details",
+    "smoke",
+];
 
 /// The checks that run in parallel, because each leaves a core idle for long: it waits for a
 /// download, for the last test of a program, or for one large crate.
-const PARALLEL_GROUPS: [&[&str]; 5] = [
-    &["js", "licences", "lint"],
-    &["chromium", "compile"],
+const PARALLEL_GROUPS: [&[&str]; 4] = [
+    &["format", "chromium", "compile"],
+    &["js", "licences", "lint", "doc", "slow", "unit", "random", "page"],
     &["quick", "doctests", "page"],
-    &["unit", "page"],
-    &["random", "shell", "page"],
+    &["shell", "details"],
 ];
 
 /// The options and the shared state of one run of checks.

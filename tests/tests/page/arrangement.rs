@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use figure::Story;
 use figure::drawing::{ControlRole, Drawing, Shape};
 use figure::step_view::SceneFormat;
 use scenario::library;
@@ -16,6 +15,7 @@ use view::scene::{Layer, Scene, SceneSubject, ZoomLevel};
 use view::{ClusterView, EntityRef, Lang};
 
 use super::labels::Play;
+use super::play_story;
 
 /// The lab's picture in a window of 1366×768, and the same above the open drawer.
 const LAB: Size = Size::new(932, 474);
@@ -289,9 +289,7 @@ mod slow {
         let ids = library::incident_ids().chain(library::tour_ids());
         let mut steady_steps = 0;
         for id in ids.chain(library::LESSONS.iter().copied()) {
-            let mut scenario = library::load(id).expect("it is in the library");
-            scenario.steps.retain(|step| !step.optional);
-            let story = Story::from_scenario(&scenario);
+            let story = play_story(id);
             for size in [SceneFormat::Wide.size(), Size::new(1_276, 460), LAB] {
                 let pictures = story.steps.iter().map(|step| step.picture(size, Lang::En));
                 steady_steps += check_steps(&pictures.collect::<Vec<_>>(), id);

@@ -2,7 +2,7 @@
 
 use figure::drawing::Shape;
 use figure::step_view::SceneFormat;
-use figure::{PlayedStep, Story, staging};
+use figure::{PlayedStep, staging};
 use scenario::{ClusterConfig, Run, Scenario, library};
 use sim::decision::Decision;
 use sim::fault::Node;
@@ -11,6 +11,8 @@ use sim::{RegionId, Release};
 use view::picture::{PanelInput, Picture, PictureFocus, RaftDetail, compose};
 use view::scene::{ContrastMeasure, Scene, ZoomLevel};
 use view::{ClusterView, Lang, Projector};
+
+use super::play_story;
 
 fn incident(id: &str) -> Scenario {
     let mut scenario = library::load(id).expect("it is in the library");
@@ -119,7 +121,7 @@ mod slow {
     fn each_story_ends_with_a_bubble_on_both_sides() {
         let mut printed = String::new();
         for id in library::incident_ids() {
-            let story = Story::from_scenario(&incident(id));
+            let story = play_story(id);
             let last = story.steps.last().expect("it has steps");
             for format in SceneFormat::ALL {
                 for lang in Lang::ALL {
@@ -151,7 +153,7 @@ mod slow {
     #[test]
     fn a_fix_in_both_programs_has_a_bubble_of_each() {
         for id in ["tikv-18440", "tikv-18458", "pd-9624"] {
-            let story = Story::from_scenario(&incident(id));
+            let story = play_story(id);
             let last = story.steps.last().expect("it has steps");
             for format in SceneFormat::ALL {
                 let [of_pd, of_tikv] = ["bubble", "second-bubble"]

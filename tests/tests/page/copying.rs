@@ -106,5 +106,8 @@ fn only_the_preventions_of_pd_5044_have_a_test_outage() {
             }
         }
     }
-    assert_eq!(outages, ["pd-5044: stop store 1,2,3"; 3]);
+    assert_eq!(
+        outages, ["pd-5044: stop store 1,2,3"; 3],
+        "if a new test outage is intended, add it here"
+    );
 }

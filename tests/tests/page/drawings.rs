@@ -9,6 +9,8 @@ use tests::drawing::{faults, shortened_texts};
 use view::Lang;
 use view::picture::{ReplicaState, Size};
 
+use super::play_story;
+
 /// The live picture in windows of 1366×768 and 390×844: on the front page, and beside the panel of
 /// the lab or of a lesson.
 const USUAL_SIZES: [Size; 5] = [
@@ -49,13 +51,6 @@ fn screens(step: &PlayedStep) -> Vec<(Size, Lang)> {
         screens.extend(sizes.into_iter().map(|size| (size, lang)));
     }
     screens
-}
-
-/// Plays a scenario of the library without its cures and solutions, which have no drawings.
-fn play_story(id: &str) -> Story {
-    let mut scenario = library::load(id).expect("it is in the library");
-    scenario.steps.retain(|step| !step.optional);
-    Story::from_scenario(&scenario)
 }
 
 fn assert_legible(ids: impl Iterator<Item = &'static str>) {

@@ -34,3 +34,10 @@ mod talk;
 mod tour;
 mod verdicts;
 mod why;
+
+/// Plays a scenario of the library without its cures and solutions, which have no drawings.
+fn play_story(id: &str) -> ::figure::Story {
+    let mut scenario = scenario::library::load(id).expect("it is in the library");
+    scenario.steps.retain(|step| !step.optional);
+    ::figure::Story::from_scenario(&scenario)
+}

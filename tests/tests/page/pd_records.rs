@@ -1,9 +1,7 @@
 //! PD's bar tells a member that its list lacks from a Region of which it has no list at all.
 
-use figure::Story;
 use figure::drawing::{Drawing, Shape};
 use figure::step_view::SceneFormat;
-use scenario::library;
 use sim::RegionId;
 use sim::ids::SECOND;
 use view::Lang;
@@ -12,10 +10,7 @@ use view::scene::{Scene, SceneSubject};
 use view::state::missing_record::MissingRecord;
 
 use super::labels::{CLOSE, DESKTOP, Play, STOCK};
-
-fn play_story(id: &str) -> Story {
-    Story::from_scenario(&library::load(id).expect(id))
-}
+use super::play_story;
 
 fn words(drawing: &Drawing) -> String {
     drawing.texts().collect::<Vec<_>>().join(" | ")

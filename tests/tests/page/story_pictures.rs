@@ -9,9 +9,7 @@ use view::guide::Health;
 use view::picture::Panel;
 use view::scene::{Amount, ContrastMeasure, Grade, SceneSubject};
 
-fn play_story(id: &str) -> Story {
-    Story::from_scenario(&library::load(id).expect(id))
-}
+use super::play_story;
 
 /// All texts of a step's drawing, with a space between two.
 fn words(step: &PlayedStep, format: SceneFormat) -> String {
@@ -105,8 +103,11 @@ fn the_loss_of_all_rows_is_drawn_and_is_not_green() {
     let story = play_story("pd-5044");
     let [.., recovered, emptied] = &story.steps[..] else { panic!("it has four steps") };
     for format in SceneFormat::ALL {
-        assert_drawn(recovered, format, &["rows"]);
-        assert_drawn(emptied, format, &["rows"]);
+        for step in [recovered, emptied] {
+            let words = words(step, format);
+            let tells_loss = words.contains("rows lost") || words.contains("the rows are lost");
+            assert!(tells_loss, "{format:?}: {words}");
+        }
         let picture = emptied.picture(format.size(), Lang::En);
         let details = picture.panels.iter().filter_map(|panel| panel.region_detail.as_ref());
         assert_eq!(details.map(|detail| detail.has_lost_rows).collect::<Vec<_>>(), [true, true]);
@@ -244,7 +245,7 @@ mod slow {
     fn the_large_value_at_the_end_is_that_of_the_exercise() {
         let mut compared = Vec::new();
         for id in library::incident_ids() {
-            let story = play_story(id);
+            let story = Story::from_scenario(&library::load(id).expect(id));
             let Some(task) = story.task.as_ref().filter(|task| !task.is_early) else { continue };
             let [end, exercise] = [story.steps.last().expect("it has steps"), &task.start]
                 .map(|step| step.picture(SceneFormat::Wide.size(), Lang::En).panels.remove(0));

@@ -5,6 +5,7 @@ use std::io::{BufRead, BufReader};
 use std::net::TcpListener;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
+use std::sync::LazyLock;
 
 use anyhow::{Context, Result};
 use site::{Bundle, Files};
@@ -15,20 +16,13 @@ struct Folder(TempDir);
 
 impl Folder {
     fn new() -> Result<Folder> {
+        static SITE: LazyLock<Files> = LazyLock::new(|| build_site("first"));
         let folder = Folder(tempfile::tempdir()?);
-        folder.build("first")?;
+        folder.put_site(&SITE)?;
         Ok(folder)
     }
 
-    /// Writes a site whose compiled files are placeholders: nothing here runs them.
-    fn build(&self, module: &str) -> Result<()> {
-        let files = [
-            ("index.html", "<script src=\"planner.js\"></script>"),
-            ("planner.js", "fetch(\"./planner_bg.wasm\")"),
-            ("planner_bg.wasm", module),
-        ];
-        let bundle = Bundle(files.map(|(name, text)| (name.to_owned(), text.into())).into());
-        let files = site::build(&bundle, &[], None)?;
+    fn put_site(&self, files: &Files) -> Result<()> {
         files.iter().try_for_each(|(name, content)| self.put(&format!("dist/{name}"), content))
     }
 
@@ -60,6 +54,17 @@ impl Folder {
         assert!(contents(self.0.path())? == before, "{arguments} has changed files");
         Ok(())
     }
+}
+
+/// A site whose compiled files are placeholders: nothing here runs them.
+fn build_site(module: &str) -> Files {
+    let files = [
+        ("index.html", "<script src=\"planner.js\"></script>"),
+        ("planner.js", "fetch(\"./planner_bg.wasm\")"),
+        ("planner_bg.wasm", module),
+    ];
+    let bundle = Bundle(files.map(|(name, text)| (name.to_owned(), text.into())).into());
+    site::build(&bundle, &[], None).expect("the bundle is complete")
 }
 
 fn contents(folder: &Path) -> Result<Files> {
@@ -256,7 +261,7 @@ mod slow {
     fn own_files_are_updated_until_somebody_edits_them() -> Result<()> {
         let folder = Folder::new()?;
         for module in ["first", "second"] {
-            folder.build(module)?;
+            folder.put_site(&build_site(module))?;
             folder.succeeds("figure 10350 --out docs")?;
             let lab = |site: &str| fs::read_to_string(folder.path(site).join("lab/index.html"));
             assert_eq!(lab("docs")?, lab("dist")?);
