@@ -34,6 +34,7 @@ fn check_visit(browser: &Browser, commit: &str, visit: &Value) -> Result<()> {
     }
 
     for (selector, texts) in visit["texts"].as_object().context("no `texts`")? {
+        assert!(!strings(texts).is_empty(), "no text is expected in {selector}");
         for text in strings(texts) {
             wait_for_text(browser, selector, text)?;
         }

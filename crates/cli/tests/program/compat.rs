@@ -153,14 +153,16 @@ fn call_facts(entry: &ManifestEntry) -> Result<Value> {
     let output = call(folder.path(), &line);
     let stdout = String::from_utf8(output.stdout)?;
     let report: Value = serde_json::from_str(&stdout).unwrap_or_default();
-    let findings = report["findings"].as_array().into_iter().flatten();
+    let codes: Option<Vec<&Value>> = report["findings"]
+        .as_array()
+        .map(|findings| findings.iter().map(|finding| &finding["code"]).collect());
     let mut facts = json!({
         "status": output.status.code(),
         "stdout": stdout,
         "messages": stdout.clone() + &String::from_utf8(output.stderr)?,
         "first_word": stdout.split([' ', ':']).next(),
         "passed_lessons": stdout.lines().filter(|line| line.starts_with("ok ")).count(),
-        "codes": findings.map(|finding| finding["code"].clone()).collect::<Value>(),
+        "codes": codes,
         "json": report,
     });
     if let Some(file) = entry.get("writes") {
