@@ -14,7 +14,7 @@ pub struct Incident {
     pub verdict: Health,
     /// Whether the fix changes only PD. The releases are then named after PD, not TiKV.
     pub is_bug_of_pd: bool,
-    /// The index of the step that the title describes, if that is not the last one.
+    /// The step that the title describes, counted from 0, if that is not the last one.
     pub thumbnail_step: Option<usize>,
     /// The bug that the diagnosis names in those files. It need not know one.
     pub named_bug: Option<NamedBug>,
@@ -140,7 +140,7 @@ pub const INCIDENTS: &[Incident] = &[
         excused_commands: &[("tiup cluster scale-in", REMOVES_DEAD_NODE)],
         ..Incident::new("tikv-17875", IncidentGroup::Lookups, Health::Degraded)
     },
-    // With two replicas, a restart would interrupt service for the sake of harmless lookups.
+    // Not curable: with two replicas, a restart would interrupt service to end harmless lookups.
     Incident {
         thumbnail_step: Some(1),
         named_bug: Some(NamedBug {

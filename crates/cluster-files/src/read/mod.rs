@@ -2,12 +2,12 @@
 //!
 //! Start at [`Reader::read`], which makes one pass over a file:
 //!
-//! 1. `file` has `syntax` turn the bytes into lines, JSON values and tables.
+//! 1. `file` calls `syntax` to turn the bytes into lines, JSON values and tables.
 //! 2. `json_values` and `origin` recognise the command that printed them.
 //! 3. `pd_ctl`, `tidb`, `tikv_ctl`, `tiup_cluster` and `logs` know the fields of each program.
 //!
-//! Several files may describe the same store or Region. [`Reader::finish`] has `merge` combine the
-//! descriptions, and compare the files with each other.
+//! Several files may describe the same store or Region. [`Reader::finish`] calls `merge` to combine
+//! the descriptions, and to compare the files with each other.
 
 mod syntax;
 mod pd_ctl;

@@ -2,6 +2,8 @@
 //! files, and the submodules only present it: [`summary`] on one screen, [`lines`] in full,
 //! [`json`] and [`plan_json`] as JSON, and [`script`] a cure as a Bash script. A *finding* is one
 //! thing that the health rules found; a *fault* is a finding that is more than a note.
+//!
+//! `Report::allows_all_clear` decides whether a damaged file rules out "healthy" and "safe".
 
 mod description;
 mod evidence_text;

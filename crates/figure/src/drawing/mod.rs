@@ -6,8 +6,8 @@
 //!
 //! A picture has one *panel* for each cluster shown; two or more side by side are a *contrast*. In
 //! a panel, PD's *bar* is at the top, each store is a *card* below it, and the *gutter* on the left
-//! holds labels. The folders here are named after the parts that they draw. All use the `Pen` of
-//! `canvas/pen.rs`, so start there. Lengths are multiples of `em`, the size of ordinary text.
+//! holds labels. Each folder except `canvas` is named after the part that it draws with the `Pen`,
+//! so start at `canvas/pen.rs`. Lengths are multiples of `em`, the size of ordinary text.
 //!
 //! A drawing has no event handlers. Its controls name their [`view::picture::ClickTarget`] in
 //! `data-target`, and the page around them listens.

@@ -1,5 +1,6 @@
 //! Records and replays a run. The simulation is deterministic, so a record needs only the scenario,
 //! the seed, each cluster's release and behaviors, and the user's inputs with their times.
+//! [`Run::exercise_status`] decides from these whether an incident's exercise is open.
 
 use std::collections::VecDeque;
 

@@ -1,4 +1,5 @@
-//! Turns bytes into lines, JSON values and tables, whichever program wrote them.
+//! Turns bytes into lines, JSON values and tables. `line.rs` knows how each program's lines begin,
+//! and `archive.rs` hands each unpacked file back to the reader.
 
 pub(super) mod archive;
 pub(super) mod encoding;

@@ -18,14 +18,14 @@ use crate::drawing::canvas::pen::{Font, Pen};
 use crate::drawing::replica_symbols::engine_color;
 
 /// The record of a store, or of several alike that share a card, with their members above it.
-struct Pair {
+struct BoxPair {
     entry: PdEntry,
     stores: Vec<StoreId>,
     /// Whether the stores have members of the Region. Otherwise the upper box is left out.
     has_member: bool,
 }
 
-impl Pair {
+impl BoxPair {
     fn label(&self) -> String {
         ids_or_count(&self.stores)
     }
@@ -90,7 +90,7 @@ pub(crate) fn draw(pen: &mut Pen<'_>, detail: &RegionDetail, available: Span) {
     let mut other_states = Vec::new();
     for status in states_by_importance(pen, &pairs) {
         spelled_out.push(status);
-        let is_in_place = |(pair, span): (&Pair, Span)| {
+        let is_in_place = |(pair, span): (&BoxPair, Span)| {
             let card = layout.cards[pair.entry.column];
             span.left >= room.left && (span.middle() - card.middle()).abs() < 0.4 * card.width
         };
@@ -100,7 +100,7 @@ pub(crate) fn draw(pen: &mut Pen<'_>, detail: &RegionDetail, available: Span) {
         spelled_out.pop();
         if status != UP {
             let alike = pairs.iter().filter(|pair| pair.entry.store_status == status);
-            let labels: Vec<String> = alike.map(Pair::label).collect();
+            let labels: Vec<String> = alike.map(BoxPair::label).collect();
             other_states.push(state_of(&labels.join(","), status, lang));
         }
     }
@@ -126,7 +126,7 @@ pub(crate) fn draw(pen: &mut Pen<'_>, detail: &RegionDetail, available: Span) {
 }
 
 /// The pairs from left to right: those of the members, and the records of the other cards.
-fn collect_pairs(pen: &Pen<'_>, detail: &RegionDetail) -> Vec<Pair> {
+fn collect_pairs(pen: &Pen<'_>, detail: &RegionDetail) -> Vec<BoxPair> {
     let mut pairs = Vec::new();
     for (index, column, _) in pen.cards() {
         // To save room, the voters of a lost zone (a zone of stopped stores) are left out: the
@@ -139,7 +139,7 @@ fn collect_pairs(pen: &Pen<'_>, detail: &RegionDetail) -> Vec<Pair> {
         let group_key = |listed: &PdEntry| (listed.engine, listed.status, listed.store_status);
         for alike in members.chunk_by(|a, b| group_key(a) == group_key(b)) {
             let stores = alike.iter().map(|listed| listed.store).collect();
-            pairs.push(Pair { entry: *alike[0], stores, has_member: true });
+            pairs.push(BoxPair { entry: *alike[0], stores, has_member: true });
         }
 
         if members.is_empty()
@@ -152,14 +152,14 @@ fn collect_pairs(pen: &Pen<'_>, detail: &RegionDetail) -> Vec<Pair> {
                 status: PdEntryStatus::Unlisted,
                 store_status,
             };
-            pairs.push(Pair { entry, stores: column.stores.clone(), has_member: false });
+            pairs.push(BoxPair { entry, stores: column.stores.clone(), has_member: false });
         }
     }
     pairs
 }
 
 /// The different states of the pairs' stores, those of the scene's own stores first.
-fn states_by_importance(pen: &Pen<'_>, pairs: &[Pair]) -> Vec<StatusInPd> {
+fn states_by_importance(pen: &Pen<'_>, pairs: &[BoxPair]) -> Vec<StatusInPd> {
     let own = pairs.iter().filter(|pair| !pen.panel.columns[pair.entry.column].is_dimmed);
     let mut states = Vec::new();
     for pair in own.chain(pairs) {
@@ -218,7 +218,7 @@ fn draw_box(
 }
 
 /// Draws the box of a store's record, and joins it to the card of a running member.
-fn draw_record(pen: &mut Pen<'_>, pair: &Pair, text: &str, area: Area, font: Font) {
+fn draw_record(pen: &mut Pen<'_>, pair: &BoxPair, text: &str, area: Area, font: Font) {
     let listed = &pair.entry;
     let store = listed.store.0;
     let has_running_member = pair.has_member && pen.panel.columns[listed.column].is_running;
