@@ -204,6 +204,10 @@ symptom-region-repaired = { $count ->
     [one] This Region is repaired, because { $reason }. One other is still broken.
    *[other] This Region is repaired, because { $reason }. Another { $count } are still broken.
 }
+symptom-rest-electing = { $count ->
+    [one] the last Region only waits for its election
+   *[other] the last { $count } Regions only wait for their elections
+}
 symptom-unknown = Only a new TiFlash replica can show whether the problem is gone.
 symptom-stays = The problem remains.
 symptom-stays-so-far = The problem remains so far.
@@ -215,7 +219,7 @@ symptom-tiflash = { $percent ->
 symptom-unserved = { $count ->
     [0] TiDB has yet to count the new learners
     [one] one Region still has no working learner
-   *[other] { $count } Regions still have no working learner
+   *[other] there is still no working learner in { $count } Regions
 }
 symptom-unavailable = { $count ->
     [0] every Region takes writes
@@ -281,6 +285,7 @@ change-recreated = unsafe recovery created empty Regions
 change-all-reported = every remaining store has reported to PD
 change-blacklisted = { $from } blacklisted { $to }, and stopped asking
 change-blacklist-cleared = a restart cleared the blacklist of { $store }
+change-all-blacklists-cleared = restarts cleared the blacklists
 change-lookups-ended = a restart ended the retries
 change-registered = { $store } has registered with PD, which gives out its address
 change-started-as-new = { $old } had no data, and started as the new { $new }

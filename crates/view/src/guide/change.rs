@@ -34,6 +34,7 @@ pub(super) enum ChangeKind {
         to: StoreId,
     },
     BlacklistCleared(StoreId),
+    AllBlacklistsCleared,
     LookupsEndedByRestart,
     Registered(StoreId),
     StartedAsNew {
@@ -126,6 +127,7 @@ impl ObservedChange {
                 text!(lang, "change-blacklisted", from = name(from), to = name(to))
             }
             C::BlacklistCleared(id) => text!(lang, "change-blacklist-cleared", store = name(id)),
+            C::AllBlacklistsCleared => text!(lang, "change-all-blacklists-cleared"),
             C::LookupsEndedByRestart => text!(lang, "change-lookups-ended"),
             C::Registered(id) => text!(lang, "change-registered", store = name(id)),
             C::StartedAsNew { old, new } => {

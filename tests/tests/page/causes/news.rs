@@ -46,7 +46,7 @@ fn a_repair_names_the_event_that_has_ended_the_fault() {
         ),
         ("pd-10350", "add store 6 tikv", "PD took all replicas off TiKV 4"),
         ("cache-masks-the-change", "start store 4", "TiKV 4 has registered with PD"),
-        ("tikv-19980", "restart store 1,2,3,4,5,6", "a restart cleared the blacklist"),
+        ("tikv-19980", "restart store 1,2,3,4,5,6", "restarts cleared the blacklists"),
     ] {
         let sentence = after(incident, lines, 180).narrate_with_symptom().sentence;
         assert!(sentence.contains(&format!("The problem is gone, because {reason}")), "{sentence}");
@@ -160,4 +160,31 @@ fn a_refused_start_ends_with_the_record_of_its_tombstone() {
     play.enter("pd-ctl store remove-tombstone", 5);
 
     assert_eq!(play.view.refused_starts.len(), 0);
+}
+
+#[test]
+fn regions_that_elect_leaders_after_the_whole_repair_are_not_called_broken() {
+    let mut play = Play::at_end_of("tikv-19980", 0);
+    let at_story_end = play.view.clone();
+    play.enter("tiup cluster restart prod -R tikv", 0);
+
+    let mut told = String::new();
+    for _ in 0..60 {
+        play.wait(500);
+        told += &play.narrate_with_symptom(&at_story_end).sentence;
+    }
+
+    assert!(told.contains("because restarts cleared the blacklists. The last "), "{told}");
+    assert!(!told.contains("still broken"), "{told}");
+}
+
+#[test]
+fn only_the_started_stores_with_a_member_are_said_to_catch_up() {
+    let mut play = Play::at_end_of("tikv-19980", 1);
+    play.enter("stop store 1,4", 40);
+
+    play.enter("start store 1,4", 15);
+
+    let headline = play.narrate(Some(RegionId(130))).headline;
+    assert!(headline.starts_with("TiKV 4 "), "{headline}");
 }

@@ -10,9 +10,10 @@ mod obstacle;
 mod repair;
 mod words;
 
-use sim::Event;
+use sim::{Event, RegionId};
 
 use super::change::{ObservedChange, RecentEvents};
+use super::situation::OutageCause;
 use crate::ClusterView;
 use crate::scene::{FailedService, Measurement, Scene};
 use extent::Extent;
@@ -29,6 +30,8 @@ pub struct Symptom {
     cost: Option<RepairCost>,
     /// The number of Regions that still have the symptom.
     remaining_regions: usize,
+    /// Whether there are such Regions, and each of them is only electing a leader.
+    is_rest_electing: bool,
     /// Whether the enlarged Region has lost the symptom since the action.
     is_shown_repaired: bool,
 }
@@ -127,6 +130,8 @@ impl Symptom {
                 obstacle,
                 cost: RepairCost::find(at_end[cluster], now[cluster]),
                 remaining_regions: remaining.len(),
+                is_rest_electing: matches!(original, Extent::UnavailableRegions(_))
+                    && are_electing(&remaining, now[cluster]),
                 is_shown_repaired,
             })
         };
@@ -143,6 +148,12 @@ impl Symptom {
     pub(super) fn has_obstacle(&self) -> bool {
         self.obstacle.is_some()
     }
+}
+
+fn are_electing(regions: &[RegionId], view: &ClusterView) -> bool {
+    let mut rows = regions.iter().filter_map(|region| view.matrix.row(*region));
+    !regions.is_empty()
+        && rows.all(|row| OutageCause::from_row(row, view) == Some(OutageCause::Election))
 }
 
 impl Trend {

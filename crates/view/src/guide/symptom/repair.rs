@@ -123,7 +123,11 @@ impl RepairSearch<'_> {
                 Some(ChangeKind::LeaderForced)
             }
             E::StoreStarted(id) if had_blacklist(id) && is_member(id) => {
-                Some(ChangeKind::BlacklistCleared(id))
+                if self.now.matrix.harmful_blacklistings().next().is_none() {
+                    Some(ChangeKind::AllBlacklistsCleared)
+                } else {
+                    Some(ChangeKind::BlacklistCleared(id))
+                }
             }
             _ => None,
         });

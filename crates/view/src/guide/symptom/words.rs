@@ -46,7 +46,9 @@ impl Symptom {
             Trend::Smaller(repair) => {
                 let reason = repair.clause(view, lang);
                 let count = self.remaining_regions;
-                if self.is_shown_repaired && count > 0 {
+                if self.is_rest_electing {
+                    details = Some(text!(lang, "symptom-rest-electing", count));
+                } else if self.is_shown_repaired && count > 0 {
                     return text!(lang, "symptom-region-repaired", reason, count);
                 }
                 // A progress of 0% would not show how much is repaired.

@@ -22,8 +22,6 @@ const CATCH_UP_MS: u64 = 3_000;
 pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Statement> {
     let Episode { view, lang, ref action_clause, .. } = *episode;
     let returned = episode.stores(stores);
-    let names = episode.store_names(stores);
-    let count = stores.len();
     if let Some(waiting) = returned.iter().find(|store| store.waits_for_pd()) {
         let clause = text!(lang, "episode-waits-for-pd", store = episode.store_name(waiting.id));
         let sentence = if view.matrix.is_cut_from_pd(waiting.id) {
@@ -62,6 +60,9 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
         return scaling::scale_out_stage(episode, stores);
     }
 
+    // Only members catch up. A recovery may have removed the replicas of the other stores.
+    let is_member = |id: &StoreId| affected.iter().any(|row| has_member_on(row, &[*id], view));
+    let stores: &[StoreId] = &stores.iter().copied().filter(is_member).collect::<Vec<_>>();
     let members = || {
         let members = affected
             .iter()
@@ -98,7 +99,8 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
     if episode.has_just_begun() {
         return Some(catching_up(action_clause.clone()).repeating_action());
     }
-    Some(catching_up(text!(lang, "episode-catching-up", stores = names, count)))
+    let names = episode.store_names(stores);
+    Some(catching_up(text!(lang, "episode-catching-up", stores = names, count = stores.len())))
 }
 
 /// The outcome in which one of the `stores` had lost its disk, and has started as a new store.
