@@ -15,12 +15,16 @@ const BINARYEN: &str = "132.0.0";
 /// The oldest wasm-opt on the PATH that is used: older ones are not tested with what rustc writes.
 const OLDEST_VERSION: u32 = 132;
 
-/// `-O1`, because the size after brotli is what counts for the first load: with `-Oz` the module is
-/// 3% smaller, but 1% larger once compressed. Ordering by name puts the copies of a generic
-/// function side by side, where they compress better. The `--enable` flags list the features that
-/// rustc may use, because binding has removed the section that declares them.
-const FLAGS: [&str; 10] = [
-    "-O1",
+/// The size after brotli is what counts for the first load. The skipped passes remove repetitions
+/// that brotli compresses better. Ordering by name puts the copies of a generic function side by
+/// side for the same reason. The `--enable` flags list the features that rustc may use, because
+/// binding has removed the section that declares them.
+const FLAGS: [&str; 14] = [
+    "-Oz",
+    "--skip-pass=inlining-optimizing",
+    "--skip-pass=merge-similar-functions",
+    "--skip-pass=code-folding",
+    "--skip-pass=local-cse",
     "--reorder-functions-by-name",
     "--strip-debug",
     "--enable-bulk-memory",
