@@ -15,7 +15,11 @@ mod slow {
             let linked = SavedRun::from_link(&fix.trial_run(&story).to_link()).expect("it opens");
             let [unchanged, patched] = linked.record.clusters[..] else { panic!("{id}: not two") };
             assert_eq!(unchanged.release, Some(fix.faulty), "{id}");
-            assert_eq!(Fix::from_mixture(&patched, &story).as_ref(), Some(&fix), "{id}: its name");
+            assert_eq!(
+                Fix::from_mixture(&patched, &story).as_ref(),
+                Some(&fix),
+                "{id}: name the fix's pull request in BEHAVIOR_TEXTS (view/src/words/behavior.rs)"
+            );
 
             // The harms in which the story's own releases differ.
             let comparison = sides::recorded(id).expect(sides::OUTDATED);
