@@ -195,8 +195,8 @@ symptom-answer = { $answer } { $details }
 symptom-gone = The problem is gone, because { $reason }.
 symptom-data-lost = but the rows that had no replica left are lost
 symptom-fewer-replicas = { $count ->
-    [one] but PD keeps only one replica of each Region, which is less safe
-   *[other] but PD keeps only { $count } replicas of each Region, which is less safe
+    [one] but PD wants only one replica of each Region, which is less safe
+   *[other] but PD wants only { $count } replicas of each Region, which is less safe
 }
 symptom-only-on-record = The problem remains only on record: every Region takes writes.
 symptom-smaller = The problem is smaller, because { $reason }.
@@ -205,8 +205,8 @@ symptom-region-repaired = { $count ->
    *[other] This Region is repaired, because { $reason }. Another { $count } are still broken.
 }
 symptom-rest-electing = { $count ->
-    [one] the last Region only waits for its election
-   *[other] the last { $count } Regions only wait for their elections
+    [one] the remaining Region only needs an election
+   *[other] the remaining { $count } Regions only need elections
 }
 symptom-unknown = Only a new TiFlash replica can show whether the problem is gone.
 symptom-stays = The problem remains.

@@ -180,7 +180,7 @@ compared-analytics-work = 写入和分析查询都正常
 symptom-answer = { $answer }{ $details }
 symptom-gone = 问题已消失：{ $reason }。
 symptom-data-lost = 但有些数据没有副本幸存，已经丢失
-symptom-fewer-replicas = 但 PD 只为每个 Region 保留 { $count } 个副本，安全性降低了
+symptom-fewer-replicas = 但 PD 只要求每个 Region 有 { $count } 个副本，容错能力下降
 symptom-only-on-record = 问题只留在记录中：所有 Region 都可以写入。
 symptom-smaller = 问题有所缓解：{ $reason }。
 symptom-region-repaired = 这个 Region 已修复：{ $reason }。还有 { $count } 个未修复。
@@ -219,7 +219,7 @@ symptom-offline = { $store } 仍在下线中（Offline）
 symptom-up = { $store } 在 PD 中的状态是 Up
 symptom-left = { $store } 已永久下线（Tombstone）
 symptom-unnoticed = PD 还没发现 { $store } 已停止
-symptom-silent = { $store } 并未下线，只是没有心跳
+symptom-silent = { $store } 并非正在下线，只是没有心跳
 symptom-lagging = { $count ->
     [0] 不再有副本等待快照
    *[other] { $stores } 上的 { $count } 个副本仍然落后

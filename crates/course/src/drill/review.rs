@@ -66,7 +66,7 @@ enum ReplayKind {
     Baseline,
     Without(usize),
     /// With a needless command put back, and without the corrections.
-    Uncorrected(usize),
+    PutBack(usize),
 }
 
 /// The review of a run, which [`DrillReview::work_slice`] completes bit by bit.
@@ -153,7 +153,7 @@ impl DrillReview {
         match kind {
             ReplayKind::Baseline => self.baseline = ending,
             ReplayKind::Without(index) => self.rate_omitted(index, ending),
-            ReplayKind::Uncorrected(index) => {
+            ReplayKind::PutBack(index) => {
                 if let (Some(baseline), Some(trial)) = (&self.baseline, ending)
                     && trial.is_worse_than(baseline)
                 {
@@ -221,7 +221,7 @@ impl DrillReview {
         }
         while let Some(index) = self.suspects.pop() {
             if self.may_have_been_undone(index) {
-                self.start_replay(ReplayKind::Uncorrected(index));
+                self.start_replay(ReplayKind::PutBack(index));
                 return;
             }
         }
@@ -249,7 +249,7 @@ impl DrillReview {
         let mut record = self.record.clone();
         // Remove from the back, so that the remaining indices stay valid.
         for (index, command) in self.commands.iter().enumerate().rev() {
-            if kind == ReplayKind::Uncorrected(index) {
+            if kind == ReplayKind::PutBack(index) {
                 continue;
             }
             if kind == ReplayKind::Without(index)

@@ -70,6 +70,10 @@ impl<'a> RecentEvents<'a> {
         RecentEvents { start, events: all.get(start..view.event_count).unwrap_or_default() }
     }
 
+    pub(super) fn contains(self, kind: &EventKind) -> bool {
+        self.events.iter().any(|event| event.kind == *kind)
+    }
+
     /// The latest event in which `recognize` sees a change.
     pub(super) fn find(
         self,

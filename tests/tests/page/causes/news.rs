@@ -109,7 +109,7 @@ fn a_mistaken_decision_does_not_turn_green_with_the_repair() {
 }
 
 #[test]
-fn a_recreated_region_does_not_give_way_to_the_lost_ones_when_its_voter_stops() {
+fn a_recreated_region_stays_listed_when_its_voter_stops() {
     let pair = after("pd-5044", "stop store 5", 10);
 
     for view in pair.views() {
@@ -134,7 +134,7 @@ fn a_repair_by_fewer_replicas_names_its_price() {
     let pair = after("pd-10350", "pd-ctl config set max-replicas 2", 120);
 
     let sentence = pair.narrate_with_symptom().sentence;
-    assert!(sentence.contains("But PD keeps only 2 replicas"), "{sentence}");
+    assert!(sentence.contains("But PD wants only 2 replicas"), "{sentence}");
 }
 
 #[test]
@@ -174,7 +174,7 @@ fn regions_that_elect_leaders_after_the_whole_repair_are_not_called_broken() {
         told += &play.narrate_with_symptom(&at_story_end).sentence;
     }
 
-    assert!(told.contains("because restarts cleared the blacklists. The last "), "{told}");
+    assert!(told.contains("because restarts cleared the blacklists. The remaining "), "{told}");
     assert!(!told.contains("still broken"), "{told}");
 }
 

@@ -31,7 +31,7 @@ pub struct Symptom {
     /// The number of Regions that still have the symptom.
     remaining_regions: usize,
     /// Whether there are such Regions, and each of them is only electing a leader.
-    is_rest_electing: bool,
+    are_remaining_electing: bool,
     /// Whether the enlarged Region has lost the symptom since the action.
     is_shown_repaired: bool,
 }
@@ -130,7 +130,7 @@ impl Symptom {
                 obstacle,
                 cost: RepairCost::find(at_end[cluster], now[cluster]),
                 remaining_regions: remaining.len(),
-                is_rest_electing: matches!(original, Extent::UnavailableRegions(_))
+                are_remaining_electing: matches!(original, Extent::UnavailableRegions(_))
                     && are_electing(&remaining, now[cluster]),
                 is_shown_repaired,
             })

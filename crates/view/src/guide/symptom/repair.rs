@@ -123,7 +123,12 @@ impl RepairSearch<'_> {
                 Some(ChangeKind::LeaderForced)
             }
             E::StoreStarted(id) if had_blacklist(id) && is_member(id) => {
-                if self.now.matrix.harmful_blacklistings().next().is_none() {
+                if self
+                    .before
+                    .matrix
+                    .harmful_blacklistings()
+                    .all(|old| self.events.contains(&E::StoreStarted(old.from)))
+                {
                     Some(ChangeKind::AllBlacklistsCleared)
                 } else {
                     Some(ChangeKind::BlacklistCleared(id))

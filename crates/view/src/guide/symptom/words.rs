@@ -46,7 +46,7 @@ impl Symptom {
             Trend::Smaller(repair) => {
                 let reason = repair.clause(view, lang);
                 let count = self.remaining_regions;
-                if self.is_rest_electing {
+                if self.are_remaining_electing {
                     details = Some(text!(lang, "symptom-rest-electing", count));
                 } else if self.is_shown_repaired && count > 0 {
                     return text!(lang, "symptom-region-repaired", reason, count);
