@@ -15,8 +15,8 @@ const BINARYEN: &str = "132.0.0";
 /// The oldest wasm-opt on the PATH that is used: older ones are not tested with what rustc writes.
 const OLDEST_VERSION: u32 = 132;
 
-/// The size after brotli is what counts for the first load. The skipped passes remove repetitions
-/// that brotli compresses better. Ordering by name puts the copies of a generic function side by
+/// The size after brotli is what counts for the first load. The skipped passes change repeated code
+/// that brotli would compress well. Ordering by name puts the copies of a generic function side by
 /// side for the same reason. The `--enable` flags list the features that rustc may use, because
 /// binding has removed the section that declares them.
 const FLAGS: [&str; 14] = [
