@@ -95,7 +95,7 @@ impl Cluster {
         gaps.is_empty() || self.is_recreated(old)
     }
 
-    /// Whether a recovery has gone on without all voters of `old`, and Regions on the disks of
+    /// Whether a recovery has given up every voter of `old`, and Regions on the disks of
     /// other voters hold all its keys. That stays true while those stores are stopped.
     fn is_recreated(&self, old: &Region) -> bool {
         let has_lost_all_voters = |region: &Region| {
@@ -107,7 +107,7 @@ impl Cluster {
         }
         let mut gaps = vec![(old.start.clone(), old.end.clone())];
         for region in self.stores.values().flat_map(|store| store.local_regions()) {
-            // A recreated Region has a new ID, but starts with the lowest epoch.
+            // Compare IDs, because the epoch of a recreated Region starts over.
             if region.id > old.id && !has_lost_all_voters(&region) {
                 fill_gaps(&mut gaps, &region);
             }
