@@ -288,6 +288,7 @@ change-blacklist-cleared = a restart cleared the blacklist of { $store }
 change-all-blacklists-cleared = restarts cleared the blacklists
 change-lookups-ended = a restart ended the retries
 change-registered = { $store } has registered with PD, which gives out its address
+change-all-registered = each store has restarted and registered again
 change-started-as-new = { $old } had no data, and started as the new { $new }
 change-report-accepted = PD accepted a report of Region { $region }
 change-learner-added = PD added a learner on { $store }
@@ -482,7 +483,7 @@ episode-restarted-and-back = { $count ->
     [one] { $stores } restarted, and is back at work
    *[other] { $stores } restarted, and are back at work
 }
-episode-back-and-leads = { $store } is back, and leads Region { $region }
+episode-back-and-leads = { $change }, and leads Region { $region }
 episode-blacklist-cleared = { $count ->
     [one] the restart cleared the blacklist of { $stores }
    *[other] the restart cleared the blacklists of { $stores }
@@ -503,15 +504,12 @@ episode-new-identity = A store's ID is on its disk. With an empty disk, it gets 
 episode-removed-meanwhile = Meanwhile, PD has removed the Region's replica on { $store }. It adds a new one if the Region has too few.
 episode-replaced-meanwhile = Meanwhile, PD has removed the Region's replica on { $store }, and has put a new one on { $new }.
 episode-pd-has-older-news = The replicas there work again. PD does not know that yet, and will learn it from the next heartbeats.
-episode-votes-again = { $count ->
-    [one] { $stores } is back: { $working } of { $total } voters are up
-   *[other] { $stores } are back: { $working } of { $total } voters are up
-}
+episode-votes-again = { $change }: { $working } of { $total } voters are up
 episode-behind-slow-link = The replicas there work again. Across the slow link, new writes arrive a little late.
 episode-links-clear = Messages on them arrive on time, so the replicas at both ends keep up with their leaders.
 episode-serves-analytics = { $count ->
-    [one] { $stores } is back, and serves analytics
-   *[other] { $stores } are back, and serve analytics
+    [one] { $change }, and serves analytics
+   *[other] { $change }, and serve analytics
 }
 episode-learner-follows = A TiFlash replica is a learner: it copies each write from the leader, but has no vote.
 episode-region-not-there = Region { $region }, which the picture shows, has no replica there.
@@ -537,7 +535,7 @@ episode-moving-to = PD is moving replicas to { $stores }
 episode-adding-on = PD is adding the missing replicas on { $stores }
 episode-adding-others-on = PD is adding the missing replicas on { $stores }, for other Regions
 episode-balanced-and-waits = PD evened out the stores, and still waits for { $store }
-episode-scale-in-finished = { $store } is empty now, so its scale-in has finished. PD marks a store that has left for good as Tombstone.
+episode-scale-in-finished = { $change }, so its scale-in has finished. PD marks a store that has left for good as Tombstone.
 episode-moving-others-to = PD is moving other Regions' replicas to { $stores }
 episode-only-balances = So far PD moves only a few replicas, to even out the stores. It replaces all those on { $store } once that store is Down.
 episode-ignores-zones = PD pays no attention to the new zone. It spreads a Region's voters over the zones only if location-labels is set, and here it is not.
@@ -597,7 +595,7 @@ episode-full-handed-over = { $store } has no room for new writes, so it handed t
 episode-full-still-leads = The voters with room are a majority. { $store } still leads some Regions, and hands each one over when a write arrives for it.
 episode-other-disk-full = The disk of { $store } is still full, but the voters with room are a majority.
 episode-pd-learns-later = PD still thinks that the disk is full. The store's next heartbeats correct that.
-episode-takes-writes-again = With room on its disk, a store accepts writes again, and PD may place replicas there.
+episode-has-room = With room on its disk, a store accepts writes, and PD may place replicas there.
 
 ## PD
 
@@ -605,8 +603,8 @@ episode-pd-serves = PD has a leader, { $leader }, so reads and writes get their 
 episode-pd-awaits-reports = { $leader } leads PD, and gives out timestamps. Its view of the cluster is incomplete until each Region has reported.
 episode-pd-new-view = { $change }. It may list a running store as Disconnected until that store's next heartbeat.
 episode-stores-register = PD was rebuilt, and knows no store. Each store has to restart in order to register again.
-episode-pd-knows-all = PD was rebuilt, and knows all { $known } stores again
-episode-registered = Each store restarted, and registered again. No data was lost: it is on the stores, not in PD.
+episode-pd-knows-all = PD was rebuilt, and knows all { $known } stores
+episode-registered = That is because { $change }. No data was lost: it is on the stores, not in PD.
 episode-pd-knows-some = PD was rebuilt, and knows only { $known } of { $total } stores
 episode-stopped-unknown = A store registers when it starts. So PD has no record of a stopped store, and cannot give out its address.
 episode-not-registered-again = PD lost its records, so each lookup of { $store } ends in “not found”.
@@ -671,7 +669,7 @@ episode-tiflash-lowered = { $count ->
 episode-pd-checks-list = PD compares that with its list of each Region's members, and adds or removes learners.
 episode-tiflash-held = the change for { $tables } is held back
 episode-dead-learner-stays = a dead learner of { $tables } stays listed
-episode-dead-learner-unwanted = No TiFlash replica is wanted now, but PD has not yet removed the dead learner on { $store }.
+episode-dead-learner-unwanted = No TiFlash replica is wanted, but PD has not yet removed the dead learner on { $store }.
 episode-reset-without-wait = The count went to 0 and straight back to { $count }, before PD could remove the dead learner on { $store }. So PD adds none.
 episode-tiflash-removing = { $count ->
     [one] PD is removing a TiFlash replica of { $tables }
@@ -682,8 +680,8 @@ episode-kept-while-unhealthy = The replica on { $store } does not answer. Until 
 episode-kept-while-short = That Region lacks a replica on TiKV. Until that is added, PD keeps one extra replica.
 episode-tiflash-surplus = { $count ->
     [0] No TiFlash replica is wanted any more, so PD takes the learners off its list.
-    [one] Only one TiFlash replica is wanted now, so PD takes the other learners off its list.
-   *[other] Only { $count } TiFlash replicas are wanted now, so PD takes the other learners off its list.
+    [one] Only one TiFlash replica is wanted, so PD takes the other learners off its list.
+   *[other] Only { $count } TiFlash replicas are wanted, so PD takes the other learners off its list.
 }
 episode-tiflash-few-stores = { $stores ->
     [0] no TiFlash store is in service for { $tables }
@@ -731,11 +729,11 @@ episode-split-forming = Region { $region } split, and the new Region { $new } is
 episode-split-spreads = Each store splits its own replica. The new half takes no writes for a moment, until it has elected a leader.
 episode-split-reaches-last = The new half has a leader, and takes writes. The last stores split their replicas when the news reaches them.
 episode-split-done = Region { $region } split, and Region { $new } took half of it
-episode-split-halves = No data moves: both halves have replicas on the same stores. Each is now a Raft group of its own.
+episode-split-halves = No data moves: both halves have replicas on the same stores. Each is a Raft group of its own.
 episode-split-undone = Region { $region } split, but Region { $new } was merged away
 episode-small-merged = Some time after a split, PD merges small neighbors again.
 episode-merge-needs-same-stores = PD first puts the replicas of both Regions on the same stores. Then one takes over the other's rows.
-episode-merged-rows = One Region holds the rows of both now, so there is one Raft group less to run.
+episode-merged-rows = One Region holds the rows of both, so there is one Raft group less to run.
 episode-change-abandoned = PD has given up the change of Region { $region }
 episode-operator-late = The change was not done in the time that PD allows for it.
 episode-operator-canceled = PD canceled the change before it was done.
@@ -772,7 +770,7 @@ episode-wants-count = { $wanted ->
     [one] You removed the one on { $store }. But PD wants one such replica, so it added a new one.
    *[other] You removed the one on { $store }. But PD wants { $wanted } such replicas, so it added a new one.
 }
-episode-removed-again = PD added a replica on { $store }, and removed it again
+episode-removed-again = PD added a replica on { $store }, and then removed it
 episode-surplus-removed = PD keeps each Region at the wanted number of replicas, and removes any that is too many.
 episode-replica-gone = Region { $region } no longer has a replica on { $store }.
 episode-removing-dead = { $count ->

@@ -260,6 +260,7 @@ change-blacklist-cleared = 重启清空了 { $store } 的黑名单
 change-all-blacklists-cleared = 重启清空了各 store 的黑名单
 change-lookups-ended = 重启终止了重试
 change-registered = { $store } 已向 PD 注册，PD 能给出它的地址
+change-all-registered = 每个 store 都已重启并重新注册
 change-started-as-new = { $old } 已没有数据，启动后成为新的 { $new }
 change-report-accepted = PD 接受了 Region { $region } 的上报
 change-learner-added = PD 在 { $store } 上添加了 Learner
@@ -431,7 +432,7 @@ episode-voters-are-up = { $total } 个 Voter 中有 { $working } 个正常，写
 episode-restarted-and-back = { $count ->
    *[other] { $stores } 已重启，并恢复工作
 }
-episode-back-and-leads = { $store } 已恢复，并担任 Region { $region } 的 Leader
+episode-back-and-leads = { $change }，并担任 Region { $region } 的 Leader
 episode-blacklist-cleared = { $count ->
    *[other] 重启清空了 { $stores } 的黑名单
 }
@@ -449,13 +450,11 @@ episode-new-identity = store 的 ID 保存在磁盘上。磁盘为空时，它�
 episode-removed-meanwhile = 与此同时，PD 移除了该 Region 在 { $store } 上的副本。如果副本不够，PD 会再补一个。
 episode-replaced-meanwhile = 与此同时，PD 移除了该 Region 在 { $store } 上的副本，并在 { $new } 上放了一个新副本。
 episode-pd-has-older-news = 那里的副本已恢复工作。PD 还不知道，它会从之后的心跳得知。
-episode-votes-again = { $count ->
-   *[other] { $stores } 已恢复：{ $total } 个 Voter 中有 { $working } 个正常
-}
+episode-votes-again = { $change }：{ $total } 个 Voter 中有 { $working } 个正常
 episode-behind-slow-link = 那里的副本已恢复工作。经过慢速链路的新写入会稍晚到达。
 episode-links-clear = 这些链路上的消息能按时送达，两端的副本都能跟上各自的 Leader。
 episode-serves-analytics = { $count ->
-   *[other] { $stores } 已恢复，可以处理分析查询
+   *[other] { $change }，可以处理分析查询
 }
 episode-learner-follows = TiFlash 副本是 Learner：它从 Leader 复制每次写入，但不参与投票。
 episode-region-not-there = 图中的 Region { $region } 在那里没有副本。
@@ -480,7 +479,7 @@ episode-moving-to = PD 正在向 { $stores } 迁移副本
 episode-adding-on = PD 正在 { $stores } 上补齐缺少的副本
 episode-adding-others-on = PD 正在 { $stores } 上补齐其他 Region 缺少的副本
 episode-balanced-and-waits = PD 均衡了各个 store，仍在等待 { $store } 恢复
-episode-scale-in-finished = { $store } 已经清空，缩容完成。PD 把永久下线的 store 标记为 Tombstone。
+episode-scale-in-finished = { $change }，缩容完成。PD 把永久下线的 store 标记为 Tombstone。
 episode-moving-others-to = PD 正在把其他 Region 的副本迁移到 { $stores }
 episode-only-balances = 目前 PD 只迁移少量副本来均衡各个 store。等 { $store } 变为 Down，它才会替换那里的全部副本。
 episode-ignores-zones = PD 并不考虑这个新可用区：只有设置了 location-labels，它才会把 Region 的 Voter 分散到各个可用区，而这里没有设置。
@@ -517,7 +516,7 @@ episode-full-handed-over = { $store } 没有空间保存新的写入，所以把
 episode-full-still-leads = 还有空间的 Voter 仍是多数。{ $store } 仍是一些 Region 的 Leader，哪个 Region 有写入到来，它就交出哪个。
 episode-other-disk-full = { $store } 的磁盘仍然是满的，但有空间的 Voter 已是多数派。
 episode-pd-learns-later = PD 仍认为磁盘已满，它会从这个 store 之后的心跳得知新情况。
-episode-takes-writes-again = 磁盘有了空间，store 就重新接受写入，PD 也可以在它上面放置副本。
+episode-has-room = 磁盘有空间时，store 就接受写入，PD 也可以在它上面放置副本。
 
 ## PD
 
@@ -525,8 +524,8 @@ episode-pd-serves = PD 的 Leader 是 { $leader }，读写可以取得时间戳�
 episode-pd-awaits-reports = { $leader } 是 PD 的 Leader，可以分配时间戳。在所有 Region 上报之前，它掌握的集群状态还不完整。
 episode-pd-new-view = { $change }。在收到某个 store 的下一次心跳之前，它可能把运行中的 store 列为 Disconnected。
 episode-stores-register = PD 已被重建，没有任何 store 的记录。每个 store 都要重启才能重新注册。
-episode-pd-knows-all = PD 已重建，{ $known } 个 store 均已重新注册
-episode-registered = 每个 store 都已重启并重新注册。数据没有丢失：数据存放在 store 上，而不在 PD 里。
+episode-pd-knows-all = PD 已重建，{ $known } 个 store 均已注册
+episode-registered = 这是因为{ $change }。数据没有丢失：数据存放在 store 上，而不在 PD 里。
 episode-pd-knows-some = PD 已重建，{ $total } 个 store 中只有 { $known } 个重新注册
 episode-stopped-unknown = store 在启动时注册。所以 PD 没有已停止的 store 的记录，也无法提供它的地址。
 episode-not-registered-again = PD 丢失了记录，所以对 { $store } 的查询都回答“not found”。
@@ -574,7 +573,7 @@ episode-tiflash-lowered = { $count ->
 episode-pd-checks-list = PD 把这个数目与每个 Region 的成员列表相比较，再添加或移除 Learner。
 episode-tiflash-held = { $tables } 的变更被暂缓
 episode-dead-learner-stays = { $tables } 残留的 Learner 仍在列表中
-episode-dead-learner-unwanted = 现在已不需要 TiFlash 副本，但 PD 还没有移除 { $store } 上残留的 Learner。
+episode-dead-learner-unwanted = 不需要 TiFlash 副本，但 PD 还没有移除 { $store } 上残留的 Learner。
 episode-reset-without-wait = 设为 0 之后没有等待就设为 { $count }，PD 来不及移除 { $store } 上残留的 Learner，仍把它算作副本，所以不会添加新的。
 episode-tiflash-removing = PD 正在移除 { $tables } 的 { $count } 个 TiFlash 副本
 episode-tiflash-kept = PD 暂时保留 { $tables } 的一个多余的 TiFlash 副本
@@ -582,7 +581,7 @@ episode-kept-while-unhealthy = { $store } 上的副本没有响应。在它恢�
 episode-kept-while-short = 这个 Region 还缺少 TiKV 副本。补齐之前，PD 会保留一个多余的副本。
 episode-tiflash-surplus = { $count ->
     [0] 已不再需要 TiFlash 副本，所以 PD 把这些 Learner 移出列表。
-   *[other] 现在只需要 { $count } 个 TiFlash 副本，所以 PD 把多余的 Learner 移出列表。
+   *[other] 只需要 { $count } 个 TiFlash 副本，所以 PD 把多余的 Learner 移出列表。
 }
 episode-tiflash-few-stores = { $stores ->
     [0] 没有可用的 TiFlash store 存放 { $tables } 的副本
@@ -621,7 +620,7 @@ episode-split-halves = 数据不需要迁移：两半的副本都在原来的 st
 episode-split-undone = Region { $region } 分裂过，但 Region { $new } 已被合并
 episode-small-merged = 分裂一段时间之后，PD 会重新合并相邻的小 Region。
 episode-merge-needs-same-stores = PD 先把两个 Region 的副本放到相同的 store 上，再由其中一个接管另一个的数据。
-episode-merged-rows = 现在一个 Region 保存着两者的数据，少了一个需要维护的 Raft 组。
+episode-merged-rows = 一个 Region 保存着两者的数据，少了一个需要维护的 Raft 组。
 episode-change-abandoned = PD 已放弃对 Region { $region } 的变更
 episode-operator-late = 这次变更没有在 PD 允许的时间内完成。
 episode-operator-canceled = PD 在变更完成之前取消了它。

@@ -1,13 +1,14 @@
 //! Statements of change, such as "TiKV 5 leads now", and the reasons of repairs.
 //!
 //! A state does not tell whether it is new: a store that leads may have led for an hour. So these
-//! words need an [`ObservedChange`], and only [`RecentEvents::find`] builds one, from an event of
-//! the same cluster since the user's action.
+//! words need an [`ObservedChange`] or an [`ObservedReturn`]. Only [`RecentEvents`] builds these,
+//! from events of the same cluster since the user's action.
 
-use sim::{Event, EventId, EventKind, PdMemberId, RegionId, StoreId};
+use sim::store::StoreStatus;
+use sim::{Command, Event, EventId, EventKind, PdMemberId, RegionId, StoreId};
 use text::text;
 
-use super::names::store_name;
+use super::names::{listed_stores, store_name};
 use crate::state::cluster_view::{MemberRole, RegionRow};
 use crate::why::Question;
 use crate::{ClusterView, Lang};
@@ -37,6 +38,7 @@ pub(super) enum ChangeKind {
     AllBlacklistsCleared,
     LookupsEndedByRestart,
     Registered(StoreId),
+    AllRegistered,
     StartedAsNew {
         old: StoreId,
         new: StoreId,
@@ -55,6 +57,11 @@ pub(super) enum ChangeKind {
     ReplicaRemoved(StoreId),
     StoreEmptied(StoreId),
     ScaleInCanceled,
+}
+
+/// Stores that have started, resumed or got their links back since the user's action.
+pub(super) struct ObservedReturn {
+    stores: Vec<StoreId>,
 }
 
 /// The events of one cluster, from the user's last action up to the shown moment.
@@ -97,6 +104,31 @@ impl<'a> RecentEvents<'a> {
         })
     }
 
+    /// The return of those `stores` that are back. `None` if none is. A started store is not back
+    /// while it waits for PD.
+    pub(super) fn return_of(self, stores: &[StoreId]) -> Option<ObservedReturn> {
+        let is_back = |store: &StoreId| {
+            self.events.iter().any(|event| match event.kind {
+                EventKind::StoreStarted(id) | EventKind::StoreResumed(id) => id == *store,
+                _ => matches!(event.kind, EventKind::Commanded(Command::Heal(_))),
+            })
+        };
+        let stores: Vec<StoreId> = stores.iter().copied().filter(is_back).collect();
+        (!stores.is_empty()).then_some(ObservedReturn { stores })
+    }
+
+    /// The end of any store's scale-in.
+    pub(super) fn finished_scale_in(self) -> Option<ObservedChange> {
+        self.find(&|kind| match *kind {
+            EventKind::StoreStatusChanged {
+                store,
+                from: StoreStatus::Offline,
+                to: StoreStatus::Tombstone,
+            } => Some(ChangeKind::StoreEmptied(store)),
+            _ => None,
+        })
+    }
+
     /// The election of PD's present leader.
     pub(super) fn pd_election(self, view: &ClusterView) -> Option<ObservedChange> {
         let leader = view.pd.members.iter().find(|member| member.role == MemberRole::Leader)?;
@@ -104,6 +136,17 @@ impl<'a> RecentEvents<'a> {
             EventKind::PdLeaderElected => Some(ChangeKind::PdLeader(leader.id)),
             _ => None,
         })
+    }
+}
+
+impl ObservedReturn {
+    pub(super) fn stores(&self) -> &[StoreId] {
+        &self.stores
+    }
+
+    pub(super) fn clause(&self, view: &ClusterView, lang: Lang) -> String {
+        let stores = listed_stores(view, &self.stores, lang);
+        text!(lang, "done-started", stores, count = self.stores.len())
     }
 }
 
@@ -134,6 +177,7 @@ impl ObservedChange {
             C::AllBlacklistsCleared => text!(lang, "change-all-blacklists-cleared"),
             C::LookupsEndedByRestart => text!(lang, "change-lookups-ended"),
             C::Registered(id) => text!(lang, "change-registered", store = name(id)),
+            C::AllRegistered => text!(lang, "change-all-registered"),
             C::StartedAsNew { old, new } => {
                 text!(lang, "change-started-as-new", old = name(old), new = name(new))
             }

@@ -179,6 +179,16 @@ fn regions_that_elect_leaders_after_the_whole_repair_are_not_called_broken() {
 }
 
 #[test]
+fn of_two_started_stores_only_the_one_that_reaches_pd_is_back() {
+    let mut play = Play::at_end_of(library::PLAYGROUND, 0);
+    play.enter("stop store 1,2,5; cut 2 pd", 40);
+
+    play.enter("start store 1,2", 40);
+
+    assert_eq!(play.narrate(STOCK).headline, "TiKV 1 is back. Writes still fail.");
+}
+
+#[test]
 fn only_the_started_stores_with_a_member_are_said_to_catch_up() {
     let mut play = Play::at_end_of("tikv-19980", 1);
     play.enter("stop store 1,4", 40);

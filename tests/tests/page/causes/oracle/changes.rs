@@ -33,7 +33,7 @@ pub(super) const RULES: &[ChangeRule] = &[
         is_true: |run| run.lacks_leader() || !run.cluster.pd().gives_timestamps(),
     },
     ChangeRule {
-        phrases: &["now a raft group"],
+        phrases: &["each is a raft group"],
         is_true: |run| {
             run.since_action(
                 |kind| matches!(kind, E::RegionSplit { region, .. } if run.is_region(region.id)),
@@ -86,7 +86,7 @@ pub(super) const RULES: &[ChangeRule] = &[
     },
     ChangeRule { phrases: &["a restart ended the retries"], is_true: |run| run.has_started() },
     ChangeRule {
-        phrases: &["stores again", "and registered again", "# has registered with pd"],
+        phrases: &["and registered again", "# has registered with pd"],
         is_true: |run| {
             run.since_action(|kind| matches!(kind, E::StoreRegistered(id) if run.is_store(*id)))
         },
@@ -96,7 +96,7 @@ pub(super) const RULES: &[ChangeRule] = &[
         is_true: |run| run.has_become(StoreStatus::Disconnected),
     },
     ChangeRule {
-        phrases: &["is now a tombstone", "is empty now", "took all replicas off"],
+        phrases: &["is now a tombstone", "took all replicas off"],
         is_true: |run| run.has_become(StoreStatus::Tombstone),
     },
     ChangeRule {
@@ -106,7 +106,7 @@ pub(super) const RULES: &[ChangeRule] = &[
     ChangeRule {
         phrases: &[
             "all its replicas again",
-            "removed it again",
+            "and then removed it",
             "pd rebuilt",
             "pd removed the replica",
         ],
@@ -132,17 +132,13 @@ pub(super) const RULES: &[ChangeRule] = &[
         },
     },
     ChangeRule {
-        phrases: &["disk space again", "accepts writes again"],
+        phrases: &["disk space again"],
         is_true: |run| {
             run.was_commanded(|command| {
                 matches!(command, Command::Machine(MachineCommand::FillDisk { store, percent: 0 })
                     if run.is_store(*store))
             })
         },
-    },
-    ChangeRule {
-        phrases: &["is wanted now", "are wanted now"],
-        is_true: |run| run.since_action(|kind| matches!(kind, E::ReplicaRuleSet { .. })),
     },
     ChangeRule {
         phrases: &["cluster id again"],

@@ -134,10 +134,7 @@ fn the_filled_button_rebuilds_a_pd_that_has_started_from_empty_disks() {
     assert_eq!(visitor.model.shown.narration().headline, headline);
     assert_eq!(button(&visitor), "Rebuild PD with the old cluster ID");
     visitor.act("suggestion");
-    assert_eq!(
-        visitor.model.shown.narration().headline,
-        "PD was rebuilt, and knows all 5 stores again."
-    );
+    assert_eq!(visitor.model.shown.narration().headline, "PD was rebuilt, and knows all 5 stores.");
 }
 
 #[test]

@@ -152,7 +152,7 @@ fn new_leader_stage(
     let earlier_rows = episode.cluster.view_before_action?.matrix.rows.iter();
     let led = earlier_rows.filter(|row| row.leader.is_some_and(|store| stores.contains(&store)));
     let led: SortedSet<RegionId> = led.map(|row| row.region).collect();
-    let election = episode.recent().find(&|kind| {
+    let election = episode.recent.find(&|kind| {
         let EventKind::BecameLeader { region, peer, .. } = kind else { return None };
         if !led.contains(region) || !episode.is_about(*region) || stores.contains(&peer.store) {
             return None;

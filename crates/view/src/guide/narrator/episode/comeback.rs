@@ -9,7 +9,7 @@ use super::action::Action;
 use super::replicas::{affected_rows, has_member_on, has_voter_on};
 use super::{Episode, Mechanism, Statement, Urgency, scaling};
 use crate::ClusterView;
-use crate::guide::change::ChangeKind;
+use crate::guide::change::{ChangeKind, ObservedReturn};
 use crate::state::cluster_view::{ConnectionState, PeerCondition, RegionRow, TiupState};
 use crate::state::links::LinkFault;
 use crate::state::participation::{Replica, VoterCount};
@@ -21,8 +21,8 @@ const CATCH_UP_MS: u64 = 3_000;
 /// The stage for the `stores` that are back. `None` if one of them has stopped again.
 pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Statement> {
     let Episode { view, lang, ref action_clause, .. } = *episode;
-    let returned = episode.stores(stores);
-    if let Some(waiting) = returned.iter().find(|store| store.waits_for_pd()) {
+    let started = episode.stores(stores);
+    if let Some(waiting) = started.iter().find(|store| store.waits_for_pd()) {
         let clause = text!(lang, "episode-waits-for-pd", store = episode.store_name(waiting.id));
         let sentence = if view.matrix.is_cut_from_pd(waiting.id) {
             text!(lang, "episode-registers-but-cut")
@@ -31,7 +31,7 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
         };
         return Some(Statement::stuck(clause, sentence, Mechanism::Registration));
     }
-    if returned.iter().any(|store| store.is_stopped()) {
+    if started.iter().any(|store| store.is_stopped()) {
         return new_identity_stage(episode, stores);
     }
 
@@ -62,7 +62,9 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
 
     // Only members catch up. A recovery may have removed the replicas of the other stores.
     let is_member = |id: &StoreId| affected.iter().any(|row| has_member_on(row, &[*id], view));
-    let stores: &[StoreId] = &stores.iter().copied().filter(is_member).collect::<Vec<_>>();
+    let member_stores: Vec<StoreId> = stores.iter().copied().filter(is_member).collect();
+    let returned = episode.recent.return_of(&member_stores)?;
+    let stores = returned.stores();
     let members = || {
         let members = affected
             .iter()
@@ -87,7 +89,7 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
         || members().any(|(row, _, store)| !is_reached(row, store.id, view));
     let has_missed_writes = has_missed_writes(episode, stores, &affected);
     if !is_lagging && !is_settling {
-        return rejoined_stage(episode, stores, &affected, has_missed_writes);
+        return rejoined_stage(episode, &returned, &affected, has_missed_writes);
     }
     if !is_lagging && !has_missed_writes {
         let stage = Statement::unexplained(action_clause.clone(), text!(lang, "episode-rejoining"));
@@ -106,7 +108,7 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
 /// The outcome in which one of the `stores` had lost its disk, and has started as a new store.
 fn new_identity_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Statement> {
     let Episode { view, lang, .. } = *episode;
-    let change = episode.recent().find(&|kind| match *kind {
+    let change = episode.recent.find(&|kind| match *kind {
         EventKind::StoreReplaced { store, by } if stores.contains(&store) => {
             Some(ChangeKind::StartedAsNew { old: store, new: by })
         }
@@ -230,14 +232,16 @@ fn is_reached(row: &RegionRow, store: StoreId, view: &ClusterView) -> bool {
         || targets.any(|to| to.target == store && to.connection == ConnectionState::Established)
 }
 
-/// The outcome in which the `stores` take part in the `affected` Regions again.
+/// The outcome in which the `returned` stores take part in the `affected` Regions again.
 fn rejoined_stage(
     episode: &Episode<'_>,
-    stores: &[StoreId],
+    returned: &ObservedReturn,
     affected: &[&RegionRow],
     has_missed_writes: bool,
 ) -> Option<Statement> {
     let Episode { view, lang, .. } = *episode;
+    let stores = returned.stores();
+    let change = returned.clause(view, lang);
     let names = episode.store_names(stores);
     let count = stores.len();
     let has_slow_link = affected.iter().filter_map(|row| row.leader).any(|leader| {
@@ -249,7 +253,7 @@ fn rejoined_stage(
         if episode.situation.can_query != Some(true) {
             return None;
         }
-        let clause = text!(lang, "episode-serves-analytics", stores = names, count);
+        let clause = text!(lang, "episode-serves-analytics", change, count);
         let sentence = text!(lang, "episode-learner-follows");
         return Some(Statement::outcome(clause, sentence, Mechanism::TiflashLearners));
     }
@@ -264,10 +268,10 @@ fn rejoined_stage(
     if let Some(row) = episode.open_row
         && let Some(leader) = row.leader.filter(|leader| stores.contains(leader))
     {
-        let store = episode.store_name(leader);
-        let clause = text!(lang, "episode-back-and-leads", store, region = row.region);
+        let change = episode.recent.return_of(&[leader])?.clause(view, lang);
+        let clause = text!(lang, "episode-back-and-leads", change, region = row.region);
         let sentence = text!(lang, "episode-voters-are-up", working, total);
-        let is_elected = episode.recent().election(row).is_some();
+        let is_elected = episode.recent.election(row).is_some();
         let mechanism = if is_elected { Mechanism::Election } else { Mechanism::Majority };
         return Some(Statement::outcome(clause, sentence, mechanism));
     }
@@ -281,7 +285,7 @@ fn rejoined_stage(
 
     // Behind a slow link, a follower always lacks the newest writes.
     let clause = if has_slow_link || !has_missed_writes {
-        text!(lang, "episode-votes-again", stores = names, count, working, total)
+        text!(lang, "episode-votes-again", change, working, total)
     } else {
         text!(lang, "episode-caught-up", stores = names, count, working, total)
     };

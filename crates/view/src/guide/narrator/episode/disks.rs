@@ -51,7 +51,7 @@ fn full_leader_stage(episode: &Episode<'_>) -> Statement {
 /// not the leader at the time of the action, or still is.
 fn successor(episode: &Episode<'_>, full: StoreId) -> Option<StoreId> {
     let row = episode.open_row?;
-    episode.recent().election(row)?;
+    episode.recent.election(row)?;
     row.leader.filter(|leader| *leader != full && episode.led_before_action(row.region, full))
 }
 
@@ -66,7 +66,7 @@ pub(super) fn freed_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Statemen
     } else if is_low_for_pd {
         text!(lang, "episode-pd-learns-later")
     } else {
-        text!(lang, "episode-takes-writes-again")
+        text!(lang, "episode-has-room")
     };
     let clause = text!(lang, "episode-and-writes-work", done = episode.action_clause);
     Statement::outcome(clause, sentence, Mechanism::DiskSpace).repeating_action()

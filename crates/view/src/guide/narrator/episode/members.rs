@@ -187,7 +187,7 @@ fn partial_repair_stage(
     let mut rows = regions.iter().filter_map(|region| view.matrix.row(*region));
     let do_all_serve = rows.all(|row| view.matrix.serving_tiflash_stores(row).next().is_some());
     let before = episode.cluster.view_before_action?;
-    let search = RepairSearch { events: episode.recent(), before, now: view, regions: &regions };
+    let search = RepairSearch { events: episode.recent, before, now: view, regions: &regions };
     let (clause, sentence) = match search.new_learner() {
         Some(change) if do_all_serve => (
             text!(

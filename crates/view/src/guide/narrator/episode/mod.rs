@@ -137,6 +137,8 @@ struct Episode<'a> {
     earlier_events: &'a [Event],
     /// The events since the action, beginning with its first command.
     events: &'a [Event],
+    /// The same events, as the source of statements of change.
+    recent: RecentEvents<'a>,
     /// The Region of a write or transfer, or else the enlarged one.
     open_row: Option<&'a Rc<RegionRow>>,
     /// The situation of the enlarged Region, or else of the whole cluster.
@@ -159,15 +161,12 @@ impl<'a> Episode<'a> {
         } else {
             Action::from_events(events, view)?
         };
-        // A started store is not back while it waits for PD.
-        let is_back = |id: &StoreId| {
-            let returns = [EventKind::StoreStarted(*id), EventKind::StoreResumed(*id)];
-            events.iter().any(|event| returns.contains(&event.kind))
-        };
+        let recent = RecentEvents::new(cluster.events, earlier_events.len(), view);
         let action_clause = match &action {
-            Action::Start(ids) if !ids.iter().all(is_back) => {
-                action.clause_without_result(view, lang)
-            }
+            Action::Start(ids) => match recent.return_of(ids) {
+                Some(returned) => returned.clause(view, lang),
+                None => action.clause_without_result(view, lang),
+            },
             _ => action.clause(view, lang),
         };
         // A write or a transfer does not fail for the outage of another Region.
@@ -183,6 +182,7 @@ impl<'a> Episode<'a> {
             action_clause,
             earlier_events,
             events,
+            recent,
             open_row,
             situation: Situation::new(view, open_row.map(|row| &**row)),
             lang,
@@ -238,10 +238,6 @@ impl<'a> Episode<'a> {
         let stage = comeback::with_discarded_writes(self, stage);
         let stage = absence::with_hibernated_leaders(self, stage);
         Some(blacklist::with_cleared_blacklist(self, stage))
-    }
-
-    fn recent(&self) -> RecentEvents<'a> {
-        RecentEvents::new(self.cluster.events, self.earlier_events.len(), self.view)
     }
 
     fn led_before_action(&self, region: RegionId, store: StoreId) -> bool {

@@ -20,7 +20,7 @@ pub(super) fn members_stage(episode: &Episode<'_>) -> Option<Statement> {
     let running = view.pd.running_members().count();
     let total = view.pd.members.len();
 
-    let clause = match (&episode.action, episode.recent().pd_election(view)) {
+    let clause = match (&episode.action, episode.recent.pd_election(view)) {
         (Action::PdMembers { are_started: false, .. }, Some(election)) => {
             text!(lang, "episode-and-writes-go-on", change = election.clause(view, lang))
         }
@@ -72,8 +72,12 @@ pub(super) fn records_stage(episode: &Episode<'_>) -> Option<Statement> {
         let clause = text!(lang, "episode-pd-knows-some", known, total = stores.len());
         Statement::outcome(clause, text!(lang, "episode-stopped-unknown"), Mechanism::StoreRecords)
     } else {
+        let registration = episode.recent.find(&|kind| {
+            matches!(kind, EventKind::StoreRegistered(_)).then_some(ChangeKind::AllRegistered)
+        })?;
         let clause = text!(lang, "episode-pd-knows-all", known);
-        Statement::outcome(clause, text!(lang, "episode-registered"), Mechanism::StoreRecords)
+        let sentence = text!(lang, "episode-registered", change = registration.clause(view, lang));
+        Statement::outcome(clause, sentence, Mechanism::StoreRecords)
     };
     // PD's records are the same in each release, so they never explain a difference.
     Some(stage.repeating_action())
@@ -85,7 +89,7 @@ fn blacklisted_stage(episode: &Episode<'_>) -> Option<Statement> {
     let mut lookups = view.matrix.failed_lookups.iter();
     let FailedLookups { from, to, .. } =
         *lookups.find(|lookup| lookup.state == LookupState::Blacklisted)?;
-    let change = episode.recent().find(&|kind| match *kind {
+    let change = episode.recent.find(&|kind| match *kind {
         EventKind::ResolveFailed { store, target, error: GetStoreError::NotFound, .. }
             if store == from && target == to =>
         {

@@ -144,7 +144,7 @@ fn explain_effect(episode: &Episode<'_>) -> Option<(String, Mechanism)> {
             (text!(lang, "episode-weights"), Mechanism::Balance)
         }
         Command::Pd(PdCommand::ResignPdLeader | PdCommand::LosePdLeader) => {
-            let change = episode.recent().pd_election(episode.view)?.clause(episode.view, lang);
+            let change = episode.recent.pd_election(episode.view)?.clause(episode.view, lang);
             (text!(lang, "episode-pd-new-view", change), Mechanism::Heartbeats)
         }
         Command::SetLoad { writes_per_minute: 0, .. } if is_idle_and_writable(episode) => {

@@ -103,7 +103,7 @@ fn ended_stage(episode: &Episode<'_>, outage: Option<Statement>) -> Statement {
 /// The outcome of a recovery that has brought the subject's writes back. `None` if it has neither
 /// forced a leader there nor created a Region.
 fn resumed_stage(episode: &Episode<'_>) -> Option<Statement> {
-    let resumed = episode.recent().find(&|kind| match kind {
+    let resumed = episode.recent.find(&|kind| match kind {
         EventKind::ForceLeaderEntered { region, .. } if episode.is_about(*region) => {
             Some(ChangeKind::WritesResumed)
         }

@@ -187,7 +187,7 @@ pub(super) fn transfer_stage(
             if *led == region && peer.store == target)
     });
 
-    let election = episode.recent().election(row).map(|change| change.clause(episode.view, lang));
+    let election = episode.recent.election(row).map(|change| change.clause(episode.view, lang));
     let stage = if leader == target {
         let clause = election?;
         let sentence = if matrix.commits_slowly(row) {

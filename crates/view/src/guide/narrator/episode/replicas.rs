@@ -3,7 +3,7 @@
 
 use sim::event::OperatorName;
 use sim::region::Region;
-use sim::store::{Engine, StoreStatus};
+use sim::store::Engine;
 use sim::{EventKind, RegionId, StoreId, TableId};
 
 use super::Episode;
@@ -115,14 +115,6 @@ impl Episode<'_> {
             }
         }
         changed
-    }
-
-    /// A store that has become a Tombstone since the action.
-    pub(super) fn departed_store(&self) -> Option<StoreId> {
-        self.event_kinds().find_map(|kind| match kind {
-            EventKind::StoreStatusChanged { store, to: StoreStatus::Tombstone, .. } => Some(*store),
-            _ => None,
-        })
     }
 
     /// The same episode, about one Region instead of its own subject. `None` if there is no such

@@ -118,8 +118,8 @@ pub(super) fn scale_out_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Opti
 /// The sentence below the outcome of a scale-out to the new `stores`.
 fn explain_outcome(episode: &Episode<'_>, stores: &[StoreId], engine: Engine) -> String {
     let Episode { view, lang, .. } = *episode;
-    if let Some(store) = episode.departed_store() {
-        return text!(lang, "episode-scale-in-finished", store = episode.store_name(store));
+    if let Some(change) = episode.recent.finished_scale_in() {
+        return text!(lang, "episode-scale-in-finished", change = change.clause(view, lang));
     }
     let is_healthy = view.findings.health == Health::Healthy;
     if is_healthy && view.pd.ignores_zones && is_new_zone_underused(episode, stores) {

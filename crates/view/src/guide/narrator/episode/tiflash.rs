@@ -263,10 +263,10 @@ fn settled_stage(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> Statemen
             text!(lang, "episode-tiflash-left", tables, count),
             text!(lang, "episode-surplus-learner-gone", removed),
         )
-    } else if let Some(store) = episode.departed_store() {
+    } else if let Some(change) = episode.recent.finished_scale_in() {
         (
             text!(lang, "episode-tiflash-left", tables, count),
-            text!(lang, "episode-scale-in-finished", store = episode.store_name(store)),
+            text!(lang, "episode-scale-in-finished", change = change.clause(episode.view, lang)),
         )
     } else {
         (text!(lang, "episode-tiflash-ready", tables, count), ready_sentence(episode))
