@@ -125,12 +125,14 @@ fn the_readme_counts_the_reproduced_incidents_and_the_tried_cures() {
     let worked = count(TrialResult::Worked);
     let in_part = count(TrialResult::WorkedInPart);
 
-    let mut english = include_str!("../../../README.md").to_owned();
+    // The files are read now, because an update would undo any edit made since compiling.
+    let read = |path| fs::read_to_string(project::root().join(path)).expect(path);
+    let mut english = read("README.md");
     set_count(&mut english, " incidents](FIDELITY.md", stories.len());
     set_count(&mut english, " cures there", cures);
     expect_test::expect_file![project::root().join("README.md")].assert_eq(&english);
 
-    let mut chinese = include_str!("../../../docs/zh/README.md").to_owned();
+    let mut chinese = read("docs/zh/README.md");
     set_count(&mut chinese, " 个故障案例中的", stories.len());
     set_count(&mut chinese, " 个解决办法中的", cures);
     expect_test::expect_file![project::root().join("docs/zh/README.md")].assert_eq(&chinese);
