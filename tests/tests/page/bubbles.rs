@@ -12,13 +12,7 @@ use view::picture::{PanelInput, Picture, PictureFocus, RaftDetail, compose};
 use view::scene::{ContrastMeasure, Scene, ZoomLevel};
 use view::{ClusterView, Lang, Projector};
 
-use super::play_story;
-
-fn incident(id: &str) -> Scenario {
-    let mut scenario = library::load(id).expect("it is in the library");
-    scenario.steps.retain(|step| !step.optional);
-    scenario
-}
+use super::{play_story, without_cures};
 
 /// The texts of one part of a step's drawing, such as its bubbles.
 fn texts_of(part: &str, step: &PlayedStep, format: SceneFormat, lang: Lang) -> Vec<String> {
@@ -64,7 +58,7 @@ fn bubbles(views: &[ClusterView; 2], scene: &Scene) -> Vec<Decision> {
 
 /// The end of an incident in its two releases, with the scene of its last step.
 fn ending(id: &str) -> ([ClusterView; 2], Scene) {
-    let scenario = incident(id);
+    let scenario = without_cures(id);
     let releases = scenario.releases.pair().expect("it has a bug and its fix");
     let views = views_by_step(&scenario, releases).pop().expect("it has steps");
     (views, last_scene(&scenario))
@@ -99,7 +93,7 @@ fn a_cluster_that_was_upgraded_to_the_fix_has_no_bubble() {
 
 #[test]
 fn a_new_recovery_shows_its_stages() {
-    let mut scenario = incident("tikv-18197");
+    let mut scenario = without_cures("tikv-18197");
     let scene = last_scene(&scenario);
     let again = "scenario again\nstore 1 tikv\nstep\n\
                  pd-ctl unsafe remove-failed-stores --auto-detect\nwait 50s\n";
@@ -127,7 +121,12 @@ mod slow {
                 for lang in Lang::ALL {
                     let texts = texts_of("bubble", last, format, lang);
                     let are_both = matches!(&texts[..], [faulty, fixed] if faulty != fixed);
-                    assert!(are_both, "{id}, {format:?}, {lang:?}: {texts:?}");
+                    assert!(
+                        are_both,
+                        "{id} needs a bubble on each side, and has {texts:?} in {format:?}, \
+                         {lang:?}. Let its last step show the store or Region of the decision, \
+                         and a value that differs (`by VALUE`)"
+                    );
                 }
             }
 
@@ -145,7 +144,8 @@ mod slow {
             let is_of_pd = panels[0].bubble.is_some_and(|decision| {
                 decision.actor == Node::Pd && decision.behavior != ReleaseBehavior::OrphanedPeers
             });
-            assert_eq!(story.scenario.faulty_program() == "PD", is_of_pd, "{id}");
+            let is_named_after_pd = story.scenario.faulty_program() == "PD";
+            assert_eq!(is_named_after_pd, is_of_pd, "correct `is_bug_of_pd` in the entry of {id}");
         }
         tests::golden::compare("bubbles.golden", &printed);
     }
@@ -170,7 +170,7 @@ mod slow {
     fn no_bubble_appears_before_its_decision() {
         let mut silent_sides = 0;
         for id in library::incident_ids() {
-            let scenario = incident(id);
+            let scenario = without_cures(id);
             let scene = last_scene(&scenario);
             let releases = scenario.releases.pair().expect("it has a bug and its fix");
             let steps = views_by_step(&scenario, releases);
@@ -178,7 +178,9 @@ mod slow {
 
             for side in [0, 1] {
                 let is_own = |decision: &&Decision| decision.differs_in(&end[1 - side].behaviors);
-                let first = end[side].decisions.iter().find(is_own).expect("it has decided");
+                let Some(first) = end[side].decisions.iter().find(is_own) else {
+                    panic!("{id} needs a step in which each release records its `Choice`");
+                };
                 for step in steps.iter().filter(|step| step[side].at < first.at) {
                     let picture = picture(&[step[side].clone(), end[1 - side].clone()], &scene);
                     assert_eq!(picture.panels[0].bubble, None, "{id} at {:?}", step[side].at);
@@ -196,7 +198,7 @@ mod slow {
     fn no_bubble_appears_between_equal_releases() {
         let mut differing_values = 0;
         for id in library::incident_ids() {
-            let scenario = incident(id);
+            let scenario = without_cures(id);
             let scene = last_scene(&scenario);
             for release in scenario.releases.pair().expect("it has a bug and its fix") {
                 let steps = views_by_step(&scenario, [release, release]);

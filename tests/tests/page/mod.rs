@@ -35,9 +35,13 @@ mod tour;
 mod verdicts;
 mod why;
 
-/// Plays a scenario of the library without its cures and solutions, which have no drawings.
-fn play_story(id: &str) -> ::figure::Story {
+/// A scenario of the library without its cures and solutions, which have no drawings.
+fn without_cures(id: &str) -> scenario::Scenario {
     let mut scenario = scenario::library::load(id).expect("it is in the library");
     scenario.steps.retain(|step| !step.optional);
-    ::figure::Story::from_scenario(&scenario)
+    scenario
+}
+
+fn play_story(id: &str) -> ::figure::Story {
+    ::figure::Story::from_scenario(&without_cures(id))
 }

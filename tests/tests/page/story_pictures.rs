@@ -56,12 +56,20 @@ fn the_stories_rarely_change_their_kind_of_drawing() {
         let steps = scenario.steps.iter().filter(|step| !step.optional);
         let kinds: Vec<DrawingKind> = steps.map(drawing_kind).collect();
         let changes = kinds.windows(2).filter(|pair| pair[0] != pair[1]).count();
-        assert!(kinds.len() > 1, "{} has a single step", scenario.id);
-        assert!(changes <= 1 || scenario.id == "tikv-18440", "{}: {kinds:?}", scenario.id);
+        assert!(kinds.len() > 1, "{} needs a second step that is not optional", scenario.id);
+        assert!(
+            changes <= 1 || scenario.id == "tikv-18440",
+            "{}: choose `look` lines that change the kind of drawing at most once: {kinds:?}",
+            scenario.id
+        );
         transitions += kinds.len() - 1;
         all_changes += changes;
     }
-    assert!(transitions > 40 && 4 * all_changes <= transitions, "{all_changes} of {transitions}");
+    assert!(
+        transitions > 40 && 4 * all_changes <= transitions,
+        "{all_changes} of {transitions} steps change the kind of drawing, and a quarter may. \
+         Give a new story one kind throughout"
+    );
 }
 
 #[test]
@@ -103,11 +111,11 @@ fn the_loss_of_all_rows_is_drawn_and_is_not_green() {
     let story = play_story("pd-5044");
     let [.., recovered, emptied] = &story.steps[..] else { panic!("it has four steps") };
     for format in SceneFormat::ALL {
-        for step in [recovered, emptied] {
-            let words = words(step, format);
-            let tells_loss = words.contains("rows lost") || words.contains("the rows are lost");
-            assert!(tells_loss, "{format:?}: {words}");
-        }
+        assert_drawn(recovered, format, &["rows lost"]);
+        // Two small panels have no room for the label, so their caption has to say it.
+        let is_small = matches!(format, SceneFormat::Low | SceneFormat::Narrow);
+        let phrase = if is_small { "New replica, but the rows are lost" } else { "rows lost" };
+        assert_drawn(emptied, format, &[phrase]);
         let picture = emptied.picture(format.size(), Lang::En);
         let details = picture.panels.iter().filter_map(|panel| panel.region_detail.as_ref());
         assert_eq!(details.map(|detail| detail.has_lost_rows).collect::<Vec<_>>(), [true, true]);
