@@ -180,6 +180,7 @@ pub fn check_each<E: Debug>(
 }
 
 /// A message for each part of `expected` that `found` does not match. `found` may have more keys.
+/// An expected object with the key `has` or `lacks` searches the found value as text.
 pub fn differences(path: &str, expected: &Value, found: &Value) -> Vec<String> {
     if found.is_null() {
         return vec![format!("{path} was not found")];

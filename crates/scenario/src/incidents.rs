@@ -1,5 +1,5 @@
-//! The list of incidents. Each has a file `incidents/ID.scn`, and an entry here with the facts that
-//! the site and the tests need besides.
+//! The list of incidents. Each has a file `incidents/ID.scn`, and an entry here with its group, its
+//! expected verdict and other facts that are not in the file.
 
 use sim::health::{Code, Health};
 
@@ -16,9 +16,10 @@ pub struct Incident {
     pub is_bug_of_pd: bool,
     /// The step that the title describes, counted from 0, if that is not the last one.
     pub thumbnail_step: Option<usize>,
-    /// The bug that the diagnosis names in those files. It need not know one.
+    /// The bug that the diagnosis names in the faulty release's files. It need not know one.
     pub named_bug: Option<NamedBug>,
-    /// The beginning of each command of a cure that `diagnose --before` does not call safe.
+    /// Commands of a cure that `diagnose --before` does not call safe, each as a prefix with its
+    /// excuse.
     pub excused_commands: &'static [(&'static str, SafetyExcuse)],
 }
 

@@ -94,8 +94,9 @@ const REMAINING: [&str; 11] = [
 ];
 
 /// The checks that run in parallel, because each leaves a core idle for long: it waits for a
-/// download, for the last test of a program, or for one large crate. Only checks that follow each
-/// other are joined. `shell` has to wait for the native tests, which write its input.
+/// download, for the last test of a program, or for one large crate. Two checks run together only
+/// if they share a group and are neighbors among the selected ones. `shell` has to wait for the
+/// native tests, which write its input.
 const PARALLEL_GROUPS: [&[&str]; 6] = [
     &["format", "chromium", "compile"],
     &["js", "licences", "lint", "doc", "slow", "page"],

@@ -48,8 +48,8 @@ fn screen_facts(model: &Model) -> Value {
     })
 }
 
-/// Opens each run of a tab except that of its page. Returns the facts of each by its number, and
-/// their sorted scenarios.
+/// Opens each run of a tab, except the run of tikv-18440 with which a new tab opens. Returns the
+/// facts of each by its number, and their sorted scenarios.
 fn open_each_run(tab: &mut Tab) -> Value {
     let (runs, unreadable) = journal::read(&tab.download());
     assert!(unreadable.is_empty());

@@ -53,6 +53,7 @@ fn tiflash_reports_whether_a_last_learner_is_seen() {
         pd.report(2, &[]);
         pd.stages()
     };
+    // Store 2 never reports the new Region, so PD plans it again.
     let skipped = [Stage::CollectReport, Stage::CreateEmptyRegion, Stage::CreateEmptyRegion];
     assert_eq!(end(TiflashReports::Skipped), skipped);
     let seen = [Stage::CollectReport, Stage::TombstoneTiFlashLearner, Stage::CreateEmptyRegion];
