@@ -143,8 +143,8 @@ compared-better-unsafely = { $count ->
 compared-risk = { $sentence } △ In { $release }, a blacklist can cause an outage (tikv#19980).
 compared-analytics-fail-too = { $done }, and analytics fail in { $release } too
 compared-takes-writes = { $count ->
-    [one] takes writes
-   *[other] take writes
+    [one] takes writes in this Region
+   *[other] take writes in this Region
 }
 compared-takes-all-writes = { $count ->
     [one] can write to every Region
@@ -204,6 +204,10 @@ symptom-region-repaired = { $count ->
     [one] This Region is repaired, because { $reason }. One other is still broken.
    *[other] This Region is repaired, because { $reason }. Another { $count } are still broken.
 }
+symptom-region-available = { $count ->
+    [one] This Region is available again, because { $reason }. One other is not.
+   *[other] This Region is available again, because { $reason }. Another { $count } are not.
+}
 symptom-rest-electing = { $count ->
     [one] the remaining Region only needs an election
    *[other] the remaining { $count } Regions only need elections
@@ -224,7 +228,7 @@ symptom-unserved = { $count ->
 symptom-unavailable = { $count ->
     [0] every Region takes writes
     [one] one Region takes no writes
-   *[other] { $count } Regions take no writes
+   *[other] writes fail in { $count } Regions
 }
 symptom-records = { $count ->
     [0] PD lists every Region correctly
@@ -250,7 +254,7 @@ symptom-silent = { $store } is not leaving, only silent
 symptom-lagging = { $count ->
     [0] no replica waits for its snapshot any more
     [one] one replica on { $stores } is still behind
-   *[other] { $count } replicas on { $stores } are still behind
+   *[other] there are still { $count } lagging replicas on { $stores }
 }
 
 ## Why a symptom stays
@@ -295,8 +299,8 @@ change-learner-added = PD added a learner on { $store }
 change-dead-replaced = PD replaced the dead learner with a new one on { $store }
 change-lost-replaced = PD replaced the learner of the lost { $old } with one on { $new }
 change-snapshot = a snapshot has reached { $store }
-change-snapshot-spared = writes paused, so nothing canceled the snapshot for { $store }
-change-replica-removed = PD removed the replica on { $store }
+change-snapshot-spared = writes paused for a while, so nothing canceled the snapshot for { $store }
+change-replica-removed = PD removed a lagging replica from { $store }
 change-emptied = PD took all replicas off { $store }
 change-scale-in-canceled = the scale-in was canceled
 
@@ -463,7 +467,15 @@ episode-replicas-rebuilt = { $count ->
    *[other] PD rebuilt the { $count } replicas of { $absent } elsewhere
 }
 episode-rebuilt-after-down = PD no longer waits for { $absent }, and has copied the data to another store. { $working } of { $total } voters are up.
-episode-rebuilt-by-balance = PD did that to even out the stores, before { $absent } was Down. { $working } of { $total } voters are up.
+episode-moved-off = { $count ->
+    [one] PD happened to move a replica off { $absent }
+   *[other] PD happened to move { $count } replicas off { $absent }
+}
+episode-moved-by-balance = { $count ->
+    [one] PD moved a replica off { $absent }, but only to even out the stores
+   *[other] PD moved { $count } replicas off { $absent }, but only to even out the stores
+}
+episode-moved-before-down = That was no repair of the failure: PD begins one only when { $absent } is Down. { $working } of { $total } voters are up.
 
 ## A store is back
 

@@ -133,7 +133,7 @@ compared-better-unsafely = { $count ->
 compared-risk = { $sentence }△ { $release } 的黑名单可能导致服务中断（tikv#19980）。
 compared-analytics-fail-too = { $done }，{ $release } 的分析查询也失败了
 compared-takes-writes = { $count ->
-   *[other] 可以写入
+   *[other] 可以写入这个 Region
 }
 compared-takes-all-writes = { $count ->
    *[other] 可以处理全部写入
@@ -184,6 +184,7 @@ symptom-fewer-replicas = 但 PD 只要求每个 Region 有 { $count } 个副本�
 symptom-only-on-record = 问题只留在记录中：所有 Region 都可以写入。
 symptom-smaller = 问题有所缓解：{ $reason }。
 symptom-region-repaired = 这个 Region 已修复：{ $reason }。还有 { $count } 个未修复。
+symptom-region-available = 这个 Region 已恢复可用：{ $reason }。还有 { $count } 个不可用。
 symptom-rest-electing = 其余 { $count } 个 Region 只是在等待选举
 symptom-unknown = 只有重新创建 TiFlash 副本，才能看出问题是否已消失。
 symptom-stays = 问题仍然存在。
@@ -268,7 +269,7 @@ change-dead-replaced = PD 用 { $store } 上的新 Learner 替换了残留的 Le
 change-lost-replaced = PD 用 { $new } 上的 Learner 替换了已丢失的 { $old } 上的 Learner
 change-snapshot = 快照已到达 { $store }
 change-snapshot-spared = 写入暂停过，发给 { $store } 的快照没有被取消
-change-replica-removed = PD 移除了 { $store } 上的副本
+change-replica-removed = PD 移除了 { $store } 上一个落后的副本
 change-emptied = PD 移除了 { $store } 上的所有副本
 change-scale-in-canceled = 缩容已取消
 
@@ -415,7 +416,9 @@ episode-needs-own-store = 同一 Region 的每个副本都需要单独的 { $eng
 episode-replica-rebuilt = PD 已在 { $store } 上重建了 { $absent } 的副本
 episode-replicas-rebuilt = PD 已在别处重建了 { $absent } 的 { $count } 个副本
 episode-rebuilt-after-down = PD 不再等待 { $absent }，已把数据复制到其他 store。{ $total } 个 Voter 中有 { $working } 个正常。
-episode-rebuilt-by-balance = PD 是为了均衡各个 store 才这样做的，那时 { $absent } 还不是 Down。{ $total } 个 Voter 中有 { $working } 个正常。
+episode-moved-off = PD 恰好从 { $absent } 迁走了 { $count } 个副本
+episode-moved-by-balance = PD 从 { $absent } 迁走了 { $count } 个副本，但只是为了均衡各个 store
+episode-moved-before-down = 这不是对故障的修复：要等 { $absent } 变为 Down，PD 才会开始修复。{ $total } 个 Voter 中有 { $working } 个正常。
 
 ## A store is back
 

@@ -37,7 +37,7 @@ fn a_repair_names_the_event_that_has_ended_the_fault() {
         (
             "tikv-18872",
             "stop store 2",
-            "writes paused, so nothing canceled the snapshot for TiKV 3",
+            "writes paused for a while, so nothing canceled the snapshot for TiKV 3",
         ),
         (
             "tikv-18458",
@@ -176,6 +176,30 @@ fn regions_that_elect_leaders_after_the_whole_repair_are_not_called_broken() {
 
     assert!(told.contains("because restarts cleared the blacklists. The remaining "), "{told}");
     assert!(!told.contains("still broken"), "{told}");
+}
+
+#[test]
+fn a_region_with_a_voter_out_of_reach_is_available_but_not_repaired() {
+    let sentence = after("tikv-19980", "restart store 4", 40).narrate_with_symptom().sentence;
+
+    assert!(sentence.contains("This Region is available again, because a restart"), "{sentence}");
+}
+
+#[test]
+fn a_move_off_a_store_that_has_only_just_stopped_is_no_repair() {
+    let mut headlines = Vec::new();
+    // PD fills the new store one replica at a time, so some of these stops meet a move off TiKV 1.
+    for seconds in [0, 5, 10, 15] {
+        let mut play = Play::at_end_of("pd-10350", 1);
+        play.enter("add store 9 tikv", seconds);
+        play.enter("stop store 1", 40);
+        let regions = play.view.matrix.rows.iter().map(|row| Some(row.region));
+        headlines.extend(regions.map(|region| play.narrate(region).headline));
+    }
+
+    let moved = "PD moved a replica off TiKV 1, but only to even out the stores.";
+    assert!(headlines.iter().any(|headline| headline == moved), "{headlines:?}");
+    assert!(!headlines.concat().contains("rebuilt"), "{headlines:?}");
 }
 
 #[test]

@@ -103,7 +103,10 @@ fn one_failure_with_two_outcomes_has_a_clause_for_each_release() {
 
     let narration = pair.narrate(Some(region));
 
-    assert_eq!(narration.headline, "TiKV 1 stopped, and only Fix still takes writes.");
+    assert_eq!(
+        narration.headline,
+        "TiKV 1 stopped, and only Fix still takes writes in this Region."
+    );
     assert_eq!(
         narration.sentence,
         "Bug: TiKV 3 still lacks its snapshot, so it cannot confirm a write. \
@@ -156,7 +159,10 @@ fn releases_that_agree_share_a_clause() {
     });
     let narration = Narration::new(&clusters, Lang::En);
 
-    assert_eq!(narration.headline, "TiKV 1 stopped, and only A and C still take writes.");
+    assert_eq!(
+        narration.headline,
+        "TiKV 1 stopped, and only A and C still take writes in this Region."
+    );
     let labels = narration.release_labels.iter().map(|label| &narration.sentence[label.clone()]);
     assert_eq!(labels.collect::<Vec<_>>(), ["A and C: ", "B: "]);
 }
@@ -450,6 +456,7 @@ mod random {
             ("The problem is gone", Trend::Gone),
             ("The problem is smaller", Trend::Smaller),
             ("This Region is repaired", Trend::Smaller),
+            ("This Region is available again", Trend::Smaller),
             ("The problem remains", Trend::Stays),
         ];
         let answer = answers.iter().find(|(words, _)| words_of(&narration, 0).starts_with(words));

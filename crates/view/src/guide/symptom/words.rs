@@ -49,6 +49,10 @@ impl Symptom {
                 if self.are_remaining_electing {
                     details = Some(text!(lang, "symptom-rest-electing", count));
                 } else if self.is_shown_repaired && count > 0 {
+                    // A majority is enough for writes, so a voter may still be out of reach.
+                    if matches!(self.extent, Extent::UnavailableRegions(_)) {
+                        return text!(lang, "symptom-region-available", reason, count);
+                    }
                     return text!(lang, "symptom-region-repaired", reason, count);
                 }
                 // A progress of 0% would not show how much is repaired.

@@ -108,7 +108,8 @@ pub(super) const RULES: &[ChangeRule] = &[
             "all its replicas again",
             "and then removed it",
             "pd rebuilt",
-            "pd removed the replica",
+            "replica off",
+            "pd removed a lagging replica",
         ],
         is_true: |run| run.have_members_changed(),
     },
@@ -166,8 +167,12 @@ const TIMELESS: &[&str] = &[
 ];
 
 /// Good news, which has to go on with "because" and a phrase of the [`RULES`].
-const REPAIRS: &[&str] =
-    &["the problem is gone", "the problem is smaller", "this region is repaired"];
+const REPAIRS: &[&str] = &[
+    "the problem is gone",
+    "the problem is smaller",
+    "this region is repaired",
+    "this region is available",
+];
 
 impl RunEvidence<'_> {
     /// An objection to each sentence of `text` that reports a change without its event.

@@ -76,8 +76,7 @@ fn unaffected_stage(episode: &Episode<'_>) -> Statement {
         .repeating_action()
 }
 
-/// The outcome in which PD has rebuilt the subject's replicas on other stores. `None` if it has
-/// rebuilt none.
+/// The outcome in which the subject's replicas have left the absent `stores`. `None` if none has.
 fn replaced_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Statement> {
     let lang = episode.lang;
     let removed = episode.removed_replicas();
@@ -88,22 +87,27 @@ fn replaced_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Statement
     }
 
     let absent = episode.store_names(stores);
-    let clause = match episode.open_row {
-        Some(_) => {
-            text!(lang, "episode-replica-rebuilt", absent, store = episode.store_name(new_store))
-        }
-        None => text!(lang, "episode-replicas-rebuilt", absent, count),
-    };
     let rows = episode.subject_rows().iter().map(|row| &**row);
     let VoterCount { working, total } = VoterCount::lowest(rows)?;
+
+    // PD repairs only a store that it has given up. An earlier move must not look like a quick
+    // repair, least of all beside a release in which chance has moved nothing.
     let stage = if episode.stores(stores).iter().any(|store| store.is_being_emptied()) {
+        let store = episode.store_name(new_store);
+        let clause = match episode.open_row {
+            Some(_) => text!(lang, "episode-replica-rebuilt", absent, store),
+            None => text!(lang, "episode-replicas-rebuilt", absent, count),
+        };
         let sentence = text!(lang, "episode-rebuilt-after-down", absent, working, total);
         Statement::outcome(clause, sentence, Mechanism::Replacement)
-    } else if episode.has_operator(region, &[OperatorName::BalanceRegion]) {
-        let sentence = text!(lang, "episode-rebuilt-by-balance", absent, working, total);
-        Statement::outcome(clause, sentence, Mechanism::Balance)
     } else {
-        Statement::unexplained(clause, text!(lang, "episode-voters-are-up", working, total))
+        let sentence = text!(lang, "episode-moved-before-down", absent, working, total);
+        if episode.has_operator(region, &[OperatorName::BalanceRegion]) {
+            let clause = text!(lang, "episode-moved-by-balance", absent, count);
+            Statement::outcome(clause, sentence, Mechanism::Balance)
+        } else {
+            Statement::unexplained(text!(lang, "episode-moved-off", absent, count), sentence)
+        }
     };
     Some(stage.with_question(Question::PeerCreated(region, new_store)))
 }
