@@ -595,7 +595,7 @@ why-root-event = It began with this: { $cause }.
 why-root-none = No earlier event is recorded as its cause.
 why-fix-unknown-store = No release ends such lookups safely. 8.5.7 blacklists the unknown store (tikv#18023), which can cause an outage, so 8.5.8 keeps asking (tikv#19993). The proposed fix stops once no Region has a member there.
 why-fix-tombstone = With the fix (tikv#9593), a store stops asking as soon as PD answers “Tombstone”.
-why-fix-dead-learners = The fix has two halves: PD names a destroyed learner as failed (pd#9554), and TiKV removes the learners that PD names (tikv#18760).
+why-fix-dead-learners = The fix for pd#9624 and tikv#18440 has two halves: PD names a destroyed learner as failed (pd#9554), and TiKV removes the learners that PD names (tikv#18760).
 why-compare = Compare all releases
 why-did-stop = { $count ->
     [one] store { $stores } was stopped

@@ -363,7 +363,7 @@ pub(in crate::guide) fn stopped_participant(view: &ClusterView) -> Option<&Store
 }
 
 pub(super) fn running_recovery_advice(view: &ClusterView, lang: Lang) -> Option<String> {
-    stopped_participant(view)?.is_safe_to_start().then(|| text!(lang, "advice-start-in-time"))
+    stopped_participant(view)?.is_safe_to_start().then(|| text!(lang, "advice-report-needed"))
 }
 
 pub(super) fn failed_recovery_advice(repairs: &Repairs, lang: Lang) -> Option<String> {
