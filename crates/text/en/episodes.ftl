@@ -43,7 +43,7 @@ done-links-were-fine = the links of { $store } had no fault
 done-none-were-dropped = no messages of { $store } were being dropped
 done-records-lost = PD lost its records
 done-pd-rebuilt = PD has the old cluster ID again
-done-tombstones-erased = PD erased its records of the Tombstone stores
+done-erase-tombstones = PD was asked to erase its Tombstones
 done-recovered = recovery has finished
 done-tiflash = { $count ->
     [0] you asked to remove the TiFlash replicas
@@ -129,9 +129,9 @@ asked-tiup = you ran TiUP's `{ $action }`
 
 compared-differ = the releases react differently
 compared-repaired = the incident is repaired in { $release }
-compared-still = { $done }, and only { $release } still { $works }
-compared-only = { $done }, and only { $release } { $works }
-compared-as-before = { $done }. As before, only { $release } { $works }
+compared-still = { $done }, and only { $release } can still { $works }
+compared-only = { $done }, and only { $release } can { $works }
+compared-as-before = { $done }. As before, only { $release } can { $works }
 compared-better = { $count ->
     [one] { $done }, and { $release } is better off
    *[other] { $done }, and { $release } are better off
@@ -142,22 +142,10 @@ compared-better-unsafely = { $count ->
 }
 compared-risk = { $sentence } △ In { $release }, a blacklist can cause an outage (tikv#19980).
 compared-analytics-fail-too = { $done }, and analytics fail in { $release } too
-compared-takes-writes = { $count ->
-    [one] takes writes in this Region
-   *[other] take writes in this Region
-}
-compared-takes-all-writes = { $count ->
-    [one] can write to every Region
-   *[other] can write to every Region
-}
-compared-serves-analytics = { $count ->
-    [one] serves analytics
-   *[other] serve analytics
-}
-compared-serves-all-analytics = { $count ->
-    [one] can query every TiFlash table
-   *[other] can query every TiFlash table
-}
+compared-takes-writes = write to this Region
+compared-takes-all-writes = write to every Region
+compared-serves-analytics = query this Region on TiFlash
+compared-serves-all-analytics = query every TiFlash table
 
 ## The short clause of one release, below such a headline
 
@@ -198,15 +186,15 @@ symptom-fewer-replicas = { $count ->
     [one] but PD wants only one replica of each Region, which is less safe
    *[other] but PD wants only { $count } replicas of each Region, which is less safe
 }
-symptom-only-on-record = The problem remains only on record: every Region takes writes.
+symptom-only-on-record = Only a record of the problem is left: every Region takes writes.
 symptom-smaller = The problem is smaller, because { $reason }.
 symptom-region-repaired = { $count ->
     [one] This Region is repaired, because { $reason }. One other is still broken.
    *[other] This Region is repaired, because { $reason }. Another { $count } are still broken.
 }
 symptom-region-available = { $count ->
-    [one] This Region is available again, because { $reason }. One other is not.
-   *[other] This Region is available again, because { $reason }. Another { $count } are not.
+    [one] This Region is available again, because { $reason }. One other is still unavailable.
+   *[other] This Region is available again, because { $reason }. Another { $count } are still unavailable.
 }
 symptom-rest-electing = { $count ->
     [one] the remaining Region only needs an election
@@ -303,6 +291,8 @@ change-snapshot-spared = writes paused for a while, so nothing canceled the snap
 change-replica-removed = PD removed a lagging replica from { $store }
 change-emptied = PD took all replicas off { $store }
 change-scale-in-canceled = the scale-in was canceled
+change-tombstones-erased = PD erased its records of the Tombstone stores
+change-tombstone-kept = PD kept its record of { $store }
 
 ## Sentences for actions without stages of their own
 episode-unharmed = Each Region has a leader and all its replicas.
@@ -315,7 +305,8 @@ episode-policy = A policy says where replicas belong. It becomes rules for PD on
 episode-labels = Labels say where a store is. If a rule or `location-labels` names them, PD uses them to choose stores, such as one in each zone.
 episode-pd-member-gone = The other members carry on. PD works as long as more than half of them run.
 episode-steers-pd = That steers PD's decisions from now on. Each Region still has a leader and all its replicas.
-episode-pd-idle = { $done }, but nothing happens
+episode-pd-halted = { $done }, but PD's scheduling is halted
+episode-pd-limited = { $done }, but PD's replica limit is 0
 episode-scheduling-halted = PD's scheduling is halted. Until you resume it, PD adds, moves and removes no replica of its own accord.
 episode-pd-catches-up = PD catches up on the work that had to wait. { $changes }
 episode-replica-limit-zero = PD's `replica-schedule-limit` is 0. Until you raise that, PD adds no missing replica and removes no surplus one.
@@ -467,15 +458,11 @@ episode-replicas-rebuilt = { $count ->
    *[other] PD rebuilt the { $count } replicas of { $absent } elsewhere
 }
 episode-rebuilt-after-down = PD no longer waits for { $absent }, and has copied the data to another store. { $working } of { $total } voters are up.
-episode-moved-off = { $count ->
-    [one] PD happened to move a replica off { $absent }
-   *[other] PD happened to move { $count } replicas off { $absent }
-}
 episode-moved-by-balance = { $count ->
     [one] PD moved a replica off { $absent }, but only to even out the stores
    *[other] PD moved { $count } replicas off { $absent }, but only to even out the stores
 }
-episode-moved-before-down = That was no repair of the failure: PD begins one only when { $absent } is Down. { $working } of { $total } voters are up.
+episode-move-unrelated = That had nothing to do with the failure. { $working } of { $total } voters are up.
 
 ## A store is back
 
@@ -547,7 +534,7 @@ episode-moving-to = PD is moving replicas to { $stores }
 episode-adding-on = PD is adding the missing replicas on { $stores }
 episode-adding-others-on = PD is adding the missing replicas on { $stores }, for other Regions
 episode-balanced-and-waits = PD evened out the stores, and still waits for { $store }
-episode-scale-in-finished = { $change }, so its scale-in has finished. PD marks a store that has left for good as Tombstone.
+episode-scale-in-finished = { $change }, so the scale-in has finished. PD marks a store that has left for good as Tombstone.
 episode-moving-others-to = PD is moving other Regions' replicas to { $stores }
 episode-only-balances = So far PD moves only a few replicas, to even out the stores. It replaces all those on { $store } once that store is Down.
 episode-ignores-zones = PD pays no attention to the new zone. It spreads a Region's voters over the zones only if location-labels is set, and here it is not.
@@ -616,12 +603,13 @@ episode-pd-awaits-reports = { $leader } leads PD, and gives out timestamps. Its 
 episode-pd-new-view = { $change }. It may list a running store as Disconnected until that store's next heartbeat.
 episode-stores-register = PD was rebuilt, and knows no store. Each store has to restart in order to register again.
 episode-pd-knows-all = PD was rebuilt, and knows all { $known } stores
-episode-registered = That is because { $change }. No data was lost: it is on the stores, not in PD.
+episode-registered = { $change }. No data was lost: it is on the stores, not in PD.
 episode-pd-knows-some = PD was rebuilt, and knows only { $known } of { $total } stores
 episode-stopped-unknown = A store registers when it starts. So PD has no record of a stopped store, and cannot give out its address.
 episode-not-registered-again = PD lost its records, so each lookup of { $store } ends in “not found”.
 episode-blacklist-unsafe = It takes “not found” for “removed”. That is unsafe: { $store } stays blacklisted even when it runs, which can cause an outage.
 episode-erased-not-found = From now on, PD answers “not found” if a store asks for the address of one of them.
+episode-still-listed = PD erases a Tombstone only when no Region lists a member on it any more.
 unchanged-still-member = { $release } keeps asking too, as long as a Region has a member on { $store }
 unchanged-logs-less = { $release } keeps asking too, and only logs less
 unchanged-no-fix = { $release } has no fix for that, and keeps asking too

@@ -39,7 +39,7 @@ done-links-were-fine = { $store } 的链路本来就没有故障
 done-none-were-dropped = { $store } 的消息本来就没有被丢弃
 done-records-lost = PD 丢失了记录
 done-pd-rebuilt = PD 已恢复原来的集群 ID
-done-tombstones-erased = PD 已清除 Tombstone store 的记录
+done-erase-tombstones = 已请求 PD 清除 Tombstone 记录
 done-recovered = 恢复已完成
 done-tiflash = { $count ->
     [0] 已要求取消 TiFlash 副本
@@ -132,18 +132,10 @@ compared-better-unsafely = { $count ->
 }
 compared-risk = { $sentence }△ { $release } 的黑名单可能导致服务中断（tikv#19980）。
 compared-analytics-fail-too = { $done }，{ $release } 的分析查询也失败了
-compared-takes-writes = { $count ->
-   *[other] 可以写入这个 Region
-}
-compared-takes-all-writes = { $count ->
-   *[other] 可以处理全部写入
-}
-compared-serves-analytics = { $count ->
-   *[other] 可以执行分析查询
-}
-compared-serves-all-analytics = { $count ->
-   *[other] 可以执行全部分析查询
-}
+compared-takes-writes = 可以写入这个 Region
+compared-takes-all-writes = 可以处理全部写入
+compared-serves-analytics = 可以在 TiFlash 上查询这个 Region
+compared-serves-all-analytics = 可以执行全部分析查询
 
 ## The short clause of one release, below such a headline
 
@@ -272,6 +264,8 @@ change-snapshot-spared = 写入暂停过，发给 { $store } 的快照没有被�
 change-replica-removed = PD 移除了 { $store } 上一个落后的副本
 change-emptied = PD 移除了 { $store } 上的所有副本
 change-scale-in-canceled = 缩容已取消
+change-tombstones-erased = PD 已清除 Tombstone store 的记录
+change-tombstone-kept = PD 保留了 { $store } 的记录
 
 ## Sentences for actions without stages of their own
 episode-unharmed = 每个 Region 都有 Leader，副本也齐全。
@@ -284,7 +278,8 @@ episode-policy = 放置策略规定副本应该放在哪里。只有对使用它
 episode-labels = 标签说明 store 所在的位置。如果规则或 `location-labels` 用到了这些标签，PD 就据此选择 store，例如每个可用区选一个。
 episode-pd-member-gone = 其余成员继续工作。只要其中超过一半在运行，PD 就能正常服务。
 episode-steers-pd = 这会影响 PD 今后的调度决定。每个 Region 仍然都有 Leader，副本也齐全。
-episode-pd-idle = { $done }，但不会有任何进展
+episode-pd-halted = { $done }，但 PD 的调度已暂停
+episode-pd-limited = { $done }，但 PD 的副本调度上限为 0
 episode-scheduling-halted = PD 的调度已暂停。恢复调度之前，PD 不会主动增加、迁移或移除任何副本。
 episode-pd-catches-up = PD 开始处理此前积压的工作。{ $changes }
 episode-replica-limit-zero = PD 的 `replica-schedule-limit` 为 0。调高之前，PD 不会补上缺少的副本，也不会移除多余的副本。
@@ -416,9 +411,8 @@ episode-needs-own-store = 同一 Region 的每个副本都需要单独的 { $eng
 episode-replica-rebuilt = PD 已在 { $store } 上重建了 { $absent } 的副本
 episode-replicas-rebuilt = PD 已在别处重建了 { $absent } 的 { $count } 个副本
 episode-rebuilt-after-down = PD 不再等待 { $absent }，已把数据复制到其他 store。{ $total } 个 Voter 中有 { $working } 个正常。
-episode-moved-off = PD 恰好从 { $absent } 迁走了 { $count } 个副本
 episode-moved-by-balance = PD 从 { $absent } 迁走了 { $count } 个副本，但只是为了均衡各个 store
-episode-moved-before-down = 这不是对故障的修复：要等 { $absent } 变为 Down，PD 才会开始修复。{ $total } 个 Voter 中有 { $working } 个正常。
+episode-move-unrelated = 这与故障无关。{ $total } 个 Voter 中有 { $working } 个正常。
 
 ## A store is back
 
@@ -528,12 +522,13 @@ episode-pd-awaits-reports = { $leader } 是 PD 的 Leader，可以分配时间�
 episode-pd-new-view = { $change }。在收到某个 store 的下一次心跳之前，它可能把运行中的 store 列为 Disconnected。
 episode-stores-register = PD 已被重建，没有任何 store 的记录。每个 store 都要重启才能重新注册。
 episode-pd-knows-all = PD 已重建，{ $known } 个 store 均已注册
-episode-registered = 这是因为{ $change }。数据没有丢失：数据存放在 store 上，而不在 PD 里。
+episode-registered = { $change }。数据没有丢失：数据存放在 store 上，而不在 PD 里。
 episode-pd-knows-some = PD 已重建，{ $total } 个 store 中只有 { $known } 个重新注册
 episode-stopped-unknown = store 在启动时注册。所以 PD 没有已停止的 store 的记录，也无法提供它的地址。
 episode-not-registered-again = PD 丢失了记录，所以对 { $store } 的查询都回答“not found”。
 episode-blacklist-unsafe = 它把“not found”当成了“已移除”。这并不安全：即使 { $store } 在运行，也仍留在黑名单中，可能导致服务中断。
 episode-erased-not-found = 此后如果有 store 查询它们的地址，PD 会回答“not found”。
+episode-still-listed = 只有当不再有 Region 的成员位于某个 Tombstone 上时，PD 才会清除它的记录。
 unchanged-still-member = 只要还有 Region 的成员在 { $store } 上，{ $release } 也会继续查询
 unchanged-logs-less = { $release } 同样不断查询，只是日志更少
 unchanged-no-fix = { $release } 没有相应的修复，同样不断查询
@@ -576,7 +571,7 @@ episode-tiflash-lowered = { $count ->
 episode-pd-checks-list = PD 把这个数目与每个 Region 的成员列表相比较，再添加或移除 Learner。
 episode-tiflash-held = { $tables } 的变更被暂缓
 episode-dead-learner-stays = { $tables } 残留的 Learner 仍在列表中
-episode-dead-learner-unwanted = 不需要 TiFlash 副本，但 PD 还没有移除 { $store } 上残留的 Learner。
+episode-dead-learner-unwanted = 已不需要 TiFlash 副本，但 PD 还没有移除 { $store } 上残留的 Learner。
 episode-reset-without-wait = 设为 0 之后没有等待就设为 { $count }，PD 来不及移除 { $store } 上残留的 Learner，仍把它算作副本，所以不会添加新的。
 episode-tiflash-removing = PD 正在移除 { $tables } 的 { $count } 个 TiFlash 副本
 episode-tiflash-kept = PD 暂时保留 { $tables } 的一个多余的 TiFlash 副本

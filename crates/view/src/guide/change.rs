@@ -4,6 +4,7 @@
 //! words need an [`ObservedChange`] or an [`ObservedReturn`]. Only [`RecentEvents`] builds these,
 //! from events of the same cluster since the user's action.
 
+use sim::fault::Node;
 use sim::store::StoreStatus;
 use sim::{Command, Event, EventId, EventKind, PdMemberId, RegionId, StoreId};
 use text::text;
@@ -57,6 +58,8 @@ pub(super) enum ChangeKind {
     ReplicaRemoved(StoreId),
     StoreEmptied(StoreId),
     ScaleInCanceled,
+    TombstonesErased,
+    TombstoneKept(StoreId),
 }
 
 /// Stores that have started, resumed or got their links back since the user's action.
@@ -104,13 +107,17 @@ impl<'a> RecentEvents<'a> {
         })
     }
 
-    /// The return of those `stores` that are back. `None` if none is. A started store is not back
-    /// while it waits for PD.
+    /// The return of those `stores` that are back. `None` if none is. A store emits `StoreStarted`
+    /// only once it has reached PD.
     pub(super) fn return_of(self, stores: &[StoreId]) -> Option<ObservedReturn> {
         let is_back = |store: &StoreId| {
             self.events.iter().any(|event| match event.kind {
                 EventKind::StoreStarted(id) | EventKind::StoreResumed(id) => id == *store,
-                _ => matches!(event.kind, EventKind::Commanded(Command::Heal(_))),
+                EventKind::Commanded(Command::Heal(None)) => true,
+                EventKind::Commanded(Command::Heal(Some(ref links))) => {
+                    links.from.iter().chain(&links.to).any(|node| *node == Node::Store(*store))
+                }
+                _ => false,
             })
         };
         let stores: Vec<StoreId> = stores.iter().copied().filter(is_back).collect();
@@ -192,6 +199,8 @@ impl ObservedChange {
             C::ReplicaRemoved(id) => text!(lang, "change-replica-removed", store = name(id)),
             C::StoreEmptied(id) => text!(lang, "change-emptied", store = name(id)),
             C::ScaleInCanceled => text!(lang, "change-scale-in-canceled"),
+            C::TombstonesErased => text!(lang, "change-tombstones-erased"),
+            C::TombstoneKept(id) => text!(lang, "change-tombstone-kept", store = name(id)),
         }
     }
 }

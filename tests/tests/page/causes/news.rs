@@ -187,19 +187,59 @@ fn a_region_with_a_voter_out_of_reach_is_available_but_not_repaired() {
 
 #[test]
 fn a_move_off_a_store_that_has_only_just_stopped_is_no_repair() {
-    let mut headlines = Vec::new();
+    const MOVED: &str = "PD moved a replica off TiKV 1, but only to even out the stores.";
+    let mut later_headlines = Vec::new();
     // PD fills the new store one replica at a time, so some of these stops meet a move off TiKV 1.
     for seconds in [0, 5, 10, 15] {
         let mut play = Play::at_end_of("pd-10350", 1);
         play.enter("add store 9 tikv", seconds);
         play.enter("stop store 1", 40);
-        let regions = play.view.matrix.rows.iter().map(|row| Some(row.region));
-        headlines.extend(regions.map(|region| play.narrate(region).headline));
+        let mut regions: Vec<_> = play.view.matrix.rows.iter().map(|row| row.region).collect();
+        regions.retain(|region| play.narrate(Some(*region)).headline == MOVED);
+
+        // Once TiKV 1 is Down, PD rebuilds the other Regions' replicas.
+        play.wait(31 * sim::ids::MINUTE);
+        later_headlines.extend(regions.iter().map(|region| play.narrate(Some(*region)).headline));
     }
 
-    let moved = "PD moved a replica off TiKV 1, but only to even out the stores.";
-    assert!(headlines.iter().any(|headline| headline == moved), "{headlines:?}");
-    assert!(!headlines.concat().contains("rebuilt"), "{headlines:?}");
+    later_headlines.dedup();
+    assert_eq!(later_headlines, [MOVED]);
+}
+
+#[test]
+fn taking_back_ones_own_outage_is_not_told_as_the_repair_of_the_incident() {
+    let mut pair = after("tikv-19980", "restart store 1,2,3,4,5,6", 90);
+    pair.enter("stop store 1,2,3,4,5,6", 60);
+
+    pair.enter("start store 1,2,3,4,5,6", 90);
+
+    let sentence = pair.narrate_with_symptom().sentence;
+    assert!(sentence.starts_with("Bug: Every Region takes writes."), "{sentence}");
+}
+
+#[test]
+fn removing_the_learner_in_both_releases_tells_the_harm_to_the_fixed_one() {
+    let mut pair = after("tikv-18440", "pd-ctl operator add remove-peer 52973 503", 0);
+
+    let mut headlines = String::new();
+    for _ in 0..20 {
+        pair.wait(500);
+        headlines += &pair.narrate_with_symptom().headline;
+    }
+
+    assert!(headlines.contains("and analytics fail in Fix too."), "{headlines}");
+}
+
+#[test]
+fn a_tombstone_that_pd_keeps_is_not_said_to_be_erased() {
+    let [bug, fix] = [0, 1].map(|release| {
+        let mut play = Play::at_end_of("tikv-18458", release);
+        play.enter("pd-ctl store remove-tombstone", 2);
+        play.narrate(None).headline
+    });
+
+    assert_eq!(bug, "PD kept its record of TiFlash 502.");
+    assert_eq!(fix, "PD erased its records of the Tombstone stores.");
 }
 
 #[test]

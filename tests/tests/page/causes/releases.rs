@@ -34,6 +34,12 @@ impl Pair {
         }
     }
 
+    pub(super) fn wait(&mut self, ms: u64) {
+        for play in &mut self.plays {
+            play.wait(ms);
+        }
+    }
+
     pub(super) fn views(&self) -> [&ClusterView; 2] {
         self.plays.each_ref().map(|play| &play.view)
     }
@@ -103,10 +109,7 @@ fn one_failure_with_two_outcomes_has_a_clause_for_each_release() {
 
     let narration = pair.narrate(Some(region));
 
-    assert_eq!(
-        narration.headline,
-        "TiKV 1 stopped, and only Fix still takes writes in this Region."
-    );
+    assert_eq!(narration.headline, "TiKV 1 stopped, and only Fix can still write to this Region.");
     assert_eq!(
         narration.sentence,
         "Bug: TiKV 3 still lacks its snapshot, so it cannot confirm a write. \
@@ -161,7 +164,7 @@ fn releases_that_agree_share_a_clause() {
 
     assert_eq!(
         narration.headline,
-        "TiKV 1 stopped, and only A and C still take writes in this Region."
+        "TiKV 1 stopped, and only A and C can still write to this Region."
     );
     let labels = narration.release_labels.iter().map(|label| &narration.sentence[label.clone()]);
     assert_eq!(labels.collect::<Vec<_>>(), ["A and C: ", "B: "]);
@@ -458,6 +461,7 @@ mod random {
             ("This Region is repaired", Trend::Smaller),
             ("This Region is available again", Trend::Smaller),
             ("The problem remains", Trend::Stays),
+            ("Only a record of the problem", Trend::Stays),
         ];
         let answer = answers.iter().find(|(words, _)| words_of(&narration, 0).starts_with(words));
         let told = answer.map(|(_, trend)| *trend);

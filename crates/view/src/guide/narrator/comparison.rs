@@ -75,10 +75,7 @@ impl HeadlineKind {
             return HeadlineKind::Alike;
         }
 
-        let broken = indexes_where(accounts, |account| {
-            Reaction::from_account(account).changed_queries == Some(false)
-                && account.stage.progress == Progress::Stuck
-        });
+        let broken = indexes_where(accounts, has_broken_queries);
         let do_queries_fail = accounts.iter().all(|other| other.stage.can_query == Some(false));
         if do_queries_fail && (1..accounts.len()).contains(&broken.len()) {
             return HeadlineKind::QueriesFailToo(broken);
@@ -148,6 +145,16 @@ impl Account<'_> {
             && self.stage.writes == Writes::Work
             && self.statement.urgency >= Urgency::UnderWay
     }
+}
+
+/// Whether the action has made queries fail. A replica that it has only just asked for has nothing
+/// to lose, unless that replica is stuck.
+fn has_broken_queries(account: &Account<'_>) -> bool {
+    let cluster = account.cluster;
+    let earlier = cluster.view_before_action.map(|view| service(view, cluster.open_region));
+    let have_worked = matches!(earlier, Some((_, Some(true))));
+    Reaction::from_account(account).changed_queries == Some(false)
+        && (have_worked || account.stage.progress == Progress::Stuck)
 }
 
 pub(super) fn do_writes_fail_everywhere(accounts: &[Account<'_>]) -> bool {

@@ -174,8 +174,8 @@ impl<'a> Account<'a> {
         let symptom = self.cluster.symptom?;
         let is_due = match (symptom.trend, self.stage.writes) {
             (Trend::Gone(_), writes) => writes == Writes::Work,
-            // The headline reports a repair, which "the problem remains" would contradict.
-            _ if self.shows_repair() => false,
+            // The headline reports a repair, which a doubt would contradict.
+            (Trend::Unknown, _) if self.shows_repair() => false,
             (_, Writes::Paused(_) | Writes::Unconfirmed { .. }) => false,
             // An action that meets an obstacle may never reach its outcome.
             _ => self.stage.progress != Progress::UnderWay || symptom.has_obstacle(),

@@ -236,10 +236,10 @@ fn better_off_clause(
             return text!(lang, "compared-better-unsafely", done, release, count);
         }
         (Advantage::Outcome, _) => return text!(lang, "compared-better", done, release, count),
-        (Advantage::Writes, true) => text!(lang, "compared-takes-writes", count),
-        (Advantage::Writes, false) => text!(lang, "compared-takes-all-writes", count),
-        (Advantage::Queries, true) => text!(lang, "compared-serves-analytics", count),
-        (Advantage::Queries, false) => text!(lang, "compared-serves-all-analytics", count),
+        (Advantage::Writes, true) => text!(lang, "compared-takes-writes"),
+        (Advantage::Writes, false) => text!(lang, "compared-takes-all-writes"),
+        (Advantage::Queries, true) => text!(lang, "compared-serves-analytics"),
+        (Advantage::Queries, false) => text!(lang, "compared-serves-all-analytics"),
     };
 
     let had_advantage = indexes_where(accounts, |account| {

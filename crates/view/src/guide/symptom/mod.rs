@@ -10,7 +10,7 @@ mod obstacle;
 mod repair;
 mod words;
 
-use sim::{Event, RegionId};
+use sim::{Event, EventKind, RegionId};
 
 use super::change::{ObservedChange, RecentEvents};
 use super::situation::OutageCause;
@@ -109,20 +109,27 @@ impl Symptom {
             let original = original?;
             let extent = extent?;
             let remaining = original.affected_regions(now[cluster], scene);
-            let mut repaired = original.affected_regions(at_end[cluster], scene);
-            let affected_before = original.affected_regions(before[cluster], scene);
-            repaired
-                .retain(|region| affected_before.contains(region) && !remaining.contains(region));
+            let events = history.events[cluster];
+            let mut repaired =
+                unrepaired_regions(&original, at_end[cluster], before[cluster], events, scene);
+            repaired.retain(|region| !remaining.contains(region));
+
+            // A partial repair is told of the enlarged Region, and so needs that Region's reason.
+            let shown = scene.region().filter(|shown| repaired.contains(shown));
+            if let Some(shown) = shown
+                && !remaining.is_empty()
+            {
+                repaired = vec![shown];
+            }
 
             let start = before[cluster].event_count;
             let search = RepairSearch {
-                events: RecentEvents::new(history.events[cluster], start, now[cluster]),
+                events: RecentEvents::new(events, start, now[cluster]),
                 before: at_end[cluster],
                 now: now[cluster],
                 regions: &repaired,
             };
             let trend = Trend::new(&original, earlier.as_ref(), &extent, &search)?;
-            let is_shown_repaired = scene.region().is_some_and(|shown| repaired.contains(&shown));
             let obstacle = Obstacle::find(&extent, now[cluster], scene.region());
             Some(Symptom {
                 trend,
@@ -132,7 +139,7 @@ impl Symptom {
                 remaining_regions: remaining.len(),
                 are_remaining_electing: matches!(original, Extent::UnavailableRegions(_))
                     && are_electing(&remaining, now[cluster]),
-                is_shown_repaired,
+                is_shown_repaired: shown.is_some(),
             })
         };
         (0..now.len()).map(symptom_of).collect()
@@ -148,6 +155,30 @@ impl Symptom {
     pub(super) fn has_obstacle(&self) -> bool {
         self.obstacle.is_some()
     }
+}
+
+/// The Regions that have had the `symptom` from the story's end until the action. One that has
+/// elected a leader in between was repaired then, and any later outage is the user's own.
+fn unrepaired_regions(
+    symptom: &Extent,
+    at_story_end: &ClusterView,
+    before_action: &ClusterView,
+    events: &[Event],
+    scene: &Scene,
+) -> Vec<RegionId> {
+    let mut regions = symptom.affected_regions(at_story_end, scene);
+    let affected_before = symptom.affected_regions(before_action, scene);
+    regions.retain(|region| affected_before.contains(region));
+
+    if matches!(symptom, Extent::UnavailableRegions(_)) {
+        let between = at_story_end.event_count..before_action.event_count;
+        for event in events.get(between).unwrap_or_default() {
+            if let EventKind::BecameLeader { region: led, .. } = event.kind {
+                regions.retain(|region| *region != led);
+            }
+        }
+    }
+    regions
 }
 
 fn are_electing(regions: &[RegionId], view: &ClusterView) -> bool {

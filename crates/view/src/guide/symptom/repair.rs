@@ -117,8 +117,9 @@ impl RepairSearch<'_> {
             |id| self.before.matrix.harmful_blacklistings().any(|lookup| lookup.from == id);
         let is_member =
             |id| self.regions.iter().any(|region| self.now.matrix.has_member(*region, id));
+        let has_lost_region = self.regions.iter().any(|id| self.now.matrix.row(*id).is_none());
         let cause = self.events.find(&|kind| match *kind {
-            E::EmptyRegionCreated(_) => Some(ChangeKind::RegionRecreated),
+            E::EmptyRegionCreated(_) if has_lost_region => Some(ChangeKind::RegionRecreated),
             E::ForceLeaderEntered { region, .. } if self.regions.contains(&region) => {
                 Some(ChangeKind::LeaderForced)
             }

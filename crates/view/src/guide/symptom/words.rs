@@ -49,7 +49,8 @@ impl Symptom {
                 if self.are_remaining_electing {
                     details = Some(text!(lang, "symptom-rest-electing", count));
                 } else if self.is_shown_repaired && count > 0 {
-                    // A majority is enough for writes, so a voter may still be out of reach.
+                    // Say "available", not "repaired": a majority takes writes even while one
+                    // voter is still blacklisted.
                     if matches!(self.extent, Extent::UnavailableRegions(_)) {
                         return text!(lang, "symptom-region-available", reason, count);
                     }

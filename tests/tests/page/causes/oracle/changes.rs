@@ -53,7 +53,7 @@ pub(super) const RULES: &[ChangeRule] = &[
         is_true: |run| run.since_action(|kind| *kind == E::PdLeaderElected),
     },
     ChangeRule {
-        phrases: &["writes work again", "takes writes again", "recovery forced"],
+        phrases: &["writes work again", "recovery forced"],
         is_true: |run| run.was_leader_forced() || run.was_region_recreated(),
     },
     ChangeRule { phrases: &["created empty regions"], is_true: |run| run.was_region_recreated() },
@@ -92,30 +92,24 @@ pub(super) const RULES: &[ChangeRule] = &[
         },
     },
     ChangeRule {
-        phrases: &["as disconnected now"],
-        is_true: |run| run.has_become(StoreStatus::Disconnected),
-    },
-    ChangeRule {
         phrases: &["is now a tombstone", "took all replicas off"],
         is_true: |run| run.has_become(StoreStatus::Tombstone),
     },
     ChangeRule {
-        phrases: &["as up again.", "scale-in was canceled"],
+        phrases: &["scale-in was canceled"],
         is_true: |run| run.has_become(StoreStatus::Up),
     },
     ChangeRule {
         phrases: &[
-            "all its replicas again",
             "and then removed it",
             "pd rebuilt",
-            "replica off",
+            "only to even out the stores",
             "pd removed a lagging replica",
         ],
         is_true: |run| run.have_members_changed(),
     },
     ChangeRule {
         phrases: &[
-            "tiflash is back",
             "pd added a learner",
             "pd replaced the",
             "snapshot has reached",
@@ -139,6 +133,13 @@ pub(super) const RULES: &[ChangeRule] = &[
                 matches!(command, Command::Machine(MachineCommand::FillDisk { store, percent: 0 })
                     if run.is_store(*store))
             })
+        },
+    },
+    ChangeRule {
+        phrases: &["erased its records of the tombstone"],
+        is_true: |run| {
+            run.since_action(|kind| matches!(kind, E::StoreErased(_)))
+                && !run.since_action(|kind| matches!(kind, E::TombstoneKept(_)))
         },
     },
     ChangeRule {

@@ -164,7 +164,11 @@ impl<'a> RunEvidence<'a> {
         self.has_started()
             || self.since_action(|kind| match kind {
                 EventKind::StoreResumed(store) => self.is_store(*store),
-                _ => matches!(kind, EventKind::Commanded(Command::Heal(_))),
+                EventKind::Commanded(Command::Heal(Some(links))) => {
+                    let healed = Fault::Cut(links.clone());
+                    self.stores.is_empty() || self.stores.iter().any(|id| healed.concerns(*id))
+                }
+                _ => matches!(kind, EventKind::Commanded(Command::Heal(None))),
             })
     }
 

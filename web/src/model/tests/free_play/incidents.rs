@@ -43,6 +43,20 @@ fn an_action_is_a_setback_until_the_faults_change() {
 }
 
 #[test]
+fn a_failure_that_is_only_on_record_is_still_explained_after_the_repair() {
+    let mut visitor = Visitor::at_end_of("tikv-12644");
+    for (line, headline) in [
+        ("type add store 5 tikv", "TiKV 5 joined, but PD's scheduling is halted."),
+        ("suggestion", "The incident is repaired in before-6.1.0."),
+    ] {
+        visitor.act(line);
+        let narration = visitor.model.shown.narration();
+        assert_eq!(narration.headline, headline);
+        assert!(narration.sentence.contains("Only a record of the problem"), "{narration:?}");
+    }
+}
+
+#[test]
 fn the_large_value_keeps_its_measure_during_an_episode() {
     let mut visitor = Visitor::at_end_of("recovered-region-refused");
     for (kept, other) in [("Unavailable: ", "Routes: "), ("Routes: ", "Unavailable: ")] {

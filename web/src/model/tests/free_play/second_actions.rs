@@ -289,9 +289,15 @@ fn why_explains_a_needless_recovery_and_a_down_store_that_cannot_be_replaced() {
 #[test]
 fn nothing_is_told_as_progress_while_scheduling_is_halted() {
     for (line, headline) in [
-        ("table shop.orders > Set 1", "You asked for one TiFlash replica, but nothing happens."),
-        ("replica 2 > Remove this", "The replica on TiKV 2 is removed, but nothing happens."),
-        ("More > Add a TiKV store > Zone dc1", "TiKV 6 joined, but nothing happens."),
+        (
+            "table shop.orders > Set 1",
+            "You asked for one TiFlash replica, but PD's scheduling is halted.",
+        ),
+        (
+            "replica 2 > Remove this",
+            "The replica on TiKV 2 is removed, but PD's scheduling is halted.",
+        ),
+        ("More > Add a TiKV store > Zone dc1", "TiKV 6 joined, but PD's scheduling is halted."),
     ] {
         let mut visitor = Visitor::new("Whole cluster");
         visitor.act("PD > More > Halt all scheduling");
@@ -334,7 +340,7 @@ fn an_empty_store_leaves_although_scheduling_is_halted() {
     let mut visitor = after(&[halt, "More > Add a TiKV store > Zone dc1"]);
     visitor.transcript.clear();
     visitor.act("store 6 > Scale in");
-    assert!(!visitor.transcript.contains("nothing happens"), "{}", visitor.transcript);
+    assert!(!visitor.transcript.contains(", but PD's "), "{}", visitor.transcript);
     assert_eq!(
         visitor.model.shown.narration().headline,
         "TiKV 6 is empty, and has left the cluster."

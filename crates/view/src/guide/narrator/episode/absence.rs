@@ -79,9 +79,10 @@ fn unaffected_stage(episode: &Episode<'_>) -> Statement {
 /// The outcome in which the subject's replicas have left the absent `stores`. `None` if none has.
 fn replaced_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Statement> {
     let lang = episode.lang;
-    let removed = episode.removed_replicas();
-    let count = removed.iter().filter(|(_, store)| stores.contains(store)).count();
+    let mut removed = episode.removed_replicas();
+    removed.retain(|(_, store)| stores.contains(store));
     let (region, new_store) = *episode.added_replicas().last()?;
+    let count = removed.len();
     if count == 0 {
         return None;
     }
@@ -89,27 +90,47 @@ fn replaced_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Statement
     let absent = episode.store_names(stores);
     let rows = episode.subject_rows().iter().map(|row| &**row);
     let VoterCount { working, total } = VoterCount::lowest(rows)?;
+    let question = Question::PeerCreated(region, new_store);
 
-    // PD repairs only a store that it has given up. An earlier move must not look like a quick
-    // repair, least of all beside a release in which chance has moved nothing.
+    // A balancing move can finish just after the stop. It is no repair, and the other release may
+    // not have made it.
+    if removed.iter().all(|(region, store)| was_moved_for_balance(episode, *region, *store)) {
+        let clause = text!(lang, "episode-moved-by-balance", absent, count);
+        let sentence = text!(lang, "episode-move-unrelated", working, total);
+        return Some(Statement::unexplained(clause, sentence).with_question(question));
+    }
+
+    let clause = match episode.open_row {
+        Some(_) => {
+            text!(lang, "episode-replica-rebuilt", absent, store = episode.store_name(new_store))
+        }
+        None => text!(lang, "episode-replicas-rebuilt", absent, count),
+    };
     let stage = if episode.stores(stores).iter().any(|store| store.is_being_emptied()) {
-        let store = episode.store_name(new_store);
-        let clause = match episode.open_row {
-            Some(_) => text!(lang, "episode-replica-rebuilt", absent, store),
-            None => text!(lang, "episode-replicas-rebuilt", absent, count),
-        };
         let sentence = text!(lang, "episode-rebuilt-after-down", absent, working, total);
         Statement::outcome(clause, sentence, Mechanism::Replacement)
     } else {
-        let sentence = text!(lang, "episode-moved-before-down", absent, working, total);
-        if episode.has_operator(region, &[OperatorName::BalanceRegion]) {
-            let clause = text!(lang, "episode-moved-by-balance", absent, count);
-            Statement::outcome(clause, sentence, Mechanism::Balance)
-        } else {
-            Statement::unexplained(text!(lang, "episode-moved-off", absent, count), sentence)
-        }
+        Statement::unexplained(clause, text!(lang, "episode-voters-are-up", working, total))
     };
-    Some(stage.with_question(Question::PeerCreated(region, new_store)))
+    Some(stage.with_question(question))
+}
+
+/// Whether the operator that took a Region's replica off `store` came from `balance-region`. It may
+/// be older than the action.
+fn was_moved_for_balance(episode: &Episode<'_>, wanted: RegionId, store: StoreId) -> bool {
+    let is_removal = |kind: &EventKind| {
+        matches!(kind, EventKind::MembershipChanged { region, before, .. }
+            if region.id == wanted
+                && before.peer_on(store).is_some()
+                && region.peer_on(store).is_none())
+    };
+    let newest_first = episode.cluster.events[..episode.view.event_count].iter().rev();
+    let mut before_removal = newest_first.skip_while(|event| !is_removal(&event.kind));
+    let operator = before_removal.find_map(|event| match event.kind {
+        EventKind::OperatorCreated { region, name, .. } if region == wanted => Some(name),
+        _ => None,
+    });
+    operator == Some(OperatorName::BalanceRegion)
 }
 
 /// The stage after PD has marked the `stores` as Down: it rebuilds their replicas, has rebuilt

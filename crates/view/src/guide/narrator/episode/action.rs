@@ -296,7 +296,7 @@ impl Action {
             }
             Action::LosePdRecords => text!(lang, "done-records-lost"),
             Action::RebuildPd => text!(lang, "done-pd-rebuilt"),
-            Action::EraseTombstones => text!(lang, "done-tombstones-erased"),
+            Action::EraseTombstones => text!(lang, "done-erase-tombstones"),
             Action::Recover => text!(lang, "done-recovered"),
             Action::SetTiflashReplicas(ids) => {
                 let table = view.tables.iter().find(|table| ids.contains(&table.id));

@@ -59,10 +59,10 @@ pub(super) fn stage(cluster: &NarratedCluster<'_>, lang: Lang) -> Option<Stateme
     Episode::new(cluster, lang)?.stage()
 }
 
-/// Says what the user's last action did. `None` without an action.
+/// Says what the user's last action was, whatever came of it. `None` without an action.
 pub(super) fn action_clause(cluster: &NarratedCluster<'_>, lang: Lang) -> Option<String> {
     let action = Action::from_events(events_since_action(cluster)?, cluster.view)?;
-    Some(action.clause(cluster.view, lang))
+    Some(action.clause_without_result(cluster.view, lang))
 }
 
 /// The last action as the narrator of several clusters needs it. `None` without an action.

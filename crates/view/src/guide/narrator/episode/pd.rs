@@ -7,6 +7,7 @@ use text::text;
 use super::action::Action;
 use super::{Episode, Mechanism, Statement, Urgency};
 use crate::guide::change::ChangeKind;
+use crate::guide::narrator::capitalized;
 use crate::guide::narrator::condition::endless_lookup_clause;
 use crate::guide::narrator::sentence::explain_lookup;
 use crate::guide::verdict::LeadingFinding;
@@ -55,11 +56,7 @@ pub(super) fn records_stage(episode: &Episode<'_>) -> Option<Statement> {
         return Some(stage);
     }
     if matches!(episode.action, Action::EraseTombstones) {
-        let sentence = text!(lang, "episode-erased-not-found");
-        return Some(
-            Statement::outcome(episode.action_clause.clone(), sentence, Mechanism::StoreRecords)
-                .repeating_action(),
-        );
+        return erased_stage(episode);
     }
 
     let stores = &view.matrix.stores;
@@ -76,11 +73,33 @@ pub(super) fn records_stage(episode: &Episode<'_>) -> Option<Statement> {
             matches!(kind, EventKind::StoreRegistered(_)).then_some(ChangeKind::AllRegistered)
         })?;
         let clause = text!(lang, "episode-pd-knows-all", known);
-        let sentence = text!(lang, "episode-registered", change = registration.clause(view, lang));
+        let change = capitalized(&registration.clause(view, lang), view, lang);
+        let sentence = text!(lang, "episode-registered", change);
         Statement::outcome(clause, sentence, Mechanism::StoreRecords)
     };
     // PD's records are the same in each release, so they never explain a difference.
     Some(stage.repeating_action())
+}
+
+/// The outcome of `store remove-tombstone`, which PD may carry out only in part. `None` if it had
+/// no Tombstone.
+fn erased_stage(episode: &Episode<'_>) -> Option<Statement> {
+    let Episode { view, lang, recent, .. } = *episode;
+    let kept = recent.find(&|kind| match *kind {
+        EventKind::TombstoneKept(store) => Some(ChangeKind::TombstoneKept(store)),
+        _ => None,
+    });
+    if let Some(kept) = kept {
+        let stage =
+            Statement::unexplained(kept.clause(view, lang), text!(lang, "episode-still-listed"));
+        return Some(stage.with_question(kept.question()));
+    }
+
+    let erased = recent.find(&|kind| {
+        matches!(kind, EventKind::StoreErased(_)).then_some(ChangeKind::TombstonesErased)
+    })?;
+    let sentence = text!(lang, "episode-erased-not-found");
+    Some(Statement::outcome(erased.clause(view, lang), sentence, Mechanism::StoreRecords))
 }
 
 /// The outcome in which a store has taken "not found" for "removed", as 8.5.7 does.

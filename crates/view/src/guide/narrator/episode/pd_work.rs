@@ -97,9 +97,14 @@ pub(super) fn held_back_stage(episode: &Episode<'_>, setting: RepairsOff) -> Sta
         _ => None,
     };
     let done = removal.as_ref().unwrap_or(&episode.action_clause);
-    let sentence = match setting {
-        RepairsOff::Halted => text!(lang, "episode-scheduling-halted"),
-        RepairsOff::LimitZero => text!(lang, "episode-replica-limit-zero"),
+    // The headline names the setting, because an incident's symptom can replace the sentence.
+    let (clause, sentence) = match setting {
+        RepairsOff::Halted => {
+            (text!(lang, "episode-pd-halted", done), text!(lang, "episode-scheduling-halted"))
+        }
+        RepairsOff::LimitZero => {
+            (text!(lang, "episode-pd-limited", done), text!(lang, "episode-replica-limit-zero"))
+        }
     };
-    Statement::stuck(text!(lang, "episode-pd-idle", done), sentence, Mechanism::Scheduling)
+    Statement::stuck(clause, sentence, Mechanism::Scheduling)
 }
