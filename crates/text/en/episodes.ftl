@@ -271,6 +271,10 @@ change-leader = { $store } leads now
 change-leader-of = { $store } leads Region { $region } now
 change-all-led = every Region has a leader again
 change-pd-leader = { $leader } leads PD now
+change-returned = { $count ->
+    [one] { $stores } is back
+   *[other] { $stores } are back
+}
 change-writes-resumed = writes work again
 change-leader-forced = unsafe recovery forced a survivor to lead
 change-recreated = unsafe recovery created empty Regions

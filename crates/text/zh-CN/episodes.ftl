@@ -244,6 +244,9 @@ change-leader = { $store } 接任 Leader
 change-leader-of = { $store } 现在是 Region { $region } 的 Leader
 change-all-led = 每个 Region 都重新有了 Leader
 change-pd-leader = { $leader } 接任 PD 的 Leader
+change-returned = { $count ->
+   *[other] { $stores } 已恢复
+}
 change-writes-resumed = 写入已恢复
 change-leader-forced = unsafe recovery 强制幸存的副本担任 Leader
 change-recreated = unsafe recovery 创建了空的 Region

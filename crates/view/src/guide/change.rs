@@ -153,7 +153,7 @@ impl ObservedReturn {
 
     pub(super) fn clause(&self, view: &ClusterView, lang: Lang) -> String {
         let stores = listed_stores(view, &self.stores, lang);
-        text!(lang, "done-started", stores, count = self.stores.len())
+        text!(lang, "change-returned", stores, count = self.stores.len())
     }
 }
 
