@@ -9,9 +9,7 @@
 
 pub mod words;
 pub mod facts;
-pub mod store_contents;
 mod releases;
-mod missing_input;
 pub mod setup;
 pub mod cure;
 pub mod recovery;

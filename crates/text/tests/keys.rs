@@ -124,7 +124,7 @@ const NOT_OURS: [&str; 51] = [
     "cluster-snapshot/src/errors.rs",
     "cluster-snapshot/src/names.rs",
     "cluster-files/src/read/origin.rs",
-    "diagnosis/src/recovery/damage.rs",
+    "diagnosis/src/facts/damage.rs",
     "diagnosis/src/recovery/failure.rs",
     "diagnosis/src/recovery/progress.rs",
     "cluster-files/src/read/logs/log.rs",

@@ -1,7 +1,7 @@
 //! Compares what a report says about the replicas of a silent store with what the simulation does
 //! if nobody acts.
 
-use diagnosis::findings::rebuild::RebuildStage;
+use diagnosis::findings::stores::rebuild::RebuildStage;
 use scenario::Run;
 use sim::StoreId;
 use sim::prng::Prng;

@@ -2,8 +2,8 @@
 //! files contradict or leave open.
 
 use diagnosis::before::Safety::{Safe, Unknown};
+use diagnosis::findings::sample_diff::{ChangePace, SampleDiff};
 use diagnosis::report::plan_report::advice;
-use diagnosis::report::sample_diff::{ChangePace, SampleDiff};
 use sim::StoreId;
 use sim::health::{Code, Health};
 use tests::console::type_line;

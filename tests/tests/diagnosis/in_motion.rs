@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use cluster_files::{Reader, Snapshot};
 use diagnosis::before::Safety;
 use diagnosis::findings::Prognosis;
-use diagnosis::report::sample_diff::ChangePace;
+use diagnosis::findings::sample_diff::ChangePace;
 use sim::Release;
 use sim::health::{Code, Health};
 use tests::console::type_line;

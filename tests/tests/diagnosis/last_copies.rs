@@ -3,9 +3,9 @@
 use cluster_files::Snapshot;
 use diagnosis::before::Safety::{self, Safe, Unknown, Unsafe};
 use diagnosis::facts;
+use diagnosis::facts::store_contents::is_known_empty;
 use diagnosis::report::summary::summary;
 use diagnosis::report::{ReportProblem, lines};
-use diagnosis::store_contents::is_known_empty;
 use sim::StoreId;
 use sim::health::Health;
 use tests::exam::report;

@@ -1,9 +1,9 @@
 //! The diagnosis uses all that `unsafe remove-failed-stores show` prints.
 
 use diagnosis::before::Safety::Unknown;
+use diagnosis::facts::damage::DamagePart::{self, IncludesNewTables, Regions, Tables};
+use diagnosis::facts::damage::{RegionDamage, TableDamage};
 use diagnosis::findings::Cause;
-use diagnosis::recovery::damage::DamagePart::{self, IncludesNewTables, Regions, Tables};
-use diagnosis::recovery::damage::{RegionDamage, TableDamage};
 use serde_json::json;
 use sim::health::Code;
 use sim::region::Key;

@@ -2,8 +2,8 @@
 
 use cluster_files::Snapshot;
 use diagnosis::Report;
+use diagnosis::findings::sample_diff::ChangePace;
 use diagnosis::findings::{Cause, CureKind, Prognosis};
-use diagnosis::report::sample_diff::ChangePace;
 use sim::StoreId;
 use sim::health::{Code, Health};
 use sim::ids::MINUTE;

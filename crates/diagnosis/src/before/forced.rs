@@ -12,9 +12,9 @@ use sim::store::StoreStatus;
 use text::text;
 
 use super::{NO_REGIONS, Safety, SafetyCheck, stop};
+use crate::facts::given_up::GivenUp;
 use crate::facts::regions_on;
-use crate::findings::given_up::GivenUp;
-use crate::findings::rebuild::DEFAULT_MAX_STORE_DOWN_MS;
+use crate::findings::stores::rebuild::DEFAULT_MAX_STORE_DOWN_MS;
 
 /// The condition of a store that a forced scale-in would remove. It selects the warning.
 #[derive(Clone, Copy)]

@@ -8,7 +8,7 @@ use super::intent::CommandEffect;
 use super::{NO_REGIONS, Safety, SafetyCheck};
 use crate::Report;
 use crate::facts::regions_on;
-use crate::store_contents::{UndercountedStores, are_all_keys_led, is_known_empty};
+use crate::facts::store_contents::{UndercountedStores, are_all_keys_led, is_known_empty};
 use crate::words::join_sentences;
 
 /// Puts the report's warning about a Tombstone with the last copy of data before the other reasons.

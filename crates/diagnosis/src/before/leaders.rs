@@ -18,7 +18,7 @@ use super::last_copies::with_removal_hint;
 use super::selection::NodeSelection;
 use super::{NO_REGIONS, Safety, SafetyCheck, Unchecked, stop, topology};
 use crate::facts::regions_on;
-use crate::findings::slow_eviction;
+use crate::facts::slow_eviction;
 
 /// Why a leader may be unable to leave its store.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

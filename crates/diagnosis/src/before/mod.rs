@@ -23,8 +23,6 @@ mod last_copies;
 mod leaders;
 mod pd;
 mod pd_leader;
-mod capacity;
-pub(crate) mod room;
 mod recovery;
 mod scale_in;
 mod selection;
@@ -50,7 +48,6 @@ use sim::sorted::StableSort;
 use sim::tiup::{NodeSelector, TiupRole};
 use sim::{RegionId, StoreId, TableId};
 
-pub(crate) use self::capacity::{capacity_by_group, reserved_mib};
 use self::intent::CommandEffect;
 pub use self::intent::ProposedCommand;
 use self::selection::{NodeSelection, store_mistaken_for_node};
@@ -59,8 +56,11 @@ pub(crate) use self::stop::{has_healthy_majority, is_rolling_restart_safe};
 pub use self::unchecked::Unchecked;
 use crate::Report;
 use crate::cure::deploy::is_kubernetes;
-use crate::findings::given_up::{GivenUp, GivenUpStores};
-use crate::findings::{Cause, Finding, down_nodes, settings};
+pub(crate) use crate::facts::capacity::{capacity_by_group, reserved_mib};
+use crate::facts::given_up::{GivenUp, GivenUpStores};
+use crate::findings::pd::settings;
+use crate::findings::stores::down_nodes;
+use crate::findings::{Cause, Finding};
 use cluster_snapshot::Snapshot;
 
 /// For a reason that concerns no particular store, or no particular Region.

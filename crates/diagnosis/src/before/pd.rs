@@ -7,7 +7,7 @@ use text::{short_list, text};
 
 use super::selection::NodeSelection;
 use super::{Safety, SafetyCheck, pd_leader};
-use crate::findings::member_lists::MemberDifferences;
+use crate::facts::member_lists::MemberDifferences;
 
 /// Checks a command that stops the selected members at the same time.
 pub(super) fn check_stop(check: &mut SafetyCheck<'_>, nodes: &NodeSelection) {

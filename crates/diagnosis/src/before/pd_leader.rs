@@ -7,8 +7,8 @@ use sim::{Release, StoreId};
 use text::text;
 
 use super::{NO_REGIONS, Safety, SafetyCheck, Unchecked, has_healthy_majority, versions};
+use crate::facts::store_contents::is_known_empty;
 use crate::facts::{has_sign_of_recovery, regions_on};
-use crate::store_contents::is_known_empty;
 
 /// Checks `member leader resign`. PD picks any other member, even one that is down.
 /// PD: `member.go:ResignEtcdLeader`.

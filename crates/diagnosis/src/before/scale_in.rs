@@ -12,12 +12,14 @@ use text::{short_list, text};
 
 use super::{
     NO_REGIONS, Safety, SafetyCheck, Unchecked, capacity_by_group, has_healthy_majority,
-    last_copies, room, stop, versions,
+    last_copies, stop, versions,
 };
 use crate::cure::deploy::is_kubernetes;
+use crate::facts::placement::{PlacementBlockers, evicted_targets, with_status};
 use crate::facts::regions_on;
-use crate::findings::placement::{PlacementBlockers, evicted_targets, with_status};
-use crate::findings::{Cause, slow_eviction};
+use crate::facts::room;
+use crate::facts::slow_eviction;
+use crate::findings::Cause;
 use crate::words::Wording;
 
 /// Checks that the `stores` would become Tombstone if they were taken offline.

@@ -12,9 +12,9 @@ use text::{short_list, text};
 use super::last_copies::with_removal_hint;
 use super::selection::NodeSelection;
 use super::{NO_REGIONS, NO_STORES, Safety, SafetyCheck, pd, unlisted_nodes};
-use crate::findings::failed_starts::{loop_of_role, loop_of_store};
-use crate::findings::given_up::{GivenUp, UnrecordedGiveUp};
-use crate::findings::member_lists::MemberDifferences;
+use crate::facts::given_up::{GivenUp, UnrecordedGiveUp};
+use crate::facts::member_lists::MemberDifferences;
+use crate::findings::stores::failed_starts::{loop_of_role, loop_of_store};
 
 /// How a command starts its nodes.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -9,9 +9,10 @@ use sim::placement::Rule;
 use sim::store::Engine;
 use text::text;
 
-use super::{NO_REGIONS, Safety, SafetyCheck, room, versions};
-use crate::findings::placement::PlacementBlockers;
-use crate::findings::tiflash_rules::{self, TiflashOverrides};
+use super::{NO_REGIONS, Safety, SafetyCheck, versions};
+use crate::facts::placement::PlacementBlockers;
+use crate::facts::room;
+use crate::findings::tiflash::overrides::{self, TiflashOverrides};
 
 /// Checks that PD would give the tables or partitions `ids` their `count` replicas.
 pub(super) fn check_new_replicas(
@@ -31,10 +32,10 @@ pub(super) fn check_new_replicas(
 
     let new_rule = |id: &TableId| Rule {
         location_labels: labels.to_vec(),
-        ..tiflash_rules::rule_for_table(snapshot, *id, count)
+        ..overrides::rule_for_table(snapshot, *id, count)
     };
     let written: Vec<Rule> = ids.iter().map(new_rule).collect();
-    let rules = tiflash_rules::rules_after_writing(facts, &written);
+    let rules = overrides::rules_after_writing(facts, &written);
     let changed =
         Facts { rules: Cow::Owned(rules), leftover_tiflash_rules: Vec::new(), ..facts.clone() };
     check_rules(check, &changed, ids);
@@ -59,7 +60,7 @@ fn check_rules(check: &mut SafetyCheck<'_>, changed: &Facts<'_>, ids: &[TableId]
         check.add_cause(Safety::Unsafe, cause);
     }
     if causes.is_empty()
-        && let Some(doubt) = tiflash_rules::possible_override(snapshot, ids)
+        && let Some(doubt) = overrides::possible_override(snapshot, ids)
     {
         check.add_cause(Safety::Unknown, &doubt);
     }

@@ -11,9 +11,9 @@ use text::{short_list, text};
 
 use super::last_copies::{check_hidden_replicas, with_removal_hint};
 use super::{NO_REGIONS, NO_STORES, Safety, SafetyCheck};
+use crate::facts::given_up::GivenUp;
 use crate::facts::is_undrained_tombstone;
 use crate::findings::Cause;
-use crate::findings::given_up::GivenUp;
 use crate::releases::is_approximated;
 
 /// Checks `store remove-tombstone`. Any deployed Tombstone may have been given up, since a new

@@ -13,7 +13,7 @@ use super::intent::CommandEffect;
 use super::selection::{NodeSelection, tiup_node_id};
 use super::{NO_REGIONS, NO_STORES, Safety, SafetyCheck};
 use crate::cure::shell::stop_service_command;
-use crate::findings::member_lists::MemberDifferences;
+use crate::facts::member_lists::MemberDifferences;
 
 /// Checks that TiUP has a node for each store and member that its command is meant for.
 pub(super) fn check_unlisted_nodes(check: &mut SafetyCheck<'_>, nodes: &NodeSelection) {

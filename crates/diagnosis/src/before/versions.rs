@@ -7,7 +7,8 @@ use sim::{Release, Version};
 use text::text;
 
 use super::{Safety, SafetyCheck, Unchecked};
-use crate::findings::{Cause, bugs};
+use crate::facts::bugs;
+use crate::findings::Cause;
 use crate::releases::{approximated_pd, compare_versions, intermediate_line};
 
 /// TiUP's own versions are 0.x and 1.x, and those of the TiDB that it deploys are higher.

@@ -15,7 +15,7 @@ use super::gate::Gate;
 use super::shell;
 use super::waits::StepWait;
 use crate::cure::note::{NoteValue, StepNote, note};
-use crate::findings::given_up::{GivenUp, GivenUpStores, UnrecordedGiveUp};
+use crate::facts::given_up::{GivenUp, GivenUpStores, UnrecordedGiveUp};
 use crate::releases::intermediate_line;
 
 /// How long an upgrade waits for each node. TiUP's default is 120 s, but a TiFlash store with a

@@ -11,7 +11,7 @@ use super::command_text::CommandText;
 use super::commands::PlannedCommand;
 use super::region_list::RegionCondition;
 use super::shell;
-use crate::findings::given_up::GivenUpStores;
+use crate::facts::given_up::GivenUpStores;
 
 /// The checks that run directly before an irreversible step. There is at least one.
 #[derive(Clone, Debug, PartialEq, Eq)]

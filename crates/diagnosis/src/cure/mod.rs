@@ -9,6 +9,8 @@
 //! reading. [`command_text`] keeps track of the placeholders in a command. [`region_list`] has the
 //! queries of PD's Regions.
 
+pub(crate) mod drafts;
+pub(crate) mod safeguards;
 pub mod checks;
 pub mod command_text;
 pub mod commands;

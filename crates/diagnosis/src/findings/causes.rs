@@ -9,8 +9,8 @@ use sim::{RegionId, StoreId, TableId};
 use text::{Lang, short_list, text};
 
 use super::CureRefusal;
-use crate::before::room::RoomShortage;
-use crate::recovery::damage::DamagePart;
+use crate::facts::damage::DamagePart;
+use crate::facts::room::RoomShortage;
 use crate::recovery::plan::TABLE_NAMES_QUERY;
 use crate::recovery::warning::PlanWarning;
 use crate::words::{Wording, obstacle_text};

@@ -11,10 +11,12 @@ use sim::sorted::SortedSet;
 use sim::store::StoreStatus;
 use sim::{StoreId, TableId};
 
-use super::failed_starts::loop_of_store;
-use super::{
-    ExplainContext, contradictions, disks, down_nodes, given_up, key_gaps, pd_members, settings,
-};
+use super::ExplainContext;
+use crate::facts::{contradictions, given_up};
+use crate::findings::pd::{pd_members, settings};
+use crate::findings::regions::key_gaps;
+use crate::findings::stores::failed_starts::loop_of_store;
+use crate::findings::stores::{disks, down_nodes};
 use crate::{MajorityVerdict, RecoveryProgress};
 
 /// How many examples of one kind are given.

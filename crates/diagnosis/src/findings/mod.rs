@@ -6,43 +6,17 @@
 //! function returns an `Explanation` with *drafts* of cures, and [`Cure::check`] has the last word
 //! on each. A cure that *gives up* stores is only for the case that their data is lost for good.
 
-pub(crate) mod balancing;
-pub(crate) mod bugs;
+pub(crate) mod tiflash;
+pub mod stores;
+pub mod sample_diff;
+pub(crate) mod regions;
+pub(crate) mod pd;
+pub(crate) mod errors;
 mod causes;
-mod compute_nodes;
-pub(crate) mod contradictions;
-pub(crate) mod disks;
-pub(crate) mod down_nodes;
-mod drafts;
 pub mod evidence;
-pub(crate) mod failed_starts;
-pub(crate) mod give_up;
-pub(crate) mod given_up;
-pub(crate) mod key_gaps;
-pub(crate) mod member_lists;
-mod network;
-mod missing_tiflash;
-mod recovery_damage;
-pub(crate) mod tiflash_rules;
-mod pd_members;
 mod ordering;
-mod outages;
 pub(crate) mod outlook;
-mod tool_errors;
-pub(crate) mod placement;
-mod readmit;
-pub mod rebuild;
-mod replicas;
-mod room;
-mod safeguards;
-pub(crate) mod settings;
-pub(crate) mod silent_stores;
-mod refused_starts;
-pub(crate) mod slow_eviction;
-mod stores;
-mod stuck_work;
 mod traits;
-mod unexplained_errors;
 
 use sim::health::log::LogMessage;
 use sim::health::{Code, Diagnosis, Facts, HealthFinding, RegionFacts};
@@ -50,22 +24,44 @@ use sim::sorted::StableSort;
 use sim::{RegionId, StoreId, TableId};
 use text::{Lang, short_list, text};
 
-use self::bugs::KnownBug;
 pub use self::causes::Cause;
-pub use self::drafts::{CureDraft, CureKind};
 use self::evidence::FindingEvidence;
 use self::ordering::Impact;
 pub(crate) use self::ordering::order_by_cause;
 use self::outlook::Course;
 use self::rebuild::RebuildOutlook;
-pub use self::safeguards::{Cure, CureRefusal, WithheldCure};
 pub use self::traits::CodeTraits;
 use crate::cure::commands::{NewStore, PlannedCommand};
 use crate::cure::deploy::DeployTask;
+pub use crate::cure::drafts::{CureDraft, CureKind};
 use crate::cure::note::note;
+pub use crate::cure::safeguards::{Cure, CureRefusal, WithheldCure};
 use crate::cure::traits::PermanentLoss;
 use crate::cure::waits::StepWait;
-use crate::store_contents::tombstones_to_keep;
+use crate::facts::bugs::KnownBug;
+use crate::facts::contradictions;
+use crate::facts::given_up;
+use crate::facts::member_lists;
+use crate::facts::store_contents::tombstones_to_keep;
+use crate::findings::errors::tool_errors;
+use crate::findings::errors::unexplained_errors;
+use crate::findings::pd::pd_members;
+use crate::findings::pd::settings;
+use crate::findings::pd::stuck_work;
+use crate::findings::regions::key_gaps;
+use crate::findings::regions::outages;
+use crate::findings::regions::recovery_damage;
+use crate::findings::regions::replicas;
+use crate::findings::stores::disks;
+use crate::findings::stores::down_nodes;
+use crate::findings::stores::failed_starts;
+use crate::findings::stores::lack_of_room as room;
+use crate::findings::stores::network;
+use crate::findings::stores::rebuild;
+use crate::findings::stores::refused_starts;
+use crate::findings::stores::silent_stores;
+use crate::findings::tiflash::compute_nodes;
+use crate::findings::tiflash::missing_tiflash;
 use crate::words::{Wording, join_sentences};
 use crate::{FailurePlan, Forecast};
 use cluster_snapshot::Snapshot;
@@ -269,8 +265,8 @@ pub(crate) struct ExplainContext<'a> {
 
 /// The part of a [`Finding`] that depends on its code.
 #[derive(Default)]
-struct Explanation {
-    causes: Vec<Cause>,
+pub(crate) struct Explanation {
+    pub(crate) causes: Vec<Cause>,
     prognosis: Prognosis,
     /// The finding that it follows from, if that takes more than the codes to tell.
     follows_from: Option<Code>,
@@ -279,33 +275,33 @@ struct Explanation {
 }
 
 impl Explanation {
-    fn new(prognosis: Prognosis) -> Explanation {
+    pub(crate) fn new(prognosis: Prognosis) -> Explanation {
         Explanation { prognosis, ..Explanation::default() }
     }
 
-    fn because(mut self, causes: impl IntoIterator<Item = Cause>) -> Explanation {
+    pub(crate) fn because(mut self, causes: impl IntoIterator<Item = Cause>) -> Explanation {
         self.causes.extend(causes);
         self
     }
 
     /// Adds a draft, unless it has no steps because the cluster gives no occasion for it.
-    fn with_draft(mut self, draft: CureDraft) -> Explanation {
+    pub(crate) fn with_draft(mut self, draft: CureDraft) -> Explanation {
         if !draft.steps.is_empty() {
             self.drafts.push(draft);
         }
         self
     }
 
-    fn cured_by(self, steps: impl IntoIterator<Item = PlannedCommand>) -> Explanation {
+    pub(crate) fn cured_by(self, steps: impl IntoIterator<Item = PlannedCommand>) -> Explanation {
         self.with_draft(CureDraft::new(CureKind::Repair, steps.into_iter().collect()))
     }
 
-    fn cured_by_waiting(self, waits: impl IntoIterator<Item = StepWait>) -> Explanation {
+    pub(crate) fn cured_by_waiting(self, waits: impl IntoIterator<Item = StepWait>) -> Explanation {
         let steps = waits.into_iter().map(PlannedCommand::Await).collect();
         self.with_draft(CureDraft::new(CureKind::Wait, steps))
     }
 
-    fn cured_by_adding(self, snapshot: &Snapshot, stores: Vec<NewStore>) -> Explanation {
+    pub(crate) fn cured_by_adding(self, snapshot: &Snapshot, stores: Vec<NewStore>) -> Explanation {
         let steps = PlannedCommand::scale_out(snapshot, stores);
         self.with_draft(CureDraft::new(CureKind::AddStores, steps))
     }
@@ -442,7 +438,9 @@ impl<'a> ExplainContext<'a> {
             Some(text!(self.lang, "summary-connections-fail"))
         } else if *code == Code::RecoveryDamage && self.has_lost_data() {
             Some(text!(self.lang, "summary-data-lost"))
-        } else if *code == Code::AddressLookup && stores::are_lookups_harmless(self, observation) {
+        } else if *code == Code::AddressLookup
+            && stores::states::are_lookups_harmless(self, observation)
+        {
             Some(text!(self.lang, "summary-harmless-lookups"))
         } else {
             None
@@ -456,7 +454,9 @@ impl<'a> ExplainContext<'a> {
             facts.knows_stores && facts.stores.values().all(|store| store.is_running().is_some());
         if code == Code::NetworkFault && !network::are_unreachable_stores_alive(self) {
             lang.text("meaning-dead-or-cut-off")
-        } else if code == Code::AddressLookup && stores::lookups_despite_restart(self).is_some() {
+        } else if code == Code::AddressLookup
+            && stores::states::lookups_despite_restart(self).is_some()
+        {
             lang.text("meaning-lookups-despite-restart")
         } else if code == Code::RecoveryDamage && self.has_lost_data() {
             lang.text("meaning-data-lost")
@@ -529,12 +529,12 @@ impl<'a> ExplainContext<'a> {
             Code::StoreDown if observation.stores.is_empty() => {
                 Explanation::new(Prognosis::Unknown).cured_by(self.save_missing_lists())
             }
-            Code::StoreDown => stores::explain_down_stores(self, observation),
-            Code::OfflineAtRisk => stores::explain_offline_at_risk(self, observation),
-            Code::StoreOffline => stores::explain_offline_stores(self, observation),
+            Code::StoreDown => stores::states::explain_down_stores(self, observation),
+            Code::OfflineAtRisk => stores::states::explain_offline_at_risk(self, observation),
+            Code::StoreOffline => stores::states::explain_offline_stores(self, observation),
             Code::NetworkFault => network::explain_network_fault(self, observation),
-            Code::StoreBlacklisted => stores::explain_blacklisted_store(self),
-            Code::AddressLookup => stores::explain_address_lookups(self, observation),
+            Code::StoreBlacklisted => stores::states::explain_blacklisted_store(self),
+            Code::AddressLookup => stores::states::explain_address_lookups(self, observation),
             Code::RemovedStoreErrors => {
                 unexplained_errors::explain_removed_stores(self, observation)
             }
@@ -575,7 +575,7 @@ impl<'a> ExplainContext<'a> {
         self.snapshot.log_matches.iter().any(|log_match| log_match.message == message)
     }
 
-    fn has_finding(self, code: Code) -> bool {
+    pub(crate) fn has_finding(self, code: Code) -> bool {
         self.diagnosis.finding(code).is_some()
     }
 

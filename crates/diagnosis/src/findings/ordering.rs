@@ -7,10 +7,9 @@ use sim::region::Peer;
 use sim::sorted::StableSort;
 use sim::store::Engine;
 
-use super::{
-    CureKind, ExplainContext, Finding, Prognosis, down_nodes, failed_starts, silent_stores,
-};
+use super::{CureKind, ExplainContext, Finding, Prognosis};
 use crate::facts::regions_on;
+use crate::findings::stores::{down_nodes, failed_starts, silent_stores};
 
 /// A fault's cost to users, the highest first. It ranks the faults of one severity.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

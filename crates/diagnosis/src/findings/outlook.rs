@@ -9,11 +9,12 @@ use sim::StoreId;
 use sim::health::{Code, Diagnosis, HealthFinding, RegionFacts, Severity};
 use sim::store::Engine;
 
-use super::{Cause, CureKind, ExplainContext, Explanation, Finding, Prognosis, down_nodes};
+use super::{Cause, CureKind, ExplainContext, Explanation, Finding, Prognosis};
 use crate::cure::commands::PlannedCommand;
 use crate::cure::note::{NoteValue, note};
 use crate::facts::regions_on;
-use crate::report::sample_diff::{ChangePace, SampleDiff};
+use crate::findings::sample_diff::{ChangePace, SampleDiff};
+use crate::findings::stores::down_nodes;
 
 /// How a finding has gone since an earlier sample.
 #[derive(Clone, Copy, PartialEq, Eq)]

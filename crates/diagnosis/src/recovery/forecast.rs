@@ -12,7 +12,7 @@ use sim::{RegionId, Release, StoreId, TableId};
 
 use crate::FailurePlan;
 use crate::cure::note::{NoteValue, StepNote, note};
-use crate::findings::bugs;
+use crate::facts::bugs;
 use crate::recovery::simulation::{
     self, Chance, LogCondition, RecoverySimulation, RegionForecast, TiflashRepair,
 };

@@ -8,6 +8,7 @@
 //! commands, and [`progress::RecoveryProgress`] reads how far a real recovery has come.
 //! [`damage`] reads what it has cost, and `failure` why it has failed.
 
+pub(crate) mod give_up;
 pub mod plan;
 pub mod bring_back;
 pub mod tables;
@@ -17,6 +18,5 @@ pub mod tolerance;
 pub mod warning;
 pub(crate) mod tiflash;
 pub mod progress;
-pub mod damage;
 pub(crate) mod failure;
 pub(crate) mod steps;

@@ -13,8 +13,8 @@ use sim::store::Engine;
 use sim::{RegionId, StoreId, TableId};
 
 use crate::cure::deploy::is_kubernetes;
-use crate::findings::given_up::GivenUpStores;
-use crate::findings::silent_stores::can_come_back;
+use crate::facts::given_up::GivenUpStores;
+use crate::findings::stores::silent_stores::can_come_back;
 use crate::recovery::bring_back::{BringBack, NoSetReason, ShortagePatterns};
 use crate::recovery::tables::{self, OutsideLoss, TableLoss};
 use crate::recovery::tolerance::{self, FailureLevel};

@@ -385,7 +385,7 @@ fn parse_failed_stores(entry: &RecoveryStage) -> BTreeSet<StoreId> {
 }
 
 /// The IDs at the end of the entry's detail lines that begin with `prefix`, in any case.
-pub(super) fn sorted_ids(entry: &RecoveryStage, prefix: &str) -> Vec<u64> {
+pub(crate) fn sorted_ids(entry: &RecoveryStage, prefix: &str) -> Vec<u64> {
     let lines = entry.details.iter().filter(|line| line.to_ascii_lowercase().starts_with(prefix));
     let mut ids: Vec<u64> = lines.flat_map(|line| trailing_numbers(line)).collect();
     ids.stable_sort();

@@ -9,7 +9,8 @@ use sim::store::StoreStatus;
 use sim::{RegionId, StoreId, TableId};
 
 use crate::FailurePlan;
-use crate::findings::{bugs, disks, failed_starts};
+use crate::facts::bugs;
+use crate::findings::stores::{disks, failed_starts};
 use crate::recovery::bring_back::NoSetReason;
 use crate::recovery::plan::{PARTITION_NAMES_QUERY, TABLE_NAMES_QUERY};
 use cluster_snapshot::Snapshot;

@@ -8,11 +8,11 @@ use text::Lang;
 use serde_json::{Value, json};
 use sim::{RegionId, StoreId};
 
-use super::sample_diff::{ChangePace, SampleDiff};
 use crate::Report;
 use crate::before::SafetyVerdict;
 use crate::cure::commands::PlannedCommand;
 use crate::cure::gate::with_gates;
+use crate::findings::sample_diff::{ChangePace, SampleDiff};
 use crate::findings::{Cure, Finding, Prognosis};
 
 const FORMAT: u32 = 1;

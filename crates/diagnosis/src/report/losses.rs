@@ -11,10 +11,11 @@ use sim::tiup::TiupRole;
 use sim::{RegionId, TableId};
 use text::{short_list, text};
 
+use crate::facts::missing_input::has_whole_region_list;
 use crate::facts::omits_leaders;
-use crate::findings::down_nodes::is_role_down;
-use crate::findings::{ExplainContext, key_gaps};
-use crate::missing_input::has_whole_region_list;
+use crate::findings::ExplainContext;
+use crate::findings::regions::key_gaps;
+use crate::findings::stores::down_nodes::is_role_down;
 
 /// Each loss as a clause without a full stop, the gravest first.
 pub(super) fn describe_losses(context: ExplainContext<'_>) -> Vec<String> {

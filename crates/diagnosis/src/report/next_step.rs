@@ -9,8 +9,8 @@ use crate::cure::commands::PlannedCommand;
 use crate::cure::cost::describe_cost;
 use crate::cure::deploy::DeployTask;
 use crate::cure::traits::PermanentLoss;
+use crate::facts::missing_input::await_reports_step;
 use crate::findings::{CodeTraits, Cure, CureKind, Finding, Prognosis};
-use crate::missing_input::await_reports_step;
 use crate::words::join_sentences;
 
 /// The most urgent thing to do.

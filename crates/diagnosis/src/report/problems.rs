@@ -6,8 +6,8 @@ use sim::{Release, StoreId};
 use text::{Lang, short_list, text};
 
 use super::ReportOptions;
-use crate::missing_input::has_whole_region_list;
-use crate::store_contents::UndercountedStores;
+use crate::facts::missing_input::has_whole_region_list;
+use crate::facts::store_contents::UndercountedStores;
 use crate::{FailurePlan, not_simulated_reason};
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -24,7 +24,8 @@ pub use ending::Ending;
 
 use crate::FailurePlan;
 use crate::cure::commands::PlannedCommand;
-use crate::findings::{CodeTraits, CureKind, ExplainContext, Finding, give_up, order_by_cause};
+use crate::findings::{CodeTraits, CureKind, ExplainContext, Finding, order_by_cause};
+use crate::recovery::give_up;
 
 /// A cure that a simulated cluster can carry out now.
 #[derive(Clone, Debug, PartialEq, Eq)]

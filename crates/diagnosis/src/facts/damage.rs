@@ -1,0 +1,250 @@
+//! The damage that PD's account of an unsafe recovery shows, and its repair. A Region that got its
+//! leader by force may have lost its last writes. One that was created empty has lost everything.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
+
+use cluster_snapshot::Snapshot;
+use sim::health::TableFacts;
+use sim::region::Key;
+use sim::{RegionId, TableId};
+use text::{short_list, text};
+
+use crate::cure::commands::{NamedTable, PlannedCommand};
+use crate::cure::note::note;
+use crate::facts::table_keys;
+use crate::recovery::progress::sorted_ids;
+use crate::recovery::tables::TableIds;
+use crate::words::Wording;
+
+/// The damage of all recoveries in the files.
+#[derive(Default)]
+pub(crate) struct RecoveryDamage {
+    tables: BTreeMap<TableId, TableDamage>,
+    /// The Regions whose damage belongs to no known table.
+    regions: BTreeMap<RegionId, RegionDamage>,
+    /// Whether an emptied range has no end, and so includes the tables that were created since.
+    includes_new_tables: bool,
+}
+
+/// The damage to a table or partition, the gravest first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum TableDamage {
+    AllRows,
+    SomeRows,
+    /// Only keys before its rows were emptied, which is where its indexes are.
+    IndexEntries,
+    LastWrites,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum RegionDamage {
+    EmptiedMetadata,
+    EmptiedUnknownKeys,
+    EmptiedOutsideTables,
+    LastMetadataWrites,
+}
+
+/// One statement about the damage.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum DamagePart {
+    Tables(TableDamage, Vec<TableId>),
+    Regions(RegionDamage, Vec<RegionId>),
+    IncludesNewTables,
+}
+
+impl RecoveryDamage {
+    pub(crate) fn from_snapshot(snapshot: &Snapshot) -> RecoveryDamage {
+        let mut damage = RecoveryDamage::default();
+        for entry in &snapshot.recovery {
+            for id in sorted_ids(entry, "affected table ids") {
+                damage.tables.insert(TableId(id), TableDamage::LastWrites);
+            }
+            for id in sorted_ids(entry, "affected meta regions") {
+                damage.regions.insert(RegionId(id), RegionDamage::LastMetadataWrites);
+            }
+        }
+
+        let emptied = emptied_ranges(snapshot);
+        if emptied.is_empty() {
+            return damage;
+        }
+        let tables = tables_with_keys(snapshot, emptied.values().flatten());
+        let metadata = snapshot.schema_key_ranges(tables.iter().map(|table| table.id));
+        for (region, keys) in emptied {
+            let Some(keys) = keys else {
+                damage.regions.insert(region, RegionDamage::EmptiedUnknownKeys);
+                continue;
+            };
+            let has_tables = damage.add_emptied_tables(&tables, &keys);
+            if metadata.iter().any(|(start, end)| overlaps(&keys, start, end)) {
+                damage.regions.insert(region, RegionDamage::EmptiedMetadata);
+            } else if !has_tables {
+                damage.regions.insert(region, RegionDamage::EmptiedOutsideTables);
+            }
+            damage.includes_new_tables |= has_tables && keys.end.is_empty();
+        }
+        damage
+    }
+
+    /// Records the loss of each table with some of the emptied `keys`. Returns whether any has.
+    fn add_emptied_tables(&mut self, tables: &[TableFacts], keys: &Range<Key>) -> bool {
+        let mut has_tables = false;
+        for table in tables.iter().filter(|table| overlaps(keys, &table.start, &table.end)) {
+            let reaches_end = keys.end.is_empty() || keys.end >= table.end;
+            let loss = if keys.start <= table.rows_start && reaches_end {
+                TableDamage::AllRows
+            } else if overlaps(keys, &table.rows_start, &table.end) {
+                TableDamage::SomeRows
+            } else {
+                TableDamage::IndexEntries
+            };
+            let gravest = self.tables.entry(table.id).or_insert(loss);
+            *gravest = loss.min(*gravest);
+            has_tables = true;
+        }
+        has_tables
+    }
+
+    /// All damaged tables and partitions, ascending.
+    pub(crate) fn tables(&self) -> Vec<TableId> {
+        self.tables.keys().copied().collect()
+    }
+
+    pub(crate) fn affects_metadata(&self) -> bool {
+        use RegionDamage::{EmptiedMetadata, LastMetadataWrites};
+        self.regions.values().any(|damage| matches!(damage, EmptiedMetadata | LastMetadataWrites))
+    }
+
+    /// Whether any Region was created empty.
+    pub(crate) fn has_lost_data(&self) -> bool {
+        self.needs_backup() || self.tables.values().any(|loss| *loss == TableDamage::IndexEntries)
+    }
+
+    /// Whether data is lost that cannot be derived from the remaining rows.
+    fn needs_backup(&self) -> bool {
+        self.tables.values().any(|loss| *loss <= TableDamage::SomeRows)
+            || self.regions.values().any(|loss| *loss != RegionDamage::LastMetadataWrites)
+    }
+
+    /// A statement for each kind of damage. None if tables may only have lost their last writes,
+    /// which holds after any recovery.
+    pub(crate) fn parts(&self) -> Vec<DamagePart> {
+        let mut parts = Vec::new();
+        if !self.has_lost_data() && !self.affects_metadata() {
+            return parts;
+        }
+        for (damage, regions) in group_by_damage(&self.regions) {
+            parts.push(DamagePart::Regions(damage, regions));
+        }
+        for (damage, tables) in group_by_damage(&self.tables) {
+            parts.push(DamagePart::Tables(damage, tables));
+        }
+        if self.includes_new_tables {
+            parts.push(DamagePart::IncludesNewTables);
+        }
+        parts
+    }
+
+    /// The steps that bring lost data back, and then check each table whose name is known.
+    pub(crate) fn repair_steps(&self, snapshot: &Snapshot) -> Vec<PlannedCommand> {
+        let mut steps = Vec::new();
+        if self.needs_backup() {
+            steps.push(PlannedCommand::by_hand(note!("step-restore-elsewhere")));
+        }
+        // The entry of a lost row in a unique index would refuse that row as a duplicate.
+        let has_known_tables = self.tables.values().any(|loss| *loss != TableDamage::LastWrites);
+        let has_unknown_keys =
+            self.regions.values().any(|loss| *loss == RegionDamage::EmptiedUnknownKeys);
+        if has_known_tables || has_unknown_keys {
+            steps.push(PlannedCommand::by_hand(note!("step-rebuild-indexes")));
+        }
+        if self.needs_backup() {
+            steps.push(PlannedCommand::by_hand(note!("step-copy-rows-back")));
+        }
+        let tables = NamedTable::from_ids(snapshot, self.tables.keys().copied());
+        steps.extend(tables.into_iter().map(|table| PlannedCommand::CheckTable(table.name)));
+        steps
+    }
+}
+
+impl DamagePart {
+    pub(crate) fn text(&self, wording: Wording<'_>) -> String {
+        let Wording { snapshot, lang, is_brief } = wording;
+        match self {
+            DamagePart::Tables(damage, ids) => {
+                let names: Vec<_> = ids.iter().map(|id| snapshot.table_label(*id, lang)).collect();
+                // Nothing else says which tables to restore, so the full report names them all.
+                let tables = if is_brief { short_list(lang, &names) } else { lang.list(&names) };
+                match damage {
+                    TableDamage::AllRows => text!(lang, "damage-all-rows", tables),
+                    TableDamage::SomeRows => text!(lang, "damage-some-rows", tables),
+                    TableDamage::IndexEntries => text!(lang, "damage-indexes", tables),
+                    TableDamage::LastWrites => text!(lang, "damage-last-writes", tables),
+                }
+            }
+            DamagePart::Regions(damage, ids) => {
+                let regions = short_list(lang, ids);
+                match damage {
+                    RegionDamage::EmptiedMetadata => text!(lang, "damage-metadata", regions),
+                    RegionDamage::EmptiedUnknownKeys => text!(lang, "damage-unknown", regions),
+                    RegionDamage::EmptiedOutsideTables => text!(lang, "damage-outside", regions),
+                    RegionDamage::LastMetadataWrites => text!(lang, "progress-meta", regions),
+                }
+            }
+            DamagePart::IncludesNewTables => text!(lang, "damage-new-tables"),
+        }
+    }
+}
+
+/// The Regions that were created empty, each with its keys if the files have them.
+fn emptied_ranges(snapshot: &Snapshot) -> BTreeMap<RegionId, Option<Range<Key>>> {
+    let mut ranges: BTreeMap<RegionId, Option<Range<Key>>> = BTreeMap::new();
+    for entry in &snapshot.recovery {
+        let ids = sorted_ids(entry, "newly created empty regions");
+        ranges.extend(ids.into_iter().map(|id| (RegionId(id), None)));
+    }
+    for created in snapshot.created_regions() {
+        let keys = ranges.entry(created.id).or_default();
+        *keys = keys.take().or(created.keys);
+    }
+
+    // PD creates a Region with the version 1. A split or a merge raises that, and changes its keys.
+    for region in snapshot.regions_with_ranges().iter().filter(|region| region.epoch.version == 1) {
+        if let Some(keys @ None) = ranges.get_mut(&region.id) {
+            *keys = Some(region.start.clone()..region.end.clone());
+        }
+    }
+    ranges
+}
+
+/// The known tables and partitions, and those in which one of the `ranges` begins or ends.
+fn tables_with_keys<'a>(
+    snapshot: &Snapshot,
+    ranges: impl Iterator<Item = &'a Range<Key>>,
+) -> Vec<TableFacts> {
+    let edges = ranges.flat_map(|keys| [&keys.start, &keys.end]);
+    let mut ids: BTreeSet<TableId> = edges.filter_map(|key| snapshot.table_of(key)).collect();
+    ids.extend(TableIds::from_snapshot(snapshot).into_ids());
+
+    // A partitioned table has no rows under its own ID.
+    let partitioned: BTreeSet<&str> =
+        snapshot.partitions.keys().filter_map(|id| snapshot.base_table_name(*id)).collect();
+    ids.retain(|id| snapshot.table_names.get(id).is_none_or(|name| !partitioned.contains(&**name)));
+
+    ids.into_iter().map(|id| table_keys(snapshot, id)).collect()
+}
+
+fn overlaps(keys: &Range<Key>, start: &Key, end: &Key) -> bool {
+    keys.start < *end && (keys.end.is_empty() || *start < keys.end)
+}
+
+fn group_by_damage<Id: Copy, Damage: Copy + Ord>(
+    damages: &BTreeMap<Id, Damage>,
+) -> BTreeMap<Damage, Vec<Id>> {
+    let mut groups: BTreeMap<Damage, Vec<Id>> = BTreeMap::new();
+    for (id, damage) in damages {
+        groups.entry(*damage).or_default().push(*id);
+    }
+    groups
+}

@@ -1,0 +1,4 @@
+//! The findings about errors in the input itself: those of tools, and unexplained ones in logs.
+
+pub(crate) mod tool_errors;
+pub(crate) mod unexplained_errors;

@@ -1,0 +1,101 @@
+//! Whether the placement rules that TiDB writes for TiFlash replicas are in force. PD keeps and
+//! lists a rule even where another one overrides it. PD: `prepareRulesForApply`.
+
+use std::sync::Arc;
+
+use cluster_snapshot::Snapshot;
+use sim::TableId;
+use sim::health::Facts;
+use sim::pd::RuleSet;
+use sim::placement::Rule;
+use sim::region::Key;
+use sim::sorted::SortedSet;
+use sim::store::Engine;
+
+use crate::findings::Cause;
+
+/// The rule that TiDB writes for `count` replicas of a table or partition.
+pub(crate) fn rule_for_table(snapshot: &Snapshot, table: TableId, count: u64) -> Rule {
+    Rule {
+        start: snapshot.record_prefix(table),
+        end: snapshot.table_prefix(TableId(table.0.wrapping_add(1))),
+        ..Rule::tiflash(table, count, None)
+    }
+}
+
+/// The cluster's rules after TiDB has `written` some, in place of their tables' earlier ones.
+pub(crate) fn rules_after_writing(facts: &Facts<'_>, written: &[Rule]) -> RuleSet {
+    let tables: SortedSet<_> = written.iter().map(|rule| rule.table).collect();
+    let is_replaced = |rule: &Rule| is_written_by_tidb(rule) && tables.contains(&rule.table);
+    let kept = facts.rules.all().iter().map(Arc::as_ref).filter(|rule| !is_replaced(rule));
+    RuleSet::new(kept.chain(written).cloned().collect())
+}
+
+/// Whether a rule is named like `tiflash/table-45-r`.
+fn is_written_by_tidb(rule: &Rule) -> bool {
+    rule.group.id == "tiflash" && rule.id.contains("table-") && rule.id.ends_with("-r")
+}
+
+/// The overrides that leave tables with fewer TiFlash replicas than TiDB's rules ask for.
+#[derive(Default)]
+pub(crate) struct TiflashOverrides {
+    pub(crate) tables: Vec<TableId>,
+    /// One cause for each group or rule that overrides.
+    pub(crate) causes: Vec<Cause>,
+}
+
+impl TiflashOverrides {
+    /// Finds those of the `tables`, which have to be in ascending order.
+    pub(crate) fn find(rules: &RuleSet, tables: &[TableId]) -> TiflashOverrides {
+        let mut overrides = TiflashOverrides::default();
+        for rule in rules.all().iter().filter(|rule| is_written_by_tidb(rule)) {
+            let Some(table) = rule.table.filter(|id| tables.binary_search(id).is_ok()) else {
+                continue;
+            };
+            // An override may cover only a part of the table.
+            for key in rules.boundaries_in(&rule.start, &rule.end) {
+                let Some(cause) = override_at(rules, rule, key) else { continue };
+                overrides.tables.push(table);
+                if !overrides.causes.contains(&cause) {
+                    overrides.causes.push(cause);
+                }
+            }
+        }
+        overrides
+    }
+}
+
+/// Why the rules in force at `key` ask for fewer TiFlash replicas than `rule`, if they do.
+fn override_at(rules: &RuleSet, rule: &Rule, key: &Key) -> Option<Cause> {
+    let in_force = rules.at(key);
+    let for_tiflash = in_force.iter().filter(|other| other.engine() == Engine::TiFlash);
+    let count = for_tiflash.fold(0, |sum: u64, other| sum.saturating_add(other.count));
+    if count >= rule.count || in_force.iter().any(|other| other.name() == rule.name()) {
+        return None;
+    }
+
+    // An override drops everything before it, so it is the first of its group, or of all rules.
+    if let Some(sibling) = in_force.iter().find(|other| other.group.id == rule.group.id) {
+        return Some(Cause::RuleOverridesTiflash { id: sibling.id.clone() });
+    }
+    let group = &in_force.first()?.group;
+    Some(Cause::GroupOverridesTiflash { group: group.id.clone(), index: group.index })
+}
+
+/// The doubt that groups of unknown settings may override the TiFlash rules of the `tables`.
+pub(crate) fn possible_override(snapshot: &Snapshot, tables: &[TableId]) -> Option<Cause> {
+    let mut groups = SortedSet::new();
+    for rule in &snapshot.rules {
+        let overlaps = |table: &TableId| {
+            let rows = rule_for_table(snapshot, *table, 1);
+            rule.start < rows.end && (rule.end.is_empty() || rows.start < rule.end)
+        };
+        if snapshot.assumed_rule_groups.contains(&rule.group.id) && tables.iter().any(overlaps) {
+            groups.insert(rule.group.id.clone());
+        }
+    }
+    if groups.is_empty() {
+        return None;
+    }
+    Some(Cause::AssumedGroups(groups.into_iter().collect()))
+}

@@ -1,0 +1,304 @@
+//! Lists the steps of a [`GiveUpPlan`], in the order in which they are carried out.
+
+use cluster_snapshot::Store;
+use sim::health::recovery::RecoveryStep;
+use sim::store::{Engine, StoreStatus};
+use sim::{StoreId, Version};
+
+use super::majority::awaits_learners;
+use super::{
+    GiveUpMethod, GiveUpPlan, NodeRemovalTime, OfflineRepair, OnlineRecovery, is_in_service, nodes,
+};
+use crate::cure::commands::PlannedCommand;
+use crate::cure::deploy::{DeployTask, Deployment};
+use crate::cure::gate::Gate;
+use crate::cure::region_list::RegionCondition;
+use crate::cure::shell;
+use crate::cure::waits::StepWait;
+use crate::facts::member_lists;
+use crate::findings::pd::pd_members;
+use crate::recovery::failure::check_blockers_step;
+
+impl GiveUpPlan<'_> {
+    /// The whole procedure.
+    pub(crate) fn steps(&self) -> Vec<PlannedCommand> {
+        let mut steps = self.steps_until_majority();
+        if self.removal == NodeRemovalTime::BeforeNewStores {
+            steps.extend(self.removal_steps());
+        }
+        // PD refuses to delete a store if too few would be left, so the new ones come first.
+        steps.extend(self.new_store_steps());
+        match self.method {
+            GiveUpMethod::Drain => steps.extend(self.drain_steps()),
+            GiveUpMethod::Online(_) | GiveUpMethod::Offline(_) => steps.extend(self.table_steps()),
+        }
+        if self.removal == NodeRemovalTime::Last {
+            steps.extend(self.removal_steps());
+        }
+        steps
+    }
+
+    /// The procedure up to the point at which every Region has a majority.
+    pub(crate) fn steps_until_majority(&self) -> Vec<PlannedCommand> {
+        let mut steps = Vec::new();
+        if !self.start_first.is_empty() {
+            steps.extend(PlannedCommand::start_stores(self.snapshot, &self.start_first));
+        }
+        // Where an upgrade is needed, its bug already explains the missing reports.
+        if let GiveUpMethod::Online(OnlineRecovery { upgrade: None, .. }) = self.method {
+            steps.extend(check_blockers_step(self.snapshot, &self.stores));
+        }
+        steps.extend(nodes::keep_stopped_steps(
+            self.snapshot,
+            &self.stores,
+            &self.members,
+            &self.also_needed(),
+        ));
+        if self.removal == NodeRemovalTime::BeforeUpgrade {
+            // The recovery can still fail, and the removal deletes the data that TiUP reaches.
+            steps.push(PlannedCommand::CopyLostData(self.stores.clone()));
+            steps.extend(self.removal_steps());
+        }
+        match &self.method {
+            GiveUpMethod::Drain => {}
+            GiveUpMethod::Online(recovery) => steps.extend(self.online_steps(recovery)),
+            GiveUpMethod::Offline(repair) => steps.extend(self.offline_steps(repair)),
+        }
+        steps
+    }
+
+    fn online_steps(&self, recovery: &OnlineRecovery) -> Vec<PlannedCommand> {
+        let snapshot = self.snapshot;
+        let mut steps = Vec::new();
+        // Both versions of TiDB Operator can delete the volumes of a Tombstone. tidb-operator
+        // v1.6.3: `common_store_failover.go`.
+        if self.deployment != Deployment::Tiup {
+            steps.push(PlannedCommand::RetainVolumes);
+        }
+        // An upgrade and a resignation change PD's leader, which in 26.3 can make a Tombstone of an
+        // Offline store whose Regions have no leader.
+        for step in &recovery.commands {
+            if let RecoveryStep::CancelDelete(store) = step {
+                steps.push(PlannedCommand::cancel_delete(snapshot, *store));
+            }
+        }
+        if let Some(release) = recovery.upgrade {
+            // TiDB may not start while Regions have no leader, but TiUP upgrades it after TiKV.
+            let mut upgrade = DeployTask::Upgrade(release).into_step(snapshot);
+            if let PlannedCommand::Deploy(deployed) = &mut upgrade {
+                deployed.may_fail_partly = self.deployment == Deployment::Tiup;
+            }
+            steps.push(upgrade);
+        }
+        if recovery.must_resign {
+            steps.extend([PlannedCommand::ResignLeader, StepWait::NoRecovery.into()]);
+        }
+
+        // The wait looks for PD's words for the end of a recovery, which depend on the release.
+        let await_recovery = match recovery.upgrade {
+            Some(release) => PlannedCommand::AwaitRecovery(release.behaviors().show_words),
+            None => PlannedCommand::await_recovery(snapshot),
+        };
+        let emptied = || recovery.emptied.clone();
+        for step in &recovery.commands {
+            let command = match step {
+                RecoveryStep::CancelDelete(_) => continue,
+                RecoveryStep::RemoveFailedStores(stores) => {
+                    PlannedCommand::RemoveFailedStores(stores.clone(), self.gate(), emptied())
+                }
+                RecoveryStep::AutoDetect => PlannedCommand::AutoDetect(self.gate(), emptied()),
+            };
+            // PD does not cancel running operators, so look at them before the first recovery.
+            if !steps.iter().any(PlannedCommand::is_recovery) {
+                steps.push(PlannedCommand::ShowOperators);
+                steps.extend(recovery.risk.clone().map(PlannedCommand::MayFail));
+            }
+            steps.extend([command, await_recovery.clone()]);
+        }
+        steps
+    }
+
+    fn offline_steps(&self, repair: &OfflineRepair) -> Vec<PlannedCommand> {
+        let snapshot = self.snapshot;
+        let mut steps = Vec::new();
+        if !repair.paused_tiflash.is_empty() {
+            steps.push(DeployTask::StopTiflash(repair.paused_tiflash.clone()).into_step(snapshot));
+        }
+        steps.push(DeployTask::Stop(repair.survivors.clone()).into_step(snapshot));
+        let gate = Gate::for_offline_repair(snapshot, &self.stores);
+
+        // tikv-ctl does not tell PD of the repair. If the lost stores started again, their peers
+        // would form a second majority. So mark them as destroyed before it: then no diagnosis
+        // advises starting them, even if the operator stops halfway. That cannot be undone, so it
+        // follows the survivors' backup.
+        for store in self.store_ids(holds_its_address) {
+            let api = shell::pd_api(snapshot);
+            steps.push(PlannedCommand::DestroyStore { store, api, gate: gate.clone() });
+        }
+
+        // tikv-ctl takes `--data-dir` since 5.1. An unknown release is assumed to be recent.
+        let has_data_dir = snapshot.is_older_than(Version::TIKV_CTL_DATA_DIR) != Some(true);
+        for &store in &repair.survivors {
+            steps.push(PlannedCommand::RepairOffline {
+                store,
+                failed: self.stores.clone(),
+                has_data_dir,
+                data_dir: shell::data_dir(snapshot, store),
+                address: shell::node_ids(snapshot, &[store], &[]),
+                gate: gate.clone(),
+            });
+        }
+
+        steps.extend(PlannedCommand::start_stores(snapshot, &repair.survivors));
+        steps.extend(self.not_tombstones().into_iter().map(|id| StepWait::Repaired(id).into()));
+        steps
+    }
+
+    fn new_store_steps(&self) -> Vec<PlannedCommand> {
+        let mut steps = Vec::new();
+        // A repaired machine may be the only one to spare, and PD refuses a new store at the
+        // address of one that is still to be drained. PD: `cluster.go:putStoreImpl`.
+        let is_drain = matches!(self.method, GiveUpMethod::Drain);
+        if is_drain && self.deployment == Deployment::Tiup && !self.new_stores.is_empty() {
+            for store in self.store_ids(holds_its_address) {
+                let api = shell::pd_api(self.snapshot);
+                steps.push(PlannedCommand::FreeAddress { store, api, gate: self.gate() });
+            }
+        }
+
+        let new_stores = self.new_stores.clone();
+        let stopped = self.paused_tiflash().len();
+        steps.extend(PlannedCommand::scale_out_while_stopped(self.snapshot, new_stores, stopped));
+        steps
+    }
+
+    fn drain_steps(&self) -> Vec<PlannedCommand> {
+        let mut steps = Vec::new();
+        // Operator v2 cancels a `store delete` from pd-ctl, and deletes the stores itself.
+        // tidb-operator v2.0.1: `common/store_offline.go:TaskOfflineStore`.
+        if self.deployment != Deployment::OperatorV2 {
+            for store in self.store_ids(is_in_service) {
+                steps.push(PlannedCommand::DeleteStore(store, self.gate()));
+            }
+        }
+        // Stores that were Offline before have to be waited for too.
+        steps.extend(
+            StepWait::drained(&self.not_tombstones()).into_iter().map(PlannedCommand::Await),
+        );
+        steps
+    }
+
+    /// The repairs of tables. Paused TiFlash stores start as soon as their learners are gone.
+    fn table_steps(&self) -> Vec<PlannedCommand> {
+        let mut steps = Vec::new();
+        for step in &self.table_repairs {
+            steps.push(step.clone());
+            if awaits_learners(step) && !self.paused_tiflash().is_empty() {
+                steps.extend(PlannedCommand::start_stores(self.snapshot, self.paused_tiflash()));
+            }
+        }
+        steps
+    }
+
+    /// The steps that remove the nodes, and replace the members of PD among them.
+    fn removal_steps(&self) -> Vec<PlannedCommand> {
+        let condition = self.removal_condition();
+        let mut steps = nodes::removal_steps(
+            self.snapshot,
+            &self.stores,
+            self.members.clone(),
+            &self.also_needed(),
+            condition.clone(),
+        );
+        // A recovery empties PD's list of Regions, so the gate could not pass at once.
+        if let Some(recovered @ RegionCondition::NoLeaderOn(_)) = condition
+            && !steps.is_empty()
+        {
+            steps.insert(0, StepWait::Regions(recovered).into());
+        }
+        self.remove_former_members(&mut steps);
+
+        // Only now can TiUP replace other members, and the next steps may need their machines.
+        if !self.other_members.is_empty() {
+            steps.push(PlannedCommand::SeeMemberCures(self.other_members.clone()));
+        }
+        steps.extend(pd_members::add_member_steps(self.snapshot, self.members.len()));
+        steps
+    }
+
+    /// What shows that the Regions can do without the nodes' data; `None` if the nodes have to
+    /// leave before that.
+    fn removal_condition(&self) -> Option<RegionCondition> {
+        let stores = self.stores.clone();
+        match self.method {
+            GiveUpMethod::Drain => {
+                (self.removal == NodeRemovalTime::Last).then_some(RegionCondition::NoPeerOn(stores))
+            }
+            GiveUpMethod::Online(_) | GiveUpMethod::Offline(_) => (self.removal
+                != NodeRemovalTime::BeforeUpgrade)
+                .then_some(RegionCondition::NoLeaderOn(stores)),
+        }
+    }
+
+    /// Adds the steps for the nodes of PD that TiUP still lists after PD was rebuilt without them.
+    /// An upgrade or a scale-out would fail at their machines.
+    fn remove_former_members(&self, steps: &mut Vec<PlannedCommand>) {
+        let snapshot = self.snapshot;
+        let former = member_lists::MemberDifferences::from_snapshot(snapshot).only_in_tiup.down;
+        let upgrades = self.removal == NodeRemovalTime::BeforeUpgrade;
+        if upgrades && !former.is_empty() {
+            steps.extend(member_lists::remove_nodes_draft(snapshot, &former).steps);
+        }
+        let look = DeployTask::CheckTopology.into_step(snapshot);
+        if upgrades || (self.removal == NodeRemovalTime::BeforeNewStores && !former.is_empty()) {
+            steps.retain(|step| *step != look);
+            steps.push(look);
+        }
+    }
+
+    fn not_tombstones(&self) -> Vec<StoreId> {
+        self.store_ids(|store| store.status != Some(StoreStatus::Tombstone))
+    }
+
+    /// The gate covers all stores, whichever a step names: any of them may restore a majority.
+    fn gate(&self) -> Gate {
+        Gate::for_stores(self.snapshot, &self.stores)
+            .also_needing(self.snapshot, &self.also_needed())
+    }
+
+    /// The stores that the procedure relies on, besides the TiKV stores that report in the files.
+    fn also_needed(&self) -> Vec<StoreId> {
+        let needs_tiflash = match self.method {
+            // PD waits for a report from every store.
+            GiveUpMethod::Online(_) => true,
+            GiveUpMethod::Drain => {
+                !self.store_ids(|store| store.meta.engine == Engine::TiFlash).is_empty()
+            }
+            GiveUpMethod::Offline(_) => false,
+        };
+        let mut stores = self.start_first.clone();
+        if needs_tiflash {
+            stores.extend(self.snapshot.reporting_stores(Engine::TiFlash));
+        }
+        stores.retain(|store| !self.paused_tiflash().contains(store));
+        stores
+    }
+
+    fn paused_tiflash(&self) -> &[StoreId] {
+        match &self.method {
+            GiveUpMethod::Offline(repair) => &repair.paused_tiflash,
+            GiveUpMethod::Drain | GiveUpMethod::Online(_) => &[],
+        }
+    }
+
+    /// The given-up stores that PD lists and that pass the `test`.
+    fn store_ids(&self, test: impl Fn(&Store) -> bool) -> Vec<StoreId> {
+        let listed = self.stores.iter().filter_map(|id| self.snapshot.stores.get(id));
+        listed.filter(|store| test(store)).map(|store| store.meta.id).collect()
+    }
+}
+
+/// Whether PD refuses another store at this one's address.
+fn holds_its_address(store: &Store) -> bool {
+    store.status != Some(StoreStatus::Tombstone) && !store.is_destroyed
+}
