@@ -716,7 +716,7 @@ fn mark(cluster: &Cluster, id: RegionId, store: StoreId) -> Option<ReplicaState>
             peer.is_initialized() && peer.region_id() != id && peer.region().contains(&region.start)
         });
     // PD has just added the member, and no leader has told its store yet.
-    let adds_member = sim::pd::steps::OpStep::AddLearner(member);
+    let adds_member = sim::pd::operators::steps::OpStep::AddLearner(member);
     let is_new = machine.tombstone_of(id) != Some(member.id)
         && cluster.pd().operator(id).is_some_and(|operator| operator.steps.contains(&adds_member));
     let lacks_address = |from: StoreId, to: StoreId| {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use sim::clients::RequestKind;
 use sim::event::RecoveryStage;
 use sim::fault::Fault;
-use sim::pd::stores::StoreRecord;
+use sim::pd::records::stores::StoreRecord;
 use sim::raftstore::Store;
 use sim::region::{Key, Peer, PeerRole, Region};
 use sim::sorted::SortedSet;

@@ -2,7 +2,7 @@
 
 use sim::clients::ReadFrom;
 use sim::host::HostSelector;
-use sim::pd::region_check::RegionCheck;
+use sim::pd::records::region_check::RegionCheck;
 use sim::region::Key;
 use sim::store::StoreState;
 use sim::tiup::NodeSelector;

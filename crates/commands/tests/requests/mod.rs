@@ -12,8 +12,8 @@ use sim::command::{
 use sim::fault::{Links, MessageFault, MessageFaults, MessageKind, Node};
 use sim::host::{ANY_STORE, HostAction, HostSelector, ServiceVerb};
 use sim::message::{DemotePlan, ForceLeaderPlan, PeerChange, RecoveryPlan};
-use sim::pd::operator::OperatorKind;
-use sim::pd::region_check::RegionCheck;
+use sim::pd::operators::operator::OperatorKind;
+use sim::pd::records::region_check::RegionCheck;
 use sim::policy::{PlacementPolicy, PolicyOption};
 use sim::region::{Key, Peer, PeerRole, Region, RegionEpoch};
 use sim::store::{Engine, StoreMeta, StoreState, StoreStatus};

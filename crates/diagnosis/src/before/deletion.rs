@@ -3,7 +3,7 @@
 use cluster_snapshot::DEFAULT_MAX_REPLICAS;
 use sim::StoreId;
 use sim::health::{Facts, StoreFacts};
-use sim::pd::store_deletion::{RegisteredStore, StoreDeletionMode, deletion_error};
+use sim::pd::records::store_deletion::{RegisteredStore, StoreDeletionMode, deletion_error};
 use sim::refusal::StoreStateError;
 use sim::release::StoreDeleteCheck;
 use sim::sorted::StableSort;

@@ -25,7 +25,7 @@ use sim::health::{
 };
 use sim::ids::MINUTE;
 use sim::pd::RuleSet;
-use sim::pd::store_load::is_low_space;
+use sim::pd::records::store_load::is_low_space;
 use sim::placement::Rule;
 use sim::region::{Peer, PeerRole, Region};
 use sim::sorted::{SortedMap, SortedSet, StableSort};

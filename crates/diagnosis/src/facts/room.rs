@@ -6,7 +6,7 @@ use cluster_snapshot::Snapshot;
 use sim::StoreId;
 use sim::disk::DiskSpace;
 use sim::health::{Facts, RegionFacts, StoreFacts};
-use sim::pd::store_load::is_low_space;
+use sim::pd::records::store_load::is_low_space;
 use sim::placement::Rule;
 use sim::region::{Peer, Region};
 use sim::sorted::{SortedMap, StableSort};

@@ -3,7 +3,7 @@
 
 use sim::command::SplitPolicy;
 use sim::ids::{MINUTE, SECOND};
-use sim::pd::identity::CLUSTER_ID;
+use sim::pd::membership::identity::CLUSTER_ID;
 use sim::region::Key;
 use sim::replication::{ReplicationMode, ReplicationOption};
 use sim::sorted::StableSort;

@@ -5,9 +5,9 @@ use std::sync::Arc;
 
 use serde::Deserialize;
 use sim::ids::{HOUR, MINUTE};
-use sim::pd::decision::CheckerInput;
-use sim::pd::region_tree::RegionInfo;
-use sim::pd::stores::StoreRecord;
+use sim::pd::checkers::decision::CheckerInput;
+use sim::pd::records::region_tree::RegionInfo;
+use sim::pd::records::stores::StoreRecord;
 use sim::placement::{LabelConstraint, LabelOp, Rule, RuleGroup, RuleRole};
 use sim::region::{Key, Peer, PeerRole, Region, RegionEpoch};
 use sim::store::{DOWN_AFTER, Engine, StoreMeta, StoreState};

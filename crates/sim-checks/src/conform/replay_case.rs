@@ -5,7 +5,7 @@ use sim::sorted::SortedMap;
 
 use sim::event::{EventLog, RecoveryStage};
 use sim::message::PeerReport;
-use sim::pd::stores::{IdAllocator, StoreRecord, StoreTable};
+use sim::pd::records::stores::{IdAllocator, StoreRecord, StoreTable};
 use sim::pd::unsafe_recovery::{RecoveryEnv, RecoveryRequest, UnsafeRecovery};
 use sim::release::{LearnersOnDemotion, OrphanedPeers};
 use sim::store::StoreMeta;

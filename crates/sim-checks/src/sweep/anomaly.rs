@@ -11,7 +11,7 @@ use std::fmt;
 use sim::event::{DestroyReason, EventKind, RecoveryStage, ResolveVerdict};
 use sim::invariants::{self, Invariant, Violation};
 use sim::message::GetStoreError;
-use sim::pd::stores::StoreRecord;
+use sim::pd::records::stores::StoreRecord;
 use sim::raftstore::{PD_HEARTBEAT_MS, STALE_CHECK_MS, Store};
 use sim::region::{Peer, PeerRole};
 use sim::store::{Engine, StoreState, StoreStatus};

@@ -9,7 +9,7 @@ use sim::sorted::SortedSet;
 use sim::event::RecoveryStage;
 use sim::ids::{MINUTE, SECOND};
 use sim::invariants::{self, Invariant, Violation};
-use sim::pd::identity::CLUSTER_ID;
+use sim::pd::membership::identity::CLUSTER_ID;
 use sim::pd::unsafe_recovery::{DEFAULT_TIMEOUT_S, StoreProgress};
 use sim::placement::RuleChange;
 use sim::raftstore::{PD_HEARTBEAT_MS, PEER_DOWN_MS, STALE_CHECK_MS};

@@ -92,7 +92,7 @@ impl Cluster {
 
     /// The number of TiFlash stores that PD knows, without Tombstones.
     fn tiflash_store_count(&self) -> u64 {
-        let is_tiflash_in_service = |record: &&crate::pd::stores::StoreRecord| {
+        let is_tiflash_in_service = |record: &&crate::pd::records::stores::StoreRecord| {
             record.meta.engine == Engine::TiFlash && record.state != StoreState::Tombstone
         };
         self.pd.stores().values().filter(is_tiflash_in_service).count() as u64

@@ -8,7 +8,7 @@ use super::invariants::holes;
 use crate::base::ids::RegionId;
 use crate::base::region::{Key, PeerRole, Region};
 use crate::base::sorted::{SortedSet, StableSort};
-use crate::pd::region_tree::RegionInfo;
+use crate::pd::records::region_tree::RegionInfo;
 use crate::tidb::clients::newest_regions;
 use crate::tikv::raftstore::PeerFsm;
 

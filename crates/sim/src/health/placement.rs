@@ -11,9 +11,9 @@ use crate::base::region::{Key, Peer, PeerRole, Region};
 use crate::base::release::ReleaseBehaviors;
 use crate::base::sorted::{SortedMap, StableSort};
 use crate::base::store::{DOWN_AFTER, StoreState, StoreStatus};
-use crate::pd::forecast::{CheckerForecast, NOW};
-pub use crate::pd::forecast::{Hindrance, Shortfall};
-use crate::pd::stores::{StoreRecord, Weights};
+use crate::pd::checkers::forecast::{CheckerForecast, NOW};
+pub use crate::pd::checkers::forecast::{Hindrance, Shortfall};
+use crate::pd::records::stores::{StoreRecord, Weights};
 
 /// How many parts of a Region are checked at most, if it crosses the boundaries of rules.
 const MAX_PARTS: usize = 16;

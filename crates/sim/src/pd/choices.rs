@@ -2,10 +2,10 @@
 //! are recorded by its controller.
 
 use super::Pd;
-use super::checker::{CheckResult, Repair, check};
-use super::region_tree::RegionInfo;
-use super::store_deletion::{StoreDeletionMode, deletion_error};
-use super::strategy::ClusterInfo;
+use super::checkers::checker::{CheckResult, Repair, check};
+use super::checkers::strategy::ClusterInfo;
+use super::records::region_tree::RegionInfo;
+use super::records::store_deletion::{StoreDeletionMode, deletion_error};
 use crate::base::behavior_reader::BehaviorReader;
 use crate::base::ids::{Millis, StoreId};
 use crate::base::release::{

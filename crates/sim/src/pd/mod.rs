@@ -6,50 +6,24 @@
 //! it knows what heartbeats have reported, which may be outdated or wrong. Many of the incidents
 //! here come from that gap.
 //!
-//! Start at `Pd::on_region_heartbeat` and `Pd::advance`. A changed region is queued for the
-//! `patrol`, the rule `checker` decides on a change, the `builder` turns that into steps, and
-//! `scheduling` runs them as an `operator`. A `cause` is the earlier event that a new event names
-//! as its reason.
+//! Start at `Pd::on_region_heartbeat` and `Pd::advance`. Heartbeats change the [`records`]. The
+//! [`checkers`] compare a changed Region with its [`placement`] rules, the `schedulers` balance the
+//! stores, and both act through [`operators`]. [`membership`] has PD's own members and leader, and
+//! `commands` what users ask of it. A `cause` is the earlier event that a new event names as its
+//! reason.
 //!
-//! Left out: all schedulers but those in `schedulers.rs`.
+//! Left out: all schedulers but those in `schedulers`.
 
-mod balance_leader;
-mod balance_region;
-mod builder;
-mod checker;
+pub mod checkers;
 mod choices;
 mod commands;
-pub mod decision;
-mod deferrals;
-pub mod fit;
-pub mod identity;
 mod injected;
-pub mod leader;
-#[cfg(test)]
-mod leader_tests;
-mod limits;
-mod lost_stores;
-pub mod members;
-mod merge_checker;
-pub mod operator;
-pub(crate) mod forecast;
-mod patrol;
-mod ranges;
-pub mod region_check;
-pub mod region_tree;
+pub mod membership;
+pub mod operators;
+pub mod placement;
+pub mod records;
 pub mod replication;
-mod rule_commands;
-mod rules;
 mod schedulers;
-mod scheduling;
-pub mod steps;
-mod store_check;
-pub mod store_deletion;
-mod store_labels;
-mod store_life;
-pub mod store_load;
-pub mod stores;
-mod strategy;
 #[cfg(test)]
 mod test_cluster;
 #[cfg(test)]
@@ -77,23 +51,23 @@ use crate::proto::message::{
 use crate::proto::placement::Rule;
 use crate::proto::setting::ScheduleConfig;
 use crate::proto::setup::{Setup, StoreSetup};
-use balance_leader::BalanceLeader;
-use balance_region::BalanceRegion;
-use fit::RegionFit;
+use checkers::merge_checker::MergeChecker;
+use checkers::patrol::Patrol;
 use injected::InjectedPlans;
-use leader::{Collecting, PdState, PdStorage};
-use limits::StoreLimits;
-use lost_stores::LostStores;
-use members::PdMembers;
-use merge_checker::MergeChecker;
-use operator::{DispatchSource, Operator, Operators};
-use patrol::Patrol;
-use region_tree::{RegionInfo, RegionTree};
+use membership::leader::{Collecting, PdState, PdStorage};
+use membership::members::PdMembers;
+use operators::limits::StoreLimits;
+use operators::operator::{DispatchSource, Operator, Operators};
+use placement::fit::RegionFit;
+pub use placement::rules::RuleSet;
+use records::lost_stores::LostStores;
+use records::region_tree::{RegionInfo, RegionTree};
+use records::store_check::STORE_CHECK_MS;
+use records::stores::{IdAllocator, StoreRecord, StoreTable};
 use replication::Replication;
-pub use rules::RuleSet;
 use schedulers::Schedulers;
-use store_check::STORE_CHECK_MS;
-use stores::{IdAllocator, StoreRecord, StoreTable};
+use schedulers::balance_leader::BalanceLeader;
+use schedulers::balance_region::BalanceRegion;
 use unsafe_recovery::{RecoveryEnv, RecoveryRequest, UnsafeRecovery};
 
 pub struct Pd {
@@ -183,7 +157,7 @@ impl Pd {
             config: ScheduleConfig::default(),
             state: PdState::Serving,
             members: PdMembers::default(),
-            cluster_id: identity::CLUSTER_ID,
+            cluster_id: membership::identity::CLUSTER_ID,
             storage,
             is_synced: false,
             is_handover: false,
@@ -566,7 +540,7 @@ impl Pd {
     /// How the members of a region are divided among its rules; `None` if it would have to be
     /// split first.
     pub fn fit(&self, info: &RegionInfo) -> Option<RegionFit<'_>> {
-        fit::fit(&self.rules, &self.stores, info)
+        placement::fit::fit(&self.rules, &self.stores, info)
     }
 
     /// All running operators by ascending region id.
@@ -621,7 +595,7 @@ impl Pd {
 /// Emits the event that a region's leader reports `peer` as down. Its causes are the earlier events
 /// of that peer, and the leader's election.
 fn announce_down_peer(now: Millis, region: RegionId, peer: Peer, events: &mut EventLog) -> EventId {
-    let mut causes = scheduling::member_history(events, region, peer);
+    let mut causes = operators::scheduling::member_history(events, region, peer);
     causes.extend(events.latest(EventSubject::Leader(region)));
     let causes = causes::latest_first(causes);
     events.emit(now, EventKind::PeerDown { region, peer }, causes)

@@ -8,8 +8,8 @@
 use crate::base::sorted::SortedMap;
 use std::sync::Arc;
 
-use super::region_tree::RegionTree;
-use super::stores::{IdAllocator, StoreRecord, StoreTable};
+use super::records::region_tree::RegionTree;
+use super::records::stores::{IdAllocator, StoreRecord, StoreTable};
 use crate::base::ids::{EventId, MINUTE, Millis, StoreId};
 use crate::base::region::Key;
 use crate::base::store::{Engine, StoreState};

@@ -3,11 +3,11 @@
 use crate::base::sorted::SortedMap;
 use std::sync::Arc;
 
-use super::limits::StoreLimits;
-use super::region_tree::{RegionInfo, RegionTree};
-use super::rules::RuleSet;
-use super::stores::{StoreRecord, StoreTable};
-use super::strategy::ClusterInfo;
+use super::checkers::strategy::ClusterInfo;
+use super::operators::limits::StoreLimits;
+use super::placement::rules::RuleSet;
+use super::records::region_tree::{RegionInfo, RegionTree};
+use super::records::stores::{StoreRecord, StoreTable};
 use crate::base::ids::{Millis, PeerId, RegionId, StoreId, TableId};
 use crate::base::region::{Key, Peer, PeerRole, Region, RegionEpoch};
 use crate::base::release::Release;

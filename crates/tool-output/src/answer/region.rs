@@ -7,8 +7,8 @@ use std::cmp::Reverse;
 
 use commands::TopRegionsBy;
 use serde_json::{Value, json};
-use sim::pd::region_check::RegionCheck;
-use sim::pd::region_tree::RegionInfo;
+use sim::pd::records::region_check::RegionCheck;
+use sim::pd::records::region_tree::RegionInfo;
 use sim::region::{Key, Peer, PeerRole};
 use sim::release::AnswerWords;
 use sim::sorted::StableSort;

@@ -9,7 +9,7 @@ use std::cmp::Ordering;
 
 use commands::{Select, SqlComparison};
 use sim::clients::ReadFrom;
-use sim::pd::region_tree::RegionInfo;
+use sim::pd::records::region_tree::RegionInfo;
 use sim::policy::PlacementPolicy;
 use sim::region::{Key, PeerRole};
 use sim::store::StoreState;

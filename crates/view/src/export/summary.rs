@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use commands::{Condition, holds, live_tiflash_replicas};
 use serde::Serialize;
-use sim::pd::region_check::RegionCheck;
+use sim::pd::records::region_check::RegionCheck;
 use sim::tidb::Table;
 use sim::{Cluster, Release};
 use tool_output::WallClock;

@@ -5,7 +5,7 @@ use sim::event::{DestroyReason, RecoveryStage};
 use sim::health::Code;
 use sim::ids::SECOND;
 use sim::message::GetStoreError;
-use sim::pd::leader::PdState;
+use sim::pd::membership::leader::PdState;
 use sim::region::Key;
 use sim::store::{DISCONNECTED_AFTER, Engine, StoreStatus};
 use sim::{Cluster, EventKind, Millis, StoreId};

@@ -1,7 +1,7 @@
 //! The PD tab: the service's state, blocked repairs, operators, the Region cache, placement rules
 //! and store records.
 
-use sim::pd::leader::PdState;
+use sim::pd::membership::leader::PdState;
 use sim::region::{Peer, PeerRole, Region};
 use sim::{Cluster, RegionId};
 

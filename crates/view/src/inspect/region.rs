@@ -1,6 +1,6 @@
 //! The Region tab: one Region's key range, Raft state, epochs, and PD's view of it.
 
-use sim::pd::region_tree::RegionInfo;
+use sim::pd::records::region_tree::RegionInfo;
 use sim::region::{Key, Region, RegionEpoch};
 use sim::{Cluster, RegionId};
 

@@ -2,7 +2,7 @@
 
 use sim::sorted::SortedSet;
 
-use sim::pd::stores::StoreRecord;
+use sim::pd::records::stores::StoreRecord;
 use sim::raft_client::{Connection, Phase, REFRESH_MS};
 use sim::raftstore::Store;
 use sim::store::StoreStatus;

@@ -10,7 +10,7 @@ use std::sync::Arc;
 
 use sim::ids::{HOUR, MINUTE};
 use sim::monitor::{AbnormalStore, AlertValue, DurationMetric, Sample};
-use sim::pd::region_check::RegionCheck;
+use sim::pd::records::region_check::RegionCheck;
 use sim::sorted::SortedSet;
 use sim::{Cluster, Millis, StoreId};
 use tool_output::WallClock;

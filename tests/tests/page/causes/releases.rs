@@ -2,7 +2,7 @@
 //! narrator and the large value have to be true of each.
 
 use sim::StoreId;
-use sim::pd::steps::OpStep;
+use sim::pd::operators::steps::OpStep;
 use view::guide::{Advantage, HeadlineKind, Situation, Symptom, SymptomHistory, Writes};
 use view::picture::{PanelInput, PictureFocus, RaftDetail, Size, compose};
 use view::scene::{Amount, ContrastMeasure, FailedService, Grade, Measurement, Scene, ZoomLevel};

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use commands::Syntax;
-use sim::pd::identity::CLUSTER_ID;
+use sim::pd::membership::identity::CLUSTER_ID;
 use sim::prng::Prng;
 use sim::region::Region;
 use sim::{Cluster, Release};

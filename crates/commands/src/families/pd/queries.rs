@@ -2,7 +2,7 @@
 //! also set a limit.
 
 use sim::command::StoreLimitType;
-use sim::pd::region_check::RegionCheck;
+use sim::pd::records::region_check::RegionCheck;
 use sim::region::Key;
 use sim::store::StoreState;
 use sim::{PdCommand, RegionId, StoreId};

@@ -4,7 +4,7 @@ use std::mem::discriminant;
 
 use sim::command::{ReplicationOption, Scheduler, StoreLimitType};
 use sim::pd::Pd;
-use sim::pd::stores::{StoreRecord, Weights};
+use sim::pd::records::stores::{StoreRecord, Weights};
 use sim::placement::{Rule, RuleChange};
 use sim::setting::{LabelChange, SchedulerKind};
 use sim::sorted::SortedSet;

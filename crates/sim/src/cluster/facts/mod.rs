@@ -21,8 +21,8 @@ use crate::health::{
     RecoveryFacts, RegionFacts, RoutineFacts, SchedulingFacts, SpaceState, StoreFacts,
     StoreRecordState, TableFacts,
 };
-use crate::pd::region_tree::RegionInfo;
-use crate::pd::store_load::is_low_space;
+use crate::pd::records::region_tree::RegionInfo;
+use crate::pd::records::store_load::is_low_space;
 use crate::pd::unsafe_recovery::StoreProgress;
 use crate::proto::command::Halt;
 use crate::proto::fault::{Fault, Node};

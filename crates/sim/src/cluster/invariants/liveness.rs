@@ -13,7 +13,7 @@ use crate::base::ids::{MINUTE, RegionId};
 use crate::base::region::{Key, Peer, Region};
 use crate::base::store::{Engine, StoreState};
 use crate::cluster::{Cluster, DeadReason};
-use crate::pd::operator::Operator;
+use crate::pd::operators::operator::Operator;
 use crate::tidb::PROGRESS_FULL;
 use crate::tikv::raftstore::{PeerFsm, Store};
 

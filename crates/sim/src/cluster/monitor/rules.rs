@@ -16,7 +16,7 @@ use crate::base::ids::{MINUTE, SECOND, StoreId};
 use crate::base::sorted::SortedSet;
 use crate::base::store::{Engine, StoreMeta};
 use crate::cluster::Cluster;
-use crate::pd::region_check::RegionCheck;
+use crate::pd::records::region_check::RegionCheck;
 use crate::proto::tiup::{NodeSelector, node_id};
 use crate::runtime::meters::Counter;
 

@@ -5,7 +5,7 @@ use crate::base::ids::{MINUTE, Millis, PdMemberId, StoreId};
 use crate::base::sorted::SortedMap;
 use crate::base::store::{Engine, SLOW_SCORE, StoreStatus};
 use crate::cluster::Cluster;
-use crate::pd::region_check::RegionCounts;
+use crate::pd::records::region_check::RegionCounts;
 use crate::runtime::meters::Counter;
 use crate::tikv::raft_client::FailureType;
 

@@ -15,7 +15,7 @@ use super::Cluster;
 use crate::base::ids::{EventId, Millis, PdMemberId, SECOND, StoreId};
 use crate::base::sorted::{SortedMap, SortedSet, StableSort};
 use crate::base::store::{StoreMeta, StoreState};
-use crate::pd::stores::StoreRecord;
+use crate::pd::records::stores::StoreRecord;
 use crate::proto::event::EventKind;
 use crate::proto::refusal::Refusal;
 use crate::proto::tiup::{NodeSelector, TiupAction, TiupCommand, TiupRole, node_id};

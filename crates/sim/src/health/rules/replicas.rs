@@ -11,7 +11,7 @@ use crate::base::store::Engine;
 use crate::health::facts::{Facts, LeaderState, RegionFacts, TableFacts};
 use crate::health::finding::Code;
 use crate::health::quorum::has_majority;
-use crate::pd::forecast::isolated_stores;
+use crate::pd::checkers::forecast::isolated_stores;
 use crate::proto::placement::{Rule, RuleRole};
 
 /// Reports a Region that has its majority, but not the replicas that its placement rules ask for.

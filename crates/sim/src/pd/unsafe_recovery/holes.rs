@@ -13,7 +13,7 @@ use crate::base::ids::{PeerId, RegionId, StoreId};
 use crate::base::region::{Key, Peer, PeerRole, Region, RegionEpoch};
 use crate::base::release::PlanResend;
 use crate::base::store::Engine;
-use crate::pd::stores::IdAllocator;
+use crate::pd::records::stores::IdAllocator;
 
 /// A range between two regions.
 struct Hole {

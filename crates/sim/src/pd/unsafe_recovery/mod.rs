@@ -45,7 +45,7 @@ use crate::base::release::{
     RecoveryTimeout, TiflashReports,
 };
 use crate::base::store::{Engine, StoreState, StoreStatus};
-use crate::pd::stores::{IdAllocator, StoreTable};
+use crate::pd::records::stores::{IdAllocator, StoreTable};
 use crate::proto::command::RecoveryOptions;
 use crate::proto::decision::{Choice, DecisionSubject};
 use crate::proto::event::{EventKind, EventLog, EventSubject, RecoveryStage, StageOutput};

@@ -13,7 +13,7 @@ use crate::base::ids::{RegionId, StoreId, TableId};
 use crate::base::region::{Key, Peer, PeerRole, Region};
 use crate::base::release::{DetectedStores, FailedStoresFrom, OrphanedPeers};
 use crate::base::store::Engine;
-use crate::pd::stores::{IdAllocator, StoreTable};
+use crate::pd::records::stores::{IdAllocator, StoreTable};
 use crate::proto::event::RecoveryStage;
 use crate::proto::message::{DemotePlan, ForceLeaderPlan, RecoveryPlan, StoreReport};
 

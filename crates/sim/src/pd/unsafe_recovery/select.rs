@@ -6,7 +6,7 @@ use super::survey::ReportedPeer;
 use crate::base::region::PeerRole;
 use crate::base::release::LeaderChoice;
 use crate::base::store::Engine;
-use crate::pd::stores::StoreTable;
+use crate::pd::records::stores::StoreTable;
 
 /// The peer that loses the fewest writes; `None` only if there is no peer. PD: `selectLeader`.
 pub(super) fn select_leader<'a>(

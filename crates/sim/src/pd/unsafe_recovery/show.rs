@@ -8,7 +8,7 @@ use crate::base::calendar::{UTC_OFFSET_MS, civil_date};
 use crate::base::ids::{DAY, HOUR, MINUTE, Millis, SECOND, StoreId, WALL_CLOCK_START_MS};
 use crate::base::region::Region;
 use crate::base::release::{ShowWords, TiflashReports};
-use crate::pd::operator::format_go_duration;
+use crate::pd::operators::operator::format_go_duration;
 use crate::proto::event::{RecoveryStage, StageOutput};
 use crate::proto::message::{PeerReport, RecoveryPlan};
 

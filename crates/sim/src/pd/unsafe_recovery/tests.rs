@@ -11,7 +11,7 @@ use crate::base::ids::PeerId;
 use crate::base::region::{Key, Peer, PeerRole, Region, RegionEpoch};
 use crate::base::release::Release;
 use crate::base::store::{Engine, StoreMeta};
-use crate::pd::stores::StoreRecord;
+use crate::pd::records::stores::StoreRecord;
 use crate::proto::event::Event;
 use crate::proto::message::{ForceLeaderPlan, PeerReport};
 

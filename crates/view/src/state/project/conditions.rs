@@ -3,8 +3,8 @@
 //! running peers contradict.
 
 use sim::fault::Node;
-use sim::pd::operator::Operator;
-use sim::pd::steps::OpStep;
+use sim::pd::operators::operator::Operator;
+use sim::pd::operators::steps::OpStep;
 use sim::raft_client::Phase;
 use sim::raftstore::{PeerFsm, ProgressState};
 use sim::region::{Peer, Region};

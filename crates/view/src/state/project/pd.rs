@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use sim::command::Halt;
-use sim::pd::steps::OpStep;
+use sim::pd::operators::steps::OpStep;
 use sim::pd::unsafe_recovery::RecoveryError;
 use sim::region::PeerRole;
 use sim::release::{FailedStoresFrom, OnlineRecovery};

@@ -9,8 +9,8 @@ use std::sync::Arc;
 
 use sim::disk::{DiskSpace, DiskUsage};
 use sim::fault::Fault;
-use sim::pd::region_tree::RegionInfo;
-use sim::pd::store_load::is_low_space;
+use sim::pd::records::region_tree::RegionInfo;
+use sim::pd::records::store_load::is_low_space;
 use sim::raft_client::Connection;
 use sim::raftstore::{PeerFsm, Store};
 use sim::region::{Key, Peer, PeerRole, Region};

@@ -5,7 +5,7 @@ use crate::base::sorted::SortedMap;
 
 use super::*;
 use crate::base::release::Release;
-use crate::pd::stores::StoreTable;
+use crate::pd::records::stores::StoreTable;
 use crate::pd::unsafe_recovery::lost::RecoveryStores;
 use crate::pd::unsafe_recovery::plan::Draft;
 use crate::pd::unsafe_recovery::tests::store_record;

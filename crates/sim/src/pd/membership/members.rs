@@ -1,0 +1,254 @@
+//! PD's members, three at first. They keep PD's metadata in an embedded etcd, which is a Raft group
+//! of its own, so PD has a leader only while most of them run. PD: `pkg/member`.
+//!
+//! That Raft group is not simulated: a member runs or it does not, and all have the same disk.
+
+use super::leader::{FAILOVER_MS, LEASE_MS, PdState};
+use crate::base::ids::{EventId, Millis, PdMemberId};
+use crate::base::sorted::StableSort;
+use crate::pd::Pd;
+use crate::proto::command::MemberKey;
+use crate::proto::event::EventLog;
+use crate::proto::refusal::PdError;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PdMembers {
+    /// Those that count for the majority, ascending.
+    all: Vec<PdMemberId>,
+    /// Those that TiUP operates, ascending. PD and TiUP can each lose a member without the other.
+    deployed: Vec<PdMemberId>,
+    /// The nodes that `--force-new-cluster` has left behind, ascending. They never run again, but
+    /// TiUP lists them until they are scaled in.
+    lost: Vec<PdMemberId>,
+    stopped: Vec<PdMemberId>,
+    /// The member that leads, or will after the next election. While none runs, the last such one.
+    candidate: PdMemberId,
+}
+
+impl Default for PdMembers {
+    fn default() -> PdMembers {
+        let all = Vec::from(PdMemberId::ALL);
+        PdMembers {
+            deployed: all.clone(),
+            all,
+            lost: Vec::new(),
+            stopped: Vec::new(),
+            candidate: PdMemberId(1),
+        }
+    }
+}
+
+impl PdMembers {
+    /// Every member, by ascending ID.
+    pub fn all(&self) -> impl Iterator<Item = PdMemberId> {
+        self.all.iter().copied()
+    }
+
+    /// The nodes of PD in TiUP's topology, without the lost ones, by ascending ID.
+    pub fn deployed(&self) -> impl Iterator<Item = PdMemberId> {
+        self.deployed.iter().copied()
+    }
+
+    /// The nodes that `--force-new-cluster` has left behind in TiUP's topology, by ascending ID.
+    pub fn lost(&self) -> impl Iterator<Item = PdMemberId> {
+        self.lost.iter().copied()
+    }
+
+    /// All nodes of PD that `tiup cluster display` lists, by ascending ID.
+    pub fn listed_by_tiup(&self) -> impl Iterator<Item = PdMemberId> {
+        let mut nodes: Vec<_> = self.deployed().chain(self.lost()).collect();
+        nodes.stable_sort();
+        nodes.into_iter()
+    }
+
+    /// Whether a member's process runs. It may still be without a leader.
+    pub fn is_running(&self, member: PdMemberId) -> bool {
+        self.all.contains(&member) && !self.stopped.contains(&member)
+    }
+
+    /// The members whose processes run, by ascending ID.
+    pub fn running(&self) -> impl Iterator<Item = PdMemberId> {
+        self.all().filter(|member| self.is_running(*member))
+    }
+
+    /// The members whose processes do not run, by ascending ID.
+    pub fn stopped(&self) -> impl Iterator<Item = PdMemberId> {
+        self.all().filter(|member| !self.is_running(*member))
+    }
+
+    /// The stopped members that TiUP has not destroyed.
+    pub(in crate::pd) fn startable(&self) -> impl Iterator<Item = PdMemberId> {
+        self.stopped().filter(|member| self.deployed.contains(member))
+    }
+
+    /// Whether enough members run to elect a leader.
+    pub fn has_majority(&self) -> bool {
+        2 * self.running().count() > self.all.len()
+    }
+
+    /// Checks that the members exist, and are all running (`must_run`) or all stopped.
+    pub(in crate::pd) fn check(
+        &self,
+        members: &[PdMemberId],
+        must_run: bool,
+    ) -> Result<(), PdError> {
+        for &member in members {
+            if !self.all.contains(&member) || !self.deployed.contains(&member) {
+                return Err(PdError::NoSuchMember(member));
+            }
+            match (must_run, self.is_running(member)) {
+                (true, false) => return Err(PdError::MemberStopped(member)),
+                (false, true) => return Err(PdError::MemberRunning(member)),
+                (true, true) | (false, false) => {}
+            }
+        }
+        Ok(())
+    }
+
+    /// The member that `member delete` would remove. etcd refuses if the others would have no
+    /// running majority. etcd: `server.go:mayRemoveMember`.
+    pub(in crate::pd) fn to_delete(&self, key: MemberKey) -> Result<PdMemberId, PdError> {
+        let matches_key = |member: &PdMemberId| match key {
+            MemberKey::Name(named) => *member == named,
+            MemberKey::Id(id) => member.etcd_id() == id,
+        };
+        let member = self.all().find(matches_key).ok_or(PdError::NoMemberToDelete(key))?;
+        let others_running = self.running().filter(|other| *other != member).count();
+        // The others need a majority among themselves: with 3 members, both others must run.
+        if 2 * others_running < self.all.len() {
+            return Err(PdError::MemberNeeded(key));
+        }
+        Ok(member)
+    }
+
+    /// Lets the next running member stand for election. In etcd, chance decides which one does.
+    pub(in crate::pd) fn choose_next_candidate(&mut self) {
+        let later = self.running().find(|member| *member > self.candidate);
+        let first = self.running().next();
+        self.candidate = later.or(first).unwrap_or(self.candidate);
+    }
+
+    /// The member that ran last becomes a cluster of its own. etcd: `force-new-cluster`.
+    pub(in crate::pd) fn force_new_cluster(&mut self) {
+        self.lost = self.listed_by_tiup().filter(|node| *node != self.candidate).collect();
+        self.all = vec![self.candidate];
+        self.deployed = vec![self.candidate];
+    }
+
+    /// Resets to a newly deployed PD: it has all members again, and none runs yet.
+    pub(in crate::pd) fn deploy(&mut self) {
+        *self = PdMembers { stopped: PdMemberId::ALL.into(), ..PdMembers::default() };
+    }
+
+    /// Feeds the members into the run's fingerprint, as far as PD's state does not imply them:
+    /// unusual member lists, and the stopped members while others run.
+    pub(in crate::pd) fn digest(&self, fold: &mut impl FnMut(u64)) {
+        // The usual lists are the initial three members, and one after `force-new-cluster`.
+        let is_usual = self.all == PdMemberId::ALL || self.all.len() == 1;
+        if !is_usual || self.deployed != self.all {
+            self.all().for_each(|member| fold(member.0 << 8));
+            self.deployed().for_each(|member| fold(member.0 << 16));
+        }
+        if self.running().next().is_some() {
+            self.stopped().for_each(|member| fold(member.0));
+        }
+    }
+}
+
+impl Pd {
+    pub fn members(&self) -> &PdMembers {
+        &self.members
+    }
+
+    pub fn leader(&self) -> Option<PdMemberId> {
+        self.has_leader().then_some(self.members.candidate)
+    }
+
+    /// Adds a running member, with a copy of the others' data. PD: `server/join/join.go`.
+    pub(crate) fn add_member(&mut self, member: PdMemberId) {
+        let PdMembers { all, deployed, lost, stopped, .. } = &mut self.members;
+        for list in [all, deployed] {
+            list.push(member);
+            list.stable_sort();
+            list.dedup();
+        }
+        stopped.retain(|other| *other != member);
+        // In saved runs, a new member takes the name of a lost node, and so replaces that node.
+        lost.retain(|other| *other != member);
+    }
+
+    /// Takes a member out of etcd, which ends its process.
+    pub(in crate::pd) fn delete_member(
+        &mut self,
+        now: Millis,
+        key: MemberKey,
+        cause: EventId,
+        events: &mut EventLog,
+    ) {
+        let member = self.members.to_delete(key).expect("the command was checked");
+        self.members.all.retain(|other| *other != member);
+        self.stop_members(now, &[member], cause, events);
+    }
+
+    /// TiUP has destroyed a stopped member. It counts for the majority until PD deletes it.
+    pub(crate) fn undeploy_member(&mut self, member: PdMemberId) {
+        self.members.deployed.retain(|other| *other != member);
+        self.members.lost.retain(|other| *other != member);
+    }
+
+    /// Kills the processes of members. PD keeps serving if its leader and a majority survive.
+    pub(in crate::pd) fn stop_members(
+        &mut self,
+        now: Millis,
+        members: &[PdMemberId],
+        cause: EventId,
+        events: &mut EventLog,
+    ) {
+        self.members.stopped.extend(members);
+        // The candidate is the member that leads, or is about to.
+        let is_leader_gone = members.contains(&self.members.candidate);
+        if is_leader_gone {
+            self.members.choose_next_candidate();
+        }
+
+        let next = if self.members.running().next().is_none() {
+            PdState::Stopped
+        } else if !self.members.has_majority() {
+            PdState::NoMajority
+        } else if is_leader_gone {
+            PdState::Electing(now.after(FAILOVER_MS))
+        } else {
+            // Only followers have stopped, and enough members remain.
+            return;
+        };
+        self.lose_leader(now, next, cause, events);
+    }
+
+    /// Starts members. If they complete a majority, an election follows.
+    pub(in crate::pd) fn start_members(
+        &mut self,
+        now: Millis,
+        members: &[PdMemberId],
+        cause: EventId,
+        events: &mut EventLog,
+    ) {
+        let had_majority = self.members.has_majority();
+        self.members.stopped.retain(|member| !members.contains(member));
+        // With a majority, PD already has a leader or is electing one: nothing else changes.
+        if had_majority {
+            return;
+        }
+
+        if !self.members.is_running(self.members.candidate) {
+            self.members.choose_next_candidate();
+        }
+        // The next leader can only begin when the lease of the last one is over. PD:
+        // `server/server.go:campaignLeader`.
+        let next = if self.members.has_majority() {
+            PdState::Electing(now.after(LEASE_MS))
+        } else {
+            PdState::NoMajority
+        };
+        self.lose_leader(now, next, cause, events);
+    }
+}
