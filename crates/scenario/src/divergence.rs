@@ -354,7 +354,7 @@ mod tests {
     }
 
     #[test]
-    fn a_fact_that_one_world_lacks_or_has_later_is_the_difference() {
+    fn a_fact_that_one_cluster_lacks_or_has_later_is_the_difference() {
         let available = EventKind::TableAvailable(TableId(106));
         let early = [at(5, available.clone())];
         let late = [at(6, EventKind::RegionCacheReset), at(8, available)];

@@ -124,7 +124,7 @@ fn steps_are_taken_one_by_one_and_begun_again() -> Result<()> {
 }
 
 #[test]
-fn where_the_worlds_part_is_found_and_what_differs_is_filtered() -> Result<()> {
+fn where_the_clusters_part_is_found_and_what_differs_is_filtered() -> Result<()> {
     in_the_lab(|page| {
         open_story_end(&page.browser)?;
         page.press(".mark-label.divergence")?;
@@ -158,7 +158,7 @@ fn where_the_worlds_part_is_found_and_what_differs_is_filtered() -> Result<()> {
 }
 
 #[test]
-fn a_world_is_given_another_behaviour_and_another_release() -> Result<()> {
+fn a_cluster_is_given_another_behaviour_and_another_release() -> Result<()> {
     in_the_lab(|page| {
         let release = || page.browser.test_id("release-0")?.attribute("data-release");
         ensure!(release()?.as_deref() == Some("8.5.2"), "{:?}", release()?);

@@ -53,7 +53,7 @@ fn every_incident_ends_at_the_same_fingerprints_in_wasm_and_natively() -> Result
         let releases = scenario.releases;
         let mut run = scenario::Run::from_releases(scenario, &releases, None)?;
         run.run_to_end();
-        let native = run.clusters().iter().map(|world| world.cluster.fingerprint());
+        let native = run.clusters().iter().map(|member| member.cluster.fingerprint());
         let native: Vec<String> = native.map(|print| format!("{print:016x}")).collect();
         let wasm =
             browser.execute("return probes.incident_fingerprints(arguments[0]);", &[json!(id)])?;

@@ -11,7 +11,7 @@ fn wrong_command_is_refused_in_the_tools_words_and_changes_nothing() -> Result<(
     let before = state(&browser)?;
     browser.test_id("console-input")?.send_keys(&format!("stop store 77{ENTER}"))?;
     wait_for_text(&browser, "[data-testid=console-output]", "no store 77 here")?;
-    ensure!(state(&browser)? == before, "a refused command has changed a world");
+    ensure!(state(&browser)? == before, "a refused command has changed a cluster");
     Ok(())
 }
 

@@ -36,7 +36,7 @@ fn cluster_is_built_by_forms_that_come_to_commands() -> Result<()> {
     ensure_no_errors(&browser)
 }
 
-/// How many rows of the first world's table belong to the table of this name.
+/// How many rows of the first cluster's table belong to the table of this name.
 const REGIONS_OF: &str = "return [...document.querySelectorAll('[data-testid=world-0] tbody tr')]
     .filter(row => row.cells[1].textContent === arguments[0]).length";
 

@@ -79,7 +79,7 @@ const VIEWS: &[(&str, &str)] = &[
         "click('[data-testid=form-picture]');
          later(() => document.querySelectorAll('details').forEach(it => { it.open = true; }))",
     ),
-    ("three worlds", "click('[data-testid=copy-world-0]')"),
+    ("three clusters", "click('[data-testid=copy-world-0]')"),
 ];
 
 /// What lies over the page: what opens it, and what closes it.

@@ -10,7 +10,7 @@ use tests::named_stores;
 use view::control::actions::{Care, MenuAction, actions, entity_name, merged_actions};
 use view::{ClusterView, EntityRef, Lang, Projector};
 
-/// Every thing of a world, and the world itself.
+/// Every thing of a cluster, and the cluster itself.
 fn things(view: &ClusterView) -> Vec<Option<EntityRef>> {
     let matrix = &view.matrix;
     let mut things = vec![None, Some(EntityRef::Pd)];
@@ -185,7 +185,7 @@ mod slow {
     }
 
     #[test]
-    fn an_action_that_one_world_accepts_is_offered_for_both() {
+    fn an_action_that_one_cluster_accepts_is_offered_for_both() {
         let scenario = library::load("tikv-18440").expect("it is in the library");
         let release = scenario.releases[0];
         let mut run = Run::from_releases(scenario, &[release], None).expect("it can be run");
@@ -205,7 +205,7 @@ mod slow {
     }
 
     #[test]
-    fn no_menu_names_an_action_twice_though_the_worlds_differ() {
+    fn no_menu_names_an_action_twice_though_the_clusters_differ() {
         let scenario = library::load("tikv-18440").expect("it is in the library");
         let (end, releases) = (scenario.end, scenario.releases);
         let mut run = Run::from_releases(scenario, &releases, None).expect("it can be run");
@@ -214,7 +214,7 @@ mod slow {
         let views: Vec<ClusterView> = run
             .clusters()
             .iter()
-            .map(|world| Projector::default().project(&world.cluster))
+            .map(|member| Projector::default().project(&member.cluster))
             .collect();
         assert_ne!(views[0].matrix.rows, views[1].matrix.rows);
         let views: Vec<&ClusterView> = views.iter().collect();

@@ -59,18 +59,19 @@ impl Visit {
 
     fn wait(&mut self, ms: u64) {
         self.run.advance(self.run.now().after(ms));
-        let worlds = self.projectors.iter_mut().zip(self.run.clusters());
-        self.views = worlds.map(|(projector, world)| projector.project(&world.cluster)).collect();
+        let members = self.projectors.iter_mut().zip(self.run.clusters());
+        self.views =
+            members.map(|(projector, member)| projector.project(&member.cluster)).collect();
     }
 
     /// After a split or a transfer, the view shows a leader just before it has won. Checks that it
     /// does win within a second.
     fn wait_for_incoming_leaders(&mut self) {
-        for world in 0..self.views.len() {
-            let rows = self.views[world].matrix.rows.clone();
+        for at in 0..self.views.len() {
+            let rows = self.views[at].matrix.rows.clone();
             for row in rows.iter().filter(|row| row.leader.is_some()) {
                 let deadline = self.run.now().after(SECOND);
-                while self.cluster(world).leader_of(row.region).is_none() {
+                while self.cluster(at).leader_of(row.region).is_none() {
                     assert!(self.run.now() < deadline, "{}: {}", row.region, self.lines());
                     self.wait(5);
                 }
@@ -78,8 +79,8 @@ impl Visit {
         }
     }
 
-    fn cluster(&self, world: usize) -> &Cluster {
-        &self.run.clusters()[world].cluster
+    fn cluster(&self, at: usize) -> &Cluster {
+        &self.run.clusters()[at].cluster
     }
 
     fn enter(&mut self, line: &str) {
@@ -108,8 +109,8 @@ impl Visit {
         }
         assert!(choice.requests.is_sorted_by(continues_action), "{}: not one undo", choice.label);
         self.wait(0);
-        let first_command = |(world, before): (usize, &usize)| {
-            let mut new_events = self.cluster(world).events()[*before..].iter();
+        let first_command = |(at, before): (usize, &usize)| {
+            let mut new_events = self.cluster(at).events()[*before..].iter();
             let offset = new_events.position(|it| matches!(it.kind, EventKind::Commanded(_)))?;
             Some(LastAction::Issued(EventId((before + offset) as u64)))
         };
@@ -130,7 +131,7 @@ impl Visit {
             .map(|(at, view)| CureCache::from_cluster(self.cluster(at), view));
         Suggestion::new(
             &views,
-            &(0..views.len()).map(|world| self.cluster(world)).collect::<Vec<_>>(),
+            &(0..views.len()).map(|at| self.cluster(at)).collect::<Vec<_>>(),
             &cures.collect::<Vec<_>>(),
             AllowedActions::ALL,
             is_busy,
@@ -186,11 +187,11 @@ impl Visit {
     /// The narrator's words on one cluster, after the last action or without regard to it.
     fn narrate(
         &self,
-        world: usize,
+        at: usize,
         open_region: Option<RegionId>,
         action: Option<LastAction>,
     ) -> Narration {
-        let (view, events) = (&self.views[world], self.cluster(world).events());
+        let (view, events) = (&self.views[at], self.cluster(at).events());
         let verdict = &Verdict::from_view(view);
         let cluster = NarratedCluster {
             view,
@@ -203,7 +204,7 @@ impl Visit {
             symptom: None,
             allows_advice: true,
             has_met_goals: false,
-            view_before_action: self.views_before_action.get(world),
+            view_before_action: self.views_before_action.get(at),
         };
         let narration = Narration::new(&[cluster], Lang::En);
         let is_answered = narration.question.is_none_or(|why| why.answer(events).is_some());
@@ -212,8 +213,8 @@ impl Visit {
     }
 
     /// The sentence on a cluster's condition.
-    fn sentence(&self, world: usize) -> String {
-        self.narrate(world, None, None).sentence
+    fn sentence(&self, at: usize) -> String {
+        self.narrate(at, None, None).sentence
     }
 
     /// The headline of the last action's episode in the whole cluster.
@@ -222,10 +223,10 @@ impl Visit {
     }
 
     /// The picture of some clusters.
-    fn picture(&self, worlds: &[usize], scene: &Scene, size: Size) -> Picture {
+    fn picture(&self, drawn: &[usize], scene: &Scene, size: Size) -> Picture {
         let detail =
             |at: &usize| RaftDetail::from_cluster(self.cluster(*at), &self.views[*at], scene);
-        let details: Vec<_> = worlds.iter().map(detail).collect();
+        let details: Vec<_> = drawn.iter().map(detail).collect();
         let side = |(&cluster, detail)| PanelInput {
             cluster,
             view: &self.views[cluster],
@@ -233,7 +234,7 @@ impl Visit {
             heading: None,
         };
         compose(
-            &worlds.iter().zip(&details).map(side).collect::<Vec<_>>(),
+            &drawn.iter().zip(&details).map(side).collect::<Vec<_>>(),
             scene,
             &PictureFocus::default(),
             size,
@@ -287,7 +288,7 @@ fn the_finding_of_the_fix_says_why_tiflash_is_not_ready() {
         visit.wait(SECOND / 2);
     }
     seen.dedup();
-    let is_coming = |world: usize| seen.iter().any(|both| both[world].contains("on its way"));
+    let is_coming = |at: usize| seen.iter().any(|both| both[at].contains("on its way"));
     assert!(!is_coming(0) && is_coming(1), "{seen:?}");
 }
 
@@ -503,14 +504,14 @@ pub(super) fn offers(view: &ClusterView, allowed: AllowedActions) -> Vec<Vec<Qui
 
 /// The episode of the last action can be explained, is told in short sentences, and calls no
 /// running store stopped. Returns its headline.
-fn check_episode(visit: &Visit, world: usize, shown: Option<RegionId>, context: &str) -> String {
-    let action = visit.actions[world];
-    let Narration { headline, sentence, question, .. } = visit.narrate(world, shown, action);
+fn check_episode(visit: &Visit, at: usize, shown: Option<RegionId>, context: &str) -> String {
+    let action = visit.actions[at];
+    let Narration { headline, sentence, question, .. } = visit.narrate(at, shown, action);
     let context = format!("“{headline} {sentence}” after {context}");
     assert!(action.is_none() || question.is_some(), "no Why?: {context}");
     assert!(headline.chars().count() <= 90 && !context.contains("{ $"), "{context}");
 
-    for store in visit.cluster(world).stores().filter(|store| store.is_running()) {
+    for store in visit.cluster(at).stores().filter(|store| store.is_running()) {
         for words in ["stopped", "is stopped", "is out of service", "which is stopped"] {
             let claims = [format!(" {} {words}", store.id()), format!(" {}, {words}", store.id())];
             let said = format!("{headline} {sentence}");
@@ -519,8 +520,8 @@ fn check_episode(visit: &Visit, world: usize, shown: Option<RegionId>, context: 
     }
     // A claim that writes work is about the Region that is shown, or else about all.
     if ["writes go on", "writes work"].iter().any(|it| headline.to_lowercase().contains(it)) {
-        let cluster = visit.cluster(world);
-        let exists = |id: &RegionId| visit.views[world].matrix.row(*id).is_some();
+        let cluster = visit.cluster(at);
+        let exists = |id: &RegionId| visit.views[at].matrix.row(*id).is_some();
         let mut regions = cluster.region_ids().filter(exists);
         let is_subject = |id| action.is_none() || shown.filter(exists).is_none_or(|it| it == id);
         assert!(regions.all(|id| !is_subject(id) || can_commit(cluster, id)), "{context}");
@@ -538,7 +539,7 @@ fn check_suggestion(visit: &Visit, context: &str) {
         }
         if let Request::Command(Command::StartStores(ids)) = request {
             let is_stopped = |id: &StoreId| {
-                let mut stores = (0..2).filter_map(|world| visit.cluster(world).store(*id));
+                let mut stores = (0..2).filter_map(|at| visit.cluster(at).store(*id));
                 stores.any(|store| !store.is_running())
             };
             assert!(ids.iter().all(is_stopped), "{}: {context}", action.label);
@@ -548,8 +549,8 @@ fn check_suggestion(visit: &Visit, context: &str) {
 
 /// A scene of free play at a random distance and size can be read, and shows every fault.
 fn check_any_scene(visit: &Visit, random: &mut Prng, context: &str) {
-    let worlds: &[usize] = if random.once_in(2) { &[0] } else { &[0, 1] };
-    let views: Vec<_> = worlds.iter().map(|at| &visit.views[*at]).collect();
+    let drawn: &[usize] = if random.once_in(2) { &[0] } else { &[0, 1] };
+    let views: Vec<_> = drawn.iter().map(|at| &visit.views[*at]).collect();
     let close = worst_region(&views).map_or(ZoomLevel::Cluster, ZoomLevel::Region);
     let zoom = random.one_of(&[close, ZoomLevel::Region(RegionId(60)), ZoomLevel::Cluster]);
     let mut scene = Scene::for_free_play(&views, zoom);
@@ -559,11 +560,11 @@ fn check_any_scene(visit: &Visit, random: &mut Prng, context: &str) {
     }
     let (width, height) = random.one_of(&[(1_345, 579), (956, 519), (676, 280), (366, 500)]);
     let (size, lang) = (Size::new(width, height), random.one_of(&Lang::ALL));
-    let picture = visit.picture(worlds, &scene, size);
+    let picture = visit.picture(drawn, &scene, size);
     let drawing = Drawing::from_picture(&picture, lang);
-    let context = format!("{size:?} {scene:?} {worlds:?} {lang:?}: {context}");
+    let context = format!("{size:?} {scene:?} {drawn:?} {lang:?}: {context}");
     assert_eq!(tests::drawing::faults(&drawing, size), [""; 0], "{context}");
-    check_named_region(visit, worlds, picture.scene.region(), &context);
+    check_named_region(visit, drawn, picture.scene.region(), &context);
     for (side, panel) in picture.panels.iter().enumerate() {
         check_signs(panel, &picture.scene, visit.cluster(side), &context);
         check_bubble(panel, visit.cluster(side), &context);
@@ -576,9 +577,9 @@ fn check_any_scene(visit: &Visit, random: &mut Prng, context: &str) {
 }
 
 /// Beside a close view, the narrator names no other Region than the one that is shown.
-fn check_named_region(visit: &Visit, worlds: &[usize], shown: Option<RegionId>, context: &str) {
+fn check_named_region(visit: &Visit, drawn: &[usize], shown: Option<RegionId>, context: &str) {
     let Some(region) = shown else { return };
-    for at in worlds {
+    for at in drawn {
         let Narration { headline, sentence, .. } = visit.narrate(*at, shown, None);
         let said = format!("{headline} {sentence}");
         for rest in said.split("Region ").skip(1) {
@@ -921,7 +922,7 @@ mod slow {
             );
             assert!(visit.views[1].tables.iter().all(|table| table.is_tiflash_ready()));
             assert!(visit.sentence(1).contains("too few TiKV stores"), "{}", visit.sentence(1));
-            let lost = |world: usize| Verdict::from_view(&visit.views[world]).lost_writes;
+            let lost = |at: usize| Verdict::from_view(&visit.views[at]).lost_writes;
             assert!(lost(0) > 0 && lost(0) == lost(1), "pause {pause}");
         }
     }

@@ -34,16 +34,16 @@ fn clicked(id: &str, pause: u64) -> (Run, Vec<Vec<Drawing>>) {
 }
 
 fn views(run: &Run) -> Vec<ClusterView> {
-    run.clusters().iter().map(|world| Projector::default().project(&world.cluster)).collect()
+    run.clusters().iter().map(|member| Projector::default().project(&member.cluster)).collect()
 }
 
 /// A step's scene as a contrast, split into its sides.
 fn drawings(run: &Run, step: usize) -> Vec<Drawing> {
     let scene = figure::staging::scene_for_step(run.scenario(), &run.scenario().steps[step]);
     let scene = scene.expect("it has a look");
-    let (views, worlds) = (views(run), run.clusters());
+    let (views, members) = (views(run), run.clusters());
     let details =
-        [0, 1].map(|at| RaftDetail::from_cluster(&worlds[at].cluster, &views[at], &scene));
+        [0, 1].map(|at| RaftDetail::from_cluster(&members[at].cluster, &views[at], &scene));
     let sides = [0, 1].map(|at| PanelInput {
         cluster: at,
         view: &views[at],

@@ -263,9 +263,9 @@ mod slow {
                 // `links.rs` replays the links of the release to their ends.
                 let record =
                     if commit == OLD { record } else { record.truncated(sim::Millis(70_000)) };
-                for world in Run::replay(scenario, &record)?.clusters() {
-                    assert!(world.cluster.violations().is_empty(), "{path}");
-                    found.push(world.release.map_or("a mixture", Release::name).to_owned());
+                for member in Run::replay(scenario, &record)?.clusters() {
+                    assert!(member.cluster.violations().is_empty(), "{path}");
+                    found.push(member.release.map_or("a mixture", Release::name).to_owned());
                 }
                 // The fingerprints after the colons belong to that version's simulation.
                 let text =

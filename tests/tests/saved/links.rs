@@ -27,10 +27,10 @@ fn printed(saved: SavedRun) -> String {
         line(format!("looked at {} ms", at.0));
     }
     let run = Run::replay(scenario, &record).expect("a link is checked against its scenario");
-    for world in run.clusters() {
-        let release = world.release.map_or("a mixture", |release| release.name());
-        line(format!("{release}: {:016x}", world.cluster.fingerprint()));
-        let broken = world.cluster.violations();
+    for member in run.clusters() {
+        let release = member.release.map_or("a mixture", |release| release.name());
+        line(format!("{release}: {:016x}", member.cluster.fingerprint()));
+        let broken = member.cluster.violations();
         assert!(broken.is_empty(), "{broken:?}");
     }
     out

@@ -35,9 +35,9 @@ region 10 keys .. leader 1 voters 1 2 learners 4
 ";
     let behaviors =
         ReleaseBehaviors { not_found: NotFound::Refresh, ..Release::V8_5_2.behaviors() };
-    let mut world = Rig::new(lines, behaviors, 1);
-    world.wait(40 * MINUTE);
-    let causes = causes(&world.cluster, |kind| {
+    let mut rig = Rig::new(lines, behaviors, 1);
+    rig.wait(40 * MINUTE);
+    let causes = causes(&rig.cluster, |kind| {
         matches!(kind, EventKind::OperatorCreated { name: OperatorName::RemoveLostPeer, .. })
     });
     let cause = causes[0];
@@ -91,11 +91,11 @@ mod slow {
             lines += &format!("region {id} keys {start}..{end} leader 1 voters 1 2\n");
         }
         let leaderless = |raft_queue| {
-            let mut world =
+            let mut rig =
                 Rig::new(&lines, ReleaseBehaviors { raft_queue, ..Release::V5_4_3.behaviors() }, 1);
-            world.wait(5 * SECOND);
-            let regions = world.cluster.region_ids();
-            regions.filter(|region| world.cluster.leader_of(*region).is_none()).count()
+            rig.wait(5 * SECOND);
+            let regions = rig.cluster.region_ids();
+            regions.filter(|region| rig.cluster.leader_of(*region).is_none()).count()
         };
         assert_eq!(leaderless(RaftQueue::Holds4096), 100);
         assert_eq!(leaderless(RaftQueue::Holds8192), 0);

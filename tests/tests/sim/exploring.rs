@@ -72,7 +72,7 @@ fn replays_to_its_claim(story: &Scenario) -> bool {
     let story = Scenario::parse("found", &story.to_string()).expect("a finding can be read");
     let mut run = Run::from_releases(story.clone(), &story.releases, None).expect("it can be run");
     run.run_to_end();
-    let met = |world| run.expectation(world).expect("each release has a claim").1;
+    let met = |index| run.expectation(index).expect("each release has a claim").1;
     (0..story.releases.len()).flat_map(met).all(|is_met| is_met)
 }
 

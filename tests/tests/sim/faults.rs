@@ -7,21 +7,21 @@ use tool_output::log;
 
 /// The cluster 5 s after its start, with clients that write.
 fn written() -> Rig {
-    let mut world = Rig::new(ONE_REGION, Release::V8_5_8.behaviors(), 1);
-    world.wait(5 * SECOND);
-    world.ask("load test.t 10/s");
-    world
+    let mut rig = Rig::new(ONE_REGION, Release::V8_5_8.behaviors(), 1);
+    rig.wait(5 * SECOND);
+    rig.ask("load test.t 10/s");
+    rig
 }
 
 #[test]
 fn a_fault_that_concerns_no_message_changes_nothing() {
     let fingerprint = |line: &str| {
-        let mut world = written();
-        world.ask(line);
-        world.wait(MINUTE);
-        world.ask("heal");
-        world.wait(MINUTE);
-        world.cluster.fingerprint()
+        let mut rig = written();
+        rig.ask(line);
+        rig.wait(MINUTE);
+        rig.ask("heal");
+        rig.wait(MINUTE);
+        rig.cluster.fingerprint()
     };
     assert_eq!(fingerprint("drop 50% MsgSnapshot 1 2"), fingerprint("delay 1 2 0s"));
     assert_ne!(fingerprint("drop 50% MsgAppend 1 2"), fingerprint("delay 1 2 0s"));
@@ -30,15 +30,15 @@ fn a_fault_that_concerns_no_message_changes_nothing() {
 #[test]
 fn a_skewed_clock_changes_the_log_and_nothing_else() {
     let run = |line: &str| {
-        let mut world = written();
-        world.ask(line);
-        world.ask("cut 2 1,3");
-        world.wait(MINUTE);
-        let behaviors = world.cluster.behaviors();
-        let lines = world.cluster.events().iter().skip(1).flat_map(|e| log::lines(e, &behaviors));
+        let mut rig = written();
+        rig.ask(line);
+        rig.ask("cut 2 1,3");
+        rig.wait(MINUTE);
+        let behaviors = rig.cluster.behaviors();
+        let lines = rig.cluster.events().iter().skip(1).flat_map(|e| log::lines(e, &behaviors));
         let times =
-            lines.map(|line| line.with_clock_skew(&world.cluster).to_string()[..31].to_owned());
-        (times.collect::<Vec<String>>(), world.cluster.delivered_messages())
+            lines.map(|line| line.with_clock_skew(&rig.cluster).to_string()[..31].to_owned());
+        (times.collect::<Vec<String>>(), rig.cluster.delivered_messages())
     };
     let (right, sent) = run("skew clock of 2 by 0s");
     let (wrong, sent_too) = run("skew clock of 2 by -1h");

@@ -35,7 +35,7 @@ fn incident() -> Scenario {
     library::load("tikv-18440").expect("it is in the library")
 }
 
-/// The incident from its first step to its end, in a world of its own.
+/// The incident from its first step to its end, in a cluster of its own.
 fn play_through(behaviors: ReleaseBehaviors, seed: Option<u64>) -> Run {
     let mut run = Run::new(incident(), &[ClusterConfig::from_behaviors(behaviors)], seed)
         .expect("its cluster is right");
@@ -65,8 +65,8 @@ fn assert_all_went_well(run: &Run) {
             assert!(is_well, "seed {}: {}: {outcome:?}", run.seed(), issued.request);
         }
     }
-    for world in run.clusters() {
-        let broken = world.cluster.violations();
+    for member in run.clusters() {
+        let broken = member.cluster.violations();
         assert!(broken.is_empty(), "seed {}: {broken:?}", run.seed());
     }
 }
@@ -269,13 +269,13 @@ mod slow {
         let mut run = play_through(REPORTED.behaviors(), None);
         let restarted = run.now();
         start_and_finish(&mut run, "Restart the stores, to quiet the logs");
-        let world = cluster(&run);
-        let leaders: BTreeSet<StoreId> = regions_with_dead_peers(world)
+        let cluster = cluster(&run);
+        let leaders: BTreeSet<StoreId> = regions_with_dead_peers(cluster)
             .into_iter()
-            .map(|region| world.leader_of(region).expect("its voters run").store())
+            .map(|region| cluster.leader_of(region).expect("its voters run").store())
             .collect();
         assert!(leaders.len() > 1, "the stuck regions are led from more than one store");
-        let mut asked = failures(world, GetStoreError::NotFound);
+        let mut asked = failures(cluster, GetStoreError::NotFound);
         asked.retain(|_, tries| tries.last().is_some_and(|(at, _)| restarted < *at));
         let asking: BTreeSet<StoreId> = asked.keys().map(|(store, _)| *store).collect();
         assert!(leaders.is_subset(&asking), "{leaders:?} lead, {asking:?} ask");
@@ -438,7 +438,7 @@ mod random {
     }
 
     #[test]
-    fn the_worlds_part_where_pd_plans_the_demotion() {
+    fn the_clusters_part_where_pd_plans_the_demotion() {
         for seed in seeds() {
             let scenario = incident();
             let releases = [REPORTED, Release::V8_5_8];

@@ -40,7 +40,7 @@ fn tell(run: &Run, printed: &mut String) -> std::fmt::Result {
     let mut lines: Vec<(u64, String)> = Vec::new();
     for issued in run.issued() {
         if let Request::Command(_) | Request::Wait(_) = issued.request {
-            let outcome = issued.outcomes[0].as_ref().expect("there is one world");
+            let outcome = issued.outcomes[0].as_ref().expect("there is one cluster");
             lines.push((issued.at.0, format!("> {}  {}", issued.request, outcome_word(outcome))));
         }
     }
@@ -118,7 +118,7 @@ mod slow {
                 run.finish_script();
                 for issued in &run.issued()[before..] {
                     let failed =
-                        outcome_word(issued.outcomes[0].as_ref().expect("there is one world"));
+                        outcome_word(issued.outcomes[0].as_ref().expect("there is one cluster"));
                     assert_eq!(failed, "", "{name}: {}", issued.request);
                 }
                 let waits =

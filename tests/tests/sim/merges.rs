@@ -26,14 +26,14 @@ region 40 after test.t voters 1 2 3
 
 /// The cluster 20 s after its start.
 fn started(seed: u64) -> Rig {
-    let mut world = Rig::new(CLUSTER, Release::V8_5_8.behaviors(), seed);
-    world.wait(20 * SECOND);
-    world
+    let mut rig = Rig::new(CLUSTER, Release::V8_5_8.behaviors(), seed);
+    rig.wait(20 * SECOND);
+    rig
 }
 
 /// The regions of the table's rows that a running store has peers of, by range.
-fn regions_on(world: &Rig, store: u64) -> Vec<Region> {
-    let store = world.cluster.store(StoreId(store)).expect("it is there");
+fn regions_on(rig: &Rig, store: u64) -> Vec<Region> {
+    let store = rig.cluster.store(StoreId(store)).expect("it is there");
     let peers = store.peers().filter(|peer| peer.is_initialized());
     let mut regions: Vec<Region> = peers.map(|peer| (**peer.region()).clone()).collect();
     regions.retain(|region| region.start.table() == Some(TABLE));
@@ -42,13 +42,13 @@ fn regions_on(world: &Rig, store: u64) -> Vec<Region> {
 }
 
 /// Every store has the same regions; each has a leader, and none is being merged.
-fn assert_settled(world: &Rig, hint: &str) {
-    let all = regions_on(world, 1);
+fn assert_settled(rig: &Rig, hint: &str) {
+    let all = regions_on(rig, 1);
     for store in [2, 3, 7] {
-        assert_eq!(regions_on(world, store), all, "{hint}, store {store}");
+        assert_eq!(regions_on(rig, store), all, "{hint}, store {store}");
     }
     for region in &all {
-        let leader = world.cluster.leader_of(region.id);
+        let leader = rig.cluster.leader_of(region.id);
         let leader = leader.unwrap_or_else(|| panic!("{hint}: nobody leads {}", region.id));
         assert_eq!(leader.merging_into(), None, "{hint}: {} is being merged", region.id);
     }
@@ -57,8 +57,8 @@ fn assert_settled(world: &Rig, hint: &str) {
 }
 
 /// A command or a fault; many are refused.
-fn action(world: &Rig, prng: &mut Prng) -> String {
-    let known: Vec<u64> = world
+fn action(rig: &Rig, prng: &mut Prng) -> String {
+    let known: Vec<u64> = rig
         .cluster
         .pd()
         .regions()
@@ -85,35 +85,35 @@ fn action(world: &Rig, prng: &mut Prng) -> String {
 
 fn random_faults(seed: u64) {
     let mut prng = Prng::new(seed);
-    let mut world = started(seed);
-    world.ask("load test.t 2/s");
+    let mut rig = started(seed);
+    rig.ask("load test.t 2/s");
     for _ in 0..40 {
-        let line = action(&world, &mut prng);
+        let line = action(&rig, &mut prng);
         // A refusal is as good: it leaves no trace.
-        let _refused = world.try_ask(&line).is_err();
+        let _refused = rig.try_ask(&line).is_err();
         let most = prng.one_of(&[50, 3 * SECOND, 30 * SECOND]);
-        world.wait(prng.between(1, most));
+        rig.wait(prng.between(1, most));
     }
-    world.ask("heal");
+    rig.ask("heal");
     for store in [1, 2, 3, 7] {
-        let _runs = world.try_ask(&format!("start store {store}")).is_err();
+        let _runs = rig.try_ask(&format!("start store {store}")).is_err();
     }
-    world.wait(25 * MINUTE);
-    assert_settled(&world, &format!("seed {seed}"));
+    rig.wait(25 * MINUTE);
+    assert_settled(&rig, &format!("seed {seed}"));
 }
 
 #[test]
 fn a_merge_survives_a_crash_of_a_leader_at_any_moment() {
     for ms in (0..60).chain((60..4_000).step_by(130)) {
-        let mut world = started(5);
-        world.ask("operator add merge-region 20 30");
-        world.wait(ms);
+        let mut rig = started(5);
+        rig.ask("operator add merge-region 20 30");
+        rig.wait(ms);
         let store = if ms % 2 == 0 { 1 } else { 2 };
-        world.ask(&format!("stop store {store}"));
-        world.wait(MINUTE);
-        world.ask(&format!("start store {store}"));
-        world.wait(2 * MINUTE);
-        assert_settled(&world, &format!("after {ms} ms"));
+        rig.ask(&format!("stop store {store}"));
+        rig.wait(MINUTE);
+        rig.ask(&format!("start store {store}"));
+        rig.wait(2 * MINUTE);
+        assert_settled(&rig, &format!("after {ms} ms"));
     }
 }
 

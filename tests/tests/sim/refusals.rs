@@ -1,5 +1,5 @@
 //! Wrong input never harms a run: what is refused is refused in the real tool's words where it has
-//! some, and the worlds go on as if nothing had been asked.
+//! some, and the clusters go on as if nothing had been asked.
 
 use scenario::{ClusterTarget, ConsoleOutcome, Request, Run, Scenario, library, parse};
 use sim::ids::{MINUTE, SECOND};
@@ -9,7 +9,7 @@ use view::Lang;
 use view::why::{CausePath, refused};
 use view::words::narration::TableNames;
 
-const WORLDS: [Release; 2] = [Release::V8_5_2, Release::V8_5_8];
+const RELEASES: [Release; 2] = [Release::V8_5_2, Release::V8_5_8];
 
 /// What is asked while the incident runs: in seconds from its start, the line, and the answer.
 /// Zone one fails after 15 s, recovery runs from 55 s to about 95 s, tombstones are erased then.
@@ -341,7 +341,7 @@ fn what_the_grammar_cannot_say_is_refused_too() {
 fn a_region_s_only_voter_stays_and_leads() {
     let tiny = edited("voters 1 2", "voters 1");
     let scenario = Scenario::parse("tiny.scn", &tiny).expect("it is right");
-    let mut run = Run::from_releases(scenario, &WORLDS, None).expect("its cluster is right");
+    let mut run = Run::from_releases(scenario, &RELEASES, None).expect("its cluster is right");
     run.advance(Millis(5 * SECOND));
     let before = fingerprints(&run);
     let answers = ask(&mut run, "operator add remove-peer 10 1");
@@ -429,10 +429,10 @@ fn edited(from: &str, to: &str) -> String {
     TINY.replacen(from, to, 1)
 }
 
-/// The incident in both worlds, with its whole script to come.
+/// The incident in both clusters, with its whole script to come.
 fn incident() -> Run {
     let scenario = named_stores::tikv_18440();
-    let mut run = Run::from_releases(scenario, &WORLDS, None).expect("its cluster is right");
+    let mut run = Run::from_releases(scenario, &RELEASES, None).expect("its cluster is right");
     run.start_all_steps();
     run
 }
@@ -464,12 +464,12 @@ fn changes(cluster: &Cluster) -> usize {
 }
 
 fn fingerprints(run: &Run) -> Vec<u64> {
-    run.clusters().iter().map(|world| world.cluster.fingerprint()).collect()
+    run.clusters().iter().map(|member| member.cluster.fingerprint()).collect()
 }
 
 #[track_caller]
 fn assert_same(asked: &Run, plain: &Run, what: &str) {
-    assert_eq!(fingerprints(asked), fingerprints(plain), "{what}: a world is not as before");
+    assert_eq!(fingerprints(asked), fingerprints(plain), "{what}: a cluster is not as before");
     for (a, b) in asked.clusters().iter().zip(plain.clusters()) {
         assert_eq!(changes(&a.cluster), changes(&b.cluster), "{what}");
     }

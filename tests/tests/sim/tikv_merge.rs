@@ -23,67 +23,67 @@ const RIGHT: RegionId = RegionId(30);
 
 /// The cluster 20 s after its start.
 fn three_nodes(release: Release) -> Rig {
-    let mut world = Rig::new(CLUSTER, release.behaviors(), 1);
-    world.wait(20 * SECOND);
-    world
+    let mut rig = Rig::new(CLUSTER, release.behaviors(), 1);
+    rig.wait(20 * SECOND);
+    rig
 }
 
 /// What a store reports of a region.
-fn report(world: &Rig, store: u64) -> Vec<PeerReport> {
-    let store = world.cluster.store(StoreId(store)).expect("known");
+fn report(rig: &Rig, store: u64) -> Vec<PeerReport> {
+    let store = rig.cluster.store(StoreId(store)).expect("known");
     let peers = store.peers().filter(|peer| [LEFT, RIGHT].contains(&peer.region_id()));
     peers.map(|peer| peer.report()).collect()
 }
 
 #[test]
 fn test_unsafe_recovery_has_commit_merge() {
-    let mut world = three_nodes(Release::V8_5_8);
-    world.ask("drop MsgAppendResponse region 30 2,3 1");
-    world.ask("operator add merge-region 20 30");
-    world.wait(4 * SECOND);
-    let [left, right] = report(&world, 1).try_into().expect("both are there");
+    let mut rig = three_nodes(Release::V8_5_8);
+    rig.ask("drop MsgAppendResponse region 30 2,3 1");
+    rig.ask("operator add merge-region 20 30");
+    rig.wait(4 * SECOND);
+    let [left, right] = report(&rig, 1).try_into().expect("both are there");
     assert_eq!(right.region.id, RIGHT);
     assert!(right.has_commit_merge, "it is in the log and not committed");
     assert!(!left.has_commit_merge);
     // Every follower has it as well.
-    assert!(report(&world, 2)[1].has_commit_merge && report(&world, 3)[1].has_commit_merge);
-    world.ask("heal");
-    world.wait(4 * SECOND);
-    let [right] = report(&world, 1).try_into().expect("one is left");
+    assert!(report(&rig, 2)[1].has_commit_merge && report(&rig, 3)[1].has_commit_merge);
+    rig.ask("heal");
+    rig.wait(4 * SECOND);
+    let [right] = report(&rig, 1).try_into().expect("one is left");
     assert!(!right.has_commit_merge, "committed");
 }
 
 #[test]
 fn test_unsafe_recovery_during_merge() {
     for release in [Release::V8_5_8, Release::V6_5_0] {
-        let mut world = three_nodes(release);
+        let mut rig = three_nodes(release);
         // The prepared source never reaches store 2; the target's entry does, and is not committed.
-        world.ask("drop MsgAppend region 20 1 2");
-        world.ask("drop MsgAppendResponse region 30 2,3 1");
-        world.ask("operator add merge-region 20 30");
-        world.wait(4 * SECOND);
-        let [left, right] = report(&world, 2).try_into().expect("both are there");
+        rig.ask("drop MsgAppend region 20 1 2");
+        rig.ask("drop MsgAppendResponse region 30 2,3 1");
+        rig.ask("operator add merge-region 20 30");
+        rig.wait(4 * SECOND);
+        let [left, right] = report(&rig, 2).try_into().expect("both are there");
         assert!(right.has_commit_merge, "{release}");
         assert_eq!((left.region.epoch.version, right.region.epoch.version), (1, 1));
-        world.ask("stop store 1,3");
-        world.wait(40 * SECOND);
-        world.ask("unsafe remove-failed-stores 1,3");
-        let stages = |world: &Rig| -> Vec<RecoveryStage> {
+        rig.ask("stop store 1,3");
+        rig.wait(40 * SECOND);
+        rig.ask("unsafe remove-failed-stores 1,3");
+        let stages = |rig: &Rig| -> Vec<RecoveryStage> {
             let stage = |kind: &EventKind| {
                 if let EventKind::RecoveryStage { stage, .. } = kind { Some(*stage) } else { None }
             };
-            world.cluster.events().iter().filter_map(|event| stage(&event.kind)).collect()
+            rig.cluster.events().iter().filter_map(|event| stage(&event.kind)).collect()
         };
-        world.until(3 * MINUTE, |cluster| {
+        rig.until(3 * MINUTE, |cluster| {
             cluster.pd().recovery().stage() == RecoveryStage::DemoteFailedVoter
         });
-        let [merged] = report(&world, 2).try_into().expect("a single report");
+        let [merged] = report(&rig, 2).try_into().expect("a single report");
         assert_eq!(merged.region.id, RIGHT);
         assert!(!merged.has_commit_merge, "{release}: forced to commit, the merge is done");
         assert_eq!(merged.region.start, left.region.start);
         assert_eq!(merged.region.end, right.region.end);
-        world.wait(3 * MINUTE);
-        let went = stages(&world);
+        rig.wait(3 * MINUTE);
+        let went = stages(&rig);
         assert_eq!(
             went[..3],
             [
@@ -94,7 +94,7 @@ fn test_unsafe_recovery_during_merge() {
             "{release}"
         );
         assert_eq!(went.last(), Some(&RecoveryStage::Finished), "{release}");
-        let leader = world.cluster.leader_of(RIGHT).expect("it serves");
+        let leader = rig.cluster.leader_of(RIGHT).expect("it serves");
         for peer in &leader.region().peers {
             let expected =
                 if peer.store == StoreId(2) { PeerRole::Voter } else { PeerRole::Learner };

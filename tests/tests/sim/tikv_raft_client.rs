@@ -31,7 +31,7 @@ fn is_connected(cluster: &Cluster, from: u64, to: u64) -> bool {
     phases(cluster, from, to).iter().any(|phase| matches!(phase, Phase::Established { .. }))
 }
 
-fn verdicts(world: &Rig, from: u64, to: u64) -> Vec<(GetStoreError, ResolveVerdict)> {
+fn verdicts(rig: &Rig, from: u64, to: u64) -> Vec<(GetStoreError, ResolveVerdict)> {
     let of = |kind: &EventKind| {
         if let EventKind::ResolveFailed { store, target, error, verdict, .. } = kind
             && (store.0, target.0) == (from, to)
@@ -40,43 +40,43 @@ fn verdicts(world: &Rig, from: u64, to: u64) -> Vec<(GetStoreError, ResolveVerdi
         }
         None
     };
-    world.cluster.events().iter().filter_map(|event| of(&event.kind)).collect()
+    rig.cluster.events().iter().filter_map(|event| of(&event.kind)).collect()
 }
 
 #[test]
 fn test_tombstone_block_list() {
-    let mut world = Rig::new(&pair("tombstone stopped"), Release::V8_5_8.behaviors(), 1);
+    let mut rig = Rig::new(&pair("tombstone stopped"), Release::V8_5_8.behaviors(), 1);
     // The first message to 4 is queued, and has the address asked for.
-    world.wait(50);
-    let client = world.cluster.store(StoreId(1)).expect("it is there").client();
+    rig.wait(50);
+    let client = rig.cluster.store(StoreId(1)).expect("it is there").client();
     assert_eq!(client.blacklist().collect::<Vec<_>>(), [StoreId(4)]);
-    world.wait(MINUTE);
+    rig.wait(MINUTE);
     // Every later one is refused at once: no task, no question.
-    assert_eq!(phases(&world.cluster, 1, 4), []);
+    assert_eq!(phases(&rig.cluster, 1, 4), []);
     let tombstone = (GetStoreError::Tombstone, ResolveVerdict::Blacklisted);
-    assert_eq!(verdicts(&world, 1, 4), [tombstone]);
-    assert!(is_connected(&world.cluster, 1, 2), "what goes to another store arrives");
+    assert_eq!(verdicts(&rig, 1, 4), [tombstone]);
+    assert!(is_connected(&rig.cluster, 1, 2), "what goes to another store arrives");
 }
 
 /// Store 3 is given up, erased, and comes back under its id: what a store is that registers late.
 fn with_store_3_unknown(release: Release) -> Rig {
     let text = format!("{STORES}\nregion 10 keys .. leader 1 voters 1 2 3");
-    let mut world = Rig::new(&text, release.behaviors(), 1);
-    world.wait(15 * SECOND);
-    world.ask("stop store 2,3");
-    world.wait(25 * SECOND);
-    world.ask("unsafe remove-failed-stores 2,3");
+    let mut rig = Rig::new(&text, release.behaviors(), 1);
+    rig.wait(15 * SECOND);
+    rig.ask("stop store 2,3");
+    rig.wait(25 * SECOND);
+    rig.ask("unsafe remove-failed-stores 2,3");
     let is_reset = |kind: &EventKind| matches!(kind, EventKind::RegionCacheReset);
-    world.until(10 * MINUTE, |cluster| cluster.events().iter().any(|event| is_reset(&event.kind)));
-    world.ask("store remove-tombstone");
+    rig.until(10 * MINUTE, |cluster| cluster.events().iter().any(|event| is_reset(&event.kind)));
+    rig.ask("store remove-tombstone");
     // A restart empties the blacklist that the Tombstone stores have come onto.
-    world.ask("stop store 1");
-    world.wait(SECOND);
-    world.ask("start store 1");
-    world.until(2 * MINUTE, |cluster| asked_in_vain(cluster) > 0);
+    rig.ask("stop store 1");
+    rig.wait(SECOND);
+    rig.ask("start store 1");
+    rig.until(2 * MINUTE, |cluster| asked_in_vain(cluster) > 0);
     // Store 2 may have been asked for first.
-    world.wait(SECOND / 10);
-    world
+    rig.wait(SECOND / 10);
+    rig
 }
 
 /// What store 1's process has been told of stores that PD does not know.
@@ -86,42 +86,42 @@ fn asked_in_vain(cluster: &Cluster) -> u64 {
 
 #[test]
 fn test_store_not_found_is_retryable() {
-    let mut world = with_store_3_unknown(Release::V8_5_8);
-    world.wait(10 * SECOND);
-    assert!(!phases(&world.cluster, 1, 3).is_empty(), "messages to 3 are still taken");
-    world.ask("start store 3");
-    world.until(10 * SECOND, |cluster| is_connected(cluster, 1, 3));
+    let mut rig = with_store_3_unknown(Release::V8_5_8);
+    rig.wait(10 * SECOND);
+    assert!(!phases(&rig.cluster, 1, 3).is_empty(), "messages to 3 are still taken");
+    rig.ask("start store 3");
+    rig.until(10 * SECOND, |cluster| is_connected(cluster, 1, 3));
 
     // 8.5.7 has taken "not found" for the end of store 3 (tikv#19980).
-    let mut world = with_store_3_unknown(Release::V8_5_7);
-    world.ask("start store 3");
-    world.wait(2 * MINUTE);
-    assert_eq!(phases(&world.cluster, 1, 3), []);
+    let mut rig = with_store_3_unknown(Release::V8_5_7);
+    rig.ask("start store 3");
+    rig.wait(2 * MINUTE);
+    assert_eq!(phases(&rig.cluster, 1, 3), []);
 }
 
 #[test]
 fn test_raft_client_reconnect() {
     let text = format!("{STORES}\ntable 45 test.t\nregion 10 keys .. leader 1 voters 1 2 3");
-    let mut world = Rig::new(&text, Release::V8_5_8.behaviors(), 1);
+    let mut rig = Rig::new(&text, Release::V8_5_8.behaviors(), 1);
     let applied = |cluster: &Cluster, store| {
         let store = cluster.store(StoreId(store)).expect("it is there");
         store.peer(RegionId(10)).map(sim::raftstore::PeerFsm::applied_index)
     };
-    world.until(30 * SECOND, |cluster| is_connected(cluster, 1, 2));
-    world.ask("stop store 2");
-    world.wait(20 * SECOND);
-    assert!(!is_connected(&world.cluster, 1, 2));
-    world.ask("start store 2");
-    world.until(15 * SECOND, |cluster| is_connected(cluster, 1, 2));
-    world.wait(5 * SECOND);
-    assert_eq!(applied(&world.cluster, 2), applied(&world.cluster, 1));
+    rig.until(30 * SECOND, |cluster| is_connected(cluster, 1, 2));
+    rig.ask("stop store 2");
+    rig.wait(20 * SECOND);
+    assert!(!is_connected(&rig.cluster, 1, 2));
+    rig.ask("start store 2");
+    rig.until(15 * SECOND, |cluster| is_connected(cluster, 1, 2));
+    rig.wait(5 * SECOND);
+    assert_eq!(applied(&rig.cluster, 2), applied(&rig.cluster, 1));
 }
 
 /// Whether a store in this state is resolved, and connected to.
 fn resolves(state: &str) -> bool {
-    let mut world = Rig::new(&pair(state), Release::V8_5_8.behaviors(), 1);
-    world.wait(5 * SECOND);
-    is_connected(&world.cluster, 1, 4) && verdicts(&world, 1, 4).is_empty()
+    let mut rig = Rig::new(&pair(state), Release::V8_5_8.behaviors(), 1);
+    rig.wait(5 * SECOND);
+    is_connected(&rig.cluster, 1, 4) && verdicts(&rig, 1, 4).is_empty()
 }
 
 #[test]
@@ -136,9 +136,9 @@ fn test_resolve_store_state_offline() {
 
 #[test]
 fn test_resolve_store_state_tombstone() {
-    let mut world = Rig::new(&pair("tombstone stopped"), Release::V8_5_8.behaviors(), 1);
-    world.wait(5 * SECOND);
-    let lines = world.lines(1, "resolve store address failed");
+    let mut rig = Rig::new(&pair("tombstone stopped"), Release::V8_5_8.behaviors(), 1);
+    rig.wait(5 * SECOND);
+    let lines = rig.lines(1, "resolve store address failed");
     assert_eq!(lines.len(), 1);
     assert!(lines[0].without_time().contains("[err=StoreTombstone(4)]"), "{}", lines[0]);
 }
@@ -149,9 +149,9 @@ fn test_resolve_store_with_not_found_err() {
                 store 2 tikv address 10.0.0.2:20160\n\
                 region 10 keys .. leader 1 voters 1 2 learners 4";
     let verdict = |release: Release| {
-        let mut world = Rig::new(text, release.behaviors(), 1);
-        world.wait(SECOND);
-        let [(GetStoreError::NotFound, verdict)] = verdicts(&world, 1, 4)[..] else {
+        let mut rig = Rig::new(text, release.behaviors(), 1);
+        rig.wait(SECOND);
+        let [(GetStoreError::NotFound, verdict)] = verdicts(&rig, 1, 4)[..] else {
             panic!("{release}: it asks once in the first second");
         };
         verdict
@@ -170,11 +170,11 @@ fn test_resolve_store_with_not_found_err() {
 #[test]
 fn a_snapshot_that_is_dropped_counts_as_failed_and_is_sent_again() {
     let text = format!("{STORES}\nregion 10 keys .. leader 1 voters 1 2 3\n    missing 3");
-    let mut world = Rig::new(&text, Release::V8_5_8.behaviors(), 1);
-    world.wait(100);
+    let mut rig = Rig::new(&text, Release::V8_5_8.behaviors(), 1);
+    rig.wait(100);
     let region = |cluster: &Cluster| {
         cluster.store(StoreId(3)).and_then(|s| s.peer(RegionId(10)).map(|p| p.region().peers.len()))
     };
-    world.until(2 * MINUTE, |cluster| region(cluster) == Some(3));
-    assert_eq!(world.cluster.dead_peers(), []);
+    rig.until(2 * MINUTE, |cluster| region(cluster) == Some(3));
+    assert_eq!(rig.cluster.dead_peers(), []);
 }

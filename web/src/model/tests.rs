@@ -187,7 +187,7 @@ fn other_behaviors_replay_the_same_inputs() {
     assert!(model.wants_frames());
     replay(&mut model);
     assert_eq!(model.runs.frame.at, now);
-    assert_eq!(model.runs.cluster_view(1).fingerprint, before, "world B is the same");
+    assert_eq!(model.runs.cluster_view(1).fingerprint, before, "cluster B is the same");
     assert_eq!(model.runs.current.behaviors()[0].release, Some(Release::V8_5_5));
 }
 
@@ -206,7 +206,7 @@ fn an_input_is_kept_before_it_is_performed() {
 }
 
 #[test]
-fn the_incident_played_through_leaves_one_world_stuck() {
+fn the_incident_played_through_leaves_one_cluster_stuck() {
     let mut model = page();
     model.runs.playback.clock.speed_index = clock::SPEEDS.len() - 1;
     send(&mut model, Msg::PlayAll);
@@ -364,7 +364,7 @@ fn causes_of_something_broken_end_with_what_has_fixed_it_in_a_copy() {
 }
 
 #[test]
-fn what_is_not_so_in_a_world_is_said_to_be_so() {
+fn what_is_not_so_in_a_cluster_is_said_to_be_so() {
     let mut model = played(3);
     let asked = WhyQuestion { cluster: 0, question: Question::Pd };
     send(&mut model, Msg::SidePanel(SidePanelMsg::AskWhy(asked, String::new())));
@@ -392,8 +392,8 @@ fn an_inspector_shows_the_past_as_it_was() {
     assert_eq!((model.runs.frame.at, model.shown.panel().inspector.at), (then, then));
     assert!(shown(&model).contains("\"running\""), "{}", shown(&model));
     let past = model.runs.past_replay.ready_run().expect("it is there");
-    for (world, view) in past.clusters().iter().zip(&model.runs.frame.clusters) {
-        assert_eq!(world.cluster.fingerprint(), view.fingerprint, "the past is the recorded one");
+    for (member, view) in past.clusters().iter().zip(&model.runs.frame.clusters) {
+        assert_eq!(member.cluster.fingerprint(), view.fingerprint, "the past is the recorded one");
     }
     send(&mut model, Msg::Seek(SeekTarget::Newest));
     assert_eq!(model.shown.panel().inspector.at, model.runs.run().now());

@@ -54,7 +54,7 @@ const CLUSTER_LETTERS: [&str; MAX_CLUSTERS] = ["a", "b", "c", "d"];
 
 // Text keys of parse errors.
 const EXPECT_RELEASE: &str = "expect-release";
-const EXPECT_CLUSTER: &str = "expect-world";
+const EXPECT_CLUSTER: &str = "expect-cluster";
 
 impl SavedRun {
     /// The run file with the whole scenario. A library scenario is copied from its source file;
@@ -296,7 +296,7 @@ impl RunSectionParser {
             "seed" => self.seed.replace(words.count("expect-run-seed")?).is_none(),
             "cluster" => {
                 if self.clusters.len() == MAX_CLUSTERS {
-                    return Err(keyword.expected("expect-worlds"));
+                    return Err(keyword.expected("expect-cluster-count"));
                 }
                 self.clusters.push(parse_cluster(&mut words)?);
                 true

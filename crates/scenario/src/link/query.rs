@@ -70,15 +70,9 @@ impl QueryError {
             }
             Self::UnknownRelease { parameter, found } => {
                 let found = quoted(found);
-                text!(
-                    lang,
-                    "query-unknown-release",
-                    world = parameter,
-                    found,
-                    releases = releases()
-                )
+                text!(lang, "query-unknown-release", parameter, found, releases = releases())
             }
-            Self::Gap(parameter) => text!(lang, "query-gap", world = parameter),
+            Self::Gap(parameter) => text!(lang, "query-gap", parameter),
             Self::InvalidNumber { name, found, max } => {
                 text!(lang, "query-not-a-number", name, found = quoted(found), most = max)
             }

@@ -104,7 +104,7 @@ fn a_link_brings_back_the_very_state() {
     let read = SavedRun::from_link(&saved.to_link()).expect("it was just written");
     let prints = |saved: SavedRun| {
         let run = Run::replay(saved.scenario, &saved.record).expect("it fits");
-        run.clusters().iter().map(|world| world.cluster.fingerprint()).collect::<Vec<_>>()
+        run.clusters().iter().map(|member| member.cluster.fingerprint()).collect::<Vec<_>>()
     };
     assert_eq!(prints(read), prints(saved));
 }

@@ -471,7 +471,7 @@ impl Run {
             }
             RunInput::Issue { request, target } => {
                 if let ClusterTarget::One(index) = target {
-                    assert!(index < self.clusters.len(), "there is no world {index} in this run");
+                    assert!(index < self.clusters.len(), "there is no cluster {index} in this run");
                 }
                 self.execute_request(RequestOrigin::Console, request, target);
                 Some(self.issued.len() - 1)
@@ -725,7 +725,7 @@ impl Run {
         for SimulatedCluster { cluster, .. } in &mut self.clusters {
             cluster.advance(moment);
             let now = cluster.now();
-            assert!(now == moment, "a world stopped at {now:?} on its way to {moment:?}");
+            assert!(now == moment, "a cluster stopped at {now:?} on its way to {moment:?}");
         }
         self.record.until = moment;
     }

@@ -9,7 +9,7 @@ fn small() -> Scenario {
     Scenario::parse("small.scn", include_str!("../small.scn")).expect("it is a scenario")
 }
 
-fn two_worlds() -> Run {
+fn two_clusters() -> Run {
     Run::from_releases(small(), &TWO, None).expect("its cluster can be built")
 }
 
@@ -18,12 +18,12 @@ fn ask(line: &str) -> Request {
 }
 
 fn fingerprints(run: &Run) -> Vec<u64> {
-    run.clusters().iter().map(|world| world.cluster.fingerprint()).collect()
+    run.clusters().iter().map(|member| member.cluster.fingerprint()).collect()
 }
 
 #[test]
 fn a_step_runs_as_far_as_its_first_wait_and_no_further() {
-    let mut run = two_worlds();
+    let mut run = two_clusters();
     run.advance(Millis(3_000));
     assert_eq!(run.start_next_step(), Some(0));
     assert_eq!(run.issued().len(), 2, "the command and the wait");
@@ -39,17 +39,17 @@ fn a_step_runs_as_far_as_its_first_wait_and_no_further() {
 }
 
 #[test]
-fn the_end_comes_when_the_scenario_says_and_all_worlds_are_there() {
-    let mut run = two_worlds();
+fn the_end_comes_when_the_scenario_says_and_all_clusters_are_there() {
+    let mut run = two_clusters();
     run.run_to_end();
     assert_eq!(run.now(), run.scenario().end);
-    assert!(run.clusters().iter().all(|world| world.cluster.now() == run.now()));
+    assert!(run.clusters().iter().all(|member| member.cluster.now() == run.now()));
     assert!(run.is_step_started(0) && !run.is_step_started(1));
 }
 
 #[test]
 fn a_refused_command_is_reported_and_changes_nothing() {
-    let mut run = two_worlds();
+    let mut run = two_clusters();
     run.advance(Millis(500));
     let before = fingerprints(&run);
     let asked = run.issue(ask("stop store 77"), ClusterTarget::All).expect("a command is answered");
@@ -60,7 +60,7 @@ fn a_refused_command_is_reported_and_changes_nothing() {
 
 #[test]
 fn a_query_changes_nothing() {
-    let mut run = two_worlds();
+    let mut run = two_clusters();
     let before = fingerprints(&run);
     run.issue(ask("store"), ClusterTarget::All);
     assert_eq!(fingerprints(&run), before);
@@ -71,8 +71,8 @@ fn a_query_changes_nothing() {
 }
 
 #[test]
-fn a_command_for_one_world_leaves_the_other_alone() {
-    let mut run = two_worlds();
+fn a_command_for_one_cluster_leaves_the_other_alone() {
+    let mut run = two_clusters();
     let asked =
         run.issue(ask("stop store 1"), ClusterTarget::One(1)).expect("a command is answered");
     assert_eq!(run.issued()[asked].outcomes, [None, Some(ConsoleOutcome::Done)]);
@@ -80,7 +80,7 @@ fn a_command_for_one_world_leaves_the_other_alone() {
 
 #[test]
 fn a_wait_that_cannot_come_true_ends_at_once_and_the_script_goes_on() {
-    let mut run = two_worlds();
+    let mut run = two_clusters();
     run.issue(ask("wait until recovery finished"), ClusterTarget::All);
     assert!(run.is_idle(), "no recovery was started, so none will finish");
     let outcome = Some(ConsoleOutcome::NotReached(Millis::ZERO));
@@ -89,7 +89,7 @@ fn a_wait_that_cannot_come_true_ends_at_once_and_the_script_goes_on() {
 
 #[test]
 fn a_wait_past_its_limit_is_given_up_and_reported() {
-    let mut run = two_worlds();
+    let mut run = two_clusters();
     run.issue(ask("wait until disconnected 1 for at most 5s"), ClusterTarget::All);
     run.issue(ask("wait 1s"), ClusterTarget::All);
     run.advance(Millis(4_999));
@@ -110,10 +110,10 @@ fn how_a_run_is_sliced_changes_nothing() {
             run.advance(run.now().after(slice).min(Millis(60_000)));
         }
     };
-    let mut whole = two_worlds();
+    let mut whole = two_clusters();
     actions(&mut whole, 60_000);
     for slice in [7, 130, 16_667] {
-        let mut sliced = two_worlds();
+        let mut sliced = two_clusters();
         actions(&mut sliced, slice);
         assert_eq!(sliced.issued(), whole.issued(), "slices of {slice} ms");
         assert_eq!(fingerprints(&sliced), fingerprints(&whole), "slices of {slice} ms");
@@ -123,10 +123,10 @@ fn how_a_run_is_sliced_changes_nothing() {
 #[test]
 fn a_moment_gone_through_in_slices_is_the_same_moment() {
     let end = Millis(30_000);
-    let mut whole = two_worlds();
+    let mut whole = two_clusters();
     whole.start_all_steps();
     whole.advance(end);
-    let mut sliced = two_worlds();
+    let mut sliced = two_clusters();
     sliced.start_all_steps();
     let mut halves = 0;
     while sliced.now() < end {
@@ -141,7 +141,7 @@ fn a_moment_gone_through_in_slices_is_the_same_moment() {
 
 #[test]
 fn what_is_asked_for_in_the_middle_of_a_moment_comes_after_it() {
-    let mut run = two_worlds();
+    let mut run = two_clusters();
     let mut lines = ["cut 1 2", "heal", "stop store 1"].into_iter();
     while run.now() < Millis(20_000) {
         run.advance_bounded(Millis(20_000), &mut 3);
@@ -161,7 +161,7 @@ fn what_is_asked_for_in_the_middle_of_a_moment_comes_after_it() {
 
 #[test]
 fn a_replayed_run_is_the_same_run() {
-    let mut run = two_worlds();
+    let mut run = two_clusters();
     run.advance(Millis(1_234));
     run.start_all_steps();
     run.issue(ask("cut 1 2"), ClusterTarget::One(0));
@@ -196,7 +196,7 @@ fn unended(mut issued: scenario::IssuedRequest) -> scenario::IssuedRequest {
 
 #[test]
 fn a_record_that_does_not_fit_is_refused() {
-    let mut record = two_worlds().record().clone();
+    let mut record = two_clusters().record().clone();
     let push = |record: &mut scenario::RunRecord, action| {
         record.inputs = vec![scenario::RecordedInput { at: Millis::ZERO, action }];
     };

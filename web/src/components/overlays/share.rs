@@ -232,7 +232,7 @@ fn export_section(model: &Model, send: &Callback<Msg>) -> Html {
         <section>
             <h3>{ lang.text("share-exports") }</h3>
             <div class="share-row">
-                <div class="segments" role="group" aria-label={lang.text("share-world")}>
+                <div class="segments" role="group" aria-label={lang.text("share-cluster")}>
                     { for (0..cluster_count).map(|cluster| {
                         // If the chosen cluster has been removed since, the last one is chosen.
                         let chosen = model.choices.share.export_cluster.min(cluster_count - 1);

@@ -11,7 +11,7 @@ use crate::model::messages::Msg;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
-    pub(crate) world: usize,
+    pub(crate) cluster: usize,
     pub(crate) lang: Lang,
     pub(crate) behaviors: ReleaseBehaviors,
     pub(crate) send: Callback<Msg>,
@@ -37,14 +37,14 @@ impl Component for BehaviorPanel {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let Props { world, lang, behaviors, send } = ctx.props();
+        let Props { cluster, lang, behaviors, send } = ctx.props();
         let ontoggle = ctx.link().callback(|event: Event| effects::is_details_open(&event));
         html! {
-            <details class="knobs" data-testid={format!("knobs-{world}")} {ontoggle}>
+            <details class="knobs" data-testid={format!("knobs-{cluster}")} {ontoggle}>
                 <summary>{ lang.text("behaviors") }</summary>
                 <div class="knob-sheet">
                     if self.is_open {
-                        { behavior_switches(*world, *lang, behaviors, send) }
+                        { behavior_switches(*cluster, *lang, behaviors, send) }
                     }
                 </div>
             </details>

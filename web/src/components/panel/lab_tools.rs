@@ -226,7 +226,7 @@ fn cluster_tools(model: &Model, index: usize, send: &Callback<Msg>) -> Html {
     html! {
         <div key={index} role="group" aria-label={model.state().cluster_name(index)}>
             <b>{ model.state().cluster_name(index) }</b>
-            <BehaviorPanel world={index} {lang} {behaviors} send={send.clone()} />
+            <BehaviorPanel cluster={index} {lang} {behaviors} send={send.clone()} />
             if cluster_count < MAX_CLUSTERS {
                 { button("cluster-copy", "copy-world", ClusterMsg::Copy(index)) }
             }

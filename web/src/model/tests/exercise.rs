@@ -200,7 +200,7 @@ mod slow {
     }
 
     #[test]
-    fn commands_go_to_the_world_that_is_repaired_until_somebody_chooses_others() {
+    fn commands_go_to_the_cluster_that_is_repaired_until_somebody_chooses_others() {
         let mut model = page();
         assert_eq!(model.state().target_clusters(), ClusterTarget::All);
         send(&mut model, Msg::PlayAll);
@@ -247,7 +247,7 @@ mod slow {
     }
 
     #[test]
-    fn world_that_was_removed_comes_back() {
+    fn cluster_that_was_removed_comes_back() {
         for seconds in [0, 2] {
             let mut model = page();
             for _ in 0..seconds {

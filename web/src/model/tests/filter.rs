@@ -8,7 +8,7 @@ fn look_for(model: &mut Model, text: &str) -> (usize, usize) {
 }
 
 #[test]
-fn a_filter_folds_the_rows_of_every_world() {
+fn a_filter_folds_the_rows_of_every_cluster() {
     let mut model = page();
     let all = model.runs.cluster_view(0).matrix.rows.len();
     assert_eq!(look_for(&mut model, ""), (all, all));

@@ -2,30 +2,30 @@
 
 use super::*;
 
-fn of_world(model: &Model) -> ClusterTarget {
+fn console_target(model: &Model) -> ClusterTarget {
     model.state().target_clusters()
 }
 
 #[test]
-fn the_console_speaks_to_all_worlds_once_its_own_is_gone() {
+fn the_console_speaks_to_all_clusters_once_its_own_is_gone() {
     let mut model = page();
     send(&mut model, Msg::Clusters(ClusterMsg::Copy(0)));
     replay(&mut model);
     send(&mut model, Msg::Console(ConsoleMsg::SetTarget(ClusterTarget::One(2))));
-    assert_eq!(of_world(&model), ClusterTarget::One(2));
+    assert_eq!(console_target(&model), ClusterTarget::One(2));
     send(&mut model, Msg::OpenScenario("pd-9624".to_owned()));
-    assert_eq!(of_world(&model), ClusterTarget::All);
+    assert_eq!(console_target(&model), ClusterTarget::All);
     type_line(&mut model, "pd-ctl store");
     assert!(!model.choices.console.entries.is_empty());
 }
 
 #[test]
-fn nothing_is_asked_of_a_removed_world() {
+fn nothing_is_asked_of_a_removed_cluster() {
     let mut model = played(30);
     send(&mut model, Msg::Clusters(ClusterMsg::Remove(0)));
     assert!(model.is_replaying() && model.runs.frame.clusters.len() == 1);
     send(&mut model, Msg::Console(ConsoleMsg::SetTarget(ClusterTarget::One(1))));
-    assert_eq!(of_world(&model), ClusterTarget::All);
+    assert_eq!(console_target(&model), ClusterTarget::All);
     send(&mut model, Msg::SetRelease(1, Release::V8_5_7));
     send(&mut model, Msg::SetBehavior(1, ReleaseBehavior::ALL[0], 1));
     replay(&mut model);
@@ -54,7 +54,7 @@ fn causes_are_not_asked_of_a_run_that_is_no_longer_shown() {
 }
 
 #[test]
-fn an_input_during_a_replay_is_not_lost_by_other_behaviors_or_another_world() {
+fn an_input_during_a_replay_is_not_lost_by_other_behaviors_or_another_cluster() {
     let others: [Msg; 3] = [
         Msg::SetRelease(0, Release::V8_5_0),
         Msg::Clusters(ClusterMsg::Copy(0)),

@@ -42,7 +42,7 @@ fn lanes_stopped(model: &Model) -> usize {
 }
 
 #[test]
-fn an_item_of_the_menu_is_carried_out_as_its_line_in_all_targeted_worlds() {
+fn an_item_of_the_menu_is_carried_out_as_its_line_in_all_targeted_clusters() {
     let mut model = model();
     send(&mut model, MenuMsg::Open(store(5), Some((10, 10))));
     assert_eq!(model.choices.selected(), store(5), "what the menu is of is held");
@@ -53,7 +53,7 @@ fn an_item_of_the_menu_is_carried_out_as_its_line_in_all_targeted_worlds() {
     assert_eq!(model.choices.overlays.menu, None);
     let issued = model.runs.run().issued().last().expect("it was carried out");
     assert_eq!(issued.request.to_string(), "stop store 5");
-    assert_eq!(issued.outcomes.iter().flatten().count(), 2, "in both worlds");
+    assert_eq!(issued.outcomes.iter().flatten().count(), 2, "in both clusters");
     assert!(
         effects.contains(&Effect::PersistValue(
             StoredValue::ConsoleHistory,
@@ -68,7 +68,7 @@ fn an_item_of_the_menu_is_carried_out_as_its_line_in_all_targeted_worlds() {
 }
 
 #[test]
-fn a_line_for_one_world_is_carried_out_there_alone() {
+fn a_line_for_one_cluster_is_carried_out_there_alone() {
     let mut model = model();
     model.update(Msg::Console(ConsoleMsg::SetTarget(ClusterTarget::One(1))));
     send(&mut model, MenuMsg::Open(store(5), None));

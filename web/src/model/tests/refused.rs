@@ -39,7 +39,7 @@ fn jq_filters_an_answer_once_it_is_there() {
     let mut model = page();
     type_line(&mut model, "region --jq=.count");
     let waiting = model.choices.console.take_jq_queue();
-    let [(json, filter)] = waiting.as_slice() else { panic!("both worlds answer the same") };
+    let [(json, filter)] = waiting.as_slice() else { panic!("both clusters answer the same") };
     assert!(json.starts_with("{\"count\":"), "{json}");
     assert_eq!(filter, ".count");
     let filtered = |text| {

@@ -19,7 +19,7 @@ fn replay(model: &mut Model) {
 }
 
 fn prints(model: &Model) -> Vec<u64> {
-    model.runs.run().clusters().iter().map(|world| world.cluster.fingerprint()).collect()
+    model.runs.run().clusters().iter().map(|member| member.cluster.fingerprint()).collect()
 }
 
 #[test]
@@ -135,7 +135,7 @@ fn what_is_pasted_is_opened_or_refused_with_its_place() {
 }
 
 #[test]
-fn a_world_is_exported_in_every_form_at_the_moment_shown() {
+fn a_cluster_is_exported_in_every_form_at_the_moment_shown() {
     let mut model = page();
     drop(model.update(address("?incident=tikv-18440&at=30000", "")));
     replay(&mut model);

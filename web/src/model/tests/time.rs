@@ -215,13 +215,13 @@ fn one_goes_to_commands_failures_and_bookmarks() {
 }
 
 #[test]
-fn up_to_four_worlds_replay_the_same_inputs_and_one_can_be_left_out() {
+fn up_to_four_clusters_replay_the_same_inputs_and_one_can_be_left_out() {
     let mut model = with_an_action();
     let two = prints(&model);
-    for worlds in 3..=scenario::MAX_CLUSTERS {
+    for clusters in 3..=scenario::MAX_CLUSTERS {
         send(&mut model, Msg::Clusters(ClusterMsg::Copy(1)));
         replay(&mut model);
-        assert_eq!(model.runs.frame.clusters.len(), worlds);
+        assert_eq!(model.runs.frame.clusters.len(), clusters);
     }
     assert_eq!(prints(&model), [two[0], two[1], two[1], two[1]]);
     send(&mut model, Msg::Clusters(ClusterMsg::Copy(0)));

@@ -179,7 +179,7 @@ mod tests {
     }
 
     #[test]
-    fn without_a_world_the_others_did_what_they_did() {
+    fn without_a_cluster_the_others_did_what_they_did() {
         let mut left = record(&[
             ClusterTarget::One(0),
             ClusterTarget::All,
