@@ -165,6 +165,7 @@ fn commands_of_an_incident_are_understood_as_recorded() {
                     Problem::NotModelled(_)
                         | Problem::UnreadSql { .. }
                         | Problem::LogOnHost
+                        | Problem::TopologySection(_)
                         | Problem::GoNumber { .. }
                 );
                 assert!(is_right, "{command}: {error}");
@@ -348,6 +349,7 @@ fn only_a_line_for_pd_ctl_is_answered_as_by_pd_ctl() {
 #[test]
 fn commands_for_tests_are_read_but_not_suggested() {
     assert!(parse("tikv-test put 1").is_ok());
+    assert!(commands::help_on("drop", text::Lang::En).contains("MsgSnapshot"));
     assert!(!commands::help_on("all", text::Lang::En).contains("tikv-test"));
     assert!(!parse("tikv-tes").expect_err("it is no command").to_string().contains("tikv-test"));
 }

@@ -31,6 +31,7 @@ help-real = Real commands, which work on a real cluster too
 help-simulator = Only in the simulator
 help-more = For details, add words: `help store`, `help scale-in`, `help simulator`, `help all`.
 help-pipes = Output can be piped into jq, grep, head, tail, sort, uniq and wc -l. `clear` empties the console.
+help-messages = MSG is one of these: { $kinds }.
 problem-no-command = `{ $word }` is not a command of this console
 problem-no-command-near = `{ $word }` is not a command of this console. Did you mean { $near }?
 limit-filters = filters in a line

@@ -65,6 +65,7 @@ problem-invisible = the invisible character { $code } is not allowed
 checked-against = Checked against PD itself: all 400 recoveries of 8.5.2 and 8.5.7 go the same way, and 451 answers of pd-ctl, 6.5.12 to 8.5.7, are the same.
 jq-missing = jq could not be loaded. Check the network, then try again.
 problem-not-modelled = Real, but not modelled here. The nearest modelled command is `{ $nearest }`
+problem-topology-section = Real, but not modelled here: remove `{ $section }` from the topology. One scale-out can add either `tikv_servers` and `tiflash_servers`, or only `pd_servers`
 problem-unread-sql = This SQL is not modelled here: the console cannot read it from `{ $word }` on, and cannot tell whether TiDB accepts the statement. The nearest modelled command is `{ $nearest }`
 problem-limit = more than { $most } { $what }
 problem-missing = { $what } is missing

@@ -31,6 +31,7 @@ help-real = 真实命令（在真实集群上同样可用）
 help-simulator = 仅限模拟器
 help-more = 查看详情请加上关键词：`help store`、`help scale-in`、`help simulator`、`help all`。
 help-pipes = 输出可通过管道交给 jq、grep、head、tail、sort、uniq 和 wc -l。`clear` 可清空控制台。
+help-messages = MSG 可以是：{ $kinds }。
 problem-no-command = 本控制台没有 `{ $word }` 命令
 problem-no-command-near = 本控制台没有 `{ $word }` 命令。是否想输入 { $near }？
 limit-filters = 个管道过滤器

@@ -58,6 +58,7 @@ problem-too-large = `{ $number }` 过大
 checked-against = 已与真实的 PD 对照：8.5.2 和 8.5.7 的 400 次恢复过程一致，6.5.12 至 8.5.7 中 pd-ctl 的 451 条回答一致。
 jq-missing = jq 加载失败。请检查网络后重试。
 problem-not-modelled = 真实工具有此命令，但此处未模拟。最接近的可用命令：`{ $nearest }`
+problem-topology-section = 真实工具支持，但此处未模拟：请从拓扑中删除 `{ $section }`。一次扩容可以添加 `tikv_servers` 和 `tiflash_servers`，或者只添加 `pd_servers`
 problem-unread-sql = 此处未模拟这条 SQL：控制台读到 `{ $word }` 后无法继续，也无法判断 TiDB 是否接受该语句。最接近的可用命令：`{ $nearest }`
 problem-twice = { $what } 重复出现
 problem-invisible = 不支持不可见字符 { $code }

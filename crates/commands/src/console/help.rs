@@ -1,10 +1,11 @@
 //! `help`: a short overview by tool, and the commands that match some words.
 
-use text::Lang;
+use text::{Lang, text};
 
 use crate::grammar::syntax::{CommandTool, Syntax};
 use crate::line::catalog::syntaxes;
 use crate::line::help_topic::commands_matching;
+use crate::read::error::message_kinds;
 use crate::request::Request;
 
 /// The real tools, with their names in the overview.
@@ -48,15 +49,19 @@ fn first_words(tool: CommandTool) -> String {
 
 /// The text of `help WORDS`: the usage and the effect of each command, the real ones first.
 pub fn help_on(topic: &str, lang: Lang) -> String {
-    let (simulated, real): (Vec<&Syntax>, _) = commands_matching(topic)
-        .into_iter()
-        .partition(|syntax| syntax.tool() == CommandTool::Simulator);
+    let commands = commands_matching(topic);
+    let takes_message = commands.iter().any(|syntax| syntax.usage().contains("[MSG]"));
+    let (simulated, real): (Vec<&Syntax>, _) =
+        commands.into_iter().partition(|syntax| syntax.tool() == CommandTool::Simulator);
     let mut lines = Vec::new();
     for (heading, group) in [("help-real", real), ("help-simulator", simulated)] {
         if !group.is_empty() {
             lines.push(lang.text(heading).to_owned());
         }
         lines.extend(group.iter().map(|syntax| help_line(&syntax.usage(), syntax, lang)));
+    }
+    if takes_message {
+        lines.push(text!(lang, "help-messages", kinds = message_kinds()));
     }
     lines.join("\n")
 }

@@ -27,6 +27,10 @@ const MAX_TOPIC_WORDS: usize = 8;
 /// IDs, are dropped.
 pub(crate) fn parse_topic(words: &Words<'_>) -> Result<Request, ParseError> {
     let Some(first) = words.peek() else { return Ok(Request::Query(Query::Help)) };
+    // People who ask for the logs do not mean `pd-ctl log`, which sets PD's log level.
+    if matches!(first.text, "log" | "logs") {
+        return Err(first.error(Problem::LogOnHost));
+    }
     let mut topic: Vec<String> =
         words.rest().take(MAX_TOPIC_WORDS).map(|word| word.text.to_lowercase()).collect();
     while !topic.is_empty() && commands_matching(&topic.join(" ")).is_empty() {

@@ -86,6 +86,8 @@ pub enum Problem {
     /// The real tool has this command, but the simulation does not. Holds the nearest simulated
     /// command.
     NotModelled(String),
+    /// A section of a topology that the simulated TiUP cannot add, or not together with the others.
+    TopologySection(String),
     /// The line reads a log on a host, and the simulation keeps its logs elsewhere.
     LogOnHost,
     /// A number, but too large to count with.
@@ -154,6 +156,12 @@ impl Expected {
             }
         }
     }
+}
+
+/// The names that `MSG` stands for in a command's usage.
+pub(crate) fn message_kinds() -> String {
+    let names: Vec<&str> = MessageKind::ALL.iter().map(|kind| kind.name()).collect();
+    names.join(", ")
 }
 
 /// Joins words for a message: "`a`, `b` or `c`".
@@ -246,9 +254,9 @@ impl Problem {
                 text!(lang, "problem-expected-more", what = what.text(lang))
             }
             Self::NoMessage(word) => {
-                let kinds: Vec<&str> = MessageKind::ALL.iter().map(|kind| kind.name()).collect();
-                text!(lang, "problem-no-message", word, kinds = kinds.join(", "))
+                text!(lang, "problem-no-message", word, kinds = message_kinds())
             }
+            Self::TopologySection(section) => text!(lang, "problem-topology-section", section),
             Self::NotModelled(nearest) => text!(lang, "problem-not-modelled", nearest),
             Self::LogOnHost => lang.text("problem-log-on-host").to_owned(),
             Self::TooLarge { number, most } => {

@@ -30,7 +30,7 @@ pub struct StoreMeta {
     pub engine: Engine,
     /// The address that clients use, e.g. `10.0.1.5:20160`. See [`StoreMeta::peer_address`].
     pub address: String,
-    /// Location labels other than `engine`, e.g. `zone` → `dc1`.
+    /// Its labels, e.g. `zone` → `dc1`. TiFlash's label `engine` is not among them.
     pub labels: SortedMap<String, String>,
 }
 

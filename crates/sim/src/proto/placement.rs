@@ -250,8 +250,8 @@ impl Rule {
     }
 
     /// Whether a peer on this store counts for the rule: the store meets all its constraints. Also,
-    /// a store that is TiFlash, or has the label `exclusive` or one starting with `$`, is reserved
-    /// for rules with a constraint on that label (`engine` for TiFlash).
+    /// a store with the label `engine` or `exclusive`, or one starting with `$`, is reserved for
+    /// rules with a constraint on that label. TiFlash always has `engine`.
     /// PD: `label_constraint.go:MatchLabelConstraints`.
     pub fn admits(&self, store: &StoreMeta) -> bool {
         self.meets_constraints(store) && self.exclusive_label(store).is_none()
@@ -281,7 +281,8 @@ impl Rule {
 
     /// The store's first label that reserves it for other rules.
     fn exclusive_label<'a>(&self, store: &'a StoreMeta) -> Option<&'a str> {
-        let is_exclusive = |label: &str| label == "exclusive" || label.starts_with('$');
+        let is_exclusive =
+            |label: &str| matches!(label, "engine" | "exclusive") || label.starts_with('$');
         let mut labels = store.labels.keys().map(String::as_str);
         labels.find(|label| is_exclusive(label) && !self.constrains(label))
     }

@@ -28,9 +28,8 @@ pub(crate) fn parse(file: DocumentField<'_>) -> Result<FileContent, ParseError> 
         if !hosts.is_empty() {
             return Ok(FileContent::PdTopology(hosts));
         }
-    } else if !section_names.iter().all(is_store_section) {
-        let nearest = "echo 'tikv_servers: [{host: …}]' > scale-out.yml".to_owned();
-        return Err(file.argument.error(Problem::NotModelled(nearest)));
+    } else if let Some(section) = section_names.iter().find(|name| !is_store_section(name)) {
+        return Err(file.argument.error(Problem::TopologySection(section.clone())));
     }
 
     let mut nodes = Vec::new();

@@ -151,7 +151,7 @@ fn parse_recreate_region(
     words: &mut Words<'_>,
 ) -> Result<Request, ParseError> {
     let store = local_store(&target, words)?;
-    let flags = Flags::parse(words, "-p= -r=")?;
+    let flags = parse_flags_with_pd(words, "-p= -r=")?;
     if flags.value("-p").is_none() {
         return Err(words.expected("expect-pd-flag"));
     }
@@ -161,10 +161,22 @@ fn parse_recreate_region(
     change_request(target, MachineCommand::RecreateRegion { store, region })
 }
 
+/// Parses the flags of a subcommand that takes PD's address. It knows only `-p`, although the flag
+/// before a subcommand is `--pd`.
+fn parse_flags_with_pd(words: &mut Words<'_>, known: &str) -> Result<Flags, ParseError> {
+    Flags::parse(words, known).map_err(|mut error| {
+        if matches!(&error.problem, Problem::UnknownFlag(flag) if flag == "--pd") {
+            let found = Some("--pd".to_owned());
+            error.problem = Problem::Expected { what: "expect-pd-flag".into(), found };
+        }
+        error
+    })
+}
+
 /// Parses the flags of `tombstone`, which needs PD's address (`-p`), or `--force` to do without PD.
 fn parse_tombstone(target: TikvCtlTarget, words: &mut Words<'_>) -> Result<Request, ParseError> {
     let store = local_store(&target, words)?;
-    let flags = Flags::parse(words, "-p= -r= --force")?;
+    let flags = parse_flags_with_pd(words, "-p= -r= --force")?;
     let regions = required_regions(&flags, words)?;
 
     // If both flags are given, tikv-ctl asks PD in spite of `--force`.

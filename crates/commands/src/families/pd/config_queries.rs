@@ -60,7 +60,7 @@ impl ConfigQuery {
             Self::Rule { group, id } => &format!("{rules} show --group={group} --id={id}"),
             Self::RuleGroup(group) => &format!("{rules} rule-group show {group}"),
             Self::Bundle(group) => &format!("{rules} rule-bundle get {group}"),
-            Self::Bundles => &format!("{rules} rule-bundle load --out=/dev/stdout"),
+            Self::Bundles => &format!("{rules} rule-bundle load --out=\"\""),
         };
         format!("pd-ctl {words}")
     }

@@ -39,7 +39,7 @@ pub(crate) const SYNTAX: &[Syntax] = &[
         let group = next_argument(words, "config placement-rules rule-bundle get <id> [flags]")?;
         expect_stdout(ConfigQuery::Bundle(plain_name(group)?), STDOUT, words)
     }),
-    pd_ctl("config placement-rules rule-bundle load", "--out=/dev/stdout", "command-load-bundles",
+    pd_ctl("config placement-rules rule-bundle load", "--out=\"\"", "command-load-bundles",
         |words| expect_stdout(ConfigQuery::Bundles, "rules.json", words)),
     pd_ctl("config placement-rules rule-bundle set", "--in FILE", "command-set-bundle",
         |words| command_with_input_file(FileReader::SetBundle, &Flags::parse(words, "--in=")?))
@@ -117,7 +117,8 @@ fn expect_stdout(
     let flags = Flags::parse(words, "--out=")?;
     flags.expect_at_most(0)?;
     match flags.value("--out").map_or(default, |file| file.text) {
-        STDOUT => query.into_request(words),
+        // With an empty name, pd-ctl prints the answer. pd-ctl: `config_command.go:loadRuleBundle`.
+        "" | STDOUT => query.into_request(words),
         _ => Err(words.error_at_end(Problem::NotModelled(query.line()))),
     }
 }

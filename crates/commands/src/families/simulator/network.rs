@@ -143,9 +143,12 @@ fn parse_message_faults(
         }
         Some(_) | None => 100,
     };
-    // Only the name of a message kind begins with a capital.
+    // Any other word that begins with a letter is meant as the name of a message kind.
+    let is_kind = |text: &str| {
+        text.starts_with(char::is_alphabetic) && text != "region" && !text.starts_with("pd")
+    };
     let kind = match words.peek() {
-        Some(word) if word.text.starts_with(|c: char| c.is_ascii_uppercase()) => {
+        Some(word) if is_kind(word.text) => {
             words.next();
             let named = |kind: &&MessageKind| kind.name().eq_ignore_ascii_case(word.text);
             let kind = MessageKind::ALL.iter().find(named);
