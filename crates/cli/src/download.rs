@@ -15,7 +15,7 @@ use cluster_files::is_unprintable;
 use serde::Deserialize;
 use sim::health::has_pd_majority;
 
-use crate::pd::{PdHttpClient, RetryPolicy};
+use crate::pd::{PdHttpClient, Refusal, RetryPolicy};
 
 /// The name of the file that a response is saved in, and the path that is requested.
 type PdEndpoint = (&'static str, &'static str);
@@ -71,9 +71,13 @@ pub(crate) struct Download {
     pub(crate) report: Vec<String>,
     /// An error message if the Regions do not reach the end of the key space.
     pub(crate) incomplete_regions: Option<&'static str>,
-    /// The error if the request for the members' health reached no member, although PD then listed
-    /// its stores.
-    pub(crate) health_error: Option<String>,
+    /// Whether PD's list of Regions is empty.
+    pub(crate) has_no_regions: bool,
+    /// The errors of the optional requests that failed, although PD listed its stores. Their
+    /// answers might have shown a fault.
+    pub(crate) failures: Vec<String>,
+    /// PD's refusal to list its stores or Regions, which can show what is wrong with it.
+    pub(crate) refusal: Option<String>,
 }
 
 /// A member of PD in the response to [`HEALTH`].
@@ -108,27 +112,33 @@ impl Download {
         let health_error = self.fetch_health(pd)?;
 
         let (name, path) = STORES;
-        // The outer error says that no member was reached, and the inner one that PD refused.
-        let stores = pd.get(path, RetryPolicy::LONG)?.map_err(anyhow::Error::msg)?;
+        let stores = self.fetch_required(pd, path)?;
         self.add_response(name, Ok(stores));
         // Report the failed health request only now that PD has answered another one. If PD were
         // unreachable altogether, the error above would already have said so.
-        self.health_error = health_error;
+        self.failures.extend(health_error);
 
         self.fetch_optional(pd);
         self.fetch_regions(pd, folder)
     }
 
-    /// Requests the health of PD's members, and returns the error message if none was reached.
+    /// Requests an answer without which the download cannot go on.
+    fn fetch_required(&mut self, pd: &PdHttpClient, path: &str) -> Result<Vec<u8>> {
+        // The outer error says that no member was reached, and the inner one that PD refused.
+        pd.get(path, RetryPolicy::LONG)?.map_err(|refusal| {
+            self.refusal = Some(refusal.message.clone());
+            anyhow!(refusal.message)
+        })
+    }
+
+    /// Requests the health of PD's members, and returns the error message if that failed.
     ///
     /// # Errors
     /// If the healthy members are no majority: every further request would be retried in vain.
     fn fetch_health(&mut self, pd: &PdHttpClient) -> Result<Option<String>> {
         let (name, path) = HEALTH;
-        let (response, connection_error) = match pd.get(path, RetryPolicy::HEALTH) {
-            Ok(response) => (response, None),
-            Err(error) => (Err(error.to_string()), Some(error.to_string())),
-        };
+        let response = request_optional(pd, path, RetryPolicy::HEALTH);
+        let failure = failure_of(&response);
         // Without a readable list, no member is known to be down, and the download goes on.
         let members: Vec<Member> = match &response {
             Ok(body) => serde_json::from_slice(body).unwrap_or_default(),
@@ -143,20 +153,15 @@ impl Download {
             let down = down.join(", ").replace(is_unprintable, " ");
             bail!("PD has no majority without these members: {down}");
         }
-        Ok(connection_error)
+        Ok(failure)
     }
 
     /// Makes the requests that a report can do without. A failure is only noted for the user.
     fn fetch_optional(&mut self, pd: &PdHttpClient) {
         let mut requests = VecDeque::from(OPTIONAL);
         while let Some((name, path)) = requests.pop_front() {
-            let response = match pd.get(path, RetryPolicy::SHORT) {
-                Ok(Ok(body)) if body == NO_SCHEDULER_CONFIG => {
-                    Err("this release of PD does not show it".to_owned())
-                }
-                Ok(response) => response,
-                Err(error) => Err(error.to_string()),
-            };
+            let response = request_optional(pd, path, RetryPolicy::SHORT);
+            self.failures.extend(failure_of(&response));
             // A scheduler's configuration can be requested only if the scheduler exists.
             if name == SCHEDULERS_FILE
                 && let Ok(body) = &response
@@ -175,11 +180,9 @@ impl Download {
         // A file without a name also disappears when Ctrl-C ends a long download.
         let cannot_write = || format!("cannot write a temporary file in {}", folder.display());
         let mut pages = tempfile::tempfile_in(folder).with_context(cannot_write)?;
-        let (count, reaches_last_key) = save_regions(pd, &mut pages, cannot_write)?;
-        ensure!(
-            count > 0,
-            "PD knows no Region. If it has just started or changed its leader, try again"
-        );
+        let (count, reaches_last_key) =
+            save_regions(|path| self.fetch_required(pd, path), &mut pages, cannot_write)?;
+        self.has_no_regions = count == 0;
         if !reaches_last_key {
             self.incomplete_regions =
                 Some("the snapshot is not whole: PD has no Region for the last keys");
@@ -193,15 +196,36 @@ impl Download {
     }
 
     /// Keeps a response's body as the file `name`, or notes for the user why it is missing.
-    fn add_response(&mut self, name: &'static str, response: Result<Vec<u8>, String>) {
+    fn add_response(&mut self, name: &'static str, response: Result<Vec<u8>, Refusal>) {
         match response {
             Ok(body) => {
                 self.files.push((name, Box::new(io::Cursor::new(body))));
                 self.report.push(name.to_owned());
             }
-            Err(reason) => self.report.push(format!("without {name}: {reason}")),
+            Err(refusal) => self.report.push(format!("without {name}: {}", refusal.message)),
         }
     }
+}
+
+/// Requests an answer that a report can do without, so that an unreachable PD is no error yet.
+fn request_optional(
+    pd: &PdHttpClient,
+    path: &str,
+    policy: RetryPolicy,
+) -> Result<Vec<u8>, Refusal> {
+    match pd.get(path, policy) {
+        Ok(Ok(body)) if body == NO_SCHEDULER_CONFIG => {
+            let message = "this release of PD does not show it".to_owned();
+            Err(Refusal { message, is_failure: false })
+        }
+        Ok(response) => response,
+        Err(error) => Err(Refusal { message: error.to_string(), is_failure: true }),
+    }
+}
+
+fn failure_of(response: &Result<Vec<u8>, Refusal>) -> Option<String> {
+    let refusal = response.as_ref().err()?;
+    refusal.is_failure.then(|| refusal.message.clone())
 }
 
 /// A page of Regions, in the order of their keys.
@@ -234,9 +258,9 @@ fn has_gap(from: &str, regions: &[Region]) -> bool {
 
 /// Downloads the Regions page by page, and writes each page as one line of `file`. Returns the
 /// number of Regions, and whether they reach the end of the key space.
-/// `cannot_write` makes the message for a failed write.
+/// `request` gets the answer for a path, and `cannot_write` makes the message for a failed write.
 fn save_regions(
-    pd: &PdHttpClient,
+    mut request: impl FnMut(&str) -> Result<Vec<u8>>,
     file: &mut File,
     cannot_write: impl Fn() -> String,
 ) -> Result<(usize, bool)> {
@@ -246,7 +270,7 @@ fn save_regions(
     let mut retried_keys = Vec::new();
     loop {
         let path = format!("{base_path}{}", percent_encoded(&start_key));
-        let body = pd.get(&path, RetryPolicy::LONG)?.map_err(anyhow::Error::msg)?;
+        let body = request(&path)?;
         let page: Page = serde_json::from_slice(&body).context("PD's Regions are no JSON")?;
         let regions = page.regions.unwrap_or_default();
 

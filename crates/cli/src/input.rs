@@ -5,6 +5,7 @@ use std::io::{self, BufReader, Read};
 use std::path::{MAIN_SEPARATOR, Path, PathBuf};
 
 use anyhow::Result;
+use cluster_files::errors::KnownError;
 use cluster_files::{Reader, Snapshot, to_printable};
 use course::FileKind;
 
@@ -35,7 +36,13 @@ pub(crate) fn read_cluster(
         if let Err(error) = download.fetch(&connection.open()?, &std::env::temp_dir()) {
             errors.push(format!("{error:#}"));
         }
-        errors.extend(download.health_error);
+        errors.extend(download.failures);
+        // A refusal such as `ErrNotBootstrapped` is an answer, as it is in a saved file.
+        if let Some(refusal) = download.refusal
+            && KnownError::find_in_line(&refusal).is_some()
+        {
+            download.files.push(("PD's answer", Box::new(io::Cursor::new(refusal))));
+        }
         for (name, answer) in download.files {
             if let Err(error) = reader.read(name, BufReader::new(answer)) {
                 errors.push(format!("cannot read PD's {name} again: {error}"));

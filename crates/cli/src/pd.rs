@@ -187,13 +187,21 @@ enum AttemptOutcome {
     Refused(String),
 }
 
+/// Why a member that could be reached has not given the requested answer.
+pub(crate) struct Refusal {
+    /// The error message, which quotes PD's answer.
+    pub(crate) message: String,
+    /// Whether PD has failed to answer, and does not just lack the feature or the path.
+    pub(crate) is_failure: bool,
+}
+
 impl PdHttpClient {
     /// Requests `path`, and returns the response's body or the reason why PD refused. A temporary
     /// failure is retried at the next member.
     ///
     /// # Errors
     /// If no member can be reached.
-    pub(crate) fn get(&self, path: &str, policy: RetryPolicy) -> Result<Result<Vec<u8>, String>> {
+    pub(crate) fn get(&self, path: &str, policy: RetryPolicy) -> Result<Result<Vec<u8>, Refusal>> {
         // There is one retry for each pause of the policy.
         let mut pauses = policy.pauses_ms.iter();
         loop {
@@ -203,8 +211,12 @@ impl PdHttpClient {
                     self.switch_to_next_member();
                     thread::sleep(Duration::from_millis(*pause_ms));
                 }
-                (AttemptOutcome::Retryable(reason), None)
-                | (AttemptOutcome::Refused(reason), _) => return Ok(Err(reason)),
+                (AttemptOutcome::Retryable(message), None) => {
+                    return Ok(Err(Refusal { message, is_failure: true }));
+                }
+                (AttemptOutcome::Refused(message), _) => {
+                    return Ok(Err(Refusal { message, is_failure: false }));
+                }
             }
         }
     }
@@ -277,6 +289,10 @@ fn read_response(url: &str, mut response: ureq::http::Response<ureq::Body>) -> A
         300..400 => AttemptOutcome::Refused(format!(
             "{url} redirects to another address, which is not followed"
         )),
+        // Waiting does not help a PD that no store has ever joined.
+        500 if error_message().contains("ErrNotBootstrapped") => {
+            AttemptOutcome::Refused(error_message())
+        }
         // Too Many Requests and server errors can be temporary.
         429 | 500.. => AttemptOutcome::Retryable(error_message()),
         _ => AttemptOutcome::Refused(error_message()),

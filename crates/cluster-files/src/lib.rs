@@ -9,8 +9,8 @@ mod metadata;
 mod write;
 
 pub use cluster_snapshot::{
-    Config, LastError, LogMatch, LogMessage, LogPosition, Problem, RecoveryStage, Snapshot, Store,
-    TiflashProgress, errors, problem, topology,
+    Config, LastError, LogMatch, LogMessage, LogPosition, PartialList, Problem, RecoveryStage,
+    Snapshot, Store, TiflashProgress, errors, problem, topology,
 };
 pub use read::{Reader, decode, is_unprintable, to_printable};
 pub use text::Encoding;

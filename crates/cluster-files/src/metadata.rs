@@ -9,11 +9,11 @@ use sim::{RegionId, StoreId, TableId};
 
 use crate::errors::{KnownError, separate_store_zero};
 use crate::read::ParsedSettings;
-use crate::topology::Topology;
-use crate::{LogMatch, LogMessage, Problem};
+use crate::topology::{DisplayScope, Topology};
+use crate::{LogMatch, LogMessage, PartialList, Problem};
 
 /// The version of the masked files that are written. Version 1 had no metadata lines.
-pub(crate) const FORMAT_VERSION: u64 = 11;
+pub(crate) const FORMAT_VERSION: u64 = 12;
 
 /// The first version with metadata lines. Later ones only add problems, messages and fields.
 pub(crate) const FIRST_VERSIONED_FORMAT: u64 = 2;
@@ -69,6 +69,42 @@ pub(crate) struct EndLine {
     pub(crate) topology: Topology,
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) has_empty_region_list: bool,
+    /// `None` before format 12.
+    pub(crate) partial_lists: Option<BTreeSet<PartialList>>,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) are_pd_members_assumed: bool,
+}
+
+impl EndLine {
+    /// Before format 12, a file does not say which of its lists are whole. This fills in what its
+    /// other facts prove.
+    pub(crate) fn infer_whole_lists(&mut self) {
+        if self.partial_lists.is_some() {
+            return;
+        }
+        let partial_lists = self.partial_lists.insert(BTreeSet::new());
+
+        // The scope is that of the widest output. Rows of several roles may be from several
+        // outputs.
+        let topology = &mut self.topology;
+        let roles: BTreeSet<_> = topology.nodes.values().map(|node| &node.role_name).collect();
+        if topology.scope == Some(DisplayScope::SomeRoles) && roles.len() == 1 {
+            topology.whole_roles = roles.into_iter().cloned().collect();
+        }
+
+        // Unless `pd-ctl member` confirms them, members that all have a row may be only those rows.
+        let members = &self.pd_members;
+        let have_rows = members.keys().all(|id| topology.nodes.contains_key(id));
+        let may_be_rows = !members.is_empty() && (have_rows || self.shows_pd_leader);
+        if !may_be_rows || !self.listed_pd_members.is_empty() {
+            return;
+        }
+        if topology.scope.is_none() || topology.is_partial_in(TiupRole::Pd) {
+            partial_lists.insert(PartialList::PdMembers);
+        } else {
+            self.are_pd_members_assumed = true;
+        }
+    }
 }
 
 /// A log match whose message is stored as a name and the ID of its store, Region or table.
@@ -92,7 +128,7 @@ pub(crate) struct StoredLogMatch {
 
 /// Each message with its stored name. Those about a store, Region or table get this ID. The common
 /// errors are not here: they are stored under their keys.
-fn named_messages(id: u64) -> [(&'static str, LogMessage); 37] {
+fn named_messages(id: u64) -> [(&'static str, LogMessage); 39] {
     [
         ("store-not-found", LogMessage::StoreNotFound(StoreId(id))),
         ("store-tombstone", LogMessage::StoreTombstone(StoreId(id))),
@@ -127,6 +163,8 @@ fn named_messages(id: u64) -> [(&'static str, LogMessage); 37] {
         ("tiflash-not-ready", LogMessage::TiflashNotReady(TableId(id))),
         ("voter-demoted", LogMessage::VoterDemoted(StoreId(id))),
         ("reachable-voter-demoted", LogMessage::ReachableVoterDemoted(StoreId(id))),
+        ("removed-offline", LogMessage::RemovedOffline(StoreId(id))),
+        ("offline-removal-tried", LogMessage::OfflineRemovalTried(StoreId(id))),
         ("hides-recovered-region", LogMessage::HidesRecoveredRegion(RegionId(id))),
         ("unexplained-error", LogMessage::UnexplainedError),
         ("error-names-store", LogMessage::ErrorNamesStore(StoreId(id))),

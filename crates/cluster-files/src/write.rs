@@ -90,6 +90,8 @@ fn end_line(snapshot: &Snapshot) -> EndLine {
         nodes: nodes.collect(),
         topology: snapshot.topology.clone(),
         has_empty_region_list: snapshot.has_empty_region_list,
+        partial_lists: Some(snapshot.partial_lists.clone()),
+        are_pd_members_assumed: snapshot.are_pd_members_assumed,
     }
 }
 

@@ -53,7 +53,7 @@ const fn out_of_scope(key: &'static str, words: &'static [&'static str]) -> Know
 
 /// The first entry that matches a line counts.
 #[rustfmt::skip] // A table; broken over lines it cannot be read as one.
-static KNOWN_ERRORS: [KnownError; 29] = [
+static KNOWN_ERRORS: [KnownError; 31] = [
     error(NOT_BOOTSTRAPPED, &["ErrNotBootstrapped", "cluster not bootstrapped"],
         NextInput::TikvLog),
     error("pasted-no-region-leader", &["build operator for region with no leader"],
@@ -74,6 +74,10 @@ static KNOWN_ERRORS: [KnownError; 29] = [
     error(STORE_ZERO, &["invalid store ID 0,"], NextInput::Stores),
     error("pasted-too-few-stores", &["ErrStoresNotEnough", "the number of up stores would be"],
         NextInput::Stores),
+    error("pasted-too-few-tiflash", &["should be less than the total tiflash server count"],
+        NextInput::Stores),
+    error("pasted-leaders-stay", &["store leaders to transfer...", "error evicting store leader"],
+        NextInput::Regions),
     error(STORE_MISMATCH, &["store not match", "StoreNotMatch", "store_not_match"],
         NextInput::Stores),
     error(DATA_LOCKED, &["While lock file"], NextInput::Nodes),

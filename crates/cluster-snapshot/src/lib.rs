@@ -13,12 +13,14 @@ mod names;
 mod stores;
 pub mod topology;
 pub mod problem;
+mod partial_list;
 mod content_kind;
 pub mod archive_limits;
 mod stored;
 mod placeholder;
 pub mod mask;
 
+pub use partial_list::PartialList;
 pub use placeholder::{NEW_HOST, Placeholder};
 pub use problem::Problem;
 pub use sim::health::log::{LogMatch, LogMessage};
@@ -26,3 +28,6 @@ pub use snapshot::{
     Config, DEFAULT_MAX_REPLICAS, LastError, LogPosition, RecoveryStage, Snapshot, Store,
     TiflashProgress,
 };
+
+/// Stands in a log message for a store whose ID the text does not give. No real store has this ID.
+pub const UNNAMED_STORE: sim::StoreId = sim::StoreId(0);

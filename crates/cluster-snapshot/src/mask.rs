@@ -259,7 +259,9 @@ impl Snapshot {
         let label_values = self.label_values();
         let mask_label = |label: &str, value: &mut String| {
             // PD gives these values a meaning, and they identify nobody.
-            if label.eq_ignore_ascii_case(SPECIAL_USE) && SPECIAL_USES.contains(&value.as_str()) {
+            let is_special_use =
+                label.eq_ignore_ascii_case(SPECIAL_USE) && SPECIAL_USES.contains(&value.as_str());
+            if is_special_use || label == "engine" {
                 return;
             }
             if let Some(values) = label_values.get(label) {
@@ -293,15 +295,14 @@ impl Snapshot {
         }
     }
 
-    /// All values of each label, on stores and in the constraints of rules. Constraints on `engine`
-    /// are left out, as they identify nobody.
+    /// All values of each label, on stores and in the constraints of rules.
     fn label_values(&self) -> BTreeMap<String, BTreeSet<String>> {
         let mut values: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
         for (label, value) in self.stores.values().flat_map(|store| &store.meta.labels) {
             values.entry(label.clone()).or_default().insert(value.clone());
         }
         let constraints = self.rules.iter().flat_map(|rule| &rule.constraints);
-        for constraint in constraints.filter(|constraint| constraint.key != "engine") {
+        for constraint in constraints {
             let known_values = values.entry(constraint.key.clone()).or_default();
             known_values.extend(constraint.values.iter().cloned());
         }

@@ -413,6 +413,12 @@ impl Problem {
         Some(&place.file)
     }
 
+    /// The archive that is not damaged, but that the user has to unpack, if that is the problem.
+    pub fn file_to_unpack(&self) -> Option<&str> {
+        let Problem::Archive { file, fault } = self else { return None };
+        (*fault != ArchiveFault::Damaged).then_some(file)
+    }
+
     /// Whether entries of this list were lost when it was read.
     pub fn is_cut_in(&self, list: ListKind) -> bool {
         use Problem::{CountTooHigh, Cut, Unreadable};

@@ -11,7 +11,7 @@ use sim::store::{Engine, StoreMeta, StoreStatus};
 use sim::{PeerId, RegionId, StoreId, TableId};
 
 use crate::topology::Topology;
-use crate::{LogMatch, Problem};
+use crate::{LogMatch, PartialList, Problem};
 
 /// PD's default, used if there is neither a rule nor a Region to go by.
 pub const DEFAULT_MAX_REPLICAS: u64 = 3;
@@ -41,6 +41,9 @@ pub struct Snapshot {
     pub shared_pd_addresses: BTreeMap<String, BTreeSet<u64>>,
     /// Whether only TiUP's rows gave the members, and one of them leads.
     pub shows_pd_leader: bool,
+    /// Whether the members are from a display that looks whole, but lacks its command line. TiUP
+    /// counts only the rows that it prints, so nothing else would show a filter such as `-N`.
+    pub are_pd_members_assumed: bool,
     /// Whether a file shows that PD serves HTTPS. Masked files do not keep it.
     pub pd_uses_tls: bool,
     /// The releases that PD's members run, from `pd-ctl member`.
@@ -133,6 +136,7 @@ pub struct Snapshot {
     pub log_positions: BTreeMap<(RegionId, StoreId), LogPosition>,
     /// The output of `unsafe remove-failed-stores show`, stage by stage.
     pub recovery: Vec<RecoveryStage>,
+    pub partial_lists: BTreeSet<PartialList>,
     /// The gaps and errors in the input that was read, the most important first.
     pub problems: Vec<Problem>,
 }
@@ -310,6 +314,11 @@ impl Snapshot {
     pub fn hidden_pd_member_count(&self) -> usize {
         let sharing = self.shared_pd_addresses.values().map(|ids| ids.len().saturating_sub(1));
         self.unstarted_pd_members.len() + sharing.sum::<usize>()
+    }
+
+    /// Whether the files have a part of the list, and not all of it.
+    pub fn is_partial(&self, list: PartialList) -> bool {
+        self.partial_lists.contains(&list)
     }
 
     /// Whether every store and every Region is known. If not, the missing part may hide harm.

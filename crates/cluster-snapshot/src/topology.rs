@@ -1,7 +1,7 @@
 //! TiUP's topology, as `tiup cluster display` shows it: which nodes are *deployed*, so that a
 //! command of TiUP or a reboot can start them.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 use sim::StoreId;
@@ -22,15 +22,31 @@ pub struct Topology {
     pub nodes: BTreeMap<String, TiupNode>,
     /// The scope of the widest output. `None` without any, and in masked files before format 6.
     pub scope: Option<DisplayScope>,
+    /// The names of the roles of PD, TiKV, TiFlash and TiDB that have rows in an output which is
+    /// whole, or filtered only by `-R`. Missing in masked files before format 12.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub whole_roles: BTreeSet<String>,
     /// The release that TiUP deploys on new nodes.
     pub version: Option<String>,
+}
+
+impl Topology {
+    /// Whether the files have rows, but only from outputs that are filtered or cut.
+    pub fn is_partial(&self) -> bool {
+        self.scope.is_some_and(|scope| scope < DisplayScope::All)
+    }
+
+    /// Whether a filter or a cut may have left out nodes of this role.
+    pub fn is_partial_in(&self, role: TiupRole) -> bool {
+        self.is_partial() && !self.whole_roles.contains(role.name())
+    }
 }
 
 /// Which nodes an output lists, the narrowest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum DisplayScope {
-    /// Rows may be missing, or it is filtered by a pipe or by any flag but `-R`.
+    /// Rows may be missing, or it is filtered in a pipe or by any flag but `-R`.
     SomeNodes,
     /// It is filtered by `-R`.
     SomeRoles,
@@ -168,7 +184,7 @@ impl Snapshot {
         // A file may lack its command. A filter then shows only in the nodes that must exist.
         let lacks_up_store =
             stores().any(|store| store.status == Some(StoreStatus::Up) && store.node.is_none());
-        if *scope == Some(DisplayScope::SomeNodes) || lacks_up_store {
+        if self.topology.is_partial_in(TiupRole::from_engine(engine)) || lacks_up_store {
             return false;
         }
         let has_role = |role| nodes.values().any(|node| node.role() == Some(role));

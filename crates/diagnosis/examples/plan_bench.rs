@@ -37,7 +37,7 @@ fn diagnose(regions: u64) -> io::Result<(f64, usize)> {
     let read = File::open(&path).and_then(|file| reader.read("region.json", BufReader::new(file)));
     let snapshot = reader.finish();
     let report = Report::new(&snapshot, &ReportOptions::default());
-    serde_json::to_writer(io::sink(), &diagnosis::report::json::diagnosis(&report, None))?;
+    serde_json::to_writer(io::sink(), &diagnosis::report::json::diagnosis(&report))?;
     let time = begin.elapsed().as_secs_f64();
     fs::remove_file(path)?;
     read?;

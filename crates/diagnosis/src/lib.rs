@@ -1,21 +1,25 @@
 //! Says what is wrong with a cluster, what cures it, and whether a command is safe.
 //!
-//! Start at [`Report::new`].
-//! The input is a [`cluster_snapshot::Snapshot`], read from a cluster's files. [`facts`] hands
-//! it to the rules of [`sim::health`], and [`findings`] gives each of their results its evidence,
-//! its causes and its cures, whose steps are in [`cure`]. [`recovery`] predicts the effect of
-//! `unsafe remove-failed-stores`, and [`before`] says whether a command is safe. A [`Report`] holds
-//! it all. [`simulated`] gives a simulated cluster the same cures.
+//! Start at [`Report::new`]. The input is a [`cluster_snapshot::Snapshot`], read from a cluster's
+//! files. The crate has layers, and each uses only the earlier ones:
+//!
+//! 1. [`facts`] hands the snapshot to the rules of [`sim::health`], and has the shared judgements.
+//! 2. [`cure`] has the commands, waits and gates that cures consist of, and their last check.
+//! 3. [`recovery`] predicts the effect of `unsafe remove-failed-stores`, and gives stores up.
+//! 4. [`findings`] gives each result of the rules its evidence, its causes and its cures.
+//! 5. [`report`] holds it all, and prints it as text, JSON or a script.
+//! 6. [`before`] says whether a command is safe, and [`simulated`] gives a simulated cluster the
+//!    same cures.
 
 pub mod words;
-pub mod facts;
 mod releases;
 pub mod setup;
+pub mod facts;
 pub mod cure;
 pub mod recovery;
 pub mod findings;
-pub mod before;
 pub mod report;
+pub mod before;
 pub mod simulated;
 
 pub use recovery::forecast::Forecast;

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use cluster_snapshot::Snapshot;
 use diagnosis::Report;
-use diagnosis::recovery::tables::TableIds;
+use diagnosis::facts::table_ids::TableIds;
 use diagnosis::report::plan_report::advice;
 use diagnosis::setup::{OfflinePolicy, store_setup};
 use scenario::Request;

@@ -6,6 +6,7 @@ bug-open = { $issue } is not fixed in any release
 
 caution-maybe-given-up = Caution: at least one of these stores has no member of any Region, so `tikv-ctl unsafe-recover` may have given it up. Never start a store that was given up: that would split the cluster in two. For such a store, follow the steps for lost stores instead
 caution-maybe-auto-detected = Caution: the recovery with `--auto-detect` may have given up one of these stores. Never start a store that was given up: that would split the cluster in two
+caution-repair-command = Caution: the files have a command of `tikv-ctl unsafe-recover` that may name a store of this step. If it has worked on any survivor, never start that store: that would split the cluster in two
 caution-unlisted = Caution: PD does not list at least one of these stores, so an earlier recovery may have given it up. Never start a store that was given up: that would split the cluster in two
 caution-other-nodes = If a machine is gone for good, add its other nodes, such as TiDB servers, to the command. Never add a node that is still running
 caution-start-others = Start the other nodes now
@@ -17,6 +18,8 @@ late = If the wait takes over { $time }, { $next }
 meaning-dead-or-cut-off = Connections to a store fail. Either the store has stopped, or the network to it is broken.
 meaning-data-lost = Where no replica is left, a recovery creates an empty Region. Queries then succeed without the lost rows.
 meaning-node-not-pruned = `tiup cluster prune` removes only the nodes that `display` names below its table, and skips a store that was deleted with pd-ctl. A reload or an upgrade can fail at such a node. Remove it with `tiup cluster scale-in --force`, which deletes its data. Check either command with `--before` first.
+meaning-node-to-keep = Keep the data of such a node: it may have the last copy of some rows. To rule that out, add the whole output of `pd-ctl region`. All keys need a leader, and no recovery may have lost rows.
+meaning-rule-without-regions = The stores cannot meet a placement rule, so the Regions that it covers lack a replica, or have one in the wrong place.
 meaning-lookups-despite-restart = A store keeps asking PD for the address of a removed store. That only fills the logs. The lookups return after each restart for as long as a replica lists the removed store.
 meaning-no-leader-without-stores = PD knows no leader of these Regions. The files do not show which of their voters are alive.
 meaning-few-replicas-without-stores = These Regions have fewer working voters than their placement rules ask for. The files do not show whether the other voters are alive.
@@ -52,6 +55,8 @@ pasted-other-port-timeout = TiUP has stopped waiting for a node to start. The no
 pasted-store-zero = `invalid store ID 0`. No store has this ID. TiKV asks for it during follower reads if PD knows no leader of a Region (tikv#12478). That is fixed in 5.1.5, 5.3.2, 5.4.2 and 6.1.0
 pasted-ssh = a TiUP command has failed on a machine, or could not reach the machine
 pasted-too-few-stores = `ErrStoresNotEnough`. PD refuses to delete the store, because fewer Up stores than `max-replicas` would be left. Add stores first. Do not use `--force`, which destroys the node although PD keeps its store
+pasted-too-few-tiflash = TiDB refuses the number of TiFlash replicas, because the cluster has fewer TiFlash stores than that. Ask for fewer replicas, or add TiFlash stores
+pasted-leaders-stay = TiUP waits for the leaders to leave a store before it restarts that store. If their number stops falling, their Regions may have no other healthy voter, or PD may not be moving leaders
 pasted-store-mismatch = `StoreNotMatch`. A store got a message that was meant for another store. It may have taken over that store’s address
 pasted-data-locked = a program such as tikv-ctl cannot open a store’s data, because another process holds its lock. That is usually the running store
 pasted-tool-panic = the tool itself has panicked, and not a node of the cluster
@@ -84,9 +89,13 @@ step-delete-member = Delete the member that cannot be started. It counts when PD
 step-delete-member-by-name = If the members that TiUP does not list are gone for good, check with `pd-ctl health` that they are still down, and delete each with `pd-ctl member delete name NAME`. This cannot be undone
 step-correct-pd-addresses = Correct PD’s addresses in the store’s start command first. Its log shows the old addresses even after a restart
 step-remove-crash-cause = Remove the cause of the fatal error in { $log } before you start that node again. Check its disk and its configuration, and delete none of its data. If the data is damaged, the node has to be replaced
+step-install-cluster-release = PD refuses the store in { $log }, whose release is older than the cluster’s. Install the cluster’s release on that node before you start it again, and keep its data
+step-correct-labels = PD refuses the labels of the store in { $log }. Make its `server.labels` match PD’s `location-labels`, or turn `strictly-match-label` off, before you start that node again
+step-enable-placement-rules = PD refuses the TiFlash store in { $log }. Turn placement rules on with `pd-ctl config set enable-placement-rules true` before you start that node again
+step-check-cluster-id = The store in { $log } belongs to another cluster than the PD that it reaches. Check its PD addresses, and that PD runs on its own data, before you start that node again. Delete none of the store’s data
 step-label-or-change-rule = If an existing store is meant for these replicas, use `pd-ctl store label` to add a label that the rule asks for, or to remove a label that it excludes. If the rule is no longer wanted, change or delete it: in SQL if it comes from a placement policy, and otherwise with `pd-ctl config placement-rules`
 step-unreserve = If these stores need not stay reserved, remove that label with `pd-ctl store label`, and from their configuration: { $stores }
-step-check-unreported = Find out why these stores did not report to the recovery: { $stores }. Check that they reach PD, and search their logs for `Unsafe recovery` and for errors. A store reports only after it has applied its Raft logs. If it is merely slow, give the next recovery a longer `--timeout`
+step-check-unreported = Find out why these stores did not report to the recovery: { $stores }. Check that they reach PD, and search their logs for `Unsafe recovery` and for errors. A store reports only after it has applied its Raft logs. If it is merely slow, give the next recovery a `--timeout` above 600 seconds, the real default (pd-ctl’s help says 300)
 step-end-override = Let the TiFlash rules apply: give an overriding group an index below 120 with `pd-ctl config placement-rules rule-group set`, or take `override` off an overriding rule. Ask its author first, because the other rules that it hides may then apply too
 step-read-node-logs = Check the machines of these nodes, and diagnose again with their logs: { $nodes }
 step-no-node-is-down = `tiup cluster display` shows no node as down. If the errors go on, diagnose again with the latest logs of PD and of the stores
@@ -94,7 +103,7 @@ step-check-down-nodes = Check the machines and the logs of the nodes that `tiup 
 step-start-nodes = { $count ->
     [one] Start the node, unless it is stopped on purpose
    *[other] Start the nodes, unless they are stopped on purpose
-}. If that fails, check the machine, and diagnose again with the node’s log
+}. If a process runs but hangs, use `restart` instead. If that fails, check the machine, and diagnose again with the node’s log
 step-save-pd-again = Wait 30 seconds, save the output of pd-ctl again, and diagnose it with these logs, including their times. Stop no other store meanwhile
 step-await-reports = Save all files again when the stores and Regions have reported to PD. That takes a minute, or six if Regions hibernate
 step-check-path-to-pd = On the store’s machine or in its Pod, check the PD addresses from the store’s log: whether they are right, resolve in DNS and accept a connection, and whether the TLS settings match
@@ -124,6 +133,7 @@ summary-data-lost = unsafe recovery has lost data
 summary-shared-pd-address = members of PD share a client URL
 summary-compute-peers = Regions have peers on a TiFlash compute node
 summary-crash-loop = a node fails at every start
+summary-tombstone-node = a Tombstone’s node is still deployed
 summary-harmless-lookups = stores keep looking up a removed store, which does no harm
 summary-hosts = every known node on { $hosts } is down
 summary-role-down = every { $role } node is down

@@ -106,7 +106,7 @@ fn keys_of_codes() -> Vec<String> {
 }
 
 /// Where text stands that is no sentence of ours.
-const NOT_OURS: [&str; 51] = [
+const NOT_OURS: [&str; 53] = [
     // What the real tools print and log.
     "tool-output/src/answer/",
     "tool-output/src/log",
@@ -124,9 +124,11 @@ const NOT_OURS: [&str; 51] = [
     "cluster-snapshot/src/errors.rs",
     "cluster-snapshot/src/names.rs",
     "cluster-files/src/read/origin.rs",
+    "cluster-files/src/read/tool_errors.rs",
+    "cluster-files/src/read/logs/log_offline_repair.rs",
     "diagnosis/src/facts/damage.rs",
-    "diagnosis/src/recovery/failure.rs",
-    "diagnosis/src/recovery/progress.rs",
+    "diagnosis/src/facts/recovery_failure.rs",
+    "diagnosis/src/facts/recovery_account.rs",
     "cluster-files/src/read/logs/log.rs",
     "cluster-files/src/read/logs/log_details.rs",
     "cluster-files/src/read/logs/log_errors.rs",

@@ -124,8 +124,8 @@ impl Case {
 
     /// The cluster after the fault has settled.
     pub fn run(&self) -> Run {
-        let worlds = [ClusterConfig::from_release(self.release)];
-        let run = Run::new(cluster_of("exam", &self.setup), &worlds, Some(self.seed));
+        let configs = [ClusterConfig::from_release(self.release)];
+        let run = Run::new(cluster_of("exam", &self.setup), &configs, Some(self.seed));
         let mut run = run.expect("the cluster is whole");
         for line in &self.lines {
             type_line(&mut run, line);

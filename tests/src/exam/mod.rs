@@ -6,9 +6,9 @@
 
 pub mod busy;
 pub mod cases;
-pub mod gate;
 pub mod rebuild;
 pub mod returns;
+pub mod safety;
 pub mod shifts;
 pub mod tiup;
 pub mod troubles;
@@ -21,8 +21,10 @@ use cluster_files::Snapshot;
 use diagnosis::before::{ProposedCommand, Safety, SafetyVerdict};
 use diagnosis::cure::commands::PlannedCommand;
 use diagnosis::cure::deploy::DeployTask;
+use diagnosis::cure::drafts::CureKind;
+use diagnosis::cure::safeguards::Cure;
 use diagnosis::cure::traits::StepEffect;
-use diagnosis::findings::{Cure, CureKind, Finding, Prognosis};
+use diagnosis::findings::{Finding, Prognosis};
 use diagnosis::{Report, ReportOptions};
 use scenario::Run;
 use sim::health::{Code, Health, Severity};

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 use diagnosis::cure::commands::PlannedCommand;
 use diagnosis::cure::deploy::DeployTask;
-use diagnosis::findings::Cure;
+use diagnosis::cure::safeguards::Cure;
 use scenario::Run;
 use sim::prng::Prng;
 use sim::store::StoreState;

@@ -8,9 +8,11 @@ use std::collections::BTreeSet;
 
 use diagnosis::cure::commands::{NewStore, PlannedCommand};
 use diagnosis::cure::deploy::DeployTask;
+use diagnosis::cure::drafts::CureKind;
+use diagnosis::cure::safeguards::Cure;
 use diagnosis::cure::shell;
 use diagnosis::cure::waits::StepWait;
-use diagnosis::findings::{Cure, CureKind, Finding};
+use diagnosis::findings::Finding;
 use diagnosis::report::next_step::NextStep;
 use scenario::Run;
 use sim::health::Health;

@@ -19,6 +19,8 @@ pub struct Machines {
     pub disabled: BTreeSet<String>,
     /// Whether only TiUP can log in, and the operator cannot.
     pub refuses_login: bool,
+    /// Whether TiUP has installed the services with `systemd_mode: user`.
+    pub has_user_units: bool,
 }
 
 impl Machines {
@@ -68,7 +70,13 @@ impl Machines {
             return (255, format!("ssh: connect to host {host} port 22: Connection refused"));
         }
 
-        if command.starts_with("systemctl show ") {
+        // systemd knows a unit only in the scope in which TiUP has installed it.
+        if command.contains("--user") != self.has_user_units {
+            let is_query = command.contains(" show ");
+            let answer = if is_query { "ActiveState=inactive\nUnitFileState=" } else { "no unit" };
+            return (u8::from(!is_query), answer.to_owned());
+        }
+        if command.contains(" show ") {
             let active = if runs(cluster(run), &node) { "active" } else { "inactive" };
             let unit_file = if self.disabled.contains(&node) { "disabled" } else { "enabled" };
             return (0, format!("ActiveState={active}\nUnitFileState={unit_file}"));

@@ -360,7 +360,7 @@ fn new_stores_relieve_disks_that_are_full_of_data() {
 #[test]
 fn a_stop_has_to_leave_a_tidb_server() {
     let with_second =
-        |state| sound().with("nodes", &(row("tidb", "tikv-1", "Up") + &row("tidb", "b", state)));
+        |state| sound().with_nodes(&(row("tidb", "tikv-1", "Up") + &row("tidb", "b", state)));
 
     with_second("Up").answers("restart host tikv-1", Safe, "also stops");
     with_second("Down")

@@ -16,6 +16,6 @@ pub(super) fn read(mut reader: Reader, path: &str) -> Snapshot {
     reader.finish()
 }
 
-pub(super) fn gate(report: &Report<'_>, command: &str) -> SafetyVerdict {
+pub(super) fn check_safety(report: &Report<'_>, command: &str) -> SafetyVerdict {
     SafetyVerdict::new(report, &ProposedCommand::parse(command, Lang::En).expect("it is a command"))
 }

@@ -50,7 +50,7 @@ fn a_crash_in_a_log_withholds_the_all_clear() {
 #[test]
 fn pd_has_to_keep_the_majority_of_its_members() {
     let unlisted = || Situation::after(FIVE, "wait 1s").without("health.json");
-    let with = |states: &[&str]| unlisted().with("nodes", &pd_rows(states));
+    let with = |states: &[&str]| unlisted().with_nodes(&pd_rows(states));
     let upgrade = "tiup cluster upgrade prod v8.5.5";
     unlisted().answers(upgrade, Unknown, "pd-ctl health");
     Situation::after(FIVE, "stop pd 3; wait 1s").answers("restart host pd-2", Unsafe, "1 of its 3");
@@ -147,7 +147,7 @@ fn a_tombstone_that_still_has_members_is_found_by_its_address() {
 /// The answer about a command in one of the reported cases, and its first reason.
 fn reported(name: &str, command: &str) -> (Safety, String) {
     let input = archives::read(Reader::default(), &format!("reported/{name}"));
-    let mut verdict = archives::gate(&exam::report(&input), command);
+    let mut verdict = archives::check_safety(&exam::report(&input), command);
     (verdict.safety, verdict.reasons.swap_remove(0).text)
 }
 
@@ -325,7 +325,7 @@ fn the_deployment_settles_whether_tiup_meets_a_dead_node() {
     }
 
     Situation::after(FIVE, "stop store 1; wait 1m")
-        .with("nodes", &service_row("grafana", "tikv-1", "Up"))
+        .with_nodes(&service_row("grafana", "tikv-1", "Up"))
         .answers("tiup cluster reload prod --skip-restart", Safe, "restarts nothing");
 }
 
@@ -333,7 +333,7 @@ fn the_deployment_settles_whether_tiup_meets_a_dead_node() {
 fn a_role_that_the_database_needs_is_not_monitoring() {
     let with = |role, first, second| {
         let rows = service_row(role, "tikv-1", first) + &service_row(role, "tikv-2", second);
-        Situation::after(FIVE, "wait 1s").with("nodes", &rows)
+        Situation::after(FIVE, "wait 1s").with_nodes(&rows)
     };
     for (role, health, safety) in [
         ("tso", Health::Degraded, Unsafe),
@@ -461,7 +461,7 @@ fn a_node_that_tiup_lists_is_answered_for_by_its_role() {
         + &service_row("tidb", "b", "Up")
         + &service_row("grafana", "c", "Up");
     Situation::after(FIVE, "wait 1s")
-        .with("nodes", &rows)
+        .with_nodes(&rows)
         .answers("tiup cluster restart prod -N a:3379", Unknown, "TiDB servers are not checked")
         .answers("tiup cluster scale-in prod -N a:3379", Unknown, "TiDB servers are not checked")
         .answers("tiup cluster reload prod -N a:3379,tikv-1:20160", Safe, "one at a time")
@@ -471,7 +471,7 @@ fn a_node_that_tiup_lists_is_answered_for_by_its_role() {
 
     // PD's members are known by their role, and not only by the default port.
     let members = pd_rows(&["Up|L", "Up", "Up"]).replace("2379", "2479");
-    let moved = Situation::after(FIVE, "wait 1s").without("health.json").with("nodes", &members);
+    let moved = Situation::after(FIVE, "wait 1s").without("health.json").with_nodes(&members);
     moved
         .answers("tiup cluster stop prod -N tikv-1:2479", Safe, "2 of its 3")
         .answers("tiup cluster stop prod -N tikv-1:2479,tikv-2:2479", Unsafe, "1 of its 3")
@@ -501,7 +501,7 @@ fn a_statement_without_the_labels_of_its_table_removes_them() {
         (r#"location labels "zone", "host";"#, "changes nothing"),
     ] {
         let statement = format!("ALTER TABLE shop.orders SET TIFLASH REPLICA 2 {clause}");
-        let verdict = archives::gate(&report, &statement);
+        let verdict = archives::check_safety(&report, &statement);
         assert!(verdict.safety == Safe && verdict.reasons[0].text.contains(words), "{verdict:#?}");
     }
 }
@@ -516,7 +516,7 @@ fn a_command_without_a_name_is_not_safe_even_if_the_files_have_none() {
 
 #[test]
 fn every_named_node_has_to_be_in_the_files() {
-    let sound = Situation::after(FIVE, "wait 1s").with("nodes", &service_row("grafana", "c", "Up"));
+    let sound = Situation::after(FIVE, "wait 1s").with_nodes(&service_row("grafana", "c", "Up"));
     for verb in ["patch prod a.tar.gz --offline", "reload prod --skip-restart", "start prod"] {
         let command = |node| format!("tiup cluster {verb} -N {node}");
         sound.answers(&command("other:20160"), Unknown, "matches other:20160");
@@ -558,7 +558,7 @@ fn a_recovery_has_to_name_the_removed_stores_that_still_have_voters() {
         store.is_destroyed = false;
         store.status = status;
         input.stores.retain(|_, store| store.status.is_some());
-        archives::gate(&exam::report(&input), &recover("1"))
+        archives::check_safety(&exam::report(&input), &recover("1"))
     };
     for (status, safety, words) in [
         (Some(StoreStatus::Tombstone), Unsafe, "Tombstone or marked as destroyed: TiKV 2"),
@@ -576,7 +576,7 @@ fn a_store_that_may_have_the_last_copy_is_to_be_started_and_not_deleted() {
         let lost = Situation::after(FIVE, &format!("stop store 2,3,4; wait {wait}"));
         let input = operator::read(&lost.files);
         let force = "tiup cluster scale-in prod -N tikv-2:20160 --force";
-        let verdict = archives::gate(&exam::report(&input), force);
+        let verdict = archives::check_safety(&exam::report(&input), force);
 
         let first = &verdict.reasons[0].text;
         assert_eq!(verdict.safety, Unsafe);

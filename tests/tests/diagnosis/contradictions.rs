@@ -175,7 +175,7 @@ fn a_coloured_line_in_the_json_of_docker_is_read() {
     let line = &format!(r#"{{"log":"[2025/05/06 10:00:01.000 +08:00] {level} [lib.rs:1] [x]"}}"#);
     let crashed =
         Situation::after(FIVE, "stop store 1; wait 1m").without_logs().with("tikv.log", line);
-    assert!(crashed.evidence(Code::StorePanic)[0].contains("a fatal error ended the process"));
+    assert!(crashed.evidence(Code::StorePanic)[0].contains("the process has ended or hangs"));
 }
 
 #[test]

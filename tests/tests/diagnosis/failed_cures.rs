@@ -98,6 +98,27 @@ fn a_start_comes_first_unless_it_has_failed_twice_alike() {
 }
 
 #[test]
+fn the_next_step_removes_the_reason_of_a_refusal() {
+    for (reason, remedy) in [
+        (
+            "version should compatible with version 8.5.2, got 7.1.5",
+            "Install the cluster’s release",
+        ),
+        ("label configuration is incorrect, need to specify the key: zone", "`server.labels`"),
+    ] {
+        let repeated = failed_starts("TiKV", "lib.rs", &[reason; 3]);
+        for log in [repeated, line(20, "ERROR", "util.rs", reason)] {
+            let refused = with_log("stop store 1", &log);
+            let report = refused.short();
+            let next = report.lines().find(|line| line.starts_with("Next")).expect(&report);
+            assert!(next.contains(remedy), "{report}");
+            assert!(first_step(&refused, Code::StartRefused).note(Lang::En).contains(remedy));
+            refused.answers("start store 1", Safety::Unknown, "the cause is gone");
+        }
+    }
+}
+
+#[test]
 fn a_step_that_frees_the_disk_removes_the_cause() {
     let log = failed_starts("TiKV", "lib.rs", &["No space left on device"; 2]);
     let full = with_log("fill disk of 1 to 100%; wait 15s; stop store 1", &log);
@@ -158,4 +179,15 @@ fn old_addresses_of_pd_that_survive_a_restart_are_corrected_first() {
     assert!(step(failure(30) + &failure(60)).command().starts_with("tiup cluster restart"));
     let note = step(failure(30) + &restart + &failure(60)).note(Lang::En);
     assert!(note.starts_with("Correct PD’s addresses"), "{note}");
+}
+
+#[test]
+fn a_process_that_hangs_is_restarted() {
+    let hung = Situation::after(FIVE, "pause store 4; wait 3m");
+    assert!(hung.short().contains("`tiup cluster restart` if it hangs"), "{}", hung.short());
+
+    let started = hung.then("tiup cluster start prod -N tikv-4:20160; wait 2m");
+    assert_eq!(started.finding(Code::StoreDown).stores, [sim::StoreId(4)]);
+    let restarted = started.then("tiup cluster restart prod -N tikv-4:20160; wait 10m");
+    assert_eq!(restarted.health(), sim::health::Health::Healthy);
 }

@@ -172,7 +172,7 @@ fn the_report_folds_an_irreversible_cure_and_the_other_outputs_keep_it() {
     let outputs: [String; 3] = [
         joined(lines::cure(&report.findings[0], 1, Lang::En)),
         joined(lines::plan(&report)),
-        json::diagnosis(&report, None).to_string(),
+        json::diagnosis(&report).to_string(),
     ];
     assert!(outputs[1].starts_with("Start store 1 or store 2, and nothing is lost"));
     for command in ["remove-failed-stores 1,2", "cluster scale-in"] {

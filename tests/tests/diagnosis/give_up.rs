@@ -87,7 +87,11 @@ fn a_node_is_stopped_first_and_checked_just_before_it_is_destroyed() {
     let is_empty = concat!(
         "pd-ctl region --jq='[.regions[]?] | length > 0 and ",
         "(map(.start_key) | sort) == (map(.end_key) | sort) and all(.[]; .leader.store_id > 0) ",
-        "and all(.[]; any(.peers[]; .store_id == 4) | not)'"
+        "and all(.[]; (any(.peers[]; .store_id == 4) | not) and ",
+        "(. as $region | all(2, 3; . as $other | [$region.peers[] | ",
+        "select(.role != 1 and .role != $other and .is_learner != true) | ",
+        "if (.id as $id | any($region.down_peers[]?; .peer.id == $id)) then -1 else 1 end] | ",
+        "add > 0)))'"
     );
     assert_eq!(
         with_gates(&steps).iter().map(PlannedCommand::command).collect::<Vec<_>>(),

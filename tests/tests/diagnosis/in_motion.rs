@@ -11,7 +11,7 @@ use sim::health::{Code, Health};
 use tests::console::type_line;
 use tests::{exam, operator, script};
 
-use super::archives::{self, gate};
+use super::archives::{self, check_safety};
 
 fn sample(name: &str) -> Snapshot {
     archives::read(Reader::default(), &format!("recorded/in-motion/{name}"))
@@ -45,9 +45,10 @@ fn each_sample_gets_its_answer() {
             "healthy" => report.health == Health::Healthy,
             "new-leader" | "ambiguous" => !dead.is_empty() || report.health != Health::Unavailable,
             "recover" => given_up(&report) == dead,
-            "unsafe" => gate(&report, command).safety == Safety::Unsafe,
+            "unsafe" => check_safety(&report, command).safety == Safety::Unsafe,
             "not-safe" => {
-                gate(&report, command).safety != Safety::Safe && report.health != Health::Healthy
+                check_safety(&report, command).safety != Safety::Safe
+                    && report.health != Health::Healthy
             }
             _ => report.findings.iter().any(|finding| finding.code == Code::StoreOffline),
         };
@@ -105,8 +106,8 @@ fn the_simulated_new_leader_shows_the_signs_of_the_real_one() {
         ("restarted-3s", "stop pd; start pd; wait 5001ms"),
         ("resigned-75s", "pd-ctl member leader resign; wait 75s"),
     ] {
-        let worlds = [scenario::ClusterConfig::from_release(Release::V8_5_5)];
-        let run = scenario::Run::new(script::cluster_of("signs", setup), &worlds, Some(1));
+        let configs = [scenario::ClusterConfig::from_release(Release::V8_5_5)];
+        let run = scenario::Run::new(script::cluster_of("signs", setup), &configs, Some(1));
         let mut run = run.expect("the cluster is whole");
         for line in ["wait 93s"].into_iter().chain(lines.split("; ")) {
             type_line(&mut run, line);
@@ -122,8 +123,8 @@ fn the_simulated_new_leader_shows_the_signs_of_the_real_one() {
 #[test]
 fn a_second_sample_confirms_that_stores_are_dead() {
     let setup = "store 1 tikv\nstore 2 tikv\nstore 3 tikv\ntable db.t regions 2";
-    let worlds = [scenario::ClusterConfig::from_release(Release::V8_5_5)];
-    let run = scenario::Run::new(script::cluster_of("dead", setup), &worlds, Some(1));
+    let configs = [scenario::ClusterConfig::from_release(Release::V8_5_5)];
+    let run = scenario::Run::new(script::cluster_of("dead", setup), &configs, Some(1));
     let mut run = run.expect("the cluster is whole");
     for line in ["wait 1m", "stop store 1,2", "pd-ctl member leader resign", "wait 30s"] {
         type_line(&mut run, line);

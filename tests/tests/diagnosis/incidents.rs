@@ -31,6 +31,9 @@ pub(super) fn steps(id: &str) -> usize {
 mod slow {
     use super::*;
 
+    /// The incidents whose bug the diagnosis does not name.
+    const WITHOUT_NAMED_BUG: [&str; 1] = ["pd-5044"];
+
     #[test]
     fn each_incident_ends_with_the_verdict_and_the_bug_of_its_entry() {
         let (mut score, mut wrong) = (Score::default(), Vec::new());
@@ -41,7 +44,12 @@ mod slow {
                 wrong.push(format!("{id}: the verdict is {health:?}, not {verdict:?}"));
             }
 
-            let Some(bug) = named_bug else { continue };
+            let Some(bug) = named_bug else {
+                if !WITHOUT_NAMED_BUG.contains(&id) {
+                    wrong.push(format!("{id}: set `named_bug`, or add it to WITHOUT_NAMED_BUG"));
+                }
+                continue;
+            };
             let named: Vec<_> = findings.iter().map(|found| (found.code, found.incident)).collect();
             if !named.contains(&(bug.finding, Some(bug.incident))) {
                 wrong.push(format!("{id}: `named_bug` is none of {named:?}"));

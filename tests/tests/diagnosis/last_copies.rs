@@ -1,9 +1,16 @@
 //! `diagnose` and `--before` protect the last copy of data, in recorded states of real clusters.
 
+use std::collections::BTreeSet;
+
 use cluster_files::Snapshot;
 use diagnosis::before::Safety::{self, Safe, Unknown, Unsafe};
+use diagnosis::before::output;
+use diagnosis::cure::checks::StepCheck;
+use diagnosis::cure::commands::PlannedCommand;
+use diagnosis::cure::region_list::RegionCondition;
+use diagnosis::cure::waits::StepWait;
 use diagnosis::facts;
-use diagnosis::facts::store_contents::is_known_empty;
+use diagnosis::facts::last_copies::{LastCopyRisk, is_known_empty, last_copy_risk};
 use diagnosis::report::summary::summary;
 use diagnosis::report::{ReportProblem, lines};
 use sim::StoreId;
@@ -11,8 +18,9 @@ use sim::health::Health;
 use tests::exam::report;
 use tests::operator;
 
-use super::archives::gate;
-use super::recorded_steps::{files, texts};
+use super::archives::check_safety;
+use super::real_cures;
+use super::recorded_steps::{self, files, texts};
 use super::situation::{FIVE, Situation};
 
 const ERASE: &str = "pd-ctl store remove-tombstone";
@@ -29,9 +37,9 @@ fn tiup_state(name: &str) -> Snapshot {
 #[track_caller]
 fn assert_answer(files: &Snapshot, command: &str, safety: Safety, words: &str) -> String {
     let report = report(files);
-    let verdict = gate(&report, command);
+    let verdict = check_safety(&report, command);
     let text: String =
-        lines::verdict(&verdict, &report).iter().map(|line| format!("{line}\n")).collect();
+        output::lines(&verdict, &report).iter().map(|line| format!("{line}\n")).collect();
     assert!(verdict.safety == safety && text.contains(words), "{text}");
     text
 }
@@ -249,4 +257,125 @@ fn ordinary_commands_are_safe_on_a_healthy_cluster() {
         assert_answer(&tiup_state("store-replaced"), command, Safe, "keeps a majority");
     }
     assert_answer(&tiup_state("healthy"), "pd-ctl store delete 5", Safe, "finds a place");
+}
+
+#[test]
+fn the_report_advises_no_removal_of_a_node_that_may_have_the_last_copy() {
+    let printed = |files: &Snapshot| -> String {
+        lines::diagnosis(&report(files)).iter().map(|line| format!("{line}\n")).collect()
+    };
+    let buried = printed(&tiup_state("live-store-tombstone"));
+    assert!(buried.contains("10.0.1.6:20160. If the machine"), "{buried}");
+    assert!(buried.contains("Keep every store’s data"), "{buried}");
+    assert!(!buried.contains("--force") && !buried.contains("cluster prune"), "{buried}");
+
+    let recovered = printed(&tiup_state("after-recovery"));
+    assert!(!recovered.contains("Keep every store’s data"), "{recovered}");
+}
+
+#[test]
+fn the_data_of_a_node_is_not_safely_deleted_after_a_recovery_has_emptied_regions() {
+    let mut texts = texts("tiup/store-replaced");
+    let account = r#"[{"info": "Unsafe recovery Finished", "time": "2020-01-01 00:00:00.000",
+        "details": ["newly created empty regions: 9999"]}]"#;
+    texts.push(("show.json".to_owned(), account.to_owned()));
+    let emptied = operator::read(&texts);
+    let facts = facts::from_snapshot(&emptied);
+
+    assert_eq!(last_copy_risk(&facts, &[StoreId(1)]), Some(LastCopyRisk::EmptiedRegions));
+    assert_eq!(last_copy_risk(&facts, &[StoreId(4)]), None, "it has taken part in the recovery");
+    let mut with_node = recorded_steps::texts("tiup/tombstone-by-pd-ctl");
+    with_node.extend(texts.pop());
+    let with_node = operator::read(&with_node);
+    let force = "tiup cluster scale-in regionscope -N 10.0.1.4:20160 --force";
+    assert_answer(&with_node, force, Unknown, "until the lost rows are back");
+}
+
+/// Whether the gate's condition holds for the Regions in a folder.
+fn passes(condition: &RegionCondition, folder: &str) -> bool {
+    let step: PlannedCommand = StepCheck::Regions(condition.clone()).into();
+    let answer = real_cures::answer(&step, folder);
+    assert!(answer == "true" || answer == "false", "{folder}: {answer}");
+    answer == "true"
+}
+
+#[test]
+fn force_leaders_of_a_stalled_recovery_do_not_pass_the_gate() {
+    let folder = "tikv-18197-unfixed-cure2/4";
+    let removed = [1, 5, 9].map(StoreId).to_vec();
+
+    assert_eq!(real_cures::answer(&StepWait::AllRegions.into(), folder), "true");
+    assert!(!passes(&RegionCondition::MajorityWithout(removed), folder));
+}
+
+#[test]
+fn the_gate_needs_a_majority_in_both_halves_of_a_joint_state() {
+    let query =
+        PlannedCommand::from(StepCheck::Regions(RegionCondition::MajorityWithout(vec![StoreId(
+            2,
+        )])))
+        .command();
+    let answer = |peers: &str, down: &str| {
+        let list = format!(
+            r#"{{"regions": [{{"start_key": "", "end_key": "", "leader": {{"store_id": 1}},
+                "peers": [{{"id": 11, "store_id": 1}}, {peers}], "down_peers": [{down}]}}]}}"#
+        );
+        jq::filter(&list, query.split('\'').nth(1).expect("the filter is quoted"))
+    };
+    let with_roles = |lost: u8, third: u8| {
+        format!(
+            r#"{{"id": 12, "store_id": 2, "role": {lost}}},
+               {{"id": 13, "store_id": 3, "role": {third}}}"#
+        )
+    };
+    let [voter, learner, incoming, demoting] = [0, 1, 2, 3];
+
+    assert_eq!(answer(&with_roles(voter, voter), ""), "true");
+    assert_eq!(answer(&with_roles(learner, learner), ""), "true");
+    assert_eq!(answer(&with_roles(voter, learner), ""), "false");
+    assert_eq!(answer(&with_roles(demoting, incoming), ""), "false");
+    assert_eq!(answer(&with_roles(incoming, demoting), ""), "false");
+    assert_eq!(answer(&with_roles(voter, voter), r#"{"peer": {"id": 13}}"#), "false");
+}
+
+mod slow {
+    use super::*;
+
+    /// The gate's other checks see to it that all stores report, apart from those that it names. So
+    /// each try names the stores that do not run, and at most one more.
+    #[test]
+    fn where_the_gate_passes_no_region_needs_the_stores() {
+        let mut pass_count = 0;
+        let mut stop_count = 0;
+        for folder in recorded_steps::folders() {
+            let files = operator::read(&texts(folder));
+            if files.regions.is_empty() {
+                continue;
+            }
+            let facts = facts::from_snapshot(&files);
+            let peers = files.regions.iter().flat_map(|region| &region.peers);
+            let all: BTreeSet<StoreId> =
+                peers.map(|peer| peer.store).chain(files.stores.keys().copied()).collect();
+            let mut absent = all.clone();
+            absent.retain(|id| facts.is_running(*id) != Some(true));
+
+            for extra in all {
+                let stores: Vec<_> = absent.union(&[extra].into()).copied().collect();
+                for condition in [RegionCondition::NoPeerOn, RegionCondition::MajorityWithout] {
+                    if !passes(&condition(stores.clone()), folder) {
+                        stop_count += 1;
+                        continue;
+                    }
+                    pass_count += 1;
+                    // No list of Regions shows emptied ones. The cure warns of them instead.
+                    let risk = last_copy_risk(&facts, &stores);
+                    assert!(
+                        matches!(risk, None | Some(LastCopyRisk::EmptiedRegions)),
+                        "{folder}, {stores:?}: {risk:?}"
+                    );
+                }
+            }
+        }
+        assert!(pass_count > 30 && stop_count > 30, "{pass_count} passed, {stop_count} stopped");
+    }
 }

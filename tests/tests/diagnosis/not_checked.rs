@@ -1,7 +1,6 @@
 //! A safe answer of `--before` lists everything that it could not see.
 
-use diagnosis::before::{ProposedCommand, SafetyVerdict};
-use diagnosis::report::{json, lines};
+use diagnosis::before::{ProposedCommand, SafetyVerdict, output};
 use tests::{exam, operator};
 use view::Lang;
 
@@ -24,7 +23,7 @@ fn answer(situation: &Situation, command: &str) -> String {
     let report = exam::report(&input);
     let verdict =
         SafetyVerdict::new(&report, &ProposedCommand::parse(command, Lang::En).expect(command));
-    let json = json::diagnosis(&report, Some(&verdict));
+    let json = output::json(&verdict, &report);
     let subjects = json["before"]["not_checked"].as_array().expect("it is always a list");
     let joined = |field: &str| {
         let values = subjects.iter().map(|subject| subject[field].as_str().expect(field));
@@ -32,7 +31,7 @@ fn answer(situation: &Situation, command: &str) -> String {
     };
 
     let printed: Vec<_> =
-        lines::verdict(&verdict, &report).iter().map(ToString::to_string).collect();
+        output::lines(&verdict, &report).iter().map(ToString::to_string).collect();
     let line = printed.iter().find_map(|line| line.trim().strip_prefix("Not checked: "));
     assert_eq!(line.is_none(), subjects.is_empty(), "{printed:#?}");
     assert_eq!(line.unwrap_or_default(), joined("text"));

@@ -1,7 +1,7 @@
 //! `precheck`, *Why?* and the playground offer the cures that `diagnose` prints for the same state.
 
 use diagnosis::cure::commands::PlannedCommand;
-use diagnosis::findings::Cure;
+use diagnosis::cure::safeguards::Cure;
 use diagnosis::simulated::{PlayableCure, StoppedStores, playable_cures};
 use sim::health::Code;
 use tests::exam::{self, cases::Case};

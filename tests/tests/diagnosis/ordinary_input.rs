@@ -6,7 +6,7 @@ use sim::StoreId;
 use sim::health::{Code, Health};
 use tests::{exam, operator};
 
-use super::archives::gate;
+use super::archives::check_safety;
 use super::recorded_steps::{files, texts};
 use super::situation::{FIVE, Situation};
 
@@ -72,5 +72,8 @@ fn a_masked_file_keeps_the_release_of_pd() {
     cluster_files::write(&draining, &mut bytes).expect("memory takes it");
     let text = String::from_utf8(bytes).expect("it is text");
     let read = operator::read(&[("ticket.txt".to_owned(), text)]);
-    assert_eq!(gate(&exam::report(&read), "pd-ctl member leader resign").safety, Safety::Unknown);
+    assert_eq!(
+        check_safety(&exam::report(&read), "pd-ctl member leader resign").safety,
+        Safety::Unknown
+    );
 }

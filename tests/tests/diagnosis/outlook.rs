@@ -50,7 +50,7 @@ fn only_an_operator_at_work_promises_an_end() {
         let outlook = unseen.finding(code).outlook(Lang::En);
         assert!(outlook.contains("usually") && outlook.contains("In ten minutes"), "{outlook}");
         let input = operator::read(&unseen.files);
-        let findings = json::diagnosis(&exam::report(&input), None)["findings"].take();
+        let findings = json::diagnosis(&exam::report(&input))["findings"].take();
         assert_eq!(findings[0]["code"], code.name());
         assert!(findings[0]["ends_by_itself"].is_null(), "{work}");
     }

@@ -4,8 +4,9 @@
 use cluster_files::Snapshot;
 use diagnosis::cure::commands::PlannedCommand;
 use diagnosis::cure::deploy::DeployTask;
+use diagnosis::cure::drafts::CureKind;
 use diagnosis::cure::waits::StepWait;
-use diagnosis::findings::{CureKind, Finding, Prognosis};
+use diagnosis::findings::{Finding, Prognosis};
 use diagnosis::report::next_step::NextStep;
 use diagnosis::report::plan_report::advice;
 use sim::health::log::{LogMatch, LogMessage};
@@ -222,8 +223,7 @@ fn a_hanging_recovery_names_the_store_to_start_and_those_to_keep_stopped() {
 #[test]
 fn a_display_that_the_files_have_is_quoted_instead_of_asked_for() {
     let refusal = "[2025/05/06 10:00:30.000 +08:00] [FATAL] [server.rs:1] \
-        [\"failed to start node: Grpc(RpcFailure(RpcStatus { code: 2-UNKNOWN, message: \
-        \\\"label configuration is incorrect, need to specify the key: zone\\\" }))\"]\n";
+        [\"failed to start node: StoreTombstone(\\\"store is tombstone\\\")\"]\n";
     let refused = Situation::after(THREE, "wait 15s").without_logs().with("new.log", refusal);
     let step =
         |situation: &Situation| situation.finding(Code::StartRefused).cures[0].steps[0].clone();

@@ -3,6 +3,7 @@
 use diagnosis::before::Safety;
 use diagnosis::findings::Prognosis;
 use diagnosis::report::lines;
+use diagnosis::report::next_step::NextStep;
 use sim::clients::SqlError;
 use sim::health::{Code, Health};
 use tests::console::type_line;
@@ -79,12 +80,45 @@ fn a_common_error_is_explained_and_gets_the_one_file_to_save() {
         ),
         (SqlError::NoAccessPath.to_string().as_str(), "error 1815", "> tiflash_replica.txt"),
         (SqlError::RecoveryInProgress.to_string().as_str(), "repairing it", "> recovery.json"),
+        (
+            "ERROR 1105 (HY000): the tiflash replica count: 2 should be less than the total \
+             tiflash server count: 1",
+            "Ask for fewer replicas",
+            "> store.json",
+        ),
+        ("\t  Still waiting for 6 store leaders to transfer...", "TiUP waits", "> region.json"),
+        (
+            r#"{"exit_code":1,"error":"timed out waiting for port 4000 to"}"#,
+            "TiDB",
+            "> tidb-tail.log",
+        ),
         ("ERROR 9012 (HY000): TiFlash server timeout", "catching up", "> tiflash-tail.log"),
     ] {
         let (health, text) = alone(paste);
         let next = text.lines().skip_while(|line| !line.contains("Next")).nth(1);
         assert!(health != Health::Healthy && text.contains(meaning), "{text}");
         assert!(next.is_some_and(|command| command.ends_with(file)), "{text}");
+    }
+}
+
+#[test]
+fn a_refusal_needs_no_log_around_it() {
+    let refusal = "duplicated store address: id:2001 , already registered by id:1 address:";
+    assert!(alone(refusal).1.contains("[start-refused]"));
+    assert!(!alone(&format!("$ grep '{refusal}' tikv.log")).1.contains("[start-refused]"));
+}
+
+#[test]
+fn an_archive_past_a_limit_is_to_be_unpacked_and_a_damaged_one_replaced() {
+    use cluster_files::problem::ArchiveFault::{Damaged, TooDeep, TooManyFiles};
+    for (fault, next) in
+        [(TooDeep, "Unpack a.gz"), (TooManyFiles, "Unpack a.gz"), (Damaged, "copy of a.gz")]
+    {
+        let mut input = operator::read(&[]);
+        input.problems.push(cluster_files::Problem::Archive { file: "a.gz".to_owned(), fault });
+        let report = exam::report(&input);
+        let step = NextStep::from_report(&report).expect("there is a step").text(&report);
+        assert!(step.contains(next), "{step}");
     }
 }
 
@@ -118,6 +152,11 @@ fn a_failed_export_allows_no_all_clear_and_an_unrelated_file_does() {
         ("config-2.json", r#"{"schedule": {"leader-sch"#, Health::Unknown),
         ("out", "Failed to get health: context deadline exceeded", Health::Unknown),
         ("out", "Failed to get health: dial tcp: connect: connection refused", Health::Unknown),
+        ("out.json", r#"{"exit_code":1,"error":"Cluster prod not found"}"#, Health::Unknown),
+        ("out.json", r#""[PD:apiutil:ErrRedirect]redirect failed""#, Health::Unknown),
+        ("out", "{\"max-replicas\": 3}\nError: Cluster prod not found", Health::Unknown),
+        ("out", "{\"max-replicas\": 3}\nFailed twice on Monday", Health::Healthy),
+        ("out.json", r#"{"exit_code":0}"#, Health::Healthy),
         ("tikv_stderr.log", "", Health::Healthy),
         ("notes.md", "Saved on Monday", Health::Healthy),
         ("limits.json", r#"{"1": {"add-peer": 15, "remove-peer": 15}}"#, Health::Healthy),
@@ -269,4 +308,20 @@ fn a_loosely_written_number_hides_no_fault() {
     let member = |id| format!(r#"{{"member_id": {id}.0, "client_urls": ["a:1"], "health": true}}"#);
     let (_, text) = alone(&format!("[{}, {}]", member(1), member(2)));
     assert!(text.contains("share a client URL"), "{text}");
+}
+
+#[test]
+fn an_error_on_the_way_to_the_cluster_counts_in_any_file() {
+    for error in [
+        "error: unable to upgrade connection: container not found (\"pd\")",
+        "Unable to connect to the server: EOF",
+        "tidb@10.0.1.1: Permission denied (publickey).",
+        "jq: error (at <stdin>:1): Cannot iterate over null (null)",
+        "<html>\n<head><title>502 Bad Gateway</title></head>\n</html>",
+    ] {
+        let cluster = Situation::after(FIVE, "wait 1s");
+        assert_eq!(cluster.health(), Health::Healthy);
+        let cluster = cluster.with("notes.txt", error);
+        assert_eq!(cluster.health(), Health::Unknown, "{error}");
+    }
 }

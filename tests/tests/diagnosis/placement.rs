@@ -1,7 +1,7 @@
 //! Findings and `--before` judge placement as PD does: after overrides, and with all its filters.
 
 use diagnosis::before::Safety::{Safe, Unknown, Unsafe};
-use diagnosis::findings::{CureRefusal, WithheldCure};
+use diagnosis::cure::safeguards::{CureRefusal, WithheldCure};
 use sim::disk::{DiskSpace, GIB};
 use sim::health::{Code, Health};
 use sim::region::Key;
@@ -26,9 +26,19 @@ fn overridden(index: u64, start: &Key) -> Situation {
 }
 
 fn with_groups(mut cluster: Situation) -> Situation {
-    let bundles =
-        type_line(&mut cluster.run, &format!("{RULES} rule-bundle load --out=/dev/stdout"));
+    let bundles = type_line(&mut cluster.run, &format!("{RULES} rule-bundle load --out=\"\""));
     cluster.with("bundles.json", &bundles)
+}
+
+#[test]
+fn the_label_engine_keeps_the_default_rule_off_a_tikv_store() {
+    let cluster = Situation::after("store 1,2,3,4 tikv\ntable db.t regions 4", "wait 1s");
+    cluster.answers("pd-ctl store delete 2", Safe, "");
+
+    let label = r#""labels": [{"key": "engine", "value": "tikv"}], "address": "tikv-4"#;
+    let labeled = cluster.edit(r#""address": "tikv-4"#, label);
+    labeled.answers("pd-ctl store delete 2", Unsafe, "");
+    labeled.masked().answers("pd-ctl store delete 2", Unsafe, "");
 }
 
 #[test]

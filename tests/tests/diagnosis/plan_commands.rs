@@ -118,7 +118,8 @@ fn stores_without_a_record_are_detected() {
             PlannedCommand::ShowOperators,
             PlannedCommand::AutoDetect(gate, Default::default()),
             PlannedCommand::AwaitRecovery(ShowWords::CreatedRegions),
-            StepWait::Regions(RegionCondition::NoLeaderOn(vec![StoreId(1), StoreId(2)])).into(),
+            StepWait::Regions(RegionCondition::MajorityWithout(vec![StoreId(1), StoreId(2)]))
+                .into(),
             DeployTask::CheckTopology.into_step(&Snapshot::default()),
         ]
     );
@@ -135,7 +136,7 @@ fn stores_with_a_record_are_given_up_before_others_are_detected() {
     let gate = Gate::for_stores(&before, &lost).also_needing(&before, &[StoreId(70)]);
     let node_gate =
         Gate::for_nodes(&before, &lost, &listed, &[]).also_needing(&before, &[StoreId(70)]);
-    let recovered = RegionCondition::NoLeaderOn(lost.to_vec());
+    let recovered = RegionCondition::MajorityWithout(lost.to_vec());
     let named =
         PlannedCommand::RemoveFailedStores(listed.clone(), gate.clone(), Default::default());
 

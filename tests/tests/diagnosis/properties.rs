@@ -47,7 +47,7 @@ fn outcome(files: &Files) -> Outcome {
             .safety
     };
     Outcome {
-        json: diagnosis::report::json::diagnosis(&report, None),
+        json: diagnosis::report::json::diagnosis(&report),
         health: report.health,
         codes: faults.collect(),
         unchecked: report.unchecked.iter().map(|it| it.subject).collect(),

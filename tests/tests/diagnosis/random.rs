@@ -6,10 +6,10 @@ use sim::health::Health;
 use sim::prng::Prng;
 use tests::exam::cases::Case;
 use tests::exam::troubles::TroubledCase;
-use tests::exam::{self, Score, busy, gate, rebuild, returns, shifts, tiup, truth};
+use tests::exam::{self, Score, busy, rebuild, returns, safety, shifts, tiup, truth};
 use tests::operator::{self, cluster};
 
-/// A rate is checked only among at least so many seeds. They give about 400 harmless commands.
+/// The seeds of the whole sweep. They give about 400 harmless commands.
 const SEEDS: u64 = 1_000;
 
 /// The same for the busy clusters.
@@ -20,6 +20,13 @@ const TROUBLED_SEEDS: u64 = 200;
 
 /// The same for the clusters with a silent store.
 const REBUILD_SEEDS: u64 = 100;
+
+/// Fewer seeds than this give no rate. They are for looking into single cases.
+const MIN_SAMPLE: u64 = 20;
+
+/// How many percentage points a sample may stay below the floor of its whole sweep. Among 20 cases,
+/// each miss costs five.
+const SAMPLE_MARGIN: usize = 5;
 
 /// The promises whose rates are checked.
 const PROMISES: [&str; 7] = [
@@ -45,14 +52,12 @@ fn the_simulation_examines_the_diagnosis() {
     println!("{score}");
     assert_no_violation(&score, count);
     for promise in PROMISES {
-        // The gate is strict on purpose. The other promises allow no exception among the `SEEDS`.
-        let allows_exceptions = promise == PROMISES[1] || count > SEEDS;
-        // A few seeds give no rate, and may not test every promise.
-        if count < SEEDS && (allows_exceptions || !score.rates.contains_key(promise)) {
-            continue;
+        // `--before` is strict on purpose. The other promises allow no exception among the `SEEDS`.
+        if promise == PROMISES[1] || count > SEEDS {
+            assert_rate(&score, promise, 95, count, SEEDS);
+        } else if count >= MIN_SAMPLE {
+            assert_eq!(score.percent(promise), 100, "{promise}\n{score}");
         }
-        let least = if allows_exceptions { 95 } else { 100 };
-        assert!(score.percent(promise) >= least, "{promise}\n{score}");
     }
 }
 
@@ -65,7 +70,7 @@ fn the_diagnosis_holds_at_any_moment_of_a_busy_cluster() {
     seeds.for_each(|seed| busy::examine(seed, &mut score));
     println!("{score}");
     assert_no_violation(&score, count);
-    assert!(count < BUSY_SEEDS || score.percent(busy::HEALTHY) >= 99, "{score}");
+    assert_rate(&score, busy::HEALTHY, 99, count, BUSY_SEEDS);
 }
 
 #[test]
@@ -80,7 +85,7 @@ fn no_harm_comes_from_a_second_trouble_or_the_next_shift() {
     }
     println!("{score}");
     assert_no_violation(&score, count);
-    assert!(count < TROUBLED_SEEDS || score.percent(shifts::HEALED) >= 95, "{score}");
+    assert_rate(&score, shifts::HEALED, 95, count, TROUBLED_SEEDS);
 }
 
 #[test]
@@ -112,7 +117,7 @@ fn tiup_finishes_a_safe_command_and_force_makes_none_safer() {
     println!("{score}");
     assert_no_violation(&score, count);
     for promise in [tiup::FAILS, tiup::ROUTINE] {
-        assert!(count < TROUBLED_SEEDS || score.percent(promise) >= 95, "{promise}\n{score}");
+        assert_rate(&score, promise, 95, count, TROUBLED_SEEDS);
     }
 }
 
@@ -126,7 +131,18 @@ fn a_silent_store_fares_as_its_report_says() {
 
     println!("{score}");
     assert_no_violation(&score, count);
-    assert!(count < REBUILD_SEEDS || score.percent(rebuild::FORETOLD) >= 95, "{score}");
+    assert_rate(&score, rebuild::FORETOLD, 95, count, REBUILD_SEEDS);
+}
+
+/// Asserts that a promise is kept in `floor` percent of its cases, if `count` seeds are the whole
+/// sweep of `all`. A sample gets a margin. A promise without any case counts as broken.
+#[track_caller]
+fn assert_rate(score: &Score, promise: &str, floor: usize, count: u64, all: u64) {
+    if count < MIN_SAMPLE {
+        return;
+    }
+    let floor = if count < all { floor - SAMPLE_MARGIN } else { floor };
+    assert!(score.percent(promise) >= floor, "{promise} is below {floor}%\n{score}");
 }
 
 /// Rare cases: a survivor of an offline repair has missed a change of members, a TiFlash learner is
@@ -201,6 +217,6 @@ fn examine_seed(seed: u64, score: &mut Score) {
     let mut prng = Prng::new(!seed);
     match prng.once_in(8) {
         true => exam::wait_out(&case, case.run(), &mut prng, score),
-        false => gate::check(&case, case.run(), &mut prng, score),
+        false => safety::check(&case, case.run(), &mut prng, score),
     }
 }

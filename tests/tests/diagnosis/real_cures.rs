@@ -30,7 +30,7 @@ fn advises_recovery(files: &Snapshot) -> bool {
 }
 
 /// The answer of a step's query about the Regions in a folder.
-fn answer(step: &PlannedCommand, folder: &str) -> String {
+pub(super) fn answer(step: &PlannedCommand, folder: &str) -> String {
     let texts = texts(folder);
     let (_, regions) = texts.iter().find(|(name, _)| name.starts_with("region")).expect(folder);
     jq::filter(regions, step.command().split('\'').nth(1).expect("the filter is quoted"))
@@ -171,6 +171,23 @@ fn the_last_copy_is_back_before_any_data_is_deleted() {
     assert!(!removal.command().contains("127.0.1.6"));
     let check = removal.gate_steps().pop().expect("it has a gate");
     assert_eq!(answer(&check, LAST_COPY), "false");
+}
+
+#[test]
+fn on_8_5_7_a_readmitted_store_starts_before_the_others_restart() {
+    let starts_first = |version: &str| {
+        let mut texts = texts(LAST_COPY);
+        for (_, text) in &mut texts {
+            *text = text.replace("8.5.2", version);
+        }
+        let finding = finding(&operator::read(&texts), Code::RegionUnreported);
+        let position = |words: &str| {
+            let mut steps = finding.cures[0].steps.iter();
+            steps.position(|step| step.command().contains(words)).expect(words)
+        };
+        position("cluster start") < position("cluster restart")
+    };
+    assert!(starts_first("8.5.7") && !starts_first("8.5.2"));
 }
 
 #[test]

@@ -10,7 +10,7 @@ use sim::StoreId;
 use sim::health::{Code, Health};
 use tests::exam::{codes, report};
 
-use super::archives::gate;
+use super::archives::check_safety;
 use super::recorded_steps::files;
 
 fn stores_of(report: &Report<'_>, code: Code) -> Vec<u64> {
@@ -68,10 +68,16 @@ fn a_store_that_has_just_died_counts_again_only_after_its_return() {
 
         assert_eq!(report.headline(), "Degraded: a store may have just died");
         assert!(!printed(&report).contains("the store runs, so"));
-        assert_eq!(gate(&report, "stop store 4").safety, Safety::Unsafe);
-        assert_eq!(gate(&report, "tiup cluster reload c --skip-restart").safety, Safety::Unknown);
+        assert_eq!(check_safety(&report, "stop store 4").safety, Safety::Unsafe);
+        assert_eq!(
+            check_safety(&report, "tiup cluster reload c --skip-restart").safety,
+            Safety::Unknown
+        );
     }
-    assert_eq!(gate(&report(&files("just-died-852", 7)), "stop store 4").safety, Safety::Safe);
+    assert_eq!(
+        check_safety(&report(&files("just-died-852", 7)), "stop store 4").safety,
+        Safety::Safe
+    );
 }
 
 #[test]
@@ -90,7 +96,7 @@ fn the_second_line_says_to_keep_a_tombstone_with_the_last_voters() {
             assert!(lines[1].text.starts_with("Keep the data of TiKV 4 (127.0.1.6:20160):"));
         }
         for command in ["prune c", "scale-in c -N 127.0.1.6:20160 --force"] {
-            let verdict = gate(&report, &format!("tiup cluster {command}"));
+            let verdict = check_safety(&report, &format!("tiup cluster {command}"));
             assert_eq!((verdict.safety, verdict.reasons.len()), (Safety::Unsafe, 1));
             assert!(verdict.reasons[0].text.starts_with("Keep the data"));
         }

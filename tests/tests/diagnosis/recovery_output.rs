@@ -1,7 +1,8 @@
 //! The diagnosis uses all that `unsafe remove-failed-stores show` prints.
 
 use diagnosis::before::Safety::Unknown;
-use diagnosis::facts::damage::DamagePart::{self, IncludesNewTables, Regions, Tables};
+use diagnosis::facts::damage::DamagePart;
+use diagnosis::facts::damage::DamagePart::{IncludesNewTables, Regions, Tables};
 use diagnosis::facts::damage::{RegionDamage, TableDamage};
 use diagnosis::findings::Cause;
 use serde_json::json;

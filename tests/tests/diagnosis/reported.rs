@@ -4,8 +4,9 @@ use cluster_files::{Reader, Snapshot};
 use diagnosis::before::{ProposedCommand, Safety, SafetyVerdict};
 use diagnosis::cure::checks::StepCheck;
 use diagnosis::cure::commands::PlannedCommand;
+use diagnosis::cure::drafts::{CureDraft, CureKind};
 use diagnosis::cure::gate::with_gates;
-use diagnosis::findings::{Cure, CureDraft, CureKind};
+use diagnosis::cure::safeguards::Cure;
 use diagnosis::report::{json, lines};
 use expect_test::expect;
 use sim::Release;
@@ -14,7 +15,7 @@ use tests::console::type_line;
 use tests::exam::{self, truth};
 use tests::{operator, script};
 
-use super::archives::{self, gate};
+use super::archives::{self, check_safety};
 use super::situation::{FIVE, Situation};
 
 fn case(name: &str) -> Snapshot {
@@ -117,8 +118,7 @@ fn each_case_says_what_helps_and_nothing_that_misleads() {
         ("long-down-learners", "peers are down: Remove the member", "It ends by itself"),
     ] {
         let input = case(name);
-        let text =
-            printed(&input) + json::diagnosis(&exam::report(&input), None).to_string().as_str();
+        let text = printed(&input) + json::diagnosis(&exam::report(&input)).to_string().as_str();
         assert!(
             printed(&input).contains(said) && !text.contains(unsaid),
             "{name}:\n{}",
@@ -172,10 +172,10 @@ fn a_node_with_a_duplicated_address_first_gets_its_disk_back() {
           Silent([StoreId(2), StoreId(3)])
           pd-ctl unsafe remove-failed-stores 2,3
           AwaitRecovery(CreatedRegions)
-          Await(Regions(NoLeaderOn([StoreId(2), StoreId(3)])))
+          Await(Regions(MajorityWithout([StoreId(2), StoreId(3)])))
           Silent([StoreId(2), StoreId(3)])
           AddressesUnused(["10.0.1.2:20160", "10.0.1.3:20160"])
-          Check(Regions(NoLeaderOn([StoreId(2), StoreId(3)])))
+          Check(Regions(MajorityWithout([StoreId(2), StoreId(3)])))
           tiup cluster scale-in CLUSTER_NAME -N 10.0.1.2:20160,10.0.1.3:20160 --force
           DescribeStores([{ engine: TiKv, labels: {} }, { engine: TiKv, labels: {} }])
           ScaleOut(TiKv, 2)
@@ -307,9 +307,9 @@ fn what_is_not_checked_is_not_safe() {
         ),
     ] {
         let input = case(name);
-        let gate = gate(&exam::report(&input), command);
-        let has_reason = gate.reasons.iter().any(|reason| reason.text.contains(reasons));
-        assert!(gate.safety == safety && has_reason, "{name}: {gate:#?}");
+        let verdict = check_safety(&exam::report(&input), command);
+        let has_reason = verdict.reasons.iter().any(|reason| reason.text.contains(reasons));
+        assert!(verdict.safety == safety && has_reason, "{name}: {verdict:#?}");
     }
 }
 
@@ -329,7 +329,7 @@ fn a_pause_of_tiflash_can_be_accepted_only_for_a_rolling_restart() {
     let input = case("one-tiflash-replica");
     let report = exam::report(&input);
     let upgrade = "tiup cluster upgrade prod v8.5.8";
-    let refused = gate(&report, upgrade);
+    let refused = check_safety(&report, upgrade);
     assert_eq!(refused.safety, Safety::Unsafe);
     assert!(refused.reasons.iter().all(|it| it.text.contains("--accept-tiflash-pause")));
     let accepting = |command| {
@@ -401,7 +401,7 @@ fn a_muted_code_stays_listed_and_takes_its_consequences_along() {
     assert_eq!(report.health_unless_muted(), Health::Degraded);
     report.muted = vec![Code::StoreDown];
     assert_eq!((report.health, report.health_unless_muted()), (Health::Degraded, Health::Healthy));
-    assert_eq!(json::diagnosis(&report, None)["findings"][0]["muted"], true);
+    assert_eq!(json::diagnosis(&report)["findings"][0]["muted"], true);
 }
 
 #[test]
@@ -424,8 +424,8 @@ fn a_log_past_its_limit_gives_no_all_clear() {
 fn before_6_1_a_lost_majority_is_cured_with_tikv_ctl() {
     let setup = "store 1 tikv\nstore 2 tikv\nstore 3 tikv\ntable db.t regions 2";
     let release = Release::from_name("5.1.1").expect("it is known");
-    let worlds = [scenario::ClusterConfig::from_release(release)];
-    let run = scenario::Run::new(script::cluster_of("old", setup), &worlds, Some(1));
+    let configs = [scenario::ClusterConfig::from_release(release)];
+    let run = scenario::Run::new(script::cluster_of("old", setup), &configs, Some(1));
     let mut run = run.expect("the cluster is whole");
     for line in ["wait 1m", "stop store 1,2", "lose disk of 1", "lose disk of 2", "wait 1m"] {
         type_line(&mut run, line);

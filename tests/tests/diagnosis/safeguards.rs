@@ -4,8 +4,9 @@ use std::fs;
 
 use diagnosis::cure::commands::PlannedCommand;
 use diagnosis::cure::deploy::DeployTask;
+use diagnosis::cure::drafts::{CureDraft, CureKind};
+use diagnosis::cure::safeguards::{Cure, CureRefusal};
 use diagnosis::cure::waits::StepWait;
-use diagnosis::findings::{Cure, CureDraft, CureKind, CureRefusal};
 use diagnosis::report::plan_report::advice;
 use diagnosis::words::code_meaning;
 use sim::health::{Code, Health};
@@ -206,7 +207,7 @@ fn a_store_that_pd_has_drained_is_simply_started() {
     let drained = Situation::after(FIVE, "stop store 5; wait 50m");
 
     assert!(drained.causes(Code::StoreDown)[0].contains("no replicas left"));
-    assert!(next_line(&drained).ends_with("check its network and its log."));
+    assert!(next_line(&drained).ends_with("`tiup cluster restart` if it hangs."));
 }
 
 #[test]

@@ -55,6 +55,29 @@ fn an_ignored_stop_ends_the_script_with_the_command_for_the_host() {
 }
 
 #[test]
+fn a_service_of_the_deploy_user_gets_its_own_command() {
+    let mut situation = returned().with_display("").without_lines("display.txt", NODE);
+    let script = stop_script(&situation);
+    let mut machines = Machines { has_user_units: true, ..forgotten(false) };
+
+    let ended = run_script_on(&mut machines, &script, &mut situation.run, 1, |_, _| true);
+
+    let command = "systemctl --user disable tikv-20160 && systemctl --user stop tikv-20160";
+    assert_failed(&ended, &format!("ssh tikv-1 '{command}'"));
+}
+
+#[test]
+fn a_service_of_the_deploy_user_that_tiup_has_stopped_but_not_disabled_is_noticed() {
+    let mut situation = returned().with_display("");
+    let script = stop_script(&situation).replace("tiup cluster disable ", "true ");
+    let mut machines = Machines { has_user_units: true, ..Machines::default() };
+
+    let ended = run_script_on(&mut machines, &script, &mut situation.run, 1, |_, _| true);
+
+    assert_failed(&ended, "systemctl --user disable tikv-20160");
+}
+
+#[test]
 fn a_given_up_store_is_stopped_and_disabled_whether_tiup_lists_it_or_not() {
     for (mut situation, mut machines) in [
         (returned().with_display("").without_lines("display.txt", NODE), forgotten(false)),

@@ -55,6 +55,11 @@ impl Situation {
         self.with("display.txt", &format!("$ tiup cluster display prod {flags}\n{table}"))
     }
 
+    /// Adds these rows of `tiup cluster display`, with the line that shows that none is missing.
+    pub(super) fn with_nodes(self, rows: &str) -> Situation {
+        self.with("nodes", &format!("{rows}Total nodes: {}\n", rows.lines().count()))
+    }
+
     /// Makes the files show another version.
     pub(super) fn with_version(mut self, version: &str) -> Situation {
         for (_, text) in &mut self.files {
@@ -139,9 +144,9 @@ impl Situation {
     #[track_caller]
     pub(super) fn answers(&self, command: &str, safety: Safety, words: &str) -> &Situation {
         let intent = ProposedCommand::parse(command, Lang::En).expect("it is one of the commands");
-        let gate = SafetyVerdict::new(&exam::report(&operator::read(&self.files)), &intent);
-        assert_eq!(gate.safety, safety, "{gate:#?}");
-        assert!(gate.reasons.iter().any(|it| it.text.contains(words)), "{gate:#?}");
+        let verdict = SafetyVerdict::new(&exam::report(&operator::read(&self.files)), &intent);
+        assert_eq!(verdict.safety, safety, "{verdict:#?}");
+        assert!(verdict.reasons.iter().any(|reason| reason.text.contains(words)), "{verdict:#?}");
         self
     }
 }

@@ -2,8 +2,9 @@
 
 use cluster_files::Snapshot;
 use diagnosis::Report;
+use diagnosis::cure::drafts::CureKind;
 use diagnosis::findings::sample_diff::ChangePace;
-use diagnosis::findings::{Cause, CureKind, Prognosis};
+use diagnosis::findings::{Cause, Prognosis};
 use sim::StoreId;
 use sim::health::{Code, Health};
 use sim::ids::MINUTE;

@@ -78,7 +78,25 @@ const COMMAND_LAYERS: [(&str, &[&str]); 7] = [
     ("console", &["read", "request", "grammar", "families", "line"]),
 ];
 
-/// The only imports against that order, each with its file.
+/// The modules of the diagnosis in their order. Each may import only earlier ones, and the last two
+/// not each other. A re-export such as `crate::Report` is in no row, so no layer may import it.
+const DIAGNOSIS_LAYERS: [(&str, &[&str]); 10] = [
+    ("words", &[]),
+    ("releases", &[]),
+    ("setup", &[]),
+    ("facts", &["words", "releases", "setup"]),
+    ("cure", &["words", "releases", "setup", "facts"]),
+    ("recovery", &["words", "releases", "setup", "facts", "cure"]),
+    ("findings", &["words", "releases", "setup", "facts", "cure", "recovery"]),
+    ("report", &["words", "releases", "setup", "facts", "cure", "recovery", "findings"]),
+    ("before", &BELOW_LAST_DIAGNOSIS_LAYERS),
+    ("simulated", &BELOW_LAST_DIAGNOSIS_LAYERS),
+];
+
+const BELOW_LAST_DIAGNOSIS_LAYERS: [&str; 8] =
+    ["words", "releases", "setup", "facts", "cure", "recovery", "findings", "report"];
+
+/// The only imports against the order of the grammar, each with its file.
 const COMMAND_LAYER_EXCEPTIONS: [(&str, &str); 2] = [
     // `ssh` and `tiup cluster exec` contain another line.
     ("families/host/mod.rs", "use crate::line::parse::parse;"),
@@ -167,6 +185,13 @@ fn each_layer_of_the_simulation_imports_only_those_below_it() -> Result<()> {
 fn each_layer_of_the_page_imports_only_those_below_it() -> Result<()> {
     let faults = wrong_imports("web/src/model", "crate::model::", &PAGE_LAYERS)?;
     none_of("a layer of web/src/model imports what it may not", &faults);
+    Ok(())
+}
+
+#[test]
+fn each_layer_of_the_diagnosis_imports_only_those_below_it() -> Result<()> {
+    let faults = wrong_imports("crates/diagnosis/src", "crate::", &DIAGNOSIS_LAYERS)?;
+    none_of("a layer of crates/diagnosis/src imports what it may not", &faults);
     Ok(())
 }
 

@@ -110,11 +110,14 @@ pub(crate) fn diagnose(options: &Options) -> Result<ExitReason> {
     let verdict = proposed_command.map(|command| SafetyVerdict::new(&report, &command));
     let mut out = terminal::stdout();
     if options.json {
-        let json = diagnosis::report::json::diagnosis(&report, verdict.as_ref());
+        let json = match &verdict {
+            Some(verdict) => diagnosis::before::output::json(verdict, &report),
+            None => diagnosis::report::json::diagnosis(&report),
+        };
         serde_json::to_writer(&mut out, &json)?;
         writeln!(out)?;
     } else if let Some(verdict) = &verdict {
-        print_lines(&mut out, &diagnosis::report::lines::verdict(verdict, &report))?;
+        print_lines(&mut out, &diagnosis::before::output::lines(verdict, &report))?;
     } else if options.full {
         print_lines(&mut out, &diagnosis::report::lines::diagnosis(&report))?;
     } else {

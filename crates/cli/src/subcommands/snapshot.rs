@@ -4,7 +4,7 @@ use std::fs;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 use clap::Args;
 
 use crate::download::Download;
@@ -53,6 +53,11 @@ fn save(pd: &PdHttpClient, folder: &Path) -> Result<Download> {
 
     let mut download = Download::default();
     download.fetch(pd, folder)?;
+    ensure!(
+        !download.has_no_regions,
+        "PD knows no Region. If it has just started, changed its leader or finished an unsafe \
+         recovery, try again. Otherwise run `regionscope diagnose --pd`"
+    );
 
     let mut written = Vec::new();
     for (name, mut body) in std::mem::take(&mut download.files) {

@@ -169,22 +169,20 @@ fn a_script_can_ask_before_a_command() {
 }
 
 #[test]
-fn the_examples_in_the_manual_are_what_the_program_prints() {
+fn the_example_in_the_manual_is_what_the_program_prints() {
     let recording = "../recorded/in-motion/two-dead-700s.tar.gz";
     for (manual, lang) in [
         (include_str!("../../../../docs/diagnose.md"), "en"),
         (include_str!("../../../../docs/zh/diagnose.md"), "zh"),
     ] {
         let mut examples = manual.split("```").filter_map(|block| block.strip_prefix("text\n"));
-        let short = short_report("", &format!("{recording} --lang {lang}"));
-        let full = output("inside-18440", &format!(". --full --lang {lang}"), 1);
+        let example = examples.next().expect("the page has an example");
+        assert_eq!(examples.next(), None, "a further example needs a check here");
+        let printed = short_report("", &format!("{recording} --lang {lang}"));
 
         let without_spaces = |text: &str| text.split_whitespace().collect::<String>();
-        for printed in [short, full] {
-            let example = examples.next().expect("the page has two examples");
-            for part in example.split('…').map(without_spaces) {
-                assert!(without_spaces(&printed).contains(&part), "{part}\nis not in\n{printed}");
-            }
+        for part in example.split('…').map(without_spaces) {
+            assert!(without_spaces(&printed).contains(&part), "{part}\nis not in\n{printed}");
         }
     }
 }

@@ -3,7 +3,7 @@
 
 use std::fs;
 use std::io::{self, BufRead, BufReader, Read, Write};
-use std::net::TcpListener;
+use std::net::{TcpListener, TcpStream};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 use std::sync::{Arc, Mutex};
@@ -23,6 +23,9 @@ const RECORDED: &str =
 
 /// A certificate without extensions, as `openssl x509 -req` can sign one. Its key was thrown away.
 const VERSION_1: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/version-1.crt");
+
+const NOT_BOOTSTRAPPED: &str =
+    r#""[PD:cluster:ErrNotBootstrapped]TiKV cluster not bootstrapped, please start TiKV first""#;
 
 /// Makes a CA, and certificates for PD and for a client, whose files it saves.
 fn certify(folder: &Folder) -> Arc<ServerConfig> {
@@ -58,10 +61,11 @@ fn certify(folder: &Folder) -> Arc<ServerConfig> {
     Arc::new(config.expect("the key belongs to the certificate"))
 }
 
-/// A port that was free a moment ago.
+/// An address at which nothing listens. Its port is below those that the system hands out, so no
+/// other test's server gets it.
 fn free_address() -> String {
-    let listener = TcpListener::bind("127.0.0.1:0").expect("a port is free");
-    listener.local_addr().expect("it has an address").to_string()
+    let mut addresses = (19_000..20_000).map(|port| format!("127.0.0.1:{port}"));
+    addresses.find(|address| TcpStream::connect(address).is_err()).expect("a port is free")
 }
 
 fn regionscope(arguments: &[&str]) -> Output {
@@ -169,12 +173,16 @@ fn answer_one(
                 |n| json!({"client_urls": [format!("http://pd-{n}:2379")], "health": n <= 3});
             (200, Value::from_iter((1..=5).map(member)).to_string())
         }
+        (path, _) if path.starts_with("/empty/") => (500, NOT_BOOTSTRAPPED.into()),
+        ("/fails/pd/api/v1/config/schedule", _) => (500, "etcd timed out".into()),
         // As 7.5 does.
         ("/older/pd/api/v1/scheduler-config/evict-slow-store-scheduler/list", _) => {
             (200, "not implements".into())
         }
         (path, query)
-            if ["/split/", "/hangs/", "/older/"].iter().any(|mode| path.starts_with(mode)) =>
+            if ["/split/", "/hangs/", "/older/", "/fails/"]
+                .iter()
+                .any(|mode| path.starts_with(mode)) =>
         {
             drop(asked);
             let request = format!("GET {}?{query}", &path["/split".len()..]);
@@ -370,6 +378,31 @@ mod slow {
         let silent =
             regionscope(&["diagnose", "--pd", &free_address(), "--before", "stop store 1"]);
         assert_eq!(silent.status.code(), Some(2));
+    }
+
+    #[test]
+    fn an_outage_of_pd_gets_the_verdict_that_its_saved_answers_get() {
+        let mut stores = recorded("store.json");
+        for store in stores["stores"].as_array_mut().expect("PD lists them") {
+            store["status"]["region_count"] = json!(0);
+        }
+        let (address, _) = serve(stores, json!({"regions": []}));
+        for (mode, code) in [("", "pd-no-regions"), ("/empty", "pd-not-bootstrapped")] {
+            let output = regionscope(&["diagnose", "--json", "--pd", &format!("{address}{mode}")]);
+            let report: Value = serde_json::from_slice(&output.stdout).expect("it is JSON");
+            let findings = report["findings"].as_array().expect("it lists them");
+            assert!(findings.iter().any(|finding| finding["code"] == code), "{report:#}");
+            assert_eq!(report["verdict"], "unavailable");
+        }
+    }
+
+    #[test]
+    fn an_optional_answer_that_fails_counts_as_unread() {
+        let (address, _) = serve(recorded("store.json"), recorded("region.json"));
+        let output = regionscope(&["diagnose", "--json", "--pd", &format!("{address}/fails")]);
+        let report: Value = serde_json::from_slice(&output.stdout).expect("it is JSON");
+        let problems = report["read"]["problems"].to_string();
+        assert!(problems.contains("etcd timed out") && !problems.contains("412"), "{problems}");
     }
 
     #[test]

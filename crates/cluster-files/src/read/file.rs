@@ -24,10 +24,11 @@ use super::syntax::line::{self, LineKind};
 use super::syntax::source::ByteSource;
 use super::syntax::table::{self, TableParser};
 use super::tikv_ctl::{self, RaftLogDump};
+use super::tiup_cluster::display::NodeTable;
 use super::tiup_cluster::tiup::{self, DisplayHeader, DisplayedNode};
+use super::tool_errors;
 use crate::errors::KnownError;
 use crate::problem::{ContentKind, DamageCause, ExportFault, FileLine, ListKind};
-use crate::topology::DisplayScope;
 use crate::{Problem, RecoveryStage};
 
 /// The state of reading one file. `json_values`, `rows` and `display` have more of its methods.
@@ -40,14 +41,13 @@ pub(crate) struct FileParser<'a> {
     pub(crate) is_cut: bool,
     /// Whether TiUP's table of nodes has begun and not ended.
     pub(crate) is_in_node_table: bool,
-    /// The nodes that the command of that table has asked for.
-    pub(crate) display_scope: DisplayScope,
-    /// How many rows of that table were read.
-    pub(crate) node_rows: usize,
+    pub(crate) node_table: NodeTable,
     /// Whether a part of it could not be read, because it is in another encoding.
     has_mixed_encodings: bool,
-    /// Whether a line is a tool's error.
+    /// Whether a line looks like a tool's error.
     has_error: bool,
+    /// Whether a tool has certainly failed. That counts even beside the answers of other commands.
+    pub(crate) has_failed_command: bool,
     /// Whether a line is PD's answer that it lacks a feature.
     has_missing_feature: bool,
     /// How many lines or values are of each kind that cannot be used.
@@ -131,10 +131,10 @@ impl<'a> FileParser<'a> {
             is_used: false,
             is_cut: false,
             is_in_node_table: false,
-            display_scope: DisplayScope::All,
-            node_rows: 0,
+            node_table: NodeTable::default(),
             has_mixed_encodings: false,
             has_error: false,
+            has_failed_command: false,
             has_missing_feature: false,
             unused_counts: BTreeMap::new(),
             cut_lines: BTreeMap::new(),
@@ -311,12 +311,20 @@ impl<'a> FileParser<'a> {
             self.is_used = true;
         } else {
             // The line has no data, but may be the command of the next answer.
-            self.has_error |= kind != ContentKind::Log && line::is_tool_error(text);
-            self.has_missing_feature |= line::is_missing_feature(text);
+            if kind != ContentKind::Log && tool_errors::is_tool_error(text) {
+                self.has_error = true;
+                // Prose and the lines of a log can begin like an error, too.
+                self.has_failed_command |= self.origin.awaits_answer_of_tool()
+                    || (tool_errors::is_certain_error(text) && !self.logs.has_log());
+            }
+            self.has_missing_feature |= tool_errors::is_missing_feature(text);
             if origin::is_command(text) {
                 self.end_table(table, None, line);
             }
             self.origin.handle_line(text);
+            if origin::is_command(text) {
+                self.reader.filtered_lists.extend(self.origin.filtered_list());
+            }
             self.note_unused(kind);
         }
     }
@@ -386,6 +394,8 @@ impl<'a> FileParser<'a> {
             Some(ExportFault::MixedEncodings)
         } else if self.is_cut || self.is_in_node_table {
             Some(ExportFault::Cut)
+        } else if self.has_failed_command {
+            Some(ExportFault::Error)
         } else if self.is_used || !self.damage_lines.is_empty() {
             // Damage is reported as a problem of its own.
             None

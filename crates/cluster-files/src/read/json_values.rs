@@ -18,16 +18,17 @@ use super::pd_ctl::{pd, settings};
 use super::syntax::json::Value;
 use super::syntax::table::PrintedRow;
 use super::syntax::units;
-use super::{insert_max, tikv_ctl, to_printable};
+use super::{insert_max, tikv_ctl, to_printable, tool_errors};
 use crate::errors::KnownError;
 use crate::metadata::{EndLine, FIRST_VERSIONED_FORMAT, FORMAT_VERSION, MetadataLine};
 use crate::problem::{ContentKind, DamageCause, ListKind};
-use crate::{Problem, RecoveryStage};
+use crate::{PartialList, Problem, RecoveryStage};
 
 /// The contents of the current answer's elements so far.
 #[derive(Default)]
 pub(crate) struct AnswerContents {
     has_store_up: bool,
+    has_store_in_service: bool,
     has_tombstone: bool,
     has_rows: bool,
     members: Vec<PdMemberEntry>,
@@ -95,10 +96,17 @@ impl FileParser<'_> {
     fn finish_answer(&mut self, value: Value<'_>, is_consumed: bool) -> bool {
         let AnswerContents { has_rows, members, rules, .. } =
             std::mem::take(&mut self.current_answer);
-        // A partial list of PD members says nothing about their majority.
-        if value.is_complete() && self.origin.may_filter(PdList::Members) {
+        // A partial list of PD members says nothing about their majority. Outside the brackets of a
+        // list, only the command can show that no member is missing.
+        let is_lone_member = value.get("member_id").or(value.get("client_urls")).is_some();
+        let may_lack_members = self.origin.may_filter(PdList::Members)
+            || (is_lone_member && !self.origin.prints_single_entries());
+        if value.is_complete() && may_lack_members {
             // A filtered list is ignored, but a member that is down still rules out "healthy".
             self.is_cut |= members.iter().any(PdMemberEntry::is_down);
+            if members.iter().any(PdMemberEntry::has_health) {
+                self.reader.filtered_lists.insert(PartialList::PdMembers);
+            }
         } else if value.is_complete() {
             self.reader.pd_members.add_answer(members);
         } else {
@@ -119,13 +127,18 @@ impl FileParser<'_> {
         // Only an unfiltered array whose elements were all consumed can be the list of all rules.
         let is_filtered = self.origin.may_filter(PdList::Rules)
             || self.origin.command_contains_any(&["--group", "--region", "--id", "/rules/"]);
+        if is_filtered && !rules.is_empty() {
+            self.reader.filtered_lists.insert(PartialList::Rules);
+        }
         let are_all_consumed = value.children().next().is_none();
         if value.is_array() && are_all_consumed && !is_filtered {
             self.listed_rules.extend(rules);
         }
 
         let is_used = is_consumed || self.handle_other_answer(value);
-        self.origin.end_answer();
+        if !self.origin.prints_single_entries() {
+            self.origin.end_answer();
+        }
         is_used
     }
 
@@ -159,16 +172,31 @@ impl FileParser<'_> {
             return true;
         }
 
+        // Ansible and similar tools wrap the output of a command in JSON.
+        let mut has_repair = false;
+        for text in value.subtree().filter_map(Value::text) {
+            for line in String::from_utf8_lossy(text).lines() {
+                has_repair |= self.logs.current().offline_repairs.handle_plain_line(line);
+            }
+        }
+        if has_repair {
+            return true;
+        }
+
         // `as_leader` marks the output of `pd-ctl hot read` and `hot write`, which is about load
         // and outside the simulation. curl prints errors as JSON strings.
+        let error = tool_errors::error_in_object(value);
+        let message = error.clone().or_else(|| value.string());
         let known = match value.get("as_leader") {
             Some(_) => KnownError::from_key("outside-load"),
-            None => value.string().and_then(|text| KnownError::find_in_line(&text)),
+            None => message.as_deref().and_then(KnownError::find_in_line),
         };
         if let Some(known) = known {
             self.logs.current().add_without_quote(known.message(), None);
             return true;
         }
+        self.has_failed_command |=
+            error.is_some() || message.as_deref().is_some_and(tool_errors::is_error_of_pd);
 
         let is_store_limits = value.children().any(|store| store.get("add-peer").is_some());
         self.note_unused(match value.text() {
@@ -185,6 +213,10 @@ impl FileParser<'_> {
         self.current_list = Some(ListKind::Regions);
         match pd::parse_region(value) {
             Some(mut parsed) => {
+                // PD omits empty fields, and a filter may have dropped full ones.
+                if self.origin.may_drop_fields() {
+                    parsed.has_peer_status &= pd::names_peer_status(value);
+                }
                 // For a masked file, a lack of peer status was already recorded as a problem when
                 // the file was written, so do not report it again.
                 parsed.is_masked = self.masked_state == MaskedState::Open;
@@ -224,12 +256,16 @@ impl FileParser<'_> {
         // The states in a list show which list it is: that of all stores, or that of Tombstones.
         if !value.is_outermost() {
             self.current_answer.has_store_up |= store.status == Some(StoreStatus::Up);
-            self.current_answer.has_tombstone |= store.status == Some(StoreStatus::Tombstone);
+            let is_tombstone = store.status == Some(StoreStatus::Tombstone);
+            self.current_answer.has_tombstone |= is_tombstone;
+            self.current_answer.has_store_in_service |= !is_tombstone;
         }
         // Only a recent heartbeat shows PD's present offset, which summer time changes.
         if store.status == Some(StoreStatus::Up) {
             let offset = &mut self.reader.snapshot.pd_utc_offset_s;
             *offset = (*offset).max(pd::utc_offset_s(value));
+            // jq may print the stores that it selects without the list around them.
+            self.reader.stores.has_filtered_list |= self.origin.selects_entries();
         }
         self.reader.stores.add(store, pd::local_heartbeat(value));
         self.note_if_truncated(value);
@@ -310,12 +346,13 @@ impl FileParser<'_> {
             is_complete = false;
         }
 
-        let AnswerContents { has_store_up, has_tombstone, .. } =
+        let AnswerContents { has_store_up, has_store_in_service, has_tombstone, .. } =
             std::mem::take(&mut self.current_answer);
         // A list without an Up store was filtered by state, even if its command is not shown.
         let is_filtered = self.origin.filters_stores();
         self.reader.stores.has_complete_list |= has_store_up && is_complete && !is_filtered;
         self.reader.stores.has_filtered_list |= has_store_up && is_filtered;
+        self.reader.stores.has_whole_answer |= has_store_in_service && is_complete && !is_filtered;
         // A masked file says in its end line, instead, whether it has all Tombstones.
         self.reader.snapshot.has_tombstones |= has_tombstone
             && is_complete
@@ -482,8 +519,11 @@ impl FileParser<'_> {
     }
 
     /// Adds the facts that a masked file stores in its end line.
-    fn end_masked_file(&mut self, end: EndLine) {
+    fn end_masked_file(&mut self, mut end: EndLine) {
+        end.infer_whole_lists();
         let snapshot = &mut self.reader.snapshot;
+        snapshot.partial_lists.extend(end.partial_lists.into_iter().flatten());
+        snapshot.are_pd_members_assumed |= end.are_pd_members_assumed;
         snapshot.has_tombstones |= end.has_tombstones;
         snapshot.has_tiflash_replicas |= end.has_tiflash_replicas;
         snapshot.has_all_rules |= end.has_all_rules;
@@ -498,6 +538,7 @@ impl FileParser<'_> {
 
         let topology = &mut snapshot.topology;
         topology.scope = topology.scope.max(end.topology.scope);
+        topology.whole_roles.extend(end.topology.whole_roles);
         topology.version =
             topology.version.take().max(end.topology.version.as_deref().map(to_printable));
         for (id, mut node) in end.topology.nodes {

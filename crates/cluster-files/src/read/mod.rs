@@ -18,6 +18,7 @@ mod merge;
 mod file;
 mod origin;
 mod tikv_ctl;
+mod tool_errors;
 mod json_values;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -29,12 +30,12 @@ use sim::store::Engine;
 use sim::{RegionId, StoreId, TableId};
 
 use crate::problem::ContentKind;
-use crate::{Problem, RecoveryStage, Snapshot, Store};
+use crate::{PartialList, Problem, RecoveryStage, Snapshot, Store};
 use logs::log_merge;
 use merge::pd_members::PdMemberMerger;
 use merge::regions::{Contradictions, ParsedRegion, RegionDetailLevel, RegionRange};
 use merge::stores::StoreMerger;
-use merge::{cross_checks, new_leader, regions};
+use merge::{cross_checks, new_leader, partial_lists, regions};
 use pd_ctl::rules::RuleMerger;
 pub(crate) use pd_ctl::settings::ParsedSettings;
 use pd_ctl::settings::SettingsMerger;
@@ -57,6 +58,8 @@ pub struct Reader {
     pd_members: PdMemberMerger,
     rules: RuleMerger,
     settings: SettingsMerger,
+    /// The lists that some file has below a filter.
+    filtered_lists: BTreeSet<PartialList>,
     logs: Vec<log_merge::ScannedLog>,
     table_names: BTreeMap<TableId, ParsedTableName>,
     /// The stages of an unsafe recovery, file by file.
@@ -111,6 +114,7 @@ impl Reader {
         self.rules.finish(&mut snapshot);
         self.settings.finish(&mut snapshot);
         snapshot.recovery = join_recovery_stages(recoveries);
+        partial_lists::add_filtered(&mut snapshot, self.filtered_lists);
         log_merge::add_logs(&mut snapshot, &self.logs);
 
         // Tables are known from SQL results, from the Regions' keys, and from placement rules.

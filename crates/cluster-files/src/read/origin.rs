@@ -1,21 +1,24 @@
 //! Tracks which command printed the next answer in a file. `[]`, `Empty set` and filtered lists do
 //! not say what they list, so the prompt before them decides, or else the name of the file.
 
-use super::pd_ctl::list_command::{CONNECTION_FLAGS, PdList};
+use super::pd_ctl::list_command::{CONNECTION_FLAGS, PdList, calls_filter};
+use crate::PartialList;
 
 /// How much of a command is kept.
-const MAX_COMMAND_BYTES: usize = 1 << 11;
+pub(crate) const MAX_COMMAND_BYTES: usize = 1 << 11;
 
 /// The file's name and the last command in it, both in lower case.
 pub(crate) struct AnswerOrigin {
     file_name: String,
     command: String,
+    /// Whether the command calls a filter such as grep. Each Region of a long list asks for that.
+    has_filter: bool,
 }
 
 impl AnswerOrigin {
     pub(crate) fn new(path: &str) -> AnswerOrigin {
         let file = path.rsplit(['/', '\\']).next().unwrap_or_default().to_lowercase();
-        AnswerOrigin { file_name: file, command: String::new() }
+        AnswerOrigin { file_name: file, command: String::new(), has_filter: false }
     }
 
     /// Handles a line outside any answer, which may begin a command or continue one.
@@ -30,7 +33,11 @@ impl AnswerOrigin {
             self.command = line;
         } else if self.is_in_query() && self.command.len() < MAX_COMMAND_BYTES {
             self.command = format!("{} {line}", self.command);
+        } else {
+            return;
         }
+        // Nothing marks the end of a log's lines, so their filter must not count for what follows.
+        self.has_filter = calls_filter(&self.command) && !self.command.contains(".log");
     }
 
     /// Whether an SQL statement has begun and not ended.
@@ -41,6 +48,62 @@ impl AnswerOrigin {
     /// Forgets the command, whose answer has ended.
     pub(crate) fn end_answer(&mut self) {
         self.command.clear();
+        self.has_filter = false;
+    }
+
+    /// Whether the next lines answer a command, and that command does not just print a log.
+    pub(crate) fn awaits_answer_of_tool(&self) -> bool {
+        !self.command.is_empty() && !self.command_contains_any(&[".log", " logs ", "journalctl"])
+    }
+
+    /// Whether jq prints the entries of a list one by one, so that the answer has many values.
+    pub(crate) fn prints_single_entries(&self) -> bool {
+        self.command.contains("jq") && self.command.contains("[]")
+    }
+
+    /// Whether the command calls a program such as grep or jq that picks from its input.
+    pub(crate) fn shows_filter(&self) -> bool {
+        self.has_filter
+    }
+
+    /// Whether that program picks entries, and not just their fields.
+    pub(crate) fn selects_entries(&self) -> bool {
+        self.has_filter && self.command_contains_any(&["select(", "grep ", "head", "tail"])
+    }
+
+    /// Whether that program may leave out fields of the entries that it prints.
+    pub(crate) fn may_drop_fields(&self) -> bool {
+        if !self.has_filter {
+            return false;
+        }
+        let (_, jq_program) = self.command.split_once("jq").unwrap_or_default();
+        jq_program.contains('{') || self.command_contains_any(&["del(", "grep ", "awk ", "sed "])
+    }
+
+    /// The list that the command asks for and then filters. A filter can leave so little of it that
+    /// the answer is not recognized.
+    pub(crate) fn filtered_list(&self) -> Option<PartialList> {
+        if !self.has_filter {
+            return None;
+        }
+        let request = request_in(&self.command);
+        let (request, _pipe) = request.split_once('|').unwrap_or((&request, ""));
+        let (request, _program) = request.split_once("--jq").unwrap_or((request, ""));
+        let lists = [
+            ("remove-failed-stores", PartialList::RecoveryStages),
+            ("tombstone", PartialList::Tombstones),
+            ("state=2", PartialList::Tombstones),
+            (" health", PartialList::PdMembers),
+            ("/health", PartialList::PdMembers),
+            ("placement-rule", PartialList::Rules),
+            ("/config/rules", PartialList::Rules),
+            ("paused", PartialList::PausedSchedulers),
+            ("scheduler show", PartialList::Schedulers),
+            ("/schedulers", PartialList::Schedulers),
+            ("config show", PartialList::Settings),
+            ("/v1/config", PartialList::Settings),
+        ];
+        lists.into_iter().find(|(words, _)| request.contains(words)).map(|(_, list)| list)
     }
 
     /// Whether the command, or without one the file's name, has this text.
@@ -59,9 +122,10 @@ impl AnswerOrigin {
         if request.is_empty() { self.file_name.clone() } else { request }
     }
 
-    /// Whether the command calls pd-ctl or PD's API, and is not known to print all of a list.
+    /// Whether the command shows a filter, or calls pd-ctl or PD's API and is not known to print
+    /// all of a list.
     pub(crate) fn may_filter(&self, list: PdList) -> bool {
-        list.may_be_filtered_by(&self.command)
+        self.has_filter || list.may_be_filtered_by(&self.command)
     }
 
     /// Whether the command asks PD for only some of the stores that are in service or Offline.
@@ -78,7 +142,7 @@ impl AnswerOrigin {
         if request.contains("state=") {
             return !(request.contains("state=0") && request.contains("state=1"));
         }
-        ["store check", "stores/check", "select("].iter().any(|filter| request.contains(filter))
+        ["store check", "stores/check"].iter().any(|filter| request.contains(filter))
     }
 
     /// Whether the file is named like the saved output of a command that a diagnosis asks for.

@@ -29,6 +29,26 @@ fn messages(lines: &[&str]) -> Vec<LogMessage> {
 }
 
 #[test]
+fn a_refusal_of_a_store_counts_at_each_level_until_the_store_has_started() {
+    for (reason, message) in [
+        ("version should compatible with version 7.5.1", LogMessage::RefusedForRelease),
+        ("key matching the label was not found in the PD", LogMessage::RefusedForLabels),
+        ("placement rules is disabled", LogMessage::RefusedWithoutRules),
+        ("store is tombstone", LogMessage::RefusedAsTombstone),
+        ("cluster ID mismatch", LogMessage::ClusterIdMismatch),
+        ("duplicated store address", LogMessage::DuplicateAddress),
+    ] {
+        for level in ["INFO", "WARN", "ERROR"] {
+            let line = format!(r#"{level} util.rs ["request failed"] [err="{reason}"]"#);
+            assert_eq!(messages(&[&line]), [message]);
+            assert_eq!(messages(&[&line, r#"INFO a.rs ["TiKV is ready to serve"]"#]), []);
+        }
+    }
+    // Without `strictly-match-label`, PD only warns.
+    assert_eq!(messages(&[r#"WARN cluster.go ["label configuration is incorrect"]"#]), []);
+}
+
+#[test]
 fn each_format_gives_the_count_and_the_times() {
     let wrapped = |line: &str| serde_json::json!({ "log": line }).to_string() + "\n";
     let of_kubernetes: String = TIKV.lines().map(wrapped).collect();

@@ -1,6 +1,7 @@
 //! The findings with their evidence and cures, and the subjects that were not checked.
 
-use diagnosis::findings::{Cure, Finding};
+use diagnosis::cure::safeguards::Cure;
+use diagnosis::findings::Finding;
 use diagnosis::report::UncheckedSubject;
 use figure::terms;
 use real_cluster::CureId;

@@ -8,8 +8,8 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use cluster_files::Snapshot;
+use diagnosis::facts::table_ids::TableIds;
 use diagnosis::recovery::simulation::TiflashRepair;
-use diagnosis::recovery::tables::TableIds;
 use diagnosis::{FailurePlan, Forecast, Report};
 use sim::health::{Code, Severity};
 use sim::region::{Peer, PeerRole};

@@ -4,8 +4,8 @@
 use diagnosis::cure::commands::{PlannedCommand, StepTool};
 use diagnosis::cure::cost::describe_cost;
 use diagnosis::cure::listing::general_notes;
+use diagnosis::cure::safeguards::Cure;
 use diagnosis::cure::shell;
-use diagnosis::findings::Cure;
 use figure::terms;
 use real_cluster::CureId;
 use text::{Lang, text};

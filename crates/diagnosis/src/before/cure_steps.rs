@@ -9,9 +9,9 @@ use text::{Lang, text};
 use super::ProposedCommand;
 use super::intent::CommandEffect;
 use super::selection::NodeSelection;
-use crate::Report;
 use crate::cure::commands::PlannedCommand;
-use crate::findings::Cure;
+use crate::cure::safeguards::Cure;
+use crate::report::Report;
 use crate::report::lines::cure_flag;
 use crate::words::join_sentences;
 

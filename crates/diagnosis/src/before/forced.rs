@@ -2,17 +2,14 @@
 //! a store's data at once. `force` of PD's API deletes nothing, but marks the store as destroyed,
 //! so that it can never be Up again. PD: `cluster.go:RemoveStore`.
 
-use std::collections::BTreeSet;
-
 use sim::StoreId;
 use sim::health::StoreFacts;
-use sim::health::quorum::has_majority;
-use sim::region::{Peer, PeerRole};
 use sim::store::StoreStatus;
 use text::text;
 
-use super::{NO_REGIONS, Safety, SafetyCheck, stop};
+use super::{NO_REGIONS, Safety, SafetyCheck, last_copies, stop};
 use crate::facts::given_up::GivenUp;
+use crate::facts::last_copies::{LastCopyRisk, last_copy_risk};
 use crate::facts::regions_on;
 use crate::findings::stores::rebuild::DEFAULT_MAX_STORE_DOWN_MS;
 
@@ -53,35 +50,30 @@ pub(super) fn check_forced_scale_in(check: &mut SafetyCheck<'_>, stores: &[Store
     }
 
     check.add_reason(Safety::Safe, describe(check, StoreCondition::Expendable, stores));
+    last_copies::check_deleted_data(check, stores);
 }
 
-/// Warns if silent `stores` have voters of Regions without a majority, and so may have the only
+/// Warns if silent `stores` have peers of Regions without a majority, and so may have the only
 /// copy of their latest writes. Skips given-up stores, which must not start again.
 /// Returns whether it warned.
 fn check_last_copies(check: &mut SafetyCheck<'_>, stores: &[StoreId]) -> bool {
     let facts = check.facts;
-    let may_return = |peer: &&Peer| {
-        stores.contains(&peer.store)
-            && peer.role != PeerRole::Learner
-            && facts.stores.get(&peer.store).is_some_and(StoreFacts::is_silent)
-            && check.given_up.judge(peer.store) == GivenUp::No
+    let may_return = |id: &StoreId| {
+        facts.stores.get(id).is_some_and(StoreFacts::is_silent)
+            && check.given_up.judge(*id) != GivenUp::Yes
     };
-    let mut needed = BTreeSet::new();
-    let mut regions = BTreeSet::new();
-    for region in regions_on(facts, stores).map(|region_facts| region_facts.region) {
-        if !has_majority(region, |peer| facts.may_answer(peer)) {
-            for peer in region.peers.iter().filter(may_return) {
-                needed.insert(peer.store);
-                regions.insert(region.id);
-            }
+    let mut needed = Vec::new();
+    let mut regions = Vec::new();
+    for store in stores.iter().copied().filter(may_return) {
+        if let Some(LastCopyRisk::Needed(needing)) = last_copy_risk(facts, &[store]) {
+            needed.push(store);
+            regions.extend(needing);
         }
     }
     if needed.is_empty() {
         return false;
     }
 
-    let needed: Vec<_> = needed.into_iter().collect();
-    let regions: Vec<_> = regions.into_iter().collect();
     let text = describe(check, StoreCondition::LastCopy, &needed);
     check.add_reason_about(Safety::Unsafe, text, &needed, &regions);
     // The loss of data matters more than the reasons so far, so it comes first.

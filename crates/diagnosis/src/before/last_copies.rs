@@ -6,9 +6,10 @@ use text::text;
 
 use super::intent::CommandEffect;
 use super::{NO_REGIONS, Safety, SafetyCheck};
-use crate::Report;
+use crate::facts::last_copies::{LastCopyRisk, UNKNOWN_STORES, is_known_empty, last_copy_risk};
 use crate::facts::regions_on;
-use crate::facts::store_contents::{UndercountedStores, are_all_keys_led, is_known_empty};
+use crate::facts::store_contents::UndercountedStores;
+use crate::report::Report;
 use crate::words::join_sentences;
 
 /// Puts the report's warning about a Tombstone with the last copy of data before the other reasons.
@@ -31,19 +32,23 @@ pub(super) fn protect_last_copies(check: &mut SafetyCheck<'_>, report: &Report<'
     check.reasons.extend(others);
 }
 
-/// Ends a `reason` with a `hint` to remove nodes of stores. While some keys have no leader, any
-/// store may have their last copy, so a warning takes the hint's place. The same holds after a
-/// recovery has created empty Regions, whose keys have a leader again but not their data.
+/// Ends a `reason` with a `hint` to remove nodes of stores. If such a node may hold a last copy, a
+/// warning takes the hint's place.
 pub(super) fn with_removal_hint(check: &SafetyCheck<'_>, reason: &str, hint: &str) -> String {
     let SafetyCheck { facts, lang, .. } = *check;
-    let advice = if !are_all_keys_led(facts) {
-        lang.text("before-keep-data")
-    } else if facts.recovery.as_ref().is_some_and(|recovery| recovery.has_created_empty_regions) {
-        lang.text("cause-nodes-have-emptied-data")
-    } else {
-        hint
-    };
+    let advice = last_copy_risk(facts, UNKNOWN_STORES).map_or(hint, |risk| risk.warning(lang));
     join_sentences(reason, advice, lang)
+}
+
+/// Makes the answer unknown if the command deletes the data of `stores` that may hold a last copy.
+/// A command that is not safe anyway needs no further reason.
+pub(super) fn check_deleted_data(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
+    if check.safety() == Safety::Safe
+        && let Some(risk) = last_copy_risk(check.facts, stores)
+    {
+        let warning = risk.warning(check.lang).to_owned();
+        check.add_reason_about(Safety::Unknown, warning, stores, NO_REGIONS);
+    }
 }
 
 /// Checks that none of the `stores`, which a command removes, has more data than it seems to have.
@@ -54,7 +59,12 @@ pub(super) fn check_hidden_replicas(check: &mut SafetyCheck<'_>, stores: &[Store
     let mut in_doubt = stores.to_vec();
     in_doubt.retain(|id| seems_empty(*id) && !is_known_empty(facts, *id));
     if !in_doubt.is_empty() {
-        let text = text!(lang, "before-not-known-empty", stores = check.describe_stores(&in_doubt));
+        let text = match last_copy_risk(facts, &in_doubt) {
+            Some(risk @ LastCopyRisk::EmptiedRegions) => risk.warning(lang).to_owned(),
+            Some(LastCopyRisk::Needed(_) | LastCopyRisk::KeysWithoutLeader) | None => {
+                text!(lang, "before-not-known-empty", stores = check.describe_stores(&in_doubt))
+            }
+        };
         check.add_reason_about(Safety::Unknown, text, &in_doubt, NO_REGIONS);
     }
 

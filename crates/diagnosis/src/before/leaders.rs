@@ -16,9 +16,8 @@ use text::{short_list, text};
 
 use super::last_copies::with_removal_hint;
 use super::selection::NodeSelection;
-use super::{NO_REGIONS, Safety, SafetyCheck, Unchecked, stop, topology};
-use crate::facts::regions_on;
-use crate::facts::slow_eviction;
+use super::{NO_REGIONS, Safety, SafetyCheck, Unchecked, topology};
+use crate::facts::{regions_on, slow_eviction, stop_harm};
 
 /// Why a leader may be unable to leave its store.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -126,7 +125,7 @@ fn check_successors(check: &mut SafetyCheck<'_>, restarted: &[StoreId]) {
     let evicted = &facts.scheduling.evicted_stores;
     let likely_evicted = likely_evicted_stores(check);
     let can_take_over = |peer: &Peer| {
-        stop::is_healthy(facts, *peer)
+        stop_harm::is_healthy(facts, *peer)
             && !likely_evicted.contains(&peer.store)
             && !facts.scheduling.slow_evicted_stores.contains(&peer.store)
             && facts.stores[&peer.store].status() != Some(StoreStatus::Offline)

@@ -21,6 +21,8 @@ mod forced;
 mod intent;
 mod last_copies;
 mod leaders;
+pub mod output;
+mod partial_lists;
 mod pd;
 mod pd_leader;
 mod recovery;
@@ -40,28 +42,25 @@ mod versions;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use text::{Lang, short_list, text};
-
-use crate::words::Wording;
+use cluster_snapshot::Snapshot;
 use sim::health::{Code, Facts};
 use sim::sorted::StableSort;
 use sim::tiup::{NodeSelector, TiupRole};
 use sim::{RegionId, StoreId, TableId};
+use text::{Lang, short_list, text};
 
 use self::intent::CommandEffect;
 pub use self::intent::ProposedCommand;
 use self::selection::{NodeSelection, store_mistaken_for_node};
 use self::start::StartMode;
-pub(crate) use self::stop::{has_healthy_majority, is_rolling_restart_safe};
 pub use self::unchecked::Unchecked;
-use crate::Report;
 use crate::cure::deploy::is_kubernetes;
-pub(crate) use crate::facts::capacity::{capacity_by_group, reserved_mib};
 use crate::facts::given_up::{GivenUp, GivenUpStores};
+use crate::facts::tiup_nodes;
 use crate::findings::pd::settings;
-use crate::findings::stores::down_nodes;
 use crate::findings::{Cause, Finding};
-use cluster_snapshot::Snapshot;
+use crate::report::Report;
+use crate::words::Wording;
 
 /// For a reason that concerns no particular store, or no particular Region.
 const NO_STORES: &[StoreId] = &[];
@@ -151,6 +150,9 @@ impl SafetyVerdict {
             check.add_reason(Safety::Unknown, text!(lang, "before-selects-nothing"));
         }
         last_copies::protect_last_copies(&mut check, report);
+        if check.safety() == Safety::Safe {
+            partial_lists::check_lists(&mut check);
+        }
 
         let safety = check.safety();
         if safety != Safety::Safe
@@ -236,7 +238,7 @@ impl SafetyCheck<'_> {
             self.add_reason(Safety::Unknown, text!(lang, "before-unplaced", finding));
         }
 
-        let disputed = down_nodes::disputed(snapshot);
+        let disputed = tiup_nodes::disputed(snapshot);
         if !disputed.is_empty() && !only_starts {
             let nodes = short_list(lang, &disputed);
             self.add_reason(Safety::Unknown, text!(lang, "before-disputed", nodes));

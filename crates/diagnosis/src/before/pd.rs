@@ -1,10 +1,12 @@
 //! The safety checks for PD's own members: whether PD keeps its majority while a command takes some
 //! of them away.
 
+use cluster_snapshot::PartialList;
 use sim::health::has_pd_majority;
 use sim::tiup::TiupRole;
 use text::{short_list, text};
 
+use super::partial_lists::require_all_members;
 use super::selection::NodeSelection;
 use super::{Safety, SafetyCheck, pd_leader};
 use crate::facts::member_lists::MemberDifferences;
@@ -12,7 +14,10 @@ use crate::facts::member_lists::MemberDifferences;
 /// Checks a command that stops the selected members at the same time.
 pub(super) fn check_stop(check: &mut SafetyCheck<'_>, nodes: &NodeSelection) {
     // Stopping all of PD is unsafe even if the files do not list its members.
-    if nodes.is_all_of(TiupRole::Pd) && check.snapshot.pd_members.is_empty() {
+    let snapshot = check.snapshot;
+    let lacks_members =
+        snapshot.pd_members.is_empty() || snapshot.is_partial(PartialList::PdMembers);
+    if nodes.is_all_of(TiupRole::Pd) && lacks_members {
         return check.add_reason(Safety::Unsafe, text!(check.lang, "before-all-of-pd"));
     }
     let all_at_once = usize::MAX;
@@ -61,28 +66,40 @@ fn check_majority(check: &mut SafetyCheck<'_>, nodes: &NodeSelection, at_once: u
             check.add_reason(Safety::Unknown, text!(lang, "before-no-such-member", members));
         } else if may_include_unknown_member(check, nodes) {
             check.add_reason(Safety::Unknown, text!(lang, "before-pd-unlisted"));
+        } else if matches!(nodes, NodeSelection::Host(_)) || nodes.includes_pd(check.snapshot) {
+            // That it takes no member away holds only if the list has them all.
+            require_all_members(check);
         }
         return;
     }
 
     // `members` says for each member whether it is up. Only stopping one that is up costs a vote.
     let leaving = away.iter().filter(|id| members[**id]).count().min(at_once);
-    let left = members.values().filter(|is_up| **is_up).count() - leaving;
-    let all = members.len() + check.snapshot.hidden_pd_member_count();
-    let nodes = short_list(lang, &away);
-    if has_pd_majority(left, all) {
-        check.add_reason(Safety::Safe, text!(lang, "before-pd-keeps-majority", left, all));
-    } else {
-        check.add_reason(Safety::Unsafe, text!(lang, "before-pd-loses-majority", left, all, nodes));
-        mention_down_members(check);
-        for address in check.snapshot.shared_pd_addresses.keys() {
-            check.add_reason(Safety::Unsafe, text!(lang, "before-shared-pd-address", address));
-        }
+    if require_all_members(check) {
+        count_remaining_members(check, &away, leaving);
     }
 
     // Any running member may be the leader by the time the command runs.
     if leaving > 0 {
         pd_leader::check_leader_change(check);
+    }
+}
+
+/// Says whether a majority remains while `leaving` of the members `away` stop running.
+fn count_remaining_members(check: &mut SafetyCheck<'_>, away: &[&String], leaving: usize) {
+    let SafetyCheck { snapshot, lang, .. } = *check;
+    let members = &snapshot.pd_members;
+    let left = members.values().filter(|is_up| **is_up).count() - leaving;
+    let all = members.len() + snapshot.hidden_pd_member_count();
+    let nodes = short_list(lang, away);
+    if has_pd_majority(left, all) {
+        check.add_reason(Safety::Safe, text!(lang, "before-pd-keeps-majority", left, all));
+    } else {
+        check.add_reason(Safety::Unsafe, text!(lang, "before-pd-loses-majority", left, all, nodes));
+        mention_down_members(check);
+        for address in snapshot.shared_pd_addresses.keys() {
+            check.add_reason(Safety::Unsafe, text!(lang, "before-shared-pd-address", address));
+        }
     }
 }
 

@@ -6,8 +6,9 @@ use sim::store::StoreStatus;
 use sim::{Release, StoreId};
 use text::text;
 
-use super::{NO_REGIONS, Safety, SafetyCheck, Unchecked, has_healthy_majority, versions};
-use crate::facts::store_contents::is_known_empty;
+use super::{NO_REGIONS, Safety, SafetyCheck, Unchecked, partial_lists, versions};
+use crate::facts::last_copies::is_known_empty;
+use crate::facts::stop_harm::has_healthy_majority;
 use crate::facts::{has_sign_of_recovery, regions_on};
 
 /// Checks `member leader resign`. PD picks any other member, even one that is down.
@@ -17,6 +18,7 @@ pub(super) fn check_resignation(check: &mut SafetyCheck<'_>) {
     let members = &snapshot.pd_members;
     let are_all_up = members.values().all(|is_up| *is_up) && snapshot.hidden_pd_member_count() == 0;
     if members.len() > 1 && are_all_up {
+        partial_lists::require_all_members(check);
         check.add_reason(Safety::Safe, text!(lang, "before-resigns"));
     } else {
         check.add_reason(Safety::Unknown, text!(lang, "before-may-not-resign"));

@@ -12,8 +12,8 @@ use sim::{StoreId, Version};
 use text::{short_list, text};
 
 use super::{NO_REGIONS, Safety, SafetyCheck};
-use crate::MajorityVerdict;
-use crate::recovery::failure::RecoveryFailure;
+use crate::facts::recovery_failure::RecoveryFailure;
+use crate::recovery::plan::MajorityVerdict;
 use crate::words::join_sentences;
 
 /// Checks a recovery that gives up the `named` stores.

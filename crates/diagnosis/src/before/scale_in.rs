@@ -3,22 +3,20 @@
 use std::collections::BTreeSet;
 
 use sim::disk::GIB;
-use sim::health::Facts;
-use sim::health::{Code, LeaderState, RegionFacts, SpaceState, StoreFacts};
+use sim::health::{Code, Facts, LeaderState, RegionFacts, SpaceState, StoreFacts};
 use sim::region::{Peer, PeerRole};
 use sim::store::{Engine, StoreMeta, StoreStatus};
 use sim::{RegionId, StoreId};
 use text::{short_list, text};
 
-use super::{
-    NO_REGIONS, Safety, SafetyCheck, Unchecked, capacity_by_group, has_healthy_majority,
-    last_copies, stop, versions,
-};
+use super::{NO_REGIONS, Safety, SafetyCheck, Unchecked, last_copies, stop, versions};
 use crate::cure::deploy::is_kubernetes;
+use crate::facts::capacity::capacity_by_group;
+use crate::facts::given_up::GivenUp;
+use crate::facts::last_copies::{LastCopyRisk, last_copy_risk};
 use crate::facts::placement::{PlacementBlockers, evicted_targets, with_status};
-use crate::facts::regions_on;
-use crate::facts::room;
-use crate::facts::slow_eviction;
+use crate::facts::stop_harm::has_healthy_majority;
+use crate::facts::{regions_on, room, slow_eviction};
 use crate::findings::Cause;
 use crate::words::Wording;
 
@@ -187,20 +185,9 @@ fn check_leaders(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
 /// given them up.
 fn check_tombstones(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
     let SafetyCheck { facts, lang, .. } = *check;
-    let is_given_up =
-        |id: &StoreId| facts.recovery.iter().any(|recovery| recovery.named_stores.contains(id));
-    let is_on_tombstone = |peer: &Peer| stores.contains(&peer.store) && !is_given_up(&peer.store);
-    let needs_their_data = |region: &&RegionFacts<'_>| {
-        region.region.peers.iter().any(is_on_tombstone) && !has_healthy_majority(facts, region, &[])
-    };
-    let regions: Vec<_> = facts
-        .regions
-        .iter()
-        .filter(needs_their_data)
-        .map(|region_facts| region_facts.region.id)
-        .collect();
-
-    if !regions.is_empty() {
+    let mut to_keep = stores.to_vec();
+    to_keep.retain(|id| check.given_up.judge(*id) != GivenUp::Yes);
+    if let Some(LastCopyRisk::Needed(regions)) = last_copy_risk(facts, &to_keep) {
         let text = text!(lang, "before-tombstones-needed", stores = check.describe_stores(stores));
         check.add_reason_about(Safety::Unsafe, text, stores, &regions);
     }

@@ -8,7 +8,7 @@ use sim::StoreId;
 use sim::store::StoreStatus;
 use sim::tiup::{NodeSelector, TiupRole, host_and_port, is_pd_node_id, node_id};
 
-use crate::findings::stores::down_nodes::lists_all_nodes;
+use crate::facts::tiup_nodes::lists_all_nodes;
 
 /// The nodes that a command names.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -12,9 +12,9 @@ use text::{short_list, text};
 use super::last_copies::with_removal_hint;
 use super::selection::NodeSelection;
 use super::{NO_REGIONS, NO_STORES, Safety, SafetyCheck, pd, unlisted_nodes};
+use crate::facts::crash_loops::{loop_of_role, loop_of_store};
 use crate::facts::given_up::{GivenUp, UnrecordedGiveUp};
 use crate::facts::member_lists::MemberDifferences;
-use crate::findings::stores::failed_starts::{loop_of_role, loop_of_store};
 
 /// How a command starts its nodes.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -106,7 +106,12 @@ fn check_crash_loops(check: &mut SafetyCheck<'_>, nodes: &NodeSelection) {
         }
     }
     if let Some(crashes) = loops.first() {
-        check.add_reason(Safety::Unknown, text!(lang, "before-crash-loop", log = crashes.file));
+        let text = if crashes.has_survived_restart {
+            text!(lang, "before-crash-loop", log = crashes.file)
+        } else {
+            text!(lang, "before-refused-start", log = crashes.file)
+        };
+        check.add_reason(Safety::Unknown, text);
     }
 }
 
@@ -190,6 +195,8 @@ fn check_store(
         return check.ask_for_deployment(NO_STORES);
     } else if was_refused && !is_reboot {
         (Safety::Unknown, text!(lang, "before-start-failed", store))
+    } else if given_up == GivenUp::Maybe(UnrecordedGiveUp::RepairCommand) {
+        (Safety::Unknown, text!(lang, "before-starts-named-by-repair", store))
     } else if is_suspect {
         (Safety::Unknown, text!(lang, "before-starts-suspect", store))
     } else {

@@ -9,9 +9,8 @@ use sim::store::{Engine, StoreStatus};
 use sim::{PeerId, TableId, Version};
 use text::{short_list, text};
 
-use super::{
-    NO_REGIONS, NO_STORES, Safety, SafetyCheck, has_healthy_majority, stop, tiflash_placement,
-};
+use super::{NO_REGIONS, NO_STORES, Safety, SafetyCheck, stop, tiflash_placement};
+use crate::facts::stop_harm::has_healthy_majority;
 use crate::recovery::plan::TABLE_NAMES_QUERY;
 use crate::words::issue_text;
 

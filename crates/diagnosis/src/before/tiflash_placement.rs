@@ -12,7 +12,9 @@ use text::text;
 use super::{NO_REGIONS, Safety, SafetyCheck, versions};
 use crate::facts::placement::PlacementBlockers;
 use crate::facts::room;
-use crate::findings::tiflash::overrides::{self, TiflashOverrides};
+use crate::facts::tiflash_rules::{rule_for_table, rules_after_writing};
+use crate::findings::tiflash::overrides;
+use crate::findings::tiflash::overrides::TiflashOverrides;
 
 /// Checks that PD would give the tables or partitions `ids` their `count` replicas.
 pub(super) fn check_new_replicas(
@@ -32,10 +34,10 @@ pub(super) fn check_new_replicas(
 
     let new_rule = |id: &TableId| Rule {
         location_labels: labels.to_vec(),
-        ..overrides::rule_for_table(snapshot, *id, count)
+        ..rule_for_table(snapshot, *id, count)
     };
     let written: Vec<Rule> = ids.iter().map(new_rule).collect();
-    let rules = overrides::rules_after_writing(facts, &written);
+    let rules = rules_after_writing(facts, &written);
     let changed =
         Facts { rules: Cow::Owned(rules), leftover_tiflash_rules: Vec::new(), ..facts.clone() };
     check_rules(check, &changed, ids);

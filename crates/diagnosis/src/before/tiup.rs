@@ -16,7 +16,7 @@ use super::last_copies::with_removal_hint;
 use super::selection::{NodeSelection, store_mistaken_for_node, tiup_node_id};
 use super::{NO_REGIONS, Safety, SafetyCheck, Unchecked, leaders, start};
 use crate::facts::given_up::GivenUp;
-use crate::findings::stores::down_nodes::down_by_address;
+use crate::facts::tiup_nodes::down_by_address;
 use crate::words::join_sentences;
 
 /// Checks a command of TiUP, whose `verb` is given without `--force`.

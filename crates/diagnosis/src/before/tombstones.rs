@@ -9,10 +9,11 @@ use sim::release::NotFound;
 use sim::store::{Engine, StoreStatus};
 use text::{short_list, text};
 
-use super::last_copies::{check_hidden_replicas, with_removal_hint};
+use super::last_copies::{check_deleted_data, check_hidden_replicas, with_removal_hint};
 use super::{NO_REGIONS, NO_STORES, Safety, SafetyCheck};
 use crate::facts::given_up::GivenUp;
 use crate::facts::is_undrained_tombstone;
+use crate::facts::last_copies::UNKNOWN_STORES;
 use crate::findings::Cause;
 use crate::releases::is_approximated;
 
@@ -73,6 +74,10 @@ pub(super) fn check_prune(check: &mut SafetyCheck<'_>) {
     check_peers_on_tombstones(check);
     check_unknown_deployment(check);
     check_given_up_stores(check, &BTreeSet::new());
+    // `pd-ctl store` leaves the Tombstones out, so the pruned nodes may have no store to check.
+    if !pruned.is_empty() {
+        check_deleted_data(check, UNKNOWN_STORES);
+    }
 }
 
 /// Looks for signs that a Tombstone, other than those `to_keep`, was given up. That TiUP has no

@@ -20,6 +20,10 @@ pub enum Unchecked {
 
     // The following are missing inputs.
     ClusterName,
+    /// The nodes that a filtered or cut `tiup cluster display` leaves out.
+    OtherNodes,
+    /// Whether a display without its command line has all of PD's members.
+    PdMembers,
     Settings,
     PlacementRules,
     PdVersion,
@@ -52,6 +56,8 @@ impl Unchecked {
             Self::StoredRegions => ("stored-regions", "unseen-stored-regions"),
             Self::TidbOperator => ("tidb-operator", "unseen-tidb-operator"),
             Self::ClusterName => ("cluster-name", "unseen-cluster-name"),
+            Self::OtherNodes => ("other-nodes", "unseen-other-nodes"),
+            Self::PdMembers => ("pd-members", "unseen-pd-members"),
             Self::Settings => ("settings", "unseen-settings"),
             Self::StoreLoad => ("store-load", "unseen-store-load"),
             Self::PlacementRules => ("placement-rules", "unseen-placement-rules"),

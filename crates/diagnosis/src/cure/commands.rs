@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use ::commands::Request;
 use ::commands::words::List;
+use cluster_snapshot::{Placeholder, Snapshot};
 use sim::region::Region;
 use sim::release::{PdCommands, ShowWords};
 use sim::sorted::{SortedMap, StableSort};
@@ -16,7 +17,7 @@ use text::{Lang, text};
 
 use crate::cure::checks::StepCheck;
 use crate::cure::command_text::{CommandText, format_command};
-use crate::cure::cost::{EmptiedData, emptied_data};
+use crate::cure::cost::{EmptiedData, FailureRisk, emptied_data};
 use crate::cure::deploy::{DeployStep, DeployTask, is_kubernetes};
 use crate::cure::gate::Gate;
 use crate::cure::note::{NoteValue, StepNote, note};
@@ -24,8 +25,6 @@ use crate::cure::settings::SchedulingSetting;
 use crate::cure::traits::StepProgram;
 use crate::cure::waits::{Deadline, ExpectedAnswer, StepWait};
 use crate::cure::{region_list, shell};
-use crate::recovery::forecast::FailureRisk;
-use cluster_snapshot::{Placeholder, Snapshot};
 
 /// How PD is rebuilt, from a surviving member or from none.
 const PD_RECOVER_GUIDE: &str = "https://docs.pingcap.com/tidb/stable/pd-recover";

@@ -1,40 +1,29 @@
 //! The cost of a cure or of one step, as the report and a script's questions state it.
 
-use cluster_snapshot::Snapshot;
-use sim::{RegionId, TableId};
+use sim::{RegionId, Release, StoreId, TableId};
 use text::{Lang, short_list, text};
 
 use super::commands::PlannedCommand;
+use super::note::{NoteValue, StepNote, note};
 use super::traits::PermanentLoss;
-use crate::FailurePlan;
 use crate::words::join_sentences;
 
 /// The data that a recovery replaces by empty Regions, as its plan has found.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct EmptiedData {
-    regions: Vec<RegionId>,
-    tables: Vec<EmptiedTable>,
+    pub(crate) regions: Vec<RegionId>,
+    pub(crate) tables: Vec<EmptiedTable>,
 }
 
 /// A table or a partition with an emptied Region.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct EmptiedTable {
-    id: TableId,
-    name: Option<String>,
-    loses_everything: bool,
+pub(crate) struct EmptiedTable {
+    pub(crate) id: TableId,
+    pub(crate) name: Option<String>,
+    pub(crate) loses_everything: bool,
 }
 
 impl EmptiedData {
-    pub(crate) fn from_plan(snapshot: &Snapshot, plan: &FailurePlan) -> EmptiedData {
-        let affected = plan.tables.iter().filter(|table| table.emptied > 0);
-        let tables = affected.map(|table| EmptiedTable {
-            id: table.id,
-            name: snapshot.table_names.get(&table.id).cloned(),
-            loses_everything: table.emptied == table.regions,
-        });
-        EmptiedData { regions: plan.emptied.clone(), tables: tables.collect() }
-    }
-
     /// The `opening` sentences, followed by those that name the Regions and the tables, if any.
     pub(super) fn text_after(&self, opening: &str, lang: Lang) -> String {
         let mut sentences = vec![opening.to_owned()];
@@ -96,4 +85,26 @@ fn table_list(tables: &[&EmptiedTable], lang: Lang) -> String {
         table.name.clone().unwrap_or_else(|| text!(lang, "report-table", id = table.id))
     };
     short_list(lang, &tables.iter().map(label).collect::<Vec<_>>())
+}
+
+/// The risk that a recovery fails, depending on Raft logs that the files do not show.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FailureRisk {
+    /// The name of the release that was simulated.
+    pub(crate) release: String,
+    /// The TiFlash stores whose logs decide it; none if other logs do.
+    pub(crate) stores: Vec<StoreId>,
+    /// The release to upgrade to, on which those logs do not matter.
+    pub(crate) fixed_in: Release,
+}
+
+impl FailureRisk {
+    pub(crate) fn note(&self) -> StepNote {
+        let FailureRisk { release, stores, fixed_in: fixed } = self;
+        if stores.is_empty() {
+            return note!("report-may-fail", release);
+        }
+        let (stores, fixed) = (NoteValue::short_list(stores), fixed.last_patch());
+        note!("report-may-fail-by-tiflash", release, stores, fixed)
+    }
 }

@@ -12,9 +12,10 @@ use sim::{Release, StoreId, Version};
 use super::command_text::{CommandText, format_command};
 use super::commands::PlannedCommand;
 use super::gate::Gate;
+use super::note::{NoteValue, StepNote, note};
 use super::shell;
 use super::waits::StepWait;
-use crate::cure::note::{NoteValue, StepNote, note};
+use crate::facts::bugs::KnownBug;
 use crate::facts::given_up::{GivenUp, GivenUpStores, UnrecordedGiveUp};
 use crate::releases::intermediate_line;
 
@@ -234,6 +235,7 @@ impl DeployTask {
             return stores.iter().find_map(|store| match given_up.judge(*store) {
                 _ if given_up.seems_drained(*store) => None,
                 GivenUp::Maybe(UnrecordedGiveUp::OfflineRepair) => Some("caution-maybe-given-up"),
+                GivenUp::Maybe(UnrecordedGiveUp::RepairCommand) => Some("caution-repair-command"),
                 GivenUp::Maybe(UnrecordedGiveUp::AutoDetect) => Some("caution-maybe-auto-detected"),
                 GivenUp::No if is_unlisted(store) => Some("caution-unlisted"),
                 GivenUp::Yes | GivenUp::No => None,
@@ -446,7 +448,7 @@ impl DeployStep {
                 DeployTask::Disable(_) | DeployTask::StopLost(_) => "step-keep-stopped",
                 DeployTask::FindLost => "step-find-lost",
                 DeployTask::StopOnHost(_) => "step-stop-on-host",
-                DeployTask::Enable(_) => "step-enable",
+                DeployTask::Enable(_) => "step-enable-service",
                 DeployTask::Restart(stores) if stores.len() == 1 => "step-restart-store",
                 DeployTask::Restart(_) => "step-restart",
                 DeployTask::RestartAll => "step-restart-all",
@@ -501,5 +503,12 @@ impl DeployStep {
                 note!("step-display")
             }
         }
+    }
+}
+
+impl KnownBug {
+    /// The step of that upgrade.
+    pub(crate) fn upgrade_step(&self, snapshot: &Snapshot) -> Option<PlannedCommand> {
+        Some(DeployTask::Upgrade(self.upgrade_target(snapshot)?).into_step(snapshot))
     }
 }

@@ -1,5 +1,5 @@
-//! A *draft* is a cure as a finding proposes it. Only [`Cure::check`](crate::findings::Cure::check)
-//! turns it into one that an operator gets to see.
+//! A *draft* is a cure as a finding proposes it. Only
+//! [`Cure::check`](super::safeguards::Cure::check) turns it into one that an operator gets to see.
 
 use sim::StoreId;
 

@@ -60,7 +60,7 @@ fn deploy_purpose(step: &DeployStep, lang: Lang) -> String {
         DeployTask::Start(stores) => text!(lang, "purpose-start-stores", count = stores.len()),
         DeployTask::StartPd(members) => text!(lang, "purpose-start-pd", count = members.len()),
         DeployTask::Stop(_) | DeployTask::StopTiflash(_) => text!(lang, "purpose-stop"),
-        DeployTask::Enable(_) => text!(lang, "step-enable"),
+        DeployTask::Enable(_) => text!(lang, "step-enable-service"),
         DeployTask::Restart(stores) if stores.len() == 1 => text!(lang, "purpose-restart-store"),
         DeployTask::Disable(_) | DeployTask::StopOnHost(_) | DeployTask::StopLost(_) => {
             text!(lang, "purpose-keep-stopped")

@@ -12,10 +12,10 @@ use super::shell::jq_is_any_of;
 /// A condition that every Region has to meet, in a list that is complete.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RegionCondition {
-    /// It has no peer on these stores.
+    /// It has no peer on these stores, and a majority of its voters answers.
     NoPeerOn(Vec<StoreId>),
-    /// Its leader is on none of these stores.
-    NoLeaderOn(Vec<StoreId>),
+    /// Its leader and a majority of its voters are on other stores, and answer.
+    MajorityWithout(Vec<StoreId>),
     /// It has at least the version of each of these obsolete Regions that it overlaps.
     NotOlderThan(Vec<Region>),
 }
@@ -25,17 +25,21 @@ impl RegionCondition {
     pub(super) fn query(&self) -> String {
         let test = match self {
             Self::NoPeerOn(stores) => {
-                format!("any(.peers[]; {})", jq_is_any_of(".store_id", stores))
+                let is_on_stores = jq_is_any_of(".store_id", stores);
+                format!("(any(.peers[]; {is_on_stores}) | not) and {}", jq_has_majority(&[]))
             }
-            Self::NoLeaderOn(stores) => jq_is_any_of(".leader.store_id", stores),
-            Self::NotOlderThan(obsolete) => jq_is_older(obsolete),
+            Self::MajorityWithout(stores) => {
+                let is_led_there = jq_is_any_of(".leader.store_id", stores);
+                format!("({is_led_there} | not) and {}", jq_has_majority(stores))
+            }
+            Self::NotOlderThan(obsolete) => format!("{} | not", jq_is_older(obsolete)),
         };
-        format!("pd-ctl region --jq='{JQ_IS_COMPLETE} and all(.[]; {test} | not)'")
+        format!("pd-ctl region --jq='{JQ_IS_COMPLETE} and all(.[]; {test})'")
     }
 
     pub(super) fn has_subject(&self) -> bool {
         match self {
-            Self::NoPeerOn(stores) | Self::NoLeaderOn(stores) => !stores.is_empty(),
+            Self::NoPeerOn(stores) | Self::MajorityWithout(stores) => !stores.is_empty(),
             Self::NotOlderThan(obsolete) => !obsolete.is_empty(),
         }
     }
@@ -45,6 +49,24 @@ impl RegionCondition {
 /// is some Region's start key. The empty key is the first Region's start and the last one's end.
 pub(super) const JQ_IS_COMPLETE: &str = "[.regions[]?] | length > 0 and \
     (map(.start_key) | sort) == (map(.end_key) | sort) and all(.[]; .leader.store_id > 0)";
+
+/// A condition of jq: whether a Region has a majority without its down peers and the `lost` stores.
+/// A leader alone proves nothing, because a force leader reports to PD like any other, even while
+/// its recovery is stalled. TiKV: `peer.rs:on_pd_heartbeat_tick`.
+///
+/// Each voter counts 1 or -1. A joint state needs two majorities: one without the incoming voters,
+/// whose role is 2, and one without the demoting voters, whose role is 3. A learner's role is 1.
+fn jq_has_majority(lost: &[StoreId]) -> String {
+    let mut is_absent = "(.id as $id | any($region.down_peers[]?; .peer.id == $id))".to_owned();
+    if !lost.is_empty() {
+        is_absent = format!("{} or {is_absent}", jq_is_any_of(".store_id", lost));
+    }
+    format!(
+        "(. as $region | all(2, 3; . as $other | [$region.peers[] | \
+         select(.role != 1 and .role != $other and .is_learner != true) | \
+         if {is_absent} then -1 else 1 end] | add > 0))"
+    )
+}
 
 /// The command that prints the keys, versions and stores of the `regions`.
 pub(super) fn show_command(regions: &[Region]) -> String {

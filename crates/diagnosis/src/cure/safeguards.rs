@@ -17,14 +17,14 @@ use sim::health::Facts;
 use sim::store::{Engine, StoreStatus};
 use text::Lang;
 
-use crate::cure::checks::StepCheck;
-use crate::cure::commands::PlannedCommand;
-use crate::cure::deploy::DeployTask;
-use crate::cure::settings::SchedulingSetting;
-use crate::cure::waits::StepWait;
+use super::checks::StepCheck;
+use super::commands::PlannedCommand;
+use super::deploy::DeployTask;
+use super::drafts::CureDraft;
+use super::settings::SchedulingSetting;
+use super::waits::StepWait;
 use crate::facts::given_up::GivenUpStores;
-use crate::findings::CureDraft;
-use crate::findings::stores::down_nodes;
+use crate::facts::tiup_nodes;
 
 /// One way to end a finding: a draft that has passed [`Cure::check`]. It has at least one step. Its
 /// fields can be read, but not changed, so no later code can undo the check.
@@ -130,7 +130,7 @@ fn is_answered(snapshot: &Snapshot, step: &PlannedCommand) -> bool {
     let Some(task @ (DeployTask::Display | DeployTask::CheckTopology)) = step.task() else {
         return false;
     };
-    down_nodes::lists_all_nodes(snapshot)
+    tiup_nodes::lists_all_nodes(snapshot)
         && (*task == DeployTask::Display || snapshot.topology.nodes.values().all(TiupNode::is_up))
 }
 

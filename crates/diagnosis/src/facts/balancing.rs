@@ -1,6 +1,8 @@
 //! PD's balancing as the files show it: the moves that are under way, and why the replicas may stay
 //! uneven: a scheduler is missing, or the Regions are empty.
 
+use std::collections::BTreeSet;
+
 use cluster_snapshot::Snapshot;
 use sim::disk::GIB;
 use sim::health::{Facts, RegionFacts, StoreFacts};
@@ -10,9 +12,8 @@ use sim::sorted::SortedSet;
 use sim::store::Engine;
 use sim::{PeerId, StoreId, Version};
 
-use crate::before::reserved_mib;
-use crate::facts::has_new_pd_leader;
-use crate::findings::regions::replicas::stores_with_working_peers;
+use super::capacity::reserved_mib;
+use super::has_new_pd_leader;
 
 const BALANCERS: [&str; 2] = ["balance-leader-scheduler", "balance-region-scheduler"];
 
@@ -160,4 +161,11 @@ pub(crate) fn moving_learners(facts: &Facts<'_>) -> SortedSet<PeerId> {
         }
     }
     learners.into_iter().collect()
+}
+
+/// The stores with a peer that is neither down nor pending, and that leaders thus reach.
+pub(crate) fn stores_with_working_peers(facts: &Facts<'_>) -> BTreeSet<StoreId> {
+    let is_working = |peer: &&Peer| !facts.peer_facts(peer.id).is_behind();
+    let peers = facts.regions.iter().flat_map(|region_facts| &region_facts.region.peers);
+    peers.filter(is_working).map(|peer| peer.store).collect()
 }

@@ -2,6 +2,7 @@
 //! from the behaviors that the simulation gives it, so backports count. A release's *line* is its
 //! minor version, such as 8.5.
 
+use cluster_snapshot::Snapshot;
 use sim::event::RecoveryStage;
 use sim::health::RecoveryFacts;
 use sim::release::{
@@ -12,10 +13,7 @@ use sim::release::{
 use sim::{Release, ReleaseBehaviors, Version};
 use text::{Lang, text};
 
-use crate::RecoveryProgress;
-use crate::cure::commands::PlannedCommand;
-use crate::cure::deploy::DeployTask;
-use cluster_snapshot::Snapshot;
+use crate::facts::recovery_account::RecoveryAccount;
 
 /// A bug of TiKV or PD for which the library has an incident.
 pub(crate) struct KnownBug {
@@ -121,11 +119,6 @@ impl KnownBug {
         if self.is_in_release(latest) { None } else { Some(latest) }
     }
 
-    /// The step of that upgrade.
-    pub(crate) fn upgrade_step(&self, snapshot: &Snapshot) -> Option<PlannedCommand> {
-        Some(DeployTask::Upgrade(self.upgrade_target(snapshot)?).into_step(snapshot))
-    }
-
     /// A sentence on which release fixes the bug; `None` unless the cluster's release is known to
     /// have it.
     pub(crate) fn fix_text(&self, snapshot: &Snapshot, lang: Lang) -> Option<String> {
@@ -197,5 +190,5 @@ pub(crate) fn auto_detect_fails(snapshot: &Snapshot) -> bool {
     let has_bug = snapshot
         .release()
         .is_some_and(|release| release.behaviors().detected_stores == DetectedStores::Withheld);
-    has_bug && RecoveryProgress::facts(snapshot).is_some_and(has_failed)
+    has_bug && RecoveryAccount::facts(snapshot).is_some_and(has_failed)
 }

@@ -11,7 +11,7 @@ use sim::setting::RATIO_ONE;
 use sim::sorted::StableSort;
 use sim::store::{Engine, StoreMeta, StoreStatus};
 
-use crate::facts::low_space_ratio;
+use crate::facts::disk_space::low_space_ratio;
 
 /// The most new stores that are ever advised for space: the sizes come from files, which may be
 /// wrong.

@@ -5,13 +5,12 @@
 use std::collections::BTreeSet;
 
 use cluster_snapshot::{Snapshot, Store};
-use sim::health::RecoveryFacts;
+use sim::health::Facts;
 use sim::sorted::{SortedMap, SortedSet};
 use sim::store::StoreStatus;
 use sim::{StoreId, TableId};
 
-use super::given_up::{GivenUp, GivenUpStores};
-use crate::findings::evidence::Evidence;
+use crate::facts::given_up::{GivenUp, GivenUpStores};
 
 /// Each address that several stores advertise, with those stores. PD checks only `address`, and
 /// not `peer_address` (pd#11002). It lets a new store take the address of a Tombstone or of a store
@@ -30,8 +29,15 @@ pub(crate) fn shared_addresses(snapshot: &Snapshot) -> SortedMap<&str, SortedSet
     holders
 }
 
+/// A replication setting, and the other value that the default placement rule has for it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum SettingDisagreement {
+    ReplicaCount { setting: u64, rule: u64 },
+    LocationLabels { setting: Vec<String>, rule: Vec<String> },
+}
+
 /// The replication settings that differ from the default placement rule.
-pub(crate) fn disagreeing_settings(snapshot: &Snapshot) -> Vec<Evidence> {
+pub(crate) fn disagreeing_settings(snapshot: &Snapshot) -> Vec<SettingDisagreement> {
     let config = &snapshot.config;
     let default_rule = snapshot.rules.iter().find(|rule| rule.is_default());
     let Some(rule) = default_rule.filter(|_| config.has_placement_rules != Some(false)) else {
@@ -40,12 +46,12 @@ pub(crate) fn disagreeing_settings(snapshot: &Snapshot) -> Vec<Evidence> {
 
     let mut disagreements = Vec::new();
     if let Some(setting) = config.max_replicas.filter(|count| *count != rule.count) {
-        disagreements.push(Evidence::OtherReplicaCount { setting, rule: rule.count });
+        disagreements.push(SettingDisagreement::ReplicaCount { setting, rule: rule.count });
     }
     if let Some(setting) = config.location_labels.clone().filter(|set| *set != rule.location_labels)
     {
         let rule = rule.location_labels.clone();
-        disagreements.push(Evidence::OtherLocationLabels { setting, rule });
+        disagreements.push(SettingDisagreement::LocationLabels { setting, rule });
     }
     disagreements
 }
@@ -73,25 +79,24 @@ pub(crate) fn leftover_tiflash_rules(snapshot: &Snapshot) -> Vec<TableId> {
     unlisted.iter().copied().filter(is_leftover).collect()
 }
 
-/// TiUP's nodes whose ordinary scale-in has ended, each with its store if PD lists that. Removal
-/// deletes their data, so none counts while the files may hide a Region that needs it.
-pub(crate) fn nodes_to_prune<'a>(
+/// TiUP's nodes of the Tombstones that nobody has given up, each with its store if PD lists that.
+/// There are none if the whole list of Regions has a peer on a removed store: other findings
+/// explain that.
+pub(crate) fn tombstone_nodes<'a>(
     snapshot: &'a Snapshot,
-    recovery: Option<&RecoveryFacts>,
+    facts: &Facts<'_>,
 ) -> Vec<(&'a String, Option<StoreId>)> {
     let is_in_service = |id: StoreId| {
         snapshot.stores.get(&id).is_some_and(|store| store.status != Some(StoreStatus::Tombstone))
     };
     let mut peers = snapshot.regions.iter().flat_map(|region| &region.peers);
     if snapshot.tombstone_nodes.is_empty()
-        || !snapshot.is_complete()
-        || snapshot.leaders.len() < snapshot.regions.len()
-        || !peers.all(|peer| is_in_service(peer.store))
+        || (facts.knows_regions && !peers.all(|peer| is_in_service(peer.store)))
     {
         return Vec::new();
     }
 
-    let given_up = GivenUpStores::new(snapshot, recovery);
+    let given_up = GivenUpStores::new(snapshot, facts.recovery.as_ref());
     let mut nodes = Vec::new();
     for id in &snapshot.tombstone_nodes {
         let store = snapshot.store_of_node(id).map(|store| store.meta.id);

@@ -1,5 +1,5 @@
-//! The damage that PD's account of an unsafe recovery shows, and its repair. A Region that got its
-//! leader by force may have lost its last writes. One that was created empty has lost everything.
+//! The damage that PD's account of an unsafe recovery shows. A Region that got its leader by force
+//! may have lost its last writes. One that was created empty has lost everything.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -10,19 +10,17 @@ use sim::region::Key;
 use sim::{RegionId, TableId};
 use text::{short_list, text};
 
-use crate::cure::commands::{NamedTable, PlannedCommand};
-use crate::cure::note::note;
-use crate::facts::table_keys;
-use crate::recovery::progress::sorted_ids;
-use crate::recovery::tables::TableIds;
+use super::recovery_account::sorted_ids;
+use super::table_ids::TableIds;
+use super::table_keys;
 use crate::words::Wording;
 
 /// The damage of all recoveries in the files.
 #[derive(Default)]
 pub(crate) struct RecoveryDamage {
-    tables: BTreeMap<TableId, TableDamage>,
+    pub(crate) tables: BTreeMap<TableId, TableDamage>,
     /// The Regions whose damage belongs to no known table.
-    regions: BTreeMap<RegionId, RegionDamage>,
+    pub(crate) regions: BTreeMap<RegionId, RegionDamage>,
     /// Whether an emptied range has no end, and so includes the tables that were created since.
     includes_new_tables: bool,
 }
@@ -122,7 +120,7 @@ impl RecoveryDamage {
     }
 
     /// Whether data is lost that cannot be derived from the remaining rows.
-    fn needs_backup(&self) -> bool {
+    pub(crate) fn needs_backup(&self) -> bool {
         self.tables.values().any(|loss| *loss <= TableDamage::SomeRows)
             || self.regions.values().any(|loss| *loss != RegionDamage::LastMetadataWrites)
     }
@@ -144,27 +142,6 @@ impl RecoveryDamage {
             parts.push(DamagePart::IncludesNewTables);
         }
         parts
-    }
-
-    /// The steps that bring lost data back, and then check each table whose name is known.
-    pub(crate) fn repair_steps(&self, snapshot: &Snapshot) -> Vec<PlannedCommand> {
-        let mut steps = Vec::new();
-        if self.needs_backup() {
-            steps.push(PlannedCommand::by_hand(note!("step-restore-elsewhere")));
-        }
-        // The entry of a lost row in a unique index would refuse that row as a duplicate.
-        let has_known_tables = self.tables.values().any(|loss| *loss != TableDamage::LastWrites);
-        let has_unknown_keys =
-            self.regions.values().any(|loss| *loss == RegionDamage::EmptiedUnknownKeys);
-        if has_known_tables || has_unknown_keys {
-            steps.push(PlannedCommand::by_hand(note!("step-rebuild-indexes")));
-        }
-        if self.needs_backup() {
-            steps.push(PlannedCommand::by_hand(note!("step-copy-rows-back")));
-        }
-        let tables = NamedTable::from_ids(snapshot, self.tables.keys().copied());
-        steps.extend(tables.into_iter().map(|table| PlannedCommand::CheckTable(table.name)));
-        steps
     }
 }
 

@@ -1,17 +1,11 @@
-//! Compares PD's members with TiUP's PD nodes. Each difference is repaired with the tool that still
-//! lists the node, because the other one has nothing to act on.
+//! Compares PD's members with TiUP's PD nodes, and finds the members that can be replaced.
 
 use cluster_snapshot::Snapshot;
-use cluster_snapshot::topology::DisplayScope;
+use sim::StoreId;
 use sim::sorted::SortedSet;
-use sim::tiup::TiupRole;
+use sim::tiup::{TiupRole, host_and_port};
 
-use crate::cure::commands::PlannedCommand;
-use crate::cure::deploy::DeployTask;
-use crate::cure::gate::Gate;
-use crate::cure::note::{NoteValue, note};
-use crate::findings::stores::down_nodes;
-use crate::findings::{Cause, CureDraft, CureKind, Explanation, Prognosis};
+use super::tiup_nodes;
 
 /// The PD nodes that only one of the two lists has.
 #[derive(Default)]
@@ -61,8 +55,8 @@ impl MemberDifferences {
             topology.nodes[id].is_down()
         });
 
-        let has_all_pd_nodes = topology.scope == Some(DisplayScope::SomeRoles)
-            || down_nodes::lists_all_nodes(snapshot);
+        let has_all_pd_nodes = (topology.is_partial() && !topology.is_partial_in(TiupRole::Pd))
+            || tiup_nodes::lists_all_nodes(snapshot);
         // A node can advertise another address than the one that TiUP knows it by. Then only the
         // counts can be compared, and no node is known to be down in both lists.
         if !members.is_subset(&nodes) && !nodes.is_subset(&members) {
@@ -96,32 +90,32 @@ pub(crate) fn forgotten_members(snapshot: &Snapshot) -> Vec<String> {
     MemberDifferences::from_snapshot(snapshot).only_in_pd.down
 }
 
-/// The steps that delete the forgotten members from PD, by hand if their IDs are unknown.
-pub(crate) fn delete_forgotten_steps(snapshot: &Snapshot) -> Vec<PlannedCommand> {
-    let delete = |address: String| {
-        // An ID that ends in zeros was probably rounded by jq.
-        let id = *snapshot.pd_member_ids.get(&address).filter(|id| !id.is_multiple_of(100))?;
-        Some(PlannedCommand::DeleteMember(id, Gate::for_members(&[address])))
-    };
-    let steps: Option<Vec<_>> = forgotten_members(snapshot).into_iter().map(delete).collect();
-    steps.unwrap_or_else(|| vec![PlannedCommand::by_hand(note!("step-delete-member-by-name"))])
+/// The client addresses of the members that are down.
+pub(crate) fn down_members(snapshot: &Snapshot) -> Vec<String> {
+    let down = snapshot.pd_members.iter().filter(|(_, is_up)| !**is_up);
+    down.map(|(address, _)| address.clone()).collect()
 }
 
-/// The draft that removes these stopped `nodes`, which PD does not list, from TiUP's topology.
-pub(crate) fn remove_nodes_draft(snapshot: &Snapshot, nodes: &[String]) -> CureDraft {
-    let gate = Gate::for_former_members(nodes);
-    let remove = DeployTask::Remove { stores: Vec::new(), members: nodes.to_vec(), gate };
-    CureDraft::new(CureKind::FinishRemoval, vec![remove.into_step(snapshot)])
+/// The members that are down, and still have a node to start or to remove.
+pub(crate) fn deployed_down_members(snapshot: &Snapshot) -> Vec<String> {
+    let forgotten = forgotten_members(snapshot);
+    down_members(snapshot).into_iter().filter(|address| !forgotten.contains(address)).collect()
 }
 
-/// Explains the unmatched nodes that may be running. The operator decides whether to keep them.
-pub(crate) fn explain_running_nodes(snapshot: &Snapshot) -> Explanation {
-    let MemberDifferences { only_in_pd, only_in_tiup } = MemberDifferences::from_snapshot(snapshot);
-    let (note, cause) = if only_in_pd.others.is_empty() {
-        let nodes = NoteValue::short_list(&only_in_tiup.others);
-        (note!("step-check-foreign-pd", nodes), Cause::NodesWithoutMember(only_in_tiup.others))
-    } else {
-        (note!("step-check-unmanaged-member"), Cause::MembersWithoutNode(only_in_pd.others))
-    };
-    Explanation::new(Prognosis::Stays).because([cause]).cured_by([PlannedCommand::by_hand(note)])
+/// The deployed members that are down, if PD has the majority that it takes to replace them.
+pub(crate) fn replaceable_members(snapshot: &Snapshot) -> Vec<String> {
+    let down = down_members(snapshot);
+    let up = snapshot.pd_members.len() - down.len();
+    // Members without an address of their own count towards the size of the cluster, but may have
+    // no vote to give.
+    let not_up = down.len() + snapshot.hidden_pd_member_count();
+    if up > not_up { deployed_down_members(snapshot) } else { Vec::new() }
+}
+
+/// The replaceable members that share a host with one of the `lost` stores, and the others.
+pub(crate) fn split_by_host(snapshot: &Snapshot, lost: &[StoreId]) -> (Vec<String>, Vec<String>) {
+    let stores = lost.iter().filter_map(|id| snapshot.stores.get(id));
+    let hosts: Vec<&str> = stores.map(|store| host_and_port(&store.meta.address).0).collect();
+    let members = replaceable_members(snapshot).into_iter();
+    members.partition(|address| hosts.contains(&host_and_port(address).0))
 }

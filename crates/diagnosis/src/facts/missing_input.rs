@@ -2,12 +2,10 @@
 //! may be missing, a file may be damaged, or PD itself may not know more yet.
 
 use cluster_snapshot::problem::ListKind;
-use cluster_snapshot::{Problem, Snapshot};
+use cluster_snapshot::{PartialList, Problem, Snapshot};
 use sim::health::Facts;
 
-use crate::cure::commands::PlannedCommand;
-use crate::cure::note::note;
-use crate::facts::seems_unfiltered;
+use crate::facts::region_gaps::seems_unfiltered;
 
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct MissingInput {
@@ -15,6 +13,8 @@ pub(crate) struct MissingInput {
     pub(crate) needs_stores: bool,
     /// The same for its list of Regions.
     pub(crate) needs_regions: bool,
+    /// Whether the files list only some of PD's members, so that those left out may be down.
+    pub(crate) needs_members: bool,
     /// Whether PD has yet to hear from stores or Regions, so that only later files can tell more.
     pub(crate) awaits_reports: bool,
     /// Whether an archive was not read to its end. Its rest may have either list.
@@ -23,7 +23,8 @@ pub(crate) struct MissingInput {
 
 impl MissingInput {
     pub(crate) fn new(snapshot: &Snapshot, facts: &Facts<'_>) -> MissingInput {
-        let mut missing = MissingInput::default();
+        let needs_members = snapshot.is_partial(PartialList::PdMembers);
+        let mut missing = MissingInput { needs_members, ..MissingInput::default() };
         for problem in snapshot.problems.iter().filter(|problem| problem.may_hide_failures()) {
             if matches!(problem, Problem::Archive { .. }) {
                 missing.has_unread_archive = true;
@@ -38,25 +39,6 @@ impl MissingInput {
         }
         missing
     }
-
-    /// The steps that complete the input; none if nothing would.
-    pub(crate) fn steps(self) -> Vec<PlannedCommand> {
-        let mut steps = Vec::new();
-        if self.needs_stores {
-            steps.push(PlannedCommand::SaveOutput("pd-ctl store > store.json".to_owned()));
-        }
-        if self.needs_regions {
-            steps.push(PlannedCommand::SaveOutput("pd-ctl region > region.json".to_owned()));
-        }
-        if steps.is_empty() && self.awaits_reports {
-            steps.push(await_reports_step());
-        }
-        steps
-    }
-}
-
-pub(crate) fn await_reports_step() -> PlannedCommand {
-    PlannedCommand::by_hand(note!("step-await-reports"))
 }
 
 /// Whether the files have all Regions that PD knows, even if those do not cover all keys.

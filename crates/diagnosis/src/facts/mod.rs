@@ -1,53 +1,61 @@
-//! Converts a snapshot of a real cluster into the [`Facts`] that the health rules read. Anything
-//! that the snapshot's files do not say stays unknown.
+//! What a snapshot of a real cluster shows. [`from_snapshot`] converts it into the [`Facts`] that
+//! the health rules read; anything that its files do not say stays unknown.
+//!
+//! The submodules hold each judgement that more than one later layer needs, such as which stores
+//! were given up (`given_up`), whether a store can come back (`start_obstacles`), whether it
+//! may hold the last copy of some rows ([`last_copies`]), and what stopping it costs
+//! (`stop_harm`).
 
 pub(crate) mod balancing;
 pub(crate) mod bugs;
 pub(crate) mod capacity;
-pub(crate) mod contradictions;
+pub mod contradictions;
+pub(crate) mod crash_loops;
 pub mod damage;
+pub(crate) mod disk_space;
 pub(crate) mod given_up;
+pub mod last_copies;
 pub(crate) mod member_lists;
 pub(crate) mod missing_input;
 pub(crate) mod placement;
+pub mod recovery_account;
+pub(crate) mod recovery_failure;
+pub(crate) mod region_gaps;
 pub(crate) mod room;
 pub(crate) mod slow_eviction;
+pub(crate) mod start_obstacles;
+pub(crate) mod stop_harm;
 pub mod store_contents;
+pub mod table_ids;
+pub(crate) mod tiflash_rules;
+pub(crate) mod tiup_nodes;
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-use sim::disk::{DiskSpace, GIB};
+use cluster_snapshot::{Problem, Snapshot, Store};
 use sim::event::RecoveryStage;
 use sim::health::{
-    Facts, LeaderState, PeerFacts, RegionFacts, SchedulingFacts, SpaceState, StoreFacts,
-    StoreRecordState, TableFacts,
+    Facts, LeaderState, PeerFacts, RegionFacts, SchedulingFacts, StoreFacts, StoreRecordState,
+    TableFacts,
 };
-use sim::ids::MINUTE;
 use sim::pd::RuleSet;
-use sim::pd::records::store_load::is_low_space;
 use sim::placement::Rule;
 use sim::region::{Peer, PeerRole, Region};
 use sim::sorted::{SortedMap, SortedSet, StableSort};
 use sim::store::{Engine, StoreStatus};
 use sim::tidb::PROGRESS_FULL;
-use sim::{PeerId, Release, ScheduleConfig, StoreId, TableId};
+use sim::{PeerId, Release, StoreId, TableId};
 
-use crate::RecoveryProgress;
-use crate::facts::damage::RecoveryDamage;
-use crate::facts::member_lists::MemberDifferences;
-use crate::facts::store_contents::{UndercountedStores, replica_counts};
-use crate::findings::regions::key_gaps;
-use crate::findings::stores::down_nodes;
-use crate::findings::tiflash::overrides::rule_for_table;
-use crate::recovery::tables::TableIds;
-use cluster_snapshot::{Problem, Snapshot, Store};
-
-/// A Region count too high for PD's exception from `low-space-ratio` for stores with few Regions.
-const MANY_REGIONS: u64 = u64::MAX;
-
-/// After this time, every leader has reported to PD. A hibernating one takes up to six minutes.
-const REPORTS_DUE_MS: u64 = 10 * MINUTE;
+use self::damage::RecoveryDamage;
+use self::disk_space::{is_past_space_ratio, space_state};
+use self::given_up::GivenUpStores;
+use self::member_lists::MemberDifferences;
+use self::recovery_account::RecoveryAccount;
+use self::region_gaps::{has_lasting_gaps, has_only_gaps};
+use self::store_contents::UndercountedStores;
+use self::table_ids::TableIds;
+use self::tiflash_rules::rule_for_table;
 
 /// Converts a snapshot into the facts that the health rules read.
 pub fn from_snapshot(snapshot: &Snapshot) -> Facts<'_> {
@@ -60,7 +68,7 @@ pub fn from_snapshot(snapshot: &Snapshot) -> Facts<'_> {
     let heartbeats = snapshot.stores.values().filter_map(|store| store.last_heartbeat);
     let latest_heartbeat = if is_any_up { heartbeats.max() } else { None };
     let has_log_input = snapshot.logs_read > 0 || !snapshot.log_matches.is_empty();
-    let recovery = RecoveryProgress::facts(snapshot);
+    let recovery = RecoveryAccount::facts(snapshot);
     let undercounted = UndercountedStores::from_snapshot(snapshot);
 
     let mut facts = Facts {
@@ -82,8 +90,12 @@ pub fn from_snapshot(snapshot: &Snapshot) -> Facts<'_> {
         knows_stores: !snapshot.problems.iter().any(Problem::may_hide_failed_stores),
         knows_tombstones: snapshot.has_tombstones,
         node_states: snapshot.nodes.values().copied().collect(),
-        down_node_roles: down_nodes::unexplained(snapshot)
+        down_node_roles: tiup_nodes::unexplained(snapshot)
             .map(|(_, node)| node.component())
+            .collect(),
+        given_up_stores: GivenUpStores::new(snapshot, recovery.as_ref())
+            .certain
+            .into_iter()
             .collect(),
         running_given_up_stores: given_up::running_stores(snapshot, recovery.as_ref()),
         deployed_given_up_nodes: given_up::deployed_nodes(snapshot, recovery.as_ref())
@@ -94,10 +106,7 @@ pub fn from_snapshot(snapshot: &Snapshot) -> Facts<'_> {
             .into_values()
             .flatten()
             .collect(),
-        nodes_to_prune: contradictions::nodes_to_prune(snapshot, recovery.as_ref())
-            .into_iter()
-            .map(|(_, store)| store)
-            .collect(),
+        nodes_to_prune: Vec::new(),
         do_settings_disagree: !contradictions::disagreeing_settings(snapshot).is_empty(),
         leftover_tiflash_rules: contradictions::leftover_tiflash_rules(snapshot),
         stores_left_empty: Vec::new(),
@@ -129,6 +138,8 @@ pub fn from_snapshot(snapshot: &Snapshot) -> Facts<'_> {
         knows_logs: snapshot.logs_read > snapshot.pd_or_tidb_logs,
     };
     facts.routine.lagging_peers = balancing::moving_learners(&facts);
+    let tombstone_nodes = contradictions::tombstone_nodes(snapshot, &facts);
+    facts.nodes_to_prune = tombstone_nodes.into_iter().map(|(_, store)| store).collect();
     facts.stores_left_empty = balancing::stores_left_empty(snapshot, &facts);
     if let Some(recovery) = &mut facts.recovery {
         let damage = RecoveryDamage::from_snapshot(snapshot);
@@ -192,7 +203,7 @@ pub(crate) fn has_no_regions(snapshot: &Snapshot) -> bool {
 
 /// Whether PD's account, a log or a Tombstone suggests that an unsafe recovery has run.
 pub(crate) fn has_sign_of_recovery(snapshot: &Snapshot) -> bool {
-    RecoveryProgress::facts(snapshot).is_some_and(|recovery| recovery.stage != RecoveryStage::Idle)
+    RecoveryAccount::facts(snapshot).is_some_and(|recovery| recovery.stage != RecoveryStage::Idle)
         || snapshot.log_matches.iter().any(|line| line.demoted_store().is_some())
         || snapshot.stores.values().any(is_undrained_tombstone)
 }
@@ -242,11 +253,6 @@ fn has_unexplained_learners(snapshot: &Snapshot, tables: &[TableFacts]) -> bool 
             .any(|region| region.peers.iter().any(is_on_tiflash) && !is_wanted(region))
 }
 
-/// PD's `low-space-ratio` in thousandths, or else its default.
-pub(crate) fn low_space_ratio(snapshot: &Snapshot) -> u64 {
-    snapshot.config.low_space_ratio.unwrap_or(ScheduleConfig::default().low_space_ratio)
-}
-
 /// Whether all placement rules are known: the files list them, or placement rules are switched off
 /// and the replication settings are the only rule.
 fn knows_rules(snapshot: &Snapshot) -> bool {
@@ -292,27 +298,6 @@ pub(crate) fn is_heard(snapshot: &Snapshot, store: &Store) -> Option<bool> {
         Some(StoreStatus::Offline) => snapshot.has_recent_heartbeat(store),
         Some(StoreStatus::Tombstone) | None => None,
     }
-}
-
-/// Whether a disk is past `low-space-ratio`, even if PD exempts its store for having few Regions.
-pub(crate) fn is_past_space_ratio(snapshot: &Snapshot, disk: DiskSpace) -> bool {
-    is_low_space(disk, low_space_ratio(snapshot), || MANY_REGIONS)
-}
-
-/// Whether the store's `disk` has enough space, is low on space, or is full.
-pub(crate) fn space_state(snapshot: &Snapshot, store: &Store, disk: DiskSpace) -> SpaceState {
-    // PD exempts a store with few Regions from `low-space-ratio`, and goes by its own count even
-    // where that is too low. If the count is unknown, assume that the store is not exempt.
-    let regions = || store.region_count.unwrap_or(MANY_REGIONS);
-    let is_low = is_low_space(disk, low_space_ratio(snapshot), regions);
-
-    // TiKV's default reserve of 5 GiB would take most of a small disk. Assume that the reserve was
-    // lowered there, so that the disk is not full while over a twentieth of it is free.
-    let is_small = disk.capacity_mib <= 10 * GIB;
-    if is_small && 20 * disk.available_mib > disk.capacity_mib {
-        return if is_low { SpaceState::Low } else { SpaceState::Enough };
-    }
-    SpaceState::from_disk(disk, store.meta.engine, is_low)
 }
 
 /// Whether some Regions were given in a form that cannot show their leaders.
@@ -477,53 +462,4 @@ fn scheduling_facts(snapshot: &Snapshot) -> SchedulingFacts {
         paused_schedulers: snapshot.paused_schedulers.iter().flatten().cloned().collect(),
         slow_evicted_stores: slow_eviction::evicted_stores(snapshot),
     }
-}
-
-/// Whether the files are complete, except that the Regions do not cover all keys.
-fn has_only_gaps(snapshot: &Snapshot) -> bool {
-    let is_gap_or_harmless =
-        |problem: &Problem| matches!(problem, Problem::Gaps { .. }) || !problem.may_hide_failures();
-    !snapshot.is_complete() && snapshot.problems.iter().all(is_gap_or_harmless)
-}
-
-/// Whether PD itself has no Region for some keys, long after an unsafe recovery has finished.
-pub(crate) fn has_lasting_gaps(snapshot: &Snapshot) -> bool {
-    let is_overdue = RecoveryProgress::finished_ms_ago(snapshot) >= Some(REPORTS_DUE_MS);
-    is_overdue && has_only_gaps(snapshot) && seems_unfiltered(snapshot)
-}
-
-/// Whether two samples each have PD's whole list of Regions, and the same keys are missing in both.
-pub(crate) fn have_same_gaps(earlier: &Snapshot, later: &Snapshot) -> bool {
-    let is_whole = |snapshot| has_only_gaps(snapshot) && seems_unfiltered(snapshot);
-    is_whole(earlier) && is_whole(later) && key_gaps::gaps(earlier) == key_gaps::gaps(later)
-}
-
-/// Tells a gap in PD from a list of Regions that was filtered, as by `pd-ctl region store 1`.
-pub(crate) fn seems_unfiltered(snapshot: &Snapshot) -> bool {
-    if UndercountedStores::from_snapshot(snapshot).ids().is_empty() {
-        return lists_all_counted_peers(snapshot);
-    }
-    // Even a filtered list can reach counts that are too low. It gives itself away by a store
-    // that is in all its Regions, while another TiKV store is not.
-    let listed = replica_counts(&snapshot.regions);
-    let is_in_all = |id: &StoreId| listed.get(id) == Some(&(snapshot.regions.len() as u64));
-    let mut up_tikv = snapshot
-        .stores
-        .values()
-        .filter(|store| store.meta.engine == Engine::TiKv && store.status == Some(StoreStatus::Up));
-    !listed.keys().any(is_in_all) || up_tikv.all(|store| is_in_all(&store.meta.id))
-}
-
-/// Whether the Regions have as many peers as PD counts on its Up stores.
-fn lists_all_counted_peers(snapshot: &Snapshot) -> bool {
-    let is_up = |store: &&Store| store.status == Some(StoreStatus::Up);
-    let mut counted = 0_u64;
-    for store in snapshot.stores.values().filter(is_up) {
-        let Some(count) = store.region_count else { return false };
-        counted = counted.saturating_add(count);
-    }
-    let peers = snapshot.regions.iter().flat_map(|region| &region.peers);
-    let listed = peers.filter_map(|peer| snapshot.stores.get(&peer.store)).filter(is_up).count();
-    // Regions split and move while the two lists are saved, so allow for one in a hundred.
-    counted - counted / 100 <= listed as u64
 }

@@ -13,7 +13,7 @@ use sim::sorted::{SortedMap, StableSort};
 use sim::store::{Engine, StoreStatus};
 
 use super::capacity::{confining_label, room_mib};
-use crate::facts::low_space_ratio;
+use super::disk_space::low_space_ratio;
 
 /// Assumed for a Region whose size the files lack: the default `region-max-size` from 8.4 on.
 const MAX_REGION_MIB: u64 = 384;

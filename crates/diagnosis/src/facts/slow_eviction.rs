@@ -2,14 +2,11 @@
 //! at the score 1, and in recent releases after `recovery-duration`. PD: `evict_slow_store.go`.
 
 use cluster_snapshot::{LogMatch, LogMessage, Snapshot};
+use sim::StoreId;
 use sim::health::log::QUIET_MS;
 use sim::store::StoreStatus;
-use sim::{StoreId, Version};
 
-use crate::cure::commands::PlannedCommand;
-use crate::cure::note::note;
-
-const SCHEDULER: &str = "evict-slow-store-scheduler";
+pub(crate) const SCHEDULER: &str = "evict-slow-store-scheduler";
 
 /// Only PD's log names the store that this scheduler evicts.
 const TREND_SCHEDULER: &str = "evict-slow-trend-scheduler";
@@ -52,15 +49,4 @@ fn lasting_eviction(snapshot: &Snapshot, lines: &LogMatch) -> Option<StoreId> {
 pub(crate) fn is_unchecked(snapshot: &Snapshot) -> bool {
     snapshot.slow_evicted_stores.is_none()
         && snapshot.schedulers.as_ref().is_some_and(|names| names.contains(SCHEDULER))
-}
-
-/// The step that shows whether PD has evicted a store.
-pub(crate) fn look_step(snapshot: &Snapshot) -> PlannedCommand {
-    if snapshot.is_older_than(Version::LISTS_SLOW_STORES) == Some(false) {
-        PlannedCommand::SaveOutput(format!(
-            "pd-ctl scheduler config {SCHEDULER} > evict-slow-store.json"
-        ))
-    } else {
-        PlannedCommand::by_hand(note!("step-search-slow-eviction"))
-    }
 }

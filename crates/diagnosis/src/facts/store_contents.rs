@@ -1,66 +1,17 @@
 //! What a store holds, judged by PD's list of Regions. PD's `region_count` and `region store` are
 //! no evidence: after an unsafe recovery, they can leave out every unchanged Region (pd#9657).
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use cluster_snapshot::{Snapshot, Store};
 use sim::StoreId;
-use sim::health::quorum::has_majority;
-use sim::health::{Code, Diagnosis, Facts, LeaderState, RegionFacts};
 use sim::region::Region;
-use sim::store::{Engine, StoreStatus};
+use sim::store::StoreStatus;
 
-use crate::facts::given_up::GivenUpStores;
-use crate::facts::{has_new_pd_leader, is_heard, regions_on};
+use crate::facts::{has_new_pd_leader, is_heard};
 
 /// A store may gain this many replicas by splits while its count and the Regions are saved.
 const TOLERATED_UNCOUNTED: u64 = 2;
-
-/// Whether a store is known to have no replica that a Region needs. In live-store-tombstone, no
-/// listed Region has a peer on the store with the last copy, because its Regions are not listed.
-pub fn is_known_empty(facts: &Facts<'_>, store: StoreId) -> bool {
-    are_all_keys_led(facts) && regions_on(facts, &[store]).next().is_none()
-}
-
-/// Whether the whole list of Regions covers all keys, and every Region has a leader.
-pub(crate) fn are_all_keys_led(facts: &Facts<'_>) -> bool {
-    let is_led = |listed: &RegionFacts<'_>| match listed.leader {
-        LeaderState::Elected(_) => true,
-        // PD keeps showing the last leader of a Region that can no longer elect one.
-        LeaderState::Reported(_) => has_majority(listed.region, |peer| facts.may_answer(peer)),
-        LeaderState::Forced
-        | LeaderState::None
-        | LeaderState::Unreported
-        | LeaderState::Unknown => false,
-    };
-    facts.knows_regions && facts.regions.iter().all(is_led)
-}
-
-/// The Tombstones that were not given up, and may have the last replicas of some Regions. Removing
-/// their nodes would delete those.
-pub(crate) fn tombstones_to_keep(
-    snapshot: &Snapshot,
-    facts: &Facts<'_>,
-    diagnosis: &Diagnosis,
-) -> BTreeSet<StoreId> {
-    let losses = [Code::RegionUnreported, Code::NoMajority].map(|code| diagnosis.finding(code));
-    let is_in_loss = |id: StoreId| losses.iter().flatten().any(|loss| loss.stores.contains(&id));
-    // No finding has a Region whose majority depends on stores of unknown state.
-    let is_in_doubt = |region: &Region| {
-        has_majority(region, |peer| facts.may_answer(peer))
-            && !has_majority(region, |peer| facts.is_running(peer.store) == Some(true))
-    };
-    let may_be_needed = |id: StoreId| {
-        facts.engine(id) == Some(Engine::TiKv)
-            && regions_on(facts, &[id]).any(|listed| is_in_doubt(listed.region))
-    };
-
-    let given_up = GivenUpStores::new(snapshot, facts.recovery.as_ref()).certain;
-    let tombstones =
-        snapshot.stores.values().filter(|store| store.status == Some(StoreStatus::Tombstone));
-    let suspects = tombstones.map(|store| store.meta.id).filter(|id| !given_up.contains(id));
-    suspects.filter(|id| is_in_loss(*id) || may_be_needed(*id)).collect()
-}
 
 /// How many of the `regions` have a peer on each store.
 pub(crate) fn replica_counts<'a>(

@@ -8,12 +8,13 @@ use sim::store::Engine;
 use sim::{RegionId, StoreId, TableId};
 use text::{Lang, short_list, text};
 
-use super::CureRefusal;
+use crate::cure::safeguards::CureRefusal;
 use crate::facts::damage::DamagePart;
+use crate::facts::last_copies::LastCopyRisk;
 use crate::facts::room::RoomShortage;
 use crate::recovery::plan::TABLE_NAMES_QUERY;
 use crate::recovery::warning::PlanWarning;
-use crate::words::{Wording, obstacle_text};
+use crate::words::{Wording, join_sentences, obstacle_text};
 
 /// A reason for a finding in this cluster, or a warning that belongs to it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -99,7 +100,7 @@ pub enum Cause {
     KeepGivenUpData,
     NodesHaveEmptiedData,
     NodesMayReturn,
-    TombstoneNodes(Vec<String>),
+    TombstoneNodes { nodes: Vec<String>, risk: Option<LastCopyRisk> },
 
     // Peers that are down or behind, and address lookups.
     MaybeNetwork,
@@ -318,8 +319,13 @@ impl Cause {
             Self::KeepGivenUpData => text!(lang, "cause-keep-given-up-data"),
             Self::NodesHaveEmptiedData => text!(lang, "cause-nodes-have-emptied-data"),
             Self::NodesMayReturn => text!(lang, "cause-nodes-may-return"),
-            Self::TombstoneNodes(nodes) => {
-                text!(lang, "cause-tombstone-nodes", nodes = short_list(lang, nodes))
+            Self::TombstoneNodes { nodes, risk } => {
+                let nodes = text!(lang, "cause-tombstone-nodes", nodes = short_list(lang, nodes));
+                let advice = match risk {
+                    Some(risk) => risk.warning(lang),
+                    None => lang.text("cause-force-tombstone-nodes"),
+                };
+                join_sentences(&nodes, advice, lang)
             }
             Self::MaybeNetwork => text!(lang, "cause-maybe-network"),
             Self::JustStarted => text!(lang, "cause-just-started"),

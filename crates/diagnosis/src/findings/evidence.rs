@@ -12,12 +12,13 @@ use sim::store::StoreStatus;
 use sim::{StoreId, TableId};
 
 use super::ExplainContext;
-use crate::facts::{contradictions, given_up};
-use crate::findings::pd::{pd_members, settings};
-use crate::findings::regions::key_gaps;
-use crate::findings::stores::failed_starts::loop_of_store;
-use crate::findings::stores::{disks, down_nodes};
-use crate::{MajorityVerdict, RecoveryProgress};
+use super::pd::settings;
+use crate::facts::contradictions::SettingDisagreement;
+use crate::facts::crash_loops::loop_of_store;
+use crate::facts::last_copies::{UNKNOWN_STORES, last_copy_risk};
+use crate::facts::recovery_account::RecoveryAccount;
+use crate::facts::{contradictions, disk_space, given_up, member_lists, region_gaps, tiup_nodes};
+use crate::recovery::progress::RecoveryProgress;
 
 /// How many examples of one kind are given.
 const MAX_EXAMPLES: usize = 3;
@@ -110,14 +111,7 @@ pub(crate) enum Evidence {
         name: &'static str,
         value: String,
     },
-    OtherReplicaCount {
-        setting: u64,
-        rule: u64,
-    },
-    OtherLocationLabels {
-        setting: Vec<String>,
-        rule: Vec<String>,
-    },
+    SettingDisagrees(SettingDisagreement),
     LeftoverRule(TableId),
     EvictLeaderScheduler,
     MissingScheduler(&'static str),
@@ -234,7 +228,7 @@ fn store_state(context: ExplainContext<'_>, id: StoreId) -> Option<StoreFact> {
         let absence = if facts.knows_tombstones { StoreFact::Erased } else { StoreFact::Unlisted };
         return facts.knows_stores.then_some(absence);
     };
-    let was_full = store.is_silent() && disks::was_full(snapshot, id);
+    let was_full = store.is_silent() && disk_space::was_full(snapshot, id);
     Some(StoreFact::State {
         status: store.status()?,
         silent_ms: store.silent_ms.filter(|_| store.is_silent()).map(as_printed),
@@ -297,7 +291,10 @@ fn general_evidence(context: ExplainContext<'_>, observation: &HealthFinding) ->
             let level = snapshot.config.isolation_level.as_deref().unwrap_or_default();
             vec![setting("isolation-level", level)]
         }
-        Code::SettingsDisagree => contradictions::disagreeing_settings(snapshot),
+        Code::SettingsDisagree => {
+            let settings = contradictions::disagreeing_settings(snapshot);
+            settings.into_iter().map(Evidence::SettingDisagrees).collect()
+        }
         Code::LeftoverRule => {
             let tables = facts.leftover_tiflash_rules.iter().copied();
             first_few(tables.map(Evidence::LeftoverRule), MAX_LISTED)
@@ -320,7 +317,7 @@ fn general_evidence(context: ExplainContext<'_>, observation: &HealthFinding) ->
             first_few(states, MAX_LISTED)
         }
         Code::NodeDown | Code::OtherNodeDown => {
-            let nodes = down_nodes::nodes_of(snapshot, observation.code).map(|(id, node)| {
+            let nodes = tiup_nodes::nodes_of(snapshot, observation.code).map(|(id, node)| {
                 Evidence::DownNode {
                     id: id.clone(),
                     role: node.role_name.clone(),
@@ -334,7 +331,7 @@ fn general_evidence(context: ExplainContext<'_>, observation: &HealthFinding) ->
             vec![Evidence::GivenUpNodes(node_ids(nodes))]
         }
         Code::NodeToPrune => {
-            let nodes = contradictions::nodes_to_prune(snapshot, facts.recovery.as_ref());
+            let nodes = contradictions::tombstone_nodes(snapshot, facts);
             vec![Evidence::NodesToPrune(node_ids(nodes))]
         }
         _ => Vec::new(),
@@ -352,15 +349,15 @@ fn first_few(mut all: impl Iterator<Item = Evidence>, limit: usize) -> Vec<Evide
 
 /// When the recovery has finished, and the keys that have had no Region since.
 fn key_gap_evidence(snapshot: &Snapshot) -> Vec<Evidence> {
-    let Some(ms_ago) = RecoveryProgress::finished_ms_ago(snapshot) else { return Vec::new() };
+    let Some(ms_ago) = RecoveryAccount::finished_ms_ago(snapshot) else { return Vec::new() };
     let gaps =
-        key_gaps::gaps(snapshot).into_iter().map(|(start, end)| Evidence::KeyGap { start, end });
+        region_gaps::gaps(snapshot).into_iter().map(|(start, end)| Evidence::KeyGap { start, end });
     first_few([Evidence::RecoveryFinished { ms_ago }].into_iter().chain(gaps), MAX_LISTED)
 }
 
 /// The members of PD that are down, have never started, or share an address.
 fn member_evidence(snapshot: &Snapshot) -> Vec<Evidence> {
-    let down = pd_members::down_members(snapshot);
+    let down = member_lists::down_members(snapshot);
     let mut evidence = if down.len() > 1 && down.len() == snapshot.pd_members.len() {
         vec![Evidence::NoMemberUp(down)]
     } else {
@@ -421,13 +418,12 @@ fn tiflash_progress(snapshot: &Snapshot, observation: &HealthFinding) -> Vec<Evi
 }
 
 fn log_evidence(context: ExplainContext<'_>, observation: &HealthFinding) -> Vec<Evidence> {
-    let ExplainContext { snapshot, plan, .. } = context;
+    let ExplainContext { snapshot, facts, .. } = context;
     if observation.code == Code::UnexplainedErrors {
         return unexplained_errors(snapshot, &observation.log_matches);
     }
 
-    let is_store_unneeded =
-        plan.without_leader.is_empty() && plan.verdict(snapshot) == MajorityVerdict::NoMajorityLost;
+    let is_store_unneeded = last_copy_risk(facts, UNKNOWN_STORES).is_none();
     let lines =
         observation.log_matches.iter().map(|&index| Evidence::Log { index, is_store_unneeded });
     // The lines about removed stores have long quotes, which are much alike.

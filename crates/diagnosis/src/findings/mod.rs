@@ -2,69 +2,57 @@
 //! evidence, its causes, its *prognosis* (whether it ends by itself) and its *cures* (alternative
 //! lists of steps that end it).
 //!
-//! Start at `ExplainContext::explanation`, which hands each code to a function in a submodule. That
-//! function returns an `Explanation` with *drafts* of cures, and [`Cure::check`] has the last word
-//! on each. A cure that *gives up* stores is only for the case that their data is lost for good.
+//! Start at `ExplainContext::explanation`, which hands each code to a function in the folder of its
+//! subject. That function returns an `Explanation` with *drafts* of cures, and [`Cure::check`] has
+//! the last word on each. A cure that *gives up* stores is only for the case that their data is
+//! lost for good.
 
-pub(crate) mod tiflash;
-pub mod stores;
-pub mod sample_diff;
-pub(crate) mod regions;
-pub(crate) mod pd;
-pub(crate) mod errors;
 mod causes;
+pub(crate) mod errors;
 pub mod evidence;
+pub(crate) mod pd;
+pub(crate) mod regions;
+pub mod sample_diff;
+pub mod stores;
+pub(crate) mod tiflash;
 mod ordering;
 pub(crate) mod outlook;
 mod traits;
 
+use cluster_snapshot::Snapshot;
 use sim::health::log::LogMessage;
 use sim::health::{Code, Diagnosis, Facts, HealthFinding, RegionFacts};
 use sim::sorted::StableSort;
 use sim::{RegionId, StoreId, TableId};
-use text::{Lang, short_list, text};
+use text::{Lang, text};
 
 pub use self::causes::Cause;
+use self::errors::{tool_errors, unexplained_errors};
 use self::evidence::FindingEvidence;
 use self::ordering::Impact;
 pub(crate) use self::ordering::order_by_cause;
 use self::outlook::Course;
-use self::rebuild::RebuildOutlook;
+use self::pd::{pd_members, settings, stuck_work};
+use self::regions::{key_gaps, outages, recovery_damage, replicas};
+use self::stores::rebuild::RebuildOutlook;
+use self::stores::{
+    disks, down_nodes, failed_starts, given_up_stores, lack_of_room, network, rebuild,
+    refused_starts, silent_stores, states,
+};
+use self::tiflash::{compute_nodes, missing_tiflash};
 pub use self::traits::CodeTraits;
 use crate::cure::commands::{NewStore, PlannedCommand};
 use crate::cure::deploy::DeployTask;
-pub use crate::cure::drafts::{CureDraft, CureKind};
+use crate::cure::drafts::{CureDraft, CureKind};
 use crate::cure::note::note;
-pub use crate::cure::safeguards::{Cure, CureRefusal, WithheldCure};
-use crate::cure::traits::PermanentLoss;
+use crate::cure::safeguards::{Cure, CureRefusal, WithheldCure};
 use crate::cure::waits::StepWait;
 use crate::facts::bugs::KnownBug;
-use crate::facts::contradictions;
-use crate::facts::given_up;
-use crate::facts::member_lists;
-use crate::facts::store_contents::tombstones_to_keep;
-use crate::findings::errors::tool_errors;
-use crate::findings::errors::unexplained_errors;
-use crate::findings::pd::pd_members;
-use crate::findings::pd::settings;
-use crate::findings::pd::stuck_work;
-use crate::findings::regions::key_gaps;
-use crate::findings::regions::outages;
-use crate::findings::regions::recovery_damage;
-use crate::findings::regions::replicas;
-use crate::findings::stores::disks;
-use crate::findings::stores::down_nodes;
-use crate::findings::stores::failed_starts;
-use crate::findings::stores::lack_of_room as room;
-use crate::findings::stores::network;
-use crate::findings::stores::rebuild;
-use crate::findings::stores::refused_starts;
-use crate::findings::stores::silent_stores;
-use crate::findings::tiflash::compute_nodes;
-use crate::findings::tiflash::missing_tiflash;
-use crate::words::{Wording, join_sentences};
-use crate::{FailurePlan, Forecast};
-use cluster_snapshot::Snapshot;
+use crate::facts::last_copies::{UNKNOWN_STORES, last_copy_risk};
+use crate::facts::{contradictions, tiup_nodes};
+use crate::recovery::forecast::Forecast;
+use crate::recovery::plan::FailurePlan;
+use crate::words::Wording;
 
 /// Something that is wrong with the cluster, or worth a note, explained for the operator.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -181,72 +169,6 @@ impl Finding {
     }
 }
 
-impl Cure {
-    /// The gravest loss among the steps; `None` if all can be undone.
-    pub fn loss(&self) -> Option<PermanentLoss> {
-        self.steps.iter().filter_map(PlannedCommand::loss).min()
-    }
-
-    /// Groups the steps for numbering: consecutive commands of one kind share a number.
-    pub fn numbered_steps(&self) -> Vec<&[PlannedCommand]> {
-        self.steps.chunk_by(PlannedCommand::shares_number).collect()
-    }
-
-    /// The cure's heading, which says when to use it: its condition, or else whether it is the
-    /// first choice. `index` is its position among the finding's cures.
-    pub fn heading(&self, index: usize, lang: Lang) -> String {
-        let rank = lang.text(if index == 0 { "cure-first" } else { "cure-instead" });
-        self.condition(lang).unwrap_or_else(|| rank.to_owned())
-    }
-
-    /// The loss or the mistake that the cure is meant for; `None` if it may be used in any case.
-    pub fn condition(&self, lang: Lang) -> Option<String> {
-        let condition = self.brief_condition(lang)?;
-        let node_count = self.gives_up.len() + usize::from(self.replaces_pd_members());
-        Some(if self.kind == CureKind::Resume {
-            join_sentences(&condition, lang.text("cure-continues"), lang)
-        } else if node_count > 1 {
-            join_sentences(&condition, lang.text("cure-else-start"), lang)
-        } else {
-            condition
-        })
-    }
-
-    fn replaces_pd_members(&self) -> bool {
-        self.steps.iter().any(|step| {
-            matches!(step.task(), Some(DeployTask::Remove { members, .. }) if !members.is_empty())
-                || *step == PlannedCommand::RebuildPd
-        })
-    }
-
-    /// The same condition, without the advice for the case that it is not met.
-    pub(crate) fn brief_condition(&self, lang: Lang) -> Option<String> {
-        let replaces_pd_members = self.replaces_pd_members();
-        let given_up_count = self.gives_up.len();
-        let stores = short_list(lang, &self.gives_up);
-
-        Some(if self.kind == CureKind::Resume {
-            text!(lang, "cure-again", stores)
-        } else if self.kind == CureKind::FinishRemoval {
-            text!(lang, "cure-if-pd-removed")
-        } else if self.steps.iter().any(|step| matches!(step, PlannedCommand::RecoverPd { .. })) {
-            text!(lang, "cure-if-pd-empty")
-        } else if given_up_count > 0 && replaces_pd_members {
-            text!(lang, "cure-if-machines-lost", stores)
-        } else if given_up_count > 0 {
-            text!(lang, "cure-if-lost", count = given_up_count, stores)
-        } else if replaces_pd_members {
-            text!(lang, "cure-if-pd-lost")
-        } else if self.loss() == Some(PermanentLoss::Tombstones) {
-            text!(lang, "cure-if-mistaken-tombstone")
-        } else if self.loss() == Some(PermanentLoss::Membership) {
-            text!(lang, "cure-if-not-joining")
-        } else {
-            return None;
-        })
-    }
-}
-
 /// The inputs from which findings are explained.
 #[derive(Clone, Copy)]
 pub(crate) struct ExplainContext<'a> {
@@ -266,7 +188,7 @@ pub(crate) struct ExplainContext<'a> {
 /// The part of a [`Finding`] that depends on its code.
 #[derive(Default)]
 pub(crate) struct Explanation {
-    pub(crate) causes: Vec<Cause>,
+    causes: Vec<Cause>,
     prognosis: Prognosis,
     /// The finding that it follows from, if that takes more than the codes to tell.
     follows_from: Option<Code>,
@@ -275,33 +197,33 @@ pub(crate) struct Explanation {
 }
 
 impl Explanation {
-    pub(crate) fn new(prognosis: Prognosis) -> Explanation {
+    fn new(prognosis: Prognosis) -> Explanation {
         Explanation { prognosis, ..Explanation::default() }
     }
 
-    pub(crate) fn because(mut self, causes: impl IntoIterator<Item = Cause>) -> Explanation {
+    fn because(mut self, causes: impl IntoIterator<Item = Cause>) -> Explanation {
         self.causes.extend(causes);
         self
     }
 
     /// Adds a draft, unless it has no steps because the cluster gives no occasion for it.
-    pub(crate) fn with_draft(mut self, draft: CureDraft) -> Explanation {
+    fn with_draft(mut self, draft: CureDraft) -> Explanation {
         if !draft.steps.is_empty() {
             self.drafts.push(draft);
         }
         self
     }
 
-    pub(crate) fn cured_by(self, steps: impl IntoIterator<Item = PlannedCommand>) -> Explanation {
+    fn cured_by(self, steps: impl IntoIterator<Item = PlannedCommand>) -> Explanation {
         self.with_draft(CureDraft::new(CureKind::Repair, steps.into_iter().collect()))
     }
 
-    pub(crate) fn cured_by_waiting(self, waits: impl IntoIterator<Item = StepWait>) -> Explanation {
+    fn cured_by_waiting(self, waits: impl IntoIterator<Item = StepWait>) -> Explanation {
         let steps = waits.into_iter().map(PlannedCommand::Await).collect();
         self.with_draft(CureDraft::new(CureKind::Wait, steps))
     }
 
-    pub(crate) fn cured_by_adding(self, snapshot: &Snapshot, stores: Vec<NewStore>) -> Explanation {
+    fn cured_by_adding(self, snapshot: &Snapshot, stores: Vec<NewStore>) -> Explanation {
         let steps = PlannedCommand::scale_out(snapshot, stores);
         self.with_draft(CureDraft::new(CureKind::AddStores, steps))
     }
@@ -339,7 +261,7 @@ impl<'a> ExplainContext<'a> {
     pub(crate) fn explain_without_evidence(self, observation: &HealthFinding) -> Finding {
         let explanation = compute_nodes::explain(self, observation)
             .unwrap_or_else(|| self.explanation(observation));
-        let mut explanation = room::require_room(self, observation, explanation);
+        let mut explanation = lack_of_room::require_room(self, observation, explanation);
         failed_starts::put_errors_first(self.snapshot, observation, &mut explanation);
         explanation.prognosis = outlook::require_evidence(self, observation, explanation.prognosis);
         self.build_finding(observation, outlook::follow_course(self, observation, explanation))
@@ -382,13 +304,15 @@ impl<'a> ExplainContext<'a> {
         // no node may be removed yet, and the cures remove them in time.
         let mut tasks = cures.iter().flat_map(|cure| &cure.steps).filter_map(PlannedCommand::task);
         let tombstones = &self.snapshot.tombstone_nodes;
-        // The warning says how to remove such a node, which would contradict keeping its data.
         if !tombstones.is_empty()
             && tasks.any(DeployTask::reaches_all_machines)
             && !self.facts.is_recovering()
-            && tombstones_to_keep(self.snapshot, self.facts, self.diagnosis).is_empty()
         {
-            causes.push(Cause::TombstoneNodes(tombstones.iter().cloned().collect()));
+            let nodes = tombstones.iter().cloned().collect();
+            causes.push(Cause::TombstoneNodes {
+                nodes,
+                risk: last_copy_risk(self.facts, UNKNOWN_STORES),
+            });
         }
 
         let mut regions = observation.regions.clone();
@@ -426,7 +350,7 @@ impl<'a> ExplainContext<'a> {
         } else if *code == Code::StoreDown {
             silent_stores::lost_location(self, stores)
         } else if *code == Code::NodeDown {
-            let role = down_nodes::lost_role(self.snapshot)?;
+            let role = tiup_nodes::lost_role(self.snapshot)?;
             Some(text!(self.lang, "summary-role-down", role))
         } else if *code == Code::PdMemberDown && pd_members::only_share_addresses(self.snapshot) {
             Some(text!(self.lang, "summary-shared-pd-address"))
@@ -436,11 +360,12 @@ impl<'a> ExplainContext<'a> {
             Some(text!(self.lang, "summary-maybe-dead"))
         } else if *code == Code::NetworkFault && !network::are_unreachable_stores_alive(self) {
             Some(text!(self.lang, "summary-connections-fail"))
+        } else if *code == Code::NodeToPrune && last_copy_risk(self.facts, UNKNOWN_STORES).is_some()
+        {
+            Some(text!(self.lang, "summary-tombstone-node"))
         } else if *code == Code::RecoveryDamage && self.has_lost_data() {
             Some(text!(self.lang, "summary-data-lost"))
-        } else if *code == Code::AddressLookup
-            && stores::states::are_lookups_harmless(self, observation)
-        {
+        } else if *code == Code::AddressLookup && states::are_lookups_harmless(self, observation) {
             Some(text!(self.lang, "summary-harmless-lookups"))
         } else {
             None
@@ -454,14 +379,16 @@ impl<'a> ExplainContext<'a> {
             facts.knows_stores && facts.stores.values().all(|store| store.is_running().is_some());
         if code == Code::NetworkFault && !network::are_unreachable_stores_alive(self) {
             lang.text("meaning-dead-or-cut-off")
-        } else if code == Code::AddressLookup
-            && stores::states::lookups_despite_restart(self).is_some()
-        {
+        } else if code == Code::AddressLookup && states::lookups_despite_restart(self).is_some() {
             lang.text("meaning-lookups-despite-restart")
         } else if code == Code::RecoveryDamage && self.has_lost_data() {
             lang.text("meaning-data-lost")
+        } else if code == Code::NodeToPrune && last_copy_risk(facts, UNKNOWN_STORES).is_some() {
+            lang.text("meaning-node-to-keep")
         } else if code == Code::NodeToPrune && contradictions::may_prune_skip_nodes(self.snapshot) {
             lang.text("meaning-node-not-pruned")
+        } else if code == Code::RuleUnmet && facts.regions.is_empty() {
+            lang.text("meaning-rule-without-regions")
         } else if code == Code::NoLeader && !facts.knows_stores {
             lang.text("meaning-no-leader-without-stores")
         } else if code == Code::FewReplicas && !knows_liveness {
@@ -497,8 +424,8 @@ impl<'a> ExplainContext<'a> {
                 .cured_by([PlannedCommand::by_hand(note!("step-separate-addresses"))]),
             Code::PdNoRegions => Explanation::new(Prognosis::Unknown)
                 .cured_by([PlannedCommand::by_hand(note!("step-register-stores"))]),
-            Code::GivenUpStoreRuns => given_up::explain_running_stores(self, observation),
-            Code::GivenUpNodeDeployed => given_up::explain_deployed_nodes(self, observation),
+            Code::GivenUpStoreRuns => given_up_stores::explain_running_stores(self, observation),
+            Code::GivenUpNodeDeployed => given_up_stores::explain_deployed_nodes(self, observation),
             Code::NodeDown => down_nodes::explain(self),
             Code::StorePanic => silent_stores::explain_crash(self, observation),
             Code::PdNotBootstrapped => tool_errors::explain_not_bootstrapped(self, observation),
@@ -529,12 +456,12 @@ impl<'a> ExplainContext<'a> {
             Code::StoreDown if observation.stores.is_empty() => {
                 Explanation::new(Prognosis::Unknown).cured_by(self.save_missing_lists())
             }
-            Code::StoreDown => stores::states::explain_down_stores(self, observation),
-            Code::OfflineAtRisk => stores::states::explain_offline_at_risk(self, observation),
-            Code::StoreOffline => stores::states::explain_offline_stores(self, observation),
+            Code::StoreDown => states::explain_down_stores(self, observation),
+            Code::OfflineAtRisk => states::explain_offline_at_risk(self, observation),
+            Code::StoreOffline => states::explain_offline_stores(self, observation),
             Code::NetworkFault => network::explain_network_fault(self, observation),
-            Code::StoreBlacklisted => stores::states::explain_blacklisted_store(self),
-            Code::AddressLookup => stores::states::explain_address_lookups(self, observation),
+            Code::StoreBlacklisted => states::explain_blacklisted_store(self),
+            Code::AddressLookup => states::explain_address_lookups(self, observation),
             Code::RemovedStoreErrors => {
                 unexplained_errors::explain_removed_stores(self, observation)
             }
@@ -546,7 +473,7 @@ impl<'a> ExplainContext<'a> {
             Code::SlowStoreEvicted => Explanation::new(Prognosis::Unknown)
                 .cured_by([PlannedCommand::by_hand(note!("step-check-slow-store"))]),
             Code::WorkStuck => stuck_work::explain(self, observation),
-            Code::PdMembersDiffer => member_lists::explain_running_nodes(self.snapshot),
+            Code::PdMembersDiffer => pd_members::explain_running_nodes(self.snapshot),
             Code::OperatorTimeout
             | Code::TiflashBehind
             | Code::MixedReleases
@@ -575,7 +502,7 @@ impl<'a> ExplainContext<'a> {
         self.snapshot.log_matches.iter().any(|log_match| log_match.message == message)
     }
 
-    pub(crate) fn has_finding(self, code: Code) -> bool {
+    fn has_finding(self, code: Code) -> bool {
         self.diagnosis.finding(code).is_some()
     }
 

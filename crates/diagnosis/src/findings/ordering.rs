@@ -7,9 +7,10 @@ use sim::region::Peer;
 use sim::sorted::StableSort;
 use sim::store::Engine;
 
-use super::{CureKind, ExplainContext, Finding, Prognosis};
-use crate::facts::regions_on;
-use crate::findings::stores::{down_nodes, failed_starts, silent_stores};
+use super::stores::{failed_starts, silent_stores};
+use super::{ExplainContext, Finding, Prognosis};
+use crate::cure::drafts::CureKind;
+use crate::facts::{regions_on, tiup_nodes};
 
 /// A fault's cost to users, the highest first. It ranks the faults of one severity.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -32,7 +33,7 @@ impl Impact {
         if failed_starts::shows_crash_loop(snapshot, observation) {
             return Impact::PreventsStart;
         }
-        if *code == Code::NodeDown && down_nodes::lost_role(snapshot).is_some() {
+        if *code == Code::NodeDown && tiup_nodes::lost_role(snapshot).is_some() {
             return Impact::FailsClients;
         }
         if *code != Code::StoreDown {

@@ -9,12 +9,12 @@ use sim::StoreId;
 use sim::health::{Code, Diagnosis, HealthFinding, RegionFacts, Severity};
 use sim::store::Engine;
 
-use super::{Cause, CureKind, ExplainContext, Explanation, Finding, Prognosis};
+use super::sample_diff::{ChangePace, SampleDiff};
+use super::{Cause, ExplainContext, Explanation, Finding, Prognosis};
 use crate::cure::commands::PlannedCommand;
+use crate::cure::drafts::CureKind;
 use crate::cure::note::{NoteValue, note};
-use crate::facts::regions_on;
-use crate::findings::sample_diff::{ChangePace, SampleDiff};
-use crate::findings::stores::down_nodes;
+use crate::facts::{regions_on, tiup_nodes};
 
 /// How a finding has gone since an earlier sample.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -153,8 +153,8 @@ fn has_lasted(
     before: &HealthFinding,
 ) -> bool {
     if finding.code == Code::NodeDown {
-        let down: Vec<_> = down_nodes::nodes_of(context.snapshot, finding.code).collect();
-        return down_nodes::nodes_of(earlier, finding.code).all(|node| down.contains(&node));
+        let down: Vec<_> = tiup_nodes::nodes_of(context.snapshot, finding.code).collect();
+        return tiup_nodes::nodes_of(earlier, finding.code).all(|node| down.contains(&node));
     }
     if !before.stores.is_empty() || !before.regions.is_empty() {
         return before.stores.iter().all(|store| finding.stores.contains(store))

@@ -14,8 +14,8 @@ use sim::{PeerId, StoreId, TableId};
 use text::{Lang, rough_duration, text};
 
 use crate::facts::balancing;
+use crate::facts::region_gaps::{has_lasting_gaps, have_same_gaps};
 use crate::facts::store_contents::replica_counts;
-use crate::facts::{has_lasting_gaps, have_same_gaps};
 use crate::findings::Finding;
 
 /// A change that is under way in the later sample.

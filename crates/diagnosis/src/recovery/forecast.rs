@@ -4,20 +4,21 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use cluster_snapshot::Snapshot;
 use sim::health::recovery::RecoveryObstacle;
 use sim::placement::Rule;
 use sim::region::Region;
 use sim::store::Engine;
 use sim::{RegionId, Release, StoreId, TableId};
 
-use crate::FailurePlan;
-use crate::cure::note::{NoteValue, StepNote, note};
+use crate::cure::cost::FailureRisk;
 use crate::facts::bugs;
+use crate::facts::table_ids::TableIds;
+use crate::recovery::plan::FailurePlan;
+use crate::recovery::simulation;
 use crate::recovery::simulation::{
-    self, Chance, LogCondition, RecoverySimulation, RegionForecast, TiflashRepair,
+    Chance, LogCondition, RecoverySimulation, RegionForecast, TiflashRepair,
 };
-use crate::recovery::tables::TableIds;
-use cluster_snapshot::Snapshot;
 
 /// The predicted result of a plan's recovery on one release.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -35,17 +36,6 @@ pub struct Forecast {
     /// The TiFlash stores whose logs decide which repair the TiFlash replicas need: it takes more
     /// if one of them is ahead of all running TiKV stores.
     pub deciding_tiflash_stores: BTreeSet<StoreId>,
-}
-
-/// The risk that a recovery fails, depending on Raft logs that the files do not show.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct FailureRisk {
-    /// The name of the release that was simulated.
-    release: String,
-    /// The TiFlash stores whose logs decide it; none if other logs do.
-    stores: Vec<StoreId>,
-    /// The release to upgrade to, on which those logs do not matter.
-    fixed_in: Release,
 }
 
 /// How often something happens over all orders of the logs. For several Regions, the highest
@@ -158,17 +148,6 @@ impl Forecast {
             tables,
             deciding_tiflash_stores,
         }
-    }
-}
-
-impl FailureRisk {
-    pub(crate) fn note(&self) -> StepNote {
-        let FailureRisk { release, stores, fixed_in: fixed } = self;
-        if stores.is_empty() {
-            return note!("report-may-fail", release);
-        }
-        let (stores, fixed) = (NoteValue::short_list(stores), fixed.last_patch());
-        note!("report-may-fail-by-tiflash", release, stores, fixed)
     }
 }
 

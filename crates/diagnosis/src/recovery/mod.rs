@@ -5,9 +5,10 @@
 //! cost.
 //! [`bring_back`] finds the stores whose return makes a recovery unnecessary.
 //! [`forecast::Forecast`] adds the results of simulating the recovery, `steps` turns both into
-//! commands, and [`progress::RecoveryProgress`] reads how far a real recovery has come.
-//! [`damage`] reads what it has cost, and `failure` why it has failed.
+//! commands, and `give_up` has the procedure that takes stores out of the cluster.
+//! [`progress::RecoveryProgress`] compares a real recovery with the plan.
 
+mod damage_repair;
 pub(crate) mod give_up;
 pub mod plan;
 pub mod bring_back;

@@ -4,22 +4,23 @@
 
 use std::collections::BTreeSet;
 
-use sim::health::Facts;
-use sim::health::quorum::{self, QuorumState};
+use cluster_snapshot::{Problem, Snapshot};
+use sim::health::quorum::QuorumState;
 use sim::health::recovery::{RecoveryAction, RecoveryAssessment, RecoveryObstacle};
+use sim::health::{Facts, quorum};
 use sim::region::{Peer, PeerRole, Region};
 use sim::sorted::StableSort;
 use sim::store::Engine;
 use sim::{RegionId, StoreId, TableId};
 
 use crate::cure::deploy::is_kubernetes;
-use crate::facts::given_up::GivenUpStores;
-use crate::findings::stores::silent_stores::can_come_back;
+use crate::facts::given_up::{GivenUp, GivenUpStores};
+use crate::facts::start_obstacles::can_come_back;
 use crate::recovery::bring_back::{BringBack, NoSetReason, ShortagePatterns};
-use crate::recovery::tables::{self, OutsideLoss, TableLoss};
-use crate::recovery::tolerance::{self, FailureLevel};
+use crate::recovery::tables::{OutsideLoss, TableLoss};
+use crate::recovery::tolerance::FailureLevel;
 use crate::recovery::warning::PlanWarning;
-use cluster_snapshot::{Problem, Snapshot};
+use crate::recovery::{tables, tolerance};
 
 /// The consequences of some failed stores, and of an unsafe recovery that gives them up.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -366,13 +367,10 @@ impl FailurePlan {
 
         // Too many voters are on stores that are gone. Try again with the stores that PD has no
         // record of: those may register again, unless a recovery has removed them.
-        let given_up = GivenUpStores::new(snapshot, facts.recovery.as_ref()).certain;
-        let was_removed = |id: &StoreId| {
-            given_up.contains(id) || facts.recovery.iter().any(|recovery| recovery.has_removed(*id))
-        };
+        let given_up = GivenUpStores::new(snapshot, facts.recovery.as_ref());
         let unlisted =
             self.gone_stores.iter().copied().filter(|id| !snapshot.stores.contains_key(id));
-        self.may_return = unlisted.filter(|id| !was_removed(id)).collect();
+        self.may_return = unlisted.filter(|id| given_up.judge(*id) == GivenUp::No).collect();
         if !self.may_return.is_empty() {
             returnable.extend(&self.may_return);
             returnable.stable_sort();

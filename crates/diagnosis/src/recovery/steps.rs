@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use cluster_snapshot::Snapshot;
 use sim::event::RecoveryStage;
 use sim::health::{Facts, RecoveryFacts};
 use sim::sorted::StableSort;
@@ -11,15 +12,20 @@ use sim::{StoreId, TableId};
 
 use crate::cure::commands::{NamedTable, PlannedCommand, ResetReason};
 use crate::cure::deploy::DeployTask;
+use crate::cure::drafts::{CureDraft, CureKind};
+use crate::cure::safeguards::{Cure, CureRefusal};
 use crate::cure::waits::StepWait;
 use crate::facts::damage::RecoveryDamage;
-use crate::findings::stores::disks::was_full;
-use crate::findings::{Cure, CureDraft, CureKind, CureRefusal};
-use crate::recovery::give_up::{self, required_upgrade};
+use crate::facts::disk_space::was_full;
+use crate::facts::given_up::GivenUpStores;
+use crate::facts::recovery_account::RecoveryAccount;
+use crate::recovery::forecast::Forecast;
+use crate::recovery::give_up;
+use crate::recovery::give_up::required_upgrade;
+use crate::recovery::plan::FailurePlan;
+use crate::recovery::progress::RecoveryProgress;
 use crate::recovery::simulation::Chance;
 use crate::recovery::tiflash::TiflashResets;
-use crate::{FailurePlan, Forecast, RecoveryProgress};
-use cluster_snapshot::Snapshot;
 
 impl PlannedCommand {
     /// The steps of the plan's recovery on the forecast's release, for a caller that only lists
@@ -78,17 +84,16 @@ pub(crate) fn recovery_draft(
     CureDraft { kind, gives_up: plan.given_up(), steps }
 }
 
-/// Whether an offline repair has got as far as marking all of its stores as destroyed.
+/// Whether an offline repair has got as far as giving up all of its stores.
 fn is_repair_begun(snapshot: &Snapshot, plan: &FailurePlan) -> bool {
-    let is_destroyed =
-        |id: &StoreId| snapshot.stores.get(id).is_some_and(|store| store.is_destroyed);
-    plan.can_repair_offline && plan.given_up().iter().all(is_destroyed)
+    let given_up = GivenUpStores::from_snapshot(snapshot).certain;
+    plan.can_repair_offline && plan.given_up().iter().all(|id| given_up.contains(id))
 }
 
 /// The step that says how to go on after a failed recovery; `None` unless one has failed and these
 /// `steps` run it again.
 pub(crate) fn retry_step(snapshot: &Snapshot, steps: &[PlannedCommand]) -> Option<PlannedCommand> {
-    let earlier = RecoveryProgress::facts(snapshot)?;
+    let earlier = RecoveryAccount::facts(snapshot)?;
     if earlier.stage != RecoveryStage::Failed {
         return None;
     }
@@ -100,7 +105,7 @@ pub(crate) fn retry_step(snapshot: &Snapshot, steps: &[PlannedCommand]) -> Optio
 /// Whether a failed recovery has made all stores of the plan Tombstone already, so that running it
 /// again gives up nothing more.
 pub(crate) fn is_retry(snapshot: &Snapshot, plan: &FailurePlan) -> bool {
-    RecoveryProgress::facts(snapshot).is_some_and(|earlier| {
+    RecoveryAccount::facts(snapshot).is_some_and(|earlier| {
         earlier.stage == RecoveryStage::Failed
             && plan.given_up().iter().all(|store| earlier.named_stores.contains(store))
     })

@@ -3,15 +3,16 @@
 
 use std::collections::BTreeSet;
 
+use cluster_snapshot::Snapshot;
 use sim::TableId;
 use sim::health::RecoveryFacts;
 use sim::region::{Peer, PeerRole};
 use sim::store::Engine;
 
+use crate::facts::table_ids::TableIds;
+use crate::recovery::forecast::Forecast;
+use crate::recovery::plan::FailurePlan;
 use crate::recovery::simulation::TiflashRepair;
-use crate::recovery::tables::TableIds;
-use crate::{FailurePlan, Forecast};
-use cluster_snapshot::Snapshot;
 
 /// The tables to reset after the planned recovery.
 #[derive(Default)]

@@ -1,19 +1,18 @@
 //! The warnings that an operator must read before the unsafe recovery of a plan: its *obstacles*,
 //! which rule it out, and the circumstances that make it worse or uncertain.
 
-use text::{Lang, short_list, text};
-
-use crate::words::obstacle_text;
+use cluster_snapshot::Snapshot;
 use sim::health::recovery::RecoveryObstacle;
 use sim::store::StoreStatus;
 use sim::{RegionId, StoreId, TableId};
+use text::{Lang, short_list, text};
 
-use crate::FailurePlan;
-use crate::facts::bugs;
-use crate::findings::stores::{disks, failed_starts};
+use crate::cure::note::StepNote;
+use crate::cure::start_remedies::remove_cause_note;
+use crate::facts::{bugs, crash_loops, disk_space};
 use crate::recovery::bring_back::NoSetReason;
-use crate::recovery::plan::{PARTITION_NAMES_QUERY, TABLE_NAMES_QUERY};
-use cluster_snapshot::Snapshot;
+use crate::recovery::plan::{FailurePlan, PARTITION_NAMES_QUERY, TABLE_NAMES_QUERY};
+use crate::words::obstacle_text;
 
 /// Something about the stores or the Regions that the operator has to know before a recovery.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -33,8 +32,8 @@ pub enum PlanWarning {
     MayReturn(Vec<StoreId>),
     /// The disks of these stores, which could be started instead of a recovery, were full.
     WereFull(Vec<StoreId>),
-    /// This log shows that one of those stores may fail at every start.
-    CrashLoop(String),
+    /// A log shows that one of those stores may fail at every start. The note says what to change.
+    CrashLoop(StepNote),
     /// The running stores take a store without a record for a Tombstone (tikv#19980).
     RestartAfterReturn,
     /// These Regions may be unavailable despite their majority. See
@@ -82,11 +81,12 @@ impl PlanWarning {
         let returnable = plan.bring_back.regained_by_store.iter().map(|(store, _)| *store);
         let to_start = returnable.chain(plan.assumed_to_return.iter().copied());
         if let Some(crashes) =
-            to_start.clone().find_map(|id| failed_starts::loop_of_store(snapshot, id))
+            to_start.clone().find_map(|id| crash_loops::loop_of_store(snapshot, id))
         {
-            warnings.push(PlanWarning::CrashLoop(crashes.file.clone()));
+            warnings.push(PlanWarning::CrashLoop(remove_cause_note(crashes)));
         }
-        let full: Vec<StoreId> = to_start.filter(|id| disks::was_full(snapshot, *id)).collect();
+        let full: Vec<StoreId> =
+            to_start.filter(|id| disk_space::was_full(snapshot, *id)).collect();
         warn_if_any(&mut warnings, PlanWarning::WereFull, &full);
         match plan.bring_back.no_set_reason {
             Some(NoSetReason::StoresGoneForGood { regions }) => {
@@ -151,7 +151,7 @@ impl PlanWarning {
             PlanWarning::WereFull(stores) => {
                 text!(lang, "warn-were-full", stores = short_list(lang, stores))
             }
-            PlanWarning::CrashLoop(log) => text!(lang, "step-remove-crash-cause", log),
+            PlanWarning::CrashLoop(note) => note.text(lang),
             PlanWarning::WithWitness(regions) => {
                 text!(lang, "warn-with-witness", regions = short_list(lang, regions))
             }

@@ -7,9 +7,9 @@ use sim::store::StoreStatus;
 use text::{Lang, rough_duration, text};
 use unicode_width::UnicodeWidthStr;
 
-use crate::Report;
 use crate::findings::evidence::{FindingEvidence, StoreEvidence, StoreFact, as_printed};
 use crate::findings::{Cause, Finding};
+use crate::report::Report;
 use crate::words::{Wording, few_names};
 
 /// The room for evidence other than the states of stores, in columns: three lines of a terminal.

@@ -8,6 +8,7 @@ use sim::store::{Engine, StoreStatus};
 use sim::tidb::PROGRESS_FULL;
 use text::{Lang, rough_duration, short_list, text};
 
+use crate::facts::contradictions::SettingDisagreement;
 use crate::findings::evidence::{
     DiskFigures, Evidence, FindingEvidence, MAX_LISTED, StoreEvidence, StoreFact,
 };
@@ -96,10 +97,10 @@ impl Evidence {
             }
             Self::Releases => running_releases(snapshot, lang),
             Self::Setting { name, value } => text!(lang, "evidence-setting", name, value),
-            Self::OtherReplicaCount { setting, rule } => {
+            Self::SettingDisagrees(SettingDisagreement::ReplicaCount { setting, rule }) => {
                 text!(lang, "evidence-other-count", setting, rule)
             }
-            Self::OtherLocationLabels { setting, rule } => {
+            Self::SettingDisagrees(SettingDisagreement::LocationLabels { setting, rule }) => {
                 text!(
                     lang,
                     "evidence-other-labels",
@@ -210,6 +211,9 @@ fn describe_log_match(
         }
         LogMessage::VoterDemoted(store) | LogMessage::ReachableVoterDemoted(store) => {
             text!(lang, "log-voter-demoted", store)
+        }
+        LogMessage::RemovedOffline(store) | LogMessage::OfflineRemovalTried(store) => {
+            text!(lang, "log-removed-offline", store)
         }
         LogMessage::HidesRecoveredRegion(region) => text!(lang, "log-hides-recovered", region),
         LogMessage::ErrorNamesStore(store) => text!(lang, "log-error-names-store", store),

@@ -3,22 +3,21 @@
 
 use std::collections::BTreeSet;
 
-use text::Lang;
-
 use serde_json::{Value, json};
 use sim::{RegionId, StoreId};
+use text::Lang;
 
-use crate::Report;
-use crate::before::SafetyVerdict;
+use super::Report;
 use crate::cure::commands::PlannedCommand;
 use crate::cure::gate::with_gates;
+use crate::cure::safeguards::Cure;
 use crate::findings::sample_diff::{ChangePace, SampleDiff};
-use crate::findings::{Cure, Finding, Prognosis};
+use crate::findings::{Finding, Prognosis};
 
 const FORMAT: u32 = 1;
 
-/// The report as JSON, with the `safety` of a command if `--before` asked for it.
-pub fn diagnosis(report: &Report<'_>, safety: Option<&SafetyVerdict>) -> Value {
+/// The report as JSON.
+pub fn diagnosis(report: &Report<'_>) -> Value {
     let unchecked = report.unchecked.iter().map(|unchecked| {
         json!({
             "subject": unchecked.subject.name(),
@@ -49,9 +48,6 @@ pub fn diagnosis(report: &Report<'_>, safety: Option<&SafetyVerdict>) -> Value {
     if let Some(diff) = &report.sample_diff {
         output["motion"] = sample_diff_json(diff);
     }
-    if let Some(verdict) = safety {
-        output["before"] = safety_json(verdict, report.lang);
-    }
     output
 }
 
@@ -68,29 +64,6 @@ fn sample_diff_json(diff: &SampleDiff) -> Value {
         })
     });
     json!({"seconds": diff.elapsed_ms / 1_000, "changes": Value::from_iter(changes)})
-}
-
-/// Whether the command of `--before` is safe, with the reasons.
-fn safety_json(verdict: &SafetyVerdict, lang: Lang) -> Value {
-    let reasons = verdict.reasons.iter().map(|reason| {
-        json!({
-            "answer": reason.safety.name(),
-            "text": reason.text,
-            "stores": store_ids(&reason.stores),
-            "regions": region_ids(&reason.regions),
-            "tables": reason.tables,
-        })
-    });
-    let not_checked = verdict
-        .not_checked
-        .iter()
-        .map(|subject| json!({"code": subject.code(), "text": subject.text(lang)}));
-    json!({
-        "command": verdict.command,
-        "answer": verdict.safety.name(),
-        "reasons": Value::from_iter(reasons),
-        "not_checked": not_checked.collect::<Value>(),
-    })
 }
 
 pub(crate) fn findings(report: &Report<'_>) -> Value {
@@ -152,10 +125,10 @@ fn cure_json(cure: &Cure, number: usize, lang: Lang) -> Value {
     json!({"number": number, "gives_up": store_ids(&cure.gives_up), "steps": steps})
 }
 
-fn store_ids(ids: &[StoreId]) -> Value {
+pub(crate) fn store_ids(ids: &[StoreId]) -> Value {
     ids.iter().map(|id| id.0).collect()
 }
 
-fn region_ids(ids: &[RegionId]) -> Value {
+pub(crate) fn region_ids(ids: &[RegionId]) -> Value {
     ids.iter().map(|id| id.0).collect()
 }

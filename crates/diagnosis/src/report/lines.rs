@@ -1,25 +1,25 @@
-//! The full diagnosis, the recovery plan and the safety verdict as lines of text, for a terminal or
-//! a ticket. A *fault* is a finding that is more than a note. A *cure* is a list of steps that ends
-//! a finding; one that *gives up* stores removes them from the cluster for good.
+//! The full diagnosis and the recovery plan as lines of text, for a terminal or a ticket. A *fault*
+//! is a finding that is more than a note. A *cure* is a list of steps that ends a finding; one that
+//! *gives up* stores removes them from the cluster for good.
 
 use std::fmt;
 
-use text::{Lang, rough_duration, short_list, text};
-
 use sim::health::{Code, Health, Severity};
+use text::{Lang, rough_duration, short_list, text};
 use unicode_width::UnicodeWidthStr;
 
-use crate::Report;
-use crate::before::SafetyVerdict;
 use crate::cure::commands::{PlannedCommand, StepTool};
 use crate::cure::cost::describe_cost;
+use crate::cure::drafts::CureKind;
 use crate::cure::listing::{ListedCommand, general_notes};
+use crate::cure::safeguards::Cure;
 use crate::cure::waits::StepWait;
-use crate::findings::{Cure, CureKind, Finding};
+use crate::findings::Finding;
 use crate::report::next_step::{
     NextStep, cure_purpose, is_preparation, saves_output, starts_unknown_store, with_cost,
 };
-use crate::report::plan_report::{self, PlanReport, PlanSection, advice};
+use crate::report::plan_report::{PlanReport, PlanSection, advice};
+use crate::report::{Report, plan_report};
 use crate::words::{Wording, sentence};
 
 /// The most steps of a cure that are printed. A longer one is left to `--script`: a part of it
@@ -33,11 +33,11 @@ const MAX_NAMED_STORES: usize = 3;
 const MAX_NAMED_REGIONS: usize = 5;
 
 // The indentations of lines, in columns.
-pub(super) const NO_INDENT: usize = 0;
+pub(crate) const NO_INDENT: usize = 0;
 /// The body of a section.
-pub(super) const BODY_INDENT: usize = 2;
+pub(crate) const BODY_INDENT: usize = 2;
 /// An item below a line of the body.
-const ITEM_INDENT: usize = 4;
+pub(crate) const ITEM_INDENT: usize = 4;
 /// A command below a line of the body.
 const COMMAND_INDENT: usize = 6;
 /// A command below a numbered step, in line with the step's text.
@@ -98,16 +98,16 @@ pub enum PrintedCures {
 }
 
 #[derive(Default)]
-pub(super) struct Lines {
-    pub(super) lines: Vec<Line>,
+pub(crate) struct Lines {
+    pub(crate) lines: Vec<Line>,
 }
 
 impl Lines {
-    pub(super) fn add(&mut self, indent: usize, style: LineStyle, text: impl Into<String>) {
+    pub(crate) fn add(&mut self, indent: usize, style: LineStyle, text: impl Into<String>) {
         self.lines.push(Line { indent, style, text: text.into() });
     }
 
-    pub(super) fn blank(&mut self) {
+    pub(crate) fn blank(&mut self) {
         self.add(NO_INDENT, LineStyle::Prose, "");
     }
 
@@ -116,7 +116,7 @@ impl Lines {
         self.add(NO_INDENT, LineStyle::Heading, text);
     }
 
-    pub(super) fn bullet(&mut self, indent: usize, text: &str) {
+    pub(crate) fn bullet(&mut self, indent: usize, text: &str) {
         self.add(indent, LineStyle::Prose, format!("- {text}"));
     }
 
@@ -457,38 +457,6 @@ fn add_plan_commands(
             lines.add(BODY_INDENT, LineStyle::Command, format!("{mark}{}", listed.command));
         }
     }
-}
-
-/// Whether a command is safe, with the reasons, followed by the cluster's health.
-pub fn verdict(verdict: &SafetyVerdict, report: &Report<'_>) -> Vec<Line> {
-    let lang = report.lang;
-    let mut lines = Lines::default();
-    lines.add(NO_INDENT, LineStyle::Heading, verdict.headline(lang));
-    for reason in &verdict.reasons {
-        lines.bullet(BODY_INDENT, &reason.text);
-        if !reason.tables.is_empty() {
-            let tables = short_list(lang, &reason.tables);
-            lines.add(
-                ITEM_INDENT,
-                LineStyle::Prose,
-                format!("{}: {tables}", text!(lang, "diagnosis-tables")),
-            );
-        }
-    }
-    for problem in report.problem_texts() {
-        lines.bullet(BODY_INDENT, &problem);
-    }
-    if let Some(line) = verdict.not_checked_line(lang) {
-        lines.add(BODY_INDENT, LineStyle::Prose, line);
-    }
-
-    lines.blank();
-    lines.add(NO_INDENT, LineStyle::Prose, report.headline());
-    let origin = report.origin();
-    if !origin.is_empty() {
-        lines.add(NO_INDENT, LineStyle::Prose, origin.join(" · "));
-    }
-    lines.lines
 }
 
 /// Adds what a finding affects, its evidence and its causes.

@@ -12,10 +12,9 @@ use sim::{RegionId, TableId};
 use text::{short_list, text};
 
 use crate::facts::missing_input::has_whole_region_list;
-use crate::facts::omits_leaders;
+use crate::facts::tiup_nodes::is_role_down;
+use crate::facts::{omits_leaders, region_gaps};
 use crate::findings::ExplainContext;
-use crate::findings::regions::key_gaps;
-use crate::findings::stores::down_nodes::is_role_down;
 
 /// Each loss as a clause without a full stop, the gravest first.
 pub(super) fn describe_losses(context: ExplainContext<'_>) -> Vec<String> {
@@ -85,7 +84,7 @@ pub(super) fn describe_leaderless(context: ExplainContext<'_>) -> Vec<String> {
     }
     if snapshot.regions.is_empty() {
         warnings.push(text!(lang, "leaderless-everywhere"));
-    } else if let count @ 1.. = key_gaps::gaps(snapshot).len() {
+    } else if let count @ 1.. = region_gaps::gaps(snapshot).len() {
         warnings.push(text!(lang, "leaderless-ranges", count));
     }
     warnings

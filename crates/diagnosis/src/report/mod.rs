@@ -20,6 +20,7 @@ pub mod plan_report;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use cluster_snapshot::{Problem, Snapshot};
 use sim::health::{CheckSubject, Code, Diagnosis, Health, Severity};
 use sim::ids::HOUR;
 use sim::region::Peer;
@@ -29,15 +30,16 @@ use text::{Lang, text};
 use self::evidence_text::running_releases;
 pub use self::problems::ReportProblem;
 use crate::cure::commands::{PlannedCommand, StepTool};
+use crate::cure::safeguards::{Cure, CureRefusal};
+use crate::facts::last_copies::tombstones_to_keep;
 use crate::facts::missing_input::MissingInput;
-use crate::facts::store_contents::tombstones_to_keep;
 use crate::findings::sample_diff::SampleDiff;
 use crate::findings::stores::rebuild::RebuildOutlook;
-use crate::findings::{CodeTraits, Cure, CureRefusal, ExplainContext, Finding, outlook};
+use crate::findings::{CodeTraits, ExplainContext, Finding, outlook};
+use crate::recovery::forecast::Forecast;
+use crate::recovery::plan::{FailurePlan, MajorityVerdict};
 use crate::recovery::steps::{draft_plan, start_cures};
 use crate::words::Wording;
-use crate::{FailurePlan, Forecast, MajorityVerdict};
-use cluster_snapshot::{Problem, Snapshot};
 
 /// The user's choices for a report.
 #[derive(Clone, Debug, Default)]
@@ -147,7 +149,8 @@ impl<'a> Report<'a> {
             muted: Vec::new(),
         };
         // A file that is unreadable or cut off may have shown a fault, which rules out "healthy".
-        if !report.allows_all_clear() {
+        // So may the rows that a list of PD's members leaves out.
+        if !report.allows_all_clear() || missing_input.needs_members {
             report.health = report.health.max(Health::Unknown);
         }
         report
@@ -467,6 +470,10 @@ fn unchecked_subjects(diagnosis: &Diagnosis, missing: MissingInput) -> Vec<Unche
     } else if missing.awaits_reports {
         subjects.remove(&CheckSubject::Stores);
     }
+    if missing.needs_members {
+        // PD may be unable to answer, so its list of stores is asked for first.
+        subjects.insert(CheckSubject::PdMembers, !missing.needs_stores);
+    }
     if !missing.needs_regions {
         subjects.remove(&CheckSubject::Regions);
     }
@@ -483,7 +490,7 @@ fn simulate_on_releases(
     options: &ReportOptions,
 ) -> Vec<Forecast> {
     let releases = if options.releases.is_empty() {
-        crate::releases_to_simulate(snapshot)
+        crate::releases::releases_to_simulate(snapshot)
     } else {
         options.releases.clone()
     };

@@ -3,14 +3,16 @@
 use sim::health::{Code, Health, Severity};
 use text::{Lang, short_list, text};
 
+use super::Report;
 use super::plan_report::advice;
-use crate::Report;
 use crate::cure::commands::PlannedCommand;
 use crate::cure::cost::describe_cost;
 use crate::cure::deploy::DeployTask;
+use crate::cure::drafts::CureKind;
+use crate::cure::input_steps::await_reports_step;
+use crate::cure::safeguards::Cure;
 use crate::cure::traits::PermanentLoss;
-use crate::facts::missing_input::await_reports_step;
-use crate::findings::{CodeTraits, Cure, CureKind, Finding, Prognosis};
+use crate::findings::{CodeTraits, Finding, Prognosis};
 use crate::words::join_sentences;
 
 /// The most urgent thing to do.
@@ -145,9 +147,7 @@ impl<'a> NextStep<'a> {
             NextStep::AddOutput => {
                 text!(lang, "next-add-output", count = report.missing_commands().len())
             }
-            NextStep::ReplaceFiles => {
-                text!(lang, "next-replace-files", files = short_list(lang, &report.damaged_files()))
-            }
+            NextStep::ReplaceFiles => replacement_advice(report),
             NextStep::AwaitReports => await_reports_step().instruction(lang),
             NextStep::Wait(finding) if finding.prognosis == Prognosis::ByItself => {
                 text!(lang, "next-wait")
@@ -170,6 +170,22 @@ impl<'a> NextStep<'a> {
                 with_cost(&advice, cure, lang)
             }
         }
+    }
+}
+
+/// Says how to give the files again that could not be read. Another copy does not help an archive
+/// that is whole, but past a limit or in an unknown form.
+fn replacement_advice(report: &Report<'_>) -> String {
+    let lang = report.lang;
+    let problems = &report.snapshot.problems;
+    let must_unpack =
+        |file: &&str| problems.iter().any(|problem| problem.file_to_unpack() == Some(*file));
+    let (archives, damaged): (Vec<_>, Vec<_>) =
+        report.damaged_files().into_iter().partition(must_unpack);
+    if archives.is_empty() {
+        text!(lang, "next-replace-files", files = short_list(lang, &damaged))
+    } else {
+        text!(lang, "next-unpack", files = short_list(lang, &archives))
     }
 }
 

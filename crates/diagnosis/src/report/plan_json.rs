@@ -9,11 +9,12 @@ use sim::{RegionId, StoreId};
 use crate::cure::gate::with_gates;
 use crate::findings::Finding;
 use crate::recovery::forecast::{Forecast, Frequency, LossCounts};
+use crate::recovery::plan::MajorityVerdict;
+use crate::recovery::progress::RecoveryProgress;
 use crate::recovery::simulation::TiflashRepair;
 use crate::recovery::tolerance::{FailureLevel, GroupLoss};
 use crate::recovery::warning::PlanWarning;
-use crate::report::json;
-use crate::{MajorityVerdict, RecoveryProgress, Report};
+use crate::report::{Report, json};
 
 /// The version of the JSON format.
 const FORMAT: u32 = 1;
@@ -177,9 +178,8 @@ impl PlanJson<'_> {
         let problems = problems.chain(warnings.iter().map(|warning| warning.text(lang)));
 
         let regions = |ids: &[RegionId]| ids.iter().map(|id| id.0).collect();
-        let groups = crate::bring_back_sets(snapshot, plan).iter().map(|set| BringBackSetJson {
-            stores: store_ids(set),
-            regions_regained: plan.regions.lost(),
+        let groups = crate::recovery::steps::bring_back_sets(snapshot, plan).iter().map(|set| {
+            BringBackSetJson { stores: store_ids(set), regions_regained: plan.regions.lost() }
         });
         let alone = plan.bring_back.regained_by_store.iter();
         let tables = plan.tables.iter().map(|table| TableLossJson {

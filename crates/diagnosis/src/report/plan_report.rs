@@ -7,6 +7,7 @@ pub mod advice;
 
 use std::collections::BTreeSet;
 
+use cluster_snapshot::{Problem, Snapshot};
 use sim::event::RecoveryStage;
 use sim::sorted::StableSort;
 use sim::store::Engine;
@@ -14,22 +15,24 @@ use sim::{StoreId, TableId, Version};
 use text::{Lang, short_list, text};
 use unicode_width::UnicodeWidthStr;
 
-use super::ReportProblem;
+use super::{Report, ReportProblem};
 use crate::cure::commands::PlannedCommand;
 use crate::cure::listing::{ListedCommand, list_commands};
 use crate::cure::shell;
 use crate::facts::damage::RecoveryDamage;
+use crate::facts::recovery_account::RecoveryAccount;
+use crate::facts::recovery_failure::RecoveryFailure;
 use crate::recovery::bring_back::BringBack;
-use crate::recovery::failure::RecoveryFailure;
 use crate::recovery::forecast::{Forecast, Frequency};
+use crate::recovery::plan::{FailurePlan, MajorityVerdict};
+use crate::recovery::progress::RecoveryProgress;
 use crate::recovery::simulation::{Chance, TiflashRepair};
 use crate::recovery::steps::{is_retry, retry_step};
 use crate::recovery::tables::TableLoss;
 use crate::recovery::tiflash::TiflashResets;
-use crate::recovery::tolerance::{self, FailureLevel, GroupLoss, Mislabeled};
+use crate::recovery::tolerance;
+use crate::recovery::tolerance::{FailureLevel, GroupLoss, Mislabeled};
 use crate::recovery::warning::PlanWarning;
-use crate::{FailurePlan, MajorityVerdict, RecoveryProgress, Report};
-use cluster_snapshot::{Problem, Snapshot};
 
 /// How many rows of a list are shown at once.
 const MAX_ROWS: usize = 20;
@@ -505,7 +508,7 @@ impl SectionBuilder<'_> {
         }
 
         // Last, after an empty line, the commands that start them.
-        let start_again = crate::bring_back_steps(self.snapshot, plan);
+        let start_again = crate::recovery::steps::bring_back_steps(self.snapshot, plan);
         if !start_again.is_empty() {
             lines.extend([SectionLine::default(), how_to_start(&start_again[0], lang).into()]);
             lines.extend(start_again.into_iter().map(|start| SectionLine::from(start.command())));
@@ -680,7 +683,7 @@ impl SectionBuilder<'_> {
         let resets = match plan.regions.lost() {
             0 => TiflashResets::default(),
             _ => {
-                let earlier = RecoveryProgress::facts(snapshot);
+                let earlier = RecoveryAccount::facts(snapshot);
                 TiflashResets::new(snapshot, plan, earlier.as_ref(), self.forecasts.first())
             }
         };

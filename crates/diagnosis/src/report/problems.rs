@@ -8,7 +8,8 @@ use text::{Lang, short_list, text};
 use super::ReportOptions;
 use crate::facts::missing_input::has_whole_region_list;
 use crate::facts::store_contents::UndercountedStores;
-use crate::{FailurePlan, not_simulated_reason};
+use crate::recovery::plan::FailurePlan;
+use crate::releases::not_simulated_reason;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ReportProblem {
@@ -58,7 +59,7 @@ pub(super) fn find_problems(
             }
         }
     }
-    let has_lasting_gaps = crate::facts::has_lasting_gaps(snapshot);
+    let has_lasting_gaps = crate::facts::region_gaps::has_lasting_gaps(snapshot);
     // A PD that is not bootstrapped, or has no leader, cannot list stores and Regions.
     let has_finding = |code| diagnosis.finding(code).is_some();
     let is_pd_down = diagnosis.health == Health::Unavailable

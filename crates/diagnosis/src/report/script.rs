@@ -7,13 +7,14 @@ use std::collections::BTreeSet;
 
 use text::{Lang, text};
 
-use super::script_results::{self, result_lines};
+use super::script_results;
+use super::script_results::result_lines;
 use crate::cure::commands::{PlannedCommand, StepTool};
 use crate::cure::cost::describe_cost;
 use crate::cure::gate::with_gates;
+use crate::cure::safeguards::Cure;
 use crate::cure::traits::{ScriptMode, StepEffect, StepProgram, SuccessSign};
 use crate::cure::waits::ExpectedAnswer;
-use crate::findings::Cure;
 
 /// The variables of `script.sh` that hold its messages, with the keys of those.
 const MESSAGES: [(&str, &str); 13] = [

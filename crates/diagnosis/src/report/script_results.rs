@@ -8,9 +8,10 @@ use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::{DeployStep, DeployTask, DeployedNode};
 
 /// The variables of `script_results.sh` that hold its messages, with the keys of those.
-const MESSAGES: [(&str, &str); 8] = [
+const MESSAGES: [(&str, &str); 9] = [
     ("not_done", "script-not-done"),
     ("on_host", "script-on-host"),
+    ("as_user", "script-as-user"),
     ("not_listed", "script-not-listed"),
     ("still_listed", "script-still-listed"),
     ("check_stopped", "script-check-stopped"),

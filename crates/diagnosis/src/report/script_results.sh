@@ -26,12 +26,18 @@ listing() {
 }
 
 # unit_state ROLE NODE: prints the state of the node's service. It fails unless the host knows that
-# service, because systemd calls an unknown one inactive.
+# service, because systemd calls an unknown one inactive. With systemd_mode: user, TiUP installs it
+# for the deploy user.
 unit_state() {
-    local host=${2%:*} answer
-    answer=$(ssh -o BatchMode=yes -- "${host//[][]/}" \
-        "systemctl show -p ActiveState -p UnitFileState $1-${2##*:}" 2>/dev/null) || return
-    [[ $answer == *UnitFileState=[a-z]* ]] && say "$answer"
+    local host=${2%:*} systemctl answer
+    for systemctl in systemctl 'systemctl --user'; do
+        answer=$(ssh -o BatchMode=yes -- "${host//[][]/}" \
+            "$systemctl show -p ActiveState -p UnitFileState $1-${2##*:}" 2>/dev/null) || return
+        [[ $answer == *UnitFileState=[a-z]* ]] || continue
+        say "$answer"
+        return
+    done
+    return 1
 }
 
 # no_effect NODE REASON
@@ -46,10 +52,11 @@ unchecked() {
 
 # verify_stop ROLE NODE reporting|silent disabled|any: the third word is its state in the files.
 verify_stop() {
-    local state waited=0 host=${2%:*} unit=$1-${2##*:} by_hand
-    by_hand="sudo systemctl stop $unit"
-    [[ $4 == any ]] || by_hand="sudo systemctl disable $unit && $by_hand"
-    by_hand="$on_host ssh ${host//[][]/} '$by_hand'"
+    local state waited=0 host=${2%:*} unit=$1-${2##*:} command by_hand
+    command="sudo systemctl stop $unit"
+    [[ $4 == any ]] || command="sudo systemctl disable $unit && $command"
+    command="ssh ${host//[][]/} '$command'"
+    by_hand="$on_host $command"$'\n'"$as_user ${command//sudo systemctl/systemctl --user}"
     if state=$(unit_state "$1" "$2"); then
         [[ $state =~ ActiveState=(inactive|failed) ]] || no_effect "$2" "$by_hand"
         [[ $4 == any || $state != *=enabled* ]] || no_effect "$2" "$by_hand"

@@ -9,16 +9,16 @@ use sim::health::{Code, Health, Severity};
 use sim::store::StoreStatus;
 use text::{Lang, text};
 
-use super::ReportProblem;
 use super::description::{describe, name_stores, store_evidence};
 use super::lines::{
     BODY_INDENT, Line, LineStyle, Lines, NO_INDENT, add_next_step, add_opening, add_sample_diff,
     add_second_start, cure_flag, includes,
 };
 use super::next_step::{NextStep, distinct_purpose, with_cost};
-use crate::Report;
+use super::{Report, ReportProblem};
+use crate::cure::safeguards::Cure;
 use crate::findings::evidence::StoreEvidence;
-use crate::findings::{Cause, Cure, Finding, Prognosis};
+use crate::findings::{Cause, Finding, Prognosis};
 use crate::words::{Wording, join_sentences, sentence};
 
 /// A finding with those that need no paragraph of their own, because they follow from it.

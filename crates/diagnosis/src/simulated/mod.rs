@@ -12,20 +12,20 @@ mod input;
 mod requests;
 
 use ::commands::Request;
+pub use advisor::{Advice, Advisor};
 use cluster_snapshot::Snapshot;
+pub use ending::Ending;
 use sim::command::MachineCommand;
 use sim::health::{Code, Diagnosis, Facts, ProcessState, Severity};
 use sim::sorted::StableSort;
 use sim::{Cluster, Command, PdCommand, RegionId, StoreId};
 use text::Lang;
 
-pub use advisor::{Advice, Advisor};
-pub use ending::Ending;
-
-use crate::FailurePlan;
 use crate::cure::commands::PlannedCommand;
-use crate::findings::{CodeTraits, CureKind, ExplainContext, Finding, order_by_cause};
+use crate::cure::drafts::CureKind;
+use crate::findings::{CodeTraits, ExplainContext, Finding, order_by_cause};
 use crate::recovery::give_up;
+use crate::recovery::plan::FailurePlan;
 
 /// A cure that a simulated cluster can carry out now.
 #[derive(Clone, Debug, PartialEq, Eq)]

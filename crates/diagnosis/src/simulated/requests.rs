@@ -14,8 +14,8 @@ use super::StoppedStores;
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::DeployTask;
 use crate::cure::play::{StepTranslator, Translation};
+use crate::cure::safeguards::Cure;
 use crate::cure::waits::StepWait;
-use crate::findings::Cure;
 
 /// Turns cures into requests for one cluster at one moment.
 pub(super) struct CureTranslator<'a> {

@@ -41,7 +41,8 @@ fn a_dead_store_that_was_not_named_is_noticed() {
         RecoveryProgress::from_snapshot(&pasted(&[stores, shown])).expect("it was shown");
     assert_eq!(progress.stage, RecoveryStage::CollectReport);
     assert_eq!(progress.failed, [StoreId(4)].into());
-    assert_eq!((progress.unheard, progress.busy), (vec![StoreId(5)], vec![StoreId(1)]));
+    assert_eq!(progress.unheard, [StoreId(5)]);
+    assert_eq!(progress.busy, [StoreId(1)]);
     assert_eq!(progress.lasted_s, 55);
     let [overlooked, slow] = [vec![StoreId(5)], vec![StoreId(1)]];
     assert_eq!(
@@ -88,7 +89,7 @@ fn the_middle_of_a_stage_shows_the_stage() {
 fn files_from_after_the_recovery_are_not_compared_with_it() {
     let files = ["store.json", "region.json", "commands.txt"];
     let mut snapshot = pasted(&files.map(|file| recorded("14-8.5.2", file)));
-    for id in RecoveryProgress::from_snapshot(&snapshot).expect("it was shown").failed {
+    for &id in &RecoveryProgress::from_snapshot(&snapshot).expect("it was shown").failed {
         let store = snapshot.stores.get_mut(&id).expect("it was recorded");
         store.status = Some(StoreStatus::Tombstone);
         for region in &mut snapshot.regions {

@@ -3,7 +3,7 @@
 use cluster_files::Snapshot;
 use diagnosis::FailurePlan;
 use diagnosis::cure::shell::log_command;
-use diagnosis::recovery::tables::TableIds;
+use diagnosis::facts::table_ids::TableIds;
 use sim::{StoreId, TableId};
 
 use crate::samples::facts::TIFLASH;

@@ -52,6 +52,8 @@ pub struct Facts<'a> {
     /// The component of each node that TiUP shows as Down or N/A, unless the state of a store or of
     /// PD explains that. `None` stands for a role outside the database, such as Grafana.
     pub down_node_roles: Vec<Option<TiupRole>>,
+    /// The stores that a real cluster's files show as given up for good, in ascending order.
+    pub given_up_stores: Vec<StoreId>,
     /// The stores that were given up, and report to PD all the same.
     pub running_given_up_stores: Vec<StoreId>,
     /// The store of each node that TiUP still has although it was given up. `None` stands for a

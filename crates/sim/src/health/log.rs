@@ -85,6 +85,10 @@ pub enum LogMessage {
     VoterDemoted(StoreId),
     /// A demotion in a store's log, which shows only the other demoted stores as unreachable.
     ReachableVoterDemoted(StoreId),
+    /// `tikv-ctl unsafe-recover remove-fail-stores` has removed this store from Regions.
+    RemovedOffline(StoreId),
+    /// That command names this store, and the text does not show that it has worked.
+    OfflineRemovalTried(StoreId),
     /// PD has refused a Region that has missed a split, because of its copy of this Region.
     HidesRecoveredRegion(RegionId),
     /// An error that is none of the messages above.
@@ -205,6 +209,8 @@ impl LogMessage {
             | LogMessage::WriteRefused(store)
             | LogMessage::VoterDemoted(store)
             | LogMessage::ReachableVoterDemoted(store)
+            | LogMessage::RemovedOffline(store)
+            | LogMessage::OfflineRemovalTried(store)
             | LogMessage::ErrorNamesStore(store)
             | LogMessage::StaysOffline(store)
             | LogMessage::EvictedAsSlow(store)

@@ -20,6 +20,7 @@ pub mod quorum;
 pub mod recovery;
 mod rules;
 mod facts;
+mod store_counts;
 
 pub use crate::proto::health::{HealthIssue, HealthScope};
 pub use facts::{

@@ -110,11 +110,10 @@ impl RecoveryObstacle {
 }
 
 impl RecoveryFacts {
-    /// Whether this recovery has given up `store`, which PD does not list. A recovery that names no
-    /// stores ran with `--auto-detect`, and gives up every such store.
-    pub fn has_removed(&self, store: StoreId) -> bool {
-        self.stage != RecoveryStage::Idle
-            && (self.named_stores.is_empty() || self.named_stores.contains(&store))
+    /// Whether this recovery ran with `--auto-detect`, which names no stores. It gives up the
+    /// Tombstones, and every store that PD does not list.
+    pub fn is_auto_detected(&self) -> bool {
+        self.stage != RecoveryStage::Idle && self.named_stores.is_empty()
     }
 }
 
@@ -347,7 +346,8 @@ impl RecoveryAssessment {
         let is_unexplained = |store: &StoreId| {
             !cluster.knows_tombstones
                 && !cluster.stores.contains_key(store)
-                && !cluster.recovery.iter().any(|earlier| earlier.has_removed(*store))
+                && !cluster.given_up_stores.contains(store)
+                && !cluster.recovery.iter().any(RecoveryFacts::is_auto_detected)
                 && cluster.regions.iter().any(|facts| facts.leader == LeaderState::Reported(*store))
         };
         self.gone.iter().copied().filter(is_unexplained).collect()

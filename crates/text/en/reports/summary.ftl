@@ -79,6 +79,7 @@ next-add-output = { $count ->
    *[other] Add the output of these commands, and diagnose again.
 }
 next-replace-files = Diagnose again with a whole, readable copy of { $files }
+next-unpack = Unpack { $files }, and diagnose the unpacked files
 next-only-if = { $condition }, { $advice }
 decide-recover = give up the failed stores, all at once
 decide-give-up = take the lost stores offline, so that PD replaces their replicas

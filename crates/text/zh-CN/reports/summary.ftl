@@ -67,6 +67,7 @@ next-add-output = { $count ->
    *[other] 添加这些命令的输出，再次诊断。
 }
 next-replace-files = 请提供 { $files } 的完整、可读的副本，然后重新诊断
+next-unpack = 请解压 { $files }，再诊断解压出的文件
 next-only-if = { $condition }：{ $advice }
 decide-recover = 一次性放弃所有故障 store
 decide-give-up = 下线丢失的 store，让 PD 替换其上的副本

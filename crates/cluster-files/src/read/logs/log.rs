@@ -18,10 +18,13 @@ use super::log_details::{
 };
 use super::log_errors::{self, is_crash_trace, is_fatal};
 use super::log_line::{LogLevel, LogLine};
+use super::log_offline_repair::OfflineRepairs;
 use super::log_recovered::{Demotions, hiding_region};
 use super::log_restarts::RestartHistory;
 use super::log_unexplained::UnexplainedErrors;
 use crate::errors::{DISK_FULL_MESSAGE, KnownError, STORE_MISMATCH, separate_store_zero};
+use crate::read::origin::is_command;
+use crate::read::tool_errors::is_tool_error;
 use crate::read::{ContentKind, to_printable};
 use crate::{LastError, LogMatch, LogMessage};
 
@@ -56,6 +59,7 @@ pub(crate) struct LogScanner {
     /// The failed stores of the last unsafe recovery in PD's log.
     failed_stores: Vec<StoreId>,
     demotions: Demotions,
+    pub(crate) offline_repairs: OfflineRepairs,
     /// The time of the last line with a level, if the lines after it may continue its message.
     continued_line_ms: Option<u64>,
     /// The time of the last start, if that was successful.
@@ -132,6 +136,9 @@ impl LogScanner {
         if self.track_slow_query(&line) {
             return true;
         }
+        if line.message_and_fields().is_none() && self.offline_repairs.handle_plain_line(text) {
+            return true;
+        }
         self.advance_time(line.time_ms);
         self.quote = None;
         let is_fatal = is_fatal(&line);
@@ -152,7 +159,10 @@ impl LogScanner {
         let is_in_log = has_log_format || self.end_ms.is_some() || file.ends_with(".log");
         let has_fault = is_in_log && self.handle_general_faults(kind, &line, is_fatal);
         let is_trace = self.handle_crash_trace(&line);
-        let is_known = self.handle_message(kind, &line).is_some() || has_fault || is_trace;
+        // `handle_general_faults` has read the cause in a store's FATAL line.
+        let is_refusal = !is_fatal && self.handle_refusal(kind, &line);
+        let is_known =
+            is_refusal || self.handle_message(kind, &line).is_some() || has_fault || is_trace;
 
         let is_error = if is_known {
             is_in_log && log_errors::is_error(&line)
@@ -164,6 +174,29 @@ impl LogScanner {
         self.has_tikv_line |= is_log_line && kind == ContentKind::TikvLog;
         self.has_other_log_line |= is_log_line && !is_tikv_pd_or_tidb;
         is_known || is_log_line
+    }
+
+    /// Records PD's refusal of a starting store, and returns whether the line has one. The store
+    /// logs it at several levels, and people also paste the message alone.
+    fn handle_refusal(&mut self, kind: ContentKind, line: &LogLine<'_>) -> bool {
+        // PD warns in the same words of labels that it accepts.
+        if kind == ContentKind::PdLog {
+            return false;
+        }
+        let Some(refusal) = start_refusal(&line.text) else { return false };
+        // The words may be a pattern for grep, or PD's answer to `pd-ctl store label`.
+        let is_answer = refusal == LogMessage::RefusedForLabels && is_tool_error(&line.text);
+        if line.level.is_none() && (is_answer || is_command(&line.text)) {
+            return false;
+        }
+
+        if refusal == LogMessage::DuplicateAddress {
+            self.add_duplicate_address(&line.text, line.time_ms);
+        } else {
+            self.start_refusal = Some(refusal);
+            self.add_without_subject(refusal, line.time_ms);
+        }
+        true
     }
 
     /// Records a line without a modeled message if it is an error, and returns whether it is. A
@@ -312,12 +345,6 @@ impl LogScanner {
     /// Records or clears the message that a line of TiKV stands for.
     fn handle_tikv_message(&mut self, parsed: &LogLine<'_>) -> Option<()> {
         let (line, time_ms) = (&*parsed.text, parsed.time_ms);
-        // TiKV 2.1 logs PD's refusal like this, in a format without fields.
-        if line.contains("fail to request: ") && line.contains("duplicated store address") {
-            self.add_duplicate_address(line, time_ms);
-            return Some(());
-        }
-
         let message = parsed.message_and_fields()?;
         let starts_with = |prefix: &str| message.starts_with(prefix);
         let store = || number_field(line, "store_id").map(StoreId);
@@ -330,12 +357,6 @@ impl LogScanner {
             self.add(kind, store().or_else(store_in_error)?, ANY_STORE, time_ms);
         } else if starts_with("store is not found in PD, retrying resolve") {
             self.add(LogMessage::StoreNotFound, store()?, ANY_STORE, time_ms);
-        } else if starts_with("request failed") && line.contains("duplicated store address") {
-            self.add_duplicate_address(line, time_ms);
-        } else if starts_with("request failed")
-            && let Some(refusal) = start_refusal(line)
-        {
-            self.start_refusal = Some(refusal);
         } else if starts_with("store heartbeat failed") && line.contains(" not found") {
             let (before, _) = line.split_once(" not found")?;
             let (_, store) = before.rsplit_once("store ")?;
@@ -398,6 +419,8 @@ impl LogScanner {
             self.clear_on_successful_start();
         } else if starts_with("Unsafe recovery, demoting failed voters") {
             self.add_demotions(line, time_ms);
+        } else if starts_with("peers changed") {
+            self.offline_repairs.handle_changed_peers(line)?;
         } else if starts_with("Unsafe recovery, exiting joint state") {
             self.demotions.apply_in(region()?);
         } else if line.contains("[<unknown>]") {
@@ -660,7 +683,10 @@ impl LogScanner {
 
     /// The messages that are active at the end of the file. A store with only lookup hints counts
     /// as not found.
-    pub(crate) fn finish(self, file: &str) -> Vec<LogMatch> {
+    pub(crate) fn finish(mut self, file: &str) -> Vec<LogMatch> {
+        for message in self.offline_repairs.messages() {
+            self.add_without_quote(message, None);
+        }
         let mut active: BTreeMap<LogMessage, MatchingLines> =
             self.active.into_values().flatten().collect();
         let logged: BTreeSet<LogMessage> = active.keys().copied().collect();

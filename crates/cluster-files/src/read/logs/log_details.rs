@@ -77,10 +77,16 @@ pub(crate) fn unknown_store(line: &str) -> Option<StoreId> {
     leading_number(rest).map(StoreId)
 }
 
-/// PD's reason for refusing a store's labels, release or engine, if the line has one.
+/// The reason why a store cannot join the cluster, if the line has one.
 /// PD: `cluster.go:checkStoreLabels`, `checkStoreVersion`; `grpc_service.go:PutStore`.
 pub(crate) fn start_refusal(line: &str) -> Option<LogMessage> {
+    // A Tombstone that is still running gets the same answer to its heartbeats.
+    if line.contains("store is tombstone") && !line.contains("heartbeat") {
+        return Some(LogMessage::RefusedAsTombstone);
+    }
     let refusals = [
+        ("duplicated store address", LogMessage::DuplicateAddress),
+        ("cluster ID mismatch", LogMessage::ClusterIdMismatch),
         ("key matching the label was not found", LogMessage::RefusedForLabels),
         ("label configuration is incorrect", LogMessage::RefusedForLabels),
         ("version should compatible", LogMessage::RefusedForRelease),
@@ -93,7 +99,6 @@ pub(crate) fn start_refusal(line: &str) -> Option<LogMessage> {
 pub(crate) fn fatal_cause(line: &str) -> LogMessage {
     let causes = [
         ("StoreTombstone", LogMessage::RefusedAsTombstone),
-        ("cluster ID mismatch", LogMessage::ClusterIdMismatch),
         // RocksDB's status for a file that fails its checks.
         ("Corruption: ", LogMessage::DamagedFile),
     ];

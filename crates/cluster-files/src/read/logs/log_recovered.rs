@@ -65,7 +65,10 @@ impl Demotions {
 
 /// The Region for which PD's error `region is stale` refuses a recovered one. A report that is
 /// merely late gets the same error, but has no higher `conf_ver` than PD's copy.
-/// PD: `region.go:errRegionIsStale`.
+///
+/// The line's absence proves nothing. PD never logs it for a refused heartbeat. It does so at the
+/// debug level, when a member loads Regions or copies them from its leader.
+/// PD v8.5.7: `core/region.go:CheckAndPutRegion`, `syncer/client.go`.
 pub(crate) fn hiding_region(line: &str) -> Option<RegionId> {
     let (_, regions) = line.split_once("region is stale: region ")?;
     let (refused, origin) = regions.split_once(" origin id:")?;

@@ -102,7 +102,8 @@ impl RestartHistory {
         self.before_restart.remove(&message);
     }
 
-    /// Marks a message at the end of the log, if it has survived a restart.
+    /// Marks a message at the end of the log, if it has survived a restart, and names the role of
+    /// the node that cannot start.
     pub(crate) fn mark_survivor(&self, log_match: &mut LogMatch) {
         let is_repeated =
             |crash: &Crash| crash.repeats_previous && crash.message == log_match.message;
@@ -111,6 +112,15 @@ impl RestartHistory {
         {
             log_match.has_survived_restart = true;
             log_match.role = self.role_of_writer(&log_match.file);
+        }
+
+        // PD refuses the next start for the same reason, so one failure already counts for a role.
+        if log_match.message == LogMessage::RefusedWithoutRules {
+            log_match.role = Some(TiupRole::Tiflash);
+        } else if let LogMessage::RefusedForLabels | LogMessage::RefusedForRelease =
+            log_match.message
+        {
+            log_match.role = self.role_of_writer(&log_match.file).or(Some(TiupRole::Tikv));
         }
     }
 

@@ -6,6 +6,7 @@ pub(super) mod log_details;
 pub(super) mod log_errors;
 pub(super) mod log_line;
 pub(super) mod log_merge;
+pub(super) mod log_offline_repair;
 pub(super) mod log_recovered;
 pub(super) mod log_restarts;
 pub(super) mod log_sources;

@@ -3,6 +3,7 @@
 
 pub(super) mod cross_checks;
 pub(super) mod new_leader;
+pub(super) mod partial_lists;
 pub(super) mod pd_members;
 pub(super) mod regions;
 pub(super) mod stores;

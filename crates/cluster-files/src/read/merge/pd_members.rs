@@ -3,11 +3,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::Snapshot;
 use crate::read::syntax::json::Value;
 use crate::read::tiup_cluster::tiup::DisplayedNode;
 use crate::read::to_printable;
 use crate::topology::url_address;
+use crate::{PartialList, Snapshot};
 
 /// An entry of `pd-ctl health` or `pd-ctl member`.
 pub(crate) enum PdMemberEntry {
@@ -28,6 +28,10 @@ impl PdMemberEntry {
         matches!(self, Self::Started { is_up: Some(false), .. } | Self::Unstarted(_))
     }
 
+    pub(crate) fn has_health(&self) -> bool {
+        matches!(self, Self::Started { is_up: Some(_), .. })
+    }
+
     /// Parses an entry. `None` if it has neither a client URL nor an ID.
     pub(crate) fn parse(value: Value<'_>) -> Option<PdMemberEntry> {
         let id = value.get("member_id").and_then(Value::number);
@@ -45,6 +49,17 @@ impl PdMemberEntry {
     }
 }
 
+/// Whether an output of `tiup cluster display` has the rows of all PD nodes, the least certain
+/// first.
+#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum PdRows {
+    #[default]
+    Partial,
+    /// The output has its closing line, but not its command line, which might show a filter.
+    SeemWhole,
+    Whole,
+}
+
 /// The PD members in all files so far, by address. A member is Up only if every entry says so.
 #[derive(Default)]
 pub(crate) struct PdMemberMerger {
@@ -59,6 +74,8 @@ pub(crate) struct PdMemberMerger {
     shared: BTreeMap<String, BTreeSet<u64>>,
     /// Whether each PD node is Up, from `tiup cluster display`.
     tiup_rows: BTreeMap<String, bool>,
+    /// The best of the outputs that these rows are from.
+    best_rows: PdRows,
     has_leader_row: bool,
     uses_tls: bool,
 }
@@ -113,15 +130,23 @@ impl PdMemberMerger {
         self.has_leader_row |= row.is_leader;
     }
 
+    /// Records how certain it is that the rows of one output are those of all PD nodes.
+    pub(crate) fn end_tiup_rows(&mut self, rows: PdRows) {
+        self.best_rows = self.best_rows.max(rows);
+    }
+
     /// Moves the members into the snapshot. TiUP's rows stand in if `pd-ctl health` is missing.
     pub(crate) fn finish(self, snapshot: &mut Snapshot) {
         let PdMemberMerger { mut health, listed, unstarted, mut tiup_rows, has_leader_row, .. } =
             self;
+        let mut certainty = PdRows::Whole;
         if health.is_empty() {
             // Drop the nodes that PD does not list, unless TiUP knows the members under other
             // addresses.
             if !listed.is_empty() && listed.iter().all(|id| tiup_rows.contains_key(id)) {
                 tiup_rows.retain(|id, _| listed.contains(id));
+            } else {
+                certainty = self.best_rows;
             }
             health = tiup_rows;
             snapshot.shows_pd_leader |= has_leader_row;
@@ -131,6 +156,13 @@ impl PdMemberMerger {
                 if tiup_rows.get(address) == Some(&false) {
                     *is_up = false;
                 }
+            }
+        }
+        if !health.is_empty() {
+            if certainty == PdRows::Partial || listed.len() > health.len() {
+                snapshot.partial_lists.insert(PartialList::PdMembers);
+            } else if certainty == PdRows::SeemWhole && listed.is_empty() {
+                snapshot.are_pd_members_assumed = true;
             }
         }
         for (address, ids) in self.ids {

@@ -12,7 +12,7 @@ use sim::store::{Engine, StoreStatus};
 use crate::read::pd_ctl::pd;
 use crate::read::tiup_cluster::tiup::DisplayedNode;
 use crate::topology::succession_order;
-use crate::{Problem, Snapshot, Store};
+use crate::{PartialList, Problem, Snapshot, Store};
 
 /// The stores on whose state `tiup cluster display` disagrees with PD.
 #[derive(Default)]
@@ -34,6 +34,9 @@ pub(crate) struct StoreMerger {
     pub(crate) has_complete_list: bool,
     /// Whether a list looks complete, but its command shows a filter such as `--state Up`.
     pub(crate) has_filtered_list: bool,
+    /// Whether the stores were in a list of PD or in an SQL result, and no filter is in view.
+    /// Single entries, as `--jq` prints them, do not show whether there are more.
+    pub(crate) has_whole_answer: bool,
     /// The rows of `tiup cluster display`.
     pub(crate) tiup_nodes: BTreeSet<DisplayedNode>,
     /// The addresses that it lists below its table, as those that `prune` removes.
@@ -192,6 +195,9 @@ impl StoreMerger {
         self.undo_late_removals(snapshot);
         if self.has_filtered_list && !self.has_complete_list {
             snapshot.problems.push(Problem::FilteredStores);
+        }
+        if !self.has_whole_answer && !snapshot.stores.is_empty() {
+            snapshot.partial_lists.insert(PartialList::Stores);
         }
         snapshot.problems.extend(assume_engines(&mut snapshot.stores, &snapshot.regions));
         let stores = &mut snapshot.stores;

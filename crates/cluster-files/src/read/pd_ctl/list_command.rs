@@ -132,6 +132,26 @@ fn unquoted(word: &str) -> &str {
     word.trim_matches(['\'', '"', '`', ':'])
 }
 
+/// Whether all commands after a pipe are known to pass on every entry.
+pub(crate) fn pipe_keeps_all_entries(commands: &str) -> bool {
+    // After a backslash, the next line may have a filter.
+    !commands.contains('\\')
+        && commands.split('|').all(|command| keeps_all_entries(&plain_words(command)))
+}
+
+/// Whether a command line in lower case calls a program that picks lines or entries. Unlike
+/// [`PdList::may_be_filtered_by`], this also holds for an alias, and for a saved file.
+pub(crate) fn calls_filter(line: &str) -> bool {
+    const FILTERS: [&str; 6] = ["grep", "egrep", "head", "tail", "awk", "sed"];
+    line.split('|').map(plain_words).any(|words| {
+        let mut from_jq = words.iter().flat_map(|word| word.splitn(2, '=')).map(unquoted);
+        let has_jq = from_jq.any(|word| word == "jq" || word == "--jq");
+        let program = from_jq.find(|word| !word.starts_with('-'));
+        (has_jq && program.is_some_and(|program| !COMPLETE_JQ_PROGRAMS.contains(&program)))
+            || words.iter().any(|word| FILTERS.contains(word))
+    }) || line.contains("select(")
+}
+
 /// Whether a command after a pipe is known to pass on every entry.
 fn keeps_all_entries(words: &[&str]) -> bool {
     match words {

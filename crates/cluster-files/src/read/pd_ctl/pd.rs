@@ -134,16 +134,18 @@ fn are_valid_labels(list: Value<'_>) -> bool {
 }
 
 /// A store with the labels in `list`, of which `engine` sets its engine. TiFlash has
-/// `engine=tiflash`. Any other engine but TiKV is taken for a TiFlash compute node.
+/// `engine=tiflash`. Any other engine but TiKV is taken for a TiFlash compute node. `engine=tikv`
+/// stays a label, because it keeps the replicas of PD's default rule off the store.
 pub(crate) fn store_with_labels(id: StoreId, address: String, list: Option<Value<'_>>) -> Store {
     let key_and_value =
         |label: Value<'_>| Some((label.get("key")?.string()?, label.get("value")?.string()?));
     let labels = list.into_iter().flat_map(Value::children).filter_map(key_and_value);
-    let (engine_labels, labels): (Vec<_>, Vec<_>) = labels.partition(|(key, _)| key == "engine");
+    let (engine_labels, labels): (Vec<_>, Vec<_>) =
+        labels.partition(|(key, value)| key == "engine" && value != "tikv");
 
     let mut engine_names = engine_labels.iter().map(|(_, name)| name.as_str());
-    // `None` for TiKV, whose `engine` label may be missing, empty or `tikv`.
-    let other_engine = engine_names.find(|name| !matches!(*name, "" | "tikv"));
+    // `None` for TiKV, whose `engine` label may also be empty.
+    let other_engine = engine_names.find(|name| !name.is_empty());
     let engine = if other_engine.is_some() { Engine::TiFlash } else { Engine::TiKv };
     Store {
         is_compute: other_engine.is_some_and(|name| name != "tiflash"),
@@ -263,11 +265,19 @@ fn peer_id(peer: Value<'_>) -> Option<PeerId> {
 /// in PD's unfiltered form: an element of `regions`, or an object that still has `read_keys`, one
 /// of the last fields.
 fn shows_peer_status(value: Value<'_>, detail: RegionDetailLevel) -> bool {
-    let has = |name: &str| value.children().any(|member| member.name() == name.as_bytes());
     let is_pd_form = detail == RegionDetailLevel::Range
-        && has("epoch")
-        && (value.is_listed_region() || has("read_keys"));
-    is_pd_form || ["leader", "down_peers", "pending_peers"].into_iter().all(has)
+        && has_field(value, "epoch")
+        && (value.is_listed_region() || has_field(value, "read_keys"));
+    is_pd_form || names_peer_status(value)
+}
+
+/// Whether a Region's JSON has the fields of its peer status, even if they are empty.
+pub(crate) fn names_peer_status(value: Value<'_>) -> bool {
+    ["leader", "down_peers", "pending_peers"].into_iter().all(|name| has_field(value, name))
+}
+
+fn has_field(value: Value<'_>, name: &str) -> bool {
+    value.children().any(|member| member.name() == name.as_bytes())
 }
 
 /// A Region of which only the peers are known.

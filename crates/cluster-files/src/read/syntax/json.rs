@@ -99,11 +99,15 @@ impl<'a> Value<'a> {
         self.node().consumed_count
     }
 
+    /// This value, and all values at any depth in it.
+    pub(crate) fn subtree(self) -> impl Iterator<Item = Value<'a>> {
+        let indexes = self.index..self.node().subtree_end as usize;
+        indexes.map(move |index| Value { index, ..self })
+    }
+
     /// The numbers, booleans and nulls at any depth in this value.
     pub(crate) fn literals(self) -> impl Iterator<Item = &'a str> {
-        let indexes = self.index..self.node().subtree_end as usize;
-        let subtree = indexes.map(move |index| Value { index, ..self });
-        let literals = subtree.filter(|value| value.node().json_type == JsonType::Literal);
+        let literals = self.subtree().filter(|value| value.node().json_type == JsonType::Literal);
         literals.filter_map(|literal| str::from_utf8(literal.text()?).ok())
     }
 

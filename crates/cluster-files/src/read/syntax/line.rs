@@ -155,25 +155,6 @@ pub(crate) fn without_colours(line: &str) -> String {
     parts.fold(first, |text, part| text + part.split_once(is_end).map_or("", |(_, rest)| rest))
 }
 
-/// Whether a line is PD's 404 or 412: the release lacks the feature, or it is switched off. A
-/// scheduler that cannot show its configuration answers `not implements`.
-pub(crate) fn is_missing_feature(line: &str) -> bool {
-    line.contains("[404]")
-        || line.contains("[412]")
-        || line.contains("404 page not found")
-        || line.trim() == "not implements"
-}
-
-/// Whether a line is an error message of a tool. A missing feature counts as an answer instead.
-pub(crate) fn is_tool_error(line: &str) -> bool {
-    let line = line.trim_start();
-    // `[5` begins PD's HTTP errors, such as `[500]`.
-    let prefixes = ["Failed", "Error", "ERROR ", "curl: (", "[5"];
-    let looks_like_error = prefixes.iter().any(|prefix| line.starts_with(prefix))
-        || line.contains("command not found");
-    looks_like_error && !is_missing_feature(line)
-}
-
 /// Classifies a line without data: a message of tikv-ctl, YAML, TOML or prose.
 fn text_kind(text: &str) -> ContentKind {
     let tikv_ctl_prefixes =
@@ -190,7 +171,9 @@ fn text_kind(text: &str) -> ContentKind {
     // YAML has `key: value` or `key:`, possibly as a list item. TOML has `key = value`.
     let item = text.strip_prefix("- ").unwrap_or(text);
     let key_before = |separator: &str| item.split_once(separator).map(|(key, _)| key);
-    if key_before(": ").or(item.strip_suffix(':')).is_some_and(is_key) {
+    // Reports for people, such as that of `systemctl status`, begin their labels with a capital.
+    let is_label = item.starts_with(|c: char| c.is_ascii_uppercase());
+    if !is_label && key_before(": ").or(item.strip_suffix(':')).is_some_and(is_key) {
         ContentKind::Yaml
     } else if key_before(" = ").is_some_and(is_key) {
         ContentKind::Toml
@@ -260,6 +243,7 @@ mod tests {
             (" .....3 lines", LineKind::Ellipsis),
             ("\"44\":", LineKind::Other(ContentKind::Yaml)),
             ("- host: 10.0.1.1", LineKind::Other(ContentKind::Yaml)),
+            ("   Active: active (running)", LineKind::Other(ContentKind::Text)),
             ("max-replicas = 3", LineKind::Other(ContentKind::Toml)),
             ("» store", LineKind::Other(ContentKind::Text)),
         ] {

@@ -8,6 +8,7 @@
 
 use cluster_snapshot::keys::parse_hex_key;
 use sim::region::{Peer, PeerRole, RegionEpoch};
+use sim::store::StoreStatus;
 use sim::{PeerId, RegionId, StoreId, TableId};
 
 use crate::problem::{ContentKind, DamageCause, ListKind};
@@ -303,6 +304,11 @@ impl FileParser<'_> {
             pd::disk_space(size("CAPACITY"), size("AVAILABLE"), row.number("REGION_SIZE"));
         // PD shows this capacity until the store's first heartbeat to the current leader.
         store.is_unreported = row.get("CAPACITY") == Some("0B");
+        if self.origin.is_filtered_query() {
+            self.reader.stores.has_filtered_list |= store.status == Some(StoreStatus::Up);
+        } else {
+            self.reader.stores.has_whole_answer = true;
+        }
         self.reader.stores.add(store, row.datetime_ms("LAST_HEARTBEAT_TS"));
         Some(())
     }

@@ -1,19 +1,37 @@
 //! Adds the output of `tiup cluster display` to what has been read, and notes whether it is whole.
 
+use std::collections::BTreeSet;
+
 use sim::tiup::TiupRole;
 
 use super::tiup::{self, DisplayHeader, DisplayedNode};
 use crate::read::file::FileParser;
+use crate::read::merge::pd_members::PdRows;
 use crate::read::syntax::json::Value;
 use crate::topology::DisplayScope;
+
+/// The output that is being read.
+#[derive(Default)]
+pub(crate) struct NodeTable {
+    /// The nodes that its command has asked for; `None` if the file lacks the command.
+    asked: Option<DisplayScope>,
+    row_count: usize,
+    /// The names of the known roles in its rows.
+    roles: BTreeSet<&'static str>,
+}
 
 impl FileParser<'_> {
     pub(crate) fn add_node(&mut self, row: DisplayedNode) {
         if row.node.role() == Some(TiupRole::Pd) {
             self.reader.pd_members.add_tiup_row(&row);
         }
+        // The filter may be in a command that reads a saved output.
+        if self.origin.shows_filter() && self.node_table.asked.is_none() {
+            self.node_table.asked = Some(DisplayScope::SomeNodes);
+        }
+        self.node_table.roles.extend(row.node.role().map(TiupRole::name));
+        self.node_table.row_count += 1;
         self.reader.stores.tiup_nodes.insert(row);
-        self.node_rows += 1;
         self.is_used = true;
     }
 
@@ -40,7 +58,7 @@ impl FileParser<'_> {
         // A node that is still in the list could not be read.
         let is_read = |list: Value<'_>| list.is_complete() && list.children().next().is_none();
         if value.is_complete() && value.get("instances").is_none_or(is_read) {
-            self.end_node_table(Some(self.node_rows));
+            self.end_node_table(Some(self.node_table.row_count));
         } else {
             self.is_cut = true;
         }
@@ -52,7 +70,8 @@ impl FileParser<'_> {
         if let Some(scope) = tiup::parse_display_command(text) {
             self.end_node_table(None);
             // TiUP may repeat the command line, but not a pipe after it.
-            self.display_scope = self.display_scope.min(scope);
+            let asked = &mut self.node_table.asked;
+            *asked = Some(asked.map_or(scope, |earlier| earlier.min(scope)));
         } else if tiup::is_table_header(text) {
             self.is_in_node_table = true;
         } else if let Some(total) = tiup::parse_total_nodes(text) {
@@ -64,13 +83,26 @@ impl FileParser<'_> {
     /// Records the scope of the rows since the last command. Only the footer's `total` shows that
     /// none is missing.
     pub(crate) fn end_node_table(&mut self, total: Option<usize>) {
-        let rows = std::mem::take(&mut self.node_rows);
-        if rows == 0 {
+        if self.node_table.row_count == 0 {
             return;
         }
-        let asked = std::mem::replace(&mut self.display_scope, DisplayScope::All);
-        let scope = if total == Some(rows) { asked } else { DisplayScope::SomeNodes };
-        let widest = &mut self.reader.snapshot.topology.scope;
-        *widest = (*widest).max(Some(scope));
+        let NodeTable { asked, row_count, roles } = std::mem::take(&mut self.node_table);
+        let scope = if total == Some(row_count) {
+            asked.unwrap_or(DisplayScope::All)
+        } else {
+            DisplayScope::SomeNodes
+        };
+        let topology = &mut self.reader.snapshot.topology;
+        topology.scope = topology.scope.max(Some(scope));
+        if scope == DisplayScope::SomeNodes {
+            return;
+        }
+
+        // `-R` lists either all nodes of a role, or none.
+        if roles.contains(TiupRole::Pd.name()) {
+            let rows = if asked.is_some() { PdRows::Whole } else { PdRows::SeemWhole };
+            self.reader.pd_members.end_tiup_rows(rows);
+        }
+        topology.whole_roles.extend(roles.into_iter().map(str::to_owned));
     }
 }

@@ -5,6 +5,8 @@ use sim::Version;
 use sim::store::StoreStatus;
 use sim::tiup::host_and_port;
 
+use crate::read::origin::is_command;
+use crate::read::pd_ctl::list_command::pipe_keeps_all_entries;
 use crate::read::syntax::json::Value;
 use crate::topology::{DisplayScope, TiupNode};
 
@@ -41,15 +43,18 @@ pub(crate) struct DisplayedNode {
 /// The nodes that a command line of `tiup cluster display` asks for; `None` for any other line.
 pub(crate) fn parse_display_command(line: &str) -> Option<DisplayScope> {
     let (program, arguments) = line.split_once(" display")?;
-    if !program.contains("tiup") {
-        return None;
-    }
+    let (arguments, pipe) = arguments.split_once('|').unwrap_or((arguments, "cat"));
     // After a backslash, the next line may have a filter.
-    if arguments.contains(['|', '\\']) {
-        return Some(DisplayScope::SomeNodes);
-    }
-    let flags = arguments.split_whitespace().filter(|word| word.starts_with('-'));
-    Some(flags.map(scope_of_flag).min().unwrap_or(DisplayScope::All))
+    let scope = if arguments.contains('\\') || !pipe_keeps_all_entries(pipe) {
+        DisplayScope::SomeNodes
+    } else {
+        let flags = arguments.split_whitespace().filter(|word| word.starts_with('-'));
+        flags.map(scope_of_flag).min().unwrap_or(DisplayScope::All)
+    };
+
+    // An alias can show a filter, but not that there is none.
+    let is_filtering_alias = is_command(line) && scope == DisplayScope::SomeNodes;
+    (program.contains("tiup") || is_filtering_alias).then_some(scope)
 }
 
 /// The nodes that are listed despite a flag. An unknown flag may leave out any node.

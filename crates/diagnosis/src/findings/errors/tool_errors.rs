@@ -7,6 +7,8 @@ use sim::health::log::LogMessage;
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::{DeployTask, is_kubernetes};
 use crate::facts::missing_input::MissingInput;
+use crate::findings::pd::pd_members;
+use crate::findings::stores::refused_starts;
 use crate::findings::{Cause, ExplainContext, Explanation, Prognosis};
 
 /// For each error, advises saving the one file that tells more about it, unless that was given.
@@ -16,6 +18,7 @@ pub(crate) fn explain_tool_errors(
 ) -> Explanation {
     let ExplainContext { snapshot, facts, .. } = context;
     let missing = MissingInput::new(snapshot, facts);
+    let knows_members = facts.pd_members.is_some() && !missing.needs_members;
     let save = |command: &str| PlannedCommand::SaveOutput(command.to_owned());
     let mut steps = Vec::new();
     for index in &observation.log_matches {
@@ -23,7 +26,7 @@ pub(crate) fn explain_tool_errors(
         let step = match next {
             NextInput::Regions if !missing.needs_regions => continue,
             NextInput::Stores if !missing.needs_stores => continue,
-            NextInput::Members | NextInput::Nodes if facts.pd_members.is_some() => continue,
+            NextInput::Members | NextInput::Nodes if knows_members => continue,
             NextInput::Nodes if is_kubernetes(snapshot) => DeployTask::Display.into_step(snapshot),
             NextInput::Nodes => save("tiup cluster display CLUSTER_NAME > display.txt"),
             NextInput::Members => save("pd-ctl health > health.json"),
@@ -63,7 +66,7 @@ pub(crate) fn explain_not_bootstrapped(
     observation: &HealthFinding,
 ) -> Explanation {
     let Some(id) = old_cluster_id(context) else {
-        if crate::findings::stores::refused_starts::cannot_reach_working_pd(context) {
+        if refused_starts::cannot_reach_working_pd(context) {
             return Explanation::new(Prognosis::WithOthers).because([Cause::NoStoreJoined]);
         }
         // Without logs, ask for them.
@@ -77,8 +80,7 @@ pub(crate) fn explain_not_bootstrapped(
             .because([Cause::NoClusterId])
             .cured_by([PlannedCommand::CheckPdData]);
     };
-    crate::findings::pd::pd_members::explain_lost_pd_data(context, id)
-        .because([Cause::PdLostData { cluster_id: id }])
+    pd_members::explain_lost_pd_data(context, id).because([Cause::PdLostData { cluster_id: id }])
 }
 
 /// The ID of the cluster that refused stores belong to, if their logs agree on it.

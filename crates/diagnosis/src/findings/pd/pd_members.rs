@@ -1,54 +1,27 @@
 //! The cures for PD itself: members that are down or lost, and a PD that has lost its data.
 
 use cluster_snapshot::Snapshot;
-use sim::StoreId;
 use sim::health::{Code, has_pd_majority};
-use sim::tiup::host_and_port;
 
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::{DeployTask, is_kubernetes};
+use crate::cure::drafts::{CureDraft, CureKind};
 use crate::cure::gate::Gate;
-use crate::cure::note::note;
+use crate::cure::member_steps::{add_member_steps, delete_forgotten_steps, delete_unstarted_steps};
+use crate::cure::note::{NoteValue, note};
 use crate::cure::shell;
 use crate::cure::waits::StepWait;
-use crate::facts::member_lists::{delete_forgotten_steps, forgotten_members};
-use crate::findings::{Cause, CureDraft, CureKind, ExplainContext, Explanation, Prognosis};
-
-/// The client addresses of the members that are down.
-pub(crate) fn down_members(snapshot: &Snapshot) -> Vec<String> {
-    let down = snapshot.pd_members.iter().filter(|(_, is_up)| !**is_up);
-    down.map(|(address, _)| address.clone()).collect()
-}
+use crate::facts::member_lists::{
+    MemberDifferences, deployed_down_members, down_members, forgotten_members, replaceable_members,
+    split_by_host,
+};
+use crate::findings::{Cause, ExplainContext, Explanation, Prognosis};
 
 /// Whether the only fault of PD's members is that some share an address.
 pub(crate) fn only_share_addresses(snapshot: &Snapshot) -> bool {
     down_members(snapshot).is_empty()
         && snapshot.unstarted_pd_members.is_empty()
         && !snapshot.shared_pd_addresses.is_empty()
-}
-
-/// The members that are down, and still have a node to start or to remove.
-fn deployed_down_members(snapshot: &Snapshot) -> Vec<String> {
-    let forgotten = forgotten_members(snapshot);
-    down_members(snapshot).into_iter().filter(|address| !forgotten.contains(address)).collect()
-}
-
-/// The deployed members that are down, if PD has the majority that it takes to replace them.
-fn replaceable_members(snapshot: &Snapshot) -> Vec<String> {
-    let down = down_members(snapshot);
-    let up = snapshot.pd_members.len() - down.len();
-    // Members without an address of their own count towards the size of the cluster, but may have
-    // no vote to give.
-    let not_up = down.len() + snapshot.hidden_pd_member_count();
-    if up > not_up { deployed_down_members(snapshot) } else { Vec::new() }
-}
-
-/// The replaceable members that share a host with one of the `lost` stores, and the others.
-pub(crate) fn split_by_host(snapshot: &Snapshot, lost: &[StoreId]) -> (Vec<String>, Vec<String>) {
-    let stores = lost.iter().filter_map(|id| snapshot.stores.get(id));
-    let hosts: Vec<&str> = stores.map(|store| host_and_port(&store.meta.address).0).collect();
-    let members = replaceable_members(snapshot).into_iter();
-    members.partition(|address| hosts.contains(&host_and_port(address).0))
 }
 
 /// Advises starting the members that are down, or else replacing them: one that has lost its data
@@ -130,28 +103,6 @@ fn lost_members_cure(context: ExplainContext<'_>, down: &[String]) -> Vec<Planne
     steps
 }
 
-fn delete_unstarted_steps(snapshot: &Snapshot) -> Vec<PlannedCommand> {
-    let delete = |id: &u64| PlannedCommand::DeleteMember(*id, Gate::for_unstarted_member(*id));
-    snapshot.unstarted_pd_members.iter().map(delete).collect()
-}
-
-/// The steps that add `count` members with TiUP in place of removed ones. etcd takes one at a time,
-/// and only while all others answer. etcd: `server.go:mayAddMember`.
-pub(crate) fn add_member_steps(snapshot: &Snapshot, count: usize) -> Vec<PlannedCommand> {
-    if count == 0 {
-        return Vec::new();
-    }
-    let mut steps = delete_unstarted_steps(snapshot);
-    steps.extend(delete_forgotten_steps(snapshot));
-    for number in 1..=count {
-        steps.push(PlannedCommand::DescribeMember(number));
-        steps.push(DeployTask::ScaleOutPd.into_step(snapshot));
-        let members_left = snapshot.pd_members.len() - down_members(snapshot).len();
-        steps.push(StepWait::Members(members_left + number).into());
-    }
-    steps
-}
-
 /// The cures for a PD that has started with empty disks, and so has formed a new cluster. It gets
 /// the `cluster_id` that the stores hold, and their reports restore the rest. A PD that started on
 /// the wrong directory looks the same, so that is checked first.
@@ -163,4 +114,16 @@ pub(crate) fn explain_lost_pd_data(context: ExplainContext<'_>, cluster_id: u64)
         DeployTask::RestartAll.into_step(context.snapshot),
         StepWait::AllRegions.into(),
     ])
+}
+
+/// Explains the unmatched nodes that may be running. The operator decides whether to keep them.
+pub(crate) fn explain_running_nodes(snapshot: &Snapshot) -> Explanation {
+    let MemberDifferences { only_in_pd, only_in_tiup } = MemberDifferences::from_snapshot(snapshot);
+    let (note, cause) = if only_in_pd.others.is_empty() {
+        let nodes = NoteValue::short_list(&only_in_tiup.others);
+        (note!("step-check-foreign-pd", nodes), Cause::NodesWithoutMember(only_in_tiup.others))
+    } else {
+        (note!("step-check-unmanaged-member"), Cause::MembersWithoutNode(only_in_pd.others))
+    };
+    Explanation::new(Prognosis::Stays).because([cause]).cured_by([PlannedCommand::by_hand(note)])
 }

@@ -1,10 +1,14 @@
 //! The causes and cures for settings and schedulers that hold PD back.
 
+use cluster_snapshot::Snapshot;
+use sim::Version;
 use sim::health::{Code, Facts, HealthFinding};
 
 use crate::cure::commands::PlannedCommand;
+use crate::cure::note::note;
 use crate::cure::settings::SchedulingSetting;
 use crate::facts::slow_eviction;
+use crate::facts::slow_eviction::SCHEDULER;
 use crate::findings::{Cause, ExplainContext, Explanation, Finding, Prognosis};
 
 pub(crate) fn explain_halted_scheduling() -> Explanation {
@@ -54,7 +58,7 @@ pub(crate) fn explain_store_without_leaders(context: ExplainContext<'_>) -> Expl
     if slow_eviction::is_unchecked(context.snapshot) && !context.has_finding(Code::EvictLeader) {
         return explanation
             .because([Cause::MaybeEvictedAsSlow])
-            .cured_by([slow_eviction::look_step(context.snapshot)]);
+            .cured_by([slow_eviction_step(context.snapshot)]);
     }
     if context.facts.scheduling.has_evict_leader.is_some() {
         return explanation;
@@ -87,4 +91,15 @@ pub(crate) fn blocking_setting(facts: &Facts<'_>) -> Option<Cause> {
         return Some(Cause::SchedulingHalted);
     }
     (facts.scheduling.replica_limit == Some(0)).then_some(Cause::ReplicaLimitZero)
+}
+
+/// The step that shows whether PD has evicted a store.
+fn slow_eviction_step(snapshot: &Snapshot) -> PlannedCommand {
+    if snapshot.is_older_than(Version::LISTS_SLOW_STORES) == Some(false) {
+        PlannedCommand::SaveOutput(format!(
+            "pd-ctl scheduler config {SCHEDULER} > evict-slow-store.json"
+        ))
+    } else {
+        PlannedCommand::by_hand(note!("step-search-slow-eviction"))
+    }
 }

@@ -1,9 +1,7 @@
 //! The evidence and the advice for *gaps*: keys that still have no Region in PD long after an
 //! unsafe recovery.
 
-use cluster_snapshot::Snapshot;
 use sim::health::Code;
-use sim::region::Key;
 use sim::store::Engine;
 
 use crate::cure::commands::PlannedCommand;
@@ -41,15 +39,4 @@ pub(crate) fn explain_gaps(context: ExplainContext<'_>) -> Explanation {
     }
     steps.push(PlannedCommand::by_hand(note!("step-repair-keys", link = TIKV_CTL_GUIDE)));
     explanation.because([Cause::RegionSkipped, Cause::MaybeSplit]).cured_by(steps)
-}
-
-/// The first key of each gap, and the first key after it.
-pub(crate) fn gaps(snapshot: &Snapshot) -> Vec<(Key, Key)> {
-    // An empty key is unbounded, so a complete list begins and ends with one.
-    let unbounded = Key::default();
-    let regions = snapshot.regions_with_ranges();
-    let ends = [&unbounded].into_iter().chain(regions.iter().map(|region| &region.end));
-    let next_starts = regions.iter().map(|region| &region.start).chain([&unbounded]);
-    let gaps = ends.zip(next_starts).filter(|(start, end)| start != end);
-    gaps.map(|(start, end)| (start.clone(), end.clone())).collect()
 }

@@ -5,3 +5,4 @@ pub(crate) mod key_gaps;
 pub(crate) mod outages;
 pub(crate) mod recovery_damage;
 pub(crate) mod replicas;
+pub(crate) mod shortfalls;

@@ -8,22 +8,25 @@ use std::collections::BTreeSet;
 use sim::StoreId;
 use sim::event::RecoveryStage;
 use sim::health::log::LogMessage;
-use sim::health::quorum::{self, VoterShortage};
-use sim::health::{Code, HealthFinding, PdMismatch, StoreRecordState};
+use sim::health::quorum::VoterShortage;
+use sim::health::{Code, HealthFinding, PdMismatch, StoreRecordState, quorum};
 use sim::store::{Engine, StoreStatus};
 
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::DeployTask;
+use crate::cure::drafts::{CureDraft, CureKind};
 use crate::cure::note::note;
 use crate::cure::region_list::RegionCondition;
+use crate::cure::safeguards::Cure;
 use crate::cure::shell;
 use crate::cure::waits::StepWait;
 use crate::facts::bugs;
 use crate::facts::given_up::GivenUpStores;
+use crate::facts::recovery_failure::RecoveryFailure;
 use crate::findings::stores::readmit::readmit_steps;
 use crate::findings::stores::silent_stores::{AfterStart, StartPlan};
-use crate::findings::{Cause, Cure, CureDraft, CureKind, ExplainContext, Explanation, Prognosis};
-use crate::recovery::failure::{RecoveryFailure, check_blockers_step, check_reports_step};
+use crate::findings::{Cause, ExplainContext, Explanation, Prognosis};
+use crate::recovery::failure::{check_blockers_step, check_reports_step};
 use crate::recovery::give_up;
 use crate::recovery::steps::{recovery_draft, retry_step};
 use crate::recovery::warning::PlanWarning;
@@ -384,4 +387,14 @@ pub(crate) fn explain_failed_recovery(context: ExplainContext<'_>) -> Explanatio
     }
     // If no bug fits the recovery's course, mention the one by which a store never reports.
     explanation.with_bug(bug.or(bugs::NEVER_REPORTS.if_affects(context.snapshot)))
+}
+
+impl RecoveryFailure {
+    pub(crate) fn cause(self) -> Cause {
+        match self {
+            RecoveryFailure::Unreported(stores) => Cause::RecoveryTimedOut(stores),
+            RecoveryFailure::NamedStoreRan(store) => Cause::NamedStoreRan(store),
+            RecoveryFailure::NoPlan => Cause::NoRecoveryPlan,
+        }
+    }
 }

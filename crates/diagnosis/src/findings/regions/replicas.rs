@@ -5,9 +5,7 @@
 use std::collections::BTreeSet;
 
 use sim::health::placement::Shortfall;
-use sim::health::{
-    Code, Facts, HealthFinding, RegionFacts, Severity, StoreFacts, StoreRecordState,
-};
+use sim::health::{Code, HealthFinding, RegionFacts, Severity, StoreFacts, StoreRecordState};
 use sim::ids::{HOUR, SECOND};
 use sim::region::{Peer, PeerRole};
 use sim::store::{Engine, StoreStatus};
@@ -16,6 +14,7 @@ use sim::{RegionId, StoreId, TableId};
 use crate::cure::commands::{NamedTable, PlannedCommand, ResetReason};
 use crate::cure::deploy::DeployTask;
 use crate::cure::waits::StepWait;
+use crate::facts::balancing::stores_with_working_peers;
 use crate::facts::bugs;
 use crate::facts::placement::PlacementBlockers;
 use crate::findings::outlook::Course;
@@ -130,10 +129,13 @@ pub(crate) fn explain_missing_voters(
     if !facts.knows_stores {
         return Explanation::new(Prognosis::Unknown);
     }
-    let blockers = PlacementBlockers::check_regions(facts, context.regions_of(observation))
-        .retain_shortfalls(|shortfall| {
-            shortfall.rule.engine() == Engine::TiKv && !is_met_by_silent_stores(context, shortfall)
-        });
+    let blockers = if observation.regions.is_empty() {
+        PlacementBlockers::from_stores(facts, &[])
+    } else {
+        PlacementBlockers::check_regions(facts, context.regions_of(observation))
+            .retain_shortfalls(|shortfall| !is_met_by_silent_stores(context, shortfall))
+    };
+    let blockers = blockers.retain_shortfalls(|shortfall| shortfall.rule.engine() == Engine::TiKv);
     if blockers.wait_for_down_learners() {
         return Explanation::new(Prognosis::WithOthers)
             .because(blockers.causes(context.snapshot, facts));
@@ -348,13 +350,6 @@ fn long_down_learners<'a>(
         }
     }
     learners
-}
-
-/// The stores with a peer that is neither down nor pending, and that leaders thus reach.
-pub(crate) fn stores_with_working_peers(facts: &Facts<'_>) -> BTreeSet<StoreId> {
-    let is_working = |peer: &&Peer| !facts.peer_facts(peer.id).is_behind();
-    let peers = facts.regions.iter().flat_map(|region_facts| &region_facts.region.peers);
-    peers.filter(is_working).map(|peer| peer.store).collect()
 }
 
 /// Explains peers that are pending. That is routine for a new learner, and after a restart.

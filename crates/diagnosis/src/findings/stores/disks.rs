@@ -7,14 +7,13 @@ use sim::health::placement::crowded_stores;
 use sim::health::quorum::has_majority;
 use sim::health::{Code, HealthFinding, LeaderState, SpaceState};
 use sim::region::Peer;
-use sim::store::Engine;
-use sim::store::SPECIAL_USE;
+use sim::store::{Engine, SPECIAL_USE};
 
-use super::silent_stores::can_come_back;
-use crate::before::has_healthy_majority;
 use crate::cure::commands::{NewStore, PlannedCommand};
 use crate::cure::note::{NoteValue, note};
-use crate::facts::{is_past_space_ratio, space_state};
+use crate::facts::disk_space::{is_past_space_ratio, space_state, was_full};
+use crate::facts::start_obstacles::can_come_back;
+use crate::facts::stop_harm::has_healthy_majority;
 use crate::findings::{Cause, ExplainContext, Explanation, Prognosis};
 
 /// Advises freeing space, and says whether other files or the stores' own data fill the disks.
@@ -100,13 +99,6 @@ pub(crate) fn make_room_step(
     } else {
         PlannedCommand::FreeDisk(stores)
     }
-}
-
-/// Whether a store's disk was full at its last heartbeat. PD keeps the figures of a silent store.
-pub(crate) fn was_full(snapshot: &Snapshot, id: StoreId) -> bool {
-    snapshot.stores.get(&id).is_some_and(|store| {
-        store.space.is_some_and(|disk| space_state(snapshot, store, disk) == SpaceState::Full)
-    })
 }
 
 /// A new store for each of the `full` ones. It has the same labels on another host, so that the

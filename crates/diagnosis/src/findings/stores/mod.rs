@@ -4,6 +4,7 @@
 pub(crate) mod disks;
 pub(crate) mod down_nodes;
 pub(crate) mod failed_starts;
+pub(crate) mod given_up_stores;
 pub(crate) mod lack_of_room;
 pub(crate) mod network;
 pub(crate) mod readmit;

@@ -16,9 +16,8 @@ use crate::cure::gate::Gate;
 use crate::cure::region_list::RegionCondition;
 use crate::cure::shell;
 use crate::cure::waits::StepWait;
-use crate::facts::bugs;
 use crate::facts::given_up::GivenUpStores;
-use crate::facts::regions_on;
+use crate::facts::{bugs, regions_on};
 use crate::findings::ExplainContext;
 use crate::recovery::give_up;
 
@@ -69,7 +68,7 @@ fn clean_up_steps(
     let condition = if will_empty {
         RegionCondition::NoPeerOn(erased.to_vec())
     } else {
-        RegionCondition::NoLeaderOn(erased.to_vec())
+        RegionCondition::MajorityWithout(erased.to_vec())
     };
 
     let mut steps = vec![StepWait::Regions(condition.clone()).into()];

@@ -11,10 +11,10 @@ use sim::store::{Engine, StoreStatus};
 use sim::{StoreId, TableId};
 use text::{Lang, rough_duration, text};
 
-use crate::before::{capacity_by_group, has_healthy_majority};
+use crate::facts::capacity::capacity_by_group;
 use crate::facts::placement::PlacementBlockers;
-use crate::facts::regions_on;
-use crate::facts::room;
+use crate::facts::stop_harm::has_healthy_majority;
+use crate::facts::{regions_on, room};
 use crate::findings::outlook::{Course, has_repair_operator};
 use crate::findings::pd::settings;
 use crate::findings::regions::replicas;

@@ -8,6 +8,7 @@ use super::down_nodes;
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::DeployTask;
 use crate::cure::note::note;
+use crate::cure::start_remedies::refusal_remedy;
 use crate::findings::{Cause, ExplainContext, Explanation, Prognosis};
 use crate::recovery::give_up;
 
@@ -40,7 +41,10 @@ pub(crate) fn explain_refused_start(
         return Explanation::new(Prognosis::WithOthers);
     }
     if !is_address_taken {
-        return explanation.cured_by([down_nodes::look_step(context)]);
+        let mut refusals =
+            observation.log_matches.iter().map(|index| &snapshot.log_matches[*index]);
+        let remedy = refusals.find_map(refusal_remedy).map(PlannedCommand::by_hand);
+        return explanation.cured_by([remedy.unwrap_or_else(|| down_nodes::look_step(context))]);
     }
 
     // If the store that holds the address reports to PD, it has its data: two processes advertise

@@ -1,40 +1,23 @@
-//! Finds in the logs and in TiUP's topology why a store is *silent*, that is sends PD no
-//! heartbeats, so that a start is advised only where it can help.
+//! Brings back *silent* stores, which send PD no heartbeats. It advises a start only if that can
+//! help.
 
-use cluster_snapshot::topology::NodeListing;
-use cluster_snapshot::{Snapshot, Store};
 use sim::StoreId;
 use sim::health::log::{LogMatch, LogMessage};
-use sim::health::{Code, Facts, HealthFinding};
-use sim::ids::HOUR;
+use sim::health::{Code, HealthFinding};
 use sim::sorted::SortedMap;
-use sim::store::{Engine, StoreMeta, StoreStatus};
+use sim::store::{StoreMeta, StoreStatus};
 use text::{short_list, text};
 
-use super::disks;
+use super::{disks, down_nodes, given_up_stores};
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::DeployTask;
+use crate::cure::drafts::{CureDraft, CureKind};
 use crate::cure::note::note;
 use crate::cure::waits::StepWait;
-use crate::facts::given_up;
+use crate::facts::disk_space;
+use crate::facts::start_obstacles::{StartObstacle, start_obstacle};
 use crate::findings::regions::outages;
-use crate::findings::{Cause, CureDraft, CureKind, ExplainContext, Explanation, Prognosis};
-
-/// Why a start would not bring a store back.
-enum StartObstacle<'a> {
-    /// It was given up, and must not run again.
-    GivenUp,
-    /// It was started, and found its data directory empty.
-    FoundNoData(&'a LogMatch),
-    /// TiUP has no such node any more.
-    NotDeployed,
-    /// A file of its data is damaged.
-    Damaged(&'a LogMatch),
-    /// Its process is starting already.
-    Starting,
-    /// Its process runs, and looks for PD at addresses where no member is.
-    StalePdAddresses(&'a LogMatch),
-}
+use crate::findings::{Cause, ExplainContext, Explanation, Prognosis};
 
 /// How to bring silent stores back. Each is started, restarted, waited for, or left to the cure
 /// that gives it up.
@@ -74,12 +57,12 @@ impl StartPlan {
             match start_obstacle(snapshot, context.facts, store) {
                 Some(StartObstacle::Starting) if has_failed => plan.to_start.push(store),
                 None => plan.to_start.push(store),
-                Some(StartObstacle::GivenUp) => {
-                    plan.obstacles.push(match given_up::log_as_only_evidence(context, store) {
+                Some(StartObstacle::GivenUp) => plan.obstacles.push(
+                    match given_up_stores::log_as_only_evidence(context, store) {
                         Some(log) => Cause::GivenUpInLog { store, log: log.to_owned() },
                         None => Cause::GivenUp(store),
-                    })
-                }
+                    },
+                ),
                 Some(StartObstacle::FoundNoData(LogMatch { file: log, .. })) => {
                     plan.obstacles.push(Cause::FoundNoData { store, log: log.clone() });
                     plan.must_check_mount = true;
@@ -101,7 +84,7 @@ impl StartPlan {
             }
         }
         plan.obstacles.dedup();
-        plan.full.extend(plan.to_start.iter().filter(|id| disks::was_full(snapshot, **id)));
+        plan.full.extend(plan.to_start.iter().filter(|id| disk_space::was_full(snapshot, **id)));
         plan.are_all_starting = !stores.is_empty() && plan.to_await.len() == stores.len();
         plan
     }
@@ -182,94 +165,6 @@ impl StartPlan {
     }
 }
 
-/// Whether the files leave hope that a silent store comes back with its data.
-pub(crate) fn can_come_back(snapshot: &Snapshot, facts: &Facts<'_>, id: StoreId) -> bool {
-    match start_obstacle(snapshot, facts, id) {
-        Some(StartObstacle::GivenUp | StartObstacle::NotDeployed | StartObstacle::Damaged(_)) => {
-            false
-        }
-        Some(
-            StartObstacle::FoundNoData(_)
-            | StartObstacle::Starting
-            | StartObstacle::StalePdAddresses(_),
-        )
-        | None => true,
-    }
-}
-
-/// Why starting the silent store `id` would not help, if the files show a reason.
-fn start_obstacle<'a>(
-    snapshot: &'a Snapshot,
-    facts: &Facts<'_>,
-    id: StoreId,
-) -> Option<StartObstacle<'a>> {
-    if given_up::GivenUpStores::new(snapshot, facts.recovery.as_ref()).certain.contains(&id) {
-        return Some(StartObstacle::GivenUp);
-    }
-    let store = snapshot.stores.get(&id)?;
-    if is_removed_from_topology(snapshot, store) {
-        return Some(StartObstacle::NotDeployed);
-    }
-
-    let logged = |message| logged_since_heartbeat(snapshot, store, message);
-    if let Some(log_match) = logged(LogMessage::AddressHeld(id)) {
-        return Some(StartObstacle::FoundNoData(log_match));
-    }
-
-    let is_member = |address: &String| {
-        snapshot.pd_members.contains_key(address) || snapshot.listed_pd_members.contains(address)
-    };
-    // Check whether the store looks for PD only at addresses where PD has no member.
-    let knows_members = !snapshot.pd_members.is_empty() || !snapshot.listed_pd_members.is_empty();
-    if let Some(failures) = logged(LogMessage::PdConnectFailed)
-        && knows_members
-        && !failures.details.iter().any(is_member)
-    {
-        return Some(StartObstacle::StalePdAddresses(failures));
-    }
-
-    // A log does not name its store, so these messages count only if this is the one silent TiKV
-    // store.
-    let silent = facts.stores.values().filter(|other| other.is_silent());
-    let silent_tikv = silent.filter(|other| other.meta.engine == Engine::TiKv);
-    let is_only_silent_tikv = silent_tikv.map(|other| other.meta.id).eq([id]);
-    if !is_only_silent_tikv {
-        return None;
-    }
-    if let Some(log_match) = logged(LogMessage::DuplicateAddress) {
-        return Some(StartObstacle::FoundNoData(log_match));
-    }
-    if let Some(log_match) = logged(LogMessage::DamagedFile) {
-        return Some(StartObstacle::Damaged(log_match));
-    }
-
-    // The store counts as starting only if it has started once, and recently. A process that has
-    // started several times, or long ago, was killed or hangs.
-    let start = logged(LogMessage::Starting)?;
-    let lasted_ms = facts.now_ms?.saturating_sub(start.last_ms?);
-    (start.count == 1 && lasted_ms < HOUR).then_some(StartObstacle::Starting)
-}
-
-/// Whether `scale-in --force` has taken the store's node out of TiUP's topology, which leaves the
-/// store Offline in PD, or in service if PD has refused to delete it.
-fn is_removed_from_topology(snapshot: &Snapshot, store: &Store) -> bool {
-    // Only the stores that are Up can show that a list without its command is not filtered.
-    let is_any_up = snapshot.stores.values().any(|other| other.status == Some(StoreStatus::Up));
-    is_any_up && snapshot.node_listing(store) == NodeListing::Unlisted
-}
-
-/// Finds a `message` that was logged since the store's last heartbeat: older lines cannot tell why
-/// it is silent. A line without a time counts as recent.
-fn logged_since_heartbeat<'a>(
-    snapshot: &'a Snapshot,
-    store: &Store,
-    message: LogMessage,
-) -> Option<&'a LogMatch> {
-    let is_recent =
-        |line: &LogMatch| line.last_ms.is_none_or(|ms| Some(ms) >= store.last_heartbeat);
-    snapshot.log_matches.iter().find(|line| line.message == message && is_recent(line))
-}
-
 /// Explains a store that has panicked. If a damaged file is the cause, the store has to be
 /// replaced; the cure asks for PD's lists, which show which store it is.
 pub(crate) fn explain_crash(
@@ -287,7 +182,7 @@ pub(crate) fn explain_crash(
 
 /// A summary that names the zones or else the hosts that the `silent` stores have taken down whole.
 pub(crate) fn lost_location(context: ExplainContext<'_>, silent: &[StoreId]) -> Option<String> {
-    lost_zones(context, silent).or_else(|| super::down_nodes::lost_hosts(context, silent))
+    lost_zones(context, silent).or_else(|| down_nodes::lost_hosts(context, silent))
 }
 
 /// A summary such as `zone z1 is down`, if all stores of some zones are among the `silent`

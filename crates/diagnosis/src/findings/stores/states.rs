@@ -11,24 +11,24 @@ use sim::ids::MINUTE;
 use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, StoreId};
 
-use super::down_nodes;
 use super::silent_stores::{AfterStart, StartPlan};
-use crate::before;
+use super::{down_nodes, lack_of_room};
 use crate::cure::commands::{NamedTable, PlannedCommand};
 use crate::cure::deploy::{DeployTask, is_kubernetes};
+use crate::cure::drafts::CureKind;
 use crate::cure::note::{NoteValue, note};
 use crate::cure::waits::StepWait;
-use crate::facts::bugs;
 use crate::facts::given_up::GivenUpStores;
 use crate::facts::missing_input::MissingInput;
-use crate::facts::placement::{PlacementBlockers, evicted_targets, leftover_table};
-use crate::facts::regions_on;
+use crate::facts::placement::{PlacementBlockers, evicted_targets};
+use crate::facts::stop_harm::{has_healthy_majority, is_rolling_restart_safe};
+use crate::facts::{bugs, regions_on};
 use crate::findings::outlook::Course;
 use crate::findings::pd::settings;
 use crate::findings::regions::replicas;
-use crate::findings::stores::lack_of_room;
+use crate::findings::regions::shortfalls::leftover_table;
 use crate::findings::tiflash::missing_tiflash;
-use crate::findings::{Cause, CureKind, ExplainContext, Explanation, Prognosis};
+use crate::findings::{Cause, ExplainContext, Explanation, Prognosis};
 use crate::recovery::give_up;
 use crate::releases::approximated_pd;
 
@@ -131,7 +131,7 @@ pub(crate) fn explain_offline_stores(
 ) -> Explanation {
     let facts = context.facts;
     if !facts.knows_stores || !facts.knows_regions {
-        return Explanation::new(Prognosis::Unknown).cured_by(context.save_missing_lists());
+        return explain_scale_in_without_regions(context, observation);
     }
 
     // Causes that other findings cover: settings, and Regions without a leader.
@@ -177,6 +177,45 @@ pub(crate) fn explain_offline_stores(
                 .map(|name| Cause::ReleaseNotModelled(name.to_owned())),
         )
         .cured_by_waiting(waits)
+}
+
+/// Explains a scale-in by the stores, the rules and the settings alone. Fewer TiFlash replicas are
+/// not advised here, since that deletes data.
+fn explain_scale_in_without_regions(
+    context: ExplainContext<'_>,
+    observation: &HealthFinding,
+) -> Explanation {
+    let ExplainContext { snapshot, facts, .. } = context;
+    // A store on which PD counts no Region is about to become a Tombstone, whatever the rules say.
+    let may_have_replicas = |id: &StoreId| facts.stores[id].region_count != Some(0);
+    let blockers = PlacementBlockers::from_stores(facts, &observation.stores)
+        .retain_shortfalls(|shortfall| shortfall.leaving.iter().any(may_have_replicas));
+    let setting = settings::blocking_setting(facts);
+    if blockers.shortfalls.is_empty() {
+        let is_held_up = setting.is_some() && observation.stores.iter().any(may_have_replicas);
+        let prognosis = if is_held_up { Prognosis::WithOthers } else { Prognosis::Unknown };
+        return Explanation::new(prognosis).because(setting).cured_by(context.save_missing_lists());
+    }
+
+    Explanation::new(Prognosis::Stays)
+        .because(blockers.causes(snapshot, facts))
+        .because(setting)
+        .cured_by(cancel_steps(context, observation, &blockers))
+        .cured_by_adding(snapshot, blockers.new_stores(facts))
+}
+
+/// The steps that cancel the scale-in of the stuck stores. Only one that still runs can stay.
+fn cancel_steps(
+    context: ExplainContext<'_>,
+    observation: &HealthFinding,
+    blockers: &PlacementBlockers,
+) -> Vec<PlannedCommand> {
+    let ExplainContext { snapshot, facts, .. } = context;
+    let is_stuck =
+        |id: &StoreId| blockers.shortfalls.iter().any(|shortfall| shortfall.leaving.contains(id));
+    let can_stay =
+        observation.stores.iter().filter(|id| is_stuck(id) && facts.is_running(**id) == Some(true));
+    can_stay.map(|id| PlannedCommand::cancel_delete(snapshot, *id)).collect()
 }
 
 /// For how long after a store's last heartbeat the operators that needed it may time out. PD gives
@@ -237,13 +276,6 @@ fn explain_blocked_scale_in(
             );
     }
 
-    // Only a store that still runs can stay in the cluster.
-    let is_stuck =
-        |id: &StoreId| blockers.shortfalls.iter().any(|shortfall| shortfall.leaving.contains(id));
-    let can_stay =
-        observation.stores.iter().filter(|id| is_stuck(id) && facts.is_running(**id) == Some(true));
-    let cancel = can_stay.map(|id| PlannedCommand::cancel_delete(snapshot, *id));
-
     let rules = blockers.shortfalls.iter().map(|shortfall| &shortfall.rule);
     let tables =
         rules.filter(|rule| rule.engine() == Engine::TiFlash).filter_map(|rule| rule.table);
@@ -258,7 +290,7 @@ fn explain_blocked_scale_in(
     Explanation::new(Prognosis::Stays)
         .because(blockers.causes(snapshot, facts))
         .because(other_causes)
-        .cured_by(cancel)
+        .cured_by(cancel_steps(context, observation, blockers))
         .cured_by_adding(snapshot, blockers.new_stores(facts))
         .cured_by(fewer_replicas)
         .cured_by(blockers.unreserve_step())
@@ -269,7 +301,7 @@ fn explain_blocked_scale_in(
 /// Tombstones. TiKV: `raft_client.rs`, `tombstone_stores`.
 pub(crate) fn explain_blacklisted_store(context: ExplainContext<'_>) -> Explanation {
     // Without healthy majorities, a rolling restart would wait for leaders that cannot move.
-    let steps = if before::is_rolling_restart_safe(context.facts) {
+    let steps = if is_rolling_restart_safe(context.facts) {
         context.reload_steps(&[Engine::TiKv])
     } else {
         context
@@ -320,7 +352,7 @@ pub(crate) fn explain_address_lookups(
     } else if are_lookups_harmless(context, observation) {
         explanation.causes.push(Cause::HarmlessLookups);
     }
-    if !before::is_rolling_restart_safe(facts) || context.has_finding(Code::StoreSlow) {
+    if !is_rolling_restart_safe(facts) || context.has_finding(Code::StoreSlow) {
         return explanation.because([Cause::RestartUnsafe]);
     }
     // Restart both engines: a log does not name its store, and TiFlash's proxy has the same
@@ -424,7 +456,7 @@ impl<'a> ExplainContext<'a> {
     ) -> Vec<RegionId> {
         let is_led = |region: &RegionFacts<'_>| {
             matches!(region.leader, LeaderState::Reported(_))
-                && before::has_healthy_majority(self.facts, region, &[])
+                && has_healthy_majority(self.facts, region, &[])
         };
         regions
             .filter(|region| !is_led(region))

@@ -7,6 +7,8 @@ use sim::region::Peer;
 use sim::sorted::SortedSet;
 use sim::store::{Engine, StoreStatus};
 
+use super::overrides;
+use super::overrides::TiflashOverrides;
 use crate::cure::commands::{NamedTable, PlannedCommand};
 use crate::cure::note::note;
 use crate::facts::bugs;
@@ -15,7 +17,6 @@ use crate::findings::regions::replicas::{
     is_met_by_silent_stores, repair_prognosis, reset_steps, silent_stores, tiflash_store_count,
     wait_until_ready, waiting_for_others,
 };
-use crate::findings::tiflash::overrides::{self, TiflashOverrides};
 use crate::findings::{Cause, ExplainContext, Explanation, Prognosis};
 
 /// Explains tables that lack TiFlash replicas. Those whose rules are overridden get no other cure:
@@ -23,7 +24,7 @@ use crate::findings::{Cause, ExplainContext, Explanation, Prognosis};
 pub(crate) fn explain(context: ExplainContext<'_>, observation: &HealthFinding) -> Explanation {
     let ExplainContext { snapshot, facts, .. } = context;
     if !facts.knows_stores || !facts.knows_regions {
-        return Explanation::new(Prognosis::Unknown).cured_by(context.save_missing_lists());
+        return explain_without_regions(context, observation);
     }
     let overrides = TiflashOverrides::find(&facts.rules, &observation.tables);
     if overrides.tables.is_empty() {
@@ -48,6 +49,26 @@ pub(crate) fn explain(context: ExplainContext<'_>, observation: &HealthFinding) 
     Explanation { prognosis: Prognosis::Stays, ..explanation }
         .because(overrides.causes)
         .cured_by([PlannedCommand::by_hand(note!("step-end-override"))])
+}
+
+/// Names the causes that the stores and the rules prove. Most cures delete replicas, so it asks for
+/// the missing lists instead.
+fn explain_without_regions(
+    context: ExplainContext<'_>,
+    observation: &HealthFinding,
+) -> Explanation {
+    let ExplainContext { snapshot, facts, .. } = context;
+    let is_of_tables = |shortfall: &Shortfall| {
+        let rule = &shortfall.rule;
+        rule.engine() == Engine::TiFlash
+            && rule.table.is_some_and(|table| observation.tables.contains(&table))
+    };
+    let blockers = PlacementBlockers::from_stores(facts, &[]).retain_shortfalls(is_of_tables);
+    let mut causes = TiflashOverrides::find(&facts.rules, &observation.tables).causes;
+    causes.extend(blockers.causes(snapshot, facts));
+
+    let prognosis = if causes.is_empty() { Prognosis::Unknown } else { Prognosis::Stays };
+    Explanation::new(prognosis).because(causes).cured_by(context.save_missing_lists())
 }
 
 /// Tries these causes in turn: PD finds no store, TiDB has written no placement rule, or PD waits

@@ -12,11 +12,12 @@ use sim::{Release, StoreId};
 
 use super::{GiveUpMethod, GiveUpPlan, OfflineRepair, OnlineRecovery, new_stores};
 use crate::cure::commands::PlannedCommand;
-use crate::cure::cost::EmptiedData;
+use crate::cure::cost::{EmptiedData, EmptiedTable};
 use crate::cure::waits::StepWait;
 use crate::facts::bugs;
+use crate::recovery::forecast::Forecast;
+use crate::recovery::plan::FailurePlan;
 use crate::recovery::steps::table_repair_steps;
-use crate::{FailurePlan, Forecast};
 
 /// All steps that give up the plan's stores. A recovery that still runs is ended first. Empty if no
 /// Region needs a recovery, or an obstacle prevents it.
@@ -73,7 +74,7 @@ pub(crate) fn required_upgrade(
 }
 
 /// Whether a step waits until a reset has removed the TiFlash learners.
-pub(crate) fn awaits_learners(step: &PlannedCommand) -> bool {
+pub(super) fn awaits_learners(step: &PlannedCommand) -> bool {
     matches!(step, PlannedCommand::Await(StepWait::NoLearners { .. }))
 }
 
@@ -149,4 +150,16 @@ fn recovery_commands(facts: &Facts<'_>, plan: &FailurePlan) -> Vec<RecoveryStep>
         return vec![RecoveryStep::RemoveFailedStores(next.named_stores)];
     }
     next.steps
+}
+
+impl EmptiedData {
+    pub(crate) fn from_plan(snapshot: &Snapshot, plan: &FailurePlan) -> EmptiedData {
+        let affected = plan.tables.iter().filter(|table| table.emptied > 0);
+        let tables = affected.map(|table| EmptiedTable {
+            id: table.id,
+            name: snapshot.table_names.get(&table.id).cloned(),
+            loses_everything: table.emptied == table.regions,
+        });
+        EmptiedData { regions: plan.emptied.clone(), tables: tables.collect() }
+    }
 }

@@ -28,10 +28,9 @@ use sim::{Release, StoreId};
 pub(crate) use self::majority::{recovery_steps, required_upgrade, steps_until_recovered};
 pub(crate) use self::nodes::{keep_stopped_steps, removal_steps};
 use crate::cure::commands::{NewStore, PlannedCommand};
-use crate::cure::cost::EmptiedData;
+use crate::cure::cost::{EmptiedData, FailureRisk};
 use crate::cure::deploy::Deployment;
-use crate::findings::pd::pd_members;
-use crate::recovery::forecast::FailureRisk;
+use crate::facts::member_lists;
 
 /// The steps that give up `lost` stores whose Regions have their majority. PD rebuilds their
 /// replicas from the others.
@@ -115,7 +114,7 @@ impl<'a> GiveUpPlan<'a> {
         let deployment = Deployment::from_snapshot(snapshot);
         // Under TiDB Operator, the members of PD have a cure of their own.
         let (members, other_members) = match deployment {
-            Deployment::Tiup => pd_members::split_by_host(snapshot, &stores),
+            Deployment::Tiup => member_lists::split_by_host(snapshot, &stores),
             Deployment::OperatorV1 | Deployment::OperatorV2 => (Vec::new(), Vec::new()),
         };
 

@@ -7,15 +7,15 @@ use sim::health::{Facts, StoreRecordState};
 use sim::sorted::{SortedMap, SortedSet};
 use sim::store::{Engine, StoreMeta, StoreStatus};
 
-use crate::FailurePlan;
 use crate::cure::command_text::CommandText;
 use crate::cure::commands::NewStore;
+use crate::facts::capacity::capacity_by_group;
 use crate::facts::placement::{PlacementBlockers, with_status};
-use crate::facts::regions_on;
-use crate::facts::{capacity, room};
+use crate::facts::{regions_on, room};
+use crate::recovery::plan::FailurePlan;
 
 /// The stores that PD needs to rebuild the replicas of the `lost` ones.
-pub(crate) fn for_draining(
+pub(super) fn for_draining(
     snapshot: &Snapshot,
     facts: &Facts<'_>,
     lost: &[StoreId],
@@ -29,7 +29,7 @@ pub(crate) fn for_draining(
 
 /// The TiKV stores that are needed after the plan's recovery. It adds no TiFlash store: tables ask
 /// for fewer replicas instead.
-pub(crate) fn after_recovery(
+pub(super) fn after_recovery(
     snapshot: &Snapshot,
     facts: &Facts<'_>,
     plan: &FailurePlan,
@@ -101,7 +101,7 @@ fn add_for_room(
     let listed: Vec<_> =
         lost.iter().copied().filter(|id| snapshot.stores.contains_key(id)).collect();
     let overflows = room::overflows_after_scale_in(snapshot, facts, &listed);
-    for group in capacity::capacity_by_group(snapshot, facts, &listed) {
+    for group in capacity_by_group(snapshot, facts, &listed) {
         let engine = group.example.engine;
         // If replicas have to stay in their zone, the new stores need its label.
         let labels =

@@ -13,15 +13,14 @@ use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::{DeployTask, Deployment};
 use crate::cure::gate::Gate;
 use crate::cure::region_list::RegionCondition;
-use crate::cure::shell;
 use crate::cure::waits::StepWait;
-use crate::facts::member_lists;
-use crate::findings::pd::pd_members;
+use crate::cure::{member_steps, shell};
+use crate::facts::member_lists::MemberDifferences;
 use crate::recovery::failure::check_blockers_step;
 
 impl GiveUpPlan<'_> {
     /// The whole procedure.
-    pub(crate) fn steps(&self) -> Vec<PlannedCommand> {
+    pub(super) fn steps(&self) -> Vec<PlannedCommand> {
         let mut steps = self.steps_until_majority();
         if self.removal == NodeRemovalTime::BeforeNewStores {
             steps.extend(self.removal_steps());
@@ -39,7 +38,7 @@ impl GiveUpPlan<'_> {
     }
 
     /// The procedure up to the point at which every Region has a majority.
-    pub(crate) fn steps_until_majority(&self) -> Vec<PlannedCommand> {
+    pub(super) fn steps_until_majority(&self) -> Vec<PlannedCommand> {
         let mut steps = Vec::new();
         if !self.start_first.is_empty() {
             steps.extend(PlannedCommand::start_stores(self.snapshot, &self.start_first));
@@ -211,7 +210,7 @@ impl GiveUpPlan<'_> {
             condition.clone(),
         );
         // A recovery empties PD's list of Regions, so the gate could not pass at once.
-        if let Some(recovered @ RegionCondition::NoLeaderOn(_)) = condition
+        if let Some(recovered @ RegionCondition::MajorityWithout(_)) = condition
             && !steps.is_empty()
         {
             steps.insert(0, StepWait::Regions(recovered).into());
@@ -222,7 +221,7 @@ impl GiveUpPlan<'_> {
         if !self.other_members.is_empty() {
             steps.push(PlannedCommand::SeeMemberCures(self.other_members.clone()));
         }
-        steps.extend(pd_members::add_member_steps(self.snapshot, self.members.len()));
+        steps.extend(member_steps::add_member_steps(self.snapshot, self.members.len()));
         steps
     }
 
@@ -236,7 +235,7 @@ impl GiveUpPlan<'_> {
             }
             GiveUpMethod::Online(_) | GiveUpMethod::Offline(_) => (self.removal
                 != NodeRemovalTime::BeforeUpgrade)
-                .then_some(RegionCondition::NoLeaderOn(stores)),
+                .then_some(RegionCondition::MajorityWithout(stores)),
         }
     }
 
@@ -244,10 +243,10 @@ impl GiveUpPlan<'_> {
     /// An upgrade or a scale-out would fail at their machines.
     fn remove_former_members(&self, steps: &mut Vec<PlannedCommand>) {
         let snapshot = self.snapshot;
-        let former = member_lists::MemberDifferences::from_snapshot(snapshot).only_in_tiup.down;
+        let former = MemberDifferences::from_snapshot(snapshot).only_in_tiup.down;
         let upgrades = self.removal == NodeRemovalTime::BeforeUpgrade;
         if upgrades && !former.is_empty() {
-            steps.extend(member_lists::remove_nodes_draft(snapshot, &former).steps);
+            steps.extend(member_steps::remove_nodes_draft(snapshot, &former).steps);
         }
         let look = DeployTask::CheckTopology.into_step(snapshot);
         if upgrades || (self.removal == NodeRemovalTime::BeforeNewStores && !former.is_empty()) {

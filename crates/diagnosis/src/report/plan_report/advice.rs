@@ -12,12 +12,14 @@ use sim::store::StoreStatus;
 use text::{Lang, text};
 
 use crate::cure::commands::PlannedCommand;
-use crate::findings::Cure;
+use crate::cure::safeguards::Cure;
 use crate::recovery::bring_back::BringBack;
+use crate::recovery::plan::MajorityVerdict;
+use crate::recovery::progress::RecoveryProgress;
 use crate::recovery::simulation::Chance;
 use crate::recovery::steps::{is_retry, retry_step, start_cures};
 use crate::recovery::warning::PlanWarning;
-use crate::{MajorityVerdict, RecoveryProgress, Report};
+use crate::report::Report;
 
 /// How many sets of stores the advice names.
 const MAX_NAMED_SETS: usize = 3;

@@ -134,6 +134,7 @@ impl Cluster {
             is_pd_new: false,
             node_states: SortedSet::new(),
             down_node_roles: Vec::new(),
+            given_up_stores: Vec::new(),
             running_given_up_stores: Vec::new(),
             deployed_given_up_nodes: Vec::new(),
             stores_sharing_addresses: Vec::new(),

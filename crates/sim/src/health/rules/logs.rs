@@ -139,7 +139,11 @@ fn finding_code(cluster: &Facts<'_>, log_match: &LogMatch) -> Option<Code> {
         LogMessage::UnexplainedError => (Code::UnexplainedErrors, true),
         // These lines are counted under another message too.
         LogMessage::ErrorNamesStore(_) | LogMessage::EpochBehind(_) => return None,
-        LogMessage::VoterDemoted(store) | LogMessage::ReachableVoterDemoted(store) => {
+        // Only the cures and `--before` act on a mere suspicion.
+        LogMessage::OfflineRemovalTried(_) => return None,
+        LogMessage::VoterDemoted(store)
+        | LogMessage::ReachableVoterDemoted(store)
+        | LogMessage::RemovedOffline(store) => {
             return runs_given_up(store).then_some(Code::GivenUpStoreRuns);
         }
         // The rule for the Region uses this message.

@@ -76,6 +76,7 @@ pub(super) fn check_all<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
         tiflash.check_region(cluster, region, dead_learners, sink);
     }
 
+    replicas::check_store_counts(cluster, sink);
     tiflash.check_tables(cluster, sink);
     regions::check_key_coverage(cluster, sink);
     cluster::check_pd(cluster, has_lost_majority, sink);

@@ -7,7 +7,6 @@ use crate::base::region::{Key, Peer, PeerRole, Region};
 use crate::base::store::{Engine, StoreStatus};
 use crate::health::facts::{Facts, LeaderState, PdMismatch, ProcessState, RegionFacts, SpaceState};
 use crate::health::finding::Code;
-use crate::health::log::LogMatch;
 use crate::health::quorum::has_majority;
 use crate::proto::event::RecoveryStage;
 use crate::proto::health::HealthIssue;
@@ -224,23 +223,21 @@ fn check_unreported_keys<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
     if !cluster.has_region_gaps {
         return;
     }
-    let logs = cluster.log_matches.unwrap_or_default().iter();
-    let mut given_up: Vec<StoreId> = logs.filter_map(LogMatch::demoted_store).collect();
+    let mut logs = cluster.log_matches.unwrap_or_default().iter();
     match cluster.recovery.as_ref().filter(|recovery| recovery.stage != RecoveryStage::Idle) {
         Some(recovery) if recovery.stage == RecoveryStage::Finished => {
-            given_up.extend(&recovery.named_stores);
             if !cluster.has_lasting_gaps {
                 sink(Case::new(Code::RegionUnreported));
             }
         }
         // Only the stores' logs show a recovery.
-        None if !given_up.is_empty() => {}
+        None if logs.any(|lines| lines.demoted_store().is_some()) => {}
         Some(_) | None => return,
     }
 
     for (id, store) in cluster.stores.iter().filter(|(_, store)| store.meta.engine == Engine::TiKv)
     {
-        if store.status() == Some(StoreStatus::Tombstone) && !given_up.contains(id) {
+        if store.status() == Some(StoreStatus::Tombstone) && !cluster.given_up_stores.contains(id) {
             sink(Case::on_store(Code::RegionUnreported, *id));
         }
     }

@@ -50,6 +50,18 @@ pub(super) fn check_voters<'a>(
     }
 }
 
+/// Reports the voter rules that the stores cannot meet, if the files list no Region to show it.
+pub(super) fn check_store_counts<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
+    if cluster.knows_regions || !cluster.regions.is_empty() || cluster.has_no_regions {
+        return;
+    }
+    for shortfall in cluster.shortfalls_by_stores(&[]) {
+        if shortfall.rule.role != RuleRole::Learner {
+            sink(Case::new(Code::RuleUnmet));
+        }
+    }
+}
+
 /// Reports a Region in a cluster's files that has more peers on TiKV than its rules ask for. Peers
 /// on stores that are not Up have findings of their own, and an operator adds a peer for a while.
 pub(super) fn check_surplus<'a>(

@@ -1,0 +1,89 @@
+//! The nodes that TiUP shows as Down or N/A, and whether its list has all nodes.
+
+use cluster_snapshot::Snapshot;
+use cluster_snapshot::topology::{DisplayScope, TSO_ROLE, TiupNode};
+use sim::health::{Code, Facts};
+use sim::sorted::SortedMap;
+use sim::store::{Engine, StoreStatus};
+use sim::tiup::TiupRole;
+
+/// The down nodes, by their IDs, that the findings about stores and PD's members do not cover.
+pub(crate) fn unexplained(snapshot: &Snapshot) -> impl Iterator<Item = (&String, &TiupNode)> {
+    let members = &snapshot.pd_members;
+    // TiUP gets the states of stores from PD.
+    let is_pd_down = !members.is_empty() && members.values().all(|is_up| !is_up);
+    let silent = snapshot.silent_stores();
+    let is_explained = move |id: &String, node: &TiupNode| match node.role() {
+        Some(TiupRole::Pd) => match members.get(id) {
+            Some(is_up) => !is_up,
+            // A member that never started keeps all other nodes from joining.
+            None => !snapshot.unstarted_pd_members.is_empty(),
+        },
+        Some(TiupRole::Tikv | TiupRole::Tiflash) => {
+            is_pd_down
+                || snapshot.nodes.contains_key(id)
+                || snapshot.store_of_node(id).is_some_and(|store| {
+                    silent.contains(&store.meta.id) || snapshot.is_awaited_by_new_leader(store)
+                })
+        }
+        Some(TiupRole::Tidb) | None => false,
+    };
+    snapshot
+        .topology
+        .nodes
+        .iter()
+        .filter(move |(id, node)| node.is_down() && !is_explained(id, node))
+}
+
+/// Those of them whose store or member PD counts on. The files do not tell which side is right.
+pub(crate) fn disputed(snapshot: &Snapshot) -> Vec<&String> {
+    let is_up_in_pd = |id: &&String| match snapshot.store_of_node(id) {
+        Some(store) => store.status != Some(StoreStatus::Tombstone),
+        None => snapshot.pd_members.get(*id) == Some(&true),
+    };
+    unexplained(snapshot).map(|(id, _)| id).filter(is_up_in_pd).collect()
+}
+
+/// The nodes of the finding `NodeDown`, or else those of `OtherNodeDown`.
+pub(crate) fn nodes_of(
+    snapshot: &Snapshot,
+    code: Code,
+) -> impl Iterator<Item = (&String, &TiupNode)> {
+    unexplained(snapshot)
+        .filter(move |(_, node)| node.component().is_some() == (code == Code::NodeDown))
+}
+
+/// Whether TiUP lists nodes of a role, and all of them are down.
+pub(crate) fn is_role_down(snapshot: &Snapshot, role: &str) -> bool {
+    let nodes = || snapshot.topology.nodes.values().filter(|node| node.role_name == role);
+    nodes().next().is_some() && nodes().all(TiupNode::is_down)
+}
+
+/// A role that every client needs, and whose nodes are all down.
+pub(crate) fn lost_role(snapshot: &Snapshot) -> Option<&'static str> {
+    let roles = [TSO_ROLE, TiupRole::Tidb.name(), "tiproxy"];
+    roles.into_iter().find(|role| is_role_down(snapshot, role))
+}
+
+/// Whether the files have TiUP's list of all nodes. Output that was saved without its command line
+/// does not show a filter such as `-R tikv`, so the nodes of TiKV and PD are looked for too.
+pub(crate) fn lists_all_nodes(snapshot: &Snapshot) -> bool {
+    snapshot.topology.scope == Some(DisplayScope::All)
+        && snapshot.lists_all_nodes(Engine::TiKv)
+        && snapshot.topology.nodes.values().any(|node| node.role() == Some(TiupRole::Pd))
+}
+
+/// For the address of each node, whether it is down. Tombstones are left out, since PD does not
+/// show whether they run.
+pub(crate) fn down_by_address<'a>(
+    snapshot: &'a Snapshot,
+    facts: &Facts<'a>,
+) -> SortedMap<&'a String, bool> {
+    let stores = facts.stores.values().filter(|store| !store.is_removed());
+    let other_nodes = snapshot.topology.nodes.iter().filter(|(_, node)| node.engine().is_none());
+    let mut is_down: SortedMap<&String, bool> =
+        other_nodes.map(|(id, node)| (id, node.is_down())).collect();
+    is_down.extend(snapshot.pd_members.iter().map(|(id, is_up)| (id, !is_up)));
+    is_down.extend(stores.map(|store| (&store.meta.address, store.is_silent())));
+    is_down
+}

@@ -1,0 +1,102 @@
+//! The causes and cures for given-up stores that still run, or whose nodes are still deployed.
+
+use cluster_snapshot::topology::NodeListing;
+use sim::StoreId;
+use sim::health::log::LogMessage;
+use sim::health::{Code, HealthFinding};
+
+use crate::cure::commands::PlannedCommand;
+use crate::cure::deploy::{DeployTask, is_kubernetes};
+use crate::cure::drafts::{CureDraft, CureKind};
+use crate::cure::region_list::RegionCondition;
+use crate::facts::given_up::find_logged;
+use crate::facts::last_copies::{LastCopyRisk, last_copy_risk};
+use crate::facts::regions_on;
+use crate::facts::stop_harm::has_healthy_majority;
+use crate::findings::regions::replicas;
+use crate::findings::{Cause, ExplainContext, Explanation, Prognosis};
+use crate::recovery::give_up;
+
+/// The name of a log that shows a store as given up, if PD's own answers do not show that.
+pub(crate) fn log_as_only_evidence(context: ExplainContext<'_>, id: StoreId) -> Option<&str> {
+    let ExplainContext { snapshot, facts, .. } = context;
+    let is_named = facts.recovery.iter().any(|recovery| recovery.named_stores.contains(&id));
+    let is_destroyed = snapshot.stores.get(&id).is_some_and(|store| store.is_destroyed);
+    let demotion = snapshot.log_matches.iter().find(|line| line.demoted_store() == Some(id));
+    let lines = demotion.or_else(|| find_logged(snapshot, LogMessage::RemovedOffline(id)))?;
+    (!is_named && !is_destroyed).then_some(&lines.file)
+}
+
+/// Advises stopping the given-up stores that run, and names the Regions that depend on them by now.
+pub(crate) fn explain_running_stores(
+    context: ExplainContext<'_>,
+    observation: &HealthFinding,
+) -> Explanation {
+    let ExplainContext { snapshot, facts, .. } = context;
+    let stores = &observation.stores;
+    let mut explanation = Explanation::new(Prognosis::Stays);
+    for id in stores {
+        explanation.causes.push(if snapshot.stores[id].is_destroyed {
+            Cause::MarkedDestroyed(*id)
+        } else if let Some(lines) = find_logged(snapshot, LogMessage::RemovedOffline(*id)) {
+            Cause::GivenUpInLog { store: *id, log: lines.file.clone() }
+        } else {
+            Cause::NamedByRecovery(*id)
+        });
+    }
+    if stores.iter().any(|id| log_as_only_evidence(context, *id).is_some()) {
+        explanation.causes.push(Cause::RecoveryOnlyLogged);
+    }
+
+    let dependent =
+        regions_on(facts, stores).filter(|region| !has_healthy_majority(facts, region, stores));
+    let dependent: Vec<_> = dependent.map(|region_facts| region_facts.region.id).collect();
+    if !dependent.is_empty() {
+        explanation.causes.push(Cause::NeedGivenUpStores(dependent));
+    }
+
+    // The stop is the urgent step. There is no gate, since the stores are known to run.
+    // Even if TiUP's list lacks a node only because it was filtered, the stop on its host works.
+    let is_forgotten =
+        |id: &&StoreId| snapshot.node_listing(&snapshot.stores[*id]) >= NodeListing::MaybeUnlisted;
+    let (forgotten, deployed): (Vec<StoreId>, Vec<StoreId>) = stores.iter().partition(is_forgotten);
+    let mut tasks = Vec::new();
+    if !deployed.is_empty() {
+        tasks.push(DeployTask::StopLost(deployed.clone()));
+        if !is_kubernetes(snapshot) {
+            tasks.push(DeployTask::Disable(deployed));
+        }
+    }
+    tasks.extend(forgotten.into_iter().map(DeployTask::StopOnHost));
+    explanation.cured_by(tasks.into_iter().map(|task| task.into_step(snapshot)))
+}
+
+/// Advises removing the nodes of given-up stores, which is the last step of giving them up.
+pub(crate) fn explain_deployed_nodes(
+    context: ExplainContext<'_>,
+    observation: &HealthFinding,
+) -> Explanation {
+    let ExplainContext { snapshot, facts, .. } = context;
+    let danger = Cause::NodesMayReturn;
+    // The removal deletes their data. It also waits for the cure of an outage or a failed recovery.
+    let risk = last_copy_risk(facts, &observation.stores);
+    let is_needed = matches!(risk, Some(LastCopyRisk::Needed(_) | LastCopyRisk::KeysWithoutLeader));
+    if is_needed || replicas::has_outage(context) || context.has_finding(Code::RecoveryFailed) {
+        let keep = Cause::KeepGivenUpData;
+        return Explanation::new(Prognosis::WithOthers).because([keep, danger]);
+    }
+
+    let mut explanation = Explanation::new(Prognosis::Stays).because([danger]);
+    if risk == Some(LastCopyRisk::EmptiedRegions) {
+        explanation.causes.push(Cause::NodesHaveEmptiedData);
+    }
+    if observation.stores.is_empty() {
+        let save = "pd-ctl store --state Tombstone > tombstones.json";
+        return explanation.cured_by([PlannedCommand::SaveOutput(save.to_owned())]);
+    }
+
+    let gives_up = observation.stores.clone();
+    let recovered = RegionCondition::MajorityWithout(gives_up.clone());
+    let steps = give_up::removal_steps(snapshot, &gives_up, Vec::new(), &[], Some(recovered));
+    explanation.with_draft(CureDraft { kind: CureKind::Resume, gives_up, steps })
+}
