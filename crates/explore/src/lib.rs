@@ -4,12 +4,14 @@
 //! Both reduce a run to its [`RunOutcome`], repeat it with other seeds to rule out chance, and find
 //! the deciding release behavior by switching behaviors one at a time. The random sweep of
 //! `sim-checks` shares the generator of runs ([`script`]) and the shrinker ([`shrink`]).
+//! [`dial`] plays a scenario at each value of its dial.
 //!
 //! Start with `outcome.rs`, which defines how a run can end, and then read `comparison` or
 //! `search`. A [`Host`] supplies the threads, and shows the progress.
 
 mod comparison;
 mod deciding;
+pub mod dial;
 mod fix;
 mod host;
 mod idle_time;

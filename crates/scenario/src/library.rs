@@ -10,6 +10,7 @@ use std::sync::OnceLock;
 use commands::{Request, Wait};
 use sim::Millis;
 
+use crate::file::reader::parse_library_file;
 use crate::file::variant::with_variant;
 use crate::file::{Scenario, Text};
 use crate::incidents::{INCIDENTS, Incident};
@@ -130,14 +131,14 @@ pub fn tour_act_starts() -> Vec<usize> {
 /// Parses the current revision of the library scenario with this ID.
 pub fn load(id: &str) -> Option<Scenario> {
     let scenario =
-        Scenario::parse(id, source_text(id)?).expect("the tests parse every file of the library");
+        parse_library_file(source_text(id)?).expect("the tests parse every file of the library");
     LAST_LOADED.set(Some(scenario.clone()));
     Some(scenario)
 }
 
 /// Like [`load`], for one of the scenario's variants.
 pub fn load_variant(id: &str, variant: u32) -> Option<Scenario> {
-    Scenario::parse(id, &with_variant(source_text(id)?, variant)).ok()
+    parse_library_file(&with_variant(source_text(id)?, variant)).ok()
 }
 
 /// Whether `scenario` equals the library's scenario of its ID, so that the ID can stand for it.

@@ -1,7 +1,10 @@
 //! The limits of a run, and the page that lists all limits. `crates/cli/tests/program/limits.rs`
 //! tests the refusals through the program.
 
-use scenario::{ClusterTarget, ConsoleOutcome, Run, RunLimit, SavedRun, Scenario, parse};
+use explore::dial::ends_well;
+use scenario::{
+    ClusterConfig, ClusterTarget, ConsoleOutcome, Run, RunLimit, SavedRun, Scenario, parse,
+};
 use sim::limits::{Limit, MAX_HISTORY_BYTES, MAX_ID, MAX_RUN_MS};
 use sim::{Millis, Refusal, Release};
 use tests::console::type_line;
@@ -19,14 +22,18 @@ fn issue(run: &mut Run, line: &str) {
 
 /// Stopped stores hold 4,190,000 entries, a little less than the limit. The table's Region has a
 /// stopped member, so its log is not compacted.
-fn nearly_full() -> Run {
+fn nearly_full_cluster() -> String {
     let mut text = "scenario full\nstore 1,2 tikv\nstore 3 tikv stopped\ntable a.b\n\
         region 10 table a.b rows .. leader 1 voters 1 2 3\n"
         .to_owned();
     for nth in 10..4_200 {
         text += &format!("region {nth}0 keys {nth:04}..{:04} voters 3 ahead 1000@3\n", nth + 1);
     }
-    let mut run = run_of(&text);
+    text
+}
+
+fn nearly_full() -> Run {
+    let mut run = run_of(&nearly_full_cluster());
     issue(&mut run, "load a.b 1000/s");
     run
 }
@@ -144,6 +151,19 @@ mod slow {
             run.advance_bounded(goal, &mut 2);
         }
         assert_eq!(outcome(run), whole);
+    }
+
+    /// The table is still writable when the run stops, so its mark would be a good one.
+    #[test]
+    fn a_dials_run_that_stops_at_a_limit_gets_no_mark() {
+        let text = nearly_full_cluster()
+            + "dial PAUSE from 1s 1m story 1s\ndial label en Pause\ndial say en Never.\n\
+               dial ends well if writable a.b\nstep\n    load a.b 1000/s\n    wait {PAUSE}\n";
+        let story = Scenario::parse("limits.scn", &text).expect("it is within the limits");
+        let dial = story.dial.as_deref().expect("it has a dial");
+        let clusters = [ClusterConfig::from_release(Release::V8_5_8)];
+        let marks = ends_well(dial, &dial.scenario_at(1, &story), &clusters, 1);
+        assert_eq!(marks, Err(RunLimit::History));
     }
 
     #[test]

@@ -89,6 +89,7 @@ impl Search {
             minutes: None,
             steps,
             causes: Vec::new(),
+            dial: None,
             exercise: None,
             releases,
             expectations: Vec::new(),

@@ -46,12 +46,13 @@
 //!
 //! (The comments beside the lines are for this page; in a file they need lines of their own.)
 //! A `store`, `table` or `region` definition continues on the indented lines that follow it.
-//! `cluster` parses these definitions, `story` the lines for the figure, and `lesson`, `exercise`
-//! and `variant` those of a lesson. Commands are those of [`parse`](crate::parse), one per line.
-//! A file with any error is rejected as a whole.
+//! `cluster` parses these definitions, `story` and `dial` the lines for the figure, and `lesson`,
+//! `exercise` and `variant` those of a lesson. Commands are those of [`parse`](crate::parse), one
+//! per line. A file with any error is rejected as a whole.
 
 mod line_check;
 mod cluster;
+mod dial;
 mod exercise;
 mod layout;
 pub(crate) mod lesson;
@@ -72,6 +73,7 @@ use commands::words::Words;
 use commands::{Condition, Request};
 
 use crate::migration;
+pub use dial::{CauseStep, Dial};
 pub use exercise::{Ban, ConditionalHint, Exercise, ExerciseRules, KeptReplicas, ReplicaKind};
 pub use lesson::{Criterion, InputMode, Prediction, PredictionChoice, StepRole};
 pub use line_check::{Claim, LineCheck};
@@ -105,6 +107,8 @@ pub struct Scenario {
     pub steps: Vec<Step>,
     /// The explanations of the story's outcome.
     pub causes: Vec<IncidentCause>,
+    /// The quantity that a reader can change. It is not printed, so a saved copy has none.
+    pub dial: Option<Box<Dial>>,
     /// The learner's task.
     pub exercise: Option<Exercise>,
     /// The default end of a run.
@@ -135,6 +139,7 @@ impl Scenario {
             setup,
             steps: Vec::new(),
             causes: Vec::new(),
+            dial: None,
             exercise: None,
             end: reader::DEFAULT_END,
             releases,
@@ -206,6 +211,7 @@ impl Scenario {
             layout: StoryLayout::default(),
             steps: self.steps.into_iter().map(strip_step).collect(),
             causes: Vec::new(),
+            dial: None,
             exercise,
             expectations: Vec::new(),
             ..self

@@ -9,10 +9,11 @@ use sim::sorted::StableSort;
 use sim::{Millis, Release};
 
 use super::cluster::SetupParser;
+use super::dial::CheckedValues;
 use super::releases::{EXPECT_RELEASE, Releases};
 use super::story::{self, IncidentCause, SceneSpec, StoryLayout};
 use super::{ConditionCheck, Expectation, Scenario, Step, StepLine, Text};
-use super::{InputMode, StepRole, exercise, lesson, variant};
+use super::{InputMode, StepRole, dial, exercise, lesson, variant};
 use commands::parse_condition;
 use commands::words::{Word, Words, number};
 use commands::{ParseError, Problem};
@@ -35,12 +36,25 @@ pub(crate) fn check_file_text(text: &str) -> Result<(), ParseError> {
 
 /// Parses a whole file of the current format.
 pub(crate) fn parse_scenario(text: &str) -> Result<Scenario, ParseError> {
+    parse_file(text, CheckedValues::All)
+}
+
+/// Parses a current file of the library.
+pub(crate) fn parse_library_file(text: &str) -> Result<Scenario, ParseError> {
+    parse_file(text, CheckedValues::OnlyStory)
+}
+
+fn parse_file(text: &str, checked: CheckedValues) -> Result<Scenario, ParseError> {
     check_file_text(text)?;
     // A file with `vary` lines describes several variants. Substitute the values of the chosen one.
     let (expanded, variant) = variant::expand(text)?;
+    Ok(Scenario { variant, ..dial::parse_with_dial(&expanded, checked)? })
+}
 
-    let mut parser = ScenarioParser { variant, ..ScenarioParser::default() };
-    let mut lines = content_lines(&expanded).peekable();
+/// Parses a file in which the values of its variant and of its dial have been substituted.
+pub(super) fn parse_expanded(text: &str) -> Result<Scenario, ParseError> {
+    let mut parser = ScenarioParser::default();
+    let mut lines = content_lines(text).peekable();
     while let Some((line_number, line)) = lines.next() {
         check_characters(line_number, line)?;
         let mut words = Words::new(line_number, line);
@@ -98,7 +112,6 @@ struct ScenarioParser {
     opening: Text,
     seed: Option<u64>,
     end: Option<Millis>,
-    variant: u32,
     minutes: Option<u64>,
     cluster_name: Option<String>,
     unknown_releases: Vec<(usize, String)>,
@@ -363,7 +376,7 @@ impl ScenarioParser {
         let steps = self.steps.into_iter().map(|(_, step)| with_default_title(step, cluster_name));
         let steps = steps.collect();
         Ok(Scenario {
-            variant: self.variant,
+            variant: 0,
             minutes: self.minutes,
             cluster_name: self.cluster_name,
             unknown_releases: self.unknown_releases,
@@ -377,6 +390,7 @@ impl ScenarioParser {
             setup: self.cluster.finish(end_of_file)?,
             steps,
             causes: self.causes,
+            dial: None,
             exercise: self.exercise.map(exercise::ExerciseParser::finish).transpose()?,
             releases: self.releases.unwrap_or_default(),
             expectations: self.expectations.into_iter().map(|(_, expected)| expected).collect(),

@@ -40,7 +40,7 @@ pub fn has_variants(text: &str) -> bool {
     text.lines().any(|line| starts_with_keyword("vary", line))
 }
 
-fn starts_with_keyword(keyword: &str, line: &str) -> bool {
+pub(super) fn starts_with_keyword(keyword: &str, line: &str) -> bool {
     line.split_whitespace().next() == Some(keyword)
 }
 
@@ -91,8 +91,14 @@ fn selected_variant(text: &str) -> Result<Option<u32>, ParseError> {
     Ok(variant)
 }
 
-fn is_comment(line: &str) -> bool {
+pub(super) fn is_comment(line: &str) -> bool {
     line.trim_start().starts_with('#')
+}
+
+/// Whether a word can be the name in `{NAME}`.
+pub(super) fn is_name(word: &str) -> bool {
+    let is_name_char = |c: char| c.is_ascii_uppercase() || c.is_ascii_digit() || c == '_';
+    word.starts_with(|c: char| c.is_ascii_uppercase()) && word.chars().all(is_name_char)
 }
 
 /// Parses a variant number.
@@ -158,10 +164,7 @@ impl VariantBindings {
     /// Binds a name, which must be new and in capitals, to a value. Errors are reported at
     /// `names_word`, the list that contains the name.
     fn bind(&mut self, name: &str, value: &str, names_word: Word<'_>) -> Result<(), ParseError> {
-        let is_name_char = |c: char| c.is_ascii_uppercase() || c.is_ascii_digit() || c == '_';
-        let is_valid_name =
-            name.starts_with(|c: char| c.is_ascii_uppercase()) && name.chars().all(is_name_char);
-        if !is_valid_name {
+        if !is_name(name) {
             return Err(names_word.expected("expect-vary-names"));
         }
         if self.get(name).is_some() {

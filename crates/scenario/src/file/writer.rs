@@ -1,5 +1,5 @@
 //! Prints a scenario as a scenario file. [`Scenario::parse`] turns the output back into the same
-//! scenario, except for line numbers.
+//! scenario, except for line numbers and its dial.
 
 use std::fmt;
 

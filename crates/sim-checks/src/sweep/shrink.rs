@@ -158,6 +158,7 @@ pub fn as_scenario(plan: &RandomPlan, anomaly: Anomaly) -> Scenario {
         unknown_releases: Vec::new(),
         input_mode: Default::default(),
         layout: Default::default(),
+        dial: None,
         setup: plan.setup.clone(),
         steps: vec![
             scenario_step(

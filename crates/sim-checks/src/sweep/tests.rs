@@ -117,6 +117,7 @@ fn as_text(plan: &RandomPlan) -> String {
         unknown_releases: Vec::new(),
         input_mode: Default::default(),
         layout: Default::default(),
+        dial: None,
         id: "drawn".to_owned(),
         title: both("Drawn"),
         opening: both("A drawn cluster."),
