@@ -135,11 +135,18 @@ impl Lesson {
     }
 }
 
-/// The variant that a name selects, whatever its case and spacing; 0 for an empty name. Saved
-/// answers depend on this function, so it must never change.
+/// The variant of a learner who has given no name. Every name selects another one.
+pub(crate) const NAMELESS_VARIANT: u32 = 0;
+
+/// The variant that a name selects, whatever its case and spacing. Saved answers depend on this
+/// function, so it must never change.
 pub fn variant_for_name(name: &str) -> u32 {
     let name = learner_key(name);
-    if name.is_empty() { 0 } else { (stable_hash(&name) % NAMED_VARIANTS) as u32 + 1 }
+    if name.is_empty() {
+        NAMELESS_VARIANT
+    } else {
+        (stable_hash(&name) % NAMED_VARIANTS) as u32 + 1
+    }
 }
 
 /// A name without its case and spacing. Names with the same key are the same learner's.

@@ -121,6 +121,7 @@ class-handout-returned = The exercise itself came from several senders: { $names
 class-bad-line = Line { $line }: { $problem }
 class-no-run = This address holds no run. Ask for the link from “Hand in”
 class-saw-solution = The solution was shown first
+class-without-name = Solved without a name
 class-second-attempt = This is not the first attempt
 class-other-exercise = This answers another exercise
 class-unknown-exercise = The lesson is missing. Give its file or link to check the answer

@@ -121,6 +121,7 @@ class-handout-returned = 有多人发来了题目本身：{ $names }。如果其
 class-bad-line = 第 { $line } 行：{ $problem }
 class-no-run = 此地址不包含运行记录。请索取通过“提交”生成的链接
 class-saw-solution = 事先查看了参考解法
+class-without-name = 完成时未填写姓名
 class-second-attempt = 这不是第一次尝试
 class-other-exercise = 这是另一个练习的答案
 class-unknown-exercise = 缺少对应的课程。请提供其文件或链接以检查答案

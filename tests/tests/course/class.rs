@@ -40,6 +40,34 @@ pub(super) fn solved(lesson: &Lesson, name: &str) -> Run {
 }
 
 #[test]
+fn a_signed_answer_in_the_variant_of_no_name_is_replayed() -> Result<()> {
+    let lesson = lesson(LESSON);
+    let nameless = solved(&lesson, "");
+    let helped = HandIn { learner: "Bo".into(), hints: 0, saw_solution: true };
+    let pasted = [
+        link(&nameless, "Ann"),
+        answer_link(&saved(&nameless), &helped).expect("it is short"),
+        link(&answer(lesson.scenario(0)?, "wait 5s"), "Cy"),
+        link(&solved(&lesson, "Ann"), "Di"),
+        link(&nameless, ""),
+    ];
+
+    let table = table(Some(lesson), &pasted.join("\n"));
+
+    let results: Vec<_> = table.rows().iter().map(|row| (row.result, &*row.reason.en)).collect();
+    assert!(results[2].1.starts_with("Still to achieve"), "{results:?}");
+    let expected = [
+        (Assessment::Solved, "Solved without a name"),
+        (Assessment::Solved, "Solved without a name. The solution was shown first"),
+        (Assessment::NotSolved, results[2].1),
+        (Assessment::NotSolved, "This answers the variant of another name"),
+        (Assessment::Solved, ""),
+    ];
+    assert_eq!(results, expected);
+    Ok(())
+}
+
+#[test]
 fn every_form_of_a_handout_is_named_and_is_no_answer() {
     let lesson = lesson(LESSON);
     let course = Course { title: String::new(), lessons: vec![lesson.clone()] };

@@ -122,7 +122,7 @@ fn the_best_attempt_is_handed_in_and_a_lost_solution_is_named() -> Result<()> {
     assert_eq!(bundle.links, [link(&good, "Ann")]);
     assert_eq!((bundle.solved_count, bundle.not_stored.len()), (1, 0));
 
-    let other_variant = solved(&lessons[0], "");
+    let other_variant = solved(&lessons[0], "Bob");
     let bundle = hand_in_all(&lessons, &progress, &[&failed, &other_variant]);
     assert_eq!(bundle.links, [link(&failed, "Ann")]);
     assert_eq!((bundle.solved_count, bundle.not_stored.len()), (0, 1));

@@ -9,6 +9,7 @@ use scenario::{HandIn, SavedRun, Scenario, Text};
 use super::row::best_answer;
 use super::{AcceptedLessons, AnswerGrade, Assessment, ResultRow, ResultsTable, Submission};
 use crate::drill::DrillKey;
+use crate::lesson::NAMELESS_VARIANT;
 use crate::{Drill, Lesson, OutlineEntry, Progress, ProgressStatus, answer_link};
 
 /// One learner's stored attempts, while they are judged.
@@ -74,10 +75,11 @@ impl BestAttempts {
             .chain(drills.iter().filter_map(|key| AssignedExercise::from_drill(*key, progress)))
             .filter(|assigned| assigned.scenario.exercise.is_some())
             .collect();
-        // The trainer accepts only the variant that the learner's name selects.
+        // The trainer accepts only the learner's own variant and the nameless one.
         runs.retain(|run| {
             exercises.iter().any(|AssignedExercise { scenario, .. }| {
-                scenario.id == run.scenario.id && scenario.variant == run.scenario.variant
+                scenario.id == run.scenario.id
+                    && [scenario.variant, NAMELESS_VARIANT].contains(&run.scenario.variant)
             })
         });
 

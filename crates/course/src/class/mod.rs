@@ -21,6 +21,7 @@ use scenario::{ConsoleOutcome, OpenedRun, Run, RunRecord, SavedRun, Text};
 use sim::sorted::SortedSet;
 use text::{Lang, text};
 
+use crate::lesson::NAMELESS_VARIANT;
 use crate::replay::{AnswerReplay, ReplayStatus};
 use crate::verdict::passes;
 use crate::{drill, failure_reason, repair_warning, variant_for_name};
@@ -65,6 +66,8 @@ struct PendingRow {
     row: ResultRow,
     replay: AnswerReplay,
     saw_solution: bool,
+    /// Whether the answer is signed, but in the variant that a learner without a name gets.
+    is_begun_without_name: bool,
 }
 
 impl ResultsTable {
@@ -150,10 +153,7 @@ impl ResultsTable {
             Err(reason) => Err((Assessment::Unreadable, reason.clone())),
         };
         match prepared {
-            Ok(replay) => {
-                let saw_solution = opened.is_ok_and(|opened| opened.hand_in.saw_solution);
-                self.current = Some(PendingRow { row, replay, saw_solution });
-            }
+            Ok(pending) => self.current = Some(pending),
             Err((result, reason)) => self.rows.push(ResultRow { result, reason, ..row }),
         }
     }
@@ -164,7 +164,7 @@ impl ResultsTable {
         &mut self,
         opened: &OpenedRun,
         row: &mut ResultRow,
-    ) -> Result<AnswerReplay, (Assessment, Text)> {
+    ) -> Result<PendingRow, (Assessment, Text)> {
         let OpenedRun { saved, hand_in, outcome, .. } = opened;
         let is_signed = !hand_in.learner.is_empty();
         // Outside a pasted chat, the sender may be only the name of a file.
@@ -190,15 +190,24 @@ impl ResultsTable {
         let original = original.map_err(|reason| (Assessment::NotChecked, reason))?;
 
         // An answer in another name's variant may have been copied from that learner.
-        let is_own_variant = saved.scenario.variant == variant_for_name(&hand_in.learner);
-        if original.is_personal && is_signed && !is_own_variant {
+        // Anybody may use the nameless variant, because the course can be begun without a name.
+        let variant = saved.scenario.variant;
+        let has_other_variant =
+            original.is_personal && is_signed && variant != variant_for_name(&hand_in.learner);
+        if has_other_variant && variant != NAMELESS_VARIANT {
             let reason = Text::from_fn(|lang| text!(lang, "class-other-variant"));
             return Err((Assessment::NotSolved, reason));
         }
 
         row.set_replay_link(&original.scenario, &saved.record);
-        AnswerReplay::new(original.scenario, &saved.record, outcome.clone())
-            .map_err(|reason| (Assessment::NotSolved, reason))
+        let replay = AnswerReplay::new(original.scenario, &saved.record, outcome.clone())
+            .map_err(|reason| (Assessment::NotSolved, reason))?;
+        Ok(PendingRow {
+            row: row.clone(),
+            replay,
+            saw_solution: hand_in.saw_solution,
+            is_begun_without_name: has_other_variant,
+        })
     }
 
     /// Continues a replay for one slice of work. Adds the row if the replay ends, reaches a limit
@@ -252,7 +261,8 @@ impl ResultsTable {
 impl PendingRow {
     /// Completes the row with the verdict on the finished replay.
     fn into_judged_row(self) -> ResultRow {
-        let PendingRow { mut row, replay: AnswerReplay { run, notice, .. }, saw_solution } = self;
+        let PendingRow { mut row, replay, saw_solution, is_begun_without_name } = self;
+        let AnswerReplay { run, notice, .. } = replay;
         row.notices.extend(notice);
         // The judge may have waited beyond the answer's end.
         row.set_replay_link(run.scenario(), run.record());
@@ -276,19 +286,26 @@ impl PendingRow {
         } else {
             row.result = Assessment::Solved;
             row.is_assisted = saw_solution;
-            if saw_solution {
-                row.reason = remark_on_help(&run);
-            }
+            row.reason = remark_on_solution(&run, saw_solution, is_begun_without_name);
         }
         row
     }
 }
 
-/// The remark on an answer whose learner had seen the solution.
-fn remark_on_help(run: &Run) -> Text {
-    let is_drill = drill::is_drill(&run.scenario().id);
-    let key = if is_drill { "class-second-attempt" } else { "class-saw-solution" };
-    Text::from_fn(|lang| lang.text(key).to_owned())
+/// The remark on a solved answer. Empty if the learner has solved their own variant without help.
+fn remark_on_solution(run: &Run, saw_solution: bool, is_begun_without_name: bool) -> Text {
+    let mut keys = Vec::new();
+    if is_begun_without_name {
+        keys.push("class-without-name");
+    }
+    if saw_solution {
+        let is_drill = drill::is_drill(&run.scenario().id);
+        keys.push(if is_drill { "class-second-attempt" } else { "class-saw-solution" });
+    }
+    Text::from_fn(|lang| {
+        let remarks: Vec<&str> = keys.iter().map(|key| lang.text(key)).collect();
+        remarks.join(if lang == Lang::Zh { "。" } else { ". " })
+    })
 }
 
 /// The name for a row: the learner's, followed by the sender's if that seems to be another person.

@@ -2,6 +2,20 @@
 //! describes the symptom, names the cause, and repairs the cluster. A [`DrillKey`] selects the kind
 //! of fault and its variant. Afterwards a [`Debrief`] compares the attempt with the known solution,
 //! and a [`DrillReview`] rates each command. Start reading at [`Drill`].
+//!
+//! Each kind of drill is a scenario file in `crates/scenario/course/drills`, with an ID that begins
+//! with `drill-`. Its steps set up the fault, and the learner does not see them. The other parts of
+//! the file have these roles:
+//!
+//! - The title names the cause. The learner chooses among the titles of all drills.
+//! - A query at the end of the steps is shown above the ticket, with its answer.
+//! - The `cause` is the explanation in the debrief.
+//! - The exercise's texts and goals are the ticket. They must not reveal the cause or require a
+//!   particular repair, so drills with the same symptom share their wording.
+//! - The exercise must have the rules `ask cause` and `outage at most 3s`, and `keep` rules for the
+//!   replicas that its solutions leave.
+//! - The solutions use only commands that a drill accepts. The debrief compares the learner's run
+//!   with the first solution.
 
 mod ending;
 mod key;

@@ -203,8 +203,8 @@ impl State<'_> {
             && !self.runs.is_electing()
     }
 
-    /// Whether the exercise can be handed in. In the course, the learner must have given a name
-    /// before starting, because the name selects the variant of the exercise.
+    /// Whether the exercise can be handed in. In the course, a learner without a name uses "Hand in
+    /// all", which asks for one.
     pub(crate) fn can_hand_in(self) -> bool {
         let has_name = !self.choices.classroom.learners.name().is_empty();
         self.choices.mode != LayoutMode::Embed && (has_name || !self.activity().is_course())

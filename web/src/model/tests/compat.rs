@@ -328,4 +328,21 @@ mod slow {
             json!({ "texts": texts, "editor": editor })
         });
     }
+
+    #[test]
+    fn the_solved_links_of_the_first_release_are_solved_after_play() {
+        let links = include_str!("../../../../tests/compat/c5760fc/solved-links.txt");
+        assert_eq!(links.lines().count(), 3);
+        for link in links.lines() {
+            let mut tab = Tab::new(&MemoryArea::default());
+            tab.paste(link);
+
+            send(&mut tab.model, Msg::TogglePlay);
+
+            crate::model::tests::guide::watch(&mut tab.model, |model| {
+                let attempt = model.state().attempt().expect("the link opens in its exercise");
+                model.state().is_solved_and_settled(&attempt)
+            });
+        }
+    }
 }

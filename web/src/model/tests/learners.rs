@@ -240,3 +240,31 @@ fn a_lesson_stays_solved_for_hand_in_all_after_an_experiment() {
     let bundle = hand_in_all(&mut overview);
     assert_eq!((bundle.solved_count, bundle.not_stored.len()), (1, 0));
 }
+
+#[test]
+fn lessons_that_were_solved_without_a_name_are_handed_in_under_the_first_name() {
+    let mut tab = CourseTab::new(&MemoryArea::default(), "");
+    for lesson in ["?lesson=majority", "?lesson=bring-it-back"] {
+        tab = tab.at(lesson);
+        tab.send(LessonMsg::ToTask);
+        solve(&mut tab.model);
+        tab.keep_progress();
+        tab.send(TICK);
+    }
+
+    let mut overview = tab.at("");
+    overview.send(HandInAllMsg::Start);
+    overview.send(ProgressMsg::AskName);
+    overview.sign_in("Ann");
+    overview.send(HandInAllMsg::Download);
+
+    let mut trainer = CourseTab::new(&MemoryArea::default(), "?page=trainer");
+    trainer.send(TrainerMsg::AddAnswerFile("a.txt".into(), Ok(overview.download.clone())));
+    let rows = trainer.trainer().answers.table.as_ref().expect("the file is checked").rows();
+    let results: Vec<_> =
+        rows.iter().map(|row| (&*row.name, row.result, &*row.reason.en)).collect();
+    assert_eq!(results, [("Ann", Assessment::Solved, "Solved without a name"); 2]);
+
+    overview.sign_in("Bo");
+    assert!(hand_in_all(&mut overview).links.is_empty(), "the next learner gets none of them");
+}

@@ -6,6 +6,7 @@ use std::rc::Rc;
 use scenario::{HandIn, RunRecord, SavedRun, Scenario, library};
 
 use crate::model::Model;
+use crate::model::choices::classroom::hand_in_all::{HandInAllMsg, HandInStage};
 use crate::model::choices::classroom::own_lessons::OwnItem;
 use crate::model::choices::classroom::progress::{ProgressMsg, ProgressRequest, attempt_id};
 use crate::model::choices::classroom::{
@@ -58,6 +59,8 @@ impl Model {
     /// Passes on a message about the learner's name or progress, and carries out its request. The
     /// focus then goes to the name's field (`learner`), or to the title of the reopened page.
     fn handle_progress(&mut self, msg: ProgressMsg) -> Vec<Effect> {
+        let is_handing_in =
+            matches!(self.choices.classroom.hand_in_stage(), Some(HandInStage::NeedsName));
         match self.choices.classroom.handle_progress(msg, &self.runs, &mut self.choices.exercise) {
             ProgressRequest::Effects(effects) => effects,
             ProgressRequest::Pause => {
@@ -68,6 +71,10 @@ impl Model {
             ProgressRequest::Reopen(address) => {
                 let mut effects = self.open_course_page(address).effects;
                 effects.extend([Effect::SyncProgress, Effect::Focus("course-title".into())]);
+                // "Hand in all" has asked for the name, and now goes on.
+                if is_handing_in {
+                    effects.push(Effect::Send(HandInAllMsg::Start.into()));
+                }
                 effects
             }
         }
