@@ -174,6 +174,10 @@ compared-unreported = { $count ->
    *[other] your app waits for { $count } Regions to report to PD
 }
 compared-rejected = PD rejects the reports of Region { $region }, so your app cannot find its leader
+compared-no-write-yet = { $count ->
+    [one] no write to Region { $region } has succeeded yet
+   *[other] in { $count } Regions, no write has succeeded yet
+}
 compared-writes-work = writes go on
 compared-analytics-work = writes and analytics work
 
@@ -201,6 +205,7 @@ symptom-rest-electing = { $count ->
    *[other] the remaining { $count } Regions only need elections
 }
 symptom-unknown = Only a new TiFlash replica can show whether the problem is gone.
+symptom-absent = No such problem.
 symptom-stays = The problem remains.
 symptom-stays-so-far = The problem remains so far.
 symptom-tiflash = { $percent ->
@@ -497,8 +502,8 @@ episode-cleared-but = { $count ->
    *[other] The blacklists of { $stores } are cleared. { $sentence }
 }
 episode-writes-discarded = { $count ->
-    [one] The old leader's { $count } uncommitted write was discarded. It was never confirmed to a client.
-   *[other] The old leader's { $count } uncommitted writes were discarded. None was confirmed to a client.
+    [one] { $store } discarded { $count } uncommitted write to Region { $region }. It was never confirmed to a client.
+   *[other] { $store } discarded { $count } uncommitted writes to Region { $region }. None was confirmed to a client.
 }
 episode-got-missed-writes = The missed writes have arrived, so the replicas there count towards the majority again.
 episode-counts-again = The replicas there count towards the majority again.

@@ -164,6 +164,10 @@ compared-unreported = { $count ->
    *[other] 应用在等待 { $count } 个 Region 向 PD 上报
 }
 compared-rejected = PD 拒绝 Region { $region } 的上报，应用找不到它的 Leader
+compared-no-write-yet = { $count ->
+    [one] Region { $region } 还没有写入成功
+   *[other] { $count } 个 Region 还没有写入成功
+}
 compared-writes-work = 写入继续
 compared-analytics-work = 写入和分析查询都正常
 
@@ -179,6 +183,7 @@ symptom-region-repaired = 这个 Region 已修复：{ $reason }。还有 { $coun
 symptom-region-available = 这个 Region 已恢复可用：{ $reason }。还有 { $count } 个不可用。
 symptom-rest-electing = 其余 { $count } 个 Region 只是在等待选举
 symptom-unknown = 只有重新创建 TiFlash 副本，才能看出问题是否已消失。
+symptom-absent = 没有这个问题。
 symptom-stays = 问题仍然存在。
 symptom-stays-so-far = 问题目前仍然存在。
 symptom-tiflash = { $percent ->
@@ -441,7 +446,7 @@ episode-cleared-but = { $count ->
    *[other] { $stores } 的黑名单已清空。{ $sentence }
 }
 episode-writes-discarded = { $count ->
-   *[other] 旧 Leader 上 { $count } 次未提交的写入已被丢弃，它们从未向客户端确认过。
+   *[other] { $store } 丢弃了 Region { $region } 上 { $count } 次未提交的写入，它们从未向客户端确认过。
 }
 episode-got-missed-writes = 错过的写入已经补齐，那里的副本重新计入多数派。
 episode-counts-again = 那里的副本重新计入多数派。

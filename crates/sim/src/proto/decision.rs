@@ -18,6 +18,8 @@ const MAX_PER_BEHAVIOR: usize = 256;
 pub struct Decision {
     /// When the actor first decided so about the subject.
     pub at: Millis,
+    /// When it last did. Repeats are not noted once the record of the behavior is full.
+    pub last_at: Millis,
     pub actor: Node,
     pub subject: DecisionSubject,
     pub choice: Choice,
@@ -142,13 +144,14 @@ impl DecisionLog {
             return;
         }
         let choice = choose(value);
-        let is_same = |known: &Decision| {
+        let is_same = |known: &&mut Decision| {
             known.choice == choice
                 && known.subject == subject
                 && known.actor == actor
                 && known.value == value
         };
-        if self.decisions.iter().any(is_same) {
+        if let Some(known) = self.decisions.iter_mut().find(is_same) {
+            known.last_at = at;
             return;
         }
 
@@ -162,6 +165,7 @@ impl DecisionLog {
             *count += 1;
             self.decisions.push(Decision {
                 at,
+                last_at: at,
                 actor,
                 subject,
                 choice,
@@ -202,7 +206,7 @@ mod tests {
         let mut log = DecisionLog::default();
         hear_of_tombstone(&mut log, 5, 4);
         hear_of_tombstone(&mut log, 10, 4);
-        assert!(matches!(log.all(), [Decision { at: Millis(5), .. }]));
+        assert!(matches!(log.all(), [Decision { at: Millis(5), last_at: Millis(10), .. }]));
 
         for store in 5..1_000 {
             hear_of_tombstone(&mut log, 15, store);

@@ -3,7 +3,7 @@
 
 use std::ops::RangeInclusive;
 
-use crate::base::ids::{Millis, RegionId, TableId};
+use crate::base::ids::{Millis, RegionId, StoreId, TableId};
 use crate::base::region::{Key, Region};
 use crate::base::sorted::{SortedMap, SortedSet};
 use crate::proto::request::{RequestKind, RequestOutcome, SqlError};
@@ -18,7 +18,7 @@ pub struct ClientStats {
     /// By region and the table that was written to.
     acknowledged: SortedMap<(RegionId, TableId), AcknowledgedWrites>,
     lost: SortedMap<(RegionId, TableId), u64>,
-    discarded: SortedMap<RegionId, DiscardedWrites>,
+    discarded: SortedMap<(RegionId, StoreId), DiscardedWrites>,
     /// The regions that recovery has created empty.
     empty_regions: Vec<Region>,
     /// Indexed by request kind.
@@ -46,13 +46,18 @@ pub struct DiscardedWrites {
 }
 
 impl ClientStats {
-    /// The writes that were last discarded in each Region.
-    pub fn discarded_writes(&self) -> &SortedMap<RegionId, DiscardedWrites> {
+    /// The writes that were last discarded by each replica.
+    pub fn discarded_writes(&self) -> &SortedMap<(RegionId, StoreId), DiscardedWrites> {
         &self.discarded
     }
 
-    pub(crate) fn record_discarded(&mut self, region: RegionId, at: Millis, count: usize) {
-        self.discarded.insert(region, DiscardedWrites { at, count });
+    pub(crate) fn record_discarded(
+        &mut self,
+        replica: (RegionId, StoreId),
+        at: Millis,
+        count: usize,
+    ) {
+        self.discarded.insert(replica, DiscardedWrites { at, count });
     }
 
     /// The number of attempts of this kind with this outcome, in all Regions.

@@ -152,17 +152,17 @@ mod tests {
 
     #[test]
     fn what_is_the_same_is_said_once_and_what_differs_by_each() {
-        let worlds = [
+        let blocks = [
             vec![block(&[("term", "6"), ("role", "Leader"), ("gone", "1")])],
             vec![block(&[("term", "6"), ("new", "2"), ("role", "Follower")])],
         ];
-        let shared = merge_blocks(&worlds);
+        let shared = merge_blocks(&blocks);
         let rows: Vec<(&str, Vec<Vec<usize>>, bool)> = shared[0]
             .rows
             .iter()
             .map(|row| {
-                let worlds = row.versions.iter().map(|(worlds, _)| worlds.clone()).collect();
-                (row.versions[0].1.label.as_str(), worlds, row.differs)
+                let clusters = row.versions.iter().map(|(clusters, _)| clusters.clone()).collect();
+                (row.versions[0].1.label.as_str(), clusters, row.differs)
             })
             .collect();
         assert_eq!(

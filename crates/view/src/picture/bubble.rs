@@ -10,18 +10,24 @@ use sim::decision::{Choice, Decision, DecisionSubject};
 use sim::fault::Node;
 use sim::release::ReleaseBehavior;
 
-use super::Panel;
+use super::{Panel, PictureFocus};
 use crate::ClusterView;
 use crate::scene::{ContrastMeasure, Scene, SceneSubject};
 use crate::state::cluster_view::LookupState;
 
 /// Gives each panel its bubble, if it has one. `views` has the cluster of each panel.
-pub(super) fn add_bubbles(panels: &mut [Panel], views: &[&ClusterView], scene: &Scene) {
+pub(super) fn add_bubbles(
+    panels: &mut [Panel],
+    views: &[&ClusterView],
+    scene: &Scene,
+    focus: &PictureFocus,
+) {
     let Some(measure) = story_measure(panels, scene) else { return };
     let mut candidates: Vec<Vec<&Decision>> = Vec::new();
     for (panel, view) in panels.iter().zip(views) {
         let is_candidate = |decision: &&Decision| {
             tells_apart(decision, view, views)
+                && focus.is_current(decision.last_at)
                 && can_speak(decision.actor, view)
                 && !is_cleared_blacklisting(decision, view)
                 && can_affect(decision, measure, view)

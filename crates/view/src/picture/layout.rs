@@ -23,6 +23,11 @@ impl Size {
         Size { width, height, font: 13 }
     }
 
+    /// The narrow box in which two stacked panels have this size each.
+    pub fn for_stacked_pair(self) -> Size {
+        Size { height: 2 * self.height + MIN_GAP_PX, ..self }
+    }
+
     /// Whether this many panels fit without text below the size's font.
     pub fn fits_panels(self, panels: usize) -> bool {
         // The grid grows beyond the box if it must. One pixel allows for rounding.
@@ -38,6 +43,9 @@ const SMALLEST_PANEL: (f64, f64) = (19.0, 16.0);
 /// The text grows with a panel, so that the panel keeps at least this width and height in ems.
 const ROOMY_PANEL: (f64, f64) = (22.0, 27.0);
 
+/// The smallest space between two panels.
+const MIN_GAP_PX: u32 = 8;
+
 /// A panel below this height, in ems, gets thinner bands.
 const LOW_PANEL_HEIGHT: f64 = 21.0;
 
@@ -52,6 +60,8 @@ pub struct Grid {
     pub panel_size: (f64, f64),
     /// The upper left corner of each panel.
     pub corners: Vec<(f64, f64)>,
+    /// The index of the only panel that is drawn; `None` if all are.
+    pub only_panel: Option<usize>,
 }
 
 impl Grid {
@@ -74,8 +84,7 @@ impl Grid {
 
         // Each panel gets an equal share of the box, but at least the smallest panel's size.
         const GAP_SHARE_OF_WIDTH: f64 = 0.018;
-        const MIN_GAP_PX: f64 = 8.0;
-        let gap = (GAP_SHARE_OF_WIDTH * width).max(MIN_GAP_PX);
+        let gap = (GAP_SHARE_OF_WIDTH * width).max(f64::from(MIN_GAP_PX));
         let divide = |length: f64, count: usize, min_ems: f64| {
             ((length - gap * (count - 1) as f64) / count as f64).max(min_ems * min_em)
         };
@@ -95,7 +104,15 @@ impl Grid {
             em: em.max(min_em),
             panel_size: (panel_width, panel_height),
             corners: (0..panels).map(corner).collect(),
+            only_panel: None,
         }
+    }
+
+    /// Crops the grid to one panel, which keeps the look that it has beside the others.
+    pub fn crop_to_panel(&mut self, index: usize) {
+        (self.width, self.height) = self.panel_size;
+        self.corners.fill((0.0, 0.0));
+        self.only_panel = Some(index);
     }
 
     /// Whether there are several panels, which compare clusters.

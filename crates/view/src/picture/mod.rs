@@ -177,6 +177,16 @@ pub struct PictureFocus {
     pub replicas_to_fix: Vec<(RegionId, StoreId)>,
     /// Whether quiet Regions get rows too.
     pub shows_all_regions: bool,
+    /// The moment of the visitor's last action. Earlier remarks of PD and the stores are hidden,
+    /// because they would read as that action's result.
+    pub action_at: Option<Millis>,
+}
+
+impl PictureFocus {
+    /// Whether the visitor has not acted since `moment`.
+    fn is_current(&self, moment: Millis) -> bool {
+        self.action_at.is_none_or(|action_at| moment >= action_at)
+    }
 }
 
 /// The Raft logs and messages of a cluster. They change too often to be part of a [`ClusterView`].
@@ -433,6 +443,7 @@ fn compose_fitting(
                 &scene,
                 region_detail.as_ref(),
                 grid.is_side_by_side(),
+                focus,
             ),
             bubble: None,
             second_bubble: None,
@@ -447,7 +458,7 @@ fn compose_fitting(
         panels.push(panel);
     }
     hide_shared_halt(&mut panels, &views);
-    bubble::add_bubbles(&mut panels, &views, &scene);
+    bubble::add_bubbles(&mut panels, &views, &scene, focus);
     for (panel, PanelInput { detail, .. }) in panels.iter_mut().zip(inputs) {
         panel.messages = traffic::still_dots(&detail.messages, detail.at, panel, scene.layers);
     }

@@ -6,7 +6,7 @@ use sim::event::{BlockedReason, OperatorName, RecoveryStage};
 use sim::store::Engine;
 
 use super::columns::overdue_reports;
-use super::{RegionDetail, ReplicaState};
+use super::{PictureFocus, RegionDetail, ReplicaState};
 use crate::ClusterView;
 use crate::scene::{ContrastMeasure, Scene, SceneSubject};
 use crate::state::cluster_view::{BlockedRepair, RegionRow, RepairsOff, StatusInPd, StoreView};
@@ -58,6 +58,7 @@ impl PdActivity {
         scene: &Scene,
         close_up: Option<&RegionDetail>,
         is_side_by_side: bool,
+        focus: &PictureFocus,
     ) -> Option<PdActivity> {
         let pd = &view.pd;
         if pd.has_wrong_cluster_id() {
@@ -97,6 +98,7 @@ impl PdActivity {
             scene.is_about(row) && !view.matrix.can_elect(row) && has_given_up_voter(row)
         };
         if *pd.recovery.stages == [RecoveryStage::CollectReport, RecoveryStage::Finished]
+            && focus.is_current(pd.recovery.since)
             && view.matrix.rows.iter().any(|row| is_left_broken(row))
         {
             return Some(PdActivity::RecoveryFoundNothing);

@@ -59,8 +59,8 @@ pub struct ClusterView {
     pub canceled_snapshots: Rc<SortedMap<(RegionId, StoreId), u64>>,
     /// The stores whose last start PD has refused, because they are Tombstones.
     pub refused_starts: Rc<SortedSet<StoreId>>,
-    /// The uncommitted writes that were last discarded in each Region.
-    pub discarded_writes: Rc<SortedMap<RegionId, DiscardedWrites>>,
+    /// The uncommitted writes that were last discarded by each replica.
+    pub discarded_writes: Rc<SortedMap<(RegionId, StoreId), DiscardedWrites>>,
     /// The result of the health rules.
     pub findings: Rc<Findings>,
     pub totals: ClusterTotals,

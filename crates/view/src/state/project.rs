@@ -71,13 +71,10 @@ impl Projector {
             event_count: cluster.events().len(),
             log_lines: self.counts.log_lines,
             behaviors: cluster.behaviors(),
-            // The record only grows, so its length tells whether it has changed.
-            decisions: match &previous {
-                Some(view) if view.decisions.len() == cluster.decisions().len() => {
-                    view.decisions.clone()
-                }
-                Some(_) | None => cluster.decisions().into(),
-            },
+            decisions: reuse_slice_if_equal(
+                previous.as_ref().map(|view| &view.decisions),
+                cluster.decisions(),
+            ),
             affected_tables: reuse_slice_if_equal(
                 previous.as_ref().map(|view| &view.affected_tables),
                 &AffectedTable::all(cluster),

@@ -1,6 +1,6 @@
 //! Good news has a reason and a scope, harm comes first, and history looks like history.
 
-use figure::drawing::{Color, Drawing};
+use figure::drawing::{Color, Drawing, Shape};
 use view::picture::{PanelInput, Picture, PictureFocus, RaftDetail, Size, compose};
 
 use super::releases::Pair;
@@ -29,6 +29,29 @@ fn an_only_voter_that_is_cut_off_costs_analytics_and_wins_no_election() {
 
     assert_eq!(narration.headline, "TiKV 5 is cut off, and analytics fail in Fix too.");
     assert!(narration.sentence.contains("TiFlash 4 has to ask the leader"), "{narration:?}");
+}
+
+#[test]
+fn a_refused_learner_is_labeled_above_its_own_store_and_not_above_those_on_the_way() {
+    let mut pair = after("pd-5044", "add store 6 tikv zone dc2", 1);
+    pair.enter("add store 7 tikv zone dc2", 1);
+    let scene = pair.last_scene();
+    let view = pair.views()[0];
+    let detail = &RaftDetail::from_cluster(pair.cluster(0), view, &scene);
+    let input = PanelInput { cluster: 0, view, detail, heading: None };
+
+    let picture = compose(&[input], &scene, &PictureFocus::default(), Size::new(932, 474));
+
+    let drawing = Drawing::from_picture(&picture, Lang::En);
+    let mut labels = drawing.items.iter().filter(|item| item.part() == "delivery-label");
+    let label_x = labels.find_map(|item| {
+        let Shape::Text(text) = &item.shape else { return None };
+        Some(text.area().span.middle())
+    });
+    let panel = &picture.panels[0];
+    let column = panel.columns.iter().position(|column| column.stores == [sim::StoreId(4)]);
+    let card = panel.layout.cards[column.expect("TiFlash 4 has a card")];
+    assert!(label_x.is_some_and(|x| card.left < x && x < card.right()), "{label_x:?}, {card:?}");
 }
 
 #[test]

@@ -44,6 +44,10 @@ impl Pair {
         self.plays.each_ref().map(|play| &play.view)
     }
 
+    pub(super) fn cluster(&self, index: usize) -> &Cluster {
+        self.plays[index].cluster()
+    }
+
     fn narrate(&self, open_region: Option<RegionId>) -> Narration {
         let verdicts = self.views().map(Verdict::from_view);
         let clusters = [0, 1]
@@ -412,6 +416,9 @@ mod random {
         narration: &Narration,
         shown: Option<RegionId>,
     ) -> Result<(), String> {
+        if words_of(narration, 0).is_empty() != words_of(narration, 1).is_empty() {
+            return Err(format!("only one release is named in “{}”", narration.sentence));
+        }
         for (index, other) in pair.plays.iter().rev().enumerate() {
             let words = words_of(narration, index);
             let alone = other.narrate(shown);

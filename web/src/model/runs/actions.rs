@@ -7,6 +7,8 @@ use sim::{Command, EventId, EventKind, Millis};
 /// An action of the visitor, or a step of the scenario.
 pub(crate) struct PastAction {
     pub(crate) at: Millis,
+    /// The moment of its last request so far.
+    pub(crate) last_request_at: Millis,
     /// Its requests that at least one cluster has carried out.
     pub(crate) lines: Vec<ActionLine>,
     /// Its commands and waits. Empty for a step.
@@ -102,6 +104,7 @@ fn step_action(run: &Run, step: usize, requests: &[IssuedRequest]) -> Option<Pas
     }
     Some(PastAction {
         at: requests[0].at,
+        last_request_at: requests.last()?.at,
         lines: action_lines(run, requests),
         requests: Vec::new(),
         first_events: Vec::new(),
@@ -123,9 +126,10 @@ fn visitor_action(
     if first_events.iter().all(Option::is_none) {
         return None;
     }
+    let last_request_at = requests.last()?.at;
     let lines = action_lines(run, requests);
     let requests = requests.iter().map(|issued| issued.request.clone()).collect();
-    Some(PastAction { at, lines, requests, first_events, step: None })
+    Some(PastAction { at, last_request_at, lines, requests, first_events, step: None })
 }
 
 fn action_lines(run: &Run, requests: &[IssuedRequest]) -> Vec<ActionLine> {

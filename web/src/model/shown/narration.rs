@@ -65,6 +65,7 @@ pub(super) struct NarrationInputs {
     lang: Lang,
     is_live: bool,
     is_in_exercise: bool,
+    is_action_pending: bool,
     is_recovery_pending: bool,
     skipped_wait: Option<Awaited>,
     /// Stands for the pace's tracked writes, because each action changes both.
@@ -78,6 +79,7 @@ impl NarrationInputs {
             lang: state.choices.lang,
             is_live: state.runs.is_live(),
             is_in_exercise: state.is_in_exercise(),
+            is_action_pending: state.choices.action.is_pending(),
             is_recovery_pending: state.choices.action.is_recovery_pending(),
             skipped_wait: state.runs.pace.skipped_wait(),
             news_count: state.runs.pace.news_count,
@@ -402,7 +404,8 @@ impl Narrator<'_> {
         {
             return Some(LastAction::PendingRecovery);
         }
-        let first_event = (*self.state.runs.last_action()?.first_events.get(cluster)?)?;
+        let action = self.state.runs.last_action()?;
+        let first_event = (*action.first_events.get(cluster)?)?;
 
         // Only the simulated cluster itself tells how far a write has got.
         if self.state.runs.is_live()
@@ -413,7 +416,14 @@ impl Narrator<'_> {
             return Some(LastAction::TrackedWrite(first_event, progress));
         }
         // An episode says what is in the way of a repair, which a learner has to find out.
-        if is_course { None } else { Some(LastAction::Issued(first_event)) }
+        if is_course {
+            return None;
+        }
+        let is_held_back = self.state.runs.is_live() && self.state.choices.action.is_pending();
+        if is_held_back || self.focus.moment < action.last_request_at {
+            return Some(LastAction::Unfinished(first_event));
+        }
+        Some(LastAction::Issued(first_event))
     }
 }
 

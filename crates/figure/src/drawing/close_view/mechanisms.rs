@@ -113,7 +113,8 @@ fn draw_blacklists(pen: &mut Pen<'_>, detail: &RegionDetail, body: ReplicaLayout
     }
 }
 
-/// Draws each failed delivery as a struck-out symbol, halfway from the leader to the member.
+/// Draws each failed delivery as a struck-out symbol on the way from the leader, just before the
+/// member's card.
 fn draw_failed_deliveries(pen: &mut Pen<'_>, detail: &RegionDetail, body: ReplicaLayout) {
     let em = pen.em;
     let Some(leader) = detail.row.members.iter().find(|member| member.state.leads()) else {
@@ -123,7 +124,8 @@ fn draw_failed_deliveries(pen: &mut Pen<'_>, detail: &RegionDetail, body: Replic
         let Some(delivery) = FailedDelivery::for_store(detail, member.store) else { continue };
         let store = member.store.0;
         let path = replica_path(pen.layout, body, em, leader.column, member.column);
-        let (x, y) = point_on_curve(path, 0.5);
+        let cards_apart = leader.column.abs_diff(member.column);
+        let (x, y) = point_on_curve(path, 1.0 - 0.5 / cards_apart as f64);
 
         let radius = (0.55 * body.radius).clamp(0.7 * em, em);
         let (glyph, size, color) = match delivery {
@@ -141,9 +143,11 @@ fn draw_failed_deliveries(pen: &mut Pen<'_>, detail: &RegionDetail, body: Replic
         let highest =
             if pen.panel.bubble.is_some() { pen.layout.body.top + 0.55 * em } else { 0.0 };
         let is_pushed_down = highest > above + 0.3 * em;
+        // Above another card on the way, it would seem to be about that store.
+        let label_x = if cards_apart > 1 { pen.column_x(member.column) } else { x };
+        let center = (label_x, above.max(highest));
         for text in &delivery.wordings(pen.lang)[usize::from(is_pushed_down)..] {
-            if draw_label_if_free(pen, ("delivery-label", store, 0), text, (x, above.max(highest)))
-            {
+            if draw_label_if_free(pen, ("delivery-label", store, 0), text, center) {
                 break;
             }
         }

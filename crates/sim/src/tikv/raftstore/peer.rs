@@ -508,7 +508,7 @@ impl PeerFsm {
             let replaced = self.node.store().entries_from(first.index);
             let writes = replaced.filter(|entry| super::proposal::is_write(entry)).count();
             if writes > 0 {
-                ctx.client_stats.record_discarded(self.region_id(), ctx.now, writes);
+                ctx.client_stats.record_discarded((self.region_id(), self.store), ctx.now, writes);
             }
         }
 

@@ -6,7 +6,7 @@ use text::text;
 
 use super::sentence::{NarratorSentence, blocks_new_tiflash_replica, leaderless_region_to_name};
 use super::stage::{Writes, service};
-use super::{Mechanism, NarratedCluster, Statement, Urgency};
+use super::{LastAction, Mechanism, NarratedCluster, Statement, Urgency};
 use crate::guide::names::store_name;
 use crate::guide::verdict::{Health, LeadingFinding, table_names};
 use crate::state::cluster_view::{LookupState, StatusInPd};
@@ -47,7 +47,11 @@ pub(super) fn first_write_pending(cluster: &NarratedCluster<'_>, lang: Lang) -> 
     let (Writes::Unconfirmed { first: region, count }, _) = service(view, open_region) else {
         return None;
     };
-    let clause = text!(lang, "state-first-write", region, count);
+    // The action's next command may begin another outage, as the restarts after `pd-recover` do.
+    let clause = match cluster.action {
+        Some(LastAction::Unfinished(_)) => text!(lang, "compared-no-write-yet", region, count),
+        _ => text!(lang, "state-first-write", region, count),
+    };
     // The outage may have been PD's or a disk's, so no election is known to explain the wait.
     let statement =
         Statement::under_way(clause, text!(lang, "now-first-write"), Mechanism::Retries);

@@ -95,7 +95,7 @@ fn writes_clause(writes: Writes, view: &ClusterView, lang: Lang) -> String {
     match writes {
         Writes::Work => text!(lang, "compared-writes-work"),
         Writes::Unconfirmed { first, count } => {
-            text!(lang, "state-first-write", region = first, count)
+            text!(lang, "compared-no-write-yet", region = first, count)
         }
         Writes::Paused(outage) | Writes::Fail(outage) => match outage {
             Outage::NoTimestamps => text!(lang, "state-pd-silent"),

@@ -71,6 +71,8 @@ pub struct NarratedCluster<'a> {
 pub enum LastAction {
     /// The action began with the command of this event. All later commands belong to it.
     Issued(EventId),
+    /// The same, while further commands of the action are still to come.
+    Unfinished(EventId),
     /// A row was written with the command of this event, and the page follows it to its commit.
     TrackedWrite(EventId, WriteProgress),
     /// The user has asked for unsafe recovery, whose command has to wait for PD.
@@ -194,7 +196,9 @@ impl NarratedCluster<'_> {
 impl LastAction {
     fn first_event(self) -> Option<EventId> {
         match self {
-            LastAction::Issued(event) | LastAction::TrackedWrite(event, _) => Some(event),
+            LastAction::Issued(event)
+            | LastAction::Unfinished(event)
+            | LastAction::TrackedWrite(event, _) => Some(event),
             LastAction::PendingRecovery => None,
         }
     }

@@ -7,7 +7,7 @@ use text::text;
 
 use super::comparison::{Advantage, HeadlineKind, do_writes_fail_everywhere, indexes_where};
 use super::fact::Fact;
-use super::stage::{Progress, Writes, service};
+use super::stage::{Writes, service};
 use super::{Account, capitalized, full_sentence};
 use crate::Lang;
 use crate::releases::has_reverted_fix;
@@ -24,15 +24,22 @@ pub(super) struct Sentence {
 }
 
 impl Sentence {
-    /// The `common` words, and then each cluster's `own`. Clusters that agree share theirs.
+    /// The `common` words, and then each cluster's `own`. Clusters that agree share theirs. Once
+    /// one release is named, all are: a cluster without words of its own is told by its state.
     fn new(common: &str, own: &[Option<String>], accounts: &[Account<'_>], lang: Lang) -> Sentence {
         let mut sentence =
             Sentence { text: common.trim_end().to_owned(), release_labels: Vec::new() };
+        if own.iter().all(Option::is_none) {
+            return sentence;
+        }
+        let or_state = |(words, account): (&Option<String>, &Account<'_>)| {
+            let words = words.clone().or_else(|| account.state_sentence(accounts, lang));
+            words.unwrap_or_else(|| account.fact_sentence(Fact::Writes(account.stage.writes), lang))
+        };
+        let own: Vec<String> = own.iter().zip(accounts).map(or_state).collect();
         for (index, words) in own.iter().enumerate() {
             let alike: Vec<usize> = (0..own.len()).filter(|other| own[*other] == *words).collect();
-            if let Some(words) = words
-                && alike[0] == index
-            {
+            if alike[0] == index {
                 sentence.push(words, &alike, accounts, lang);
             }
         }
@@ -91,19 +98,11 @@ pub(super) fn words(
     };
     let headline = text!(lang, "headline", clause = capitalized(&clause, told.cluster.view, lang));
 
-    let mut sentence = match symptoms(accounts, lang) {
-        // Omit a shared reaction: it would appear only under the release without the symptom.
-        Some(symptoms) if is_shared || *kind == HeadlineKind::Alike => symptoms,
-        Some(symptoms) => {
-            let whole = symptoms_and_others(kind, accounts, lang);
-            if whole.text.len() <= MAX_SENTENCE_BYTES { whole } else { symptoms }
-        }
-        None if is_shared => below_shared_headline(accounts, worst, lang),
-        None => match kind {
-            HeadlineKind::QueriesFailToo(broken) => explanation(accounts, broken[0], lang),
-            _ => reactions(accounts, lang),
-        },
-    };
+    let mut sentence = symptoms(accounts, lang).unwrap_or_else(|| match kind {
+        _ if is_shared => below_shared_headline(accounts, worst, lang),
+        HeadlineKind::QueriesFailToo(broken) => explanation(accounts, broken[0], lang),
+        _ => own_or_shared(Account::reaction_sentence, accounts, lang),
+    });
     if let HeadlineKind::BetterOff(_, better) = kind
         && let Some(release) = unsafe_releases(better, accounts, lang)
     {
@@ -130,29 +129,17 @@ fn have_same_clause(accounts: &[Account<'_>]) -> bool {
     accounts.iter().all(|account| account.statement.clause == accounts[0].statement.clause)
 }
 
-/// Says what has become of the incident's symptom. `None` if there is nothing to say yet.
+/// Says what has become of the incident's symptom, in the longest wording that fits, or else the
+/// shortest. `None` if there is nothing to say yet.
 fn symptoms(accounts: &[Account<'_>], lang: Lang) -> Option<Sentence> {
-    let own: Vec<_> = accounts.iter().map(|account| account.symptom_sentence(lang)).collect();
-    own.iter().any(Option::is_some).then(|| Sentence::new("", &own, accounts, lang))
-}
-
-/// The symptoms, and what sets each other cluster apart. Its reaction, such as "TiKV 9 joined", may
-/// be true of all, so that is told only beside a repair.
-fn symptoms_and_others(kind: &HeadlineKind, accounts: &[Account<'_>], lang: Lang) -> Sentence {
-    let own_sentence = |account: &Account<'_>| {
-        account.symptom_sentence(lang).or_else(|| match kind {
-            HeadlineKind::Repaired(_) => account.reaction_sentence(accounts, lang),
-            _ => account.state_sentence(accounts, lang),
-        })
-    };
-    Sentence::new("", &accounts.iter().map(own_sentence).collect::<Vec<_>>(), accounts, lang)
-}
-
-/// A short sentence on each cluster's reaction.
-fn reactions(accounts: &[Account<'_>], lang: Lang) -> Sentence {
-    let own: Vec<_> =
-        accounts.iter().map(|account| account.reaction_sentence(accounts, lang)).collect();
-    or_shared_state(&own, accounts, lang)
+    accounts.iter().find_map(Account::symptom_to_tell)?;
+    let all: Vec<_> = accounts.iter().map(|other| other.symptom_wordings(accounts, lang)).collect();
+    let sentences = (0..all[0].len()).map(|index| {
+        let own: Vec<_> = all.iter().map(|wordings| wordings[index].clone()).collect();
+        Sentence::new("", &own, accounts, lang)
+    });
+    // All wordings that fit count as equally long, so the first of them wins.
+    sentences.min_by_key(|sentence| sentence.text.len().max(MAX_SENTENCE_BYTES))
 }
 
 /// The sentence below a headline that is true of all clusters, which may still differ in its cause.
@@ -171,25 +158,28 @@ fn below_shared_headline(accounts: &[Account<'_>], worst: usize, lang: Lang) -> 
     if !common.is_empty() {
         return Sentence::new(&common, &[], accounts, lang);
     }
-    let states: Vec<_> =
-        accounts.iter().map(|account| account.state_sentence(accounts, lang)).collect();
     // A mechanism that only one release shows, such as a cleared blacklist, is no general truth.
+    let states = own_or_shared(Account::state_sentence, accounts, lang);
     let mechanism = accounts[worst].statement.mechanism;
     let is_own_mechanism = accounts.iter().any(|other| other.statement.mechanism != mechanism);
-    if states.iter().all(Option::is_none) && is_own_mechanism {
+    if states.release_labels.is_empty() && is_own_mechanism {
         return explanation(accounts, worst, lang);
     }
-    or_shared_state(&states, accounts, lang)
+    states
 }
 
-/// The clusters' `own` sentences. If none has one, nothing sets them apart, and their state is told
-/// once.
-fn or_shared_state(own: &[Option<String>], accounts: &[Account<'_>], lang: Lang) -> Sentence {
+/// Each cluster's `own_sentence`. If none has one, their shared state is told once.
+fn own_or_shared<'a>(
+    own_sentence: fn(&Account<'a>, &[Account<'a>], Lang) -> Option<String>,
+    accounts: &[Account<'a>],
+    lang: Lang,
+) -> Sentence {
+    let own: Vec<_> = accounts.iter().map(|other| own_sentence(other, accounts, lang)).collect();
     let mut common = String::new();
     if own.iter().all(Option::is_none) {
         common = accounts[0].fact_sentence(Fact::most_important(&accounts[0]), lang);
     }
-    Sentence::new(&common, own, accounts, lang)
+    Sentence::new(&common, &own, accounts, lang)
 }
 
 /// The label before words that are true only of the clusters at `indexes`, such as `8.5.2: `.
@@ -291,9 +281,17 @@ fn split_explanations(accounts: &[Account<'_>], lang: Lang) -> (String, Vec<Opti
 }
 
 impl Account<'_> {
-    fn symptom_sentence(&self, lang: Lang) -> Option<String> {
-        let is_under_way = self.stage.progress == Progress::UnderWay;
-        Some(self.symptom_to_tell()?.text(self.cluster.view, is_under_way, lang))
+    /// The words on the symptom, or else on the cluster's reaction, from long to short.
+    fn symptom_wordings(&self, accounts: &[Account<'_>], lang: Lang) -> [Option<String>; 3] {
+        let Account { cluster, stage, .. } = self;
+        if let Some(symptom) = self.symptom_to_tell() {
+            let text = |tells_rest| symptom.text(cluster.view, stage.progress, tells_rest, lang);
+            return [true, false, false].map(text).map(Some);
+        }
+        let is_unaffected = cluster.symptom.is_none() && stage.writes == Writes::Work;
+        let shortest = is_unaffected.then(|| text!(lang, "symptom-absent"));
+        let reaction = self.reaction_sentence(accounts, lang).or(shortest.clone());
+        [reaction.clone(), reaction, shortest]
     }
 
     /// Says how the cluster has reacted, without saying again what was done. `None` if nothing sets

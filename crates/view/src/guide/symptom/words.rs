@@ -8,17 +8,19 @@ use super::extent::Extent;
 use super::obstacle::Obstacle;
 use super::{RepairCost, Symptom, Trend};
 use crate::guide::names::{listed_stores, store_name};
-use crate::guide::narrator::full_sentence;
+use crate::guide::narrator::{Progress, full_sentence};
 use crate::guide::verdict::table_names;
 use crate::state::cluster_view::StoreView;
 use crate::{ClusterView, Lang};
 
 impl Symptom {
-    /// One or two sentences. While the action `is_under_way`, they claim no final result.
+    /// One or two sentences. While the action is under way, they claim no final result.
+    /// `tells_rest` adds what a repair has left unfixed. The repair's cost is always told.
     pub(in crate::guide) fn text(
         &self,
         view: &ClusterView,
-        is_under_way: bool,
+        progress: Progress,
+        tells_rest: bool,
         lang: Lang,
     ) -> String {
         // Beside a count that has stopped growing, "the problem remains" would be untrue.
@@ -39,7 +41,8 @@ impl Symptom {
                     Some(RepairCost::FewerReplicas(count)) => {
                         Some(text!(lang, "symptom-fewer-replicas", count))
                     }
-                    None => details,
+                    None if tells_rest => details,
+                    None => None,
                 };
                 text!(lang, "symptom-gone", reason = repair.clause(view, lang))
             }
@@ -60,12 +63,15 @@ impl Symptom {
                 if matches!(self.extent, Extent::Tiflash { percent: 0, .. }) {
                     details = Some(text!(lang, "symptom-unserved", count));
                 }
+                if !tells_rest {
+                    details = None;
+                }
                 text!(lang, "symptom-smaller", reason)
             }
             Trend::Unexplained => return full_sentence(&details.unwrap_or_default(), view, lang),
             Trend::Unknown => text!(lang, "symptom-unknown"),
             Trend::Stays if !self.is_harmful() => text!(lang, "symptom-only-on-record"),
-            Trend::Stays if is_under_way => text!(lang, "symptom-stays-so-far"),
+            Trend::Stays if progress == Progress::UnderWay => text!(lang, "symptom-stays-so-far"),
             Trend::Stays => text!(lang, "symptom-stays"),
         };
         let Some(mut clause) = details else { return answer };

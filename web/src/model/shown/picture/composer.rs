@@ -4,7 +4,7 @@ use explore::Fix;
 use figure::drawing::Drawing;
 use figure::staging::{self, ShownPanels};
 use scenario::{Run, Scenario};
-use sim::{RegionId, StoreId};
+use sim::{Millis, RegionId, StoreId};
 use text::text;
 use view::picture::{
     Arrangement, ClickTarget, Heading, PanelInput, Picture, PictureFocus, RaftDetail, Size,
@@ -151,14 +151,8 @@ impl Composer<'_> {
             if fits_all { (0..count).collect() } else { self.focus.panels[..1].to_vec() };
         let no_entries_in_flight = &[];
         let run = self.state.runs.run_at_shown_moment();
-        let picture = self.compose(
-            None,
-            &clusters,
-            &PictureFocus::default(),
-            size,
-            run,
-            no_entries_in_flight,
-        );
+        let focus = PictureFocus { action_at: self.action_at(), ..PictureFocus::default() };
+        let picture = self.compose(None, &clusters, &focus, size, run, no_entries_in_flight);
         Drawing::with_still_messages(&picture, self.state.choices.lang)
     }
 
@@ -184,7 +178,14 @@ impl Composer<'_> {
         }
         marks.headline_region = self.headline_region();
         marks.shows_all_regions = self.state.choices.viewing.shows_all_regions;
+        marks.action_at = self.action_at();
         marks
+    }
+
+    /// The moment of the visitor's last action, unless a step of the scenario has come since.
+    fn action_at(&self) -> Option<Millis> {
+        let action = self.state.runs.last_action()?;
+        action.step.is_none().then_some(action.at)
     }
 
     /// The Region that the headline is about. For a Region outside the scene, the narration offers

@@ -1,6 +1,50 @@
 //! "Did that help?": the narrator and the filled button after an action at an incident's end.
 
+use view::picture::{Panel, PdActivity, Size};
+
 use super::*;
+
+fn drawn_panels(visitor: &mut Visitor) -> &[Panel] {
+    send(&mut visitor.model, ScreenMsg::Resized(Size::new(932, 474)).into());
+    visitor.model.draw_scene(16.0, false);
+    &visitor.model.shown.picture().picture().expect("it has a size").panels
+}
+
+#[test]
+fn the_settled_text_names_both_releases() {
+    let mut visitor = Visitor::at_end_of("tikv-18458");
+
+    visitor.act("More > Add a TiFlash > Zone dc2");
+
+    let sentence = &visitor.model.shown.narration().sentence;
+    assert!(sentence.starts_with("8.5.2: The problem is gone"), "{sentence}");
+    assert!(sentence.contains(" 8.5.5: ") && sentence.len() <= 175, "{sentence}");
+}
+
+#[test]
+fn an_action_ends_a_bubble_unless_the_same_is_decided_again() {
+    let mut visitor = Visitor::at_end_of("tikv-17875");
+    let bubbles = |visitor: &mut Visitor| -> Vec<bool> {
+        drawn_panels(visitor).iter().map(|panel| panel.bubble.is_some()).collect()
+    };
+    assert_eq!(bubbles(&mut visitor), [true, true]);
+
+    visitor.act("type delay 1 2 5ms");
+
+    assert_eq!(bubbles(&mut visitor), [true, false], "only the release with the bug asks again");
+}
+
+#[test]
+fn a_recovery_that_found_nothing_is_not_blamed_for_a_later_failure() {
+    let mut visitor = Visitor::at_end_of("tikv-12644");
+    visitor.act("Unsafe recovery");
+
+    visitor.act("switch 1");
+
+    for panel in drawn_panels(&mut visitor) {
+        assert_ne!(panel.pd_activity, Some(PdActivity::RecoveryFoundNothing));
+    }
+}
 
 #[test]
 fn a_store_that_asks_in_vain_is_cured_by_a_restart_and_not_by_a_stop() {

@@ -232,6 +232,27 @@ fn a_voter_whose_messages_are_all_dropped_does_not_count_towards_the_majority() 
 }
 
 #[test]
+fn discarded_writes_are_not_counted_for_an_old_leader_that_still_holds_them() {
+    let visitor = after(&["switch 2", "Fail something > Cut the leader off", "switch 2"]);
+
+    let sentence = &visitor.model.shown.narration().sentence;
+    assert!(sentence.starts_with("TiFlash 503 discarded 2 uncommitted writes"), "{sentence}");
+}
+
+#[test]
+fn writes_are_not_promised_before_the_restarts_of_the_same_action() {
+    let mut visitor = after(&["Fail something > Stop TiKV 2, and make PD forget it"]);
+    let (before, after) = visitor.transcript.split_once("The stores restarted").expect("they do");
+    assert!(!before.contains("can resume") && after.contains("can resume"), "{before}{after}");
+
+    let model = &mut visitor.model;
+    let restarted_at = model.runs.last_action().expect("it was clicked").last_request_at;
+    send(model, Msg::TogglePlay);
+    send(model, Msg::Seek(SeekTarget::Moment(Millis(restarted_at.0 - 1))));
+    assert_eq!(model.shown.narration().headline, "No write to Region 60 has succeeded yet.");
+}
+
+#[test]
 fn a_chinese_headline_keeps_the_name_of_its_table() {
     let mut model = after(&["table shop.stock > Set 1"]).model;
     send(&mut model, Msg::SetPreference(Preference::Lang(Lang::Zh)));

@@ -2,7 +2,7 @@
 //! their Regions again, and catch up if they have missed writes.
 
 use sim::store::Engine;
-use sim::{EventKind, RegionId, StoreId};
+use sim::{DiscardedWrites, EventKind, RegionId, StoreId};
 use text::text;
 
 use super::action::Action;
@@ -157,21 +157,21 @@ fn explain_catching_up(episode: &Episode<'_>, stores: &[StoreId]) -> String {
     }
 }
 
-/// Makes the outcome of a repair say how many uncommitted writes of a deposed leader were
-/// discarded. The new leader overwrites them too quickly for the visitor to see it.
+/// Makes the outcome of a repair name the replica that has discarded the most uncommitted writes,
+/// usually a deposed leader. The new leader overwrites them too quickly for the visitor to see it.
 pub(super) fn with_discarded_writes(episode: &Episode<'_>, stage: Statement) -> Statement {
     let is_repair = matches!(episode.action, Action::Start(_) | Action::RestoreLinks(_));
     if !is_repair || stage.urgency != Urgency::Healthy {
         return stage;
     }
-    let since_action = episode.view.discarded_writes.iter().filter(|(region, discarded)| {
-        episode.is_about(**region) && discarded.at >= episode.events[0].at
+    let since_action = episode.view.discarded_writes.iter().filter(|((region, _), discarded)| {
+        episode.is_about(*region) && discarded.at >= episode.events[0].at
     });
-    let count: usize = since_action.map(|(_, discarded)| discarded.count).sum();
-    if count == 0 {
-        return stage;
-    }
-    Statement { sentence: text!(episode.lang, "episode-writes-discarded", count), ..stage }
+    let most = since_action.max_by_key(|(_, discarded)| discarded.count);
+    let Some((&(region, store), &DiscardedWrites { count, .. })) = most else { return stage };
+    let store = episode.store_name(store);
+    let sentence = text!(episode.lang, "episode-writes-discarded", store, count, region);
+    Statement { sentence, ..stage }
 }
 
 /// The store that led a Region before the `present` leader.

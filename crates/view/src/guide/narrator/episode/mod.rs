@@ -84,20 +84,15 @@ pub(super) struct ActionSummary {
 }
 
 /// Whether the last action is an unsafe recovery whose command is still to come at the time of the
-/// view.
+/// view. Only such an action has no event yet.
 fn is_recovery_pending(cluster: &NarratedCluster<'_>) -> bool {
-    match cluster.action {
-        Some(LastAction::PendingRecovery) => true,
-        // An earlier moment is shown, and the command is among the later events.
-        Some(LastAction::Issued(EventId(index))) if index as usize >= cluster.view.event_count => {
-            let kind = cluster.events.get(index as usize).map(|event| &event.kind);
-            matches!(
-                kind,
-                Some(EventKind::Commanded(Command::Pd(PdCommand::RemoveFailedStores { .. })))
-            )
-        }
-        Some(LastAction::Issued(_) | LastAction::TrackedWrite(..)) | None => false,
-    }
+    let Some(action) = cluster.action else { return false };
+    let Some(EventId(index)) = action.first_event() else { return true };
+    // If an earlier moment is shown, the command is among the later events.
+    let kind = cluster.events.get(index as usize).map(|event| &event.kind);
+    let Some(EventKind::Commanded(Command::Pd(command))) = kind else { return false };
+    let is_later = index as usize >= cluster.view.event_count;
+    is_later && matches!(command, PdCommand::RemoveFailedStores { .. })
 }
 
 /// Whether the cluster has lost acknowledged writes since the last action.
