@@ -1,6 +1,9 @@
 //! Divides a step into *phases*, each with one line that says what is running while the step plays:
 //! "Now: TiKV 1 and 2 stop", then "Now: waiting 30 minutes". Queries change nothing, and have none.
 //! [`crate::step_play`] decides for which of these lines there is time.
+//!
+//! A *warm-up* is a short wait before a step's first command other than `load`. It only gives the
+//! cluster a past, such as some writes and heartbeats, so it has no line and takes no time.
 
 use scenario::{ConsoleOutcome, IssuedRequest, Request, RequestOrigin, Run, Step, Wait};
 use sim::ids::{MINUTE, SECOND};
@@ -18,6 +21,8 @@ pub struct StepPhase {
     /// The number of the line in the scenario's file with which it begins.
     pub line_number: usize,
     activity: PhaseActivity,
+    /// Whether the step's first command other than `load` is still to come.
+    is_before_action: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -40,7 +45,11 @@ impl StepPhase {
         let mut phases: Vec<StepPhase> = Vec::new();
         // Whether time has passed since the last phase began.
         let mut has_waited = false;
-        for line in &step.lines {
+        let first_action = step.lines.iter().position(|line| is_action(&line.request));
+        for (index, line) in step.lines.iter().enumerate() {
+            let is_before_action = first_action.is_some_and(|action| index < action);
+            let may_warm_up =
+                is_before_action && matches!(line.request, Request::Wait(Wait::For(_)));
             let last = phases.last_mut().map(|phase| &mut phase.activity);
             let activity = match (&line.request, last) {
                 (Request::Query(_), _) => continue,
@@ -52,7 +61,7 @@ impl StepPhase {
                     continue;
                 }
                 (Request::Wait(wait), Some(Commands(earlier)))
-                    if !has_waited && is_wait_for_effect(wait, &earlier[0]) =>
+                    if !has_waited && !may_warm_up && is_wait_for_effect(wait, &earlier[0]) =>
                 {
                     has_waited = true;
                     continue;
@@ -66,7 +75,7 @@ impl StepPhase {
                 (Request::Wait(Wait::For(ms)), _) => WaitFor(*ms),
                 (Request::Wait(Wait::Until { .. }), _) => WaitUntil,
             };
-            phases.push(StepPhase { line_number: line.line_number, activity });
+            phases.push(StepPhase { line_number: line.line_number, activity, is_before_action });
             has_waited = false;
         }
         join_sequences(&phases, step)
@@ -82,6 +91,11 @@ impl StepPhase {
 
     pub(crate) fn is_wait(&self) -> bool {
         self.commands().is_empty()
+    }
+
+    pub(crate) fn is_warm_up(&self) -> bool {
+        self.is_before_action
+            && matches!(self.activity, PhaseActivity::WaitFor(ms) if ms < LONG_WAIT_MS)
     }
 
     /// Whether time has to pass before all that its line says has happened.
@@ -142,6 +156,11 @@ impl StepPhase {
     }
 }
 
+/// Whether a request ends a step's warm-up.
+fn is_action(request: &Request) -> bool {
+    matches!(request, Request::Command(command) if !matches!(command, Command::SetLoad { .. }))
+}
+
 /// Whether a wait only lets the `command` before it take effect. The command's line then stays.
 fn is_wait_for_effect(wait: &Wait, command: &Command) -> bool {
     match wait {
@@ -182,7 +201,7 @@ fn join_sequences(phases: &[StepPhase], step: &Step) -> Vec<StepPhase> {
         if is_sequence && group.len() > 1 {
             let commands = group.iter().flat_map(StepPhase::commands).cloned().collect();
             let activity = PhaseActivity::Sequence(commands);
-            joined.push(StepPhase { line_number: group[0].line_number, activity });
+            joined.push(StepPhase { activity, ..group[0] });
         } else {
             joined.extend_from_slice(group);
         }

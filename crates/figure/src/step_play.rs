@@ -117,9 +117,16 @@ impl StepPlay {
         if self.topic == LineTopic::Sequence { 0.0 } else { self.reading_ms }
     }
 
-    /// Whether the simulation runs at full speed: no line is shown, or the spare time is used up.
+    /// Whether the simulation runs at full speed: it warms up, no line is shown, or the spare time
+    /// is used up.
     pub fn is_rushing(&self) -> bool {
-        self.topic == LineTopic::Nothing || (!self.is_reading() && self.spare_ms() <= 0.0)
+        self.is_warming_up()
+            || self.topic == LineTopic::Nothing
+            || (!self.is_reading() && self.spare_ms() <= 0.0)
+    }
+
+    fn is_warming_up(&self) -> bool {
+        self.phases[..self.begun_count].last().is_some_and(StepPhase::is_warm_up)
     }
 
     /// The time that neither the shown line nor an essential one needs. It may be negative.
@@ -140,6 +147,10 @@ impl StepPlay {
 
     /// The line of the phase that has just begun; `None` if the shown line stays.
     pub fn tell_phase(&mut self, context: &LineContext<'_>) -> Option<String> {
+        if self.is_warming_up() {
+            return None;
+        }
+
         let phase = self.phases[..self.begun_count].last()?;
         let has_time = self.has_time_for(READING_MS, phase.is_essential());
         let essential_count = self.phases.iter().filter(|phase| phase.is_essential()).count();
@@ -171,7 +182,7 @@ impl StepPlay {
     /// The new line, if the work of the clusters has changed it. It is empty if the shown line is
     /// no longer true, and there is nothing to say or no time to say it.
     pub fn tell_work(&mut self, context: &LineContext<'_>) -> Option<String> {
-        if self.is_reading() || !self.update_work(context) {
+        if self.is_reading() || self.is_warming_up() || !self.update_work(context) {
             return None;
         }
 
