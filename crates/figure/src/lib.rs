@@ -5,15 +5,15 @@
 //! state of the clusters, with its texts) after each step. `step_view.rs` renders that as HTML,
 //! `slides.rs` as a slide, and both use `drawing` to turn its scene into shapes and SVG.
 //! `procedure` has the commands, waits and answers of a step, and `phases` the lines that say what
-//! is running while it plays.
+//! is running while it plays. `dial` draws the story at other values of its dial.
 
 #![allow(clippy::wildcard_enum_match_arm, reason = "presentation picks a few variants of many")]
 
 pub mod action_bar;
+pub mod dial;
 pub mod drawing;
 mod earlier_step;
 mod frame_heights;
-mod goals;
 pub mod header;
 mod issue;
 mod large_values;
@@ -24,6 +24,7 @@ pub mod procedure;
 mod render;
 pub mod screen;
 pub mod slides;
+pub mod small_scene;
 pub mod staging;
 pub mod story;
 pub mod release_chart;

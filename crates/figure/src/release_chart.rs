@@ -32,15 +32,28 @@ impl ReleaseChart<'_> {
     /// The first question with its answers, and the others in a menu. `intro` precedes the first
     /// question in its heading.
     pub fn html(&self, questions: &[QuestionView], intro: &str) -> Html {
-        self.chart(questions, intro, "strip")
+        self.chart(questions, intro, "strip", Self::bars)
+    }
+
+    /// Like [`ReleaseChart::html`], but only the sentence of each answer stands outside a fold.
+    pub fn folded_html(&self, questions: &[QuestionView]) -> Html {
+        self.chart(questions, "", "strip", Self::folded_bars)
     }
 
     /// The chart of a comparison that is still running, marked as provisional.
     pub fn provisional_html(&self, question: QuestionView) -> Html {
-        self.chart(&[question], self.lang.text("releases-provisional"), "strip-provisional")
+        let intro = self.lang.text("releases-provisional");
+        self.chart(&[question], intro, "strip-provisional", Self::bars)
     }
 
-    fn chart(&self, questions: &[QuestionView], intro: &str, test_id: &'static str) -> Html {
+    /// `bars` renders what follows the sentence of an answer.
+    fn chart(
+        &self,
+        questions: &[QuestionView],
+        intro: &str,
+        test_id: &'static str,
+        bars: fn(&Self, &QuestionView) -> Html,
+    ) -> Html {
         let lang = self.lang;
         // Chinese has no spaces between sentences.
         let space = if intro.is_empty() || lang == Lang::Zh { "" } else { " " };
@@ -64,21 +77,39 @@ impl ReleaseChart<'_> {
                     }
                 </div>
                 { for questions.iter().enumerate().map(|(index, question)| html! {
-                    <div data-question={index.to_string()}>{ self.answers(question) }</div>
+                    <div data-question={index.to_string()}>
+                        { self.summary(question) }
+                        { bars(self, question) }
+                    </div>
                 }) }
             </div>
         }
     }
 
-    /// Everything below the heading of one question: its summary, its rows and the folded details.
-    fn answers(&self, question: &QuestionView) -> Html {
+    /// The answer to a question, as a sentence.
+    fn summary(&self, question: &QuestionView) -> Html {
+        html! {
+            <p class="strip-summary">
+                { question.summary.as_str() }
+                // If a fix was reverted, link to the incident about that.
+                { for question.revert_incident.map(|incident| self.outage_link(incident)) }
+            </p>
+        }
+    }
+
+    fn folded_bars(&self, question: &QuestionView) -> Html {
+        html! {
+            <details class="strip-chart">
+                <summary>{ self.lang.text("site-show-chart") }</summary>
+                { self.bars(question) }
+            </details>
+        }
+    }
+
+    /// The harm that all releases share, the rows of bars, and the folded details.
+    fn bars(&self, question: &QuestionView) -> Html {
         html! {
             <>
-                <p class="strip-summary">
-                    { question.summary.as_str() }
-                    // If a fix was reverted, link to the incident about that.
-                    { for question.revert_incident.map(|incident| self.outage_link(incident)) }
-                </p>
                 if let Some(common_harm) = &question.common_harm { <p>{ common_harm.as_str() }</p> }
                 <div class="strip-rows">
                     { for question.rows.iter().map(|row| self.row(row)) }

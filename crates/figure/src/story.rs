@@ -14,18 +14,18 @@ use scenario::story::{
 use scenario::withdrawn::{Withdrawal, Withdrawals};
 use scenario::{ConsoleOutcome, IssuedRequest, Run, RunRecord, SavedRun, Scenario, Step, Text};
 use sim::{Cluster, Millis, RegionId, Release, StoreId};
-use text::Lang;
+use text::{Lang, text};
 use view::guide::{self, Verdict};
 use view::picture::{Heading, PanelInput, Picture, PictureFocus, RaftDetail, Size, recompose};
 use view::scene::Scene;
 use view::state::replicas::{ReplicaStatus, ReplicasByTable, StoreSummary};
 use view::why::{CausePath, Question};
 use view::words::narration::TableNames;
+use view::words::phrases;
 use view::{ClusterView, Projector};
 
 use crate::drawing::Drawing;
 use crate::earlier_step::EarlierStep;
-use crate::goals;
 use crate::procedure::{self, JqFilter, Procedure, ProcedureLine, RecordedAnswers};
 use crate::staging::{self, ShownPanels};
 
@@ -65,14 +65,15 @@ pub struct Story {
 pub struct StoryTask {
     /// Whether the exercise begins before the story ends, while the failure can still be prevented.
     pub is_early: bool,
-    /// The state at the start of the exercise, with the replicas to fix highlighted.
-    pub start: PlayedStep,
+    pub title: Text,
+    /// The sentences that say when it is solved.
+    pub goals: Text,
     /// The query or fragment that opens the exercise in the lab.
     pub address: String,
 }
 
-/// The clusters at the end of a step, with the step's texts. The start of a story or of an exercise
-/// is recorded in the same form, so that it is drawn like a step.
+/// The clusters at the end of a step, with the step's texts. The start of a story is recorded in
+/// the same form, so that it is drawn like a step.
 #[derive(Clone)]
 pub struct PlayedStep {
     pub at: Millis,
@@ -109,8 +110,6 @@ pub struct ReleasePanel {
     headings: [(Lang, Heading); 2],
     /// The Raft logs and messages that the view does not record.
     detail: Rc<RaftDetail>,
-    /// The replicas that have to change to solve the exercise.
-    replicas_to_fix: Vec<(RegionId, StoreId)>,
     /// The step's scene spec for this release.
     pub scene_spec: Option<SceneSpec>,
     /// The chain of causes that led to this state, from the first cause on.
@@ -385,7 +384,6 @@ impl PlayedStep {
             inputs.push(PanelInput { cluster: *cluster, view, detail, heading });
         }
         let focus = PictureFocus {
-            replicas_to_fix: self.panels[0].replicas_to_fix.clone(),
             look: self.scene.is_authored.then(|| self.scene.clone()),
             ..PictureFocus::default()
         };
@@ -418,7 +416,6 @@ impl ReleasePanel {
             cluster_index,
             headings: Lang::ALL.map(|lang| (lang, heading(lang))),
             detail: Rc::new(RaftDetail::from_cluster(&simulated.cluster, view, scene)),
-            replicas_to_fix: Vec::new(),
             scene_spec: spec.cloned(),
             cause_chain: Vec::new(),
         };
@@ -611,41 +608,33 @@ impl TriedCure {
 }
 
 impl StoryTask {
-    /// Plays the faulty release up to the exercise, and records that state as the task's start.
+    /// Plays the faulty release up to the exercise, for the address of that moment.
     fn new(scenario: &Scenario, exercise: &Exercise) -> StoryTask {
         let mut run = new_run(scenario, &scenario.releases[..1]);
         run.play_to_exercise();
 
-        // The scene shows what the goals are about, and marks the replicas that have to change.
-        let view = Projector::default().project(&run.clusters()[0].cluster);
-        let spec = goals::scene_for_goals(exercise, &ReplicasByTable::from_view(&view));
-        let scene = staging::scene_from_looks(std::slice::from_ref(&spec)).unwrap_or_default();
-        let mut panel = ReleasePanel::new(&run, 0, &view, Some(&spec), &scene);
-        let goals: Vec<_> = exercise.goals.iter().map(|goal| &goal.condition).collect();
-        panel.replicas_to_fix = panel.replicas.replicas_to_fix(&goals);
-
-        let start = PlayedStep {
-            at: run.now(),
-            title: exercise.title.clone(),
-            explanation: Text::default(),
-            procedure: Procedure::default(),
-            scene,
-            panels: vec![panel],
-            is_shared: true,
-            is_as_expected: None,
-            earlier: None,
-        };
         StoryTask {
             is_early: exercise.before_step.is_some(),
-            start,
+            title: exercise.title.clone(),
+            goals: Text::from_fn(|lang| goals_sentence(exercise, lang)),
             address: lab_address(scenario, run.record()),
         }
     }
 }
 
+/// The text that lists an exercise's goals, each as a sentence.
+fn goals_sentence(exercise: &Exercise, lang: Lang) -> String {
+    let mut sentences = Vec::new();
+    for check in &exercise.goals {
+        let goal = phrases::describe_goal(&check.condition, check.holds, lang);
+        sentences.push(text!(lang, "exercise-goal-sentence", goal));
+    }
+    text!(lang, "exercise-goal", goals = sentences.join(" "))
+}
+
 /// The query or fragment that opens a recorded run in the lab. The times of its inputs are reset,
 /// so that the steps play back to back.
-fn lab_address(scenario: &Scenario, record: &RunRecord) -> String {
+pub(crate) fn lab_address(scenario: &Scenario, record: &RunRecord) -> String {
     let mut record = record.clone();
     for input in &mut record.inputs {
         input.at = Millis::ZERO;
@@ -668,7 +657,7 @@ fn clear_redundant_causes(steps: &mut [PlayedStep]) {
     }
 }
 
-fn new_run(scenario: &Scenario, releases: &[Release]) -> Run {
+pub(crate) fn new_run(scenario: &Scenario, releases: &[Release]) -> Run {
     Run::from_releases(scenario.clone(), releases, None)
         .expect("a scenario that was read can be run")
 }

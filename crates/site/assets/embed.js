@@ -82,7 +82,7 @@
     const address = new URL(link.href);
     address.pathname = address.pathname.replace("/incidents/", "/embed/");
     // A browser scrolls this page to a fragment in a frame of the same origin.
-    const step = /^#step-([1-9]\d*)$/.exec(address.hash)?.[1];
+    const step = address.hash === "#dial" ? "dial" : /^#step-([1-9]\d*)$/.exec(address.hash)?.[1];
     if (step) {
       address.searchParams.set("step", step);
       address.hash = "";

@@ -97,7 +97,7 @@ const begin = () => {
   document.addEventListener("click", (event) => {
     const term = event.target.closest(".term");
     closeOthers(event.target);
-    if (event.target.closest(".exercise .picture")) document.querySelector(".exercise .go").click();
+    if (event.target.closest(".story > .start")) document.querySelector(".steps .go").click();
     if (event.target.closest('.real [href="#cures"]')) document.querySelector("#cures .solutions")?.setAttribute("open", "");
     if (!term) return;
     event.preventDefault();
@@ -112,6 +112,7 @@ const begin = () => {
     const [back, go, stage] = [".back", ".go", ".stage"].map(find);
     // "Causes and cures" leads to the first of these sections.
     const causes = document.querySelector("#fix, #causes, #cures");
+    const dial = document.getElementById("dial");
     // A remote has no key for full screen, so a single file takes its window as the stage. On a
     // phone it stays a page.
     const stageWindow = matchMedia("(width >= 640px) and (height >= 420px)");
@@ -123,17 +124,21 @@ const begin = () => {
     const isEmbedded = document.body.matches(".embedded");
     // A talk always has a first and a last slide.
     const isPresented = () => isOnStage() || isNotes || isSingleFile;
-    const hasEnding = () => causes !== null || isPresented();
+    const hasEnding = () => causes !== null || dial !== null || isPresented();
+    // Where the section below the story is out of sight, the dial is a slide before the last one.
+    const hasDialSlide = () => dial !== null && (isPresented() || isEmbedded || isFramed);
+    const isAtLastSlide = () => story.matches(".ended:not(.dialing)");
     // The causes and cures are one step more, and the search follows. A frame has no room for that.
     const ending = find(".ending");
-    const canSearch = () => "search" in story.dataset && !isNotes && (isOnStage() || !isEmbedded);
+    const canSearch = () => "search" in story.dataset && !isNotes && (isOnStage() || !isEmbedded) && !("noSimulation" in story.dataset);
     for (const part of [...document.querySelectorAll("#causes, #cures")].reverse()) {
       const copy = part.cloneNode(true);
       copy.removeAttribute("id");
+      copy.querySelector(".exercise")?.remove();
       copy.querySelector(".solutions")?.replaceWith(copy.querySelector("ol"));
       ending.prepend(copy);
     }
-    // In a comparison, step 0 shows the outcome: the large values under the story's own headline.
+    // In a comparison, step 0 shows the cluster under the story's own headline.
     // In any other talk, step 0 is the title slide.
     const isComparison = story.dataset.first === "0";
     const first = () => (isComparison || isPresented() ? 0 : 1);
@@ -156,14 +161,14 @@ const begin = () => {
     const address = location.pathname + location.search + askedStep;
     const savePlace = () => {
       if (!("deck" in document.documentElement.dataset)) return;
-      window.name = new URLSearchParams({ address, at, part, ended: story.matches(".ended") });
+      window.name = new URLSearchParams({ address, at, part, ended: story.matches(".ended"), dialing: story.matches(".dialing") });
     };
     const restorePlace = () => {
       const place = new URLSearchParams(window.name);
       if (place.get("address") !== address) return;
       show(Number(place.get("at")));
       showPart(Math.min(Number(place.get("part")), parts.length - 1));
-      if (place.get("ended") === "true") showEnding();
+      if (place.get("ended") === "true") showEnding(place.get("dialing") === "true");
     };
 
     // On a stage and in a talk's layout nothing scrolls, so a long procedure is shown in parts, one
@@ -181,6 +186,10 @@ const begin = () => {
       go.ariaDisabled = null;
       if (story.matches("[data-playing], [data-stage-playing]")) {
         go.textContent = go.dataset.skip;
+      } else if (story.matches(".dialing")) {
+        go.textContent = causes ? go.dataset.end : go.dataset.next;
+      } else if (isLast && dial && !story.matches(".ended")) {
+        go.textContent = go.dataset.dial;
       } else if (story.matches(".ended") || (isLast && !hasEnding())) {
         go.textContent = canSearch() ? go.dataset.search : go.dataset.next;
         if (!canSearch()) go.ariaDisabled = "true";
@@ -287,6 +296,13 @@ const begin = () => {
       showPart(Math.min(part, parts.length - 1));
     });
 
+    /** @type {(isSlide: boolean) => void} Moves the dial into the story, or back below it. */
+    const placeDial = (isSlide) => {
+      if (story.matches(".dialing") === isSlide) return;
+      story.classList.toggle("dialing", isSlide);
+      if (isSlide) ending.before(dial);
+      else story.after(dial);
+    };
     const show = (to) => {
       const before = at;
       at = Math.min(Math.max(to, first()), steps.length);
@@ -296,6 +312,7 @@ const begin = () => {
       [stagePart, stagePartCount] = [0, 1];
       steps.forEach((step) => step.classList.toggle("now", step === shown));
       story.classList.remove("ended");
+      placeDial(false);
       story.classList.toggle("titled", isTitle);
       story.classList.toggle("opening", at === 0 && isComparison);
       headline.classList.toggle("unseen", at !== 0 || isTitle);
@@ -310,14 +327,16 @@ const begin = () => {
       story.dispatchEvent(new CustomEvent("step", { detail: { isNext: hasOpened && at === before + 1 } }));
       announceStep();
     };
-    const showEnding = () => {
+    /** @type {(isDial: boolean) => void} Shows one of the slides after the last step. */
+    const showEnding = (isDial) => {
       story.classList.add("ended");
+      placeDial(isDial);
       story.dispatchEvent(new CustomEvent("ending"));
       find(".step-count").textContent = `${at} / ${at}`;
       if (story.getBoundingClientRect().top < 0) bringIntoView(story);
       labelFilledButton();
       back.disabled = false;
-      ending.focus({ preventScroll: true });
+      if (hasOpened || !isDial) (isDial ? dial.querySelector("h2") : ending).focus({ preventScroll: true });
       savePlace();
     };
     const move = (by) => {
@@ -331,9 +350,13 @@ const begin = () => {
         return channel.postMessage({ partsOf: story.dataset.story, wantedPart: stagePart });
       }
       if (at === steps.length && (isOver || 0 < by)) {
-        if (0 < by && (isOver || !hasEnding())) return hasSearched || search();
+        if (0 < by && (isAtLastSlide() || !hasEnding())) return hasSearched || search();
+        const isDialNext = hasDialSlide() && (0 < by ? !isOver : isAtLastSlide());
         show(at);
-        if (0 < by) showEnding();
+        if (0 < by || isDialNext) showEnding(isDialNext);
+        channel.postMessage({ id: story.dataset.story, at, isNotes, isEnded: story.matches(".ended"), isDial: isDialNext });
+        // As in `goTo`, the notes need the stage's parts again.
+        if (!story.matches(".ended")) showPart(part);
         return;
       }
       goTo(at + by);
@@ -436,7 +459,9 @@ const begin = () => {
         if (event.key === "PageUp" || (event.key === "PageDown" && !lab.matches(".loading"))) lab.close();
         return;
       }
-      if (event.target.matches("input, textarea, select") || event.ctrlKey || event.metaKey || event.altKey) return;
+      // On its slide, the dial's slider leaves the keys of a remote to the story.
+      const isRemote = event.target.matches(".dialing input") && ["PageUp", "PageDown", "b", "."].includes(event.key);
+      if ((event.target.matches("input, textarea, select") && !isRemote) || event.ctrlKey || event.metaKey || event.altKey) return;
       const onStage = isOnStage();
       if (onStage && (story.matches(".black") || ["b", "."].includes(event.key))) {
         story.classList.toggle("black");
@@ -452,7 +477,7 @@ const begin = () => {
       if (event.key === "PageDown" && scrollThroughProcedure()) return event.preventDefault();
       const by = { ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1 }[event.key];
       // At its ends, a story in a frame leaves the key to the page around it.
-      const hasMore = by < 0 ? first() < at || story.matches(".ended") : at < steps.length || (hasEnding() && !story.matches(".ended"));
+      const hasMore = by < 0 ? first() < at || story.matches(".ended") : at < steps.length || (hasEnding() && !isAtLastSlide());
       const hasPart = !story.matches(".ended") && parts[part + by] !== undefined;
       if (by && (hasMore || hasPart || onStage || !isFramed)) {
         event.preventDefault();
@@ -460,7 +485,10 @@ const begin = () => {
       }
     });
     channel.addEventListener("message", ({ data }) => {
-      if (data.id === story.dataset.story && data.isNotes !== isNotes) show(data.at);
+      if (data.id === story.dataset.story && data.isNotes !== isNotes) {
+        show(data.at);
+        if (data.isEnded) showEnding(data.isDial);
+      }
       if (data.partsOf !== story.dataset.story) return;
       if (isNotes && data.partCount) [stagePart, stagePartCount] = [data.part, data.partCount];
       if (hasFixedHeight() && parts[data.wantedPart]) showPart(data.wantedPart);
@@ -469,16 +497,17 @@ const begin = () => {
     addEventListener("hashchange", followAddress);
     back.onclick = () => move(-1);
     /** @type {() => void} The focus follows, so that a screen reader and Tab go on from there. */
-    const goToCauses = () => {
-      const heading = causes.querySelector("h2");
+    const goBelowStory = () => {
+      const section = dial ?? causes;
+      const heading = section.querySelector("h2");
       heading.tabIndex = -1;
       heading.focus({ preventScroll: true });
-      causes.scrollIntoView();
+      section.scrollIntoView();
     };
     go.onclick = () => {
       hasSearched = false;
       const isLast = at === steps.length;
-      if (isLast && !parts[part + 1] && causes && !isOnStage() && !isEmbedded && !isFramed && !story.matches(".ended")) goToCauses();
+      if (isLast && !parts[part + 1] && (dial || causes) && !isOnStage() && !isEmbedded && !isFramed && !story.matches(".ended")) goBelowStory();
       else move(1);
     };
     stage.hidden = !document.fullscreenEnabled;
@@ -488,12 +517,16 @@ const begin = () => {
       reserveRoom();
       // A talk begins with its title, unless the speaker has already gone to a step.
       const isAtStart = !isComparison && at === 1 && !location.hash && !askedStep && !asked.has("step");
+      const staysAtDial = story.matches(".dialing") && hasDialSlide();
       show(isAtStart ? 0 : at);
+      if (staysAtDial) showEnding(true);
     });
     story.classList.add("live");
     chooseLayout();
     reserveRoom();
-    show(positionOfStep(Number(choice("step", stepNumbers) ?? 0)));
+    const opensOn = choice("step", dial ? [...stepNumbers, "dial"] : stepNumbers);
+    show(opensOn === "dial" ? steps.length : positionOfStep(Number(opensOn ?? 0)));
+    if (opensOn === "dial") showEnding(true);
     complain();
     followAddress();
     restorePlace();

@@ -8,6 +8,9 @@
 // A step that is to play is first *due*: the picture before it stays until the frame is ready. Then it
 // is *playing* in the frame. In both states the story has `data-playing`, and claims no result. The
 // event `playchange` tells figure.js that a play has begun or ended.
+//
+// If the simulation fails to load, or is too late for a step, the story has `data-no-simulation` until
+// it has loaded. Each step then shows its result at once, and figure.js offers no search.
 "use strict";
 addEventListener("DOMContentLoaded", () => {
   /** After this time the frame is shown even if it is not ready, because it says what went wrong. */
@@ -48,6 +51,8 @@ addEventListener("DOMContentLoaded", () => {
   const channel = new BroadcastChannel("regionscope");
   /** Whether the frame has drawn what it was last asked for. */
   let isReady = false;
+  /** Whether the simulation runs in the frame. */
+  let hasLoaded = false;
   /** Whether the frame could not load the simulation, and says why. */
   let hasFailed = false;
   /**
@@ -80,7 +85,7 @@ addEventListener("DOMContentLoaded", () => {
   const isPlaying = () => "playing" in story.dataset;
   /** In the speaker's notes: whether the stage plays a step. The filled button then ends that play, as on the stage. */
   const isStagePlaying = () => "stagePlaying" in story.dataset;
-  /** @type {(attribute: "data-playing" | "data-stage-playing", isOn: boolean) => void} */
+  /** @type {(attribute: "data-playing" | "data-stage-playing" | "data-no-simulation", isOn: boolean) => void} */
   const markPlay = (attribute, isOn) => {
     if (story.hasAttribute(attribute) === isOn) return;
     story.toggleAttribute(attribute, isOn);
@@ -102,7 +107,7 @@ addEventListener("DOMContentLoaded", () => {
     frame.style.top = `${top}px`;
     frame.style.height = `${own.height + below}px`;
     frame.style.setProperty("--below", `${below}px`);
-    tell(`size ${scene.dataset.size} ${below}`);
+    tell(`size ${scene.dataset.size} ${below} ${scene.dataset.panel ?? ""}`);
     tell({ isPresented: live !== null && story.matches(".on-stage") });
   };
 
@@ -116,15 +121,15 @@ addEventListener("DOMContentLoaded", () => {
 
   /** Covers the shown step's picture, which is its result, with the picture before the step. */
   const showEarlierPicture = () => {
-    const start = story.querySelector("template");
-    const earlierStep = current() === 1 ? start?.content : steps[current() - 2];
-    // Both have the same formats of the scene, in the same order.
-    const pictures = earlierStep?.querySelectorAll(".scene > .picture") ?? [];
-    story.querySelectorAll(".now .scene").forEach((scene, format) => {
+    const earlierStep = current() === 1 ? story.querySelector(".start") : steps[current() - 2];
+    for (const scene of story.querySelectorAll(".now .scene")) {
+      // Both steps have the same formats. The small one has a picture for each release that is shown.
+      const pictures = earlierStep?.querySelectorAll(`[class="${scene.className}"] > .picture`) ?? [];
+      const picture = pictures[Number(scene.getAttribute("data-panel") ?? story.dataset.side)] ?? pictures[0];
       const cover = Object.assign(document.createElement("div"), { className: "earlier", inert: true });
-      cover.append(pictures[format].cloneNode(true));
+      cover.append(picture?.cloneNode(true) ?? "");
       scene.append(cover);
-    });
+    }
   };
 
   /**
@@ -144,6 +149,7 @@ addEventListener("DOMContentLoaded", () => {
       }, LEAD_IN_MS);
     }
     deadline = setTimeout(() => {
+      if (!hasLoaded) markPlay("data-no-simulation", true);
       showResult();
       prepare();
     }, maxDueMs);
@@ -215,6 +221,7 @@ addEventListener("DOMContentLoaded", () => {
       frame = document.createElement("iframe");
       // In a frame named "stage", the keys of a presentation remote send "back".
       Object.assign(frame, { className: "detour-frame", name: "stage", title: bar.dataset.title, src: url.href, inert: true });
+      frame.addEventListener("unavailable", dropFrame);
       bar.before(frame);
       simulated = goal;
       setReady(false);
@@ -228,14 +235,30 @@ addEventListener("DOMContentLoaded", () => {
     }
   };
 
+  /** Removes a frame that has got an error page. The reader's next action tries a new one. */
+  const dropFrame = () => {
+    takeFocusFromFrame();
+    frame?.remove();
+    frame = null;
+    hasLoaded = hasFailed = isReady = false;
+    markPlay("data-no-simulation", true);
+    showResult();
+    if (!live) return;
+    bar.hidden = false;
+    status.textContent = bar.dataset.unavailable ?? "";
+    story.dataset.detour = "unavailable";
+  };
+
   const reveal = () => {
     if (!frame || !live) return;
     story.querySelector(".moments")?.scrollTo(0, 0);
     frame.inert = false;
-    frame.focus({ preventScroll: true });
+    // Without the simulation, the frame would not pass a remote's keys on.
+    if (isReady) frame.focus({ preventScroll: true });
     story.dataset.detour = "shown";
     // A frame that failed has no button of its own to return by.
     bar.hidden = isReady;
+    if (hasFailed) status.textContent = bar.dataset.unavailable ?? "";
     if (!isReady) return;
     clearTimeout(live.timer);
     simulated = -1;
@@ -290,11 +313,12 @@ addEventListener("DOMContentLoaded", () => {
   story.addEventListener("step", (event) => {
     const isNext = event instanceof CustomEvent && event.detail.isNext;
     showResult();
-    if (isNext && canPlay()) makeStepDue({ hasLeadIn: current() === 1, maxDueMs: MAX_DUE_MS });
+    if (isNext && canPlay() && !story.matches("[data-no-simulation]")) makeStepDue({ hasLeadIn: current() === 1, maxDueMs: MAX_DUE_MS });
     if (live) stop();
     else if (frame || isStepDue || loadsAtOnce) prepare();
   });
   story.addEventListener("ending", updateReplayButton);
+  story.addEventListener("layoutchange", align);
   story.addEventListener("click", (event) => {
     start(event, ".now [data-target], .to-live");
     if (event.target instanceof Element && event.target.closest(".steps")) prepare();
@@ -361,6 +385,8 @@ addEventListener("DOMContentLoaded", () => {
     } else if (data === "loaded") {
       // A frame that has failed offers to load again.
       hasFailed = false;
+      hasLoaded = true;
+      markPlay("data-no-simulation", false);
       tell({ background: document.documentElement.style.getPropertyValue("--paper") });
       align();
     } else if (data === "ready") {
@@ -370,8 +396,10 @@ addEventListener("DOMContentLoaded", () => {
       if (isReady) reveal();
     } else if (data === "failed") {
       hasFailed = true;
+      markPlay("data-no-simulation", true);
       setReady(false);
       showResult();
+      takeFocusFromFrame();
       if (live) reveal();
     } else if (data === "back") {
       stop();

@@ -23,9 +23,11 @@ pub(crate) fn figure_css() -> String {
         include_str!("../assets/large-values.css"),
         include_str!("../assets/incidents.css"),
         include_str!("../assets/story.css"),
+        include_str!("../assets/dial.css"),
         include_str!("../assets/fix.css"),
         include_str!("../assets/real-cluster.css"),
         include_str!("../assets/runbook.css"),
+        include_str!("../assets/small-frame.css"),
         include_str!("../assets/embed-dialog.css"),
     ]
     .concat()
@@ -33,7 +35,10 @@ pub(crate) fn figure_css() -> String {
 
 pub(crate) const FIGURE_JS: &str = concat!(
     include_str!("../assets/copy.js"),
+    include_str!("../assets/dial.js"),
     include_str!("../assets/picture-keys.js"),
+    include_str!("../assets/small-frame.js"),
+    include_str!("../assets/story-offline.js"),
     include_str!("../assets/story-live.js"),
     include_str!("../assets/figure.js")
 );

@@ -10,7 +10,7 @@ use std::ops::RangeInclusive;
 use std::sync::LazyLock;
 
 use scenario::{Scenario, Text, library};
-use text::Lang;
+use text::{Lang, text};
 
 static CLAIMS: LazyLock<Vec<EvidenceClaim>> =
     LazyLock::new(|| table::parse(include_str!("../evidence.txt")));
@@ -62,10 +62,19 @@ pub struct EvidenceClaim {
     pub subject: ClaimSubject,
     pub result: TrialResult,
     pub is_found_here: bool,
+    /// Whether the bug appeared only with another timing than that of the story's steps.
+    pub has_other_timing: bool,
     pub programs: Text,
     pub seen: Text,
     pub departures: Text,
     pub proof: ClaimProof,
+}
+
+impl EvidenceClaim {
+    /// The result in a few words, which promise no more than was run.
+    pub fn label(&self, lang: Lang) -> &'static str {
+        if self.has_other_timing { lang.text("real-other-timing") } else { self.result.label(lang) }
+    }
 }
 
 /// What the tests need to hold a claim against its recording and its story.
@@ -132,12 +141,27 @@ impl Evidence {
     /// Says whether the bug was reproduced or is modelled.
     pub(crate) fn label(self, lang: Lang) -> &'static str {
         let bug = self.claim(ClaimSubject::Bug);
-        bug.map_or(TrialResult::Modelled, |claim| claim.result).label(lang)
+        bug.map_or(TrialResult::Modelled.label(lang), |claim| claim.label(lang))
     }
 
     /// The label for a list, a frame or a phone.
     pub(crate) fn short_label(self, lang: Lang) -> &'static str {
-        let is_reproduced = self.reproduction().is_some();
-        lang.text(if is_reproduced { "real-reproduced-short" } else { "real-modelled-short" })
+        lang.text(match self.reproduction() {
+            Some(claim) if claim.has_other_timing => "real-other-timing-short",
+            Some(_) => "real-reproduced-short",
+            None => "real-modelled-short",
+        })
+    }
+
+    /// The closing slide's sentence on which parts of the incident ran on real programs.
+    pub(crate) fn limits(self, lang: Lang) -> String {
+        let Some(bug) = self.reproduction() else {
+            return lang.text("real-limits-modelled").to_owned();
+        };
+        let programs = bug.programs.get(lang);
+        match self.claim(ClaimSubject::Fix) {
+            Some(fix) => text!(lang, "real-limits-both", programs, fixed = fix.programs.get(lang)),
+            None => text!(lang, "real-limits-bug", programs),
+        }
     }
 }

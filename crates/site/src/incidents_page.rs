@@ -4,10 +4,12 @@ use figure::{PlayedStep, Story};
 use page_template::PLAYGROUND_STORY;
 use scenario::Scenario;
 use scenario::incidents::{Incident, IncidentGroup};
+use text::text;
 use yew::{Html, html};
 
 use crate::evidence::Evidence;
 use crate::pages::{PageContext, story_path};
+use crate::sides;
 
 /// The groups in the order of the page, each with the text key of its heading. Stories that are no
 /// incidents of the library come last.
@@ -83,8 +85,8 @@ fn featured_card(story: &Scenario, place: PageContext<'_>) -> Html {
     }
 }
 
-/// A story's row: its title and opening, its GitHub issue, the releases that it compares, and
-/// whether its bug was reproduced.
+/// A story's row: its title and opening, its GitHub issue, a release with its bug and the first one
+/// with the fix, and whether the bug was reproduced.
 fn row(story: &Scenario, place: PageContext<'_>) -> Html {
     let lang = place.lang;
     let href = place.link_to(lang, &story_path(&story.id));
@@ -95,6 +97,10 @@ fn row(story: &Scenario, place: PageContext<'_>) -> Html {
         figure::issue_label(&story.id, lang).unwrap_or_default()
     };
     let name = |release| figure::release_label(release, lang).replace("TiKV ", "");
+    let fix = |fixed| match sides::first_version_with_fix(story) {
+        Some(release) => text!(lang, "incidents-fixed-from", release),
+        None => name(fixed),
+    };
     let mark = |sign: &'static str, key: &'static str| {
         html! { <span role="img" aria-label={lang.text(key)}>{ sign }</span> }
     };
@@ -108,7 +114,7 @@ fn row(story: &Scenario, place: PageContext<'_>) -> Html {
                 <span>{ origin }</span>
                 if let Some([faulty, fixed]) = bug_and_fix {
                     <span>{ mark("✕ ", "cluster-with-bug") }{ name(faulty) }</span>
-                    <span>{ mark("✓ ", "cluster-fixed") }{ name(fixed) }</span>
+                    <span>{ mark("✓ ", "cluster-fixed") }{ fix(fixed) }</span>
                 } else {
                     { for story.releases.into_iter().map(|release| html! {
                         <span>{ name(release) }</span>

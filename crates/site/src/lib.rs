@@ -14,6 +14,7 @@
 
 mod assets;
 mod bundle;
+pub mod dial_marks;
 mod embedding;
 pub mod evidence;
 mod glossary;
@@ -34,6 +35,7 @@ mod single_file;
 mod story_page;
 
 use std::collections::BTreeMap;
+use std::thread;
 
 use anyhow::Result;
 use figure::Story;
@@ -41,6 +43,7 @@ use scenario::{Scenario, library};
 
 use crate::assets::Assets;
 use crate::pages::Pages;
+use crate::story_page::StoryResults;
 
 pub use assets::digest;
 pub use bundle::Bundle;
@@ -95,10 +98,21 @@ fn assemble(
 
     let scenarios: Vec<_> = stories.iter().map(|story| &story.scenario).collect();
     let mut pages = Pages::new(None, &scenarios, &assets, address);
-    pages.add_general(authors_scenario);
-    for story in stories {
-        pages.add_story(story, authors_scenario.is_some());
-    }
+    let mut dials = Pages::new(None, &scenarios, &assets, address);
+    thread::scope(|scope| {
+        // The dials play their stories once more for each value, and no page needs the result.
+        scope.spawn(|| {
+            for scenario in &scenarios {
+                dials.add_dial_pictures(scenario);
+            }
+        });
+        pages.add_general(authors_scenario);
+        for story in stories {
+            pages.add_story(story, &StoryResults::from_story(story)?, authors_scenario.is_some());
+        }
+        anyhow::Ok(())
+    })?;
+    files.extend(dials.files);
 
     // This also replaces the template of the lab's page, which is among the assets.
     files.extend(pages.files);

@@ -1,8 +1,9 @@
-//! The site generator, in three modes:
+//! The site generator, in four modes:
 //!
 //! - `site BUNDLE FOLDER [ADDRESS]` writes the site. `cargo xtask` calls this.
 //! - `site FILE.scn` prints what a story's figure shows after each step, for its author.
 //! - `site --sides` regenerates `sides.txt` and `first-act.txt`, the cached release comparisons.
+//! - `site --dials` regenerates `dials.txt`, the cached marks of the dials.
 #![expect(clippy::print_stdout, reason = "what is written for a terminal")]
 
 use std::{env, fs, path::Path};
@@ -19,6 +20,10 @@ fn main() -> Result<()> {
             let here = Path::new(env!("CARGO_MANIFEST_DIR"));
             fs::write(here.join("../explore/first-act.txt"), site::sides::first_act().to_string())?;
             fs::write(here.join("sides.txt"), site::sides::generate_table())?;
+        }
+        [flag] if flag == "--dials" => {
+            let table = Path::new(env!("CARGO_MANIFEST_DIR")).join("dials.txt");
+            fs::write(table, site::dial_marks::generate_table())?;
         }
         [file] => {
             let story = Story::from_scenario(&Scenario::parse(file, &fs::read_to_string(file)?)?);
@@ -38,7 +43,9 @@ fn main() -> Result<()> {
                     .with_context(|| format!("cannot write {}", path.display()))?;
             }
         }
-        _ => bail!("usage: site BUNDLE FOLDER [ADDRESS], site FILE.scn, or site --sides"),
+        _ => bail!(
+            "usage: site BUNDLE FOLDER [ADDRESS], site FILE.scn, site --sides, or site --dials"
+        ),
     }
     Ok(())
 }

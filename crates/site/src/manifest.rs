@@ -9,6 +9,7 @@ use text::Lang;
 use yew::html;
 
 use crate::assets::Assets;
+use crate::story_page::dial;
 use crate::{Files, digest, render_html};
 
 /// The name of the manifest, in the site's root.
@@ -27,9 +28,11 @@ const ICONS: [&str; 2] = ["lab/icon.svg", "lab/icon-32.png"];
 pub(crate) fn add_to_site(files: &mut Files, assets: &Assets) {
     let mut pages = BTreeMap::new();
     let mut digests = String::new();
-    // The icons and the pictures on cards have fixed addresses, so they are cached like pages.
+    // The icons and the pictures of cards and dials have fixed addresses, so they are cached like
+    // pages.
     let is_page = |path: &str| {
-        path.ends_with(".html") || path.ends_with("-card.svg") || ICONS.contains(&path)
+        let is_picture = path.ends_with("-card.svg") || path.contains(dial::FOLDER);
+        path.ends_with(".html") || is_picture || ICONS.contains(&path)
     };
     for (path, content) in files.iter().filter(|(path, _)| is_page(path)) {
         pages.insert(path, assets_loaded_by(&String::from_utf8_lossy(content), assets));

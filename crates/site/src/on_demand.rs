@@ -9,6 +9,7 @@ use scenario::{Scenario, library};
 
 use crate::assets::Assets;
 use crate::pages::Pages;
+use crate::story_page::StoryResults;
 use crate::{Bundle, Files, manifest, manual};
 
 /// Files by their paths, with contents that all requests share.
@@ -83,7 +84,10 @@ impl OnDemand {
         pages.add_general(None);
         for incident in &self.incidents {
             if pages.may_want(&incident.id) {
-                pages.add_story(&Story::from_scenario(incident), false);
+                let story = Story::from_scenario(incident);
+                let results = StoryResults::from_story(&story).expect("its marks are recorded");
+                pages.add_story(&story, &results, false);
+                pages.add_dial_pictures(incident);
             }
         }
         pages.files.remove(path)

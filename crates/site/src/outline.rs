@@ -27,8 +27,8 @@ pub fn outline(story: &Story, lang: Lang) -> String {
         let _ = write_panel(&mut out, &cure.panel, lang);
     }
     if let Some(task) = &story.task {
-        let _ = writeln!(out, "\nexercise: {}", task.start.title.get(lang));
-        let _ = task.start.panels.iter().try_for_each(|panel| write_panel(&mut out, panel, lang));
+        let _ = writeln!(out, "\nexercise: {}", task.title.get(lang));
+        let _ = writeln!(out, "{}", task.goals.get(lang));
     }
     out
 }

@@ -7,6 +7,7 @@
 use std::cell::LazyCell;
 use std::ops::Deref;
 
+use figure::dial::DialRuns;
 use figure::header::{SiteHeader, SiteSection, language_folder};
 use figure::terms::Glossary;
 use figure::{Story, step_view};
@@ -19,8 +20,8 @@ use yew::{Html, html};
 use crate::assets::{Assets, PLAN_EXAMPLE};
 use crate::live_pages::{AppMode, LivePage};
 use crate::poster::Poster;
+use crate::story_page::{StoryResults, dial};
 use crate::{Files, embedding, glossary, incidents_page, layout, plan_page, sides, story_page};
-use explore::Comparison;
 
 /// The Content Security Policy of the static pages: the site's own files, and nothing inline.
 const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; \
@@ -225,24 +226,21 @@ impl<'a> Pages<'a> {
 
     /// Adds a story's page, its page for iframes, and its pictures. With `is_front`, as for an
     /// author's own story, it is also the front page.
-    pub(crate) fn add_story(&mut self, story: &Story, is_front: bool) {
+    pub(crate) fn add_story(&mut self, story: &Story, results: &StoryResults, is_front: bool) {
         let id = &story.id;
-        let comparison = sides::comparison_for(&story.scenario);
         self.add_thumbnails(story);
         for lang in Lang::ALL {
             let [top, place] = self.contexts(lang);
             // Rendering the steps is slow, so both pages share them.
             let sections = LazyCell::new(|| story_page::render_steps(story, place));
             let name = story_path(id);
-            self.add_file(lang, &name, || {
-                story_document(story, &sections, &comparison, &name, place)
-            });
+            self.add_file(lang, &name, || story_document(story, &sections, results, &name, place));
 
             let name = format!("embed/{id}.html");
             self.add_file(lang, &name, || {
                 let embedded = PageContext { is_embedded: true, ..place };
-                let body = story_page::standalone_content(story, &sections, &comparison, embedded);
-                let sides = sides::sides_json(&story.scenario, &comparison);
+                let body = story_page::standalone_content(story, &sections, results, embedded);
+                let sides = sides::sides_json(&story.scenario, &results.comparison);
                 html_document(place, title_and_description(story, lang), &name, Some(&sides), body)
             });
 
@@ -256,9 +254,19 @@ impl<'a> Pages<'a> {
                 // Relative links differ in the top folder, so the steps are rendered again.
                 let sections = story_page::render_steps(story, top);
                 self.add_file(lang, FRONT, || {
-                    story_document(story, &sections, &comparison, FRONT, top)
+                    story_document(story, &sections, results, FRONT, top)
                 });
             }
+        }
+    }
+
+    /// Adds the file with the pictures of a story's dial, if it has one.
+    pub(crate) fn add_dial_pictures(&mut self, story: &Scenario) {
+        let Some(story_dial) = &story.dial else { return };
+        let runs = LazyCell::new(|| DialRuns::play(story, story_dial));
+        for lang in Lang::ALL {
+            let name = dial::pictures_path(&story.id);
+            self.add_file(lang, &name, || dial::pictures_file(story_dial, &runs, lang));
         }
     }
 
@@ -290,17 +298,17 @@ fn incidents_document(stories: &[&Scenario], place: PageContext<'_>) -> String {
 }
 
 /// A story's complete page at path `name`, with the site's header and footer. `sections` are its
-/// rendered steps, and `comparison` is its outcome in every release.
+/// rendered steps.
 fn story_document(
     story: &Story,
     sections: &[Html],
-    comparison: &Comparison,
+    results: &StoryResults,
     name: &str,
     place: PageContext<'_>,
 ) -> String {
-    let main = story_page::full_content(story, sections, comparison, place);
+    let main = story_page::full_content(story, sections, results, place);
     let body = layout::with_header_and_footer(main, name, Some(story), place);
-    let sides = sides::sides_json(&story.scenario, comparison);
+    let sides = sides::sides_json(&story.scenario, &results.comparison);
     html_document(place, title_and_description(story, place.lang), name, Some(&sides), body)
 }
 
@@ -326,7 +334,12 @@ fn sitemap(stories: &[&Scenario], address: &str) -> String {
 }
 
 /// A single-file story page. The caller inlines its styles and scripts.
-pub(crate) fn single_file_document(story: &Story, lang: Lang, assets: &Assets) -> String {
+pub(crate) fn single_file_document(
+    story: &Story,
+    results: &StoryResults,
+    lang: Lang,
+    assets: &Assets,
+) -> String {
     let place = PageContext {
         lang,
         assets,
@@ -336,14 +349,13 @@ pub(crate) fn single_file_document(story: &Story, lang: Lang, assets: &Assets) -
         has_library: false,
         is_embedded: false,
     };
-    let comparison = sides::comparison_for(&story.scenario);
     let body = story_page::standalone_content(
         story,
         &story_page::render_steps(story, place),
-        &comparison,
+        results,
         place,
     );
-    let sides = sides::sides_json(&story.scenario, &comparison);
+    let sides = sides::sides_json(&story.scenario, &results.comparison);
     html_document(place, title_and_description(story, lang), "", Some(&sides), body)
 }
 

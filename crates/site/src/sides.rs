@@ -37,6 +37,24 @@ pub fn recorded_fix(scenario: &Scenario) -> Option<Fix> {
     recorded(&scenario.id)?.fix(scenario)
 }
 
+/// The version with which the fix of an incident of the library came, on the way from the story's
+/// first release to its second. `None` if no release has the fix yet, and for any other scenario.
+pub(crate) fn first_version_with_fix(scenario: &Scenario) -> Option<&'static str> {
+    let Fix { faulty, fixed, .. } = recorded_fix(scenario)?;
+    let comparison = recorded(&scenario.id)?;
+    let question = comparison.question(scenario);
+    let going_back = Release::ALL.into_iter().rev().skip_while(|release| *release > fixed);
+    let first = going_back.take_while(|release| !question.answer(*release).is_affected()).last()?;
+
+    // The fix of 5.0.0-rc came with 5.0.0, which is simulated as 5.2.4.
+    if let Some(version) = faulty.name().strip_suffix("-rc")
+        && Release::closest(version).is_some_and(|(simulated, _)| simulated == first)
+    {
+        return Some(version);
+    }
+    Version::parse_plain(first.name()).map(|_| first.name())
+}
+
 /// Simulates the whole library, and returns the content of `sides.txt`.
 pub fn generate_table() -> String {
     let entry = |scenario: Scenario| {
@@ -183,6 +201,27 @@ mod tests {
             let expected = patch
                 .map(|patch| format!("In your release, {line}, this is fixed from {patch} on."));
             assert_eq!(notes.get(line), expected.as_ref(), "{id}");
+        }
+    }
+
+    #[test]
+    fn the_first_version_with_a_fix_is_that_of_the_closing_slide() {
+        let load = |id| library::load(id).expect("it is in the library");
+        for (id, expected) in [
+            // These stories compare with 8.5.8, master and 5.4.3.
+            ("tikv-18872", Some("8.5.5")),
+            ("pd-10350", Some("26.3.0")),
+            ("tikv-9590", Some("5.0.0")),
+            // Only master has this fix, and that of 8.5.7 was reverted.
+            ("pd-10924", None),
+            ("tikv-17875", None),
+        ] {
+            assert_eq!(first_version_with_fix(&load(id)), expected, "{id}");
+        }
+        for story in library::incident_ids().map(load) {
+            if let Some(release) = comparison_for(&story).first_fixed(&story) {
+                assert_eq!(first_version_with_fix(&story), Some(release.name()), "{}", story.id);
+            }
         }
     }
 

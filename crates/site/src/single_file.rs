@@ -11,6 +11,7 @@ use sha2::{Digest, Sha256};
 use text::Lang;
 
 use crate::assets::{Assets, FIGURE_JS, FRAMED_JS, LAB_PAGE, figure_css};
+use crate::story_page::StoryResults;
 use crate::{Bundle, pages};
 
 const UNPACK_JS: &str = include_str!("../assets/unpack-lab.js");
@@ -51,7 +52,7 @@ pub fn single_file(story: &Story, lang: Lang, bundle: &Bundle) -> Result<String>
          <script>{FRAMED_JS}</script></body>",
         packed_lab(&assets)
     );
-    Ok(pages::single_file_document(story, lang, &assets)
+    Ok(pages::single_file_document(story, &StoryResults::from_story(story)?, lang, &assets)
         .replacen("</head>", &head, 1)
         .replacen("</body>", &end, 1))
 }

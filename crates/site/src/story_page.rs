@@ -1,24 +1,26 @@
-//! The content of a story's page: its steps, what its fix changes, what real programs showed, its
-//! outcome in every release, and its ending.
+//! The content of a story's page: its steps, its dial, what its fix changes, its causes and cures,
+//! what real programs showed, and its outcome in every release.
 //!
-//! `sections` are the story's steps, already rendered as HTML, and `comparison` is its outcome in
-//! every release.
+//! `sections` are the story's steps, already rendered as HTML.
 
+pub(crate) mod dial;
 mod ending;
 mod fix;
 mod last_slide;
 mod procedure;
 mod real_cluster;
+mod small_frame;
 mod steps;
 
 use explore::Comparison;
+use explore::dial::{DialMarks, ValueCutShort};
 use figure::release_chart::{ReleaseChart, ReleaseClick};
 use scenario::{ClusterConfig, SavedRun};
 use sim::Release;
 use yew::{Html, html};
 
-use crate::glossary;
 use crate::pages::PageContext;
+use crate::{dial_marks, glossary, sides};
 use ending::ending;
 pub(crate) use ending::{cure_result, cures_heading};
 use figure::{Story, terms};
@@ -26,20 +28,37 @@ use fix::fix_section;
 pub(crate) use steps::render_steps;
 use steps::steps;
 
+/// The results that need extra runs of a story, computed once for all of its pages.
+pub(crate) struct StoryResults {
+    /// The outcome in every release.
+    pub(crate) comparison: Comparison,
+    /// The marks of its dial, if it has one.
+    marks: Option<DialMarks>,
+}
+
+impl StoryResults {
+    pub(crate) fn from_story(story: &Story) -> Result<StoryResults, ValueCutShort> {
+        let scenario = &story.scenario;
+        let marks = scenario.dial.as_ref().map(|dial| dial_marks::marks_for(scenario, dial));
+        Ok(StoryResults { marks: marks.transpose()?, comparison: sides::comparison_for(scenario) })
+    }
+}
+
 /// The `main` element of a story's own page.
 pub(crate) fn full_content(
     story: &Story,
     sections: &[Html],
-    comparison: &Comparison,
+    StoryResults { comparison, marks }: &StoryResults,
     place: PageContext<'_>,
 ) -> Html {
     html! {
         <main>
             { steps(story, sections, comparison, place) }
+            { dial::section(story, marks.as_ref(), place) }
             { fix_section(story, place) }
+            { ending(story, place) }
             { real_cluster::section(story, place) }
             { release_chart_section(story, comparison, place) }
-            { ending(story, place) }
             { crate::embedding::section(story, place) }
         </main>
     }
@@ -50,18 +69,17 @@ pub(crate) fn full_content(
 pub(crate) fn standalone_content(
     story: &Story,
     sections: &[Html],
-    comparison: &Comparison,
+    StoryResults { comparison, marks }: &StoryResults,
     place: PageContext<'_>,
 ) -> Html {
     let glossary_entries = terms::linked_terms().map(|(entry, _)| entry).collect();
     html! {
         <main>
             { steps(story, sections, comparison, place) }
-            if !place.is_embedded {
-                { fix_section(story, place) }
-                { real_cluster::section(story, place) }
-            }
+            { dial::section(story, marks.as_ref(), place) }
+            if !place.is_embedded { { fix_section(story, place) } }
             { ending(story, place) }
+            if !place.is_embedded { { real_cluster::section(story, place) } }
             if !place.has_site {
                 <section>
                     <h2>{ place.lang.text("glossary") }</h2>
@@ -105,7 +123,7 @@ fn release_chart_section(story: &Story, comparison: &Comparison, place: PageCont
     html! {
         <section id="releases">
             <h2>{ lang.text("releases-of-story") }</h2>
-            { chart.html(&questions, "") }
+            { chart.folded_html(&questions) }
         </section>
     }
 }

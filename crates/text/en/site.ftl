@@ -16,6 +16,7 @@ incidents-tiflash = TiFlash replicas stay away
 incidents-lookups = Stores cannot find each other
 incidents-records = Replicas and records get stuck
 incidents-other = Other stories
+incidents-fixed-from = from { $release }
 figure-more = More
 figure-why = Why?
 figure-what-happened = In order:
@@ -28,11 +29,14 @@ figure-step-count = { $count ->
 figure-live = Try it live
 figure-live-cluster = Live cluster
 figure-live-loading = Starting the simulation…
+figure-live-unavailable = The simulation could not be loaded.
+figure-show-sentence = Show the step’s sentence
+figure-shown-release = Release shown
 figure-live-return = Back to the story (Esc)
 figure-back = Back
 figure-next = Next
 figure-begin = Start the story
-figure-unknown = The address asks for { $asked }. There is: { $known }
+figure-unknown = The address asks for { $asked }. Available: { $known }
 figure-step = Step { $step } of { $count }
 figure-full-screen = Full screen
 figure-lab = Open in the lab
@@ -87,6 +91,7 @@ site-fix-play = { $count ->
 }
 site-cures = What you can do now, simulated on { $release }
 site-prevention = What prevents it, simulated on { $release }
+site-show-chart = Show the chart
 site-show-moment = Show this moment
 site-simulated = All pictures and their numbers are simulated, with TiKV’s own Raft library and models of PD, TiKV and TiDB that were checked against PD.
 site-repair = Repair the cluster
@@ -108,11 +113,30 @@ site-missing = There is no such page. These are the incidents:
 site-source = Source:
 site-what-helps = Causes and cures
 
+## A story's dial
+
+dial-heading = When does it happen?
+dial-milliseconds = { $count } ms
+dial-seconds = { $count } s
+dial-minutes = { $count } min
+dial-hours = { $count } h
+dial-story = (story)
+dial-run-title = { $label }: { $value }
+dial-release-and = { $release }, { $words }
+dial-at-end = at the end
+dial-result = It happens in { $count } of { $runs } runs
+dial-legend = Five simulated runs for each value: ✕ it happens, ✓ it does not. The first run is pictured.
+dial-caveat = A real cluster can have other thresholds, so do not take any value here as a safe setting.
+dial-play = Play this run
+dial-not-loaded = The pictures could not be downloaded. Move the slider to try again.
+
 ## What real programs showed of an incident
 
 real-heading = On a real cluster
-real-reproduced = Reproduced on real TiKV and PD
-real-reproduced-short = Seen on real TiKV
+real-reproduced = Bug reproduced on real TiKV and PD
+real-reproduced-short = Bug seen on real TiKV
+real-other-timing = Bug reproduced on real TiKV and PD, with other timing
+real-other-timing-short = Bug seen on real TiKV, with other timing
 real-modelled = Modelled from the source
 real-modelled-short = From the source
 real-held = Held on a real cluster
@@ -129,10 +153,13 @@ real-cures-tried = { $tried } of { $count } tried
 real-cures-show = Show each cure with its result
 real-tried-on = Tried on { $programs }
 real-limits = Each result is from one run on one machine, with long waits shortened. No real TiFlash, TiDB or TiUP took part.
+real-limits-bug = The bug ({ $programs }) was tested on one machine only, without real TiFlash, TiDB or TiUP, and the fix is only simulated.
+real-limits-both = The bug ({ $programs }) and the fix ({ $fixed }) were tested on one machine only, without real TiFlash, TiDB or TiUP.
+real-limits-modelled = This story is simulated: we have not reproduced its bug on a real release.
 real-method = Method and recordings
 real-finding = This project found the bug: steps and cause
 real-found-here = Found here
-real-legend = “Seen on real TiKV”: we saw it on real TiKV and PD, without TiFlash or TiDB, and not always with the story’s release or its exact steps. “From the source”: it is modelled after the source code. Each story has the details.
+real-legend = “Bug seen on real TiKV”: we reproduced it on real TiKV and PD, without TiFlash or TiDB, and not always with the story’s release. “With other timing”: the story’s own steps did not show it there. “From the source”: it is modelled after the source code. Each story has the details.
 
 ## Glossary
 

@@ -16,6 +16,7 @@ incidents-tiflash = TiFlash 副本无法补齐
 incidents-lookups = store 之间互相找不到
 incidents-records = 副本或记录卡住
 incidents-other = 其他故事
+incidents-fixed-from = { $release } 起
 figure-more = 详细说明
 figure-why = 为什么？
 figure-what-happened = 事件顺序：
@@ -25,6 +26,9 @@ figure-step-count = 共 { $count } 步
 figure-live = 动手试试
 figure-live-cluster = 实时集群
 figure-live-loading = 正在启动模拟…
+figure-live-unavailable = 无法加载模拟。
+figure-show-sentence = 显示这一步的说明
+figure-shown-release = 显示的版本
 figure-live-return = 返回案例（Esc）
 figure-back = 上一步
 figure-next = 下一步
@@ -75,6 +79,7 @@ site-fix-play = { $count ->
 }
 site-cures = 现在可以怎么做（在 { $release } 上模拟）
 site-prevention = 如何提前避免（在 { $release } 上模拟）
+site-show-chart = 显示图表
 site-show-moment = 查看对应步骤
 site-simulated = 所有图示及其中的数字均为模拟结果：使用 TiKV 自身的 Raft 库，以及与 PD 对照检验过的 PD、TiKV 和 TiDB 模型。
 site-repair = 修复集群
@@ -96,11 +101,30 @@ site-missing = 没有这个页面。以下是所有故障案例：
 site-source = 来源：
 site-what-helps = 原因与解决办法
 
+## 案例的旋钮
+
+dial-heading = 什么情况下会发生？
+dial-milliseconds = { $count } ms
+dial-seconds = { $count } 秒
+dial-minutes = { $count } 分钟
+dial-hours = { $count } 小时
+dial-story = （案例）
+dial-run-title = { $label }：{ $value }
+dial-release-and = { $release }，{ $words }
+dial-at-end = 结束时
+dial-result = { $runs } 次运行中发生了 { $count } 次
+dial-legend = 每个取值模拟运行五次：✕ 表示发生，✓ 表示未发生。图中是第一次运行。
+dial-caveat = 真实集群的临界值可能不同，请勿把这里的任何取值当作安全的设置。
+dial-play = 播放这次运行
+dial-not-loaded = 图片下载失败。移动滑块可重试。
+
 ## 真实集群上的结果
 
 real-heading = 在真实集群上
-real-reproduced = 已在真实的 TiKV 和 PD 上复现
-real-reproduced-short = 已实测复现
+real-reproduced = Bug 已在真实的 TiKV 和 PD 上复现
+real-reproduced-short = Bug 已实测复现
+real-other-timing = Bug 已在真实的 TiKV 和 PD 上复现，但时序不同
+real-other-timing-short = Bug 已实测复现，但时序不同
 real-modelled = 依据源码建模
 real-modelled-short = 依据源码
 real-held = 在真实集群上有效
@@ -117,10 +141,13 @@ real-cures-tried = 共 { $count } 个，实测了 { $tried } 个
 real-cures-show = 查看每个办法及其结果
 real-tried-on = 实测环境：{ $programs }
 real-limits = 每项结果都来自单台机器上的一次运行，较长的等待有所缩短。没有使用真实的 TiFlash、TiDB 和 TiUP。
+real-limits-bug = Bug（{ $programs }）只在单台机器上实测过，没有使用真实的 TiFlash、TiDB 和 TiUP，修复则仅经过模拟。
+real-limits-both = Bug（{ $programs }）和修复（{ $fixed }）只在单台机器上实测过，没有使用真实的 TiFlash、TiDB 和 TiUP。
+real-limits-modelled = 这个故事是模拟的：我们没有在真实发布的版本上复现这个 bug。
 real-method = 方法与实测记录（英文）
 real-finding = 本项目发现的 bug：复现步骤与原因（英文）
 real-found-here = 本项目发现
-real-legend = “已实测复现”：我们在真实的 TiKV 和 PD 上见到了这个 bug，未使用 TiFlash 和 TiDB，版本和步骤也不一定与故事完全相同。“依据源码”：参照源码建模。详情见各个故事。
+real-legend = “Bug 已实测复现”：我们在真实的 TiKV 和 PD 上复现了这个 bug，未使用 TiFlash 和 TiDB，版本也不一定与故事相同。“时序不同”：完全按故事的步骤实测时没有出现。“依据源码”：参照源码建模。详情见各个故事。
 
 ## 术语表
 

@@ -65,6 +65,7 @@ cargo xtask try-install          install the last commit both ways, and play an 
 cargo xtask screenshots          take pictures of the page in every size, theme and language
 cargo xtask animation            render the README's animation of the tour
 cargo xtask sides                record how each incident ends in each release
+cargo xtask dials                record how each incident ends at each value of its dial
 cargo xtask lighthouse           print how Lighthouse judges the page
 cargo xtask embed                put figures into sites of mdBook, Hugo and Docusaurus, and try them
 cargo xtask bench                print the budgets beside what is measured
@@ -123,6 +124,7 @@ fn run(arguments: &[String]) -> Result<()> {
         }
         ["screenshots"] => pictures::screenshots(&workspace),
         ["sides"] => page::record_sides(&workspace),
+        ["dials"] => page::record_dials(&workspace),
         ["animation"] => pictures::animation(&workspace),
         ["fuzz", arguments @ ..] => fuzz::run(&workspace, &fuzz::FUZZ, arguments),
         ["exam" | "judge", arguments @ ..] => fuzz::run(&workspace, &fuzz::EXAM, arguments),

@@ -99,6 +99,12 @@ pub(crate) fn record_sides(workspace: &Workspace) -> Result<()> {
     quiet::run(generator.arg("--sides"), "comparing the releases").map(drop)
 }
 
+/// Plays each value of each incident's dial, and records the marks in `crates/site/dials.txt`.
+pub(crate) fn record_dials(workspace: &Workspace) -> Result<()> {
+    let mut generator = workspace.command(build_generator(workspace, &|_| {})?);
+    quiet::run(generator.arg("--dials"), "playing the dials").map(drop)
+}
+
 /// Takes the lock on building and copying the page, which lasts until the file is dropped. It lets
 /// `serve` in one terminal and `test` in another take turns.
 fn lock_page(workspace: &Workspace) -> Result<File> {

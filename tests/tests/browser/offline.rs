@@ -6,11 +6,13 @@ use std::time::Duration;
 use anyhow::{Result, ensure};
 use serde_json::json;
 use site::{Bundle, Files};
+use tests::keys::PAGE_DOWN;
 use tests::page::{ENTER, elapsed, enter, state};
 use tests::site::{Failure, Site};
 use tests::{browser::Browser, engine::Engine, project};
 
 use crate::plan::plan_the_example;
+use crate::playing::HOLD_DEADLINE;
 
 /// Less than a stalled host takes to answer.
 const LONG: Duration = Duration::from_secs(60);
@@ -233,6 +235,83 @@ fn the_front_page_keeps_its_icons_and_opens_offline_after_a_switch_to_chinese() 
             browser.find("html[lang^=zh] [data-testid=live] svg.picture")?;
         }
         Ok(())
+    })
+}
+
+#[test]
+fn full_screen_keeps_the_talk_but_not_the_whole_site() -> Result<()> {
+    with_host(|browser, site, root| {
+        browser.go(&format!("{root}incidents/pd-6107.html"))?;
+        browser.find(".live .stage")?.click()?;
+        let dial = "return document.querySelector('[data-dial-src]')?.dataset.dialSrc";
+        let dial = browser.execute(dial, &[])?;
+        for file in ["../lab/index.html"].into_iter().chain(dial.as_str()) {
+            wait_until_kept(browser, file, 1)?;
+        }
+        disconnect(browser, site)?;
+
+        browser.press(PAGE_DOWN)?;
+        browser.find(".now .to-lab")?.click()?;
+        browser.within("dialog.lab iframe", || browser.test_id("elapsed").map(drop))?;
+        browser.go(&format!("{root}incidents/pd-5044.html"))?;
+        browser.find("#not-kept").map(drop)
+    })
+}
+
+#[test]
+fn a_talk_without_its_simulation_shows_still_pictures_and_ends_on_its_closing_slide() -> Result<()>
+{
+    for (part, failure) in [
+        ("/lab/", Failure::Status(503)),
+        ("regionscope_bg", Failure::Status(503)),
+        ("regionscope_bg", Failure::Stall),
+    ] {
+        with_host(|browser, site, root| {
+            site.fail(part, failure);
+            browser.allow_motion()?;
+            browser.go(&format!("{root}incidents/pd-5044.html?step=1"))?;
+            // This click begins to load the simulation, so a stalled page never comes to rest.
+            browser.without_waiting(|| browser.find(".live .stage")?.click())?;
+            browser.find(".on-stage")?;
+            browser.execute(HOLD_DEADLINE, &[])?;
+
+            // Only a host that stalls makes the first step wait until its time is up.
+            browser.without_waiting(|| browser.press(PAGE_DOWN))?;
+            if matches!(failure, Failure::Stall) {
+                browser.without_waiting(|| browser.run("giveUp()", &[]))?;
+            }
+            browser.find(".story:not([data-playing]) .now #step-2")?;
+
+            let press_on = "const story = document.querySelector('.story');
+                const key = { key: 'PageDown', bubbles: true, cancelable: true };
+                const waits = [3, 4, 'closing', 'search'].map(() => {
+                    document.body.dispatchEvent(new KeyboardEvent('keydown', key));
+                    return story.matches('[data-playing], :has(dialog[open])');
+                });
+                return [waits.includes(true), story.matches('.ended')];";
+            let found = browser.execute(press_on, &[])?;
+            ensure!(found == json!([false, true]), "{part}, {failure:?}: waits, ended: {found}");
+            Ok(())
+        })?;
+    }
+    Ok(())
+}
+
+#[test]
+fn a_search_that_cannot_be_loaded_says_so_and_a_remote_leads_back() -> Result<()> {
+    with_host(|browser, site, root| {
+        // A lab that the worker has kept would stand in for the failing one.
+        site.fail("/worker.js", Failure::Status(404));
+        browser.go(&format!("{root}incidents/pd-5044.html?step=4"))?;
+        browser.find(".live .stage")?.click()?;
+        browser.find(".on-stage")?;
+        browser.press(PAGE_DOWN)?;
+
+        site.fail("touch=search", Failure::Status(503));
+        browser.press(PAGE_DOWN)?;
+        tests::page::wait_for_text(browser, "dialog.lab[open] > p", "could not be loaded")?;
+        browser.press(PAGE_DOWN)?;
+        browser.find(".ended:not(:has(dialog[open]))").map(drop)
     })
 }
 

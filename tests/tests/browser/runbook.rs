@@ -9,6 +9,8 @@ use tests::keys::{HOME, PAGE_DOWN};
 use tests::page::wait_for_text;
 use tests::{browser::Browser, project, site::Site};
 
+use crate::story::{open_notes, page_down_in_notes};
+
 const FRAME: &str = "embed/replace-tiflash.html";
 
 /// The top of the Next button, and how far the step reaches beyond its room.
@@ -236,25 +238,17 @@ fn in_a_low_window_page_down_shows_the_rest_of_a_step_before_the_next() -> Resul
 fn the_notes_lead_the_stage_through_each_part_of_a_long_step() -> Result<()> {
     let browser = Browser::blank()?;
     let _site = visit(&browser, "", "index.html#step-2")?;
-    // A frame stands in for the notes' window. It counts the stage's reports after the notes do.
-    let open_notes = "const notes = document.createElement('iframe');
-        notes.id = 'notes';
-        notes.src = '?notes#step-2';
-        notes.onload = () => {
-            new notes.contentWindow.BroadcastChannel('regionscope').onmessage = ({ data }) => {
-                if (data.partCount > 1) notes.dataset.part = data.part;
-            };
-            notes.className = 'loaded';
-        };
-        document.body.append(notes)";
-    browser.run(open_notes, &[])?;
-    browser.find("#notes.loaded")?;
+    open_notes(&browser, "?notes#step-2")?;
+    // This channel gets the stage's reports after the notes do.
+    let record_reported_part = "const notes = document.querySelector('#notes');
+        new notes.contentWindow.BroadcastChannel('regionscope').onmessage = ({ data }) => {
+            if (data.partCount > 1) notes.dataset.part = data.part;
+        };";
+    browser.execute(record_reported_part, &[])?;
     browser.find(".live .stage")?.click()?;
 
-    let page_down = "document.querySelector('#notes').contentDocument.body
-        .dispatchEvent(new KeyboardEvent('keydown', { key: 'PageDown', bubbles: true }))";
     for part in 0..2 {
-        browser.run(page_down, &[])?;
+        page_down_in_notes(&browser)?;
         let is_reported =
             format!("return document.querySelector('#notes').dataset.part == '{part}'");
         browser

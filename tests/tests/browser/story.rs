@@ -24,12 +24,29 @@ const OVER_THE_STORY: &str = "[data-detour=shown], dialog.lab[open]";
 pub(crate) const NO_SIMULATION: &str =
     "Object.defineProperty(HTMLIFrameElement.prototype, 'src', { set() {} })";
 
+/// Opens the speaker's notes at `address` in the frame `#notes`, which stands in for their window.
+pub(crate) fn open_notes(browser: &Browser, address: &str) -> Result<()> {
+    let script = "const notes = document.createElement('iframe');
+        notes.id = 'notes';
+        notes.src = arguments[0];
+        notes.onload = () => { notes.className = 'loaded'; };
+        document.body.append(notes)";
+    browser.run(script, &[json!(address)])?;
+    browser.find("#notes.loaded").map(drop)
+}
+
+pub(crate) fn page_down_in_notes(browser: &Browser) -> Result<()> {
+    let script = "document.querySelector('#notes').contentDocument.body
+        .dispatchEvent(new KeyboardEvent('keydown', { key: 'PageDown', bubbles: true }))";
+    browser.run(script, &[])
+}
+
 /// What is shown of the story: its headline, and the number of releases in its scene.
 fn shown(browser: &Browser) -> Result<Value> {
     let script = "const seen = all => [...document.querySelectorAll(all)]
             .filter(one => one.checkVisibility({ visibilityProperty: true }));
-        return [seen('.story h1, .moment h2')[0].innerText,
-            seen('.large-values > p, .now .scene [data-world]').length];";
+        return [seen('.story h1:not(.unseen), .moment h2')[0].innerText,
+            seen('.start .picture, .now .scene [data-world]').length];";
     browser.execute(script, &[])
 }
 
@@ -52,12 +69,12 @@ fn story_is_stepped_through_without_webassembly() -> Result<()> {
     ensure!(wasm.is_empty(), "the page fetched {wasm:?} before the first action");
     browser.execute(NO_SIMULATION, &[])?;
     browser.without_waiting(|| {
-        let outcome = shown(&browser)?;
+        let opening = shown(&browser)?;
         press(&browser, ".go")?;
         // The step waits a moment for the simulation, under the picture before it.
         browser.find(".story:not([data-playing])")?;
         let first = shown(&browser)?;
-        ensure!(first != outcome, "the first step looks like the outcome: {first}");
+        ensure!(first != opening, "the first step looks like the opening: {first}");
         press(&browser, ".go")?;
         ensure!(
             browser.execute("return location.hash", &[])? == json!("#step-2"),
@@ -89,9 +106,10 @@ fn both_releases_can_be_compared_at_every_width_and_nothing_is_cut_off() -> Resu
                 let place = format!("{page}, {width} px, step {step}");
                 let over = browser.execute(wide, &[])?;
                 ensure!(over.as_i64().is_some_and(|over| over <= 0), "{place}: {over} px too wide");
-                // Step 0 is the outcome.
+                // Step 0 is the cluster at the start, and step 7 the first comparison.
                 let releases = &shown(&browser)?[1];
-                ensure!(step != 0 || releases == 2, "{place}: {releases} releases");
+                let expected = if step >= 7 { 2 } else { 1 };
+                ensure!(releases == expected, "{place}: {releases} releases");
             }
             axe.look(&browser, &format!("{page}, {width} px"))?;
         }
@@ -132,9 +150,9 @@ const ON_STAGE: &str = "const story = document.querySelector('.story');
     const isText = node => node.nodeType === Node.TEXT_NODE && node.data.trim();
     const isSmall = one => parseFloat(getComputedStyle(one).fontSize)
         < (one.closest('.say') ? 24 : 20);
-    const texts = seen('h1, .large-values *, .steps *, .now *:not(svg *)')
+    const texts = seen('h1, .steps *, .now *:not(svg *)')
         .filter(one => [...one.childNodes].some(isText));
-    const [picture] = seen('.large-values, .now .picture');
+    const [picture] = seen('.start .picture, .now .picture');
     const height = label => label.getScreenCTM().a * label.getAttribute('font-size');
     const labels = [...picture.querySelectorAll('text')];
     const bottoms = seen('.say').map(one => one.getBoundingClientRect().bottom);
@@ -177,7 +195,7 @@ fn every_incident_can_be_read_on_a_stage() -> Result<()> {
 }
 
 #[test]
-fn a_comparison_opens_on_its_values_unless_the_address_names_a_step() -> Result<()> {
+fn a_story_opens_on_its_cluster_and_only_its_card_has_the_two_values() -> Result<()> {
     let browser = Browser::blank()?;
     let values_and_pictures = "const seen = all => [...document.querySelectorAll(all)]
             .filter(one => one.checkVisibility({ visibilityProperty: true }));
@@ -185,7 +203,7 @@ fn a_comparison_opens_on_its_values_unless_the_address_names_a_step() -> Result<
             seen('.story .picture').length]";
     for (page, expected) in [
         ("../incidents/", json!([["0%", "100%"], 0])),
-        (STORY, json!([["0%", "100%"], 0])),
+        (STORY, json!([[], 1])),
         ("../embed/tikv-18440.html#step-9", json!([[], 1])),
     ] {
         browser.visit(page)?;
@@ -218,13 +236,13 @@ fn the_next_button_keeps_its_place_and_size_in_every_step_and_story() -> Result<
 }
 
 #[test]
-fn causes_and_cures_lead_to_the_fix_whose_link_plays_only_that_change() -> Result<()> {
+fn the_last_step_leads_to_the_dial_and_the_link_of_the_fix_plays_only_that_change() -> Result<()> {
     let browser = Browser::blank()?;
     browser.visit("../incidents/tikv-18197.html#step-4")?;
-    browser.find(".story.live + #fix")?;
+    browser.find(".story.live + #dial + #fix")?;
     press(&browser, ".go")?;
     let top = browser
-        .execute("return document.querySelector('#fix h2').getBoundingClientRect().top", &[])?;
+        .execute("return document.querySelector('#dial h2').getBoundingClientRect().top", &[])?;
     ensure!(top.as_f64().is_some_and(|top| (0.0..100.0).contains(&top)), "the heading is at {top}");
     browser.find("#fix a[href='https://github.com/tikv/tikv/pull/18211']")?;
 
@@ -352,9 +370,11 @@ fn leave_and_return(browser: &Browser) -> Result<()> {
     for _ in 3..=browser.count(".story .step")? {
         browser.press(PAGE_DOWN)?;
     }
+    browser.find(".dialing .dial .picture")?;
+    browser.press(PAGE_DOWN)?;
     let ending = browser.find(".ended .ending")?.text()?;
     let is_whole = ending.contains("Why it came to this") && ending.contains("tikv#18440");
-    ensure!(is_whole && ending.ends_with("Fixed in 8.5.5"), "the talk ends with {ending:?}");
+    ensure!(is_whole && ending.contains("Fixed in 8.5.5"), "the talk ends with {ending:?}");
     Ok(())
 }
 
@@ -383,7 +403,8 @@ fn embedded_story_continues_live_by_keyboard_and_has_an_ending() -> Result<()> {
     browser.press(ESCAPE)?;
     browser.wait_for_count(OVER_THE_STORY, 0)?;
     browser.find(&format!("{switch}[aria-checked=true]:focus"))?;
-    (1..browser.count(".story .step")?).try_for_each(|_| press(&browser, ".go"))?;
+    // From the second step, through the others and the dial.
+    (0..browser.count(".story .step")?).try_for_each(|_| press(&browser, ".go"))?;
     let ending = browser.find(".ended .ending")?.text()?;
     ensure!(ending.contains("Why it came to this"), "the story ends with {ending:?}");
     Ok(())

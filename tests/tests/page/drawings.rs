@@ -1,9 +1,9 @@
 //! The drawing of every step of every story, tour and lesson can be read. With `ALL_SCREENS=1`, the
 //! live pictures are checked in more windows, and also in Chinese.
 
-use figure::drawing::{Area, ControlRole, Shape};
+use figure::drawing::{Area, ControlRole, Drawing, Shape};
 use figure::step_view::{SceneFormat, thumbnail};
-use figure::{PlayedStep, Story};
+use figure::{PlayedStep, Story, small_scene};
 use scenario::library;
 use tests::drawing::{faults, shortened_texts};
 use view::Lang;
@@ -57,11 +57,20 @@ fn assert_legible(ids: impl Iterator<Item = &'static str>) {
     let mut found = Vec::new();
     for story in ids.map(play_story) {
         assert!(!story.steps.is_empty(), "{}", story.id);
-        let task = story.task.iter().map(|task| &task.start);
-        for step in story.steps.iter().chain(task) {
+        for step in story.start.iter().chain(&story.steps) {
             let mut drawings = Vec::new();
             for (size, lang) in screens(step) {
                 drawings.push((step.drawing(size, lang), size, lang));
+            }
+            // Only a story is embedded in a small frame.
+            if library::incident_ids().any(|id| id == story.id) {
+                for index in 0..step.panels.len() {
+                    for lang in Lang::ALL {
+                        let picture = small_scene::picture(step, index, lang);
+                        let drawing = Drawing::with_still_messages(&picture, lang);
+                        drawings.push((drawing, small_scene::SIZE, lang));
+                    }
+                }
             }
             if story.causes.iter().any(|cause| story.scenario.steps[cause.step].title == step.title)
             {

@@ -65,7 +65,7 @@ fn opened(address: &str) -> Run {
 fn begins_there(task: &StoryTask) -> bool {
     let run = opened(&task.address);
     let is_open = run.attempt(0).is_some_and(|attempt| !attempt.is_met());
-    is_open && run.exercise_start() == Some(run.now()) && run.now() == task.start.at
+    is_open && run.exercise_start() == Some(run.now())
 }
 
 /// The run at a step's address has the time, members and verdict that the story shows.
@@ -75,15 +75,15 @@ fn check_live(step: &PlayedStep, address: &str, place: &str, faults: &mut Vec<St
         faults.push(format!("{place}: the live run is not at the end of this step"));
     }
     for half in &step.panels {
-        let worlds = run.clusters().iter();
-        for world in worlds.filter(|it| it.release.is_some_and(|it| half.releases.contains(&it))) {
-            let view = Projector::default().project(&world.cluster);
+        let is_shown = |release| half.releases.contains(&release);
+        for member in run.clusters().iter().filter(|member| member.release.is_some_and(is_shown)) {
+            let view = Projector::default().project(&member.cluster);
             if Verdict::from_view(&view) != half.verdict
                 || !view::picture::look_alike(&view, &half.view)
             {
                 faults.push(format!(
                     "{place}: live, {:?} has another verdict or other members",
-                    world.release
+                    member.release
                 ));
             }
         }

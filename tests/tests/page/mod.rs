@@ -10,6 +10,7 @@ mod causes;
 mod clients;
 mod cluster_name;
 mod copying;
+mod dial;
 mod drawings;
 mod evidence;
 mod exports;

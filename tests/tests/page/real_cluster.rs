@@ -32,7 +32,7 @@ mod slow {
     #[test]
     fn a_reproduced_story_names_its_programs_and_marks_only_the_cure_that_was_tried() {
         let story = page("incidents/tikv-18440.html");
-        assert_eq!(texts_after(story, "\"real-long")[0], "Reproduced on real TiKV and PD");
+        assert_eq!(texts_after(story, "\"real-long")[0], "Bug reproduced on real TiKV and PD");
         assert_eq!(
             texts_after(story, "\"real-mark"),
             ["Only simulated", "Worked on a real cluster", "Only simulated", "Only simulated"]
@@ -40,6 +40,8 @@ mod slow {
         for words in ["<p>TiKV and PD 8.5.2</p>", "A TiKV stood in for TiFlash.", "1 of 4 tried"] {
             assert!(story.contains(words), "{words}");
         }
+        let limits = texts_after(story, "\"real-limits")[0];
+        assert!(limits.contains("the fix (TiKV and PD 8.5.2 with tikv#18760"), "{limits}");
         assert!(page("zh/incidents/tikv-18440.html").contains("两张表都得到了副本。"));
         assert!(page("embed/tikv-18440.html").contains("incidents/tikv-18440.html#real-cluster"));
     }
@@ -49,12 +51,27 @@ mod slow {
         let story = page("incidents/pd-5044.html");
         assert_eq!(texts_after(story, "\"real-long")[0], "Modelled from the source");
         assert_eq!(texts_after(story, "\"real-mark"), ["Only simulated"; 3]);
+        assert!(texts_after(story, "\"real-limits")[0].contains("we have not reproduced its bug"));
         assert!(story.contains("does not show that the fix is the reason"));
-        assert!(!story.contains("Reproduced") && !story.to_lowercase().contains("tried on"));
+        assert!(!story.contains("Bug reproduced") && !story.to_lowercase().contains("tried on"));
 
         let list = page("incidents/index.html");
+        assert!(list.contains("from 6.1.0</span>"));
         assert!(list.contains("<span>From the source</span>"));
-        assert!(list.contains("tikv#18440 · Reproduced on real TiKV and PD"));
+        assert!(list.contains("tikv#18440 · Bug reproduced on real TiKV and PD"));
+    }
+
+    #[test]
+    fn a_bug_that_the_storys_own_steps_did_not_show_says_so_in_each_label() {
+        let story = Story::from_scenario(&library::load("pd-10924").expect("it is in the library"));
+        let file = site::single_file(&story, Lang::En, &bundle()).expect("the bundle is complete");
+
+        let labels = [texts_after(&file, "\"real-long"), texts_after(&file, "\"real-short")];
+        let labels = labels.concat();
+        assert_eq!(labels.len(), 6, "above the story, in a frame, and on the closing slide");
+        assert!(labels.iter().all(|label| label.ends_with(", with other timing")), "{labels:?}");
+        let limits = texts_after(&file, "\"real-limits")[0];
+        assert!(limits.ends_with("and the fix is only simulated."), "{limits}");
     }
 
     #[test]

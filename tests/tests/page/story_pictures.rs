@@ -7,7 +7,7 @@ use scenario::{Scenario, Step, library};
 use view::Lang;
 use view::guide::Health;
 use view::picture::Panel;
-use view::scene::{Amount, ContrastMeasure, Grade, SceneSubject};
+use view::scene::{Grade, SceneSubject};
 
 use super::play_story;
 
@@ -247,39 +247,6 @@ mod slow {
             assert_eq!([refusals(2), refusals(3)], [0, 1], "{format:?}");
         }
         assert_eq!(words(&story.steps[3], SceneFormat::Wide).matches("14 more Regions").count(), 2);
-    }
-
-    #[test]
-    fn the_large_value_at_the_end_is_that_of_the_exercise() {
-        let mut compared = Vec::new();
-        for id in library::incident_ids() {
-            let story = Story::from_scenario(&library::load(id).expect(id));
-            let Some(task) = story.task.as_ref().filter(|task| !task.is_early) else { continue };
-            let [end, exercise] = [story.steps.last().expect("it has steps"), &task.start]
-                .map(|step| step.picture(SceneFormat::Wide.size(), Lang::En).panels.remove(0));
-            let value = end.measurement.expect("a story ends side by side");
-
-            let in_exercise = match (value.measure, value.amount) {
-                (ContrastMeasure::Unavailable, _) => {
-                    let count =
-                        exercise.verdict.and_then(|verdict| verdict.unavailable_region_count());
-                    count.map(|count| Amount::Count(count as u64))
-                }
-                (_, Amount::Health(_)) => {
-                    exercise.verdict.map(|verdict| Amount::Health(verdict.health))
-                }
-                (_, Amount::Percent(_)) => {
-                    let lowest = exercise.blocks.iter().filter_map(|block| block.tiflash).min();
-                    lowest.map(|(percent, _)| Amount::Percent(percent))
-                }
-                _ => None,
-            };
-            if let Some(amount) = in_exercise {
-                assert_eq!(value.amount, amount, "{id}");
-                compared.push(id);
-            }
-        }
-        assert!(compared.len() >= 6 && compared.contains(&"live-store-tombstone"), "{compared:?}");
     }
 
     #[test]

@@ -2,9 +2,10 @@
 //!
 //! The report begins with the answer, and a table of the values that differ. Then it says why: for
 //! an incident of the library, what its fix changes; for any other run, the first difference in the
-//! clusters' events. Each of these parts has a module.
+//! clusters' events. Each of these parts has a module. So has `--dial`, whose table replaces them.
 
 mod answer;
+mod dial;
 mod divergence;
 mod fix;
 mod names;
@@ -27,6 +28,7 @@ use crate::source::{self, FinishedRun, ScenarioSource};
 use crate::terminal::{self, BOLD};
 use crate::wrap::fill;
 use answer::LookupWatch;
+use dial::DialReport;
 use divergence::{DivergenceReport, describe_divergence};
 use fix::DecidingFix;
 use names::ClusterName;
@@ -59,6 +61,10 @@ pub(crate) struct Options {
     /// expectation
     #[arg(long)]
     full: bool,
+    /// Play each value of the scenario's dial five times, and print in which runs the failure
+    /// happens
+    #[arg(long, conflicts_with_all = ["until", "full"])]
+    dial: bool,
     /// Print the result as JSON
     #[arg(long)]
     json: bool,
@@ -74,6 +80,8 @@ struct ContrastJson<'a> {
     /// Deprecated name of `clusters`.
     worlds: &'a [ClusterSummary],
     expected: &'a [ExpectationResult],
+    #[serde(skip_serializing_if = "Option::is_none")]
+    dial: Option<&'a DialReport>,
 }
 
 /// A finished run, and what the report says about it.
@@ -89,6 +97,7 @@ struct Contrast {
 pub(crate) fn contrast(options: &Options) -> Result<ExitReason> {
     let mut saved = options.source.load()?;
     choose_releases(&mut saved, options);
+    let dial = if options.dial { Some(DialReport::simulate(&saved)?) } else { None };
 
     let mut lookups = LookupWatch::default();
     let playback = options.source.begin_playback(saved, options.until)?;
@@ -96,11 +105,15 @@ pub(crate) fn contrast(options: &Options) -> Result<ExitReason> {
     let contrast = Contrast::new(run, lookups);
 
     let mut out = terminal::stdout();
+    let width = terminal::known_width().unwrap_or(DEFAULT_WIDTH);
     if options.json {
-        serde_json::to_writer_pretty(&mut out, &contrast.json())?;
+        serde_json::to_writer_pretty(&mut out, &contrast.json(dial.as_ref()))?;
         writeln!(out)?;
+    } else if let Some(dial) = &dial {
+        dial.print(&mut out, &ClusterName::from_run(&contrast.run), width)?;
+        ExpectationResult::print_unmet(&contrast.expected, width, &mut out)?;
     } else {
-        contrast.print(&mut out, options.full)?;
+        contrast.print(&mut out, options.full, width)?;
     }
     out.flush()?;
     // A run that was cut short has its own exit reason. Otherwise the `expect` lines decide.
@@ -118,7 +131,7 @@ impl Contrast {
         Contrast { run, lookups, summaries, divergence, expected }
     }
 
-    fn json(&self) -> ContrastJson<'_> {
+    fn json<'a>(&'a self, dial: Option<&'a DialReport>) -> ContrastJson<'a> {
         ContrastJson {
             scenario: &self.run.scenario().id,
             seed: self.run.seed(),
@@ -126,11 +139,11 @@ impl Contrast {
             clusters: &self.summaries,
             worlds: &self.summaries,
             expected: &self.expected,
+            dial,
         }
     }
 
-    fn print(&self, out: &mut impl Write, is_full: bool) -> io::Result<()> {
-        let width = terminal::known_width().unwrap_or(DEFAULT_WIDTH);
+    fn print(&self, out: &mut impl Write, is_full: bool, width: usize) -> io::Result<()> {
         let names = ClusterName::from_run(&self.run);
 
         // How the run ends.
@@ -179,7 +192,9 @@ fn evidence_line(run: &Run) -> Option<String> {
     }
     Some(match Evidence::from_scenario(run.scenario())?.reproduction() {
         Some(claim) => {
-            format!("The bug was reproduced on a real cluster: {}.", claim.programs.get(Lang::En))
+            let timing = if claim.has_other_timing { ", with other timing" } else { "" };
+            let programs = claim.programs.get(Lang::En);
+            format!("The bug was reproduced on a real cluster{timing}: {programs}.")
         }
         None => "The bug is modelled from the source. We have not reproduced it.".to_owned(),
     })

@@ -24,6 +24,30 @@ fn a_fix_is_told_only_of_a_run_that_it_decides() {
 }
 
 #[test]
+fn the_marks_of_a_dial_are_a_table_and_a_field() {
+    let (status, table) = contrast("pd-6107 --dial");
+    assert_eq!(status, Some(0), "{table}");
+    let rows = "\
+1            ✕ ✕ ✕ ✕ ✕  ✓ ✓ ✓ ✓ ✓
+1,2 (story)  ✕ ✕ ✕ ✕ ✕  ✓ ✓ ✓ ✓ ✓
+1,2,3        ✓ ✓ ✓ ✓ ✓  ✓ ✓ ✓ ✓ ✓
+";
+    assert!(table.contains(rows), "{table}");
+    assert_fits(&table);
+
+    let (_, json) = contrast("pd-6107 --dial --json --a 6.5.2 --b 6.5.0 --seed 2");
+    let json: serde_json::Value = serde_json::from_str(&json).expect("it is JSON");
+    assert_eq!(json["dial"]["seeds"], serde_json::json!([2, 1, 3, 4, 5]));
+    assert_eq!(
+        json["dial"]["values"][1]["ends_well"],
+        serde_json::json!(vec![[true; 5], [false; 5]])
+    );
+
+    let (status, error) = contrast("pd-10350 --dial");
+    assert!(status == Some(64) && error.contains("Incidents with a dial: tikv-18440"), "{error}");
+}
+
+#[test]
 fn one_line_says_whether_the_bug_of_an_incident_was_reproduced() {
     let line = |arguments| {
         contrast(arguments).1.lines().find(|line| line.starts_with("The bug ")).map(str::to_owned)
@@ -31,6 +55,7 @@ fn one_line_says_whether_the_bug_of_an_incident_was_reproduced() {
     let reproduced = "The bug was reproduced on a real cluster: PD 8.5.5; a modified TiKV 8.5.2.";
     let modelled = "The bug is modelled from the source. We have not reproduced it.";
     assert_eq!(line("pd-10350").as_deref(), Some(reproduced));
+    assert!(line("pd-10924").is_some_and(|line| line.contains("cluster, with other timing: PD")));
     assert_eq!(line("pd-5044").as_deref(), Some(modelled));
     assert_eq!(line("scale-in.scn"), None);
 }

@@ -72,13 +72,19 @@ pub struct Drawing {
     pub controls: Rc<Vec<Control>>,
     /// The Region that is shown from close by, if any.
     region: Option<RegionId>,
-    /// For each panel, the paths along which messages fly.
+    /// The index of the first panel that is drawn. A cropped picture may leave out earlier ones.
+    first_panel: usize,
+    /// For each drawn panel, the paths along which messages fly.
     message_paths: Vec<messages::MessagePaths>,
 }
 
 impl Drawing {
     /// Draws a picture, except for its messages, which are animated separately.
     pub fn from_picture(picture: &Picture, lang: Lang) -> Drawing {
+        let drawn_panels = match picture.grid.only_panel {
+            Some(index) => index..index + 1,
+            None => 0..picture.panels.len(),
+        };
         let mut drawing = Drawing {
             width: picture.grid.width,
             height: picture.grid.height,
@@ -86,9 +92,10 @@ impl Drawing {
             summary: labels::summary(picture, lang),
             lang,
             region: picture.scene.region(),
+            first_panel: drawn_panels.start,
             ..Drawing::default()
         };
-        for panel_index in 0..picture.panels.len() {
+        for panel_index in drawn_panels {
             let mut pen = Pen::new(&mut drawing, picture, panel_index, lang);
             margins::draw(&mut pen);
             components::draw(&mut pen);
@@ -120,7 +127,7 @@ impl Drawing {
     /// Draws messages in flight. `dots` has one slice of them for each panel.
     pub fn draw_messages(&self, dots: &[&[Dot]], lang: Lang) -> Vec<DrawnMessage> {
         let mut messages = Vec::new();
-        for (paths, dots) in self.message_paths.iter().zip(dots) {
+        for (paths, dots) in self.message_paths.iter().zip(dots.iter().skip(self.first_panel)) {
             messages::draw(&mut messages, self, paths, dots, lang);
         }
         // A message with a label has more shapes. It is painted later, so that no dot covers it.

@@ -45,6 +45,7 @@ fn read_line(claim: &mut EvidenceClaim, line: &'static str) -> Option<()> {
     let proof = &mut claim.proof;
     match keyword {
         "found-here" => claim.is_found_here = true,
+        "other-timing" => claim.has_other_timing = true,
         "programs" => append_text(&mut claim.programs, rest)?,
         "seen" => append_text(&mut claim.seen, rest)?,
         "departure" => append_text(&mut claim.departures, rest)?,

@@ -1,12 +1,9 @@
-//! The ending of a story: its causes, its exercise and its cures.
+//! The ending of a story: its causes, and its cures with its exercise.
 
-use std::rc::Rc;
-
-use figure::drawing::SceneView;
 use figure::story::StoryTask;
 use figure::terms::with_code;
-use figure::{Story, TriedCure, step_view};
-use scenario::story::{IncidentCause, StatedHealth};
+use figure::{Story, TriedCure};
+use scenario::story::StatedHealth;
 use sim::ids::{MINUTE, SECOND};
 use text::{Lang, text};
 use yew::{Html, html};
@@ -18,15 +15,18 @@ use crate::pages::PageContext;
 /// The lab's query for a healthy cluster to experiment with.
 const OWN_CLUSTER: &str = "?incident=own-cluster&a=8.5.8";
 
-/// The sections after a story's steps: its causes, its exercise, and its cures (the repairs that
-/// were tried). An embedded story page has no exercise.
+/// The sections with a story's causes, and with its cures (the repairs that were tried) and its
+/// exercise. An embedded story page has no exercise.
 pub(super) fn ending(story: &Story, place: PageContext<'_>) -> Html {
     let task = if place.is_embedded { None } else { story.task.as_ref() };
     html! {
         <>
             if !story.causes.is_empty() { { causes(story, place) } }
-            if let Some(task) = task { { exercise(task, place) } }
-            if !story.cures.is_empty() { { cures(story, place) } }
+            if !story.cures.is_empty() {
+                { cures(story, task, place) }
+            } else if let Some(task) = task {
+                <section>{ exercise(task, place) }</section>
+            }
         </>
     }
 }
@@ -35,18 +35,10 @@ pub(super) fn ending(story: &Story, place: PageContext<'_>) -> Html {
 fn causes(story: &Story, place: PageContext<'_>) -> Html {
     let lang = place.lang;
     let glossary = place.glossary();
-    let step_of = |cause: &IncidentCause| story.published_number(cause.step + 1);
-    let items = story.causes.iter().enumerate().map(|(index, cause)| {
-        let step = step_of(cause);
-        // If several causes point at one step, only the first gets its picture.
-        let is_new_step = story.causes[..index].iter().all(|earlier| step_of(earlier) != step);
-        let pictured =
-            if is_new_step && !place.is_embedded { story.step_with_number(step) } else { None };
+    let items = story.causes.iter().map(|cause| {
+        let step = story.published_number(cause.step + 1);
         html! {
             <li>
-                if let Some(pictured) = pictured {
-                    <SceneView drawing={Rc::new(step_view::thumbnail(pictured, lang))} />
-                }
                 <p>{ glossary.link_sentence(cause.text.get(lang)) }</p>
                 <a href={format!("#step-{step}")}>{ lang.text("site-show-moment") }</a>
             </li>
@@ -60,32 +52,28 @@ fn causes(story: &Story, place: PageContext<'_>) -> Html {
     }
 }
 
-/// The exercise: a picture of its start, and a link to the lab, where the reader repairs the
-/// cluster or prevents the damage.
+/// The exercise: its goals, and a link to the lab, where the reader repairs the cluster or prevents
+/// the damage.
 fn exercise(task: &StoryTask, place: PageContext<'_>) -> Html {
     let lang = place.lang;
     html! {
-        <section class="exercise" id="exercise">
-            <h2>{ lang.text("site-exercise") }</h2>
-            { step_view::step_section(
-                &task.start,
-                "goal",
-                step_view::SceneFormat::size,
-                None,
-                false,
-                &place.glossary(),
-            ) }
+        <div class="exercise" id="exercise">
+            <div id="goal">
+                <h3 id="goal-title">
+                    { lang.text("site-exercise") }{ " · " }{ with_code(task.title.get(lang)) }
+                </h3>
+                <p>{ place.glossary().link_text_with_code(task.goals.get(lang)) }</p>
+            </div>
             <a class="go" href={place.lab_link(&task.address)}>
                 { lang.text(if task.is_early { "site-prevent" } else { "site-repair" }) }
             </a>
-            <p><a href={place.lab_link(OWN_CLUSTER)}>{ lang.text("site-own-cluster") }</a></p>
-        </section>
+            <a href={place.lab_link(OWN_CLUSTER)}>{ lang.text("site-own-cluster") }</a>
+        </div>
     }
 }
 
-/// The list of cures. They give away the exercise's solution, so a page with an exercise collapses
-/// them.
-fn cures(story: &Story, place: PageContext<'_>) -> Html {
+/// The list of cures. They give away the exercise's solution, so they are folded below it.
+fn cures(story: &Story, task: Option<&StoryTask>, place: PageContext<'_>) -> Html {
     let lang = place.lang;
     let heading = cures_heading(story, lang);
     let evidence = Evidence::from_scenario(&story.scenario);
@@ -95,7 +83,8 @@ fn cures(story: &Story, place: PageContext<'_>) -> Html {
     html! {
         <section id="cures">
             <h2>{ heading }</h2>
-            if story.task.is_some() && !place.is_embedded {
+            if let Some(task) = task {
+                { exercise(task, place) }
                 <details class="solutions">
                     <summary>{ lang.text("steps-solutions") }</summary>
                     { list }

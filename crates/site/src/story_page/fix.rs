@@ -1,4 +1,4 @@
-//! The section "What the fix changes", which comes first below a story of the library.
+//! The section "What the fix changes", which only a story of the library has.
 
 use explore::{Fix, FixChange};
 use figure::Story;

@@ -9,9 +9,11 @@ use text::{Lang, text};
 use view::guide::Health;
 use yew::{Html, html};
 
+use crate::evidence::Evidence;
+
 /// The last slide, with the issue, the first release that has its fix, and the `label` that says
-/// whether the bug was reproduced. The script puts the causes and cures before these. A story
-/// without any shows its outcome instead.
+/// whether the bug was reproduced, with its limits. The script puts the causes and cures before
+/// these. A story without any shows its outcome instead.
 pub(super) fn last_slide(
     story: &Story,
     issue: Option<String>,
@@ -31,6 +33,9 @@ pub(super) fn last_slide(
                         <b class="whole">{ text!(lang, "figure-fixed", release) }</b>
                     }
                 </p>
+            }
+            if let Some(evidence) = Evidence::from_scenario(&story.scenario) {
+                <p class="real-limits">{ evidence.limits(lang) }</p>
             }
         </div>
     }

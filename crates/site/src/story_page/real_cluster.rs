@@ -127,5 +127,5 @@ pub(super) fn cure_account(claim: &EvidenceClaim, lang: Lang) -> Html {
 }
 
 fn result_words(claim: Option<&EvidenceClaim>, lang: Lang) -> &'static str {
-    claim.map_or(lang.text("real-only-simulated"), |claim| claim.result.label(lang))
+    claim.map_or(lang.text("real-only-simulated"), |claim| claim.label(lang))
 }

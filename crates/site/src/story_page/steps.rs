@@ -13,7 +13,7 @@ use text::{Lang, text};
 use yew::{Html, classes, html};
 
 use super::last_slide::last_slide;
-use super::{procedure, real_cluster};
+use super::{procedure, real_cluster, small_frame};
 use crate::pages::{PageContext, render_html, story_path};
 use crate::sides::line_notes_json;
 
@@ -47,7 +47,7 @@ pub(super) fn steps(
     place: PageContext<'_>,
 ) -> Html {
     let lang = place.lang;
-    // A comparison story opens on step 0, which has only the large value of each release.
+    // A comparison story opens on step 0, which shows the cluster under the opening.
     let first_step = if story.is_comparison() { "0" } else { "1" };
     let title = story.title.get(lang);
     let opening = story.opening.get(lang);
@@ -87,7 +87,13 @@ pub(super) fn steps(
             <h1 class={(!story.is_comparison()).then_some("unseen")}>
                 { with_code(if opening.is_empty() { title } else { opening }) }
             </h1>
-            { figure::large_values(story, lang) }
+            // This picture also stays until the first step plays, which has no step before it.
+            if let Some(start) = &story.start {
+                <div class="start">
+                    { step_view::scenes(start, scene_size, false, lang) }
+                    { small_frame::start_scene(story, start, place) }
+                </div>
+            }
             // The controls come first, so that Tab reaches them before the parts of the picture.
             { controls(story, lang) }
             <div class="moments">
@@ -95,16 +101,11 @@ pub(super) fn steps(
                     <div class={classes!("step", (number == 1).then_some("now"))}
                         data-panels={story.steps[number - 1].shown_panels().to_word()}>
                         { section.clone() }
+                        { small_frame::step_parts(story, &story.steps[number - 1], place) }
                         { step_links(story, number - 1, place) }
                     </div>
                 }) }
             </div>
-            // The first step has no step before it whose picture could stay until it plays.
-            if let Some(start) = &story.start {
-                <template>
-                    { step_view::scenes(start, scene_size, false, lang) }
-                </template>
-            }
             if !story.is_comparison() {
                 <div class="title-slide">
                     <p class="headline">{ with_code(title) }</p>
@@ -113,7 +114,8 @@ pub(super) fn steps(
             }
             { last_slide(story, issue, label, comparison, lang) }
             <div class="detour" hidden=true data-title={lang.text("figure-live-cluster")}
-                data-loading={lang.text("figure-live-loading")}>
+                data-loading={lang.text("figure-live-loading")}
+                data-unavailable={lang.text("figure-live-unavailable")}>
                 <button type="button" class="go">{ lang.text("figure-live-return") }</button>
                 <p aria-live="polite"></p>
             </div>
@@ -164,6 +166,7 @@ fn controls(story: &Story, lang: Lang) -> Html {
         <nav class="steps" aria-label={lang.text("figure-steps")}>
             <button type="button" class="go" data-begin={lang.text("figure-begin")}
                 data-next={lang.text("figure-next")} data-end={lang.text("site-what-helps")}
+                data-dial={lang.text("dial-heading")}
                 data-search={lang.text("figure-search")} data-skip={lang.text("tour-skip")}>
                 { lang.text(if story.is_comparison() { "figure-begin" } else { "figure-next" }) }
             </button>

@@ -174,6 +174,9 @@ fn each_claim_is_complete_and_fits_the_others() {
         let needs_bug = !matches!(claim.result, TrialResult::Modelled | TrialResult::AbsentLater);
         ensure!(needs_bug == evidence.reproduction().is_some(), "it contradicts the bug's claim");
 
+        let needed_other_steps = claim.departures.en.contains("exact steps did not bring it on");
+        ensure!(claim.has_other_timing == needed_other_steps, "`other-timing` is wrong");
+
         let has_page = project::root().join(format!("docs/findings/{}.md", story.id)).exists();
         let is_finding = has_page && claim.subject == ClaimSubject::Bug;
         ensure!(claim.is_found_here == is_finding, "`found-here` disagrees with docs/findings");

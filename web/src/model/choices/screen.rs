@@ -94,6 +94,12 @@ impl Screen {
         self.story_frame.as_ref().is_some_and(|frame| !frame.is_live)
     }
 
+    /// The panel to which the story page has asked to crop a picture of `panel_count` panels.
+    pub(crate) fn cropped_panel(&self, panel_count: usize) -> Option<usize> {
+        let index = self.story_frame.as_ref()?.only_panel?;
+        (panel_count == 2).then_some(index.min(1))
+    }
+
     pub(crate) fn step_play(&self) -> Option<&StepPlay> {
         self.story_frame.as_ref()?.play.as_ref()
     }

@@ -4,6 +4,7 @@
 //! | Line | Meaning |
 //! |---|---|
 //! | `size WIDTH HEIGHT FONT BAR` | Draw in the page's format, above a bar of this height |
+//! | `size WIDTH HEIGHT FONT BAR PANEL` | The same, but draw only this panel of the two |
 //! | `open ADDRESS` | Go to the end of a step |
 //! | `play PANELS` | Play the next step in the panels that it has at its end, and stop there |
 //! | `skip` | End that step at once |
@@ -22,6 +23,8 @@ use view::picture::Size;
 pub(crate) struct StoryFrame {
     /// The size of the story's scene, once the story page has sent it.
     pub(crate) size: Option<Size>,
+    /// The panel to draw alone, if the story page shows one release at a time.
+    pub(crate) only_panel: Option<usize>,
     /// Whether the reader has taken over.
     pub(crate) is_live: bool,
     /// Whether the story page has got its answer to the last request.

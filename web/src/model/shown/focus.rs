@@ -78,8 +78,9 @@ impl Focus {
             choose_scene(state, step, memory);
 
         let count = runs.frame.clusters.len();
-        // A story page shows all its panels at any size, and has no switch between them.
+        // A story page shows all its panels at any size, or has its own switch between them.
         let fits_all = choices.screen.is_driven_by_story()
+            || choices.screen.cropped_panel(count).is_some()
             || choices.screen.scene_size().is_none_or(|size| size.fits_panels(count));
         let (clusters, panels) = match sides {
             ShownPanels::Shared => (0..count, vec![0]),

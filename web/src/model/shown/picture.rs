@@ -232,10 +232,16 @@ fn compose_in_place(
     kept: &mut Option<KeptArrangement>,
 ) -> Picture {
     let runs = composer.state.runs;
-    let PictureOptions { clusters, focus, size, session, .. } = &inputs.options;
+    let PictureOptions { clusters, focus, size, cropped_panel, session, .. } = &inputs.options;
     let run = runs.run_at_shown_moment();
-    let compose =
-        |previous| composer.compose(previous, clusters, focus, *size, run, &inputs.in_flight);
+    let size = if cropped_panel.is_some() { size.for_stacked_pair() } else { *size };
+    let compose = |previous| {
+        let mut picture = composer.compose(previous, clusters, focus, size, run, &inputs.in_flight);
+        if let Some(index) = *cropped_panel {
+            picture.grid.crop_to_panel(index);
+        }
+        picture
+    };
     let mut picture = compose(kept.as_ref().map(|kept| &*kept.arrangement));
 
     // A replay hurries through moments that depend on the machine's speed. The rows that they need
@@ -255,7 +261,8 @@ fn compose_in_place(
 /// A change of size or language is not animated. During a fast-forward, ordinary writes would keep
 /// the logs sliding without end, so only another zoom level, other panels or a major event are.
 fn is_worth_animating(state: State<'_>, old: &PictureInputs, new: &PictureInputs) -> bool {
-    if old.options.size != new.options.size || old.options.lang != new.options.lang {
+    let format = |options: &PictureOptions| (options.size, options.cropped_panel, options.lang);
+    if format(&old.options) != format(&new.options) {
         return false;
     }
     // A story page's frame is hidden while it opens a moment, so nobody has seen the old picture.

@@ -1,7 +1,7 @@
 //! A step of a story, as the frame over the story's scene plays it.
 
-use figure::Story;
 use figure::drawing::{Color, Drawing, DrawingItem, Shape};
+use figure::{Story, small_scene};
 use sim::event::RecoveryStage;
 use view::picture::{DotRoute, FaultBadge, PdActivity, Picture, Traffic};
 use view::scene::Grade;
@@ -205,6 +205,52 @@ fn a_step_with_too_many_commands_has_fewer_lines_and_no_faster_ones() {
     let scenario = scenario::Scenario::parse("restarts.scn", &file).expect("it is sound");
 
     assert_plays_in_time(&Story::from_scenario(&scenario), 0);
+}
+
+#[test]
+fn a_warm_up_has_no_line_and_takes_no_time() {
+    let lines_of = |commands: &str| {
+        let file = format!(
+            "scenario warm-up\nstore 1,2,3 tikv\ntable shop.orders\n\n\
+             step\ntitle en Warm-up\n{}\n",
+            commands.replace("; ", "\n")
+        );
+        let scenario = scenario::Scenario::parse("warm-up.scn", &file).expect("it is sound");
+        let lines = lines_until_ready(&mut playing_step(&Story::from_scenario(&scenario), 0));
+        let total_ms: f64 = lines.iter().map(|line| line.duration_ms).sum();
+        let texts = lines.into_iter().map(|line| line.text).filter(|text| !text.is_empty());
+        (texts.collect::<Vec<_>>(), total_ms)
+    };
+
+    for (load, wait) in [("", "119s"), ("load all 1/s; ", "70s"), ("load all 1/s; ", "30s")] {
+        let (expected, expected_ms) = lines_of(&format!("{load}stop store 1"));
+        let (texts, total_ms) = lines_of(&format!("{load}wait {wait}; stop store 1"));
+        assert_eq!(texts, expected, "{load}{wait}");
+        assert!(total_ms <= expected_ms + 500.0, "{load}{wait}: {total_ms} > {expected_ms} ms");
+    }
+    // A long wait is a part of the story, and so is one that leads to no command.
+    assert_eq!(lines_of("wait 2m; stop store 1").0[0], "Now: waiting 2 minutes.");
+    assert_eq!(lines_of("wait 70s; pd-ctl store").0, ["Now: waiting 70 seconds."]);
+}
+
+#[test]
+fn a_small_frame_plays_the_chosen_release_and_ends_on_its_still_picture() {
+    let (mut model, story) = playing("pd-10924", 2);
+    tell(&mut model, "size 296 246 13 76 1");
+
+    let lines = lines_until_ready(&mut model);
+
+    let drawn = |picture: &Picture| {
+        let drawing = Drawing::from_picture(picture, Lang::En);
+        (drawing.view_box(), drawing.texts().map(str::to_owned).collect::<Vec<_>>())
+    };
+    let (view_box, texts) = drawn(&lines[0].pictures[0]);
+    assert_eq!(view_box, "0 0 296 246");
+    let names = |release: &str| texts.iter().any(|text| text.contains(release));
+    assert!(names("Master") && !names("8.5.8"), "{texts:?}");
+
+    let still = small_scene::picture(&story.steps[2], 1, Lang::En);
+    assert_eq!(drawn(model.shown.picture().picture().expect("it is drawn")), drawn(&still));
 }
 
 #[test]

@@ -19,14 +19,19 @@ impl Model {
             "size" => {
                 let numbers: Vec<u32> =
                     arguments.split(' ').filter_map(|number| number.parse().ok()).collect();
-                if let [width, height, font, bar] = numbers[..] {
+                if let [width, height, font, bar, ..] = numbers[..] {
                     frame.size = Some(Size { width, height, font });
+                    frame.only_panel = numbers.get(4).map(|index| *index as usize);
                     effects.push(Effect::SetBarHeight(bar));
                 }
             }
             "open" => {
                 // Start afresh: drop all that the reader has chosen or opened, but keep the size.
-                *frame = StoryFrame { size: frame.size, ..StoryFrame::default() };
+                *frame = StoryFrame {
+                    size: frame.size,
+                    only_panel: frame.only_panel,
+                    ..StoryFrame::default()
+                };
                 let (query, fragment) = arguments.split_once('#').unwrap_or((arguments, ""));
                 let page = self.choices.share.page.clone();
                 let address = Address { page, query: query.into(), fragment: fragment.into() };

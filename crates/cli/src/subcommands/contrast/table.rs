@@ -22,8 +22,8 @@ const ABSENT: &str = "–";
 
 /// A fact, with its value in both clusters.
 pub(super) struct Row {
-    name: String,
-    values: [String; 2],
+    pub(super) name: String,
+    pub(super) values: [String; 2],
 }
 
 impl Row {

@@ -33,6 +33,8 @@ pub(super) struct PictureOptions {
     pub(super) clusters: Vec<usize>,
     pub(super) focus: PictureFocus,
     pub(super) size: Size,
+    /// The panel that fills that size alone. `None` if all panels are drawn.
+    pub(super) cropped_panel: Option<usize>,
     pub(super) lang: Lang,
     pub(super) request_count: usize,
     pub(super) is_scrubbing: bool,
@@ -64,6 +66,7 @@ impl Composer<'_> {
             clusters: self.focus.panels.clone(),
             focus: PictureFocus { replicas_to_fix, ..self.picture_focus() },
             size,
+            cropped_panel: self.state.choices.screen.cropped_panel(self.focus.panels.len()),
             lang: self.state.choices.lang,
             request_count: self.state.runs.on_screen().run().issued().len(),
             is_scrubbing: self.state.runs.playback.is_scrubbing(),

@@ -1,0 +1,98 @@
+//! `regionscope contrast --dial`: in which runs the failure happens, at each value of the dial.
+
+use std::io::{self, Write};
+
+use anyhow::{Result, bail};
+use explore::dial::{DialMarks, RUNS_PER_VALUE, RunMarks, seeds};
+use scenario::story::Dial;
+use scenario::{SavedRun, library};
+use serde::Serialize;
+use view::Lang;
+
+use super::names::ClusterName;
+use super::table::{self, Row};
+use crate::cores::ParallelHost;
+use crate::terminal::BOLD;
+use crate::wrap::fill;
+
+/// The marks of a dial, which are also the field `dial` of the JSON.
+#[derive(Serialize)]
+pub(super) struct DialReport {
+    label: String,
+    sentence: String,
+    seeds: [u64; RUNS_PER_VALUE],
+    values: Vec<ValueReport>,
+}
+
+#[derive(Serialize)]
+struct ValueReport {
+    value: String,
+    is_story: bool,
+    /// For each cluster, the result with each seed.
+    ends_well: Vec<RunMarks>,
+}
+
+impl DialReport {
+    /// Plays each value of the scenario's dial in the run's clusters, beginning with its seed.
+    pub(super) fn simulate(saved: &SavedRun) -> Result<DialReport> {
+        let SavedRun { scenario, record, .. } = saved;
+        let Some(dial) = scenario.dial.as_deref() else {
+            let has_dial = |id: &&str| library::load(id).is_some_and(|story| story.dial.is_some());
+            let ids: Vec<&str> = library::incident_ids().filter(has_dial).collect();
+            bail!(
+                "{} has no `dial` line\n\nIncidents with a dial: {}",
+                scenario.id,
+                ids.join(", ")
+            );
+        };
+        let seeds = seeds(record.seed);
+        let marks =
+            DialMarks::simulate(dial, scenario, &record.clusters, seeds, &ParallelHost::new())?;
+        Ok(DialReport::new(dial, seeds, marks))
+    }
+
+    fn new(dial: &Dial, seeds: [u64; RUNS_PER_VALUE], marks: DialMarks) -> DialReport {
+        let mut values = Vec::new();
+        for (index, ends_well) in marks.by_value.into_iter().enumerate() {
+            let is_story = index == dial.story_index;
+            values.push(ValueReport { value: dial.values[index].clone(), is_story, ends_well });
+        }
+        DialReport {
+            label: dial.label.get(Lang::En).to_owned(),
+            sentence: dial.sentence.get(Lang::En).to_owned(),
+            seeds,
+            values,
+        }
+    }
+
+    pub(super) fn print(
+        &self,
+        out: &mut impl Write,
+        names: &[ClusterName; 2],
+        width: usize,
+    ) -> io::Result<()> {
+        let answer = format!("{} {}", Lang::En.text("dial-heading"), self.sentence);
+        writeln!(out, "{BOLD}{}{BOLD:#}", fill("", &answer, width))?;
+        writeln!(out, "\n{}", fill("", &format!("{}:", self.label), width))?;
+        let rows: Vec<Row> = self.values.iter().map(ValueReport::row).collect();
+        table::print(out, &rows, names, width)?;
+
+        let legend = format!(
+            "Simulated with the seeds {}: ✕ it happens, ✓ it does not. {}",
+            self.seeds.map(|seed| seed.to_string()).join(", "),
+            Lang::En.text("dial-caveat")
+        );
+        writeln!(out, "\n{}", fill("", &legend, width))
+    }
+}
+
+impl ValueReport {
+    fn row(&self) -> Row {
+        let name =
+            if self.is_story { format!("{} (story)", self.value) } else { self.value.clone() };
+        let marks = |cluster: usize| {
+            self.ends_well[cluster].map(|ends_well| if ends_well { "✓" } else { "✕" }).join(" ")
+        };
+        Row { name, values: [0, 1].map(marks) }
+    }
+}
