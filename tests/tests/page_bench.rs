@@ -28,7 +28,8 @@ const OTHER_DISTANCE: &str = "[data-touch^=distance][aria-pressed=false]";
 type Measurement = fn(&Browser) -> Result<()>;
 
 /// Each part starts in a new browser, so that its figures do not depend on the parts before it.
-const PARTS: [(&str, Measurement); 10] = [
+const PARTS: [(&str, Measurement); 11] = [
+    ("tour-clicks", tour_on_slow_network),
     ("idle", idle),
     ("frame", frames_in_playground),
     ("movement", zooming_in_playground),
@@ -52,6 +53,46 @@ fn main() -> Result<()> {
             measure_part(&Browser::with_own_process()?).context(name)?;
         }
     }
+    Ok(())
+}
+
+/// The time from each of the tour's three clicks until its answer is painted, at a first visit with
+/// 1.6 Mbit/s and 150 ms of latency. Each click is due two seconds after the picture before it.
+fn tour_on_slow_network(browser: &Browser) -> Result<()> {
+    let clicks = "const frame = () => new Promise(requestAnimationFrame);
+        const text = part => document.querySelector(part)?.textContent;
+        window.answered = (async () => {
+            const times = [];
+            for (const label of labels) {
+                do await frame(); while (!text('#suggestion')?.includes(label));
+                await painted();
+                const due = performance.now() + 2000, before = text('.screen h1');
+                await new Promise(done => setTimeout(done, 2000));
+                document.querySelector('#suggestion').click();
+                do await frame(); while (text('.screen h1') === before);
+                await painted();
+                times.push(performance.now() - due);
+            }
+            return times;
+        })();";
+    let source =
+        format!("{{ const labels = {}; {TIMING} {clicks} }}", json!(playground::SUGGESTIONS));
+    browser.devtools("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": source }))?;
+
+    let bytes_per_second = 1_600_000 / 8;
+    let network = json!({
+        "offline": false,
+        "latency": 150,
+        "downloadThroughput": bytes_per_second,
+        "uploadThroughput": bytes_per_second,
+    });
+    browser.devtools("Network.enable", &json!({}))?;
+    browser.devtools("Network.emulateNetworkConditions", &network)?;
+
+    browser.without_waiting(|| browser.visit("../"))?;
+    let [first, second, third] = measure(browser, "return window.answered")?;
+    let slowest = first.max(second).max(third);
+    println!("tour-clicks\t{slowest:.0} ms ({first:.0}, {second:.0}, {third:.0})");
     Ok(())
 }
 
@@ -343,7 +384,7 @@ fn branching(browser: &Browser) -> Result<()> {
     pause_if_playing(browser)
 }
 
-/// The module's memory after ten recorded minutes of both worlds.
+/// The module's memory after ten recorded minutes of both clusters.
 fn memory(browser: &Browser) -> Result<()> {
     let script = "return import(document.querySelector('[rel=modulepreload]').href)
         .then(page => page.default())

@@ -88,17 +88,31 @@ fn replay_then_show(mut opened: StartedPage, deadline: f64) {
     });
 }
 
-/// Shows the app. On the front page, the picture's first layout gets a turn of its own.
+/// Shows the app, once the tour has come as far as its static picture. On the front page, the
+/// picture's first layout gets a turn of its own.
 fn show_app(mut opened: StartedPage) {
+    let still = shown_still();
+    if let Some(step) = still
+        && !opened.work_towards_still(step)
+    {
+        return next_turn(move || show_app(opened));
+    }
     if opened.model.choices.mode != LayoutMode::Playground {
         return app::show(opened);
     }
+
     // The static picture has the room that the live one will get.
     opened.model.choices.screen.scene_box = screen::scene_size();
     opened.model.refresh();
     // Lay the picture out once in advance, with no time passed and no motion.
     opened.model.draw_scene(0.0, false);
-    next_turn(move || app::show(opened));
+    // The visitor may go on to the next still between the two turns.
+    next_turn(move || if shown_still() == still { app::show(opened) } else { show_app(opened) });
+}
+
+/// The step of the tour to which the visitor has clicked on the static picture: see `poster.js`.
+fn shown_still() -> Option<usize> {
+    root_attribute("data-still")?.parse().ok()
 }
 
 /// The run that the page begins with: the tour on the front page, and otherwise the playground.
@@ -221,6 +235,18 @@ fn open_with_storage(mut model: Model) -> StartedPage {
 impl StartedPage {
     fn send(&mut self, msg: Msg) {
         self.effects.extend(self.model.update(msg).effects);
+    }
+
+    /// Plays the tour for one turn. Returns whether it has reached the end of `step`.
+    fn work_towards_still(&mut self, step: usize) -> bool {
+        let end_of_turn = effects::now_ms() + TURN_MS;
+        while effects::now_ms() < end_of_turn {
+            if let Some(effects) = self.model.catch_up_with_still(step) {
+                self.effects.extend(effects);
+                return true;
+            }
+        }
+        false
     }
 
     /// Reads the preferences, the console's history and the learner's state from browser storage.

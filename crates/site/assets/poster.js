@@ -1,5 +1,6 @@
-// Keeps clicks on the poster in `data-touch` until the app replaces it and performs them. This is a
-// classic script, so that it listens from the first paint on.
+// Keeps clicks on the poster in `data-touch` until the app replaces it and performs them. Only the
+// tour's filled button is answered at once, with a still of the next step. The app takes over at the
+// step in `data-still`. This is a classic script, so that it listens from the first paint on.
 (() => {
   const { dataset } = document.documentElement;
   // The app links to the playground's story only on a site that has it.
@@ -31,15 +32,45 @@
     }
   };
 
+  /**
+   * Answers a kept click on the filled button with the tour's next still, if the page has one.
+   * After a click on a switch, the still would show another cluster than the visitor's.
+   */
+  const showNextStill = () => {
+    if (dataset.mode !== "playground" || "asked" in dataset || dataset.touch !== "suggestion") return;
+    const still = document.querySelector(".poster template[data-still]");
+    // Until a still has its last element, it is not fully downloaded.
+    if (!(still instanceof HTMLTemplateElement) || !still.content.querySelector(".screen-releases")) return;
+
+    for (const part of ["h1", ".screen-sentence p", ".picture-box", ".screen-tour", "#suggestion"]) {
+      const shown = document.querySelector(`.poster .screen ${part}`);
+      const next = still.content.querySelector(part);
+      if (!shown || !next) continue;
+      shown.replaceChildren(...next.childNodes);
+      shown.ariaLabel = next.ariaLabel;
+      shown.removeAttribute("data-pending");
+    }
+    dataset.still = still.dataset.still;
+    delete dataset.touch;
+    still.remove();
+    showStatus();
+  };
+  addEventListener("DOMContentLoaded", showNextStill);
+
+  const showStatus = () => {
+    for (const status of document.querySelectorAll(".poster-status")) {
+      status.textContent = status.getAttribute(dataset.touch ? "data-kept" : "data-starting");
+    }
+  };
+
   /** @param {Event} event */
   const touch = (event) => {
     const { target } = event;
     if (!(target instanceof Element) || !target.closest(".poster") || target.closest("a, header, summary")) return;
     const control = controlAt(target);
     if (control) keep(nameOf(control));
-    for (const status of document.querySelectorAll(".poster-status")) {
-      status.textContent = status.getAttribute(dataset.touch ? "data-kept" : "data-starting");
-    }
+    showStatus();
+    showNextStill();
     delete dataset.waits;
     dispatchEvent(new Event("regionscope-touched"));
   };

@@ -1,5 +1,6 @@
 //! The poster: a static copy of the app's first screen, which a live page shows until the
-//! simulation has loaded. It shows the tour or the playground at its first moment.
+//! simulation has loaded. It shows the tour or the playground at its first moment. The tour's
+//! poster also has a *still* of each later step, so that its button works during the download.
 
 use std::rc::Rc;
 
@@ -9,7 +10,7 @@ use figure::action_bar::{
 use figure::drawing::{self, Drawing, SceneView};
 use figure::header::{SiteHeader, SiteSection, other_language};
 use figure::screen::{self, Screen};
-use figure::{staging, terms};
+use figure::{PlayedStep, Story, staging, terms};
 use scenario::{FIRST_ELECTIONS, Run, SavedRun, Scenario, library};
 use text::Lang;
 use view::guide::{
@@ -44,10 +45,24 @@ fn scene_sizes(mode: AppMode) -> [(&'static str, Size); 6] {
     sizes.map(|(name, (width, height))| (name, Size::new(width, height)))
 }
 
+/// A scene in each of its sizes, of which `poster.css` shows one.
+fn scene_in_all_sizes(mode: AppMode, draw: impl Fn(Size) -> Drawing) -> Html {
+    let in_size = |(name, size): (&'static str, Size)| {
+        html! {
+            <div class="poster-size" data-size={name}>
+                <SceneView drawing={Rc::new(draw(size))} interactive=true />
+            </div>
+        }
+    };
+    scene_sizes(mode).into_iter().map(in_size).collect()
+}
+
 /// The first moment of the run that the app opens if the URL names none.
 pub(crate) struct Poster {
     run: Run,
     view: ClusterView,
+    /// The end of each step of the tour, from its warm-up on. Empty for any other run.
+    tour_steps: Vec<PlayedStep>,
     /// The run encoded as a link. `None` for the library's runs, which the app finds by itself.
     pub(crate) link: Option<String>,
 }
@@ -64,10 +79,12 @@ impl Poster {
     /// Simulates a scenario of the library up to its first moment.
     pub(crate) fn simulate(id: &str) -> Poster {
         let scenario = library::load(id).expect("it is in the library");
+        let tour_steps =
+            if scenario.is_tour() { Story::from_scenario(&scenario).steps } else { Vec::new() };
         let SavedRun { scenario, record, .. } = SavedRun::at_start(scenario);
         let run = Run::replay(scenario, &record).expect("the library's scenarios run");
         let view = Projector::default().project(&run.clusters()[0].cluster);
-        Poster { run, view, link: None }
+        Poster { run, view, tour_steps, link: None }
     }
 
     /// Simulates the steps of an author's scenario that come before the first `look`.
@@ -84,7 +101,7 @@ impl Poster {
         let view = Projector::default().project(&run.clusters()[0].cluster);
         let saved =
             SavedRun { scenario: scenario.clone(), record: run.record().clone(), viewed_at: None };
-        Poster { run, view, link: Some(saved.to_link()) }
+        Poster { run, view, tour_steps: Vec::new(), link: Some(saved.to_link()) }
     }
 
     /// The whole cluster as a file, for a link in Markdown.
@@ -132,8 +149,27 @@ impl Poster {
                 if is_lab {
                     <aside class="instruments"></aside>
                 }
+                { for (1..self.tour_steps.len()).map(|index| self.still(index, mode, lang)) }
             </div>
         }
+    }
+
+    /// The parts of the screen that the tour's step at `index` changes, for `poster.js` to put in
+    /// place. Being part of the page, they arrive before the simulation is even requested.
+    fn still(&self, index: usize, mode: AppMode, lang: Lang) -> Html {
+        let step = &self.tour_steps[index];
+        let scenario = self.run.scenario();
+        let suggested = instruction_after(scenario, index, lang)
+            .map(|label| SuggestedButton { label, is_waiting: false });
+        let screen = screen::screen(Screen {
+            headline: html! { <h1>{ terms::headline(step.title.get(lang)) }</h1> },
+            sentence: html! { <p>{ terms::with_tooltips(&step.sentence(lang), lang) }</p> },
+            scene: scene_in_all_sizes(mode, |size| step.drawing(size, lang)),
+            tour: tour_progress(index, scenario.steps.len(), lang),
+            actions: action_bar(suggested.as_ref(), None, lang, None),
+            ..Screen::default()
+        });
+        html! { <template data-still={index.to_string()}>{ screen }</template> }
     }
 
     /// The app's first screen without event handlers: the texts, the scene in every size, and the
@@ -145,15 +181,10 @@ impl Poster {
         let scenario = self.run.scenario();
         let scene = self.first_scene();
         let detail = RaftDetail::from_cluster(&self.run.clusters()[0].cluster, view, &scene);
-        let scene_in_size = |(name, size): (&'static str, Size)| {
+        let draw = |size: Size| {
             let side = PanelInput { cluster: 0, view, detail: &detail, heading: None };
             let picture = compose(&[side], &scene, &PictureFocus::default(), size);
-            html! {
-                <div class="poster-size" data-size={name}>
-                    <SceneView drawing={Rc::new(Drawing::with_still_messages(&picture, lang))}
-                        interactive=true />
-                </div>
-            }
+            Drawing::with_still_messages(&picture, lang)
         };
 
         let PosterTexts { headline, sentence, suggestion } = self.texts(&scene, lang);
@@ -174,15 +205,16 @@ impl Poster {
         let shown_buttons = if is_folded { None } else { Some(&buttons[..]) };
 
         screen::screen(Screen {
-            headline: html! { <h1>{ headline }</h1> },
-            sentence: html! { <p>{ sentence }</p> },
+            // A still replaces both texts, while the focus stays on the filled button.
+            headline: html! { <h1 aria-live="polite">{ headline }</h1> },
+            sentence: html! { <p aria-live="polite">{ sentence }</p> },
             view: html! {
                 <>
                     <span class="layers"><span>{ lang.text("view-layers") }</span></span>
                     { zoom_switch(scene.zoom, lang, None) }
                 </>
             },
-            scene: scene_sizes(mode).into_iter().map(scene_in_size).collect(),
+            scene: scene_in_all_sizes(mode, draw),
             tour: html! {
                 if scenario.is_tour() { { tour_progress(0, scenario.steps.len(), lang) } }
             },
@@ -212,10 +244,7 @@ impl Poster {
             return PosterTexts {
                 headline: first_step.title.get(lang),
                 sentence: staging::step_sentence(first_step.scenes.iter(), lang),
-                suggestion: scenario.steps[1]
-                    .instruction
-                    .as_ref()
-                    .map(|act| act.get(lang).to_owned()),
+                suggestion: instruction_after(scenario, 0, lang),
             };
         }
 
@@ -251,6 +280,11 @@ impl Poster {
         };
         PosterTexts { headline: lang.text("guide-intro"), sentence, suggestion }
     }
+}
+
+/// The label of the tour's filled button at the end of the step at `index`.
+fn instruction_after(scenario: &Scenario, index: usize, lang: Lang) -> Option<String> {
+    Some(scenario.steps.get(index + 1)?.instruction.as_ref()?.get(lang).to_owned())
 }
 
 /// The one link of the playground that works before the simulation has loaded.

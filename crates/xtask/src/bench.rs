@@ -33,9 +33,14 @@ struct Budget {
 /// How often each measurement is taken. The table shows the median.
 const RUNS: usize = 3;
 
-const BUDGETS: [Budget; 29] = [
+const BUDGETS: [Budget; 30] = [
     Budget { row: sizes::FRONT, description: "until the first picture, brotli", limit: "100 KB" },
     Budget { row: "live", description: "until the cluster is live, brotli", limit: "1600 KB" },
+    Budget {
+        row: "tour-clicks",
+        description: "the tour's clicks at 1.6 Mbit/s, slowest",
+        limit: "300 ms",
+    },
     Budget { row: "idle", description: "main thread while the front page only runs", limit: "8%" },
     Budget { row: "serve", description: "serve, until it has the front page", limit: "0.5 s" },
     Budget { row: "incident", description: "the incident, 10 min, one cluster, native", limit: "" },
@@ -185,7 +190,11 @@ fn fetch_front_page(program: &mut Child) -> Result<()> {
 /// The measurements of the test `page_bench` in a browser, by row.
 fn measure_in_browser(workspace: &Workspace) -> Result<BTreeMap<String, String>> {
     let chromium = Chromium::find_or_install(workspace)?;
-    let server = page::serve(&page::copy_for_tests(workspace, Some(Profile::Release))?, 0)?;
+    let site = page::copy_for_tests(workspace, Some(Profile::Release))?;
+    // Web hosts compress, and the times on a slow network depend on it.
+    let server = page::serve_with(&site, 0, |request, response| {
+        server::Compressor::default().compress(request, response)
+    })?;
     let mut page_bench =
         browser_tests::command(workspace, &chromium, "page_bench", &page::lab_url(&server));
     page_bench.arg("--quiet");

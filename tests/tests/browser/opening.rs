@@ -68,6 +68,36 @@ fn the_front_page_explains_its_terms_before_and_after_it_goes_live() -> Result<(
 }
 
 #[test]
+fn the_tour_is_answered_with_stills_and_the_app_takes_no_result_back() -> Result<()> {
+    let browser = Browser::blank()?;
+    if browser.engine() != Engine::Chromium {
+        eprintln!("left out: only Chromium runs a test's script before the page's");
+        return Ok(());
+    }
+    visit_poster(&browser, "../")?;
+    browser.without_waiting(|| {
+        browser.focus("#suggestion")?;
+        for headline in ["writes stop", "leaves it listed", "never comes back"] {
+            browser.press(tests::keys::ENTER)?;
+            wait_for_text(&browser, ".poster h1", headline)?;
+        }
+        wait_for_text(&browser, ".poster .picture-box", "100%")
+    })?;
+
+    let first_live_headline = "release();
+        return new Promise(done => new MutationObserver(() => {
+            const headline = document.querySelector('[data-testid=headline]');
+            if (headline) done(headline.textContent);
+        }).observe(document.body, { childList: true, subtree: true }))";
+    let headline = browser.execute(first_live_headline, &[])?;
+    ensure!(headline == "With the bug, the replica never comes back.", "{headline}");
+    browser.find("[data-testid=live] #suggestion:focus")?;
+    playground::take_step(&browser, "Repair 8.5.2")?;
+    browser.find(".tour-ending")?;
+    ensure_no_errors(&browser)
+}
+
+#[test]
 fn the_lab_says_what_it_waits_for_until_it_shows_the_run() -> Result<()> {
     let browser = Browser::blank()?;
     if browser.engine() != Engine::Chromium {
@@ -90,10 +120,10 @@ fn has_native_fingerprints(browser: &Browser) -> Result<()> {
     let releases = [sim::Release::V8_5_2, sim::Release::V8_5_8];
     let mut native = scenario::Run::from_releases(scenario, &releases, None)?;
     native.run_to_end();
-    for (world, native) in native.clusters().iter().enumerate() {
-        let shown = browser.test_id(&format!("fingerprint-{world}"))?.property("textContent")?;
+    for (side, native) in native.clusters().iter().enumerate() {
+        let shown = browser.test_id(&format!("fingerprint-{side}"))?.property("textContent")?;
         let native = format!("{:016x}", native.cluster.fingerprint());
-        ensure!(shown == native, "world {world}: {shown} in the page, {native} natively");
+        ensure!(shown == native, "cluster {side}: {shown} in the page, {native} natively");
     }
     Ok(())
 }
@@ -131,8 +161,8 @@ fn an_incident_of_the_list_opens_in_its_releases_and_begins() -> Result<()> {
     let scenario = scenario::library::load("pd-9624").context("it is in the library")?;
     open_incident(&browser, "pd-9624")?;
     wait_for_text(&browser, "[data-testid=opening]", &scenario.opening.en)?;
-    for (world, release) in scenario.releases.into_iter().enumerate() {
-        let shown = browser.test_id(&format!("release-{world}"))?.attribute("data-release")?;
+    for (side, release) in scenario.releases.into_iter().enumerate() {
+        let shown = browser.test_id(&format!("release-{side}"))?.attribute("data-release")?;
         ensure!(shown.as_deref() == Some(release.name()), "{shown:?} is not {release}");
     }
     browser.test_id("step-event")?.click()?;

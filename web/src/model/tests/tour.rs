@@ -331,3 +331,27 @@ fn other_releases_end_the_words_of_the_tour() {
     replay(&mut model);
     assert_eq!(model.shown.next_on_tour(model.state()), None, "its contrast would be untrue");
 }
+
+#[test]
+fn the_app_takes_over_with_the_cluster_and_the_texts_of_each_still() {
+    let scenario = front_page().runs.run().scenario().clone();
+    let story = figure::Story::from_scenario(&scenario);
+    // After a reload, the run may be further on than the still, or have left the tour.
+    let mut in_free_play = front_page();
+    type_line(&mut in_free_play, "stop store 5");
+
+    for (mut model, step) in
+        [(front_page(), 1), (front_page(), 3), (at_the_contrast(), 2), (in_free_play, 3)]
+    {
+        while model.catch_up_with_still(step).is_none() {}
+
+        let still = &story.steps[step];
+        let narration = model.shown.narration();
+        assert_eq!(narration.headline, still.title.en);
+        assert_eq!(narration.sentence, still.sentence(Lang::En));
+        assert_eq!(model.shown.focus().sides, still.shown_panels());
+        assert_eq!(model.runs.cluster_view(0).fingerprint, still.panels[0].view.fingerprint);
+        assert_eq!(model.shown.next_on_tour(model.state()), Some(TourNext::Step(step + 1)));
+        assert!(model.runs.playback.clock.is_playing());
+    }
+}

@@ -1,11 +1,13 @@
 //! Handles the controls of the front page's tour. `choices::tour` explains its terms.
 
 use scenario::{RunInput, RunRecord, library};
+use sim::Millis;
 
 use crate::model::Model;
 use crate::model::choices::action::InputSubmission;
 use crate::model::choices::tour::{ENDING_ID, NEXT_CARD_ID, TourMsg};
 use crate::model::messages::{BranchMsg, Effect, Update};
+use crate::model::runs::clock::PlayMode;
 use crate::model::runs::session::{AfterReplay, compared_clusters};
 use crate::model::shown::filled_button::TourNext;
 
@@ -45,6 +47,39 @@ impl Model {
             TourNext::Part(part) => self.handle_tour(TourMsg::Open(part)),
             TourNext::Ending => self.handle_tour(TourMsg::ShowEnding),
         }
+    }
+
+    /// Does a slice of the work of reaching the end of the first part's `step`, which the visitor
+    /// has seen as a still while the app was loading. Returns the last slice's effects, or `None`
+    /// if there is more to do.
+    pub(crate) fn catch_up_with_still(&mut self, step: usize) -> Option<Vec<Effect>> {
+        // After a reload, the tab's earlier run is open. It stays among the saved runs.
+        let is_on_the_way = self.runs.tour_part() == Some(0)
+            && self.runs.is_live()
+            && self.state().is_on_tour()
+            && self.runs.tour_step() <= step;
+        if !is_on_the_way {
+            self.open_part(0);
+        }
+
+        let session = &mut self.runs.current;
+        let next_step = session.run().next_step().filter(|next| *next <= step);
+        if !session.run().is_idle() && session.run().limit().is_none() {
+            session.work_slice(Millis(u64::MAX), PlayMode::UntilStepEnd);
+            return None;
+        }
+        // The view of the moment at which a step ends decides which clusters it shows.
+        session.capture();
+        if let Some(next) = next_step {
+            session.perform(RunInput::StartStep(next));
+            self.select_frame();
+            return None;
+        }
+
+        self.select_frame();
+        self.play_freely();
+        self.refresh();
+        Some(vec![self.persist_runs()])
     }
 
     /// Handles a control of the tour. Unless it leads to the ending, it starts the clock and
