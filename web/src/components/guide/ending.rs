@@ -12,13 +12,14 @@ use yew::{Callback, Html, classes, html};
 use super::release_comparison;
 use crate::components::overlays::difference_search::search_button;
 use crate::components::send_on_event;
+use crate::components::shared::fold::Fold;
 use crate::components::shared::memo::memo;
 use crate::model::Model;
 use crate::model::choices::release_comparison::ComparisonMsg;
 use crate::model::choices::tour::{ENDING_ID, NEXT_CARD_ID, Tour, TourMsg};
 use crate::model::messages::Msg;
 
-/// A card for each act, the first act's outcome in every release, and links that lead further.
+/// A card for each act, the sentence on the releases, and links that lead further.
 pub(crate) fn tour_ending(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.choices.lang;
     let tour = &model.choices.tour;
@@ -41,7 +42,7 @@ pub(crate) fn tour_ending(model: &Model, send: &Callback<Msg>) -> Html {
             <h2 id="ending-title">{ title }</h2>
             <p>{ sentence }</p>
             <ol>{ for tour.acts().enumerate().map(card) }</ol>
-            { memo(first_act_chart, chart) }
+            { memo(first_act_releases, chart) }
             <div class="tour-links">
                 { search_button(model, if next_unseen.is_none() { "primary" } else { "" }, send) }
                 <button type="button" data-testid="without-slow-link"
@@ -71,18 +72,32 @@ struct ChartProps {
     send: Callback<Msg>,
 }
 
-/// The chart of how the first act ends in each release. A click plays it in that release.
-fn first_act_chart(props: &ChartProps) -> Html {
-    let ChartProps { ref library_root, lang, ref send } = *props;
-    let choose = send.reform(|release| ComparisonMsg::ChooseForFirstAct(release).into());
-    let on_click = ReleaseClick::Button(choose);
-    let chart = ReleaseChart { on_click, root: library_root.as_deref(), lang };
-
+/// The sentence on how the first act ends in the releases, and below it the folded chart of all of
+/// them. A click in the chart plays the act in that release.
+fn first_act_releases(props: &ChartProps) -> Html {
+    let lang = props.lang;
     let first_act = library::tour_ids().next().and_then(library::load);
     let first_act = first_act.expect("the tour is part of the program");
     let questions =
         Comparison::for_first_act().question_views(&first_act, &first_act.releases, lang);
-    chart.html(&questions, lang.text("releases-of-first-cause"))
+    let cause = lang.text("releases-of-first-cause");
+    let question = questions[0].text.clone();
+    let answer = questions[0].summary.clone();
+    // Chinese has no spaces between sentences.
+    let space = if lang == Lang::Zh { "" } else { " " };
+
+    let root = props.library_root.clone();
+    let choose = props.send.reform(|release| ComparisonMsg::ChooseForFirstAct(release).into());
+    let chart = Callback::from(move |()| {
+        let on_click = ReleaseClick::Button(choose.clone());
+        ReleaseChart { on_click, root: root.as_deref(), lang }.html(&questions, cause)
+    });
+    html! {
+        <>
+            <p class="tour-releases"><b>{ cause }{ space }{ question }</b>{ space }{ answer }</p>
+            <Fold title={lang.text("releases-open")} content={chart} />
+        </>
+    }
 }
 
 /// The card of one act: its picture, its title, its causes, and a button that opens it. `position`
