@@ -91,6 +91,7 @@ impl Browser {
         }
         let idle = IDLE.lock().expect("nobody panics with the list").pop();
         let mut browser = Browser::new(idle, true)?;
+        // WebDriver cannot open a new browser context, so a subdomain gives a test empty storage.
         browser.host = Some(format!("test-{}.localhost", browser.number));
         browser.emulate_media("prefers-reduced-motion", "reduce")?;
         // Discard the errors of the previous test.
@@ -336,8 +337,21 @@ impl Browser {
         self.point("mouse", &actions)
     }
 
+    /// Holds a finger on the [center](Browser::center) of an element, until `awaited` appears.
+    /// Outside Chromium it holds for a fixed time, because WebDriver cannot wait during a touch.
+    pub fn long_press(&self, selector: &str, awaited: &str) -> Result<()> {
+        let (x, y) = self.center(selector)?;
+        if self.engine() != Engine::Chromium {
+            return self.touch((x, y), 900);
+        }
+        let dispatch = |event| self.act(|| self.devtools("Input.dispatchTouchEvent", &event));
+        dispatch(json!({ "type": "touchStart", "touchPoints": [{ "x": x, "y": y }] }))?;
+        self.find(awaited)?;
+        dispatch(json!({ "type": "touchEnd", "touchPoints": [] }))
+    }
+
     /// Rests a finger on a point, in CSS pixels of the window, for `ms` milliseconds.
-    pub fn touch(&self, point: (f64, f64), ms: u64) -> Result<()> {
+    fn touch(&self, point: (f64, f64), ms: u64) -> Result<()> {
         let actions = [
             pointer_move(point),
             json!({ "type": "pointerDown", "button": 0 }),

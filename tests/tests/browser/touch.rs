@@ -20,8 +20,12 @@ fn a_tap_and_a_long_press_open_the_menu_of_a_store() -> Result<()> {
     let Some(browser) = phone()? else { return Ok(()) };
     browser.visit("")?;
     browser.test_id("live")?;
-    for (store, control, ms) in [(1, "store", 0), (5, "switch", 900)] {
-        browser.touch(browser.center(&part(0, &format!("{control}:{store}")))?, ms)?;
+    for (store, is_long) in [(1, false), (5, true)] {
+        if is_long {
+            browser.long_press(&part(0, &format!("switch:{store}")), ".menu-item")?;
+        } else {
+            browser.tap(&part(0, &format!("store:{store}")))?;
+        }
         wait_for_text(&browser, ".menu-item", &format!("stop store {store}"))?;
         // The finger that opened the menu has neither chosen an item nor flipped the switch.
         wait_for_switch(&browser, store, true)?;
@@ -29,6 +33,25 @@ fn a_tap_and_a_long_press_open_the_menu_of_a_store() -> Result<()> {
         wait_for_switch(&browser, store, false)?;
     }
     ensure_no_errors(&browser)
+}
+
+/// Firefox sends no click at the end of a long press. The next click is then the visitor's own.
+#[test]
+fn the_first_tap_counts_after_a_long_press_that_ends_without_a_click() -> Result<()> {
+    let Some(browser) = phone()? else { return Ok(()) };
+    browser.visit("")?;
+    browser.test_id("live")?;
+    let (x, y) = browser.center(&part(0, "switch:5"))?;
+    let press = "const [clientX, clientY] = arguments;
+        const finger = { clientX, clientY, pointerType: 'touch', bubbles: true };
+        document.elementFromPoint(clientX, clientY)
+            .dispatchEvent(new PointerEvent('pointerdown', finger));";
+    browser.run(press, &[x.round().into(), y.round().into()])?;
+    wait_for_text(&browser, ".menu-item", "stop store 5")?;
+
+    browser.tap(".menu-item")?;
+
+    wait_for_switch(&browser, 5, false)
 }
 
 #[test]

@@ -113,9 +113,12 @@ struct LongPress {
 fn on_long_press(document: &Document, callback: Rc<dyn Fn(Gesture)>) -> [EventListener; 5] {
     let shared = Rc::new(LongPress::default());
 
-    // Touching an entity starts the timer.
+    // Touching an entity starts the timer. Every press also clears `has_opened_menu`, because
+    // Firefox sends no click after a long press. This listens in the capture phase, because the
+    // menu stops its presses from bubbling.
     let press = shared.clone();
-    let on_down = listen(document, "pointerdown", move |event| {
+    let capture = EventListenerOptions::run_in_capture_phase();
+    let on_down = EventListener::new_with_options(document, "pointerdown", capture, move |event| {
         let Some(pointer) = event.dyn_ref::<PointerEvent>() else { return };
         let point = (pointer.client_x(), pointer.client_y());
         press.start.set(point);
