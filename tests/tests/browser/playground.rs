@@ -58,6 +58,43 @@ fn journey_tour_three_clicks_lead_to_the_bug_and_the_lab_keeps_the_run() -> Resu
     ensure_no_errors(&browser)
 }
 
+/// On a slow machine, Yew pauses in the middle of a redraw. In such a pause the button can still
+/// say Skip ahead, although the step has ended.
+#[test]
+fn a_late_click_on_skip_ahead_does_not_begin_the_next_step() -> Result<()> {
+    let browser = Browser::blank()?;
+    browser.allow_motion()?;
+    playground::open(&browser)?;
+    let [failure, recovery, replica] = SUGGESTIONS;
+    playground::take_step(&browser, failure)?;
+    // Yew pauses with a timer once `Date.now` has gained 16 ms.
+    let skip_in_every_pause = "const [button, label] = arguments;
+        const realNow = Date.now, realSetTimeout = setTimeout;
+        let gained = 0;
+        Date.now = () => realNow() + (gained += 16);
+        window.skips = 0;
+        window.setTimeout = (resume, ms) => realSetTimeout(() => {
+            if (document.querySelector(button).textContent === label) {
+                document.querySelector(button).click();
+                window.skips += 1;
+            }
+            resume();
+        }, ms);";
+    browser.execute(skip_in_every_pause, &[json!(SUGGESTION), json!("Skip ahead")])?;
+
+    browser.click_at(SUGGESTION)?;
+    browser.wait_until("the end of a step", || {
+        let label = text_of(&browser, SUGGESTION)?;
+        Ok(label != "Skip ahead" && !label.contains(recovery))
+    })?;
+    browser.wait_for_rest()?;
+
+    ensure!(browser.execute("return skips", &[])? != 0, "Skip ahead was never clicked");
+    let label = text_of(&browser, SUGGESTION)?;
+    ensure!(label.contains(replica), "the tour went on by itself, to {label:?}");
+    Ok(())
+}
+
 #[test]
 fn ending_names_three_causes_and_leads_through_the_other_acts() -> Result<()> {
     let browser = Browser::blank()?;
@@ -297,6 +334,7 @@ fn messages_move_unless_motion_is_reduced() -> Result<()> {
     wait_for_motion(&browser)?;
     if browser.engine() == Engine::Chromium {
         browser.emulate_media("prefers-reduced-motion", "reduce")?;
+        browser.find("html[data-motion=less]")?;
         ensure_no_motion(&browser)?;
         browser.allow_motion()?;
         wait_for_motion(&browser)?;

@@ -10,7 +10,7 @@ pub(super) mod withdrawn;
 
 use std::rc::Rc;
 
-use figure::action_bar::{SuggestedButton, action_bar};
+use figure::action_bar::{SUGGESTION_BUTTON, SuggestedButton, action_bar};
 use figure::terms;
 use sim::RegionId;
 use text::text;
@@ -158,7 +158,13 @@ struct ActionBarProps {
 }
 
 fn draw_action_bar(ActionBarProps { filled, others, lang, send }: &ActionBarProps) -> Html {
-    let press = send.reform(|name| Msg::Guide(GuideMsg::ClickButton(name, None)));
+    let filled_label = filled.as_ref().map(|button| button.label.clone());
+    let press = send.reform(move |name| match &filled_label {
+        Some(label) if name == SUGGESTION_BUTTON => {
+            Msg::Guide(GuideMsg::ClickFilledButton(label.clone()))
+        }
+        _ => Msg::Guide(GuideMsg::ClickButton(name, None)),
+    });
     action_bar(filled.as_ref(), others.as_deref(), *lang, Some(&press))
 }
 

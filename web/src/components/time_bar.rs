@@ -55,7 +55,8 @@ pub(super) fn clock_bar(model: &Model, send: &Callback<Msg>) -> Html {
 /// The button that plays or pauses the simulation, and the time of the shown moment.
 fn play_button_and_clock(model: &Model, send: &Callback<Msg>) -> Html {
     let at = model.runs.shown_at();
-    let (label_key, icon_path) = match model.runs.playback.clock.is_playing() {
+    let is_playing = model.runs.playback.clock.is_playing();
+    let (label_key, icon_path) = match is_playing {
         true => ("pause", "M4 3 H7 V13 H4 Z M9 3 H12 V13 H9 Z"),
         false => ("play", "M5 2.5 L14 8 L5 13.5 Z"),
     };
@@ -67,7 +68,9 @@ fn play_button_and_clock(model: &Model, send: &Callback<Msg>) -> Html {
             <button type="button" class="play" data-testid="play"
                 aria-label={model.choices.lang.text(label_key)}
                 aria-disabled={is_disabled.then_some("true")}
-                onclick={send_on_event(send, Msg::TogglePlay)}>{ icon(icon_path) }</button>
+                onclick={send_on_event(send, Msg::SetPlaying(!is_playing))}>
+                { icon(icon_path) }
+            </button>
             <span class="clock" data-testid="elapsed" data-ms={at.0.to_string()}>
                 { format_minutes(at.0) }
             </span>

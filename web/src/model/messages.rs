@@ -44,6 +44,9 @@ pub(crate) enum Msg {
     /// An animation frame begins, this many milliseconds after the last.
     Frame(f64),
     TogglePlay,
+    /// Play (`true`) or pause. Unlike `TogglePlay`, a late click on Pause cannot restart a clock
+    /// that has just stopped by itself.
+    SetPlaying(bool),
     /// Use the speed at this index of `runs::clock::SPEEDS`.
     SetSpeed(usize),
     /// Speed quiet stretches up, or stop doing so.
@@ -168,6 +171,8 @@ pub(crate) enum GuideMsg {
     Start,
     /// The button with this `data-touch` was clicked. Its menu opens at the point, or else at it.
     ClickButton(String, Option<(i32, i32)>),
+    /// The filled button was clicked while it had this label.
+    ClickFilledButton(String),
     /// Skip the time until what the cluster is waiting for.
     Skip,
     /// Let the events set the speed.

@@ -83,6 +83,7 @@ impl Model {
         match msg {
             Msg::Frame(elapsed_ms) => self.begin_frame(elapsed_ms),
             Msg::TogglePlay => self.toggle_play(),
+            Msg::SetPlaying(is_playing) => self.set_playing(is_playing),
             Msg::SetSpeed(index) => {
                 self.runs.playback.clock.set_speed(index);
                 Update::redraw()

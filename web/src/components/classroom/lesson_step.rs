@@ -119,7 +119,10 @@ pub(super) fn step_controls(
             if stage == LessonStage::After(index) {
                 { continue_button(model, "lesson-continue", send) }
             } else if stage == LessonStage::Playing(index) {
-                { secondary_button(model, "lesson-skip", send) }
+                <button type="button" data-testid="lesson-skip"
+                    onclick={send_on_event(send, LessonMsg::SkipToResult.into())}>
+                    { model.choices.lang.text("lesson-skip") }
+                </button>
             } else if !lesson.is_predicted(steps, index) {
                 { secondary_button(model, "lesson-to-prediction", send) }
             } else if lesson.holds_back(step.learner_request()) {

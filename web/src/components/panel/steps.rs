@@ -1,7 +1,6 @@
 //! The lab's Steps tab, and the button that plays the next step. Numbered steps are played in
 //! order. Optional steps, such as cures, and the exercise are offered afterwards.
 
-use figure::action_bar::SUGGESTION_BUTTON;
 use scenario::Step;
 use text::text;
 use view::words::clock::format_minutes;
@@ -142,7 +141,7 @@ fn button_after_steps(model: &Model) -> Option<(String, Msg)> {
         return Some((lang.text("tour-return").to_owned(), TourMsg::Return.into()));
     }
     if let Some(suggested) = model.shown.filled_button(model.state()) {
-        let click = GuideMsg::ClickButton(SUGGESTION_BUTTON.to_owned(), None);
+        let click = GuideMsg::ClickFilledButton(suggested.label.clone());
         return Some((suggested.label, Msg::Guide(click)));
     }
     if model.state().can_open_exercise() {

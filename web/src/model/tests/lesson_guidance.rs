@@ -113,6 +113,21 @@ fn each_step_and_the_task_begin_in_their_own_view_whatever_the_learner_chose_bef
 }
 
 #[test]
+fn a_late_click_on_skip_leaves_the_steps_result_on_the_screen() {
+    let mut model = opened("?lesson=unsafe-recovery", "");
+    lesson(&mut model, LessonMsg::Predict(0));
+    lesson(&mut model, LessonMsg::Continue);
+    lesson(&mut model, LessonMsg::SkipToResult);
+    until(&mut model, |model| model.state().is_between_lesson_steps());
+    let stage = model.state().lesson_stage();
+    assert!(matches!(stage, Some(LessonStage::After(_))), "{stage:?}");
+
+    lesson(&mut model, LessonMsg::SkipToResult);
+
+    assert_eq!(model.state().lesson_stage(), stage);
+}
+
+#[test]
 fn a_wait_reports_its_end_and_the_tasks_clock_runs_on() {
     let mut model = at_task("unsafe-recovery");
     let scenario = model.runs.run().scenario().clone();

@@ -249,6 +249,23 @@ fn a_run_that_is_shared_in_a_recovery_says_that_it_is_paused_and_resumes() {
 }
 
 #[test]
+fn a_click_does_what_its_button_said_or_nothing() {
+    let click_on = |label: &str| Msg::Guide(GuideMsg::ClickFilledButton(label.to_owned()));
+    let mut model = front_page();
+    click(&mut model);
+
+    send(&mut model, click_on("Skip ahead"));
+    assert_eq!(filled_label(&model), "Run unsafe recovery");
+    send(&mut model, click_on("Run unsafe recovery"));
+    assert_eq!(filled_label(&model), "Skip ahead");
+
+    for is_playing in [false, false, true, true] {
+        send(&mut model, Msg::SetPlaying(is_playing));
+        assert_eq!(model.runs.playback.clock.is_playing(), is_playing);
+    }
+}
+
+#[test]
 fn a_beat_holds_until_the_next_click() {
     let mut model = front_page();
     click(&mut model);

@@ -213,6 +213,15 @@ impl Model {
         Update::redraw()
     }
 
+    /// Handles a click on the filled button, unless it no longer has the clicked `label`. On a slow
+    /// machine the page lags behind the model, so a late Skip ahead would begin the next step.
+    fn click_filled_button(&mut self, label: &str) -> Update {
+        match self.shown.filled_button(self.state()) {
+            Some(button) if button.label == label => self.click_button(SUGGESTION_BUTTON, None),
+            _ => Update::redraw(),
+        }
+    }
+
     /// Handles the action bar's filled button: the tour's next step, or the suggested action.
     fn follow_suggestion(&mut self, place: MenuAnchor) -> Update {
         if self.shown.focus().is_looking_back {
@@ -250,6 +259,7 @@ impl Model {
         match msg {
             GuideMsg::Start => self.play_freely(),
             GuideMsg::ClickButton(name, point) => return self.click_button(&name, point),
+            GuideMsg::ClickFilledButton(label) => return self.click_filled_button(&label),
             GuideMsg::Skip => self.skip_wait(),
             GuideMsg::FollowEvents => self.runs.playback.clock.speed_index = AUTO_SPEED,
             GuideMsg::ShowRegion(region) => {

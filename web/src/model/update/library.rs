@@ -54,6 +54,7 @@ impl Msg {
             | Msg::Classroom(_) => true,
             Msg::Frame(_)
             | Msg::TogglePlay
+            | Msg::SetPlaying(_)
             | Msg::SetSpeed(_)
             | Msg::ToggleQuietSpeedUp
             | Msg::Seek(_)

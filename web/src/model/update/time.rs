@@ -16,7 +16,7 @@ use crate::model::runs::landmark::{Landmark, moment_of_result};
 use crate::model::runs::playback::{StepUnit, TimeDirection};
 
 impl Model {
-    /// Handles the Play button: pauses, or else starts the clock or an incident's first step.
+    /// Pauses, or else starts the clock or an incident's first step.
     pub(super) fn toggle_play(&mut self) -> Update {
         self.runs.playback.clock.end_quiet_stretch();
         if self.runs.playback.clock.is_playing() {
@@ -29,6 +29,14 @@ impl Model {
         }
         self.play_freely();
         Update::redraw()
+    }
+
+    /// Starts or stops the clock, unless it is already in that state.
+    pub(super) fn set_playing(&mut self, is_playing: bool) -> Update {
+        if self.runs.playback.clock.is_playing() == is_playing {
+            return Update::nothing();
+        }
+        self.toggle_play()
     }
 
     /// Stops the clock, brings the screen up to date, and saves the runs.

@@ -31,6 +31,8 @@ pub(crate) enum LessonMsg {
     Predict(usize),
     /// Play the step, finish it quickly, or go on to the next.
     Continue,
+    /// Finish the playing step quickly. If it has just ended, its result stays on the screen.
+    SkipToResult,
     /// Skip the remaining steps.
     ToTask,
     /// Bring the console into view, on a phone.
@@ -299,7 +301,7 @@ impl LessonState {
             (LessonMsg::Continue, LessonStage::Before(_)) => {
                 return Some(LessonRequest::Focus(PREDICTION_ID));
             }
-            (LessonMsg::Continue, LessonStage::Playing(_)) => {
+            (LessonMsg::Continue | LessonMsg::SkipToResult, LessonStage::Playing(_)) => {
                 self.is_hurried = true;
                 return Some(LessonRequest::Hurry);
             }
@@ -333,7 +335,7 @@ impl LessonState {
                 };
                 return Some(LessonRequest::Restart);
             }
-            (LessonMsg::Predict(_) | LessonMsg::Continue, _) => {}
+            (LessonMsg::Predict(_) | LessonMsg::Continue | LessonMsg::SkipToResult, _) => {}
         }
         None
     }
