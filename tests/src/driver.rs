@@ -2,7 +2,7 @@
 //! end, and so does the browser that it has started.
 
 use std::io::{BufRead, BufReader};
-use std::net::{Ipv4Addr, TcpListener, TcpStream};
+use std::net::{Ipv4Addr, TcpStream};
 #[cfg(unix)]
 use std::os::unix::process::CommandExt;
 use std::process::{self, Child, Command, Stdio};
@@ -56,7 +56,7 @@ impl Driver {
 
         let mut driver = Driver { process, guard, port, printed };
         for _ in 0..3_000 {
-            if TcpStream::connect((Ipv4Addr::LOCALHOST, port)).is_ok() {
+            if is_listening(port) {
                 return Ok(driver);
             }
             if let Some(status) = driver.process.try_wait()? {
@@ -104,9 +104,40 @@ fn guard_command(driver_id: u32) -> Command {
 
 /// Finds a free port. The search starts at an offset that depends on the process ID, so that test
 /// programs that run at the same time try different ports.
+///
+/// The search connects instead of binding. If another thread started a process meanwhile, that
+/// process would hold a copy of the bound socket for a moment. [`Driver::start`] would then mistake
+/// that socket for the driver.
 fn free_port() -> Result<u16> {
     let skipped = process::id() as usize * 16 % PORTS.len();
     let mut ports = PORTS.cycle().skip(skipped).take(PORTS.len());
-    let is_free = |port: &u16| TcpListener::bind((Ipv4Addr::LOCALHOST, *port)).is_ok();
-    ports.find(is_free).context("no port is free")
+    ports.find(|port| !is_listening(*port)).context("no port is free")
+}
+
+fn is_listening(port: u16) -> bool {
+    TcpStream::connect((Ipv4Addr::LOCALHOST, port)).is_ok()
+}
+
+#[cfg(all(test, unix))]
+mod tests {
+    use std::{process::Command, thread};
+
+    use super::{free_port, is_listening};
+
+    #[test]
+    fn free_port_stays_closed_while_another_thread_starts_processes() {
+        let starter = thread::spawn(|| {
+            for _ in 0..200 {
+                Command::new("true").status().expect("`true` starts");
+            }
+        });
+        loop {
+            let port = free_port().expect("a port is free");
+            assert!(!is_listening(port), "port {port} answers before a driver has started");
+            if starter.is_finished() {
+                break;
+            }
+        }
+        starter.join().expect("all processes have started");
+    }
 }

@@ -1,4 +1,5 @@
 //! The small part of W3C WebDriver that the browser tests use: JSON over HTTP, one call at a time.
+//! The existing WebDriver crates would add more than a hundred dependencies to every CI run.
 
 use std::error::Error;
 use std::fmt::{self, Display};

@@ -141,7 +141,7 @@ impl Component for App {
             frame: None,
             idle_timeout: None,
             busy: None,
-            drawing: None,
+            drawing: Some(BusyGuard::begin()),
             pending_focus: None,
             focused_part: None,
             last_frame: None,
@@ -194,7 +194,8 @@ impl Component for App {
             // A redraw may replace the focused element of the picture: `rendered` restores it.
             self.focused_part = effects::SavedFocus::in_picture().or(self.focused_part.take());
             // A running clock redraws all the time, and must not keep the page busy.
-            if !is_clock_frame {
+            // The frame in which it stops by itself counts like any other change.
+            if !is_clock_frame || !self.model.runs.playback.clock.is_playing() {
                 self.drawing = Some(BusyGuard::begin());
             }
         }

@@ -34,8 +34,9 @@ pub(crate) fn link(browser: &Browser) -> Result<String> {
 
 /// Skips what plays in the open lesson, and returns the name of the stage that it then stops at.
 pub(crate) fn wait_for_learner(browser: &Browser) -> Result<String> {
+    // The button may be drawn later than `data-stage`.
     let stage = "const { stage } = document.querySelector('[data-stage]')?.dataset ?? {};
-        if (stage === 'playing') document.querySelector('[data-testid=lesson-skip]').click();
+        if (stage === 'playing') document.querySelector('[data-testid=lesson-skip]')?.click();
         return ['before', 'after', 'task'].includes(stage) ? stage : '';";
     let mut name = json!("");
     browser.wait_until("a stage that waits for the learner", || {

@@ -239,3 +239,36 @@ fn a_picture_becomes_a_story_with_each_of_its_addresses_and_other_links_stay() -
     }
     Ok(())
 }
+
+/// The tests rely on `data-busy`, also on a machine that is too slow to replay behind the poster.
+#[test]
+fn an_embed_that_appears_during_its_replay_is_not_at_rest() -> Result<()> {
+    let browser = Browser::blank()?;
+    browser.visit("../live.html?incident=pd-9624&a=8.5.2&at=60000")?;
+    // The hidden replay gives up after 2 s by `performance.now`, and Yew pauses after 16 ms by
+    // `Date.now`. With these clocks, both happen at once.
+    let speed_up_clocks = "const realNow = performance.now.bind(performance), realDate = Date.now;
+        let replaySkewMs = 0, yewSkewMs = 0;
+        performance.now = () => {
+            if (!document.querySelector('[data-testid=live]')) replaySkewMs += 1000;
+            return realNow() + replaySkewMs;
+        };
+        Date.now = () => realDate() + (yewSkewMs += 16);";
+    browser.execute(speed_up_clocks, &[])?;
+    let record_moments = "new MutationObserver(() => {
+            const clock = document.querySelector('[data-testid=live] [data-testid=elapsed]');
+            if (!clock) return;
+            window.firstShown ??= Number(clock.dataset.ms);
+            if (document.querySelector('[data-busy]')) return;
+            window.firstRest ??= Number(clock.dataset.ms);
+        }).observe(document, { subtree: true, childList: true, attributeFilter: ['data-busy'] });";
+    browser.execute(record_moments, &[])?;
+
+    browser.click_at(".poster-cover .poster-start")?;
+
+    let moments = browser.execute("return [window.firstShown, window.firstRest]", &[])?;
+    let [first_shown, first_rest]: [u64; 2] = serde_json::from_value(moments)?;
+    ensure!(first_shown < 60_000, "the replay had ended behind the poster");
+    ensure!(first_rest >= 60_000, "it was at rest at {first_rest} ms");
+    Ok(())
+}

@@ -89,8 +89,16 @@ fn jq_recovers_from_a_failed_download_and_from_each_limit() -> Result<()> {
     site.clear_failure();
     browser.test_id("try-again")?.send_keys(ENTER)?;
     wait_for_text(&browser, ANSWER, "8888")?;
+    enter(&browser, "pd-ctl store --jq='until(false; .)'")?;
+    wait_for_text(&browser, ANSWER, "time limit")?;
+    enter(&browser, COUNT)?;
+    wait_for_text(&browser, ANSWER, "8888")?;
+
+    // On a busy machine, the time limit could come before the other limits.
+    let lift_time_limit = "const [seconds] = arguments, setTimer = window.setTimeout;
+        window.setTimeout = (work, ms) => (ms === seconds * 1000 ? 0 : setTimer(work, ms));";
+    browser.execute(lift_time_limit, &[json!(jq::limits::MAX_SECONDS)])?;
     let limits = [
-        ("until(false; .)", "time limit"),
         ("def f: 1+f; f", "depth limit"),
         ("\"x\" * 1000000000", "memory limit"),
         ("repeat(\"x\" * 100000)", "output limit"),
