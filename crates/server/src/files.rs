@@ -5,8 +5,9 @@ use std::sync::Arc;
 use crate::http::{Request, Response};
 
 /// Media types by file extension. Browsers refuse modules and WebAssembly under any other type.
-const MEDIA_TYPES: [(&str, &str); 13] = [
+const MEDIA_TYPES: [(&str, &str); 14] = [
     ("css", "text/css; charset=utf-8"),
+    ("gif", "image/gif"),
     ("html", "text/html; charset=utf-8"),
     ("ico", "image/x-icon"),
     ("js", "text/javascript; charset=utf-8"),

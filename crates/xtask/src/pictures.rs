@@ -10,7 +10,7 @@ use crate::{
 };
 
 /// The README's animation. GitHub plays a GIF, and pauses it for readers who ask for less motion.
-const ANIMATION: &str = "docs/playground.gif";
+pub(crate) const ANIMATION: &str = "docs/playground.gif";
 
 /// Builds the page and takes pictures of it.
 pub(crate) fn screenshots(workspace: &Workspace) -> Result<()> {

@@ -31,6 +31,8 @@ pub(super) fn for_waiting_page(root: &Path) -> Result<Files> {
         "crates/xtask/assets/waiting.css",
         "crates/xtask/assets/waiting.js",
         "crates/figure/assets/tokens.css",
+        crate::pictures::ANIMATION,
+        "docs/pictures/contrast.svg",
         "public/icon.svg",
         "public/theme.js",
     ];

@@ -60,6 +60,10 @@ fn an_address_shows_the_progress_until_it_is_built() -> Result<()> {
     for file in page_references(&page) {
         build.get(file, 200);
     }
+    assert!(page.contains(r#"src="/lab/playground.gif""#), "{page}");
+    assert!(build.get("/lab/playground.gif", 200).starts_with("GIF89a"));
+    assert!(page.contains(r#"srcset="/lab/contrast.svg""#), "{page}");
+    assert!(build.get("/lab/contrast.svg", 200).contains("<svg"));
     assert!(build.get("/lab/waiting.js", 200).contains(&format!("NOT_READY = {NOT_READY};")));
 
     build.finish_lab_module()?;

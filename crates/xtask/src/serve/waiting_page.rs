@@ -1,4 +1,5 @@
-//! The page at an address that is not built yet. It shows the build's progress or its error.
+//! The page at an address that is not built yet. It shows the build's progress beside the README's
+//! animation, or the build's error.
 //!
 //! Its texts are here and not in the crate `text`: xtask would be compiled again after each change
 //! of that crate. The page has both languages, and its style sheet hides one.
@@ -37,6 +38,10 @@ const NO_ANSWER: Text = [
     "The server does not answer. Start <code>cargo xtask serve</code> again.",
     "服务器没有响应。请重新运行 <code>cargo xtask serve</code>。",
 ];
+const TOUR: Text = [
+    "The tour: after an unsafe recovery, the TiFlash replica returns in 8.5.8, but not in 8.5.2.",
+    "导览：unsafe recovery 之后，TiFlash 副本在 8.5.8 中恢复，在 8.5.2 中却无法恢复。",
+];
 const OPEN_PLAYGROUND: Text = ["Open the playground", "打开沙盒"];
 
 #[derive(Default)]
@@ -57,6 +62,7 @@ pub(super) fn respond(request: &Request, progress: &BuildProgress) -> Response {
         activity =
             if progress.failure.is_none() { escape(&progress.activity) } else { String::new() },
         no_answer = text_html(NO_ANSWER),
+        tour = text_html(TOUR),
     );
     Response::new(NOT_READY, "text/html; charset=utf-8", page.into_bytes())
         .with_header("Cache-Control", "no-store")
