@@ -18,16 +18,9 @@ fn the_console_page_lists_the_grammar() {
     let mut page = format!("{introduction}{GENERATED}");
     let of_tool =
         |tool: CommandTool| commands::syntaxes().filter(move |syntax| syntax.tool() == tool);
-    // Real commands do what their own documentation says, so their usage is enough.
-    for (tool, heading) in [
-        (CommandTool::PdCtl, "pd-ctl"),
-        (CommandTool::Sql, "SQL"),
-        (CommandTool::Tiup, "tiup cluster"),
-        (CommandTool::Shell, "Other real tools"),
-    ] {
-        let usages: String = of_tool(tool).map(|syntax| syntax.usage() + "\n").collect();
-        page += &format!("\n### {heading}\n\n```text\n{usages}```\n");
-    }
+    // Statements do what TiDB's documentation says, so their usage is enough.
+    let usages: String = of_tool(CommandTool::Sql).map(|syntax| syntax.usage() + "\n").collect();
+    page += &format!("\n### SQL\n\n```text\n{usages}```\n");
     // docs/scenario-format.md has the conditions of `wait until`.
     let own =
         of_tool(CommandTool::Simulator).filter(|syntax| !syntax.arguments.starts_with("until"));

@@ -11,7 +11,7 @@ use sim::{EventKind, Release, invariants};
 use sim_checks::sweep::RandomPlan;
 use sim_checks::sweep::convergence::SweepRun;
 use sim_checks::sweep::summary::{Summary, TABLED, table};
-use site::evidence::{ClaimSubject, Evidence, EvidenceClaim, TrialResult, claims};
+use site::evidence::{ClaimSubject, EvidenceClaim, TrialResult, claims};
 use tests::{golden, project};
 use view::Lang;
 
@@ -55,8 +55,8 @@ fn stages() -> BTreeSet<String> {
         let releases = scenario.releases;
         let mut run = Run::from_releases(scenario, &releases, None).expect("it is sound");
         run.run_to_end();
-        for world in run.clusters() {
-            for event in world.cluster.events() {
+        for simulated in run.clusters() {
+            for event in simulated.cluster.events() {
                 if let EventKind::RecoveryStage { stage, .. } = &event.kind {
                     reached.insert(format!("{stage:?}"));
                 }
@@ -79,35 +79,65 @@ fn own_cases() -> usize {
     files.map(text).map(cases).sum()
 }
 
-/// A row for each incident's bug, and for each fix and cure that was tried.
+/// What FIDELITY.md says once above the table, so that the rows leave it out.
+const USUAL_PROGRAMS: &str = "TiKV and PD 8.5.2";
+const USUAL_DEPARTURE: &str = "A TiKV stood in for TiFlash.";
+
+/// A row for each incident, with its bug, its fix and the cures that were tried.
 fn evidence_table() -> String {
-    let mut out =
-        String::from("\n| Subject | Result | What happened | Recording |\n|---|---|---|---|\n");
-    for story in library::incident_ids().filter_map(library::load) {
-        let id = &story.id;
-        let evidence = Evidence::from_scenario(&story).expect("it is the library's");
-        if evidence.claim(ClaimSubject::Bug).is_none() {
-            let modelled = TrialResult::Modelled.label(Lang::En);
-            out += &format!("| `{id}`, the bug | {modelled} | | None |\n");
+    let mut out = String::from("\n| Incident | The bug | The fix | Cures |\n|---|---|---|---|\n");
+    for id in library::incident_ids() {
+        let trials: Vec<_> = claims().iter().filter(|claim| claim.incident == id).collect();
+        let shared = shared_departures(&trials);
+
+        let mut bug = TrialResult::Modelled.label(Lang::En).to_owned();
+        let mut fix = String::new();
+        let mut cures = Vec::new();
+        for claim in trials {
+            let account = trial_account(claim, &shared);
+            match claim.subject {
+                ClaimSubject::Bug => bug = account,
+                ClaimSubject::Fix => fix = account,
+                ClaimSubject::Cure(number) => cures.push(format!("**{number}:** {account}")),
+            }
         }
-        out.extend(claims().iter().filter(|claim| claim.incident == id).map(evidence_row));
+
+        let mut incident = format!("`{id}`");
+        if !shared.is_empty() {
+            incident += &format!(". In all runs: {}", shared.join(" "));
+        }
+        out += &format!("| {incident} | {bug} | {fix} | {} |\n", cures.join(" "));
     }
     out + "\n"
 }
 
-fn evidence_row(claim: &EvidenceClaim) -> String {
-    let EvidenceClaim { incident, programs, seen, departures, proof, .. } = claim;
-    let subject = match claim.subject {
-        ClaimSubject::Bug => "the bug".to_owned(),
-        ClaimSubject::Fix => "the fix".to_owned(),
-        ClaimSubject::Cure(number) => format!("cure {number}"),
-    };
-    let mut result = claim.result.label(Lang::En).to_owned();
-    if !programs.is_empty() {
-        result += &format!(" ({})", programs.en);
+/// The sentences on how a run departed from its story, without the usual one.
+fn departures(claim: &EvidenceClaim) -> Vec<&str> {
+    let sentences = claim.departures.en.split_inclusive(". ").map(str::trim);
+    sentences.filter(|sentence| *sentence != USUAL_DEPARTURE).collect()
+}
+
+/// The departures that several trials of an incident all have.
+fn shared_departures<'a>(trials: &[&'a EvidenceClaim]) -> Vec<&'a str> {
+    let [first, _, ..] = trials else { return Vec::new() };
+    let mut shared = departures(first);
+    shared.retain(|sentence| trials.iter().all(|claim| departures(claim).contains(sentence)));
+    shared
+}
+
+/// A trial's result, what was seen, and its departures other than the `shared` ones.
+fn trial_account(claim: &EvidenceClaim, shared: &[&str]) -> String {
+    let mut account = claim.label(Lang::En).to_owned();
+    if !claim.programs.is_empty() && claim.programs.en != USUAL_PROGRAMS {
+        account += &format!(" ({})", claim.programs.en);
     }
-    let account = format!("{} {}", seen.en, departures.en);
-    format!("| `{incident}`, {subject} | {result} | {} | `{}` |\n", account.trim(), proof.recording)
+    account += &format!(". {}", claim.seen.en);
+    for sentence in departures(claim) {
+        if !shared.contains(&sentence) {
+            account += &format!(" {sentence}");
+        }
+    }
+    account
 }
 
 /// Puts `content` between the mark `begin` and the next end mark.
@@ -121,7 +151,9 @@ fn replace_marked(text: &str, begin: &str, content: &str) -> String {
 fn the_readme_counts_the_reproduced_incidents_and_the_tried_cures() {
     let count = |result| claims().iter().filter(|claim| claim.result == result).count();
     let stories: Vec<_> = library::incident_ids().filter_map(library::load).collect();
-    let cures = stories.iter().flat_map(|story| &story.steps).filter(|step| step.optional).count();
+    // An optional step that is marked `broken` shows what does not help, and is no cure.
+    let steps = stories.iter().flat_map(|story| &story.steps);
+    let cures = steps.filter(|step| step.optional && step.is_solution()).count();
     let worked = count(TrialResult::Worked);
     let in_part = count(TrialResult::WorkedInPart);
 
