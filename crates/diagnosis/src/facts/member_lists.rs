@@ -2,6 +2,7 @@
 
 use cluster_snapshot::Snapshot;
 use sim::StoreId;
+use sim::health::has_pd_majority;
 use sim::sorted::SortedSet;
 use sim::tiup::{TiupRole, host_and_port};
 
@@ -104,12 +105,11 @@ pub(crate) fn deployed_down_members(snapshot: &Snapshot) -> Vec<String> {
 
 /// The deployed members that are down, if PD has the majority that it takes to replace them.
 pub(crate) fn replaceable_members(snapshot: &Snapshot) -> Vec<String> {
-    let down = down_members(snapshot);
-    let up = snapshot.pd_members.len() - down.len();
+    let up = snapshot.pd_members.len() - down_members(snapshot).len();
     // Members without an address of their own count towards the size of the cluster, but may have
     // no vote to give.
-    let not_up = down.len() + snapshot.hidden_pd_member_count();
-    if up > not_up { deployed_down_members(snapshot) } else { Vec::new() }
+    let all = snapshot.pd_members.len() + snapshot.hidden_pd_member_count();
+    if has_pd_majority(up, all) { deployed_down_members(snapshot) } else { Vec::new() }
 }
 
 /// The replaceable members that share a host with one of the `lost` stores, and the others.
