@@ -15,7 +15,7 @@ use cluster_files::is_unprintable;
 use serde::Deserialize;
 use sim::health::has_pd_majority;
 
-use crate::pd::{PdHttpClient, Refusal, RetryPolicy};
+use crate::pd::{PdHttpClient, RefusedRequest, RetryPolicy};
 
 /// The name of the file that a response is saved in, and the path that is requested.
 type PdEndpoint = (&'static str, &'static str);
@@ -196,7 +196,7 @@ impl Download {
     }
 
     /// Keeps a response's body as the file `name`, or notes for the user why it is missing.
-    fn add_response(&mut self, name: &'static str, response: Result<Vec<u8>, Refusal>) {
+    fn add_response(&mut self, name: &'static str, response: Result<Vec<u8>, RefusedRequest>) {
         match response {
             Ok(body) => {
                 self.files.push((name, Box::new(io::Cursor::new(body))));
@@ -212,18 +212,18 @@ fn request_optional(
     pd: &PdHttpClient,
     path: &str,
     policy: RetryPolicy,
-) -> Result<Vec<u8>, Refusal> {
+) -> Result<Vec<u8>, RefusedRequest> {
     match pd.get(path, policy) {
         Ok(Ok(body)) if body == NO_SCHEDULER_CONFIG => {
             let message = "this release of PD does not show it".to_owned();
-            Err(Refusal { message, is_failure: false })
+            Err(RefusedRequest { message, is_failure: false })
         }
         Ok(response) => response,
-        Err(error) => Err(Refusal { message: error.to_string(), is_failure: true }),
+        Err(error) => Err(RefusedRequest { message: error.to_string(), is_failure: true }),
     }
 }
 
-fn failure_of(response: &Result<Vec<u8>, Refusal>) -> Option<String> {
+fn failure_of(response: &Result<Vec<u8>, RefusedRequest>) -> Option<String> {
     let refusal = response.as_ref().err()?;
     refusal.is_failure.then(|| refusal.message.clone())
 }

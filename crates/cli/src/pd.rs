@@ -188,7 +188,7 @@ enum AttemptOutcome {
 }
 
 /// Why a member that could be reached has not given the requested answer.
-pub(crate) struct Refusal {
+pub(crate) struct RefusedRequest {
     /// The error message, which quotes PD's answer.
     pub(crate) message: String,
     /// Whether PD has failed to answer, and does not just lack the feature or the path.
@@ -201,7 +201,11 @@ impl PdHttpClient {
     ///
     /// # Errors
     /// If no member can be reached.
-    pub(crate) fn get(&self, path: &str, policy: RetryPolicy) -> Result<Result<Vec<u8>, Refusal>> {
+    pub(crate) fn get(
+        &self,
+        path: &str,
+        policy: RetryPolicy,
+    ) -> Result<Result<Vec<u8>, RefusedRequest>> {
         // There is one retry for each pause of the policy.
         let mut pauses = policy.pauses_ms.iter();
         loop {
@@ -212,10 +216,10 @@ impl PdHttpClient {
                     thread::sleep(Duration::from_millis(*pause_ms));
                 }
                 (AttemptOutcome::Retryable(message), None) => {
-                    return Ok(Err(Refusal { message, is_failure: true }));
+                    return Ok(Err(RefusedRequest { message, is_failure: true }));
                 }
                 (AttemptOutcome::Refused(message), _) => {
-                    return Ok(Err(Refusal { message, is_failure: false }));
+                    return Ok(Err(RefusedRequest { message, is_failure: false }));
                 }
             }
         }
