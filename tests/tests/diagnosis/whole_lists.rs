@@ -147,7 +147,7 @@ mod random {
         (command.to_owned(), text.split_inclusive('\n').filter(|line| keeps(line)).collect())
     }
 
-    /// What TiUP prints for `-N` with the nodes that are Up, or for `-R`.
+    /// The command and output of a display whose `flag`, `-N` or `-R`, keeps only some rows.
     fn some_rows(text: &str, flag: &str, keeps: impl Fn(&str) -> bool) -> (String, String) {
         let (above, _total) = text.split_once("Total nodes").expect("it is whole");
         let is_row = |line: &&str| line.contains("linux/");

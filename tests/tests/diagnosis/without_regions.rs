@@ -1,4 +1,4 @@
-//! What the stores, the rules and TiUP's nodes prove is reported without the list of Regions.
+//! A finding that the stores, the rules or TiUP's nodes prove is reported without the Regions.
 
 use diagnosis::findings::Prognosis;
 use diagnosis::report::lines;

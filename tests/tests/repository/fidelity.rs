@@ -79,7 +79,7 @@ fn own_cases() -> usize {
     files.map(text).map(cases).sum()
 }
 
-/// What FIDELITY.md says once above the table, so that the rows leave it out.
+/// The programs and the departure that FIDELITY.md names above its table, and not in the rows.
 const USUAL_PROGRAMS: &str = "TiKV and PD 8.5.2";
 const USUAL_DEPARTURE: &str = "A TiKV stood in for TiFlash.";
 

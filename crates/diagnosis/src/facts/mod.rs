@@ -1,4 +1,4 @@
-//! What a snapshot of a real cluster shows. [`from_snapshot`] converts it into the [`Facts`] that
+//! The facts about a real cluster. [`from_snapshot`] converts a snapshot into the [`Facts`] that
 //! the health rules read; anything that its files do not say stays unknown.
 //!
 //! The submodules hold each judgement that more than one later layer needs, such as which stores
