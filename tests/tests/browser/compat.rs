@@ -162,3 +162,21 @@ fn a_withdrawn_cure_warns_and_leads_to_the_corrected_story() -> Result<()> {
     browser.find("#cures")?;
     ensure_no_errors(&browser)
 }
+
+#[test]
+fn addresses_of_a_dial_show_it() -> Result<()> {
+    let browser = Browser::blank()?;
+    let saved = addresses(&fixture("dbce0730", "embed-addresses.txt"));
+    ensure!(saved.len() == 3, "not two frames and a page: {saved:?}");
+    for address in saved {
+        let title = if address.contains("lang=zh") {
+            "什么情况下会发生？"
+        } else {
+            "When does it happen?"
+        };
+        browser.go("about:blank")?;
+        browser.visit(&format!("../{}", address.trim()))?;
+        wait_for_text(&browser, "body", title).with_context(|| address.clone())?;
+    }
+    ensure_no_errors(&browser)
+}
