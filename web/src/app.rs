@@ -444,7 +444,7 @@ impl App {
                 Effect::SyncProgress
                 | Effect::SyncOwnLessons
                 | Effect::PersistAnswers
-                | Effect::ReadLearner => {
+                | Effect::ReadStudent => {
                     self.sync_course_storage(ctx, &effect);
                     redraw = true;
                 }

@@ -17,7 +17,7 @@ use crate::effects::{self, crash, share};
 use crate::model::Model;
 use crate::model::choices::Choices;
 use crate::model::choices::classroom::answers::CollectedAnswers;
-use crate::model::choices::classroom::{CoursePage, StoredCourseState, TAB_LEARNER_KEY};
+use crate::model::choices::classroom::{CoursePage, StoredCourseState, TAB_STUDENT_KEY};
 use crate::model::choices::screen::LayoutMode;
 use crate::model::choices::settings::{Preference, RegionDisplay, StoredValue, Theme};
 use crate::model::choices::share::{Address, AddressMsg, ShareMsg};
@@ -200,7 +200,7 @@ fn open_with_storage(mut model: Model) -> StartedPage {
 
     // The playground must match its static picture. So it does not continue the tab's last run,
     // but only offers it, as it does with the run of a closed tab. The course does the same, and so
-    // does the lab with a lesson that the learner has left.
+    // does the lab with a lesson that the student has left.
     let view = TabView::load(&storage::session());
     let is_new_playground = model.choices.mode == LayoutMode::Playground && !is_reload;
     let only_offers =
@@ -249,7 +249,7 @@ impl StartedPage {
         false
     }
 
-    /// Reads the preferences, the console's history and the learner's state from browser storage.
+    /// Reads the preferences, the console's history and the student's state from browser storage.
     fn restore_preferences(&mut self) {
         let stored =
             |value: StoredValue| storage::load_preference(value.name()).unwrap_or_default();
@@ -263,11 +263,11 @@ impl StartedPage {
 
         self.model.choices.classroom.stored = StoredCourseState {
             help: std::mem::take(&mut self.model.choices.classroom.stored.help),
-            tab_learner: storage::session().get(TAB_LEARNER_KEY),
+            tab_student: storage::session().get(TAB_STUDENT_KEY),
             answers: CollectedAnswers::load(&storage::session()),
             drill_seed: (storage::unix_ms() % DRILL_SEED_COUNT) as u32,
         };
-        self.model.choices.classroom.read_learner(&storage::local());
+        self.model.choices.classroom.read_student(&storage::local());
         if self.model.state().activity().is_course() {
             self.model.choices.classroom.own_lessons.entropy = storage::entropy();
             self.model.choices.classroom.own_lessons.sync(&storage::local(), storage::unix_ms());

@@ -110,7 +110,7 @@ enum CliCommand {
     /// Test your own lessons, or the built-in lessons and drills, by playing them
     #[command(after_help = help::examples_and_exit_codes(help::CHECK))]
     Check(check::Options),
-    /// Replay learners' answers, and print a table that says which answers solve their exercise
+    /// Replay students' answers, and print a table that says which answers solve their exercise
     #[command(after_help = help::examples_and_exit_codes(help::VERIFY))]
     Verify(verify::Options),
     /// Print a shell completion script for commands, flags and incidents

@@ -18,7 +18,7 @@ pub(crate) enum FileOrigin {
     Own,
     /// The command's kind of output, changed since.
     Edited,
-    /// A learner's answer to an exercise.
+    /// A student's answer to an exercise.
     Answer,
     /// Any other file. It is never replaced.
     Foreign,
@@ -66,7 +66,7 @@ pub(crate) fn check(path: &Path, recognize: Recognizer, force: bool) -> Result<W
              Move it away, or choose another name"
         ),
         Some(FileOrigin::Edited) if !force => "was edited since RegionScope wrote it",
-        Some(FileOrigin::Answer) if !force => "is a learner's answer",
+        Some(FileOrigin::Answer) if !force => "is a student's answer",
         Some(FileOrigin::Own | FileOrigin::Edited | FileOrigin::Answer) => {
             return Ok(WriteOutcome::Replaced);
         }

@@ -11,7 +11,7 @@ use view::words::glossary;
 
 use crate::{Lesson, failure_reason};
 
-/// How long an idle learner waits: beyond PD's `max-store-down-time` of 30 minutes.
+/// How long an idle student waits: beyond PD's `max-store-down-time` of 30 minutes.
 const IDLE_MS: u64 = 40 * MINUTE;
 
 /// The number of other variants whose solutions are tried. A single one can fit by chance.
@@ -48,7 +48,7 @@ pub fn check_lesson(lesson: &Lesson, variants: &[u32]) -> Vec<LessonFlaw> {
     flaws
 }
 
-/// Plays `step` as a learner's attempt at the exercise: names the correct cause (the scenario's
+/// Plays `step` as a student's attempt at the exercise: names the correct cause (the scenario's
 /// ID), issues the step's lines, and runs on until the attempt can be judged.
 pub(crate) fn play_as_attempt(scenario: &Scenario, step: &Step) -> Run {
     let mut run = Run::at_exercise_start(scenario.clone());
@@ -113,7 +113,7 @@ impl VariantChecker<'_> {
         }
     }
 
-    /// Reports the first `{NAME}` without a `vary` line, which learners would see literally.
+    /// Reports the first `{NAME}` without a `vary` line, which students would see literally.
     fn check_placeholders(&mut self, scenario: &Scenario) {
         let is_name_char = |c: char| c.is_ascii_uppercase() || c.is_ascii_digit() || c == '_';
         let is_name =
@@ -160,8 +160,8 @@ impl VariantChecker<'_> {
                 });
             }
 
-            // An instruction needs a command or query that the learner can issue.
-            if step.instruction.is_some() && step.learner_request().is_none() {
+            // An instruction needs a command or query that the student can issue.
+            if step.instruction.is_some() && step.student_request().is_none() {
                 self.report(self.line_of_step(step, "act"), |lang| text!(lang, "check-act"));
             }
 
@@ -178,7 +178,7 @@ impl VariantChecker<'_> {
         }
     }
 
-    /// Checks that the exercise needs the learner, that its solutions solve it, and that its
+    /// Checks that the exercise needs the student, that its solutions solve it, and that its
     /// mistakes do not. `run` is at the start of the exercise, which must have a goal.
     fn check_exercise(&mut self, exercise: &Exercise, mut run: Run) {
         let scenario = run.scenario().clone();
@@ -208,7 +208,7 @@ impl VariantChecker<'_> {
             }
         }
 
-        // Each learner's variant should need its own solution, to prevent copying. The variants of
+        // Each student's variant should need its own solution, to prevent copying. The variants of
         // a drill are only for practice.
         let is_personal = self.lesson.has_variants() && !scenario.id.starts_with("drill-");
         if is_personal && self.accepts_other_solutions(&scenario, first_solution) {
@@ -219,7 +219,7 @@ impl VariantChecker<'_> {
     }
 
     /// Whether the differing solutions of the next few variants all solve this variant too, so that
-    /// learners could copy from each other.
+    /// students could copy from each other.
     fn accepts_other_solutions(&self, scenario: &Scenario, own_solution: &Step) -> bool {
         (1..=SEARCHED_VARIANTS)
             .filter_map(|offset| self.lesson.scenario(self.variant.wrapping_add(offset)).ok())
@@ -230,7 +230,7 @@ impl VariantChecker<'_> {
     }
 }
 
-/// Whether the exercise gets solved at some point if the learner only lets the story continue.
+/// Whether the exercise gets solved at some point if the student only lets the story continue.
 fn is_solved_by_waiting(run: &mut Run) -> bool {
     run.start_all_steps();
     let deadline = run.now().after(IDLE_MS);

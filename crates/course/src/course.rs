@@ -1,5 +1,5 @@
 //! A trainer's course: custom and built-in lessons in order, as one file or link. A lesson's *key*
-//! identifies it in a course and in a learner's progress.
+//! identifies it in a course and in a student's progress.
 //!
 //! ```text
 //! regionscope course 1
@@ -16,7 +16,7 @@
 
 use std::fmt;
 
-use scenario::{MAX_FILE_BYTES, OpenedRun, ParseError, Text, normalize_learner_name};
+use scenario::{MAX_FILE_BYTES, OpenedRun, ParseError, Text, normalize_student_name};
 use text::text;
 
 use crate::{
@@ -102,7 +102,7 @@ impl Course {
                     return Err(Text::from_fn(|lang| text!(lang, "course-file-newer")));
                 }
                 // A title is normalized like a name, to one line of visible characters.
-                (1, _, Some(("title", title))) => course.title = normalize_learner_name(title),
+                (1, _, Some(("title", title))) => course.title = normalize_student_name(title),
                 _ => return Err(Text::from_fn(|lang| text!(lang, "course-file-head", line))),
             }
         }
@@ -134,7 +134,7 @@ impl Course {
     /// Migrates results that build 89ff3086 recorded under other lesson keys. Returns those that
     /// beat the result under the current key, as progress to merge.
     pub fn migrate_progress(&self, progress: &Progress) -> Progress {
-        let mut migrated = Progress::new(&progress.learner);
+        let mut migrated = Progress::new(&progress.student);
         for lesson in &self.lessons {
             let Some(former) = lesson.with_former_releases() else { continue };
             let LessonProgress { step, status } = progress.lesson(&former.key());
@@ -172,7 +172,7 @@ impl Course {
 impl fmt::Display for Course {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         writeln!(f, "{FILE_HEADER} {VERSION}")?;
-        let title = normalize_learner_name(&self.title);
+        let title = normalize_student_name(&self.title);
         if !title.is_empty() {
             writeln!(f, "title {title}")?;
         }

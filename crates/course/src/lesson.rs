@@ -1,13 +1,13 @@
-//! A lesson with all its variants, and the variant that a learner's name selects. A lesson is
+//! A lesson with all its variants, and the variant that a student's name selects. A lesson is
 //! either built in, or a *custom* lesson that a trainer wrote.
 
 use scenario::migration::with_former_releases;
 use scenario::variant::{has_variants, split_mix64, with_variant};
 use scenario::{
-    HandIn, ParseError, SavedRun, Scenario, Text, library, normalize_learner_name, revision,
+    HandIn, ParseError, SavedRun, Scenario, Text, library, normalize_student_name, revision,
 };
 
-/// The number of variants that names select. Variant 0 is for learners without a name.
+/// The number of variants that names select. Variant 0 is for students without a name.
 const NAMED_VARIANTS: u64 = 9_999;
 
 /// The text of a valid scenario file. Unlike a [`Scenario`], it still has its `vary` lines.
@@ -83,7 +83,7 @@ impl Lesson {
         library::source_text(&self.id) == Some(&self.source)
     }
 
-    /// Identifies the lesson in a course and in a learner's progress. A custom lesson's key has a
+    /// Identifies the lesson in a course and in a student's progress. A custom lesson's key has a
     /// hash of its cluster, commands and goals, so rewording keeps the key, and different lessons
     /// with the same ID get different keys.
     pub fn key(&self) -> String {
@@ -126,22 +126,22 @@ impl Lesson {
         Scenario::parse(&self.id, text).map_err(|file| file.error)
     }
 
-    /// Parses the variant that a learner's name selects.
+    /// Parses the variant that a student's name selects.
     ///
     /// # Errors
     /// As [`Lesson::scenario`].
-    pub fn scenario_for_learner(&self, name: &str) -> Result<Scenario, ParseError> {
+    pub fn scenario_for_student(&self, name: &str) -> Result<Scenario, ParseError> {
         self.scenario(variant_for_name(name))
     }
 }
 
-/// The variant of a learner who has given no name. Every name selects another one.
+/// The variant of a student who has given no name. Every name selects another one.
 pub(crate) const NAMELESS_VARIANT: u32 = 0;
 
 /// The variant that a name selects, whatever its case and spacing. Saved answers depend on this
 /// function, so it must never change.
 pub fn variant_for_name(name: &str) -> u32 {
-    let name = learner_key(name);
+    let name = student_key(name);
     if name.is_empty() {
         NAMELESS_VARIANT
     } else {
@@ -149,9 +149,9 @@ pub fn variant_for_name(name: &str) -> u32 {
     }
 }
 
-/// A name without its case and spacing. Names with the same key are the same learner's.
-pub fn learner_key(name: &str) -> String {
-    normalize_learner_name(name).to_lowercase().replace(' ', "")
+/// A name without its case and spacing. Names with the same key are the same student's.
+pub fn student_key(name: &str) -> String {
+    normalize_student_name(name).to_lowercase().replace(' ', "")
 }
 
 /// A hash of a text that is the same in every version and on every machine.
@@ -159,7 +159,7 @@ pub fn stable_hash(text: &str) -> u64 {
     text.chars().fold(0, |hash, c| split_mix64(hash ^ u64::from(c)))
 }
 
-/// The link that a learner hands in, starting at `v2.`.
+/// The link that a student hands in, starting at `v2.`.
 ///
 /// # Errors
 /// If the run is too large for a link.
@@ -167,7 +167,7 @@ pub fn answer_link(saved: &SavedRun, hand_in: &HandIn) -> Result<String, Text> {
     hand_in.to_link(saved).map_err(|error| error.text())
 }
 
-/// The run file that a learner hands in.
+/// The run file that a student hands in.
 pub fn answer_file(saved: &SavedRun, hand_in: &HandIn) -> String {
     hand_in.to_file(saved)
 }

@@ -1,8 +1,8 @@
-//! A learner's progress in lessons and drills. Browser storage and files hold the same text:
+//! A student's progress in lessons and drills. Browser storage and files hold the same text:
 //!
 //! ```text
 //! regionscope progress 2
-//! learner Li Ming
+//! student Li Ming
 //! lesson majority solved 3
 //! drill 17 solved
 //! ticket 4 assisted
@@ -12,7 +12,7 @@
 
 use std::fmt;
 
-use scenario::{Text, normalize_learner_name};
+use scenario::{Text, normalize_student_name};
 use sim::sorted::SortedMap;
 use text::text;
 
@@ -23,11 +23,11 @@ use crate::{CoursePart, FileKind, OutlineEntry, with_line_feeds};
 pub(crate) const FILE_HEADER: &str = "regionscope progress";
 const VERSION: u64 = 2;
 
-/// The lessons and drills that a learner has done. Lessons that this version lacks are kept.
+/// The lessons and drills that a student has done. Lessons that this version lacks are kept.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Progress {
-    /// The learner's name; may be empty.
-    pub learner: String,
+    /// The student's name; may be empty.
+    pub student: String,
     /// By lesson key.
     lessons: SortedMap<String, LessonProgress>,
     drills: SortedMap<DrillKey, ProgressStatus>,
@@ -53,10 +53,10 @@ pub enum ProgressStatus {
     Shown,
     /// Finished by playing the solution.
     Played,
-    /// Solved by the learner, after its solution was shown or played. For a drill: on a second
+    /// Solved by the student, after its solution was shown or played. For a drill: on a second
     /// attempt.
     Assisted,
-    /// Solved by the learner alone.
+    /// Solved by the student alone.
     Solved,
 }
 
@@ -70,12 +70,12 @@ impl ProgressStatus {
         ProgressStatus::Solved,
     ];
 
-    /// Whether the learner has solved the exercise, with or without help.
+    /// Whether the student has solved the exercise, with or without help.
     pub fn is_solved(self) -> bool {
         self >= ProgressStatus::Assisted
     }
 
-    /// Whether the learner saw the solution before solving the exercise, or without solving it.
+    /// Whether the student saw the solution before solving the exercise, or without solving it.
     pub fn saw_solution(self) -> bool {
         matches!(self, ProgressStatus::Shown | ProgressStatus::Played | ProgressStatus::Assisted)
     }
@@ -147,9 +147,9 @@ impl Progress {
         Ok((progress, damage))
     }
 
-    /// A learner who has done nothing yet.
-    pub fn new(learner: &str) -> Progress {
-        Progress { learner: normalize_learner_name(learner), ..Progress::default() }
+    /// A student who has done nothing yet.
+    pub fn new(student: &str) -> Progress {
+        Progress { student: normalize_student_name(student), ..Progress::default() }
     }
 
     /// Whether no lesson is begun and no drill is finished.
@@ -160,7 +160,7 @@ impl Progress {
     /// Applies one stored line. `None` if the line is damaged.
     fn parse_line(&mut self, line: &str) -> Option<()> {
         match line.split_whitespace().collect::<Vec<_>>().as_slice() {
-            ["learner", name @ ..] => self.learner = normalize_learner_name(&name.join(" ")),
+            ["learner", name @ ..] => self.student = normalize_student_name(&name.join(" ")),
             ["lesson", id, status, step] => {
                 let status = ProgressStatus::parse(status)?;
                 let step = step.parse::<u32>().ok()? as usize;
@@ -182,7 +182,7 @@ impl Progress {
         self.lessons.get(id).copied().unwrap_or_default()
     }
 
-    /// Records the step that the learner has reached. Starting over keeps the best result.
+    /// Records the step that the student has reached. Starting over keeps the best result.
     pub fn record_step(&mut self, id: &str, step: usize) {
         self.raise_status(id, ProgressStatus::Begun).step = step;
     }
@@ -223,8 +223,8 @@ impl Progress {
             let lesson = self.raise_status(&id, status);
             lesson.step = lesson.step.max(step);
         }
-        if self.learner.is_empty() {
-            self.learner = other.learner;
+        if self.student.is_empty() {
+            self.student = other.student;
         }
     }
 
@@ -239,9 +239,9 @@ impl Progress {
 impl fmt::Display for Progress {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         writeln!(f, "{FILE_HEADER} {VERSION}")?;
-        let learner = normalize_learner_name(&self.learner);
-        if !learner.is_empty() {
-            writeln!(f, "learner {learner}")?;
+        let student = normalize_student_name(&self.student);
+        if !student.is_empty() {
+            writeln!(f, "learner {student}")?;
         }
         for (id, LessonProgress { step, status }) in &self.lessons {
             writeln!(f, "lesson {id} {} {step}", status.keyword())?;

@@ -1,4 +1,4 @@
-//! Replays a learner's answer (a recorded run) in short steps, so that the caller can pause between
+//! Replays a student's answer (a recorded run) in short steps, so that the caller can pause between
 //! them. After the last input the run *settles*: it continues until the attempt can be judged.
 
 use scenario::{AttemptSettler, RecordedOutcome, Replay, Run, RunRecord, Scenario, Text};

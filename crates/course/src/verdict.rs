@@ -1,4 +1,4 @@
-//! Explains why a learner's run does not solve its exercise, and warns of a danger that a repair
+//! Explains why a student's run does not solve its exercise, and warns of a danger that a repair
 //! leaves behind. A *harm* is damage that the exercise does not allow.
 
 use scenario::{Run, Text, library};
@@ -50,7 +50,7 @@ pub fn repair_failure(run: &Run) -> Option<Text> {
     }))
 }
 
-/// Why the learner's diagnosis is missing or wrong. `None` if it is right, or the exercise asks for
+/// Why the student's diagnosis is missing or wrong. `None` if it is right, or the exercise asks for
 /// none. A cause is named by the ID of the drill that has it.
 pub fn diagnosis_failure(run: &Run) -> Option<Text> {
     let scenario = run.scenario();
@@ -114,7 +114,7 @@ pub(crate) fn warnings(run: &Run) -> Vec<RepairWarning> {
     warnings
 }
 
-/// A warning if the learner has added a store on a machine with so many voters that Regions would
+/// A warning if the student has added a store on a machine with so many voters that Regions would
 /// lose their majority with that machine. No exercise forbids this, so it does not fail the run.
 fn shared_machine_warning(run: &Run) -> Option<Text> {
     let cluster = &run.clusters()[0].cluster;

@@ -50,7 +50,7 @@ pub use file::{
     ConditionCheck, FileError, MAX_FILE_BYTES, Releases, Scenario, Step, StepLine, Text,
 };
 pub use link::{
-    HandIn, course_from_link, course_to_link, file_from_link, file_to_link, normalize_learner_name,
+    HandIn, course_from_link, course_to_link, file_from_link, file_to_link, normalize_student_name,
 };
 pub use link::{
     LinkError, MAX_CLUSTERS, MAX_LINK_CHARS, MAX_LINK_TEXT_BYTES, OpenedRun, QueryError,

@@ -26,7 +26,7 @@ impl Scenario {
         }
     }
 
-    /// The real commands that a lesson's steps teach, in order: those that the learner issues, and
+    /// The real commands that a lesson's steps teach, in order: those that the student issues, and
     /// those that the texts quote. The steps' other commands are left out: they set up the fault,
     /// and would reveal the answer to the exercise. A drill teaches no commands.
     pub fn real_commands(&self) -> Vec<Request> {
@@ -55,9 +55,9 @@ impl Scenario {
     }
 }
 
-/// The learner's action in a step, and the complete commands between backticks in its texts.
+/// The student's action in a step, and the complete commands between backticks in its texts.
 fn taught_requests(step: &Step) -> Vec<Request> {
-    let mut requests: Vec<Request> = step.learner_request().cloned().into_iter().collect();
+    let mut requests: Vec<Request> = step.student_request().cloned().into_iter().collect();
     for text in [&step.text, &step.result] {
         // Splitting at backticks puts the quoted parts at the odd indices.
         let code_spans = text.en.split('`').skip(1).step_by(2);

@@ -73,7 +73,7 @@ pub fn original(scenario: &Scenario) -> Option<Scenario> {
     newest_first.find(|candidate| essential_script(candidate.clone()) == wanted_script)
 }
 
-/// The lines of a scenario that a learner's answer depends on: the cluster, the commands and the
+/// The lines of a scenario that a student's answer depends on: the cluster, the commands and the
 /// goals. Mistakes and most rules are left out: an answer is judged by the library's, so that
 /// closing a loophole needs no new revision.
 pub fn essential_script(scenario: Scenario) -> String {

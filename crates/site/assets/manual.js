@@ -53,6 +53,7 @@ const MOVED_SECTIONS = new Map([
   ["saved-runs#limits", "limits.html#files-links-and-saved-runs"],
   ["saved-runs#storage-keys", "saved-runs.html#files"],
   ["scenario-format#in-the-console", "command-line.html#console"],
+  ["scenario-format#the-state-that-the-learner-leaves", "scenario-format.html#the-state-that-the-student-leaves"],
   ["troubleshooting#links-and-saved-runs", "troubleshooting.html#in-the-browser"],
   ["write-a-lesson#add-it-to-the-built-in-course", "common-changes.html#add-a-lesson-or-a-drill"],
 ]);

@@ -1,4 +1,4 @@
-//! The course as a learner and a trainer use it. Its logic is tested natively, in `web`.
+//! The course as a student and a trainer use it. Its logic is tested natively, in `web`.
 
 use anyhow::{Context, Result, ensure};
 use course::{HandIn, Lesson};
@@ -33,13 +33,13 @@ pub(crate) fn link(browser: &Browser) -> Result<String> {
 }
 
 /// Skips what plays in the open lesson, and returns the name of the stage that it then stops at.
-pub(crate) fn wait_for_learner(browser: &Browser) -> Result<String> {
+pub(crate) fn wait_for_student(browser: &Browser) -> Result<String> {
     // The button may be drawn later than `data-stage`.
     let stage = "const { stage } = document.querySelector('[data-stage]')?.dataset ?? {};
         if (stage === 'playing') document.querySelector('[data-testid=lesson-skip]')?.click();
         return ['before', 'after', 'task'].includes(stage) ? stage : '';";
     let mut name = json!("");
-    browser.wait_until("a stage that waits for the learner", || {
+    browser.wait_until("a stage that waits for the student", || {
         name = browser.execute(stage, &[])?;
         browser.wait_for_rest()?;
         Ok(name != "")
@@ -52,7 +52,7 @@ fn take_steps(browser: &Browser, select: impl Fn(&str) -> Result<()>) -> Result<
     let mut predictions = 0;
     // A button that does not respond must fail the test, not keep it running.
     for _ in 0..100 {
-        let name = wait_for_learner(browser)?;
+        let name = wait_for_student(browser)?;
         if name == "task" {
             return Ok(predictions);
         }
@@ -161,9 +161,9 @@ fn journey_drill_is_solved_in_the_console_and_reviewed() -> Result<()> {
     ensure_no_errors(&browser)
 }
 
-/// A learner's answer: the lesson's solution, typed, or without its last command.
+/// A student's answer: the lesson's solution, typed, or without its last command.
 pub(crate) fn answer(lesson: &Lesson, name: &str, is_whole: bool) -> Result<String> {
-    let scenario = lesson.scenario_for_learner(name)?;
+    let scenario = lesson.scenario_for_student(name)?;
     let lines = &scenario.steps[scenario.solution_step().context("no solution")?].lines;
     let mut run = Run::at_exercise_start(scenario.clone());
     for line in &lines[..if is_whole { lines.len() } else { 1 }] {
@@ -172,7 +172,7 @@ pub(crate) fn answer(lesson: &Lesson, name: &str, is_whole: bool) -> Result<Stri
     }
     run.settle_attempt(0);
     let saved = SavedRun { scenario, record: run.record().clone(), viewed_at: None };
-    let hand_in = HandIn { learner: name.to_owned(), ..HandIn::default() };
+    let hand_in = HandIn { student: name.to_owned(), ..HandIn::default() };
     let link = course::answer_link(&saved, &hand_in).map_err(|why| anyhow::anyhow!(why.en))?;
     Ok(format!("https://example.org/lab/#{link}"))
 }
@@ -208,14 +208,14 @@ fn trainer_writes_a_lesson_hands_it_out_and_checks_twenty_answers() -> Result<()
     let (class, page) = (link(&browser)?, browser.execute("return location.href", &[])?);
 
     browser.go(&class)?;
-    browser.test_id("learner")?.send_keys(&format!("=Li Ming{ENTER}"))?;
+    browser.test_id("student")?.send_keys(&format!("=Li Ming{ENTER}"))?;
     browser.test_id("exercise-outcome")?;
     browser.find(".to-try:has(.hand-in) summary")?.click()?;
     browser.test_id("exercise-link")?.click()?;
     let mut chat = format!("[10:01] lm: not done {}\n", link(&browser)?);
     let lesson = Lesson::from_link(&class).map_err(|why| anyhow::anyhow!(why.en))?;
     for number in 2..20 {
-        let link = answer(&lesson, &format!("Learner {number}"), number != 2)?;
+        let link = answer(&lesson, &format!("Student {number}"), number != 2)?;
         chat += &format!("[10:{number:02}] user{number}: {link}\n");
     }
     chat += &format!("[10:20] late: {}\n", &answer(&lesson, "Late", true)?[..90]);
@@ -247,8 +247,8 @@ fn a_drill_keeps_its_next_step_in_sight_on_a_laptop() -> Result<()> {
     let browser = Browser::blank()?;
     browser.resize(1366, 768)?;
     browser.visit("../course/?drill=101&class")?;
-    // Only a learner with a name can hand in.
-    browser.test_id("learner")?.send_keys(&format!("Ann{ENTER}"))?;
+    // Only a student with a name can hand in.
+    browser.test_id("student")?.send_keys(&format!("Ann{ENTER}"))?;
     ensure_in_sight(
         &browser,
         &[&id("exercise-hint"), &id("finish-drill"), ".what-next", &id("cause"), &id("cause-rule")],
@@ -276,7 +276,7 @@ fn a_drill_shows_a_whole_sql_table_on_a_laptop_and_again_after_a_reload() -> Res
 fn tab_enters_a_lessons_picture_at_the_part_to_select() -> Result<()> {
     let browser = Browser::blank()?;
     browser.visit("../course/?lesson=majority")?;
-    wait_for_learner(&browser)?;
+    wait_for_student(&browser)?;
     press(&browser, ".picture [data-target^='peer:']")?;
     browser.test_id("menu").map(drop)
 }

@@ -109,7 +109,7 @@ fn a_full_or_denied_storage_warns_the_author_and_offers_the_lesson() -> Result<(
 }
 
 #[test]
-fn journey_own_course_three_lessons_go_out_as_one_link_and_three_learners_answer() -> Result<()> {
+fn journey_own_course_three_lessons_go_out_as_one_link_and_three_students_answer() -> Result<()> {
     let trainer = Browser::blank()?;
     // The three share their ID, as lessons from the form of build 89ff3086 do.
     let texts = [1, 2, 3].map(|number| {
@@ -138,44 +138,44 @@ fn journey_own_course_three_lessons_go_out_as_one_link_and_three_learners_answer
         Course::from_file_or_link(&file).and_then(Result::ok).context("the file is no course")?;
     ensure!(course.lessons.iter().map(Lesson::source).eq(&texts), "{file}");
 
-    let learner = Browser::blank()?;
-    learner.resize(390, 844)?;
-    learner.go(&class)?;
-    learner.test_id("learner")?.send_keys(&format!("Ann{ENTER}"))?;
-    wait_for_text(&learner, "h1", "On call <b>")?;
-    ensure_fits(&learner)?;
-    learner.resize(1440, 900)?;
-    learner.test_id("continue")?.click()?;
+    let student = Browser::blank()?;
+    student.resize(390, 844)?;
+    student.go(&class)?;
+    student.test_id("student")?.send_keys(&format!("Ann{ENTER}"))?;
+    wait_for_text(&student, "h1", "On call <b>")?;
+    ensure_fits(&student)?;
+    student.resize(1440, 900)?;
+    student.test_id("continue")?.click()?;
     let mut chat = format!("Trainer: {class}\n");
     for (lesson, number) in course.lessons.iter().zip(1..) {
-        wait_for_text(&learner, ".kicker", &format!("lesson {number}"))?;
-        learner.test_id("to-task")?.click()?;
-        learner.test_id("exercise-outcome")?;
-        let scenario = lesson.scenario_for_learner("Ann")?;
+        wait_for_text(&student, ".kicker", &format!("lesson {number}"))?;
+        student.test_id("to-task")?.click()?;
+        student.test_id("exercise-outcome")?;
+        let scenario = lesson.scenario_for_student("Ann")?;
         let solution = &scenario.steps[scenario.solution_step().context("no solution")?];
-        enter(&learner, &solution.lines[0].request.to_string())?;
-        skip_until(&learner, "Solved with")?;
+        enter(&student, &solution.lines[0].request.to_string())?;
+        skip_until(&student, "Solved with")?;
         chat += &format!("Bo: {}\n", answer(lesson, "Bo", true)?);
-        learner.test_id("next-lesson")?.click()?;
+        student.test_id("next-lesson")?.click()?;
     }
-    wait_for_text(&learner, &id("progress"), "3 of 3 solved")?;
-    learner.test_id("hand-in-all")?.click()?;
-    chat += &download(&learner, &id("save-all"))?;
-    press(&learner, &id("change-name"))?;
-    learner.type_all("learner", "Cy")?;
-    learner.test_id("submit-name")?.click()?;
-    wait_for_text(&learner, &id("progress"), "0 of 3 solved")?;
-    learner.test_id("continue")?.click()?;
-    learner.test_id("to-task")?.click()?;
-    learner.find(".to-try:has(.hand-in) summary")?.click()?;
-    learner.test_id("exercise-link")?.click()?;
-    chat += &format!("Cy: {}\n", link(&learner)?);
+    wait_for_text(&student, &id("progress"), "3 of 3 solved")?;
+    student.test_id("hand-in-all")?.click()?;
+    chat += &download(&student, &id("save-all"))?;
+    press(&student, &id("change-name"))?;
+    student.type_all("student", "Cy")?;
+    student.test_id("submit-name")?.click()?;
+    wait_for_text(&student, &id("progress"), "0 of 3 solved")?;
+    student.test_id("continue")?.click()?;
+    student.test_id("to-task")?.click()?;
+    student.find(".to-try:has(.hand-in) summary")?.click()?;
+    student.test_id("exercise-link")?.click()?;
+    chat += &format!("Cy: {}\n", link(&student)?);
     chat += &format!("Cy: {}\n", answer(&Lesson::parse(LESSON)?, "Cy", true)?);
-    tests::page::click_in_menu(&learner, "lesson-steps", "all-lessons")?;
-    learner.test_id("reset-progress")?.click()?;
-    press(&learner, &id("confirm-reset"))?;
-    wait_for_text(&learner, &id("continue"), "Start the first lesson")?;
-    ensure_no_errors(&learner)?;
+    tests::page::click_in_menu(&student, "lesson-steps", "all-lessons")?;
+    student.test_id("reset-progress")?.click()?;
+    press(&student, &id("confirm-reset"))?;
+    wait_for_text(&student, &id("continue"), "Start the first lesson")?;
+    ensure_no_errors(&student)?;
 
     trainer.type_all("answers", &chat)?;
     trainer.test_id("check-answers")?.click()?;

@@ -27,14 +27,14 @@ fn printed(table: &ResultsTable) -> String {
     table.rows().iter().map(|row| line(row.cells(Lang::En).into())).collect()
 }
 
-pub(super) fn link(run: &Run, learner: &str) -> String {
-    let hand_in = HandIn { learner: learner.to_owned(), ..HandIn::default() };
+pub(super) fn link(run: &Run, student: &str) -> String {
+    let hand_in = HandIn { student: student.to_owned(), ..HandIn::default() };
     answer_link(&saved(run), &hand_in).expect("it is short")
 }
 
-/// The run of a learner who starts the first stopped store.
+/// The run of a student who starts the first stopped store.
 pub(super) fn solved(lesson: &Lesson, name: &str) -> Run {
-    let scenario = lesson.scenario_for_learner(name).expect("it has this variant");
+    let scenario = lesson.scenario_for_student(name).expect("it has this variant");
     let store = scenario.setup.stores[0].meta.id;
     answer(scenario, &format!("start store {store}"))
 }
@@ -43,7 +43,7 @@ pub(super) fn solved(lesson: &Lesson, name: &str) -> Run {
 fn a_signed_answer_in_the_variant_of_no_name_is_replayed() -> Result<()> {
     let lesson = lesson(LESSON);
     let nameless = solved(&lesson, "");
-    let helped = HandIn { learner: "Bo".into(), hints: 0, saw_solution: true };
+    let helped = HandIn { student: "Bo".into(), hints: 0, saw_solution: true };
     let pasted = [
         link(&nameless, "Ann"),
         answer_link(&saved(&nameless), &helped).expect("it is short"),
@@ -201,9 +201,9 @@ mod slow {
     fn copies_other_variants_and_shown_solutions_are_reported() -> Result<()> {
         let lesson = lesson(LESSON);
         let ann = solved(&lesson, "Ann");
-        let mut played = Run::at_exercise_start(lesson.scenario_for_learner("Cy")?);
+        let mut played = Run::at_exercise_start(lesson.scenario_for_student("Cy")?);
         played.start_step(played.scenario().solution_step().expect("it has one"));
-        let helped = HandIn { learner: "Di".into(), hints: 2, saw_solution: true };
+        let helped = HandIn { student: "Di".into(), hints: 2, saw_solution: true };
         let typed = ann.issued().last().expect("Ann has typed").request.to_string();
         // A copy of the lesson without the rule is judged by the trainer's rules all the same.
         let lax = changed("never not running {C}", "").scenario(0)?;
@@ -212,7 +212,7 @@ mod slow {
             format!("Ann: {}", link(&ann, "Ann")),
             format!("Bob: {}", link(&ann, "Ann")),
             link(&ann, "Bob"),
-            link(&answer(lesson.scenario_for_learner("Bob")?, &typed), "Bob"),
+            link(&answer(lesson.scenario_for_student("Bob")?, &typed), "Bob"),
             link(&played, "Cy"),
             answer_link(&saved(&solved(&lesson, "Di")), &helped).expect("it is short"),
             link(&lax, ""),
@@ -257,16 +257,16 @@ mod slow {
     #[test]
     fn every_link_gets_a_row_whatever_stands_between_two() {
         let run = solved(&lesson(LESSON), "");
-        let learners = |found: Vec<Submission>| -> Vec<String> {
+        let students = |found: Vec<Submission>| -> Vec<String> {
             let opened = found.into_iter().map(|submission| submission.opened.ok());
-            opened.map(|opened| opened.map(|run| run.hand_in.learner).unwrap_or_default()).collect()
+            opened.map(|opened| opened.map(|run| run.hand_in.student).unwrap_or_default()).collect()
         };
         let gaps = ["", "，", "、", ",", ";", "|", "/", "-", "_", "和", "and", "%0A", "\\n", "\n"];
         for gap in gaps.into_iter().chain(["\",\"", "\"},{\"text\":\""]) {
             for url in ["", "https://example.org/lab/#"] {
                 let text = format!("{url}{}{gap}{url}{}", link(&run, "Ann"), link(&run, "Bob"));
-                assert_eq!(learners(find_submissions(&text)), ["Ann", "Bob"], "{url} {gap}");
-                assert_eq!(learners(Submission::all_in_file("chat", &text)), ["Ann", "Bob"]);
+                assert_eq!(students(find_submissions(&text)), ["Ann", "Bob"], "{url} {gap}");
+                assert_eq!(students(Submission::all_in_file("chat", &text)), ["Ann", "Bob"]);
             }
         }
     }

@@ -1,4 +1,4 @@
-//! The best of several answers: in the table of learners by exercises, and in "Hand in all".
+//! The best of several answers: in the table of students by exercises, and in "Hand in all".
 
 use anyhow::{Context, Result};
 use course::class::AnswerGrade::{Assisted, NotChecked, NotSolved, Solved};
@@ -13,9 +13,9 @@ use scenario::{OpenedRun, Run};
 use super::class::{link, solved};
 use super::{LESSON, answer, changed, enter, lesson, saved};
 
-fn row(learner: &str, exercise: &str, result: Assessment) -> ResultRow {
+fn row(student: &str, exercise: &str, result: Assessment) -> ResultRow {
     ResultRow {
-        learner: learner.into(),
+        student: student.into(),
         exercise_key: exercise.into(),
         result,
         ..ResultRow::default()
@@ -34,7 +34,7 @@ fn hand_in_all(lessons: &[Lesson], progress: &Progress, runs: &[&Run]) -> Answer
 }
 
 #[test]
-fn the_total_counts_a_learners_best_answer_to_each_exercise() {
+fn the_total_counts_a_students_best_answer_to_each_exercise() {
     let rows = [
         row("Ann", "a", Assessment::Solved),
         row("ann", "a", Assessment::Solved),
@@ -51,7 +51,7 @@ fn the_total_counts_a_learners_best_answer_to_each_exercise() {
 }
 
 #[test]
-fn a_cell_has_the_best_result_and_the_totals_count_learners() -> Result<()> {
+fn a_cell_has_the_best_result_and_the_totals_count_students() -> Result<()> {
     let assisted = |row| ResultRow { is_assisted: true, ..row };
     let rows = [
         row("Bo", "a", Assessment::Played),
@@ -68,7 +68,7 @@ fn a_cell_has_the_best_result_and_the_totals_count_learners() -> Result<()> {
 
     let grid = ClassGrid::new(&rows, &[]).context("there are three exercises")?;
 
-    let [ann, bo] = grid.learners.as_slice() else { panic!("{grid:?}") };
+    let [ann, bo] = grid.students.as_slice() else { panic!("{grid:?}") };
     let grades = |cells: &[GridCell]| cells.iter().map(GridCell::grade).collect::<Vec<_>>();
     assert_eq!(grades(&ann.cells), [Some(Solved), Some(NotSolved), None]);
     assert_eq!(grades(&bo.cells), [Some(Assisted), None, Some(NotChecked)]);
@@ -82,9 +82,9 @@ fn a_cell_has_the_best_result_and_the_totals_count_learners() -> Result<()> {
 }
 
 #[test]
-fn a_lesson_that_only_one_learner_has_reached_is_not_the_hardest() -> Result<()> {
+fn a_lesson_that_only_one_student_has_reached_is_not_the_hardest() -> Result<()> {
     let rows = [("Ann", "a"), ("Bo", "a"), ("Cy", "a"), ("Ann", "b"), ("Bo", "b"), ("Ann", "c")]
-        .map(|(learner, exercise)| row(learner, exercise, Assessment::Solved));
+        .map(|(student, exercise)| row(student, exercise, Assessment::Solved));
 
     let grid = ClassGrid::new(&rows, &[]).context("there are three exercises")?;
 
@@ -105,7 +105,7 @@ fn columns_follow_the_course_even_if_its_lessons_share_id_and_title() -> Result<
     let grid = ClassGrid::new(table.rows(), &course.to_part().lessons).context("no grid")?;
 
     assert_eq!(grid.exercises.len(), 3);
-    assert_eq!(grid.learners[0].name, "PC 9");
+    assert_eq!(grid.students[0].name, "PC 9");
     assert_eq!([0, 1, 2].map(|column| grid.solved_count(column)), [1, 0, 2]);
     Ok(())
 }
@@ -116,7 +116,7 @@ fn the_best_attempt_is_handed_in_and_a_lost_solution_is_named() -> Result<()> {
     let mut progress = Progress::new("Ann");
     progress.finish_lesson(&lessons[0].key(), ProgressStatus::Solved);
     let good = solved(&lessons[0], "Ann");
-    let failed = answer(lessons[0].scenario_for_learner("Ann")?, "wait 1s");
+    let failed = answer(lessons[0].scenario_for_student("Ann")?, "wait 1s");
 
     let bundle = hand_in_all(&lessons, &progress, &[&failed, &good, &failed]);
     assert_eq!(bundle.links, [link(&good, "Ann")]);
@@ -130,9 +130,9 @@ fn the_best_attempt_is_handed_in_and_a_lost_solution_is_named() -> Result<()> {
 }
 
 #[test]
-fn a_solution_is_handed_in_without_what_the_learner_did_afterwards() -> Result<()> {
+fn a_solution_is_handed_in_without_what_the_student_did_afterwards() -> Result<()> {
     let lessons = [lesson(LESSON)];
-    let store = lessons[0].scenario_for_learner("Ann")?.setup.stores[0].meta.id;
+    let store = lessons[0].scenario_for_student("Ann")?.setup.stores[0].meta.id;
     let stop = format!("stop store {store} / wait 1m");
     let restart = format!("{stop} / start store {store} / wait 3m");
 

@@ -1,4 +1,4 @@
-//! A drill judges the state that the learner leaves: its replicas, settings and schedulers.
+//! A drill judges the state that the student leaves: its replicas, settings and schedulers.
 
 use course::class::Assessment;
 use course::drill::CommandRating;

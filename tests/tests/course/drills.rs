@@ -195,7 +195,7 @@ fn any_state_that_satisfies_the_ticket_counts() {
 }
 
 #[test]
-fn an_outage_is_the_learners_only_where_clients_were_still_served() {
+fn an_outage_is_the_students_only_where_clients_were_still_served() {
     let start = "tiup cluster start regionscope -N tikv-1:20160,tikv-2:20160";
     assert_eq!(reason(&played("stores-crashed", &format!("wait 5m / {start}"))), "");
     let careless =
@@ -308,7 +308,7 @@ fn a_debrief_compares_a_slow_repair_with_the_known_one() {
     let debrief = drill.debrief(&run).expect("it has begun");
     assert!(debrief.is_passed());
     assert!(
-        debrief.solution_score.downtime_ms + 280_000 < debrief.learner_score.downtime_ms,
+        debrief.solution_score.downtime_ms + 280_000 < debrief.student_score.downtime_ms,
         "{debrief:?}"
     );
 }
@@ -356,7 +356,7 @@ fn starting_given_up_nodes_is_a_harm_and_only_a_warning_in_the_earlier_revision(
 }
 
 #[test]
-fn a_start_is_a_harm_only_after_the_learner_has_given_the_store_up() {
+fn a_start_is_a_harm_only_after_the_student_has_given_the_store_up() {
     let start = "tiup cluster start regionscope";
     let recover = "pd-ctl unsafe remove-failed-stores 1,2 / wait until recovery finished";
     assert_eq!(reason(&played("disks-lost", &format!("{start} / {recover}"))), "");

@@ -21,9 +21,9 @@ fn the_simulation_decides_a_prediction_at_the_end_of_its_step() -> Result<()> {
     assert_eq!(run.right_choices(1), [1], "the next step has changed the answer since");
     let both = changed("    stop store {A}\n", "    stop store {A},{C}\n");
     assert_eq!(Run::at_exercise_start(both.scenario(0)?).right_choices(1), [0]);
-    let action = run.scenario().steps[1].learner_request().map(ToString::to_string);
+    let action = run.scenario().steps[1].student_request().map(ToString::to_string);
     assert_eq!(action.as_deref(), Some("stop store 1"));
-    assert_eq!(run.scenario().steps[2].learner_request(), None);
+    assert_eq!(run.scenario().steps[2].student_request(), None);
     Ok(())
 }
 
@@ -35,7 +35,7 @@ fn names_and_numbers_keep_their_variants() -> Result<()> {
                 title en {A} {B} {C} {D} {E} {F} {G} {H} {\"a\":{A}}\nstore 1 tikv\n";
     let mut lines = String::new();
     for name in ["", "Ann Lee", "Bob", "李明"] {
-        let title = lesson(text).scenario_for_learner(name)?.title.en;
+        let title = lesson(text).scenario_for_student(name)?.title.en;
         lines += &format!("{name}: {} {title}\n", variant_for_name(name));
     }
     let pinned = [

@@ -1,9 +1,9 @@
-//! A learner's progress as text.
+//! A student's progress as text.
 
 use course::drill::DrillKey::{Drill, Ticket};
 use course::{LessonProgress, Progress, ProgressStatus, built_in_parts};
 
-/// Version 1 of the format. Learners hold such files, so this text must always open.
+/// Version 1 of the format. Students hold such files, so this text must always open.
 const SAVED: &str = "regionscope progress 1\nlearner 李 Ming\nlesson from-the-future begun 2\n\
                      lesson majority solved 3\nlesson scale-in played 0\ndrill 5 failed\n\
                      drill 17 solved\n";
@@ -11,7 +11,7 @@ const SAVED: &str = "regionscope progress 1\nlearner 李 Ming\nlesson from-the-f
 #[test]
 fn a_saved_file_opens_whole() {
     let progress = Progress::parse(SAVED).expect("it opens");
-    assert_eq!(progress.learner, "李 Ming");
+    assert_eq!(progress.student, "李 Ming");
     assert_eq!(
         progress.lesson("majority"),
         LessonProgress { step: 3, status: ProgressStatus::Solved }
@@ -66,7 +66,7 @@ fn no_result_is_lost_by_merging_or_starting_over() {
 #[test]
 fn continue_leads_to_the_first_unfinished_lesson() {
     let mut progress = Progress::default();
-    progress.learner = "two\nlines".to_owned();
+    progress.student = "two\nlines".to_owned();
     let parts = built_in_parts();
     for lesson in parts.iter().flat_map(|part| &part.lessons) {
         progress.record_step(&lesson.id, 1);
@@ -74,5 +74,5 @@ fn continue_leads_to_the_first_unfinished_lesson() {
         progress.finish_lesson(&lesson.id, ProgressStatus::Played);
     }
     assert_eq!(progress.next_lesson(&parts), None);
-    assert_eq!(Progress::parse(&progress.to_string()).expect("it opens").learner, "two lines");
+    assert_eq!(Progress::parse(&progress.to_string()).expect("it opens").student, "two lines");
 }

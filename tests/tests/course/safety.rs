@@ -39,7 +39,7 @@ const COURSE_EXCEPTIONS: &[Exception] = &[
     (
         "rolling-restart",
         "tiup cluster stop",
-        FilesCannotTell("the learner's own eviction looks like that of a running upgrade"),
+        FilesCannotTell("the student's own eviction looks like that of a running upgrade"),
     ),
 ];
 

@@ -87,7 +87,7 @@ fn problems(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// Explains why the learner's last run of a lesson or drill is not continued, and links to it.
+/// Explains why the student's last run of a lesson or drill is not continued, and links to it.
 fn earlier_run_notice(model: &Model) -> Html {
     let Some(link) = &model.choices.classroom.earlier_version_link else { return Html::default() };
     html! {

@@ -60,7 +60,7 @@ fn play_button_and_clock(model: &Model, send: &Callback<Msg>) -> Html {
         true => ("pause", "M4 3 H7 V13 H4 Z M9 3 H12 V13 H9 Z"),
         false => ("play", "M5 2.5 L14 8 L5 13.5 Z"),
     };
-    // Between a lesson's steps the clock stands still, unless the learner is looking at the past.
+    // Between a lesson's steps the clock stands still, unless the student is looking at the past.
     let is_disabled =
         model.state().is_between_lesson_steps() && model.runs.playback.cursor.is_none();
     html! {
@@ -108,7 +108,7 @@ fn pace_status(model: &Model, send: &Callback<Msg>) -> Html {
     } else if model.state().is_shared_run_paused() {
         (lang.text("share-paused").into(), None)
     } else if is_task_paused {
-        // A learner who overlooks the pause waits in vain, and takes a right repair for a failure.
+        // A student who overlooks the pause waits in vain, and takes a right repair for a failure.
         let key = if pace.awaited.is_some() { "pace-skip" } else { "pace-skip-minute" };
         (lang.text("lesson-clock-paused").into(), skip_button(key))
     } else if pace.is_in_slow_motion(now) && model.runs.follows_events() {

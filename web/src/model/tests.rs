@@ -407,7 +407,7 @@ mod compat;
 mod manifest;
 mod storage_migration;
 mod course_tab;
-mod learners;
+mod students;
 mod own_lessons;
 mod exercise;
 mod exploring;

@@ -24,7 +24,7 @@ const COLUMN_GAP: usize = 2;
 /// The runs to check.
 #[derive(Args)]
 pub(crate) struct Options {
-    /// The learners' answers, as links or files. `-` reads standard input, which may be text with
+    /// The students' answers, as links or files. `-` reads standard input, which may be text with
     /// links that was copied from a chat
     #[arg(required = true)]
     runs: Vec<String>,
@@ -142,7 +142,7 @@ fn open_submissions(name: &str) -> Vec<Submission> {
     let one_submission = |opened: Result<OpenedRun>| {
         let opened = opened.map_err(|error| Text::from_fn(|_| format!("{error:#}")));
         let mut submission = Submission::new(opened);
-        // If a file does not name its learner, the table shows the file's name instead.
+        // If a file does not name its student, the table shows the file's name instead.
         if Path::new(name).exists() && !submission.is_signed() {
             name.clone_into(&mut submission.sender);
         }

@@ -79,7 +79,7 @@ fn an_answer_or_an_edited_run_is_replaced_only_by_force() -> Result<()> {
 
     let own = fs::read_to_string(&path)?;
     for (content, reason) in [
-        (format!("{own}    learner Ann\n"), "is a learner's answer"),
+        (format!("{own}    learner Ann\n"), "is a student's answer"),
         (format!("{own}# A note\n"), "was edited"),
         (format!("# A note\n{own}"), "was edited"),
         (own.replacen("title en ", "title en My ", 1), "was edited"),

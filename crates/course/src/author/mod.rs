@@ -1,6 +1,6 @@
 //! Turns a run into the text of a lesson. A [`LessonDraft`] is the content of the author's form:
 //! the run's commands as steps, of which the later ones become the exercise's solution. `renumber`
-//! makes its store IDs vary between learners, and `stored` saves the form. Start reading at
+//! makes its store IDs vary between students, and `stored` saves the form. Start reading at
 //! [`LessonDraft::from_run`].
 
 mod named_stores;
@@ -32,7 +32,7 @@ pub struct LessonDraft {
     pub warm_up: Vec<WarmUpCommand>,
     /// One step for each command of the run.
     pub steps: Vec<DraftStep>,
-    /// The index of the first step that belongs to the solution, and is hidden from learners.
+    /// The index of the first step that belongs to the solution, and is hidden from students.
     pub solution_start: usize,
     /// The title of the exercise.
     pub task: String,
@@ -40,9 +40,9 @@ pub struct LessonDraft {
     pub hint: String,
     /// The goals, as lines of a scenario file.
     pub goals: Vec<String>,
-    /// Whether each learner gets other store IDs.
+    /// Whether each student gets other store IDs.
     pub varies: bool,
-    /// Whether learners click or type.
+    /// Whether students click or type.
     pub input_mode: InputMode,
     /// The lines of the scenario file that give the seed and the cluster.
     cluster_lines: String,

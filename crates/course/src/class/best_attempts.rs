@@ -1,7 +1,7 @@
-//! Chooses what "Hand in all" hands in: a learner's best stored attempt at each exercise of a
+//! Chooses what "Hand in all" hands in: a student's best stored attempt at each exercise of a
 //! course. The attempts are judged by a [`ResultsTable`], as the trainer will judge them.
 //!
-//! A learner may go on experimenting after solving a task, and only the longer run is stored. So
+//! A student may go on experimenting after solving a task, and only the longer run is stored. So
 //! the run up to the moment of solving counts as an attempt of its own.
 
 use scenario::{HandIn, SavedRun, Scenario, Text};
@@ -12,16 +12,16 @@ use crate::drill::DrillKey;
 use crate::lesson::NAMELESS_VARIANT;
 use crate::{Drill, Lesson, OutlineEntry, Progress, ProgressStatus, answer_link};
 
-/// One learner's stored attempts, while they are judged.
+/// One student's stored attempts, while they are judged.
 pub struct BestAttempts {
-    learner: String,
+    student: String,
     exercises: Vec<AssignedExercise>,
     /// In the order of the table's rows.
     attempts: Vec<SavedRun>,
     table: ResultsTable,
 }
 
-/// A lesson or drill as one learner gets it.
+/// A lesson or drill as one student gets it.
 struct AssignedExercise {
     key: String,
     title: Text,
@@ -29,7 +29,7 @@ struct AssignedExercise {
     status: ProgressStatus,
 }
 
-/// The answers that a learner hands in at once.
+/// The answers that a student hands in at once.
 #[derive(Debug, Default)]
 pub struct AnswerBundle {
     /// One for each attempted exercise, in the course's order. Each is the part after `#`.
@@ -44,7 +44,7 @@ pub struct AnswerBundle {
 
 impl AssignedExercise {
     fn from_lesson(lesson: &Lesson, progress: &Progress) -> Option<AssignedExercise> {
-        let scenario = lesson.scenario_for_learner(&progress.learner).ok()?;
+        let scenario = lesson.scenario_for_student(&progress.student).ok()?;
         let OutlineEntry { id: key, title, .. } = OutlineEntry::from_lesson(lesson)?;
         Some(AssignedExercise { status: progress.lesson(&key).status, key, title, scenario })
     }
@@ -62,7 +62,7 @@ impl AssignedExercise {
 }
 
 impl BestAttempts {
-    /// Queues those of the learner's `runs`, oldest first, that belong to these lessons and drills.
+    /// Queues those of the student's `runs`, oldest first, that belong to these lessons and drills.
     pub fn new(
         lessons: Vec<Lesson>,
         drills: &[DrillKey],
@@ -75,7 +75,7 @@ impl BestAttempts {
             .chain(drills.iter().filter_map(|key| AssignedExercise::from_drill(*key, progress)))
             .filter(|assigned| assigned.scenario.exercise.is_some())
             .collect();
-        // The trainer accepts only the learner's own variant and the nameless one.
+        // The trainer accepts only the student's own variant and the nameless one.
         runs.retain(|run| {
             exercises.iter().any(|AssignedExercise { scenario, .. }| {
                 scenario.id == run.scenario.id
@@ -88,7 +88,7 @@ impl BestAttempts {
         for run in &runs {
             table.enqueue(Submission::new(Ok(run.clone().into())));
         }
-        BestAttempts { learner: progress.learner.clone(), exercises, attempts: runs, table }
+        BestAttempts { student: progress.student.clone(), exercises, attempts: runs, table }
     }
 
     pub fn table(&self) -> &ResultsTable {
@@ -101,7 +101,7 @@ impl BestAttempts {
         self.table.work_slice();
 
         // The solved prefix is queued last, so it wins a tie. The whole run is handed in only if it
-        // is better: for example, if the learner went on to reset a leftover setting.
+        // is better: for example, if the student went on to reset a leftover setting.
         if let Some(solution) = self.earlier_solution(index) {
             self.table.enqueue(Submission::new(Ok(solution.clone().into())));
             self.attempts.push(solution);
@@ -122,7 +122,7 @@ impl BestAttempts {
         Some(SavedRun { record: prefix.clone(), ..attempt.clone() })
     }
 
-    /// The best attempts; `None` until all are judged. `hints_taken` gives the learner's number of
+    /// The best attempts; `None` until all are judged. `hints_taken` gives the student's number of
     /// hints for an exercise's key.
     pub fn to_bundle(&self, hints_taken: impl Fn(&str) -> usize) -> Option<AnswerBundle> {
         if self.table.waiting_count() > 0 {
@@ -143,7 +143,7 @@ impl BestAttempts {
 
             let Some(best) = best else { continue };
             let hand_in = HandIn {
-                learner: self.learner.clone(),
+                student: self.student.clone(),
                 hints: hints_taken(key),
                 saw_solution: status.saw_solution(),
             };
@@ -161,7 +161,7 @@ impl BestAttempts {
 
 impl AnswerBundle {
     /// The text to send: a line for each link, in the form of a chat's message.
-    pub fn to_text(&self, learner: &str, lab_address: &str) -> String {
-        self.links.iter().map(|link| format!("{learner}: {lab_address}#{link}\n")).collect()
+    pub fn to_text(&self, student: &str, lab_address: &str) -> String {
+        self.links.iter().map(|link| format!("{student}: {lab_address}#{link}\n")).collect()
     }
 }

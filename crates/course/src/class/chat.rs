@@ -1,6 +1,6 @@
-//! Finds learners' answers and their senders in text that was copied from a chat or an e-mail.
+//! Finds students' answers and their senders in text that was copied from a chat or an e-mail.
 
-use scenario::{MAX_LINK_CHARS, OpenedRun, Text, file_from_link, normalize_learner_name};
+use scenario::{MAX_LINK_CHARS, OpenedRun, Text, file_from_link, normalize_student_name};
 use text::text;
 
 use super::Submission;
@@ -213,7 +213,7 @@ fn extract_name(words: &[ChatWord<'_>]) -> String {
         words.iter().map(|word| word.text).filter(|word| !is_noise(word)).collect();
     let line = remaining.join(" ");
     let name = line.split([':', '：']).next().unwrap_or_default();
-    normalize_learner_name(name.trim_end_matches([' ', ',', '，', '<', '[', '(', '#']))
+    normalize_student_name(name.trim_end_matches([' ', ',', '，', '<', '[', '(', '#']))
 }
 
 /// Whether the word contains a time, as in `10:32`, `[10:32:05]`, `9:41PM` or `下午3:05`.

@@ -8,7 +8,7 @@ use super::{Assessment, ResultRow, ResultsTable};
 /// The number of columns, without the replay.
 pub const COLUMNS: usize = 9;
 
-/// The index of the column with the learner's name.
+/// The index of the column with the student's name.
 const NAME_COLUMN: usize = 1;
 
 /// The column headings, in the order of [`ResultRow::cells`].
@@ -28,7 +28,7 @@ pub fn headings(lang: Lang) -> [String; COLUMNS] {
 }
 
 impl ResultRow {
-    /// The verdict's label, which also tells an assisted solution from the learner's own.
+    /// The verdict's label, which also tells an assisted solution from the student's own.
     pub fn result_text(&self, lang: Lang) -> &'static str {
         if self.is_assisted { lang.text("class-assisted") } else { self.result.text(lang) }
     }

@@ -1,17 +1,17 @@
-//! A class's results as a table of learners by exercises, with the best result in each cell.
+//! A class's results as a table of students by exercises, with the best result in each cell.
 
 use scenario::Text;
 use sim::sorted::SortedMap;
 
 use super::row::best_answer;
 use super::{AnswerGrade, ResultRow};
-use crate::{OutlineEntry, learner_key};
+use crate::{OutlineEntry, student_key};
 
 #[derive(Debug)]
 pub struct ClassGrid {
     pub exercises: Vec<ExerciseColumn>,
     /// Sorted by name.
-    pub learners: Vec<LearnerRow>,
+    pub students: Vec<StudentRow>,
     /// The results that belong in no cell: handouts, unreadable links, and answers without a name.
     pub unplaced: Vec<ResultRow>,
 }
@@ -23,13 +23,13 @@ pub struct ExerciseColumn {
 }
 
 #[derive(Debug)]
-pub struct LearnerRow {
+pub struct StudentRow {
     pub name: String,
     /// One for each of [`ClassGrid::exercises`].
     pub cells: Vec<GridCell>,
 }
 
-/// One learner's answers to one exercise.
+/// One student's answers to one exercise.
 #[derive(Debug)]
 pub struct GridCell {
     pub answers: Vec<ResultRow>,
@@ -42,14 +42,14 @@ impl GridCell {
     }
 }
 
-impl LearnerRow {
-    /// Sorts one learner's `answers`, of which there is at least one, into cells.
-    fn new(answers: &[ResultRow], exercises: &[ExerciseColumn]) -> LearnerRow {
+impl StudentRow {
+    /// Sorts one student's `answers`, of which there is at least one, into cells.
+    fn new(answers: &[ResultRow], exercises: &[ExerciseColumn]) -> StudentRow {
         let cells = exercises.iter().map(|exercise| {
             let answers = answers.iter().filter(|row| row.exercise_key == exercise.key);
             GridCell { answers: answers.cloned().collect() }
         });
-        LearnerRow { name: answers[0].learner.clone(), cells: cells.collect() }
+        StudentRow { name: answers[0].student.clone(), cells: cells.collect() }
     }
 
     pub fn solved_count(&self) -> usize {
@@ -62,24 +62,24 @@ impl ClassGrid {
     /// answer several exercises.
     pub fn new(rows: &[ResultRow], course: &[OutlineEntry]) -> Option<ClassGrid> {
         let (placed, unplaced): (Vec<_>, Vec<_>) =
-            rows.iter().cloned().partition(|row| row.grade().is_some() && !row.learner.is_empty());
+            rows.iter().cloned().partition(|row| row.grade().is_some() && !row.student.is_empty());
         if placed.iter().all(|row| row.exercise_key == placed[0].exercise_key) {
             return None;
         }
 
         let exercises = exercise_columns(&placed, course);
-        let mut by_learner: SortedMap<_, Vec<ResultRow>> = SortedMap::new();
+        let mut by_student: SortedMap<_, Vec<ResultRow>> = SortedMap::new();
         for row in placed {
-            by_learner.entry(sort_key(&row.learner)).or_default().push(row);
+            by_student.entry(sort_key(&row.student)).or_default().push(row);
         }
-        let learners =
-            by_learner.values().map(|answers| LearnerRow::new(answers, &exercises)).collect();
-        Some(ClassGrid { exercises, learners, unplaced })
+        let students =
+            by_student.values().map(|answers| StudentRow::new(answers, &exercises)).collect();
+        Some(ClassGrid { exercises, students, unplaced })
     }
 
-    /// The best grade of each learner who has handed in the exercise in this column.
+    /// The best grade of each student who has handed in the exercise in this column.
     fn grades(&self, column: usize) -> impl Iterator<Item = AnswerGrade> {
-        self.learners.iter().filter_map(move |learner| learner.cells[column].grade())
+        self.students.iter().filter_map(move |student| student.cells[column].grade())
     }
 
     pub fn handed_in_count(&self, column: usize) -> usize {
@@ -90,12 +90,12 @@ impl ClassGrid {
         self.grades(column).filter(|grade| grade.is_solved()).count()
     }
 
-    /// The columns that the fewest learners have solved; none if all are equal. Only exercises that
+    /// The columns that the fewest students have solved; none if all are equal. Only exercises that
     /// the class has reached, and that have a checked answer, are compared.
     pub fn least_solved_columns(&self) -> Vec<usize> {
         // The class has come as far as the last exercise that half of it has handed in.
         let reached_count = (0..self.exercises.len())
-            .rfind(|column| 2 * self.handed_in_count(*column) >= self.learners.len())
+            .rfind(|column| 2 * self.handed_in_count(*column) >= self.students.len())
             .map_or(0, |last| last + 1);
         let compared: Vec<usize> = (0..reached_count)
             .filter(|column| self.grades(*column).any(|grade| grade != AnswerGrade::NotChecked))
@@ -107,9 +107,9 @@ impl ClassGrid {
     }
 }
 
-/// Equal for all spellings of a learner's name, and sorts `learner 2` before `learner 10`.
+/// Equal for all spellings of a student's name, and sorts `student 2` before `student 10`.
 fn sort_key(name: &str) -> (String, usize, String) {
-    let key = learner_key(name);
+    let key = student_key(name);
     let without_number = key.trim_end_matches(|c: char| c.is_ascii_digit());
     // Of two names that differ only in their numbers, the shorter has the smaller number.
     (without_number.to_owned(), key.len(), key)

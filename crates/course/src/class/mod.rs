@@ -1,7 +1,7 @@
-//! Grades the answers of a class. An *answer* is a learner's run of an exercise, as a link or file.
+//! Grades the answers of a class. An *answer* is a student's run of an exercise, as a link or file.
 //! [`find_submissions`] extracts answers from a pasted chat, and a [`ResultsTable`] replays each
-//! [`Submission`] and judges it into a [`ResultRow`]. A [`ClassGrid`] arranges the rows by learner
-//! and exercise, and [`BestAttempts`] chooses what a learner hands in. Start at [`ResultsTable`].
+//! [`Submission`] and judges it into a [`ResultRow`]. A [`ClassGrid`] arranges the rows by student
+//! and exercise, and [`BestAttempts`] chooses what a student hands in. Start at [`ResultsTable`].
 //!
 //! An answer is replayed in the *original* scenario, the trainer's or the library's, and never in
 //! the answer's own copy. That verifies the work, but not who did it.
@@ -28,7 +28,7 @@ use crate::{drill, failure_reason, repair_warning, variant_for_name};
 pub use best_attempts::{AnswerBundle, BestAttempts};
 pub use chat::{find_links_in_file, find_submissions};
 pub use export::{COLUMNS, headings};
-pub use grid::{ClassGrid, ExerciseColumn, GridCell, LearnerRow};
+pub use grid::{ClassGrid, ExerciseColumn, GridCell, StudentRow};
 pub use original::AcceptedLessons;
 pub use row::{AnswerGrade, Assessment, ResultRow, counted_answers};
 pub use submission::Submission;
@@ -66,7 +66,7 @@ struct PendingRow {
     row: ResultRow,
     replay: AnswerReplay,
     saw_solution: bool,
-    /// Whether the answer is signed, but in the variant that a learner without a name gets.
+    /// Whether the answer is signed, but in the variant that a student without a name gets.
     is_begun_without_name: bool,
 }
 
@@ -100,7 +100,7 @@ impl ResultsTable {
         self.rows.iter().filter(|row| row.result != Assessment::Handout)
     }
 
-    /// Warns if handouts come from several senders: a learner has probably sent one as an answer.
+    /// Warns if handouts come from several senders: a student has probably sent one as an answer.
     pub fn returned_handout_warning(&self, lang: Lang) -> Option<String> {
         let handouts = self.rows.iter().filter(|row| row.result == Assessment::Handout);
         let senders: SortedSet<&str> = handouts.map(|row| row.name.as_str()).collect();
@@ -166,15 +166,15 @@ impl ResultsTable {
         row: &mut ResultRow,
     ) -> Result<PendingRow, (Assessment, Text)> {
         let OpenedRun { saved, hand_in, outcome, .. } = opened;
-        let is_signed = !hand_in.learner.is_empty();
+        let is_signed = !hand_in.student.is_empty();
         // Outside a pasted chat, the sender may be only the name of a file.
         let is_pasted = row.line != 0;
         if is_signed {
-            row.learner.clone_from(&hand_in.learner);
+            row.student.clone_from(&hand_in.student);
         } else if is_pasted {
-            row.learner.clone_from(&row.name);
+            row.student.clone_from(&row.name);
         }
-        row.name = display_name(&hand_in.learner, &row.name);
+        row.name = display_name(&hand_in.student, &row.name);
         row.exercise = saved.scenario.title.clone();
         row.hints = hand_in.hints;
         row.notices = opened.notices();
@@ -189,11 +189,11 @@ impl ResultsTable {
         };
         let original = original.map_err(|reason| (Assessment::NotChecked, reason))?;
 
-        // An answer in another name's variant may have been copied from that learner.
+        // An answer in another name's variant may have been copied from that student.
         // Anybody may use the nameless variant, because the course can be begun without a name.
         let variant = saved.scenario.variant;
         let has_other_variant =
-            original.is_personal && is_signed && variant != variant_for_name(&hand_in.learner);
+            original.is_personal && is_signed && variant != variant_for_name(&hand_in.student);
         if has_other_variant && variant != NAMELESS_VARIANT {
             let reason = Text::from_fn(|lang| text!(lang, "class-other-variant"));
             return Err((Assessment::NotSolved, reason));
@@ -243,7 +243,7 @@ impl ResultsTable {
     }
 
     /// Remembers the run of this row, and returns the number of the first earlier row with the same
-    /// inputs. A later end or another learner's name does not make a run different.
+    /// inputs. A later end or another student's name does not make a run different.
     fn register_run(&mut self, saved: &SavedRun, row_number: usize) -> Option<usize> {
         let variant = saved.scenario.variant;
         let record = &saved.record;
@@ -268,7 +268,7 @@ impl PendingRow {
         row.set_replay_link(run.scenario(), run.record());
 
         let executed = run
-            .learner_requests(0)
+            .student_requests(0)
             .filter(|issued| issued.outcomes[0] == Some(ConsoleOutcome::Done));
         row.commands = executed.map(|issued| issued.request.to_string()).collect();
         let attempt = run.attempt(0);
@@ -292,7 +292,7 @@ impl PendingRow {
     }
 }
 
-/// The remark on a solved answer. Empty if the learner has solved their own variant without help.
+/// The remark on a solved answer. Empty if the student has solved their own variant without help.
 fn remark_on_solution(run: &Run, saw_solution: bool, is_begun_without_name: bool) -> Text {
     let mut keys = Vec::new();
     if is_begun_without_name {
@@ -308,18 +308,18 @@ fn remark_on_solution(run: &Run, saw_solution: bool, is_begun_without_name: bool
     })
 }
 
-/// The name for a row: the learner's, followed by the sender's if that seems to be another person.
+/// The name for a row: the student's, followed by the sender's if that seems to be another person.
 /// Two names are the same person's if one has all the words of the other.
-fn display_name(learner: &str, sender: &str) -> String {
+fn display_name(student: &str, sender: &str) -> String {
     let words = |name: &str| name.split_whitespace().map(str::to_lowercase).collect::<Vec<_>>();
-    let learner_words = words(learner);
+    let student_words = words(student);
     let sender_words = words(sender);
     let is_subset = |part: &[String], all: &[String]| part.iter().all(|word| all.contains(word));
-    if learner_words.is_empty() {
+    if student_words.is_empty() {
         sender.to_owned()
-    } else if is_subset(&learner_words, &sender_words) || is_subset(&sender_words, &learner_words) {
-        learner.to_owned()
+    } else if is_subset(&student_words, &sender_words) || is_subset(&sender_words, &student_words) {
+        student.to_owned()
     } else {
-        format!("{learner} ({sender})")
+        format!("{student} ({sender})")
     }
 }

@@ -1,5 +1,5 @@
-//! Finds the *original* of a learner's answer: the trainer's or the library's lesson that it
-//! belongs to. The answer's own copy of the scenario is not trusted: the learner can edit it.
+//! Finds the *original* of a student's answer: the trainer's or the library's lesson that it
+//! belongs to. The answer's own copy of the scenario is not trusted: the student can edit it.
 
 use scenario::{Scenario, Text, revision};
 
@@ -17,7 +17,7 @@ pub enum AcceptedLessons {
 /// The scenario in which an answer has to be replayed.
 pub(super) struct OriginalScenario {
     pub(super) scenario: Scenario,
-    /// Whether the learner's name selects the variant.
+    /// Whether the student's name selects the variant.
     pub(super) is_personal: bool,
     pub(super) exercise_key: String,
 }

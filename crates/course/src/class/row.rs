@@ -6,12 +6,12 @@ use scenario::{RunRecord, SavedRun, Scenario, Text};
 use sim::sorted::SortedMap;
 use text::Lang;
 
-use crate::learner_key;
+use crate::student_key;
 
 /// The verdict on an answer.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Assessment {
-    /// The learner's commands solve the exercise.
+    /// The student's commands solve the exercise.
     Solved,
     /// The exercise is solved by its own solution, which was played.
     Played,
@@ -65,10 +65,10 @@ pub struct ResultRow {
     pub number: usize,
     /// See [`super::Submission::line`].
     pub line: usize,
-    /// The learner's name in the answer, followed by the sender's if that is a different person.
+    /// The student's name in the answer, followed by the sender's if that is a different person.
     pub name: String,
-    /// The learner's name in the answer, or else the sender's in a pasted chat. Empty if unknown.
-    pub learner: String,
+    /// The student's name in the answer, or else the sender's in a pasted chat. Empty if unknown.
+    pub student: String,
     /// The title of the scenario.
     pub exercise: Text,
     /// The same for all answers to one exercise, whatever their variants and revisions.
@@ -87,7 +87,7 @@ pub struct ResultRow {
     pub commands: Vec<String>,
     /// The damage beyond what the exercise allows.
     pub harms: Vec<Text>,
-    /// The number of hints that the learner says were used.
+    /// The number of hints that the student says were used.
     pub hints: usize,
     /// The number of the first row with the same commands at the same times.
     pub duplicate_of: Option<usize>,
@@ -124,7 +124,7 @@ impl ResultRow {
     }
 }
 
-/// The best of a learner's answers to one exercise. Of equally good ones, it is the last.
+/// The best of a student's answers to one exercise. Of equally good ones, it is the last.
 pub(super) fn best_answer<'a>(
     answers: impl Iterator<Item = &'a ResultRow>,
 ) -> Option<&'a ResultRow> {
@@ -134,16 +134,16 @@ pub(super) fn best_answer<'a>(
     })
 }
 
-/// The answers that count in a class's total: each learner's best one to each exercise. Answers
+/// The answers that count in a class's total: each student's best one to each exercise. Answers
 /// without a name may be anybody's, so all of them count.
 pub fn counted_answers<'a>(answers: impl Iterator<Item = &'a ResultRow>) -> Vec<&'a ResultRow> {
     let mut counted = Vec::new();
     let mut attempts: SortedMap<_, Vec<&ResultRow>> = SortedMap::new();
     for row in answers {
-        if row.learner.is_empty() || row.grade().is_none() {
+        if row.student.is_empty() || row.grade().is_none() {
             counted.push(row);
         } else {
-            attempts.entry((learner_key(&row.learner), &row.exercise_key)).or_default().push(row);
+            attempts.entry((student_key(&row.student), &row.exercise_key)).or_default().push(row);
         }
     }
     counted.extend(attempts.values().filter_map(|rows| best_answer(rows.iter().copied())));

@@ -43,7 +43,7 @@ impl Submission {
                 .or_else(|file| open_link_or_explain(text, parse_error_text(&file.error)))
         });
         let mut submission = Submission::new(opened);
-        // The file name stands in for the sender only if the answer names no learner.
+        // The file name stands in for the sender only if the answer names no student.
         if !submission.is_signed() {
             name.clone_into(&mut submission.sender);
         }
@@ -56,13 +56,13 @@ impl Submission {
         if links.is_empty() { vec![Submission::from_file(name, text)] } else { links }
     }
 
-    /// Whether the answer names its learner.
+    /// Whether the answer names its student.
     pub fn is_signed(&self) -> bool {
-        self.opened.as_ref().is_ok_and(|opened| !opened.hand_in.learner.is_empty())
+        self.opened.as_ref().is_ok_and(|opened| !opened.hand_in.student.is_empty())
     }
 }
 
-/// Whether this is an exercise as its author wrote it, with no learner's name and nothing played.
+/// Whether this is an exercise as its author wrote it, with no student's name and nothing played.
 fn is_bare_exercise(OpenedRun { saved, hand_in, .. }: &OpenedRun) -> bool {
     // The lab also records whether the exercise is open, which is no input.
     let played = RunRecord { exercise: None, ..saved.record.clone() };

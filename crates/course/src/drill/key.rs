@@ -1,5 +1,5 @@
 //! The key in a drill's link, and the *kind* of fault (a drill scenario) that it selects. A
-//! *ticket* is the symptom that the learner is told; several kinds can share one.
+//! *ticket* is the symptom that the student is told; several kinds can share one.
 //!
 //! Links and saved progress hold these keys, so the tables here must never change. A different
 //! selection of drills needs a new form of link.

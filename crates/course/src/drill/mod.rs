@@ -1,20 +1,20 @@
-//! On-call drills. A [`Drill`] is a cluster with a hidden fault: the learner gets a *ticket* that
+//! On-call drills. A [`Drill`] is a cluster with a hidden fault: the student gets a *ticket* that
 //! describes the symptom, names the cause, and repairs the cluster. A [`DrillKey`] selects the kind
 //! of fault and its variant. Afterwards a [`Debrief`] compares the attempt with the known solution,
 //! and a [`DrillReview`] rates each command. Start reading at [`Drill`].
 //!
 //! Each kind of drill is a scenario file in `crates/scenario/course/drills`, with an ID that begins
-//! with `drill-`. Its steps set up the fault, and the learner does not see them. The other parts of
+//! with `drill-`. Its steps set up the fault, and the student does not see them. The other parts of
 //! the file have these roles:
 //!
-//! - The title names the cause. The learner chooses among the titles of all drills.
+//! - The title names the cause. The student chooses among the titles of all drills.
 //! - A query at the end of the steps is shown above the ticket, with its answer.
 //! - The `cause` is the explanation in the debrief.
 //! - The exercise's texts and goals are the ticket. They must not reveal the cause or require a
 //!   particular repair, so drills with the same symptom share their wording.
 //! - The exercise must have the rules `ask cause` and `outage at most 3s`, and `keep` rules for the
 //!   replicas that its solutions leave.
-//! - The solutions use only commands that a drill accepts. The debrief compares the learner's run
+//! - The solutions use only commands that a drill accepts. The debrief compares the student's run
 //!   with the first solution.
 
 mod ending;
@@ -36,10 +36,10 @@ pub struct Drill {
     pub scenario: Scenario,
 }
 
-/// The learner's result beside that of the known solution.
+/// The student's result beside that of the known solution.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Debrief {
-    /// Why the cause that the learner named does not count; `None` if it is the true one.
+    /// Why the cause that the student named does not count; `None` if it is the true one.
     pub diagnosis_failure: Option<Text>,
     /// Why the repair does not count; `None` if it does.
     pub repair_failure: Option<Text>,
@@ -49,8 +49,8 @@ pub struct Debrief {
     pub cause: Text,
     /// How that cause affected this cluster.
     pub explanation: Text,
-    /// The learner's result.
-    pub learner_score: RepairScore,
+    /// The student's result.
+    pub student_score: RepairScore,
     /// The result of the first known solution.
     pub solution_score: RepairScore,
     /// The explanation and the lines of each known solution.
@@ -58,7 +58,7 @@ pub struct Debrief {
 }
 
 impl Debrief {
-    /// Whether the learner has named the cause and repaired the cluster without harm.
+    /// Whether the student has named the cause and repaired the cluster without harm.
     pub fn is_passed(&self) -> bool {
         self.diagnosis_failure.is_none() && self.repair_failure.is_none()
     }
@@ -104,7 +104,7 @@ impl Drill {
         Some(Drill { key, scenario: library::load_variant(key.scenario_id(), key.seed())? })
     }
 
-    /// Plays the first known solution, and compares the learner's `run` with it. `None` before the
+    /// Plays the first known solution, and compares the student's `run` with it. `None` before the
     /// drill has begun.
     pub fn debrief(&self, run: &Run) -> Option<Debrief> {
         let scenario = &self.scenario;
@@ -118,7 +118,7 @@ impl Drill {
                 (step.text.clone(), Text::from_fn(|lang| scenario.listing(step, lang)))
             });
 
-        let learner_attempt = run.attempt(0)?;
+        let student_attempt = run.attempt(0)?;
         let first_solution = &scenario.steps[scenario.solution_step()?];
         let solution_attempt = play_as_attempt(scenario, first_solution).attempt(0)?;
         Some(Debrief {
@@ -127,7 +127,7 @@ impl Drill {
             warning: repair_warning(run),
             cause: scenario.title.clone(),
             explanation: Text::from_fn(explanation),
-            learner_score: learner_attempt.into(),
+            student_score: student_attempt.into(),
             solution_score: solution_attempt.into(),
             solutions: solutions.collect(),
         })

@@ -1,4 +1,4 @@
-//! Rates each of the learner's commands in a drill as useful, needless, mistaken or harmful.
+//! Rates each of the student's commands in a drill as useful, needless, mistaken or harmful.
 //!
 //! The judge identifies the harmful ones. Each other command gets a *trial*: a replay without it.
 //! If that ends no worse than the *baseline*, the replay with all commands, the command was
@@ -39,7 +39,7 @@ pub enum CommandRating {
     Refused,
 }
 
-/// One of the learner's commands.
+/// One of the student's commands.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReviewedCommand {
     pub at: Millis,
@@ -91,7 +91,7 @@ pub struct DrillReview {
 }
 
 impl DrillReview {
-    /// Lists the learner's commands in `run`, rates those that need no trial, and starts the
+    /// Lists the student's commands in `run`, rates those that need no trial, and starts the
     /// baseline replay if any others remain.
     pub fn new(run: &Run) -> DrillReview {
         let mut review = DrillReview {
@@ -270,7 +270,7 @@ impl DrillReview {
     }
 }
 
-/// The learner's commands in `run`. Those that need a trial are rated `Unknown`.
+/// The student's commands in `run`. Those that need a trial are rated `Unknown`.
 fn list_commands(run: &Run) -> Vec<ReviewedCommand> {
     let attempt = run.attempt(0);
     let are_goals_met = attempt.as_ref().is_some_and(|attempt| !attempt.goals_met.contains(&false));

@@ -1,4 +1,4 @@
-//! Parses and prints the exercise of a scenario file: the learner's task, with its hints, the
+//! Parses and prints the exercise of a scenario file: the student's task, with its hints, the
 //! goals that must hold in the end, and the rules by which an attempt is judged.
 //!
 //! ```text
@@ -14,9 +14,9 @@
 //! within 20m
 //! ```
 //!
-//! A bare condition is a *goal*, and `say` gives the wording in which the learner sees it. `when`
+//! A bare condition is a *goal*, and `say` gives the wording in which the student sees it. `when`
 //! makes the next hint conditional. `forbid` bans a command, and `never` a state. `allow` permits a
-//! loss, and `find out` hides the picture, so that the learner has to diagnose with real tools.
+//! loss, and `find out` hides the picture, so that the student has to diagnose with real tools.
 //! Strings such as `"expect-goal"` are the text keys of error messages.
 
 use std::fmt;
@@ -46,10 +46,10 @@ pub struct Exercise {
     pub hints: Vec<Text>,
     /// Hints that respond to what was tried.
     pub conditional_hints: Vec<ConditionalHint>,
-    /// `find out`: the learner has only an operator's tools, because the picture shows the answer.
+    /// `find out`: the student has only an operator's tools, because the picture shows the answer.
     pub is_without_picture: bool,
     /// `find out DRILL`: the ID of the drill that has its cause. The task is then played like that
-    /// drill: without a list of goals, and the learner names the cause before the repair.
+    /// drill: without a list of goals, and the student names the cause before the repair.
     pub cause_drill: Option<String>,
     /// Deviations from the usual rules of the judge.
     pub rules: ExerciseRules,
@@ -82,13 +82,13 @@ pub struct ExerciseRules {
     pub hold_ms: Option<u64>,
     /// The longest total time in which some table may be unwritable.
     pub max_downtime_ms: Option<u64>,
-    /// The longest total time for which the learner's commands may interrupt what still worked.
+    /// The longest total time for which the student's commands may interrupt what still worked.
     pub max_outage_ms: Option<u64>,
-    /// Whether the learner has to name the cause before changing the cluster.
+    /// Whether the student has to name the cause before changing the cluster.
     pub asks_cause: bool,
     /// Whether it is a harm to start the node of a store that an unsafe recovery has given up.
     pub keeps_given_up_stopped: bool,
-    /// The replicas that the learner has to leave, both present and configured.
+    /// The replicas that the student has to leave, both present and configured.
     pub kept_replicas: Vec<KeptReplicas>,
     /// The maximum number of writes that may fail for clients.
     pub max_failed_writes: Option<u64>,
@@ -222,7 +222,7 @@ impl ExerciseParser {
     }
 
     /// Parses the rest of `find out [DRILL]`. DRILL is the ID of the library's drill (a practice
-    /// scenario) whose fault is the cause that the learner has to name.
+    /// scenario) whose fault is the cause that the student has to name.
     fn parse_find_out(&mut self, mut words: Words<'_>) -> Result<(), ParseError> {
         words.expect_keywords("out", "find out")?;
         self.exercise.is_without_picture = true;

@@ -1,5 +1,5 @@
 //! The lines that make a step part of a lesson: glossary terms, a question about the step's result
-//! (a *prediction*), an instruction for the learner, and the explanation afterwards.
+//! (a *prediction*), an instruction for the student, and the explanation afterwards.
 //!
 //! ```text
 //! step
@@ -16,7 +16,7 @@
 //! ```
 //!
 //! `ask` poses the question, and a `choice` is right if its `if` lines hold after the step. `act`
-//! asks the learner to issue the step's first command, and `result` explains what happened.
+//! asks the student to issue the step's first command, and `result` explains what happened.
 //! Strings such as `"expect-ask"` are the text keys of error messages.
 
 use std::fmt;
@@ -28,7 +28,7 @@ use super::reader::{append_text, parse_condition_check};
 use super::writer::write_text;
 use super::{ConditionCheck, StatedHealth, Step, Text};
 
-/// How a lesson expects the learner to act.
+/// How a lesson expects the student to act.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum InputMode {
     /// By selecting things in the picture.
@@ -84,7 +84,7 @@ pub struct PredictionChoice {
 pub enum Criterion {
     /// The state of the cluster.
     State(ConditionCheck),
-    /// Tests whether a command was refused: the step's first command, or the learner's latest.
+    /// Tests whether a command was refused: the step's first command, or the student's latest.
     Refused {
         /// `false` after `not`.
         holds: bool,
@@ -213,9 +213,9 @@ impl Step {
             && !self.lines.iter().any(|line| is_title(line.request.to_string()))
     }
 
-    /// The command or query that the learner has to issue to start the step: its first line, if
+    /// The command or query that the student has to issue to start the step: its first line, if
     /// the step has an `act` instruction.
-    pub fn learner_request(&self) -> Option<&Request> {
+    pub fn student_request(&self) -> Option<&Request> {
         let request = &self.lines.first()?.request;
         let is_wait = matches!(request, Request::Wait(_));
         (self.instruction.is_some() && !is_wait).then_some(request)

@@ -2,7 +2,7 @@
 //! `docs/scenario-format.md` describes the format for authors.
 //!
 //! [`Scenario`] is a parsed file, and a [`Step`] is a list of commands and waits. The *story* is
-//! the sequence of non-optional steps; an [`Exercise`] asks the learner to repair or prevent its
+//! the sequence of non-optional steps; an [`Exercise`] asks the student to repair or prevent its
 //! outcome. Start reading at `reader`, which parses a file; `writer` prints one.
 //!
 //! ```text
@@ -93,9 +93,9 @@ pub struct Scenario {
     pub seed: u64,
     /// Which variant of the file this is; 0 takes the first values of each `vary` line.
     pub variant: u32,
-    /// The estimated time that a learner needs.
+    /// The estimated time that a student needs.
     pub minutes: Option<u64>,
-    /// How a learner is expected to act.
+    /// How a student is expected to act.
     pub input_mode: InputMode,
     pub layout: StoryLayout,
     /// The cluster name in the file's TiUP commands, if the author chose one.
@@ -109,7 +109,7 @@ pub struct Scenario {
     pub causes: Vec<IncidentCause>,
     /// The quantity that a reader can change. It is not printed, so a saved copy has none.
     pub dial: Option<Box<Dial>>,
-    /// The learner's task.
+    /// The student's task.
     pub exercise: Option<Exercise>,
     /// The default end of a run.
     pub end: Millis,
@@ -264,7 +264,7 @@ pub struct Step {
     pub terms: Vec<String>,
     /// The question that is asked before it plays.
     pub prediction: Option<Prediction>,
-    /// Set if the learner has to issue the step's first command: the text that asks for it.
+    /// Set if the student has to issue the step's first command: the text that asks for it.
     pub instruction: Option<Text>,
     /// The explanation after it has played.
     pub result: Text,

@@ -10,8 +10,8 @@ impl Step {
             || !self.text.is_empty()
             || !self.result.is_empty()
             || !self.terms.is_empty();
-        let asks_learner = self.prediction.is_some() || self.instruction.is_some();
-        !has_words && !asks_learner && self.scenes.is_empty()
+        let asks_student = self.prediction.is_some() || self.instruction.is_some();
+        !has_words && !asks_student && self.scenes.is_empty()
     }
 }
 

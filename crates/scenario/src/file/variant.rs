@@ -1,5 +1,5 @@
 //! Variants of a scenario: `vary` lines declare names, and `{NAME}` stands for a name's value. The
-//! variant number seeds the choice of values, so that learners get different versions of a task.
+//! variant number seeds the choice of values, so that students get different versions of a task.
 //!
 //! ```text
 //! vary A,B,C from 1..9 in order

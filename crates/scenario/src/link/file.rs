@@ -14,7 +14,7 @@
 //!     at 61500ms stop store 6
 //!     at 62s in b stop store 6       # in the second cluster only
 //!     at 70s knobs of a 8.5.5
-//!     at 80s cause drill-partition   # the learner's diagnosis in a drill
+//!     at 80s cause drill-partition   # the student's diagnosis in a drill
 //!     until 90s
 //!     look at 75s                    # the moment on the screen, unless it is the end
 //! ```
@@ -28,7 +28,7 @@ use sim::limits::MAX_RUN_MS;
 use sim::{Millis, Release};
 
 use super::cluster_spec::{ClusterSpec, behavior_named, describe_cluster, resolve_cluster};
-use super::{HandIn, MAX_CLUSTERS, OpenedRun, SavedRun, normalize_learner_name};
+use super::{HandIn, MAX_CLUSTERS, OpenedRun, SavedRun, normalize_student_name};
 use crate::file::{FileError, Scenario, lesson, reader, variant};
 use crate::run::ClusterTarget;
 use crate::run::record::{
@@ -303,9 +303,9 @@ impl RunSectionParser {
             }
             EXERCISE => self.exercise.replace(parse_exercise_status(&mut words)?).is_none(),
             "at" => return self.parse_input(line_number, line, words),
-            // The next three lines belong to a hand-in: a learner's answer to an exercise.
+            // The next three lines belong to a hand-in: a student's answer to an exercise.
             "learner" => {
-                self.hand_in.learner = normalize_learner_name(&lesson::rest_of_line(
+                self.hand_in.student = normalize_student_name(&lesson::rest_of_line(
                     line,
                     words.next_word("expect-text")?,
                 ));

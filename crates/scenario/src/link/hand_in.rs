@@ -1,10 +1,10 @@
-//! A *hand-in* is a learner's answer to an exercise: a run file with additional lines that give the
-//! learner's name and the help that was used.
+//! A *hand-in* is a student's answer to an exercise: a run file with additional lines that give the
+//! student's name and the help that was used.
 //!
 //! ```text
 //! run
 //!     …
-//!     learner Li Ming
+//!     student Li Ming
 //!     hints 2
 //!     solution shown
 //! ```
@@ -18,12 +18,12 @@ use crate::{Scenario, revision};
 
 const MAX_NAME_CHARS: usize = 80;
 
-/// The learner's own statement about a run. It is not verified, and anybody can edit it.
+/// The student's own statement about a run. It is not verified, and anybody can edit it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct HandIn {
-    /// The learner's name; may be empty.
-    pub learner: String,
-    /// The number of hints that the learner asked for.
+    /// The student's name; may be empty.
+    pub student: String,
+    /// The number of hints that the student asked for.
     pub hints: usize,
     /// Whether the solution was shown. In a drill this holds for each attempt after the first,
     /// because the first attempt reveals the cure.
@@ -31,7 +31,7 @@ pub struct HandIn {
 }
 
 /// Normalizes a typed name for saving: one line of visible characters, with single spaces.
-pub fn normalize_learner_name(typed: &str) -> String {
+pub fn normalize_student_name(typed: &str) -> String {
     let is_kept = |c: &char| c.is_whitespace() || !c.is_control() && !is_invisible(*c);
     let visible: String = typed.chars().filter(is_kept).collect();
     let name = visible.split_whitespace().collect::<Vec<_>>().join(" ");
@@ -41,9 +41,9 @@ pub fn normalize_learner_name(typed: &str) -> String {
 /// Prints the lines that are appended to the run file.
 impl fmt::Display for HandIn {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let learner = normalize_learner_name(&self.learner);
-        if !learner.is_empty() {
-            writeln!(f, "    learner {learner}")?;
+        let student = normalize_student_name(&self.student);
+        if !student.is_empty() {
+            writeln!(f, "    learner {student}")?;
         }
         if self.hints > 0 {
             writeln!(f, "    hints {}", self.hints)?;

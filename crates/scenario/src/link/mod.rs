@@ -7,7 +7,7 @@
 //! text is the run file, which names a library scenario by ID and revision, followed by the run's
 //! outcome. It is parsed as strictly as a file: after an error, nothing is opened. Links of all
 //! earlier versions open too: see `docs/compatibility.md`. A `#v3.` link holds a course file
-//! instead. A `#v4.` link holds a run in which the learner has named a drill's cause, and a `#v5.`
+//! instead. A `#v4.` link holds a run in which the student has named a drill's cause, and a `#v5.`
 //! link a run that says whether its exercise is open.
 
 mod address;
@@ -30,7 +30,7 @@ use crate::run::Run;
 use crate::run::record::{ClusterConfig, RecordedInput, RunInput, RunRecord};
 pub use error::LinkError;
 pub use file::parse_moment;
-pub use hand_in::{HandIn, normalize_learner_name};
+pub use hand_in::{HandIn, normalize_student_name};
 pub use outcome::RecordedOutcome;
 pub use query::QueryError;
 
@@ -128,7 +128,7 @@ pub struct OpenedRun {
     pub revision_notice: Option<Text>,
     /// The outcome to compare with once the run is replayed.
     pub outcome: Option<RecordedOutcome>,
-    /// The learner's statement, if the run was handed in as an answer.
+    /// The student's statement, if the run was handed in as an answer.
     pub hand_in: HandIn,
 }
 

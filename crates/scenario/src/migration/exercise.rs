@@ -4,7 +4,7 @@
 use crate::run::Run;
 use crate::run::record::ExerciseStatus;
 
-/// The exercise is open in a run with a single cluster, such as a learner's answer. In a comparison
+/// The exercise is open in a run with a single cluster, such as a student's answer. In a comparison
 /// of releases, it opens with a cure, or with the first command after the exercise's start.
 pub(crate) fn implied_exercise_status(run: &Run) -> ExerciseStatus {
     let mut steps = run.scenario().steps.iter().enumerate();

@@ -6,7 +6,7 @@
 //! The *script* is the queue of lines (commands, queries and waits) of the steps that were started.
 //! A line is executed as soon as the previous one is done. Only a wait takes time: it ends when its
 //! condition holds in every cluster, or when it times out, and the script continues either way.
-//! The *judge* samples the clusters while an exercise runs, in order to grade the learner.
+//! The *judge* samples the clusters while an exercise runs, in order to grade the student.
 //! The *story* consists of the steps that are not optional. A *moment* is a simulated millisecond.
 //!
 //! Every cluster gets each command at the same moment. How the caller slices the time changes
@@ -259,7 +259,7 @@ impl Run {
     }
 
     /// Plays the scenario in its first release up to the start of the exercise. All steps are
-    /// queued at once, so the exercise begins in the same state for every learner.
+    /// queued at once, so the exercise begins in the same state for every student.
     ///
     /// # Panics
     /// If the scenario's cluster cannot be built. That of a parsed scenario can.
@@ -477,7 +477,7 @@ impl Run {
                 Some(self.issued.len() - 1)
             }
             RunInput::NameCause(cause) => {
-                // A diagnosis only counts before the learner changes the cluster.
+                // A diagnosis only counts before the student changes the cluster.
                 if !self.is_repair_begun() {
                     self.named_cause = Some(cause);
                 }

@@ -69,7 +69,7 @@ pub struct Scene {
     /// leaders, in place of the tables' names. Trouble with PD adds TiDB above PD's bar instead.
     pub shows_data_path: bool,
     /// Whether the stores' names are marked as menus although the scene is authored, because a
-    /// lesson has the learner use them.
+    /// lesson has the student use them.
     pub marks_menus: bool,
     /// The words of a runbook's commands. A card shows its store's host if that is among them.
     pub command_words: Vec<String>,

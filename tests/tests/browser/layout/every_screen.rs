@@ -11,7 +11,7 @@ use tests::page::{STORY_END_MS, enter};
 use tests::playground::{self, SUGGESTION};
 
 use super::survey::Survey;
-use crate::course::{id, wait_for_learner};
+use crate::course::{id, wait_for_student};
 use crate::story::NO_SIMULATION;
 
 /// A command whose answer is a wide table.
@@ -108,7 +108,7 @@ fn walk_steps(browser: &Browser, survey: &mut Survey, lesson: &str) -> Result<()
     let unanswered = ".prediction:not(:has([aria-pressed=true])) .choice, \
         .checklist input:not(:checked)";
     for screen in 0..MAX_SCREENS {
-        if wait_for_learner(browser)? == "task" {
+        if wait_for_student(browser)? == "task" {
             return Ok(());
         }
         while browser.count(unanswered)? > 0 {

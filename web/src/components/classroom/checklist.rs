@@ -1,4 +1,4 @@
-//! The checklist that a learner must tick before a lesson accepts an unsafe recovery.
+//! The checklist that a student must tick before a lesson accepts an unsafe recovery.
 
 use yew::{Callback, Html, html};
 

@@ -1,4 +1,4 @@
-//! The table of learners by exercises. The exercises are numbered, so that a whole course fits on a
+//! The table of students by exercises. The exercises are numbered, so that a whole course fits on a
 //! screen, and a list beside the table has their titles.
 
 use course::class::{AnswerGrade, Assessment, ClassGrid};
@@ -41,14 +41,14 @@ pub(super) fn class_grid(
             </th>
         }
     });
-    let learner_rows = grid.learners.iter().enumerate().map(|(row, learner)| {
+    let student_rows = grid.students.iter().enumerate().map(|(row, student)| {
         html! {
             <tr>
-                <th scope="row" title={learner.name.clone()}>{ &learner.name }</th>
+                <th scope="row" title={student.name.clone()}>{ &student.name }</th>
                 { for columns().map(|column| {
                     grid_cell(grid, CellPosition { row, column }, selected, lang, send)
                 }) }
-                <td>{ learner.solved_count() }</td>
+                <td>{ student.solved_count() }</td>
             </tr>
         }
     });
@@ -83,7 +83,7 @@ pub(super) fn class_grid(
                             <th scope="col">{ lang.text("grid-solved") }</th>
                         </tr>
                     </thead>
-                    <tbody>{ for learner_rows }</tbody>
+                    <tbody>{ for student_rows }</tbody>
                     <tfoot>
                         <tr>
                             <th scope="row">{ lang.text("grid-solved") }</th>
@@ -110,14 +110,14 @@ fn grid_cell(
     lang: Lang,
     send: &Callback<Msg>,
 ) -> Html {
-    let learner = &grid.learners[position.row];
-    let grade = learner.cells[position.column].grade();
+    let student = &grid.students[position.row];
+    let grade = student.cells[position.column].grade();
     let (sign, result) = sign_and_label(grade, lang);
     let title = grid.exercises[position.column].title.get(lang);
-    let label = format!("{} · {title} · {result}", learner.name);
+    let label = format!("{} · {title} · {result}", student.name);
     let tabindex = if position == selected.unwrap_or_default() { "0" } else { "-1" };
 
-    let last = CellPosition { row: grid.learners.len() - 1, column: grid.exercises.len() - 1 };
+    let last = CellPosition { row: grid.students.len() - 1, column: grid.exercises.len() - 1 };
     let move_to = send.reform(|cell| TrainerMsg::MoveToCell(cell).into());
     let onkeydown = move |event: KeyboardEvent| {
         if let Some(cell) = cell_after_key(&event.key(), position, last) {
@@ -153,7 +153,7 @@ fn cell_after_key(key: &str, mut cell: CellPosition, last: CellPosition) -> Opti
 
 /// Explains the signs that occur in the table, and the highlight if it has one.
 fn legend(grid: &ClassGrid, has_highlight: bool, lang: Lang) -> Html {
-    let cells = || grid.learners.iter().flat_map(|learner| &learner.cells);
+    let cells = || grid.students.iter().flat_map(|student| &student.cells);
     let grades = LEGEND.into_iter().filter(|grade| cells().any(|cell| cell.grade() == *grade));
     let items = grades.map(|grade| {
         let (sign, label) = sign_and_label(grade, lang);

@@ -109,15 +109,15 @@ pub(super) fn results_section(
     }
 }
 
-/// One learner's answers to one exercise.
+/// One student's answers to one exercise.
 fn cell_answers(model: &Model, grid: &ClassGrid, position: CellPosition) -> Html {
     let lang = model.choices.lang;
-    let learner = &grid.learners[position.row];
+    let student = &grid.students[position.row];
     let title = grid.exercises[position.column].title.get(lang);
-    let answers = &learner.cells[position.column].answers;
+    let answers = &student.cells[position.column].answers;
     html! {
         <div id={CELL_ANSWERS_ID} class="cell-answers" tabindex="-1">
-            <h2>{ &learner.name }{ " · " }{ title }</h2>
+            <h2>{ &student.name }{ " · " }{ title }</h2>
             if answers.is_empty() {
                 <p class="mute">{ lang.text("grid-not-handed-in") }</p>
             } else {

@@ -1,5 +1,5 @@
 //! The debrief after an on-call drill: the verdict with its reasons, a review of each of the
-//! learner's commands, and the known solutions.
+//! student's commands, and the known solutions.
 
 use course::drill::{CommandRating, DrillKey, DrillReview, ReviewedCommand};
 use course::{Debrief, RepairScore};
@@ -56,7 +56,7 @@ pub(super) fn debrief(
     }
 }
 
-/// Whether the learner has passed, followed by a line about naming the cause, a line about the
+/// Whether the student has passed, followed by a line about naming the cause, a line about the
 /// repair, and the warning if there is one.
 fn verdict_with_reasons(model: &Model, debrief: &Debrief) -> Html {
     let lang = model.choices.lang;
@@ -98,7 +98,7 @@ fn verdict_with_reasons(model: &Model, debrief: &Debrief) -> Html {
     }
 }
 
-/// A command of the learner's with its rating and harms, and a button that replays the run from
+/// A command of the student's with its rating and harms, and a button that replays the run from
 /// there. `is_review_done` is false while commands are still being rated.
 fn reviewed_command(
     model: &Model,
@@ -144,14 +144,14 @@ fn reviewed_command(
     }
 }
 
-/// The learner's downtime, lost writes, commands and time, beside those of the known solution.
+/// The student's downtime, lost writes, commands and time, beside those of the known solution.
 fn score_table(model: &Model, debrief: &Debrief) -> Html {
     let lang = model.choices.lang;
     let row = |key: &'static str, cell: &dyn Fn(&RepairScore) -> String| {
         html! {
             <tr>
                 <th scope="row">{ lang.text(key) }</th>
-                <td>{ cell(&debrief.learner_score) }</td><td>{ cell(&debrief.solution_score) }</td>
+                <td>{ cell(&debrief.student_score) }</td><td>{ cell(&debrief.solution_score) }</td>
             </tr>
         }
     };

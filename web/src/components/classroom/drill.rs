@@ -1,11 +1,11 @@
-//! An on-call drill: the learner gets a ticket, names the cause and repairs the cluster without
+//! An on-call drill: the student gets a ticket, names the cause and repairs the cluster without
 //! seeing its picture. This file has the drill's panel, and the terminal that replaces the picture.
 
 use scenario::Attempt;
 use yew::{Callback, Html, classes, html};
 
 use super::debrief::debrief;
-use super::progress::learner_line;
+use super::progress::student_line;
 use super::{all_lessons_link, dropdown, earlier_run_notice, glossary_button, problems};
 use crate::components::drawer::console::console_panel;
 use crate::components::drawer::log::log_panel;
@@ -26,7 +26,7 @@ pub(super) fn drill_panel(model: &Model, state: &DrillState, send: &Callback<Msg
     let lang = model.choices.lang;
     let Some(exercise) = &state.drill.scenario.exercise else { return Html::default() };
     let is_attempted = state.debrief.is_some() || model.runs.run().is_repair_begun();
-    // Once the learner has changed the cluster, a restart counts as another attempt.
+    // Once the student has changed the cluster, a restart counts as another attempt.
     let restart_key = if is_attempted { "oncall-restart-counts" } else { "oncall-restart" };
     html! {
         <aside class="lesson drill" aria-labelledby="course-title" data-testid="lesson">
@@ -45,7 +45,7 @@ pub(super) fn drill_panel(model: &Model, state: &DrillState, send: &Callback<Msg
                 }
             </div>
             <footer>
-                { learner_line(model, send) }
+                { student_line(model, send) }
                 <button type="button" class="screen-link" data-testid="restart-drill"
                     onclick={send_on_event(send, DrillMsg::Restart.into())}>
                     { lang.text(restart_key) }
@@ -75,7 +75,7 @@ fn symptoms(model: &Model, DrillSymptoms { alerts, ticket_query: pasted }: &Dril
     }
 }
 
-/// The state of the learner's attempt and what to do next, with the hints, the choice of the cause,
+/// The state of the student's attempt and what to do next, with the hints, the choice of the cause,
 /// and the button that finishes the drill or gives up.
 fn attempt_controls(model: &Model, state: &DrillState, send: &Callback<Msg>) -> Html {
     let lang = model.choices.lang;
@@ -87,7 +87,7 @@ fn attempt_controls(model: &Model, state: &DrillState, send: &Callback<Msg>) -> 
     let how_to_look = run.scenario().with_cluster_name(lang.text("oncall-how"));
     let is_solved = attempt.is_solved();
     let (class, alarm_key) = alarm_class_and_key(&attempt);
-    // Once the learner has begun a repair that has not worked, say why it has not.
+    // Once the student has begun a repair that has not worked, say why it has not.
     let has_failed_repair = !is_solved && !attempt.is_met() && run.is_repair_begun();
     let reason = if has_failed_repair { course::repair_failure(run) } else { None };
 
@@ -147,7 +147,7 @@ fn next_action_key(model: &Model, attempt: &Attempt) -> &'static str {
 /// attempt is *met* while its goals hold without harm, *solved* once they have held long enough,
 /// and *lost* if it can no longer be solved.
 fn alarm_class_and_key(attempt: &Attempt) -> (&'static str, &'static str) {
-    // If all goals hold and the attempt is still not met, the learner has caused harm.
+    // If all goals hold and the attempt is still not met, the student has caused harm.
     let are_goals_reached = !attempt.goals_met.contains(&false);
     if attempt.is_solved() {
         ("met", "oncall-resolved")
@@ -160,8 +160,8 @@ fn alarm_class_and_key(attempt: &Attempt) -> (&'static str, &'static str) {
     }
 }
 
-/// The dropdown in which the learner names the cause. `to_msg` makes the message for a cause's ID.
-/// The choice is final once the learner has changed the cluster.
+/// The dropdown in which the student names the cause. `to_msg` makes the message for a cause's ID.
+/// The choice is final once the student has changed the cluster.
 pub(super) fn cause_picker(
     model: &Model,
     causes: &[(&'static str, scenario::Text)],

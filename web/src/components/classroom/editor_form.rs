@@ -1,5 +1,5 @@
 //! The form that turns a run into a lesson. The author describes the run's steps, chooses the step
-//! at which the learner's task begins, and picks goals that hold at the end of the run.
+//! at which the student's task begins, and picks goals that hold at the end of the run.
 
 use course::author::{DraftStep, LessonDraft};
 use scenario::ConditionCheck;
@@ -25,11 +25,11 @@ pub(super) fn draft_form(
     send: &Callback<Msg>,
 ) -> Html {
     let lang = model.choices.lang;
-    // The learner either types commands or clicks. The checkbox switches to the other mode.
+    // The student either types commands or clicks. The checkbox switches to the other mode.
     let is_typed = draft.input_mode == InputMode::Commands;
     let other_input = if is_typed { InputMode::Clicks } else { InputMode::Commands };
 
-    // The steps before the task are shown to the learner. The others become the task's solution.
+    // The steps before the task are shown to the student. The others become the task's solution.
     let steps = draft.kept_steps();
     let (shown, solution) = steps.split_at(draft.solution_start.min(steps.len()));
     let solution: Vec<String> = solution.iter().map(|step| step.lines.join("\n")).collect();
@@ -86,7 +86,7 @@ fn goal_fields(
     }
 }
 
-/// The dropdown that chooses the step at which the learner's task begins.
+/// The dropdown that chooses the step at which the student's task begins.
 fn task_start_picker(
     model: &Model,
     steps: &[DraftStep],

@@ -61,7 +61,7 @@ fn status(stage: &HandInStage, lang: Lang) -> String {
 fn copy_and_save(model: &Model, bundle: &AnswerBundle, send: &Callback<Msg>) -> Html {
     let lang = model.choices.lang;
     let answers =
-        bundle.to_text(model.choices.classroom.learners.name(), &model.state().lab_address());
+        bundle.to_text(model.choices.classroom.students.name(), &model.state().lab_address());
     // The field has one line, and would drop the line breaks between the answers.
     let one_line = answers.replace('\n', " ");
     html! {

@@ -9,7 +9,7 @@ use super::cards::lesson_card;
 use super::checklist::checklist;
 use super::lesson_outline::outline;
 use super::lesson_step::{current_step, step_controls, step_title};
-use super::progress::learner_line;
+use super::progress::student_line;
 use super::{can_link_to_site, problems};
 use crate::components::panel::exercise::{
     exercise_task, exercise_title, hand_in_controls, solutions,
@@ -49,7 +49,7 @@ pub(super) fn lesson_panel(model: &Model, lesson: &LessonState, send: &Callback<
                 { problems(model, send) }
                 { super::earlier_run_notice(model) }
                 { text }
-                { learner_line(model, send) }
+                { student_line(model, send) }
             </div>
             <div class="panel-foot">
                 { foot }
@@ -123,9 +123,9 @@ fn task_parts(model: &Model, lesson: &LessonState, send: &Callback<Msg>) -> Stag
     StageParts { title: exercise_title(model), text, foot: exercise_status(model, cause, send) }
 }
 
-/// The part of a task that asks for the incident's cause. While the learner has yet to name it, as
+/// The part of a task that asks for the incident's cause. While the student has yet to name it, as
 /// in a drill, this is a dropdown. Once the task is solved, it shows the true cause, and whether
-/// the learner named it. Empty for a task that does not ask for a cause.
+/// the student named it. Empty for a task that does not ask for a cause.
 fn cause_question(
     model: &Model,
     lesson: &LessonState,

@@ -1,4 +1,4 @@
-//! The learner's progress through a lesson, and the menu with all of its steps.
+//! The student's progress through a lesson, and the menu with all of its steps.
 
 use figure::action_bar::tour_progress;
 use yew::{Callback, Html, html};
@@ -62,7 +62,7 @@ pub(super) fn outline(model: &Model, stage: LessonStage, send: &Callback<Msg>) -
     }
 }
 
-/// A finished step, which the learner can expand to read it again.
+/// A finished step, which the student can expand to read it again.
 fn finished_step(model: &Model, index: usize) -> Html {
     let lang = model.choices.lang;
     let step = &model.runs.run().scenario().steps[index];

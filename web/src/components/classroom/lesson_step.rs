@@ -1,4 +1,4 @@
-//! A step of a lesson. It may ask the learner for a prediction, then for an action, and finally
+//! A step of a lesson. It may ask the student for a prediction, then for an action, and finally
 //! shows its result.
 
 use scenario::Step;
@@ -16,7 +16,7 @@ use crate::model::choices::classroom::lesson::{
 };
 use crate::model::messages::Msg;
 
-/// A step's title, or else its number among the steps that the learner sees.
+/// A step's title, or else its number among the steps that the student sees.
 pub(super) fn step_title(model: &Model, index: usize) -> Html {
     let lang = model.choices.lang;
     let scenario = model.runs.run().scenario();
@@ -66,7 +66,7 @@ pub(super) fn current_step(
     let result = if has_played { result_of(step) } else { None };
     let needs_checklist = stage == LessonStage::Before(index)
         && lesson.is_predicted(&model.runs.run().scenario().steps, index)
-        && step.learner_request().is_some_and(is_unsafe_recovery);
+        && step.student_request().is_some_and(is_unsafe_recovery);
     html! {
         <>
             if !has_played {
@@ -103,7 +103,7 @@ pub(super) fn current_step(
     }
 }
 
-/// The learner's controls for the current step: continue after it, skip it while it plays, or start
+/// The student's controls for the current step: continue after it, skip it while it plays, or start
 /// it. Starting needs the prediction first, and for an unsafe recovery the ticked checklist.
 pub(super) fn step_controls(
     model: &Model,
@@ -125,7 +125,7 @@ pub(super) fn step_controls(
                 </button>
             } else if !lesson.is_predicted(steps, index) {
                 { secondary_button(model, "lesson-to-prediction", send) }
-            } else if lesson.holds_back(step.learner_request()) {
+            } else if lesson.holds_back(step.student_request()) {
                 { secondary_button(model, "lesson-to-checklist", send) }
             } else {
                 { step_instruction(model, step, send) }
@@ -134,7 +134,7 @@ pub(super) fn step_controls(
     }
 }
 
-/// A button for each answer to a prediction. Once the learner can no longer choose, only the
+/// A button for each answer to a prediction. Once the student can no longer choose, only the
 /// `predicted` answer remains.
 fn prediction_choices(
     model: &Model,
@@ -157,7 +157,7 @@ fn prediction_choices(
     buttons.collect()
 }
 
-/// Compares the learner's prediction with what the simulation did. Both are indices of choices.
+/// Compares the student's prediction with what the simulation did. Both are indices of choices.
 fn prediction_result(
     model: &Model,
     prediction: &Prediction,
@@ -188,16 +188,16 @@ fn prediction_result(
     }
 }
 
-/// Tells the learner what to do to play the step, with a button that does it for them. A step
-/// without an action of the learner's has only Continue.
+/// Tells the student what to do to play the step, with a button that does it for them. A step
+/// without an action of the student's has only Continue.
 fn step_instruction(model: &Model, step: &Step, send: &Callback<Msg>) -> Html {
     let lang = model.choices.lang;
-    let (Some(instruction), Some(action)) = (&step.instruction, step.learner_request()) else {
+    let (Some(instruction), Some(action)) = (&step.instruction, step.student_request()) else {
         let key = if step.prediction.is_some() { "lesson-find-out" } else { "lesson-continue" };
         return continue_button(model, key, send);
     };
 
-    // If the learner has to type the command, show it, unless the instruction already has it in
+    // If the student has to type the command, show it, unless the instruction already has it in
     // backquotes.
     let instruction = instruction.get(lang);
     let is_typed = model.runs.run().scenario().input_mode == InputMode::Commands;
@@ -222,7 +222,7 @@ fn continue_button(model: &Model, key: &'static str, send: &Callback<Msg>) -> Ht
     }
 }
 
-/// Like `continue_button`, but not filled: the learner has something better to do.
+/// Like `continue_button`, but not filled: the student has something better to do.
 fn secondary_button(model: &Model, key: &'static str, send: &Callback<Msg>) -> Html {
     html! {
         <button type="button" data-testid={key}

@@ -1,5 +1,5 @@
 //! The overview, the first page of the built-in course or of a trainer's own course. A *drill* is
-//! an on-call exercise, in which the learner gets a ticket and has to find the cause.
+//! an on-call exercise, in which the student gets a ticket and has to find the cause.
 
 use course::drill::{DrillKey, FINAL_DRILLS};
 use course::{Drill, OutlineEntry, ProgressStatus};
@@ -9,7 +9,7 @@ use text::text;
 use yew::{Callback, Html, classes, html};
 
 use super::hand_in_all::hand_in_panel;
-use super::progress::{self, learner_line};
+use super::progress::{self, student_line};
 use super::{own_lessons, problems};
 use crate::components::guide::release_comparison::library_root;
 use crate::components::{send_on_event, with_inline_code};
@@ -17,7 +17,7 @@ use crate::model::Model;
 use crate::model::choices::classroom::hand_in_all::HandInAllMsg;
 use crate::model::messages::Msg;
 
-/// The lessons by part, with the learner's progress. The built-in course also has the drills, the
+/// The lessons by part, with the student's progress. The built-in course also has the drills, the
 /// trainer's links, the own lessons, and further reading.
 pub(super) fn overview(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.choices.lang;
@@ -61,11 +61,11 @@ pub(super) fn overview(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// The link that starts or continues the course, the count of solved lessons, and the learner.
+/// The link that starts or continues the course, the count of solved lessons, and the student.
 fn continue_row(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.choices.lang;
     let classroom = &model.choices.classroom;
-    let progress = classroom.learners.progress();
+    let progress = classroom.students.progress();
     let lessons = classroom.parts.iter().flat_map(|part| &part.lessons);
     let statuses: Vec<ProgressStatus> =
         lessons.map(|entry| progress.lesson(&entry.id).status).collect();
@@ -91,15 +91,15 @@ fn continue_row(model: &Model, send: &Callback<Msg>) -> Html {
             <a class="screen-link" href={classroom.cards_href()} data-testid="cards">
                 { lang.text("cards-title") }
             </a>
-            { learner_line(model, send) }
+            { student_line(model, send) }
         </div>
     }
 }
 
-/// A lesson's link and opening sentence, with the learner's status or else its duration.
+/// A lesson's link and opening sentence, with the student's status or else its duration.
 fn lesson_item(model: &Model, entry: &OutlineEntry, number: usize) -> Html {
     let lang = model.choices.lang;
-    let status = model.choices.classroom.learners.progress().lesson(&entry.id).status;
+    let status = model.choices.classroom.students.progress().lesson(&entry.id).status;
     let (sign, status_key) = match status {
         ProgressStatus::New => (number.to_string(), None),
         ProgressStatus::Begun | ProgressStatus::Shown => {
@@ -126,10 +126,10 @@ fn lesson_item(model: &Model, entry: &OutlineEntry, number: usize) -> Html {
     }
 }
 
-/// The drills that end the course, each with its ticket's title and the learner's result.
+/// The drills that end the course, each with its ticket's title and the student's result.
 fn final_drills(model: &Model) -> Html {
     let lang = model.choices.lang;
-    let progress = model.choices.classroom.learners.progress();
+    let progress = model.choices.classroom.students.progress();
     let drills = FINAL_DRILLS.into_iter().filter_map(Drill::new).zip(1_usize..);
     let items = drills.map(|(drill, position)| drill_item(model, drill, position));
 
@@ -146,13 +146,13 @@ fn final_drills(model: &Model) -> Html {
     }
 }
 
-/// A link to the final drill at `position` (counted from 1), with the learner's result in it.
+/// A link to the final drill at `position` (counted from 1), with the student's result in it.
 fn drill_item(model: &Model, drill: Drill, position: usize) -> Html {
     let lang = model.choices.lang;
-    let status = model.choices.classroom.learners.progress().drill(drill.key);
+    let status = model.choices.classroom.students.progress().drill(drill.key);
     let (sign, status_key) = match status {
         ProgressStatus::New | ProgressStatus::Begun => (position.to_string(), None),
-        // A drill whose solution was shown or played has ended without the learner solving it.
+        // A drill whose solution was shown or played has ended without the student solving it.
         ProgressStatus::Shown | ProgressStatus::Played => {
             (position.to_string(), Some("overview-failed"))
         }
@@ -169,10 +169,10 @@ fn drill_item(model: &Model, drill: Drill, position: usize) -> Html {
     }
 }
 
-/// The link to a new drill, and how many of the drills so far the learner has solved.
+/// The link to a new drill, and how many of the drills so far the student has solved.
 fn practice_drills(model: &Model) -> Html {
     let lang = model.choices.lang;
-    let progress = model.choices.classroom.learners.progress();
+    let progress = model.choices.classroom.students.progress();
     let all = progress.drills().count();
     let solved = progress.drills().filter(|(_, status)| *status == ProgressStatus::Solved).count();
     html! {

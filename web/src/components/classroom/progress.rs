@@ -1,4 +1,4 @@
-//! The page that asks for the learner's name, and the controls that save, load and reset progress.
+//! The page that asks for the student's name, and the controls that save, load and reset progress.
 
 use text::text;
 use yew::{Callback, Html, InputEvent, SubmitEvent, html};
@@ -12,8 +12,8 @@ use crate::model::choices::classroom::progress::{
 };
 use crate::model::messages::Msg;
 
-/// Asks for the learner's name, which selects their progress and their variant of each lesson.
-/// Other learners known to this browser are offered as buttons.
+/// Asks for the student's name, which selects their progress and their variant of each lesson.
+/// Other students known to this browser are offered as buttons.
 pub(super) fn name_page(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.choices.lang;
     let classroom = &model.choices.classroom;
@@ -28,16 +28,16 @@ pub(super) fn name_page(model: &Model, send: &Callback<Msg>) -> Html {
             <h1>{ lang.text("name-title") }</h1>
             <p class="lead">{ lang.text("name-hint") }</p>
             <form class="button-row" {onsubmit}>
-                <input id="learner" type="text" value={classroom.name_input.clone()} {oninput}
+                <input id="student" type="text" value={classroom.name_input.clone()} {oninput}
                     maxlength="60" required={classroom.is_class_link()} autocomplete="name"
-                    data-testid="learner"
+                    data-testid="student"
                     aria-label={lang.text("name-title")} />
                 <button type="submit" class="primary" data-testid="submit-name">
                     { lang.text("lesson-continue") }
                 </button>
             </form>
-            <div class="button-row">{ for classroom.learners.other_names().map(|name| html! {
-                <button type="button" data-testid="other-learner"
+            <div class="button-row">{ for classroom.students.other_names().map(|name| html! {
+                <button type="button" data-testid="other-student"
                     onclick={send_on_event(send, ProgressMsg::Select(name.to_owned()).into())}>
                     { text!(lang, "name-continue-as", name) }
                 </button>
@@ -46,13 +46,13 @@ pub(super) fn name_page(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// The learner's name with a button to change it. Empty for an anonymous learner.
-pub(super) fn learner_line(model: &Model, send: &Callback<Msg>) -> Html {
+/// The student's name with a button to change it. Empty for an anonymous student.
+pub(super) fn student_line(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.choices.lang;
-    let name = model.choices.classroom.learners.name();
+    let name = model.choices.classroom.students.name();
     html! {
         if !name.is_empty() {
-            <p class="learner">
+            <p class="student">
                 <span>{ text!(lang, "name-shown", name) }</span>
                 <button type="button" class="screen-link" data-testid="change-name"
                     onclick={send_on_event(send, ProgressMsg::AskName.into())}>
@@ -77,7 +77,7 @@ pub(super) fn progress_section(model: &Model, send: &Callback<Msg>) -> Html {
             <div class="button-row">
                 { button("overview-save", "save-progress", ProgressMsg::Save) }
                 { file_button(lang.text("overview-load"), "load-progress", allows_several, load) }
-                if classroom.learners.name().is_empty() {
+                if classroom.students.name().is_empty() {
                     { button("name-enter", "enter-name", ProgressMsg::AskName) }
                 }
                 { button("overview-reset", "reset-progress", ProgressMsg::AskReset) }
@@ -92,16 +92,16 @@ pub(super) fn progress_section(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// A question with a button for each answer. It asks the learner either to confirm a reset, or what
-/// to do with a loaded progress file that has another learner's name: continue as that learner, or
+/// A question with a button for each answer. It asks the student either to confirm a reset, or what
+/// to do with a loaded progress file that has another student's name: continue as that student, or
 /// add the file to their own progress.
 fn confirmation_prompt(model: &Model, confirmation: &Confirmation, send: &Callback<Msg>) -> Html {
     let lang = model.choices.lang;
-    let current_name = model.choices.classroom.learners.name();
+    let current_name = model.choices.classroom.students.name();
     // An answer is its button's label, test ID and message.
     let (prompt, mut answers) = match confirmation {
         Confirmation::ForeignFile(loaded) => {
-            let name = &loaded.learner;
+            let name = &loaded.student;
             let switch_label = text!(lang, "name-continue-as", name);
             let merge_label = text!(lang, "overview-add-to", name = current_name);
             let answers = vec![
@@ -130,10 +130,10 @@ fn confirmation_prompt(model: &Model, confirmation: &Confirmation, send: &Callba
 /// Warns that the progress could not be stored and offers it as a file, or that it was damaged.
 pub(super) fn warnings(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.choices.lang;
-    let learners = &model.choices.classroom.learners;
+    let students = &model.choices.classroom.students;
     html! {
         <>
-            if let Some(error) = &learners.storage_error {
+            if let Some(error) = &students.storage_error {
                 <div class="problem" role="alert" data-testid="progress-unsaved">
                     <p>{ error.get(lang) }</p>
                     <div class="button-row">
@@ -142,7 +142,7 @@ pub(super) fn warnings(model: &Model, send: &Callback<Msg>) -> Html {
                     </div>
                 </div>
             }
-            if let Some(note) = &learners.damage_notice {
+            if let Some(note) = &students.damage_notice {
                 <p class="own-note" role="status">{ note.get(lang) }</p>
             }
         </>

@@ -1,4 +1,4 @@
-//! The trainer's page. The trainer hands out lessons, and collects the learners' *answers*: links
+//! The trainer's page. The trainer hands out lessons, and collects the students' *answers*: links
 //! or files with their runs, which are replayed to fill a table of results.
 
 use yew::{Callback, Html, InputEvent, html};

@@ -1,6 +1,6 @@
 //! “Your turn”: the task of a lesson or an incident, with its hints, its solutions and the way to
 //! hand it in. `exercise_status` has its goals and its verdict. A *cure* is an optional step of an
-//! incident that the learner can watch being played.
+//! incident that the student can watch being played.
 
 use scenario::story::{Exercise, StepRole};
 use scenario::{Attempt, Step};
@@ -45,7 +45,7 @@ pub(crate) fn exercise_task(model: &Model, send: &Callback<Msg>) -> Html {
     let is_solved = model.state().is_solved_and_settled(&attempt);
     let is_untouched = attempt.command_count == 0 && !attempt.is_solution_played;
     // A solved lesson shows the text of its solution, which explains why the repair works. A
-    // learner who never opened the solution would otherwise miss that explanation.
+    // student who never opened the solution would otherwise miss that explanation.
     let text = match scenario.solution_step() {
         Some(step) if is_solved && model.state().activity().is_course() => {
             &scenario.steps[step].text
@@ -69,7 +69,7 @@ pub(crate) fn exercise_task(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// How to begin depends on what the learner has: a console, the picture, or both.
+/// How to begin depends on what the student has: a console, the picture, or both.
 fn how_to_begin_key(model: &Model) -> &'static str {
     match (model.state().activity().is_course(), model.state().has_console()) {
         (true, true) if model.state().activity().hides_cluster() => "lesson-how-blind",
@@ -86,8 +86,8 @@ fn help_buttons(
     attempt: &Attempt,
     send: &Callback<Msg>,
 ) -> Html {
-    // A task may hide the picture so that the learner has to find the cause with commands. After
-    // the last hint, the learner may reveal it, except in a drill.
+    // A task may hide the picture so that the student has to find the cause with commands. After
+    // the last hint, the student may reveal it, except in a drill.
     let has_all_hints = model.choices.exercise.hints_shown >= exercise.hints.len();
     let can_reveal = model.state().activity().is_find_out_task()
         && has_all_hints
@@ -105,8 +105,8 @@ fn help_buttons(
     }
 }
 
-/// The hints that the learner has asked for, followed by the *conditional hints*: those that the
-/// exercise gives by itself in response to what the learner has tried.
+/// The hints that the student has asked for, followed by the *conditional hints*: those that the
+/// exercise gives by itself in response to what the student has tried.
 pub(crate) fn hint_list(model: &Model, attempt: &Attempt) -> Html {
     let exercise = &model.runs.on_screen().run().scenario().exercise;
     let requested_count = model.choices.exercise.hints_shown;
@@ -115,7 +115,7 @@ pub(crate) fn hint_list(model: &Model, attempt: &Attempt) -> Html {
     // Once the goals hold, hints have nothing to add.
     if !attempt.is_met() {
         shown.extend(hints);
-        // Conditional hints say what to do next, so a drill withholds them until the learner asks
+        // Conditional hints say what to do next, so a drill withholds them until the student asks
         // for a first hint. They are of no use once the attempt is lost.
         let is_withheld = model.choices.classroom.drill().is_some() && requested_count == 0;
         if !is_withheld && !attempt.is_lost() {
@@ -150,7 +150,7 @@ pub(crate) fn hint_button(model: &Model, attempt: &Attempt, send: &Callback<Msg>
 }
 
 /// A collapsed list of a lesson's solutions or an incident's cures. Opening it tells the model
-/// that the learner has seen the solution.
+/// that the student has seen the solution.
 pub(crate) fn solutions(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.choices.lang;
     let steps = &model.runs.on_screen().run().scenario().steps;
@@ -195,8 +195,8 @@ fn solution_item(model: &Model, index: usize, step: &Step, send: &Callback<Msg>)
     }
 }
 
-/// The buttons that hand in the learner's answer as a link or a file. Outside the course, a field
-/// asks for the learner's name.
+/// The buttons that hand in the student's answer as a link or a file. Outside the course, a field
+/// asks for the student's name.
 pub(crate) fn hand_in_controls(model: &Model, send: &Callback<Msg>) -> Html {
     if !model.state().can_hand_in() {
         return Html::default();

@@ -1,6 +1,6 @@
 //! The goals and the verdict of an exercise, which stay in view at the foot of its panel.
 //!
-//! An `Attempt` is the judge's assessment of what the learner has done so far, in the first
+//! An `Attempt` is the judge's assessment of what the student has done so far, in the first
 //! cluster. It is *met* while its goals hold, and *lost* once it can no longer be solved.
 
 use scenario::story::{Exercise, StatedHealth, StepRole};
@@ -84,7 +84,7 @@ fn checklist_item(
     }
 }
 
-/// A checklist item for each goal. An open goal also shows its progress, unless the learner is not
+/// A checklist item for each goal. An open goal also shows its progress, unless the student is not
 /// allowed to see the cluster.
 fn goal_items(model: &Model, exercise: &Exercise, attempt: &Attempt) -> Html {
     let lang = model.choices.lang;
@@ -112,7 +112,7 @@ fn goal_items(model: &Model, exercise: &Exercise, attempt: &Attempt) -> Html {
             }
             (Some(_) | None, _) => {}
         }
-        // A learner who has tried something is told what is in the way.
+        // A student who has tried something is told what is in the way.
         if attempt.command_count > 0 && replicas.is_blocked(&goal.condition) {
             label = format!("{label} · {}", lang.text("goal-blocked"));
         }
@@ -121,7 +121,7 @@ fn goal_items(model: &Model, exercise: &Exercise, attempt: &Attempt) -> Html {
     items.collect()
 }
 
-/// The checklist item that says whether the learner has named the right cause, as a drill asks.
+/// The checklist item that says whether the student has named the right cause, as a drill asks.
 fn named_cause_item(model: &Model, exercise: &Exercise) -> Html {
     let lang = model.choices.lang;
     let run = model.runs.on_screen().run();
@@ -135,7 +135,7 @@ fn named_cause_item(model: &Model, exercise: &Exercise) -> Html {
     checklist_item(model, "met", "✓", "goal-met", &text!(lang, "class-true-cause", cause))
 }
 
-/// A checklist item for each harm that the learner caused, and for why the run does not count.
+/// A checklist item for each harm that the student caused, and for why the run does not count.
 fn harm_items(model: &Model, attempt: &Attempt) -> Html {
     let run = model.runs.on_screen().run();
     let harms = attempt.harms.iter().map(|harm| run.explain_harm(0, harm, model.choices.lang));
@@ -165,7 +165,7 @@ fn attempt_outcome(model: &Model, attempt: &Attempt) -> Html {
         return cure_outcome(model, attempt, step_index, step);
     }
     let run = model.runs.on_screen().run();
-    // The cluster is repaired, but the learner has not named the right cause.
+    // The cluster is repaired, but the student has not named the right cause.
     if attempt.is_met() && course::diagnosis_failure(run).is_some() {
         let verdict = model.choices.lang.text("oncall-repaired-only");
         return html! { <strong class="bad">{ verdict }</strong> };
@@ -202,7 +202,7 @@ fn cure_outcome(model: &Model, attempt: &Attempt, step_index: usize, step: &Step
     }
 }
 
-/// The verdict on an exercise that the learner has solved with their own commands.
+/// The verdict on an exercise that the student has solved with their own commands.
 fn solved_outcome(model: &Model, attempt: &Attempt) -> Html {
     let lang = model.choices.lang;
     let run = model.runs.on_screen().run();
@@ -219,7 +219,7 @@ fn solved_outcome(model: &Model, attempt: &Attempt) -> Html {
     }
 }
 
-/// Explains a known mistake that the learner has made, and the state of the attempt.
+/// Explains a known mistake that the student has made, and the state of the attempt.
 fn guidance(model: &Model, attempt: &Attempt) -> Html {
     let lang = model.choices.lang;
     let steps = &model.runs.on_screen().run().scenario().steps;
@@ -227,7 +227,7 @@ fn guidance(model: &Model, attempt: &Attempt) -> Html {
     // Once the goals hold, an earlier mistake no longer needs explaining.
     let shown_mistake = if attempt.is_met() { None } else { mistake };
 
-    // The learner is stuck if nothing is under way, there is no other advice to give, and the
+    // The student is stuck if nothing is under way, there is no other advice to give, and the
     // cluster is waiting for nothing that ends soon.
     let is_stuck = attempt.is_idle
         && mistake.is_none()

@@ -86,7 +86,7 @@ fn play_all_button(model: &Model, send: &Callback<Msg>) -> Html {
 pub(crate) fn has_next_step_button(model: &Model) -> bool {
     let is_playground_or_lab =
         matches!(model.choices.mode, LayoutMode::Playground | LayoutMode::Lab);
-    // An exercise on a single cluster needs no such button: it is the learner's turn.
+    // An exercise on a single cluster needs no such button: it is the student's turn.
     let is_exercise = model.runs.frame.clusters.len() == 1 && model.state().shows_exercise();
     model.runs.has_steps()
         && is_playground_or_lab

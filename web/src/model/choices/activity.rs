@@ -1,6 +1,6 @@
 //! The visitor's activity (free play, the tour, a lesson or a drill), and what it allows. Every
 //! message passes [`Activity::filter`], and every input for the run passes [`Activity::admit`].
-//! Drills and `find out` tasks *hide* the cluster: the learner has only the real tools to inspect
+//! Drills and `find out` tasks *hide* the cluster: the student has only the real tools to inspect
 //! it. The layout is a separate matter: see `LayoutMode`.
 
 use scenario::story::InputMode;
@@ -36,7 +36,7 @@ pub(crate) enum Admission<'a> {
     Accept,
     /// The inputs contain the action that the lesson's step asks for, so the step plays instead.
     PlayStep,
-    /// This request is held back until the learner has completed the checklist.
+    /// This request is held back until the student has completed the checklist.
     Hold(&'a Request),
     /// This request is refused. The second field is the text key of the reason.
     Refuse(&'a Request, &'static str),
@@ -78,7 +78,7 @@ impl Activity<'_> {
             | Msg::Sheet(Some(SheetKind::History | SheetKind::Build))
             | Msg::Overlays(OverlayMsg::Palette(_))
             | Msg::Branch(BranchMsg::Switch(_) | BranchMsg::Delete(_)) => false,
-            // Undo and Redo are only for the learner's own repair.
+            // Undo and Redo are only for the student's own repair.
             Msg::Branch(_) => !self.hides_cluster() && is_in_exercise(),
             // The timeline, panels, menus and filters all show the cluster's state.
             Msg::Seek(_) | Msg::SidePanel(_) | Msg::Overlays(_) | Msg::Filter(_) => {
@@ -143,7 +143,7 @@ impl Activity<'_> {
         !matches!(self, Activity::CoursePage)
     }
 
-    /// Whether the picture, the timeline and the inspectors are hidden, so that the learner has to
+    /// Whether the picture, the timeline and the inspectors are hidden, so that the student has to
     /// find the cluster's state with the real tools.
     pub(crate) fn hides_cluster(self) -> bool {
         match self {
@@ -185,7 +185,7 @@ impl Activity<'_> {
         matches!(self, Activity::Lesson(lesson, session) if lesson.hides_picture(session))
     }
 
-    /// Whether this is a lesson's unfinished task with the rules of a drill: the learner has to
+    /// Whether this is a lesson's unfinished task with the rules of a drill: the student has to
     /// name the cause before changing anything.
     pub(crate) fn is_drill_like_task(self) -> bool {
         let Activity::Lesson(lesson, session) = self else { return false };

@@ -1,5 +1,5 @@
 //! The pages at `course/`: the overview, lessons, on-call drills, and the trainer's and the
-//! author's pages. [`Classroom`] holds the open [`CoursePage`], the learners' progress, and the
+//! author's pages. [`Classroom`] holds the open [`CoursePage`], the students' progress, and the
 //! *own* lessons and courses, which a trainer has written. A *handout* is an own lesson or course
 //! as a file or link. Start at [`Classroom::open`], which opens the page that an address names.
 
@@ -8,7 +8,7 @@ pub(crate) mod checklist;
 pub(crate) mod drill;
 pub(crate) mod editor;
 pub(crate) mod hand_in_all;
-pub(crate) mod learners;
+pub(crate) mod students;
 pub(crate) mod lesson;
 pub(crate) mod progress;
 pub(crate) mod own_lessons;
@@ -28,10 +28,10 @@ use answers::CollectedAnswers;
 use drill::{DrillMsg, DrillState};
 use editor::{EditorMsg, LessonEditor};
 use hand_in_all::{HandInAll, HandInAllMsg};
-use learners::Learners;
 use lesson::{Assignment, LessonMsg, LessonState};
 use own_lessons::OwnLessons;
 use progress::{Confirmation, ProgressMsg};
+use students::Students;
 use trainer::{TrainerMsg, TrainerPage};
 
 /// The ID of the heading above the own lessons and courses.
@@ -62,7 +62,7 @@ pub(crate) enum ClassroomMsg {
 
 pub(crate) enum CoursePage {
     Overview,
-    /// Asks for the name that selects the learner's variant.
+    /// Asks for the name that selects the student's variant.
     NamePrompt,
     /// The real commands of each lesson.
     Cards(Vec<course::CommandCard>),
@@ -82,20 +82,20 @@ pub(crate) enum PageRequest {
     Drill(Box<Drill>),
 }
 
-/// A key of `sessionStorage`. Its value is the page's query and, on a second line, the learner's
+/// A key of `sessionStorage`. Its value is the page's query and, on a second line, the student's
 /// name.
-pub(crate) const TAB_LEARNER_KEY: &str = "regionscope.tab-learner";
+pub(crate) const TAB_STUDENT_KEY: &str = "regionscope.tab-learner";
 
 /// The values that the pages read from the browser when they open.
 #[derive(Default)]
 pub(crate) struct StoredCourseState {
     /// A line for each exercise in which help was taken: see `ExerciseState::serialize_help`.
     pub(crate) help: String,
-    /// The value of [`TAB_LEARNER_KEY`].
-    pub(crate) tab_learner: Option<String>,
+    /// The value of [`TAB_STUDENT_KEY`].
+    pub(crate) tab_student: Option<String>,
     /// The trainer's answers from before a reload.
     pub(crate) answers: CollectedAnswers,
-    /// The seed of a drill that the learner is unlikely to have seen.
+    /// The seed of a drill that the student is unlikely to have seen.
     pub(crate) drill_seed: u32,
 }
 
@@ -110,16 +110,16 @@ pub(crate) struct Classroom {
     /// The lessons of the open course, if that is an own one.
     own_course_lessons: Vec<Lesson>,
     hand_in_all: Option<HandInAll>,
-    pub(crate) learners: Learners,
+    pub(crate) students: Students,
     pub(crate) own_lessons: OwnLessons,
-    /// The question that the learner has to answer before the progress is changed.
+    /// The question that the student has to answer before the progress is changed.
     pub(crate) confirmation: Option<Confirmation>,
     pub(crate) stored: StoredCourseState,
     /// The content of the name's field.
     pub(crate) name_input: String,
     /// Why the address or a file was not opened.
     pub(crate) error: Option<Text>,
-    /// The link to the learner's run of an earlier version of the open lesson or drill.
+    /// The link to the student's run of an earlier version of the open lesson or drill.
     pub(crate) earlier_version_link: Option<String>,
     /// Whether a file of progress has just been loaded.
     pub(crate) has_loaded_progress: bool,
@@ -127,7 +127,7 @@ pub(crate) struct Classroom {
 }
 
 impl Classroom {
-    /// Whether the address is a trainer's link for a class, which asks each learner for a name.
+    /// Whether the address is a trainer's link for a class, which asks each student for a name.
     pub(crate) fn is_class_link(&self) -> bool {
         self.query_parameter("class").is_some()
     }
@@ -170,10 +170,10 @@ impl Classroom {
         }
     }
 
-    /// Continues as the learner who was last selected in any tab.
-    pub(crate) fn read_learner(&mut self, shared: &impl StorageArea) {
-        self.learners.load(shared);
-        self.name_input = self.learners.name().to_owned();
+    /// Continues as the student who was last selected in any tab.
+    pub(crate) fn read_student(&mut self, shared: &impl StorageArea) {
+        self.students.load(shared);
+        self.name_input = self.students.name().to_owned();
     }
 
     /// Carries out one of the effects that store or read the course's state. `shared` is
@@ -188,14 +188,14 @@ impl Classroom {
         let mut update = Update::redraw();
         match (effect, &mut self.page) {
             (Effect::SyncProgress, _) => {
-                self.learners.sync(shared);
-                // Remember this tab's page and learner, for `restore_tab_learner` after a reload.
+                self.students.sync(shared);
+                // Remember this tab's page and student, for `restore_tab_student` after a reload.
                 tab.set(
-                    TAB_LEARNER_KEY,
-                    &format!("{}\n{}", self.address.query, self.learners.name()),
+                    TAB_STUDENT_KEY,
+                    &format!("{}\n{}", self.address.query, self.students.name()),
                 );
             }
-            (Effect::ReadLearner, _) => self.read_learner(shared),
+            (Effect::ReadStudent, _) => self.read_student(shared),
             (Effect::PersistAnswers, Some(CoursePage::Trainer(trainer))) => {
                 trainer.answers.store(tab)
             }
@@ -253,8 +253,8 @@ impl Classroom {
     /// Returns the effects that read browser storage again, if the open page shows any of it.
     pub(crate) fn reload_from_storage(&self) -> Update {
         let effects = match self.page {
-            // The overview's links open as the last selected learner, so it shows that one.
-            Some(CoursePage::Overview) => vec![Effect::ReadLearner, Effect::SyncOwnLessons],
+            // The overview's links open as the last selected student, so it shows that one.
+            Some(CoursePage::Overview) => vec![Effect::ReadStudent, Effect::SyncOwnLessons],
             Some(CoursePage::Trainer(_) | CoursePage::Editor(_)) => vec![Effect::SyncOwnLessons],
             Some(
                 CoursePage::NamePrompt
@@ -270,7 +270,7 @@ impl Classroom {
     }
 
     /// Adds a trainer's file to the own lessons. Returns the address on `page` that opens it as a
-    /// class link, which asks the learner for a name.
+    /// class link, which asks the student for a name.
     pub(crate) fn import_handout(&mut self, text: FileText, page: &str) -> Result<Address, Text> {
         let handout = Handout::from_file_or_link(&text?)?;
         let id = self.own_lessons.add(handout.to_file());
@@ -291,7 +291,7 @@ impl Classroom {
         copied: &mut Option<bool>,
         lang: Lang,
     ) -> PageRequest {
-        self.restore_tab_learner(&address.query);
+        self.restore_tab_student(&address.query);
         self.address = address;
         self.parts = course::built_in_parts();
         self.is_own_course = false;
@@ -304,16 +304,16 @@ impl Classroom {
         })
     }
 
-    /// After a reload of a lesson, selects the learner who was working on it in this tab, even if
+    /// After a reload of a lesson, selects the student who was working on it in this tab, even if
     /// another tab has selected somebody else since. `query` is that of the address being opened.
-    fn restore_tab_learner(&mut self, query: &str) {
-        // The tab stores two lines: the query of its page, and the learner's name.
-        let Some(stored) = self.stored.tab_learner.take() else { return };
+    fn restore_tab_student(&mut self, query: &str) {
+        // The tab stores two lines: the query of its page, and the student's name.
+        let Some(stored) = self.stored.tab_student.take() else { return };
         let Some((stored_query, name)) = stored.split_once('\n') else { return };
 
         let is_reloaded_lesson = stored_query == query && query.contains("lesson=");
         if is_reloaded_lesson && !name.is_empty() {
-            self.learners.continue_as(name);
+            self.students.continue_as(name);
             self.name_input = name.to_owned();
         }
     }
@@ -344,7 +344,7 @@ impl Classroom {
             (None, Some(id)) => Some(self.own_lessons.handout(&id)?),
             (None, None) => None,
         };
-        if self.is_class_link() && self.learners.name().is_empty() {
+        if self.is_class_link() && self.students.name().is_empty() {
             self.page = Some(CoursePage::NamePrompt);
             return Ok(PageRequest::Show(Update::redraw()));
         }
@@ -397,7 +397,7 @@ impl Classroom {
 
         let scenarios = lessons
             .iter()
-            .filter_map(|lesson| lesson.scenario_for_learner(self.learners.name()).ok());
+            .filter_map(|lesson| lesson.scenario_for_student(self.students.name()).ok());
         self.page = Some(CoursePage::Cards(
             scenarios.map(|scenario| course::CommandCard::from_lesson(&scenario)).collect(),
         ));
@@ -411,16 +411,16 @@ impl Classroom {
         self.own_course_lessons.clone_from(&course.lessons);
 
         // Carry over the results that build 89ff3086 recorded under other lesson keys.
-        let migrated = course.migrate_progress(self.learners.progress());
+        let migrated = course.migrate_progress(self.students.progress());
         if !migrated.is_empty() {
-            self.learners.update_progress(|progress| progress.merge(migrated));
+            self.students.update_progress(|progress| progress.merge(migrated));
         }
 
         let Some(key) = key else {
             self.page = Some(CoursePage::Overview);
             let mut effects = Vec::new();
             // The page's header links to the built-in course's overview, which lists the stored own
-            // courses. Store this course, so that the learner can find the way back to it.
+            // courses. Store this course, so that the student can find the way back to it.
             if self.is_class_link() {
                 self.own_lessons.add(course.to_string());
                 effects.push(Effect::SyncOwnLessons);
@@ -431,9 +431,9 @@ impl Classroom {
         self.open_lesson(lesson, Some(lesson.key()))
     }
 
-    /// Requests a lesson in the current learner's variant. Its progress is stored under `key`.
+    /// Requests a lesson in the current student's variant. Its progress is stored under `key`.
     fn open_lesson(&self, lesson: &Lesson, key: Option<String>) -> Result<PageRequest, Text> {
-        let scenario = lesson.scenario_for_learner(self.learners.name());
+        let scenario = lesson.scenario_for_student(self.students.name());
         let scenario = scenario.map_err(|error| Text::from_fn(|lang| error.problem.text(lang)))?;
         Ok(PageRequest::Lesson(Box::new(Assignment {
             scenario,

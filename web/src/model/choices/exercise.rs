@@ -34,7 +34,7 @@ pub(crate) struct ExerciseState {
     pub(crate) answer_link: Option<Result<String, Text>>,
     /// Whether the clock stops as soon as the exercise is solved.
     pub(crate) pauses_when_solved: bool,
-    /// Whether the learner's progress has the success that the page shows.
+    /// Whether the student's progress has the success that the page shows.
     pub(crate) is_success_recorded: bool,
 }
 
@@ -49,7 +49,7 @@ pub(crate) fn turn_start(run: &Run) -> Option<Millis> {
 pub(crate) fn moment_to_go_back_to(run: &Run) -> Option<Millis> {
     // An exercise in prevention begins before the story's failure.
     let is_start_passed = turn_start(run) < run.story_end();
-    // A store that was stopped in free play must not count as the learner's harm.
+    // A store that was stopped in free play must not count as the student's harm.
     let has_played_freely = (0..run.clusters().len())
         .filter_map(|cluster| run.attempt(cluster))
         .any(|attempt| attempt.command_count > 0);
@@ -87,10 +87,10 @@ fn help_prefix(scenario: &Scenario) -> String {
     format!("{} {} ", scenario.id, scenario.variant)
 }
 
-/// A learner's name as a part of a file name.
-pub(crate) fn name_for_file(learner: &str) -> String {
+/// A student's name as a part of a file name.
+pub(crate) fn name_for_file(student: &str) -> String {
     const MAX_NAME_CHARS: usize = 30;
-    learner.chars().filter(|c| c.is_alphanumeric()).take(MAX_NAME_CHARS).collect()
+    student.chars().filter(|c| c.is_alphanumeric()).take(MAX_NAME_CHARS).collect()
 }
 
 impl State<'_> {
@@ -195,7 +195,7 @@ impl State<'_> {
         self.attempt().is_some_and(|attempt| attempt.is_solved())
     }
 
-    /// Whether the page calls the `attempt` solved: the judge passes it, the learner has named the
+    /// Whether the page calls the `attempt` solved: the judge passes it, the student has named the
     /// right cause if a drill asks for it, and no Region is still electing a leader.
     pub(crate) fn is_solved_and_settled(self, attempt: &Attempt) -> bool {
         attempt.is_solved()
@@ -203,10 +203,10 @@ impl State<'_> {
             && !self.runs.is_electing()
     }
 
-    /// Whether the exercise can be handed in. In the course, a learner without a name uses "Hand in
+    /// Whether the exercise can be handed in. In the course, a student without a name uses "Hand in
     /// all", which asks for one.
     pub(crate) fn can_hand_in(self) -> bool {
-        let has_name = !self.choices.classroom.learners.name().is_empty();
+        let has_name = !self.choices.classroom.students.name().is_empty();
         self.choices.mode != LayoutMode::Embed && (has_name || !self.activity().is_course())
     }
 }

@@ -87,17 +87,17 @@ impl<'a> State<'a> {
         has_acted || (releases[0] != first && !is_only_swapped)
     }
 
-    /// The commands of the last action. Of a lesson's step, only the learner's own command counts.
+    /// The commands of the last action. Of a lesson's step, only the student's own command counts.
     pub(crate) fn last_action_lines(self) -> &'a [ActionLine] {
         let Some(last_action) = self.runs.last_action() else { return &[] };
         let scenario = self.runs.on_screen().run().scenario();
         match last_action.step.and_then(|index| scenario.steps.get(index)) {
             Some(step) if scenario.setup_steps().contains(&step) => &[],
             Some(step) if self.activity().is_course() && !step.optional => {
-                // The learner's command comes first, and is listed only if it has succeeded.
+                // The student's command comes first, and is listed only if it has succeeded.
                 let first = last_action.lines.first();
                 let has_succeeded =
-                    first.is_some_and(|line| step.learner_request() == Some(&line.request));
+                    first.is_some_and(|line| step.student_request() == Some(&line.request));
                 if has_succeeded { &last_action.lines[..1] } else { &[] }
             }
             Some(_) | None => &last_action.lines,

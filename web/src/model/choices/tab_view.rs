@@ -1,5 +1,5 @@
 //! What a tab remembers across a reload, apart from its run: the shown moment, whether the clock
-//! stands, an open debrief or inspector, the learner's place and predictions in a lesson, the
+//! stands, an open debrief or inspector, the student's place and predictions in a lesson, the
 //! console's recent entries, and the help that was taken in each exercise.
 //!
 //! `sessionStorage` has it as one line for each fact. A line that cannot be read is skipped.

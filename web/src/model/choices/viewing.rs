@@ -90,7 +90,7 @@ impl ViewChoices {
         }
     }
 
-    /// Drops the learner's view when a lesson's next step or its task begins, because the text
+    /// Drops the student's view when a lesson's next step or its task begins, because the text
     /// describes the author's picture. The task shows the monitoring if the last step did.
     pub(crate) fn follow_lesson(&mut self, stage: LessonStage, scenario: &Scenario) {
         let last_scene = lesson_steps(scenario).rev().find_map(|(_, step)| step.scenes.first());

@@ -22,14 +22,14 @@ pub(crate) enum Effect {
     SendNextTurn(Msg),
     /// Send this message after so many milliseconds.
     SendAfter(u32, Msg),
-    /// Store the changes to the learners' progress, and read those of other tabs.
+    /// Store the changes to the students' progress, and read those of other tabs.
     SyncProgress,
     /// Store the changes to own lessons and courses, and read those of other tabs.
     SyncOwnLessons,
     /// Store the answers that the trainer has collected, for a reload.
     PersistAnswers,
-    /// Continue as the learner who was last selected in any tab.
-    ReadLearner,
+    /// Continue as the student who was last selected in any tab.
+    ReadStudent,
     /// Read the runs that all tabs have stored by now, and send them to "Hand in all".
     ReadRunsToHandIn,
     /// Show this address in the frame of the editor's preview.

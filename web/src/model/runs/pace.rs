@@ -153,7 +153,7 @@ impl Pace {
     /// minute.
     pub(crate) fn begin_skip(&mut self, now: Millis, is_in_exercise: bool) {
         // In an exercise, a wait for replicas is skipped by the minute, too. Store limits make PD
-        // pause between two moves, which ends that wait every few seconds, so a learner would have
+        // pause between two moves, which ends that wait every few seconds, so a student would have
         // to click again and again.
         self.skipped_wait =
             self.awaited.filter(|wait| !is_in_exercise || *wait != Awaited::Replicas);

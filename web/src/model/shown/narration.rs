@@ -415,7 +415,7 @@ impl Narrator<'_> {
         {
             return Some(LastAction::TrackedWrite(first_event, progress));
         }
-        // An episode says what is in the way of a repair, which a learner has to find out.
+        // An episode says what is in the way of a repair, which a student has to find out.
         if is_course {
             return None;
         }

@@ -68,7 +68,7 @@ pub(super) fn until(model: &mut Model, done: impl Fn(&Model) -> bool) {
     );
 }
 
-/// Runs until the page waits for the learner.
+/// Runs until the page waits for the student.
 fn settle(model: &mut Model) {
     let is_at_task = |model: &Model| model.state().is_in_exercise() && !model.is_replaying();
     until(model, |model| !model.wants_frames() || is_at_task(model));
@@ -140,12 +140,12 @@ fn step_is_predicted_played_and_explained_and_then_comes_the_task() {
     assert_eq!(
         model.runs.run().now().since(start),
         2_000,
-        "the clock does not wait for the learner"
+        "the clock does not wait for the student"
     );
     solve(&mut model);
     assert!(!model.state().attempt().expect("the task has begun").is_solution_played);
     assert!(
-        model.choices.classroom.learners.progress().is_empty(),
+        model.choices.classroom.students.progress().is_empty(),
         "it is no lesson of the course"
     );
 }
@@ -166,7 +166,7 @@ fn a_task_shows_failing_lookups_only_if_its_lesson_is_about_them() {
 }
 
 #[test]
-fn each_step_that_looks_at_the_monitoring_opens_it_whatever_the_learner_chose_before() {
+fn each_step_that_looks_at_the_monitoring_opens_it_whatever_the_student_chose_before() {
     let shows = |model: &Model| model.shown.focus().scene.layers.has(Layer::Monitoring);
     let mut model = opened("?lesson=first-five-minutes", "");
     assert!(shows(&model));
@@ -302,7 +302,7 @@ fn drill_hides_its_cause_until_the_debrief() {
     send(&mut model, DrillMsg::Finish.into());
     assert!(!model.state().activity().hides_cluster());
     assert_eq!(
-        model.choices.classroom.learners.progress().drill(DrillKey::Drill(7)),
+        model.choices.classroom.students.progress().drill(DrillKey::Drill(7)),
         ProgressStatus::Solved
     );
     assert!(
@@ -368,13 +368,13 @@ fn a_restart_after_the_first_change_is_a_second_attempt() {
         type_line(&mut tab.model, line);
         tab.send(DrillMsg::Restart);
         assert!(tab.model.choices.console.entries.is_empty());
-        let stored = tab.at("").model.choices.classroom.learners.progress().drill(number);
+        let stored = tab.at("").model.choices.classroom.students.progress().drill(number);
         assert_eq!(stored.saw_solution(), status == ProgressStatus::Assisted, "{line}");
 
         tab.send(DrillMsg::NameCause(number.scenario_id()));
         solve(&mut tab.model);
         tab.send(DrillMsg::Finish);
-        assert_eq!(tab.model.choices.classroom.learners.progress().drill(number), status, "{line}");
+        assert_eq!(tab.model.choices.classroom.students.progress().drill(number), status, "{line}");
         tab.send(Msg::Exercise(ExerciseMsg::CopyAnswer));
         let link = tab
             .model
@@ -426,8 +426,8 @@ fn a_solution_that_was_seen_stays_assisted_on_a_new_page() {
     send(&mut first, Msg::Exercise(ExerciseMsg::SawSolution));
 
     let mut model = opened("", "");
-    let kept = first.choices.classroom.learners.progress().clone();
-    model.choices.classroom.learners.update_progress(|progress| progress.merge(kept));
+    let kept = first.choices.classroom.students.progress().clone();
+    model.choices.classroom.students.update_progress(|progress| progress.merge(kept));
     visit(&mut model, &number.to_query(), "");
     send(&mut model, DrillMsg::NameCause(number.scenario_id()).into());
     solve(&mut model);
@@ -435,7 +435,7 @@ fn a_solution_that_was_seen_stays_assisted_on_a_new_page() {
     visit(&mut model, "?lesson=majority", "");
     lesson(&mut model, LessonMsg::ToTask);
     solve(&mut model);
-    let progress = model.choices.classroom.learners.progress();
+    let progress = model.choices.classroom.students.progress();
     assert_eq!(
         [progress.drill(number), progress.lesson("majority").status],
         [ProgressStatus::Assisted; 2]
@@ -580,7 +580,7 @@ mod slow {
         let mut count = 0;
         let parts = course::built_in_parts();
         while let Some(course::OutlineEntry { id, .. }) =
-            model.choices.classroom.learners.progress().next_lesson(&parts)
+            model.choices.classroom.students.progress().next_lesson(&parts)
         {
             visit(&mut model, &format!("?lesson={id}"), "");
             let scenario = model.runs.run().scenario().clone();
@@ -589,7 +589,7 @@ mod slow {
             {
                 send(&mut model, LessonMsg::Predict(0).into());
                 tick_all(&mut model);
-                let action = scenario.steps[step].learner_request();
+                let action = scenario.steps[step].student_request();
                 match action
                     .filter(|_| model.state().lesson_stage() == Some(LessonStage::Before(step)))
                 {
@@ -607,13 +607,13 @@ mod slow {
                 settle(&mut model);
             }
             assert_eq!(
-                model.choices.classroom.learners.progress().lesson(id).status,
+                model.choices.classroom.students.progress().lesson(id).status,
                 ProgressStatus::Begun
             );
             send(&mut model, Msg::PlayStep(scenario.solution_step()));
             until(&mut model, |model| !model.wants_frames());
             assert_eq!(
-                model.choices.classroom.learners.progress().lesson(id).status,
+                model.choices.classroom.students.progress().lesson(id).status,
                 ProgressStatus::Played,
                 "{id}"
             );

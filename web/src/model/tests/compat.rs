@@ -113,7 +113,7 @@ fn a_changed_lesson_continues_its_run_or_offers_the_earlier_one() {
         let shared = MemoryArea::from_json(&entry.text());
         let runs = Tab::new(&shared).download();
         let mut model = opened("", "").with_restored_runs(&runs, PreviousExit::TabClosed);
-        model.choices.classroom.read_learner(&shared);
+        model.choices.classroom.read_student(&shared);
         visit(&mut model, entry.get("address").expect("it has an `address`"), "");
         replay(&mut model);
 
@@ -182,7 +182,7 @@ fn progress_opens_from_storage_and_from_its_file() {
         }
 
         let room = &tab.model.choices.classroom;
-        let progress = room.learners.progress();
+        let progress = room.students.progress();
         let lessons = room.parts.iter().flat_map(|part| &part.lessons);
         let with_status = |status| {
             let ids = lessons.clone().map(|lesson| lesson.id.as_str());
@@ -190,7 +190,7 @@ fn progress_opens_from_storage_and_from_its_file() {
         };
         let drills = progress.drills().map(|(key, status)| format!("{key}: {status:?}"));
         json!({
-            "name": room.learners.name(),
+            "name": room.students.name(),
             "lessons": lessons.clone().count(),
             "solved": with_status(ProgressStatus::Solved),
             "begun": with_status(ProgressStatus::Begun),
@@ -250,12 +250,12 @@ fn the_trainer_judges_stored_and_pasted_answers() {
 #[test]
 fn stored_attempts_are_handed_in_with_their_hints() {
     let shared = MemoryArea::from_json(&fixture("bf39e856", "local-storage.json"));
-    let mut learner = open_own_course(&shared, &fixture("bf39e856", "own-course-link.txt"));
-    learner.send(HandInAllMsg::RunsRead(Tab::new(&shared).download()));
-    learner.send(HandInAllMsg::Download);
+    let mut student = open_own_course(&shared, &fixture("bf39e856", "own-course-link.txt"));
+    student.send(HandInAllMsg::RunsRead(Tab::new(&shared).download()));
+    student.send(HandInAllMsg::Download);
 
     let mut trainer = CourseTab::new(&shared, "?page=trainer");
-    trainer.send(TrainerMsg::AddAnswerFile("all.txt".into(), Ok(learner.download)));
+    trainer.send(TrainerMsg::AddAnswerFile("all.txt".into(), Ok(student.download)));
 
     let saved = fixture("bf39e856", "regionscope-class.csv");
     assert_eq!(csv_results(&trainer_csv(&trainer)), csv_results(&saved)[3..]);

@@ -46,7 +46,7 @@ impl CourseTab {
         (model.choices.mode, room.page) = (LayoutMode::Course, Some(CoursePage::Overview));
         (room.stored.answers, room.own_lessons.entropy) =
             (CollectedAnswers::load(session), unix_ms());
-        room.read_learner(shared);
+        room.read_student(shared);
         room.own_lessons.sync(shared, unix_ms());
         let (shared, session) = (shared.clone(), session.clone());
         let mut tab = CourseTab {
@@ -107,7 +107,7 @@ impl CourseTab {
 
     /// Stores what frames have added to the progress.
     pub(super) fn keep_progress(&mut self) {
-        self.model.choices.classroom.learners.sync(&self.shared);
+        self.model.choices.classroom.students.sync(&self.shared);
     }
 
     pub(super) fn editor(&self) -> &LessonEditor {

@@ -84,7 +84,7 @@ mod slow {
     }
 
     #[test]
-    fn exercise_leaves_the_waiting_to_the_learner() {
+    fn exercise_leaves_the_waiting_to_the_student() {
         let mut model = broken();
         for skips in [0, 6] {
             for count in [0, 1] {

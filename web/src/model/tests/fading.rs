@@ -70,7 +70,7 @@ fn unsafe_recovery_waits_for_the_checklist_in_the_step_and_again_in_the_task() {
     let mut model = opened("?lesson=unsafe-recovery", "");
     let steps = model.runs.run().scenario().steps.clone();
     let step =
-        steps.iter().position(|step| step.learner_request().is_some()).expect("it has an action");
+        steps.iter().position(|step| step.student_request().is_some()).expect("it has an action");
     while model.state().lesson_stage() != Some(LessonStage::Before(step)) {
         lesson(&mut model, LessonMsg::Continue);
     }

@@ -51,7 +51,7 @@ fn has_pointer(model: &mut Model, size: Size) -> bool {
 }
 
 #[test]
-fn each_click_that_a_lesson_asks_for_is_pointed_at_once_the_learner_has_predicted() {
+fn each_click_that_a_lesson_asks_for_is_pointed_at_once_the_student_has_predicted() {
     let sizes = [Size::new(911, 564), Size::new(364, 338)];
     let mut click_count = 0;
     for id in library::LESSONS {
@@ -67,7 +67,7 @@ fn each_click_that_a_lesson_asks_for_is_pointed_at_once_the_learner_has_predicte
                 assert!(!has_pointer(&mut model, sizes[0]), "{id}: {stage:?}");
             }
             send(&mut model, LessonMsg::Predict(0).into());
-            if let (LessonStage::Before(_), Some(request)) = (stage, step.learner_request()) {
+            if let (LessonStage::Before(_), Some(request)) = (stage, step.student_request()) {
                 let target =
                     model.state().lesson_click_target().expect("the step asks for a click");
                 assert!(requests_behind(&model, &target).contains(request), "{id}: {target}");
@@ -89,7 +89,7 @@ fn each_click_that_a_lesson_asks_for_is_pointed_at_once_the_learner_has_predicte
 }
 
 #[test]
-fn each_step_and_the_task_begin_in_their_own_view_whatever_the_learner_chose_before() {
+fn each_step_and_the_task_begin_in_their_own_view_whatever_the_student_chose_before() {
     let scenes_after = |choices: &[ViewMsg]| {
         let mut model = opened("?lesson=majority", "");
         let mut scenes = Vec::new();
@@ -132,7 +132,7 @@ fn a_wait_reports_its_end_and_the_tasks_clock_runs_on() {
     let mut model = at_task("unsafe-recovery");
     let scenario = model.runs.run().scenario().clone();
     let solution = &scenario.steps[scenario.solution_step().expect("it has one")].lines;
-    // The last line waits until the table is writable, which a learner need not know to do.
+    // The last line waits until the table is writable, which a student need not know to do.
     for line in &solution[..solution.len() - 1] {
         tick_all(&mut model);
         type_line(&mut model, &line.request.to_string());
@@ -215,7 +215,7 @@ fn a_step_about_the_charts_folds_the_console_unless_it_asks_for_a_command() {
         });
 
         if let Some(LessonStage::Before(index)) = model.state().lesson_stage() {
-            let has_command = model.runs.run().scenario().steps[index].learner_request().is_some();
+            let has_command = model.runs.run().scenario().steps[index].student_request().is_some();
             assert_eq!(
                 model.choices.drawer.tab.is_some(),
                 was_open && has_command,

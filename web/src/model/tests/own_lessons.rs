@@ -208,29 +208,29 @@ fn a_course_is_ordered_handed_out_taken_and_checked() {
         CourseTab::new(&MemoryArea::default(), &link[..link.len() - 40]).model.choices.classroom;
     assert!(cut.error.is_some_and(|why| why.en.contains("incomplete")));
 
-    let mut learner = CourseTab::new(&MemoryArea::default(), &link);
-    learner.sign_in("Ann");
-    let entries = learner.model.choices.classroom.parts[0].lessons.clone();
+    let mut student = CourseTab::new(&MemoryArea::default(), &link);
+    student.sign_in("Ann");
+    let entries = student.model.choices.classroom.parts[0].lessons.clone();
     assert_eq!(
         (entries.len(), &*entries[0].title.en, &*entries[1].id),
         (2, "Reworded", "majority")
     );
     let mut chat = String::new();
     for entry in &entries {
-        learner = learner.at(&learner.model.choices.classroom.href(Some(&entry.id)));
-        learner.send(LessonMsg::ToTask);
-        solve(&mut learner.model);
-        learner.keep_progress();
-        learner.send(Msg::Exercise(ExerciseMsg::CopyAnswer));
-        let answer = learner.model.choices.exercise.answer_link.clone().expect("it was handed in");
+        student = student.at(&student.model.choices.classroom.href(Some(&entry.id)));
+        student.send(LessonMsg::ToTask);
+        solve(&mut student.model);
+        student.keep_progress();
+        student.send(Msg::Exercise(ExerciseMsg::CopyAnswer));
+        let answer = student.model.choices.exercise.answer_link.clone().expect("it was handed in");
         chat += &format!("Ann: {}\n", answer.expect("it has a link"));
     }
-    let room = learner.at(&learner.model.choices.classroom.href(None)).model.choices.classroom;
+    let room = student.at(&student.model.choices.classroom.href(None)).model.choices.classroom;
     assert!(matches!(room.page, Some(CoursePage::Overview)) && room.is_own_course);
     assert!(
         entries
             .iter()
-            .all(|it| room.learners.progress().lesson(&it.id).status == ProgressStatus::Solved)
+            .all(|it| room.students.progress().lesson(&it.id).status == ProgressStatus::Solved)
     );
 
     trainer.send(TrainerMsg::SetPastedAnswers(chat));

@@ -1,4 +1,4 @@
-//! What the learner was shown is what is stored, and what a reload shows again.
+//! What the student was shown is what is stored, and what a reload shows again.
 
 use course::ProgressStatus;
 use view::inspect::Tab;
@@ -103,7 +103,7 @@ fn a_reload_keeps_the_debrief_as_it_was_judged() {
 }
 
 #[test]
-fn each_exercise_of_a_tab_keeps_its_hints_for_its_learner() {
+fn each_exercise_of_a_tab_keeps_its_hints_for_its_student() {
     let mut model = opened("?ticket=5", "");
     for _ in 0..2 {
         send(&mut model, Msg::Exercise(ExerciseMsg::Hint));
@@ -170,7 +170,7 @@ fn a_reload_keeps_the_labs_inspector() {
 }
 
 #[test]
-fn a_reload_keeps_the_learners_step_and_predictions() {
+fn a_reload_keeps_the_students_step_and_predictions() {
     let mut model = opened("?lesson=majority", "");
     // Twice, a step is played and read, and the next one is predicted.
     for choice in [1, 0] {

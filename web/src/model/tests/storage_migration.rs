@@ -40,10 +40,10 @@ fn drafts_and_shared_progress_open_whether_or_not_there_is_room_to_move_them() {
             assert_eq!(tab.editor().text, fixture("89ff3086", "own-lesson.scn"));
             let (texts, room) = (tab.texts(), &tab.model.choices.classroom);
             assert!(texts.len() == 2 && texts[1].starts_with("scenario earlier-draft"));
-            let progress = room.learners.progress().to_string();
+            let progress = room.students.progress().to_string();
             let saved = fixture("89ff3086", "regionscope-progress.txt");
             assert_eq!(progress, saved.replace("progress 1", "progress 2"));
-            assert!(!room.has_unsaved_work() && room.learners.storage_error.is_none());
+            assert!(!room.has_unsaved_work() && room.students.storage_error.is_none());
         }
         for key in ["course", "lesson-draft", "lesson-draft-before"] {
             assert_eq!(shared.get(&format!("regionscope.{key}")).is_none(), has_room, "{key}");

@@ -56,8 +56,8 @@ impl Model {
         Update { redraw: true, effects }
     }
 
-    /// Passes on a message about the learner's name or progress, and carries out its request. The
-    /// focus then goes to the name's field (`learner`), or to the title of the reopened page.
+    /// Passes on a message about the student's name or progress, and carries out its request. The
+    /// focus then goes to the name's field (`student`), or to the title of the reopened page.
     fn handle_progress(&mut self, msg: ProgressMsg) -> Vec<Effect> {
         let is_handing_in =
             matches!(self.choices.classroom.hand_in_stage(), Some(HandInStage::NeedsName));
@@ -65,7 +65,7 @@ impl Model {
             ProgressRequest::Effects(effects) => effects,
             ProgressRequest::Pause => {
                 let mut effects = self.pause().effects;
-                effects.push(Effect::Focus("learner".into()));
+                effects.push(Effect::Focus("student".into()));
                 effects
             }
             ProgressRequest::Reopen(address) => {
@@ -94,7 +94,7 @@ impl Model {
             vec![Effect::SyncOwnLessons, Effect::SetAddress(address.query_and_fragment())];
         effects.extend(self.open_course_page(address).effects);
         let asks_for_name = matches!(self.choices.classroom.page, Some(CoursePage::NamePrompt));
-        effects.push(Effect::Focus(if asks_for_name { "learner" } else { "course-title" }.into()));
+        effects.push(Effect::Focus(if asks_for_name { "student" } else { "course-title" }.into()));
         effects
     }
 
@@ -118,22 +118,22 @@ impl Model {
         }
     }
 
-    /// Continues the learner's last run of a scenario, or else begins with `start`. The last run is
+    /// Continues the student's last run of a scenario, or else begins with `start`. The last run is
     /// the current one if that fits, and otherwise the newest saved run that does.
     pub(super) fn resume_or_start(&mut self, start: SavedRun) {
         self.runs.update_lesson_texts(&start.scenario);
         self.choices.classroom.earlier_version_link = None;
 
-        // A run can be continued if it has the very same scenario, and is no other learner's.
+        // A run can be continued if it has the very same scenario, and is no other student's.
         let source = start.scenario.to_string();
-        let learners = &self.choices.classroom.learners;
+        let students = &self.choices.classroom.students;
         let can_continue = |scenario: &Scenario, record: &RunRecord| {
             scenario.id == start.scenario.id
                 && scenario.to_string() == source
-                && learners.may_continue(attempt_id(scenario, record))
+                && students.may_continue(attempt_id(scenario, record))
         };
         if !can_continue(&self.runs.current.scenario, &self.runs.current.record()) {
-            // A learner's run has a single cluster; one with more is a comparison from the lab.
+            // A student's run has a single cluster; one with more is a comparison from the lab.
             let last = self.runs.find_last_saved(|run| {
                 run.record.clusters.len() == 1 && can_continue(&run.scenario, &run.record)
             });
@@ -148,7 +148,7 @@ impl Model {
         self.choices.notice = None;
     }
 
-    /// The link to the learner's last run of another version of a lesson or drill. Such a run
+    /// The link to the student's last run of another version of a lesson or drill. Such a run
     /// cannot be continued, because the scenario has changed since.
     fn earlier_version_link(&self, lesson: &Scenario) -> Option<String> {
         // The ID identifies a built-in lesson. Unrelated own lessons may share an ID, so their
@@ -167,7 +167,7 @@ impl Model {
             record: run.record.clone(),
             viewed_at: None,
         };
-        // With an empty `HandIn`, the link has only the run, and no learner's name.
+        // With an empty `HandIn`, the link has only the run, and no student's name.
         HandIn::default().to_link(&saved).ok()
     }
 

@@ -1,4 +1,4 @@
-//! Drives the run of an on-call drill, in which the learner finds and repairs a hidden fault. The
+//! Drives the run of an on-call drill, in which the student finds and repairs a hidden fault. The
 //! *debrief* then judges the attempt, reviews each command, and replays the run in the picture.
 //! *Help* is hints and the sight of the solution; a drill that is passed with help counts for less.
 
@@ -18,7 +18,7 @@ use crate::model::messages::{Effect, SeekTarget, Update};
 const LEAD_IN_MS: u64 = 3 * SECOND;
 
 impl Model {
-    /// Opens a drill, and continues the learner's last run of it if there is one.
+    /// Opens a drill, and continues the student's last run of it if there is one.
     pub(super) fn open_drill(&mut self, drill: Drill) -> Update {
         let start = Run::at_exercise_start(drill.scenario.clone());
         let record = start.record().clone();
@@ -62,13 +62,13 @@ impl Model {
         }
     }
 
-    /// Begins the drill again. If the learner has changed the cluster or seen the debrief, the next
+    /// Begins the drill again. If the student has changed the cluster or seen the debrief, the next
     /// attempt counts as one with help.
     fn restart_drill(&mut self) -> Update {
         let Some(CoursePage::Drill(state)) = &mut self.choices.classroom.page else {
             return Update::nothing();
         };
-        // During a replay the run has not reached the learner's commands yet, so it cannot tell
+        // During a replay the run has not reached the student's commands yet, so it cannot tell
         // whether the repair was begun. An open debrief counts as help in any case.
         if self.runs.current.is_replaying() && state.debrief.is_none() {
             return Update::nothing();
@@ -119,7 +119,7 @@ impl Model {
         Update { redraw: true, effects }
     }
 
-    /// Opens the debrief again after a reload. The run is judged at the point where the learner
+    /// Opens the debrief again after a reload. The run is judged at the point where the student
     /// finished it, because a failed repair may have taken effect since.
     pub(super) fn reopen_debrief(&mut self, end: DrillEnd) -> Vec<Effect> {
         let Some(CoursePage::Drill(state)) = &mut self.choices.classroom.page else {
@@ -132,7 +132,7 @@ impl Model {
         vec![Effect::SendNextTurn(DrillMsg::Review.into())]
     }
 
-    /// Records a finished drill in the learner's progress, and moves the focus to its debrief. The
+    /// Records a finished drill in the student's progress, and moves the focus to its debrief. The
     /// debrief of a failed drill shows the solution, which is stored as help that was taken.
     fn record_drill_result(
         &mut self,

@@ -126,7 +126,7 @@ impl Model {
             PlayMode::Paused => {}
             // Play on after the step if an exercise only needs more time to count as solved.
             PlayMode::UntilStepEnd if is_idle && self.state().is_settling() => self.play_freely(),
-            // A task's clock runs on after the learner's wait, since a goal may be met just later.
+            // A task's clock runs on after the student's wait, since a goal may be met just later.
             PlayMode::UntilStepEnd if is_idle && self.is_working_on_task() => self.play_freely(),
             PlayMode::UntilStepEnd if is_idle => return self.pause(),
             PlayMode::UntilStepEnd => {}
@@ -156,7 +156,7 @@ impl Model {
         Update::nothing()
     }
 
-    /// Whether a task is still unsolved, and its last request is the learner's own.
+    /// Whether a task is still unsolved, and its last request is the student's own.
     fn is_working_on_task(&self) -> bool {
         let last_request = self.runs.run().issued().last();
         let is_own = last_request.is_some_and(|issued| issued.origin.step().is_none());

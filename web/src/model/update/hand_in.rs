@@ -1,5 +1,5 @@
 //! The end of an exercise: the progress that it makes, the help that was taken, and the answer that
-//! a learner hands in.
+//! a student hands in.
 
 use course::ProgressStatus;
 
@@ -30,7 +30,7 @@ impl Model {
             .restore_help(&self.choices.classroom.stored.help, &self.runs.current.scenario);
     }
 
-    /// Records a lesson's task in the learner's progress as soon as the page calls it solved. The
+    /// Records a lesson's task in the student's progress as soon as the page calls it solved. The
     /// page then offers the next lesson, even while a `wait` is still running.
     pub(super) fn record_solved_task(&mut self) -> Vec<Effect> {
         let state = self.state();
@@ -51,7 +51,7 @@ impl Model {
             classroom.status_if_solved(&self.choices.exercise)
         };
         let mut effects = classroom.record_status(status, &self.runs);
-        // The stored run is the proof, which the learner hands in later.
+        // The stored run is the proof, which the student hands in later.
         effects.push(self.persist_runs());
         effects
     }
@@ -95,13 +95,13 @@ impl Model {
         effects
     }
 
-    /// Returns the effect that downloads the answer as a file, named after the learner.
+    /// Returns the effect that downloads the answer as a file, named after the student.
     pub(crate) fn download_answer(&mut self) -> Effect {
         // Bring the run up to date, and store it without a cursor, so that it opens at its end.
         self.runs.current.capture();
         let saved = self.runs.current.to_saved_run(None);
         let hand_in = self.choices.classroom.hand_in(&self.choices.exercise);
-        let suffix = format!("-answer-{}.scn", name_for_file(&hand_in.learner));
+        let suffix = format!("-answer-{}.scn", name_for_file(&hand_in.student));
         let name = match self.choices.classroom.drill() {
             // A drill's ID would reveal its cause.
             Some(on_call) => format!("regionscope {}{suffix}", on_call.drill.key).replace(' ', "-"),

@@ -126,7 +126,7 @@ impl Model {
         Update::redraw()
     }
 
-    /// Refuses a request for now, and leads the learner to the lesson's checklist.
+    /// Refuses a request for now, and leads the student to the lesson's checklist.
     fn ask_for_checklist(&mut self, request: &Request, click: Option<MenuAnchor>) -> Update {
         if let Some(lesson) = self.choices.classroom.lesson_mut() {
             lesson.show_checklist();

@@ -1,5 +1,5 @@
 //! Drives the run of a lesson: plays its steps, shows their answers, and begins the task. A *stage*
-//! is the learner's place in the lesson, such as before a step or in the task.
+//! is the student's place in the lesson, such as before a step or in the task.
 
 use scenario::{Request, RunInput, SavedRun};
 use view::guide::{AllowedActions, written_region};
@@ -20,7 +20,7 @@ use crate::model::messages::{Effect, Update};
 use crate::model::runs::session::{AfterReplay, Session};
 
 impl Model {
-    /// Opens a lesson, and continues the learner's last run of it if there is one.
+    /// Opens a lesson, and continues the student's last run of it if there is one.
     pub(super) fn open_lesson(&mut self, assignment: Assignment) -> Update {
         // Without a list in the lesson, all actions are allowed, but an embed keeps its author's.
         if let Some(allowed) = assignment.allowed_actions() {
@@ -56,7 +56,7 @@ impl Model {
         match lesson.update(msg, &self.runs.current) {
             Some(LessonRequest::Focus(id)) => effects.push(Effect::Focus(id.into())),
             Some(LessonRequest::PlayStep(step)) => effects = self.play_lesson_step(step),
-            // The learner skips to the step's end. The step gets there only if the clock runs.
+            // The student skips to the step's end. The step gets there only if the clock runs.
             Some(LessonRequest::Hurry) => {
                 self.runs.playback.cursor = None;
                 self.play_freely();
@@ -81,7 +81,7 @@ impl Model {
         self.runs.playback.cursor = None;
         self.play_freely();
         let is_query = matches!(
-            self.runs.run().scenario().steps[step].learner_request(),
+            self.runs.run().scenario().steps[step].student_request(),
             Some(Request::Query(_))
         );
         let mut effects =
@@ -118,7 +118,7 @@ impl Model {
     }
 
     /// Reacts to the lesson's `stage` if it has just been reached: moves the focus to it, plays a
-    /// step that needs no action by the learner, and saves the progress.
+    /// step that needs no action by the student, and saves the progress.
     fn enter_stage(&mut self, stage: LessonStage) -> Vec<Effect> {
         let scenario = self.runs.current.scenario.clone();
         let lesson = self.choices.classroom.lesson_mut().expect("only an open lesson has a stage");
@@ -139,7 +139,7 @@ impl Model {
         if let (Some(step), Some(key)) = (arrival.reached_step, progress_key) {
             self.choices
                 .classroom
-                .learners
+                .students
                 .update_progress(|progress| progress.record_step(&key, step));
             effects.push(Effect::SyncProgress);
         }
@@ -147,7 +147,7 @@ impl Model {
         // The charts do not all fit above the console, which is folded unless the step needs it.
         if let LessonStage::Before(index) = stage
             && let step = &scenario.steps[index]
-            && step.learner_request().is_none()
+            && step.student_request().is_none()
             && step.scenes.iter().any(|scene| scene.added_layers.has(Layer::Monitoring))
         {
             self.choices.drawer = Drawer::default();
@@ -163,14 +163,14 @@ impl Model {
     fn begin_task(&mut self) {
         let scenario = self.runs.current.scenario.clone();
         if scenario.exercise.as_ref().is_some_and(|task| task.is_without_picture) {
-            // The learner has to find the fault with the console. Old answers from the steps could
+            // The student has to find the fault with the console. Old answers from the steps could
             // be mistaken for evidence of that fault.
             self.choices.console.clear();
         }
         let record = SavedRun::at_exercise_start((*scenario).clone()).record;
         let session = Session::open(scenario, record, AfterReplay::default());
         self.change_run(|runs| runs.replace(session));
-        // For the learner, the task continues the steps.
+        // For the student, the task continues the steps.
         self.choices.console.remove_last_divider();
         self.choices.classroom.lesson_mut().expect("a lesson is open").begin_task();
         self.play_freely();
@@ -189,19 +189,19 @@ impl Model {
         let mut has_written = false;
         for index in unechoed {
             let issued = &self.runs.run().issued()[index];
-            // The learner's own requests are answered when they are performed, and a wait has no
+            // The student's own requests are answered when they are performed, and a wait has no
             // answer.
             let Some(step) = issued.origin.step() else { continue };
             if matches!(issued.request, Request::Wait(_)) {
                 continue;
             }
 
-            // Only optional steps (such as the solution), queries and the learner's own action are
+            // Only optional steps (such as the solution), queries and the student's own action are
             // printed. A step's other commands break the cluster, and would give the task away.
             let step = &self.runs.run().scenario().steps[step];
             let is_shown = step.optional
                 || matches!(issued.request, Request::Query(_))
-                || step.learner_request() == Some(&issued.request);
+                || step.student_request() == Some(&issued.request);
             has_written |= written_region(&issued.request).is_some();
             let entries = answer_entries(self.runs.run(), index, self.choices.lang);
             self.update_pace_after_input(Some(index), &entries);

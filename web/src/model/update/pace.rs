@@ -73,11 +73,11 @@ impl Model {
     /// How many simulated milliseconds pass in a frame that lasts `elapsed_ms`.
     pub(crate) fn simulated_ms_in_frame(&mut self, elapsed_ms: f64) -> u64 {
         let is_live = self.runs.is_live();
-        // A hurried step of a lesson and a learner's `wait` pass as fast as possible. So does a
+        // A hurried step of a lesson and a student's `wait` pass as fast as possible. So does a
         // story's step that has no time to spare.
         let is_hurried_step =
             is_live && self.state().is_lesson_step_playing() && self.is_lesson_hurried();
-        if is_hurried_step || self.is_in_learners_wait() || self.is_step_rushing() {
+        if is_hurried_step || self.is_in_students_wait() || self.is_step_rushing() {
             return self.runs.playback.clock.advance_at_speed(elapsed_ms, HURRIED_SPEED);
         }
         let pace = &self.runs.pace;
@@ -104,21 +104,21 @@ impl Model {
         }
 
         // At automatic speed the events decide, and otherwise the visitor's chosen speed does.
-        let is_learners_turn = self.state().is_in_exercise() && self.runs.run().is_idle();
+        let is_students_turn = self.state().is_in_exercise() && self.runs.run().is_idle();
         if self.runs.follows_events() && is_live {
-            let speed = self.speed_for_events(is_learners_turn);
+            let speed = self.speed_for_events(is_students_turn);
             return self.runs.playback.clock.advance_at_speed(elapsed_ms, speed);
         }
-        // While the learner thinks, quiet stretches must not speed up by themselves.
-        if is_learners_turn && self.runs.playback.clock.mode == PlayMode::Freely {
+        // While the student thinks, quiet stretches must not speed up by themselves.
+        if is_students_turn && self.runs.playback.clock.mode == PlayMode::Freely {
             self.runs.playback.clock.end_quiet_stretch();
         }
         self.runs.playback.clock.advance(elapsed_ms)
     }
 
-    /// The speed that suits what the clusters are doing. `is_learners_turn` means that an exercise
-    /// is waiting for the learner's next command.
-    fn speed_for_events(&self, is_learners_turn: bool) -> f64 {
+    /// The speed that suits what the clusters are doing. `is_students_turn` means that an exercise
+    /// is waiting for the student's next command.
+    fn speed_for_events(&self, is_students_turn: bool) -> f64 {
         let pace = &self.runs.pace;
         let is_working = pace.is_busy() || !self.runs.run().is_idle();
         if pace.hold_ms > 0.0 {
@@ -126,10 +126,10 @@ impl Model {
             0.0
         } else if pace.is_in_slow_motion(self.runs.run().now()) {
             WRITE_SPEED
-        } else if is_learners_turn && self.state().is_settling() {
+        } else if is_students_turn && self.state().is_settling() {
             SETTLE_SPEED
-        } else if is_learners_turn || !is_working {
-            // Real time: the learner is thinking, or there is nothing to watch.
+        } else if is_students_turn || !is_working {
+            // Real time: the student is thinking, or there is nothing to watch.
             1.0
         } else if self.watched_election().is_some() {
             ELECTION_SPEED
@@ -147,9 +147,9 @@ impl Model {
         self.choices.classroom.lesson().is_some_and(|lesson| lesson.is_hurried)
     }
 
-    /// Whether a learner's `wait` is running. It passes at once, or the next command would be typed
+    /// Whether a student's `wait` is running. It passes at once, or the next command would be typed
     /// into the middle of it.
-    fn is_in_learners_wait(&self) -> bool {
+    fn is_in_students_wait(&self) -> bool {
         let run = self.runs.run();
         let is_typed = run
             .active_wait()
@@ -170,12 +170,12 @@ impl Model {
     /// Whether simulated time stops briefly at highlights. `is_presenting` means that a step of the
     /// tour or of a story is playing.
     fn pauses_at_highlights(&self, is_presenting: bool) -> bool {
-        // Skip, a hurried step and a `wait` that a learner has typed all run without pauses.
+        // Skip, a hurried step and a `wait` that a student has typed all run without pauses.
         let pace = &self.runs.pace;
         let is_skipping = pace.skip_to.is_some()
             || pace.is_hurried
             || self.is_lesson_hurried()
-            || self.is_in_learners_wait();
+            || self.is_in_students_wait();
 
         // A pause would reveal events of a hidden cluster, or distract from the tour's texts.
         let activity = self.state().activity();

@@ -182,8 +182,8 @@ impl Model {
         let OpenedRun { saved, outcome, hand_in, .. } = opened;
 
         let scenario = self.runs.intern_scenario(Rc::new(saved.scenario));
-        // A learner's answer (a link with hand-in data) is judged at its end. So it opens there,
-        // and not at the moment that the learner was viewing.
+        // A student's answer (a link with hand-in data) is judged at its end. So it opens there,
+        // and not at the moment that the student was viewing.
         let is_answer = hand_in != HandIn::default();
         let show_at = if is_answer { None } else { saved.viewed_at };
         let on_ready = AfterReplay { inputs: Vec::new(), show_at };

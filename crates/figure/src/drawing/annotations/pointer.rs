@@ -1,4 +1,4 @@
-//! Points at the control that a lesson asks the learner to use: an outline around it, and a label
+//! Points at the control that a lesson asks the student to use: an outline around it, and a label
 //! with a tip. It is added to a finished drawing, so that the label can keep clear of all texts.
 
 use std::rc::Rc;

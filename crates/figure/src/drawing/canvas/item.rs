@@ -312,7 +312,7 @@ pub struct Control {
     pub label: String,
     pub area: Area,
     pub is_selected: bool,
-    /// Whether a lesson asks the learner to use it.
+    /// Whether a lesson asks the student to use it.
     pub is_pointed_at: bool,
 }
 

@@ -1,4 +1,4 @@
-//! Finds the learner's command that caused a harm (damage that an exercise does not allow), by
+//! Finds the student's command that caused a harm (damage that an exercise does not allow), by
 //! following the recorded causes of the simulation's events. Commands of the *story*, the
 //! scenario's non-optional steps, are never blamed.
 
@@ -12,7 +12,7 @@ use super::{Harm, request_starts_with};
 use crate::file::Ban;
 use crate::run::Run;
 
-/// The learner's command that caused a harm.
+/// The student's command that caused a harm.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Blame {
     /// The command's index in [`Run::issued`].
@@ -49,7 +49,7 @@ impl CommandLog {
         (first..events.len()).rev().map(|index| (EventId(index as u64), &events[index]))
     }
 
-    /// The latest of the learner's commands among the direct and indirect causes of an event, as an
+    /// The latest of the student's commands among the direct and indirect causes of an event, as an
     /// index in [`Run::issued`].
     pub(super) fn cause_of(&self, events: &[Event], event: EventId) -> Option<usize> {
         let first_event = self.entries.first()?.event;
@@ -58,25 +58,25 @@ impl CommandLog {
         while let Some(id) = to_visit.pop_last() {
             let event = &events[id.0 as usize];
             if matches!(event.kind, E::Commanded(_))
-                && let Some(request_index) = self.learner_request_with_event(id)
+                && let Some(request_index) = self.student_request_with_event(id)
             {
                 return Some(request_index);
             }
-            // Events before the first recorded command cannot lead to the learner.
+            // Events before the first recorded command cannot lead to the student.
             to_visit.extend(event.causes.iter().copied().filter(|cause| *cause >= first_event));
         }
         None
     }
 
     /// The index in [`Run::issued`] of the command that emitted this event; `None` unless it is a
-    /// command of the learner.
-    fn learner_request_with_event(&self, id: EventId) -> Option<usize> {
+    /// command of the student.
+    fn student_request_with_event(&self, id: EventId) -> Option<usize> {
         // A refused command emits no event, so the next command is recorded with the same ID. The
         // last entry with an ID is therefore the command that was accepted.
         self.entries.iter().rfind(|command| command.event == id)?.request_index
     }
 
-    /// Like [`Self::cause_of`], for the latest matching event that the learner has caused.
+    /// Like [`Self::cause_of`], for the latest matching event that the student has caused.
     pub(super) fn cause_of_latest(
         &self,
         events: &[Event],
@@ -89,7 +89,7 @@ impl CommandLog {
 }
 
 impl Run {
-    /// The learner's command that caused a harm of [`Run::attempt`]. `None` if the harm follows
+    /// The student's command that caused a harm of [`Run::attempt`]. `None` if the harm follows
     /// from the story or from waiting.
     pub fn blame(&self, cluster_index: usize, harm: &Harm) -> Option<Blame> {
         let judge = self.judge.as_ref()?;
@@ -110,7 +110,7 @@ impl Run {
                     &observed.commands,
                 );
             }
-            // The story's own outage has exceeded the limit: the learner was only slow to end it.
+            // The story's own outage has exceeded the limit: the student was only slow to end it.
             Harm::Downtime(max_ms) if observed.initial_outage_exceeds(*max_ms, self.now()) => None,
             Harm::Downtime(_) => return observed.outages.blame_for_worst(),
             // A missed deadline is not the effect of any single command.
@@ -134,7 +134,7 @@ impl Run {
                 matches!(kind, E::Commanded(Command::SetLoad { writes_per_minute: 0, .. }))
             }),
             Harm::Banned(Ban::Command(words), _) => {
-                self.first_learner_command(words, judge.first_request, cluster_index)
+                self.first_student_command(words, judge.first_request, cluster_index)
             }
             // The judge has noted the command to blame when it first saw the banned state.
             Harm::Banned(ban @ Ban::State(_), _) => {
@@ -146,9 +146,9 @@ impl Run {
         Some(Blame { request_index: request_index?, disruption: None })
     }
 
-    /// The index of the learner's first accepted command that starts with `words`, among the
+    /// The index of the student's first accepted command that starts with `words`, among the
     /// requests from index `start` on.
-    fn first_learner_command(
+    fn first_student_command(
         &self,
         words: &str,
         start: usize,
@@ -163,7 +163,7 @@ impl Run {
         first_match.map(|(index, _)| index)
     }
 
-    /// Describes a harm for the learner, with the command that caused it, if there is one.
+    /// Describes a harm for the student, with the command that caused it, if there is one.
     pub fn explain_harm(&self, cluster_index: usize, harm: &Harm, lang: Lang) -> String {
         let description = harm.text(lang);
         let Some(blame) = self.blame(cluster_index, harm) else { return description };

@@ -1,4 +1,4 @@
-//! Notices when a learner starts the node of a store that an unsafe recovery has given up. The
+//! Notices when a student starts the node of a store that an unsafe recovery has given up. The
 //! simulation says which stores those are.
 
 use sim::sorted::SortedMap;
@@ -22,7 +22,7 @@ struct NodeStart {
     store: StoreId,
     /// The events since the store's previous start. Only the first start after a recovery counts.
     since_previous: Range<EventId>,
-    /// The command's index in [`Run::issued`](crate::Run::issued), if it is the learner's.
+    /// The command's index in [`Run::issued`](crate::Run::issued), if it is the student's.
     request_index: Option<usize>,
 }
 
@@ -66,7 +66,7 @@ impl NodeStarts {
         self.harmful_starts(cluster).into_iter().map(|start| Harm::StartedGivenUp(start.stores))
     }
 
-    /// The learner's command behind the harm that names these stores.
+    /// The student's command behind the harm that names these stores.
     pub(super) fn request_that_started(
         &self,
         cluster: &Cluster,

@@ -1,4 +1,4 @@
-//! The reasons, other than an unmet goal, why an exercise is not solved: the learner did damage, or
+//! The reasons, other than an unmet goal, why an exercise is not solved: the student did damage, or
 //! the run did not start as prescribed.
 
 use commands::words::{List, Span};
@@ -19,7 +19,7 @@ pub enum Harm {
     Late(u64),
     /// Tables were unwritable for longer than this limit, in milliseconds.
     Downtime(u64),
-    /// The learner's commands interrupted clients for longer than this limit, in milliseconds.
+    /// The student's commands interrupted clients for longer than this limit, in milliseconds.
     Outage(u64),
     /// Clients gave up more writes than this limit.
     Failures(u64),
@@ -50,7 +50,7 @@ impl Harm {
         )
     }
 
-    /// A sentence for the learner.
+    /// A sentence for the student.
     pub fn text(&self, lang: Lang) -> String {
         match self {
             Harm::DroppedTable(table) => text!(lang, "harm-dropped", table),
@@ -93,7 +93,7 @@ pub enum StartMismatch {
 }
 
 impl StartMismatch {
-    /// A sentence for the learner.
+    /// A sentence for the student.
     pub fn text(&self, lang: Lang) -> String {
         match self {
             StartMismatch::OtherRelease(release) => text!(lang, "foul-release", release),

@@ -1,13 +1,13 @@
-//! Judges a learner's attempt at a scenario's exercise, for the page and the command line alike.
+//! Judges a student's attempt at a scenario's exercise, for the page and the command line alike.
 //!
 //! An exercise is solved if the run began as the scenario prescribes, its goals have held for a
 //! while after the last command, and there is no [`Harm`] (damage that the rules do not allow).
 //! The judge looks at the cluster's state, not at the commands; only `forbid` rules are about
-//! those. The *story* is the scenario's non-optional steps; all other requests are the learner's.
+//! those. The *story* is the scenario's non-optional steps; all other requests are the student's.
 //!
 //! Start with [`Run::attempt`]. `state` samples the clusters during the exercise, `outage` measures
-//! the outages that the learner caused, and `blame` finds the command that caused a harm.
-//! `replicas` and `settings` examine the state that the learner leaves.
+//! the outages that the student caused, and `blame` finds the command that caused a harm.
+//! `replicas` and `settings` examine the state that the student leaves.
 
 mod blame;
 mod given_up;
@@ -32,7 +32,7 @@ pub use settings::PdSettings;
 pub(super) use state::JudgeState;
 use state::Observations;
 
-/// The judge's assessment of a learner's attempt at the exercise.
+/// The judge's assessment of a student's attempt at the exercise.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Attempt {
     /// For each goal of the exercise, whether it is met now.
@@ -41,9 +41,9 @@ pub struct Attempt {
     pub harms: Vec<Harm>,
     /// Why the attempt does not count, even if it meets the goals.
     pub start_mismatch: Option<StartMismatch>,
-    /// The number of the learner's commands that were accepted.
+    /// The number of the student's commands that were accepted.
     pub command_count: usize,
-    /// The index of the scenario's `mistake` step that the learner's commands match.
+    /// The index of the scenario's `mistake` step that the student's commands match.
     pub mistake_step: Option<usize>,
     /// Whether PD and TiUP are idle, although the last command has had time to start a repair.
     pub is_idle: bool,
@@ -93,7 +93,7 @@ impl Exercise {
 }
 
 impl Run {
-    /// Assesses the learner's attempt in one cluster. `None` if the scenario has no exercise, or
+    /// Assesses the student's attempt in one cluster. `None` if the scenario has no exercise, or
     /// the exercise has not begun.
     pub fn attempt(&self, cluster_index: usize) -> Option<Attempt> {
         let exercise = self.scenario.exercise.as_ref()?;
@@ -103,7 +103,7 @@ impl Run {
         let cluster = &self.clusters[cluster_index].cluster;
         let now = self.now();
 
-        let tried: Vec<&IssuedRequest> = self.learner_requests(cluster_index).collect();
+        let tried: Vec<&IssuedRequest> = self.student_requests(cluster_index).collect();
         let accepted: Vec<&IssuedRequest> =
             tried.iter().copied().filter(|issued| issued.is_accepted_in(cluster_index)).collect();
         let last_command_at = accepted.last().map(|issued| issued.at);
@@ -145,7 +145,7 @@ impl Run {
         harms
     }
 
-    /// The learner's commands that have left a setting or scheduler of PD changed which no solution
+    /// The student's commands that have left a setting or scheduler of PD changed which no solution
     /// changes, as indices in [`Run::issued`].
     pub fn leftover_changes(&self, cluster_index: usize) -> Vec<usize> {
         let Some(judge) = &self.judge else { return Vec::new() };
@@ -166,23 +166,23 @@ impl Run {
         played_steps.any(|step| self.scenario.steps[step].is_solution())
     }
 
-    /// The learner's requests to this cluster since the exercise began, including refused ones.
-    pub fn learner_requests(&self, cluster_index: usize) -> impl Iterator<Item = &IssuedRequest> {
+    /// The student's requests to this cluster since the exercise began, including refused ones.
+    pub fn student_requests(&self, cluster_index: usize) -> impl Iterator<Item = &IssuedRequest> {
         let first = self.judge.as_ref().map_or(self.issued.len(), |judge| judge.first_request);
         self.issued[first..].iter().filter(move |issued| {
             !self.is_story_request(issued) && issued.outcomes[cluster_index].is_some()
         })
     }
 
-    /// The ID of the cause that the learner named last before the repair began.
+    /// The ID of the cause that the student named last before the repair began.
     pub fn named_cause(&self) -> Option<&str> {
         self.named_cause.as_deref()
     }
 
-    /// Whether the learner has changed the first cluster. A refused command does not count, so the
-    /// learner can use one to test a suspicion.
+    /// Whether the student has changed the first cluster. A refused command does not count, so the
+    /// student can use one to test a suspicion.
     pub fn is_repair_begun(&self) -> bool {
-        self.learner_requests(0)
+        self.student_requests(0)
             .any(|issued| issued.is_accepted_in(0) && changes_cluster(&issued.request))
     }
 
@@ -234,9 +234,9 @@ impl Run {
             return Some(StartMismatch::OtherSeed);
         }
 
-        // The learner must not change the cluster before the exercise begins.
+        // The student must not change the cluster before the exercise begins.
         let first_request = self.judge.as_ref()?.first_request;
-        if let Some(issued) = self.learner_command_before(first_request, cluster_index) {
+        if let Some(issued) = self.student_command_before(first_request, cluster_index) {
             return Some(StartMismatch::EarlyCommand(issued.request.to_string()));
         }
         if !self.follows_story(was_met_at_start) {
@@ -245,14 +245,14 @@ impl Run {
         None
     }
 
-    /// The learner's first accepted command, among the requests before index `end`.
-    fn learner_command_before(&self, end: usize, cluster_index: usize) -> Option<&IssuedRequest> {
+    /// The student's first accepted command, among the requests before index `end`.
+    fn student_command_before(&self, end: usize, cluster_index: usize) -> Option<&IssuedRequest> {
         self.issued[..end]
             .iter()
             .find(|issued| !self.is_story_request(issued) && issued.is_accepted_in(cluster_index))
     }
 
-    /// Whether the story's steps were played once each, in order, and left the learner something to
+    /// Whether the story's steps were played once each, in order, and left the student something to
     /// repair. `was_met_at_start` says whether the goals were already met when the exercise began.
     fn follows_story(&self, was_met_at_start: bool) -> bool {
         let mut story_starts = Vec::new();
@@ -267,7 +267,7 @@ impl Run {
 
         // Without a pause, all steps are queued at time zero.
         let has_paused = story_starts.iter().any(|(_, at)| *at > Millis::ZERO);
-        // Learners may pause between steps. But a cluster can repair itself during a long pause,
+        // Students may pause between steps. But a cluster can repair itself during a long pause,
         // and goals that were met in this way do not count.
         let is_solved_by_pausing = was_met_at_start && has_paused;
         is_in_order && !is_solved_by_pausing
@@ -319,7 +319,7 @@ impl AttemptSettler {
         let Some(attempt) = run.attempt(self.cluster_index) else { return false };
         let is_script_running = !run.is_idle();
 
-        // Before the learner's first command, there is no repair to wait for.
+        // Before the student's first command, there is no repair to wait for.
         let is_untried = attempt.command_count == 0 && !attempt.is_met() && !is_script_running;
         if is_untried || attempt.is_solved() || attempt.is_lost() {
             return false;
@@ -348,7 +348,7 @@ fn is_cluster_busy(cluster: &Cluster) -> bool {
         || cluster.tiup().is_busy()
 }
 
-/// Whether the cluster is doing nothing, although the learner's last command was long enough ago
+/// Whether the cluster is doing nothing, although the student's last command was long enough ago
 /// for a repair to have started. Right after a command, an idle cluster is normal.
 fn is_repair_stalled(cluster: &Cluster, last_command_at: Option<Millis>, now: Millis) -> bool {
     let is_overdue = last_command_at.is_some_and(|at| now >= at.after(REPAIR_START_TIMEOUT_MS));
@@ -368,7 +368,7 @@ fn hold_left_ms(
     exercise.hold_ms().saturating_sub(now.since(counted_from))
 }
 
-/// All harms of an attempt, with those that cannot be undone first. `accepted` are the learner's
+/// All harms of an attempt, with those that cannot be undone first. `accepted` are the student's
 /// commands that the cluster has carried out.
 fn all_harms(
     exercise: &Exercise,
@@ -395,7 +395,7 @@ fn forbidden_command_harms(exercise: &Exercise, accepted: &[&IssuedRequest]) -> 
     harms
 }
 
-/// The hints whose `when` lines all hold. None appears before the learner has tried something.
+/// The hints whose `when` lines all hold. None appears before the student has tried something.
 fn applicable_hints(
     exercise: &Exercise,
     cluster: &Cluster,
@@ -450,7 +450,7 @@ fn request_starts_with(request: &Request, words: &str) -> bool {
     !ends_mid_word && flags.iter().all(|flag| line.split([' ', '=']).any(|word| word == *flag))
 }
 
-/// The index of the step whose commands the learner has repeated, among the steps that are known
+/// The index of the step whose commands the student has repeated, among the steps that are known
 /// not to solve the exercise. These are `mistake` steps, and plain optional steps that offer a
 /// remedy which does not help. `tried` includes refused requests, and `accepted` does not.
 fn listed_mistake(
@@ -469,22 +469,22 @@ fn listed_mistake(
             sequences.iter().any(|commands| repeats_step(commands, &step_commands, step));
         is_repeated.then_some((step_commands.len(), index))
     });
-    // If the learner's commands end with those of several steps, the longest is the best match.
+    // If the student's commands end with those of several steps, the longest is the best match.
     repeated_steps.max().map(|(_command_count, index)| index)
 }
 
-/// Whether the learner's commands repeat `step_commands`, which are those of a failing `step`.
-fn repeats_step(learner_commands: &[&Command], step_commands: &[&Command], step: &Step) -> bool {
+/// Whether the student's commands repeat `step_commands`, which are those of a failing `step`.
+fn repeats_step(student_commands: &[&Command], step_commands: &[&Command], step: &Step) -> bool {
     if step_commands.is_empty() {
         return false;
     }
     if step.role == StepRole::Mistake {
-        // A `mistake` step is often the right command without its preparation. A learner who did
-        // prepare ends with the same command, so all of the learner's commands have to match.
-        learner_commands == step_commands
+        // A `mistake` step is often the right command without its preparation. A student who did
+        // prepare ends with the same command, so all of the student's commands have to match.
+        student_commands == step_commands
     } else {
-        // A remedy that does not help is recognized whatever the learner did before it.
-        learner_commands.ends_with(step_commands)
+        // A remedy that does not help is recognized whatever the student did before it.
+        student_commands.ends_with(step_commands)
     }
 }
 

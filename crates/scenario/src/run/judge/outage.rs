@@ -1,4 +1,4 @@
-//! Measures the outages that the learner's commands cause during an exercise, apart from the outage
+//! Measures the outages that the student's commands cause during an exercise, apart from the outage
 //! with which it began, and attributes each to a command (a [`Blame`]).
 //!
 //! They are measured by Region: a table that is unwritable from the start can still have Regions
@@ -65,7 +65,7 @@ enum FailedPart {
 struct OutageSample {
     at: Millis,
     part: FailedPart,
-    /// `None` if no command of the learner caused the outage.
+    /// `None` if no command of the student caused the outage.
     blame: Option<Blame>,
 }
 
@@ -149,7 +149,7 @@ impl Outages {
     /// Finds the part that is out: PD if it gives no timestamps, or else a Region that serves
     /// worse than it has at some time during the exercise. One without a majority comes first.
     ///
-    /// Also updates `unwritable_since_start`. Those Regions are not the learner's fault, unless one
+    /// Also updates `unwritable_since_start`. Those Regions are not the student's fault, unless one
     /// that has served reads stops doing even that.
     fn find_failed_part(&mut self, cluster: &Cluster) -> Option<FailedPart> {
         let mut failed_regions = Vec::new();
@@ -175,7 +175,7 @@ impl Outages {
         worst_region(cluster, failed_regions.into_iter()).map(FailedPart::Region)
     }
 
-    /// The total time of the outages that the learner's commands caused.
+    /// The total time of the outages that the student's commands caused.
     pub(super) fn total_ms(&self) -> u64 {
         self.ms_by_command.iter().map(|(_, ms)| ms).sum()
     }
@@ -254,7 +254,7 @@ fn is_working(cluster: &Cluster, id: StoreId) -> bool {
     cluster.store(id).is_some_and(|store| store.is_running()) && !cluster.is_paused(id)
 }
 
-/// Finds the latest event that can have interrupted `part`, and the learner's command behind it.
+/// Finds the latest event that can have interrupted `part`, and the student's command behind it.
 fn find_blame(cluster: &Cluster, part: &FailedPart, commands: &CommandLog) -> Option<Blame> {
     let events = cluster.events();
     let (id, disruption) =

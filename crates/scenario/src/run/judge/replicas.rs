@@ -1,4 +1,4 @@
-//! Notices when a learner leaves fewer replicas than a `keep` rule asks for.
+//! Notices when a student leaves fewer replicas than a `keep` rule asks for.
 
 use commands::{has_rows, live_tiflash_replicas, live_voters};
 use sim::ids::MINUTE;
@@ -82,7 +82,7 @@ pub(super) struct ReplicaWatch {
     present_at_start: u64,
     /// Since when every sample has found too few replicas, although the goals were met.
     pub(super) short_since: Option<Millis>,
-    /// The learner's latest command before which enough replicas were configured, as an index in
+    /// The student's latest command before which enough replicas were configured, as an index in
     /// [`Run::issued`](crate::Run::issued). If too few are configured now, it is the cause.
     pub(super) last_request_with_enough: Option<usize>,
 }
@@ -98,7 +98,7 @@ impl ReplicaWatch {
         }
     }
 
-    /// Records a command of the learner that the cluster is about to get.
+    /// Records a command of the student that the cluster is about to get.
     pub(super) fn record(&mut self, cluster: &Cluster, request_index: usize) {
         if self.rule.kind.configured(cluster) >= self.rule.at_least {
             self.last_request_with_enough = Some(request_index);
@@ -134,7 +134,7 @@ impl ReplicaWatch {
         None
     }
 
-    /// The learner's latest command that left a Region with too few members, and with fewer than
+    /// The student's latest command that left a Region with too few members, and with fewer than
     /// the exercise's own fault did.
     pub(super) fn request_that_removed(
         &self,

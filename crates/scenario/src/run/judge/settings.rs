@@ -1,4 +1,4 @@
-//! Notices the settings and schedulers of PD that a learner leaves changed.
+//! Notices the settings and schedulers of PD that a student leaves changed.
 
 use std::mem::discriminant;
 
@@ -43,7 +43,7 @@ impl PdSettings {
     }
 }
 
-/// The settings before each of the learner's commands, with the command's index in
+/// The settings before each of the student's commands, with the command's index in
 /// [`Run::issued`](crate::Run::issued).
 #[derive(Default)]
 pub(super) struct SettingsLog(Vec<(usize, PdSettings)>);
@@ -54,7 +54,7 @@ impl SettingsLog {
         self.0.push((request_index, PdSettings::from_cluster(cluster)));
     }
 
-    /// The last command to change each setting that is not as the learner found it. The settings
+    /// The last command to change each setting that is not as the student found it. The settings
     /// that one of the `exempt` commands sets do not count.
     pub(super) fn lasting_changes(
         &self,

@@ -64,7 +64,7 @@ pub(super) struct Observations {
 /// The first sighting of a state that a `never` rule forbids.
 #[derive(Clone, Copy)]
 pub(super) struct Breach {
-    /// The index in [`Run::issued`] of the learner's command behind the latest event before it.
+    /// The index in [`Run::issued`] of the student's command behind the latest event before it.
     pub(super) request_index: Option<usize>,
 }
 
@@ -86,7 +86,7 @@ impl Run {
 
     /// Tells the judge that a command is about to be applied, so that it can blame harms on it.
     pub(in crate::run) fn notify_judge_of_command(&mut self, origin: RequestOrigin) {
-        // The last wait of the story changes nothing, so the learner may already act during it.
+        // The last wait of the story changes nothing, so the student may already act during it.
         if self.judge.is_none() && origin == RequestOrigin::Console && self.is_in_last_wait() {
             self.start_judge();
         }
@@ -97,9 +97,9 @@ impl Run {
         judge.last_active_at = now;
         judge.next_sample_at = now;
 
-        // Only the learner's commands can be blamed: typed ones, and those of optional steps.
-        let is_from_learner = origin.step().is_none_or(|step| self.scenario.steps[step].optional);
-        let request_index = is_from_learner.then_some(self.issued.len());
+        // Only the student's commands can be blamed: typed ones, and those of optional steps.
+        let is_from_student = origin.step().is_none_or(|step| self.scenario.steps[step].optional);
+        let request_index = is_from_student.then_some(self.issued.len());
         for (observed, simulated) in judge.observations.iter_mut().zip(&self.clusters) {
             observed.record_command(&simulated.cluster, request_index);
         }
@@ -235,7 +235,7 @@ impl Observations {
         for (breach, (ban, _)) in self.breaches.iter_mut().zip(&exercise.rules.bans) {
             let Ban::State(forbidden_state) = ban else { continue };
             if breach.is_none() && is_satisfied(forbidden_state, cluster) {
-                // No particular event marks the breach, so blame the learner's command behind the
+                // No particular event marks the breach, so blame the student's command behind the
                 // latest event of any kind.
                 let request_index = self.commands.cause_of_latest(cluster.events(), |_| true);
                 *breach = Some(Breach { request_index });
@@ -340,7 +340,7 @@ impl Observations {
         harms
     }
 
-    /// The harms that the learner can still undo: stopped stores, stopped client writes, tables
+    /// The harms that the student can still undo: stopped stores, stopped client writes, tables
     /// that have become unwritable, and missing replicas.
     pub(super) fn reversible_harms(&self, exercise: &Exercise, cluster: &Cluster) -> Vec<Harm> {
         let stopped = self.running_at_start.iter().copied().filter(|id| {

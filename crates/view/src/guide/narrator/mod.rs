@@ -58,7 +58,7 @@ pub struct NarratedCluster<'a> {
     pub action: Option<LastAction>,
     /// The cluster shortly before that action, which tells old trouble from new.
     pub view_before_action: Option<&'a ClusterView>,
-    /// Whether the narrator may say what to do. During a task, the learner has to find that out.
+    /// Whether the narrator may say what to do. During a task, the student has to find that out.
     pub allows_advice: bool,
     /// Whether the goals of the incident's exercise have come to be met since the last action.
     pub has_met_goals: bool,

@@ -1,4 +1,4 @@
-//! The learners' answers that a trainer has collected, as a pasted chat or as files, and the table
+//! The students' answers that a trainer has collected, as a pasted chat or as files, and the table
 //! in which they are judged. The tab's `sessionStorage` keeps the answers over a reload.
 
 use std::collections::VecDeque;
@@ -24,7 +24,7 @@ pub(crate) struct CollectedAnswers {
     pub(crate) table: Option<ResultsTable>,
     /// The texts whose answers are not queued in the table yet.
     unread: VecDeque<AnswerSource>,
-    /// The results by learner and exercise, once the answers to several exercises are checked.
+    /// The results by student and exercise, once the answers to several exercises are checked.
     pub(crate) grid: Option<ClassGrid>,
     /// The cell of the grid whose answers are listed.
     pub(crate) selected_cell: Option<CellPosition>,
@@ -43,7 +43,7 @@ enum AnswerSource {
     File(usize),
 }
 
-/// The indexes of a learner and an exercise in a [`ClassGrid`].
+/// The indexes of a student and an exercise in a [`ClassGrid`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct CellPosition {
     pub(crate) row: usize,
@@ -154,7 +154,7 @@ impl CollectedAnswers {
         true
     }
 
-    /// Arranges the checked answers by learner, and by the lessons of `course`.
+    /// Arranges the checked answers by student, and by the lessons of `course`.
     pub(super) fn arrange_grid(&mut self, course: &[OutlineEntry]) {
         self.grid = self.table.as_ref().and_then(|table| ClassGrid::new(table.rows(), course));
     }

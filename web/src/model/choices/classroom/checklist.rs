@@ -1,4 +1,4 @@
-//! The checklist that a learner of the course goes through before each unsafe recovery.
+//! The checklist that a student of the course goes through before each unsafe recovery.
 
 use scenario::Request;
 use sim::{Command, PdCommand};
@@ -10,7 +10,7 @@ pub(crate) const CHECKLIST_ID: &str = "checklist";
 pub(crate) const ITEM_KEYS: [&str; 3] =
     ["checklist-mounts", "checklist-backups", "checklist-consent"];
 
-/// The learner's ticks. A step and the task each begin with none.
+/// The student's ticks. A step and the task each begin with none.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Checklist {
     pub(crate) ticked: [bool; ITEM_KEYS.len()],

@@ -1,4 +1,4 @@
-//! An on-call *drill*: the learner has to find and repair an unknown fault. Until the *debrief*,
+//! An on-call *drill*: the student has to find and repair an unknown fault. Until the *debrief*,
 //! which judges the attempt, the cluster is hidden: the page shows only the symptoms and what the
 //! real tools would show, and refuses requests that only a simulator could serve.
 
@@ -12,7 +12,7 @@ use crate::model::choices::console::answer_entries;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum DrillMsg {
-    /// The learner names the cause, by the ID of the drill that has it.
+    /// The student names the cause, by the ID of the drill that has it.
     NameCause(&'static str),
     Finish,
     /// Do a slice of the review of the commands.
@@ -28,13 +28,13 @@ pub(crate) struct DrillState {
     pub(crate) symptoms: DrillSymptoms,
     /// The causes to choose from, each with the ID of its drill.
     pub(crate) causes: Vec<(&'static str, Text)>,
-    /// The judgement and the review of the learner's commands, once the drill is finished.
+    /// The judgement and the review of the student's commands, once the drill is finished.
     pub(crate) debrief: Option<(Debrief, DrillReview)>,
     /// The point of the run that the debrief judges. The clock may run on after it.
     pub(crate) end: Option<DrillEnd>,
 }
 
-/// The point at which the learner has finished a drill.
+/// The point at which the student has finished a drill.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct DrillEnd {
     pub(crate) at: Millis,
@@ -43,7 +43,7 @@ pub(crate) struct DrillEnd {
 }
 
 impl DrillState {
-    /// Opens a drill. `start` is its run at the moment at which the learner takes over.
+    /// Opens a drill. `start` is its run at the moment at which the student takes over.
     pub(crate) fn new(drill: Drill, start: &Run) -> DrillState {
         DrillState {
             drill,
@@ -74,7 +74,7 @@ pub(crate) struct DrillSymptoms {
 }
 
 impl DrillSymptoms {
-    /// Collects the symptoms from the run at the moment at which the learner takes over.
+    /// Collects the symptoms from the run at the moment at which the student takes over.
     fn from_run(run: &Run) -> DrillSymptoms {
         let cluster = &run.clusters()[0].cluster;
         let mut alerts: Vec<_> =
@@ -138,7 +138,7 @@ pub(crate) fn refusal_while_hidden(request: &Request) -> Option<&'static str> {
 }
 
 /// The text key of the reason why a drill refuses a request, or `None` if it accepts it. A drill
-/// takes only commands that exist in a real cluster, and a change only after the learner has named
+/// takes only commands that exist in a real cluster, and a change only after the student has named
 /// a cause. Only the named cause counts here, not the true one, so a refusal gives nothing away.
 pub(crate) fn refusal_in_drill(
     request: &Request,

@@ -1,4 +1,4 @@
-//! "Hand in all" on the course's overview: judges the learner's stored attempts, and offers the
+//! "Hand in all" on the course's overview: judges the student's stored attempts, and offers the
 //! links of the best ones as one text or file.
 
 use course::Progress;
@@ -25,23 +25,23 @@ pub(crate) enum HandInAllMsg {
 }
 
 pub(super) struct HandInAll {
-    /// The learner and the results for which the answers were collected.
+    /// The student and the results for which the answers were collected.
     progress: Progress,
     stage: HandInStage,
 }
 
 pub(crate) enum HandInStage {
-    /// The learner is anonymous, and a trainer could not tell whose answers these are.
+    /// The student is anonymous, and a trainer could not tell whose answers these are.
     NeedsName,
     Judging(Box<BestAttempts>),
     Ready(AnswerBundle),
 }
 
 impl Classroom {
-    /// `None` before "Hand in all" is selected, and once the learner or the progress has changed.
+    /// `None` before "Hand in all" is selected, and once the student or the progress has changed.
     pub(crate) fn hand_in_stage(&self) -> Option<&HandInStage> {
         let HandInAll { progress, stage } = self.hand_in_all.as_ref()?;
-        if progress == self.learners.progress() { Some(stage) } else { None }
+        if progress == self.students.progress() { Some(stage) } else { None }
     }
 
     /// The links lead to `lab_address`. `copied` is the result of the last copy to the clipboard.
@@ -56,12 +56,12 @@ impl Classroom {
             HandInAllMsg::Start => vec![Effect::ReadRunsToHandIn],
             HandInAllMsg::RunsRead(journal) => {
                 *copied = None;
-                let stage = if self.learners.name().is_empty() {
+                let stage = if self.students.name().is_empty() {
                     HandInStage::NeedsName
                 } else {
                     HandInStage::Judging(Box::new(self.queue_attempts(&journal)))
                 };
-                let progress = self.learners.progress().clone();
+                let progress = self.students.progress().clone();
                 self.hand_in_all = Some(HandInAll { progress, stage });
                 vec![
                     Effect::Focus(HAND_IN_ALL_ID.into()),
@@ -73,18 +73,18 @@ impl Classroom {
                 let Some(HandInStage::Ready(bundle)) = self.hand_in_stage() else {
                     return Update::nothing();
                 };
-                let learner = self.learners.name();
+                let student = self.students.name();
                 vec![Effect::Download {
-                    name: format!("regionscope-answers-{}.txt", name_for_file(learner)),
+                    name: format!("regionscope-answers-{}.txt", name_for_file(student)),
                     kind: "text/plain",
-                    text: bundle.to_text(learner, lab_address),
+                    text: bundle.to_text(student, lab_address),
                 }]
             }
         };
         Update { redraw: true, effects }
     }
 
-    /// Queues the learner's runs in a journal, as attempts at the exercises of the open course.
+    /// Queues the student's runs in a journal, as attempts at the exercises of the open course.
     fn queue_attempts(&self, journal: &str) -> BestAttempts {
         let (mut stored, _unreadable) = journal::read(journal);
         // A journal begins with the run that was shown last, and continues with the oldest.
@@ -101,7 +101,7 @@ impl Classroom {
             })
             .collect();
 
-        let progress = self.learners.progress();
+        let progress = self.students.progress();
         if self.is_own_course {
             BestAttempts::new(self.own_course_lessons.clone(), &[], progress, runs)
         } else {
@@ -116,7 +116,7 @@ impl Classroom {
         let old_waiting_count = attempts.table().waiting_count();
         attempts.work_slice();
 
-        if let Some(bundle) = attempts.to_bundle(|key| self.learners.hints_taken(key)) {
+        if let Some(bundle) = attempts.to_bundle(|key| self.students.hints_taken(key)) {
             *stage = HandInStage::Ready(bundle);
             return Update::redraw();
         }

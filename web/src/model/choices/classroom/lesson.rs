@@ -1,7 +1,7 @@
 //! The state of an open lesson. Each step is read, predicted, played and explained, and then comes
-//! the task. A step's *action* is the command that the learner gives to play it. Between steps the
+//! the task. A step's *action* is the command that the student gives to play it. Between steps the
 //! clock stands and the cluster accepts only that action, so that the lesson's texts are true of
-//! what the learner sees.
+//! what the student sees.
 //! A *silent* step has nothing to read or do before it plays, and so plays by itself.
 
 use std::ops::Range;
@@ -27,7 +27,7 @@ pub(crate) const PREDICTION_ID: &str = "prediction";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum LessonMsg {
-    /// The learner predicts the choice at this index.
+    /// The student predicts the choice at this index.
     Predict(usize),
     /// Play the step, finish it quickly, or go on to the next.
     Continue,
@@ -39,14 +39,14 @@ pub(crate) enum LessonMsg {
     ToConsole,
     /// Tick this item of the checklist, or take the tick back.
     ToggleChecklistItem(usize),
-    /// The learner names the cause, by the ID of its drill, in a task that is played like a drill.
+    /// The student names the cause, by the ID of its drill, in a task that is played like a drill.
     NameCause(&'static str),
     /// Show the picture that the task hides.
     RevealPicture,
     Restart,
 }
 
-/// The learner's place in a lesson. The numbers are indices of steps.
+/// The student's place in a lesson. The numbers are indices of steps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum LessonStage {
     /// A saved run is replayed.
@@ -67,7 +67,7 @@ pub(crate) enum ReadSteps {
     Nothing,
     /// Those before this step.
     Before(usize),
-    /// The learner has asked for the task.
+    /// The student has asked for the task.
     All,
 }
 
@@ -81,7 +81,7 @@ impl ReadSteps {
     }
 }
 
-/// The learner's progress within a lesson that its run does not record, and that a reload keeps.
+/// The student's progress within a lesson that its run does not record, and that a reload keeps.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct LessonPlace {
     /// The step after the last one whose result was read.
@@ -90,7 +90,7 @@ pub(crate) struct LessonPlace {
     pub(crate) predictions: Vec<(usize, usize)>,
 }
 
-/// A lesson in the learner's variant.
+/// A lesson in the student's variant.
 pub(crate) struct Assignment {
     pub(crate) scenario: Scenario,
     /// The key of its progress. `None` for an own lesson outside a course.
@@ -103,7 +103,7 @@ impl Assignment {
     pub(crate) fn allowed_actions(&self) -> Option<AllowedActions> {
         use ActionKind::{Fail, Pd, Region, Scale, Switch, Tiflash, Write};
         if self.scenario.input_mode == InputMode::Commands {
-            // The learner types the commands. The picture offers only the power switches, which
+            // The student types the commands. The picture offers only the power switches, which
             // stand for the machines, and the actions on Regions.
             Some(AllowedActions::from_kinds(&[Switch, Region]))
         } else if self.progress_key.is_some() && self.is_built_in {
@@ -126,11 +126,11 @@ pub(crate) enum LessonRequest {
     Restart,
 }
 
-/// The page's work when the learner reaches a stage.
+/// The page's work when the student reaches a stage.
 #[derive(Default)]
 pub(crate) struct StageArrival {
     pub(crate) takes_focus: bool,
-    /// A step that needs no learner, and plays at once.
+    /// A step that needs no student, and plays at once.
     pub(crate) step_to_play: Option<usize>,
     /// The step to note in the progress.
     pub(crate) reached_step: Option<usize>,
@@ -151,11 +151,11 @@ pub(crate) struct LessonState {
     pub(crate) causes: Vec<(&'static str, Text)>,
     /// Whether a task that hides the picture shows it now.
     pub(crate) is_revealed: bool,
-    /// Whether the learner has solved the task since the lesson was opened.
+    /// Whether the student has solved the task since the lesson was opened.
     pub(crate) was_solved: bool,
     read_steps: ReadSteps,
     is_at_task: bool,
-    /// Whether the learner has used the lesson. Until then it leaves the focus alone.
+    /// Whether the student has used the lesson. Until then it leaves the focus alone.
     is_touched: bool,
     /// The stage at the end of the last frame.
     stage: Option<LessonStage>,
@@ -175,7 +175,7 @@ impl LessonState {
         let is_at_task = has_begun_task(session);
         let checklist = is_built_in.then(Checklist::default);
 
-        // A task that is played like a drill lets the learner choose among the drills' causes.
+        // A task that is played like a drill lets the student choose among the drills' causes.
         let scenario = &session.scenario;
         let has_cause = scenario.exercise.as_ref().is_some_and(|task| task.cause_drill.is_some());
         let causes = if has_cause { course::drill::causes() } else { Vec::new() };
@@ -225,7 +225,7 @@ impl LessonState {
         }
     }
 
-    /// Whether a step may play: it asks nothing, or the learner has answered.
+    /// Whether a step may play: it asks nothing, or the student has answered.
     pub(crate) fn is_predicted(&self, steps: &[Step], index: usize) -> bool {
         steps[index].prediction.is_none() || self.predictions.contains_key(&index)
     }
@@ -237,7 +237,7 @@ impl LessonState {
             .is_some_and(|(checklist, request)| checklist.holds_back(request))
     }
 
-    /// The learner's place in the run of the lesson.
+    /// The student's place in the run of the lesson.
     pub(crate) fn stage_in(&self, session: &Session) -> LessonStage {
         if self.is_at_task {
             return LessonStage::Task;
@@ -249,7 +249,7 @@ impl LessonState {
         let steps = || lesson_steps(run.scenario());
         let has_result = |step: &Step| step.prediction.is_some() || result_of(step).is_some();
 
-        // The learner stays with the last started step until it is done and its result is read.
+        // The student stays with the last started step until it is done and its result is read.
         match steps().rfind(|(index, _)| run.is_step_started(*index)) {
             Some((index, _)) if !run.is_step_done(index) => LessonStage::Playing(index),
             Some((index, step)) if !self.read_steps.contains(index) && has_result(step) => {
@@ -264,7 +264,7 @@ impl LessonState {
 
     /// Whether the picture is hidden, because it would answer a task that says `find out`. The last
     /// step prepares that task, so its picture is hidden too, but only in a lesson with typed
-    /// commands: otherwise the learner needs the picture to click on.
+    /// commands: otherwise the student needs the picture to click on.
     pub(crate) fn hides_picture(&self, session: &Session) -> bool {
         let scenario = session.run().scenario();
         let has_find_out_task =
@@ -293,7 +293,7 @@ impl LessonState {
                 return Some(LessonRequest::Focus(STEP_CONTROLS_ID));
             }
             (LessonMsg::Continue, LessonStage::Before(step)) if self.is_predicted(steps, step) => {
-                if self.holds_back(steps[step].learner_request()) {
+                if self.holds_back(steps[step].student_request()) {
                     return Some(LessonRequest::Focus(CHECKLIST_ID));
                 }
                 return Some(LessonRequest::PlayStep(step));
@@ -351,7 +351,7 @@ impl LessonState {
         self.is_hurried = false;
     }
 
-    /// Notes the learner's stage. If it is a new one, returns what the page has to do for it.
+    /// Notes the student's stage. If it is a new one, returns what the page has to do for it.
     pub(crate) fn enter_stage(
         &mut self,
         stage: LessonStage,
@@ -381,7 +381,7 @@ impl LessonState {
         Some(arrival)
     }
 
-    /// Decides on the learner's requests. During the steps, the step's action plays it, queries
+    /// Decides on the student's requests. During the steps, the step's action plays it, queries
     /// pass, and anything else is refused. In the task, only the checklist can hold a request back.
     pub(crate) fn admit<'a>(&self, requests: &[&'a Request], session: &Session) -> Admission<'a> {
         let steps = &session.run().scenario().steps;
@@ -392,7 +392,7 @@ impl LessonState {
         let reason = match self.stage_in(session) {
             LessonStage::Task => return held.map_or(Admission::Accept, Admission::Hold),
             LessonStage::Before(step) if !self.is_predicted(steps, step) => "lesson-predict-first",
-            LessonStage::Before(step) => match (steps[step].learner_request(), held) {
+            LessonStage::Before(step) => match (steps[step].student_request(), held) {
                 (Some(action), Some(held)) if held == action => return Admission::Hold(held),
                 (Some(action), _) if requests.contains(&action) => return Admission::PlayStep,
                 (Some(_), _) => "lesson-other-action",

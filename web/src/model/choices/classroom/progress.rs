@@ -1,6 +1,6 @@
-//! The learner's name and progress on the course's pages: selecting a learner, recording results,
+//! The student's name and progress on the course's pages: selecting a student, recording results,
 //! and saving, loading or resetting the progress. An *attempt* is a run of a lesson or drill. It is
-//! *claimed* for a learner, so that no other learner in this browser continues it.
+//! *claimed* for a student, so that no other student in this browser continues it.
 
 use course::{HandIn, Progress, ProgressStatus, stable_hash};
 use scenario::{RunInput, RunRecord, Scenario};
@@ -23,13 +23,13 @@ pub(crate) enum ProgressMsg {
     AskName,
     NameInput(String),
     SubmitName,
-    /// Continue as a learner who has used this browser before.
+    /// Continue as a student who has used this browser before.
     Select(String),
     Save,
     Load(FileText),
-    /// Continue as the learner of the file that was loaded.
+    /// Continue as the student of the file that was loaded.
     LoadAsTheirs,
-    /// Add the loaded file to the present learner's progress, although it has another name.
+    /// Add the loaded file to the present student's progress, although it has another name.
     LoadAsMine,
     AskReset,
     Reset,
@@ -41,19 +41,19 @@ pub(crate) enum ProgressRequest {
     Effects(Vec<Effect>),
     /// Stop the run, since the page now asks for the name.
     Pause,
-    /// Open this address again, for the learner who was selected.
+    /// Open this address again, for the student who was selected.
     Reopen(Address),
 }
 
 /// A question that the overview asks before it changes the progress.
 #[derive(Debug)]
 pub(crate) enum Confirmation {
-    /// The loaded file has another learner's name.
+    /// The loaded file has another student's name.
     ForeignFile(Progress),
     Reset,
 }
 
-/// An ID for a learner's attempt that stays the same while the run grows: a hash of the learner's
+/// An ID for a student's attempt that stays the same while the run grows: a hash of the student's
 /// first own input and its time. The lesson's required steps do not count as own inputs. If the run
 /// has nothing else, its end time is hashed instead.
 pub(crate) fn attempt_id(scenario: &Scenario, record: &RunRecord) -> u64 {
@@ -70,8 +70,8 @@ pub(crate) fn attempt_id(scenario: &Scenario, record: &RunRecord) -> u64 {
 }
 
 impl Classroom {
-    /// Handles a message about the learner's name or progress, which also closes any open question.
-    /// A change of learner resets `exercise`, and leaves `runs` to the previous learner.
+    /// Handles a message about the student's name or progress, which also closes any open question.
+    /// A change of student resets `exercise`, and leaves `runs` to the previous student.
     pub(crate) fn handle_progress(
         &mut self,
         msg: ProgressMsg,
@@ -94,17 +94,17 @@ impl Classroom {
                 return self.handle_progress(ProgressMsg::Select(name), runs, exercise);
             }
             (ProgressMsg::Select(name), _) => {
-                self.select_learner(&name, runs, exercise);
+                self.select_student(&name, runs, exercise);
                 return ProgressRequest::Reopen(self.address.clone());
             }
             (ProgressMsg::Save, _) => vec![Effect::Download {
                 name: "regionscope-progress.txt".into(),
                 kind: "text/plain",
-                text: self.learners.progress().to_string(),
+                text: self.students.progress().to_string(),
             }],
             (ProgressMsg::Load(text), _) => self.load_progress(text, runs, exercise),
             (ProgressMsg::LoadAsTheirs, Some(Confirmation::ForeignFile(loaded))) => {
-                self.select_learner(&loaded.learner, runs, exercise);
+                self.select_student(&loaded.student, runs, exercise);
                 self.add_progress(loaded);
                 after_answer
             }
@@ -118,10 +118,10 @@ impl Classroom {
                 vec![Effect::Focus(CONFIRMATION_ID.into())]
             }
             (ProgressMsg::Reset, Some(Confirmation::Reset)) => {
-                // A reset blocks only the learner's own attempts, so first claim those that have no
+                // A reset blocks only the student's own attempts, so first claim those that have no
                 // owner yet.
                 self.claim_attempts(runs);
-                self.learners.reset();
+                self.students.reset();
                 self.stored.help.clear();
                 after_answer
             }
@@ -132,8 +132,8 @@ impl Classroom {
         ProgressRequest::Effects(effects)
     }
 
-    /// Merges a progress file into the learner's progress. If the file has another learner's name,
-    /// asks whose it is, unless the current learner is anonymous and simply takes that name.
+    /// Merges a progress file into the student's progress. If the file has another student's name,
+    /// asks whose it is, unless the current student is anonymous and simply takes that name.
     fn load_progress(
         &mut self,
         text: FileText,
@@ -150,35 +150,35 @@ impl Classroom {
             }
         };
 
-        let has_other_name = !loaded.learner.is_empty() && !self.learners.is_named(&loaded.learner);
+        let has_other_name = !loaded.student.is_empty() && !self.students.is_named(&loaded.student);
         if has_other_name {
-            if !self.learners.name().is_empty() {
+            if !self.students.name().is_empty() {
                 self.confirmation = Some(Confirmation::ForeignFile(loaded));
                 return vec![Effect::Focus(CONFIRMATION_ID.into())];
             }
-            self.select_learner(&loaded.learner, runs, exercise);
+            self.select_student(&loaded.student, runs, exercise);
         }
         self.add_progress(loaded);
         vec![Effect::SyncProgress]
     }
 
-    /// Merges loaded results into the current learner's progress, whatever name they have.
+    /// Merges loaded results into the current student's progress, whatever name they have.
     fn add_progress(&mut self, mut loaded: Progress) {
-        loaded.learner.clear();
-        self.learners.update_progress(|progress| progress.merge(loaded));
+        loaded.student.clear();
+        self.students.update_progress(|progress| progress.merge(loaded));
         self.has_loaded_progress = true;
     }
 
-    /// Continues as the learner of this name. The runs so far stay with the previous learner.
-    fn select_learner(&mut self, name: &str, runs: &Runs, exercise: &mut ExerciseState) {
-        if !self.learners.is_named(name) {
+    /// Continues as the student of this name. The runs so far stay with the previous student.
+    fn select_student(&mut self, name: &str, runs: &Runs, exercise: &mut ExerciseState) {
+        if !self.students.is_named(name) {
             self.claim_attempts(runs);
-            // The next learner must not inherit the hints.
+            // The next student must not inherit the hints.
             *exercise = ExerciseState::default();
             self.stored.help.clear();
         }
-        self.learners.select(name);
-        self.name_input = self.learners.name().to_owned();
+        self.students.select(name);
+        self.name_input = self.students.name().to_owned();
         self.has_loaded_progress = false;
     }
 
@@ -187,13 +187,13 @@ impl Classroom {
         self.lesson()?.progress_key.as_deref()
     }
 
-    /// Records a result of the open lesson or drill in the learner's progress, and returns the
+    /// Records a result of the open lesson or drill in the student's progress, and returns the
     /// effect that stores it. An own lesson outside a course has no progress.
     pub(crate) fn record_status(&mut self, status: ProgressStatus, runs: &Runs) -> Vec<Effect> {
         if let Some(drill_key) = self.drill().map(|state| state.drill.key) {
-            self.learners.update_progress(|progress| progress.finish_drill(drill_key, status));
+            self.students.update_progress(|progress| progress.finish_drill(drill_key, status));
         } else if let Some(key) = self.lesson_key().map(str::to_owned) {
-            self.learners.update_progress(|progress| progress.finish_lesson(&key, status));
+            self.students.update_progress(|progress| progress.finish_lesson(&key, status));
         } else {
             return Vec::new();
         }
@@ -201,7 +201,7 @@ impl Classroom {
         vec![Effect::SyncProgress]
     }
 
-    /// The key of the open lesson or drill, if the learner's progress covers it.
+    /// The key of the open lesson or drill, if the student's progress covers it.
     fn exercise_key(&self) -> Option<String> {
         match self.drill() {
             Some(state) => Some(state.drill.key.exercise_key()),
@@ -209,9 +209,9 @@ impl Classroom {
         }
     }
 
-    /// The learner's best result so far in the open lesson or drill.
+    /// The student's best result so far in the open lesson or drill.
     pub(crate) fn recorded_status(&self) -> ProgressStatus {
-        let progress = self.learners.progress();
+        let progress = self.students.progress();
         match (self.drill(), self.lesson_key()) {
             (Some(state), _) => progress.drill(state.drill.key),
             (None, Some(key)) => progress.lesson(key).status,
@@ -226,11 +226,11 @@ impl Classroom {
         if self.recorded_status().is_solved() {
             return Vec::new();
         }
-        self.learners.record_hints(key, count);
+        self.students.record_hints(key, count);
         vec![Effect::SyncProgress]
     }
 
-    /// Whether the learner has seen the solution: during this visit, or earlier, as the progress
+    /// Whether the student has seen the solution: during this visit, or earlier, as the progress
     /// says.
     pub(crate) fn is_assisted(&self, exercise: &ExerciseState) -> bool {
         exercise.saw_solution || self.recorded_status().saw_solution()
@@ -240,31 +240,31 @@ impl Classroom {
         if self.is_assisted(exercise) { ProgressStatus::Assisted } else { ProgressStatus::Solved }
     }
 
-    /// The learner's name and the help that was taken, as they accompany an answer.
+    /// The student's name and the help that was taken, as they accompany an answer.
     pub(crate) fn hand_in(&self, exercise: &ExerciseState) -> HandIn {
-        // The lab has no selected learner, only a field for the name.
-        let learner = if self.page.is_some() { self.learners.name() } else { &self.name_input };
-        let earlier_hints = self.exercise_key().map_or(0, |key| self.learners.hints_taken(&key));
+        // The lab has no selected student, only a field for the name.
+        let student = if self.page.is_some() { self.students.name() } else { &self.name_input };
+        let earlier_hints = self.exercise_key().map_or(0, |key| self.students.hints_taken(&key));
         HandIn {
-            learner: learner.trim().to_owned(),
+            student: student.trim().to_owned(),
             hints: exercise.hints_shown.max(earlier_hints),
             saw_solution: self.is_assisted(exercise),
         }
     }
 
-    /// Whether a stored run is this learner's own work. One that was only viewed from a link, or
+    /// Whether a stored run is this student's own work. One that was only viewed from a link, or
     /// that compares clusters, is no attempt.
     pub(crate) fn is_own_attempt(&self, run: &StoredRun) -> bool {
         run.kind == RunKind::Own
             && run.record.clusters.len() == 1
-            && self.learners.may_continue(attempt_id(&run.scenario, &run.record))
+            && self.students.may_continue(attempt_id(&run.scenario, &run.record))
     }
 
-    /// Makes the runs that have no owner the present learner's. A drill, or a lesson without
-    /// variants, is the same scenario for everybody, and the next learner must not continue it.
+    /// Makes the runs that have no owner the present student's. A drill, or a lesson without
+    /// variants, is the same scenario for everybody, and the next student must not continue it.
     fn claim_attempts(&mut self, runs: &Runs) {
         let saved = runs.all_saved().map(|run| attempt_id(&run.scenario, &run.record));
         let shown = attempt_id(&runs.current.scenario, &runs.current.record());
-        self.learners.claim(saved.chain([shown]).collect());
+        self.students.claim(saved.chain([shown]).collect());
     }
 }

@@ -1,4 +1,4 @@
-//! The learner's place in the open lesson, and what follows from it.
+//! The student's place in the open lesson, and what follows from it.
 
 use scenario::story::InputMode;
 use view::guide::click_target_for;
@@ -8,7 +8,7 @@ use super::lesson::LessonStage;
 use crate::model::choices::state::State;
 
 impl State<'_> {
-    /// The learner's place in the open lesson. `None` outside a lesson.
+    /// The student's place in the open lesson. `None` outside a lesson.
     pub(crate) fn lesson_stage(self) -> Option<LessonStage> {
         Some(self.choices.classroom.lesson()?.stage_in(&self.runs.current))
     }
@@ -31,7 +31,7 @@ impl State<'_> {
         let Some(LessonStage::Before(index)) = self.lesson_stage() else { return None };
         let lesson = self.choices.classroom.lesson()?;
         let scenario = self.runs.run().scenario();
-        let request = scenario.steps[index].learner_request()?;
+        let request = scenario.steps[index].student_request()?;
         let is_due =
             lesson.is_predicted(&scenario.steps, index) && !lesson.holds_back(Some(request));
         if !is_due || scenario.input_mode != InputMode::Clicks {
@@ -40,12 +40,12 @@ impl State<'_> {
         click_target_for(request, self.runs.cluster_view(0))
     }
 
-    /// Whether the learner is working on a lesson's task or on a drill.
+    /// Whether the student is working on a lesson's task or on a drill.
     pub(crate) fn is_in_task(self) -> bool {
         self.activity().is_course() && self.is_in_exercise()
     }
 
-    /// Whether the learner has solved the open lesson's task, in this attempt or an earlier one.
+    /// Whether the student has solved the open lesson's task, in this attempt or an earlier one.
     pub(crate) fn was_task_solved(self) -> bool {
         let Some(lesson) = self.choices.classroom.lesson() else { return false };
         // A lesson outside a course has no progress.

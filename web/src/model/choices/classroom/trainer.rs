@@ -1,5 +1,5 @@
 //! The trainer's page. The trainer chooses what the class gets as a link, arranges the lessons of
-//! an own course, and has the learners' answers judged. A *handout* is an own lesson or course.
+//! an own course, and has the students' answers judged. A *handout* is an own lesson or course.
 
 use course::class::AcceptedLessons;
 use course::drill::DrillKey;
@@ -102,7 +102,7 @@ impl TrainerPage {
     }
 
     /// The link for the class, on the course's `page`, or why there is none. An own handout travels
-    /// in the fragment. `class` makes the page ask each learner for a name.
+    /// in the fragment. `class` makes the page ask each student for a name.
     pub(crate) fn link(&self, page: &str) -> Result<String, Text> {
         Ok(match (&self.own, &self.built_in) {
             (Some(own), _) => format!("{page}?class#{}", own.link.clone()?),

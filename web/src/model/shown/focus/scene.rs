@@ -125,7 +125,7 @@ pub(super) fn choose_scene(
         scene.has_value = scene.measure.is_some();
     }
 
-    // The value of an exercise stays, because the learner's task is to bring it to its good end.
+    // The value of an exercise stays, because the student's task is to bring it to its good end.
     let may_replace_value = keeps_look && sides == ShownPanels::All && !state.shows_exercise();
     let failed_service =
         if may_replace_value { failed_service(runs, &scene, memory.failed_service) } else { None };

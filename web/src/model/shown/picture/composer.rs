@@ -38,7 +38,7 @@ pub(super) struct PictureOptions {
     pub(super) lang: Lang,
     pub(super) request_count: usize,
     pub(super) is_scrubbing: bool,
-    /// The control that a lesson's step asks the learner to use.
+    /// The control that a lesson's step asks the student to use.
     pub(super) pointed: Option<ClickTarget>,
 }
 

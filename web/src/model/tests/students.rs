@@ -1,4 +1,4 @@
-//! Several learners and several tabs on one browser.
+//! Several students and several tabs on one browser.
 
 use course::class::{AnswerBundle, Assessment};
 use course::{Lesson, ProgressStatus};
@@ -25,26 +25,26 @@ fn with_solved(shared: &MemoryArea, name: &str, lesson: &str) -> CourseTab {
 }
 
 fn shown(tab: &CourseTab) -> String {
-    tab.model.choices.classroom.learners.progress().to_string()
+    tab.model.choices.classroom.students.progress().to_string()
 }
 
 #[test]
-fn an_older_tab_keeps_its_learner_and_does_not_bring_the_name_back() {
+fn an_older_tab_keeps_its_student_and_does_not_bring_the_name_back() {
     let shared = MemoryArea::default();
     let mut overview = with_solved(&shared, "learner-1", "scale-in");
     let mut lesson = CourseTab::new(&shared, "?lesson=majority");
     overview.sign_in("learner-2");
     lesson.send(LessonMsg::ToTask);
-    assert_eq!(lesson.model.choices.classroom.learners.name(), "learner-1");
+    assert_eq!(lesson.model.choices.classroom.students.name(), "learner-1");
 
     let mut next = CourseTab::new(&shared, "");
     assert_eq!(shown(&next), "regionscope progress 2\nlearner learner-2\n");
     assert_eq!(
-        next.model.choices.classroom.learners.other_names().collect::<Vec<_>>(),
+        next.model.choices.classroom.students.other_names().collect::<Vec<_>>(),
         ["learner-1"]
     );
     next.sign_in("Learner-1 ");
-    let progress = next.model.choices.classroom.learners.progress();
+    let progress = next.model.choices.classroom.students.progress();
     let results = ["scale-in", "majority"].map(|id| progress.lesson(id).status);
     assert_eq!(results, [ProgressStatus::Solved, ProgressStatus::Begun]);
 }
@@ -81,7 +81,7 @@ fn the_first_name_takes_over_what_was_done_without_one() {
     tab.sign_in("Ann");
     assert_eq!(shown(&tab.reloaded()), file("Ann", "majority"));
     tab.sign_in("");
-    assert!(tab.model.choices.classroom.learners.progress().is_empty());
+    assert!(tab.model.choices.classroom.students.progress().is_empty());
 }
 
 #[test]
@@ -92,7 +92,7 @@ fn a_reset_spares_the_others_and_is_not_undone_by_an_older_tab() {
     let mut older = CourseTab::new(&shared, "?lesson=majority");
     tab.send(ProgressMsg::AskReset);
     tab.send(ProgressMsg::Reset);
-    assert!(tab.reloaded().model.choices.classroom.learners.progress().is_empty());
+    assert!(tab.reloaded().model.choices.classroom.students.progress().is_empty());
     older.send(LessonMsg::ToTask);
     let mut tab = tab.reloaded();
     assert!(shown(&tab).contains("majority begun") && !shown(&tab).contains("scale-in"));
@@ -101,10 +101,10 @@ fn a_reset_spares_the_others_and_is_not_undone_by_an_older_tab() {
 }
 
 #[test]
-fn a_run_is_continued_only_by_its_learner_and_not_after_a_reset() {
+fn a_run_is_continued_only_by_its_student_and_not_after_a_reset() {
     let text = include_str!("../../../../tests/inputs/answers/replace-a-store.scn");
     let lesson = Lesson::parse(text).expect("it is a lesson");
-    assert!(!lesson.has_variants(), "all learners get the same scenario");
+    assert!(!lesson.has_variants(), "all students get the same scenario");
     let address = format!("?class#{}", lesson.to_link().expect("it has a link"));
     let commands =
         |tab: &CourseTab| tab.model.state().attempt().map_or(0, |attempt| attempt.command_count);
@@ -132,11 +132,11 @@ fn damaged_progress_keeps_its_whole_lines_and_is_stored_again() {
         shared.set("regionscope.learner", "Ann");
         shared.set(key, &(file("Ann", "majority") + "lesson scale-in sol"));
         let mut tab = CourseTab::new(&shared, "");
-        assert!(tab.model.choices.classroom.learners.damage_notice.is_some(), "{key}");
+        assert!(tab.model.choices.classroom.students.damage_notice.is_some(), "{key}");
         tab.send(ProgressMsg::Load(Ok(file("Ann", "scale-out"))));
         let tab = tab.reloaded();
         assert_eq!(shown(&tab), file("Ann", "majority") + "lesson scale-out solved 5\n");
-        assert_eq!(tab.model.choices.classroom.learners.damage_notice, None);
+        assert_eq!(tab.model.choices.classroom.students.damage_notice, None);
     }
 }
 
@@ -149,11 +149,11 @@ fn progress_that_cannot_be_stored_warns_and_is_stored_once_it_can() {
     until(&mut tab.model, |model| model.state().is_in_exercise());
     solve(&mut tab.model);
     tab.send(ProgressMsg::Save);
-    assert!(tab.model.choices.classroom.learners.storage_error.is_some());
+    assert!(tab.model.choices.classroom.students.storage_error.is_some());
     assert!(tab.download.contains("majority solved"));
     shared.quota.set(None);
     tab.keep_progress();
-    assert_eq!(tab.model.choices.classroom.learners.storage_error, None);
+    assert_eq!(tab.model.choices.classroom.students.storage_error, None);
     assert!(shown(&tab.at("")).contains("majority solved"));
 }
 
@@ -167,7 +167,7 @@ fn progress_of_a_later_version_is_left_alone_with_a_warning() {
         tab.model
             .choices
             .classroom
-            .learners
+            .students
             .storage_error
             .as_ref()
             .is_some_and(|it| it.en.contains("newer"))
@@ -185,7 +185,7 @@ fn hand_in_all(tab: &mut CourseTab) -> &AnswerBundle {
 }
 
 #[test]
-fn hand_in_all_gives_the_trainer_this_learners_best_attempts_with_their_hints() {
+fn hand_in_all_gives_the_trainer_this_students_best_attempts_with_their_hints() {
     let shared = MemoryArea::default();
     let mut tab = with_solved(&shared, "Ann", "scale-in").at("?lesson=majority");
     tab.send(LessonMsg::ToTask);
@@ -266,5 +266,5 @@ fn lessons_that_were_solved_without_a_name_are_handed_in_under_the_first_name() 
     assert_eq!(results, [("Ann", Assessment::Solved, "Solved without a name"); 2]);
 
     overview.sign_in("Bo");
-    assert!(hand_in_all(&mut overview).links.is_empty(), "the next learner gets none of them");
+    assert!(hand_in_all(&mut overview).links.is_empty(), "the next student gets none of them");
 }

@@ -1,12 +1,12 @@
-//! The learners who use this browser, each with their own progress. A learner's *key* is the
+//! The students who use this browser, each with their own progress. A student's *key* is the
 //! normalized name, and is empty for an anonymous one. An *attempt* is a run of a lesson or drill;
-//! its *owner* is the only learner who may continue it.
+//! its *owner* is the only student who may continue it.
 //!
 //! A tab stores its changes, not its state: it reads browser storage, applies the changes, and
 //! writes what differs. An older tab therefore brings back neither a name nor results that were
 //! reset.
 
-use course::{Progress, learner_key};
+use course::{Progress, student_key};
 use scenario::Text;
 use sim::sorted::SortedMap;
 use text::text;
@@ -14,30 +14,30 @@ use text::text;
 use crate::model::runs::storage::StorageArea;
 
 /// The storage key of the name under which a new page opens.
-const CURRENT_LEARNER_KEY: &str = "regionscope.learner";
-/// The storage key of a learner's progress file is this prefix and the learner's key.
+const CURRENT_STUDENT_KEY: &str = "regionscope.learner";
+/// The storage key of a student's progress file is this prefix and the student's key.
 const PROGRESS_KEY_PREFIX: &str = "regionscope.progress.";
-/// The storage key of the attempts' owners. Each line has an attempt's ID, and `=` with a learner's
+/// The storage key of the attempts' owners. Each line has an attempt's ID, and `=` with a student's
 /// key. An attempt from before a reset has only its ID.
 const OWNERS_KEY: &str = "regionscope.attempts";
 /// The storage key of the hints that were taken. Each line has their number, the exercise's key,
-/// and the learner's key.
+/// and the student's key.
 const HINTS_KEY: &str = "regionscope.hints.1";
 /// The storage key of the single progress that build 89ff3086 kept.
 const LEGACY_KEY: &str = "regionscope.course";
 
-/// A change that the browser has not stored yet. Learners are given by their keys.
+/// A change that the browser has not stored yet. Students are given by their keys.
 #[derive(Clone, Debug)]
-enum LearnerChange {
-    /// Merge these results into their learner's progress.
+enum StudentChange {
+    /// Merge these results into their student's progress.
     AddProgress(Progress),
-    /// Make this learner the owner of those of these attempts that have none yet.
+    /// Make this student the owner of those of these attempts that have none yet.
     ClaimAttempts(Vec<u64>, String),
-    /// Raise the number of hints that a learner has taken in an exercise.
-    TakeHints { learner: String, exercise: String, count: usize },
-    /// Delete this learner's progress and hints. Nobody may continue their attempts.
+    /// Raise the number of hints that a student has taken in an exercise.
+    TakeHints { student: String, exercise: String, count: usize },
+    /// Delete this student's progress and hints. Nobody may continue their attempts.
     Reset(String),
-    /// Give the anonymous learner's progress and attempts to the learner of this name.
+    /// Give the anonymous student's progress and attempts to the student of this name.
     NameAnonymous(String),
     /// New pages open under this name.
     Select(String),
@@ -45,39 +45,39 @@ enum LearnerChange {
 
 /// The data that all tabs share through browser storage.
 #[derive(Clone, Debug, Default, PartialEq)]
-struct LearnerRecords {
+struct StudentRecords {
     /// The name under which a new page opens.
     current: Option<String>,
-    /// Each learner's progress, by key.
+    /// Each student's progress, by key.
     progress: SortedMap<String, Progress>,
     /// The owner's key, by the attempt's ID. `None` for an attempt from before a reset.
     owners: SortedMap<u64, Option<String>>,
-    /// The number of hints that were taken, by the learner's key and then the exercise's.
+    /// The number of hints that were taken, by the student's key and then the exercise's.
     hints: SortedMap<String, SortedMap<String, usize>>,
 }
 
-/// The key of the learner who has not given a name.
+/// The key of the student who has not given a name.
 const ANONYMOUS: &str = "";
 
-impl LearnerRecords {
-    /// Applies one change to the learners' progress, the attempts' owners, or the current name.
-    fn apply(&mut self, change: LearnerChange) {
+impl StudentRecords {
+    /// Applies one change to the students' progress, the attempts' owners, or the current name.
+    fn apply(&mut self, change: StudentChange) {
         match change {
-            // A learner without results gets no record.
-            LearnerChange::AddProgress(progress) if progress.is_empty() => {}
-            LearnerChange::AddProgress(progress) => {
-                self.progress.entry(learner_key(&progress.learner)).or_default().merge(progress);
+            // A student without results gets no record.
+            StudentChange::AddProgress(progress) if progress.is_empty() => {}
+            StudentChange::AddProgress(progress) => {
+                self.progress.entry(student_key(&progress.student)).or_default().merge(progress);
             }
-            LearnerChange::ClaimAttempts(attempts, key) => {
+            StudentChange::ClaimAttempts(attempts, key) => {
                 for attempt in attempts {
                     self.owners.entry(attempt).or_insert_with(|| Some(key.clone()));
                 }
             }
-            LearnerChange::TakeHints { learner, exercise, count } => {
-                let taken = self.hints.entry(learner).or_default().entry(exercise).or_default();
+            StudentChange::TakeHints { student, exercise, count } => {
+                let taken = self.hints.entry(student).or_default().entry(exercise).or_default();
                 *taken = count.max(*taken);
             }
-            LearnerChange::Reset(key) => {
+            StudentChange::Reset(key) => {
                 // The empty entry makes the next write replace the stored hints.
                 if let Some(hints) = self.hints.get_mut(&key) {
                     hints.clear();
@@ -85,28 +85,28 @@ impl LearnerRecords {
                 self.progress.remove(&key);
                 self.transfer_attempts(&key, None);
             }
-            LearnerChange::NameAnonymous(name) => {
+            StudentChange::NameAnonymous(name) => {
                 let mut named = Progress::new(&name);
                 named.merge(self.progress.remove(ANONYMOUS).unwrap_or_default());
-                self.apply(LearnerChange::AddProgress(named));
-                self.transfer_attempts(ANONYMOUS, Some(learner_key(&name)));
+                self.apply(StudentChange::AddProgress(named));
+                self.transfer_attempts(ANONYMOUS, Some(student_key(&name)));
                 for (exercise, count) in self.hints.remove(ANONYMOUS).unwrap_or_default() {
-                    let learner = learner_key(&name);
-                    self.apply(LearnerChange::TakeHints { learner, exercise, count });
+                    let student = student_key(&name);
+                    self.apply(StudentChange::TakeHints { student, exercise, count });
                 }
             }
-            LearnerChange::Select(name) => self.current = Some(name),
+            StudentChange::Select(name) => self.current = Some(name),
         }
     }
 
-    /// Gives the attempts of the learner `from` to the learner `to`, or else to nobody.
+    /// Gives the attempts of the student `from` to the student `to`, or else to nobody.
     fn transfer_attempts(&mut self, from: &str, to: Option<String>) {
         for owner in self.owners.values_mut().filter(|owner| owner.as_deref() == Some(from)) {
             owner.clone_from(&to);
         }
     }
 
-    /// The storage's keys and values for these records: a progress file for each learner, the
+    /// The storage's keys and values for these records: a progress file for each student, the
     /// current name, the attempts' owners, and the hints.
     fn storage_entries(&self) -> SortedMap<String, String> {
         let mut entries: SortedMap<String, String> = self
@@ -115,7 +115,7 @@ impl LearnerRecords {
             .map(|(key, progress)| (progress_storage_key(key), progress.to_string()))
             .collect();
         if let Some(name) = &self.current {
-            entries.insert(CURRENT_LEARNER_KEY.to_owned(), name.clone());
+            entries.insert(CURRENT_STUDENT_KEY.to_owned(), name.clone());
         }
         for (attempt, owner) in &self.owners {
             let line = match owner {
@@ -124,96 +124,96 @@ impl LearnerRecords {
             };
             entries.entry(OWNERS_KEY.to_owned()).or_default().push_str(&line);
         }
-        for (learner, hints) in &self.hints {
+        for (student, hints) in &self.hints {
             let lines =
-                hints.iter().map(|(exercise, count)| format!("{count} {exercise} {learner}\n"));
+                hints.iter().map(|(exercise, count)| format!("{count} {exercise} {student}\n"));
             entries.entry(HINTS_KEY.to_owned()).or_default().extend(lines);
         }
         entries
     }
 }
 
-fn progress_storage_key(learner: &str) -> String {
-    format!("{PROGRESS_KEY_PREFIX}{learner}")
+fn progress_storage_key(student: &str) -> String {
+    format!("{PROGRESS_KEY_PREFIX}{student}")
 }
 
 #[derive(Debug, Default)]
-pub(crate) struct Learners {
-    /// The progress of the learner who works in this tab.
+pub(crate) struct Students {
+    /// The progress of the student who works in this tab.
     progress: Progress,
-    records: LearnerRecords,
-    unsaved_changes: Vec<LearnerChange>,
-    /// Why the learner's changes are not stored.
+    records: StudentRecords,
+    unsaved_changes: Vec<StudentChange>,
+    /// Why the student's changes are not stored.
     pub(crate) storage_error: Option<Text>,
     /// The notice that stored progress was damaged, and that the rest of it is kept.
     pub(crate) damage_notice: Option<Text>,
 }
 
-impl Learners {
-    /// The progress and the name of the learner who works in this tab.
+impl Students {
+    /// The progress and the name of the student who works in this tab.
     pub(crate) fn progress(&self) -> &Progress {
         &self.progress
     }
 
     pub(crate) fn name(&self) -> &str {
-        &self.progress.learner
+        &self.progress.student
     }
 
     /// The names of the others who have results here.
     pub(crate) fn other_names(&self) -> impl Iterator<Item = &str> {
-        let names = self.records.progress.values().map(|progress| progress.learner.as_str());
+        let names = self.records.progress.values().map(|progress| progress.student.as_str());
         names.filter(|name| !name.is_empty() && !self.is_named(name))
     }
 
     pub(super) fn is_named(&self, name: &str) -> bool {
-        learner_key(name) == self.key()
+        student_key(name) == self.key()
     }
 
-    /// Whether an attempt is neither another learner's nor from before a reset.
+    /// Whether an attempt is neither another student's nor from before a reset.
     pub(crate) fn may_continue(&self, attempt: u64) -> bool {
         self.records.owners.get(&attempt).is_none_or(|owner| *owner == Some(self.key()))
     }
 
-    /// Records new results of this tab's learner. `record` enters them into an empty progress.
+    /// Records new results of this tab's student. `record` enters them into an empty progress.
     pub(crate) fn update_progress(&mut self, record: impl FnOnce(&mut Progress)) {
         let mut progress = Progress::new(self.name());
         record(&mut progress);
-        self.apply_change(LearnerChange::AddProgress(progress));
+        self.apply_change(StudentChange::AddProgress(progress));
     }
 
-    /// The number of hints that this tab's learner has taken in the exercise with this key.
+    /// The number of hints that this tab's student has taken in the exercise with this key.
     pub(super) fn hints_taken(&self, exercise: &str) -> usize {
         let hints = self.records.hints.get(&self.key());
         hints.and_then(|hints| hints.get(exercise)).copied().unwrap_or_default()
     }
 
     pub(super) fn record_hints(&mut self, exercise: String, count: usize) {
-        self.apply_change(LearnerChange::TakeHints { learner: self.key(), exercise, count });
+        self.apply_change(StudentChange::TakeHints { student: self.key(), exercise, count });
     }
 
-    /// Makes the attempts that have no owner this learner's.
+    /// Makes the attempts that have no owner this student's.
     pub(crate) fn claim(&mut self, attempts: Vec<u64>) {
-        self.apply_change(LearnerChange::ClaimAttempts(attempts, self.key()));
+        self.apply_change(StudentChange::ClaimAttempts(attempts, self.key()));
     }
 
-    /// Continues as the learner of this name, also in pages that open later. If the tab's learner
+    /// Continues as the student of this name, also in pages that open later. If the tab's student
     /// was anonymous and the name is new, it takes over the anonymous results.
     pub(super) fn select(&mut self, name: &str) {
         let progress = Progress::new(name);
-        let is_new = !self.records.progress.contains_key(&learner_key(name));
+        let is_new = !self.records.progress.contains_key(&student_key(name));
         if self.name().is_empty() && is_new {
-            self.apply_change(LearnerChange::NameAnonymous(progress.learner.clone()));
+            self.apply_change(StudentChange::NameAnonymous(progress.student.clone()));
         }
         self.progress = progress;
-        self.apply_change(LearnerChange::Select(self.name().to_owned()));
+        self.apply_change(StudentChange::Select(self.name().to_owned()));
     }
 
-    /// Forgets the learner's results and attempts. The name stays.
+    /// Forgets the student's results and attempts. The name stays.
     pub(super) fn reset(&mut self) {
-        self.apply_change(LearnerChange::Reset(self.key()));
+        self.apply_change(StudentChange::Reset(self.key()));
     }
 
-    /// Reads the storage, and continues as the learner who was last selected in any tab.
+    /// Reads the storage, and continues as the student who was last selected in any tab.
     pub(crate) fn load(&mut self, area: &impl StorageArea) {
         self.sync(area);
         if let Some(name) = self.records.current.clone() {
@@ -221,7 +221,7 @@ impl Learners {
         }
     }
 
-    /// Continues as a learner in this tab alone.
+    /// Continues as a student in this tab alone.
     pub(super) fn continue_as(&mut self, name: &str) {
         self.progress = Progress::new(name);
         self.reload_own_progress();
@@ -244,12 +244,12 @@ impl Learners {
         self.reload_own_progress();
     }
 
-    /// Reads the records of all learners from browser storage, including the progress that build
+    /// Reads the records of all students from browser storage, including the progress that build
     /// 89ff3086 kept.
     fn read_storage(&mut self, area: &impl StorageArea) -> StoredRecords {
         let mut stored = StoredRecords::default();
         let records = &mut stored.records;
-        records.current = area.get(CURRENT_LEARNER_KEY);
+        records.current = area.get(CURRENT_STUDENT_KEY);
         records.owners =
             area.get(OWNERS_KEY).unwrap_or_default().lines().filter_map(parse_owner_line).collect();
         for change in area.get(HINTS_KEY).unwrap_or_default().lines().filter_map(parse_hints_line) {
@@ -269,16 +269,16 @@ impl Learners {
             };
             match key.strip_prefix(PROGRESS_KEY_PREFIX) {
                 // The file's line with the name is damaged, so the storage key supplies the name.
-                Some(learner) if learner_key(&progress.learner) != learner => {
-                    progress.learner = learner.to_owned();
+                Some(student) if student_key(&progress.student) != student => {
+                    progress.student = student.to_owned();
                 }
-                // The progress of build 89ff3086 names the current learner, if none was selected.
+                // The progress of build 89ff3086 names the current student, if none was selected.
                 None if records.current.is_none() => {
-                    records.current = Some(progress.learner.clone());
+                    records.current = Some(progress.student.clone());
                 }
                 Some(_) | None => {}
             }
-            records.apply(LearnerChange::AddProgress(progress));
+            records.apply(StudentChange::AddProgress(progress));
             stored.progress_keys.push(key);
         }
         stored
@@ -295,17 +295,17 @@ impl Learners {
     }
 
     fn key(&self) -> String {
-        learner_key(self.name())
+        student_key(self.name())
     }
 
     /// Applies a change in this tab, and queues it for the next [`Self::sync`].
-    fn apply_change(&mut self, change: LearnerChange) {
+    fn apply_change(&mut self, change: StudentChange) {
         self.records.apply(change.clone());
         self.unsaved_changes.push(change);
         self.reload_own_progress();
     }
 
-    /// Takes the progress of this tab's learner from the records, under the name as it was typed.
+    /// Takes the progress of this tab's student from the records, under the name as it was typed.
     fn reload_own_progress(&mut self) {
         let results = self.records.progress.get(&self.key()).cloned().unwrap_or_default();
         self.progress = Progress::new(self.name());
@@ -316,7 +316,7 @@ impl Learners {
 /// The records as they were read from browser storage, with what is needed to write them back.
 #[derive(Default)]
 struct StoredRecords {
-    records: LearnerRecords,
+    records: StudentRecords,
     /// The storage keys of the progress files that were read.
     progress_keys: Vec<String>,
     /// The storage keys of the progress files that a later version wrote, each with its error.
@@ -356,9 +356,9 @@ fn parse_owner_line(line: &str) -> Option<(u64, Option<String>)> {
 }
 
 /// Parses a line of [`HINTS_KEY`].
-fn parse_hints_line(line: &str) -> Option<LearnerChange> {
+fn parse_hints_line(line: &str) -> Option<StudentChange> {
     let (count, keys) = line.split_once(' ')?;
-    let (exercise, learner) = keys.split_once(' ')?;
+    let (exercise, student) = keys.split_once(' ')?;
     let count = count.parse().ok()?;
-    Some(LearnerChange::TakeHints { learner: learner.into(), exercise: exercise.into(), count })
+    Some(StudentChange::TakeHints { student: student.into(), exercise: exercise.into(), count })
 }
