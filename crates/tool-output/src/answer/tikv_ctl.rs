@@ -12,9 +12,13 @@ use text::Lang;
 use super::pretty_json;
 use super::refused;
 
-/// The output of `tombstone` or `recreate-region`, which has just run; `None` for other commands.
+/// The output of a command of tikv-ctl that has just changed a disk; `None` for other commands.
 /// TiKV: `cmd/tikv-ctl/src/executor.rs`.
 pub(super) fn accepted(cluster: &Cluster, command: &MachineCommand) -> Option<String> {
+    if let MachineCommand::RemoveFailStores(request) = command {
+        let failed: Vec<u64> = request.failed.iter().map(|store| store.0).collect();
+        return Some(format!("removing stores {failed:?} from configurations...\nsuccess"));
+    }
     if let MachineCommand::Tombstone { .. } = command {
         return Some("success!".to_owned());
     }
