@@ -584,6 +584,16 @@ behaviors! {
         /// 8.0 (tikv#16174, tikv#16486).
         HeartbeatsToo,
     }
+    /// The roles in the placement rules of a policy with `PRIMARY_REGION`.
+    primary_region_roles:
+    /// The roles that TiDB gives to the replicas inside and outside a policy's primary region.
+    PrimaryRegionRoles {
+        /// Voters inside and followers outside, so PD moves no leader out of it. Up to 6.2
+        /// (tidb#37251).
+        VotersAndFollowers,
+        /// The leader inside, and voters everywhere. From 6.3 (tidb#37565).
+        LeaderAndVoters,
+    }
 }
 
 impl PlanResend {
@@ -706,6 +716,7 @@ releases! {
         pd_commands: PdCommands::Basic,
         down_tiflash: DownTiflash::Skipped,
         voter_change_check: VoterChangeCheck::Logs,
+        primary_region_roles: PrimaryRegionRoles::VotersAndFollowers,
     }
     /// Tombstones are blacklisted (tikv#9593).
     V5_2_4: "5.2.4", like V5_0_0Rc {
@@ -758,6 +769,7 @@ releases! {
     }
     /// Auto-detect (pd#5403), which does not work yet (pd#5753).
     V6_3_0: "6.3.0", like V6_2_0 {
+        primary_region_roles: PrimaryRegionRoles::LeaderAndVoters,
         failed_stores_from: FailedStoresFrom::Voters,
         detected_stores: DetectedStores::Withheld,
         show_words: ShowWords::Details,

@@ -319,7 +319,6 @@ impl Cluster {
 
 /// The number of replicas that a placement policy asks for.
 fn policy_replicas(policy: &PlacementPolicy) -> Result<u64, Limit> {
-    // The counts are the same for every table, so table 0 stands in for any.
-    let rules = policy.rules(TableId(0), None).unwrap_or_default();
-    rules.iter().map(|rule| Limit::RuleCount.check(rule.count).map(|()| rule.count)).sum()
+    let counts = policy.rule_counts().unwrap_or_default();
+    counts.into_iter().map(|count| Limit::RuleCount.check(count).map(|()| count)).sum()
 }

@@ -11,6 +11,7 @@ use crate::base::store::{Engine, StoreState};
 use crate::health::quorum::has_majority;
 use crate::proto::command::TableCommand;
 use crate::proto::event::{EventKind, EventSubject};
+use crate::proto::placement::Rule;
 use crate::proto::policy::PlacementPolicy;
 use crate::proto::refusal::{Refusal, TableError};
 use crate::runtime::event_queue::Scheduled;
@@ -96,7 +97,7 @@ impl Cluster {
     /// no table uses has no rules, so TiDB creates and alters it whatever labels the stores have.
     fn check_rules_of_statement(&self, command: &TableCommand) -> Result<(), TableError> {
         let check = |table: TableId, policy: Option<&PlacementPolicy>| {
-            let rules = policy.map(|policy| policy.rules(table, None).expect("it was checked"));
+            let rules = policy.map(|policy| self.policy_rules(policy, table, None));
             self.pd.check_policy(table, rules.unwrap_or_default()).map_err(TableError::RulesRefused)
         };
         match command {
@@ -124,10 +125,22 @@ impl Cluster {
         self.tidb.policy(name).map(drop).ok_or_else(unknown)
     }
 
+    /// The rules that this release of TiDB derives from a valid policy.
+    fn policy_rules(
+        &self,
+        policy: &PlacementPolicy,
+        table: TableId,
+        set_by: Option<EventId>,
+    ) -> Vec<Rule> {
+        self.ctx
+            .behaviors
+            .decide(|roles| policy.rules(table, set_by, roles).expect("it was checked"))
+    }
+
     /// Gives PD the rules of a table's placement policy. Without a policy, deletes them.
     fn apply_policy(&mut self, table: TableId, policy: Option<&str>, cause: EventId) {
         let policy = policy.and_then(|name| self.tidb.policy(name));
-        let rules = policy.map(|policy| policy.rules(table, Some(cause)).expect("it was checked"));
+        let rules = policy.map(|policy| self.policy_rules(policy, table, Some(cause)));
         self.pd.set_policy(self.ctx.now, table, rules.unwrap_or_default(), cause);
     }
 
@@ -327,5 +340,5 @@ impl Cluster {
 
 /// Checks that a policy's options can be turned into placement rules, whatever the table.
 fn check_policy_options(policy: &PlacementPolicy) -> Result<(), TableError> {
-    policy.rules(TableId(0), None).map(drop).map_err(TableError::Policy)
+    policy.rule_counts().map(drop).map_err(TableError::Policy)
 }

@@ -9,6 +9,7 @@ use std::fmt;
 use super::placement::{LabelConstraint, LabelOp, Rule, RuleGroup, RuleRole};
 use crate::base::ids::{EventId, TableId};
 use crate::base::region::Key;
+use crate::base::release::PrimaryRegionRoles;
 
 /// An option of `CREATE PLACEMENT POLICY`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -100,6 +101,9 @@ pub type PolicyError = &'static str;
 const INVALID_FORMAT: PolicyError = "invalid label constraints format";
 const INVALID_REPLICAS: PolicyError = "label constraints with invalid REPLICAS";
 const INVALID_OPTION: PolicyError = "invalid placement option";
+const UNSUPPORTED_CONSTRAINT: PolicyError = "unsupported label constraint";
+const WRONG_SEPARATOR: PolicyError =
+    "mappings use a colon and space (“: ”) to mark each key/value pair";
 /// The most followers that a policy can ask for. TiDB: `newBundleFromOptions`.
 const MAX_FOLLOWERS: u64 = 8;
 const DEFAULT_FOLLOWERS: u64 = 2;
@@ -118,7 +122,12 @@ impl PlacementPolicy {
     ///
     /// # Errors
     /// TiDB's error text, if the options are invalid.
-    pub fn rules(&self, table: TableId, set_by: Option<EventId>) -> Result<Vec<Rule>, PolicyError> {
+    pub fn rules(
+        &self,
+        table: TableId,
+        set_by: Option<EventId>,
+        roles: PrimaryRegionRoles,
+    ) -> Result<Vec<Rule>, PolicyError> {
         use PolicyOption as O;
         if self.option_count(O::Followers) > MAX_FOLLOWERS {
             return Err("invalid placement option: followers should be less than or equal to 8");
@@ -137,7 +146,7 @@ impl PlacementPolicy {
         let specs = if has_constraints {
             self.specs_from_constraints()?
         } else {
-            self.specs_from_regions()?
+            self.specs_from_regions(roles)?
         };
         let labels = match self.option_text(O::SurvivalPreferences) {
             "" => Vec::new(),
@@ -162,6 +171,15 @@ impl PlacementPolicy {
         Ok(tidy_specs(specs).into_iter().enumerate().map(to_rule).collect())
     }
 
+    /// The number of replicas that each rule asks for, which no table or release changes in sum.
+    ///
+    /// # Errors
+    /// TiDB's error text, if the options are invalid.
+    pub(crate) fn rule_counts(&self) -> Result<Vec<u64>, PolicyError> {
+        let rules = self.rules(TableId(0), None, PrimaryRegionRoles::LeaderAndVoters)?;
+        Ok(rules.iter().map(|rule| rule.count).collect())
+    }
+
     /// The last value given for the option; empty if it is absent.
     fn option_text(&self, option: PolicyOption) -> &str {
         let mut options = self.options.iter().rev();
@@ -175,7 +193,7 @@ impl PlacementPolicy {
 
     /// The rules for a policy with `PRIMARY_REGION`, `REGIONS` and `SCHEDULE`, where a "region" is
     /// a store label. TiDB: `NewBundleFromSugarOptions`.
-    fn specs_from_regions(&self) -> Result<Vec<RuleSpec>, PolicyError> {
+    fn specs_from_regions(&self, roles: PrimaryRegionRoles) -> Result<Vec<RuleSpec>, PolicyError> {
         let primary = self.option_text(PolicyOption::PrimaryRegion);
         let regions = self.option_text(PolicyOption::Regions).split(',').map(str::trim);
         let mut regions: Vec<&str> = regions.filter(|region| !region.is_empty()).collect();
@@ -207,11 +225,17 @@ impl PlacementPolicy {
             _ => return Err("invalid placement option: unsupported schedule"),
         };
         regions.retain(|region| *region != primary);
-        Ok(vec![
-            spec(RuleRole::Leader, 1, &[primary]),
-            spec(RuleRole::Voter, in_primary - 1, &[primary]),
-            spec(RuleRole::Voter, replicas - in_primary, &regions),
-        ])
+        Ok(match roles {
+            PrimaryRegionRoles::VotersAndFollowers => vec![
+                spec(RuleRole::Voter, in_primary, &[primary]),
+                spec(RuleRole::Follower, replicas - in_primary, &regions),
+            ],
+            PrimaryRegionRoles::LeaderAndVoters => vec![
+                spec(RuleRole::Leader, 1, &[primary]),
+                spec(RuleRole::Voter, in_primary - 1, &[primary]),
+                spec(RuleRole::Voter, replicas - in_primary, &regions),
+            ],
+        })
     }
 
     /// The rules for a policy with `CONSTRAINTS`, or with constraints for leader, followers or
@@ -302,16 +326,16 @@ fn parse_rule_specs(text: &str, role: RuleRole, count: u64) -> Result<Vec<RuleSp
             None => rest.split_at(rest.find(':').ok_or(INVALID_FORMAT)?),
         };
         let after_colon = after_key.trim_start().strip_prefix(':').ok_or(INVALID_FORMAT)?;
+        // Without the space, YAML takes the count for a part of an unquoted key.
+        if quote.is_none() && after_colon.starts_with(|first: char| first.is_ascii_digit()) {
+            return Err(WRONG_SEPARATOR);
+        }
         let (value, next_entries) = after_colon.split_once(',').unwrap_or((after_colon, ""));
         let entry_count: u32 = value.trim().parse().map_err(|_| INVALID_FORMAT)?;
         if entry_count == 0 {
             return Err(INVALID_FORMAT);
         }
-        specs.push(RuleSpec {
-            role,
-            count: entry_count.into(),
-            constraints: parse_constraints(key.split(','))?,
-        });
+        specs.push(parse_map_key(key, role, entry_count.into())?);
         rest = next_entries.trim_start();
     }
 
@@ -320,6 +344,19 @@ fn parse_rule_specs(text: &str, role: RuleRole, count: u64) -> Result<Vec<RuleSp
         return Err(INVALID_REPLICAS);
     }
     Ok(specs)
+}
+
+/// Parses a key of a map, such as `+zone=z3,#evict-leader`. That attribute keeps voters from
+/// leading. TiDB: `preCheckDictConstraintStr`.
+fn parse_map_key(key: &str, role: RuleRole, count: u64) -> Result<RuleSpec, PolicyError> {
+    let (attributes, constraints): (Vec<&str>, Vec<&str>) =
+        key.split(',').partition(|part| part.starts_with('#'));
+    if attributes.iter().any(|attribute| *attribute != "#evict-leader") {
+        return Err(UNSUPPORTED_CONSTRAINT);
+    }
+    let is_evicted = role == RuleRole::Voter && !attributes.is_empty();
+    let role = if is_evicted { RuleRole::Follower } else { role };
+    Ok(RuleSpec { role, count, constraints: parse_constraints(constraints.into_iter())? })
 }
 
 /// Parses `[+zone=z1, -disk=hdd]`. An empty text has no constraints.
@@ -382,7 +419,7 @@ fn parse_constraint(text: &str) -> Result<LabelConstraint, PolicyError> {
     });
     let constraint = parsed.ok_or("label constraint should be in format '{+|-}key=value'")?;
     if constraint == LabelConstraint::tiflash() {
-        return Err("unsupported label constraint");
+        return Err(UNSUPPORTED_CONSTRAINT);
     }
     Ok(constraint)
 }
@@ -449,7 +486,8 @@ mod tests {
             let asked = asked.strip_suffix(" engine notIn tiflash").expect("TiDB adds it");
             format!("{} {}{asked}", rule.role.name(), rule.count)
         };
-        Ok(policy.rules(TableId(104), None)?.iter().map(in_words).collect())
+        let rules = policy.rules(TableId(104), None, PrimaryRegionRoles::LeaderAndVoters)?;
+        Ok(rules.iter().map(in_words).collect())
     }
 
     #[test]
@@ -509,5 +547,22 @@ mod tests {
         for wrong in wrong.into_iter().chain(alike) {
             assert!(rules(&[(Constraints, wrong)]).is_err(), "{wrong}");
         }
+    }
+
+    #[test]
+    fn only_a_quoted_key_needs_no_space_after_its_colon() {
+        let of_map = |map| rules(&[(PolicyOption::Constraints, map)]);
+        assert_eq!(of_map("{+zone=z1: 2, +zone=z2:1}"), Err(WRONG_SEPARATOR));
+        assert_eq!(of_map("{'+zone=z1':3}"), Ok(vec!["voter 3 zone in z1".to_owned()]));
+    }
+
+    #[test]
+    fn the_attribute_evict_leader_makes_voters_followers() {
+        let of_map = |map| rules(&[(PolicyOption::Constraints, map)]);
+        assert_eq!(
+            of_map("{+zone=z1: 2, '+zone=z2,#evict-leader': 1}"),
+            Ok(vec!["voter 2 zone in z1".to_owned(), "follower 1 zone in z2".to_owned()])
+        );
+        assert_eq!(of_map("{'+zone=z1,#witness': 3}"), Err(UNSUPPORTED_CONSTRAINT));
     }
 }

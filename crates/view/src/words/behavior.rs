@@ -358,6 +358,14 @@ const BEHAVIOR_TEXTS: [BehaviorTexts; ReleaseBehavior::ALL.len()] = [
             ("value-voter-change-check-heartbeats", "tikv#16486"),
         ],
     },
+    BehaviorTexts {
+        behavior: ReleaseBehavior::PrimaryRegionRoles,
+        question: "behavior-primary-region",
+        values: &[
+            ("value-primary-region-followers", "tidb#37251"),
+            ("value-primary-region-voters", "tidb#37565"),
+        ],
+    },
 ];
 
 /// The question that a behavior decides.

@@ -19,7 +19,7 @@ use crate::base::ids::{EventId, Millis, RegionId, SECOND, StoreId};
 use crate::base::limits::MAX_SPAN_MS;
 use crate::base::region::PeerRole;
 use crate::base::release::{DefaultSchedulers, PdCommands};
-use crate::base::store::{Engine, StoreState};
+use crate::base::store::Engine;
 use crate::proto::command::Scheduler;
 use crate::proto::config_error::ConfigError;
 use crate::proto::event::{EventLog, OperatorName};
@@ -308,13 +308,12 @@ impl Pd {
         if info.region.in_joint_state() {
             return None;
         }
-        let can_lead = |store: StoreId| {
-            self.stores.get(&store).is_some_and(|record| {
-                record.meta.engine == Engine::TiKv
-                    && record.state == StoreState::Up
-                    && !record.is_disconnected(now)
-                    && !self.schedulers.evicts(store)
-            })
+        // Unlike balance-leader, evict-leader has no placement safeguard: a leader may leave the
+        // stores of its `leader` rule for those of a `voter` rule. PD: `scheduleEvictLeaderOnce`.
+        let cluster = self.cluster_info(now);
+        let can_lead = |store: &StoreId| {
+            self.stores.get(store).is_some_and(|record| record.meta.engine == Engine::TiKv)
+                && cluster.allows_leader(info, *store)
         };
         let voters = info.region.peers.iter().filter(|peer| {
             peer.role == PeerRole::Voter
@@ -322,9 +321,7 @@ impl Pd {
                 && !info.is_down(peer.id)
                 && !info.is_pending(peer.id)
         });
-        let stores = voters.map(|peer| peer.store);
-        let allowed =
-            stores.filter(|store| can_lead(*store) && self.may_replace(info, from, *store));
+        let allowed = voters.map(|peer| peer.store).filter(can_lead);
         allowed.min_by_key(|store| (self.expected_leader_count(*store), *store))
     }
 }
