@@ -4,6 +4,7 @@ use crate::base::sorted::SortedMap;
 
 use crate::base::ids::{StoreId, TableId};
 use crate::base::region::{Key, Peer, PeerRole, Region};
+use crate::base::store::Engine;
 use crate::pd::Pd;
 use crate::proto::request::SqlError;
 use crate::runtime::context::Context;
@@ -38,8 +39,21 @@ pub(crate) fn query(
     }
 }
 
-/// Whether a learner of the Region can serve a read. TiFlash asks the leader for a read index, so
-/// there has to be a leader, and not a force leader, which serves no requests.
+/// What a learner does with a read.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum LearnerRead {
+    Served,
+    /// The learner is gone or out of touch, so the read goes to another replica.
+    PassedOn,
+    /// The learner waits for its log to be applied until the query fails.
+    TimedOut,
+}
+
+/// Whether the learners of the Region can serve a read. TiFlash asks the leader for a read index,
+/// so there has to be a leader, and not a force leader, which serves no requests.
+///
+/// TiDB spreads a query over all replicas, and does not know how far each has applied. So one that
+/// lags fails the query, even if another is up to date (tiflash#10316).
 pub(crate) fn is_served(
     region: &Region,
     stores: &SortedMap<StoreId, Store>,
@@ -48,31 +62,40 @@ pub(crate) fn is_served(
     let leads = |peer: &&PeerFsm| peer.is_leader() && peer.force_leader().is_none();
     let peers = stores.values().filter_map(|store| store.peer(region.id));
     let Some(leader) = peers.filter(leads).max_by_key(|peer| peer.term()) else { return false };
-    let mut learners = region.peers.iter().filter(|peer| peer.role == PeerRole::Learner);
-    learners.any(|learner| can_learner_serve(*learner, leader, stores, ctx))
+    let learners = region.peers.iter().filter(|peer| peer.role == PeerRole::Learner);
+    let reads: Vec<LearnerRead> =
+        learners.map(|learner| read_from(*learner, leader, stores, ctx)).collect();
+    reads.contains(&LearnerRead::Served) && !reads.contains(&LearnerRead::TimedOut)
 }
 
-/// Whether a learner can serve a read. TiFlash waits until it has applied up to the leader's read
-/// index, so the learner must be that far already, or be receiving and applying the log.
-fn can_learner_serve(
+/// TiFlash waits until it has applied up to the leader's read index. To serve a read, the learner
+/// must be that far already, or be receiving and applying the log.
+fn read_from(
     learner: Peer,
     leader: &PeerFsm,
     stores: &SortedMap<StoreId, Store>,
     ctx: &Context,
-) -> bool {
+) -> LearnerRead {
     let id = learner.store;
     let machines = &ctx.machines;
     // The learner's store has to answer, and to hold that very peer with its data.
     let store = stores.get(&id).filter(|store| store.is_running() && !machines.is_stalled(id));
     let peer = store.and_then(|store| store.peer(leader.region_id()));
     let Some(peer) = peer.filter(|peer| peer.id() == learner.id && peer.is_initialized()) else {
-        return false;
+        return LearnerRead::PassedOn;
     };
 
+    if peer.applied_index() >= leader.commit_index() {
+        return LearnerRead::Served;
+    }
+    // A learner on TiKV, which a placement rule can ask for, gets no queries that could time out.
+    let is_tiflash = store.is_some_and(|store| store.meta().engine == Engine::TiFlash);
+    if machines.is_apply_paused(id) {
+        return if is_tiflash { LearnerRead::TimedOut } else { LearnerRead::PassedOn };
+    }
     let is_replicating = leader
         .progress()
         .iter()
         .any(|progress| progress.peer == learner.id && progress.state == ProgressState::Replicate);
-    let is_up_to_date = peer.applied_index() >= leader.commit_index();
-    is_up_to_date || (is_replicating && !machines.is_apply_paused(id))
+    if is_replicating { LearnerRead::Served } else { LearnerRead::PassedOn }
 }
