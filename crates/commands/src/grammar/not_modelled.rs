@@ -28,7 +28,14 @@ const NEAREST: &[(&str, &str)] = &[
     ("operator history", "pd-ctl operator show"),
     ("operator add scatter-region", "pd-ctl operator show"),
     ("scheduler config|describe", "pd-ctl scheduler show"),
-    ("scheduler add grant-leader-scheduler|grant-hot-region-scheduler", "pd-ctl scheduler show"),
+    ("operator add transfer-region … … leader|voter|follower|learner",
+        "pd-ctl operator add transfer-peer …"),
+    ("scheduler add balance-hot-region-scheduler|balance-range-scheduler|balance-witness-scheduler|\
+        evict-slow-store-scheduler|evict-slow-trend-scheduler|evict-stopping-store-scheduler|\
+        grant-hot-region-scheduler|grant-leader-scheduler|label-scheduler|random-merge-scheduler|\
+        scatter-range|scatter-range-scheduler|shuffle-hot-region-scheduler|\
+        shuffle-leader-scheduler|shuffle-region-scheduler|split-bucket-scheduler|\
+        transfer-witness-leader-scheduler", "pd-ctl scheduler show"),
     ("config set label-property", "pd-ctl scheduler add evict-leader-scheduler …"),
     ("config set cluster-version", "tiup cluster display"),
     ("config set enable-placement-rules false", "pd-ctl config placement-rules show"),

@@ -150,6 +150,17 @@ pub fn without_prompt(line: &str) -> &str {
         return rest;
     }
 
+    // The sign of zsh and csh: `%`, `host%`, or `me@host ~ %` on macOS.
+    if first.ends_with('%') {
+        return rest;
+    }
+    if first.contains('@')
+        && let Some((_directory, after_directory)) = rest.split_once(' ')
+        && let Some(command) = after_directory.strip_prefix("% ")
+    {
+        return command;
+    }
+
     // BusyBox prints the directory and a space before the sign: `/ #` or `~ $`.
     let (sign, command) = rest.split_once(' ').unwrap_or((rest, ""));
     if first.starts_with(['/', '~']) && matches!(sign, "#" | "$") {
@@ -204,6 +215,9 @@ mod tests {
             "/ # ",
             "/var/lib $ ",
             "~ # ",
+            "% ",
+            "host% ",
+            "me@mac ~ % ",
         ];
         for prompt in prompts {
             let commands: Vec<String> = split_pasted([format!("{prompt}df -h # look")]).collect();
