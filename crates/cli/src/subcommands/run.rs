@@ -6,8 +6,9 @@ use std::io::{self, Write};
 use anyhow::Result;
 use clap::{Args, ValueEnum};
 use scenario::withdrawn::Withdrawals;
-use scenario::{Run, is_unknown_release};
+use scenario::{Run, Scenario, is_unknown_release};
 use serde::Serialize;
+use sim::invariants::holes;
 use sim::{Millis, Release, StoreId};
 use tool_output::log::{self, LogFile, LogLine};
 use view::Lang;
@@ -133,6 +134,9 @@ pub(crate) fn run(options: &Options) -> Result<ExitReason> {
     {
         terminal::print_note(&warning);
     }
+    if options.strict {
+        warn_of_missing_keys(run.scenario());
+    }
     warn_of_played_withdrawals(&run);
 
     // A run that a limit has cut short has its own exit reason, in place of the verdict.
@@ -141,6 +145,18 @@ pub(crate) fn run(options: &Options) -> Result<ExitReason> {
         None if !failures.is_empty() => ExitReason::NotAsExpected,
         None => ExpectationResult::exit_reason(&expected),
     })
+}
+
+/// Warns if the `region` lines leave keys out. That is no failure: small lessons do it on purpose.
+fn warn_of_missing_keys(scenario: &Scenario) {
+    let regions = scenario.setup.regions.iter().map(|setup| &setup.region);
+    let holes = holes(regions.map(|region| (region.start.clone(), region.end.clone())));
+    if let Some((start, end)) = holes.first() {
+        terminal::print_note(&format!(
+            "No Region has the keys {start}..{end}. A real cluster has one for every key, so \
+             `diagnose` cannot judge this cluster, and an unsafe recovery adds empty Regions"
+        ));
+    }
 }
 
 /// Warns of a withdrawn story, and of each withdrawn cure that the run has reached. This comes

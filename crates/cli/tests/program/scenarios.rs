@@ -88,6 +88,20 @@ fn checks_and_strictness_decide_the_exit_status() {
 }
 
 #[test]
+fn a_strict_run_warns_of_keys_without_a_region() {
+    let manual = include_str!("../../../../docs/scenario-format.md");
+    let (_, from_example) = manual.split_once("scenario own-regions").expect("it is there");
+    let (cluster, _) = from_example.split_once("```").expect("the example ends");
+    let example = format!("scenario x\nend 0s{cluster}");
+    let without_index = example.replace("region 15 ", "# ");
+    let generated = "scenario x\nend 0s\nstore 1,2,3 tikv\ntable a.b\n".to_owned();
+    for (file, warns) in [(example, false), (generated, false), (without_index, true)] {
+        let (status, text) = outcome(&mut regionscope(CAPS, "run - --strict", &file));
+        assert_eq!((status, text.contains("No Region has the keys")), (Some(0), warns), "{text}");
+    }
+}
+
+#[test]
 fn an_outage_at_the_end_gets_a_warning_unless_the_file_expects_it() {
     for (lines, warns) in [
         ("stop store 1\nwait 1m", false),

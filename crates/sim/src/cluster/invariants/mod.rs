@@ -12,5 +12,5 @@ mod tests;
 
 pub use crate::proto::invariant::{ALL, Invariant, InvariantKind, Violation};
 pub use liveness::{MAX_FAILED_RESOLVES, liveness_violations};
-pub use safety::replaced_while_moved;
-pub(crate) use safety::{holes, safety_violations};
+pub(crate) use safety::safety_violations;
+pub use safety::{holes, replaced_while_moved};

@@ -139,7 +139,7 @@ fn check_every_key_has_region(cluster: &Cluster) -> Option<Violation> {
 }
 
 /// The key ranges that none of `ranges` covers, in order. An empty end is unbounded.
-pub(crate) fn holes(ranges: impl Iterator<Item = (Key, Key)>) -> Vec<(Key, Key)> {
+pub fn holes(ranges: impl Iterator<Item = (Key, Key)>) -> Vec<(Key, Key)> {
     let mut ranges: Vec<(Key, Key)> = ranges.collect();
     ranges.stable_sort();
     let mut holes = Vec::new();
