@@ -77,9 +77,9 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
         evidence: Evidence::Predicted,
         source: "pd: rule_checker.go:fixOrphanPeers, builder.go:allowLeader; \
                  tikv: store/peer.rs:check_conf_change",
-        sentence: "Of voters too many PD takes out a healthy one first. TiKV refuses, if the \
-                   quorum would be left with the dead one; and PD itself finds no leader, if the \
-                   other is on an Offline store. Dead members stay.",
+        sentence: "If several voters are surplus, PD can take out a healthy one first. TiKV \
+                   refuses, if the quorum would be left with the dead one; and PD itself finds no \
+                   leader, if the other is on an Offline store. Dead members stay.",
     },
     KnownLimit {
         anomaly: Anomaly::DrainedStoreBuried,
