@@ -1,6 +1,6 @@
 //! What running TiKV and PD showed of the library's incidents.
 //!
-//! `evidence.txt` is a table of claims, each about an incident's bug, its fix or one of its cures.
+//! `evidence.txt` is a table of claims, each about an incident's bug, its fix, its dial or a cure.
 //! The story pages, the list of incidents, `regionscope contrast` and FIDELITY.md all read it
 //! through [`Evidence`]. It lies in this crate so that the lab does not download it.
 
@@ -21,6 +21,8 @@ pub enum ClaimSubject {
     #[default]
     Bug,
     Fix,
+    /// The dial at this value, in the release with the bug.
+    Dial(&'static str),
     /// The story's optional step with this number, from 1.
     Cure(usize),
 }
@@ -39,6 +41,12 @@ pub enum TrialResult {
     AbsentLater,
     Worked,
     WorkedInPart,
+    /// An optional step that does not help in the story did not help in the run either.
+    FailedToo,
+    /// The run ended as at least one of the dial's simulated runs does.
+    Agreed,
+    /// The run ended as none of them does.
+    Contradicted,
 }
 
 impl TrialResult {
@@ -51,6 +59,9 @@ impl TrialResult {
             TrialResult::AbsentLater => "real-absent-later",
             TrialResult::Worked => "real-worked",
             TrialResult::WorkedInPart => "real-worked-in-part",
+            TrialResult::FailedToo => "real-failed-too",
+            TrialResult::Agreed => "real-agreed",
+            TrialResult::Contradicted => "real-contradicted",
         })
     }
 }
@@ -80,11 +91,14 @@ impl EvidenceClaim {
 /// What the tests need to hold a claim against its recording and its story.
 #[derive(Debug, Default)]
 pub struct ClaimProof {
+    /// Empty if the run is a trial with TiUP.
     pub recording: &'static str,
+    pub trial: Option<&'static str>,
     first_step: usize,
     last_step: usize,
     pub checksum: &'static str,
     pub shows: Vec<ObservedLine>,
+    pub prints: Vec<PrintedText>,
     pub story_only: Vec<&'static str>,
     pub run_only: Vec<&'static str>,
 }
@@ -101,6 +115,13 @@ impl ClaimProof {
 pub struct ObservedLine {
     pub recording: &'static str,
     pub step: usize,
+    pub text: &'static str,
+}
+
+/// A part of the transcript of a trial with TiUP.
+#[derive(Debug)]
+pub struct PrintedText {
+    pub trial: &'static str,
     pub text: &'static str,
 }
 
@@ -131,6 +152,12 @@ impl Evidence {
     /// The claim that the bug was reproduced. Without one, it is modelled from the source.
     pub fn reproduction(self) -> Option<&'static EvidenceClaim> {
         self.claim(ClaimSubject::Bug).filter(|claim| claim.result == TrialResult::Reproduced)
+    }
+
+    /// The sentences on a real run that contradicts the marks of the dial, if there is one.
+    pub fn dial_contradiction(self, lang: Lang) -> Option<&'static str> {
+        let mut own = claims().iter().filter(|claim| claim.incident == self.incident);
+        Some(own.find(|claim| claim.result == TrialResult::Contradicted)?.seen.get(lang))
     }
 
     /// Whether this project found the bug, and describes it in `docs/findings`.

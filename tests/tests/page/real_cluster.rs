@@ -30,20 +30,37 @@ mod slow {
     }
 
     #[test]
-    fn a_reproduced_story_names_its_programs_and_marks_only_the_cure_that_was_tried() {
+    fn a_reproduced_story_names_its_programs_and_marks_only_the_cures_that_were_tried() {
         let story = page("incidents/tikv-18440.html");
         assert_eq!(texts_after(story, "\"real-long")[0], "Bug reproduced on real TiKV and PD");
         assert_eq!(
             texts_after(story, "\"real-mark"),
-            ["Only simulated", "Worked on a real cluster", "Only simulated", "Only simulated"]
+            [
+                "Worked on a real cluster",
+                "Worked on a real cluster",
+                "Only simulated",
+                "Only simulated"
+            ]
         );
-        for words in ["<p>TiKV and PD 8.5.2</p>", "A TiKV stood in for TiFlash.", "1 of 4 tried"] {
+        for words in ["<p>TiKV and PD 8.5.2</p>", "A TiKV stood in for TiFlash.", "2 of 4 tried"] {
             assert!(story.contains(words), "{words}");
         }
         let limits = texts_after(story, "\"real-limits")[0];
-        assert!(limits.contains("the fix (TiKV and PD 8.5.2 with tikv#18760"), "{limits}");
+        assert!(limits.contains("the fix (PD 8.5.5; TiKV 8.5.8)"), "{limits}");
         assert!(page("zh/incidents/tikv-18440.html").contains("两张表都得到了副本。"));
         assert!(page("embed/tikv-18440.html").contains("incidents/tikv-18440.html#real-cluster"));
+    }
+
+    #[test]
+    fn only_a_dial_that_a_real_run_contradicts_says_so() {
+        let note = |page: &str| {
+            let (_, rest) = page.split_once("class=\"dial-note").expect("it has a dial");
+            rest.split_once("</p>").expect("the note ends").0.to_owned()
+        };
+        let story = Story::from_scenario(&library::load("tikv-19980").expect("it is an incident"));
+        let file = site::single_file(&story, Lang::En, &bundle()).expect("the bundle is complete");
+        assert!(note(&file).contains("the one run with 10 s ended well"));
+        assert!(!note(page("incidents/tikv-18440.html")).contains("one minute"));
     }
 
     #[test]

@@ -79,30 +79,38 @@ fn own_cases() -> usize {
     files.map(text).map(cases).sum()
 }
 
-/// The programs and the departure that FIDELITY.md names above its table, and not in the rows.
+/// The departures that FIDELITY.md names above its table, and not in the rows.
+const USUAL_DEPARTURES: [&str; 2] =
+    ["A TiKV stood in for TiFlash.", "Consecutive ALTER statements were applied as one change."];
 const USUAL_PROGRAMS: &str = "TiKV and PD 8.5.2";
-const USUAL_DEPARTURE: &str = "A TiKV stood in for TiFlash.";
 
-/// A row for each incident, with its bug, its fix and the cures that were tried.
+/// A row for each incident, with its bug and dial, its fix, and the cures that were tried.
 fn evidence_table() -> String {
     let mut out = String::from("\n| Incident | The bug | The fix | Cures |\n|---|---|---|---|\n");
     for id in library::incident_ids() {
         let trials: Vec<_> = claims().iter().filter(|claim| claim.incident == id).collect();
         let shared = shared_departures(&trials);
+        let of_bug = trials.iter().find(|claim| claim.subject == ClaimSubject::Bug);
+        let row_programs = of_bug.map_or("", |claim| claim.programs.en.as_str());
+        let row_programs = if row_programs.is_empty() { USUAL_PROGRAMS } else { row_programs };
 
-        let mut bug = TrialResult::Modelled.label(Lang::En).to_owned();
+        let mut bug = short_result(TrialResult::Modelled).to_owned();
         let mut fix = String::new();
         let mut cures = Vec::new();
-        for claim in trials {
-            let account = trial_account(claim, &shared);
+        for claim in &trials {
+            let account = trial_account(claim, row_programs, &shared);
             match claim.subject {
                 ClaimSubject::Bug => bug = account,
+                ClaimSubject::Dial(_) => bug += &format!(" **Dial:** {account}"),
                 ClaimSubject::Fix => fix = account,
                 ClaimSubject::Cure(number) => cures.push(format!("**{number}:** {account}")),
             }
         }
 
         let mut incident = format!("`{id}`");
+        if row_programs != USUAL_PROGRAMS {
+            incident += &format!(" ({row_programs})");
+        }
         if !shared.is_empty() {
             incident += &format!(". In all runs: {}", shared.join(" "));
         }
@@ -111,10 +119,25 @@ fn evidence_table() -> String {
     out + "\n"
 }
 
-/// The sentences on how a run departed from its story, without the usual one.
+/// A result under a heading that already says "on a real cluster".
+fn short_result(result: TrialResult) -> &'static str {
+    match result {
+        TrialResult::Reproduced => "Reproduced",
+        TrialResult::Held => "Held",
+        TrialResult::Worked => "Worked",
+        TrialResult::WorkedInPart => "Worked in part",
+        TrialResult::FailedToo => "Failed, as in the story",
+        TrialResult::Modelled
+        | TrialResult::AbsentLater
+        | TrialResult::Agreed
+        | TrialResult::Contradicted => result.label(Lang::En),
+    }
+}
+
+/// The sentences on how a run departed from its story, without the usual ones.
 fn departures(claim: &EvidenceClaim) -> Vec<&str> {
     let sentences = claim.departures.en.split_inclusive(". ").map(str::trim);
-    sentences.filter(|sentence| *sentence != USUAL_DEPARTURE).collect()
+    sentences.filter(|sentence| !USUAL_DEPARTURES.contains(sentence)).collect()
 }
 
 /// The departures that several trials of an incident all have.
@@ -125,10 +148,13 @@ fn shared_departures<'a>(trials: &[&'a EvidenceClaim]) -> Vec<&'a str> {
     shared
 }
 
-/// A trial's result, what was seen, and its departures other than the `shared` ones.
-fn trial_account(claim: &EvidenceClaim, shared: &[&str]) -> String {
-    let mut account = claim.label(Lang::En).to_owned();
-    if !claim.programs.is_empty() && claim.programs.en != USUAL_PROGRAMS {
+/// A trial's result and what was seen, with the programs and departures that its row does not name.
+fn trial_account(claim: &EvidenceClaim, row_programs: &str, shared: &[&str]) -> String {
+    let mut account = short_result(claim.result).to_owned();
+    if claim.has_other_timing {
+        account += ", with other timing";
+    }
+    if !claim.programs.is_empty() && claim.programs.en != row_programs {
         account += &format!(" ({})", claim.programs.en);
     }
     account += &format!(". {}", claim.seen.en);
@@ -149,7 +175,9 @@ fn replace_marked(text: &str, begin: &str, content: &str) -> String {
 
 #[test]
 fn the_readme_counts_the_reproduced_incidents_and_the_tried_cures() {
-    let count = |result| claims().iter().filter(|claim| claim.result == result).count();
+    let count = |result| {
+        claims().iter().filter(|claim| claim.result == result && is_counted(claim)).count()
+    };
     let stories: Vec<_> = library::incident_ids().filter_map(library::load).collect();
     // An optional step that is marked `broken` shows what does not help, and is no cure.
     let steps = stories.iter().flat_map(|story| &story.steps);
@@ -171,11 +199,20 @@ fn the_readme_counts_the_reproduced_incidents_and_the_tried_cures() {
 
     for words in [
         format!("reproduced {} of the {} incidents", count(TrialResult::Reproduced), stories.len()),
+        format!("fix held in {} of", count(TrialResult::Held)),
         format!("tried {} of the {cures} cures", worked + in_part),
         format!("{worked} worked, and {in_part} worked in part"),
     ] {
         assert!(english.replace('\n', " ").contains(&words), "the README does not say: {words}");
     }
+}
+
+/// Whether the README counts a claim. It leaves out the optional steps that are no cure.
+fn is_counted(claim: &EvidenceClaim) -> bool {
+    let ClaimSubject::Cure(number) = claim.subject else { return true };
+    let story = library::load(claim.incident).expect("it is in the library");
+    let mut optional = story.steps.iter().filter(|step| step.optional);
+    optional.nth(number - 1).is_some_and(|step| step.is_solution())
 }
 
 /// Replaces the number that stands before `words`.

@@ -2,7 +2,7 @@
 
 use scenario::Text;
 
-use super::{ClaimSubject, EvidenceClaim, ObservedLine, TrialResult};
+use super::{ClaimSubject, EvidenceClaim, ObservedLine, PrintedText, TrialResult};
 
 pub(super) fn parse(table: &'static str) -> Vec<EvidenceClaim> {
     let mut claims = Vec::new();
@@ -22,16 +22,21 @@ pub(super) fn parse(table: &'static str) -> Vec<EvidenceClaim> {
 fn parse_head(head: &'static str) -> Option<EvidenceClaim> {
     let (name, result) = head.split_once(": ")?;
     let (incident, subject) = name.split_once(' ')?;
-    let subject = match subject {
-        "bug" => ClaimSubject::Bug,
-        "fix" => ClaimSubject::Fix,
-        cure => ClaimSubject::Cure(cure.strip_prefix("cure ")?.parse().ok()?),
+    let subject = match subject.split_once(' ').unwrap_or((subject, "")) {
+        ("bug", "") => ClaimSubject::Bug,
+        ("fix", "") => ClaimSubject::Fix,
+        ("dial", value) => ClaimSubject::Dial(value),
+        ("cure", number) => ClaimSubject::Cure(number.parse().ok()?),
+        _ => return None,
     };
     let result = match (subject, result) {
         (ClaimSubject::Bug, "reproduced") => TrialResult::Reproduced,
         (ClaimSubject::Bug, "modelled") => TrialResult::Modelled,
         (ClaimSubject::Fix, "held") => TrialResult::Held,
         (ClaimSubject::Fix, "absent later") => TrialResult::AbsentLater,
+        (ClaimSubject::Dial(_), "agreed") => TrialResult::Agreed,
+        (ClaimSubject::Dial(_), "contradicted") => TrialResult::Contradicted,
+        (ClaimSubject::Cure(_), "failed too") => TrialResult::FailedToo,
         (ClaimSubject::Cure(_), "worked") => TrialResult::Worked,
         (ClaimSubject::Cure(_), "worked in part") => TrialResult::WorkedInPart,
         _ => return None,
@@ -50,6 +55,7 @@ fn read_line(claim: &mut EvidenceClaim, line: &'static str) -> Option<()> {
         "seen" => append_text(&mut claim.seen, rest)?,
         "departure" => append_text(&mut claim.departures, rest)?,
         "checksum" => proof.checksum = rest,
+        "trial" => proof.trial = Some(rest),
         "story-only" => proof.story_only.push(rest),
         "run-only" => proof.run_only.push(rest),
         "recording" => {
@@ -58,6 +64,10 @@ fn read_line(claim: &mut EvidenceClaim, line: &'static str) -> Option<()> {
             proof.recording = name;
             proof.first_step = first.parse().ok()?;
             proof.last_step = last.parse().ok()?;
+        }
+        "prints" => {
+            let (trial, text) = rest.split_once(' ')?;
+            proof.prints.push(PrintedText { trial, text });
         }
         "shows" => {
             let (place, text) = rest.split_once(' ')?;

@@ -17,6 +17,7 @@ use scenario::story::Dial;
 use text::{Lang, text};
 use yew::{Html, classes, html};
 
+use crate::evidence::Evidence;
 use crate::pages::{PageContext, render_html};
 
 /// The folder of the files with the pictures, in the folder of a language.
@@ -66,6 +67,8 @@ pub(super) fn section(story: &Story, marks: Option<&DialMarks>, place: PageConte
         format!("data:image/svg+xml;base64,{}", STANDARD.encode(file))
     };
     let story_run = story.addresses.last().map(|address| place.lab_link(address));
+    let contradiction = Evidence::from_scenario(&story.scenario)
+        .and_then(|evidence| evidence.dial_contradiction(lang));
     html! {
         <section class="dial" id="dial" data-dial-src={pictures} data-lab={place.lab_link("")}>
             <h2 tabindex="-1">{ lang.text("dial-heading") }</h2>
@@ -75,6 +78,7 @@ pub(super) fn section(story: &Story, marks: Option<&DialMarks>, place: PageConte
             <p class="dial-note">
                 <span>{ lang.text("dial-legend") }</span>{ " " }
                 <span>{ lang.text("dial-caveat") }</span>
+                if let Some(sentence) = contradiction { { " " }<span>{ sentence }</span> }
             </p>
             <a class="dial-play" href={story_run} target={place.is_embedded.then_some("_blank")}>
                 { lang.text("dial-play") }

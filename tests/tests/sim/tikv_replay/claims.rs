@@ -3,11 +3,14 @@
 
 use anyhow::{Context, Result, bail, ensure};
 use commands::Request;
+use scenario::story::Dial;
 use scenario::{Scenario, Step, library};
-use site::evidence::{ClaimSubject, Evidence, EvidenceClaim, ObservedLine, TrialResult, claims};
+use site::evidence::{
+    ClaimSubject, Evidence, EvidenceClaim, ObservedLine, PrintedText, TrialResult, claims,
+};
 use tests::project;
 
-use super::recording::{Recording, has_line, read_file};
+use super::recording::{Recording, has_line, read_file, read_transcript};
 
 /// Runs a check on each claim and its story, and reports all that fail.
 fn check_each_claim(check: impl Fn(&EvidenceClaim, &Scenario) -> Result<()>) {
@@ -21,18 +24,28 @@ fn check_each_claim(check: impl Fn(&EvidenceClaim, &Scenario) -> Result<()>) {
     assert!(faults.is_empty(), "in crates/site/evidence.txt:\n{}", faults.join("\n"));
 }
 
+/// The story's dial, and the index of one of its values.
+fn dial_value<'a>(story: &'a Scenario, value: &str) -> Result<(&'a Dial, usize)> {
+    let dial = story.dial.as_deref().context("the story has no dial")?;
+    Ok((dial, dial.values.iter().position(|known| known == value).context("no such value")?))
+}
+
 /// The story's steps that play a subject.
-fn subject_steps(story: &Scenario, subject: ClaimSubject) -> Result<Vec<&Step>> {
-    let (cures, plot): (Vec<&Step>, Vec<&Step>) =
-        story.steps.iter().partition(|step| step.optional);
+fn subject_steps(story: &Scenario, subject: ClaimSubject) -> Result<Vec<Step>> {
+    let (cures, plot): (Vec<Step>, Vec<Step>) =
+        story.steps.iter().cloned().partition(|step| step.optional);
     Ok(match subject {
         ClaimSubject::Bug | ClaimSubject::Fix => plot,
-        ClaimSubject::Cure(number) => vec![*cures.get(number - 1).context("no such cure")?],
+        ClaimSubject::Dial(value) => {
+            let (dial, index) = dial_value(story, value)?;
+            dial.scenario_at(index, story).steps
+        }
+        ClaimSubject::Cure(number) => vec![cures.get(number - 1).context("no such cure")?.clone()],
     })
 }
 
 /// The wanted requests of some steps, and the `manual` commands among them, in their order.
-fn printed_lines(steps: &[&Step], is_wanted: fn(&Request) -> bool) -> Vec<String> {
+fn printed_lines(steps: &[Step], is_wanted: fn(&Request) -> bool) -> Vec<String> {
     // A story's `manual` command can be an ordinary one in its recording.
     let print_manual = |typed: &str| {
         commands::parse(typed).map_or(typed.to_owned(), |request| request.to_string())
@@ -53,22 +66,36 @@ fn printed_lines(steps: &[&Step], is_wanted: fn(&Request) -> bool) -> Vec<String
 /// A cure's checksum also covers the story before it. Waits count: in tikv#18440, only a wait
 /// separates the second cure from the commands that fail.
 fn checksum(story: &Scenario, subject: ClaimSubject) -> Result<String> {
-    let mut steps = subject_steps(story, ClaimSubject::Bug)?;
+    let mut steps = Vec::new();
     if let ClaimSubject::Cure(_) = subject {
-        steps.extend(subject_steps(story, subject)?);
+        steps = subject_steps(story, ClaimSubject::Bug)?;
     }
+    steps.extend(subject_steps(story, subject)?);
     let lines = printed_lines(&steps, |request| !matches!(request, Request::Query(_)));
     Ok(site::digest(lines.join("\n").as_bytes())[..12].to_owned())
 }
 
 /// The commands of some steps that change the cluster, without the first of each departure.
-fn commands_without(steps: &[&Step], departures: &[&str]) -> Result<Vec<String>> {
+fn commands_without(steps: &[Step], departures: &[&str]) -> Result<Vec<String>> {
     let mut commands = printed_lines(steps, |request| matches!(request, Request::Command(_)));
     for departure in departures {
         let index = commands.iter().position(|command| command == departure);
         commands.remove(index.with_context(|| format!("{departure} is not in {commands:#?}"))?);
     }
     Ok(commands)
+}
+
+/// Checks that a trial typed these commands in their order. Its cluster has other addresses and
+/// IDs, so only the words before the first flag or number are compared.
+fn check_typed_in_order(commands: &[String], transcript: &str) -> Result<()> {
+    let mut typed = transcript.lines().filter(|line| line.starts_with("$ "));
+    for command in commands {
+        let is_name = |word: &&str| !word.starts_with('-') && !word.contains(char::is_numeric);
+        let words = command.trim_start_matches("pd-ctl ").split(' ').take_while(is_name);
+        let name = words.collect::<Vec<_>>().join(" ");
+        ensure!(typed.any(|line| line.contains(&name)), "the trial lacks {command}");
+    }
+    Ok(())
 }
 
 #[test]
@@ -109,10 +136,15 @@ fn a_checksum_follows_the_commands_and_waits_of_its_subject() -> Result<()> {
 fn each_recording_has_the_commands_of_its_subject_apart_from_the_stated_departures() {
     check_each_claim(|claim, story| {
         let proof = &claim.proof;
-        let recorded = Recording::read(proof.recording)?.scenario;
-        let steps: Vec<&Step> = proof.steps().map(|number| &recorded.steps[number - 1]).collect();
-        let in_run = commands_without(&steps, &proof.run_only)?;
         let in_story = commands_without(&subject_steps(story, claim.subject)?, &proof.story_only)?;
+        if let Some(trial) = proof.trial {
+            return check_typed_in_order(&in_story, &read_transcript(trial)?);
+        }
+
+        let recorded = Recording::read(proof.recording)?.scenario;
+        let steps: Vec<Step> =
+            proof.steps().map(|number| recorded.steps[number - 1].clone()).collect();
+        let in_run = commands_without(&steps, &proof.run_only)?;
         ensure!(in_story == in_run, "the story has {in_story:#?}, but the run had {in_run:#?}");
 
         let is_same = proof.story_only.is_empty() && proof.run_only.is_empty();
@@ -127,9 +159,56 @@ fn each_recording_shows_what_is_claimed() {
         for ObservedLine { recording, step, text } in &proof.shows {
             ensure!(has_line(recording, *step, text)?, "{recording}/{step} lacks: {text}");
         }
+        for PrintedText { trial, text } in &proof.prints {
+            ensure!(read_transcript(trial)?.contains(text), "{trial} lacks: {text}");
+        }
+        if let Some(trial) = proof.trial {
+            ensure!(proof.prints.iter().any(|part| part.trial == trial), "nothing is quoted");
+            return Ok(());
+        }
         let end = (proof.recording, *proof.steps().end());
         let shows_end = proof.shows.iter().any(|line| (line.recording, line.step) == end);
         ensure!(shows_end, "no line shows how its last step ended");
+        Ok(())
+    });
+}
+
+fn programs_of_recording(recording: &str, story: &Scenario) -> Result<String> {
+    let case = read_file(recording, "case.scn")?;
+    let builds = case.lines().find_map(|line| line.strip_prefix("#! programs "));
+    // The runs in `tikv` have no such line.
+    let builds = builds.unwrap_or("tikv-852 pd-v8.5.2").replace("tikv-852", "tikv-v8.5.2");
+    let (tikv, pd) = builds.split_once(" pd-v").context("its PD was no release")?;
+    Ok(match tikv.strip_prefix("tikv-v") {
+        Some(tikv) if tikv == pd => format!("TiKV and PD {pd}"),
+        Some(tikv) => format!("PD {pd}; TiKV {tikv}"),
+        None if story.faulty_program() == "PD" => format!("PD {pd}; a modified TiKV 8.5.2"),
+        None => bail!("the program with the bug was no release"),
+    })
+}
+
+/// The programs with which a trial began. `tests/recorded/README.md` says which PD ran.
+fn programs_of_trial(trial: &str) -> Result<String> {
+    let transcript = read_transcript(trial)?;
+    let (_, rest) = transcript.split_once("started by TiUP as v").context("no release")?;
+    let (tikv, _) = rest.split_once(". ").context("no release")?;
+    let pd = if matches!(tikv, "8.5.0" | "8.5.2") { "8.5.2" } else { "8.5.5" };
+    Ok(format!("TiUP 1.16.5; PD {pd}; TiKV {tikv}"))
+}
+
+#[test]
+fn a_real_run_contradicts_a_dial_if_no_simulated_run_ends_like_it() {
+    check_each_claim(|claim, story| {
+        let ClaimSubject::Dial(value) = claim.subject else { return Ok(()) };
+        let (dial, index) = dial_value(story, value)?;
+        let recording = claim.proof.recording;
+        ensure!(recording.ends_with(&format!("-dial-{value}")), "it ran with another value");
+
+        // Each of these recordings checks the dial's goals at its end.
+        let ended_well = !read_file(recording, "observed.txt")?.contains(": FAILS");
+        let marks = site::dial_marks::recorded(&story.id, dial).context("it has no marks")?;
+        let agrees = marks.by_value[index][0].contains(&ended_well);
+        ensure!(agrees == (claim.result == TrialResult::Agreed), "the marks say otherwise");
         Ok(())
     });
 }
@@ -141,20 +220,10 @@ fn each_claim_names_the_programs_that_ran() {
             ensure!(claim.programs.is_empty(), "it names programs, but claims nothing of them");
             return Ok(());
         }
-        let case = read_file(claim.proof.recording, "case.scn")?;
-        let builds = case.lines().find_map(|line| line.strip_prefix("#! programs "));
-        // The runs in `tikv` have no such line.
-        let mut programs = match builds.unwrap_or("tikv-852 pd-v8.5.2").split_once(" pd-v") {
-            Some(("tikv-852", "8.5.2")) => "TiKV and PD 8.5.2".to_owned(),
-            Some(("tikv-852", pd)) => format!("PD {pd}; TiKV 8.5.2"),
-            Some((_, pd)) if story.faulty_program() == "PD" => {
-                format!("PD {pd}; a modified TiKV 8.5.2")
-            }
-            _ => bail!("the program with the bug was no release"),
+        let programs = match claim.proof.trial {
+            Some(trial) => programs_of_trial(trial)?,
+            None => programs_of_recording(claim.proof.recording, story)?,
         };
-        if claim.proof.recording.ends_with("-fix") {
-            programs += " with tikv#18760, pd#9554 and pd#9656";
-        }
         ensure!(claim.programs.en == programs, "the run had {programs}");
         Ok(())
     });
@@ -174,6 +243,11 @@ fn each_claim_is_complete_and_fits_the_others() {
         let needs_bug = !matches!(claim.result, TrialResult::Modelled | TrialResult::AbsentLater);
         ensure!(needs_bug == evidence.reproduction().is_some(), "it contradicts the bug's claim");
 
+        if claim.result == TrialResult::FailedToo {
+            let steps = subject_steps(story, claim.subject)?;
+            ensure!(steps.iter().all(Step::is_mistake), "it does not fail in the story");
+        }
+
         let needed_other_steps = claim.departures.en.contains("exact steps did not bring it on");
         ensure!(claim.has_other_timing == needed_other_steps, "`other-timing` is wrong");
 
@@ -192,7 +266,7 @@ fn the_leaders_of_tikv_18872_canceled_ten_snapshots() -> Result<()> {
 }
 
 #[test]
-fn the_recordings_show_what_the_findings_add() -> Result<()> {
+fn the_recordings_show_what_the_manual_adds() -> Result<()> {
     let new_leader = "offline-new-leader-pd2630";
     let each_member = "recovered-region-refused-852-each-member";
     for (recording, step, line) in [
@@ -203,6 +277,9 @@ fn the_recordings_show_what_the_findings_add() -> Result<()> {
         ("recovered-region-refused-852-cure1", 4, "check healthy shop.orders: FAILS"),
         (each_member, 6, "check healthy shop.orders: holds"),
         (each_member, 7, "check healthy shop.orders: FAILS"),
+        ("game-day-v8.5.2", 3, "check not available shop.orders: holds"),
+        ("game-day-v8.5.2", 4, "until available shop.orders: 1 s"),
+        ("game-day-v8.5.2", 5, "lost writes 0 of 62"),
     ] {
         ensure!(has_line(recording, step, line)?, "{recording}/{step} lacks: {line}");
     }

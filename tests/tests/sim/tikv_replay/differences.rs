@@ -2,8 +2,8 @@
 //! evidence for each cause.
 
 use DifferenceCause::{
-    Balancing, Chance, IdleRegions, MemberStorage, MissedRace, OperatorRace, OtherPlacement,
-    PauseBetweenCommands, RenamedRegion, SampledLate, Unexplained,
+    Balancing, Chance, IdleRegions, KeyspaceRegions, MemberStorage, MissedRace, OperatorRace,
+    OtherPlacement, PauseBetweenCommands, RenamedRegion, SampledLate, Unexplained,
 };
 
 #[derive(Clone, Copy, PartialEq)]
@@ -29,12 +29,17 @@ pub(super) enum DifferenceCause {
     MemberStorage,
     /// The recording gives a new Region the ID of the lost one that had the same keys.
     RenamedRegion,
+    /// The real PD had split four Regions off for its keyspaces, which the simulation lacks.
+    KeyspaceRegions,
     Unexplained,
 }
 
 /// All that the bug of live-store-tombstone affects.
 const STORES_AND_ALL_ROWS: &str =
     "store 1,2,6; region 100,110,120,130,140,150,160,170,180,190,200,210";
+
+/// The Regions of PD's keyspaces, which have no ID in a scenario.
+const KEYSPACES: &str = "region 1000000,1000001,1000002,1000003";
 
 /// The known differences: the recording, the step, what differs, and the main cause.
 pub(super) const KNOWN_DIFFERENCES: &[(&str, usize, &str, DifferenceCause)] = &[
@@ -52,6 +57,7 @@ pub(super) const KNOWN_DIFFERENCES: &[(&str, usize, &str, DifferenceCause)] = &[
     ("split-brain-reload-852", 2, "region 20", IdleRegions),
     ("split-brain-reload-852", 3, "region 10,20,40,50", Balancing),
     // The recordings in `stories`.
+    ("game-day-v8.5.2", 2, "region 100,110,140", Unexplained),
     ("live-store-tombstone-852-early", 3, "region 20,100", Unexplained),
     ("live-store-tombstone-852-early", 4, "region 100", Unexplained),
     ("live-store-tombstone-852-early", 5, "region 100", Unexplained),
@@ -71,8 +77,14 @@ pub(super) const KNOWN_DIFFERENCES: &[(&str, usize, &str, DifferenceCause)] = &[
     ("live-store-tombstone-852-late-listed", 6, STORES_AND_ALL_ROWS, MissedRace),
     ("live-store-tombstone-852-late-listed", 7, STORES_AND_ALL_ROWS, MissedRace),
     ("live-store-tombstone-852-late-listed", 8, STORES_AND_ALL_ROWS, MissedRace),
+    ("live-store-tombstone-v8.5.7-early", 3, "region 100,150,170", Unexplained),
+    ("live-store-tombstone-v8.5.7-early", 4, "region 10,100,150,170,500", Unexplained),
     ("offline-new-leader-pd2630", 2, "region 40", OtherPlacement),
     ("offline-new-leader-pd2630", 3, "region 40", OtherPlacement),
+    ("pd-10350-v8.5.8-cure2", 1, "region 220,240", OtherPlacement),
+    ("pd-10350-v8.5.8-cure2", 2, "region 220,240", OtherPlacement),
+    ("pd-10350-v8.5.8-cure2", 3, "region 220,230,240,250", OtherPlacement),
+    ("pd-10350-v8.5.8-cure2", 4, "region 220,230,240,250", OtherPlacement),
     ("pd-10924-858-cure1", 2, "region 10", Unexplained),
     ("pd-10924-858-cure1", 3, "region 10", Unexplained),
     ("pd-10924-858-cure1", 4, "region 10", Unexplained),
@@ -110,5 +122,24 @@ pub(super) const KNOWN_DIFFERENCES: &[(&str, usize, &str, DifferenceCause)] = &[
     ("tikv-12644-unfixed-cure2", 2, "region 10", Unexplained),
     ("tikv-12644-unfixed-cure2", 3, "region 10,20,30,40", Unexplained),
     ("tikv-12644-unfixed-cure2", 4, "region 40", Unexplained),
+    ("tikv-17875-v8.5.7", 1, KEYSPACES, KeyspaceRegions),
+    ("tikv-17875-v8.5.7", 2, KEYSPACES, KeyspaceRegions),
+    ("tikv-17875-v8.5.7", 3, KEYSPACES, KeyspaceRegions),
+    ("tikv-17875-v8.5.8", 1, KEYSPACES, KeyspaceRegions),
+    ("tikv-17875-v8.5.8", 2, KEYSPACES, KeyspaceRegions),
+    ("tikv-17875-v8.5.8", 3, KEYSPACES, KeyspaceRegions),
+    ("tikv-18197-v8.5.0-cure1", 4, "region 100,110,120,130,160", Unexplained),
+    ("tikv-18197-v8.5.0-cure1", 5, "region 100,110,120,130,160", Unexplained),
+    ("tikv-18197-v8.5.0-cure2", 4, "region 100,110,120,130,160", Unexplained),
+    ("tikv-19980-v8.5.7-dial-10s", 2, "region 110,120,130,140,150,160,170", OtherPlacement),
+    ("tikv-19980-v8.5.8", 1, KEYSPACES, KeyspaceRegions),
+    (
+        "tikv-19980-v8.5.8",
+        2,
+        "region 100,110,120,150,160,170,1000000,1000001,1000002,1000003",
+        KeyspaceRegions,
+    ),
+    ("tikv-19980-v8.5.8", 3, KEYSPACES, KeyspaceRegions),
+    ("tikv-19980-v8.5.8", 4, KEYSPACES, KeyspaceRegions),
     ("uncounted-852", 1, "region 110,120,130,190,200,210,230,250", Unexplained),
 ];

@@ -6,6 +6,7 @@ mod claims;
 mod differences;
 mod moment;
 mod recording;
+mod trials;
 
 use std::collections::BTreeSet;
 
@@ -15,6 +16,10 @@ use scenario::Run;
 use differences::{DifferenceCause, KNOWN_DIFFERENCES};
 use moment::StepMoment;
 use recording::{PlayedScenario, Recording, STORIES, TIKV};
+
+/// The recordings whose failed lookups are compared.
+const WITH_LOOKUPS: [&str; 3] =
+    ["tikv-18440-852", "tikv-18440-short-fix", "tikv-18440-v8.5.2-cure1"];
 
 /// Step 10 of the incident waits for new replicas, which the nearly empty real Regions got at once.
 const LAST_STEP_WITH_LOOKUPS: usize = 9;
@@ -63,7 +68,7 @@ fn find_mismatches(recording: &Recording) -> Result<Vec<String>> {
         {
             mismatches.push(format!("{place}: no seed gives the real moment"));
         }
-        if name.starts_with("tikv-18440")
+        if WITH_LOOKUPS.contains(&name)
             && step <= LAST_STEP_WITH_LOOKUPS
             && !are_lookups_close(real, simulated)
         {

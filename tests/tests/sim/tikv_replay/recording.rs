@@ -11,6 +11,7 @@ use super::moment::StepMoment;
 
 pub(super) const TIKV: &str = "tests/recorded/tikv";
 pub(super) const STORIES: &str = "tests/recorded/stories";
+pub(super) const TIUP: &str = "tests/recorded/tiup";
 
 /// How a scenario went, on the real cluster or in the simulation.
 pub(super) struct PlayedScenario {
@@ -54,6 +55,12 @@ pub(super) fn read_file(recording: &str, file: &str) -> Result<String> {
         [TIKV, STORIES].map(|folder| project::root().join(folder).join(recording).join(file));
     let path = paths.iter().find(|path| path.exists());
     Ok(fs::read_to_string(path.with_context(|| format!("no {recording}/{file}"))?)?)
+}
+
+/// Reads the transcript of a trial with TiUP.
+pub(super) fn read_transcript(trial: &str) -> Result<String> {
+    let path = project::root().join(TIUP).join(format!("{trial}.txt"));
+    fs::read_to_string(path).with_context(|| format!("no trial {trial}"))
 }
 
 /// Whether `observed.txt` has this line for a step. The count of lost writes is the last step's.

@@ -7,6 +7,7 @@ use explore::dial::{DialMarks, RUNS_PER_VALUE, RunMarks, seeds};
 use scenario::story::Dial;
 use scenario::{SavedRun, library};
 use serde::Serialize;
+use site::evidence::Evidence;
 use view::Lang;
 
 use super::names::ClusterName;
@@ -22,6 +23,9 @@ pub(super) struct DialReport {
     sentence: String,
     seeds: [u64; RUNS_PER_VALUE],
     values: Vec<ValueReport>,
+    /// What a real run showed against the marks of an incident's dial.
+    #[serde(skip)]
+    contradiction: Option<&'static str>,
 }
 
 #[derive(Serialize)]
@@ -48,7 +52,9 @@ impl DialReport {
         let seeds = seeds(record.seed);
         let marks =
             DialMarks::simulate(dial, scenario, &record.clusters, seeds, &ParallelHost::new())?;
-        Ok(DialReport::new(dial, seeds, marks))
+        let contradiction = Evidence::from_scenario(scenario)
+            .and_then(|evidence| evidence.dial_contradiction(Lang::En));
+        Ok(DialReport { contradiction, ..DialReport::new(dial, seeds, marks) })
     }
 
     fn new(dial: &Dial, seeds: [u64; RUNS_PER_VALUE], marks: DialMarks) -> DialReport {
@@ -62,6 +68,7 @@ impl DialReport {
             sentence: dial.sentence.get(Lang::En).to_owned(),
             seeds,
             values,
+            contradiction: None,
         }
     }
 
@@ -82,7 +89,11 @@ impl DialReport {
             self.seeds.map(|seed| seed.to_string()).join(", "),
             Lang::En.text("dial-caveat")
         );
-        writeln!(out, "\n{}", fill("", &legend, width))
+        writeln!(out, "\n{}", fill("", &legend, width))?;
+        if let Some(sentence) = self.contradiction {
+            writeln!(out, "{}", fill("", sentence, width))?;
+        }
+        Ok(())
     }
 }
 
