@@ -58,7 +58,7 @@ impl Scenario {
 /// The student's action in a step, and the complete commands between backticks in its texts.
 fn taught_requests(step: &Step) -> Vec<Request> {
     let mut requests: Vec<Request> = step.student_request().cloned().into_iter().collect();
-    for text in [&step.text, &step.result] {
+    for text in [&step.text, &step.result, &step.reality] {
         // Splitting at backticks puts the quoted parts at the odd indices.
         let code_spans = text.en.split('`').skip(1).step_by(2);
         requests

@@ -61,6 +61,7 @@ lesson-do-it = Do it for me
 lesson-to-prediction = Choose your prediction
 lesson-to-checklist = Go through the checklist
 lesson-new-terms = New terms: { $terms }
+lesson-reality = On a real cluster
 lesson-watch = Watch the cluster.
 lesson-skip = Skip to the result
 lesson-skip-time = Skip ahead

@@ -61,6 +61,7 @@ lesson-do-it = 替我操作
 lesson-to-prediction = 选择你的预测
 lesson-to-checklist = 逐项核对清单
 lesson-new-terms = 新术语：{ $terms }
+lesson-reality = 在真实集群上
 lesson-watch = 请观察集群。
 lesson-skip = 直接看结果
 lesson-skip-time = 跳过等待

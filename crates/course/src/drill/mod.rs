@@ -53,8 +53,17 @@ pub struct Debrief {
     pub student_score: RepairScore,
     /// The result of the first known solution.
     pub solution_score: RepairScore,
-    /// The explanation and the lines of each known solution.
-    pub solutions: Vec<(Text, Text)>,
+    pub solutions: Vec<KnownSolution>,
+}
+
+/// The texts of a `solution` step.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct KnownSolution {
+    pub explanation: Text,
+    /// What differs on a real cluster; may be empty.
+    pub reality: Text,
+    /// The commands, one on each line.
+    pub listing: Text,
 }
 
 impl Debrief {
@@ -114,8 +123,10 @@ impl Drill {
             causes.join(" ")
         };
         let solutions =
-            scenario.steps.iter().filter(|step| step.is_solution()).map(|step| {
-                (step.text.clone(), Text::from_fn(|lang| scenario.listing(step, lang)))
+            scenario.steps.iter().filter(|step| step.is_solution()).map(|step| KnownSolution {
+                explanation: step.text.clone(),
+                reality: step.reality.clone(),
+                listing: Text::from_fn(|lang| scenario.listing(step, lang)),
             });
 
         let student_attempt = run.attempt(0)?;

@@ -11,12 +11,14 @@
 //!     if not writable shop.orders
 //! act en Stop store 1.
 //! result en Two of three replicas are a majority.
+//! reality en A real store has thousands of replicas.
 //!     stop store 1
 //!     wait 30s
 //! ```
 //!
 //! `ask` poses the question, and a `choice` is right if its `if` lines hold after the step. `act`
 //! asks the student to issue the step's first command, and `result` explains what happened.
+//! `reality` is a remark on real clusters or other releases, which the page shows folded.
 //! Strings such as `"expect-ask"` are the text keys of error messages.
 
 use std::fmt;
@@ -142,7 +144,7 @@ impl fmt::Display for Criterion {
 }
 
 /// The first words of the lines that [`parse_lesson_line`] takes.
-pub(super) const KEYWORDS: [&str; 6] = ["term", "ask", "choice", "if", "act", "result"];
+pub(super) const KEYWORDS: [&str; 7] = ["term", "ask", "choice", "if", "act", "reality", "result"];
 
 /// Parses a line that begins with one of [`KEYWORDS`] into `step`. `words` follow the `keyword`.
 pub(super) fn parse_lesson_line(
@@ -179,6 +181,7 @@ pub(super) fn parse_lesson_line(
             Ok(())
         }
         "act" => append_text(step.instruction.get_or_insert_default(), line, words),
+        "reality" => append_text(&mut step.reality, line, words),
         // The only keyword left is `result`.
         _ => append_text(&mut step.result, line, words),
     }
@@ -199,7 +202,8 @@ pub(super) fn write_lesson_lines(f: &mut fmt::Formatter<'_>, step: &Step) -> fmt
     if let Some(instruction) = &step.instruction {
         write_text(f, "act", instruction)?;
     }
-    write_text(f, "result", &step.result)
+    write_text(f, "result", &step.result)?;
+    write_text(f, "reality", &step.reality)
 }
 
 impl Step {

@@ -268,6 +268,8 @@ pub struct Step {
     pub instruction: Option<Text>,
     /// The explanation after it has played.
     pub result: Text,
+    /// A remark on real clusters or other releases, which follows the explanation in a fold.
+    pub reality: Text,
 }
 
 impl Step {

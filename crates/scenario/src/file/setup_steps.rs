@@ -9,6 +9,7 @@ impl Step {
         let has_words = self.has_title()
             || !self.text.is_empty()
             || !self.result.is_empty()
+            || !self.reality.is_empty()
             || !self.terms.is_empty();
         let asks_student = self.prediction.is_some() || self.instruction.is_some();
         !has_words && !asks_student && self.scenes.is_empty()

@@ -7,7 +7,7 @@ use view::words::clock::format_minutes;
 use yew::{Callback, Html, classes, html};
 
 use super::can_link_to_site;
-use crate::components::panel::exercise::hand_in_controls;
+use crate::components::panel::exercise::{hand_in_controls, reality_fold};
 use crate::components::{send_on_event, with_inline_code};
 use crate::model::Model;
 use crate::model::choices::classroom::drill::DrillMsg;
@@ -36,11 +36,12 @@ pub(super) fn debrief(
             <h2>{ with_inline_code(debrief.cause.get(lang)) }</h2>
             <p>{ with_inline_code(debrief.explanation.get(lang)) }</p>
             { score_table(model, debrief) }
-            { for debrief.solutions.iter().enumerate().map(|(index, (text, lines))| html! {
+            { for debrief.solutions.iter().enumerate().map(|(index, solution)| html! {
                 <>
                     <h2>{ lang.text(if index == 0 { "oncall-known" } else { "oncall-other" }) }</h2>
-                    <p>{ with_inline_code(text.get(lang)) }</p>
-                    <pre>{ lines.get(lang) }</pre>
+                    <p>{ with_inline_code(solution.explanation.get(lang)) }</p>
+                    { reality_fold(model, &solution.reality) }
+                    <pre>{ solution.listing.get(lang) }</pre>
                 </>
             }) }
             <div class="in-sight after-debrief">

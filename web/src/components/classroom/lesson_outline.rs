@@ -5,6 +5,7 @@ use yew::{Callback, Html, html};
 
 use super::lesson_step::{new_terms, step_title};
 use super::{all_lessons_link, glossary_button};
+use crate::components::panel::exercise::reality_fold;
 use crate::components::{send_from_dropdown, with_inline_code};
 use crate::model::Model;
 use crate::model::choices::classroom::lesson::{LessonMsg, LessonStage, lesson_steps, result_of};
@@ -78,6 +79,7 @@ fn finished_step(model: &Model, index: usize) -> Html {
                 { for result_of(step).map(|result| html! {
                     <p>{ with_inline_code(result.get(lang)) }</p>
                 }) }
+                { reality_fold(model, &step.reality) }
             </details>
         </li>
     }

@@ -8,6 +8,7 @@ use view::words::glossary::GLOSSARY;
 use yew::{Callback, Html, classes, html};
 
 use super::checklist::checklist;
+use crate::components::panel::exercise::reality_fold;
 use crate::components::{send_on_event, with_inline_code};
 use crate::model::Model;
 use crate::model::choices::classroom::checklist::is_unsafe_recovery;
@@ -93,6 +94,7 @@ pub(super) fn current_step(
             if let Some(result) = result {
                 <p data-testid="step-result">{ with_inline_code(result.get(lang)) }</p>
             }
+            if has_played { { reality_fold(model, &step.reality) } }
             if stage == LessonStage::Playing(index) {
                 <p class="mute">{ lang.text("lesson-watch") }</p>
             }

@@ -3,7 +3,7 @@
 //! incident that the student can watch being played.
 
 use scenario::story::{Exercise, StepRole};
-use scenario::{Attempt, Step};
+use scenario::{Attempt, Step, Text};
 use text::text;
 use yew::{Callback, Event, Html, InputEvent, html};
 
@@ -46,15 +46,17 @@ pub(crate) fn exercise_task(model: &Model, send: &Callback<Msg>) -> Html {
     let is_untouched = attempt.command_count == 0 && !attempt.is_solution_played;
     // A solved lesson shows the text of its solution, which explains why the repair works. A
     // student who never opened the solution would otherwise miss that explanation.
-    let text = match scenario.solution_step() {
+    let solution = match scenario.solution_step() {
         Some(step) if is_solved && model.state().activity().is_course() => {
-            &scenario.steps[step].text
+            Some(&scenario.steps[step])
         }
-        _ => &exercise.text,
+        _ => None,
     };
+    let text = solution.map_or(&exercise.text, |solution| &solution.text);
     html! {
         <div class="turn">
             <p>{ with_inline_code(text.get(lang)) }</p>
+            { for solution.map(|solution| reality_fold(model, &solution.reality)) }
             if model.runs.frame.clusters.len() > 1 {
                 <p data-testid="exercise-target">
                     { text!(lang, "exercise-target", clusters = target_names(model)) }
@@ -66,6 +68,19 @@ pub(crate) fn exercise_task(model: &Model, send: &Callback<Msg>) -> Html {
             if is_solved { { hand_in_controls(model, send) } }
             { help_buttons(model, exercise, &attempt, send) }
         </div>
+    }
+}
+
+/// The fold “On a real cluster”, with a step's `reality` text. Nothing if that is empty.
+pub(crate) fn reality_fold(model: &Model, reality: &Text) -> Html {
+    let lang = model.choices.lang;
+    html! {
+        if !reality.is_empty() {
+            <details class="to-try" data-testid="reality">
+                <summary>{ lang.text("lesson-reality") }</summary>
+                <p>{ with_inline_code(reality.get(lang)) }</p>
+            </details>
+        }
     }
 }
 
@@ -186,6 +201,7 @@ fn solution_item(model: &Model, index: usize, step: &Step, send: &Callback<Msg>)
         <div class="solution">
             { for cure_warning(model, index) }
             <p>{ with_inline_code(step.text.get(model.choices.lang)) }</p>
+            { reality_fold(model, &step.reality) }
             <pre>{ scenario.listing(step, model.choices.lang) }</pre>
             <button type="button" data-testid="play-solution"
                 onclick={send_on_event(send, Msg::PlayStep(Some(index)))}>

@@ -11,6 +11,7 @@ use view::state::replicas::ReplicasByTable;
 use view::words::phrases;
 use yew::{Callback, Html, classes, html};
 
+use super::exercise::reality_fold;
 use crate::components::classroom::next_lesson_link;
 use crate::components::{send_on_event, with_inline_code};
 use crate::model::Model;
@@ -223,7 +224,7 @@ fn solved_outcome(model: &Model, attempt: &Attempt) -> Html {
 fn guidance(model: &Model, attempt: &Attempt) -> Html {
     let lang = model.choices.lang;
     let steps = &model.runs.on_screen().run().scenario().steps;
-    let mistake = attempt.mistake_step.map(|index| steps[index].text.get(lang));
+    let mistake = attempt.mistake_step.map(|index| &steps[index]);
     // Once the goals hold, an earlier mistake no longer needs explaining.
     let shown_mistake = if attempt.is_met() { None } else { mistake };
 
@@ -244,7 +245,12 @@ fn guidance(model: &Model, attempt: &Attempt) -> Html {
     ];
     html! {
         <>
-            { for shown_mistake.map(|mistake| html! { <p>{ with_inline_code(mistake) }</p> }) }
+            { for shown_mistake.map(|mistake| html! {
+                <>
+                    <p>{ with_inline_code(mistake.text.get(lang)) }</p>
+                    { reality_fold(model, &mistake.reality) }
+                </>
+            }) }
             if let Some((_, key)) = states.into_iter().find(|(applies, _)| *applies) {
                 <p>{ lang.text(key) }</p>
             }

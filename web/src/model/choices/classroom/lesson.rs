@@ -247,7 +247,9 @@ impl LessonState {
         }
         let run = session.run();
         let steps = || lesson_steps(run.scenario());
-        let has_result = |step: &Step| step.prediction.is_some() || result_of(step).is_some();
+        let has_result = |step: &Step| {
+            step.prediction.is_some() || result_of(step).is_some() || !step.reality.is_empty()
+        };
 
         // The student stays with the last started step until it is done and its result is read.
         match steps().rfind(|(index, _)| run.is_step_started(*index)) {
