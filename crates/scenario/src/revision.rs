@@ -73,6 +73,13 @@ pub fn original(scenario: &Scenario) -> Option<Scenario> {
     newest_first.find(|candidate| essential_script(candidate.clone()) == wanted_script)
 }
 
+/// Whether `scenario` is the library's current revision, apart from its wording.
+pub(crate) fn is_current(scenario: &Scenario) -> bool {
+    library::contains(scenario)
+        || library::load_variant(&scenario.id, scenario.variant)
+            .is_some_and(|current| essential_script(current) == essential_script(scenario.clone()))
+}
+
 /// The lines of a scenario that a student's answer depends on: the cluster, the commands and the
 /// goals. Mistakes and most rules are left out: an answer is judged by the library's, so that
 /// closing a loophole needs no new revision.

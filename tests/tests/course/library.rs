@@ -1,7 +1,8 @@
 //! The lessons and drills of the course. `crates/cli/tests/program/course.rs` plays them all.
 
 use course::{built_in_parts, drill};
-use scenario::{Step, library};
+use scenario::{Harm, Scenario, Step, library, revision};
+use sim::StoreId;
 
 #[test]
 fn each_lesson_is_listed_once_and_each_id_is_unique() {
@@ -75,4 +76,22 @@ fn evicting_a_healthy_store_in_the_lesson_on_alerts_gets_a_hint() {
         let mut hints = attempt.conditional_hints.iter();
         assert_eq!(hints.any(|hint| hint.en.contains("remove that eviction")), is_told, "{line}");
     }
+}
+
+#[test]
+fn a_store_that_the_student_gives_up_must_not_start_in_a_lesson_without_that_rule() {
+    let lines = "stop store 3 / wait 30s / pd-ctl unsafe remove-failed-stores 3 \
+                 / wait until recovery finished / start store 3 / wait 5s";
+    let is_harmed = |scenario: Scenario| {
+        let attempt = super::answer(scenario, lines).attempt(0).expect("the task has begun");
+        attempt.harms.contains(&Harm::StartedGivenUp(vec![StoreId(3)]))
+    };
+    let lesson = library::load("tiflash-learners").expect("it is listed");
+    assert!(lesson.exercise.as_ref().is_some_and(|task| !task.rules.keeps_given_up_stopped));
+
+    let mut reworded = lesson.clone();
+    reworded.title.en.push('!');
+    let own = Scenario { id: "own".to_owned(), ..lesson.clone() };
+    let earlier = revision::load("tiflash-learners", 2).expect("it is kept");
+    assert_eq!([lesson, reworded, own, earlier].map(is_harmed), [true, true, false, false]);
 }

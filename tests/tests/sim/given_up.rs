@@ -76,3 +76,19 @@ fn a_store_that_no_recovery_has_given_up_may_start() {
         assert_eq!(harmful_starts(&play(&commands)), [], "{commands}");
     }
 }
+
+#[test]
+fn a_start_that_the_tombstone_refuses_is_a_harm_of_that_command() {
+    for start in ["start store 1", "tiup cluster start regionscope -N tikv-1:20160"] {
+        let mut run = play(&format!("unsafe remove-failed-stores 1,2 / {FINISH}"));
+        let start_index = run.issued().len();
+        for line in [start, "heal", "wait 5s"] {
+            run.issue(scenario::parse(line).expect(line), ClusterTarget::All);
+            run.finish_script();
+        }
+
+        let harm = Harm::StartedGivenUp(vec![StoreId(1)]);
+        assert_eq!(run.blame(0, &harm).map(|blame| blame.request_index), Some(start_index));
+        assert_eq!(harmful_starts(&run), [harm], "{start}");
+    }
+}

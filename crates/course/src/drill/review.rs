@@ -295,10 +295,10 @@ fn list_commands(run: &Run) -> Vec<ReviewedCommand> {
             .filter(|(blamed_index, _)| *blamed_index == request_index)
             .map(|(_, harm)| Text::from_fn(|lang| run.explain_harm(0, harm, lang)))
             .collect();
-        let rating = if issued.outcomes[0] != Some(ConsoleOutcome::Done) {
-            CommandRating::Refused
-        } else if !harms.is_empty() {
+        let rating = if !harms.is_empty() {
             CommandRating::Harmful
+        } else if issued.outcomes[0] != Some(ConsoleOutcome::Done) {
+            CommandRating::Refused
         } else if !are_goals_met && is_in_a_solution(run.scenario(), issued) {
             // The first steps of an unfinished repair reach no goal, so a trial cannot rate them.
             CommandRating::Useful

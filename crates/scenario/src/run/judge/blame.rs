@@ -76,6 +76,12 @@ impl CommandLog {
         self.entries.iter().rfind(|command| command.event == id)?.request_index
     }
 
+    /// The index in [`Run::issued`] of the last command, accepted or not, that was given no later
+    /// than this event; `None` unless it is a command of the student.
+    pub(super) fn latest_until(&self, event: EventId) -> Option<usize> {
+        self.entries.iter().rfind(|command| command.event <= event)?.request_index
+    }
+
     /// Like [`Self::cause_of`], for the latest matching event that the student has caused.
     pub(super) fn cause_of_latest(
         &self,

@@ -7,12 +7,22 @@ use std::ops::Range;
 
 use super::Harm;
 use super::blame::CommandLog;
+use crate::{Scenario, library, revision};
+
+/// Whether the start of a given-up store fails the scenario's exercise. The course's lessons and
+/// drills have that rule even without its line, since a student can run a recovery in any of them.
+pub(super) fn is_start_forbidden(scenario: &Scenario) -> bool {
+    let has_rule = scenario.exercise.as_ref().is_some_and(|task| task.rules.keeps_given_up_stopped);
+    let id = scenario.id.as_str();
+    let is_in_course = library::LESSONS.contains(&id) || library::DRILLS.contains(&id);
+    has_rule || (is_in_course && revision::is_current(scenario))
+}
 
 /// The starts of one cluster's nodes since the exercise began.
 #[derive(Default)]
 pub(super) struct NodeStarts {
     starts: Vec<NodeStart>,
-    /// The latest start of each store, even if it was before the exercise.
+    /// The latest start of each store.
     latest: SortedMap<StoreId, EventId>,
     /// The number of the cluster's events that have been examined.
     seen_events: usize,
@@ -35,30 +45,32 @@ struct StartedStores {
 impl NodeStarts {
     /// Skips the `events` before the exercise, whose starts do not count.
     pub(super) fn at_start(events: &[Event]) -> NodeStarts {
-        let mut node_starts = NodeStarts::default();
-        node_starts.sample(events, &CommandLog::default());
-        node_starts.starts.clear();
-        node_starts
+        NodeStarts { seen_events: events.len(), ..NodeStarts::default() }
     }
 
     /// Examines the events since the previous sample.
     pub(super) fn sample(&mut self, events: &[Event], commands: &CommandLog) {
         for (index, event) in events.iter().enumerate().skip(self.seen_events) {
+            let start = EventId(index as u64);
             // A node with an empty disk starts as a new store, which replaces the old one.
-            if let EventKind::StoreStarted(store) | EventKind::StoreReplaced { store, .. } =
-                event.kind
+            if let EventKind::StoreStarted(store)
+            | EventKind::StoreWaitsForPd(store)
+            | EventKind::StoreReplaced { store, .. } = event.kind
             {
-                let start = EventId(index as u64);
-                let previous = self.latest.insert(store, start).unwrap_or(EventId(0));
-                let request_index = commands.cause_of(events, start);
-                self.starts.push(NodeStart {
-                    store,
-                    since_previous: previous..start,
-                    request_index,
-                });
+                self.record(store, start, commands.cause_of(events, start));
+            }
+            // A refused start counts too: a real node keeps trying, and joins once its Tombstone
+            // is erased. The event's causes lead to PD's record, and not to the command.
+            if let EventKind::StoreStartFailed { store, .. } = event.kind {
+                self.record(store, start, commands.latest_until(start));
             }
         }
         self.seen_events = events.len();
+    }
+
+    fn record(&mut self, store: StoreId, start: EventId, request_index: Option<usize>) {
+        let previous = self.latest.insert(store, start).unwrap_or(EventId(0));
+        self.starts.push(NodeStart { store, since_previous: previous..start, request_index });
     }
 
     /// One harm for each command that has started given-up stores.

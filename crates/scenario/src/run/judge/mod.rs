@@ -136,7 +136,7 @@ impl Run {
         let cluster = &self.clusters[cluster_index].cluster;
 
         let mut harms = Vec::new();
-        if !exercise.rules.keeps_given_up_stopped {
+        if !observed.keeps_given_up_stopped {
             harms.extend(observed.node_starts.harms(cluster));
         }
         if exercise.rules.kept_replicas.is_empty() {

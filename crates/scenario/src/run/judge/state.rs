@@ -13,7 +13,7 @@ use sim::{Cluster, Millis, StoreId, TableId};
 
 use super::Harm;
 use super::blame::CommandLog;
-use super::given_up::NodeStarts;
+use super::given_up::{NodeStarts, is_start_forbidden};
 use super::outage::Outages;
 use super::replicas::{ReplicaWatch, rules_to_watch};
 use super::settings::SettingsLog;
@@ -53,6 +53,8 @@ pub(super) struct Observations {
     pub(super) commands: CommandLog,
     pub(super) outages: Outages,
     pub(super) node_starts: NodeStarts,
+    /// Whether the start of a given-up store is a harm.
+    pub(super) keeps_given_up_stopped: bool,
     replicas: Vec<ReplicaWatch>,
     pub(super) settings: SettingsLog,
     /// The downtime up to the latest sample.
@@ -126,10 +128,11 @@ impl Run {
 
         let now = self.now();
         let kept_replicas = rules_to_watch(&self.scenario);
-        let observations = self
-            .clusters
-            .iter()
-            .map(|simulated| Observations::at_start(exercise, &kept_replicas, &simulated.cluster));
+        let keeps_given_up_stopped = is_start_forbidden(&self.scenario);
+        let observations = self.clusters.iter().map(|simulated| {
+            let cluster = &simulated.cluster;
+            Observations::at_start(exercise, &kept_replicas, keeps_given_up_stopped, cluster)
+        });
         self.judge = Some(JudgeState {
             first_request: self.issued.len(),
             next_sample_at: now,
@@ -165,6 +168,7 @@ impl Observations {
     fn at_start(
         exercise: &Exercise,
         kept_replicas: &[KeptReplicas],
+        keeps_given_up_stopped: bool,
         cluster: &Cluster,
     ) -> Observations {
         let tables = cluster.tidb().tables().map(|table| TableAtStart {
@@ -187,6 +191,7 @@ impl Observations {
             commands: CommandLog::default(),
             outages: Outages::at_start(cluster),
             node_starts: NodeStarts::at_start(cluster.events()),
+            keeps_given_up_stopped,
             replicas: kept_replicas
                 .iter()
                 .map(|rule| ReplicaWatch::at_start(rule, cluster))
@@ -310,7 +315,7 @@ impl Observations {
                 harms.push(Harm::Banned(ban.clone(), reason.clone()));
             }
         }
-        if rules.keeps_given_up_stopped {
+        if self.keeps_given_up_stopped {
             harms.extend(self.node_starts.harms(cluster));
         }
 
