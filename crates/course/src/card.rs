@@ -2,28 +2,68 @@
 //! that also work in a real cluster.
 
 use scenario::{Request, Scenario, Text, is_real};
+use sim::command::{TiupAction, TiupCommand};
+use sim::{Command, PdCommand};
 
 /// The real commands of a lesson, each kind once.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CommandCard {
     pub title: Text,
-    /// Each command as the lesson first uses it, with its description.
-    pub commands: Vec<(String, Text)>,
+    pub commands: Vec<CardCommand>,
+}
+
+/// An entry of a [`CommandCard`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct CardCommand {
+    /// The command as the lesson first uses it.
+    pub line: String,
+    pub description: Text,
+    /// How a command of this kind can lose data, if it can.
+    pub warning: Option<Text>,
 }
 
 impl CommandCard {
     /// Collects the commands from the lesson's steps and its solution.
     pub fn from_lesson(lesson: &Scenario) -> CommandCard {
-        let mut commands: Vec<(String, Text)> = Vec::new();
+        let mut commands: Vec<CardCommand> = Vec::new();
         for request in lesson.real_commands_with_solution() {
             let Some(syntax) = request.syntax() else { continue };
-            let description = Text::from_fn(|lang| lang.text(syntax.help).to_owned());
+            let description = translated(syntax.help);
             // Commands of one kind share their description.
-            if commands.iter().all(|(_, listed)| *listed != description) {
-                commands.push((as_written(&request, lesson), description));
+            if commands.iter().all(|listed| listed.description != description) {
+                let warning = warning_key(&request).map(translated);
+                commands.push(CardCommand {
+                    line: as_written(&request, lesson),
+                    description,
+                    warning,
+                });
             }
         }
         CommandCard { title: lesson.title.clone(), commands }
+    }
+}
+
+fn translated(key: &'static str) -> Text {
+    Text::from_fn(|lang| lang.text(key).to_owned())
+}
+
+/// The text key of the warning for this kind of command, if it can lose data.
+fn warning_key(request: &Request) -> Option<&'static str> {
+    match request {
+        Request::Command(Command::Pd(PdCommand::RemoveFailedStores { .. })) => {
+            Some("cards-warn-recovery")
+        }
+        Request::Command(Command::Pd(PdCommand::RemoveTombstone)) => Some("cards-warn-erase"),
+        Request::Command(Command::Tiup(TiupCommand { action, .. })) => match action {
+            TiupAction::Prune { .. } => Some("cards-warn-prune"),
+            TiupAction::ScaleIn { .. } => Some("cards-warn-force"),
+            TiupAction::Start
+            | TiupAction::Restart
+            | TiupAction::Reload(_)
+            | TiupAction::Upgrade(..) => Some("cards-warn-start"),
+            TiupAction::Stop | TiupAction::ScaleOut(_) | TiupAction::ScaleOutPd(_) => None,
+        },
+        Request::Command(_) | Request::Query(_) | Request::Wait(_) => None,
     }
 }
 

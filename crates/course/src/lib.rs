@@ -20,7 +20,7 @@ mod progress;
 mod replay;
 mod verdict;
 
-pub use card::CommandCard;
+pub use card::{CardCommand, CommandCard};
 pub use check::{LessonFlaw, check_lesson};
 pub use course::{Course, Handout};
 pub use drill::{Debrief, Drill, RepairScore};

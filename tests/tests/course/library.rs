@@ -1,6 +1,6 @@
 //! The lessons and drills of the course. `crates/cli/tests/program/course.rs` plays them all.
 
-use course::{built_in_parts, drill};
+use course::{CommandCard, built_in_parts, drill};
 use scenario::{Harm, Scenario, Step, library, revision};
 use sim::StoreId;
 
@@ -94,4 +94,26 @@ fn a_store_that_the_student_gives_up_must_not_start_in_a_lesson_without_that_rul
     let own = Scenario { id: "own".to_owned(), ..lesson.clone() };
     let earlier = revision::load("tiflash-learners", 2).expect("it is kept");
     assert_eq!([lesson, reworded, own, earlier].map(is_harmed), [true, true, false, false]);
+}
+
+#[test]
+fn a_card_warns_of_the_commands_that_can_lose_data() {
+    for (id, command, warning) in [
+        ("unsafe-recovery", "remove-failed-stores 1", Some("loses acknowledged writes")),
+        ("unsafe-recovery", "remove-failed-stores show", None),
+        ("convergence", "remove-tombstone", Some("split brain")),
+        ("bring-it-back", "cluster start", Some("given up")),
+        ("bring-it-back", "--force", Some("copy a disk")),
+        ("scale-in", "prune", Some("erases the records")),
+    ] {
+        let card = CommandCard::from_lesson(&library::load(id).expect("it is listed"));
+        let entry = card.commands.iter().find(|entry| entry.line.contains(command));
+        let found = entry.expect(command).warning.as_ref();
+
+        assert_eq!(found.is_some(), warning.is_some(), "{command}");
+        assert!(
+            found.zip(warning).is_none_or(|(text, words)| text.en.contains(words)),
+            "{command}"
+        );
+    }
 }

@@ -57,13 +57,17 @@ pub(super) fn cards_page(model: &Model, cards: &[CommandCard]) -> Html {
     }
 }
 
-/// The card's command lines, each with its meaning.
+/// The card's command lines, each with its meaning and its warning.
 fn command_list(model: &Model, card: &CommandCard) -> Html {
+    let lang = model.choices.lang;
     html! {
-        <dl>{ for card.commands.iter().map(|(line, meaning)| html! {
+        <dl>{ for card.commands.iter().map(|command| html! {
             <div>
-                <dt><code>{ line }</code></dt>
-                <dd>{ with_inline_code(meaning.get(model.choices.lang)) }</dd>
+                <dt><code>{ &command.line }</code></dt>
+                <dd>{ with_inline_code(command.description.get(lang)) }</dd>
+                if let Some(warning) = &command.warning {
+                    <dd class="card-warning">{ with_inline_code(warning.get(lang)) }</dd>
+                }
             </div>
         }) }</dl>
     }

@@ -124,10 +124,10 @@ fn each_lesson_has_a_card_with_real_commands_only() {
     assert_eq!(cards.len(), library::LESSONS.len());
     for card in &cards {
         assert!(!card.commands.is_empty(), "{}", card.title.en);
-        assert!(card.commands.iter().all(|(line, _)| scenario::is_real(line)), "{card:?}");
+        assert!(card.commands.iter().all(|command| scenario::is_real(&command.line)), "{card:?}");
     }
     let card = cards.iter().find(|card| card.title.en == "A rolling restart").expect("it is there");
-    let has = |words| card.commands.iter().any(|(line, _)| line.starts_with(words));
+    let has = |words| card.commands.iter().any(|command| command.line.starts_with(words));
     assert!(has("tiup cluster reload") && has("pd-ctl scheduler remove"), "{card:?}");
 }
 
