@@ -313,8 +313,9 @@ fn a_harmful_recovery_shows_its_verdict_and_no_longer_the_checklist() -> Result<
     browser.resize(1366, 768)?;
     browser.visit("../course/?lesson=unsafe-recovery")?;
     browser.test_id("to-task")?.click()?;
+    enter(&browser, "tiup cluster exec regionscope --command 'df -h'")?;
     enter(&browser, recovery)?;
-    for item in 0..3 {
+    for item in 0..4 {
         browser.test_id(&format!("tick-{item}"))?.click()?;
     }
     enter(&browser, recovery)?;

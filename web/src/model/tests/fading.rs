@@ -86,6 +86,7 @@ fn unsafe_recovery_waits_for_the_checklist_in_the_step_and_again_in_the_task() {
     assert!(model.runs.run().is_step_started(step));
 
     lesson(&mut model, LessonMsg::ToTask);
+    type_line(&mut model, "tiup cluster exec regionscope -R tikv --command 'df -h'");
     type_line(&mut model, "pd-ctl unsafe remove-failed-stores 4,5");
     assert!(last_answer(&model).starts_with("Go through the checklist"));
     assert_eq!(model.state().attempt().map(|attempt| attempt.command_count), Some(0));
@@ -105,6 +106,7 @@ fn the_checklist_goes_once_the_recovery_has_run_and_is_unticked_for_the_next_att
     let recovery = "pd-ctl unsafe remove-failed-stores 4,5,6,30";
     let mut model = opened("?lesson=unsafe-recovery", "");
     lesson(&mut model, LessonMsg::ToTask);
+    type_line(&mut model, "tiup cluster exec regionscope --command 'df -h'");
     type_line(&mut model, recovery);
     tick_all(&mut model);
     assert!(checklist(&model).has_held_back);
@@ -113,7 +115,24 @@ fn the_checklist_goes_once_the_recovery_has_run_and_is_unticked_for_the_next_att
     assert!(!checklist(&model).has_held_back);
 
     send(&mut model, Msg::Exercise(ExerciseMsg::BackToStart));
-    assert_eq!(checklist(&model).ticked, [false; 3]);
+    assert_eq!(checklist(&model).ticked, [false; 4]);
+}
+
+#[test]
+fn ticks_do_not_replace_a_look_at_each_host() {
+    let mut model = at_task("unsafe-recovery");
+    let command_count = |model: &Model| model.state().attempt().map(|it| it.command_count);
+    tick_all(&mut model);
+
+    for host in ["tikv-4", "tikv-6", "tiflash-30", "tikv-5"] {
+        type_line(&mut model, "pd-ctl unsafe remove-failed-stores 4,5,30");
+        assert!(last_answer(&model).starts_with("You have not looked"), "before {host}");
+        assert_eq!(command_count(&model), Some(0));
+        type_line(&mut model, &format!("ssh {host} df -h"));
+    }
+
+    type_line(&mut model, "pd-ctl unsafe remove-failed-stores 4,5,30");
+    assert_eq!(command_count(&model), Some(1));
 }
 
 #[test]

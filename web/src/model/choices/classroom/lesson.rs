@@ -7,12 +7,12 @@
 use std::ops::Range;
 
 use scenario::story::InputMode;
-use scenario::{Request, RunInput, SavedRun, Scenario, Step, Text};
+use scenario::{Request, Run, RunInput, SavedRun, Scenario, Step, Text};
 use sim::Millis;
 use sim::sorted::SortedMap;
 use view::guide::{ActionKind, AllowedActions};
 
-use super::checklist::{CHECKLIST_ID, Checklist};
+use super::checklist::{CHECKLIST_ID, Checklist, gives_up_unseen_store};
 use crate::model::choices::activity::Admission;
 use crate::model::runs::session::Session;
 
@@ -384,7 +384,7 @@ impl LessonState {
     }
 
     /// Decides on the student's requests. During the steps, the step's action plays it, queries
-    /// pass, and anything else is refused. In the task, only the checklist can hold a request back.
+    /// pass, and anything else is refused.
     pub(crate) fn admit<'a>(&self, requests: &[&'a Request], session: &Session) -> Admission<'a> {
         let steps = &session.run().scenario().steps;
         let held = requests.iter().copied().find(|request| self.holds_back(Some(request)));
@@ -392,7 +392,7 @@ impl LessonState {
         // The task accepts requests, and a step's own action plays it. In all other cases, `reason`
         // is the text key with which a command is refused.
         let reason = match self.stage_in(session) {
-            LessonStage::Task => return held.map_or(Admission::Accept, Admission::Hold),
+            LessonStage::Task => return self.admit_in_task(requests, held, session.run()),
             LessonStage::Before(step) if !self.is_predicted(steps, step) => "lesson-predict-first",
             LessonStage::Before(step) => match (steps[step].student_request(), held) {
                 (Some(action), Some(held)) if held == action => return Admission::Hold(held),
@@ -410,6 +410,23 @@ impl LessonState {
         let non_query =
             requests.iter().copied().find(|request| !matches!(request, Request::Query(_)));
         held.or(non_query).map_or(Admission::Accept, |request| Admission::Refuse(request, reason))
+    }
+
+    /// A task accepts everything but an unprepared unsafe recovery. `held` is the request that the
+    /// checklist holds back.
+    fn admit_in_task<'a>(
+        &self,
+        requests: &[&'a Request],
+        held: Option<&'a Request>,
+        run: &Run,
+    ) -> Admission<'a> {
+        if self.checklist.is_some()
+            && let Some(request) =
+                requests.iter().find(|request| gives_up_unseen_store(request, run))
+        {
+            return Admission::Refuse(request, "checklist-look-first");
+        }
+        held.map_or(Admission::Accept, Admission::Hold)
     }
 
     /// Shows the checklist, because it has held a request back.
