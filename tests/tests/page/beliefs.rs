@@ -102,3 +102,17 @@ fn followers_that_have_the_new_leaders_entries_are_not_pending() {
     assert!(row(&play).cells.iter().any(|cell| cell.in_pd.is_some_and(|peer| peer.pending)));
     assert!(!play.states().contains(&ReplicaState::Pending), "{:?}", play.states());
 }
+
+#[test]
+fn a_split_brain_shows_both_leaders() {
+    let play = Play::after(
+        "cut 1,2 5,502,503,pd; wait 30s; pd-ctl unsafe remove-failed-stores 1,2; \
+         wait until recovery finished; wait 1m; pd-ctl operator add remove-peer 60 1; wait 20s",
+    );
+
+    let states = replica_states(&play.drawing(CLOSE));
+    assert_eq!(states[0], ReplicaState::StrayLeader, "{states:?}");
+    assert!(states.contains(&ReplicaState::Leader), "{states:?}");
+    let texts = play.texts(CLOSE);
+    assert!(texts.contains("Old leader"), "{texts}");
+}

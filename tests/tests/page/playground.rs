@@ -685,7 +685,8 @@ fn mark(cluster: &Cluster, id: RegionId, store: StoreId) -> Option<ReplicaState>
     let region =
         cluster.newest_region(id).or(info.map(|info| &info.region)).or(forgotten.as_ref())?;
     let Some(member) = region.peer_on(store) else {
-        return machine.peer(id).map(|_| ReplicaState::Stray);
+        let leads = machine.peer(id)?.is_leader();
+        return Some(if leads { ReplicaState::StrayLeader } else { ReplicaState::Stray });
     };
     let leader = cluster.leader_of(id);
     let others: Vec<_> =

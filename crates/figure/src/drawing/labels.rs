@@ -441,7 +441,7 @@ pub(crate) fn role(member: &RowMember, is_renewed: bool, lang: Lang) -> Vec<Stri
             &["picture-stalled", "picture-stalled-short"]
         }
         ReplicaState::StrandedLeader => &["picture-stranded", "picture-stranded-short"],
-        ReplicaState::ReplacedLeader => &["picture-replaced"],
+        ReplicaState::ReplacedLeader | ReplicaState::StrayLeader => &["picture-replaced"],
         ReplicaState::ForceLeader => &["picture-force-leader", "picture-force-leader-short"],
         ReplicaState::Follower | ReplicaState::Leaderless if member.is_candidate => {
             &["picture-candidate"]
@@ -533,7 +533,7 @@ pub(crate) fn role_note(
             &["picture-pending-done", "picture-pending-done-short"]
         }
         (None, ReplicaState::Pending) => &["picture-pending-means", "picture-behind-short"],
-        (None, ReplicaState::Stray) => &["picture-stray-means"],
+        (None, ReplicaState::Stray | ReplicaState::StrayLeader) => &["picture-stray-means"],
         (None, ReplicaState::Down) => &["picture-down-means"],
         (None, ReplicaState::Dead) => &["picture-dead-means"],
         (None, ReplicaState::Stopped) => return None,
@@ -580,7 +580,7 @@ fn has_leaders_log(row: &Row, member: &RowMember) -> bool {
 /// The text key of the note for a member that a working leader does not reach, or that is behind
 /// on an unreliable link.
 fn out_of_reach_note(row: &Row, member: &RowMember) -> Option<&'static str> {
-    let is_working_member = !member.state.is_unresponsive() && member.state != ReplicaState::Stray;
+    let is_working_member = !member.state.is_unresponsive() && !member.state.is_stray();
     let is_on_faulty_link = member.link_fault == Some(LinkFault::Unreliable);
     if !(member.participation.is_out_of_reach() || is_on_faulty_link) || !is_working_member {
         return None;

@@ -26,7 +26,7 @@ pub(crate) fn color(pen: &Pen<'_>, member: &RowMember) -> Color {
         ReplicaState::Dead | ReplicaState::Down if member.is_harmful => {
             pen.color_on_card(member.column, Color::Broken)
         }
-        ReplicaState::StrandedLeader => Color::Broken,
+        ReplicaState::StrandedLeader | ReplicaState::StrayLeader => Color::Broken,
         ReplicaState::ReplacedLeader
         | ReplicaState::ForceLeader
         | ReplicaState::Pending
@@ -89,7 +89,7 @@ pub(crate) fn draw(
     let (name, glyph, radius, paint) = match member.state {
         ReplicaState::Leader => (ring, Glyph::Circle, outer_radius, Paint::outline(color, stroke)),
         // This ring stays where it is while the successor gets its own.
-        ReplicaState::StrandedLeader | ReplicaState::ReplacedLeader => {
+        ReplicaState::StrandedLeader | ReplicaState::ReplacedLeader | ReplicaState::StrayLeader => {
             let paint = Paint::outline(color, Stroke::Dashed);
             (("stranded-ring", region, store), Glyph::Circle, outer_radius, paint)
         }
@@ -118,6 +118,7 @@ fn symbol_style(pen: &Pen<'_>, member: &RowMember, color: Color, stroke: Stroke)
         ReplicaState::Leader
         | ReplicaState::StrandedLeader
         | ReplicaState::ReplacedLeader
+        | ReplicaState::StrayLeader
         | ReplicaState::ForceLeader => (Paint::fill(color), 0.95),
         // A filled circle would look like a leader.
         ReplicaState::Learner if member.engine == Engine::TiFlash => (Paint::fill(color), 1.0),

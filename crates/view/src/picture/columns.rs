@@ -199,7 +199,7 @@ impl<'a> PanelStores<'a> {
             matrix.rows.iter().flat_map(|row| ReplicaState::all_in_row(row, matrix))
         {
             // A stray peer still exists, but is no longer a member of its Region.
-            counts[index].members += usize::from(state != ReplicaState::Stray);
+            counts[index].members += usize::from(!state.is_stray());
             counts[index].leaders += usize::from(state == ReplicaState::Leader);
         }
 

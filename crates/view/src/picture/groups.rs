@@ -218,7 +218,7 @@ impl<'a, 'b> RegionGrouper<'a, 'b> {
         let mut members = Vec::new();
         for (panel, appearance) in appearances.iter().enumerate() {
             for (column, state) in &appearance.replicas {
-                if *state != ReplicaState::Stray {
+                if !state.is_stray() {
                     members.push((panel, self.cards[*column].stores[0]));
                 }
             }

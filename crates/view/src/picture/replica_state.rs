@@ -27,6 +27,8 @@ pub enum ReplicaState {
     Leaderless,
     /// A peer that is no longer a member.
     Stray,
+    /// A peer that is no longer a member, but leads by its old list of members, as in a split brain.
+    StrayLeader,
     /// A member that runs, but has not answered its leader for ten minutes.
     Down,
     /// A member on a stopped store, which may start again.
@@ -48,6 +50,7 @@ impl ReplicaState {
         let is_replaced = || row.pd_leader.is_some_and(|leader| leader != store);
         Some(match (cell.role, cell.live_condition) {
             (CellRole::Empty | CellRole::Tombstone, _) => return None,
+            (CellRole::Stray, _) if cell.thinks_it_leads => ReplicaState::StrayLeader,
             (CellRole::Stray, _) => ReplicaState::Stray,
             (CellRole::Leader, _) if is_replaced() && is_cut_off => ReplicaState::ReplacedLeader,
             (CellRole::Leader, _) if !matrix.has_working_leader(row) => {
@@ -89,6 +92,11 @@ impl ReplicaState {
         if self == ReplicaState::Leader { ReplicaState::Follower } else { self }
     }
 
+    /// Whether the peer is no longer a member of its Region.
+    pub fn is_stray(self) -> bool {
+        matches!(self, ReplicaState::Stray | ReplicaState::StrayLeader)
+    }
+
     /// Whether the member does not answer its leader.
     pub fn is_unresponsive(self) -> bool {
         matches!(self, ReplicaState::Down | ReplicaState::Stopped | ReplicaState::Dead)
@@ -116,6 +124,7 @@ impl ReplicaState {
             ReplicaState::CutOff => "cut-off",
             ReplicaState::Leaderless => "leaderless",
             ReplicaState::Stray => "stray",
+            ReplicaState::StrayLeader => "stray-leader",
             ReplicaState::Down => "down",
             ReplicaState::Stopped => "stopped",
             ReplicaState::Dead => "dead",

@@ -603,8 +603,7 @@ fn draw_leader_link(
     let columns = &pen.panel.columns;
     let is_partitioned = columns[leader.column].is_cut_from(&columns[member.column]);
     // A stray replica is no longer a member of the Region, so the leader sends it nothing.
-    let is_running_member =
-        columns[member.column].is_running && member.state != ReplicaState::Stray;
+    let is_running_member = columns[member.column].is_running && !member.state.is_stray();
     if leader.column == member.column || is_partitioned || !is_running_member {
         return;
     }

@@ -442,7 +442,8 @@ fn draw_symbol(
     if is_dimmed && pen.panel.columns[member.column].is_running {
         // Mask the row's line, which would show through the translucent symbol.
         let name = ("mask", region, member.store.0);
-        let has_ring = member.state.leads() || member.state == ReplicaState::ReplacedLeader;
+        let has_ring = member.state.leads()
+            || matches!(member.state, ReplicaState::ReplacedLeader | ReplicaState::StrayLeader);
         let mask_radius = if has_ring { radius } else { 0.72 * radius };
         pen.draw_glyph(name, Glyph::Circle, center, mask_radius, Paint::fill(Color::Card));
     }
