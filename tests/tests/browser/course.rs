@@ -329,6 +329,17 @@ fn a_harmful_recovery_shows_its_verdict_and_no_longer_the_checklist() -> Result<
 }
 
 #[test]
+fn a_remark_on_real_clusters_follows_the_result_in_a_fold() -> Result<()> {
+    let browser = Browser::blank()?;
+    browser.visit("../course/?lesson=cluster-parts")?;
+    browser.test_id("lesson-continue")?.click()?;
+
+    ensure!(browser.test_id("reality")?.text()? == "On a real cluster");
+    browser.find("[data-testid=reality] summary")?.click()?;
+    wait_for_text(&browser, &id("reality"), "load balancer")
+}
+
+#[test]
 fn the_console_of_a_lesson_shows_whole_lines() -> Result<()> {
     let browser = Browser::blank()?;
     browser.resize(1366, 768)?;

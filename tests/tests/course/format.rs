@@ -161,3 +161,16 @@ fn a_step_that_is_named_after_its_command_has_no_title() -> anyhow::Result<()> {
     }
     Ok(())
 }
+
+#[test]
+fn a_remark_on_real_clusters_is_kept_and_changes_no_answer() -> Result<()> {
+    let remark = "reality en It takes\nreality en hours.\nreality zh 需要数小时。\n";
+    let plain = lesson(LESSON).scenario(0)?;
+    let remarked = changed("\nsolution\n", &format!("\nsolution\n{remark}")).scenario(0)?;
+
+    let reread = Scenario::parse("printed", &remarked.to_string())?;
+    let reality = &reread.steps[reread.solution_step().expect("it has one")].reality;
+    assert_eq!([&reality.en, &reality.zh], ["It takes hours.", "需要数小时。"]);
+    assert_eq!(essential_script(remarked), essential_script(plain));
+    Ok(())
+}
