@@ -9,10 +9,12 @@ mod drill_endings;
 mod drills;
 mod format;
 mod judge;
+mod lesson_outcomes;
 mod library;
 mod own_course;
 mod progress;
 mod safety;
+mod shortcuts;
 
 use course::Lesson;
 use scenario::{Attempt, ClusterTarget, Run, SavedRun, Scenario};
