@@ -4,8 +4,9 @@
 //!
 //! A *warm-up* is a short wait before a step's first command other than `load`. It only gives the
 //! cluster a past, such as some writes and heartbeats, so it has no line and takes no time.
+//! A story *opens* on the state after the loads and warm-ups with which its first step begins.
 
-use scenario::{ConsoleOutcome, IssuedRequest, Request, RequestOrigin, Run, Step, Wait};
+use scenario::{ConsoleOutcome, IssuedRequest, Request, RequestOrigin, Run, Scenario, Step, Wait};
 use sim::ids::{MINUTE, SECOND};
 use sim::{Command, PdCommand};
 use text::{Lang, text};
@@ -38,18 +39,17 @@ enum PhaseActivity {
 }
 
 impl StepPhase {
-    /// The phases of a step, in their order.
-    pub fn all_in(step: &Step) -> Vec<StepPhase> {
+    /// The phases of the step at `step_index`, in their order.
+    pub fn all_in(scenario: &Scenario, step_index: usize) -> Vec<StepPhase> {
         use PhaseActivity::{Commands, WaitFor, WaitUntil};
 
+        let step = &scenario.steps[step_index];
         let mut phases: Vec<StepPhase> = Vec::new();
         // Whether time has passed since the last phase began.
         let mut has_waited = false;
-        let first_action = step.lines.iter().position(|line| is_action(&line.request));
+        let first_action = first_action(step, step_index);
         for (index, line) in step.lines.iter().enumerate() {
             let is_before_action = first_action.is_some_and(|action| index < action);
-            let may_warm_up =
-                is_before_action && matches!(line.request, Request::Wait(Wait::For(_)));
             let last = phases.last_mut().map(|phase| &mut phase.activity);
             let activity = match (&line.request, last) {
                 (Request::Query(_), _) => continue,
@@ -61,7 +61,9 @@ impl StepPhase {
                     continue;
                 }
                 (Request::Wait(wait), Some(Commands(earlier)))
-                    if !has_waited && !may_warm_up && is_wait_for_effect(wait, &earlier[0]) =>
+                    if !has_waited
+                        && !is_before_action
+                        && is_wait_for_effect(wait, &earlier[0]) =>
                 {
                     has_waited = true;
                     continue;
@@ -79,6 +81,11 @@ impl StepPhase {
             has_waited = false;
         }
         join_sequences(&phases, step)
+    }
+
+    /// Whether it only prepares the step's first action, by a warm-up or by setting a load.
+    pub(crate) fn is_preparation(&self) -> bool {
+        self.is_warm_up() || (self.is_before_action && !self.is_wait())
     }
 
     /// Its commands; none if it only lets time pass.
@@ -154,6 +161,18 @@ impl StepPhase {
         let since = run.issued().iter().skip_while(|issued| !begins_phase(issued));
         since.filter(|issued| matches!(issued.request, Request::Command(_))).take(count).collect()
     }
+}
+
+/// The index of the line before which the step warms up, if it does.
+fn first_action(step: &Step, step_index: usize) -> Option<usize> {
+    let action = step.lines.iter().position(|line| is_action(&line.request));
+    if action.is_some() || step_index > 0 {
+        return action;
+    }
+    // A new cluster has no past. So the first wait of a scenario is a warm-up even if only a later
+    // step has a command.
+    let wait = step.lines.iter().position(|line| matches!(line.request, Request::Wait(_)))?;
+    Some(wait + 1)
 }
 
 /// Whether a request ends a step's warm-up.

@@ -28,6 +28,7 @@ use crate::drawing::Drawing;
 use crate::earlier_step::EarlierStep;
 use crate::procedure::{self, JqFilter, Procedure, ProcedureLine, RecordedAnswers};
 use crate::staging::{self, ShownPanels};
+use crate::step_play::StepPlay;
 
 /// A chain of causes that is shorter than this says no more than the picture.
 const MIN_CAUSES: usize = 3;
@@ -44,13 +45,14 @@ pub struct Story {
     pub releases: scenario::Releases,
     /// The number of setup steps, which are played first and are not published.
     pub setup_step_count: usize,
-    /// The state from which the first published step is played, in that step's scene.
+    /// The state just before the story's first event, in the scene of its first published step.
     pub start: Option<PlayedStep>,
     /// The published steps. Unlike `scenario.steps`, they leave out setup and optional steps.
     pub steps: Vec<PlayedStep>,
     /// For the end of each step, the query or fragment that opens it in the lab.
     pub addresses: Vec<String>,
     /// The same for the state before the first published step, from which that step is played.
+    /// Unlike `start`, it comes before that step's warm-up.
     pub start_address: String,
     /// The causes of the incident, as the scenario states them.
     pub causes: Vec<IncidentCause>,
@@ -288,6 +290,24 @@ fn play_steps(scenario: &Scenario, jq: Option<JqFilter>) -> (Vec<PlayedStep>, Ve
     (steps, addresses)
 }
 
+/// Plays the setup steps, and the loads and warm-ups with which the first published step begins.
+fn run_to_opening(scenario: &Scenario) -> Run {
+    let mut run = new_run(scenario, &scenario.releases);
+    for _ in scenario.setup_steps() {
+        run.start_next_step();
+        run.finish_script();
+    }
+
+    let Some(step_index) = run.next_step() else { return run };
+    let play = StepPlay::new(scenario, step_index, ShownPanels::Shared);
+    if play.begins_before_opening() {
+        run.pause_script_before(play.line_after_opening());
+        run.start_step(step_index);
+        run.finish_script();
+    }
+    run
+}
+
 impl PlayedStep {
     /// Records the end of `step`. `views` has the state of each of the run's clusters.
     fn after_step(
@@ -336,14 +356,9 @@ impl PlayedStep {
         }
     }
 
-    /// The scene and the panels of the story's first step, before it has begun.
+    /// The scene and the panels of the story's first step, just before its first event.
     fn at_story_start(&self, scenario: &Scenario) -> PlayedStep {
-        let mut run = new_run(scenario, &scenario.releases);
-        for _ in scenario.setup_steps() {
-            run.start_next_step();
-            run.finish_script();
-        }
-
+        let run = run_to_opening(scenario);
         let scene = Scene { awaits_result: true, ..self.scene.clone() };
         let panel = |at_end: &ReleasePanel| {
             let index = at_end.cluster_index;

@@ -4,6 +4,8 @@ use figure::Story;
 use figure::phases::StepPhase;
 use figure::procedure::ProcedureLine;
 use scenario::{Run, Scenario};
+use sim::Millis;
+use sim::ids::SECOND;
 use view::{Lang, Projector};
 
 const CLUSTER: &str = "\
@@ -26,7 +28,7 @@ fn scenario(lines: &str) -> Scenario {
 
 fn running_lines(lines: &str, lang: Lang) -> Vec<String> {
     let scenario = scenario(lines);
-    let phases = StepPhase::all_in(&scenario.steps[0]);
+    let phases = StepPhase::all_in(&scenario, 0);
     let releases = scenario.releases;
     let mut run = Run::from_releases(scenario, &releases, None).expect("it can be run");
     run.start_next_step();
@@ -110,4 +112,24 @@ fn a_story_begins_in_the_look_of_its_first_step() {
     assert_eq!((start.scene.zoom, start.shown_panels()), (end.scene.zoom, end.shown_panels()));
     let stopped = |step: &figure::PlayedStep| step.panels[0].view.matrix.stores[0].is_stopped();
     assert_eq!([stopped(&start), stopped(end)], [false, true]);
+}
+
+#[test]
+fn a_story_opens_after_its_warm_up_and_before_its_first_event() {
+    for (lines, expected_seconds) in [
+        ("load all 1/s; wait 10s; stop store 1; wait 5s", 10),
+        ("load all 1/s; wait 8s; pd-ctl store; load off; wait 6s; stop store 1", 14),
+        // Without a command, only the first wait is a warm-up.
+        ("load all 1/s; wait 8s; load off; wait 6s", 8),
+        ("wait 30s; pd-ctl store", 30),
+        // A long wait, and a wait for a condition, are events.
+        ("wait 10s; load all 1/s; wait 5m; stop store 1", 10),
+        ("wait 10s; load all 1/s; wait until all regions led; stop store 1", 10),
+        ("stop store 1; wait 5s", 0),
+    ] {
+        let start = Story::from_scenario(&scenario(lines)).start.expect("the story has a step");
+
+        assert_eq!(start.at, Millis(expected_seconds * SECOND), "{lines}");
+        assert!(!start.panels[0].view.matrix.stores[0].is_stopped(), "{lines}");
+    }
 }

@@ -239,6 +239,20 @@ mod slow {
     }
 
     #[test]
+    fn every_story_opens_on_a_working_cluster() {
+        for id in library::incident_ids() {
+            let mut scenario = super::super::without_cures(id);
+            scenario.steps.truncate(1);
+            let opening = Story::from_scenario(&scenario).start.expect("the story has a step");
+
+            let drawing = opening.drawing(SceneFormat::Wide.size(), Lang::En);
+            let mut colors = drawing.items.iter().flat_map(|item| item.colors());
+            assert!(colors.all(|color| color != Color::Broken), "{id} opens on something red");
+            assert_eq!(opening.panels[0].verdict.health, Health::Healthy, "{id}");
+        }
+    }
+
+    #[test]
     fn a_refused_start_is_drawn_and_the_stores_regions_stay_counted() {
         let story = play_story("live-store-tombstone");
         for format in SceneFormat::ALL {

@@ -559,17 +559,17 @@ impl Run {
         self.compare_clusters();
     }
 
-    /// Like [`Run::advance`], but stops as soon as the script is done.
+    /// Like [`Run::advance`], but stops as soon as the script is done or paused.
     pub fn advance_script(&mut self, until: Millis) {
         self.finish_partial_moment();
         self.execute_due_lines();
-        while self.can_advance_towards(until) && !self.is_idle() {
+        while self.can_advance_towards(until) && !self.is_idle() && !self.is_script_paused() {
             self.advance_to_next_poll(until);
         }
         self.compare_clusters();
     }
 
-    /// Advances until the script is done.
+    /// Advances until the script is done or paused.
     pub fn finish_script(&mut self) {
         self.advance_script(Millis(u64::MAX));
     }

@@ -212,11 +212,11 @@ fn a_warm_up_has_no_line_and_takes_no_time() {
     let lines_of = |commands: &str| {
         let file = format!(
             "scenario warm-up\nstore 1,2,3 tikv\ntable shop.orders\n\n\
-             step\ntitle en Warm-up\n{}\n",
+             step\ntitle en Start\nwait 10s\n\nstep\ntitle en Warm-up\n{}\n",
             commands.replace("; ", "\n")
         );
         let scenario = scenario::Scenario::parse("warm-up.scn", &file).expect("it is sound");
-        let lines = lines_until_ready(&mut playing_step(&Story::from_scenario(&scenario), 0));
+        let lines = lines_until_ready(&mut playing_step(&Story::from_scenario(&scenario), 1));
         let total_ms: f64 = lines.iter().map(|line| line.duration_ms).sum();
         let texts = lines.into_iter().map(|line| line.text).filter(|text| !text.is_empty());
         (texts.collect::<Vec<_>>(), total_ms)
@@ -231,6 +231,29 @@ fn a_warm_up_has_no_line_and_takes_no_time() {
     // A long wait is a part of the story, and so is one that leads to no command.
     assert_eq!(lines_of("wait 2m; stop store 1").0[0], "Now: waiting 2 minutes.");
     assert_eq!(lines_of("wait 70s; pd-ctl store").0, ["Now: waiting 70 seconds."]);
+}
+
+#[test]
+fn the_frame_stays_hidden_until_it_has_caught_up_with_the_storys_opening() {
+    let (mut model, story) = playing("tikv-9590", 0);
+    let opening = story.start.expect("the story has a step");
+
+    // The story page shows the frame from its first line on.
+    while model.line_for_story().is_none() {
+        send(&mut model, Msg::Frame(FRAME_MS));
+        while model.work_slice() {}
+        model.end_frame();
+    }
+
+    assert_eq!(model.runs.cluster_view(0).at, opening.at);
+}
+
+#[test]
+fn a_first_step_that_only_warms_up_has_nothing_to_play() {
+    let (mut model, story) = playing("pd-5044", 0);
+
+    assert!(lines_until_ready(&mut model).is_empty());
+    assert_eq!(model.runs.run().now(), story.steps[0].at);
 }
 
 #[test]
@@ -265,8 +288,8 @@ fn the_pauses_between_the_lines_leave_the_run_as_it_is() {
 
 #[test]
 fn a_step_has_its_look_and_panels_from_the_start_and_its_values_only_at_the_end() {
-    for step in [0, 2] {
-        let (mut model, story) = playing("pd-10350", step);
+    for (id, step) in [("pd-6107", 0), ("pd-10350", 2)] {
+        let (mut model, story) = playing(id, step);
         let at_rest = &story.steps[step];
 
         let lines = lines_until_ready(&mut model);

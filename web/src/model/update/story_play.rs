@@ -17,7 +17,7 @@ impl Model {
     pub(super) fn play_story_step(&mut self, panels: ShownPanels) -> Vec<Effect> {
         let Some(step) = self.runs.run().next_step() else { return Vec::new() };
         let scenario = self.runs.run().scenario();
-        let play = StepPlay::new(&scenario.steps[step], panels);
+        let play = StepPlay::new(scenario, step, panels);
         // The story page never shows the frame's picture of the setup, so nothing of that may stay.
         if step == scenario.setup_steps().len() {
             self.choices.opening_count += 1;
@@ -27,8 +27,10 @@ impl Model {
         self.runs.current.pause_script_before(play.next_pause());
         if let Some(frame) = &mut self.choices.screen.story_frame {
             // The story page shows this frame when it gets `now`, also for a step without any
-            // phase.
-            frame.unsent_line = Some(now_line(&play, ""));
+            // phase. It keeps its opening picture until the frame has caught up with that.
+            if !play.begins_before_opening() {
+                frame.unsent_line = Some(now_line(&play, ""));
+            }
             frame.play = Some(play);
         }
         // An embedded cluster saves nothing, so the step is performed at once.
@@ -70,14 +72,19 @@ impl Model {
     /// Lets `elapsed_ms` pass for the line of the playing step. Once that is read and the script
     /// has reached the next phase, executes that phase's commands, and shows them with its line.
     pub(super) fn advance_step_play(&mut self, elapsed_ms: f64) {
-        let frame = self.choices.screen.story_frame.as_mut();
-        let Some(play) = frame.and_then(|frame| frame.play.as_mut()) else { return };
+        let Some(frame) = &mut self.choices.screen.story_frame else { return };
+        let Some(play) = &mut frame.play else { return };
         play.advance(elapsed_ms);
         if play.is_reading() || !self.runs.run().is_script_paused() {
             return;
         }
 
         play.begin_phase();
+        if play.has_just_passed_opening() {
+            // The frame is shown from now on, without a transition from what it drew while hidden.
+            frame.unsent_line = Some(now_line(play, ""));
+            self.choices.opening_count += 1;
+        }
         self.runs.current.pause_script_before(play.next_pause());
         self.show_newest_view();
         // The scene of a step's first phase has not been derived yet.
