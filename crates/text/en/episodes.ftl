@@ -166,8 +166,8 @@ compared-full-disks = too few voters have disk space, so writes fail
 compared-entries-dropped = log entries are dropped, so nothing commits
 compared-lacks-snapshot = { $store } still lacks its snapshot, so it cannot confirm a write
 compared-electing = { $count ->
-    [one] Region { $region } is electing a leader
-   *[other] { $count } Regions are electing leaders
+    [one] Region { $region } is waiting for a new leader
+   *[other] { $count } Regions are waiting for new leaders
 }
 compared-unreported = { $count ->
     [one] your app waits for Region { $region } to report to PD
@@ -401,12 +401,12 @@ episode-leader-lost = { $count ->
 }
 episode-writes-wait = Only a leader takes writes. So a Region without one takes none, until its other voters have elected a new one.
 episode-election = { $count ->
-    [one] { $done }, and Region { $region } is electing a leader
-   *[other] { $done }, and { $count } Regions are electing leaders
+    [one] { $done }, and Region { $region } is waiting for a new leader
+   *[other] { $done }, and { $count } Regions are waiting for new leaders
 }
 episode-election-goes-on = { $count ->
-    [one] { $done }. Region { $region } is still electing a leader
-   *[other] { $done }. { $count } Regions are still electing leaders
+    [one] { $done }. Region { $region } is still waiting for a new leader
+   *[other] { $done }. { $count } Regions are still waiting for new leaders
 }
 episode-election-takes-time = A majority is connected. An election starts when a voter's timer runs out, after 10 to 20 seconds.
 episode-leader-is-not-enough = A new leader will not be enough: a write needs a majority with room, and the disk of { $store } is full.

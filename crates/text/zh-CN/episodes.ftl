@@ -156,8 +156,8 @@ compared-full-disks = 有磁盘空间的 Voter 太少，写入失败
 compared-entries-dropped = 日志条目被丢弃，写入无法提交
 compared-lacks-snapshot = { $store } 还没有收到快照，无法确认写入
 compared-electing = { $count ->
-    [one] Region { $region } 正在选举 Leader
-   *[other] { $count } 个 Region 正在选举 Leader
+    [one] Region { $region } 正在等待新的 Leader
+   *[other] { $count } 个 Region 正在等待新的 Leader
 }
 compared-unreported = { $count ->
     [one] 应用在等待 Region { $region } 向 PD 上报
@@ -356,12 +356,12 @@ episode-leader-lost = { $count ->
 }
 episode-writes-wait = 只有 Leader 接收写入。所以没有 Leader 的 Region 无法写入，直到其余 Voter 选出新的 Leader。
 episode-election = { $count ->
-    [one] { $done }，Region { $region } 正在选举 Leader
-   *[other] { $done }，{ $count } 个 Region 正在选举 Leader
+    [one] { $done }，Region { $region } 正在等待新的 Leader
+   *[other] { $done }，{ $count } 个 Region 正在等待新的 Leader
 }
 episode-election-goes-on = { $count ->
-    [one] { $done }。Region { $region } 仍在选举 Leader
-   *[other] { $done }。{ $count } 个 Region 仍在选举 Leader
+    [one] { $done }。Region { $region } 仍在等待新的 Leader
+   *[other] { $done }。{ $count } 个 Region 仍在等待新的 Leader
 }
 episode-election-takes-time = 能互相通信的 Voter 已经足够。但 Voter 要等计时器到期（10 到 20 秒）才会请求投票。
 episode-leader-is-not-enough = 选出新的 Leader 还不够：写入需要多数 Voter 都有空间，而 { $store } 的磁盘已满。

@@ -191,7 +191,7 @@ fn a_store_out_of_reach_is_named_as_what_holds_an_action_up() {
 fn an_election_is_awaited_while_full_disks_stop_other_regions() {
     let visitor = after(&["store 5 > Fill the disk", "store 1 > Lose the disk"]);
     let headline = &visitor.model.shown.narration().headline;
-    assert!(!headline.contains("electing"), "{headline}");
+    assert!(!headline.contains("new leader"), "{headline}");
 }
 
 #[test]
@@ -506,10 +506,10 @@ fn an_action_is_not_blamed_for_leaders_that_were_missing_before() {
     let mut visitor = Visitor::new("Whole cluster");
     visitor.click("store 2");
     visitor.choose("Restart");
-    watch(&mut visitor.model, |model| model.shown.narration().headline.contains("electing"));
+    watch(&mut visitor.model, |model| model.shown.narration().headline.contains("new leader"));
     visitor.click("switch 1");
     visitor.model.refresh();
-    let headline = "TiKV 1 stopped, and 4 Regions are electing leaders.";
+    let headline = "TiKV 1 stopped, and 4 Regions are waiting for new leaders.";
     assert_eq!(visitor.model.shown.narration().headline, headline);
 }
 
