@@ -233,6 +233,11 @@ mod slow {
         for format in SceneFormat::ALL {
             assert_drawn(&story.steps[2], format, &["Where is", "Was not found"]);
             assert_drawn(&story.steps[3], format, &["I blacklisted it"]);
+            for lang in Lang::ALL {
+                let drawing = story.steps[2].drawing(format.size(), lang);
+                let names_both = |text: &str| text.contains('5') && text.contains('6');
+                assert!(drawing.texts().any(names_both), "{format:?} {lang:?} lacks the blacklist");
+            }
         }
         let picture = story.steps[3].picture(SceneFormat::Wide.size(), Lang::En);
         assert_eq!(picture.panels[1].region_detail.as_ref().expect("a close-up").blacklists, []);

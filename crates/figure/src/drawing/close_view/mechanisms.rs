@@ -23,6 +23,8 @@ pub(crate) fn note(detail: &RegionDetail, member: &RowMember, lang: Lang) -> Opt
         return Some(vec![
             text!(lang, "picture-has-blacklisted", stores),
             text!(lang, "picture-blacklists", stores),
+            // On the narrowest cards, the cross refers to the label on the arcs: "✕ blacklisted".
+            format!("✕ {}", blacklisted.join(",")),
         ]);
     }
     if detail.blacklists.iter().any(|entry| entry.target == member.store) {
