@@ -15,4 +15,7 @@ export default [
   js.configs.recommended,
   { ignores: ["**/*-worker.js"], languageOptions: { globals: globals.browser } },
   { files: ["**/*-worker.js"], languageOptions: { globals: globals.worker } },
+  // player.d.ts explains these names.
+  { files: ["**/story-live.js"], languageOptions: { globals: { playerPosition: "readonly" } } },
+  { files: ["**/player-position.js"], languageOptions: { globals: { module: "readonly" } } },
 ];

@@ -1,6 +1,6 @@
 // A story's dial: the marks, the pictures and the link follow its slider. The pictures come from one
 // file, which is loaded when the section comes near. figure.js moves the section into the story while
-// it is a slide.
+// it is a slide, and then also moves the slider. Whatever moves it sends the event `input`.
 "use strict";
 addEventListener("DOMContentLoaded", () => {
   /** The pictures are loaded when their place is this far below the window. */
@@ -68,7 +68,7 @@ addEventListener("DOMContentLoaded", () => {
     cells.forEach((cell, index) => {
       cell.addEventListener("click", () => {
         slider.valueAsNumber = index;
-        follow();
+        slider.dispatchEvent(new Event("input"));
       });
     });
   }

@@ -1,4 +1,5 @@
 // Shows the steps of a story one at a time. Without this script they stand one below the other.
+// player-position.js says where each key leads, and `show` draws that position.
 "use strict";
 // Before anything is drawn: only one step gets room.
 document.documentElement.classList.add("script");
@@ -6,9 +7,9 @@ const early = new URLSearchParams(location.search).get("theme");
 if (["light", "dark"].includes(early)) document.documentElement.dataset.theme = early;
 const root = new URL("..", document.currentScript?.src || location);
 // Scrolling a frame's element into view also scrolls the host page. Browsers do that for a
-// fragment, so a frame removes `#step-N` from its address before the browser finds the element.
+// fragment, so a frame removes `#step-N` or `#dial` from its address before the browser finds the element.
 const isFramed = parent !== window;
-const askedStep = isFramed && /^#step-\d+$/.test(location.hash) ? location.hash : "";
+const askedStep = isFramed && /^#(step-\d+|dial)$/.test(location.hash) ? location.hash : "";
 if (askedStep) history.replaceState(null, "", location.pathname + location.search);
 const bringIntoView = (element, options) => isFramed || element.scrollIntoView(options);
 // The share of a stage's or a talk's height that a procedure may take.
@@ -113,6 +114,7 @@ const begin = () => {
     // "Causes and cures" leads to the first of these sections.
     const causes = document.querySelector("#fix, #causes, #cures");
     const dial = document.getElementById("dial");
+    const slider = dial?.querySelector("input");
     // A remote has no key for full screen, so a single file takes its window as the stage. On a
     // phone it stays a page.
     const stageWindow = matchMedia("(width >= 640px) and (height >= 420px)");
@@ -127,7 +129,13 @@ const begin = () => {
     const hasEnding = () => causes !== null || dial !== null || isPresented();
     // Where the section below the story is out of sight, the dial is a slide before the last one.
     const hasDialSlide = () => dial !== null && (isPresented() || isEmbedded || isFramed);
-    const isAtLastSlide = () => story.matches(".ended:not(.dialing)");
+    const isInDeck = () => "deck" in document.documentElement.dataset;
+    // A remote cannot move the slider, so in a talk its keys go through the values.
+    const dialValues = () => {
+      if (!hasDialSlide()) return [];
+      if (!(isOnStage() || isNotes || isInDeck())) return [slider.valueAsNumber];
+      return playerPosition.dialOrder(Number(slider.max) + 1, Number(slider.defaultValue));
+    };
     // The causes and cures are one step more, and the search follows. A frame has no room for that.
     const ending = find(".ending");
     const canSearch = () => "search" in story.dataset && !isNotes && (isOnStage() || !isEmbedded) && !("noSimulation" in story.dataset);
@@ -141,16 +149,30 @@ const begin = () => {
     // In a comparison, step 0 shows the cluster under the story's own headline.
     // In any other talk, step 0 is the title slide.
     const isComparison = story.dataset.first === "0";
-    const first = () => (isComparison || isPresented() ? 0 : 1);
-    let at = first();
-    // `at` counts the published steps. An address also counts the setup steps before them, and the
-    // address of a setup step opens the first published one.
+    const { atStep } = playerPosition;
+    let position = atStep(0);
+    const slides = () => ({
+      firstStep: isComparison || isPresented() ? 0 : 1,
+      lastStep: steps.length,
+      partCount: isNotes ? stagePartCount : parts.length,
+      dialValues: dialValues(),
+      hasEnding: hasEnding(),
+    });
+    const nextPosition = () => playerPosition.next(position, slides());
+    const previousPosition = () => playerPosition.previous(position, slides());
+    const stepNumber = () => playerPosition.stepNumber(position, steps.length);
+    // The first step is laid out behind step 0, too.
+    const shownStep = () => steps[Math.max(stepNumber() - 1, 0)];
+    const isAtPublishedStep = () => position.slide === "step" && position.step > 0;
+    const isAtEndOfSteps = () => position.slide === "step" && nextPosition()?.slide !== "step";
+    // A position counts the published steps. An address also counts the setup steps before them, and
+    // the address of a setup step opens the first published one.
     const setupSteps = Number(story.dataset.setupSteps);
     const stepNumbers = Array.from({ length: setupSteps + steps.length }, (_, index) => `${index + 1}`);
-    /** @type {(number: number) => number} */
-    const positionOfStep = (number) => (number === 0 ? 0 : Math.max(number - setupSteps, 1));
+    const positionOfStep = (number) => atStep(number === 0 ? 0 : Math.max(number - setupSteps, 1));
+    const positionOfDial = () => ({ slide: "dial", value: slider.valueAsNumber });
     /** @type {() => string} */
-    const stepFragment = () => `#step-${at === 0 ? 0 : at + setupSteps}`;
+    const stepFragment = () => `#step-${stepNumber() === 0 ? 0 : stepNumber() + setupSteps}`;
     // Page Down on the last slide starts the search only once, so that the talk has an end.
     let hasSearched = false;
     // The step that the page opens on is not played: nobody has asked for the simulation yet.
@@ -160,53 +182,52 @@ const begin = () => {
     // browser storage, so it holds the place at which the story reopens.
     const address = location.pathname + location.search + askedStep;
     const savePlace = () => {
-      if (!("deck" in document.documentElement.dataset)) return;
-      window.name = new URLSearchParams({ address, at, part, ended: story.matches(".ended"), dialing: story.matches(".dialing") });
+      if (isInDeck()) window.name = new URLSearchParams({ address, position: JSON.stringify(position) });
     };
     const restorePlace = () => {
       const place = new URLSearchParams(window.name);
-      if (place.get("address") !== address) return;
-      show(Number(place.get("at")));
-      showPart(Math.min(Number(place.get("part")), parts.length - 1));
-      if (place.get("ended") === "true") showEnding(place.get("dialing") === "true");
+      if (place.get("address") === address && place.has("position")) show(JSON.parse(place.get("position")));
     };
 
     // On a stage and in a talk's layout nothing scrolls, so a long procedure is shown in parts, one
     // after the other.
     const hasFixedHeight = () => isOnStage() || (story.matches(".talk") && !isNotes);
     let parts = [[]];
-    let part = 0;
-    // The speaker's notes show a whole procedure at once. They track which part the stage shows, so
-    // that a key pressed in the notes can move the stage to its next part.
-    let stagePart = 0;
+    // The speaker's notes show a whole procedure at once. Their position has the part that the stage
+    // shows, so that a key pressed in the notes can move the stage to its next part.
     let stagePartCount = 1;
+    const shownPart = () => (position.slide === "step" && !isNotes ? position.part : 0);
     /** @type {() => void} At the story's end, the button keeps its place even if no search follows. */
     const labelFilledButton = () => {
-      const isLast = at === steps.length && part === parts.length - 1;
+      const following = nextPosition();
       go.ariaDisabled = null;
       if (story.matches("[data-playing], [data-stage-playing]")) {
         go.textContent = go.dataset.skip;
-      } else if (story.matches(".dialing")) {
-        go.textContent = causes ? go.dataset.end : go.dataset.next;
-      } else if (isLast && dial && !story.matches(".ended")) {
-        go.textContent = go.dataset.dial;
-      } else if (story.matches(".ended") || (isLast && !hasEnding())) {
+      } else if (!following) {
         go.textContent = canSearch() ? go.dataset.search : go.dataset.next;
         if (!canSearch()) go.ariaDisabled = "true";
+      } else if (dial && isAtEndOfSteps()) {
+        go.textContent = go.dataset.dial;
+      } else if (causes && following.slide === "ending") {
+        go.textContent = go.dataset.end;
       } else {
-        go.textContent = at === 0 ? go.dataset.begin : isLast && causes ? go.dataset.end : go.dataset.next;
+        go.textContent = stepNumber() === 0 ? go.dataset.begin : go.dataset.next;
       }
     };
     /** @type {() => void} Like the screen, a screen reader gets a step's result only after its play. */
     const announceStep = () => {
       const status = find(":scope > [role=status]");
       let said = [];
-      if (at > 0 && story.matches("[data-playing]")) {
-        said = [dots[at - 1].ariaLabel, status.dataset.inPlay];
-      } else if (part > 0) {
-        said = [find(".step-count"), ...parts[part]].map((line) => line.textContent);
-      } else if (at > 0) {
-        said = [...all(".now h2, .now .say").map((text) => text.textContent), find(".now .picture").getAttribute("aria-label")];
+      if (position.slide === "dial") {
+        // A slider that has the focus says its value by itself.
+        if (document.activeElement !== slider) said = [slider.ariaValueText];
+      } else if (isAtPublishedStep() && story.matches("[data-playing]")) {
+        said = [dots[position.step - 1].ariaLabel, status.dataset.inPlay];
+      } else if (shownPart() > 0) {
+        said = [find(".step-count"), ...parts[shownPart()]].map((line) => line.textContent);
+      } else if (isAtPublishedStep()) {
+        const texts = [...shownStep().querySelectorAll("h2, .say")].map((text) => text.textContent);
+        said = [...texts, shownStep().querySelector(".picture").getAttribute("aria-label")];
       }
       const text = said.map((sentence) => sentence.replace(/[^.?!。？！]$/, "$&.")).join(" ");
       if (status.textContent !== text) status.textContent = text;
@@ -215,16 +236,27 @@ const begin = () => {
       labelFilledButton();
       announceStep();
     });
-    const showPart = (to) => {
-      part = to;
+    /** @type {(to: Position) => void} Shows a part of the shown step, or a value of the shown dial. */
+    const showWithinSlide = (to) => {
+      position = to.slide === "step" && !isNotes ? { ...to, part: Math.min(to.part, parts.length - 1) } : to;
+      const part = shownPart();
       parts.forEach((lines, index) => lines.forEach((line) => (line.hidden = index !== part)));
-      if (hasFixedHeight()) channel.postMessage({ partsOf: story.dataset.story, part, partCount: parts.length });
+      if (position.slide === "dial" && position.value !== slider.valueAsNumber) {
+        slider.valueAsNumber = position.value;
+        slider.dispatchEvent(new Event("input"));
+      }
+
       const count = find(".step-count");
-      const ofParts = parts.length > 1 ? ` (${part + 1}/${parts.length})` : "";
-      count.textContent = at === 0 ? count.dataset.all : `${at} / ${steps.length}${ofParts}`;
-      back.disabled = at === first() && part === 0;
+      const ofParts = position.slide === "step" && parts.length > 1 ? ` (${part + 1}/${parts.length})` : "";
+      count.textContent = stepNumber() === 0 ? count.dataset.all : `${stepNumber()} / ${steps.length}${ofParts}`;
+      back.disabled = previousPosition() === null;
       labelFilledButton();
       savePlace();
+      reportParts();
+    };
+    const reportParts = () => {
+      if (!hasFixedHeight() || position.slide !== "step") return;
+      channel.postMessage({ partsOf: story.dataset.story, position, partCount: parts.length });
     };
     /** @type {(step: Element) => HTMLElement[][]} The parts of the procedure of a step that is laid out. */
     const partsOf = (step) => {
@@ -240,7 +272,7 @@ const begin = () => {
       return found;
     };
     const divideProcedure = () => {
-      parts = at > 0 ? partsOf(find(".now")) : [[]];
+      parts = stepNumber() > 0 ? partsOf(shownStep()) : [[]];
     };
     // In a talk or a runbook, each step keeps the room of the longest heading and of the highest part
     // of a procedure. So the picture has the same box in all of them.
@@ -268,8 +300,8 @@ const begin = () => {
     // Off the stage, a long procedure reaches below the window or the frame. Page Down scrolls
     // through it before the next step. Returns whether there was more to see.
     const scrollThroughProcedure = () => {
-      const procedure = find(".now .moment > .procedure");
-      if (!procedure || hasFixedHeight() || isNotes || story.matches(".ended, .titled, .opening")) return false;
+      const procedure = shownStep().querySelector(".moment > .procedure");
+      if (!procedure || hasFixedHeight() || isNotes || !isAtPublishedStep()) return false;
       const scroller = isEmbedded ? find(".moments") : document.scrollingElement;
       const unseen = procedure.getBoundingClientRect().bottom - innerHeight;
       const before = scroller.scrollTop;
@@ -279,11 +311,11 @@ const begin = () => {
     // "Why?" opens upward from its link. In a comparison it ends where the cards of the last panel
     // begin, so that it covers no large value, no list of PD and no bubble.
     const limitExplanation = () => {
-      const scene = all(".now .scene").find((format) => format.clientWidth > 0);
+      const scene = [...shownStep().querySelectorAll(".scene")].find((format) => format.clientWidth > 0);
       const toScreen = scene?.querySelector(":scope > .picture").getScreenCTM();
       if (!toScreen) return;
       const cardsTop = new DOMPoint(0, Number(scene.dataset.cardsTop)).matrixTransform(toScreen).y;
-      story.style.setProperty("--below-bubbles", `${find(".now .doors").getBoundingClientRect().top - cardsTop}px`);
+      story.style.setProperty("--below-bubbles", `${shownStep().querySelector(".doors").getBoundingClientRect().top - cardsTop}px`);
     };
     story.addEventListener("click", (event) => event.target.closest(".doors summary") && limitExplanation());
     story.addEventListener("step", limitExplanation);
@@ -291,88 +323,84 @@ const begin = () => {
       chooseLayout();
       reserveRoom();
       limitExplanation();
-      if (story.matches(".ended")) return;
       divideProcedure();
-      showPart(Math.min(part, parts.length - 1));
+      showWithinSlide(position);
     });
 
-    /** @type {(isSlide: boolean) => void} Moves the dial into the story, or back below it. */
-    const placeDial = (isSlide) => {
-      if (story.matches(".dialing") === isSlide) return;
-      story.classList.toggle("dialing", isSlide);
+    /** @type {() => void} Moves the dial into the story while it is the slide, and back below it. */
+    const placeDial = () => {
+      const isSlide = position.slide === "dial";
+      if (!dial || story.contains(dial) === isSlide) return;
       if (isSlide) ending.before(dial);
       else story.after(dial);
     };
+    /** @type {(to: Position) => void} Only style sheets read the classes that this sets. */
     const show = (to) => {
-      const before = at;
-      at = Math.min(Math.max(to, first()), steps.length);
-      const isTitle = at === 0 && !isComparison;
-      const shown = steps[Math.max(at - 1, 0)];
+      const stepBefore = stepNumber();
+      position = playerPosition.clamp(to, slides());
+      const step = stepNumber();
       hasSearched = false;
-      [stagePart, stagePartCount] = [0, 1];
-      steps.forEach((step) => step.classList.toggle("now", step === shown));
-      story.classList.remove("ended");
-      placeDial(false);
-      story.classList.toggle("titled", isTitle);
-      story.classList.toggle("opening", at === 0 && isComparison);
-      headline.classList.toggle("unseen", at !== 0 || isTitle);
+      stagePartCount = 1;
+
+      for (const element of steps) element.classList.toggle("now", element === shownStep());
+      story.classList.toggle("titled", step === 0 && !isComparison);
+      story.classList.toggle("opening", step === 0 && isComparison);
+      story.classList.toggle("ended", position.slide !== "step");
+      story.classList.toggle("dialing", position.slide === "dial");
+      headline.classList.toggle("unseen", step !== 0 || !isComparison);
       dots.forEach((dot, index) => {
-        dot.parentNode.classList.toggle("past", index < at - 1);
-        if (index === at - 1) dot.setAttribute("aria-current", "step");
+        dot.parentNode.classList.toggle("past", index < step - 1);
+        if (index === step - 1) dot.setAttribute("aria-current", "step");
         else dot.removeAttribute("aria-current");
       });
+      document.querySelector(".embedding [data-embed]")?.setAttribute("data-step", Math.max(step, 1) + setupSteps);
+      placeDial();
       divideProcedure();
-      showPart(0);
+      showWithinSlide(position);
       find(".moments").scrollTop = 0;
-      story.dispatchEvent(new CustomEvent("step", { detail: { isNext: hasOpened && at === before + 1 } }));
+
+      story.dispatchEvent(new CustomEvent("step", { detail: { position, isNext: hasOpened && step === stepBefore + 1 } }));
+      if (position.slide === "ending") ending.focus({ preventScroll: true });
+      if (position.slide === "dial" && hasOpened) dial.querySelector("h2").focus({ preventScroll: true });
       announceStep();
     };
-    /** @type {(isDial: boolean) => void} Shows one of the slides after the last step. */
-    const showEnding = (isDial) => {
-      story.classList.add("ended");
-      placeDial(isDial);
-      story.dispatchEvent(new CustomEvent("ending"));
-      find(".step-count").textContent = `${at} / ${at}`;
-      if (story.getBoundingClientRect().top < 0) bringIntoView(story);
-      labelFilledButton();
-      back.disabled = false;
-      if (hasOpened || !isDial) (isDial ? dial.querySelector("h2") : ending).focus({ preventScroll: true });
-      savePlace();
+    /** @type {(to: Position) => void} Like `show`, but another part or value does not end a play or a live cluster. */
+    const moveTo = (to) => {
+      if (!playerPosition.isSameSlide(to, position)) return show(to);
+      showWithinSlide(to);
+      announceStep();
     };
-    const move = (by) => {
-      const isOver = story.matches(".ended");
-      if (!isOver && parts[part + by]) {
-        showPart(part + by);
-        return announceStep();
-      }
-      if (isNotes && !isOver && stagePart + by >= 0 && stagePart + by < stagePartCount) {
-        stagePart += by;
-        return channel.postMessage({ partsOf: story.dataset.story, wantedPart: stagePart });
-      }
-      if (at === steps.length && (isOver || 0 < by)) {
-        if (0 < by && (isAtLastSlide() || !hasEnding())) return hasSearched || search();
-        const isDialNext = hasDialSlide() && (0 < by ? !isOver : isAtLastSlide());
-        show(at);
-        if (0 < by || isDialNext) showEnding(isDialNext);
-        channel.postMessage({ id: story.dataset.story, at, isNotes, isEnded: story.matches(".ended"), isDial: isDialNext });
-        // As in `goTo`, the notes need the stage's parts again.
-        if (!story.matches(".ended")) showPart(part);
-        return;
-      }
-      goTo(at + by);
+    /** @type {() => void} Tells the address and the other window of a talk where the reader has gone. */
+    const publishPosition = () => {
+      channel.postMessage({ id: story.dataset.story, position, isNotes });
+      // The notes ignore a report about a step that they do not show yet.
+      reportParts();
+      if (position.slide === "step") history.replaceState(null, "", position.step === 0 ? location.pathname + location.search : stepFragment());
     };
+    /** @type {(to: Position | null) => void} */
     const goTo = (to) => {
-      show(to);
-      if (story.getBoundingClientRect().top < 0) bringIntoView(story);
-      channel.postMessage({ id: story.dataset.story, at, isNotes });
-      // The message above makes the notes reset `stagePart`, so send them the stage's parts again.
-      showPart(part);
-      history.replaceState(null, "", at === 0 ? location.pathname + location.search : stepFragment());
+      if (!to) return;
+      const isOtherSlide = !playerPosition.isSameSlide(to, position);
+      moveTo(to);
+      if (isOtherSlide && story.getBoundingClientRect().top < 0) bringIntoView(story);
+      publishPosition();
     };
+    const goForward = () => {
+      if (nextPosition()) goTo(nextPosition());
+      else if (!hasSearched) search();
+    };
+    const goHome = () => {
+      show(playerPosition.first(slides()));
+      if (story.getBoundingClientRect().top < 0) bringIntoView(story);
+      publishPosition();
+    };
+    slider?.addEventListener("input", () => {
+      if (position.slide === "dial" && position.value !== slider.valueAsNumber) goTo(positionOfDial());
+    });
     for (const [index, dot] of isFramed ? dots.entries() : []) {
       dot.onclick = (event) => {
         event.preventDefault();
-        goTo(index + 1);
+        goTo(atStep(index + 1));
       };
     }
     const complain = () => {
@@ -385,7 +413,9 @@ const begin = () => {
       }
     };
     const followAddress = (event) => {
-      const step = /^#step-(\d+)$/.exec(event ? location.hash : askedStep || location.hash);
+      const fragment = event ? location.hash : askedStep || location.hash;
+      if (fragment === "#dial" && hasDialSlide()) return show(positionOfDial());
+      const step = /^#step-(\d+)$/.exec(fragment);
       if (!step) return;
       if (step[1] > stepNumbers.length) unknown("step", step[1], stepNumbers);
       else show(positionOfStep(Number(step[1])));
@@ -449,7 +479,7 @@ const begin = () => {
     addEventListener("message", ({ data, source }) => {
       if (source !== lab.firstChild.contentWindow) return;
       if (data === "back" || data === "home") lab.close();
-      if (data === "home") goTo(0);
+      if (data === "home") goHome();
       if (["searching", "failed"].includes(data)) lab.classList.remove("loading");
     });
 
@@ -460,7 +490,7 @@ const begin = () => {
         return;
       }
       // On its slide, the dial's slider leaves the keys of a remote to the story.
-      const isRemote = event.target.matches(".dialing input") && ["PageUp", "PageDown", "b", "."].includes(event.key);
+      const isRemote = event.target === slider && position.slide === "dial" && ["PageUp", "PageDown", "b", "."].includes(event.key);
       if ((event.target.matches("input, textarea, select") && !isRemote) || event.ctrlKey || event.metaKey || event.altKey) return;
       const onStage = isOnStage();
       if (onStage && (story.matches(".black") || ["b", "."].includes(event.key))) {
@@ -473,29 +503,27 @@ const begin = () => {
         return;
       }
       // In a frame, Home belongs to the page around it.
-      if (event.key === "Home" && (onStage || !isFramed)) return goTo(0);
+      if (event.key === "Home" && (onStage || !isFramed)) return goHome();
       if (event.key === "PageDown" && scrollThroughProcedure()) return event.preventDefault();
-      const by = { ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1 }[event.key];
+      const isForward = ["ArrowRight", "PageDown"].includes(event.key);
+      if (!isForward && !["ArrowLeft", "PageUp"].includes(event.key)) return;
       // At its ends, a story in a frame leaves the key to the page around it.
-      const hasMore = by < 0 ? first() < at || story.matches(".ended") : at < steps.length || (hasEnding() && !isAtLastSlide());
-      const hasPart = !story.matches(".ended") && parts[part + by] !== undefined;
-      if (by && (hasMore || hasPart || onStage || !isFramed)) {
-        event.preventDefault();
-        move(by);
-      }
+      if (isFramed && !onStage && !(isForward ? nextPosition() : previousPosition())) return;
+      event.preventDefault();
+      if (isForward) goForward();
+      else goTo(previousPosition());
     });
     channel.addEventListener("message", ({ data }) => {
       if (data.id === story.dataset.story && data.isNotes !== isNotes) {
-        show(data.at);
-        if (data.isEnded) showEnding(data.isDial);
+        moveTo(data.position);
+      } else if (data.partsOf === story.dataset.story && isNotes && playerPosition.isSameSlide(data.position, position)) {
+        stagePartCount = data.partCount;
+        showWithinSlide(data.position);
       }
-      if (data.partsOf !== story.dataset.story) return;
-      if (isNotes && data.partCount) [stagePart, stagePartCount] = [data.part, data.partCount];
-      if (hasFixedHeight() && parts[data.wantedPart]) showPart(data.wantedPart);
     });
     if (isNotes) all("details").forEach((details) => (details.open = true));
     addEventListener("hashchange", followAddress);
-    back.onclick = () => move(-1);
+    back.onclick = () => goTo(previousPosition());
     /** @type {() => void} The focus follows, so that a screen reader and Tab go on from there. */
     const goBelowStory = () => {
       const section = dial ?? causes;
@@ -506,9 +534,8 @@ const begin = () => {
     };
     go.onclick = () => {
       hasSearched = false;
-      const isLast = at === steps.length;
-      if (isLast && !parts[part + 1] && (dial || causes) && !isOnStage() && !isEmbedded && !isFramed && !story.matches(".ended")) goBelowStory();
-      else move(1);
+      if (isAtEndOfSteps() && (dial || causes) && !isOnStage() && !isEmbedded && !isFramed) goBelowStory();
+      else goForward();
     };
     stage.hidden = !document.fullscreenEnabled;
     stage.onclick = () => (document.fullscreenElement ? document.exitFullscreen() : story.requestFullscreen());
@@ -516,17 +543,15 @@ const begin = () => {
       chooseLayout();
       reserveRoom();
       // A talk begins with its title, unless the speaker has already gone to a step.
-      const isAtStart = !isComparison && at === 1 && !location.hash && !askedStep && !asked.has("step");
-      const staysAtDial = story.matches(".dialing") && hasDialSlide();
-      show(isAtStart ? 0 : at);
-      if (staysAtDial) showEnding(true);
+      const isAtStart = !isComparison && stepNumber() === 1 && !location.hash && !askedStep && !asked.has("step");
+      const staysAtDial = position.slide === "dial" && hasDialSlide();
+      show(staysAtDial ? position : atStep(isAtStart ? 0 : stepNumber()));
     });
     story.classList.add("live");
     chooseLayout();
     reserveRoom();
     const opensOn = choice("step", dial ? [...stepNumbers, "dial"] : stepNumbers);
-    show(opensOn === "dial" ? steps.length : positionOfStep(Number(opensOn ?? 0)));
-    if (opensOn === "dial") showEnding(true);
+    show(opensOn === "dial" ? positionOfDial() : positionOfStep(Number(opensOn ?? 0)));
     complain();
     followAddress();
     restorePlace();

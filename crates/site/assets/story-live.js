@@ -1,9 +1,8 @@
 // Connects a story to the simulation, which runs in a frame that lies exactly over the step's scene.
 // The frame loads at the reader's first action, or at once in a single file, and stays hidden. It is
 // shown while it plays the change to the next step, and while the reader has taken over. figure.js sends
-// the event `step` to a story whenever it shows another step, and `ending` for the slide after the last.
-// web/src/model/choices/story_frame.rs
-// describes the messages.
+// the event `step`, with the player's position, whenever it shows another slide.
+// web/src/model/choices/story_frame.rs describes the messages.
 //
 // A step that is to play is first *due*: the picture before it stays until the frame is ready. Then it
 // is *playing* in the frame. In both states the story has `data-playing`, and claims no result. The
@@ -38,6 +37,7 @@ addEventListener("DOMContentLoaded", () => {
   const isNotes = location.search.includes("notes");
   const loadsAtOnce = isSingleFile && parent === window && !isNotes && !document.documentElement.hidden;
 
+  let position = playerPosition.atStep(0);
   /** @type {HTMLIFrameElement | null} */
   let frame = null;
   /** The number of published steps that the simulation has played or is playing; -1 once the reader has changed it. */
@@ -73,7 +73,9 @@ addEventListener("DOMContentLoaded", () => {
   };
 
   /** The number of the shown step, or 0 on the slide before the first. */
-  const current = () => (story.matches(".titled, .opening") ? 0 : steps.findIndex((step) => step.matches(".now")) + 1);
+  const current = () => playerPosition.stepNumber(position, steps.length);
+  /** The first step is laid out behind the slide before it, too. */
+  const shownStep = () => steps[Math.max(current() - 1, 0)];
   /** @type {(stepCount: number) => URL} The lab's address for the state after so many steps. */
   const address = (stepCount) => {
     const link = stepCount === 0 ? story.dataset.start : steps[stepCount - 1].querySelector(".to-lab")?.getAttribute("href");
@@ -92,18 +94,18 @@ addEventListener("DOMContentLoaded", () => {
     story.dispatchEvent(new CustomEvent("playchange"));
   };
   // The speaker's notes give a step's sentence at once, while the stage plays it.
-  const canPlay = () => current() > 0 && !hasFailed && !isNotes && !story.matches(".ended") && !matchMedia("(prefers-reduced-motion: reduce)").matches;
+  const canPlay = () => position.slide === "step" && position.step > 0 && !hasFailed && !isNotes && !matchMedia("(prefers-reduced-motion: reduce)").matches;
   const updateReplayButton = () => (replayButton.ariaDisabled = canPlay() && !isPlaying() ? null : "true");
 
   /** Lays the frame over the scene and the bar below it, and tells it the format of that scene. */
   const align = () => {
-    const scene = [...story.querySelectorAll(".now .scene")].find((it) => it.clientWidth > 0);
+    const scene = [...shownStep().querySelectorAll(".scene")].find((it) => it.clientWidth > 0);
     if (!frame || !(scene instanceof HTMLElement)) return;
     const [own, whole] = [scene, story].map((it) => it.getBoundingClientRect());
     const top = own.top - whole.top - story.clientTop;
     let below = Math.round(story.clientHeight - top - own.height);
     // A procedure may be below the scene. The frame covers only a bar's height of it.
-    if (story.querySelector(".now .moment > .procedure")) below = Math.min(below, scene.matches(".for-narrow") ? NARROW_BAR_PX : controls.clientHeight);
+    if (shownStep().querySelector(".moment > .procedure")) below = Math.min(below, scene.matches(".for-narrow") ? NARROW_BAR_PX : controls.clientHeight);
     frame.style.top = `${top}px`;
     frame.style.height = `${own.height + below}px`;
     frame.style.setProperty("--below", `${below}px`);
@@ -122,7 +124,7 @@ addEventListener("DOMContentLoaded", () => {
   /** Covers the shown step's picture, which is its result, with the picture before the step. */
   const showEarlierPicture = () => {
     const earlierStep = current() === 1 ? story.querySelector(".start") : steps[current() - 2];
-    for (const scene of story.querySelectorAll(".now .scene")) {
+    for (const scene of shownStep().querySelectorAll(".scene")) {
       // Both steps have the same formats. The small one has a picture for each release that is shown.
       const pictures = earlierStep?.querySelectorAll(`[class="${scene.className}"] > .picture`) ?? [];
       const picture = pictures[Number(scene.getAttribute("data-panel") ?? story.dataset.side)] ?? pictures[0];
@@ -171,7 +173,7 @@ addEventListener("DOMContentLoaded", () => {
     // The reader may have skipped the step while this message was under way.
     if (!isPlaying() || isStepDue) return;
     if (story.dataset.detour !== "playing") story.dataset.detour = "playing";
-    story.querySelector(".now .say")?.setAttribute("data-running", line);
+    shownStep().querySelector(".say")?.setAttribute("data-running", line);
     story.style.setProperty("--played", `${(100 * PHASES_SHARE * Number(number)) / Math.max(Number(count), 1)}%`);
   };
 
@@ -302,7 +304,7 @@ addEventListener("DOMContentLoaded", () => {
 
   /** @type {(texts: string[]) => void} Shows the narrator's headline and sentence in place of the step's. */
   const narrate = (texts) => {
-    const places = [story.querySelector(".now h2"), story.querySelector(".now .say")];
+    const places = [shownStep().querySelector("h2"), shownStep().querySelector(".say")];
     places.forEach((element, at) => {
       if (!element || !live) return;
       live.words[at] ??= [element, [...element.childNodes]];
@@ -311,20 +313,20 @@ addEventListener("DOMContentLoaded", () => {
   };
 
   story.addEventListener("step", (event) => {
-    const isNext = event instanceof CustomEvent && event.detail.isNext;
+    if (!(event instanceof CustomEvent)) return;
+    position = event.detail.position;
     showResult();
-    if (isNext && canPlay() && !story.matches("[data-no-simulation]")) makeStepDue({ hasLeadIn: current() === 1, maxDueMs: MAX_DUE_MS });
+    if (event.detail.isNext && canPlay() && !story.matches("[data-no-simulation]")) makeStepDue({ hasLeadIn: current() === 1, maxDueMs: MAX_DUE_MS });
     if (live) stop();
     else if (frame || isStepDue || loadsAtOnce) prepare();
   });
-  story.addEventListener("ending", updateReplayButton);
   story.addEventListener("layoutchange", align);
   story.addEventListener("click", (event) => {
-    start(event, ".now [data-target], .to-live");
+    start(event, ".step [data-target], .to-live");
     if (event.target instanceof Element && event.target.closest(".steps")) prepare();
   });
   story.addEventListener("keydown", (event) => {
-    if (["Enter", " "].includes(event.key)) start(event, ".now [data-target]");
+    if (["Enter", " "].includes(event.key)) start(event, ".step [data-target]");
   });
   back.addEventListener("click", stop);
   replayButton.addEventListener("click", replay);

@@ -37,6 +37,7 @@ pub(crate) const FIGURE_JS: &str = concat!(
     include_str!("../assets/copy.js"),
     include_str!("../assets/dial.js"),
     include_str!("../assets/picture-keys.js"),
+    include_str!("../assets/player-position.js"),
     include_str!("../assets/small-frame.js"),
     include_str!("../assets/story-offline.js"),
     include_str!("../assets/story-live.js"),

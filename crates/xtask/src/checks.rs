@@ -40,7 +40,7 @@ const CHECKS: [Check; 24] = {
         check("format", "the sources are formatted", Plain(format)),
         check("chromium", "Chrome or Chromium is there, with its driver", Plain(chromium)),
         check("compile", "the native tests compile", Plain(compile)),
-        check("js", "ESLint and tsc accept the JavaScript", Plain(javascript)),
+        check("js", "the JavaScript passes ESLint, tsc and its tests", Plain(javascript)),
         check("licences", "cargo-deny accepts each licence", Plain(licences)),
         check("lint", "clippy has nothing to say", Plain(lint)),
         check("lint-wasm", "nor has it in the page for wasm32", Plain(lint_wasm)),

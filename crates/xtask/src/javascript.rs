@@ -1,4 +1,5 @@
-//! Lints the JavaScript and checks its types, as `tests/javascript` configures it.
+//! Lints the JavaScript, checks its types, and runs the tests that need no browser. All three are
+//! in `tests/javascript`.
 
 use anyhow::Result;
 
@@ -7,7 +8,7 @@ use crate::{
     workspace::{self, Workspace},
 };
 
-/// Runs ESLint, then tsc for the scripts of pages and for those of workers.
+/// Runs ESLint, then tsc for the scripts of pages and for those of workers, then the tests.
 pub(crate) fn check(workspace: &Workspace) -> Result<()> {
     browsers::ensure_npm(workspace)?;
     let folder = workspace.root().join("tests/javascript");
@@ -19,5 +20,8 @@ pub(crate) fn check(workspace: &Workspace) -> Result<()> {
     };
     run("eslint/bin/eslint.js", "--config", "eslint.config.js")?;
     run("typescript/bin/tsc", "--project", "tsconfig.json")?;
-    run("typescript/bin/tsc", "--project", "tsconfig.worker.json")
+    run("typescript/bin/tsc", "--project", "tsconfig.worker.json")?;
+
+    // Without a path, Node runs each `*.test.js` below its working directory.
+    workspace::run(workspace.command("node").current_dir(&folder).arg("--test"))
 }

@@ -5,7 +5,7 @@ use serde_json::json;
 use tests::browser::Browser;
 use tests::engine::Engine;
 use tests::keys::{HOME, LEFT, PAGE_DOWN, PAGE_UP};
-use tests::page::ENTER;
+use tests::page::{ENTER, wait_for_text};
 
 use crate::layout::SMALLEST_TEXT;
 use crate::story::{NO_SIMULATION, open_notes, page_down_in_notes};
@@ -73,7 +73,7 @@ fn a_frame_opens_on_the_dial_and_a_remote_gets_past_its_slider() -> Result<()> {
 }
 
 #[test]
-fn the_notes_lead_the_stage_to_the_dial_and_past_it() -> Result<()> {
+fn the_notes_lead_the_stage_through_the_dial_and_past_it() -> Result<()> {
     let browser = Browser::blank()?;
     browser.visit("../embed/pd-9624.html#step-4")?;
     open_notes(&browser, "../incidents/pd-9624.html?notes#step-4")?;
@@ -81,5 +81,41 @@ fn the_notes_lead_the_stage_to_the_dial_and_past_it() -> Result<()> {
     page_down_in_notes(&browser)?;
     browser.find(".story.dialing")?;
     page_down_in_notes(&browser)?;
+    wait_for_text(&browser, ".dialing th.chosen", "1 ms")?;
+    for _ in 1..browser.count("#dial [scope=col]")? {
+        page_down_in_notes(&browser)?;
+    }
     browser.find(".ended:not(.dialing) .ending").map(drop)
+}
+
+#[test]
+fn on_the_stage_a_remote_turns_the_dial_and_goes_on_from_a_clicked_value() -> Result<()> {
+    let browser = Browser::blank()?;
+    browser.visit("../incidents/pd-9624.html#step-4")?;
+    browser.execute(NO_SIMULATION, &[])?;
+    browser.without_waiting(|| {
+        browser.find(".live .stage")?.click()?;
+        browser.find(".on-stage:fullscreen")?;
+        browser.press(PAGE_DOWN)?;
+        wait_for_large_value(&browser, "0%")?;
+        browser.press(PAGE_DOWN)?;
+        wait_for_large_value(&browser, "100%")?;
+        ensure!(browser.find(".dialing th.chosen")?.text()? == "1 ms");
+
+        browser.find(".dial-runs td:nth-child(3)")?.click()?;
+        browser.press(PAGE_DOWN)?;
+        browser.find(".dialing th.chosen:nth-child(4)").map(drop)
+    })
+}
+
+#[test]
+fn the_fragment_opens_the_dial_of_a_page_for_frames_also_in_a_frame() -> Result<()> {
+    let browser = Browser::blank()?;
+    browser.visit("../embed/pd-9624.html#dial")?;
+    browser.find(".story.dialing")?;
+
+    let add_frame = "document.body.append(Object.assign(document.createElement('iframe'),
+        { id: 'plain', src: 'tikv-18440.html#dial' }))";
+    browser.run(add_frame, &[])?;
+    browser.within("#plain", || browser.find(".story.dialing").map(drop))
 }

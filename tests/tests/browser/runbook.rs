@@ -242,7 +242,7 @@ fn the_notes_lead_the_stage_through_each_part_of_a_long_step() -> Result<()> {
     // This channel gets the stage's reports after the notes do.
     let record_reported_part = "const notes = document.querySelector('#notes');
         new notes.contentWindow.BroadcastChannel('regionscope').onmessage = ({ data }) => {
-            if (data.partCount > 1) notes.dataset.part = data.part;
+            if (data.partCount > 1) notes.dataset.part = data.position.part;
         };";
     browser.execute(record_reported_part, &[])?;
     browser.find(".live .stage")?.click()?;

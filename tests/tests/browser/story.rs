@@ -371,7 +371,9 @@ fn leave_and_return(browser: &Browser) -> Result<()> {
         browser.press(PAGE_DOWN)?;
     }
     browser.find(".dialing .dial .picture")?;
-    browser.press(PAGE_DOWN)?;
+    for _ in 0..browser.count("#dial [scope=col]")? {
+        browser.press(PAGE_DOWN)?;
+    }
     let ending = browser.find(".ended .ending")?.text()?;
     let is_whole = ending.contains("Why it came to this") && ending.contains("tikv#18440");
     ensure!(is_whole && ending.contains("Fixed in 8.5.5"), "the talk ends with {ending:?}");
