@@ -3,6 +3,7 @@
 import { packPicture } from "./packed-picture.js";
 
 const root = new URL("..", import.meta.url).href;
+const WIDE_COLUMN_PX = 640;
 
 /**
  * Paths are relative to the site's root.
@@ -92,6 +93,12 @@ const copy = async (code) => {
   status.value = status.dataset[isCopied ? "copied" : "failed"] ?? "";
 };
 
+/** @type {(form: HTMLFormElement, name: string, value: string) => void} */
+const preselect = (form, name, value) => {
+  const list = form.elements.namedItem(name);
+  if (list instanceof HTMLSelectElement) list.value = value;
+};
+
 /** @param {DOMStringMap} subject */
 const open = (subject) => {
   const selector = `template[data-embed-dialog="${document.documentElement.lang}"]`;
@@ -111,6 +118,9 @@ const open = (subject) => {
   dialog.onclose = () => dialog.remove();
   document.body.append(dialog);
   dialog.showModal();
+  if (subject.step) preselect(form, "step", subject.step);
+  // The preview has the dialog's width. At a wide column's height, a narrow one has to leave parts out.
+  if (dialog.getElementsByTagName("iframe")[0].clientWidth < WIDE_COLUMN_PX) preselect(form, "column", "narrow");
   update();
 };
 

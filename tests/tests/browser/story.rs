@@ -274,6 +274,18 @@ fn the_label_leads_from_the_stage_to_the_real_cluster_and_on_to_the_marked_cures
 }
 
 #[test]
+fn the_embed_dialog_offers_the_shown_step_in_a_frame_that_suits_the_window() -> Result<()> {
+    let browser = Browser::blank()?;
+    for (width, height) in [(1280, "420"), (390, "760")] {
+        browser.resize(width, 800)?;
+        browser.visit(&format!("{STORY}?step=5"))?;
+        browser.find(".embedding [data-embed]:not([hidden])")?.click()?;
+        browser.find(&format!(".embed-dialog iframe[src$='?step=5'][height='{height}']"))?;
+    }
+    Ok(())
+}
+
+#[test]
 fn an_unknown_step_is_answered_with_those_there_are() -> Result<()> {
     let browser = Browser::blank()?;
     browser.visit("../embed/tikv-18440.html?step=99")?;
