@@ -6,9 +6,14 @@
   /** @param {string} id */
   const element = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
 
+  /** @type {string | undefined} The reason of the last failure. */
+  let failure;
+
   /** @param {string} reason */
   async function show(reason) {
     await parsed;
+    failure = reason;
+    dispatchEvent(new Event("regionscope-failed"));
     // Without WebAssembly, no download would help.
     const hasWasm = typeof WebAssembly !== "undefined";
     const dialog = /** @type {HTMLDialogElement} */ (element(hasWasm ? "load-failure" : "no-wasm"));
@@ -39,5 +44,12 @@
 
   // Errors of elements do not bubble.
   addEventListener("error", onError, true);
-  addEventListener("regionscope-loaded", () => removeEventListener("error", onError, true));
+  addEventListener("regionscope-loaded", () => {
+    failure = undefined;
+    removeEventListener("error", onError, true);
+  });
+  // The visitor has closed the dialog, and then clicked on something that needs the simulation.
+  addEventListener("regionscope-touched", () => {
+    if (failure !== undefined && document.documentElement.dataset.touch) show(failure);
+  });
 })();

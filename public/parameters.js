@@ -35,7 +35,7 @@
 
   dataset.query = address.search;
   // An embed keeps its parameters: after a reload it must still be the same embed.
-  const used = dataset.mode === "embed" ? ["touch"] : ["touch", "open", "side", "theme", "lang"];
+  const used = dataset.mode === "embed" ? ["touch"] : ["touch", "open", "side", "theme", "lang", "still"];
   if (used.some((name) => query.has(name))) {
     for (const name of used) query.delete(name);
     history.replaceState(null, "", address);

@@ -1,11 +1,17 @@
 // Keeps clicks on the poster in `data-touch` until the app replaces it and performs them. Only the
 // tour's filled button is answered at once, with a still of the next step. The app takes over at the
 // step in `data-still`. This is a classic script, so that it listens from the first paint on.
+//
+// Until the simulation has loaded, the step outlives a reload in the history entry, and a change of
+// language in the parameter `still`.
 (() => {
   const { dataset } = document.documentElement;
   // The app links to the playground's story only on a site that has it.
   Object.assign(dataset, document.currentScript?.dataset);
   const CONTROLS = ".poster [data-target], .poster [data-touch]";
+  const earlierStill = Number(history.state?.still ?? new URLSearchParams(location.search).get("still"));
+  /** @type {"loading" | "loaded" | "failed"} */
+  let simulation = "loading";
 
   /** @type {(target: EventTarget | null) => HTMLElement | null} */
   const controlAt = (target) => (target instanceof Element ? target.closest(CONTROLS) : null);
@@ -32,36 +38,62 @@
     }
   };
 
+  const dropKeptClicks = () => {
+    delete dataset.touch;
+    for (const control of document.querySelectorAll(".poster [data-pending]")) control.removeAttribute("data-pending");
+  };
+
+  /** @param {string | undefined} still */
+  const rememberStill = (still) => history.replaceState({ ...history.state, still }, "");
+
   /**
-   * Answers a kept click on the filled button with the tour's next still, if the page has one.
-   * After a click on a switch, the still would show another cluster than the visitor's.
+   * Shows the tour's next still. crates/site/src/poster.rs writes the stills, and names their parts.
+   * @returns {boolean} Whether the page has one, and it is downloaded.
    */
   const showNextStill = () => {
-    if (dataset.mode !== "playground" || "asked" in dataset || dataset.touch !== "suggestion") return;
+    if (dataset.mode !== "playground" || "asked" in dataset) return false;
     const still = document.querySelector(".poster template[data-still]");
-    // Until a still has its last element, it is not fully downloaded.
-    if (!(still instanceof HTMLTemplateElement) || !still.content.querySelector(".screen-releases")) return;
+    if (!(still instanceof HTMLTemplateElement && still.dataset.parts && still.content.querySelector("[data-end]"))) return false;
 
-    for (const part of ["h1", ".screen-sentence p", ".picture-box", ".screen-tour", "#suggestion"]) {
+    for (const part of still.dataset.parts.split(", ")) {
       const shown = document.querySelector(`.poster .screen ${part}`);
       const next = still.content.querySelector(part);
-      if (!shown || !next) continue;
+      if (!shown || !next) throw new Error(`The poster or its still has no ${part}`);
       shown.replaceChildren(...next.childNodes);
       shown.ariaLabel = next.ariaLabel;
-      shown.removeAttribute("data-pending");
     }
     dataset.still = still.dataset.still;
-    delete dataset.touch;
     still.remove();
-    showStatus();
+
+    if (simulation !== "loaded") rememberStill(dataset.still);
+    const translation = document.querySelector(".poster header a[hreflang]");
+    if (translation instanceof HTMLAnchorElement) {
+      const address = new URL(translation.href);
+      address.searchParams.set("still", `${dataset.still}`);
+      translation.href = address.href;
+    }
+    return true;
   };
-  addEventListener("DOMContentLoaded", showNextStill);
+
+  /** Answers a kept click on the filled button. After a click on a switch, the still would show another cluster than the visitor's. */
+  const answerWithStill = () => {
+    if (dataset.touch === "suggestion" && showNextStill()) dropKeptClicks();
+  };
 
   const showStatus = () => {
     for (const status of document.querySelectorAll(".poster-status")) {
-      status.textContent = status.getAttribute(dataset.touch ? "data-kept" : "data-starting");
+      status.textContent = simulation === "failed" ? "" : status.getAttribute(dataset.touch ? "data-kept" : "data-starting");
     }
   };
+
+  addEventListener("DOMContentLoaded", () => {
+    while (Number(dataset.still ?? 0) < earlierStill) {
+      if (!showNextStill()) break;
+    }
+    if (dataset.touch !== "suggestion") return;
+    answerWithStill();
+    showStatus();
+  });
 
   /** @param {Event} event */
   const touch = (event) => {
@@ -69,8 +101,8 @@
     if (!(target instanceof Element) || !target.closest(".poster") || target.closest("a, header, summary")) return;
     const control = controlAt(target);
     if (control) keep(nameOf(control));
+    answerWithStill();
     showStatus();
-    showNextStill();
     delete dataset.waits;
     dispatchEvent(new Event("regionscope-touched"));
   };
@@ -81,8 +113,17 @@
     touch(event);
   });
 
-  // The app replays the run of the address behind the cover, before it replaces the poster.
+  // No app will come to perform the kept clicks. loading.js says so.
+  addEventListener("regionscope-failed", () => {
+    simulation = "failed";
+    dropKeptClicks();
+  });
+
   addEventListener("regionscope-loaded", () => {
+    simulation = "loaded";
+    // The app stores its run by itself, and a reload must not take it back to a still.
+    if (history.state?.still) rememberStill(undefined);
+    // The app replays the run of the address behind the cover, before it replaces the poster.
     for (const status of document.querySelectorAll(".poster-cover [data-replaying]")) {
       status.textContent = status.getAttribute("data-replaying");
     }

@@ -25,6 +25,10 @@ use yew::{Html, classes, html};
 use crate::live_pages::{AppMode, LivePage};
 use crate::pages::PageContext;
 
+/// The selectors of the elements whose content a still replaces. Each has to match both in the
+/// poster's screen and in every still.
+const STILL_PARTS: &str = "h1, .screen-sentence p, .picture-box, .screen-tour, #suggestion";
+
 /// The sizes of the scene's box on common screens. `poster.css` chooses by these names.
 fn scene_sizes(mode: AppMode) -> [(&'static str, Size); 6] {
     let [phone, tablet, laptop, desktop] = match mode {
@@ -156,6 +160,7 @@ impl Poster {
 
     /// The parts of the screen that the tour's step at `index` changes, for `poster.js` to put in
     /// place. Being part of the page, they arrive before the simulation is even requested.
+    /// `data-end` tells the script that the still has been downloaded in full.
     fn still(&self, index: usize, mode: AppMode, lang: Lang) -> Html {
         let step = &self.tour_steps[index];
         let scenario = self.run.scenario();
@@ -169,7 +174,12 @@ impl Poster {
             actions: action_bar(suggested.as_ref(), None, lang, None),
             ..Screen::default()
         });
-        html! { <template data-still={index.to_string()}>{ screen }</template> }
+        html! {
+            <template data-still={index.to_string()} data-parts={STILL_PARTS}>
+                { screen }
+                <i data-end=""></i>
+            </template>
+        }
     }
 
     /// The app's first screen without event handlers: the texts, the scene in every size, and the

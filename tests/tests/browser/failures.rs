@@ -4,6 +4,7 @@ use anyhow::{Result, ensure};
 use serde_json::json;
 use tests::browser::Browser;
 use tests::engine::Engine;
+use tests::keys::ESCAPE;
 use tests::page::{ENTER, enter, wait_for_text};
 use tests::site::{Failure, Site};
 
@@ -32,6 +33,38 @@ fn a_failed_download_offers_to_try_again() -> Result<()> {
         again.send_keys(ENTER)?;
         browser.find("body:not(:has(dialog[open])) [data-testid=play]")?;
     }
+    Ok(())
+}
+
+#[test]
+fn the_tours_stills_outlive_a_failed_download_and_a_change_of_language() -> Result<()> {
+    let browser = Browser::blank()?;
+    let site = Site::start(&browser)?;
+    site.fail("/regionscope_bg", Failure::Cut);
+    browser.go(&site.address())?;
+    let close_dialog = || {
+        browser.find("#load-failure[open]")?;
+        browser.press(ESCAPE)
+    };
+    close_dialog()?;
+    for _ in 0..3 {
+        browser.find("#suggestion")?.click()?;
+    }
+
+    browser.find("header a[hreflang]")?.click()?;
+    browser.find("html:lang(zh)[data-still='3']")?;
+    close_dialog()?;
+
+    // The fourth click needs the simulation, so the page does not promise to apply it.
+    browser.find("#suggestion")?.click()?;
+    let again = browser.find("#load-failure[open] #load-again")?;
+    ensure!(browser.count(".poster-status:not(:empty), [data-pending]")? == 0);
+
+    site.clear_failure();
+    again.send_keys(ENTER)?;
+    browser.find("[data-testid=live] .tour-progress .done:nth-child(4)")?;
+    let still = browser.execute("return history.state?.still ?? null", &[])?;
+    ensure!(still.is_null(), "a reload would take the live tour back to still {still}");
     Ok(())
 }
 

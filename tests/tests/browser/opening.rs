@@ -83,6 +83,10 @@ fn the_tour_is_answered_with_stills_and_the_app_takes_no_result_back() -> Result
         }
         wait_for_text(&browser, ".poster .picture-box", "100%")
     })?;
+    let sentence_progress_and_button = "const find = part => document.querySelector(part);
+        return [find('.screen-sentence p').innerText, find('.tour-progress').ariaLabel,
+            find('#suggestion').innerText, find('#suggestion').ariaLabel]";
+    let still = browser.execute(sentence_progress_and_button, &[])?;
 
     let first_live_headline = "release();
         return new Promise(done => new MutationObserver(() => {
@@ -92,6 +96,8 @@ fn the_tour_is_answered_with_stills_and_the_app_takes_no_result_back() -> Result
     let headline = browser.execute(first_live_headline, &[])?;
     ensure!(headline == "With the bug, the replica never comes back.", "{headline}");
     browser.find("[data-testid=live] #suggestion:focus")?;
+    let live = browser.execute(sentence_progress_and_button, &[])?;
+    ensure!(still == live, "the still has {still}, and the app {live}");
     playground::take_step(&browser, "Repair 8.5.2")?;
     browser.find(".tour-ending")?;
     ensure_no_errors(&browser)
