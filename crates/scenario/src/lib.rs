@@ -36,7 +36,7 @@ pub mod story {
         Ban, ConditionalHint, Criterion, ExerciseRules, InputMode, Prediction, PredictionChoice,
         StepRole,
     };
-    pub use crate::file::{CauseStep, Dial};
+    pub use crate::file::{CauseStep, Dial, DialMistake, GoalName};
     pub use crate::file::{
         Exercise, Expectation, IncidentCause, SceneSpec, SceneSubject, StatedHealth, StoryLayout,
     };

@@ -169,7 +169,7 @@ fn warn_of_played_withdrawals(run: &Run) {
 }
 
 /// The failures of the run as a whole that only `--strict` reports: an unknown release, differing
-/// cluster names, a broken invariant, or checks of which none applied.
+/// cluster names, a faulty dial, a broken invariant, or checks of which none applied.
 fn strict_failures(
     run: &Run,
     options: &Options,
@@ -179,6 +179,9 @@ fn strict_failures(
 ) -> Vec<String> {
     let mut failures = unknown_release_failures(run, options);
     failures.extend(cluster_name_failures(run.scenario()));
+    if let Some(mistake) = &run.scenario().dial_mistake {
+        failures.push(format!("line {}: the dial has a mistake", mistake.error.line));
+    }
     if let Some(violation) = summary.invariants.broken.first() {
         failures.push(format!("broken invariant: {violation}"));
     }

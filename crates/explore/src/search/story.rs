@@ -90,6 +90,7 @@ impl Search {
             steps,
             causes: Vec::new(),
             dial: None,
+            dial_mistake: None,
             exercise: None,
             releases,
             expectations: Vec::new(),

@@ -11,21 +11,23 @@
 //! ```
 //!
 //! The file is parsed with the story's value, so everything but [`Dial`] is as if that value were
-//! written out. Strings such as `"expect-dial-line"` are the text keys of error messages.
+//! written out. `dial_mistake` checks the other values and the goals.
+//! Strings such as `"expect-dial-line"` are the text keys of error messages.
 
 use commands::words::{Word, Words, number};
-use commands::{Condition, ParseError, Problem};
+use commands::{ParseError, Problem};
 use sim::ids::{HOUR, MINUTE, SECOND};
 use text::{Lang, text};
 
+use super::dial_mistake::check_dial;
 use super::reader::{
     append_text, check_characters, check_file_text, duplicate_error, parse_condition_check,
     parse_expanded,
 };
 use super::variant::{is_comment, is_name, starts_with_keyword};
-use super::{ConditionCheck, Scenario, SceneSpec, Step, StepLine, Text};
+use super::{ConditionCheck, Scenario, SceneSpec, Step, Text};
 
-const KEYWORD: &str = "dial";
+pub(super) const KEYWORD: &str = "dial";
 
 /// More values would not fit side by side on a phone.
 const MAX_VALUES: usize = 7;
@@ -46,7 +48,7 @@ pub struct Dial {
     pub goals: Vec<ConditionCheck>,
     pub cause_step: Option<CauseStep>,
     /// `{NAME}`.
-    placeholder: String,
+    pub(super) placeholder: String,
     /// The file without its comments and its `dial` lines.
     template: String,
 }
@@ -82,17 +84,8 @@ impl Dial {
     /// The scenario of one value, with only the cluster, the commands and the `look` lines of
     /// `story`. The story's texts and checks describe its own value: with a delay of 1 ms, pd-9624
     /// would say "Never replaced" of a replica that is back.
-    ///
-    /// # Panics
-    /// In a wasm module, if the file has a mistake at this value. Elsewhere, the parser reports it.
     pub fn scenario_at(&self, index: usize, story: &Scenario) -> Scenario {
-        self.parse_at(index, story).expect("each value was parsed with the file")
-    }
-
-    fn parse_at(&self, index: usize, story: &Scenario) -> Result<Scenario, ParseError> {
-        // A check would have no line before it if its wait has become zero.
-        let template = without_lines(&self.template, |line| starts_with_keyword("check", line));
-        let parsed = parse_expanded(&fill_in(&template, &self.placeholder, &self.values[index])?)?;
+        let parsed = self.parse_at(index).expect("each value was parsed with the file");
 
         // With the story's ID, the lab would take the run for that incident.
         let id = format!("{}-dial-{}", story.id, index + 1);
@@ -101,14 +94,21 @@ impl Dial {
             text!(lang, "dial-run-title", label = self.label.get(lang), value)
         });
         let steps = parsed.steps.into_iter().filter(|step| !step.optional);
-        Ok(Scenario {
+        Scenario {
             title,
             seed: story.seed,
             end: story.end,
             cluster_name: parsed.cluster_name,
             steps: steps.map(plain_step).collect(),
             ..Scenario::from_setup(&id, parsed.setup, story.releases)
-        })
+        }
+    }
+
+    /// Parses the file with one of the values.
+    pub(super) fn parse_at(&self, index: usize) -> Result<Scenario, ParseError> {
+        // A check would have no line before it if its wait has become zero.
+        let template = without_lines(&self.template, |line| starts_with_keyword("check", line));
+        parse_expanded(&fill_in(&template, &self.placeholder, &self.values[index])?)
     }
 }
 
@@ -233,9 +233,6 @@ impl<'a> DialParser<'a> {
         if story.steps.iter().all(|step| step.optional) {
             return Err(missing("`step`"));
         }
-        for goal in &self.goals {
-            check_table(goal, &story)?;
-        }
         let cause_step = match self.step {
             Some(word) => {
                 Some(CauseStep { index: earlier_step_index(word, &story)?, caption: self.caption })
@@ -253,11 +250,13 @@ impl<'a> DialParser<'a> {
             // The copy in a run file ends with more empty lines, and must equal the library's.
             template: template.trim_end().to_owned(),
         };
-        // The lab never turns a dial, and parsing the file for each value would delay it.
-        if checked == CheckedValues::All && !cfg!(target_arch = "wasm32") {
-            check_values(&dial, &values, &story)?;
+        if checked == CheckedValues::All
+            && let Err(mistake) = check_dial(&dial, &values, text)
+        {
+            story.dial_mistake = Some(Box::new(mistake));
+        } else {
+            story.dial = Some(Box::new(dial));
         }
-        story.dial = Some(Box::new(dial));
         Ok(story)
     }
 }
@@ -283,25 +282,15 @@ impl<'a> DialDeclaration<'a> {
         words.expect_keywords("story", example)?;
         let story_value = words.next_word("expect-dial-story")?;
         words.expect_end()?;
-        match values.iter().position(|value| value.text == story_value.text) {
-            Some(story_index) => Ok(DialDeclaration { name, values, story_index }),
-            None => Err(story_value.expected("expect-dial-story")),
+        if let Some(story_index) = values.iter().position(|value| value.text == story_value.text) {
+            return Ok(DialDeclaration { name, values, story_index });
         }
+        // In `from 1m, 20m, 1h story 20m`, the commas are the mistake.
+        Err(match values.iter().find(|value| value.text.ends_with(',')) {
+            Some(value) => value.expected("expect-dial-spaces"),
+            None => story_value.expected("expect-dial-story"),
+        })
     }
-}
-
-/// Rejects a goal about a table that does not exist. Every run would seem to end badly.
-fn check_table(goal: &ConditionCheck, story: &Scenario) -> Result<(), ParseError> {
-    if let Condition::Available(name)
-    | Condition::Healthy(name)
-    | Condition::NoLearners(name)
-    | Condition::Writable(name) = &goal.condition
-        && story.setup.tables.iter().all(|table| table.name != *name)
-    {
-        let word = Word { text: name, line: goal.line_number, column: 1 };
-        return Err(word.expected("expect-dial-table"));
-    }
-    Ok(())
 }
 
 /// Turns the number of a step before the story's last into its index among the story's steps.
@@ -312,23 +301,6 @@ fn earlier_step_index(word: Word<'_>, story: &Scenario) -> Result<usize, ParseEr
     let mut numbers: Vec<u64> = numbered.map(|(_, number)| number).collect();
     numbers.pop();
     numbers.iter().position(|number| *number == wanted).ok_or_else(|| word.expected(expected))
-}
-
-/// Checks that the file is right at each value, and that no two values give the same run. They all
-/// do if the author has forgotten the placeholder.
-fn check_values(dial: &Dial, words: &[Word<'_>], story: &Scenario) -> Result<(), ParseError> {
-    let mut earlier_runs = Vec::new();
-    for (index, word) in words.iter().enumerate() {
-        let Scenario { setup, steps, .. } = dial.parse_at(index, story)?;
-        let lines = steps.into_iter().flat_map(|step| step.lines);
-        let requests: Vec<_> = lines.map(|StepLine { request, .. }| request).collect();
-        let run = (setup, requests);
-        if earlier_runs.contains(&run) {
-            return Err(word.expected("expect-dial-effect"));
-        }
-        earlier_runs.push(run);
-    }
-    Ok(())
 }
 
 /// Empties some lines of `text`, so that the others keep their numbers.

@@ -48,11 +48,12 @@
 //! A `store`, `table` or `region` definition continues on the indented lines that follow it.
 //! `cluster` parses these definitions, `story` and `dial` the lines for the figure, and `lesson`,
 //! `exercise` and `variant` those of a lesson. Commands are those of [`parse`](crate::parse), one
-//! per line. A file with any error is rejected as a whole.
+//! per line. A file with any error is rejected as a whole, except for a [`DialMistake`].
 
 mod line_check;
 mod cluster;
 mod dial;
+mod dial_mistake;
 mod exercise;
 mod layout;
 pub(crate) mod lesson;
@@ -74,6 +75,7 @@ use commands::{Condition, Request};
 
 use crate::migration;
 pub use dial::{CauseStep, Dial};
+pub use dial_mistake::{DialMistake, GoalName};
 pub use exercise::{Ban, ConditionalHint, Exercise, ExerciseRules, KeptReplicas, ReplicaKind};
 pub use lesson::{Criterion, InputMode, Prediction, PredictionChoice, StepRole};
 pub use line_check::{Claim, LineCheck};
@@ -109,6 +111,8 @@ pub struct Scenario {
     pub causes: Vec<IncidentCause>,
     /// The quantity that a reader can change. It is not printed, so a saved copy has none.
     pub dial: Option<Box<Dial>>,
+    /// Set if the file has a dial that was left out.
+    pub dial_mistake: Option<Box<DialMistake>>,
     /// The student's task.
     pub exercise: Option<Exercise>,
     /// The default end of a run.
@@ -140,6 +144,7 @@ impl Scenario {
             steps: Vec::new(),
             causes: Vec::new(),
             dial: None,
+            dial_mistake: None,
             exercise: None,
             end: reader::DEFAULT_END,
             releases,
@@ -212,6 +217,7 @@ impl Scenario {
             steps: self.steps.into_iter().map(strip_step).collect(),
             causes: Vec::new(),
             dial: None,
+            dial_mistake: None,
             exercise,
             expectations: Vec::new(),
             ..self

@@ -391,6 +391,7 @@ impl ScenarioParser {
             steps,
             causes: self.causes,
             dial: None,
+            dial_mistake: None,
             exercise: self.exercise.map(exercise::ExerciseParser::finish).transpose()?,
             releases: self.releases.unwrap_or_default(),
             expectations: self.expectations.into_iter().map(|(_, expected)| expected).collect(),

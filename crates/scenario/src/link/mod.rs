@@ -147,7 +147,10 @@ impl From<SavedRun> for OpenedRun {
 impl OpenedRun {
     /// All sentences to show to the user who has opened the run.
     pub fn notices(&self) -> Vec<Text> {
-        self.conversion_notices.iter().chain(&self.revision_notice).cloned().collect()
+        let mut notices = self.conversion_notices.clone();
+        notices.extend(self.revision_notice.clone());
+        notices.extend(self.saved.scenario.dial_mistake.as_ref().map(|mistake| mistake.notice()));
+        notices
     }
 
     /// Returns a newly encoded link if it can be opened again.

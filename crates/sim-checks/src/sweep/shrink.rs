@@ -159,6 +159,7 @@ pub fn as_scenario(plan: &RandomPlan, anomaly: Anomaly) -> Scenario {
         input_mode: Default::default(),
         layout: Default::default(),
         dial: None,
+        dial_mistake: None,
         setup: plan.setup.clone(),
         steps: vec![
             scenario_step(

@@ -118,6 +118,7 @@ fn as_text(plan: &RandomPlan) -> String {
         input_mode: Default::default(),
         layout: Default::default(),
         dial: None,
+        dial_mistake: None,
         id: "drawn".to_owned(),
         title: both("Drawn"),
         opening: both("A drawn cluster."),
