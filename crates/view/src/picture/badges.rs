@@ -9,6 +9,7 @@ use sim::sorted::StableSort;
 use sim::store::StoreStatus;
 use sim::{RegionId, StoreId};
 
+use super::overdue_reports;
 use crate::ClusterView;
 use crate::scene::{Grade, Layer, Scene, ZoomLevel};
 use crate::state::cluster_view::{ReplicaMatrix, SpaceState, StatusInPd, StoreView};
@@ -241,8 +242,10 @@ fn machine_badges(store: &StoreView, view: &ClusterView, scene: &Scene) -> Vec<F
 fn needs_status_badge(store: &StoreView, view: &ClusterView, scene: &Scene) -> bool {
     let bar_omits_status = scene.region().is_some() && !scene.shows_both_pd_lists();
     let is_up = store.pd_status == StatusInPd::Known(StoreStatus::Up);
-    // The status of a stopped store is obvious, unless the scene is about that store.
-    let is_obvious = store.is_stopped() && !scene.stores.contains(&store.id);
+    // The status of a stopped store is obvious, unless the scene is about that store, or a
+    // recovery waits for it.
+    let is_awaited = || overdue_reports(view).any(|awaited| awaited == store.id);
+    let is_obvious = store.is_stopped() && !scene.stores.contains(&store.id) && !is_awaited();
     let is_in_entry =
         !store.is_stopped() && store.pd_status.is_silent() && is_listed(store, view, scene);
     bar_omits_status && view.pd.is_serving && !is_up && !is_obvious && !is_in_entry
