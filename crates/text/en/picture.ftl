@@ -335,6 +335,7 @@ picture-link-drops = no messages
 picture-link-drops-region = Region { $region } cut off
 picture-link-drops-region-short = { $region } cut off
 picture-link-delay = slow link +{ $delay }
+picture-link-small-delay = link +{ $delay }
 picture-link-slow-to = slow link to store { $store }
 picture-link-slow = slow link
 picture-link-slow-short = slow

@@ -308,6 +308,7 @@ picture-link-drops = 消息全丢
 picture-link-drops-region = Region { $region } 被隔离
 picture-link-drops-region-short = { $region } 被隔离
 picture-link-delay = 慢链路 +{ $delay }
+picture-link-small-delay = 链路 +{ $delay }
 picture-link-slow-to = 到 store { $store } 的链路慢
 picture-link-slow = 慢链路
 picture-link-slow-short = 慢

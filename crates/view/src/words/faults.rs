@@ -10,6 +10,9 @@ use crate::state::cluster_view::StatusInPd;
 use crate::state::flags::StoreFault;
 use crate::state::links::LinkFault;
 
+/// A link with a smaller delay is not called slow: zones can be that far apart.
+const MIN_SLOW_DELAY_MS: u64 = 50;
+
 /// The wordings of a fault badge on a store's card.
 pub fn fault_badge(badge: FaultBadge, lang: Lang) -> Vec<String> {
     match badge {
@@ -48,7 +51,9 @@ pub fn fault_badge(badge: FaultBadge, lang: Lang) -> Vec<String> {
         FaultBadge::Unreliable => link_fault(LinkFault::Unreliable, lang),
         FaultBadge::SlowLink(ms, other_end) => {
             let mut wordings = link_fault(LinkFault::Slow(ms), lang);
-            if let Some(store) = other_end {
+            if let Some(store) = other_end
+                && ms >= MIN_SLOW_DELAY_MS
+            {
                 wordings[0] = text!(lang, "picture-link-slow-to", store);
             }
             wordings
@@ -71,6 +76,10 @@ pub fn link_fault(fault: LinkFault, lang: Lang) -> Vec<String> {
             &["picture-link-unreliable", "picture-link-faulty", "picture-link-faulty-short"],
             lang,
         ),
+        LinkFault::Slow(ms) if ms < MIN_SLOW_DELAY_MS => {
+            let delay = format!("{ms} ms");
+            vec![text!(lang, "picture-link-small-delay", delay), format!("+{delay}")]
+        }
         LinkFault::Slow(ms) => {
             let delay =
                 if ms % 1_000 == 0 { format!("{} s", ms / 1_000) } else { format!("{ms} ms") };
