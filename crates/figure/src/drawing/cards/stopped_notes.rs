@@ -1,7 +1,9 @@
 //! Says on the dark card of a stopped store what keeps it from simply returning: PD has refused its
 //! start, or its replica needs a snapshot. Only the close view of a Region has room for that.
 
+use sim::store::StoreStatus;
 use view::picture::{Band, RegionDetail, ReplicaState, Span};
+use view::state::cluster_view::StatusInPd;
 
 use super::stores::card_id;
 use crate::drawing::canvas::item::{Area, Color, Depth, Paint, Stroke};
@@ -14,7 +16,11 @@ pub(crate) fn draw(pen: &mut Pen<'_>, detail: &RegionDetail) {
     for (index, column, card) in pen.cards().filter(|(_, column, _)| !column.is_lost_zone) {
         let is_subject = pen.picture.scene.is_authored && !column.is_dimmed;
         if column.is_start_refused && column.is_dark() {
-            draw_note(pen, card_id(column), card, &["picture-start-refused"], Color::Broken);
+            // Nothing is lost with a store that was emptied before it became a Tombstone.
+            let is_tombstone = column.pd_status == Some(StatusInPd::Known(StoreStatus::Tombstone));
+            let color =
+                if is_tombstone && column.replicas == 0 { Color::Soft } else { Color::Broken };
+            draw_note(pen, card_id(column), card, &["picture-start-refused"], color);
         } else if is_subject && needs_snapshot(detail, index) {
             let keys = ["picture-needs-snapshot", "picture-needs-snapshot-short"];
             draw_note(pen, card_id(column), card, &keys, Color::Warn);
