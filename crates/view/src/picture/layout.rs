@@ -62,6 +62,8 @@ pub struct Grid {
     pub corners: Vec<(f64, f64)>,
     /// The index of the only panel that is drawn; `None` if all are.
     pub only_panel: Option<usize>,
+    /// See [`Grid::is_side_by_side`].
+    has_sides: bool,
 }
 
 impl Grid {
@@ -105,7 +107,13 @@ impl Grid {
             panel_size: (panel_width, panel_height),
             corners: (0..panels).map(corner).collect(),
             only_panel: None,
+            has_sides: panels > 1,
         }
+    }
+
+    /// The same grid, in which a single panel has a border and a head if `scene` asks for that.
+    pub(super) fn for_scene(self, scene: &Scene) -> Grid {
+        Grid { has_sides: scene.has_sides(self.corners.len()), ..self }
     }
 
     /// Crops the grid to one panel, which keeps the look that it has beside the others.
@@ -115,9 +123,9 @@ impl Grid {
         self.only_panel = Some(index);
     }
 
-    /// Whether there are several panels, which compare clusters.
+    /// Whether there are several panels, which compare clusters, or one that is drawn like them.
     pub fn is_side_by_side(&self) -> bool {
-        self.corners.len() > 1
+        self.has_sides
     }
 
     fn panel_width(&self) -> f64 {
@@ -295,6 +303,9 @@ impl PanelLayout {
     /// The height of a line of text, in ems.
     pub const LINE_HEIGHT: f64 = 1.22;
 
+    /// The height that a switch takes below its name, in ems.
+    pub const SWITCH_LINE_HEIGHT: f64 = 1.2;
+
     /// The height of the band for the badges of faults, in ems.
     pub(super) const BADGE_HEIGHT: f64 = 1.45;
 
@@ -325,7 +336,10 @@ impl PanelLayout {
             (0.07 * stores.width / columns.len().max(1) as f64).clamp(0.14 * em, 0.5 * em);
         let zone_padding = if_needed(has_zones, spacing);
         let cards = card_spans(columns, scene, stores, spacing, zone_padding, em);
-        let name_layout = name_layout(columns, &cards, em, is_low);
+        let name_layout = match name_layout(columns, &cards, em, is_low) {
+            NameLayout::Beside if !scene.has_switches => NameLayout::Above,
+            layout => layout,
+        };
 
         // The heights of the bands above the replicas, in ems.
         let has_components = scene.layers.has(Layer::Components);
@@ -370,7 +384,7 @@ impl PanelLayout {
             NameLayout::Beside => by_height(1.9, 2.4),
             NameLayout::Above => by_height(2.7, 3.1),
             NameLayout::Stacked => 4.1,
-        };
+        } - if_needed(!scene.has_switches, PanelLayout::SWITCH_LINE_HEIGHT);
         let badges = if_needed(has_badges, PanelLayout::BADGE_HEIGHT);
         let disks = if_needed(scene.layers.has(Layer::Disks), by_height(1.5, 2.0));
         let counts =

@@ -426,7 +426,7 @@ fn compose_fitting(
         }
         let tint = match measurement {
             Some(value) => Some(value.panel_grade),
-            None => (views.len() > 1).then(|| panel_grade(Grade::Neutral, view, &scene)),
+            None => grid.is_side_by_side().then(|| panel_grade(Grade::Neutral, view, &scene)),
         };
         let panel = Panel {
             cluster,
@@ -504,7 +504,7 @@ fn shows_all_details_in(height: f64, scene: &Scene, rows: &RowArrangement) -> bo
 /// The value by which each cluster is compared with the others; empty for a single cluster. It is
 /// the measure that the scene names, or else one in which the clusters differ, or else the verdict.
 fn measurements(views: &[&ClusterView], scene: &Scene) -> Vec<Measurement> {
-    if views.len() <= 1 || !scene.has_value || scene.awaits_result {
+    if !scene.has_sides(views.len()) || !scene.has_value || scene.awaits_result {
         return Vec::new();
     }
     let measure = scene.measure.or_else(|| differing_measure(views, scene));

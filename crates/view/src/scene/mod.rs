@@ -47,6 +47,10 @@ pub struct Scene {
     pub failed_service: Option<FailedService>,
     /// Whether compared clusters show a large value at all.
     pub has_value: bool,
+    /// Whether a single cluster is drawn like one side of a comparison, with a large value.
+    pub has_lone_value: bool,
+    /// Whether the stores' cards have power switches. A picture that cannot be operated has none.
+    pub has_switches: bool,
     /// Whether its step is still playing. It then has neutral panels without a large value, and
     /// only the messages that belong to its subject.
     pub awaits_result: bool,
@@ -104,6 +108,8 @@ impl Scene {
             measure: None,
             failed_service: None,
             has_value: true,
+            has_lone_value: false,
+            has_switches: true,
             awaits_result: false,
             compares_releases: true,
             is_authored: false,
@@ -174,6 +180,11 @@ impl Scene {
         let mut rows = rows.peekable();
         let first = rows.peek()?.region;
         if draws_regions && rows.any(|row| self.is_about(row)) { None } else { Some(first) }
+    }
+
+    /// Whether this many panels are drawn as the sides of a comparison.
+    pub(crate) fn has_sides(&self, panel_count: usize) -> bool {
+        panel_count > 1 || self.has_lone_value
     }
 
     /// The Region of a close-up.

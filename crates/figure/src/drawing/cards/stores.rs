@@ -198,7 +198,7 @@ fn draw_lost_zone(pen: &mut Pen<'_>, column: &Column, card: Span) {
     } else if layout.name_layout != NameLayout::Beside {
         // Narrow cards have the name above the switch.
         let y = layout.names.bottom() - 0.85 * em;
-        pen.draw_text(name_item, &name, (x, y - 1.2 * em), font);
+        pen.draw_text(name_item, &name, (x, y - switch_line_height(pen)), font);
         draw_switch(pen, column, (x, y), card);
     } else if pen.text_width(&name, font) <= 0.45 * card.width {
         // The name takes the left half of the line, and the switch the right.
@@ -274,7 +274,7 @@ fn draw_name_above_switch(pen: &mut Pen<'_>, column: &Column, card: Span, color:
     let band = pen.layout.names;
     let x = card.middle();
     let switch_y = band.bottom() - 0.85 * em;
-    let y = switch_y - 1.2 * em;
+    let y = switch_y - switch_line_height(pen);
     let max_width = card.width - 0.1 * em;
     let name_item = ("name", card_id(column), 0);
     let normal = Font::normal(color).bold();
@@ -326,6 +326,11 @@ fn draw_name_above_switch(pen: &mut Pen<'_>, column: &Column, card: Span, color:
     draw_switch(pen, column, (x, switch_y), card);
 }
 
+/// The distance from a name down to the switch below it; 0 without switches.
+fn switch_line_height(pen: &Pen<'_>) -> f64 {
+    if pen.picture.scene.has_switches { PanelLayout::SWITCH_LINE_HEIGHT * pen.em } else { 0.0 }
+}
+
 /// The two lines of a name in a card of this width. The upper one has the host, or else the engine.
 /// The lower one has the `number`, and the engine if the upper one does not tell it.
 fn stacked_name(pen: &Pen<'_>, column: &Column, number: String, width: f64) -> [String; 2] {
@@ -356,7 +361,7 @@ const MENU_ARROW_WIDTH: f64 = 0.65;
 /// Whether the stores' names are marked as menus. An authored scene keeps the eye on its subject.
 fn shows_menu_arrows(pen: &Pen<'_>) -> bool {
     let scene = &pen.picture.scene;
-    (!scene.is_authored || scene.marks_menus) && !pen.picture.is_from_files
+    (!scene.is_authored || scene.marks_menus) && scene.has_switches && !pen.picture.is_from_files
 }
 
 /// Draws a small downward arrow after a name that ends at this point.
@@ -386,7 +391,8 @@ fn add_store_button(pen: &mut Pen<'_>, column: &Column, area: Area) {
 /// Draws a card's power switch. All of `click_span` is clickable, so that a finger can hit it.
 fn draw_switch(pen: &mut Pen<'_>, column: &Column, (x, y): Point, click_span: Span) {
     // A store that a real cluster has removed cannot be switched on again.
-    if pen.picture.is_from_files && !labels::can_return(column) {
+    let is_removed = pen.picture.is_from_files && !labels::can_return(column);
+    if is_removed || !pen.picture.scene.has_switches {
         return;
     }
 

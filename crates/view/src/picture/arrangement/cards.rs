@@ -123,7 +123,7 @@ impl CardArrangement {
     }
 
     pub(super) fn with_smallest_text(&self, scene: &Scene) -> CardArrangement {
-        let grid = Grid::new(self.size, self.grid.corners.len(), f64::INFINITY);
+        let grid = Grid::new(self.size, self.grid.corners.len(), f64::INFINITY).for_scene(scene);
         let gutter_width = grid.gutter_width(scene);
         CardArrangement { grid, gutter_width, has_smallest_text: true, ..self.clone() }
     }
@@ -141,7 +141,8 @@ impl CardArrangement {
             list.iter().map(|card| if card.is_lost_zone { 1 } else { card.stores.len() }).sum();
         let for_close_up = CLOSE_UP_CARD_WIDTH * count.min(MAX_SIZED_CARDS_CLOSE_UP) as f64;
         let for_cluster = GUTTER_WIDTH + CARD_WIDTH * count.min(MAX_SIZED_CARDS) as f64;
-        let grid = Grid::new(size, sharing.panels.len(), for_close_up.max(for_cluster));
+        let grid = Grid::new(size, sharing.panels.len(), for_close_up.max(for_cluster))
+            .for_scene(sharing.scene);
         CardArrangement {
             list,
             gutter_width: grid.gutter_width(sharing.scene),

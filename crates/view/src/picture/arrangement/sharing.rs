@@ -203,7 +203,9 @@ fn lost_zones<'a>(
         let is_pointed_at = zone.iter().any(is_pointed_at);
         let folded_from = if is_pointed_at {
             SharingLevel::BystandersByZone
-        } else if panels.len() > 1 || scene.is_tour && zone.iter().all(|store| store.is_gone()) {
+        } else if scene.has_sides(panels.len())
+            || scene.is_tour && zone.iter().all(|store| store.is_gone())
+        {
             // A comparison needs its width for what differs, and an act of the tour that begins
             // after the zone's removal is about the other stores.
             SharingLevel::Minimal
