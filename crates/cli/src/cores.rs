@@ -7,6 +7,7 @@ use std::sync::{Arc, Mutex};
 use std::thread;
 
 use explore::Host;
+use explore::dial::DialProgress;
 use view::Lang;
 
 use crate::progress::ProgressLine;
@@ -73,7 +74,7 @@ impl Host for ParallelHost {
         has_timed_out || self.is_interrupted.load(Ordering::Relaxed)
     }
 
-    /// Shows the progress of a comparison or of a search on the terminal's progress line.
+    /// Shows the progress of a comparison, a search or a dial on the terminal's progress line.
     fn report_progress(&self, progress: explore::ExploreProgress<'_>) {
         let text = match progress {
             explore::ExploreProgress::Played(comparison) => comparison.text(Lang::En),
@@ -84,6 +85,11 @@ impl Host for ParallelHost {
             }
             explore::ExploreProgress::Shrinking(actions) => {
                 format!("shrinking a hit: {} lines", actions.len())
+            }
+            explore::ExploreProgress::Dial(DialProgress { dial, value_index, percent }) => {
+                let value = &dial.values[value_index];
+                let count = dial.values.len();
+                format!("dial: value {} of {count} ({value})  {percent}%", value_index + 1)
             }
         };
         self.progress_line().show_throttled(|waited_ms| format!("{text}  {} s", waited_ms / 1_000));

@@ -9,6 +9,7 @@ mod checks;
 mod comparison_output;
 mod cores;
 mod diagnosis_output;
+mod dial;
 mod download;
 mod folder;
 mod help;

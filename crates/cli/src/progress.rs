@@ -1,6 +1,9 @@
 //! A progress line at the bottom of the terminal, for work that takes longer than a second.
 
 use std::io::{IsTerminal, Write};
+use std::sync::mpsc::{self, RecvTimeoutError};
+use std::thread;
+use std::time::Duration;
 #[expect(clippy::disallowed_types, reason = "how long a person waits is no simulated time")]
 use std::time::Instant;
 
@@ -82,6 +85,21 @@ impl ProgressLine {
         // Ignore errors: a terminal that is gone needs no progress line.
         let _ = write!(stderr, "\r\x1b[K{text}").and_then(|()| stderr.flush());
     }
+}
+
+/// Does work that cannot report its progress, and shows meanwhile how long it has taken.
+pub(crate) fn with_elapsed_time<T>(label: &str, work: impl FnOnce() -> T) -> T {
+    thread::scope(|scope| {
+        // Dropping the sender ends the thread, also if the work panics.
+        let (_sender, receiver) = mpsc::channel::<()>();
+        scope.spawn(move || {
+            let mut line = ProgressLine::new();
+            while receiver.recv_timeout(Duration::from_secs(1)) == Err(RecvTimeoutError::Timeout) {
+                line.show_throttled(|waited_ms| format!("{label}  {} s", waited_ms / 1_000));
+            }
+        });
+        work()
+    })
 }
 
 /// Clears the line before the result is printed.

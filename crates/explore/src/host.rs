@@ -4,6 +4,7 @@
 use text::{Lang, text};
 
 use crate::Comparison;
+use crate::dial::DialProgress;
 use crate::script::ScriptAction;
 
 /// The environment of a comparison or a search. It affects no result, except where a search stops.
@@ -42,6 +43,8 @@ pub enum ExploreProgress<'a> {
     },
     /// A sequence that ends as wanted was confirmed by other seeds, or has just become shorter.
     Shrinking(&'a [ScriptAction]),
+    /// A run of a dial's value has advanced.
+    Dial(DialProgress<'a>),
 }
 
 /// The progress of a comparison of releases.

@@ -672,7 +672,7 @@ fn clear_redundant_causes(steps: &mut [PlayedStep]) {
     }
 }
 
-pub(crate) fn new_run(scenario: &Scenario, releases: &[Release]) -> Run {
+fn new_run(scenario: &Scenario, releases: &[Release]) -> Run {
     Run::from_releases(scenario.clone(), releases, None)
         .expect("a scenario that was read can be run")
 }

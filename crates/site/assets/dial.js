@@ -24,8 +24,9 @@ addEventListener("DOMContentLoaded", () => {
   const showPictures = () => {
     const group = groups?.[slider.valueAsNumber];
     // Without the file, only the address of the story's own run is known.
-    link.hidden = !group && slider.value !== story.value;
-    link.href = slider.value === story.value ? story.address : `${dial.dataset.lab}${group?.getAttribute("data-run") ?? ""}`;
+    const isStory = slider.value === story.value && story.address !== "";
+    link.hidden = !group && !isStory;
+    link.href = isStory ? story.address : `${dial.dataset.lab}${group?.getAttribute("data-run") ?? ""}`;
     for (const box of dial.querySelectorAll("div[data-box]")) {
       const picture = group?.querySelector(`[data-box=${box.getAttribute("data-box")}] > svg`);
       if (picture) box.replaceChildren(picture.cloneNode(true));

@@ -6,7 +6,8 @@
 use std::thread;
 
 use explore::OneCore;
-use explore::dial::{DialMarks, RunMarks, ValueCutShort, seeds};
+use explore::dial::{DialFailure, DialMarks, PlayedDial, RunMarks, seeds};
+use figure::dial::PicturedRun;
 use scenario::story::Dial;
 use scenario::{ClusterConfig, Scenario, library};
 
@@ -37,19 +38,46 @@ fn parse_marks(word: &str) -> Option<RunMarks> {
     marks.try_into().ok()
 }
 
-/// The marks of a story's dial, from `dials.txt` if the story is the library's.
-pub(crate) fn marks_for(story: &Scenario, dial: &Dial) -> Result<DialMarks, ValueCutShort> {
+/// The marks of a story's dial, if it has one: from `dials.txt` if the story is the library's, and
+/// otherwise from `play`, which gets the dial and the story's clusters.
+///
+/// # Errors
+/// Those of `play`.
+pub fn marks_or_else(
+    story: &Scenario,
+    play: impl FnOnce(&Dial, &[ClusterConfig]) -> Result<DialMarks, DialFailure>,
+) -> Result<Option<DialMarks>, DialFailure> {
+    let Some(dial) = story.dial.as_deref() else { return Ok(None) };
     if let Some(recorded) = recorded(&story.id, dial)
         && library::contains(story)
     {
-        return Ok(recorded);
+        return Ok(Some(recorded));
     }
-    simulate(story, dial)
+    play(dial, &clusters(story)).map(Some)
 }
 
-fn simulate(story: &Scenario, dial: &Dial) -> Result<DialMarks, ValueCutShort> {
-    let clusters: Vec<_> = story.releases.into_iter().map(ClusterConfig::from_release).collect();
-    DialMarks::simulate(dial, story, &clusters, seeds(story.seed), &OneCore)
+/// Like [`marks_or_else`], but plays an author's dial on one core, and silently.
+pub(crate) fn marks_for(story: &Scenario) -> Result<Option<DialMarks>, DialFailure> {
+    marks_or_else(story, |dial, _| simulate(story, dial))
+}
+
+/// For each value of a story's dial, the run that its pictures show.
+pub fn pictured_runs(story: &Scenario, marks: &DialMarks) -> Vec<PicturedRun> {
+    let mut runs = Vec::new();
+    for (index, clusters) in marks.by_value.iter().enumerate() {
+        let run = marks.pictured_run(index);
+        runs.push(PicturedRun { seed: seeds(story.seed)[run], has_failed: !clusters[0][run] });
+    }
+    runs
+}
+
+fn clusters(story: &Scenario) -> Vec<ClusterConfig> {
+    story.releases.into_iter().map(ClusterConfig::from_release).collect()
+}
+
+fn simulate(story: &Scenario, dial: &Dial) -> Result<DialMarks, DialFailure> {
+    let played = PlayedDial::simulate(dial, story, &clusters(story), seeds(story.seed), &OneCore)?;
+    Ok(played.marks)
 }
 
 /// Simulates all dials of the library, and returns the content of `dials.txt`.

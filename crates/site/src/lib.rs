@@ -38,6 +38,7 @@ use std::collections::BTreeMap;
 use std::thread;
 
 use anyhow::Result;
+use explore::dial::DialMarks;
 use figure::Story;
 use scenario::{Scenario, library};
 
@@ -51,7 +52,7 @@ pub use manifest::FILE as MANIFEST;
 pub use markdown_page::markdown_files;
 pub use on_demand::OnDemand;
 pub use pages::{live_page, render_html};
-pub use single_file::{is_single_file, single_file};
+pub use single_file::{is_single_file, single_file, single_file_with_marks};
 
 /// File contents by relative path, with `/` between folders.
 pub type Files = BTreeMap<String, Vec<u8>>;
@@ -71,7 +72,9 @@ pub fn stories() -> Vec<Story> {
 /// If the bundle is incomplete.
 pub fn build(bundle: &Bundle, stories: &[Story], address: Option<&str>) -> Result<Files> {
     let address = address.map(|address| format!("{}/", address.trim_end_matches('/')));
-    assemble(bundle, stories, None, address.as_deref())
+    let marks: Result<Vec<_>, _> =
+        stories.iter().map(|story| dial_marks::marks_for(&story.scenario)).collect();
+    assemble(bundle, stories, &marks?, None, address.as_deref())
 }
 
 /// Builds the site of an author's own scenario. It has a live page for the cluster and, if any step
@@ -80,16 +83,27 @@ pub fn build(bundle: &Bundle, stories: &[Story], address: Option<&str>) -> Resul
 /// # Errors
 /// If the bundle is incomplete.
 pub fn build_for_scenario(bundle: &Bundle, story: Story) -> Result<Files> {
+    let marks = dial_marks::marks_for(&story.scenario)?;
+    build_with_marks(bundle, story, marks)
+}
+
+/// Like [`build_for_scenario`], for a caller that has already played the story's dial.
+///
+/// # Errors
+/// If the bundle is incomplete.
+pub fn build_with_marks(bundle: &Bundle, story: Story, marks: Option<DialMarks>) -> Result<Files> {
     let scenario = story.scenario.clone();
     let has_story = scenario.steps.iter().any(|step| !step.scenes.is_empty());
     let stories = if has_story { vec![story] } else { Vec::new() };
-    assemble(bundle, &stories, Some(&scenario), None)
+    assemble(bundle, &stories, &[marks], Some(&scenario), None)
 }
 
-/// Generates all files of a site. `authors_scenario` is set for the site of a single scenario.
+/// Generates all files of a site. `marks` has an entry for each story. `authors_scenario` is set for
+/// the site of a single scenario.
 fn assemble(
     bundle: &Bundle,
     stories: &[Story],
+    marks: &[Option<DialMarks>],
     authors_scenario: Option<&Scenario>,
     address: Option<&str>,
 ) -> Result<Files> {
@@ -102,16 +116,16 @@ fn assemble(
     thread::scope(|scope| {
         // The dials play their stories once more for each value, and no page needs the result.
         scope.spawn(|| {
-            for scenario in &scenarios {
-                dials.add_dial_pictures(scenario);
+            for (scenario, marks) in scenarios.iter().zip(marks) {
+                dials.add_dial_pictures(scenario, marks.as_ref());
             }
         });
         pages.add_general(authors_scenario);
-        for story in stories {
-            pages.add_story(story, &StoryResults::from_story(story)?, authors_scenario.is_some());
+        for (story, marks) in stories.iter().zip(marks) {
+            let results = StoryResults::new(story, marks.clone());
+            pages.add_story(story, &results, authors_scenario.is_some());
         }
-        anyhow::Ok(())
-    })?;
+    });
     files.extend(dials.files);
 
     // This also replaces the template of the lab's page, which is among the assets.

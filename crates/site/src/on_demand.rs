@@ -8,6 +8,7 @@ use figure::Story;
 use scenario::{Scenario, library};
 
 use crate::assets::Assets;
+use crate::dial_marks;
 use crate::pages::Pages;
 use crate::story_page::StoryResults;
 use crate::{Bundle, Files, manifest, manual};
@@ -85,9 +86,9 @@ impl OnDemand {
         for incident in &self.incidents {
             if pages.may_want(&incident.id) {
                 let story = Story::from_scenario(incident);
-                let results = StoryResults::from_story(&story).expect("its marks are recorded");
-                pages.add_story(&story, &results, false);
-                pages.add_dial_pictures(incident);
+                let marks = dial_marks::marks_for(incident).expect("its marks are recorded");
+                pages.add_dial_pictures(incident, marks.as_ref());
+                pages.add_story(&story, &StoryResults::new(&story, marks), false);
             }
         }
         pages.files.remove(path)

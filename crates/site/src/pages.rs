@@ -7,6 +7,7 @@
 use std::cell::LazyCell;
 use std::ops::Deref;
 
+use explore::dial::DialMarks;
 use figure::dial::DialRuns;
 use figure::header::{SiteHeader, SiteSection, language_folder};
 use figure::terms::Glossary;
@@ -18,6 +19,7 @@ use text::{Lang, text};
 use yew::{Html, html};
 
 use crate::assets::{Assets, PLAN_EXAMPLE};
+use crate::dial_marks::pictured_runs;
 use crate::live_pages::{AppMode, LivePage};
 use crate::poster::Poster;
 use crate::story_page::{StoryResults, dial};
@@ -261,9 +263,10 @@ impl<'a> Pages<'a> {
     }
 
     /// Adds the file with the pictures of a story's dial, if it has one.
-    pub(crate) fn add_dial_pictures(&mut self, story: &Scenario) {
-        let Some(story_dial) = &story.dial else { return };
-        let runs = LazyCell::new(|| DialRuns::play(story, story_dial));
+    pub(crate) fn add_dial_pictures(&mut self, story: &Scenario, marks: Option<&DialMarks>) {
+        let (Some(story_dial), Some(marks)) = (&story.dial, marks) else { return };
+        let runs =
+            LazyCell::new(|| DialRuns::play(story, story_dial, &pictured_runs(story, marks)));
         for lang in Lang::ALL {
             let name = dial::pictures_path(&story.id);
             self.add_file(lang, &name, || dial::pictures_file(story_dial, &runs, lang));

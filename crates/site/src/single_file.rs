@@ -4,6 +4,7 @@
 use anyhow::Result;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
+use explore::dial::DialMarks;
 use figure::Story;
 use miniz_oxide::deflate::compress_to_vec_zlib;
 use serde_json::json;
@@ -12,7 +13,7 @@ use text::Lang;
 
 use crate::assets::{Assets, FIGURE_JS, FRAMED_JS, LAB_PAGE, figure_css};
 use crate::story_page::StoryResults;
-use crate::{Bundle, pages};
+use crate::{Bundle, dial_marks, pages};
 
 const UNPACK_JS: &str = include_str!("../assets/unpack-lab.js");
 
@@ -28,6 +29,19 @@ const COMPRESSION_LEVEL: u8 = 7;
 /// # Errors
 /// If the bundle is incomplete.
 pub fn single_file(story: &Story, lang: Lang, bundle: &Bundle) -> Result<String> {
+    single_file_with_marks(story, dial_marks::marks_for(&story.scenario)?, lang, bundle)
+}
+
+/// Like [`single_file()`], for a caller that has already played the story's dial.
+///
+/// # Errors
+/// If the bundle is incomplete.
+pub fn single_file_with_marks(
+    story: &Story,
+    marks: Option<DialMarks>,
+    lang: Lang,
+    bundle: &Bundle,
+) -> Result<String> {
     let assets = Assets::from_bundle(bundle)?;
     let styles = figure_css();
     let hash = |inline: &str| format!("'sha256-{}'", STANDARD.encode(Sha256::digest(inline)));
@@ -52,7 +66,7 @@ pub fn single_file(story: &Story, lang: Lang, bundle: &Bundle) -> Result<String>
          <script>{FRAMED_JS}</script></body>",
         packed_lab(&assets)
     );
-    Ok(pages::single_file_document(story, &StoryResults::from_story(story)?, lang, &assets)
+    Ok(pages::single_file_document(story, &StoryResults::new(story, marks), lang, &assets)
         .replacen("</head>", &head, 1)
         .replacen("</body>", &end, 1))
 }

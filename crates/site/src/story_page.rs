@@ -13,14 +13,14 @@ mod small_frame;
 mod steps;
 
 use explore::Comparison;
-use explore::dial::{DialMarks, ValueCutShort};
+use explore::dial::DialMarks;
 use figure::release_chart::{ReleaseChart, ReleaseClick};
 use scenario::{ClusterConfig, SavedRun};
 use sim::Release;
 use yew::{Html, html};
 
 use crate::pages::PageContext;
-use crate::{dial_marks, glossary, sides};
+use crate::{glossary, sides};
 use ending::ending;
 pub(crate) use ending::{cure_result, cures_heading};
 use figure::{Story, terms};
@@ -37,10 +37,8 @@ pub(crate) struct StoryResults {
 }
 
 impl StoryResults {
-    pub(crate) fn from_story(story: &Story) -> Result<StoryResults, ValueCutShort> {
-        let scenario = &story.scenario;
-        let marks = scenario.dial.as_ref().map(|dial| dial_marks::marks_for(scenario, dial));
-        Ok(StoryResults { marks: marks.transpose()?, comparison: sides::comparison_for(scenario) })
+    pub(crate) fn new(story: &Story, marks: Option<DialMarks>) -> StoryResults {
+        StoryResults { marks, comparison: sides::comparison_for(&story.scenario) }
     }
 }
 

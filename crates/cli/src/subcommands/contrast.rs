@@ -96,8 +96,16 @@ struct Contrast {
 /// Runs the scenario in both releases, and prints how they differ.
 pub(crate) fn contrast(options: &Options) -> Result<ExitReason> {
     let mut saved = options.source.load()?;
+    // The dial of a single release has a single column. The JSON always has two clusters.
+    let is_single = saved.record.clusters.len() < 2 && options.b.is_none() && !options.json;
     choose_releases(&mut saved, options);
-    let dial = if options.dial { Some(DialReport::simulate(&saved)?) } else { None };
+    let mut dial = None;
+    if options.dial {
+        dial = DialReport::simulate(&saved, if is_single { 1 } else { 2 })?;
+        if dial.is_none() {
+            return Ok(ExitReason::NotEnoughData);
+        }
+    }
 
     let mut lookups = LookupWatch::default();
     let playback = options.source.begin_playback(saved, options.until)?;

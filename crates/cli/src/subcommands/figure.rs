@@ -6,17 +6,24 @@ use std::path::PathBuf;
 
 use anyhow::{Result, ensure};
 use clap::Args;
+use explore::dial::{DialFailure, DialMarks, seeds};
 use figure::FrameHeights;
+use scenario::Scenario;
 use scenario::withdrawn::Withdrawals;
+use site::dial_marks;
 
 use crate::folder::{self, FolderKind};
 use crate::overwrite::{self, FileOrigin};
+use crate::progress::with_elapsed_time;
 use crate::source::{self, Language};
 use crate::story::play_story;
-use crate::{ExitReason, bundle, soundness, terminal};
+use crate::{ExitReason, bundle, dial, soundness, terminal};
 
 /// Begins the last line of a single file. That line holds the checksum of the rest of the file.
 const CHECKSUM_MARK: &str = "<!-- RegionScope checksum ";
+
+const DRAWING: &str = "drawing the pages";
+const TOO_LONG: &str = "Nothing was written. Shorten or remove that value of the dial";
 
 /// What to write, and where.
 #[derive(Args)]
@@ -46,7 +53,7 @@ pub(crate) struct Options {
 
 /// Checks the scenario, writes its figure, and prints the path of the page to open.
 pub(crate) fn figure(options: &Options) -> Result<ExitReason> {
-    let scenario = source::load_saved(&options.scenario)?.scenario;
+    let mut scenario = source::load_saved(&options.scenario)?.scenario;
     source::warn_of_withdrawn(&scenario, Withdrawals::from_scenario(&scenario).all());
     // A scenario gets a story page if a step has a `look` line, which describes a scene to draw.
     let has_story = scenario.steps.iter().any(|step| !step.scenes.is_empty());
@@ -55,26 +62,47 @@ pub(crate) fn figure(options: &Options) -> Result<ExitReason> {
         "a single file tells a story, and no step has a `look`"
     );
     ensure!(has_story || !options.markdown, "--markdown needs a step with a `look` line");
+    if scenario.dial_mistake.as_ref().is_some_and(|mistake| mistake.is_too_long()) {
+        terminal::print_note(TOO_LONG);
+        return Ok(ExitReason::NotEnoughData);
+    }
     // This prints whatever does not happen as the scenario says. Such a scenario gets no figure.
     if !soundness::check(&scenario)? {
         return Ok(ExitReason::NotAsExpected);
     }
 
     let bundle = options.source.read()?;
+    if !has_story && scenario.dial.take().is_some() {
+        terminal::print_note("The dial is left out. It needs a step with a `look` line");
+    }
+    let marks = match play_dial(&scenario) {
+        Ok(marks) => marks,
+        Err(failure @ DialFailure::Mistake(_)) => {
+            terminal::print_note(&failure.to_string());
+            scenario.dial = None;
+            None
+        }
+        Err(failure @ DialFailure::CutShort { .. }) => {
+            terminal::print_note(&format!("{failure}\n{TOO_LONG}"));
+            return Ok(ExitReason::NotEnoughData);
+        }
+    };
+
     let story = play_story(&scenario);
     let mut out = options.out.clone().unwrap_or_else(|| story.id.clone().into());
     if options.single_file {
         if out.extension().is_none_or(|extension| !extension.eq_ignore_ascii_case("html")) {
             out.add_extension("html");
         }
-        let mut page = site::single_file(&story, options.lang.lang(), &bundle)?;
+        let build = || site::single_file_with_marks(&story, marks, options.lang.lang(), &bundle);
+        let mut page = with_elapsed_time(DRAWING, build)?;
         page += &checksum_line(page.as_bytes());
         overwrite::write_with_note(&out, page.as_bytes(), recognize_single_file, options.force)?;
     } else {
         let FrameHeights { wide, narrow } = FrameHeights::from_story(&story);
         let mut files =
             if options.markdown { site::markdown_files(&story) } else { site::Files::new() };
-        files.extend(site::build_for_scenario(&bundle, story)?);
+        files.extend(with_elapsed_time(DRAWING, || site::build_with_marks(&bundle, story, marks))?);
         folder::write(&out, &files, FolderKind::Figure)?;
 
         let page = out.join(format!("{}.md", scenario.id));
@@ -95,6 +123,13 @@ pub(crate) fn figure(options: &Options) -> Result<ExitReason> {
     }
     writeln!(terminal::stdout(), "{}", out.display())?;
     Ok(ExitReason::AsExpected)
+}
+
+/// The marks of the story's dial, if it has one. Those of the library are recorded.
+fn play_dial(story: &Scenario) -> Result<Option<DialMarks>, DialFailure> {
+    dial_marks::marks_or_else(story, |story_dial, clusters| {
+        dial::play(story_dial, story, clusters, seeds(story.seed))
+    })
 }
 
 fn checksum_line(page: &[u8]) -> String {

@@ -19,6 +19,7 @@ mod ctrl_c;
 mod cures;
 mod diagnose;
 mod diagnose_flags;
+mod dial;
 mod encodings;
 mod exploring;
 mod failed_output;

@@ -152,6 +152,27 @@ mod slow {
     }
 
     #[test]
+    fn a_figure_says_why_it_has_no_dial() -> Result<()> {
+        let sound = crate::dial::FILE;
+        let too_long = sound.replace("1 1,2 story 1,2", "1s 40d story 1s");
+        for (file, status, message) in [
+            (sound.replace("1 1,2 story", "44 1,2 story"), 0, "value `44`, line 13 is refused"),
+            (sound.replace("writable t.a", "writable t.b"), 0, "The dial is left out. Line 8"),
+            (sound.replace("look all on 1\n", ""), 0, "The dial is left out. It needs a step"),
+            (too_long.replace("stop store", "wait"), 2, "Nothing was written"),
+        ] {
+            let folder = Folder::new()?;
+            folder.put("own.scn", file)?;
+            let (actual, output) = crate::outcome(&mut folder.command("figure own.scn"));
+            assert!(actual == Some(status) && output.contains(message), "{message}: {output}");
+            assert_eq!(folder.path("own").exists(), status == 0, "{output}");
+            let has_dial = !output.contains("The dial is left out");
+            assert_eq!(folder.path("own/dials/own.svg").exists(), has_dial, "{output}");
+        }
+        Ok(())
+    }
+
+    #[test]
     fn the_scenario_of_dac5397d_becomes_a_single_file() -> Result<()> {
         let folder = Folder::new()?;
         folder.put("still.scn", include_str!("../../../../tests/compat/dac5397d/still.scn"))?;

@@ -17,6 +17,7 @@ use scenario::story::Dial;
 use text::{Lang, text};
 use yew::{Html, classes, html};
 
+use crate::dial_marks::pictured_runs;
 use crate::evidence::Evidence;
 use crate::pages::{PageContext, render_html};
 
@@ -50,6 +51,7 @@ fn box_name(dial_box: DialBox) -> &'static str {
     match dial_box {
         DialBox::Cause => "cause",
         DialBox::End | DialBox::LoneEnd => "end",
+        DialBox::NarrowCause => "narrow-cause",
         DialBox::NarrowEnd => "narrow",
     }
 }
@@ -63,12 +65,17 @@ pub(super) fn section(story: &Story, marks: Option<&DialMarks>, place: PageConte
     let pictures = if place.has_site {
         place.link_to(lang, &pictures_path(&story.id))
     } else {
-        let file = pictures_file(dial, &DialRuns::play(&story.scenario, dial), lang);
+        let runs = DialRuns::play(&story.scenario, dial, &pictured_runs(&story.scenario, marks));
+        let file = pictures_file(dial, &runs, lang);
         format!("data:image/svg+xml;base64,{}", STANDARD.encode(file))
     };
-    let story_run = story.addresses.last().map(|address| place.lab_link(address));
     let contradiction = Evidence::from_scenario(&story.scenario)
         .and_then(|evidence| evidence.dial_contradiction(lang));
+    // Where another run than the story's own is pictured, the address comes with the pictures.
+    let story_run = match marks.pictured_run(dial.story_index) {
+        0 => story.addresses.last().map(|address| place.lab_link(address)),
+        _ => None,
+    };
     html! {
         <section class="dial" id="dial" data-dial-src={pictures} data-lab={place.lab_link("")}>
             <h2 tabindex="-1">{ lang.text("dial-heading") }</h2>
@@ -80,7 +87,8 @@ pub(super) fn section(story: &Story, marks: Option<&DialMarks>, place: PageConte
                 <span>{ lang.text("dial-caveat") }</span>
                 if let Some(sentence) = contradiction { { " " }<span>{ sentence }</span> }
             </p>
-            <a class="dial-play" href={story_run} target={place.is_embedded.then_some("_blank")}>
+            <a class="dial-play" hidden={story_run.is_none()} href={story_run.clone()}
+                target={place.is_embedded.then_some("_blank")}>
                 { lang.text("dial-play") }
             </a>
         </section>
@@ -106,11 +114,14 @@ fn scale(story: &Story, dial: &Dial, marks: &DialMarks, lang: Lang) -> Html {
         } else {
             text!(lang, "dial-release-and", release = heading.release, words = heading.role)
         };
+        let pictured = |index| (cluster == 0).then(|| marks.pictured_run(index));
         html! {
             <tr class="dial-runs">
                 <th scope="row">{ name }</th>
                 { for marks.by_value.iter().enumerate().map(|(index, releases)| html! {
-                    <td class={chosen(index)}>{ run_marks(releases[cluster], lang) }</td>
+                    <td class={chosen(index)}>
+                        { run_marks(releases[cluster], pictured(index), lang) }
+                    </td>
                 }) }
             </tr>
         }
@@ -136,19 +147,18 @@ fn scale(story: &Story, dial: &Dial, marks: &DialMarks, lang: Lang) -> Html {
     }
 }
 
-/// A mark for each run, and their sum for screen readers.
-fn run_marks(marks: RunMarks, lang: Lang) -> Html {
+/// A mark for each run, and their sum for screen readers. `pictured` is the index of the run that
+/// the pictures show.
+fn run_marks(marks: RunMarks, pictured: Option<usize>, lang: Lang) -> Html {
     let count = marks.iter().filter(|ends_well| !**ends_well).count();
-    let mark = |ends_well: bool| {
-        if ends_well {
-            html! { <b class="whole">{ "✓" }</b> }
-        } else {
-            html! { <b class="broken">{ "✕" }</b> }
-        }
+    let mark = |run: usize| {
+        let (class, sign) = if marks[run] { ("whole", "✓") } else { ("broken", "✕") };
+        let underline = (pictured == Some(run)).then_some("pictured");
+        html! { <b class={classes!(class, underline)}>{ sign }</b> }
     };
     html! {
         <>
-            <span class="dial-marks" aria-hidden="true">{ for marks.map(mark) }</span>
+            <span class="dial-marks" aria-hidden="true">{ for (0..RUNS_PER_VALUE).map(mark) }</span>
             <span class="unseen">{ text!(lang, "dial-result", count, runs = RUNS_PER_VALUE) }</span>
         </>
     }
@@ -161,16 +171,21 @@ fn picture_boxes(story: &Story, dial: &Dial, lang: Lang) -> Html {
         .cause_step
         .as_ref()
         .map(|step| text!(lang, "dial-release-and", release, words = step.caption.get(lang)));
+    let cause = |dial_box: DialBox| {
+        let Some(caption) = &caption else { return Html::default() };
+        html! {
+            <figure class={format!("dial-{}", box_name(dial_box))}>
+                <figcaption>{ with_code(caption) }</figcaption>
+                <div data-box={box_name(dial_box)}></div>
+            </figure>
+        }
+    };
     html! {
         <div class="dial-pictures">
-            if let Some(caption) = caption {
-                <figure>
-                    <figcaption>{ with_code(&caption) }</figcaption>
-                    <div data-box={box_name(DialBox::Cause)}></div>
-                </figure>
-            }
+            { cause(DialBox::Cause) }
             <div data-box={box_name(DialBox::End)}></div>
             <div data-box={box_name(DialBox::NarrowEnd)}></div>
+            { cause(DialBox::NarrowCause) }
             <p role="alert" hidden=true>{ lang.text("dial-not-loaded") }</p>
         </div>
     }

@@ -105,7 +105,9 @@ impl<P: Fn(String) + Sync> Host for SearchWorker<P> {
             ExploreProgress::Tried { is_hit: false, .. } => ("tried", &[][..]),
             ExploreProgress::Tried { actions, is_hit: true } => ("hit", actions),
             ExploreProgress::Shrinking(actions) => ("shrinking", actions),
-            ExploreProgress::Played(_) | ExploreProgress::LinePlayed(_) => return,
+            ExploreProgress::Played(_)
+            | ExploreProgress::LinePlayed(_)
+            | ExploreProgress::Dial(_) => return,
         };
         let lines: Vec<String> = actions.iter().map(ScriptAction::to_string).collect();
         (self.post)(format!("{keyword}\n{}", lines.join("\n")));

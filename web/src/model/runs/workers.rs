@@ -94,7 +94,9 @@ impl<P: Fn(String) + Sync> Host for ComparisonWorker<P> {
         let report = match progress {
             ExploreProgress::Played(played) => ComparisonReport::Progress(played),
             ExploreProgress::LinePlayed(played) => ComparisonReport::Provisional(played.clone()),
-            ExploreProgress::Tried { .. } | ExploreProgress::Shrinking(_) => return,
+            ExploreProgress::Tried { .. }
+            | ExploreProgress::Shrinking(_)
+            | ExploreProgress::Dial(_) => return,
         };
         (self.post)(report.to_string());
     }

@@ -2,18 +2,18 @@
 
 use std::io::{self, Write};
 
-use anyhow::{Result, bail};
-use explore::dial::{DialMarks, RUNS_PER_VALUE, RunMarks, seeds};
+use anyhow::{Result, bail, ensure};
+use explore::dial::{DialFailure, DialMarks, RUNS_PER_VALUE, RunMarks, seeds};
 use scenario::story::Dial;
 use scenario::{SavedRun, library};
 use serde::Serialize;
 use site::evidence::Evidence;
+use textwrap::core::display_width;
 use view::Lang;
 
 use super::names::ClusterName;
 use super::table::{self, Row};
-use crate::cores::ParallelHost;
-use crate::terminal::BOLD;
+use crate::terminal::{self, BOLD};
 use crate::wrap::fill;
 
 /// The marks of a dial, which are also the field `dial` of the JSON.
@@ -37,9 +37,15 @@ struct ValueReport {
 }
 
 impl DialReport {
-    /// Plays each value of the scenario's dial in the run's clusters, beginning with its seed.
-    pub(super) fn simulate(saved: &SavedRun) -> Result<DialReport> {
+    /// Plays each value of the scenario's dial in the first `cluster_count` of the run's clusters,
+    /// beginning with its seed. `None` if a value is beyond a limit, which has then been printed.
+    pub(super) fn simulate(saved: &SavedRun, cluster_count: usize) -> Result<Option<DialReport>> {
         let SavedRun { scenario, record, .. } = saved;
+        // The mistake was printed when the file was opened.
+        if let Some(mistake) = &scenario.dial_mistake {
+            ensure!(mistake.is_too_long(), "the dial of {} has a mistake", scenario.id);
+            return Ok(None);
+        }
         let Some(dial) = scenario.dial.as_deref() else {
             let has_dial = |id: &&str| library::load(id).is_some_and(|story| story.dial.is_some());
             let ids: Vec<&str> = library::incident_ids().filter(has_dial).collect();
@@ -49,12 +55,20 @@ impl DialReport {
                 ids.join(", ")
             );
         };
+
         let seeds = seeds(record.seed);
-        let marks =
-            DialMarks::simulate(dial, scenario, &record.clusters, seeds, &ParallelHost::new())?;
         let contradiction = Evidence::from_scenario(scenario)
             .and_then(|evidence| evidence.dial_contradiction(Lang::En));
-        Ok(DialReport { contradiction, ..DialReport::new(dial, seeds, marks) })
+        match crate::dial::play(dial, scenario, &record.clusters[..cluster_count], seeds) {
+            Ok(marks) => {
+                Ok(Some(DialReport { contradiction, ..DialReport::new(dial, seeds, marks) }))
+            }
+            Err(failure @ DialFailure::Mistake(_)) => Err(failure.into()),
+            Err(failure @ DialFailure::CutShort { .. }) => {
+                terminal::print_note(&failure.to_string());
+                Ok(None)
+            }
+        }
     }
 
     fn new(dial: &Dial, seeds: [u64; RUNS_PER_VALUE], marks: DialMarks) -> DialReport {
@@ -81,8 +95,12 @@ impl DialReport {
         let answer = format!("{} {}", Lang::En.text("dial-heading"), self.sentence);
         writeln!(out, "{BOLD}{}{BOLD:#}", fill("", &answer, width))?;
         writeln!(out, "\n{}", fill("", &format!("{}:", self.label), width))?;
-        let rows: Vec<Row> = self.values.iter().map(ValueReport::row).collect();
-        table::print(out, &rows, names, width)?;
+        if self.values[0].ends_well.len() == 1 {
+            self.print_one_column(out, &names[0])?;
+        } else {
+            let rows: Vec<Row> = self.values.iter().map(ValueReport::row).collect();
+            table::print(out, &rows, names, width)?;
+        }
 
         let legend = format!(
             "Simulated with the seeds {}: ✕ it happens, ✓ it does not. {}",
@@ -95,15 +113,28 @@ impl DialReport {
         }
         Ok(())
     }
+
+    fn print_one_column(&self, out: &mut impl Write, name: &ClusterName) -> io::Result<()> {
+        let widths = self.values.iter().map(|value| display_width(&value.name()));
+        let name_width = widths.max().unwrap_or(0);
+        writeln!(out, "\n{:name_width$}  {BOLD}{}{BOLD:#}", "", name.label)?;
+        for value in &self.values {
+            writeln!(out, "{:name_width$}  {}", value.name(), value.marks(0))?;
+        }
+        Ok(())
+    }
 }
 
 impl ValueReport {
+    fn name(&self) -> String {
+        if self.is_story { format!("{} (story)", self.value) } else { self.value.clone() }
+    }
+
+    fn marks(&self, cluster: usize) -> String {
+        self.ends_well[cluster].map(|ends_well| if ends_well { "✓" } else { "✕" }).join(" ")
+    }
+
     fn row(&self) -> Row {
-        let name =
-            if self.is_story { format!("{} (story)", self.value) } else { self.value.clone() };
-        let marks = |cluster: usize| {
-            self.ends_well[cluster].map(|ends_well| if ends_well { "✓" } else { "✕" }).join(" ")
-        };
-        Row { name, values: [0, 1].map(marks) }
+        Row { name: self.name(), values: [0, 1].map(|cluster| self.marks(cluster)) }
     }
 }
