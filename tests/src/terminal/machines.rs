@@ -21,18 +21,37 @@ pub struct Machines {
     pub refuses_login: bool,
     /// Whether TiUP has installed the services with `systemd_mode: user`.
     pub has_user_units: bool,
+    /// The flags without which `scale-out` cannot log in to a new host.
+    pub new_host_login: String,
+    /// The calls that fail once, in this order. Each is named by a part of its command line.
+    pub failing_calls: Vec<&'static str>,
 }
 
 impl Machines {
+    /// Whether this command line is the next of the `failing_calls`, which it then uses up.
+    pub(super) fn take_failure(&mut self, line: &str) -> bool {
+        let fails = self.failing_calls.first().is_some_and(|part| line.contains(part));
+        if fails {
+            self.failing_calls.remove(0);
+        }
+        fails
+    }
+
     /// Answers a call of TiUP, or else leaves only listed nodes in its `arguments` for the console.
     pub(super) fn answer_tiup(
         &mut self,
         run: &mut Run,
-        arguments: &mut [String],
+        arguments: &mut Vec<String>,
     ) -> Option<(u8, String)> {
         let verb = arguments[1].clone();
         if verb == "display" {
             return Some((0, self.display(run)));
+        }
+        if verb == "scale-out" {
+            let flags = arguments.split_off(4).join(" ");
+            if flags != self.new_host_login {
+                return Some((1, "Error: ssh: unable to authenticate".to_owned()));
+            }
         }
         // Only `scale-in` refuses an unknown node.
         if verb == "scale-in" {

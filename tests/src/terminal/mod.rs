@@ -3,7 +3,7 @@
 
 mod machines;
 
-use std::fs;
+use std::fs::{self, File};
 use std::io::{BufRead, BufReader, Read, Write};
 use std::os::unix::fs::symlink;
 use std::path::Path;
@@ -24,6 +24,17 @@ const TOOLS: [&str; 10] =
 
 /// The ends of the questions of a script and of TiUP, each with the answer that agrees.
 const QUESTIONS: [(&str, &str); 2] = [("[yes/no] ", "yes"), ("(default=N) ", "y")];
+
+/// The end of a script's question for the login flags of `scale-out`.
+const LOGIN_QUESTION: &str = "press Enter to keep these: ";
+
+/// What a script has as its standard input.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum ScriptInput {
+    Pipe,
+    /// A pseudo-terminal, which takes the program `script` of util-linux.
+    Terminal,
+}
 
 /// A script with this many tool calls is taken to be in an endless loop.
 const MAX_CALLS: usize = 1_000;
@@ -54,6 +65,18 @@ pub fn run_script_on(
     script: &str,
     run: &mut Run,
     wait_minutes: u64,
+    agrees: impl FnMut(&mut Run, &str) -> bool,
+) -> ScriptResult {
+    run_script_with(ScriptInput::Pipe, machines, script, run, wait_minutes, agrees)
+}
+
+/// The same with this `input`. Asked for login flags, the operator types those that work.
+pub fn run_script_with(
+    input: ScriptInput,
+    machines: &mut Machines,
+    script: &str,
+    run: &mut Run,
+    wait_minutes: u64,
     mut agrees: impl FnMut(&mut Run, &str) -> bool,
 ) -> ScriptResult {
     let folder = TempDir::new().expect("a folder can be made");
@@ -63,17 +86,27 @@ pub fn run_script_on(
     }
     fs::write(folder.path().join("cure.sh"), script).expect("the folder is new");
 
-    // Calls and output share one pipe, and so do answers and typed replies. That keeps their order.
+    let keyboard_path = folder.path().join("keyboard");
+    assert!(Command::new("mkfifo").arg(&keyboard_path).status().expect("it starts").success());
+
+    // Calls and output share one pipe, which keeps their order.
+    let start = match input {
+        ScriptInput::Pipe => "bash cure.sh 2>&1",
+        ScriptInput::Terminal => "script -qec 'bash cure.sh >&3 2>&3' /dev/null >/dev/null",
+    };
     let mut bash = Command::new("bash")
-        .args(["-c", r#"PATH=$PWD:$PATH exec bash cure.sh 2>&1 3>&1 4<&0"#])
+        .args(["-c", &format!("exec 3>&1 4<&0 <keyboard; PATH=$PWD:$PATH exec {start}")])
         .current_dir(&folder)
+        .env("SHELL", "/bin/sh")
+        .env_remove("SCALE_OUT_LOGIN")
         .envs([("PD_CTL", "pd-ctl -u http://127.0.0.1:2379"), ("MYSQL", "mysql -u root")])
         .env("WAIT_MINUTES", wait_minutes.to_string())
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
         .spawn()
         .expect("bash starts");
-    let mut keyboard = bash.stdin.take().expect("it is piped");
+    let mut keyboard = File::options().write(true).open(keyboard_path).expect("bash opens it");
+    let mut answers = bash.stdin.take().expect("it is piped");
     let mut screen = BufReader::new(bash.stdout.take().expect("it is piped"));
 
     let mut output = Vec::new();
@@ -85,13 +118,16 @@ pub fn run_script_on(
             calls += 1;
             assert!(calls < MAX_CALLS, "it never ends:\n{}", String::from_utf8_lossy(&output));
             let (status, answer) = Call::read(&mut screen).answer(run, machines, folder.path());
-            write!(keyboard, "{status}\0{answer}\0").expect("the stand-in reads");
+            write!(answers, "{status}\0{answer}\0").expect("the stand-in reads");
             continue;
         }
         output.extend(byte);
         if let Some((_, yes)) = QUESTIONS.iter().find(|(end, _)| output.ends_with(end.as_bytes())) {
             let reply = if agrees(run, &String::from_utf8_lossy(&output)) { yes } else { "no" };
             writeln!(keyboard, "{reply}").expect("the script reads");
+            output.push(b'\n');
+        } else if output.ends_with(LOGIN_QUESTION.as_bytes()) {
+            writeln!(keyboard, "{}", machines.new_host_login).expect("the script reads");
             output.push(b'\n');
         }
     }
@@ -122,6 +158,9 @@ impl Call {
 
     /// Runs the call on the cluster, and returns the exit status and the output of the real tool.
     fn answer(mut self, run: &mut Run, machines: &mut Machines, folder: &Path) -> (u8, String) {
+        if machines.take_failure(&format!("{} {}", self.tool, self.arguments.join(" "))) {
+            return (u8::from(self.tool != "pd-ctl"), "connect: connection refused".to_owned());
+        }
         if self.tool == "tiup"
             && let Some(answer) = machines.answer_tiup(run, &mut self.arguments)
         {

@@ -46,6 +46,8 @@ mod reference;
 mod safeguards;
 #[cfg(unix)]
 mod script_results;
+#[cfg(target_os = "linux")]
+mod script_retries;
 mod versions;
 mod situation;
 mod waiting;

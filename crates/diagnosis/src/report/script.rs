@@ -1,7 +1,7 @@
 //! Writes a *cure*, the steps that end a finding, as a Bash script. The script waits where the cure
-//! waits, and stops at the first failure with its reason. It runs only commands that the tests run
-//! against a simulated cluster, and shows the others. Its functions (`need`, `step`, `run`,
-//! `expect`, `check`, `await`, `ask`, `confirm`, `say`, `sql`, `stop`) are defined in `script.sh`.
+//! waits, and stops at the first failure with its reason. In a terminal, it first offers to run a
+//! failed command again. It runs only commands that the tests run against a simulated cluster, and
+//! shows the others. Its functions, such as `step`, `run` and `check`, are defined in `script.sh`.
 
 use std::collections::BTreeSet;
 
@@ -11,13 +11,14 @@ use super::script_results;
 use super::script_results::result_lines;
 use crate::cure::commands::{PlannedCommand, StepTool};
 use crate::cure::cost::describe_cost;
+use crate::cure::deploy::DeployTask;
 use crate::cure::gate::with_gates;
 use crate::cure::safeguards::Cure;
 use crate::cure::traits::{ScriptMode, StepEffect, StepProgram, SuccessSign};
 use crate::cure::waits::ExpectedAnswer;
 
 /// The variables of `script.sh` that hold its messages, with the keys of those.
-const MESSAGES: [(&str, &str); 13] = [
+const MESSAGES: [(&str, &str); 16] = [
     ("all_done", "script-done"),
     ("left_to_check", "script-left-to-check"),
     ("silent", "script-silent"),
@@ -31,7 +32,13 @@ const MESSAGES: [(&str, &str); 13] = [
     ("not_recovered", "script-not-recovered"),
     ("too_late", "script-too-late"),
     ("waiting", "script-waiting"),
+    ("again", "script-again"),
+    ("login_help", "script-login"),
+    ("other_login", "script-other-login"),
 ];
+
+/// The words of the array `login`. Before 4.4, Bash takes an empty array for an unset variable.
+const LOGIN_FLAGS: &str = r#"${login[@]+"${login[@]}"}"#;
 
 /// The whole script. It asks before a step that deletes data or depends on what the operator sees.
 pub fn script(cure: &Cure, lang: Lang) -> String {
@@ -56,12 +63,22 @@ pub fn script(cure: &Cure, lang: Lang) -> String {
         lines.push(format!("    step {number} {}", shell_quote(&steps[0].note(lang))));
         let mut group = group_lines(steps, &condition, follows_check, lang);
         group.extend(result_lines(steps, number == groups.len(), lang));
+
+        // A check guards only the step that follows it. Later steps may make it false.
+        let is_check = matches!(steps[0], PlannedCommand::Check(_));
+        if !is_check && (follows_check || steps[0].gate().is_some()) {
+            group.push("forget_gates".to_owned());
+        }
         lines.extend(group.iter().map(|line| format!("    {line}")));
-        follows_check = matches!(steps[0], PlannedCommand::Check(_));
+        follows_check = is_check;
     }
     lines.push("}\n".to_owned());
 
     lines.extend(startup_checks(cure, lang));
+    if cure.steps.iter().any(runs_scale_out) {
+        lines.push(r#"set_login "${SCALE_OUT_LOGIN:-}""#.to_owned());
+        lines.push("show_login".to_owned());
+    }
     lines.push("cure".to_owned());
     lines.push("finish\n".to_owned());
     lines.join("\n")
@@ -127,6 +144,13 @@ fn success_if_run(step: &PlannedCommand) -> Option<SuccessSign> {
         (StepEffect::Ungated(_), _) | (_, ScriptMode::Show | ScriptMode::Offer) => None,
         (_, ScriptMode::Run(success) | ScriptMode::AskAndRun(success)) => Some(success),
     }
+}
+
+/// Whether the script runs TiUP's `scale-out` in this step. That logs in to the new hosts as the
+/// current user, unless it has other flags. TiUP v1.16.5: `cluster/command/scale_out.go`.
+fn runs_scale_out(step: &PlannedCommand) -> bool {
+    matches!(step.task(), Some(DeployTask::ScaleOut(..) | DeployTask::ScaleOutPd))
+        && !step.is_for_tidb_operator()
 }
 
 /// The script's lines for consecutive steps of one kind, with the questions around them.
@@ -237,12 +261,16 @@ fn step_lines(
         command = format!("sql {}", shell_quote(&command));
     }
 
+    if runs_scale_out(step) {
+        return vec![format!("until attempt {command} {LOGIN_FLAGS}; do retry_scale_out; done")];
+    }
+
     let line = match success {
         SuccessSign::Answer => return query_lines(step, &command, lang),
         SuccessSign::Status | SuccessSign::Reviewed => format!("run {command}"),
         SuccessSign::StatusOrAsk(_) => format!("{command} || has_failed=yes"),
         // The file would also catch what `run` prints.
-        SuccessSign::FileWritten => format!("{command} || stop \"$failed\""),
+        SuccessSign::FileWritten => format!("until {command}; do retry \"$failed\"; done"),
         SuccessSign::Prints(pattern) => format!("expect {} {command}", shell_quote(pattern)),
     };
     vec![line]

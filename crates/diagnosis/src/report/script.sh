@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # PD_CTL is pd-ctl with its address, such as: tiup ctl:v8.5.2 pd -u http://10.0.1.10:2379
 # MYSQL is the SQL client with its login, such as: mysql -h 10.0.1.20 -P 4000 -u root
+# SCALE_OUT_LOGIN, if it is set, has the login flags of scale-out, such as: -u root -i ~/.ssh/key
 # WAIT_MINUTES, if it is set, is the deadline of every wait.
 # shellcheck disable=SC1112,SC2016 # What stands in quotes is text.
 # shellcheck disable=SC2034,SC2317,SC2329 # No cure uses every variable and function.
@@ -10,6 +11,10 @@ set -euo pipefail
 if_late=
 to_check=
 number=1
+login=()
+# The checks that the next command relies on: the definition of each `query`, and its pattern.
+gate_queries=()
+gate_patterns=()
 
 # need COMMAND: ends the script unless the program in the first word is installed.
 need() {
@@ -54,34 +59,91 @@ ask() {
 }
 confirm() { ask "$1" || stop "$declined"; }
 say() { printf '%s\n' "$@"; }
-run() {
-    printf '$ %s\n' "$*"
-    "$@" || stop "$failed"
+
+# offer_again REASON: stops unless the operator wants another attempt. Answers from a pipe or a file
+# were meant for other questions, so it asks only in a terminal.
+offer_again() { { [[ -t 0 ]] && ask "$again"; } || stop "$1"; }
+
+# retry REASON: prepares another attempt. The answer may take an hour, so the gates follow it.
+retry() {
+    offer_again "$1"
+    repeat_gates
 }
+
+attempt() {
+    printf '$ %s\n' "$*"
+    "$@"
+}
+run() { until attempt "$@"; do retry "$failed"; done; }
 
 # expect PATTERN COMMAND…: pd-ctl ends with the status 0 when PD refuses, and tikv-ctl with 255 when
 # a Region is absent. Only their answers tell.
 expect() {
     local answer
-    printf '$ %s\n' "${*:2}"
-    answer=$("${@:2}" 2>&1) || :
-    printf '%s\n' "$answer"
-    [[ $answer =~ $1 ]] || stop "$unexpected"
+    while true; do
+        printf '$ %s\n' "${*:2}"
+        answer=$("${@:2}" 2>&1) || :
+        printf '%s\n' "$answer"
+        [[ ! $answer =~ $1 ]] || return 0
+        retry "$unexpected"
+    done
 }
 
-# check PATTERN: stops unless `query` succeeds and its answer has PATTERN. A check of nodes prints
-# those that have returned or fallen silent, each as a line of JSON.
+# set_login FLAGS: splits them into words. No shell has expanded a ~ in them, and TiUP does not.
+set_login() {
+    local index
+    read -ra login <<<"$1"
+    for ((index = 0; index < ${#login[@]}; index++)); do
+        [[ ${login[index]} != '~'/* ]] || login[index]=$HOME${login[index]:1}
+    done
+}
+show_login() { say "$login_help" "    SCALE_OUT_LOGIN='${login[*]:-}'"; }
+retry_scale_out() {
+    local reply
+    offer_again "$failed"
+    show_login
+    printf '%s ' "$other_login"
+    read -r reply || stop "$failed"
+    [[ -z $reply ]] || set_login "$reply"
+    repeat_gates
+}
+
+# check PATTERN: goes on only once `query` succeeds and its answer has PATTERN.
 check() {
+    gate_queries+=("$(declare -f query)")
+    gate_patterns+=("$1")
+    passes "$1" || retry "$unexpected"$'\n'"$way_on"
+}
+
+# passes PATTERN: stops if PD's answer to `query` speaks against the cure, and fails if PD gives no
+# such answer. A check of nodes prints those that have returned or fallen silent, as lines of JSON.
+passes() {
     local answer status=0
     answer=$(query) || status=$?
     printf '%s\n' "$answer"
     if ((status == 0)) && [[ $answer =~ $1 ]]; then return; fi
     [[ $answer != '{"silent_store"'* ]] || stop "$silent"$'\n'"$answer"$'\n'"$way_on"
     [[ $answer != '{"'* ]] || stop "$returned"$'\n'"$answer"$'\n'"$way_on"
+    [[ $answer != false ]] || stop "$unexpected"$'\n'"$way_on"
     # jq does not repeat the error of PD that it could not parse.
     ((status == 0)) || pd-ctl health || :
-    stop "$unexpected"$'\n'"$way_on"
+    return 1
 }
+
+# After each question, the checks begin again with the first.
+repeat_gates() {
+    local index=0
+    while ((index < ${#gate_queries[@]})); do
+        eval "${gate_queries[index]}"
+        if passes "${gate_patterns[index]}"; then
+            index=$((index + 1))
+        else
+            offer_again "$unexpected"$'\n'"$way_on"
+            index=0
+        fi
+    done
+}
+forget_gates() { gate_queries=() gate_patterns=(); }
 
 # await MINUTES SECONDS PATTERN [FAILURE]: repeats `query` every SECONDS until its answer has
 # PATTERN. It stops after MINUTES with the advice `if_late`, or at an answer with FAILURE.
