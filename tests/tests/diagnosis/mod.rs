@@ -48,6 +48,7 @@ mod safeguards;
 mod script_results;
 #[cfg(target_os = "linux")]
 mod script_retries;
+mod script_trials;
 mod versions;
 mod situation;
 mod waiting;

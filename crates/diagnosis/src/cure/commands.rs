@@ -24,7 +24,7 @@ use crate::cure::note::{NoteValue, StepNote, note};
 use crate::cure::settings::SchedulingSetting;
 use crate::cure::traits::StepProgram;
 use crate::cure::waits::{Deadline, ExpectedAnswer, StepWait};
-use crate::cure::{region_list, shell};
+use crate::cure::{new_stores, region_list, shell};
 
 /// How PD is rebuilt, from a surviving member or from none.
 const PD_RECOVER_GUIDE: &str = "https://docs.pingcap.com/tidb/stable/pd-recover";
@@ -285,12 +285,13 @@ impl PlannedCommand {
     /// cure has stopped by then.
     pub(crate) fn scale_out_while_stopped(
         snapshot: &Snapshot,
-        stores: Vec<NewStore>,
+        mut stores: Vec<NewStore>,
         stopped: usize,
     ) -> Vec<PlannedCommand> {
         if stores.is_empty() {
             return Vec::new();
         }
+        new_stores::label_new_hosts(snapshot, &mut stores);
         let up =
             snapshot.stores.values().filter(|store| store.status == Some(StoreStatus::Up)).count();
         let wait = StepWait::UpCount(up.saturating_sub(stopped) + stores.len()).into();

@@ -1,6 +1,6 @@
 //! Chooses the stores to add, with their labels, so that PD can meet its placement rules.
 
-use cluster_snapshot::Placeholder;
+use cluster_snapshot::{Placeholder, Snapshot};
 use sim::health::Facts;
 use sim::health::placement::{Hindrance, Shortfall};
 use sim::limits::MAX_REPLICAS;
@@ -48,6 +48,25 @@ impl PlacementBlockers {
             }
         }
         stores
+    }
+}
+
+/// Replaces each `host` label, which a new store has from the store that it stands in for, by its
+/// own host. Otherwise PD would take one machine for two, or two for one. A value that a placement
+/// rule asks for stays.
+pub(super) fn label_new_hosts(snapshot: &Snapshot, stores: &mut [NewStore]) {
+    let is_asked_for = |host: &str| {
+        let mut constraints = snapshot.rules.iter().flat_map(|rule| &rule.constraints);
+        constraints.any(|LabelConstraint { key, op, values }| {
+            key == "host" && *op == LabelOp::In && values.iter().any(|value| value == host)
+        })
+    };
+    for (store, number) in stores.iter_mut().zip(1..) {
+        if let Some(host) = store.labels.get_mut("host")
+            && !is_asked_for(host.as_str())
+        {
+            *host = Placeholder::NewHost(number).into();
+        }
     }
 }
 

@@ -1,7 +1,7 @@
 //! Translates the steps of a cure into *requests*: the commands and waits of a simulated cluster.
 //! Each step has requests, is marked as [`NotSimulated`], or fails with a [`TranslationError`].
 
-use cluster_snapshot::Snapshot;
+use cluster_snapshot::{NEW_HOST, Snapshot};
 use commands::{Bound, ClusterMeasure, Condition, DEFAULT_LIMIT_MS, Query, Request, Wait};
 use sim::command::{AddOperator, MachineCommand, MemberKey, RemoveFailStores, Scheduler};
 use sim::file::{FileCommand, FileContent, FileReader};
@@ -253,8 +253,9 @@ impl StepTranslator<'_> {
             let (_host, port) = host_and_port(&default_address);
             for (store, number) in stores.iter().zip(1..).filter(|(new, _)| new.engine == engine) {
                 let address = format!("{}{number}:{port}", self.host_prefix);
-                let labels = plain_labels(store)
-                    .map(|(key, value)| (key.into_string(), value.into_string()));
+                let labels = plain_labels(store).map(|(key, value)| {
+                    (key.into_string(), value.as_str().replace(NEW_HOST, self.host_prefix))
+                });
                 nodes.push(NewNode { engine, address, labels: labels.collect() });
             }
         }

@@ -1,6 +1,6 @@
 //! The causes and cures for disks that are full, slow or unevenly filled.
 
-use cluster_snapshot::{Placeholder, Snapshot};
+use cluster_snapshot::Snapshot;
 use sim::StoreId;
 use sim::disk::DiskSpace;
 use sim::health::placement::crowded_stores;
@@ -101,20 +101,16 @@ pub(crate) fn make_room_step(
     }
 }
 
-/// A new store for each of the `full` ones. It has the same labels on another host, so that the
-/// placement rules let it take that store's replicas.
+/// A new store for each of the `full` ones. It has the same labels, so that the placement rules
+/// let it take that store's replicas.
 pub(crate) fn stores_beside(context: ExplainContext<'_>, full: &[StoreId]) -> Vec<NewStore> {
     let full = full.iter().filter_map(|id| context.facts.stores.get(id));
     let mut stores = Vec::new();
-    for (store, number) in full.filter(|store| !store.is_compute).zip(1..) {
+    for store in full.filter(|store| !store.is_compute) {
         let labels =
             store.meta.labels.iter().filter(|(key, _)| !key.eq_ignore_ascii_case(SPECIAL_USE));
         let labels = labels.map(|(key, value)| (key.clone(), value.as_str().into())).collect();
-        let mut new = NewStore { engine: store.meta.engine, labels };
-        if let Some(host) = new.labels.get_mut("host") {
-            *host = Placeholder::NewHost(number).into();
-        }
-        stores.push(new);
+        stores.push(NewStore { engine: store.meta.engine, labels });
     }
     stores
 }
