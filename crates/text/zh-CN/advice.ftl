@@ -106,7 +106,7 @@ step-await-reports = 等 store 和 Region 向 PD 上报之后，重新收集全�
 step-check-path-to-pd = 在该 store 所在的机器或 Pod 中，检查日志里的 PD 地址：地址是否正确、DNS 能否解析、能否建立连接，以及 TLS 配置是否一致
 step-find-stale-process = 请找出产生错误的进程：它的缓存中可能还留有该 store。如果该 store 几分钟前才被移除，这类错误是正常的，应当很快消失。如果它是在保存 PD 的文件之后才加入的，请重新保存这些文件
 step-find-stale-replica = 在记录这些查询的 store 上，用 `tikv-ctl raft region` 查找把已移除的 store（{ $stores }）列为成员的副本。如果 `pd-ctl region` 显示该 Region 已不在这个 store 上，请停止这个 store，用 `tikv-ctl --data-dir DIR tombstone -p PD_ADDRESS -r REGION` 移除该副本，再启动它。如果所有 store 上都没有这样的副本，说明原因在上次重启之后已经消失
-step-find-force-leader = 在以下 store 的日志中搜索 `enter force leader state`：{ $stores }。如果某个 store 有这一行，且恢复结束六分钟后仍有 Region 缺失，就需要让它重新注册，做法见相关案例
+step-find-force-leader = 在以下 store 的日志中搜索 `enter force leader state`：{ $stores }。如果某个 store 有这一行，且恢复结束六分钟后仍有 Region 缺失，就需要让它重新注册，做法见相关案例。如果 PD 拒绝过它的启动，请加上它的日志再次诊断
 step-register-stores = 对照部署检查 `pd-ctl store` 的输出。启动或重启 PD 中缺少的 store，让它们完成注册，但不要启动已被放弃的 store。两分钟后重新诊断
 step-reset-policy = 先用 `ALTER TABLE … PLACEMENT POLICY=DEFAULT` 或 `ALTER RANGE global PLACEMENT POLICY=DEFAULT` 重置放置策略。然后缩容计算节点，等 PD 移除其上的 peer 后再重新部署（{ $link }）
 step-check-shared-address = 比较共用同一 client URL 的各成员的 `peer_urls`。如果其中某个已永久丢失，请按 ID 删除该成员；否则请为每个成员设置各自的 `advertise-client-urls`

@@ -25,3 +25,12 @@ fn a_new_machine_does_not_get_the_host_label_of_the_lost_one() {
     assert!(topology.command().contains(r#"{host: "NEW_HOST_1"}"#), "{}", topology.command());
     assert!(topology.note(Lang::En).contains("already has a store"));
 }
+
+#[test]
+fn a_tombstone_that_an_outage_lists_needs_no_search_of_its_log() {
+    let texts = texts("mistaken-tombstone-857/before");
+    let cure = &finding(&texts, Code::RegionUnreported).cures[0];
+
+    assert!(cure.steps.iter().any(|step| matches!(step, PlannedCommand::RemoveTombstones(_))));
+    assert_eq!(cure.steps, finding(&texts, Code::NoMajority).cures[0].steps);
+}

@@ -193,12 +193,16 @@ pub(crate) fn explain_unreported_regions(
     }
 
     let cause = Cause::MaybeTombstoneByMistake(observation.stores.clone());
-    // The suspicion is confirmed if PD has refused a start, and only one store is suspected.
-    // Otherwise these may be the Tombstones of an earlier scale-in.
-    let is_confirmed = context.has_logged(LogMessage::RefusedAsTombstone)
-        && observation.stores.len() == 1
-        && tombstones_by_mistake(context, &observation.stores) == observation.stores;
-    let explanation = if is_confirmed {
+    // These may be the Tombstones of an earlier scale-in, unless Regions without a majority still
+    // list them, or PD has refused the start of the only one.
+    let is_refused =
+        context.has_logged(LogMessage::RefusedAsTombstone) && observation.stores.len() == 1;
+    let needed = match context.diagnosis.finding(Code::NoMajority) {
+        _ if is_refused => &observation.stores[..],
+        Some(outage) => &outage.stores[..],
+        None => &[],
+    };
+    let explanation = if tombstones_by_mistake(context, needed) == observation.stores {
         Explanation::new(Prognosis::Stays).cured_by(readmit_steps(context, &observation.stores))
     } else {
         let stores = context.snapshot.describe_stores(&observation.stores, context.lang);
