@@ -136,8 +136,13 @@ impl Case {
         });
         // Nobody can confirm the stop of a node on a machine that is cut off.
         let is_cut_off = self.value("then").starts_with("heal");
-        let ending =
-            if is_cut_off { "could not confirm every result" } else { "All steps are done" };
+        let ending = if is_cut_off {
+            "could not confirm every result"
+        } else if ended.calls == 0 {
+            "changed nothing"
+        } else {
+            "All steps are done"
+        };
         if ended.status != 0 || !ended.output.contains(ending) {
             return Err(ended.output);
         }
@@ -289,6 +294,15 @@ fn a_missing_program_stops_the_script_before_its_first_step() {
     let ScriptResult { status, output, calls } = run_script(&script, &mut run, 1, |_, _| true);
     let said = "Nothing was run. First install this program: absent-jq\n";
     assert_eq!((status, calls, output.as_str()), (64, 0, said));
+}
+
+#[test]
+fn a_script_that_runs_nothing_does_not_call_its_steps_done() {
+    let mut run = Situation::after("store 1 tikv", "wait 1s").run;
+    let script = filled_in(&cure_of(vec![PlannedCommand::PauseWrites]));
+    let ScriptResult { status, output, .. } = run_script(&script, &mut run, 1, |_, _| true);
+    assert!(status == 0 && output.contains("changed nothing"), "{output}");
+    assert!(!output.contains("are done"), "{output}");
 }
 
 mod slow {

@@ -79,6 +79,9 @@ pub fn script(cure: &Cure, lang: Lang) -> String {
         lines.push(r#"set_login "${SCALE_OUT_LOGIN:-}""#.to_owned());
         lines.push("show_login".to_owned());
     }
+    if cure.steps.iter().all(|step| success_if_run(step).is_none()) {
+        lines.push(format!("all_done={}", shell_quote(lang.text("script-only-shown"))));
+    }
     lines.push("cure".to_owned());
     lines.push("finish\n".to_owned());
     lines.join("\n")

@@ -224,6 +224,7 @@ script-not-recovered = The recovery has not finished, and no longer runs. Save t
 script-too-late = The wait has timed out.
 script-waiting = Waiting
 script-done = All steps are done. Save the files and diagnose again.
+script-only-shown = The script has only shown its steps, and changed nothing. Once you have carried them out, save the files and diagnose again.
 script-left-to-check = The script could not confirm every result. Do the following, then save the files and diagnose again:
 script-unchecked = The script cannot confirm this, and the next steps depend on it. Have you made sure of it?
 script-not-done = The step has not taken effect on this node:

@@ -215,6 +215,7 @@ script-not-recovered = 恢复没有完成，且已不再运行。请重新保存
 script-too-late = 等待已超时。
 script-waiting = 等待中
 script-done = 所有步骤已完成。请重新保存文件并再次诊断。
+script-only-shown = 脚本只显示了步骤，没有做任何更改。请在你执行这些步骤之后，重新保存文件并再次诊断。
 script-left-to-check = 脚本无法确认所有结果。请完成以下事项，然后重新保存文件并再次诊断：
 script-unchecked = 脚本无法确认这一点，而后续步骤依赖于它。你是否已经确认？
 script-not-done = 该步骤未在此节点上生效：
