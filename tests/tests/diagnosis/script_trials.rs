@@ -3,6 +3,7 @@
 
 use diagnosis::cure::commands::PlannedCommand;
 use diagnosis::findings::Finding;
+use diagnosis::words::Wording;
 use sim::health::Code;
 use tests::{exam, operator};
 use view::Lang;
@@ -33,4 +34,16 @@ fn a_tombstone_that_an_outage_lists_needs_no_search_of_its_log() {
 
     assert!(cure.steps.iter().any(|step| matches!(step, PlannedCommand::RemoveTombstones(_))));
     assert_eq!(cure.steps, finding(&texts, Code::NoMajority).cures[0].steps);
+}
+
+#[test]
+fn the_blacklisting_of_a_store_that_is_up_is_not_called_normal() {
+    let texts = texts("upgrade-19980/before");
+    let evidence = finding(&texts, Code::StoreBlacklisted).evidence;
+    let evidence = evidence.texts(Wording::full(&operator::read(&texts), Lang::En)).join("\n");
+
+    assert!(
+        evidence.contains("but that store is Up") && !evidence.contains("normal"),
+        "{evidence}"
+    );
 }

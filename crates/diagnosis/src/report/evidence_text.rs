@@ -176,9 +176,14 @@ fn describe_log_match(
     use LogMessage::{AddressHeld, DuplicateAddress, RefusedAsTombstone};
     let Wording { snapshot, lang, is_brief } = wording;
     let details = short_list(lang, &log_match.details);
+    let is_up =
+        |id| snapshot.stores.get(&id).is_some_and(|store| store.status == Some(StoreStatus::Up));
     let message = match log_match.message {
         LogMessage::StoreNotFound(store) => text!(lang, "log-store-not-found", store),
         LogMessage::TidbStoreNotFound(store) => text!(lang, "log-tidb-store-not-found", store),
+        LogMessage::StoreTombstone(store) if is_up(store) => {
+            text!(lang, "log-up-store-tombstone", store)
+        }
         LogMessage::StoreTombstone(store) => text!(lang, "log-store-tombstone", store),
         LogMessage::ResolveFailed(store) => text!(lang, "log-resolve-failed", store),
         LogMessage::ConnectFailed(store) => text!(lang, "log-connect-failed", store),

@@ -106,6 +106,7 @@ evidence-to-prune = `tiup cluster display` lists these nodes as Tombstone: { $no
 log-tidb-store-not-found = `loadStore from PD failed`. TiDB knows a Region with a member on store { $store }, of which PD has no record
 log-store-not-found = a failed lookup, such as `resolve store address failed`. PD has no record of store { $store }: `store remove-tombstone` or `pd-recover` has erased it, or it has not registered yet
 log-store-tombstone = `resolve store address failed`. TiKV treats store { $store } as a Tombstone. A single such line is normal if that store was removed
+log-up-store-tombstone = `resolve store address failed`. TiKV has taken store { $store } for a Tombstone, but that store is Up
 log-resolve-failed = `resolve store address failed`. PD gave no answer about store { $store }
 log-connect-failed = the connection to store { $store } fails
 log-destroyed-peer = the store gets messages for a peer of Region { $region } that it has destroyed

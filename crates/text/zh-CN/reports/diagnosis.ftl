@@ -94,6 +94,7 @@ evidence-to-prune = `tiup cluster display` 将这些节点列为 Tombstone：{ $
 log-tidb-store-not-found = `loadStore from PD failed`。TiDB 所知的某个 Region 在 store { $store } 上有成员，而 PD 没有该 store 的记录
 log-store-not-found = 地址查询失败，例如 `resolve store address failed`。PD 没有 store { $store } 的记录：记录已被 `store remove-tombstone` 或 `pd-recover` 删除，或该 store 尚未注册
 log-store-tombstone = `resolve store address failed`。TiKV 把 store { $store } 当作 Tombstone。如果该 store 已被移除，出现一次属于正常现象
+log-up-store-tombstone = `resolve store address failed`。TiKV 把 store { $store } 当成了 Tombstone，但该 store 处于 Up 状态
 log-resolve-failed = `resolve store address failed`。PD 没有回答关于 store { $store } 的查询
 log-connect-failed = 无法连接 store { $store }
 log-destroyed-peer = 该 store 收到发给 Region { $region } 的某个 peer 的消息，但这个 peer 已被销毁
