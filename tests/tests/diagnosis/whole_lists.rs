@@ -105,6 +105,25 @@ fn a_partial_display_counts_only_against_commands_that_reach_other_nodes() {
 }
 
 #[test]
+fn a_display_that_lacks_a_role_may_be_filtered_without_its_command_line() {
+    let tikv: String =
+        (1..=3).map(|n| format!("tikv-{n}:20160  tikv  tikv-{n}  20160/20180  Up\n")).collect();
+    let pd: String = (1..=3).map(|n| format!("pd-{n}:2379  pd  pd-{n}  2379/2380  Up\n")).collect();
+    let tidb = "tidb-1:4000  tidb  tidb-1  4000/10080  Up\n";
+    let showing = |rows: &str| {
+        Situation::after("store 1,2,3 tikv\ntable db.t regions 2", "wait 1s").with_nodes(rows)
+    };
+
+    for command in ["ssh tikv-1 sudo reboot", "tiup cluster upgrade prod v8.5.5"] {
+        showing(&tikv).answers(command, Unknown, "`tiup cluster display` is filtered");
+        assert!(not_checked(&showing(&format!("{pd}{tikv}")), command).contains(&"other-roles"));
+        let whole = showing(&format!("{pd}{tikv}{tidb}"));
+        assert!(!not_checked(&whole, command).contains(&"other-roles"));
+    }
+    assert!(!not_checked(&showing(&format!("{pd}{tikv}")), STOP_STORE).contains(&"other-roles"));
+}
+
+#[test]
 fn a_filtered_list_is_worse_than_a_missing_one_if_the_answer_depends_on_it() {
     let delete = "pd-ctl store delete 1";
     for (file, filtered, command, request) in [

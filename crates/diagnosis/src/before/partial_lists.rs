@@ -40,6 +40,12 @@ pub(super) fn check_lists(check: &mut SafetyCheck<'_>) {
     }
 
     if !snapshot.topology.is_partial() {
+        // `-R pd,tikv` leaves no trace in the output: a cluster can do without TiDB.
+        let nodes = &snapshot.topology.nodes;
+        let lacks_tidb = nodes.values().all(|node| node.role() != Some(TiupRole::Tidb));
+        if !nodes.is_empty() && lacks_tidb && concerns_omitted_nodes(check) {
+            check.not_checked.insert(Unchecked::OtherRoles);
+        }
         return;
     }
     if concerns_omitted_nodes(check) {

@@ -22,6 +22,8 @@ pub enum Unchecked {
     ClusterName,
     /// The nodes that a filtered or cut `tiup cluster display` leaves out.
     OtherNodes,
+    /// Whether a display without TiDB's nodes was filtered by role.
+    OtherRoles,
     /// Whether a display without its command line has all of PD's members.
     PdMembers,
     Settings,
@@ -57,6 +59,7 @@ impl Unchecked {
             Self::TidbOperator => ("tidb-operator", "unseen-tidb-operator"),
             Self::ClusterName => ("cluster-name", "unseen-cluster-name"),
             Self::OtherNodes => ("other-nodes", "unseen-other-nodes"),
+            Self::OtherRoles => ("other-roles", "unseen-other-roles"),
             Self::PdMembers => ("pd-members", "unseen-pd-members"),
             Self::Settings => ("settings", "unseen-settings"),
             Self::StoreLoad => ("store-load", "unseen-store-load"),

@@ -84,6 +84,7 @@ unseen-stored-regions = whether a new leader of PD has Regions from before the u
 unseen-tidb-operator = TiDB Operator (it can cancel the deletion, or delete a Tombstone’s volumes)
 unseen-cluster-name = the cluster’s name and nodes (add the output of `tiup cluster display`)
 unseen-other-nodes = the nodes that the output of `tiup cluster display` leaves out (add its whole output)
+unseen-other-roles = whether the output of `tiup cluster display` is filtered by role (it lists no TiDB server)
 unseen-pd-members = whether PD has more members than `tiup cluster display` shows (keep the command above its output, or add `pd-ctl health`)
 unseen-settings = PD’s settings (add the output of `pd-ctl config show`)
 unseen-pd-version = PD’s release (add the output of `pd-ctl member`)

@@ -78,6 +78,7 @@ unseen-stored-regions = 新的 PD Leader 是否仍存有 unsafe recovery 之前�
 unseen-tidb-operator = TiDB Operator（它可能取消删除，或删除 Tombstone 的存储卷）
 unseen-cluster-name = 集群名称和节点（请补充 `tiup cluster display` 的输出）
 unseen-other-nodes = `tiup cluster display` 的输出中遗漏的节点（请补充它的完整输出）
+unseen-other-roles = `tiup cluster display` 的输出是否按角色过滤过（其中没有 TiDB server）
 unseen-pd-members = PD 的成员是否多于 `tiup cluster display` 所列（请保留输出上方的命令，或补充 `pd-ctl health` 的输出）
 unseen-settings = PD 的配置（请补充 `pd-ctl config show` 的输出）
 unseen-pd-version = PD 的版本（请提供 `pd-ctl member` 的输出）

@@ -87,10 +87,14 @@ impl FileParser<'_> {
             return;
         }
         let NodeTable { asked, row_count, roles } = std::mem::take(&mut self.node_table);
-        let scope = if total == Some(row_count) {
-            asked.unwrap_or(DisplayScope::All)
-        } else {
-            DisplayScope::SomeNodes
+        // The total counts only the rows that a filter leaves, but every cluster has PD and TiKV.
+        let lacks_role =
+            [TiupRole::Pd, TiupRole::Tikv].iter().any(|role| !roles.contains(role.name()));
+        let scope = match asked {
+            _ if total != Some(row_count) => DisplayScope::SomeNodes,
+            Some(scope) => scope,
+            None if lacks_role => DisplayScope::SomeRoles,
+            None => DisplayScope::All,
         };
         let topology = &mut self.reader.snapshot.topology;
         topology.scope = topology.scope.max(Some(scope));
