@@ -499,3 +499,20 @@ fn recover_without(run: &mut Run, failed: Option<&BTreeSet<StoreId>>) -> Vec<Pla
     assert_eq!(plan.regions.lost(), 0, "{steps:?}: {:?}", after.regions);
     steps
 }
+
+#[test]
+fn no_note_names_a_command_that_would_stop_the_whole_cluster() {
+    for path in ["en", "zh-CN"].map(|lang| format!("crates/text/{lang}/reports/cures.ftl")) {
+        let notes = std::fs::read_to_string(tests::project::root().join(&path)).expect(&path);
+        for verb in ["restart", "stop", "disable"] {
+            let mut commands = notes
+                .split('`')
+                .filter(|it| it.starts_with(&format!("tiup cluster {verb}")))
+                .peekable();
+            assert!(
+                commands.peek().is_some() && commands.all(|it| it.contains(" -N ")),
+                "{path}: {verb}"
+            );
+        }
+    }
+}
