@@ -37,6 +37,7 @@ fn a_common_error_is_explained_and_gets_the_one_file_to_save() {
         ),
         (r#""[PD:cluster:ErrNotBootstrapped]TiKV cluster""#, "no record of any", "> tikv-tail.log"),
         ("Failed to get store: [500] no leader", "PD has no leader", "> display.txt"),
+        ("error evicting store leader from a:20160", "`--transfer-timeout`", "> region.json"),
         (log("FATAL", "main.go", join).as_str(), "has never started", "> health.json"),
         ("Error: timed out waiting for port 20160", "`--wait-timeout`", "> tikv-tail.log"),
         ("Error: timed out waiting for port 2379 to be started", "of PD", "> pd-tail.log"),

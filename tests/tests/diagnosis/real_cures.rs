@@ -63,7 +63,7 @@ fn both_halves_of_a_lost_split_are_deleted_and_then_overtaken() {
                 "storage/region/12",
                 &format!("storage/region/{half}"),
                 "have reported",
-                "only with one lost split",
+                "all inside that Region",
                 ".epoch.version < 5",
             ],
         );
