@@ -35,6 +35,7 @@ pub enum NextInput {
 /// The key under which a snapshot records that the label property `reject-leader` is set.
 pub const REJECT_LEADER: &str = "outside-reject-leader";
 const NOT_BOOTSTRAPPED: &str = "pasted-not-bootstrapped";
+const NO_PD_LEADER: &str = "pasted-no-pd-leader";
 const DATA_LOCKED: &str = "pasted-data-locked";
 const TOOL_PANIC: &str = "pasted-tool-panic";
 pub const STORE_MISMATCH: &str = "pasted-store-mismatch";
@@ -59,7 +60,7 @@ static KNOWN_ERRORS: [KnownError; 31] = [
     error("pasted-no-region-leader", &["build operator for region with no leader"],
         NextInput::Regions),
     error("pasted-no-such-peer", &["region has no peer in store"], NextInput::Regions),
-    error("pasted-no-pd-leader",
+    error(NO_PD_LEADER,
         &["[503] no leader", "[500] no leader", "redirect finds no leader"], NextInput::Nodes),
     error("pasted-refused", &["connect: connection refused"], NextInput::Nodes),
     error("pasted-unjoined-member", &["that has not joined successfully"], NextInput::Members),
@@ -114,6 +115,10 @@ impl KnownError {
         // TiKV's own text for `StoreNotMatch` is `to store id 4, mine 40`.
         if line.contains(", mine ") && line.contains("to store id ") {
             return KnownError::from_key(STORE_MISMATCH);
+        }
+        // curl prints only the body of PD's answer. Inside a line, these words may mean a Region.
+        if line.trim() == "no leader" {
+            return KnownError::from_key(NO_PD_LEADER);
         }
         KNOWN_ERRORS.iter().find(|known| known.phrases.iter().any(|phrase| line.contains(phrase)))
     }

@@ -326,3 +326,13 @@ fn an_error_on_the_way_to_the_cluster_counts_in_any_file() {
         assert_eq!(cluster.health(), Health::Unknown, "{error}");
     }
 }
+
+#[test]
+fn the_bare_error_of_pd_counts_like_that_of_pd_ctl() {
+    let after_answers = |paste: &str| Situation::after(FIVE, "wait 1s").with("terminal.txt", paste);
+    let of_curl = after_answers("$ curl http://pd-1:2379/pd/api/v1/health\nno leader\n");
+
+    assert_eq!(of_curl.health(), Health::Unknown);
+    assert!(of_curl.evidence(Code::ToolError)[0].contains("PD has no leader"));
+    assert_eq!(after_answers("We saw no leader last week.\n").health(), Health::Healthy);
+}
