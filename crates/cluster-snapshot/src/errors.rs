@@ -54,7 +54,7 @@ const fn out_of_scope(key: &'static str, words: &'static [&'static str]) -> Know
 
 /// The first entry that matches a line counts.
 #[rustfmt::skip] // A table; broken over lines it cannot be read as one.
-static KNOWN_ERRORS: [KnownError; 31] = [
+static KNOWN_ERRORS: [KnownError; 32] = [
     error(NOT_BOOTSTRAPPED, &["ErrNotBootstrapped", "cluster not bootstrapped"],
         NextInput::TikvLog),
     error("pasted-no-region-leader", &["build operator for region with no leader"],
@@ -79,6 +79,7 @@ static KNOWN_ERRORS: [KnownError; 31] = [
         NextInput::Stores),
     error("pasted-leaders-stay", &["store leaders to transfer...", "error evicting store leader"],
         NextInput::Regions),
+    error("pasted-no-leader-count", &["failed to get leader count"], NextInput::Stores),
     error(STORE_MISMATCH, &["store not match", "StoreNotMatch", "store_not_match"],
         NextInput::Stores),
     error(DATA_LOCKED, &["While lock file"], NextInput::Nodes),

@@ -336,3 +336,18 @@ fn the_bare_error_of_pd_counts_like_that_of_pd_ctl() {
     assert!(of_curl.evidence(Code::ToolError)[0].contains("PD has no leader"));
     assert_eq!(after_answers("We saw no leader last week.\n").health(), Health::Healthy);
 }
+
+#[test]
+fn a_patch_that_ends_at_a_stopped_store_is_explained_without_a_flag_that_it_lacks() {
+    let error = "Error: failed to get leader count 10.0.1.3: metric \
+                 tikv_raftstore_region_count{type=\"leader\"} not found";
+    let (_, text) = alone(error);
+    assert!(text.contains("That node is stopped") && text.contains("> store.json"), "{text}");
+
+    let patch = "tiup cluster patch prod fix.tar.gz -N tikv-1:20160";
+    Situation::after(FIVE, "stop store 1; wait 1m").answers(
+        patch,
+        Safety::Unsafe,
+        ". TiUP abandons",
+    );
+}
