@@ -351,3 +351,19 @@ fn a_patch_that_ends_at_a_stopped_store_is_explained_without_a_flag_that_it_lack
         ". TiUP abandons",
     );
 }
+
+#[test]
+fn a_query_that_fails_on_a_lagging_learner_leaves_no_tiflash_store_safe_to_restart() {
+    let error =
+        "DB::TiFlashException: Region unavailable, region_id=9 wait_index=1450 applied_index=6";
+    let failed = |sql: &str, error: &str| {
+        let rest = format!(r#"["command dispatched failed"] [sql="{sql}"] [err="{error}"]"#);
+        Situation::after(FIVE, "wait 1s").with("tidb.log", &log("INFO", "conn.go", &rest))
+    };
+
+    let lagging = failed("select 1", error);
+    assert_eq!(lagging.health(), Health::Degraded);
+    lagging.answers("restart store 7", Safety::Unknown, "TiFlash is catching up");
+    assert_eq!(failed(error, "syntax error").health(), Health::Healthy);
+    assert!(alone(&format!("ERROR 1105 (HY000): {error}")).1.contains("[tiflash-behind]"));
+}

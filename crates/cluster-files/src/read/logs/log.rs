@@ -236,7 +236,10 @@ impl LogScanner {
 
     /// Passes a line to the handler for its program.
     fn handle_message(&mut self, kind: ContentKind, line: &LogLine<'_>) -> Option<()> {
-        if kind == ContentKind::TikvLog {
+        if log_errors::is_tiflash_read_timeout(line) {
+            self.add_without_subject(LogMessage::TiflashBehind, line.time_ms);
+            Some(())
+        } else if kind == ContentKind::TikvLog {
             self.handle_tikv_message(line)
         } else if kind == ContentKind::PdLog {
             self.handle_pd_or_tidb_message(line)

@@ -61,6 +61,18 @@ pub(crate) fn reports_no_space(line: &str) -> bool {
     line.contains("o space left on device")
 }
 
+/// Whether a line has the error of a query for which a TiFlash learner did not catch up in time.
+/// TiDB logs it, and passes it on to its client. TiFlash: `addRegionWaitIndexTimeout`.
+pub(crate) fn is_tiflash_read_timeout(line: &LogLine<'_>) -> bool {
+    const WORDS: &str = "Region unavailable, region_id=";
+    if !line.text.contains(WORDS) {
+        return false;
+    }
+    // Beside an error field, the line may have a user's statement.
+    let error = line.error_field().unwrap_or(&line.text);
+    error.contains(WORDS) && error.contains(" wait_index=")
+}
+
 /// Whether a message shows that PD or TiDB has started. PD: `server.go:leaderLoop`,
 /// `campaignLeader`. TiDB: `server/server.go`.
 pub(crate) fn is_pd_or_tidb_ready(message: &str) -> bool {
