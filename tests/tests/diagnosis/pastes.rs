@@ -367,3 +367,13 @@ fn a_query_that_fails_on_a_lagging_learner_leaves_no_tiflash_store_safe_to_resta
     assert_eq!(failed(error, "syntax error").health(), Health::Healthy);
     assert!(alone(&format!("ERROR 1105 (HY000): {error}")).1.contains("[tiflash-behind]"));
 }
+
+#[test]
+fn a_store_for_which_old_pd_omits_the_sizes_has_no_data() {
+    let (_, text) = alone(
+        r#"{"count": 1, "stores": [{
+            "store": {"id": 2, "address": "a:20160", "version": "3.0.0", "state_name": "Up"},
+            "status": {"capacity": "500 GiB", "available": "80 GiB", "region_weight": 1}}]}"#,
+    );
+    assert!(text.contains("Its data takes 0 GiB, and other files 420 GiB"), "{text}");
+}

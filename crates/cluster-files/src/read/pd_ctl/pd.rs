@@ -51,7 +51,12 @@ pub(crate) fn parse_store(value: Value<'_>) -> Option<Store> {
     let address = first_field(store, &["address", "addr"])?.string()?;
     let labels = first_field(store, &["labels", "label"]);
     let size_mib = |name: &str| units::parse_mib(&status.get(name)?.string()?);
-    let used_mib = size_mib("used_size").or_else(|| number_field(status, &["region_size"]));
+    // PD 3.0 has no `used_size`, and omits a `region_size` of 0. It does print the weight then.
+    let region_mib = number_field(status, &["region_size"]);
+    let is_empty = status.is_complete()
+        && status.get("region_weight").is_some()
+        && number_field(status, &["region_count"]).is_none_or(|count| count == 0);
+    let used_mib = size_mib("used_size").or(region_mib).or(is_empty.then_some(0));
     let non_empty = |name: &str| store.get(name)?.string().filter(|text| !text.is_empty());
     let start_seconds = number_field(store, &["start_timestamp"]).filter(|seconds| *seconds != 0);
 
