@@ -377,3 +377,13 @@ fn a_store_for_which_old_pd_omits_the_sizes_has_no_data() {
     );
     assert!(text.contains("Its data takes 0 GiB, and other files 420 GiB"), "{text}");
 }
+
+#[test]
+fn the_only_error_is_quoted_however_long_it_is() {
+    let rest = format!(r#"["handle raft message failed"] [err="{}"]"#, "very long ".repeat(40));
+    let cluster = Situation::after(FIVE, "wait 1s");
+    let report = cluster.with("other.log", &log("ERROR", "store.rs", &rest)).short();
+
+    assert!(report.contains("handle raft message failed"), "{report}");
+    assert!(!report.contains("more such evidence"), "{report}");
+}

@@ -7,13 +7,13 @@ use sim::store::StoreStatus;
 use text::{Lang, rough_duration, text};
 use unicode_width::UnicodeWidthStr;
 
-use crate::findings::evidence::{FindingEvidence, StoreEvidence, StoreFact, as_printed};
+use crate::findings::evidence::{Evidence, FindingEvidence, StoreEvidence, StoreFact, as_printed};
 use crate::findings::{Cause, Finding};
 use crate::report::Report;
 use crate::words::{Wording, few_names};
 
 /// The room for evidence other than the states of stores, in columns: three lines of a terminal.
-/// Its first sentence is printed however long it is.
+/// Its first example is printed however long it is. A count of errors is no example.
 const EVIDENCE_WIDTH: usize = 230;
 
 /// For how many stores the figures are given. The others are only named.
@@ -139,14 +139,16 @@ fn group_alike(evidence: &[StoreEvidence]) -> Vec<(StoreFact, Vec<StoreId>)> {
 fn fit_evidence(evidence: &FindingEvidence, wording: Wording<'_>) -> Vec<String> {
     let mut sentences = Vec::new();
     let mut width = 0;
+    let mut has_example = false;
     for piece in evidence.general.iter().chain(&evidence.of_logs) {
         let sentence = piece.text(wording);
         width += sentence.width();
-        if width > EVIDENCE_WIDTH && !sentences.is_empty() {
+        if width > EVIDENCE_WIDTH && has_example {
             sentences.push(text!(wording.lang, "summary-more-evidence"));
             break;
         }
         sentences.push(sentence);
+        has_example |= !matches!(piece, Evidence::ErrorCounts { .. });
     }
     sentences
 }
