@@ -3,6 +3,7 @@
 
 use diagnosis::before::Safety;
 use sim::StoreId;
+use sim::health::Code;
 use tests::exam::rebuild::replicas_after;
 
 use super::situation::{FIVE, Situation};
@@ -85,4 +86,27 @@ fn the_tables_with_one_tiflash_replica_left_are_named() {
 fn pd_does_not_wait_for_a_dead_store_that_is_being_scaled_in() {
     let leaving = Situation::after(FIVE, "stop store 5; wait 1m; pd-ctl store delete 5; wait 1s");
     assert_says(&leaving, "PD is rebuilding the replicas");
+}
+
+/// In pd#3353, a move waits to hand its leader to a dead store, and leaves its learner behind.
+#[test]
+fn a_leftover_learner_on_the_only_free_store_is_named() {
+    let setup = "store 1,2,3,4 tikv\ntable 101 app.t\n\
+                 region 10 before app.t leader 3 voters 1 3 4\n\
+                 region 15 table app.t index leader 3 voters 1 3 4\n\
+                 region 20 table app.t rows .. leader 1 voters 1 2 3\n\
+                 region 40 after app.t leader 3 voters 1 3 4";
+    let cluster = tests::script::cluster_of("leftover", setup);
+    let run = scenario::Run::from_releases(cluster, &[sim::Release::V6_5_0], None);
+    let waiting = Situation { run: run.expect("the cluster is whole"), files: Vec::new() }
+        .then("wait 20s; stop store 2; pd-ctl operator add transfer-peer 20 1 4; wait 4m");
+    assert!(waiting.finding(Code::OperatorRunning).meaning.contains("until it times out"));
+
+    let blocked = waiting.then("wait 45m");
+    let report = blocked.short();
+    assert!(report.contains("remove-peer REGION_ID 4`, for these Regions: 20"), "{report}");
+    assert!(!report.contains("Too few TiKV stores"), "{report}");
+
+    let repaired = blocked.then("pd-ctl operator add remove-peer 20 4; wait 2m").short();
+    assert!(repaired.contains("nothing left to rebuild"), "{repaired}");
 }

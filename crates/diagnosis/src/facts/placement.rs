@@ -107,24 +107,25 @@ fn without_incoming_learners(facts: &Facts<'_>, listed: &RegionFacts<'_>) -> Opt
             && facts.peer_facts(peer.id).down_s.is_none()
             && store.is_some_and(|store| store.meta.engine == Engine::TiKv && store.is_up())
     };
-    if !listed.has_operator || !listed.region.peers.iter().any(is_incoming) {
-        return None;
-    }
-
-    // A move that began before a store died may still need it, for example as the next leader. It
-    // then times out, and its learner stays. PD's moves away from a store do not need that store.
-    let may_hold_up_move = |peer: &Peer| {
-        let status = facts.stores.get(&peer.store).and_then(|store| store.status());
-        let is_being_replaced = matches!(status, Some(StoreStatus::Offline | StoreStatus::Down));
-        !facts.may_answer(*peer) && !is_being_replaced
-    };
-    if listed.region.peers.iter().any(may_hold_up_move) {
+    let is_moving = listed.has_operator && listed.region.peers.iter().any(is_incoming);
+    if !is_moving || may_hold_up_operator(facts, listed.region) {
         return None;
     }
 
     let mut region = listed.region.clone();
     region.peers.retain(|peer| !is_incoming(peer));
     Some(region)
+}
+
+/// Whether a Region has a dead peer for which its operator may wait. A move that began before the
+/// store died may still need it, for example as the next leader. It then times out, and its learner
+/// stays. PD's moves away from a store do not need that store.
+pub(crate) fn may_hold_up_operator(facts: &Facts<'_>, region: &Region) -> bool {
+    region.peers.iter().any(|peer| {
+        let status = facts.stores.get(&peer.store).and_then(|store| store.status());
+        let is_being_replaced = matches!(status, Some(StoreStatus::Offline | StoreStatus::Down));
+        !facts.may_answer(*peer) && !is_being_replaced
+    })
 }
 
 /// The stores that PD may choose for a replica, although they must not lead.

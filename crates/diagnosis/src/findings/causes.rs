@@ -30,6 +30,7 @@ pub enum Cause {
     CheckerBug { rule: String, issues: Vec<&'static str> },
     StoreNotChosen { rule: String },
     LearnerInTheWay(StoreId),
+    LeftoverLearners { store: StoreId, regions: Vec<RegionId> },
     LeftoverRules(Vec<TableId>),
     AssumedRules,
     AssumedGroups(Vec<String>),
@@ -185,6 +186,9 @@ impl Cause {
                 text!(lang, "cause-checker", rule, issues = short_list(lang, issues))
             }
             Self::StoreNotChosen { rule } => text!(lang, "cause-store-not-chosen", rule),
+            Self::LeftoverLearners { store, regions } => {
+                text!(lang, "cause-leftover-learners", store, regions = short_list(lang, regions))
+            }
             Self::LearnerInTheWay(store) => text!(lang, "cause-learner-in-the-way", store),
             Self::LeftoverRules(tables) => {
                 text!(lang, "cause-leftover-rule", tables = short_list(lang, tables))

@@ -49,6 +49,7 @@ use crate::cure::safeguards::{Cure, CureRefusal, WithheldCure};
 use crate::cure::waits::StepWait;
 use crate::facts::bugs::KnownBug;
 use crate::facts::last_copies::{UNKNOWN_STORES, last_copy_risk};
+use crate::facts::placement::may_hold_up_operator;
 use crate::facts::{contradictions, tiup_nodes};
 use crate::recovery::forecast::Forecast;
 use crate::recovery::plan::FailurePlan;
@@ -320,7 +321,7 @@ impl<'a> ExplainContext<'a> {
         Finding {
             code: observation.code,
             specific_summary: self.specific_summary(observation),
-            meaning: self.meaning(observation.code),
+            meaning: self.meaning(observation),
             // `order_by_cause` sets the other links once all findings are known.
             follows_from,
             stores: observation.stores.clone(),
@@ -372,9 +373,17 @@ impl<'a> ExplainContext<'a> {
         }
     }
 
-    /// The meaning of a code, without a claim that stores are alive unless the files show that.
-    fn meaning(self, code: Code) -> &'static str {
+    /// The meaning of an observation, without a claim that stores are alive unless the files show
+    /// that.
+    fn meaning(self, observation: &'a HealthFinding) -> &'static str {
         let ExplainContext { facts, lang, .. } = self;
+        let code = observation.code;
+        // The operators of a repair are meant to replace the dead peers.
+        let may_be_held_up = |listed: &RegionFacts<'_>| {
+            listed.has_operator
+                && !outlook::has_repair_operator(self.snapshot, listed)
+                && may_hold_up_operator(facts, listed.region)
+        };
         let knows_liveness =
             facts.knows_stores && facts.stores.values().all(|store| store.is_running().is_some());
         if code == Code::NetworkFault && !network::are_unreachable_stores_alive(self) {
@@ -387,6 +396,9 @@ impl<'a> ExplainContext<'a> {
             lang.text("meaning-node-to-keep")
         } else if code == Code::NodeToPrune && contradictions::may_prune_skip_nodes(self.snapshot) {
             lang.text("meaning-node-not-pruned")
+        } else if code == Code::OperatorRunning && self.regions_of(observation).any(may_be_held_up)
+        {
+            lang.text("meaning-operator-may-wait")
         } else if code == Code::RuleUnmet && facts.regions.is_empty() {
             lang.text("meaning-rule-without-regions")
         } else if code == Code::NoLeader && !facts.knows_stores {

@@ -221,6 +221,7 @@ cause-withheld-start = A cure is withheld, because it would start a store that w
 cause-withheld-without-subject = A cure is withheld, because the files do not name the stores, nodes or tables for one of its steps
 cause-rules-off = With `enable-placement-rules` off, PD does not repair a Region with a member on a store that it has no record of. It logs `lost the store`
 cause-learner-in-the-way = PD has added a learner on store { $store } to replace a voter, but that learner is down. PD neither promotes nor replaces it while its store is running
+cause-leftover-learners = Store { $store } could take the missing voter, but an unfinished move has left a learner there, which PD does not promote. No new store is needed if you remove it with `pd-ctl operator add remove-peer REGION_ID { $store }`, for these Regions: { $regions }
 cause-long-down-learners = Learners have been down for over an hour, although other peers on their stores work
 cause-voters-behind = Voters have fallen behind on stores that have not just started: { $stores }. The cause can be a cut network link or an overloaded store
 cause-region-skipped = A recovery skips a Region if most of its voters are on living stores, even if those stores no longer have the voters. Such a Region cannot elect a leader

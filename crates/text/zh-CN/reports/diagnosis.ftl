@@ -206,6 +206,7 @@ cause-withheld-start = 有一个修复方案会启动已被放弃的 store，因
 cause-withheld-without-subject = 有一个修复方案的某个步骤无法从文件中确定要操作的 store、节点或表，因此不予提供
 cause-rules-off = `enable-placement-rules` 关闭时，如果 Region 的某个成员位于 PD 没有记录的 store 上，PD 不会修复该 Region，只会在日志中打印 `lost the store`
 cause-learner-in-the-way = PD 已在 store { $store } 上添加 learner 来替换 voter，但该 learner 处于 down 状态。只要它所在的 store 仍在运行，PD 既不会提升它，也不会替换它
+cause-leftover-learners = store { $store } 本可以容纳缺少的 voter，但一次未完成的迁移在其上留下了 learner，而 PD 不会提升它。对以下 Region 用 `pd-ctl operator add remove-peer REGION_ID { $store }` 移除它，就不需要新的 store：{ $regions }
 cause-long-down-learners = 这些 learner 已 down 超过一小时，而同一 store 上的其他 peer 工作正常
 cause-voters-behind = 这些 store 并非刚刚启动，其上的 voter 却已落后：{ $stores }。网络中断或 store 过载都会造成这种情况
 cause-region-skipped = 如果 Region 的多数 voter 位于存活的 store 上，恢复就会跳过它，即使这些 store 上已经没有这些 voter。这样的 Region 无法选出 leader

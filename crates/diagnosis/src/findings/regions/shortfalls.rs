@@ -4,6 +4,7 @@ use cluster_snapshot::Snapshot;
 use sim::health::placement::{Hindrance, Shortfall};
 use sim::health::{Code, Facts};
 use sim::placement::Rule;
+use sim::region::{PeerRole, Region};
 use sim::release::{RuleSwap, SingleReplica};
 use sim::sorted::SortedSet;
 use sim::{Release, TableId};
@@ -90,6 +91,17 @@ fn cause_of(shortfall: &Shortfall, facts: &Facts<'_>) -> Cause {
             Cause::FewStores { engine: shortfall.rule.engine(), rule, count }
         }
         Hindrance::DownLearner(store) => Cause::LearnerInTheWay(*store),
+        Hindrance::LeftoverLearner(store) => {
+            let is_blocked = |region: &&Region| {
+                region.peer_on(*store).is_some_and(|peer| peer.role == PeerRole::Learner)
+                    && shortfall.leaving.iter().all(|id| region.peer_on(*id).is_some())
+            };
+            let regions = facts.regions.iter().map(|listed| listed.region).filter(is_blocked);
+            Cause::LeftoverLearners {
+                store: *store,
+                regions: regions.map(|region| region.id).collect(),
+            }
+        }
         Hindrance::Constraints => {
             // TiDB may add a constraint on `engine` to every placement policy, so that one explains
             // nothing, unless it is the only one.

@@ -55,6 +55,9 @@ pub enum Hindrance {
     /// The only store that would do has a learner of the Region that is down. PD neither promotes
     /// nor replaces it while that store runs.
     DownLearner(StoreId),
+    /// The only store that would do has a working learner of the Region that no rule asks for, as
+    /// an operator leaves it when it times out. Older releases neither promote nor remove it.
+    LeftoverLearner(StoreId),
     /// No other store has the labels that the rule asks for.
     Constraints,
     /// Every other store is in the same place as a peer, at the rule's isolation level.
@@ -137,8 +140,8 @@ impl<'a> CheckerForecast<'a> {
 
     /// The rules that a repaired Region does not meet with stores that stay in service.
     pub(crate) fn shortfalls(&self, info: &RegionInfo) -> Vec<Shortfall> {
-        let fits = fit(self.rules, &self.stores, info).map(|fit| fit.rule_fits);
-        fits.iter().flatten().filter_map(|fit| self.shortfall(info, fit)).collect()
+        let Some(fits) = fit(self.rules, &self.stores, info) else { return Vec::new() };
+        fits.rule_fits.iter().filter_map(|fit| self.shortfall(info, fit, &fits.orphans)).collect()
     }
 
     /// Whether a store stays in service.
@@ -149,8 +152,13 @@ impl<'a> CheckerForecast<'a> {
     }
 
     /// How many peers a rule lacks on stores that stay in service, and why; `None` if it lacks
-    /// none.
-    fn shortfall(&self, info: &RegionInfo, fit: &RuleFit<'_>) -> Option<Shortfall> {
+    /// none. `orphans` are the Region's peers that count for no rule.
+    fn shortfall(
+        &self,
+        info: &RegionInfo,
+        fit: &RuleFit<'_>,
+        orphans: &[Peer],
+    ) -> Option<Shortfall> {
         let rule = fit.rule;
         let (staying, leaving): (Vec<&StoreMeta>, Vec<&StoreMeta>) =
             fit.stores.iter().partition(|store| self.stays_in_service(store.id));
@@ -159,33 +167,32 @@ impl<'a> CheckerForecast<'a> {
         if missing == 0 {
             return None;
         }
-        let hindrance = match self.store_of_down_learner(info, rule, &staying) {
-            Some(store) if missing == 1 => Hindrance::DownLearner(store),
-            Some(_) | None => self.hindrance(&info.region, rule, &staying),
+
+        let in_the_way = |peer: &&Peer| missing == 1 && self.is_in_the_way(**peer, rule, &staying);
+        let down = info.region.peers.iter().filter(|peer| info.is_down(peer.id)).find(in_the_way);
+        let leftover = orphans.iter().find(in_the_way);
+        let hindrance = match (down, leftover, self.hindrance(&info.region, rule, &staying)) {
+            (Some(learner), ..) => Hindrance::DownLearner(learner.store),
+            (None, Some(learner), Hindrance::TooFewStores | Hindrance::Isolation)
+                if !self.stores[&learner.store].is_low_space(|| 0, &self.config) =>
+            {
+                Hindrance::LeftoverLearner(learner.store)
+            }
+            (None, _, other) => other,
         };
         let leaving = leaving.iter().map(|store| store.id).collect();
         Some(Shortfall { rule: rule.clone(), missing, leaving, hindrance })
     }
 
-    /// A store that could take another voter of the rule, if it did not have a down learner of the
-    /// Region. `staying` are the stores of the rule's present peers.
-    fn store_of_down_learner(
-        &self,
-        info: &RegionInfo,
-        rule: &Rule,
-        staying: &[&StoreMeta],
-    ) -> Option<StoreId> {
-        let is_down_learner =
-            |peer: &&Peer| peer.role == PeerRole::Learner && info.is_down(peer.id);
-        let would_do = |store: &&StoreRecord| {
-            self.stays_in_service(store.meta.id)
-                && rule.role != RuleRole::Learner
-                && rule.admits(&store.meta)
-                && (staying.is_empty() || is_isolated(&store.meta, rule, staying))
-        };
-        let learners = info.region.peers.iter().filter(is_down_learner);
-        let mut stores = learners.filter_map(|peer| self.stores.get(&peer.store));
-        stores.find(would_do).map(|store| store.meta.id)
+    /// Whether a peer is a learner on a store that could otherwise take a voter of the rule.
+    /// `staying` are the stores of the rule's present peers.
+    fn is_in_the_way(&self, peer: Peer, rule: &Rule, staying: &[&StoreMeta]) -> bool {
+        let Some(store) = self.stores.get(&peer.store) else { return false };
+        peer.role == PeerRole::Learner
+            && rule.role != RuleRole::Learner
+            && self.stays_in_service(peer.store)
+            && rule.admits(&store.meta)
+            && (staying.is_empty() || is_isolated(&store.meta, rule, staying))
     }
 
     /// Applies PD's filters in turn, to find the one that leaves no store for another peer of the
