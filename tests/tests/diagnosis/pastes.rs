@@ -208,7 +208,7 @@ fn a_silent_store_is_named_before_tiup_connects_to_it() {
     cluster.answers(
         "tiup cluster reload prod -R tikv",
         Safety::Unsafe,
-        "abandons a rolling restart",
+        "abandons this rolling restart",
     );
 }
 

@@ -55,9 +55,10 @@ impl Situation {
         self.with("display.txt", &format!("$ tiup cluster display prod {flags}\n{table}"))
     }
 
-    /// Adds these rows of `tiup cluster display`, with the line that shows that none is missing.
+    /// Adds these rows of `tiup cluster display`, with the lines that show that none is missing.
     pub(super) fn with_nodes(self, rows: &str) -> Situation {
-        self.with("nodes", &format!("{rows}Total nodes: {}\n", rows.lines().count()))
+        let total = rows.lines().count();
+        self.with("nodes", &format!("$ tiup cluster display prod\n{rows}Total nodes: {total}\n"))
     }
 
     /// Makes the files show another version.

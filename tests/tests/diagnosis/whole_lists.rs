@@ -111,7 +111,8 @@ fn a_display_that_lacks_a_role_may_be_filtered_without_its_command_line() {
     let pd: String = (1..=3).map(|n| format!("pd-{n}:2379  pd  pd-{n}  2379/2380  Up\n")).collect();
     let tidb = "tidb-1:4000  tidb  tidb-1  4000/10080  Up\n";
     let showing = |rows: &str| {
-        Situation::after("store 1,2,3 tikv\ntable db.t regions 2", "wait 1s").with_nodes(rows)
+        let table = format!("{rows}Total nodes: {}\n", rows.lines().count());
+        Situation::after("store 1,2,3 tikv\ntable db.t regions 2", "wait 1s").with("nodes", &table)
     };
 
     for command in ["ssh tikv-1 sudo reboot", "tiup cluster upgrade prod v8.5.5"] {
