@@ -131,7 +131,7 @@ fn a_check_that_prints_false_is_not_offered_again() {
     let script = script.replacen("query() {", "query() { echo false; return;", 1);
 
     let ScriptResult { status, output, .. } =
-        in_terminal(Machines::default(), (run, script), |_, _| true);
+        in_terminal(Machines::default(), (run, script), |_, output| !output.ends_with(AGAIN));
 
     assert!(status == 1 && !output.contains(AGAIN), "{output}");
 }
