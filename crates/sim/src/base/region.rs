@@ -52,6 +52,11 @@ impl Key {
         Key::new(&memcomparable(&raw))
     }
 
+    /// The first key of a table's rows, and the first key after them.
+    pub fn row_range(table: TableId) -> (Key, Key) {
+        (Key::record_prefix(table), Key::table_prefix(TableId(table.0 + 1)))
+    }
+
     /// The table whose data this key belongs to, if it is a table key.
     pub fn table(&self) -> Option<TableId> {
         // Keys are encoded in groups of eight bytes, each followed by a marker byte. The first
@@ -68,7 +73,7 @@ impl Key {
     }
 
     /// The row ID, if this is the key of a row.
-    fn row(&self) -> Option<u64> {
+    pub fn row(&self) -> Option<u64> {
         // Without the marker after every eight bytes, such a key is `t`, the table ID (8 bytes),
         // `_r` and the row ID (8 bytes). Encoded, that takes three groups of nine bytes.
         let raw: Vec<u8> = self.0.chunks_exact(9).flat_map(|group| &group[..8]).copied().collect();

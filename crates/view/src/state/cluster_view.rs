@@ -32,6 +32,7 @@ use crate::state::findings::Findings;
 use crate::state::write_counts::WriteCounts;
 
 use crate::state::flags::{RegionFlags, StoreFault};
+use crate::state::held_ranges::HeldRange;
 use crate::state::links::FaultyLink;
 use crate::state::participation::Participation;
 
@@ -77,6 +78,9 @@ pub struct ClusterView {
     pub cluster_name: Option<Rc<str>>,
     /// The stores, the Regions and their peers.
     pub matrix: Rc<ReplicaMatrix>,
+    /// PD's records and the replicas whose range the matrix does not tell, such as a replica that
+    /// has missed a split.
+    pub deviating_ranges: Rc<[HeldRange]>,
     /// PD's recovery, operators and unsolved repairs.
     pub pd: Rc<PdView>,
     /// The address cache and connections of each running store, by ascending store ID.
@@ -644,7 +648,7 @@ pub struct TableView {
 }
 
 /// A table's name without its database, as the picture shows it.
-pub(crate) fn short_table_name(table: &str) -> &str {
+pub fn short_table_name(table: &str) -> &str {
     table.split_once('.').map_or(table, |(_, name)| name)
 }
 

@@ -29,6 +29,7 @@ use crate::state::cluster_view::{
 };
 use crate::state::findings::Findings;
 use crate::state::flags::RegionFlag;
+use crate::state::held_ranges::HeldRange;
 use crate::state::write_counts::{
     WriteCounts, has_hanging_writes, writes_by_region, written_tables,
 };
@@ -61,6 +62,7 @@ impl Projector {
             previous_matrix,
         );
         let (matrix, findings) = diagnose(cluster, matrix, &tables, previous.as_ref());
+        let deviating_ranges = self.deviating_ranges(cluster, &matrix, previous.as_ref());
         let violations: Vec<String> =
             cluster.violations().iter().map(ToString::to_string).collect();
         let totals = totals(cluster, &tables, &matrix.rows);
@@ -109,9 +111,28 @@ impl Projector {
             ),
             tables,
             matrix,
+            deviating_ranges,
         };
         self.previous = Some(view.clone());
         view
+    }
+
+    /// The search visits every peer, so it runs only if something has happened since `previous`.
+    fn deviating_ranges(
+        &self,
+        cluster: &Cluster,
+        matrix: &Rc<ReplicaMatrix>,
+        previous: Option<&ClusterView>,
+    ) -> Rc<[HeldRange]> {
+        if let Some(previous) = previous
+            && previous.event_count == cluster.events().len()
+            && previous.deviating_ranges.is_empty()
+            && Rc::ptr_eq(&previous.matrix, matrix)
+        {
+            return previous.deviating_ranges.clone();
+        }
+        let ranges = HeldRange::all_deviating(cluster, |id| self.row_cache.configuration(id));
+        reuse_slice_if_equal(previous.map(|view| &view.deviating_ranges), &ranges)
     }
 }
 

@@ -200,6 +200,11 @@ struct CachedRow {
 }
 
 impl RowCache {
+    /// A Region as its row has it.
+    pub(super) fn configuration(&self, region: RegionId) -> Option<&Region> {
+        Some(&self.rows.get(&region)?.row.configuration)
+    }
+
     /// Updates the cache, and returns the rows in display order.
     fn rows(
         &mut self,
