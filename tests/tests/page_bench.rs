@@ -23,7 +23,7 @@ const MESSAGES_FLY: &str = ".p-messages";
 const SHAPES_MOVE: &str = ".p-shapes";
 
 /// The button of the distance that is not shown.
-const OTHER_DISTANCE: &str = "[data-touch^=distance][aria-pressed=false]";
+const OTHER_DISTANCE: &str = "[data-touch^=distance]:not([data-touch$=ranges])[aria-pressed=false]";
 
 type Measurement = fn(&Browser) -> Result<()>;
 

@@ -6,7 +6,6 @@
 use std::rc::Rc;
 
 use scenario::{SavedRun, library};
-use sim::RegionId;
 use view::Lang;
 use view::guide::AllowedActions;
 
@@ -137,8 +136,8 @@ fn configure_and_open(mut model: Model, mode: LayoutMode, lang: Lang) -> Started
     opened.send(Msg::SetPreference(Preference::Lang(lang)));
 
     let cluster = root_attribute("data-side").and_then(|side| side.parse().ok()).unwrap_or(0);
-    let region = root_attribute("data-open").and_then(|id| id.parse().ok()).map(RegionId);
-    opened.model.apply_embedding_choices(cluster, region);
+    let open = root_attribute("data-open").unwrap_or_default();
+    opened.model.apply_embedding_choices(cluster, &open);
 
     // Messages that need the scenario library are queued until it has been downloaded.
     if !effects::library::is_loaded() {

@@ -15,8 +15,8 @@ pub const SUGGESTION_BUTTON: &str = "suggestion";
 /// The name of the button that unfolds the other actions, which are hidden during the tour.
 pub const OTHER_ACTIONS_BUTTON: &str = "action:others";
 
-/// The names of the zoom buttons: for one Region, and for the whole cluster.
-pub const ZOOM_BUTTONS: [&str; 2] = ["distance:region", "distance:cluster"];
+/// The names of the zoom buttons: for one Region, for key ranges, and for the whole cluster.
+pub const ZOOM_BUTTONS: [&str; 3] = ["distance:region", "distance:ranges", "distance:cluster"];
 
 /// The filled button, which offers the suggested next action.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -63,21 +63,24 @@ pub fn action_bar(
     }
 }
 
-/// Renders the switch that zooms between one Region and the whole cluster.
+/// Renders the switch that zooms between one Region, key ranges and the whole cluster.
 pub fn zoom_switch(zoom: ZoomLevel, lang: Lang, on_press: Option<&Callback<String>>) -> Html {
-    let [region_name, cluster_name] = ZOOM_BUTTONS;
-    let button = |name: &'static str, key, is_on: bool| {
+    let [region_name, ranges_name, cluster_name] = ZOOM_BUTTONS;
+    let is_cluster = zoom == ZoomLevel::Cluster;
+    let button = |name: &'static str, [key, short_key]: [&'static str; 2], is_on: bool| {
         let onclick = on_press.map(|callback| callback.reform(move |_| name.to_owned()));
         html! {
             <button type="button" data-touch={name} aria-pressed={is_on.to_string()} {onclick}>
-                { lang.text(key) }
+                <span class="full-name">{ lang.text(key) }</span>
+                <span class="short-name">{ lang.text(short_key) }</span>
             </button>
         }
     };
     html! {
         <div class="view-switch" role="group" aria-label={lang.text("view-distance")}>
-            { button(region_name, "view-one-region", zoom != ZoomLevel::Cluster) }
-            { button(cluster_name, "view-whole-cluster", zoom == ZoomLevel::Cluster) }
+            { button(region_name, ["view-one-region", "view-region"], zoom.is_close_up()) }
+            { button(ranges_name, ["view-key-ranges", "view-ranges"], zoom.is_key_ranges()) }
+            { button(cluster_name, ["view-whole-cluster", "view-cluster"], is_cluster) }
         </div>
     }
 }

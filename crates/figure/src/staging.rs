@@ -54,8 +54,11 @@ pub fn spec_for_release(step: &Step, release: Option<Release>) -> Option<&SceneS
 /// Merges scene specs into one scene; `None` if there are none. The first spec gives the subject.
 pub fn scene_from_looks(specs: &[SceneSpec]) -> Option<Scene> {
     let first = specs.first()?;
-    let open_region = specs.iter().find_map(|spec| spec.open_region);
-    let mut scene = Scene::with_zoom(open_region.map_or(ZoomLevel::Cluster, ZoomLevel::Region));
+    let mut scene = Scene::with_zoom(match specs.iter().find_map(|spec| spec.open_region) {
+        Some(region) => ZoomLevel::Region(region),
+        None if specs.iter().any(|spec| spec.opens_ranges) => ZoomLevel::KEY_RANGES,
+        None => ZoomLevel::Cluster,
+    });
     scene.subject = first.subject.clone();
     scene.is_authored = true;
     scene.measure = specs.iter().find_map(|spec| spec.measure);

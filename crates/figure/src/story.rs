@@ -524,8 +524,12 @@ impl ReleasePanel {
             }
             SceneSubject::States => Some(Question::Record(store)),
             SceneSubject::Routes => {
-                let row = self.view.matrix.row(spec.open_region?)?;
-                self.view.missing_record(row).map(|_| Question::NotInPd(row.region))
+                let mut rows = self.view.matrix.rows.iter();
+                let unlisted = rows.find(|row| {
+                    let is_drawn = spec.opens_ranges || spec.open_region == Some(row.region);
+                    is_drawn && self.view.missing_record(row).is_some()
+                });
+                unlisted.map(|row| Question::NotInPd(row.region))
             }
             SceneSubject::Lookups => {
                 let summary = self.replicas.stores.iter().find(|summary| summary.store == store)?;

@@ -33,7 +33,7 @@ check("embed", ["1"]);
 check("lang", ["en", "zh"]);
 check("side", ["0", "1"]);
 check("theme", ["light", "dark"]);
-if (!/^\d+$/.test(query.get("open") ?? "0")) report(`open=${query.get("open")}`, region);
+if (!/^(\d+|ranges)$/.test(query.get("open") ?? "0")) report(`open=${query.get("open")}`, region);
 
 if (allowed) {
   // Only the simulation knows what to suggest among fewer actions. Until then, the button starts it.

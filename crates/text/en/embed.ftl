@@ -30,7 +30,7 @@ poster-kept = Loading the simulator. Your click will be applied.
 poster-start = Start the simulation
 poster-no-script = The simulation needs JavaScript. You can read the incidents without it.
 parameter-invalid = Invalid parameter { $given }. Expected: { $expected }
-parameter-region = the ID of a Region
+parameter-region = the ID of a Region, or ranges
 parameter-poster = the complete code from the embed dialog
 
 ## The embed dialog

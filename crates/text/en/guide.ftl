@@ -428,7 +428,11 @@ choice-in-release = { $action } (only { $release })
 
 view-distance = Distance
 view-one-region = One Region
+view-key-ranges = Key ranges
 view-whole-cluster = Whole cluster
+view-region = Region
+view-ranges = Ranges
+view-cluster = Cluster
 view-layers = Layers
 layer-messages = Messages
 layer-logs = Raft logs

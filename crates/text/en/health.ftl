@@ -183,6 +183,7 @@ expect-header = `scenario`, `title`, `opening`, `layout`, `seed`, `end`, `releas
 expect-after-steps = `expect`, `text` or a condition: no steps can follow `expect`
 expect-seed = a number, such as `18440`
 expect-step-first = `step` before its `text`
+expect-opened = a Region ID, such as `52973`, or `ranges`
 expect-look = `look TABLES on STORES`, such as `look tpcc.stock on 5,6`, or `all`, `states`, `routes` or `lookups` in place of tables
 expect-layers = layers, separated by commas: `messages`, `logs`, `raft`, `caches`, `disks`, `counts`, `components` or `monitoring`
 expect-measure = the large value: `recovery`, `unavailable`, `change`, `tiflash`, `stopped`, `dead`, `lost`, `state`, `routes`, `blacklisted`, `lookups`, `log-lines`, `voters` or `verdict`

@@ -477,3 +477,46 @@ measure-log-lines = { $count ->
 measure-voters = TiKV replicas
 measure-verdict = whole cluster
 measure-elsewhere = in other Regions
+
+## Key ranges
+
+ranges-rows-of = Rows of { $table }
+ranges-first = first
+ranges-last = last
+ranges-from-to = rows { $from } to { $to }
+ranges-pd-lists = PD lists
+ranges-no-region = No Region
+ranges-none = None
+ranges-awaits-report = waits for a leader's report
+ranges-before-split = before the split
+ranges-outdated = outdated
+ranges-left-over = left over
+ranges-blocks = old, and blocks Region { $region }
+ranges-blocks-short = old, blocks { $region }
+ranges-old = old
+ranges-from-storage = from storage, no leader
+ranges-from-storage-short = stored, no leader
+ranges-stored = stored
+ranges-rejected = ✕ PD rejects its reports
+ranges-created-empty = created empty
+ranges-empty = empty
+ranges-more-parts = { $count ->
+    [one] 1 more range
+   *[other] { $count } more ranges
+}
+ranges-more-stores = { $count ->
+    [one] 1 more store
+   *[other] { $count } more stores
+}
+ranges-stores-without-rows = { $count ->
+    [one] 1 more store has none of these rows
+   *[other] { $count } more stores have none of these rows
+}
+ranges-faulty-stores = { $count } with a fault
+ranges-count-and-problem = { $counted }, { $problem }
+ranges-broken-elsewhere = { $count ->
+    [one] 1 other Region is broken
+   *[other] { $count } other Regions are broken
+}
+ranges-broken-elsewhere-short = ✕ { $count } elsewhere
+ranges-next-table = Next table: { $table } →

@@ -357,7 +357,11 @@ choice-in-release = { $action }（仅 { $release }）
 
 view-distance = 视图范围
 view-one-region = 单个 Region
+view-key-ranges = Key 范围
 view-whole-cluster = 整个集群
+view-region = Region
+view-ranges = 范围
+view-cluster = 集群
 view-layers = 图层
 layer-messages = 消息
 layer-logs = Raft 日志

@@ -178,6 +178,7 @@ expect-header = `scenario`、`title`、`opening`、`layout`、`seed`、`end`、`
 expect-after-steps = `expect`、`text` 或条件：步骤到 `expect` 为止
 expect-seed = 数字，如 `18440`
 expect-step-first = 先有 `step`，再有其 `text`
+expect-opened = Region ID（如 `52973`）或 `ranges`
 expect-look = `look 表 on STORE`，例如 `look tpcc.stock on 5,6`；表名也可以换成 `all`、`states`、`routes` 或 `lookups`
 expect-layers = 以逗号分隔的图层：`messages`、`logs`、`raft`、`caches`、`disks`、`counts`、`components` 或 `monitoring`
 expect-measure = 对比的指标：`recovery`、`unavailable`、`change`、`tiflash`、`stopped`、`dead`、`lost`、`state`、`routes`、`blacklisted`、`lookups`、`log-lines`、`voters` 或 `verdict`

@@ -426,3 +426,34 @@ measure-log-lines = { $count ->
 measure-voters = TiKV 副本
 measure-verdict = 整个集群
 measure-elsewhere = 其他 Region
+
+## Key ranges
+
+ranges-rows-of = { $table } 的行
+ranges-first = 首行
+ranges-last = 末行
+ranges-from-to = 从 { $from } 到 { $to }
+ranges-pd-lists = PD 记录
+ranges-no-region = 没有 Region
+ranges-none = 无
+ranges-awaits-report = 等待 Leader 上报
+ranges-before-split = 分裂之前的范围
+ranges-outdated = 已过时
+ranges-left-over = 残留
+ranges-blocks = 旧副本，挡住了 Region { $region }
+ranges-blocks-short = 旧副本挡住 { $region }
+ranges-old = 旧
+ranges-from-storage = 来自 PD 的存储，无 leader
+ranges-from-storage-short = 来自存储，无 leader
+ranges-stored = 来自存储
+ranges-rejected = ✕ PD 拒绝它的上报
+ranges-created-empty = 新建的空 Region
+ranges-empty = 空
+ranges-more-parts = 另有 { $count } 段
+ranges-more-stores = 另有 { $count } 个 store
+ranges-stores-without-rows = 另有 { $count } 个 store 没有这些行
+ranges-faulty-stores = { $count } 个有故障
+ranges-count-and-problem = { $counted }，{ $problem }
+ranges-broken-elsewhere = 其他 { $count } 个 Region 异常
+ranges-broken-elsewhere-short = ✕ 别处 { $count } 个
+ranges-next-table = 下一张表：{ $table } →

@@ -194,7 +194,7 @@ fn wrong_parameters_are_reported_before_the_simulation_loads() -> Result<()> {
     for expected in [
         "actions=<b>. Expected: switch, fail",
         "theme=blue. Expected: light, dark",
-        "open=x. Expected: the ID of a Region",
+        "open=x. Expected: the ID of a Region, or ranges",
         "incident=y. Expected:",
         "poster. Expected: the complete code",
     ] {

@@ -143,9 +143,11 @@ fn draw_view_choices(props: &ViewProps) -> Html {
 fn layer_menu(props: &ViewProps) -> Html {
     let ViewProps { layers, wants_both, lang, ref send, .. } = *props;
     let checkbox = |test_id: &'static str, label_key, is_on: bool, msg: ViewMsg| {
+        // Key ranges have no layers.
+        let disabled = props.zoom.is_key_ranges() && msg != ViewMsg::ToggleBoth;
         html! {
             <label>
-                <input type="checkbox" checked={is_on} data-testid={test_id}
+                <input type="checkbox" checked={is_on} {disabled} data-testid={test_id}
                     onchange={send.reform(move |_| msg.clone().into())} />
                 { lang.text(label_key) }
             </label>

@@ -189,7 +189,10 @@ fn entity_at((x, y): (i32, i32)) -> Option<EntityRef> {
         ClickTarget::Entity(entity) => Some(entity),
         ClickTarget::Switch(stores) if stores.len() == 1 => Some(EntityRef::Store(stores[0])),
         ClickTarget::Cache(store, _) | ClickTarget::Link(store) => Some(EntityRef::Store(store)),
-        ClickTarget::Switch(_) | ClickTarget::Stores(_) | ClickTarget::MoreRegions => None,
+        ClickTarget::Switch(_)
+        | ClickTarget::Stores(_)
+        | ClickTarget::MoreRegions
+        | ClickTarget::KeyRanges(..) => None,
     }
 }
 

@@ -51,7 +51,8 @@ fn describe_panel(panel: &Panel, lang: Lang) -> Vec<String> {
     }
 
     let deployed = panel.columns.iter().filter(|column| column.presence == Presence::Deployed);
-    let stores: usize = deployed.map(|column| column.stores.len()).sum();
+    let without_lane = panel.key_ranges.as_ref().map_or(0, |ranges| ranges.hidden_stores.count);
+    let stores = deployed.map(|column| column.stores.len()).sum::<usize>() + without_lane;
     let shown: usize = panel.rows().map(|row| row.regions.len()).sum();
     let regions = shown + panel.hidden_regions.map_or(0, |hidden| hidden.regions);
     parts.push(text!(lang, "picture-summary", stores, regions));
@@ -67,6 +68,9 @@ fn describe_panel(panel: &Panel, lang: Lang) -> Vec<String> {
                 parts.push(format!("{card}: {}", delivery.wordings(lang)[0]));
             }
         }
+    }
+    if let Some(ranges) = &panel.key_ranges {
+        parts.extend(super::key_ranges::describe(panel, ranges, lang));
     }
     if let Some(verdict) = &panel.verdict {
         parts.push(verdict.text(lang));
@@ -747,7 +751,7 @@ pub(crate) fn region_name(row: &Row, lang: Lang) -> String {
     }
 }
 
-fn role_on_store(member: &RowMember, lang: Lang) -> String {
+pub(crate) fn role_on_store(member: &RowMember, lang: Lang) -> String {
     let store = format!("{} {}", member.engine.name(), member.store);
     text!(lang, "picture-member", role = role(member, false, lang)[0], store)
 }

@@ -17,6 +17,7 @@ mod pd_bar;
 mod cards;
 mod overview;
 mod close_view;
+mod key_ranges;
 mod annotations;
 mod motion;
 mod replica_symbols;
@@ -97,17 +98,14 @@ impl Drawing {
         };
         for panel_index in drawn_panels {
             let mut pen = Pen::new(&mut drawing, picture, panel_index, lang);
-            margins::draw(&mut pen);
-            components::draw(&mut pen);
-            pd::draw(&mut pen);
-            stores::draw(&mut pen);
-            region_detail::draw(&mut pen);
-            application::draw(&mut pen);
-            data_path::draw(&mut pen);
-            rows::draw(&mut pen);
-            caches::draw(&mut pen);
-            bubble::draw(&mut pen);
-            verdict::draw_in_gutter(&mut pen);
+            margins::draw_head(&mut pen);
+            match &pen.panel.key_ranges {
+                Some(ranges) => {
+                    key_ranges::draw(&mut pen, ranges);
+                    bubble::draw(&mut pen);
+                }
+                None => draw_cards(&mut pen),
+            }
             let paths = messages::MessagePaths::new(&pen);
             drawing.message_paths.push(paths);
         }
@@ -147,4 +145,19 @@ impl Drawing {
             Shape::Box(..) | Shape::Glyph(..) | Shape::Curve(_) | Shape::Tear(..) => None,
         })
     }
+}
+
+/// Draws a panel in which each store is a card: one Region, or the whole cluster.
+fn draw_cards(pen: &mut Pen<'_>) {
+    margins::draw_notes(pen);
+    components::draw(pen);
+    pd::draw(pen);
+    stores::draw(pen);
+    region_detail::draw(pen);
+    application::draw(pen);
+    data_path::draw(pen);
+    rows::draw(pen);
+    caches::draw(pen);
+    bubble::draw(pen);
+    verdict::draw_in_gutter(pen);
 }

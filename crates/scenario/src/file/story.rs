@@ -64,6 +64,8 @@ pub struct SceneSpec {
     pub stores: Vec<StoreId>,
     /// The Region that is shown enlarged.
     pub open_region: Option<RegionId>,
+    /// Whether the key ranges of the scene's first table are shown.
+    pub opens_ranges: bool,
     /// Layers to show in addition to the zoom level's defaults.
     pub added_layers: Layers,
     /// Default layers of the zoom level to hide.
@@ -93,8 +95,9 @@ pub struct IncidentCause {
 }
 
 impl SceneSpec {
-    /// Parses the rest of `look [[only] RELEASE] TABLES on STORES [open REGION] [with LAYERS]
-    /// [without LAYERS] [by MEASURE]`. Another [`SceneSubject`] may replace the tables.
+    /// Parses the rest of `look [[only] RELEASE] TABLES on STORES [open REGION|ranges]
+    /// [with LAYERS] [without LAYERS] [by MEASURE]`. Another [`SceneSubject`] may replace the
+    /// tables.
     pub(super) fn parse(mut words: Words<'_>) -> Result<SceneSpec, ParseError> {
         let expected = "expect-look";
         // The release is optional, except after `only`.
@@ -111,9 +114,14 @@ impl SceneSpec {
         let stores = words.stores()?;
 
         // The remaining parts are optional, but their order is fixed.
-        let open_region = if words.skip("open") { Some(words.region()?) } else { None };
-        let mut scene =
-            SceneSpec { release, is_only, subject, stores, open_region, ..SceneSpec::default() };
+        let mut scene = SceneSpec { release, is_only, subject, stores, ..SceneSpec::default() };
+        if words.skip("open") {
+            scene.opens_ranges = words.skip("ranges");
+            if !scene.opens_ranges {
+                let error = words.expected("expect-opened");
+                scene.open_region = Some(words.region().map_err(|_| error)?);
+            }
+        }
         if words.skip("with") {
             scene.added_layers = parse_layers(&mut words)?;
         }
@@ -197,6 +205,8 @@ impl fmt::Display for SceneSpec {
 
         if let Some(region) = self.open_region {
             write!(f, " open {region}")?;
+        } else if self.opens_ranges {
+            f.write_str(" open ranges")?;
         }
         for (word, layers) in [("with", self.added_layers), ("without", self.hidden_layers)] {
             let names: Vec<&str> = layers.iter().map(Layer::name).collect();

@@ -46,8 +46,11 @@ pub(super) fn add_bubbles(
         let Some(decision) = closest else { continue };
 
         panel.bubble = Some(**decision);
-        panel.second_bubble =
-            own.iter().copied().find(|other| carries_out(other, decision)).copied();
+        // The second bubble points at its store's card, which key ranges do not have.
+        if panel.key_ranges.is_none() {
+            panel.second_bubble =
+                own.iter().copied().find(|other| carries_out(other, decision)).copied();
+        }
         // The bubble takes the room between PD and the stores. An outage is told in PD's bar.
         panel.pd_activity = panel.pd_activity.filter(|activity| activity.is_outage());
         if scene.subject != SceneSubject::Lookups {

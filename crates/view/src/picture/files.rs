@@ -103,6 +103,7 @@ pub fn compose_from_files(
             .enumerate()
             .map(|(index, tables)| table_block(index, tables, cards))
             .collect(),
+        key_ranges: None,
         hidden_regions: None,
         shown_messages: super::ShownMessages::for_scene(&scene, None),
         messages: Vec::new(),

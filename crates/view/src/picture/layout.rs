@@ -162,11 +162,10 @@ impl Grid {
         let is_wide = panel_ems >= 40.0;
         let is_medium = panel_ems >= 24.0;
         let is_alone = !self.is_side_by_side();
-        let has_rows = scene.region().is_none() && scene.subject != SceneSubject::Lookups;
 
         let ems = if is_wide && is_alone {
             9.4
-        } else if !has_rows {
+        } else if !scene.has_rows() {
             0.0
         } else if is_wide {
             9.4
@@ -273,7 +272,8 @@ pub struct PanelLayout {
     pub head: Band,
     /// TiDB and PD's members.
     pub components: Band,
-    /// The line that says what PD's bar lists, unless the gutter or the bar itself says so.
+    /// The line that says what PD's bar lists, unless the gutter or the bar itself says so. Above
+    /// key ranges, it is their axis.
     pub pd_caption: Band,
     /// PD's bar.
     pub pd: Band,

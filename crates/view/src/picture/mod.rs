@@ -4,6 +4,7 @@
 //! has a [`Panel`] for each cluster; several panels stand *side by side*. In a panel, stores are
 //! columns, drawn as *cards*, and Regions are rows. A *close-up* shows a single Region. If space is
 //! short, several stores share a card and Regions are hidden, but their faults are still counted.
+//! At the distance *Key ranges*, the columns are *lanes* instead: see `key_ranges`.
 //! The next picture of the same clusters comes from [`recompose`], which keeps the [`Arrangement`].
 //!
 //! Lengths in *ems* are multiples of the font size. A *scene* says what to show: its subject, zoom
@@ -20,6 +21,7 @@ pub mod files;
 pub mod filter;
 mod groups;
 pub mod heat;
+mod key_ranges;
 mod layout;
 mod replica_state;
 mod region_detail;
@@ -57,6 +59,8 @@ pub use columns::{Column, Presence, ids_or_count};
 use columns::{PanelColumns, PanelStores};
 pub use components::Components;
 use groups::RegionGrouper;
+use key_ranges::RangeInputs;
+pub use key_ranges::{BarNote, Cut, HiddenParts, HiddenStores, KeyRanges, Lane, RangeBar};
 use layout::OptionalBands;
 pub use layout::{Band, Grid, NameLayout, PanelLayout, Size, Span};
 pub use pd::PdActivity;
@@ -127,6 +131,8 @@ pub struct Panel {
     pub region_detail: Option<RegionDetail>,
     /// The rows of the whole cluster, by table.
     pub blocks: Vec<TableBlock>,
+    /// The lanes and bars, at the distance Key ranges.
+    pub key_ranges: Option<KeyRanges>,
     /// The count of the Regions that have no row.
     pub hidden_regions: Option<HiddenRegions>,
     /// The kinds of messages that get a dot.
@@ -290,7 +296,8 @@ impl Panel {
     /// All rows from top to bottom. A close-up has only the row of its Region.
     pub fn rows(&self) -> impl Iterator<Item = &Row> {
         let close_up = self.region_detail.iter().map(|detail| &detail.row);
-        close_up.chain(self.blocks.iter().flat_map(|block| &block.rows))
+        let in_ranges = self.key_ranges.iter().flat_map(|ranges| &ranges.rows);
+        close_up.chain(in_ranges).chain(self.blocks.iter().flat_map(|block| &block.rows))
     }
 }
 
@@ -450,6 +457,7 @@ fn compose_fitting(
             columns: columns[index].list.clone(),
             lookup,
             blocks: plan.blocks.iter().map(|block| source.block(block)).collect(),
+            key_ranges: None,
             hidden_regions: if scene.is_tour { None } else { source.count_hidden(&plan.hidden) },
             shown_messages: ShownMessages::for_scene(&scene, region_detail.as_ref()),
             region_detail,
@@ -457,6 +465,16 @@ fn compose_fitting(
         };
         panels.push(panel);
     }
+    let range_inputs = RangeInputs {
+        panels: inputs,
+        stores: &stores,
+        sharing: &sharing,
+        cards: &cards,
+        scene: &scene,
+        focus,
+    };
+    let previous_ranges = previous.and_then(|previous| previous.ranges.as_ref());
+    let ranges = key_ranges::add_to_panels(&mut panels, &range_inputs, previous_ranges);
     hide_shared_halt(&mut panels, &views);
     bubble::add_bubbles(&mut panels, &views, &scene, focus);
     for (panel, PanelInput { detail, .. }) in panels.iter_mut().zip(inputs) {
@@ -467,7 +485,12 @@ fn compose_fitting(
         grid,
         panels,
         selected: focus.hovered.or(focus.selected),
-        arrangement: Some(Rc::new(Arrangement { cards, rows, has_badge_room: bands.has_badges })),
+        arrangement: Some(Rc::new(Arrangement {
+            cards,
+            rows,
+            ranges,
+            has_badge_room: bands.has_badges,
+        })),
         is_from_files: false,
     }
 }
@@ -497,7 +520,7 @@ fn shows_all_details_in(height: f64, scene: &Scene, rows: &RowArrangement) -> bo
             height >= REPLICA_HEIGHT + LOG_HEIGHT
         }
         ZoomLevel::Region(_) => height >= REPLICA_HEIGHT,
-        ZoomLevel::Cluster => rows.fits_in_full(height),
+        ZoomLevel::Cluster | ZoomLevel::KeyRanges { .. } => rows.fits_in_full(height),
     }
 }
 
@@ -515,10 +538,9 @@ fn measurements(views: &[&ClusterView], scene: &Scene) -> Vec<Measurement> {
 /// cluster. An authored comparison also omits the verdict "degraded": the comparison is about one
 /// fault, and the cluster may be degraded for an unrelated reason, such as a lost zone.
 fn panel_verdict(view: &ClusterView, scene: &Scene, is_side_by_side: bool) -> Option<Verdict> {
-    let has_rows = scene.region().is_none() && scene.subject != SceneSubject::Lookups;
     let is_off_topic =
         is_side_by_side && scene.is_authored && view.findings.health == Health::Degraded;
-    (has_rows && !is_off_topic).then(|| Verdict::from_view(view))
+    (scene.has_rows() && !is_off_topic).then(|| Verdict::from_view(view))
 }
 
 /// Adapts a scene to the clusters' state, which its author may not have foreseen.
@@ -532,7 +554,7 @@ pub fn adapt_scene(scene: &Scene, views: &[&ClusterView]) -> Scene {
         scene.layers = scene.layers.with(Layer::Logs, false);
     }
     // A scene about PD's Region cache zooms in on a Region that is stale there.
-    if scene.subject == SceneSubject::Routes && scene.region().is_none() {
+    if scene.subject == SceneSubject::Routes && scene.zoom == ZoomLevel::Cluster {
         let stale = rows().find(|row| row.cells.iter().any(|cell| cell.is_stale_in_pd()));
         scene.zoom = stale.map_or(ZoomLevel::Cluster, |row| ZoomLevel::Region(row.region));
     }
@@ -546,6 +568,7 @@ pub fn adapt_scene(scene: &Scene, views: &[&ClusterView]) -> Scene {
         scene.zoom = ZoomLevel::Cluster;
         scene.layers = scene.layers.with(Layer::Caches, true);
     }
+    scene.settle_key_ranges(views);
     scene
 }
 

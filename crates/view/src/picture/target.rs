@@ -21,6 +21,8 @@ pub enum ClickTarget {
     Link(StoreId),
     /// The count of the hidden Regions.
     MoreRegions,
+    /// The key ranges of a table, from this row on or else from its first.
+    KeyRanges(TableId, Option<i64>),
 }
 
 impl ClickTarget {
@@ -29,15 +31,18 @@ impl ClickTarget {
         let store = |id: &str| id.parse().ok().map(StoreId);
         let stores = |ids: &str| ids.split(',').map(store).collect::<Option<_>>();
         let region = |id: &str| id.parse().ok().map(RegionId);
+        let table = |id: &str| id.parse().ok().map(TableId);
         Some(match text.split(':').collect::<Vec<_>>()[..] {
             ["switch", ids] => ClickTarget::Switch(stores(ids)?),
             ["stores", ids] => ClickTarget::Stores(stores(ids)?),
             ["link", id] => ClickTarget::Link(store(id)?),
             ["more"] => ClickTarget::MoreRegions,
+            ["ranges", id] => ClickTarget::KeyRanges(table(id)?, None),
+            ["ranges", id, row] => ClickTarget::KeyRanges(table(id)?, Some(row.parse().ok()?)),
             ["cache", id, other] => ClickTarget::Cache(store(id)?, store(other)?),
             ["pd"] => ClickTarget::Entity(EntityRef::Pd),
             ["store", id] => ClickTarget::Entity(EntityRef::Store(store(id)?)),
-            ["table", id] => ClickTarget::Entity(EntityRef::Table(TableId(id.parse().ok()?))),
+            ["table", id] => ClickTarget::Entity(EntityRef::Table(table(id)?)),
             ["region", id] => ClickTarget::Entity(EntityRef::Region(region(id)?)),
             ["peer", id, on] => ClickTarget::Entity(EntityRef::Peer(region(id)?, store(on)?)),
             _ => return None,
@@ -52,6 +57,8 @@ impl fmt::Display for ClickTarget {
             ClickTarget::Stores(stores) => write!(f, "stores:{}", List(stores)),
             ClickTarget::Link(store) => write!(f, "link:{store}"),
             ClickTarget::MoreRegions => f.write_str("more"),
+            ClickTarget::KeyRanges(table, None) => write!(f, "ranges:{table}"),
+            ClickTarget::KeyRanges(table, Some(row)) => write!(f, "ranges:{table}:{row}"),
             ClickTarget::Cache(store, other) => write!(f, "cache:{store}:{other}"),
             ClickTarget::Entity(EntityRef::Pd) => f.write_str("pd"),
             ClickTarget::Entity(EntityRef::Store(store)) => write!(f, "store:{store}"),

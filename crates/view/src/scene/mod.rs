@@ -13,10 +13,11 @@ mod value_subject;
 use std::cmp::Reverse;
 
 pub use commands::look::{ContrastMeasure, Layer, Layers, SceneSubject};
-use sim::{EventKind, RegionId, StoreId};
+use sim::region::Key;
+use sim::{EventKind, RegionId, StoreId, TableId};
 
 use crate::picture::{RegionHealth, region_health};
-use crate::state::cluster_view::{RegionRow, StoreView, differing_rows};
+use crate::state::cluster_view::{RegionRow, StoreView, TableView, differing_rows};
 use crate::why::event_subject;
 use crate::{ClusterView, EntityRef};
 pub use failed_service::FailedService;
@@ -79,13 +80,39 @@ pub struct Scene {
     pub command_words: Vec<String>,
 }
 
-/// Whether a picture shows one Region or the whole cluster.
+/// Whether a picture shows one Region, the key ranges of one table, or the whole cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ZoomLevel {
     /// One Region fills the stores' cards, and PD lists its members.
     Region(RegionId),
     /// Regions are rows. In a large cluster, those that look alike share a row.
     Cluster,
+    /// The rows of a table run from left to right, and each replica is a bar over its range.
+    KeyRanges {
+        /// `None` stands for the scene's first table, or else the cluster's.
+        table: Option<TableId>,
+        /// The row at which the picture begins if the table does not fit; by default the first.
+        from_row: Option<i64>,
+    },
+}
+
+impl ZoomLevel {
+    /// The key ranges of the scene's table, from its first row on.
+    pub const KEY_RANGES: ZoomLevel = ZoomLevel::KeyRanges { table: None, from_row: None };
+
+    /// The key ranges of a Region's table, from that Region on.
+    pub fn key_ranges_around(row: &RegionRow) -> ZoomLevel {
+        let from_row = row.configuration.start.row().map(u64::cast_signed);
+        ZoomLevel::KeyRanges { table: row.table_id, from_row }
+    }
+
+    pub fn is_key_ranges(self) -> bool {
+        matches!(self, ZoomLevel::KeyRanges { .. })
+    }
+
+    pub fn is_close_up(self) -> bool {
+        matches!(self, ZoomLevel::Region(_))
+    }
 }
 
 impl Default for Scene {
@@ -97,9 +124,8 @@ impl Default for Scene {
 impl Scene {
     /// A scene of all stores at a zoom level, with that level's default layers.
     pub fn with_zoom(zoom: ZoomLevel) -> Scene {
-        let layers = Layers::default()
-            .with(Layer::Messages, true)
-            .with(Layer::Logs, zoom != ZoomLevel::Cluster);
+        let layers =
+            Layers::default().with(Layer::Messages, true).with(Layer::Logs, zoom.is_close_up());
         Scene {
             subject: SceneSubject::default(),
             stores: Vec::new(),
@@ -191,8 +217,37 @@ impl Scene {
     pub fn region(&self) -> Option<RegionId> {
         match self.zoom {
             ZoomLevel::Region(region) => Some(region),
-            ZoomLevel::Cluster => None,
+            ZoomLevel::Cluster | ZoomLevel::KeyRanges { .. } => None,
         }
+    }
+
+    /// Whether the picture has a row for each Region, or for each group of them.
+    pub fn has_rows(&self) -> bool {
+        self.zoom == ZoomLevel::Cluster && self.subject != SceneSubject::Lookups
+    }
+
+    /// The table whose key ranges are shown. If that was dropped, it is the cluster's first. `None`
+    /// at another distance, and in a cluster without tables.
+    pub(crate) fn table_of_ranges<'a>(&self, views: &[&'a ClusterView]) -> Option<&'a TableView> {
+        let ZoomLevel::KeyRanges { table: chosen, .. } = self.zoom else { return None };
+        let is_wanted = |table: &&TableView| match chosen {
+            Some(id) => table.id == id,
+            None => self.tables().first().is_some_and(|name| **name == *table.name),
+        };
+        let mut tables = views.iter().flat_map(|view| view.tables.iter());
+        tables.clone().find(is_wanted).or_else(|| tables.next())
+    }
+
+    /// Decides which table a scene of key ranges shows, and closes the layers, which that distance
+    /// does not draw. Without a table, the scene shows the whole cluster.
+    pub fn settle_key_ranges(&mut self, views: &[&ClusterView]) {
+        let ZoomLevel::KeyRanges { from_row, .. } = self.zoom else { return };
+        let Some(table) = self.table_of_ranges(views) else {
+            self.zoom = ZoomLevel::Cluster;
+            return;
+        };
+        self.zoom = ZoomLevel::KeyRanges { table: Some(table.id), from_row };
+        self.layers = Layers::default().with(Layer::Monitoring, self.layers.has(Layer::Monitoring));
     }
 
     /// Whether PD's list of a Region's members stands above its list of the stores.
@@ -202,9 +257,16 @@ impl Scene {
 
     /// Whether the scene includes a Region: that of a close-up, or else one of the scene's tables.
     pub fn is_about(&self, row: &RegionRow) -> bool {
-        match self.region() {
-            Some(region) => row.region == region,
-            None => self.tables().is_empty() || self.names_table(row.table.as_deref()),
+        match self.zoom {
+            ZoomLevel::Region(region) => row.region == region,
+            ZoomLevel::KeyRanges { table: Some(table), .. } => {
+                // A Region that was created empty can begin before the table.
+                let (start, end) = Key::row_range(table);
+                row.configuration.overlaps_range(&start, &end)
+            }
+            ZoomLevel::Cluster | ZoomLevel::KeyRanges { table: None, .. } => {
+                self.tables().is_empty() || self.names_table(row.table.as_deref())
+            }
         }
     }
 
@@ -248,10 +310,11 @@ impl SceneOverrides {
         if let Some(zoom) = self.zoom
             && zoom != scene.zoom
         {
+            let is_same_distance = zoom.is_key_ranges() && scene.zoom.is_key_ranges();
             scene.zoom = zoom;
             // Raft logs are shown by default in a close-up only.
-            scene.layers = scene.layers.with(Layer::Logs, zoom != ZoomLevel::Cluster);
-            if zoom == ZoomLevel::Cluster {
+            scene.layers = scene.layers.with(Layer::Logs, zoom.is_close_up());
+            if !zoom.is_close_up() && !is_same_distance {
                 // Zooming out also shows the tables and stores that the author left out.
                 scene.subject = SceneSubject::default();
                 scene.stores = Vec::new();

@@ -3,7 +3,8 @@
 
 use scenario::Scenario;
 use sim::RegionId;
-use view::scene::{Layer, Scene, SceneOverrides, SceneSubject, ZoomLevel};
+use view::scene::{Layer, Scene, SceneOverrides, ZoomLevel};
+use view::state::cluster_view::RegionRow;
 
 use super::classroom::lesson::{LessonStage, lesson_steps};
 use super::state::State;
@@ -13,6 +14,8 @@ use crate::model::runs::advice::WhyQuestion;
 pub(crate) enum ViewMsg {
     /// Zoom into the Region that matters most.
     OneRegion,
+    /// Show the key ranges of the table that matters most.
+    KeyRanges,
     WholeCluster,
     ToggleLayer(Layer),
     /// Show all clusters even while they look alike, or stop doing so.
@@ -46,21 +49,27 @@ pub(crate) struct ViewChoices {
 impl ViewChoices {
     /// Records a choice of the visitor. `scene` is on the screen, and `close_up` is the Region that
     /// zooming in would show.
-    pub(crate) fn update(
+    pub(crate) fn update<'a>(
         &mut self,
         msg: ViewMsg,
         scene: &Scene,
-        close_up: impl FnOnce() -> Option<RegionId>,
+        close_up: impl FnOnce() -> Option<&'a RegionRow>,
     ) {
         // A visitor who chooses a zoom level wants to see the picture, which the monitoring covers.
-        let is_zoom = matches!(msg, ViewMsg::OneRegion | ViewMsg::WholeCluster);
+        let is_zoom =
+            matches!(msg, ViewMsg::OneRegion | ViewMsg::KeyRanges | ViewMsg::WholeCluster);
         if is_zoom && scene.layers.has(Layer::Monitoring) {
             self.overrides.set_layer(Layer::Monitoring, false);
         }
 
         match msg {
             ViewMsg::OneRegion => {
-                self.overrides.zoom = close_up().map(ZoomLevel::Region);
+                self.overrides.zoom = close_up().map(|row| ZoomLevel::Region(row.region));
+            }
+            ViewMsg::KeyRanges if scene.zoom.is_key_ranges() => {}
+            ViewMsg::KeyRanges => {
+                let zoom = close_up().map_or(ZoomLevel::KEY_RANGES, ZoomLevel::key_ranges_around);
+                self.overrides.zoom = Some(zoom);
             }
             ViewMsg::WholeCluster => self.overrides.zoom = Some(ZoomLevel::Cluster),
             ViewMsg::ToggleLayer(layer) => {
@@ -85,7 +94,7 @@ impl ViewChoices {
     /// Shows or hides the Regions that the picture of the whole cluster leaves out. Does nothing in
     /// any other scene.
     pub(crate) fn toggle_all_regions(&mut self, scene: &Scene) {
-        if scene.zoom == ZoomLevel::Cluster && scene.subject != SceneSubject::Lookups {
+        if scene.has_rows() {
             self.shows_all_regions = !self.shows_all_regions;
         }
     }
@@ -113,7 +122,7 @@ impl State<'_> {
     pub(crate) fn enlarged_by_visitor(self) -> Option<RegionId> {
         match self.choices.viewing.overrides.zoom? {
             ZoomLevel::Region(region) => Some(region),
-            ZoomLevel::Cluster => None,
+            ZoomLevel::Cluster | ZoomLevel::KeyRanges { .. } => None,
         }
     }
 }

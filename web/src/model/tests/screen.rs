@@ -224,6 +224,43 @@ fn an_embedded_cluster_has_no_lab_and_escape_leaves_it_last() {
     assert!(model.is_suspended());
 }
 
+/// The name of the table whose key ranges are shown, if any are.
+fn table_of_ranges(model: &mut Model) -> Option<String> {
+    let (_, name) = picture(model).panels.swap_remove(0).key_ranges?.table;
+    Some(name.to_string())
+}
+
+#[test]
+fn key_ranges_show_the_table_of_the_open_region_until_the_visitor_chooses_otherwise() {
+    let mut model = playground(LayoutMode::Playground);
+    touch_region(&mut model);
+    run_for(&mut model, "pd-ctl operator add split-region 60", 5);
+    assert_eq!(table_of_ranges(&mut model), None);
+
+    model.click_button("distance:ranges", None);
+    run_for(&mut model, "stop store 1,2", 25);
+    assert_eq!(table_of_ranges(&mut model).as_deref(), Some("shop.stock"));
+
+    let other = model.runs.cluster_view(0).tables.iter().find(|table| &*table.name != "shop.stock");
+    let other = other.expect("the playground has several tables").clone();
+    send(&mut model, ScreenMsg::ClickPicture(Part::KeyRanges(other.id, None), 0, None).into());
+    assert_eq!(table_of_ranges(&mut model).as_deref(), Some(&*other.name));
+
+    send(&mut model, ViewMsg::OneRegion.into());
+    let region = model.shown.focus().scene.region().expect("a Region is open");
+    let row = model.runs.cluster_view(0).matrix.row(region).expect("it exists");
+    assert_eq!(row.table_id, Some(other.id));
+}
+
+#[test]
+fn a_frame_can_open_on_the_key_ranges() {
+    let mut model = playground(LayoutMode::Embed);
+
+    model.apply_embedding_choices(0, "ranges");
+
+    assert!(table_of_ranges(&mut model).is_some());
+}
+
 #[test]
 fn a_cache_entry_shows_only_its_own_log_lines() {
     let mut model = playground(LayoutMode::Playground);

@@ -9,6 +9,7 @@ use text::text;
 use view::EntityRef;
 use view::guide::{ActionKind, BarButton, Suggestion, restore_links, toggle_stores};
 use view::picture::ClickTarget;
+use view::scene::ZoomLevel;
 use view::state::cluster_view::LookupState;
 use view::why::Question;
 
@@ -54,6 +55,12 @@ impl Model {
             ClickTarget::MoreRegions => {
                 self.choices.viewing.toggle_all_regions(&self.shown.focus().scene);
                 self.handle_view(ViewMsg::WholeCluster)
+            }
+            ClickTarget::KeyRanges(table, from_row) => {
+                let zoom = ZoomLevel::KeyRanges { table: Some(table), from_row };
+                self.choices.viewing.overrides.zoom = Some(zoom);
+                // The button has another target now, so the keyboard's focus would be lost.
+                Update { redraw: true, effects: vec![Effect::FocusPicture] }
             }
             ClickTarget::Link(store) => self.explain_link(store, place),
             ClickTarget::Entity(entity) => self.open_menu(entity, place),
@@ -159,11 +166,12 @@ impl Model {
         self.note_user_activity();
         let context = self.overlay_context();
         let place = MenuAnchor { point, button: Some(name.to_owned()), cluster: context.cluster() };
-        let [one_region, whole_cluster] = ZOOM_BUTTONS;
+        let [one_region, key_ranges, whole_cluster] = ZOOM_BUTTONS;
         match name {
             SUGGESTION_BUTTON => return self.follow_suggestion(place),
             OTHER_ACTIONS_BUTTON => return self.unfold_actions(),
             _ if name == one_region => return self.handle_view(ViewMsg::OneRegion),
+            _ if name == key_ranges => return self.handle_view(ViewMsg::KeyRanges),
             _ if name == whole_cluster => return self.handle_view(ViewMsg::WholeCluster),
             _ => {}
         }

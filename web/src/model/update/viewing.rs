@@ -10,18 +10,27 @@ use crate::model::choices::viewing::{ViewMsg, WhyTopic};
 use crate::model::messages::Update;
 
 impl Model {
-    /// Shows the cluster that the embedding page has chosen, and enlarges its Region, if any.
-    pub(crate) fn apply_embedding_choices(&mut self, cluster: usize, region: Option<RegionId>) {
+    /// Shows the cluster that the embedding page has chosen, and what its parameter `open` names:
+    /// the ID of a Region, or `ranges`.
+    pub(crate) fn apply_embedding_choices(&mut self, cluster: usize, open: &str) {
+        let region = open.parse().ok().map(RegionId);
         self.choices.viewing.single_cluster = cluster;
         self.choices.screen.host_open_region = region;
         if let Some(region) = region {
             self.open_region(region);
             self.refresh();
+        } else if open == "ranges" {
+            self.choices.viewing.overrides.zoom = Some(ZoomLevel::KEY_RANGES);
+            self.refresh();
         }
     }
 
     pub(crate) fn handle_view(&mut self, msg: ViewMsg) -> Update {
-        let close_up = || self.shown.focus().region_to_enlarge(&self.runs.frame);
+        let frame = &self.runs.frame;
+        let close_up = || {
+            let region = self.shown.focus().region_to_enlarge(frame)?;
+            frame.clusters.iter().find_map(|view| view.matrix.row(region)).map(|row| &**row)
+        };
         self.choices.viewing.update(msg, &self.shown.focus().scene, close_up);
         Update::redraw()
     }

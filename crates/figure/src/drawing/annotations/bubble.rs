@@ -69,9 +69,14 @@ fn draw_in(
     let tail_y = if is_below_speaker { area.band.top } else { area.band.bottom() };
     let diamond = |ems: f64| Shape::Glyph(Glyph::Diamond, (tail_x, tail_y), ems * em);
     let paint = Paint::outline(font.color, Stroke::Thin).with_fill(Color::Paper);
-    pen.add_shape((part, 0, 0), Depth::Label, diamond(TAIL), paint);
+    let has_tail = can_point_at_speaker(panel, decision);
+    if has_tail {
+        pen.add_shape((part, 0, 0), Depth::Label, diamond(TAIL), paint);
+    }
     pen.draw_rect((part, 1, 0), Depth::Label, area, rounding, paint);
-    pen.add_shape((part, 2, 0), Depth::Label, diamond(0.85 * TAIL), Paint::fill(Color::Paper));
+    if has_tail {
+        pen.add_shape((part, 2, 0), Depth::Label, diamond(0.85 * TAIL), Paint::fill(Color::Paper));
+    }
     pen.draw_text((part, 3, 0), text, area.center(), font);
     area
 }
@@ -87,6 +92,11 @@ pub(crate) fn band(pen: &Pen<'_>, decision: &Decision) -> Band {
         Node::Store(_) => lane.bottom() - to_speaker - height,
     };
     Band { top, height }
+}
+
+/// Among key ranges, a tail would point at the first lane, whichever store speaks.
+fn can_point_at_speaker(panel: &Panel, decision: &Decision) -> bool {
+    panel.key_ranges.is_none() || decision.actor == Node::Pd
 }
 
 fn speaker_column(panel: &Panel, decision: &Decision) -> Option<usize> {
@@ -109,10 +119,13 @@ fn fitting_text(pen: &Pen<'_>, decision: &Decision) -> (String, Font) {
     let color = color(pen);
     let (normal, small) = (Font::normal(color).bold(), Font::small(color).bold());
     let max_width = pen.layout.content.width - PADDING * pen.em;
-    let [long, short] = wordings(decision, pen.lang);
+    let wordings = |decision: &Decision| {
+        wordings(decision, !can_point_at_speaker(pen.panel, decision), pen.lang)
+    };
+    let [long, short] = wordings(decision);
     for font in [normal, small] {
         let mut bubbles = pen.picture.panels.iter().filter_map(|panel| panel.bubble.as_ref());
-        if bubbles.all(|other| pen.text_width(&wordings(other, pen.lang)[0], font) <= max_width) {
+        if bubbles.all(|other| pen.text_width(&wordings(other)[0], font) <= max_width) {
             return (long, font);
         }
     }
@@ -141,16 +154,14 @@ fn is_mistake(choice: Choice) -> bool {
 
 /// The bubble for screen readers, which cannot follow its tail.
 pub(crate) fn describe(decision: &Decision, lang: Lang) -> String {
-    let [words, _] = wordings(decision, lang);
-    match decision.actor {
-        Node::Store(store) => text!(lang, "bubble-by", speaker = format!("TiKV {store}"), words),
-        Node::Pd => words,
-    }
+    let names_store = true;
+    let [words, _] = wordings(decision, names_store, lang);
+    words
 }
 
 /// The long and the short wording. PD's bubble names its speaker, because its tail ends below one
-/// of the stores that PD's bar lists.
-fn wordings(decision: &Decision, lang: Lang) -> [String; 2] {
+/// of the stores that PD's bar lists. A store's bubble does so if it `names_store`.
+fn wordings(decision: &Decision, names_store: bool, lang: Lang) -> [String; 2] {
     let store = match (decision.choice, decision.subject) {
         (
             Choice::WaitedForLearner(store)
@@ -165,6 +176,9 @@ fn wordings(decision: &Decision, lang: Lang) -> [String; 2] {
         let words = lang.format(key, &[("store", &store)]);
         match decision.actor {
             Node::Pd => text!(lang, "bubble-by", speaker = "PD", words),
+            Node::Store(actor) if names_store => {
+                text!(lang, "bubble-by", speaker = format!("TiKV {actor}"), words)
+            }
             Node::Store(_) => words,
         }
     })

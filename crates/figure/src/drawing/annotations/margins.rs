@@ -23,12 +23,16 @@ const MIN_EMS_FOR_QUIET_NOTE: f64 = 16.0;
 
 const REGION_NOTE: ItemName = ("region", 0, 0);
 
-/// Draws the header of a panel in a contrast, and the other texts in the footer or the gutter.
-pub(crate) fn draw(pen: &mut Pen<'_>) {
+/// Draws the background and the header of a panel in a contrast.
+pub(crate) fn draw_head(pen: &mut Pen<'_>) {
     if let Some(tint) = pen.panel.tint {
         draw_background(pen, tint);
         draw_header(pen, tint);
     }
+}
+
+/// Draws the texts in the footer, or else in the gutter.
+pub(crate) fn draw_notes(pen: &mut Pen<'_>) {
     if pen.layout.footer.height > 0.0 {
         draw_footer(pen);
     } else if pen.layout.gutter.width > 0.0 {
@@ -134,7 +138,7 @@ fn draw_value_label(pen: &mut Pen<'_>, measure: String) -> f64 {
 }
 
 /// The release of a panel that is shown alone, unless it stands for all clusters.
-fn single_panel_release<'a>(pen: &Pen<'a>) -> Option<&'a str> {
+pub(crate) fn single_panel_release<'a>(pen: &Pen<'a>) -> Option<&'a str> {
     if pen.is_contrast() { None } else { Some(&pen.panel.heading.as_ref()?.release) }
 }
 

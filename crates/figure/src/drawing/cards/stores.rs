@@ -120,14 +120,22 @@ fn full_zone_name(pen: &Pen<'_>, name: &str) -> String {
     if has_prefix { name.to_owned() } else { text!(pen.lang, "picture-zone", name) }
 }
 
-/// Draws a card's box: dark if stopped, red if cut off, and bold if the scene singles it out.
 fn draw_card(pen: &mut Pen<'_>, column: &Column, card: Span, is_in_stopped_zone: bool) {
+    let paint = if is_in_stopped_zone {
+        Paint::outline(Color::Dim, Stroke::Dashed).with_fill(Color::Dark)
+    } else {
+        card_paint(pen, column)
+    };
+    let area = Area::new(card, pen.layout.card_band());
+    pen.draw_rect(("card", card_id(column), 0), Depth::Card, area, BOX_ROUNDING, paint);
+}
+
+/// A card's paint: dark if stopped, red if cut off, and bold if the scene singles it out.
+pub(crate) fn card_paint(pen: &Pen<'_>, column: &Column) -> Paint {
     let is_in_focus = !pen.picture.scene.stores.is_empty() && !column.is_dimmed;
     // A bold outline is only useful if some running store is out of focus (dimmed) to compare with.
     let has_dimmed = pen.panel.columns.iter().any(|other| other.is_dimmed && other.is_running);
-    let paint = if is_in_stopped_zone {
-        Paint::outline(Color::Dim, Stroke::Dashed).with_fill(Color::Dark)
-    } else if !column.is_running {
+    if !column.is_running {
         Paint::stopped()
     } else if column.badges.contains(&FaultBadge::CutOff) {
         Paint::outline(Color::Broken, Stroke::Thick).with_fill(Color::Card)
@@ -135,9 +143,7 @@ fn draw_card(pen: &mut Pen<'_>, column: &Column, card: Span, is_in_stopped_zone:
         Paint::outline(Color::Ink, Stroke::Thick).with_fill(Color::Card)
     } else {
         Paint::outline(Color::Line, Stroke::Thin).with_fill(Color::Card)
-    };
-    let area = Area::new(card, pen.layout.card_band());
-    pen.draw_rect(("card", card_id(column), 0), Depth::Card, area, BOX_ROUNDING, paint);
+    }
 }
 
 /// Draws the outline of a card that has no machine behind it, and so no switch. A destroyed node
@@ -234,7 +240,7 @@ fn draw_name_and_switch(pen: &mut Pen<'_>, column_index: usize, card: Span) {
 }
 
 /// The color of ordinary text on a card.
-fn text_color(pen: &Pen<'_>, column_index: usize) -> Color {
+pub(crate) fn text_color(pen: &Pen<'_>, column_index: usize) -> Color {
     let is_dimmed = pen.panel.columns[column_index].is_dimmed;
     pen.color_on_card(column_index, if is_dimmed { Color::Soft } else { Color::Ink })
 }
@@ -356,16 +362,21 @@ fn stacked_name(pen: &Pen<'_>, column: &Column, number: String, width: f64) -> [
 }
 
 /// The room that the arrow after a store's name takes, in ems.
-const MENU_ARROW_WIDTH: f64 = 0.65;
+pub(crate) const MENU_ARROW_WIDTH: f64 = 0.65;
 
 /// Whether the stores' names are marked as menus. An authored scene keeps the eye on its subject.
-fn shows_menu_arrows(pen: &Pen<'_>) -> bool {
+pub(crate) fn shows_menu_arrows(pen: &Pen<'_>) -> bool {
     let scene = &pen.picture.scene;
     (!scene.is_authored || scene.marks_menus) && scene.has_switches && !pen.picture.is_from_files
 }
 
 /// Draws a small downward arrow after a name that ends at this point.
-fn draw_menu_arrow(pen: &mut Pen<'_>, column: &Column, (name_end, y): Point, color: Color) {
+pub(crate) fn draw_menu_arrow(
+    pen: &mut Pen<'_>,
+    column: &Column,
+    (name_end, y): Point,
+    color: Color,
+) {
     let size = 0.19 * pen.em;
     let tip = (name_end + 2.0 * size, y + 0.6 * size);
     for (index, side) in [(0, -size), (1, size)] {
@@ -380,7 +391,7 @@ fn draw_menu_arrow(pen: &mut Pen<'_>, column: &Column, (name_end, y): Point, col
 }
 
 /// Makes a click on `area` select the card's store or stores.
-fn add_store_button(pen: &mut Pen<'_>, column: &Column, area: Area) {
+pub(crate) fn add_store_button(pen: &mut Pen<'_>, column: &Column, area: Area) {
     let target = match column.stores[..] {
         [store] => ClickTarget::Entity(EntityRef::Store(store)),
         _ => ClickTarget::Stores(column.stores.clone()),
@@ -389,7 +400,7 @@ fn add_store_button(pen: &mut Pen<'_>, column: &Column, area: Area) {
 }
 
 /// Draws a card's power switch. All of `click_span` is clickable, so that a finger can hit it.
-fn draw_switch(pen: &mut Pen<'_>, column: &Column, (x, y): Point, click_span: Span) {
+pub(crate) fn draw_switch(pen: &mut Pen<'_>, column: &Column, (x, y): Point, click_span: Span) {
     // A store that a real cluster has removed cannot be switched on again.
     let is_removed = pen.picture.is_from_files && !labels::can_return(column);
     if is_removed || !pen.picture.scene.has_switches {

@@ -28,30 +28,18 @@ use crate::drawing::replica_symbols::engine_color;
 pub(crate) fn draw(pen: &mut Pen<'_>) {
     let Pen { layout, lang, .. } = *pen;
     let scene = &pen.picture.scene;
-    let outage = pen.panel.pd_activity.filter(|activity| activity.is_outage());
-    let is_unavailable = outage.is_some();
 
     // With two lists, the bar extends over the gutter to make room for their names.
     let left =
         if scene.shows_both_pd_lists() { layout.content.left } else { layout.gutter.right() };
     let bar = Area::new(Span { left, width: layout.content.right() - left }, layout.pd);
-    let background = if is_unavailable {
-        Paint::stopped()
-    } else if pen.is_contrast() {
-        Paint::outline(Color::Line, Stroke::Thin).with_fill(Color::Paper)
-    } else {
-        Paint::fill(Color::Sunk)
-    };
-    pen.draw_rect(("pd", 0, 0), Depth::Card, bar, BOX_ROUNDING, background);
+    let outage = draw_background(pen, bar);
     let label = labels::describe_pd(pen.panel, lang);
     pen.add_control(ControlRole::Button, ClickTarget::Entity(EntityRef::Pd), label, bar);
 
-    let available = pd_caption::draw(pen, bar.span, is_unavailable);
+    let available = pd_caption::draw(pen, bar.span, outage.is_some());
     if let Some(outage) = outage {
-        let center = (available.middle(), layout.pd.middle());
-        let font = Font::small(Color::OnDark).bold();
-        let (_, wordings) = labels::pd_remark(outage, lang);
-        pen.draw_text(("pd-silent", 0, 0), &wordings[0], center, font);
+        draw_outage(pen, outage, (available.middle(), layout.pd.middle()));
         return;
     }
 
@@ -65,6 +53,26 @@ pub(crate) fn draw(pen: &mut Pen<'_>) {
         None => pd_records::draw_states(pen, available),
     }
     draw_remark(pen);
+}
+
+/// Draws the box of PD's bar. It is dark during an outage of PD, which is then returned.
+pub(crate) fn draw_background(pen: &mut Pen<'_>, bar: Area) -> Option<PdActivity> {
+    let outage = pen.panel.pd_activity.filter(|activity| activity.is_outage());
+    let background = if outage.is_some() {
+        Paint::stopped()
+    } else if pen.is_contrast() {
+        Paint::outline(Color::Line, Stroke::Thin).with_fill(Color::Paper)
+    } else {
+        Paint::fill(Color::Sunk)
+    };
+    pen.draw_rect(("pd", 0, 0), Depth::Card, bar, BOX_ROUNDING, background);
+    outage
+}
+
+/// Says in PD's dark bar why it lists nothing.
+pub(crate) fn draw_outage(pen: &mut Pen<'_>, outage: PdActivity, center: Point) {
+    let (_, wordings) = labels::pd_remark(outage, pen.lang);
+    pen.draw_text(("pd-silent", 0, 0), &wordings[0], center, Font::small(Color::OnDark).bold());
 }
 
 /// Whether PD's remark is about its list of members, while its bar shows its list of stores. The
@@ -374,7 +382,7 @@ pub(crate) fn remark_y(pen: &Pen<'_>) -> f64 {
 }
 
 /// Draws PD's remark as a bubble that hangs from its bar, unless a lookup's arrows need the space.
-fn draw_remark(pen: &mut Pen<'_>) {
+pub(crate) fn draw_remark(pen: &mut Pen<'_>) {
     let Pen { em, layout, .. } = *pen;
     let Some(activity) = pen.panel.pd_activity else { return };
     if pen.panel.lookup.is_some() {
@@ -401,6 +409,7 @@ fn draw_remark(pen: &mut Pen<'_>) {
 
     // A remark about one replica goes above that replica's card, and any other in the middle.
     let subject_column = match activity {
+        _ if pen.panel.key_ranges.is_some() => None,
         PdActivity::LearnerInTheWay(store)
         | PdActivity::LearnerAdded(store)
         | PdActivity::AwaitsReport(store)

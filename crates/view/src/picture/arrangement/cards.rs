@@ -110,6 +110,15 @@ impl CardArrangement {
         (!has_grown || cards.fits(scene)).then_some(cards)
     }
 
+    /// A card outside this arrangement, which names its `stores` as the other cards do.
+    pub(in crate::picture) fn card_for(
+        &self,
+        stores: Vec<StoreId>,
+        sharing: &CardSharing<'_>,
+    ) -> Card {
+        Card { is_lost_zone: false, ..Card::new(stores, sharing, self.level, self.names_hosts) }
+    }
+
     /// Whether the picture has the size and the number of panels that it had `earlier`.
     pub(in crate::picture) fn has_same_room_as(&self, earlier: &CardArrangement) -> bool {
         self.size == earlier.size && self.grid.corners.len() == earlier.grid.corners.len()

@@ -26,6 +26,7 @@ mod cards;
 mod rows;
 mod sharing;
 
+use super::key_ranges::RangeArrangement;
 use crate::scene::Scene;
 pub(super) use cards::{Card, CardArrangement};
 pub(super) use rows::{PlannedBlock, RowArrangement};
@@ -37,6 +38,8 @@ pub(super) use sharing::CardSharing;
 pub struct Arrangement {
     pub(super) cards: CardArrangement,
     pub(super) rows: RowArrangement,
+    /// The lanes and the cuts, at the distance Key ranges.
+    pub(super) ranges: Option<RangeArrangement>,
     /// Whether the cards have room for a fault's badge, even while they have none.
     pub(super) has_badge_room: bool,
 }

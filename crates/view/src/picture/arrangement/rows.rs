@@ -71,7 +71,7 @@ enum RowMode {
 /// The choices of the visitor and the scene that decide which Regions get rows.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct RowChoices {
-    /// A close-up and a scene about address lookups have no rows, and only count the Regions.
+    /// Only the whole cluster has rows, unless the scene is about address lookups.
     has_rows: bool,
     tables: Vec<String>,
     /// Whether the visitor has asked for all Regions, or for all that match a filter.
@@ -240,7 +240,7 @@ impl RowArrangement {
 impl RowChoices {
     fn new(scene: &Scene, focus: &PictureFocus) -> RowChoices {
         RowChoices {
-            has_rows: scene.region().is_none() && scene.subject != SceneSubject::Lookups,
+            has_rows: scene.has_rows(),
             tables: scene.tables().to_vec(),
             wants_all: focus.shows_all_regions || focus.filtered_regions.is_some(),
             filter_query: focus.filter_query.clone(),

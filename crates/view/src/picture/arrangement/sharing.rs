@@ -38,7 +38,7 @@ pub(in crate::picture) struct CardSharing<'a> {
     pub(super) panels: &'a [PanelStores<'a>],
     pub(super) scene: &'a Scene,
     /// The stores of all panels, from left to right.
-    pub(super) stores: Vec<&'a StoreView>,
+    pub(in crate::picture) stores: Vec<&'a StoreView>,
     subjects: SortedSet<StoreId>,
     lost_zones: Vec<LostZone<'a>>,
 }

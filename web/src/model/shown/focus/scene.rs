@@ -61,10 +61,20 @@ impl Focus {
             self.scene.region(),
             self.suggested_region,
             self.subject.and_then(EntityRef::region),
+            self.region_in_key_ranges(frame),
             frame.clusters[0].first_written_region(),
         ];
         let region = preferred.into_iter().flatten().find(|id| has_region(frame, *id));
         region.or_else(|| worst_region(&frame.clusters.iter().collect::<Vec<_>>()))
+    }
+
+    /// The first Region of the table whose key ranges are shown.
+    fn region_in_key_ranges(&self, frame: &Frame) -> Option<RegionId> {
+        if !self.scene.zoom.is_key_ranges() {
+            return None;
+        }
+        let mut rows = frame.clusters[0].matrix.rows.iter();
+        rows.find(|row| self.scene.is_about(row)).map(|row| row.region)
     }
 }
 
@@ -113,6 +123,7 @@ pub(super) fn choose_scene(
         overrides.zoom = Some(ZoomLevel::Cluster);
     }
     let mut scene = overrides.apply_to(scene);
+    scene.settle_key_ranges(&runs.frame.clusters.iter().collect::<Vec<_>>());
 
     let playing_panels = choices.screen.playing_panels();
     scene.awaits_result = playing_panels.is_some();

@@ -1,0 +1,139 @@
+//! The labels of the key ranges, and their descriptions for tooltips and screen readers.
+//! *Wordings* are alternative texts, longest first.
+
+use sim::store::StoreStatus;
+use text::text;
+use view::Lang;
+use view::picture::{BarNote, Column, Cut, KeyRanges, Panel, RangeBar};
+use view::scene::Grade;
+use view::state::cluster_view::{StatusInPd, short_table_name};
+use view::words::faults::texts;
+
+use crate::drawing::canvas::item::Color;
+use crate::drawing::labels;
+
+/// The wordings of the axis' title, for a table with this `db.name`.
+pub(super) fn table_title(name: &str, lang: Lang) -> [String; 3] {
+    let short = short_table_name(name);
+    [
+        text!(lang, "ranges-rows-of", table = name),
+        text!(lang, "ranges-rows-of", table = short),
+        short.to_owned(),
+    ]
+}
+
+pub(super) fn cut(cut: Cut, lang: Lang) -> Option<String> {
+    match cut {
+        Cut::FirstRow => Some(text!(lang, "ranges-first")),
+        Cut::LastRow => Some(text!(lang, "ranges-last")),
+        Cut::Row(row) => Some(row.to_string()),
+        Cut::Unlabeled => None,
+    }
+}
+
+/// The color and the wordings of the worst fault of a lane's stores.
+pub(super) fn fault(column: &Column, lang: Lang) -> Option<(Color, Vec<String>)> {
+    if column.is_start_refused {
+        return Some((Color::Broken, texts(&["picture-start-refused"], lang)));
+    }
+    let worst = column.badges.first()?;
+    Some((worst.grade().into(), labels::fault_badge(*worst, lang)))
+}
+
+/// Like [`fault`], but without a fault it tells the stores' state in PD, unless that is Up.
+pub(super) fn status(column: &Column, lang: Lang) -> Option<(Color, Vec<String>)> {
+    let is_up = column.pd_status == Some(StatusInPd::Known(StoreStatus::Up));
+    match fault(column, lang) {
+        None if !is_up && column.pd_belief.is_none() => labels::store_status(column, false, lang),
+        fault => fault,
+    }
+}
+
+/// The wordings of a bar's Region, with its version if that matters.
+pub(super) fn bar_names(bar: &RangeBar, lang: Lang) -> Vec<String> {
+    let Some(region) = bar.region else {
+        return vec![text!(lang, "ranges-no-region"), text!(lang, "ranges-none"), "✕".to_owned()];
+    };
+    let mut names = match bar.version {
+        Some(version) => vec![
+            format!("Region {region} · version {version}"),
+            format!("Region {region} · v{version}"),
+            format!("{region} · v{version}"),
+        ],
+        None => vec![format!("Region {region}")],
+    };
+    // PD's bar has no symbol that would say the same as its color.
+    if bar.grade == Grade::Broken && bar.member.is_none() {
+        names.push(format!("✕ {region}"));
+    }
+    names.push(region.to_string());
+    names
+}
+
+/// The wordings of what is special about a bar; empty if nothing is.
+pub(super) fn bar_notes(bar: &RangeBar, lang: Lang) -> Vec<String> {
+    let keys: &[&'static str] = match (bar.note, &bar.member) {
+        (Some(BarNote::BeforeSplit), _) => &["ranges-before-split", "ranges-outdated"],
+        (Some(BarNote::Outdated), _) => &["ranges-outdated"],
+        (Some(BarNote::LeftOver), _) => &["ranges-left-over"],
+        (Some(BarNote::Blocks(region)), _) => {
+            return vec![
+                text!(lang, "ranges-blocks", region),
+                text!(lang, "ranges-blocks-short", region),
+                text!(lang, "ranges-old"),
+            ];
+        }
+        (Some(BarNote::NoLeader), _) => &["picture-pd-leaderless"],
+        (Some(BarNote::FromStorage), _) => {
+            &["ranges-from-storage", "ranges-from-storage-short", "ranges-stored"]
+        }
+        (Some(BarNote::Rejected), _) => &["ranges-rejected", "picture-pd-rejected-short"],
+        (Some(BarNote::AwaitsReport), _) => &["ranges-awaits-report"],
+        (Some(BarNote::CreatedEmpty), _) => &["ranges-created-empty", "ranges-empty"],
+        (None, Some(member)) if bar.grade == Grade::AtRisk => {
+            return labels::role(member, false, lang);
+        }
+        (None, None) if bar.grade == Grade::Broken && bar.region.is_some() => {
+            &["picture-writes-fail"]
+        }
+        (None, _) => &[],
+    };
+    texts(keys, lang)
+}
+
+/// A bar in full: "Region 20 · version 50: rows first to last, before the split".
+pub(super) fn describe_bar(ranges: &KeyRanges, bar: &RangeBar, lang: Lang) -> String {
+    let [from, to] = [bar.parts.start, bar.parts.end]
+        .map(|index| cut(ranges.cuts[index], lang).unwrap_or_else(|| "…".to_owned()));
+    let mut facts = vec![text!(lang, "ranges-from-to", from, to)];
+    if let Some(member) = &bar.member {
+        facts.push(labels::role_on_store(member, lang));
+    }
+    if bar.note.is_some() || bar.member.is_none() {
+        facts.extend(bar_notes(bar, lang).into_iter().next());
+    }
+    format!("{}: {}", bar_names(bar, lang)[0], lang.list(&facts))
+}
+
+/// Describes the lanes for screen readers. A replica that is like PD's record says nothing new, so
+/// a store's lane names only the Regions of such bars.
+pub(crate) fn describe(panel: &Panel, ranges: &KeyRanges, lang: Lang) -> Vec<String> {
+    let (_, table) = &ranges.table;
+    let mut parts = vec![text!(lang, "ranges-rows-of", table)];
+    if !panel.pd_activity.is_some_and(|activity| activity.is_outage()) {
+        parts.push(text!(lang, "ranges-pd-lists"));
+        parts.extend(ranges.pd_bars.iter().map(|bar| describe_bar(ranges, bar, lang)));
+    }
+    for (column, lane) in panel.columns.iter().zip(&ranges.lanes) {
+        parts.push(labels::describe_store(column, lang));
+        for bar in &lane.bars {
+            let is_plain = bar.version.is_none() && bar.note.is_none();
+            parts.push(if is_plain {
+                bar_names(bar, lang).swap_remove(0)
+            } else {
+                describe_bar(ranges, bar, lang)
+            });
+        }
+    }
+    parts
+}

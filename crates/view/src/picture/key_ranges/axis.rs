@@ -1,0 +1,153 @@
+//! The axis of a table's rows. It is *cut* wherever a Region begins or ends, in the view of PD or
+//! of any store. The rows between two neighboring cuts are a *part*. The *window* is the parts that
+//! a picture has room for.
+
+use std::ops::Range;
+
+use sim::TableId;
+use sim::region::{Key, Region};
+use sim::sorted::StableSort;
+
+use crate::ClusterView;
+use crate::picture::{RegionHealth, region_health};
+use crate::scene::Grade;
+
+/// The label of a cut.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Cut {
+    FirstRow,
+    LastRow,
+    /// The part on its right begins with this row.
+    Row(i64),
+    /// It lies within one row's key, or a merge has undone it and it only keeps its place.
+    Unlabeled,
+}
+
+/// The parts of a table that are outside the window.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct HiddenParts {
+    pub count: usize,
+    /// How many of them clients cannot use, or PD has in no Region.
+    pub broken: usize,
+    /// How many of the others are at risk.
+    pub at_risk: usize,
+    /// The row to show next: that of the next broken part, or else of the next part.
+    pub next_row: Option<i64>,
+}
+
+/// The keys of some cuts, ascending. The first and the last are the two ends.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Axis {
+    pub(super) keys: Vec<Key>,
+}
+
+impl Axis {
+    /// The whole table, with the cuts of all clusters.
+    pub(super) fn for_table(table: TableId, views: &[&ClusterView]) -> Axis {
+        let (start, end) = Key::row_range(table);
+        let mut keys = Vec::new();
+        for view in views {
+            let newest = view.matrix.rows.iter().map(|row| &row.configuration);
+            for region in newest.chain(view.deviating_ranges.iter().map(|held| &held.region)) {
+                for key in [&region.start, &region.end] {
+                    if start < *key && *key < end {
+                        keys.push(key.clone());
+                    }
+                }
+            }
+        }
+        keys.push(start);
+        keys.push(end);
+        keys.stable_sort();
+        keys.dedup();
+        Axis { keys }
+    }
+
+    pub(super) fn part_count(&self) -> usize {
+        self.keys.len() - 1
+    }
+
+    pub(super) fn start(&self) -> &Key {
+        &self.keys[0]
+    }
+
+    pub(super) fn end(&self) -> &Key {
+        &self.keys[self.part_count()]
+    }
+
+    /// The parts that have a key from `start` up to `end`. An empty `end` is unbounded.
+    fn parts_between(&self, start: &Key, end: &Key) -> Range<usize> {
+        let first = self.keys[1..].partition_point(|part_end| part_end <= start);
+        let starts = &self.keys[..self.part_count()];
+        first..starts.partition_point(|part_start| end.is_empty() || part_start < end)
+    }
+
+    /// The parts that have a key of `region`.
+    pub(super) fn parts_of(&self, region: &Region) -> Range<usize> {
+        // A peer that has received nothing yet knows no members, and has no range.
+        if region.peers.is_empty() {
+            return 0..0;
+        }
+        self.parts_between(&region.start, &region.end)
+    }
+
+    /// Up to `size` parts. They begin with that of the key `from`, unless too few follow it.
+    pub(super) fn window(&self, from: &Key, size: usize) -> Axis {
+        let size = size.min(self.part_count());
+        let first = self.parts_between(from, self.end()).start.min(self.part_count() - size);
+        Axis { keys: self.keys[first..=first + size].to_vec() }
+    }
+
+    /// Whether this axis has a cut within `window` that the window lacks.
+    pub(super) fn has_new_cut_in(&self, window: &Axis) -> bool {
+        let mut inside =
+            self.keys.iter().filter(|key| (window.start()..window.end()).contains(key));
+        inside.any(|key| !window.keys.contains(key))
+    }
+
+    /// The labels of the cuts of `window`, from left to right.
+    pub(super) fn labels(&self, window: &Axis) -> Vec<Cut> {
+        let label = |key: &Key| match key.row() {
+            _ if key == self.start() => Cut::FirstRow,
+            _ if key == self.end() => Cut::LastRow,
+            Some(row) if self.keys.contains(key) => Cut::Row(row.cast_signed()),
+            Some(_) | None => Cut::Unlabeled,
+        };
+        window.keys.iter().map(label).collect()
+    }
+
+    /// Counts the parts outside `window`, with their faults in `view`; `None` if there are none.
+    pub(super) fn hidden_parts(&self, window: &Axis, view: &ClusterView) -> Option<HiddenParts> {
+        let shown = self.parts_between(window.start(), window.end());
+        if shown.len() == self.part_count() {
+            return None;
+        }
+
+        let mut grades = vec![Grade::Neutral; self.part_count()];
+        let mut mark = |region: &Region, grade: Grade| {
+            for part in self.parts_of(region) {
+                grades[part] = grades[part].max(grade);
+            }
+        };
+        for row in view.matrix.rows.iter() {
+            if !view.matrix.accepts_writes(row) || view.missing_record(row).is_some() {
+                mark(&row.configuration, Grade::Broken);
+            } else if region_health(row, &view.matrix) != RegionHealth::Healthy {
+                mark(&row.configuration, Grade::AtRisk);
+            }
+        }
+
+        let mut hidden = HiddenParts { count: 0, broken: 0, at_risk: 0, next_row: None };
+        // The parts after the window come first, so that a visitor can go once round the table.
+        for part in (shown.end..self.part_count()).chain(0..shown.start) {
+            let is_broken = grades[part] == Grade::Broken;
+            if hidden.count == 0 || is_broken && hidden.broken == 0 {
+                hidden.next_row = self.keys[part].row().map(u64::cast_signed);
+            }
+            hidden.count += 1;
+            hidden.broken += usize::from(is_broken);
+            hidden.at_risk += usize::from(grades[part] == Grade::AtRisk);
+        }
+        Some(hidden)
+    }
+}

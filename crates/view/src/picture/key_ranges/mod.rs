@@ -1,0 +1,337 @@
+//! Lays out the third distance, *Key ranges*. The rows of one table run from left to right. PD and
+//! each store have a *lane*, with a *bar* for each Region over the range that they believe it has.
+//! So a missed split, a stale record and a gap need no rule of their own.
+//!
+//! Start at [`add_to_panels`]. `axis.rs` cuts the rows into parts, `lanes.rs` chooses the stores,
+//! and `bars.rs` judges each bar. Lengths are in *ems*, multiples of the font size.
+
+mod axis;
+mod bars;
+mod lanes;
+
+use std::rc::Rc;
+
+use sim::fault::Node;
+use sim::region::Key;
+use sim::{RegionId, StoreId, TableId};
+
+use super::arrangement::{Card, CardArrangement, CardSharing};
+use super::columns::PanelStores;
+use super::rows::RowSource;
+use super::{Band, Grid, HiddenRegions, Panel, PanelInput, PanelLayout, PictureFocus, Row, Span};
+use crate::scene::{Scene, ZoomLevel};
+use crate::{ClusterView, EntityRef};
+use axis::Axis;
+pub use axis::{Cut, HiddenParts};
+use bars::BarSource;
+pub use bars::{BarNote, RangeBar};
+use lanes::LaneChoice;
+
+/// The heights of a lane with the gap below it: the least, one with two lines of text, the most.
+const MIN_LANE_HEIGHT: f64 = 1.3;
+const ROOMY_LANE_HEIGHT: f64 = 2.4;
+const MAX_LANE_HEIGHT: f64 = 3.3;
+
+/// The height of PD's lane, as a multiple of a store's. Its bars have more to say.
+const PD_LANE_FACTOR: f64 = 1.15;
+
+/// The heights of the axis, of the gap for PD's remark, and of the line that counts what is hidden.
+const AXIS_HEIGHT: f64 = 1.3;
+const REMARK_HEIGHT: f64 = 1.6;
+const FOOTER_HEIGHT: f64 = 1.35;
+
+/// The room above the table's name in which a lesson's label can point at it.
+const POINTER_HEIGHT: f64 = 2.25;
+
+/// More parts than this are hard to follow, however wide the picture is.
+const MAX_PARTS: usize = 16;
+
+/// One panel's part of a picture of key ranges.
+#[derive(Clone, Debug, PartialEq)]
+pub struct KeyRanges {
+    /// The table, with its `db.name`.
+    pub table: (TableId, Rc<str>),
+    /// The table after it, if the cluster has several.
+    pub next_table: Option<(TableId, Rc<str>)>,
+    /// The width that the parts share equally.
+    pub span: Span,
+    /// The cuts from left to right, including both ends.
+    pub cuts: Vec<Cut>,
+    pub pd_bars: Vec<RangeBar>,
+    /// The lane of each of the panel's columns.
+    pub lanes: Vec<Lane>,
+    /// The Regions that have rows in the window.
+    pub rows: Vec<Row>,
+    pub hidden_parts: Option<HiddenParts>,
+    pub hidden_stores: HiddenStores,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Lane {
+    /// Its place, with the gap that separates it from its neighbors.
+    pub band: Band,
+    pub bars: Vec<RangeBar>,
+    /// All stores of its zone, including those without a lane.
+    pub zone_stores: Vec<StoreId>,
+}
+
+/// The stores that have no lane.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct HiddenStores {
+    pub count: usize,
+    /// Whether one of them has rows in the window, and only lacks the room.
+    pub has_rows: bool,
+    /// How many of them are stopped or have a fault, and still belong to the cluster.
+    pub faulty: usize,
+}
+
+/// The window and the lanes, which the next picture keeps.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct RangeArrangement {
+    zoom: ZoomLevel,
+    grid: Grid,
+    /// The Region that was last selected or named by the headline. The window has moved to it once.
+    pinned: Option<RegionId>,
+    window: Axis,
+    lanes: Vec<Vec<StoreId>>,
+}
+
+/// What the picture's other parts have already found out.
+pub(super) struct RangeInputs<'a> {
+    pub(super) panels: &'a [PanelInput<'a>],
+    pub(super) stores: &'a [PanelStores<'a>],
+    pub(super) sharing: &'a CardSharing<'a>,
+    pub(super) cards: &'a CardArrangement,
+    pub(super) scene: &'a Scene,
+    pub(super) focus: &'a PictureFocus,
+}
+
+impl KeyRanges {
+    /// The place of some parts of the window.
+    pub fn span_of(&self, parts: &std::ops::Range<usize>) -> Span {
+        let part_width = self.span.width / (self.cuts.len() - 1) as f64;
+        Span {
+            left: self.span.left + parts.start as f64 * part_width,
+            width: parts.len() as f64 * part_width,
+        }
+    }
+}
+
+/// Gives each panel its key ranges, and lanes in place of its cards. Does nothing at another
+/// distance.
+pub(super) fn add_to_panels(
+    panels: &mut [Panel],
+    inputs: &RangeInputs<'_>,
+    previous: Option<&RangeArrangement>,
+) -> Option<RangeArrangement> {
+    let RangeInputs { scene, focus, sharing, cards, .. } = *inputs;
+    let grid = &cards.grid;
+    let views: Vec<&ClusterView> = inputs.panels.iter().map(|input| input.view).collect();
+    let table = scene.table_of_ranges(&views)?;
+    let previous = previous.filter(|previous| previous.zoom == scene.zoom);
+
+    // From left to right: the zones, the stores' names, and as many parts as fit.
+    let has_zones = sharing.stores.iter().any(|store| !store.zone.is_empty());
+    let mut layout = panels[0].layout.clone();
+    let span = divide_width(&mut layout, has_zones, grid.em);
+    let axis = Axis::for_table(table.id, &views);
+    let size = (span.width / grid.em / min_part_width(&axis, &views)) as usize;
+    let pinned = focus.selected.and_then(EntityRef::region).or(focus.headline_region);
+    let window = choose_window(&axis, size.clamp(1, MAX_PARTS), pinned, previous, inputs);
+
+    // From top to bottom: the axis, PD, and as many lanes as fit.
+    let sources: Vec<BarSource> = views.iter().map(|view| BarSource::new(view, &window)).collect();
+    let around_lanes = (AXIS_HEIGHT + REMARK_HEIGHT + FOOTER_HEIGHT) * grid.em;
+    let (_, panel_height) = grid.panel_size;
+    let padding = layout.head.top;
+    let mut top = layout.head.bottom();
+    if scene.marks_menus && !grid.is_low() {
+        top += POINTER_HEIGHT * grid.em;
+    }
+    let room = panel_height - padding - top - around_lanes;
+    let fitting_lanes = |height: f64| (room / grid.em / height - PD_LANE_FACTOR) as usize;
+    let mut subjects = scene.stores.clone();
+    subjects.extend(focus.selected.and_then(EntityRef::store));
+    let choice = LaneChoice {
+        stores: &sharing.stores,
+        panels: &sources,
+        subjects,
+        roomy_count: fitting_lanes(ROOMY_LANE_HEIGHT),
+        max_count: fitting_lanes(MIN_LANE_HEIGHT).max(1),
+    };
+    let in_same_room = previous.filter(|previous| previous.grid == *grid);
+    let lanes = choice.arrange(in_same_room.map_or(&[][..], |previous| previous.lanes.as_slice()));
+    let lane_height = (room / (lanes.len() as f64 + PD_LANE_FACTOR)).min(MAX_LANE_HEIGHT * grid.em);
+    stack_bands(&mut layout, top, lanes.len(), lane_height, grid.em);
+
+    let lane_cards = cards_for_lanes(&lanes, inputs);
+    for (index, (panel, source)) in panels.iter_mut().zip(&sources).enumerate() {
+        let view = source.view;
+        let rows = fill_columns(panel, index, &lane_cards, source, inputs);
+        let mut panel_lanes = Vec::new();
+        let mut band = Band { top: layout.body.top, height: lane_height };
+        for column in &panel.columns {
+            let in_zone = view.matrix.stores.iter().filter(|store| store.zone == column.zone);
+            panel_lanes.push(Lane {
+                band,
+                bars: source.bars(Node::Store(column.stores[0]), &rows),
+                zone_stores: in_zone.map(|store| store.id).collect(),
+            });
+            band = band.next_below(lane_height);
+        }
+
+        let after_table = view.tables.iter().skip_while(|other| other.id != table.id).nth(1);
+        let next_table = after_table.or(view.tables.first()).filter(|next| next.id != table.id);
+        panel.layout = layout.clone();
+        panel.hidden_regions = count_other_regions(source, &axis);
+        panel.key_ranges = Some(KeyRanges {
+            table: (table.id, table.name.clone()),
+            next_table: next_table.map(|next| (next.id, next.name.clone())),
+            span,
+            cuts: axis.labels(&window),
+            pd_bars: source.bars(Node::Pd, &rows),
+            lanes: panel_lanes,
+            rows,
+            hidden_parts: axis.hidden_parts(&window, view),
+            hidden_stores: count_hidden_stores(&lanes, source, &inputs.stores[index]),
+        });
+    }
+    Some(RangeArrangement { zoom: scene.zoom, grid: grid.clone(), pinned, window, lanes })
+}
+
+/// Sets the gutter, which holds the zones' names and the stores' names and switches. Returns the
+/// width that remains for the parts.
+fn divide_width(layout: &mut PanelLayout, has_zones: bool, em: f64) -> Span {
+    let content = layout.content;
+    let (zone_names, store_names) = match content.width / em {
+        38.0.. => (3.0, 10.2),
+        24.0.. => (2.2, 7.1),
+        _ => (0.25, 4.5),
+    };
+    layout.zone_padding = if has_zones { zone_names * em } else { 0.0 };
+    layout.gutter = Span { left: content.left, width: layout.zone_padding + store_names * em };
+    let right = content.right() - if has_zones { 0.4 * em } else { 0.15 * em };
+    Span { left: layout.gutter.right(), width: right - layout.gutter.right() }
+}
+
+/// The width in which a bar still has its symbol and its Region's ID, and each cut its label.
+fn min_part_width(axis: &Axis, views: &[&ClusterView]) -> f64 {
+    const SYMBOL_AND_MARGINS: f64 = 1.6;
+    const DIGIT_WIDTH: f64 = 0.52;
+    let rows = views.iter().flat_map(|view| view.matrix.rows.iter());
+    let drawn = rows.filter(|row| !axis.parts_of(&row.configuration).is_empty());
+    let highest_id = drawn.map(|row| row.region.0).max();
+    let highest_row = axis.keys[axis.part_count() - 1].row();
+    let width = |number: Option<u64>| number.unwrap_or(0).to_string().len() as f64 * DIGIT_WIDTH;
+    // The label of the first or last cut stands beside it, and so takes more room than the others.
+    (SYMBOL_AND_MARGINS + width(highest_id)).max(1.5 * width(highest_row) + 0.3)
+}
+
+/// The `size` parts to show. The `previous` window stays until it gets a new cut, or another Region
+/// is `pinned` that it lacks.
+fn choose_window(
+    axis: &Axis,
+    size: usize,
+    pinned: Option<RegionId>,
+    previous: Option<&RangeArrangement>,
+    inputs: &RangeInputs<'_>,
+) -> Axis {
+    let Some(previous) = previous else {
+        let ZoomLevel::KeyRanges { table: Some(table), from_row: Some(row) } = inputs.scene.zoom
+        else {
+            return axis.window(axis.start(), size);
+        };
+        return axis.window(&Key::record(table, row.cast_unsigned()), size);
+    };
+
+    let window = &previous.window;
+    if pinned != previous.pinned
+        && let Some(row) = pinned.and_then(|region| inputs.panels[0].view.matrix.row(region))
+        && window.parts_of(&row.configuration).is_empty()
+        && !axis.parts_of(&row.configuration).is_empty()
+    {
+        return axis.window(&row.configuration.start, size);
+    }
+    let can_stay = previous.grid == inputs.cards.grid
+        && window.part_count() <= size
+        && !axis.has_new_cut_in(window);
+    if can_stay { window.clone() } else { axis.window(window.start(), size) }
+}
+
+/// Places the axis, PD's lane, the stores' lanes and the footer, from `top` down.
+fn stack_bands(layout: &mut PanelLayout, top: f64, lane_count: usize, lane_height: f64, em: f64) {
+    layout.pd_caption = Band { top, height: AXIS_HEIGHT * em };
+    layout.pd = layout.pd_caption.next_below(PD_LANE_FACTOR * lane_height);
+    layout.pd_gap = layout.pd.next_below(REMARK_HEIGHT * em);
+    layout.body = layout.pd_gap.next_below(lane_count as f64 * lane_height);
+    layout.footer = layout.body.next_below(FOOTER_HEIGHT * em);
+
+    let left = layout.content.left + layout.zone_padding;
+    let zone_margin = layout.zone_padding.min(0.25 * em);
+    layout.cards =
+        vec![Span { left, width: layout.content.right() - zone_margin - left }; lane_count];
+}
+
+/// A card for each lane, and a last one for all stores without a lane.
+fn cards_for_lanes(lanes: &[Vec<StoreId>], inputs: &RangeInputs<'_>) -> Vec<Card> {
+    let mut others: Vec<StoreId> = inputs.sharing.stores.iter().map(|store| store.id).collect();
+    others.retain(|id| lanes.iter().all(|lane| !lane.contains(id)));
+    let mut cards: Vec<Card> =
+        lanes.iter().map(|lane| inputs.cards.card_for(lane.clone(), inputs.sharing)).collect();
+    let zone = String::new();
+    cards.push(Card { stores: others, engine: None, zone, host: None, is_lost_zone: false });
+    cards
+}
+
+/// Gives the panel with this `index` a column for each lane. Returns the rows of the Regions in the
+/// window, with their members in those columns.
+fn fill_columns(
+    panel: &mut Panel,
+    index: usize,
+    cards: &[Card],
+    source: &BarSource<'_>,
+    inputs: &RangeInputs<'_>,
+) -> Vec<Row> {
+    let mut columns = inputs.stores[index].columns(cards);
+    let PanelInput { view, detail, .. } = inputs.panels[index];
+    let row_source =
+        RowSource { view, detail, panel_index: index, columns: &columns, focus: inputs.focus };
+    let mut rows: Vec<Row> = source.regions.iter().map(|&row| row_source.row(&[row])).collect();
+
+    // The last card has no lane.
+    columns.list.pop();
+    for row in &mut rows {
+        row.members.retain(|member| member.column < columns.list.len());
+    }
+    panel.columns = columns.list;
+    rows
+}
+
+/// Counts the Regions outside the window. Only those outside the table count as broken, because the
+/// hidden parts tell the table's own faults.
+fn count_other_regions(source: &BarSource<'_>, axis: &Axis) -> Option<HiddenRegions> {
+    let matrix = &source.view.matrix;
+    let regions = matrix.rows.len() - source.regions.len();
+    let failing = matrix.rows.iter().filter(|row| !matrix.accepts_writes(row));
+    let broken = failing.filter(|row| axis.parts_of(&row.configuration).is_empty()).count();
+    (regions > 0).then_some(HiddenRegions { regions, broken, at_risk: 0 })
+}
+
+fn count_hidden_stores(
+    lanes: &[Vec<StoreId>],
+    source: &BarSource<'_>,
+    stores: &PanelStores<'_>,
+) -> HiddenStores {
+    let mut hidden = HiddenStores::default();
+    for (store, faults) in source.view.matrix.stores.iter().zip(&stores.faults) {
+        if store.is_destroyed || lanes.iter().any(|lane| lane.contains(&store.id)) {
+            continue;
+        }
+        let is_faulty =
+            if store.is_stopped() { store.can_return() } else { !faults.badges.is_empty() };
+        hidden.count += 1;
+        hidden.has_rows |= source.has_rows_on(store.id);
+        hidden.faulty += usize::from(is_faulty);
+    }
+    hidden
+}
