@@ -18,6 +18,7 @@ mod figure;
 mod first_view;
 mod fix;
 mod judgement;
+mod key_ranges;
 mod labels;
 mod message_labels;
 mod messages;
@@ -45,4 +46,16 @@ fn without_cures(id: &str) -> scenario::Scenario {
 
 fn play_story(id: &str) -> ::figure::Story {
     ::figure::Story::from_scenario(&without_cures(id))
+}
+
+/// A story as a reader sees it who chooses One Region wherever its steps show key ranges.
+fn play_from_close_by(id: &str, region: u64) -> ::figure::Story {
+    let mut scenario = without_cures(id);
+    let looks = scenario.steps.iter_mut().flat_map(|step| &mut step.scenes);
+    for look in looks.filter(|look| look.opens_ranges) {
+        look.opens_ranges = false;
+        look.open_region = Some(sim::RegionId(region));
+        look.hidden_layers = look.hidden_layers.with(view::scene::Layer::Logs, true);
+    }
+    ::figure::Story::from_scenario(&scenario)
 }

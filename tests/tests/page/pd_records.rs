@@ -10,7 +10,7 @@ use view::scene::{Scene, SceneSubject};
 use view::state::missing_record::MissingRecord;
 
 use super::labels::{CLOSE, DESKTOP, Play, STOCK};
-use super::play_story;
+use super::play_from_close_by;
 
 fn words(drawing: &Drawing) -> String {
     drawing.texts().collect::<Vec<_>>().join(" | ")
@@ -60,7 +60,7 @@ fn a_member_that_pds_list_lacks_is_not_listed() {
 
 #[test]
 fn pds_bar_has_the_stored_region_for_which_it_rejects_a_report() {
-    let story = play_story("recovered-region-refused");
+    let story = play_from_close_by("recovered-region-refused", 20);
     let last = story.steps.last().expect("the story has steps");
 
     let picture = last.picture(SceneFormat::Wide.size(), Lang::En);
@@ -84,7 +84,7 @@ mod slow {
 
     #[test]
     fn each_store_has_its_record_above_its_card_and_tombstones_look_alike() {
-        let story = play_story("live-store-tombstone");
+        let story = play_from_close_by("live-store-tombstone", 130);
         for step in &story.steps {
             for format in SceneFormat::ALL {
                 let drawing = step.drawing(format.size(), Lang::En);
@@ -109,7 +109,7 @@ mod slow {
 
     #[test]
     fn each_record_in_two_lists_names_its_store() {
-        let story = play_story("live-store-tombstone");
+        let story = play_from_close_by("live-store-tombstone", 130);
         for step in &story.steps[2..] {
             for format in SceneFormat::ALL {
                 let drawing = step.drawing(format.size(), Lang::En);

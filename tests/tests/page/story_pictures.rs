@@ -9,7 +9,7 @@ use view::guide::Health;
 use view::picture::Panel;
 use view::scene::{Grade, SceneSubject};
 
-use super::play_story;
+use super::{play_from_close_by, play_story};
 
 /// All texts of a step's drawing, with a space between two.
 fn words(step: &PlayedStep, format: SceneFormat) -> String {
@@ -33,6 +33,7 @@ fn count_parts(step: &PlayedStep, part: &str) -> [usize; 2] {
 #[derive(Debug, PartialEq)]
 enum DrawingKind {
     OneRegion,
+    KeyRanges,
     Lookup,
     WholeCluster,
 }
@@ -43,6 +44,8 @@ fn drawing_kind(step: &Step) -> DrawingKind {
         DrawingKind::Lookup
     } else if scene.region().is_some() {
         DrawingKind::OneRegion
+    } else if scene.zoom.is_key_ranges() {
+        DrawingKind::KeyRanges
     } else {
         DrawingKind::WholeCluster
     }
@@ -108,7 +111,7 @@ fn a_verdict_says_when_a_scale_in_is_stuck_and_counts_regions_once() {
 
 #[test]
 fn the_loss_of_all_rows_is_drawn_and_is_not_green() {
-    let story = play_story("pd-5044");
+    let story = play_from_close_by("pd-5044", 1006);
     let [.., recovered, emptied] = &story.steps[..] else { panic!("it has four steps") };
     for format in SceneFormat::ALL {
         assert_drawn(recovered, format, &["rows lost"]);
@@ -127,7 +130,7 @@ fn the_loss_of_all_rows_is_drawn_and_is_not_green() {
 
 #[test]
 fn old_learners_are_drawn_with_the_new_one_that_they_keep_out() {
-    let story = play_story("pd-5044");
+    let story = play_from_close_by("pd-5044", 1006);
     for step in &story.steps[2..] {
         assert_drawn(step, SceneFormat::Wide, &["Old learners", "30, 40", "refused"]);
         assert_eq!(count_parts(step, "delivery"), [2, 0]);
@@ -201,6 +204,7 @@ mod slow {
                 let expected: &[&str] = match drawing_kind(step) {
                     _ if played.scene.shows_both_pd_lists() => &["Members", "Stores"],
                     DrawingKind::OneRegion => &["lists the members"],
+                    DrawingKind::KeyRanges => &["PD lists"],
                     DrawingKind::Lookup => &["address"],
                     DrawingKind::WholeCluster => &["lists the stores"],
                 };
@@ -259,7 +263,7 @@ mod slow {
 
     #[test]
     fn a_refused_start_is_drawn_and_the_stores_regions_stay_counted() {
-        let story = play_story("live-store-tombstone");
+        let story = play_from_close_by("live-store-tombstone", 130);
         for format in SceneFormat::ALL {
             let refusals =
                 |step: usize| words(&story.steps[step], format).matches("Start refused").count();
