@@ -54,6 +54,8 @@ fn draw_in(
     let Pen { em, layout, panel, .. } = *pen;
     let speaker_x = match speaker_column(panel, decision) {
         Some(column) => pen.column_x(column),
+        // Below PD's key ranges, a tail would seem to point at some of the rows.
+        None if panel.key_ranges.is_some() => layout.gutter.middle(),
         None => f64::midpoint(layout.gutter.right(), room.span.right()),
     };
     let width = pen.text_width(text, font) + PADDING * em;

@@ -195,7 +195,10 @@ fn draw_store_lane(pen: &mut Pen<'_>, index: usize, area: Area) -> bool {
 fn draw_name(pen: &mut Pen<'_>, column: &Column, position: (f64, f64), color: Color, width: f64) {
     let is_wide = width >= 6.0 * pen.em;
     let font = if is_wide { Font::normal(color) } else { Font::small(color) }.bold().align_left();
-    let wordings = [column.name(), column.engine_and_id(), column.id_label()];
+    let mut wordings = vec![column.name(), column.engine_and_id(), column.id_label()];
+    if column.stores.len() > 1 {
+        wordings.push(format!("×{}", column.stores.len()));
+    }
     let name = pen.fitting_or_ellipsized(&wordings, font, width + 0.15 * pen.em);
     pen.draw_text(("name", card_id(column), 0), &name, position, font);
     let name_width = pen.text_width(&name, font);
