@@ -190,8 +190,8 @@ fn a_merge_and_a_failure_move_no_cut_and_no_lane() {
 
 #[test]
 fn the_parts_that_do_not_fit_are_counted_with_their_faults_and_can_all_be_reached() {
-    let mut play =
-        Play::after("SPLIT TABLE shop.stock BETWEEN (0) AND (30000) REGIONS 30; wait 5s");
+    let mut play = Play::after("SPLIT TABLE shop.stock BETWEEN (0) AND (30000) REGIONS 30");
+    play.enter("heal; wait 90s");
     let mut scene = stock(&play);
     let mut seen = Vec::new();
     for _ in 0..30 {
