@@ -85,7 +85,7 @@ fn each_click_that_a_lesson_asks_for_is_pointed_at_once_the_student_has_predicte
             });
         }
     }
-    assert_eq!(click_count, 10);
+    assert_eq!(click_count, 11);
 }
 
 #[test]
