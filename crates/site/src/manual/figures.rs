@@ -14,10 +14,11 @@ use crate::pages::PageContext;
 
 /// The scenes in `docs/pictures`: the name of the file, a scenario of the library, and the index of
 /// its step.
-pub const SCENES: [(&str, &str, usize); 4] = [
+pub const SCENES: [(&str, &str, usize); 5] = [
     ("cause.svg", "tour-replica", 1),
     ("contrast.svg", "tour-replica", 3),
-    ("cluster.svg", "regions-and-replicas", 0),
+    ("cluster.svg", "cluster-parts", 0),
+    ("ranges.svg", "regions-and-replicas", 0),
     ("lookups.svg", "tour-lookups", 1),
 ];
 
