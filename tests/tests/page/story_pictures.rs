@@ -1,6 +1,6 @@
 //! The stories keep their drawing, and it shows what their texts name.
 
-use figure::drawing::Color;
+use figure::drawing::{Color, Shape};
 use figure::step_view::SceneFormat;
 use figure::{PlayedStep, Story};
 use scenario::{Scenario, Step, library};
@@ -239,8 +239,13 @@ mod slow {
             assert_drawn(&story.steps[3], format, &["I blacklisted it"]);
             for lang in Lang::ALL {
                 let drawing = story.steps[2].drawing(format.size(), lang);
-                let names_both = |text: &str| text.contains('5') && text.contains('6');
-                assert!(drawing.texts().any(names_both), "{format:?} {lang:?} lacks the blacklist");
+                let names_both =
+                    |text: &str| ["5, 6", "5,6", "5、6"].iter().any(|ids| text.ends_with(ids));
+                let mut notes = drawing.items.iter().filter(|item| item.part() == "note");
+                let is_drawn = notes.any(
+                    |note| matches!(&note.shape, Shape::Text(text) if names_both(&text.content)),
+                );
+                assert!(is_drawn, "{format:?} {lang:?} lacks the blacklist");
             }
         }
         let picture = story.steps[3].picture(SceneFormat::Wide.size(), Lang::En);
