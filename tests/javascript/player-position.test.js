@@ -4,7 +4,7 @@ import { test } from "node:test";
 
 import playerPosition from "../../crates/site/assets/player-position.js";
 
-const { atStep, clamp, dialOrder, first, isSameSlide, next, previous, stepNumber } = playerPosition;
+const { atStep, clamp, dialOrder, first, isSameSlide, next, previous, stepIndex, stepNumber } = playerPosition;
 
 const ENDING = { slide: "ending" };
 const dial = (value) => ({ slide: "dial", value });
@@ -69,5 +69,7 @@ test("only another part or value is the same slide", () => {
 });
 
 test("the dial and the ending lie over the last step", () => {
-  assert.deepEqual([atStep(0), part(1, 1), dial(0), ENDING].map((position) => stepNumber(position, 2)), [0, 1, 2, 2]);
+  const positions = [atStep(0), part(1, 1), dial(0), ENDING];
+  assert.deepEqual(positions.map((position) => stepNumber(position, 2)), [0, 1, 2, 2]);
+  assert.deepEqual(positions.map((position) => stepIndex(position, 2)), [0, 0, 1, 1]);
 });

@@ -47,9 +47,9 @@ impl StepPhase {
         let mut phases: Vec<StepPhase> = Vec::new();
         // Whether time has passed since the last phase began.
         let mut has_waited = false;
-        let first_action = first_action(step, step_index);
+        let warm_up_end = warm_up_end(step, step_index);
         for (index, line) in step.lines.iter().enumerate() {
-            let is_before_action = first_action.is_some_and(|action| index < action);
+            let is_before_action = warm_up_end.is_some_and(|end| index < end);
             let last = phases.last_mut().map(|phase| &mut phase.activity);
             let activity = match (&line.request, last) {
                 (Request::Query(_), _) => continue,
@@ -163,8 +163,8 @@ impl StepPhase {
     }
 }
 
-/// The index of the line before which the step warms up, if it does.
-fn first_action(step: &Step, step_index: usize) -> Option<usize> {
+/// The index of the line at which the step's warm-up ends at the latest. `None` if it has none.
+fn warm_up_end(step: &Step, step_index: usize) -> Option<usize> {
     let action = step.lines.iter().position(|line| is_action(&line.request));
     if action.is_some() || step_index > 0 {
         return action;

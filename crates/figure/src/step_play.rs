@@ -46,7 +46,7 @@ pub struct StepPlay {
     pub panels: ShownPanels,
     phases: Vec<StepPhase>,
     /// The number of phases that lead up to the story's opening picture. They are not shown.
-    opening_count: usize,
+    hidden_phase_count: usize,
     /// The number of phases that have begun. The script pauses before the next one.
     begun_count: usize,
     played_ms: f64,
@@ -81,27 +81,27 @@ pub struct LineContext<'a> {
 impl StepPlay {
     pub fn new(scenario: &Scenario, step_index: usize, panels: ShownPanels) -> StepPlay {
         let phases = StepPhase::all_in(scenario, step_index);
-        let mut opening_count = 0;
+        let mut hidden_phase_count = 0;
         if step_index == scenario.setup_steps().len() {
-            opening_count = phases.iter().take_while(|phase| phase.is_preparation()).count();
+            hidden_phase_count = phases.iter().take_while(|phase| phase.is_preparation()).count();
         }
-        StepPlay { panels, phases, opening_count, ..StepPlay::default() }
+        StepPlay { panels, phases, hidden_phase_count, ..StepPlay::default() }
     }
 
     /// Whether the step begins earlier than the picture on which its story opens.
     pub fn begins_before_opening(&self) -> bool {
-        self.opening_count > 0
+        self.hidden_phase_count > 0
     }
 
-    /// The line of the scenario's file before which the story opens, if this is its first step.
-    /// `None` if the whole step comes before that.
+    /// The number of the first line that is played after the story's opening picture. `None` if the
+    /// step has only a warm-up.
     pub fn line_after_opening(&self) -> Option<usize> {
-        self.phases.get(self.opening_count).map(|phase| phase.line_number)
+        self.phases.get(self.hidden_phase_count).map(|phase| phase.line_number)
     }
 
     /// Whether the phase that has begun last is the first after the story's opening picture.
     pub fn has_just_passed_opening(&self) -> bool {
-        self.begins_before_opening() && self.begun_count == self.opening_count + 1
+        self.begins_before_opening() && self.begun_count == self.hidden_phase_count + 1
     }
 
     pub fn begun_count(&self) -> usize {
@@ -150,7 +150,7 @@ impl StepPlay {
 
     fn is_warming_up(&self) -> bool {
         let Some(phase) = self.phases[..self.begun_count].last() else { return false };
-        phase.is_warm_up() || self.begun_count <= self.opening_count
+        phase.is_warm_up() || self.begun_count <= self.hidden_phase_count
     }
 
     /// The time that neither the shown line nor an essential one needs. It may be negative.

@@ -119,7 +119,7 @@ const open = (subject) => {
   document.body.append(dialog);
   dialog.showModal();
   if (subject.step) preselect(form, "step", subject.step);
-  // The preview has the dialog's width. At a wide column's height, a narrow one has to leave parts out.
+  // The preview has the dialog's width. A narrow one needs the higher frame, or it hides the step's sentence.
   if (dialog.getElementsByTagName("iframe")[0].clientWidth < WIDE_COLUMN_PX) preselect(form, "column", "narrow");
   update();
 };

@@ -161,8 +161,7 @@ const begin = () => {
     const nextPosition = () => playerPosition.next(position, slides());
     const previousPosition = () => playerPosition.previous(position, slides());
     const stepNumber = () => playerPosition.stepNumber(position, steps.length);
-    // The first step is laid out behind step 0, too.
-    const shownStep = () => steps[Math.max(stepNumber() - 1, 0)];
+    const shownStep = () => steps[playerPosition.stepIndex(position, steps.length)];
     const isAtPublishedStep = () => position.slide === "step" && position.step > 0;
     const isAtEndOfSteps = () => position.slide === "step" && nextPosition()?.slide !== "step";
     // A position counts the published steps. An address also counts the setup steps before them, and
@@ -334,7 +333,7 @@ const begin = () => {
       if (isSlide) ending.before(dial);
       else story.after(dial);
     };
-    /** @type {(to: Position) => void} Only style sheets read the classes that this sets. */
+    /** @type {(to: Position) => void} The classes that this sets are for the style sheets, and for framed.js to measure a step. */
     const show = (to) => {
       const stepBefore = stepNumber();
       position = playerPosition.clamp(to, slides());
@@ -364,7 +363,7 @@ const begin = () => {
       if (position.slide === "dial" && hasOpened) dial.querySelector("h2").focus({ preventScroll: true });
       announceStep();
     };
-    /** @type {(to: Position) => void} Like `show`, but another part or value does not end a play or a live cluster. */
+    /** @type {(to: Position) => void} Like `show`, but within one slide it sends no `step` event, so a play or a live cluster goes on. */
     const moveTo = (to) => {
       if (!playerPosition.isSameSlide(to, position)) return show(to);
       showWithinSlide(to);
@@ -377,7 +376,7 @@ const begin = () => {
       reportParts();
       if (position.slide === "step") history.replaceState(null, "", position.step === 0 ? location.pathname + location.search : stepFragment());
     };
-    /** @type {(to: Position | null) => void} */
+    /** @type {(to: Position | null) => void} A move of the reader's own: `moveTo`, and `publishPosition`. */
     const goTo = (to) => {
       if (!to) return;
       const isOtherSlide = !playerPosition.isSameSlide(to, position);

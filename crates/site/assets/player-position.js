@@ -33,6 +33,12 @@ const playerPosition = {
   stepNumber: (position, lastStep) => (position.slide === "step" ? position.step : lastStep),
 
   /**
+   * The index of the step whose element is laid out. At step 0, that is the element of step 1.
+   * @type {(position: Position, lastStep: number) => number}
+   */
+  stepIndex: (position, lastStep) => Math.max(playerPosition.stepNumber(position, lastStep) - 1, 0),
+
+  /**
    * Whether two positions differ at most in their part or their value.
    * @type {(a: Position, b: Position) => boolean}
    */

@@ -2,8 +2,8 @@
 // tour's filled button is answered at once, with a still of the next step. The app takes over at the
 // step in `data-still`. This is a classic script, so that it listens from the first paint on.
 //
-// Until the simulation has loaded, the step outlives a reload in the history entry, and a change of
-// language in the parameter `still`.
+// Until the simulation has loaded, the history entry keeps the step across a reload, and the
+// parameter `still` keeps it across a change of language.
 (() => {
   const { dataset } = document.documentElement;
   // The app links to the playground's story only on a site that has it.

@@ -74,8 +74,7 @@ addEventListener("DOMContentLoaded", () => {
 
   /** The number of the shown step, or 0 on the slide before the first. */
   const current = () => playerPosition.stepNumber(position, steps.length);
-  /** The first step is laid out behind the slide before it, too. */
-  const shownStep = () => steps[Math.max(current() - 1, 0)];
+  const shownStep = () => steps[playerPosition.stepIndex(position, steps.length)];
   /** @type {(stepCount: number) => URL} The lab's address for the state after so many steps. */
   const address = (stepCount) => {
     const link = stepCount === 0 ? story.dataset.start : steps[stepCount - 1].querySelector(".to-lab")?.getAttribute("href");

@@ -101,8 +101,8 @@ pub(crate) struct Choices {
     /// The number of the visitor's messages that have changed something. The panel follows each one
     /// at once.
     pub(crate) interaction_count: u32,
-    /// How often the visitor has opened another scenario, or another step of a story. Nothing of
-    /// the earlier picture has to stay in its place then.
+    /// How often the visitor has opened another scenario, or another step of a story, or a story's
+    /// frame has caught up with its opening. Nothing of the earlier picture has to stay then.
     pub(crate) opening_count: u32,
 }
 

@@ -23,7 +23,7 @@ pub(crate) fn note(detail: &RegionDetail, member: &RowMember, lang: Lang) -> Opt
         return Some(vec![
             text!(lang, "picture-has-blacklisted", stores),
             text!(lang, "picture-blacklists", stores),
-            // On the narrowest cards, the cross refers to the label on the arcs: "✕ blacklisted".
+            // The narrowest cards fit only the cross of the arcs' label, "✕ blacklisted".
             format!("✕ {}", blacklisted.join(",")),
         ]);
     }
