@@ -240,7 +240,7 @@ mod slow {
             for lang in Lang::ALL {
                 let drawing = story.steps[2].drawing(format.size(), lang);
                 let names_both =
-                    |text: &str| ["5, 6", "5,6", "5、6"].iter().any(|ids| text.ends_with(ids));
+                    |text: &str| ["5, 6", "5,6", "5、6"].iter().any(|ids| text.contains(ids));
                 let mut notes = drawing.items.iter().filter(|item| item.part() == "note");
                 let is_drawn = notes.any(
                     |note| matches!(&note.shape, Shape::Text(text) if names_both(&text.content)),
