@@ -76,10 +76,21 @@ impl CommandLog {
         self.entries.iter().rfind(|command| command.event == id)?.request_index
     }
 
-    /// The index in [`Run::issued`] of the last command, accepted or not, that was given no later
-    /// than this event; `None` unless it is a command of the student.
-    pub(super) fn latest_until(&self, event: EventId) -> Option<usize> {
-        self.entries.iter().rfind(|command| command.event <= event)?.request_index
+    /// The index in [`Run::issued`] of the last command up to the event `until` that can start a
+    /// store; `None` unless it is a command of the student.
+    pub(super) fn latest_start(&self, events: &[Event], until: EventId) -> Option<usize> {
+        let mut earlier = self.entries.iter().filter(|command| command.event <= until);
+        // A refused start has no event of its own, and begins with the store's failure.
+        let start = earlier.rfind(|command| {
+            matches!(
+                events[command.event.0 as usize].kind,
+                E::StoreStartFailed { .. }
+                    | E::Commanded(
+                        Command::StartStores(_) | Command::Tiup(_) | Command::Machine(_)
+                    )
+            )
+        });
+        start?.request_index
     }
 
     /// Like [`Self::cause_of`], for the latest matching event that the student has caused.

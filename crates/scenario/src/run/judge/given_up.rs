@@ -62,7 +62,7 @@ impl NodeStarts {
             // A refused start counts too: a real node keeps trying, and joins once its Tombstone
             // is erased. The event's causes lead to PD's record, and not to the command.
             if let EventKind::StoreStartFailed { store, .. } = event.kind {
-                self.record(store, start, commands.latest_until(start));
+                self.record(store, start, commands.latest_start(events, start));
             }
         }
         self.seen_events = events.len();
