@@ -99,7 +99,7 @@ fn a_store_that_the_student_gives_up_must_not_start_in_a_lesson_without_that_rul
 #[test]
 fn a_card_warns_of_the_commands_that_can_lose_data() {
     for (id, command, warning) in [
-        ("unsafe-recovery", "remove-failed-stores 1", Some("loses acknowledged writes")),
+        ("unsafe-recovery", "remove-failed-stores 1", Some("lose acknowledged writes")),
         ("unsafe-recovery", "remove-failed-stores show", None),
         ("convergence", "remove-tombstone", Some("split brain")),
         ("bring-it-back", "cluster start", Some("given up")),

@@ -27,7 +27,7 @@ pub enum ReplicaState {
     Leaderless,
     /// A peer that is no longer a member.
     Stray,
-    /// A peer that is no longer a member, but leads by its old list of members, as in a split brain.
+    /// A peer that is no longer a member, but still leads the old members, as in a split brain.
     StrayLeader,
     /// A member that runs, but has not answered its leader for ten minutes.
     Down,
