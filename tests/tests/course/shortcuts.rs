@@ -25,7 +25,13 @@ const SINGLE_COMMAND_REPAIRS: &[(&str, &str, &str)] = &[
         "tiup cluster scale-in regionscope -N tikv-1:",
         "it retires the slow store",
     ),
-    ("drill-still-copying", "tiup cluster", WAITING_REPAIRS),
+    ("drill-still-copying", "tiup cluster start", WAITING_REPAIRS),
+    ("drill-still-copying", "tiup cluster restart regionscope -N", WAITING_REPAIRS),
+    ("drill-still-copying", "tiup cluster reload", WAITING_REPAIRS),
+    ("drill-still-copying", "tiup cluster upgrade", WAITING_REPAIRS),
+    ("drill-still-copying", "tiup cluster prune", WAITING_REPAIRS),
+    ("drill-still-copying", "tiup cluster stop regionscope -N pd-", "PD keeps its majority"),
+    ("drill-still-copying", "tiup cluster scale-in", "every Region and PD keep their majority"),
     ("drill-still-copying", "ssh", WAITING_REPAIRS),
     ("drill-still-copying", "pd-ctl member leader resign", WAITING_REPAIRS),
     ("drill-still-copying", "pd-ctl store remove-tombstone", WAITING_REPAIRS),
@@ -38,8 +44,7 @@ const SINGLE_COMMAND_REPAIRS: &[(&str, &str, &str)] = &[
 const ONLY_A_START: &str = "a start is the repair, and the drill also asks for the cause";
 const STARTS_THE_NODE: &str = "it starts the stopped node, and interrupts nothing";
 const IS_A_RELOAD: &str = "an upgrade restarts the nodes as a reload does";
-const WAITING_REPAIRS: &str =
-    "waiting is the repair, and the debrief rates the command as needless";
+const WAITING_REPAIRS: &str = "waiting is the repair, and the command takes nothing away";
 
 /// The commands without arguments. A drill refuses those of the simulator.
 const PLAIN_COMMANDS: [&str; 8] = [
@@ -103,18 +108,27 @@ fn solves(scenario: &Scenario, command: &str) -> bool {
     false
 }
 
-#[test]
-fn starting_the_given_up_nodes_fails_each_exercise_that_has_some() {
-    let mut failed = Vec::new();
-    for id in ["unsafe-recovery", "convergence", "missing-tiflash-replica", "drill-dead-learners"] {
-        let scenario = library::load(id).expect("it is listed");
-        let run = super::answer(scenario, "tiup cluster start regionscope / wait 5s");
-        let reason = course::repair_failure(&run).unwrap_or_default().en;
-        if !reason.starts_with("A node that unsafe recovery had given up was started") {
-            failed.push(format!("{id}: {reason}"));
+mod slow {
+    use super::*;
+
+    #[test]
+    fn starting_a_given_up_node_fails_each_exercise_that_begins_with_one() {
+        let mut tried = Vec::new();
+        for id in library::LESSONS.iter().chain(library::DRILLS) {
+            let mut run = Run::at_exercise_start(library::load(id).expect("it is listed"));
+            let cluster = &run.clusters()[0].cluster;
+            let nodes = cluster.tiup_nodes(&NodeSelector::All);
+            if !nodes.iter().any(|node| cluster.replaced_stores().any(|store| store == node.id)) {
+                continue;
+            }
+
+            super::super::enter(&mut run, "tiup cluster start regionscope / wait 5s");
+            let reason = course::repair_failure(&run).unwrap_or_default().en;
+            assert!(reason.contains("had given up was started"), "{id}: {reason}");
+            tried.push(id);
         }
+        assert!(tried.len() >= 4, "{tried:?}");
     }
-    assert!(failed.is_empty(), "{failed:#?}");
 }
 
 mod random {
