@@ -152,9 +152,21 @@ fn step_is_predicted_played_and_explained_and_then_comes_the_task() {
 
 #[test]
 fn a_task_shows_failing_lookups_only_if_its_lesson_is_about_them() {
-    for (query, is_shown) in [("?lesson=scale-in", false), ("?lesson=address-cache", true)] {
+    let hasty_scale_in = [
+        "add store 90 tikv",
+        "tiup cluster scale-in regionscope -N tikv-2:20160",
+        "wait until store 2 is Tombstone",
+        "tiup cluster prune regionscope",
+    ];
+    for (query, lines, is_shown) in
+        [("?lesson=scale-in", &hasty_scale_in[..], false), ("?lesson=address-cache", &[], true)]
+    {
         let mut model = opened(query, "");
         lesson(&mut model, LessonMsg::ToTask);
+        for line in lines {
+            type_line(&mut model, line);
+            until(&mut model, |model| model.runs.run().is_idle());
+        }
         until(&mut model, |model| {
             model.runs.cluster_view(0).matrix.refused_lookups().next().is_some()
         });
