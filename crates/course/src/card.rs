@@ -18,7 +18,7 @@ pub struct CardCommand {
     /// The command as the lesson first uses it.
     pub line: String,
     pub description: Text,
-    /// How a command of this kind can lose data, if it can.
+    /// How a command of this kind can lose data. A card gives each warning once.
     pub warning: Option<Text>,
 }
 
@@ -31,7 +31,9 @@ impl CommandCard {
             let description = translated(syntax.help);
             // Commands of one kind share their description.
             if commands.iter().all(|listed| listed.description != description) {
-                let warning = warning_key(&request).map(translated);
+                let warning = warning_key(&request).map(translated).filter(|warning| {
+                    commands.iter().all(|listed| listed.warning.as_ref() != Some(warning))
+                });
                 commands.push(CardCommand {
                     line: as_written(&request, lesson),
                     description,
