@@ -1,7 +1,7 @@
 //! The lessons and drills of the course. `crates/cli/tests/program/course.rs` plays them all.
 
 use course::{CommandCard, built_in_parts, drill};
-use scenario::{Harm, Scenario, Step, library, revision};
+use scenario::{Harm, Run, Scenario, Step, library, revision};
 use sim::StoreId;
 
 #[test]
@@ -116,4 +116,19 @@ fn a_card_warns_of_the_commands_that_can_lose_data() {
             "{command}"
         );
     }
+}
+
+#[test]
+fn a_run_continues_in_a_new_revision_only_if_no_more_than_an_unplayed_solution_has_changed() {
+    let continues = |id, number, plays_solution| {
+        let earlier = revision::load(id, number).expect("it is kept");
+        let mut run = Run::at_exercise_start(earlier.clone());
+        if plays_solution {
+            run.start_step(earlier.solution_step().expect("it has one"));
+        }
+        revision::can_continue_in(&library::load(id).expect("it is listed"), &earlier, run.record())
+    };
+    assert!(continues("rolling-restart", 2, false));
+    assert!(!continues("rolling-restart", 2, true));
+    assert!(!continues("unsafe-recovery", 3, false), "it has a new rule");
 }
