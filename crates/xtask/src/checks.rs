@@ -14,7 +14,7 @@ use crate::stopwatch::Stopwatch;
 use crate::test_program::{TestCounts, TestProgram};
 use crate::workspace::{WASM, Workspace};
 use crate::zig::ZigToolchain;
-use crate::{browsers, javascript, licences, native_tests, quiet, sizes, tools};
+use crate::{browsers, cargo_deny, javascript, native_tests, quiet, sizes, tools};
 
 struct Check {
     /// The name by which the command line selects it.
@@ -31,7 +31,7 @@ enum CheckFn {
 }
 
 /// All checks, in the order in which they run.
-const CHECKS: [Check; 24] = {
+const CHECKS: [Check; 25] = {
     use CheckFn::{Plain, Tests};
     const fn check(name: &'static str, claim: &'static str, run: CheckFn) -> Check {
         Check { name, claim, run }
@@ -42,6 +42,7 @@ const CHECKS: [Check; 24] = {
         check("compile", "the native tests compile", Plain(compile)),
         check("js", "the JavaScript passes ESLint, tsc and its tests", Plain(javascript)),
         check("licences", "cargo-deny accepts each licence", Plain(licences)),
+        check("advisories", "each advisory on a dependency is an exception", Plain(advisories)),
         check("lint", "clippy has nothing to say", Plain(lint)),
         check("lint-wasm", "nor has it in the page for wasm32", Plain(lint_wasm)),
         check("systems", "everything type-checks for macOS and Windows", Plain(systems)),
@@ -255,7 +256,11 @@ fn javascript(checks: &CheckRun) -> Result<()> {
 }
 
 fn licences(checks: &CheckRun) -> Result<()> {
-    licences::check(checks.workspace)
+    cargo_deny::check(checks.workspace, "licenses")
+}
+
+fn advisories(checks: &CheckRun) -> Result<()> {
+    cargo_deny::check(checks.workspace, "advisories")
 }
 
 /// Lints all packages in one call. Nothing is linked, so that is cheaper than two calls.

@@ -1,4 +1,4 @@
-//! The licences of the dependencies: checks them, and collects their texts for the archive.
+//! Collects the texts of the dependencies' licences, for the archive.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::{fs, path::Path};
@@ -6,22 +6,10 @@ use std::{fs, path::Path};
 use anyhow::{Context, Result, ensure};
 use serde_json::Value;
 
-use crate::{
-    quiet, tools,
-    workspace::{self, WASM, Workspace},
-};
-
-const CARGO_DENY: &str = "0.19.0";
+use crate::workspace::{self, WASM, Workspace};
 
 /// The usual beginnings of the name of a licence file.
 const FILE_NAMES: [&str; 5] = ["LICENSE", "LICENCE", "COPYING", "COPYRIGHT", "NOTICE"];
-
-/// Checks all dependencies against `.cargo/deny.toml`.
-pub(crate) fn check(workspace: &Workspace) -> Result<()> {
-    let mut deny = workspace.command(tools::find_or_install(workspace, "cargo-deny", CARGO_DENY)?);
-    deny.args(["--workspace", "--locked", "check", "licenses"]);
-    quiet::run(&mut deny, "checking licences").map(drop)
-}
 
 /// Lists the crates in the program and its wasm modules, followed by each licence text once.
 pub(crate) fn notices(workspace: &Workspace) -> Result<String> {

@@ -9,6 +9,7 @@ mod bench;
 mod browser_tests;
 mod browsers;
 mod bundle;
+mod cargo_deny;
 mod checks;
 mod chromium;
 mod dist;
