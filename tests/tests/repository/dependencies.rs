@@ -10,7 +10,7 @@ use tests::project::{cargo, metadata};
 const MAY_KNOW: [(&str, &[&str]); 25] = [
     ("server", &[]),
     ("page-template", &[]),
-    ("wasm", &["diagnosis-page", "jq", "scenario", "sim", "sim-checks", "web"]),
+    ("wasm", &["diagnosis-page", "jq", "scenario", "sim-checks", "web"]),
     ("jq", &[]),
     ("seeds", &[]),
     ("text", &[]),
