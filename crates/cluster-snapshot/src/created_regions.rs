@@ -7,7 +7,6 @@ use sim::RegionId;
 use sim::region::Key;
 
 use crate::Snapshot;
-use crate::keys::parse_hex_key;
 
 pub struct CreatedRegion {
     pub id: RegionId,
@@ -22,7 +21,7 @@ impl CreatedRegion {
         let key = |name: &str| match fields.split_once(name) {
             Some((_, rest)) => {
                 let (digits, _) = rest.trim_start().strip_prefix('"')?.split_once('"')?;
-                parse_hex_key(digits.as_bytes())
+                Key::from_hex(digits)
             }
             // PD leaves an empty key out. The epoch follows the keys, and so rules out a cut.
             None => fields.contains("region_epoch").then(Key::default),

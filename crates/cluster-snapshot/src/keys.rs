@@ -18,16 +18,6 @@ const TABLE_BITS: u32 = 36;
 /// marker: 0xFF minus the length of the padding. TiKV: `codec/bytes.rs`.
 const GROUP_BYTES: usize = 8;
 
-/// Parses a key in hexadecimal. `None` for any other character, or an odd number of digits.
-pub fn parse_hex_key(digits: &[u8]) -> Option<Key> {
-    let digit = |index: usize| char::from(*digits.get(index)?).to_digit(16);
-    let mut bytes = Vec::with_capacity(digits.len() / 2);
-    for index in (0..digits.len()).step_by(2) {
-        bytes.push((digit(index)? << 4 | digit(index + 1)?) as u8);
-    }
-    Some(Key::new(&bytes))
-}
-
 /// The keyspace and the table of an encoded key. `None` unless it is a table key in a keyspace.
 pub fn keyspace_and_table(key: &Key) -> Option<(u32, TableId)> {
     // The table ID has eight bytes, with the sign bit flipped. The first group's marker, 0xFF,

@@ -375,7 +375,8 @@ impl<'a> Words<'a> {
     pub fn keys(&mut self) -> Result<(Key, Key), ParseError> {
         let expected_key = "expect-key-range";
         let word = self.next_word(expected_key)?;
-        let ends = word.text.split_once("..").and_then(|(a, b)| Some((hex(a)?, hex(b)?)));
+        let ends = word.text.split_once("..");
+        let ends = ends.and_then(|(start, end)| Some((Key::from_hex(start)?, Key::from_hex(end)?)));
         ends.ok_or_else(|| word.expected(expected_key))
     }
 
@@ -513,15 +514,6 @@ pub fn table_name(word: Word<'_>) -> Result<String, ParseError> {
         }
         Some(_) | None => Err(word.expected("expect-table")),
     }
-}
-
-/// Parses a key in hexadecimal. `None` unless the text is an even number of hex digits.
-pub fn hex(text: &str) -> Option<Key> {
-    let digits: Option<Vec<u8>> =
-        text.chars().map(|c| c.to_digit(16).and_then(|d| u8::try_from(d).ok())).collect();
-    let digits = digits.filter(|digits| digits.len().is_multiple_of(2))?;
-    let bytes: Vec<u8> = digits.chunks_exact(2).map(|pair| pair[0] << 4 | pair[1]).collect();
-    Some(Key::new(&bytes))
 }
 
 /// Ids as the tools take them: separated by commas alone.

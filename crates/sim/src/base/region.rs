@@ -19,6 +19,17 @@ impl Key {
         Key(bytes.into())
     }
 
+    /// Parses a key in hexadecimal. `None` for any other character, or an odd number of digits.
+    pub fn from_hex(digits: impl AsRef<[u8]>) -> Option<Key> {
+        let digits = digits.as_ref();
+        let digit = |index: usize| char::from(*digits.get(index)?).to_digit(16);
+        let mut bytes = Vec::with_capacity(digits.len() / 2);
+        for index in (0..digits.len()).step_by(2) {
+            bytes.push((digit(index)? << 4 | digit(index + 1)?) as u8);
+        }
+        Some(Key::new(&bytes))
+    }
+
     /// The first key of a table, indexes included: the encoded form of `t{table}`. Also the end of
     /// the table before it, where its TiFlash rule ends.
     pub fn table_prefix(table: TableId) -> Key {

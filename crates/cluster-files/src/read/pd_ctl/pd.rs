@@ -6,7 +6,6 @@
 
 use std::collections::BTreeMap;
 
-use cluster_snapshot::keys::parse_hex_key;
 use sim::disk::DiskSpace;
 use sim::placement::{LabelConstraint, LabelOp, Rule, RuleGroup, RuleRole};
 use sim::region::{Key, Peer, PeerRole, Region, RegionEpoch};
@@ -337,7 +336,7 @@ fn parse_role(peer: Value<'_>) -> Option<PeerRole> {
 
 /// A key in hexadecimal.
 fn parse_key(value: Value<'_>) -> Option<Key> {
-    parse_hex_key(value.text()?)
+    Key::from_hex(value.text()?)
 }
 
 /// Parses an element of a rule's `label_constraints`.

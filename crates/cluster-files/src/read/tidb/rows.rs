@@ -6,8 +6,7 @@
 //! A row or table is *cut* if a part of it is missing. A *masked* file is an anonymised export that
 //! this crate has written, with tables in the same form.
 
-use cluster_snapshot::keys::parse_hex_key;
-use sim::region::{Peer, PeerRole, RegionEpoch};
+use sim::region::{Key, Peer, PeerRole, RegionEpoch};
 use sim::store::StoreStatus;
 use sim::{PeerId, RegionId, StoreId, TableId};
 
@@ -272,7 +271,7 @@ impl FileParser<'_> {
     /// Reads a Region's key range and epoch from a row of `tikv_region_status`, which has a row
     /// for each table and index in a Region.
     fn read_range_row(&mut self, row: PrintedRow<'_>) -> Option<()> {
-        let key = |name: &str| parse_hex_key(row.cell(name)?.as_bytes());
+        let key = |name: &str| Key::from_hex(row.cell(name)?);
         // A query may leave out the epoch, and then the Region gets the lowest one.
         let number_or_zero =
             |name: &str| if row.has_column(name) { row.number(name) } else { Some(0) };

@@ -2,10 +2,10 @@
 
 use serde_json::{Value, json};
 use sim::placement::{LabelConstraint, LabelOp, Rule, RuleBundle, RuleGroup, RuleRole};
+use sim::region::Key;
 
 use crate::read::error::{ParseError, Problem};
 use crate::read::json::DocumentField;
-use crate::read::words::hex;
 
 /// Parses a placement rule. `group` applies if it has no `group_id`: the ID of the enclosing
 /// bundle, or empty.
@@ -20,7 +20,7 @@ pub(crate) fn parse_rule(field: DocumentField<'_>, group: &str) -> Result<Rule, 
     }
 
     let key = |key: DocumentField<'_>| {
-        hex(&key.name_or_empty()?).ok_or_else(|| key.expected("expect-hex-key"))
+        Key::from_hex(key.name_or_empty()?).ok_or_else(|| key.expected("expect-hex-key"))
     };
     let count = field.get("count").number_or(0)?;
     let role = field.get("role");

@@ -15,7 +15,7 @@ use crate::grammar::when;
 use crate::read::error::{ParseError, Problem};
 use crate::read::flags::plain_name;
 use crate::read::suggest::unknown_command;
-use crate::read::words::{Word, Words, hex, is_number, number};
+use crate::read::words::{Word, Words, is_number, number};
 use crate::request::query::{Query, TopRegionsBy};
 use crate::request::{Request, ok_command, ok_query, refused_by_tool};
 
@@ -360,5 +360,5 @@ fn parse_hex_key(word: Word<'_>) -> Result<Key, ParseError> {
     if !word.text.len().is_multiple_of(2) {
         return Err(error("odd length hex string".to_owned()));
     }
-    Ok(hex(word.text).expect("an even number of digits"))
+    Ok(Key::from_hex(word.text).expect("an even number of digits"))
 }
