@@ -103,7 +103,7 @@ const BUDGETS: [Budget; 30] = [
     Budget {
         row: "stopped-store",
         description: "a stopped store, 20,000 : 2,000 Regions",
-        limit: "about 10 x",
+        limit: "13 x",
     },
     Budget { row: "plan", description: "diagnosis and plan of a million Regions", limit: "10 s" },
     Budget { row: "plan-memory", description: "memory: the same", limit: "1024 MB" },

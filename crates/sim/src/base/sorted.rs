@@ -236,12 +236,6 @@ impl<T> SortedSet<T> {
         self.items.last()
     }
 
-    /// Removes and returns the `limit` smallest items, or all if there are fewer.
-    pub fn take_first(&mut self, limit: usize) -> SortedSet<T> {
-        let count = limit.min(self.items.len());
-        SortedSet { items: self.items.drain(..count).collect() }
-    }
-
     pub fn pop_first(&mut self) -> Option<T> {
         if self.items.is_empty() { None } else { Some(self.items.remove(0)) }
     }

@@ -5,7 +5,7 @@
 //! blockage is a reason why PD cannot repair a region.
 //! PD: `checker/checker_controller.go`, `coordinator.go:PatrolRegions`.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::sorted::{SortedMap, SortedSet};
 
@@ -21,17 +21,16 @@ const PATROL_REGIONS: usize = 128;
 #[derive(Clone, Debug, Default)]
 pub(in crate::pd) struct Patrol {
     /// Regions that a change concerns.
-    dirty: SortedSet<RegionId>,
+    dirty: BTreeSet<RegionId>,
     /// Regions that wait for a store limit or a merge, by the time of their next check. Thousands
     /// can leave at the front and come back every few seconds, which is too slow in a vector.
     waiting: BTreeSet<(Millis, RegionId)>,
     /// The time that was last set for each region. It stays after the wait has ended.
-    waits_until: SortedMap<RegionId, Millis>,
+    waits_until: BTreeMap<RegionId, Millis>,
     /// Regions that wait because `replica-schedule-limit` is reached.
     parked: BTreeSet<RegionId>,
-    /// The last change that concerns each queued region. A region that needs nothing stays here
-    /// with `None`: removing it would shift the thousands of entries behind it.
-    last_cause: SortedMap<RegionId, Option<EventId>>,
+    /// The last change that concerns each queued region.
+    last_cause: BTreeMap<RegionId, EventId>,
     blocked: SortedMap<RegionId, Vec<Blockage>>,
     /// The blockage reported last, of each region that is blocked.
     reported: SortedMap<RegionId, Blockage>,
@@ -51,7 +50,7 @@ impl Patrol {
     ) {
         self.dirty.insert(region);
         if let Some(cause) = cause {
-            self.last_cause.insert(region, Some(cause));
+            self.last_cause.insert(region, cause);
         }
         self.due.get_or_insert(now.after(PATROL_MS));
         self.resume(now);
@@ -81,14 +80,12 @@ impl Patrol {
     /// Forgets the last change of a region that needs nothing, so that no later operator names it
     /// as its cause.
     pub(in crate::pd) fn clear_cause(&mut self, region: RegionId) {
-        if let Some(cause) = self.last_cause.get_mut(&region) {
-            *cause = None;
-        }
+        self.last_cause.remove(&region);
     }
 
     /// The last change that queued the region for a check.
     pub(in crate::pd) fn last_cause(&self, region: RegionId) -> Option<EventId> {
-        self.last_cause.get(&region).copied().flatten()
+        self.last_cause.get(&region).copied()
     }
 
     /// The time of the next patrol; `may_schedule` tells whether another operator may run.
@@ -107,9 +104,12 @@ impl Patrol {
         now: Millis,
         may_schedule: bool,
     ) -> SortedSet<RegionId> {
-        // The dirty regions are taken in one call: removing them one by one would shift thousands
-        // of entries each time.
-        let mut batch = self.dirty.take_first(PATROL_REGIONS);
+        let mut batch = SortedSet::new();
+        while batch.len() < PATROL_REGIONS
+            && let Some(region) = self.dirty.pop_first()
+        {
+            batch.insert(region);
+        }
         while batch.len() < PATROL_REGIONS
             && self.waiting.first().is_some_and(|(until, _)| *until <= now)
             && let Some((_, region)) = self.waiting.pop_first()

@@ -1,7 +1,8 @@
 //! PD's cache of regions, by id and by range. Region heartbeats fill it, and the newest epoch wins.
 //! PD: `pkg/core/region.go`, `region_tree.go`.
 
-use crate::base::sorted::{SortedMap, SortedSet, Values};
+use crate::base::sorted::{SortedMap, Values};
+use std::collections::BTreeSet;
 use std::ops::Bound;
 use std::sync::Arc;
 
@@ -151,10 +152,12 @@ pub(in crate::pd) struct RegionTree {
     by_id: SortedMap<RegionId, RegionInfo>,
     by_start: SortedMap<Key, RegionId>,
     totals: SortedMap<StoreId, StoreTotals>,
-    leaders_on: SortedMap<StoreId, SortedSet<RegionId>>,
+    /// The regions that each store leads. They are trees, because thousands of regions change their
+    /// leaders in no particular order when a store stops.
+    leaders_on: SortedMap<StoreId, BTreeSet<RegionId>>,
     /// The regions whose leader can move between a pair of stores, so that leader balancing need
     /// not scan all leaders. See [`RegionInfo::leader_transfers`].
-    by_transfer: SortedMap<(StoreId, StoreId), SortedSet<RegionId>>,
+    by_transfer: SortedMap<(StoreId, StoreId), BTreeSet<RegionId>>,
 }
 
 impl RegionTree {
@@ -192,14 +195,14 @@ impl RegionTree {
         self.totals.get(&store).map_or(0, |held| held.mib)
     }
 
-    pub(in crate::pd) fn leaders_on(&self, store: StoreId) -> &SortedSet<RegionId> {
-        const NONE: &SortedSet<RegionId> = &SortedSet::new();
+    pub(in crate::pd) fn leaders_on(&self, store: StoreId) -> &BTreeSet<RegionId> {
+        const NONE: &BTreeSet<RegionId> = &BTreeSet::new();
         self.leaders_on.get(&store).unwrap_or(NONE)
     }
 
     /// The regions that `from` leads, with a healthy voter on `to` and without a joint state.
-    pub(in crate::pd) fn transferable(&self, from: StoreId, to: StoreId) -> &SortedSet<RegionId> {
-        const NONE: &SortedSet<RegionId> = &SortedSet::new();
+    pub(in crate::pd) fn transferable(&self, from: StoreId, to: StoreId) -> &BTreeSet<RegionId> {
+        const NONE: &BTreeSet<RegionId> = &BTreeSet::new();
         self.by_transfer.get(&(from, to)).unwrap_or(NONE)
     }
 
