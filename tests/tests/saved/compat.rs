@@ -27,6 +27,15 @@ fn replay(SavedRun { scenario, record, viewed_at }: SavedRun) -> Result<Run> {
 
 fn scenario_facts(scenario: &Scenario) -> Value {
     let manual = scenario.steps.first().map(|step| step.manual_before(1).collect::<Vec<_>>());
+    let dial = scenario.dial.as_ref().map(|dial| {
+        json!({
+            "label": dial.label.en,
+            "values": dial.values,
+            "story": dial.values[dial.story_index],
+            "goals": dial.goals.len(),
+            "step": dial.cause_step.as_ref().map(|step| step.index + 1),
+        })
+    });
     json!({
         "id": scenario.id,
         "title": scenario.title.en,
@@ -38,6 +47,7 @@ fn scenario_facts(scenario: &Scenario) -> Value {
         "setup_steps": scenario.setup_steps().len(),
         "expectations": scenario.expectations.len(),
         "manual_before_second_line": manual,
+        "dial": dial.unwrap_or(json!("none")),
         "text": scenario.to_string(),
     })
 }
