@@ -398,16 +398,8 @@ impl TryFrom<String> for CaseKey {
         let Some(hex) = text.strip_prefix("hex:") else {
             return Ok(CaseKey(Key::new(text.as_bytes())));
         };
-        let parse_byte = |pair: &[u8]| {
-            // `from_str_radix` alone would accept a sign, or a single digit.
-            if pair.len() != 2 || !pair.iter().all(u8::is_ascii_hexdigit) {
-                return None;
-            }
-            u8::from_str_radix(std::str::from_utf8(pair).ok()?, 16).ok()
-        };
-        let bytes: Option<Vec<u8>> = hex.as_bytes().chunks(2).map(parse_byte).collect();
-        let bytes = bytes.ok_or_else(|| format!("{text} is not hexadecimal after `hex:`"))?;
-        Ok(CaseKey(Key::new(&bytes)))
+        let key = Key::from_hex(hex);
+        key.map(CaseKey).ok_or_else(|| format!("{text} is not hexadecimal after `hex:`"))
     }
 }
 

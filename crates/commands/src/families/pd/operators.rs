@@ -12,7 +12,7 @@ use crate::grammar::pattern::Slot;
 use crate::grammar::syntax::{Syntax, pd_ctl};
 use crate::grammar::when;
 use crate::read::error::{ParseError, Problem};
-use crate::read::words::{Words, hex};
+use crate::read::words::Words;
 use crate::request::{Request, ok_command};
 
 /// The output of pd-ctl when PD has accepted an operator.
@@ -150,7 +150,8 @@ fn parse_split_region(words: &mut Words<'_>) -> Result<Request, ParseError> {
                 }
             }
             "--keys" => {
-                let parsed: Option<Vec<Key>> = take_value(words)?.split(',').map(hex).collect();
+                let parsed: Option<Vec<Key>> =
+                    take_value(words)?.split(',').map(Key::from_hex).collect();
                 keys = parsed.ok_or_else(|| word.expected("expect-hex-keys"))?;
             }
             _ if flag.starts_with('-') => {
