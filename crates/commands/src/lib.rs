@@ -66,7 +66,9 @@ pub use read::words;
 pub use request::filter::LineFilter;
 pub use request::invocation::{Invocation, TiupCall, TiupVerb};
 pub use request::measure::{Bound, ClusterMeasure};
-pub use request::query::{ConfigQuery, HostQuery, MemberQuery, Query, TikvCtlTarget, TopRegionsBy};
+pub use request::query::{
+    ConfigQuery, HostQuery, LogSource, MemberQuery, Query, TikvCtlTarget, TopRegionsBy,
+};
 pub use request::select::{Select, SqlComparison};
 pub use request::wait::{Condition, DEFAULT_LIMIT_MS, Wait};
 pub use request::{ConsoleOutcome, Request};

@@ -164,7 +164,6 @@ fn commands_of_an_incident_are_understood_as_recorded() {
                     error.problem,
                     Problem::NotModelled(_)
                         | Problem::UnreadSql { .. }
-                        | Problem::LogOnHost
                         | Problem::TopologySection(_)
                         | Problem::GoNumber { .. }
                 );
@@ -181,16 +180,34 @@ fn commands_of_an_incident_are_understood_as_recorded() {
 }
 
 #[test]
-fn a_line_that_reads_a_log_is_told_where_the_logs_are() {
-    for line in [
-        "ssh tikv-2 tail -n 100 /tikv/2/log/tikv.log",
-        "ssh tikv-2 'sudo grep ERROR tikv.log | tail'",
-        "ssh tikv-2 cat tikv_stderr.log",
-        "ssh tikv-2 journalctl -u tikv-20160",
-        "tiup cluster exec prod -R pd --command 'tail pd.log'",
-        "less tikv.log",
+fn a_log_is_read_with_the_usual_programs() {
+    for (line, printed) in [
+        ("ssh tikv-2 tail /tikv/2/log/tikv.log", "ssh tikv-2 tail -n 10 /tikv/2/log/tikv.log"),
+        ("ssh tikv-2 tail tikv.log -100", "ssh tikv-2 tail -n 100 tikv.log"),
+        (
+            "ssh tikv-2 'sudo grep -i \"store is\" tikv.log | tail'",
+            "ssh tikv-2 cat tikv.log | grep -i 'store is' | tail -n 10",
+        ),
+        (
+            "ssh tikv-2 sudo journalctl -xeu tikv-20160.service",
+            "ssh tikv-2 journalctl -u tikv-20160",
+        ),
+        ("ssh tikv-2 ls -la /tikv/2/data/", "ssh tikv-2 ls /tikv/2/data"),
+        ("less tikv.log", "cat tikv.log"),
+        ("help logs", "help ssh"),
     ] {
-        assert_eq!(parse(line).map_err(|error| error.problem), Err(Problem::LogOnHost), "{line}");
+        let request = parse(line).expect(line);
+        assert_eq!(request.to_string(), printed);
+        assert_eq!(parse(printed), Ok(request));
+    }
+    for line in [
+        "ssh tikv-2 tail -f tikv.log",
+        "ssh tikv-2 cat a.log tikv.log",
+        "ssh tikv-2 journalctl --since today",
+        "ssh tikv-2 ls",
+    ] {
+        let problem = parse(line).map_err(|error| error.problem);
+        assert!(matches!(problem, Err(Problem::NotModelled(_))), "{line}: {problem:?}");
     }
 }
 

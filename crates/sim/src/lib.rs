@@ -160,7 +160,7 @@ pub use base::behavior_reader::{BehaviorReader, EquivalentBehaviors};
 pub use base::ids::{EventId, Millis, PdMemberId, PeerId, RegionId, StoreId, TableId};
 pub use base::release::{Release, ReleaseBehaviors};
 pub use base::version::Version;
-pub use cluster::{Cluster, DeadReason, Host, Replay, Tiup, TiupJob};
+pub use cluster::{Cluster, DeadReason, Host, NodeLog, Replay, Tiup, TiupJob};
 pub use proto::command::{
     AddOperator, Command, Halt, PdCommand, RecoveryOptions, Scheduler, SplitPoints, TableCommand,
 };

@@ -88,7 +88,7 @@ const NEAREST: &[(&str, &str)] = &[
     ("br", "SELECT COUNT(*) FROM …;"),
     ("kill|pkill|reboot|shutdown", "stop store …"),
     ("du|umount|findmnt|blkid|fdisk|dmesg|smartctl", "ssh HOST lsblk"),
-    ("free|kubectl|ls|ps|scp|sudo|top", "tiup cluster display"),
+    ("free|kubectl|ps|scp|sudo|top", "tiup cluster display"),
     ("mysql", "help"),
     ("awk|egrep|grep|head|less|more|sed|sort|tail|uniq|wc", "pd-ctl store | grep …"),
     ("netstat|pgrep|service|ss", "ssh HOST systemctl status tikv-20160"),
@@ -104,26 +104,12 @@ const NEAREST: &[(&str, &str)] = &[
 const ALL_TABLES: &str =
     "SELECT DISTINCT DB_NAME, TABLE_NAME FROM information_schema.tikv_region_status;";
 
-/// The programs with which operators read a log file.
-const READERS: [&str; 9] = ["cat", "egrep", "grep", "head", "less", "more", "tail", "vi", "vim"];
-
-fn reads_log(typed: &[String]) -> bool {
-    let Some((program, arguments)) = typed.split_first() else { return false };
-    let names_log = arguments.iter().any(|argument| argument.ends_with(".log"));
-    program == "journalctl" || READERS.contains(&program.as_str()) && names_log
-}
-
-/// Fails if the line reads a log file, or is a real command that is not simulated (an entry of
-/// `NEAREST`). `simulated_words` is how many of the line's first words match a simulated command.
-/// An entry counts only if it matches more words than that.
+/// Fails if the line is a real command that is not simulated (an entry of `NEAREST`).
+/// `simulated_words` is how many of the line's first words match a simulated command. An entry
+/// counts only if it matches more words than that.
 pub(crate) fn check(words: &Words<'_>, simulated_words: usize) -> Result<(), ParseError> {
     let typed = words.rest().map(|word| word.text.trim_end_matches(';').to_ascii_lowercase());
     let typed: Vec<String> = typed.collect();
-    if let Some(program) = words.peek()
-        && reads_log(&typed)
-    {
-        return Err(program.error(Problem::LogOnHost));
-    }
 
     // Find the longest entry that the line begins with.
     let matches = |(expected, typed): (&str, &String)| {

@@ -19,17 +19,20 @@ pub enum CommandTool {
 }
 
 /// The programs of [`CommandTool::Shell`].
-const PROGRAMS: [&str; 11] = [
+const PROGRAMS: [&str; 14] = [
     "cat",
     "curl",
     "df",
     "echo",
+    "journalctl",
+    "ls",
     "lsblk",
     "pd-recover",
     "pd-server",
     "ssh",
     "sudo",
     "systemctl",
+    "tail",
     "tikv-ctl",
 ];
 

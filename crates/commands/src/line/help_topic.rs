@@ -29,7 +29,7 @@ pub(crate) fn parse_topic(words: &Words<'_>) -> Result<Request, ParseError> {
     let Some(first) = words.peek() else { return Ok(Request::Query(Query::Help)) };
     // People who ask for the logs do not mean `pd-ctl log`, which sets PD's log level.
     if matches!(first.text, "log" | "logs") {
-        return Err(first.error(Problem::LogOnHost));
+        return Ok(Request::Query(Query::HelpOn("ssh".to_owned())));
     }
     let mut topic: Vec<String> =
         words.rest().take(MAX_TOPIC_WORDS).map(|word| word.text.to_lowercase()).collect();

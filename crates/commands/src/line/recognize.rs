@@ -22,7 +22,7 @@ use crate::line::catalog::all_syntaxes;
 use crate::request::Request;
 use crate::request::measure::ClusterMeasure;
 use crate::request::query::{
-    ConfigQuery, HostQuery, MemberQuery, Query, TikvCtlTarget, TopRegionsBy,
+    ConfigQuery, HostQuery, LogSource, MemberQuery, Query, TikvCtlTarget, TopRegionsBy,
 };
 use crate::request::wait::{Condition, Wait};
 
@@ -336,9 +336,16 @@ fn host_query_key(hosts: &HostSelector, query: &HostQuery) -> Option<&'static st
         (HostSelector::Ssh(_), HostQuery::Lsblk) => Some("command-lsblk"),
         (HostSelector::Ssh(_), HostQuery::Fstab) => Some("command-fstab"),
         (HostSelector::Ssh(_), HostQuery::Status(_)) => Some("command-service-status"),
+        (HostSelector::Ssh(_), HostQuery::List(_)) => Some("command-ls"),
+        (HostSelector::Ssh(_), HostQuery::Log { source, last_lines }) => Some(match source {
+            LogSource::File(_) if last_lines.is_none() => "command-cat-log",
+            LogSource::File(_) => "command-tail-log",
+            LogSource::Journal(_) => "command-journalctl",
+        }),
         // Without `ssh` in front, the grammar has a row only for `cat`.
         (HostSelector::Unnamed, HostQuery::Fstab) => Some("command-cat"),
         (HostSelector::Unnamed, HostQuery::Df(_) | HostQuery::Lsblk | HostQuery::Status(_)) => None,
+        (HostSelector::Unnamed, HostQuery::List(_) | HostQuery::Log { .. }) => None,
     }
 }
 

@@ -88,8 +88,6 @@ pub enum Problem {
     NotModelled(String),
     /// A section of a topology that the simulated TiUP cannot add, or not together with the others.
     TopologySection(String),
-    /// The line reads a log on a host, and the simulation keeps its logs elsewhere.
-    LogOnHost,
     /// A number, but too large to count with.
     TooLarge {
         number: String,
@@ -258,7 +256,6 @@ impl Problem {
             }
             Self::TopologySection(section) => text!(lang, "problem-topology-section", section),
             Self::NotModelled(nearest) => text!(lang, "problem-not-modelled", nearest),
-            Self::LogOnHost => lang.text("problem-log-on-host").to_owned(),
             Self::TooLarge { number, most } => {
                 let problem = text!(lang, "problem-too-large", number);
                 text!(lang, "problem-with-limit", problem, most)

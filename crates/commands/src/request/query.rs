@@ -276,6 +276,36 @@ pub enum HostQuery {
     Fstab,
     /// `systemctl status UNIT`.
     Status(String),
+    /// `ls DIR`.
+    List(String),
+    /// `cat`, `tail` or `journalctl`.
+    Log {
+        source: LogSource,
+        /// The number of lines at the end that are shown; `None` for the whole log.
+        last_lines: Option<usize>,
+    },
+}
+
+/// How a shell command names a log.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum LogSource {
+    /// The path of a file such as `tikv.log`.
+    File(String),
+    /// The journal of a systemd unit, or of all units of the host.
+    Journal(Option<String>),
+}
+
+impl LogSource {
+    /// The command that prints this log, or its `last_lines`.
+    fn command(&self, last_lines: Option<usize>) -> String {
+        let count_flag = last_lines.map(|count| format!(" -n {count}")).unwrap_or_default();
+        match self {
+            LogSource::File(path) if last_lines.is_none() => format!("cat {path}"),
+            LogSource::File(path) => format!("tail{count_flag} {path}"),
+            LogSource::Journal(Some(unit)) => format!("journalctl -u {unit}{count_flag}"),
+            LogSource::Journal(None) => format!("journalctl{count_flag}"),
+        }
+    }
 }
 
 impl HostQuery {
@@ -287,6 +317,8 @@ impl HostQuery {
             HostQuery::Lsblk => "lsblk".to_owned(),
             HostQuery::Fstab => "cat /etc/fstab".to_owned(),
             HostQuery::Status(unit) => format!("systemctl status {unit}"),
+            HostQuery::List(directory) => format!("ls {directory}"),
+            HostQuery::Log { source, last_lines } => source.command(*last_lines),
         }
     }
 }

@@ -1,8 +1,8 @@
 //! One of every request there is.
 
 use commands::{
-    Bound, ClusterMeasure, Condition, DEFAULT_LIMIT_MS, HostQuery, Query, Request, Select,
-    SqlComparison, TikvCtlTarget, TopRegionsBy, Wait,
+    Bound, ClusterMeasure, Condition, DEFAULT_LIMIT_MS, HostQuery, LogSource, Query, Request,
+    Select, SqlComparison, TikvCtlTarget, TopRegionsBy, Wait,
 };
 use sim::clients::ReadFrom;
 use sim::command::{
@@ -415,6 +415,15 @@ fn queries() -> Vec<Query> {
         Query::Host(HostSelector::Ssh("10.0.2.5".into()), HostQuery::Df(Some("/tikv/5".into()))),
         Query::Host(HostSelector::Exec(NodeSelector::At(vec!["tikv-5".into()])), HostQuery::Lsblk),
         Query::Host(HostSelector::Unnamed, HostQuery::Fstab),
+        Query::Host(HostSelector::Ssh("tikv-5".into()), HostQuery::List("/tikv/5/data".into())),
+        Query::Host(
+            HostSelector::Ssh("tikv-5".into()),
+            HostQuery::Log { source: LogSource::File("tikv.log".into()), last_lines: Some(5) },
+        ),
+        Query::Host(
+            HostSelector::Unnamed,
+            HostQuery::Log { source: LogSource::Journal(None), last_lines: None },
+        ),
         Query::Host(HostSelector::Unnamed, HostQuery::Status("tikv-20160".into())),
         Query::File("scale-out.yml".into()),
         Query::RaftRegion {

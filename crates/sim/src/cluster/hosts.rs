@@ -5,6 +5,7 @@
 use super::Cluster;
 use crate::base::ids::StoreId;
 use crate::proto::command::{Command, MachineCommand};
+use crate::proto::event::LogFile;
 use crate::proto::host::{HostAction, HostError, HostSelector, ServiceVerb, data_dir};
 use crate::proto::refusal::{Refusal, StartError};
 use crate::proto::tiup::{NodeSelector, TIDB_ID, TiupAction, TiupRole, host_and_port, node_id};
@@ -29,6 +30,16 @@ struct Service<'a> {
     store: Option<&'a Store>,
 }
 
+/// The log of a node on a host.
+#[derive(Clone, Debug)]
+pub struct NodeLog {
+    /// The node's systemd unit.
+    pub unit: String,
+    pub role: TiupRole,
+    /// All members of PD share one log.
+    pub file: LogFile,
+}
+
 impl Service<'_> {
     /// TiUP names a unit after the component and its main port.
     /// TiUP: `spec/instance.go:ServiceName`.
@@ -43,6 +54,17 @@ impl<'a> Host<'a> {
     pub fn disks(&self) -> impl Iterator<Item = (String, &'a Store)> {
         let stores = self.services.iter().filter_map(|service| service.store);
         stores.enumerate().map(|(nth, store)| (format!("nvme{nth}n1"), store))
+    }
+
+    pub fn logs(&self) -> impl Iterator<Item = NodeLog> {
+        self.services.iter().map(|service| {
+            let file = match service.store {
+                Some(store) => LogFile::Store(store.id()),
+                None if service.role == TiupRole::Pd => LogFile::Pd,
+                None => LogFile::TiDb,
+            };
+            NodeLog { unit: service.unit(), role: service.role, file }
+        })
     }
 
     /// Whether a systemd unit is active; `None` if the host has no such unit.

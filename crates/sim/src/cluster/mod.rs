@@ -31,7 +31,7 @@ mod tikv_test;
 mod tiup;
 mod writes;
 
-pub use hosts::Host;
+pub use hosts::{Host, NodeLog};
 pub use replay::Replay;
 pub use tiup::{Tiup, TiupJob};
 

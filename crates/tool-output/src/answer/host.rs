@@ -1,11 +1,14 @@
 //! The output of shell commands about a host's disks and services: `df`, `lsblk`, `/etc/fstab` and
 //! `systemctl status`. A lost disk has been replaced by an empty one, which is mounted. An
-//! unmounted disk is listed by `lsblk` but not by `df`.
+//! unmounted disk is listed by `lsblk` but not by `df`. [`host_files`] has logs and directories.
 
-use commands::HostQuery;
+use commands::{HostQuery, LogSource};
 use sim::disk::{DiskSpace, GIB, TIB};
 use sim::host::{HostError, HostSelector, data_dir};
 use sim::{Cluster, Host, Refusal};
+use text::{Lang, text};
+
+use super::{host_files, refused};
 
 /// The root disk, which is the same on all hosts.
 const ROOT_DISK: DiskSpace =
@@ -21,13 +24,35 @@ pub(super) fn answer(
     cluster: &Cluster,
     selected: &HostSelector,
     query: &HostQuery,
-) -> Result<String, Refusal> {
-    let mut hosts = cluster.hosts(selected)?;
-    if let HostQuery::Status(unit) = query {
-        hosts.retain(|host| host.is_active(unit).is_some());
-        if hosts.is_empty() {
-            return Err(HostError::NoUnit(unit.clone()).into());
+    lang: Lang,
+) -> Result<String, String> {
+    let refuse = |refusal: Refusal| refused(cluster, &refusal, lang);
+    let mut hosts = cluster.hosts(selected).map_err(refuse)?;
+
+    // Leave out the hosts that lack the unit or the file which the query names.
+    match query {
+        HostQuery::Status(unit) | HostQuery::Log { source: LogSource::Journal(Some(unit)), .. } => {
+            hosts.retain(|host| host.is_active(unit).is_some());
+            if hosts.is_empty() {
+                return Err(refuse(HostError::NoUnit(unit.clone()).into()));
+            }
         }
+        HostQuery::Log { source: source @ LogSource::File(path), .. } => {
+            hosts.retain(|host| !host_files::logs(host, source).is_empty());
+            if hosts.is_empty() {
+                return Err(text!(lang, "refused-no-log", path));
+            }
+        }
+        HostQuery::List(path) => {
+            hosts.retain(|host| host_files::list(host, path).is_some());
+            if hosts.is_empty() {
+                return Err(text!(lang, "refused-no-directory", path));
+            }
+        }
+        HostQuery::Log { source: LogSource::Journal(None), .. }
+        | HostQuery::Df(_)
+        | HostQuery::Lsblk
+        | HostQuery::Fstab => {}
     }
 
     if let HostSelector::Exec(_) = selected {
@@ -39,7 +64,10 @@ pub(super) fn answer(
     }
     match hosts.as_slice() {
         [host] => Ok(host_output(cluster, host, query)),
-        _ => Err(HostError::Ambiguous(hosts.iter().map(|host| host.name.clone()).collect()).into()),
+        _ => {
+            let names = hosts.iter().map(|host| host.name.clone()).collect();
+            Err(refuse(HostError::Ambiguous(names).into()))
+        }
     }
 }
 
@@ -50,6 +78,10 @@ fn host_output(cluster: &Cluster, host: &Host<'_>, query: &HostQuery) -> String 
         HostQuery::Lsblk => lsblk(cluster, host),
         HostQuery::Fstab => fstab(host),
         HostQuery::Status(unit) => systemctl_status(host, unit),
+        HostQuery::List(path) => host_files::list(host, path).unwrap_or_default(),
+        HostQuery::Log { source, last_lines } => {
+            host_files::read_log(cluster, host, source, *last_lines)
+        }
     };
     lines.join("\n")
 }

@@ -13,6 +13,7 @@ mod config;
 mod faults;
 mod members;
 mod host;
+mod host_files;
 mod pd;
 mod precheck;
 mod refused;
@@ -177,8 +178,7 @@ pub fn query(cluster: &Cluster, request: &Query, lang: Lang) -> Result<String, S
         Query::Nodes(nodes) => tiup::display(cluster, nodes),
         Query::Members(subquery) => members::answer(cluster, *subquery)?,
         Query::TiupOutput => tiup::output(cluster, lang),
-        Query::Host(hosts, subquery) => host::answer(cluster, hosts, subquery)
-            .map_err(|error| refused(cluster, &error, lang))?,
+        Query::Host(hosts, subquery) => host::answer(cluster, hosts, subquery, lang)?,
         Query::File(name) => match cluster.file(name) {
             Some(document) => commands::file_text(document),
             None => return Err(format!("cat: {name}: No such file or directory")),

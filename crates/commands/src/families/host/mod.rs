@@ -5,6 +5,7 @@
 //! [`tikv_ctl`] is here because it works on a host's disk.
 
 pub(crate) mod launchers;
+mod logs;
 pub(crate) mod tikv_ctl;
 
 use sim::Command;
@@ -32,6 +33,10 @@ pub(crate) const SYNTAX: &[Syntax] = &[
     other("ssh", "HOST df -h [DIR]", "command-df", parse_ssh),
     other("ssh", "HOST lsblk", "command-lsblk", parse_ssh),
     other("ssh", "HOST cat /etc/fstab", "command-fstab", parse_ssh),
+    other("ssh", "HOST ls /tikv/STORE/data", "command-ls", parse_ssh),
+    other("ssh", "HOST tail [-n COUNT] tikv.log", "command-tail-log", parse_ssh),
+    other("ssh", "HOST cat tikv.log", "command-cat-log", parse_ssh),
+    other("ssh", "HOST journalctl [-u UNIT] [-n COUNT]", "command-journalctl", parse_ssh),
     other("ssh", "HOST sudo mount -a|DIR", "command-mount", parse_ssh),
     other("ssh", "HOST sudo systemctl start|stop|restart UNIT", "command-systemctl", parse_ssh),
     other("ssh", "HOST systemctl status UNIT", "command-service-status", parse_ssh),
@@ -54,8 +59,13 @@ fn on_store(query: HostQuery, ctx: &MenuContext<'_>) -> Option<Request> {
 
 /// Parses a host's shell command that is typed without `ssh`. `None` for any other program.
 pub(crate) fn parse_local(words: &mut Words<'_>) -> Option<Result<Request, ParseError>> {
+    if logs::reads_log_file(words) {
+        return Some(logs::parse_file_reader(words));
+    }
     let program = match words.peek()?.text {
         "df" => parse_df,
+        "journalctl" => logs::parse_journalctl,
+        "ls" => parse_ls,
         "lsblk" => parse_lsblk,
         // `mount disk of STORE` is the simulator's command.
         "mount" if words.rest().nth(1).is_none_or(|word| word.text != "disk") => parse_mount,
@@ -89,12 +99,28 @@ fn parse_path(word: Word<'_>) -> Result<String, ParseError> {
     Ok(if trimmed.is_empty() { "/" } else { trimmed }.to_owned())
 }
 
+/// Parses the name of a systemd unit, which may end in `.service`.
+fn parse_unit(word: Word<'_>) -> Result<String, ParseError> {
+    plain_name(Word { text: word.text.trim_end_matches(".service"), ..word })
+}
+
 fn parse_df(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let flags = parse_flags(words, "--human-readable|-h", "ssh HOST df -h")?;
     flags.expect_at_most(1)?;
     query_on_unnamed_host(HostQuery::Df(
         flags.positional.first().map(|directory| parse_path(directory.word())).transpose()?,
     ))
+}
+
+/// Parses the arguments of `ls`. The simulated files have only names, so the usual flags for more
+/// details change nothing.
+fn parse_ls(words: &mut Words<'_>) -> Result<Request, ParseError> {
+    let nearest = "ssh HOST ls /tikv/STORE/data";
+    let flags = parse_flags(words, "-l -a -h -t -r", nearest)?;
+    let [directory] = flags.positional.as_slice() else {
+        return Err(words.error_at_end(Problem::NotModelled(nearest.to_owned())));
+    };
+    query_on_unnamed_host(HostQuery::List(parse_path(directory.word())?))
 }
 
 fn parse_lsblk(words: &mut Words<'_>) -> Result<Request, ParseError> {
@@ -129,8 +155,8 @@ fn parse_systemctl(words: &mut Words<'_>) -> Result<Request, ParseError> {
     }
 
     flags.expect_at_most(2)?;
-    let unit = flags.positional.get(1).ok_or_else(|| words.expected("expect-unit"))?.word();
-    let unit = plain_name(Word { text: unit.text.trim_end_matches(".service"), ..unit })?;
+    let unit = flags.positional.get(1).ok_or_else(|| words.expected("expect-unit"))?;
+    let unit = parse_unit(unit.word())?;
     match change {
         Some(verb) => ok_command(HostAction::Systemctl(verb, unit).on(HostSelector::Unnamed)),
         None => query_on_unnamed_host(HostQuery::Status(unit)),
@@ -175,8 +201,9 @@ fn parse_remote(hosts: HostSelector, line: Word<'_>) -> Result<Request, ParseErr
     let unknown = || line.error(Problem::NotModelled("ssh HOST df -h".to_owned()));
     let mut words = Words::new(1, line.text);
     words.strip_path();
-    let programs = ["cat", "df", "lsblk", "mount", "systemctl", "tikv-ctl"];
-    if !words.peek().is_some_and(|word| programs.contains(&word.text)) {
+    let programs = ["cat", "df", "journalctl", "ls", "lsblk", "mount", "systemctl", "tikv-ctl"];
+    let is_host_program = words.peek().is_some_and(|word| programs.contains(&word.text));
+    if !is_host_program && !logs::reads_log_file(&words) {
         // Prefer the suggestion for this particular program, if there is one.
         let matched_words = 0;
         not_modelled::check(&words, matched_words).map_err(|error| line.error(error.problem))?;
