@@ -247,6 +247,20 @@ fn a_refused_command_leaves_the_cause_open_and_a_change_makes_it_final() {
 }
 
 #[test]
+fn a_start_that_brings_the_stores_back_leaves_the_cause_to_be_named() {
+    let id = "drill-stores-crashed";
+    let mut run = answer(library::load(id).expect("it is listed"), "tiup cluster start prod");
+    run.settle_attempt(0);
+    assert_eq!(repair_failure(&run), None);
+    assert_eq!(reason(&run), "No cause was named before the repair");
+
+    run.perform(RunInput::NameCause(id.to_owned()));
+
+    assert_eq!(reason(&run), "");
+    assert_eq!(judged(&saved(&run), &HandIn::default()).result, Assessment::Solved);
+}
+
+#[test]
 fn new_answers_carry_their_cause_and_earlier_ones_need_none() -> Result<()> {
     let id = "drill-tiflash-stopped";
     let start = "tiup cluster start regionscope -N tiflash-7:9000";

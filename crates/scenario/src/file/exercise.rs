@@ -84,7 +84,7 @@ pub struct ExerciseRules {
     pub max_downtime_ms: Option<u64>,
     /// The longest total time for which the student's commands may interrupt what still worked.
     pub max_outage_ms: Option<u64>,
-    /// Whether the student has to name the cause before changing the cluster.
+    /// Whether the student has to name the cause before the repair.
     pub asks_cause: bool,
     /// Whether it is a harm to start the node of a store that an unsafe recovery has given up.
     pub keeps_given_up_stopped: bool,

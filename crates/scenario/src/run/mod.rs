@@ -29,7 +29,9 @@ use commands::{ConditionStatus, wait_status};
 pub use commands::{ConsoleOutcome, holds, measure_value};
 use commands::{ParseError, Problem, Request, Wait};
 use judge::JudgeState;
-pub use judge::{Attempt, AttemptSettler, Blame, Harm, PdSettings, StartMismatch, changes_cluster};
+pub use judge::{
+    Attempt, AttemptSettler, Blame, Harm, PdSettings, StartMismatch, begins_repair, changes_cluster,
+};
 pub use limit::RunLimit;
 use record::{ClusterConfig, RecordedInput, RunInput, RunRecord};
 
@@ -477,7 +479,7 @@ impl Run {
                 Some(self.issued.len() - 1)
             }
             RunInput::NameCause(cause) => {
-                // A diagnosis only counts before the student changes the cluster.
+                // A diagnosis only counts before the student begins the repair.
                 if !self.is_repair_begun() {
                     self.named_cause = Some(cause);
                 }

@@ -16,7 +16,7 @@ use crate::components::time_bar::clock_bar;
 use crate::components::{send_if_some, send_on_event, with_inline_code};
 use crate::model::Model;
 use crate::model::choices::classroom::drill::{
-    DrillMsg, DrillState, DrillSymptoms, PARTITION_CAUSE,
+    DrillMsg, DrillState, DrillSymptoms, PARTITION_CAUSE, is_attempt_spent,
 };
 use crate::model::choices::classroom::lesson::STAGE_ID;
 use crate::model::messages::Msg;
@@ -25,8 +25,7 @@ use crate::model::messages::Msg;
 pub(super) fn drill_panel(model: &Model, state: &DrillState, send: &Callback<Msg>) -> Html {
     let lang = model.choices.lang;
     let Some(exercise) = &state.drill.scenario.exercise else { return Html::default() };
-    let is_attempted = state.debrief.is_some() || model.runs.run().is_repair_begun();
-    // Once the student has changed the cluster, a restart counts as another attempt.
+    let is_attempted = state.debrief.is_some() || is_attempt_spent(model.runs.run());
     let restart_key = if is_attempted { "oncall-restart-counts" } else { "oncall-restart" };
     html! {
         <aside class="lesson drill" aria-labelledby="course-title" data-testid="lesson">
@@ -88,7 +87,7 @@ fn attempt_controls(model: &Model, state: &DrillState, send: &Callback<Msg>) -> 
     let is_solved = attempt.is_solved();
     let (class, alarm_key) = alarm_class_and_key(&attempt);
     // Once the student has begun a repair that has not worked, say why it has not.
-    let has_failed_repair = !is_solved && !attempt.is_met() && run.is_repair_begun();
+    let has_failed_repair = !is_solved && !attempt.is_met() && is_attempt_spent(run);
     let reason = if has_failed_repair { course::repair_failure(run) } else { None };
 
     // The drill is over when it cannot be solved any more, or is both repaired and diagnosed.
@@ -161,7 +160,7 @@ fn alarm_class_and_key(attempt: &Attempt) -> (&'static str, &'static str) {
 }
 
 /// The dropdown in which the student names the cause. `to_msg` makes the message for a cause's ID.
-/// The choice is final once the student has changed the cluster.
+/// The choice is final once the student has begun a repair.
 pub(super) fn cause_picker(
     model: &Model,
     causes: &[(&'static str, scenario::Text)],

@@ -186,7 +186,7 @@ impl Activity<'_> {
     }
 
     /// Whether this is a lesson's unfinished task with the rules of a drill: the student has to
-    /// name the cause before changing anything.
+    /// name the cause before the repair.
     pub(crate) fn is_drill_like_task(self) -> bool {
         let Activity::Lesson(lesson, session) = self else { return false };
         let has_cause =

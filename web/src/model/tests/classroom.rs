@@ -373,7 +373,8 @@ fn a_restart_after_the_first_change_is_a_second_attempt() {
     let number = DrillKey::Ticket(5);
     for (line, status) in [
         ("pd-ctl health", ProgressStatus::Solved),
-        ("tiup cluster start regionscope", ProgressStatus::Assisted),
+        ("tiup cluster start regionscope", ProgressStatus::Solved),
+        ("pd-ctl store limit all 20", ProgressStatus::Assisted),
     ] {
         let mut tab = CourseTab::new(&MemoryArea::default(), &number.to_query());
         tab.send(DrillMsg::NameCause(PARTITION_CAUSE));
@@ -400,6 +401,41 @@ fn a_restart_after_the_first_change_is_a_second_attempt() {
         assert_eq!(answer.hand_in.saw_solution, status == ProgressStatus::Assisted, "{line}");
         assert_eq!(answer.saved.viewed_at, None, "although the debrief looks back");
     }
+}
+
+#[test]
+fn a_drill_takes_a_start_before_the_cause_is_named_and_no_other_change() {
+    for (line, is_taken) in [
+        ("tiup cluster start regionscope -N tikv-17:20160", true),
+        ("tiup cluster start regionscope", true),
+        ("tiup cluster start regionscope -R pd", true),
+        ("ssh tikv-17 sudo systemctl start tikv-20160", true),
+        ("ssh tikv-17 sudo systemctl restart tikv-20160", false),
+        ("tiup cluster restart regionscope -N tikv-17:20160", false),
+        ("tiup cluster scale-out regionscope <(echo 'tikv_servers: [{host: new-1}]')", false),
+    ] {
+        let mut model = opened("?ticket=7", "");
+        let input_count = model.runs.run().record().inputs.len();
+
+        type_line(&mut model, line);
+
+        assert_eq!(last_answer(&model).starts_with("Name the cause"), !is_taken, "{line}");
+        assert_eq!(model.runs.run().record().inputs.len() > input_count, is_taken, "{line}");
+        assert!(!model.runs.run().is_repair_begun(), "{line}");
+    }
+}
+
+#[test]
+fn a_restart_after_starting_a_given_up_store_is_a_second_attempt() {
+    let number = DrillKey::Drill(101);
+    assert_eq!(number.scenario_id(), "drill-dead-learners");
+    let mut model = opened(&number.to_query(), "");
+    type_line(&mut model, "tiup cluster start regionscope");
+    until(&mut model, |model| model.state().attempt().is_some_and(|attempt| attempt.is_lost()));
+
+    send(&mut model, DrillMsg::Restart.into());
+
+    assert!(model.choices.classroom.students.progress().drill(number).saw_solution());
 }
 
 #[test]

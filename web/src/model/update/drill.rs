@@ -10,7 +10,7 @@ use sim::ids::SECOND;
 use crate::model::Model;
 use crate::model::choices::action::InputSubmission;
 use crate::model::choices::classroom::CoursePage;
-use crate::model::choices::classroom::drill::{DrillEnd, DrillMsg, DrillState};
+use crate::model::choices::classroom::drill::{DrillEnd, DrillMsg, DrillState, is_attempt_spent};
 use crate::model::choices::classroom::lesson::STAGE_ID;
 use crate::model::messages::{Effect, SeekTarget, Update};
 
@@ -62,7 +62,7 @@ impl Model {
         }
     }
 
-    /// Begins the drill again. If the student has changed the cluster or seen the debrief, the next
+    /// Begins the drill again. If the student has begun a repair or seen the debrief, the next
     /// attempt counts as one with help.
     fn restart_drill(&mut self) -> Update {
         let Some(CoursePage::Drill(state)) = &mut self.choices.classroom.page else {
@@ -78,7 +78,7 @@ impl Model {
         let mut effects = vec![Effect::Focus(STAGE_ID.into())];
         let had_debrief = state.debrief.take().is_some();
         state.end = None;
-        if had_debrief || self.runs.run().is_repair_begun() {
+        if had_debrief || is_attempt_spent(self.runs.run()) {
             self.choices.exercise.saw_solution = true;
             effects.extend(self.choices.classroom.record_status(ProgressStatus::Shown, &self.runs));
         }

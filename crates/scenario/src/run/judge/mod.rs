@@ -18,9 +18,11 @@ mod settings;
 mod state;
 
 use commands::Request;
+use sim::command::{MachineCommand, TiupAction, TiupCommand};
 use sim::file::FileCommand;
+use sim::host::{HostAction, ServiceVerb};
 use sim::ids::{MINUTE, SECOND};
-use sim::{Cluster, Command, Millis, Release, TableCommand};
+use sim::{Cluster, Command, Millis, PdCommand, Release, TableCommand};
 
 use super::record::{ClusterConfig, RunInput};
 use super::{ConsoleOutcome, IssuedRequest, Run, evaluate_checks, holds};
@@ -179,11 +181,11 @@ impl Run {
         self.named_cause.as_deref()
     }
 
-    /// Whether the student has changed the first cluster. A refused command does not count, so the
-    /// student can use one to test a suspicion.
+    /// Whether the first cluster has carried out a command of the student that [`begins_repair`].
+    /// A refused command does not count, so the student can use one to test a suspicion.
     pub fn is_repair_begun(&self) -> bool {
         self.student_requests(0)
-            .any(|issued| issued.is_accepted_in(0) && changes_cluster(&issued.request))
+            .any(|issued| issued.is_accepted_in(0) && begins_repair(&issued.request))
     }
 
     /// Lets the commands of an attempt take effect: time passes until the exercise is solved or
@@ -339,6 +341,24 @@ impl AttemptSettler {
 pub fn changes_cluster(request: &Request) -> bool {
     let Request::Command(command) = request else { return false };
     !matches!(command, Command::File(FileCommand::Write(..)) | Command::Table(TableCommand::Use(_)))
+}
+
+/// Whether a request ends the investigation, so that the cause has to be named before it. That is
+/// any change except a start: trying to start a silent node is how an operator finds out what is
+/// wrong with it. A restart or a scale-out is no such trial.
+pub fn begins_repair(request: &Request) -> bool {
+    let Request::Command(command) = request else { return false };
+    let is_start = matches!(
+        command,
+        Command::StartStores(_)
+            | Command::Pd(PdCommand::StartPd | PdCommand::StartMembers(_))
+            | Command::Tiup(TiupCommand { action: TiupAction::Start, .. })
+            | Command::Machine(MachineCommand::OnHost(
+                _,
+                HostAction::Systemctl(ServiceVerb::Start, _)
+            ))
+    );
+    changes_cluster(request) && !is_start
 }
 
 /// Whether an operator, an unsafe recovery or a TiUP command is running.

@@ -4,7 +4,7 @@
 
 use course::drill::DrillReview;
 use course::{Debrief, Drill};
-use scenario::{Query, Request, Run, Text, changes_cluster};
+use scenario::{Query, Request, Run, Text, begins_repair};
 use sim::{Cluster, Command, Millis, PdCommand};
 use text::Lang;
 
@@ -63,6 +63,12 @@ impl DrillState {
         self.end = Some(DrillEnd { at: run.now(), input_count: run.record().inputs.len() });
         Some(is_passed)
     }
+}
+
+/// Whether restarting the drill of `run` counts as a second attempt: the student has begun a
+/// repair, or has done harm while investigating, for example by starting a given-up store.
+pub(crate) fn is_attempt_spent(run: &Run) -> bool {
+    run.is_repair_begun() || run.attempt(0).is_some_and(|attempt| attempt.is_lost())
 }
 
 /// The alerts and complaints with which a drill begins. They come from the simulated cluster.
@@ -138,7 +144,7 @@ pub(crate) fn refusal_while_hidden(request: &Request) -> Option<&'static str> {
 }
 
 /// The text key of the reason why a drill refuses a request, or `None` if it accepts it. A drill
-/// takes only commands that exist in a real cluster, and a change only after the student has named
+/// takes only commands that exist in a real cluster, and a repair only after the student has named
 /// a cause. Only the named cause counts here, not the true one, so a refusal gives nothing away.
 pub(crate) fn refusal_in_drill(
     request: &Request,
@@ -152,7 +158,7 @@ pub(crate) fn refusal_in_drill(
         refusal_while_hidden(request)
     } else if !request.is_real() && !is_tiup {
         Some("oncall-not-real")
-    } else if named_cause.is_none() && changes_cluster(request) {
+    } else if named_cause.is_none() && begins_repair(request) {
         Some("oncall-name-first")
     } else {
         None
