@@ -211,8 +211,8 @@ fn solution_item(model: &Model, index: usize, step: &Step, send: &Callback<Msg>)
     }
 }
 
-/// The buttons that hand in the student's answer as a link or a file. Outside the course, a field
-/// asks for the student's name.
+/// The buttons that hand in the student's answer as a link or a file. A student without a name gets
+/// a field for one, which may stay empty.
 pub(crate) fn hand_in_controls(model: &Model, send: &Callback<Msg>) -> Html {
     if !model.state().can_hand_in() {
         return Html::default();
@@ -222,7 +222,7 @@ pub(crate) fn hand_in_controls(model: &Model, send: &Callback<Msg>) -> Html {
         .reform(|event: InputEvent| ProgressMsg::NameInput(effects::target_value(&event)).into());
     html! {
         <div class="hand-in" role="group" aria-label={lang.text("handin")}>
-            if !model.state().activity().is_course() {
+            if model.choices.classroom.asks_name_at_hand_in() {
                 <input type="text" value={model.choices.classroom.name_input.clone()} {oninput}
                     maxlength="60"
                     aria-label={lang.text("name-title")} placeholder={lang.text("name-title")} />

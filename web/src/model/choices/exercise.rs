@@ -203,10 +203,7 @@ impl State<'_> {
             && !self.runs.is_electing()
     }
 
-    /// Whether the exercise can be handed in. In the course, a student without a name uses "Hand in
-    /// all", which asks for one.
     pub(crate) fn can_hand_in(self) -> bool {
-        let has_name = !self.choices.classroom.students.name().is_empty();
-        self.choices.mode != LayoutMode::Embed && (has_name || !self.activity().is_course())
+        self.choices.mode != LayoutMode::Embed
     }
 }

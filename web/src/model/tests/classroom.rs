@@ -1,6 +1,6 @@
 //! The course: lessons, progress, drills, a class and the editor.
 
-use course::class::Assessment;
+use course::class::{AcceptedLessons, Assessment, ResultsTable, Submission};
 use course::drill::{CommandRating, DrillKey};
 use course::{Lesson, ProgressStatus};
 use scenario::story::InputMode;
@@ -436,6 +436,25 @@ fn a_restart_after_starting_a_given_up_store_is_a_second_attempt() {
     send(&mut model, DrillMsg::Restart.into());
 
     assert!(model.choices.classroom.students.progress().drill(number).saw_solution());
+}
+
+#[test]
+fn a_lesson_that_was_solved_without_a_name_is_handed_in_with_or_without_one() {
+    let mut model = opened("?lesson=majority", "");
+    lesson(&mut model, LessonMsg::ToTask);
+    solve(&mut model);
+    assert!(model.state().can_hand_in());
+
+    for name in ["", "Ann"] {
+        send(&mut model, ProgressMsg::NameInput(name.into()).into());
+        send(&mut model, Msg::Exercise(ExerciseMsg::CopyAnswer));
+
+        let link = model.choices.exercise.answer_link.clone().and_then(Result::ok);
+        let mut table = ResultsTable::new(AcceptedLessons::WithLibrary(Vec::new()));
+        table.add(&Submission::from_file("", &link.expect("it has a link")));
+        let row = &table.rows()[0];
+        assert_eq!((row.name.as_str(), row.result), (name, Assessment::Solved));
+    }
 }
 
 #[test]

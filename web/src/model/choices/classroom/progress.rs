@@ -240,10 +240,16 @@ impl Classroom {
         if self.is_assisted(exercise) { ProgressStatus::Assisted } else { ProgressStatus::Solved }
     }
 
+    /// Whether "Hand in" has a field for the name, because no student is selected. In the lab, none
+    /// ever is.
+    pub(crate) fn asks_name_at_hand_in(&self) -> bool {
+        self.page.is_none() || self.students.name().is_empty()
+    }
+
     /// The student's name and the help that was taken, as they accompany an answer.
     pub(crate) fn hand_in(&self, exercise: &ExerciseState) -> HandIn {
-        // The lab has no selected student, only a field for the name.
-        let student = if self.page.is_some() { self.students.name() } else { &self.name_input };
+        let student =
+            if self.asks_name_at_hand_in() { &self.name_input } else { self.students.name() };
         let earlier_hints = self.exercise_key().map_or(0, |key| self.students.hints_taken(&key));
         HandIn {
             student: student.trim().to_owned(),
