@@ -6,7 +6,7 @@ use std::io::Write as _;
 use anyhow::{Context, Result, ensure};
 use course::class::{AcceptedLessons, Assessment, ResultRow, ResultsTable, Submission};
 use course::drill::{CommandRating, DrillKey, DrillReview, FINAL_DRILLS, ReviewedCommand};
-use course::{Drill, HandIn, answer_link, failure_reason, repair_failure};
+use course::{Debrief, Drill, HandIn, answer_link, failure_reason, repair_failure};
 use scenario::{
     ConsoleOutcome, Request, Run, RunInput, SavedRun, Scenario, changes_cluster, library, revision,
 };
@@ -318,8 +318,7 @@ fn the_review_marks_each_command() {
 #[test]
 fn a_debrief_compares_a_slow_repair_with_the_known_one() {
     let run = played("stores-crashed", "wait 5m / start store 1,2");
-    let drill = Drill { key: DrillKey::Ticket(0), scenario: run.scenario().clone() };
-    let debrief = drill.debrief(&run).expect("it has begun");
+    let debrief = Debrief::from_run(&run).expect("it has begun");
     assert!(debrief.is_passed());
     assert!(
         debrief.solution_score.downtime_ms + 280_000 < debrief.student_score.downtime_ms,
@@ -341,8 +340,7 @@ fn a_repair_that_puts_a_majority_on_one_machine_passes_with_a_warning() {
             "echo 'tikv_servers: [{{{node}}}]' > s.yml / tiup cluster scale-out regionscope s.yml"
         );
         let run = played("too-few-stores", &lines);
-        let drill = Drill { key: DrillKey::Ticket(0), scenario: run.scenario().clone() };
-        let debrief = drill.debrief(&run).expect("it has begun");
+        let debrief = Debrief::from_run(&run).expect("it has begun");
         assert!(debrief.is_passed());
         let warning = debrief.warning.unwrap_or_default().en;
         assert_eq!(warning.contains("if tikv-2 fails"), is_shared, "{warning}");

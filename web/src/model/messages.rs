@@ -11,6 +11,7 @@ use view::words::behavior::ReleaseBehavior;
 
 use crate::model::choices::build_forms::BuildMsg;
 use crate::model::choices::classroom::ClassroomMsg;
+use crate::model::choices::classroom::debrief::DebriefMsg;
 use crate::model::choices::classroom::drill::DrillMsg;
 use crate::model::choices::classroom::editor::EditorMsg;
 use crate::model::choices::classroom::hand_in_all::HandInAllMsg;
@@ -113,7 +114,7 @@ impl Msg {
                 | Msg::Library(LibraryMsg::Arrived | LibraryMsg::Failed)
                 | Msg::Classroom(
                     ClassroomMsg::Refresh
-                        | ClassroomMsg::Drill(DrillMsg::Review)
+                        | ClassroomMsg::Debrief(DebriefMsg::Review)
                         | ClassroomMsg::HandInAll(HandInAllMsg::JudgeSlice)
                         | ClassroomMsg::Trainer(TrainerMsg::JudgeSlice)
                 )
@@ -141,6 +142,7 @@ into_msg! {
     ComparisonMsg => Msg::Comparison,
     TourMsg => Msg::Tour,
     ViewMsg => Msg::View,
+    DebriefMsg => ClassroomMsg::Debrief,
     DrillMsg => ClassroomMsg::Drill,
     EditorMsg => ClassroomMsg::Editor,
     HandInAllMsg => ClassroomMsg::HandInAll,

@@ -10,6 +10,7 @@
 mod classroom;
 mod clicks;
 mod clusters;
+mod debrief;
 mod difference_search;
 mod drill;
 mod exercise;

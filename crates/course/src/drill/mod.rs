@@ -45,8 +45,8 @@ pub struct Debrief {
     pub repair_failure: Option<Text>,
     /// A danger that the repair has left behind. It is shown whether or not the drill is passed.
     pub warning: Option<Text>,
-    /// The name of the true cause.
-    pub cause: Text,
+    /// The name of the true cause; `None` in a lesson, whose title is no cause.
+    pub cause: Option<Text>,
     /// How that cause affected this cluster.
     pub explanation: Text,
     /// The student's result.
@@ -64,13 +64,6 @@ pub struct KnownSolution {
     pub reality: Text,
     /// The commands, one on each line.
     pub listing: Text,
-}
-
-impl Debrief {
-    /// Whether the student has named the cause and repaired the cluster without harm.
-    pub fn is_passed(&self) -> bool {
-        self.diagnosis_failure.is_none() && self.repair_failure.is_none()
-    }
 }
 
 /// The cost of a repair, from the start of the drill.
@@ -112,11 +105,13 @@ impl Drill {
     pub fn new(key: DrillKey) -> Option<Drill> {
         Some(Drill { key, scenario: library::load_variant(key.scenario_id(), key.seed())? })
     }
+}
 
-    /// Plays the first known solution, and compares the student's `run` with it. `None` before the
-    /// drill has begun.
-    pub fn debrief(&self, run: &Run) -> Option<Debrief> {
-        let scenario = &self.scenario;
+impl Debrief {
+    /// Plays the first known solution of a drill or a lesson, and compares the student's `run` with
+    /// it. `None` before the exercise has begun.
+    pub fn from_run(run: &Run) -> Option<Debrief> {
+        let scenario = run.scenario();
         let explanation = |lang| {
             let causes: Vec<&str> =
                 scenario.causes.iter().map(|cause| cause.text.get(lang)).collect();
@@ -136,11 +131,16 @@ impl Drill {
             diagnosis_failure: diagnosis_failure(run),
             repair_failure: repair_failure(run),
             warning: repair_warning(run),
-            cause: scenario.title.clone(),
+            cause: is_drill(&scenario.id).then(|| scenario.title.clone()),
             explanation: Text::from_fn(explanation),
             student_score: student_attempt.into(),
             solution_score: solution_attempt.into(),
             solutions: solutions.collect(),
         })
+    }
+
+    /// Whether the student has repaired the cluster without harm, and named the cause if asked to.
+    pub fn is_passed(&self) -> bool {
+        self.diagnosis_failure.is_none() && self.repair_failure.is_none()
     }
 }

@@ -51,6 +51,9 @@ pub struct Exercise {
     /// `find out DRILL`: the ID of the drill that has its cause. The task is then played like that
     /// drill: without a list of goals, and the student names the cause before the repair.
     pub cause_drill: Option<String>,
+    /// `debrief`: the task ends with a drill's debrief. Until then it gives no advice unasked, and
+    /// without its picture it takes only real commands.
+    pub has_debrief: bool,
     /// Deviations from the usual rules of the judge.
     pub rules: ExerciseRules,
 }
@@ -182,6 +185,10 @@ impl ExerciseParser {
                 Ok(())
             }
             "find" => self.parse_find_out(words),
+            "debrief" => {
+                self.exercise.has_debrief = true;
+                words.expect_end()
+            }
             "allow" => rules.parse_allowance(words),
             "ask" => {
                 words.expect_keywords("cause", "ask cause")?;
@@ -362,6 +369,9 @@ impl fmt::Display for Exercise {
         if self.is_without_picture {
             let drill = self.cause_drill.as_ref().map(|id| format!(" {id}"));
             writeln!(f, "find out{}", drill.unwrap_or_default())?;
+        }
+        if self.has_debrief {
+            writeln!(f, "debrief")?;
         }
 
         self.hints.iter().try_for_each(|hint| write_text(f, "hint", hint))?;

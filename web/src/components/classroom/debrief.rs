@@ -1,26 +1,20 @@
-//! The debrief after an on-call drill: the verdict with its reasons, a review of each of the
-//! student's commands, and the known solutions.
+//! The debrief after a drill or a lesson's task: the verdict with its reasons, a review of each of
+//! the student's commands, and the known solutions.
 
-use course::drill::{CommandRating, DrillKey, DrillReview, ReviewedCommand};
+use course::drill::{CommandRating, ReviewedCommand};
 use course::{Debrief, RepairScore};
+use scenario::Text;
 use view::words::clock::format_minutes;
 use yew::{Callback, Html, classes, html};
 
-use super::can_link_to_site;
-use crate::components::panel::exercise::{hand_in_controls, reality_fold};
+use crate::components::panel::exercise::reality_fold;
 use crate::components::{send_on_event, with_inline_code};
 use crate::model::Model;
-use crate::model::choices::classroom::drill::DrillMsg;
+use crate::model::choices::classroom::debrief::{DebriefMsg, DebriefState};
 use crate::model::messages::Msg;
 
-/// The whole debrief of the drill `key`, ending with "Hand in" and a link to the next drill.
-pub(super) fn debrief(
-    model: &Model,
-    key: DrillKey,
-    debrief: &Debrief,
-    review: &DrillReview,
-    send: &Callback<Msg>,
-) -> Html {
+pub(super) fn debrief(model: &Model, state: &DebriefState, send: &Callback<Msg>) -> Html {
+    let DebriefState { result: debrief, review, .. } = state;
     let lang = model.choices.lang;
     html! {
         <>
@@ -33,7 +27,11 @@ pub(super) fn debrief(
                     }) }
                 </ol>
             }
-            <h2>{ with_inline_code(debrief.cause.get(lang)) }</h2>
+            if let Some(cause) = &debrief.cause {
+                <h2>{ with_inline_code(cause.get(lang)) }</h2>
+            } else if !debrief.explanation.is_empty() {
+                <h2>{ lang.text("oncall-what-happened") }</h2>
+            }
             <p>{ with_inline_code(debrief.explanation.get(lang)) }</p>
             { score_table(model, debrief) }
             { for debrief.solutions.iter().enumerate().map(|(index, solution)| html! {
@@ -44,29 +42,22 @@ pub(super) fn debrief(
                     <pre>{ solution.listing.get(lang) }</pre>
                 </>
             }) }
-            <div class="in-sight after-debrief">
-                { hand_in_controls(model, send) }
-                if can_link_to_site(model) {
-                    <a class="go-on"
-                        href={key.next(model.choices.classroom.stored.drill_seed).to_query()}>
-                        { lang.text("oncall-next") }
-                    </a>
-                }
-            </div>
         </>
     }
 }
 
-/// Whether the student has passed, followed by a line about naming the cause, a line about the
-/// repair, and the warning if there is one.
+/// Whether the student has passed, followed by a line about naming a drill's cause, a line about
+/// the repair, and the warning if there is one.
 fn verdict_with_reasons(model: &Model, debrief: &Debrief) -> Html {
     let lang = model.choices.lang;
     let is_assisted = model.choices.classroom.is_assisted(&model.choices.exercise);
+    let is_drill = model.choices.classroom.drill().is_some();
     // A pass has the style of success ("met") only if it needed no help and earned no warning.
     let (class, verdict_key) = match (debrief.is_passed(), is_assisted) {
         (true, false) if debrief.warning.is_some() => ("open", "oncall-warned"),
         (true, false) => ("met", "oncall-passed"),
-        (true, true) => ("open", "oncall-assisted"),
+        (true, true) if is_drill => ("open", "oncall-assisted"),
+        (true, true) => ("open", "overview-assisted"),
         (false, _) => ("bad", "oncall-failed"),
     };
 
@@ -78,18 +69,15 @@ fn verdict_with_reasons(model: &Model, debrief: &Debrief) -> Html {
             </p>
         }
     };
-    // For the diagnosis and the repair: why it failed, if it did, and the text key for its success.
-    let results = [
-        (&debrief.diagnosis_failure, "oncall-named"),
-        (&debrief.repair_failure, "oncall-repaired"),
-    ];
+    let result_line = |failure: &Option<Text>, success_key: &'static str| match failure {
+        Some(failure) => line(false, failure.get(lang)),
+        None => line(true, lang.text(success_key)),
+    };
     html! {
         <>
             <p class={classes!("alarm", class)} data-testid="debrief">{ lang.text(verdict_key) }</p>
-            { for results.map(|(failure, success_key)| match failure {
-                Some(failure) => line(false, failure.get(lang)),
-                None => line(true, lang.text(success_key)),
-            }) }
+            if is_drill { { result_line(&debrief.diagnosis_failure, "oncall-named") } }
+            { result_line(&debrief.repair_failure, "oncall-repaired") }
             if let Some(warning) = &debrief.warning {
                 <p class="answered warned">
                     <b aria-hidden="true">{ "△" }</b>{ with_inline_code(warning.get(lang)) }
@@ -125,7 +113,7 @@ fn reviewed_command(
         <li>
             <strong {class}>{ lang.text(rating_key) }</strong>
             <button type="button" class="screen-link"
-                onclick={send_on_event(send, DrillMsg::Replay(command.at).into())}>
+                onclick={send_on_event(send, DebriefMsg::Replay(command.at).into())}>
                 { text::text!(lang, "oncall-replay", time = format_minutes(command.at.0)) }
             </button>
             <code>{ &command.command }</code>

@@ -6,15 +6,18 @@ use yew::{Callback, Html, classes, html};
 
 use super::debrief::debrief;
 use super::progress::student_line;
-use super::{all_lessons_link, dropdown, earlier_run_notice, glossary_button, problems};
+use super::{
+    all_lessons_link, can_link_to_site, dropdown, earlier_run_notice, glossary_button, problems,
+};
 use crate::components::drawer::console::console_panel;
 use crate::components::drawer::log::log_panel;
 use crate::components::drawer::monitoring::monitoring;
 use crate::components::drawer::size_button;
-use crate::components::panel::exercise::{hint_button, hint_list};
+use crate::components::panel::exercise::{hand_in_controls, hint_button, hint_list};
 use crate::components::time_bar::clock_bar;
 use crate::components::{send_if_some, send_on_event, with_inline_code};
 use crate::model::Model;
+use crate::model::choices::classroom::debrief::DebriefMsg;
 use crate::model::choices::classroom::drill::{
     DrillMsg, DrillState, DrillSymptoms, PARTITION_CAUSE, is_attempt_spent,
 };
@@ -34,8 +37,9 @@ pub(super) fn drill_panel(model: &Model, state: &DrillState, send: &Callback<Msg
             { problems(model, send) }
             { earlier_run_notice(model) }
             <div id={STAGE_ID} class="stage" tabindex="-1">
-                if let Some((result, review)) = &state.debrief {
-                    { debrief(model, state.drill.key, result, review, send) }
+                if let Some(open_debrief) = &state.debrief {
+                    { debrief(model, open_debrief, send) }
+                    { after_debrief(model, state, send) }
                 } else {
                     { symptoms(model, &state.symptoms) }
                     <p>{ with_inline_code(exercise.text.get(lang)) }</p>
@@ -53,6 +57,21 @@ pub(super) fn drill_panel(model: &Model, state: &DrillState, send: &Callback<Msg
                 { all_lessons_link(model) }
             </footer>
         </aside>
+    }
+}
+
+/// "Hand in", and the link to the next drill.
+fn after_debrief(model: &Model, state: &DrillState, send: &Callback<Msg>) -> Html {
+    let next_drill = state.drill.key.next(model.choices.classroom.stored.drill_seed);
+    html! {
+        <div class="in-sight after-debrief">
+            { hand_in_controls(model, send) }
+            if can_link_to_site(model) {
+                <a class="go-on" href={next_drill.to_query()}>
+                    { model.choices.lang.text("oncall-next") }
+                </a>
+            }
+        </div>
     }
 }
 
@@ -117,7 +136,7 @@ fn attempt_controls(model: &Model, state: &DrillState, send: &Callback<Msg>) -> 
                     { hint_button(model, &attempt, send) }
                     <button type="button" class={classes!(is_over.then_some("primary"))}
                         data-testid="finish-drill"
-                        onclick={send_on_event(send, DrillMsg::Finish.into())}>
+                        onclick={send_on_event(send, DebriefMsg::Open.into())}>
                         { lang.text(if is_over { "oncall-finish" } else { "oncall-give-up" }) }
                     </button>
                 </div>

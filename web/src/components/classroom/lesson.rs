@@ -7,6 +7,7 @@ use yew::{Callback, Html, classes, html};
 
 use super::cards::lesson_card;
 use super::checklist::checklist;
+use super::debrief::debrief;
 use super::lesson_outline::outline;
 use super::lesson_step::{current_step, step_controls, step_title};
 use super::progress::student_line;
@@ -14,9 +15,10 @@ use super::{can_link_to_site, problems};
 use crate::components::panel::exercise::{
     exercise_task, exercise_title, hand_in_controls, solutions,
 };
-use crate::components::panel::exercise_status::exercise_status;
+use crate::components::panel::exercise_status::{back_to_start_button, exercise_status};
 use crate::components::{send_on_event, with_inline_code};
 use crate::model::Model;
+use crate::model::choices::classroom::debrief::DebriefState;
 use crate::model::choices::classroom::lesson::{LessonMsg, LessonStage, LessonState, STAGE_ID};
 use crate::model::messages::{GuideMsg, Msg};
 
@@ -44,8 +46,8 @@ pub(super) fn lesson_panel(model: &Model, lesson: &LessonState, send: &Callback<
                 <div id={STAGE_ID} class="stage-title" tabindex="-1">{ title }</div>
             </div>
             // The key lets each stage begin at the top of its text, with its folds closed.
-            <div key={format!("{stage:?}")} class="stage" tabindex="0" data-testid="stage"
-                data-stage={stage_name(stage)}>
+            <div key={format!("{stage:?} {}", lesson.debrief.is_some())} class="stage" tabindex="0"
+                data-testid="stage" data-stage={stage_name(stage)}>
                 { problems(model, send) }
                 { super::earlier_run_notice(model) }
                 { text }
@@ -86,7 +88,10 @@ fn stage_parts(
                 foot: step_controls(model, lesson, index, stage, send),
             }
         }
-        LessonStage::Task => task_parts(model, lesson, send),
+        LessonStage::Task => match &lesson.debrief {
+            Some(state) => debrief_parts(model, state, send),
+            None => task_parts(model, lesson, send),
+        },
         LessonStage::End => StageParts {
             title: html! { <p>{ lang.text("lesson-end") }</p> },
             text: lesson_card(model),
@@ -121,6 +126,20 @@ fn task_parts(model: &Model, lesson: &LessonState, send: &Callback<Msg>) -> Stag
     };
     let cause = cause_question(model, lesson, is_solved, send);
     StageParts { title: exercise_title(model), text, foot: exercise_status(model, cause, send) }
+}
+
+/// The debrief, in place of the task.
+fn debrief_parts(model: &Model, state: &DebriefState, send: &Callback<Msg>) -> StageParts {
+    StageParts {
+        title: html! { <h2>{ model.choices.lang.text("lesson-debrief") }</h2> },
+        text: html! { <>{ debrief(model, state, send) }{ hand_in_controls(model, send) }</> },
+        foot: html! {
+            <div class="act">
+                if model.state().was_task_solved() { { next_lesson_link(model) } }
+                { back_to_start_button(model, send) }
+            </div>
+        },
+    }
 }
 
 /// The part of a task that asks for the incident's cause. While the student has yet to name it, as

@@ -130,10 +130,8 @@ pub(crate) fn hint_list(model: &Model, attempt: &Attempt) -> Html {
     // Once the goals hold, hints have nothing to add.
     if !attempt.is_met() {
         shown.extend(hints);
-        // Conditional hints say what to do next, so a drill withholds them until the student asks
-        // for a first hint. They are of no use once the attempt is lost.
-        let is_withheld = model.choices.classroom.drill().is_some() && requested_count == 0;
-        if !is_withheld && !attempt.is_lost() {
+        // Conditional hints say what to do next, which is of no use once the attempt is lost.
+        if model.state().may_advise_unasked() && !attempt.is_lost() {
             shown.extend(attempt.conditional_hints.iter());
         }
     }

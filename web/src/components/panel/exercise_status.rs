@@ -15,6 +15,7 @@ use super::exercise::reality_fold;
 use crate::components::classroom::next_lesson_link;
 use crate::components::{send_on_event, with_inline_code};
 use crate::model::Model;
+use crate::model::choices::classroom::debrief::DebriefMsg;
 use crate::model::choices::exercise::ExerciseMsg;
 use crate::model::messages::Msg;
 
@@ -31,9 +32,11 @@ pub(crate) fn exercise_status(model: &Model, cause: Html, send: &Callback<Msg>) 
 
     let is_solved = model.state().is_solved_and_settled(&attempt);
     let is_solution_kept = !is_solved && model.state().was_task_solved();
-    // In a drill, the goals would give the cause away.
-    let shows_goals = !model.state().activity().is_drill_like_task();
     let has_verdict = is_solved || attempt.is_lost() || !attempt.harms.is_empty();
+    // A solution that was played has no commands of the student to rate.
+    let has_debrief = model.state().activity().ends_with_debrief() && !attempt.is_solution_played;
+    // In a drill, the goals would give the cause away. A solved task with a debrief needs the room.
+    let hides_goals = model.state().activity().is_drill_like_task() || (is_solved && has_debrief);
     let met = attempt.goals_met.iter().filter(|is_met| **is_met).count();
     html! {
         <>
@@ -52,19 +55,40 @@ pub(crate) fn exercise_status(model: &Model, cause: Html, send: &Callback<Msg>) 
                     { attempt_outcome(model, &attempt) }
                 </div>
                 { cause }
-                if shows_goals && !has_verdict {
+                if !hides_goals && !has_verdict {
                     <b>{ text!(lang, "exercise-tally", met, count = exercise.goals.len()) }</b>
                 }
-                if shows_goals { <ul>{ goal_items(model, exercise, &attempt) }</ul> }
+                if !hides_goals { <ul>{ goal_items(model, exercise, &attempt) }</ul> }
             </section>
             <div class="act">
-                if is_solved || is_solution_kept { { next_lesson_link(model) } }
-                <button type="button" class="screen-link" data-testid="exercise-back"
-                    onclick={send_on_event(send, Msg::Exercise(ExerciseMsg::BackToStart))}>
-                    { lang.text("exercise-back") }
-                </button>
+                if has_debrief { { debrief_button(model, is_solved, send) } }
+                // The way on from a solved task leads through its debrief.
+                if (is_solved && !has_debrief) || is_solution_kept { { next_lesson_link(model) } }
+                { back_to_start_button(model, send) }
             </div>
         </>
+    }
+}
+
+/// The button that ends the attempt with its debrief. Before the task is solved, it warns that the
+/// debrief shows the solution.
+fn debrief_button(model: &Model, is_solved: bool, send: &Callback<Msg>) -> Html {
+    let (class, key) =
+        if is_solved { ("primary", "oncall-finish") } else { ("screen-link", "lesson-give-up") };
+    html! {
+        <button type="button" {class} data-testid="open-debrief"
+            onclick={send_on_event(send, DebriefMsg::Open.into())}>
+            { model.choices.lang.text(key) }
+        </button>
+    }
+}
+
+pub(crate) fn back_to_start_button(model: &Model, send: &Callback<Msg>) -> Html {
+    html! {
+        <button type="button" class="screen-link" data-testid="exercise-back"
+            onclick={send_on_event(send, Msg::Exercise(ExerciseMsg::BackToStart))}>
+            { model.choices.lang.text("exercise-back") }
+        </button>
     }
 }
 
@@ -225,8 +249,9 @@ fn guidance(model: &Model, attempt: &Attempt) -> Html {
     let lang = model.choices.lang;
     let steps = &model.runs.on_screen().run().scenario().steps;
     let mistake = attempt.mistake_step.map(|index| &steps[index]);
+    let may_advise = model.state().may_advise_unasked();
     // Once the goals hold, an earlier mistake no longer needs explaining.
-    let shown_mistake = if attempt.is_met() { None } else { mistake };
+    let shown_mistake = if attempt.is_met() || !may_advise { None } else { mistake };
 
     // The student is stuck if nothing is under way, there is no other advice to give, and the
     // cluster is waiting for nothing that ends soon.
@@ -241,7 +266,7 @@ fn guidance(model: &Model, attempt: &Attempt) -> Html {
         (attempt.is_lost() && model.state().activity().hides_cluster(), "lesson-lost-for-good"),
         (attempt.is_lost() && model.state().was_task_solved(), "lesson-experiment-failed"),
         (attempt.is_lost(), "lesson-lost"),
-        (is_stuck, "exercise-idle"),
+        (is_stuck && may_advise, "exercise-idle"),
     ];
     html! {
         <>

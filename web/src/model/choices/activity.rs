@@ -7,7 +7,9 @@ use scenario::story::InputMode;
 use scenario::{Request, RunInput};
 
 use super::classroom::CoursePage;
-use super::classroom::drill::{DrillMsg, DrillState, refusal_in_drill, refusal_while_hidden};
+use super::classroom::drill::{
+    DrillMsg, DrillState, refusal_in_drill, refusal_on_call, refusal_while_hidden,
+};
 use super::classroom::lesson::{LessonMsg, LessonStage, LessonState};
 use super::overlays::OverlayMsg;
 use super::sheet::SheetKind;
@@ -121,6 +123,8 @@ impl Activity<'_> {
         for request in requests {
             let reason = if has_drill_rules {
                 refusal_in_drill(request, session.run().named_cause())
+            } else if self.ends_with_debrief() {
+                refusal_on_call(request)
             } else {
                 refusal_while_hidden(request)
             };
@@ -178,6 +182,18 @@ impl Activity<'_> {
     /// Whether steps play as a presentation: quickly, with short pauses for what moves.
     pub(crate) fn is_presentation(self) -> bool {
         matches!(self, Activity::Tour | Activity::Story)
+    }
+
+    /// Whether this is a drill, or a lesson whose task has a debrief. Both leave the student alone
+    /// until then, and give no advice unasked.
+    pub(crate) fn ends_with_debrief(self) -> bool {
+        match self {
+            Activity::Free | Activity::Tour | Activity::Story | Activity::CoursePage => false,
+            Activity::Lesson(_, session) => {
+                session.scenario.exercise.as_ref().is_some_and(|task| task.has_debrief)
+            }
+            Activity::Drill(..) => true,
+        }
     }
 
     /// Whether this is a lesson that currently hides the picture for a `find out` task.

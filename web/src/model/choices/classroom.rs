@@ -5,6 +5,7 @@
 
 pub(crate) mod answers;
 pub(crate) mod checklist;
+pub(crate) mod debrief;
 pub(crate) mod drill;
 pub(crate) mod editor;
 pub(crate) mod hand_in_all;
@@ -25,6 +26,7 @@ use super::share::Address;
 use crate::model::messages::{Effect, Update};
 use crate::model::runs::storage::StorageArea;
 use answers::CollectedAnswers;
+use debrief::DebriefMsg;
 use drill::{DrillMsg, DrillState};
 use editor::{EditorMsg, LessonEditor};
 use hand_in_all::{HandInAll, HandInAllMsg};
@@ -42,6 +44,7 @@ pub(crate) const OWN_LESSONS_HEADING_ID: &str = "own-title";
 pub(crate) enum ClassroomMsg {
     Lesson(LessonMsg),
     Drill(DrillMsg),
+    Debrief(DebriefMsg),
     Trainer(TrainerMsg),
     Editor(EditorMsg),
     Progress(ProgressMsg),

@@ -203,6 +203,12 @@ impl State<'_> {
             && !self.runs.is_electing()
     }
 
+    /// Whether the page may comment on what the student has tried, with a conditional hint or a
+    /// known mistake. An exercise with a debrief does so only once the student has asked for a hint.
+    pub(crate) fn may_advise_unasked(self) -> bool {
+        !self.activity().ends_with_debrief() || self.choices.exercise.hints_shown > 0
+    }
+
     pub(crate) fn can_hand_in(self) -> bool {
         self.choices.mode != LayoutMode::Embed
     }

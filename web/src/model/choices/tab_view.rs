@@ -23,7 +23,7 @@ use std::fmt;
 use sim::Millis;
 use view::inspect::Tab;
 
-use super::classroom::drill::DrillEnd;
+use super::classroom::debrief::AttemptEnd;
 use super::classroom::lesson::{LessonPlace, LessonState};
 use super::console::ConsoleTranscript;
 use super::drawer::DrawerTab;
@@ -40,7 +40,7 @@ pub(crate) struct TabView {
     /// The shown moment; `None` for the newest.
     pub(crate) cursor: Option<Millis>,
     pub(crate) is_paused: bool,
-    pub(crate) debrief: Option<DrillEnd>,
+    pub(crate) debrief: Option<AttemptEnd>,
     /// Whether the tab showed a lesson of the course.
     pub(crate) is_lesson: bool,
     pub(crate) lesson_place: LessonPlace,
@@ -62,7 +62,7 @@ impl TabView {
             run: run_label(&runs.current),
             cursor: runs.playback.cursor,
             is_paused: !runs.playback.clock.is_playing(),
-            debrief: choices.classroom.drill().and_then(|drill| drill.end),
+            debrief: choices.classroom.debrief().map(|debrief| debrief.end),
             is_lesson: choices.classroom.lesson().is_some(),
             lesson_place: choices.classroom.lesson().map(LessonState::place).unwrap_or_default(),
             inspector: choices.panel.chosen_inspector(),
@@ -108,7 +108,7 @@ impl TabView {
             ["paused"] => self.is_paused = true,
             ["debrief", "at", ms, "after", inputs] => {
                 let at = Millis(ms.parse().ok()?);
-                self.debrief = Some(DrillEnd { at, input_count: inputs.parse().ok()? });
+                self.debrief = Some(AttemptEnd { at, input_count: inputs.parse().ok()? });
             }
             ["lesson"] => self.is_lesson = true,
             ["read", "before", step] => self.lesson_place.first_unread = Some(step.parse().ok()?),
@@ -136,7 +136,7 @@ impl fmt::Display for TabView {
         if self.is_paused {
             writeln!(f, "paused")?;
         }
-        if let Some(DrillEnd { at: Millis(ms), input_count }) = self.debrief {
+        if let Some(AttemptEnd { at: Millis(ms), input_count }) = self.debrief {
             writeln!(f, "debrief at {ms} after {input_count}")?;
         }
         if self.is_lesson {

@@ -13,6 +13,7 @@ use super::tab::MemoryArea;
 use super::*;
 use crate::model::choices::classroom::CoursePage;
 use crate::model::choices::classroom::answers::ReplayBudget;
+use crate::model::choices::classroom::debrief::DebriefMsg;
 use crate::model::choices::classroom::drill::{DrillMsg, PARTITION_CAUSE, refusal_in_drill};
 use crate::model::choices::classroom::editor::{
     CheckState, DraftField, EXAMPLE, EditorMsg, LessonEditor,
@@ -311,7 +312,7 @@ fn drill_hides_its_cause_until_the_debrief() {
 
     solve(&mut model);
     assert!(model.state().activity().hides_cluster());
-    send(&mut model, DrillMsg::Finish.into());
+    send(&mut model, DebriefMsg::Open.into());
     assert!(!model.state().activity().hides_cluster());
     assert_eq!(
         model.choices.classroom.students.progress().drill(DrillKey::Drill(7)),
@@ -322,11 +323,11 @@ fn drill_hides_its_cause_until_the_debrief() {
         "it replays"
     );
     let marks = |model: &Model| {
-        let (_, review) = model.choices.classroom.drill()?.debrief.as_ref()?;
+        let review = &model.choices.classroom.debrief()?.review;
         review.is_done().then(|| review.commands().iter().map(|it| it.rating).collect::<Vec<_>>())
     };
     while marks(&model).is_none() {
-        send(&mut model, DrillMsg::Review.into());
+        send(&mut model, DebriefMsg::Review.into());
     }
     assert_eq!(marks(&model), Some(vec![CommandRating::Useful]));
 }
@@ -386,7 +387,7 @@ fn a_restart_after_the_first_change_is_a_second_attempt() {
 
         tab.send(DrillMsg::NameCause(number.scenario_id()));
         solve(&mut tab.model);
-        tab.send(DrillMsg::Finish);
+        tab.send(DebriefMsg::Open);
         assert_eq!(tab.model.choices.classroom.students.progress().drill(number), status, "{line}");
         tab.send(Msg::Exercise(ExerciseMsg::CopyAnswer));
         let link = tab
@@ -487,7 +488,7 @@ fn each_drill_opens_with_something_from_its_cluster() {
 fn a_solution_that_was_seen_stays_assisted_on_a_new_page() {
     let number = DrillKey::Ticket(5);
     let mut first = opened(&number.to_query(), "");
-    send(&mut first, DrillMsg::Finish.into());
+    send(&mut first, DebriefMsg::Open.into());
     visit(&mut first, "?lesson=majority", "");
     lesson(&mut first, LessonMsg::ToTask);
     send(&mut first, Msg::Exercise(ExerciseMsg::SawSolution));
@@ -498,7 +499,7 @@ fn a_solution_that_was_seen_stays_assisted_on_a_new_page() {
     visit(&mut model, &number.to_query(), "");
     send(&mut model, DrillMsg::NameCause(number.scenario_id()).into());
     solve(&mut model);
-    send(&mut model, DrillMsg::Finish.into());
+    send(&mut model, DebriefMsg::Open.into());
     visit(&mut model, "?lesson=majority", "");
     lesson(&mut model, LessonMsg::ToTask);
     solve(&mut model);

@@ -6,6 +6,7 @@ use view::inspect::Tab;
 use super::classroom::{lesson, opened, until, visit};
 use super::tab::MemoryArea;
 use super::*;
+use crate::model::choices::classroom::debrief::DebriefMsg;
 use crate::model::choices::classroom::drill::DrillMsg;
 use crate::model::choices::classroom::lesson::{LessonMsg, LessonStage};
 use crate::model::choices::classroom::progress::ProgressMsg;
@@ -84,11 +85,11 @@ fn a_reload_keeps_a_paused_clock_paused_but_another_drill_runs() {
 #[test]
 fn a_reload_keeps_the_debrief_as_it_was_judged() {
     let debrief = |model: &Model| {
-        let (debrief, _) = model.choices.classroom.drill()?.debrief.as_ref()?;
+        let debrief = &model.choices.classroom.debrief()?.result;
         Some(format!("{debrief:?}"))
     };
     let mut model = opened("?ticket=5", "");
-    send(&mut model, DrillMsg::Finish.into());
+    send(&mut model, DebriefMsg::Open.into());
     for _ in 0..5 {
         send(&mut model, TICK);
     }

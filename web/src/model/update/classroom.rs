@@ -30,6 +30,7 @@ impl Model {
         let effects = match msg {
             ClassroomMsg::Lesson(msg) => return self.handle_lesson(msg),
             ClassroomMsg::Drill(msg) => return self.handle_drill(msg),
+            ClassroomMsg::Debrief(msg) => return self.handle_debrief(msg),
             ClassroomMsg::Trainer(msg) => {
                 return classroom.handle_trainer(msg, &lab_address, copied, lang);
             }

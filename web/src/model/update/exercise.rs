@@ -37,6 +37,7 @@ impl Model {
             ExerciseMsg::BackToStart => {
                 if let Some(lesson) = self.choices.classroom.lesson_mut() {
                     lesson.reset_checklist();
+                    lesson.debrief = None;
                 }
                 self.runs.playback.clock.mode = PlayMode::Paused;
                 self.choices.console.target = None;

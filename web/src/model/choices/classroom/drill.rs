@@ -2,23 +2,18 @@
 //! which judges the attempt, the cluster is hidden: the page shows only the symptoms and what the
 //! real tools would show, and refuses requests that only a simulator could serve.
 
-use course::drill::DrillReview;
-use course::{Debrief, Drill};
+use course::Drill;
 use scenario::{Query, Request, Run, Text, begins_repair};
-use sim::{Cluster, Command, Millis, PdCommand};
+use sim::{Cluster, Command, PdCommand};
 use text::Lang;
 
+use super::debrief::DebriefState;
 use crate::model::choices::console::answer_entries;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum DrillMsg {
     /// The student names the cause, by the ID of the drill that has it.
     NameCause(&'static str),
-    Finish,
-    /// Do a slice of the review of the commands.
-    Review,
-    /// Play the run in the picture, from just before this moment.
-    Replay(Millis),
     Restart,
 }
 
@@ -28,18 +23,8 @@ pub(crate) struct DrillState {
     pub(crate) symptoms: DrillSymptoms,
     /// The causes to choose from, each with the ID of its drill.
     pub(crate) causes: Vec<(&'static str, Text)>,
-    /// The judgement and the review of the student's commands, once the drill is finished.
-    pub(crate) debrief: Option<(Debrief, DrillReview)>,
-    /// The point of the run that the debrief judges. The clock may run on after it.
-    pub(crate) end: Option<DrillEnd>,
-}
-
-/// The point at which the student has finished a drill.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct DrillEnd {
-    pub(crate) at: Millis,
-    /// The number of the run's inputs by then.
-    pub(crate) input_count: usize,
+    /// `None` until the drill is finished.
+    pub(crate) debrief: Option<Box<DebriefState>>,
 }
 
 impl DrillState {
@@ -50,18 +35,7 @@ impl DrillState {
             symptoms: DrillSymptoms::from_run(start),
             causes: course::drill::causes(),
             debrief: None,
-            end: None,
         }
-    }
-
-    /// Judges `run` as it is now, and opens the debrief. Returns whether the drill is passed, or
-    /// `None` if it has not begun.
-    pub(crate) fn open_debrief(&mut self, run: &Run) -> Option<bool> {
-        let debrief = self.drill.debrief(run)?;
-        let is_passed = debrief.is_passed();
-        self.debrief = Some((debrief, DrillReview::new(run)));
-        self.end = Some(DrillEnd { at: run.now(), input_count: run.record().inputs.len() });
-        Some(is_passed)
     }
 }
 
@@ -143,6 +117,15 @@ pub(crate) fn refusal_while_hidden(request: &Request) -> Option<&'static str> {
     }
 }
 
+/// The text key of the reason why an operator on call could not give a request, or `None` if the
+/// real tools have it.
+pub(crate) fn refusal_on_call(request: &Request) -> Option<&'static str> {
+    let Request::Command(command) = request else { return refusal_while_hidden(request) };
+    // TiUP's commands for the whole of PD are parsed as these two, so they count as real.
+    let is_tiup = matches!(command, Command::Pd(PdCommand::StartPd | PdCommand::StopPd));
+    if request.is_real() || is_tiup { None } else { Some("oncall-not-real") }
+}
+
 /// The text key of the reason why a drill refuses a request, or `None` if it accepts it. A drill
 /// takes only commands that exist in a real cluster, and a repair only after the student has named
 /// a cause. Only the named cause counts here, not the true one, so a refusal gives nothing away.
@@ -150,17 +133,13 @@ pub(crate) fn refusal_in_drill(
     request: &Request,
     named_cause: Option<&str>,
 ) -> Option<&'static str> {
-    let Request::Command(command) = request else { return refusal_while_hidden(request) };
-    // TiUP's commands for the whole of PD are parsed as these two, so they count as real.
-    let is_tiup = matches!(command, Command::Pd(PdCommand::StartPd | PdCommand::StopPd));
-    if named_cause == Some(PARTITION_CAUSE) && matches!(command, Command::Heal(_)) {
-        // No real command mends a network link, so `heal` stands for the network team.
-        refusal_while_hidden(request)
-    } else if !request.is_real() && !is_tiup {
-        Some("oncall-not-real")
-    } else if named_cause.is_none() && begins_repair(request) {
-        Some("oncall-name-first")
-    } else {
-        None
+    // No real command mends a network link, so `heal` stands for the network team.
+    let is_heal = matches!(request, Request::Command(Command::Heal(_)));
+    if is_heal && named_cause == Some(PARTITION_CAUSE) {
+        return refusal_while_hidden(request);
     }
+    if let Some(reason) = refusal_on_call(request) {
+        return Some(reason);
+    }
+    if named_cause.is_none() && begins_repair(request) { Some("oncall-name-first") } else { None }
 }

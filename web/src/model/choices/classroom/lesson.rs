@@ -13,6 +13,7 @@ use sim::sorted::SortedMap;
 use view::guide::{ActionKind, AllowedActions};
 
 use super::checklist::{CHECKLIST_ID, Checklist, gives_up_unseen_store};
+use super::debrief::DebriefState;
 use crate::model::choices::activity::Admission;
 use crate::model::runs::session::Session;
 
@@ -137,7 +138,7 @@ pub(crate) struct StageArrival {
 }
 
 /// The state of an open lesson, apart from its run.
-#[derive(Debug, Default)]
+#[derive(Default)]
 pub(crate) struct LessonState {
     /// The name under which its progress is kept; `None` for an own lesson outside a course.
     pub(crate) progress_key: Option<String>,
@@ -153,6 +154,8 @@ pub(crate) struct LessonState {
     pub(crate) is_revealed: bool,
     /// Whether the student has solved the task since the lesson was opened.
     pub(crate) was_solved: bool,
+    /// The debrief of the task, while it is open.
+    pub(crate) debrief: Option<Box<DebriefState>>,
     read_steps: ReadSteps,
     is_at_task: bool,
     /// Whether the student has used the lesson. Until then it leaves the focus alone.
@@ -271,7 +274,7 @@ impl LessonState {
         let scenario = session.run().scenario();
         let has_find_out_task =
             scenario.exercise.as_ref().is_some_and(|task| task.is_without_picture);
-        if !has_find_out_task || self.is_revealed {
+        if !has_find_out_task || self.is_revealed || self.debrief.is_some() {
             return false;
         }
         match self.stage_in(session) {

@@ -6,7 +6,7 @@ use view::scene::Layer;
 
 use super::random::{random_entity, random_move, replay, watch};
 use super::*;
-use crate::model::choices::classroom::drill::DrillMsg;
+use crate::model::choices::classroom::debrief::DebriefMsg;
 use crate::model::choices::classroom::lesson::LessonMsg;
 use crate::model::choices::drawer::{DrawerMsg, DrawerTab};
 use crate::model::choices::settings::LogFilter;
@@ -102,7 +102,7 @@ fn random_choice(model: &Model, random: &mut Prng) -> Msg {
             LessonMsg::Predict(0).into(),
             LessonMsg::ToTask.into(),
             LessonMsg::RevealPicture.into(),
-            DrillMsg::Finish.into(),
+            DebriefMsg::Open.into(),
             Msg::Exercise(ExerciseMsg::Hint),
             Msg::Exercise(ExerciseMsg::BackToStart),
         ]);
