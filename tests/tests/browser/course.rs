@@ -243,11 +243,31 @@ fn ensure_in_sight(browser: &Browser, selectors: &[&str]) -> Result<()> {
 }
 
 #[test]
+fn the_game_day_has_every_chart_in_sight_and_ends_with_the_debrief() -> Result<()> {
+    let browser = Browser::blank()?;
+    browser.resize(1366, 768)?;
+    browser.visit("../course/?lesson=game-day")?;
+    browser.test_id("to-task")?.click()?;
+    ensure_in_sight(
+        &browser,
+        &[".chart figcaption", ".chart.strip ul", ".alert", "#console-input", &id("open-debrief")],
+    )?;
+
+    enter(&browser, "ssh tikv-5 sudo mount -a")?;
+    browser.click_at(&id("open-debrief"))?;
+    wait_for_text(&browser, &id("reviewed"), "Useful")?;
+    ensure!(browser.count(&id("terminal"))? == 0, "the picture has not returned");
+    // A student without a name can hand in, too.
+    browser.test_id("exercise-link")?.click()?;
+    ensure!(link(&browser)?.contains("#v"), "the answer has no link");
+    ensure_no_errors(&browser)
+}
+
+#[test]
 fn a_drill_keeps_its_next_step_in_sight_on_a_laptop() -> Result<()> {
     let browser = Browser::blank()?;
     browser.resize(1366, 768)?;
     browser.visit("../course/?drill=101&class")?;
-    // Only a student with a name can hand in.
     browser.test_id("student")?.send_keys(&format!("Ann{ENTER}"))?;
     ensure_in_sight(
         &browser,

@@ -8,6 +8,7 @@ mod cures;
 mod drill_endings;
 mod drills;
 mod format;
+mod game_day;
 mod judge;
 mod lesson_outcomes;
 mod library;

@@ -27,6 +27,8 @@ const COURSE_EXCEPTIONS: &[Exception] = &[
         "tiup cluster stop",
         FilesCannotTell("no file shows that the silent stores have no process"),
     ),
+    ("game-day", "pd-ctl unsafe remove-failed-stores", GIVES_UP_DATA),
+    ("game-day", "tiup cluster scale-in", REMOVES_DEAD_NODE),
     ("drill-disks-lost", "pd-ctl unsafe remove-failed-stores", GIVES_UP_DATA),
     (
         "scale-in",

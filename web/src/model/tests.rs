@@ -415,6 +415,7 @@ mod fading;
 mod filter;
 mod focus;
 mod free_play;
+mod game_day;
 mod gone;
 mod guide;
 mod hunt;

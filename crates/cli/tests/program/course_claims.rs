@@ -57,7 +57,7 @@ fn a_solution_looks_at_each_disk_before_it_gives_up_the_store() {
             }
         }
     }
-    assert_eq!(given_up, 5);
+    assert_eq!(given_up, 8);
 }
 
 #[test]

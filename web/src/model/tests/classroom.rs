@@ -687,6 +687,6 @@ mod slow {
             );
             count += 1;
         }
-        assert!(count >= 18, "{count}");
+        assert!(count >= 19, "{count}");
     }
 }

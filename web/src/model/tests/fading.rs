@@ -151,7 +151,7 @@ fn each_lesson_has_a_card_with_real_commands_only() {
 }
 
 #[test]
-fn the_last_lesson_asks_for_the_cause_before_the_repair() {
+fn the_lesson_on_tikv_18440_asks_for_the_cause_before_the_repair() {
     let mut model = at_task("missing-tiflash-replica");
     type_line(&mut model, "pd-ctl operator add remove-peer 110 21");
     assert_eq!(model.state().attempt().map(|attempt| attempt.command_count), Some(0));

@@ -21,7 +21,7 @@ fn stored_view(model: &Model) -> TabView {
 }
 
 /// Loads the course's page with this `query` in the tab of `model`.
-fn load_course(model: &mut Model, query: &str) -> Model {
+pub(super) fn load_course(model: &mut Model, query: &str) -> Model {
     let view = stored_view(model);
     let mut loaded =
         opened("", "").with_restored_runs(&model.runs.journal(&[]), PreviousExit::TabClosed);
