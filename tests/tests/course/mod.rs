@@ -14,6 +14,7 @@ mod lesson_outcomes;
 mod library;
 mod own_course;
 mod progress;
+mod quoted_commands;
 mod safety;
 mod shortcuts;
 
