@@ -1,5 +1,5 @@
-//! Other ways through the game day than its solution, which `regionscope check` plays. In variant 0,
-//! stores 1, 2 and 20 are in the lost data center, and store 5 has an unmounted disk.
+//! Other ways through the game day than its solution, which `regionscope check` plays.
+//! In variant 0, stores 1, 2 and 20 are in the lost data center, and store 5 has an unmounted disk.
 
 use scenario::library;
 
