@@ -2,6 +2,7 @@
 
 use commands::LogSource;
 use sim::host::data_dir;
+use sim::sorted::StableSort;
 use sim::store::Engine;
 use sim::tiup::TiupRole;
 use sim::{Cluster, Host, NodeLog};
@@ -32,7 +33,7 @@ pub(super) fn list(host: &Host<'_>, path: &str) -> Option<Vec<String>> {
             Engine::TiFlash => entries.extend(TIFLASH_ENTRIES),
         }
     }
-    entries.sort_unstable();
+    entries.stable_sort();
     Some(entries.into_iter().map(str::to_owned).collect())
 }
 
