@@ -19,7 +19,7 @@ use crate::components::{send_if_some, send_on_event, with_inline_code};
 use crate::model::Model;
 use crate::model::choices::classroom::debrief::DebriefMsg;
 use crate::model::choices::classroom::drill::{
-    DrillMsg, DrillState, DrillSymptoms, PARTITION_CAUSE, is_attempt_spent,
+    DrillMsg, DrillState, DrillSymptoms, PARTITION_CAUSE, has_repaired_or_harmed,
 };
 use crate::model::choices::classroom::lesson::STAGE_ID;
 use crate::model::messages::Msg;
@@ -28,7 +28,7 @@ use crate::model::messages::Msg;
 pub(super) fn drill_panel(model: &Model, state: &DrillState, send: &Callback<Msg>) -> Html {
     let lang = model.choices.lang;
     let Some(exercise) = &state.drill.scenario.exercise else { return Html::default() };
-    let is_attempted = state.debrief.is_some() || is_attempt_spent(model.runs.run());
+    let is_attempted = state.debrief.is_some() || has_repaired_or_harmed(model.runs.run());
     let restart_key = if is_attempted { "oncall-restart-counts" } else { "oncall-restart" };
     html! {
         <aside class="lesson drill" aria-labelledby="course-title" data-testid="lesson">
@@ -106,7 +106,7 @@ fn attempt_controls(model: &Model, state: &DrillState, send: &Callback<Msg>) -> 
     let is_solved = attempt.is_solved();
     let (class, alarm_key) = alarm_class_and_key(&attempt);
     // Once the student has begun a repair that has not worked, say why it has not.
-    let has_failed_repair = !is_solved && !attempt.is_met() && is_attempt_spent(run);
+    let has_failed_repair = !is_solved && !attempt.is_met() && has_repaired_or_harmed(run);
     let reason = if has_failed_repair { course::repair_failure(run) } else { None };
 
     // The drill is over when it cannot be solved any more, or is both repaired and diagnosed.

@@ -131,7 +131,7 @@ pub(crate) fn hint_list(model: &Model, attempt: &Attempt) -> Html {
     if !attempt.is_met() {
         shown.extend(hints);
         // Conditional hints say what to do next, which is of no use once the attempt is lost.
-        if model.state().may_advise_unasked() && !attempt.is_lost() {
+        if model.state().may_show_advice() && !attempt.is_lost() {
             shown.extend(attempt.conditional_hints.iter());
         }
     }

@@ -249,7 +249,7 @@ fn guidance(model: &Model, attempt: &Attempt) -> Html {
     let lang = model.choices.lang;
     let steps = &model.runs.on_screen().run().scenario().steps;
     let mistake = attempt.mistake_step.map(|index| &steps[index]);
-    let may_advise = model.state().may_advise_unasked();
+    let may_advise = model.state().may_show_advice();
     // Once the goals hold, an earlier mistake no longer needs explaining.
     let shown_mistake = if attempt.is_met() || !may_advise { None } else { mistake };
 

@@ -184,8 +184,8 @@ impl Activity<'_> {
         matches!(self, Activity::Tour | Activity::Story)
     }
 
-    /// Whether this is a drill, or a lesson whose task has a debrief. Both leave the student alone
-    /// until then, and give no advice unasked.
+    /// Whether this is a drill, or a lesson whose task has a debrief. Neither gives advice before
+    /// the student asks for a hint.
     pub(crate) fn ends_with_debrief(self) -> bool {
         match self {
             Activity::Free | Activity::Tour | Activity::Story | Activity::CoursePage => false,

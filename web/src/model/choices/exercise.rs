@@ -205,7 +205,7 @@ impl State<'_> {
 
     /// Whether the page may comment on what the student has tried, with a conditional hint or a
     /// known mistake. An exercise with a debrief does so only after a hint was asked for.
-    pub(crate) fn may_advise_unasked(self) -> bool {
+    pub(crate) fn may_show_advice(self) -> bool {
         !self.activity().ends_with_debrief() || self.choices.exercise.hints_shown > 0
     }
 

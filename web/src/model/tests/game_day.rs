@@ -42,10 +42,10 @@ fn the_task_takes_only_real_commands_and_advises_only_after_a_hint() {
     type_line(&mut model, "ssh tikv-5 sudo mount -a");
     assert_eq!(model.state().attempt().map(|attempt| attempt.command_count), Some(1));
 
-    assert!(!model.state().may_advise_unasked());
+    assert!(!model.state().may_show_advice());
     send(&mut model, Msg::Exercise(ExerciseMsg::Hint));
-    assert!(model.state().may_advise_unasked());
-    assert!(opened("?lesson=convergence", "").state().may_advise_unasked());
+    assert!(model.state().may_show_advice());
+    assert!(opened("?lesson=convergence", "").state().may_show_advice());
 }
 
 #[test]

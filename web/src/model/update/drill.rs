@@ -7,7 +7,7 @@ use scenario::{Run, RunInput, SavedRun};
 use crate::model::Model;
 use crate::model::choices::action::InputSubmission;
 use crate::model::choices::classroom::CoursePage;
-use crate::model::choices::classroom::drill::{DrillMsg, DrillState, is_attempt_spent};
+use crate::model::choices::classroom::drill::{DrillMsg, DrillState, has_repaired_or_harmed};
 use crate::model::choices::classroom::lesson::STAGE_ID;
 use crate::model::messages::{Effect, Update};
 
@@ -54,7 +54,7 @@ impl Model {
         let start = SavedRun::at_exercise_start(state.drill.scenario.clone());
         let mut effects = vec![Effect::Focus(STAGE_ID.into())];
         let had_debrief = state.debrief.take().is_some();
-        if had_debrief || is_attempt_spent(self.runs.run()) {
+        if had_debrief || has_repaired_or_harmed(self.runs.run()) {
             self.choices.exercise.saw_solution = true;
             effects.extend(self.choices.classroom.record_status(ProgressStatus::Shown, &self.runs));
         }

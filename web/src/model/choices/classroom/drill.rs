@@ -39,9 +39,9 @@ impl DrillState {
     }
 }
 
-/// Whether restarting the drill of `run` counts as a second attempt: the student has begun a
-/// repair, or has done harm while investigating, for example by starting a given-up store.
-pub(crate) fn is_attempt_spent(run: &Run) -> bool {
+/// Whether the student has begun a repair, or has done harm while investigating, for example by
+/// starting a given-up store. A restart of the drill then counts as a second attempt.
+pub(crate) fn has_repaired_or_harmed(run: &Run) -> bool {
     run.is_repair_begun() || run.attempt(0).is_some_and(|attempt| attempt.is_lost())
 }
 
