@@ -11,6 +11,7 @@ use super::plan_scripts::{cure_of, filled_in};
 use super::situation::Situation;
 
 const AGAIN: &str = "Run it again, after any checks that it depends on? [yes/no] ";
+const CHECK_AGAIN: &str = "Check again, and go on if it passes? [yes/no] ";
 const DONE: &str = "All steps are done";
 const DELETE: &str = "store delete 1";
 const ADDRESS_CHECK: &str = "select(.address ==";
@@ -70,8 +71,25 @@ fn a_failed_scale_out_asks_for_its_login_again() {
     assert!(status == 0 && output.contains(DONE), "{output}");
     // The gate of the earlier deletion does not belong to this step.
     let lines = after_offer(&output);
-    assert_eq!(lines[1], "    SCALE_OUT_LOGIN=''", "{output}");
-    assert_eq!(lines[3], "$ tiup cluster scale-out prod scale-out.yml -u root -p", "{output}");
+    assert!(lines[0].ends_with("They are now []"), "{output}");
+    assert_eq!(lines[2], "$ tiup cluster scale-out prod scale-out.yml -u root -p", "{output}");
+}
+
+#[test]
+fn a_scale_out_that_is_finished_by_hand_leads_to_the_next_step() {
+    for (is_finished, expected_status) in [(true, 0), (false, 1)] {
+        let (run, script) = lost_store("1,2,3");
+        // TiUP adds the node, and fails all the same.
+        let script = script.replace("; do prepare_scale_out", " && false; do prepare_scale_out");
+
+        let ScriptResult { status, output, .. } =
+            in_terminal(Machines::default(), (run, script), |_, output| {
+                !output.ends_with(AGAIN) && (is_finished || !output.contains("start them yourself"))
+            });
+
+        assert_eq!(status, expected_status, "{output}");
+        assert!(output.contains("start them yourself"), "{output}");
+    }
 }
 
 #[test]
@@ -86,7 +104,7 @@ fn without_a_terminal_nothing_is_offered() {
             run_script_with(ScriptInput::Pipe, &mut machines, &script, &mut run, 40, |_, _| true);
 
         assert!(status == 1 && output.contains("Stopped in step"), "{output}");
-        assert!(!output.contains(AGAIN), "{output}");
+        assert!(!output.contains(AGAIN) && !output.contains(CHECK_AGAIN), "{output}");
     }
 }
 
@@ -122,7 +140,7 @@ fn an_unanswered_check_is_repeated_with_those_before_it() {
         in_terminal(failing(&[ADDRESS_CHECK]), lost_store("1,2,3,4"), |_, _| true);
 
     assert!(status == 0 && output.contains(DONE), "{output}");
-    assert_eq!(after_offer(&output)[..3], ["true", "true", ""], "{output}");
+    assert!(output.contains(&format!("{CHECK_AGAIN}\ntrue\ntrue\n\n3. ")), "{output}");
 }
 
 #[test]
@@ -131,9 +149,9 @@ fn a_check_that_prints_false_is_not_offered_again() {
     let script = script.replacen("query() {", "query() { echo false; return;", 1);
 
     let ScriptResult { status, output, .. } =
-        in_terminal(Machines::default(), (run, script), |_, output| !output.ends_with(AGAIN));
+        in_terminal(Machines::default(), (run, script), |_, output| !output.ends_with(CHECK_AGAIN));
 
-    assert!(status == 1 && !output.contains(AGAIN), "{output}");
+    assert!(status == 1 && !output.contains(CHECK_AGAIN), "{output}");
 }
 
 #[test]

@@ -18,7 +18,7 @@ use crate::cure::traits::{ScriptMode, StepEffect, StepProgram, SuccessSign};
 use crate::cure::waits::ExpectedAnswer;
 
 /// The variables of `script.sh` that hold its messages, with the keys of those.
-const MESSAGES: [(&str, &str); 16] = [
+const MESSAGES: [(&str, &str); 19] = [
     ("all_done", "script-done"),
     ("left_to_check", "script-left-to-check"),
     ("silent", "script-silent"),
@@ -33,7 +33,10 @@ const MESSAGES: [(&str, &str); 16] = [
     ("too_late", "script-too-late"),
     ("waiting", "script-waiting"),
     ("again", "script-again"),
+    ("check_again", "script-check-again"),
+    ("added_by_hand", "script-added-by-hand"),
     ("login_help", "script-login"),
+    ("current_login", "script-current-login"),
     ("other_login", "script-other-login"),
 ];
 
@@ -265,7 +268,9 @@ fn step_lines(
     }
 
     if runs_scale_out(step) {
-        return vec![format!("until attempt {command} {LOGIN_FLAGS}; do retry_scale_out; done")];
+        return vec![format!(
+            "until attempt {command} {LOGIN_FLAGS}; do prepare_scale_out_retry || break; done"
+        )];
     }
 
     let line = match success {
@@ -273,7 +278,7 @@ fn step_lines(
         SuccessSign::Status | SuccessSign::Reviewed => format!("run {command}"),
         SuccessSign::StatusOrAsk(_) => format!("{command} || has_failed=yes"),
         // The file would also catch what `run` prints.
-        SuccessSign::FileWritten => format!("until {command}; do retry \"$failed\"; done"),
+        SuccessSign::FileWritten => format!("until {command}; do prepare_retry \"$failed\"; done"),
         SuccessSign::Prints(pattern) => format!("expect {} {command}", shell_quote(pattern)),
     };
     vec![line]

@@ -60,13 +60,14 @@ ask() {
 confirm() { ask "$1" || stop "$declined"; }
 say() { printf '%s\n' "$@"; }
 
-# offer_again REASON: stops unless the operator wants another attempt. Answers from a pipe or a file
-# were meant for other questions, so it asks only in a terminal.
-offer_again() { { [[ -t 0 ]] && ask "$again"; } || stop "$1"; }
+# offer QUESTION: answers from a pipe or a file were meant for other questions, so this asks only in
+# a terminal.
+offer() { [[ -t 0 ]] && ask "$1"; }
 
-# retry REASON: prepares another attempt. The answer may take an hour, so the gates follow it.
-retry() {
-    offer_again "$1"
+# prepare_retry REASON: stops unless the operator wants another attempt. The answer may take an
+# hour, so the gates follow it.
+prepare_retry() {
+    offer "$again" || stop "$1"
     repeat_gates
 }
 
@@ -74,7 +75,7 @@ attempt() {
     printf '$ %s\n' "$*"
     "$@"
 }
-run() { until attempt "$@"; do retry "$failed"; done; }
+run() { until attempt "$@"; do prepare_retry "$failed"; done; }
 
 # expect PATTERN COMMAND…: pd-ctl ends with the status 0 when PD refuses, and tikv-ctl with 255 when
 # a Region is absent. Only their answers tell.
@@ -85,7 +86,7 @@ expect() {
         answer=$("${@:2}" 2>&1) || :
         printf '%s\n' "$answer"
         [[ ! $answer =~ $1 ]] || return 0
-        retry "$unexpected"
+        prepare_retry "$unexpected"
     done
 }
 
@@ -98,11 +99,16 @@ set_login() {
     done
 }
 show_login() { say "$login_help" "    SCALE_OUT_LOGIN='${login[*]:-}'"; }
-retry_scale_out() {
+
+# Fails if the operator has finished the scale-out by hand. TiUP saves the new nodes before it
+# starts them, and would refuse to add them twice.
+prepare_scale_out_retry() {
     local reply
-    offer_again "$failed"
-    show_login
-    printf '%s ' "$other_login"
+    if ! offer "$again"; then
+        offer "$added_by_hand" || stop "$failed"
+        return 1
+    fi
+    printf '%s [%s]\n%s ' "$current_login" "${login[*]:-}" "$other_login"
     read -r reply || stop "$failed"
     [[ -z $reply ]] || set_login "$reply"
     repeat_gates
@@ -112,11 +118,14 @@ retry_scale_out() {
 check() {
     gate_queries+=("$(declare -f query)")
     gate_patterns+=("$1")
-    passes "$1" || retry "$unexpected"$'\n'"$way_on"
+    passes "$1" && return
+    offer_checks_again
+    repeat_gates
 }
+offer_checks_again() { offer "$check_again" || stop "$unexpected"$'\n'"$way_on"; }
 
-# passes PATTERN: stops if PD's answer to `query` speaks against the cure, and fails if PD gives no
-# such answer. A check of nodes prints those that have returned or fallen silent, as lines of JSON.
+# passes PATTERN: returns 0 if the answer to `query` has PATTERN, ends the script if PD says no, and
+# returns 1 otherwise. A check of nodes prints those that have returned or fallen silent, as JSON.
 passes() {
     local answer status=0
     answer=$(query) || status=$?
@@ -138,7 +147,7 @@ repeat_gates() {
         if passes "${gate_patterns[index]}"; then
             index=$((index + 1))
         else
-            offer_again "$unexpected"$'\n'"$way_on"
+            offer_checks_again
             index=0
         fi
     done
