@@ -22,6 +22,8 @@ pub(crate) struct PlacementBlockers {
     pub(crate) kept_peers: Vec<(RegionId, StoreId)>,
     /// The dead or leaving peers that remain in the Regions with a shortfall.
     pub(crate) unreplaced_peers: BTreeSet<(RegionId, StoreId)>,
+    /// The leftover learners that are the reason for a shortfall.
+    pub(crate) leftover_learners: BTreeSet<(RegionId, StoreId)>,
 }
 
 impl PlacementBlockers {
@@ -36,6 +38,7 @@ impl PlacementBlockers {
         let mut worst: BTreeMap<(String, String, Vec<StoreId>), Shortfall> = BTreeMap::new();
         let mut kept_peers = Vec::new();
         let mut unreplaced_peers = BTreeSet::new();
+        let mut leftover_learners = BTreeSet::new();
         for region in regions {
             let can_be_changed = has_majority(region.region, |peer| facts.may_answer(peer));
             // PD splits a Region at the boundaries of rules, and repairs each part by itself.
@@ -57,6 +60,9 @@ impl PlacementBlockers {
                     if shortfall.hindrance == Hindrance::Checker && !can_be_changed {
                         continue;
                     }
+                    if let Hindrance::LeftoverLearner(store) = shortfall.hindrance {
+                        leftover_learners.insert((region.region.id, store));
+                    }
                     let rule = &shortfall.rule;
                     let key = (rule.group.id.clone(), rule.id.clone(), shortfall.leaving.clone());
                     let worst_so_far = worst.entry(key).or_insert_with(|| shortfall.clone());
@@ -71,6 +77,7 @@ impl PlacementBlockers {
             shortfalls: worst.into_values().collect(),
             kept_peers,
             unreplaced_peers,
+            leftover_learners,
         }
     }
 

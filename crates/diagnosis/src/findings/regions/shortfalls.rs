@@ -4,7 +4,6 @@ use cluster_snapshot::Snapshot;
 use sim::health::placement::{Hindrance, Shortfall};
 use sim::health::{Code, Facts};
 use sim::placement::Rule;
-use sim::region::{PeerRole, Region};
 use sim::release::{RuleSwap, SingleReplica};
 use sim::sorted::SortedSet;
 use sim::{Release, TableId};
@@ -22,7 +21,7 @@ impl PlacementBlockers {
     /// The first few distinct causes of the shortfalls, and a remark if the rules were assumed.
     pub(crate) fn causes(&self, snapshot: &Snapshot, facts: &Facts<'_>) -> Vec<Cause> {
         let mut causes = Vec::new();
-        for cause in self.shortfalls.iter().map(|shortfall| cause_of(shortfall, facts)) {
+        for cause in self.shortfalls.iter().map(|shortfall| cause_of(self, shortfall, facts)) {
             if causes.len() < MAX_CAUSES && !causes.contains(&cause) {
                 causes.push(cause);
             }
@@ -78,7 +77,7 @@ impl PlacementBlockers {
 }
 
 /// Why PD cannot meet a rule.
-fn cause_of(shortfall: &Shortfall, facts: &Facts<'_>) -> Cause {
+fn cause_of(blockers: &PlacementBlockers, shortfall: &Shortfall, facts: &Facts<'_>) -> Cause {
     if let Some(table) = leftover_table(shortfall, facts) {
         return Cause::LeftoverRules(vec![table]);
     }
@@ -92,15 +91,9 @@ fn cause_of(shortfall: &Shortfall, facts: &Facts<'_>) -> Cause {
         }
         Hindrance::DownLearner(store) => Cause::LearnerInTheWay(*store),
         Hindrance::LeftoverLearner(store) => {
-            let is_blocked = |region: &&Region| {
-                region.peer_on(*store).is_some_and(|peer| peer.role == PeerRole::Learner)
-                    && shortfall.leaving.iter().all(|id| region.peer_on(*id).is_some())
-            };
-            let regions = facts.regions.iter().map(|listed| listed.region).filter(is_blocked);
-            Cause::LeftoverLearners {
-                store: *store,
-                regions: regions.map(|region| region.id).collect(),
-            }
+            let learners = blockers.leftover_learners.iter().filter(|(_, other)| other == store);
+            let regions = learners.map(|(region, _)| *region).collect();
+            Cause::LeftoverLearners { store: *store, regions }
         }
         Hindrance::Constraints => {
             // TiDB may add a constraint on `engine` to every placement policy, so that one explains
