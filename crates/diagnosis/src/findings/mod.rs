@@ -378,7 +378,7 @@ impl<'a> ExplainContext<'a> {
     fn meaning(self, observation: &'a HealthFinding) -> &'static str {
         let ExplainContext { facts, lang, .. } = self;
         let code = observation.code;
-        // The operators of a repair are meant to replace the dead peers.
+        // A repair operator replaces the dead peer, so it does not wait for it.
         let may_be_held_up = |listed: &RegionFacts<'_>| {
             listed.has_operator
                 && !outlook::has_repair_operator(self.snapshot, listed)

@@ -13,7 +13,7 @@ use crate::report::Report;
 use crate::words::{Wording, few_names};
 
 /// The room for evidence other than the states of stores, in columns: three lines of a terminal.
-/// Its first example is printed however long it is. A count of errors is no example.
+/// The first piece after any counts of errors is printed however long it is.
 const EVIDENCE_WIDTH: usize = 230;
 
 /// For how many stores the figures are given. The others are only named.

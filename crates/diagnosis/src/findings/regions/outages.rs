@@ -197,12 +197,10 @@ pub(crate) fn explain_unreported_regions(
     // list them, or PD has refused the start of the only one.
     let is_refused =
         context.has_logged(LogMessage::RefusedAsTombstone) && observation.stores.len() == 1;
-    let needed = match context.diagnosis.finding(Code::NoMajority) {
-        _ if is_refused => &observation.stores[..],
-        Some(outage) => &outage.stores[..],
-        None => &[],
-    };
-    let explanation = if tombstones_by_mistake(context, needed) == observation.stores {
+    let outage = context.diagnosis.finding(Code::NoMajority);
+    let listed = outage.map_or(&[][..], |outage| &outage.stores);
+    let suspects = if is_refused { &observation.stores } else { listed };
+    let explanation = if tombstones_by_mistake(context, suspects) == observation.stores {
         Explanation::new(Prognosis::Stays).cured_by(readmit_steps(context, &observation.stores))
     } else {
         let stores = context.snapshot.describe_stores(&observation.stores, context.lang);
