@@ -18,6 +18,19 @@ const PLACEHOLDERS: [(&str, &str); 7] = [
 /// Each language, with the words by which its texts excuse a command.
 const EXCUSES: [(&str, &str); 2] = [("en", "not simulated"), ("zh", "未模拟")];
 
+/// The quoted texts of several words that are no whole command.
+const NOT_COMMANDS: [&str; 9] = [
+    "\"health\": false",
+    "ERROR 9001 (HY000): PD server timeout",
+    "[{host: new-2}, {host: new-3}]",
+    "activating (auto-restart)",
+    "disk usage",
+    "duplicated store address",
+    "inactive (dead)",
+    "resolve store address failed",
+    "scale-in --force",
+];
+
 fn with_values(code: &str) -> String {
     let is_separator = |c: char| !c.is_ascii_alphanumeric() && c != '_';
     let with_value = |part: &str| {
@@ -33,8 +46,9 @@ fn with_values(code: &str) -> String {
 /// The console's error for a quoted text, if that is meant as a command.
 fn console_error(code: &str) -> Option<String> {
     let error = commands::parse(&with_values(code)).err()?;
-    // A text that begins with no command's word is something else, such as a message or a setting.
-    if matches!(error.problem, Problem::NoCommand { .. }) {
+    // A single word that is no command is a name, such as that of a setting or a host.
+    let is_name = matches!(error.problem, Problem::NoCommand { .. }) && !code.contains(' ');
+    if is_name || NOT_COMMANDS.contains(&code) {
         return None;
     }
     // The name of a command without its arguments, such as `pd-ctl config set`, is a topic of help.
@@ -45,12 +59,19 @@ fn console_error(code: &str) -> Option<String> {
     Some(error.to_string())
 }
 
+/// Whether the `excuse` follows `code` in the same sentence of `text`, or in the next one.
+fn is_excused(text: &str, code: &str, excuse: &str) -> bool {
+    let (_, after_code) = text.split_once(code).expect("the text quotes it");
+    after_code.split(['.', '。']).take(2).any(|sentence| sentence.contains(excuse))
+}
+
 #[test]
 fn only_a_command_that_the_console_lacks_has_an_error() {
     for code in ["ssh HOST tail tikv.log", "pd-ctl config set", "duplicated store address"] {
         assert_eq!(console_error(code), None, "{code}");
     }
-    for code in ["ADMIN CHECK TABLE", "ssh HOST dmesg", "tiup cluster edit-config", "pd-ctl stor"] {
+    for code in ["ADMIN CHECK TABLE", "ssh HOST dmesg", "tiup cluster edit-config", "tuip cluster"]
+    {
         assert!(console_error(code).is_some(), "{code}");
     }
 }
@@ -70,7 +91,7 @@ fn the_console_accepts_each_quoted_command() {
             for code in line.split('`').skip(1).step_by(2) {
                 quoted_count += 1;
                 if let Some(error) = console_error(code)
-                    && !line.contains(excuse)
+                    && !is_excused(line, code, excuse)
                 {
                     faults.push(format!("{id}: `{code}` without “{excuse}”: {error}"));
                 }
