@@ -473,6 +473,9 @@ impl App {
                     });
                 }
                 Effect::FocusPicture => effects::defer(0, screen::focus_picture),
+                Effect::FocusMoreRanges { table, cluster } => {
+                    effects::defer(0, move || screen::focus_more_ranges(table, cluster));
+                }
                 Effect::ScrollToPicture => screen::scroll_to_top(),
                 Effect::ScrollTo(id) => screen::scroll_to(id),
                 Effect::Reveal(id) => effects::scroll_into_view(id),

@@ -2,6 +2,7 @@
 //! A *part* is a clickable element of the picture, whose `data-target` says what it stands for.
 
 use gloo::events::EventListener;
+use sim::TableId;
 use view::picture::{ClickTarget, Size};
 use wasm_bindgen::prelude::{Closure, wasm_bindgen};
 use wasm_bindgen::{JsCast, JsValue};
@@ -200,6 +201,17 @@ pub(crate) fn focus_filled_button() {
 pub(crate) fn focus_picture() {
     if let Some(part) = query_selector(".picture-box [tabindex='0']") {
         focus_element(&part);
+    }
+}
+
+/// Focuses the button that leads to further key ranges of `table`, or else the picture.
+pub(crate) fn focus_more_ranges(table: TableId, cluster: usize) {
+    // The button's target may end with a row.
+    let target = ClickTarget::KeyRanges(table, None);
+    let button = format!(":is([data-target='{target}'], [data-target^='{target}:'])");
+    match query_selector(&format!(".picture-box [data-world='{cluster}'] {button}")) {
+        Some(part) => focus_element(&part),
+        None => focus_picture(),
     }
 }
 

@@ -158,6 +158,12 @@ impl Shown {
         picture.draw(&composer, &mut memory.arrangement, wall_ms, has_motion)
     }
 
+    /// Lets the next picture be laid out anew, even if its scene is the same.
+    pub(crate) fn forget_arrangement(&mut self) {
+        self.memory.arrangement = None;
+        self.picture.forget_cache();
+    }
+
     /// The current scene in another size, for a file.
     pub(crate) fn still_drawing(&self, state: State<'_>, size: Size) -> Drawing {
         let Shown { focus, regions, .. } = self;

@@ -1,5 +1,6 @@
 //! The work that handling a message leaves to the browser.
 
+use sim::TableId;
 use view::Lang;
 
 use super::Msg;
@@ -47,6 +48,11 @@ pub(crate) enum Effect {
     StopWorker(WorkerTask),
     FetchLibrary,
     FocusPicture,
+    /// Focus the button that leads to further key ranges of this table, in this cluster's picture.
+    FocusMoreRanges {
+        table: TableId,
+        cluster: usize,
+    },
     /// Scroll to the picture, which is at the top of a lesson's page.
     ScrollToPicture,
     /// Scroll to the element of this ID, and give it the focus.

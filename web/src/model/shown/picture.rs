@@ -59,7 +59,6 @@ impl ShownPicture {
     }
 
     /// Drops the composed picture, so that the next one is made anew.
-    #[cfg(test)]
     pub(super) fn forget_cache(&mut self) {
         self.composed = None;
     }

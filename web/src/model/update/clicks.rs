@@ -4,7 +4,7 @@
 use figure::action_bar::{OTHER_ACTIONS_BUTTON, SUGGESTION_BUTTON, ZOOM_BUTTONS};
 use figure::staging::ShownPanels;
 use scenario::ClusterTarget;
-use sim::StoreId;
+use sim::{StoreId, TableId};
 use text::text;
 use view::EntityRef;
 use view::guide::{ActionKind, BarButton, Suggestion, restore_links, toggle_stores};
@@ -56,17 +56,25 @@ impl Model {
                 self.choices.viewing.toggle_all_regions(&self.shown.focus().scene);
                 self.handle_view(ViewMsg::WholeCluster)
             }
-            ClickTarget::KeyRanges(table, from_row) => {
-                let zoom = ZoomLevel::KeyRanges { table: Some(table), from_row };
-                self.choices.viewing.overrides.zoom = Some(zoom);
-                // The button has another target now, so the keyboard's focus would be lost.
-                Update { redraw: true, effects: vec![Effect::FocusPicture] }
-            }
+            ClickTarget::KeyRanges(table, from_row) => self.show_ranges(table, from_row, cluster),
             ClickTarget::Link(store) => self.explain_link(store, place),
             ClickTarget::Entity(entity) => self.open_menu(entity, place),
             ClickTarget::Stores(stores) => self.open_group_menu(&stores, place),
             ClickTarget::Cache(from, to) => self.explain_cache(from, to, place),
         }
+    }
+
+    /// Shows the key ranges of `table` from a row on, after a click in the picture of `cluster`.
+    fn show_ranges(&mut self, table: TableId, from_row: Option<i64>, cluster: usize) -> Update {
+        let zoom = ZoomLevel::KeyRanges { table: Some(table), from_row };
+        // The window may have followed a Region away from this row. It would stay there, because
+        // the scene does not change.
+        if self.shown.focus().scene.zoom == zoom {
+            self.shown.forget_arrangement();
+        }
+        self.choices.viewing.overrides.zoom = Some(zoom);
+        // The button gets another target, and with it a new element that lacks the focus.
+        Update { redraw: true, effects: vec![Effect::FocusMoreRanges { table, cluster }] }
     }
 
     /// Stops or starts the stores of a switch in the clicked cluster. The other clusters follow if
