@@ -490,6 +490,7 @@ ranges-none = None
 ranges-awaits-report = waits for a leader's report
 ranges-before-split = before the split
 ranges-outdated = outdated
+ranges-at-risk = at risk
 ranges-left-over = left over
 ranges-blocks = old, and blocks Region { $region }
 ranges-blocks-short = old, blocks { $region }

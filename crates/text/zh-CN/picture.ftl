@@ -439,6 +439,7 @@ ranges-none = 无
 ranges-awaits-report = 等待 Leader 上报
 ranges-before-split = 分裂之前的范围
 ranges-outdated = 已过时
+ranges-at-risk = 有风险
 ranges-left-over = 残留
 ranges-blocks = 旧副本，挡住了 Region { $region }
 ranges-blocks-short = 旧副本挡住 { $region }

@@ -67,19 +67,14 @@ fn the_pictures_alone_tell_how_pd_loses_a_recovered_region() {
 
     let missed = &picture(0).panels[0];
     assert_eq!(ranges(missed).cuts, [Cut::FirstRow, Cut::Row(1_000), Cut::LastRow]);
-    assert_eq!(told(&ranges(missed).pd_bars), "1001 0..1 v51 | 20 1..2 v51");
     assert_eq!(told(bars_on(missed, 3)), "20 0..2 v50 AtRisk BeforeSplit");
     assert_eq!(ranges(missed).hidden_stores.count, 2);
 
     let recovered = &picture(1).panels[0];
-    assert_eq!(told(&ranges(recovered).pd_bars), "20 0..2 v50");
     assert_eq!(told(bars_on(recovered, 1)), "1001 0..1 v51 | 20 1..2 v51");
 
     let restarted = picture(2);
     let [faulty, fixed] = &restarted.panels[..] else { panic!("it compares two releases") };
-    let lost = "1001 0..1 v51 Broken FromStorage | none 1..2 Broken";
-    assert_eq!(told(&ranges(faulty).pd_bars), lost);
-    assert_eq!(told(&ranges(fixed).pd_bars), "20 0..2 v50");
     assert_eq!(ranges(faulty).cuts, ranges(fixed).cuts);
     assert!(faulty.bubble.is_some() && fixed.bubble.is_some());
     for format in SceneFormat::ALL {
@@ -93,6 +88,16 @@ fn the_pictures_alone_tell_how_pd_loses_a_recovered_region() {
     assert!(spoken.contains("No Region: rows 1000 to last"), "{spoken}");
     let cause = story.steps[2].panels[0].cause_chain.last().expect("Why? has a chain of causes");
     assert!(cause.en.contains("1001"), "{}", cause.en);
+
+    assert_eq!(
+        [missed, recovered, faulty, fixed].map(|panel| told(&ranges(panel).pd_bars)),
+        [
+            "1001 0..1 v51 AtRisk | 20 1..2 v51 AtRisk",
+            "20 0..2 v50",
+            "1001 0..1 v51 Broken FromStorage | none 1..2 Broken",
+            "20 0..2 v50",
+        ]
+    );
 }
 
 #[test]
@@ -112,6 +117,13 @@ fn a_region_that_was_created_empty_says_so_above_the_old_learners() {
             assert!(words.contains("empty") && words.contains("old"), "{format:?}: {words}");
         }
     }
+
+    // The loss of all rows is not green, even where the new learner has found its place.
+    for panel in &picture.panels {
+        assert_eq!(ranges(panel).pd_bars[0].grade, Grade::AtRisk);
+    }
+    let tints: Vec<_> = picture.panels.iter().map(|panel| panel.tint).collect();
+    assert_eq!(tints, [Some(Grade::Broken), Some(Grade::AtRisk)]);
 }
 
 #[test]
@@ -211,7 +223,13 @@ fn the_parts_that_do_not_fit_are_counted_with_their_faults_and_can_all_be_reache
     seen.dedup();
     assert_eq!(seen.len(), 30);
 
-    play.enter("stop store 1,2; wait 30s");
+    play.enter("stop store 1; wait 30s");
+    let picture = play.picture(&scene, DESKTOP);
+    let shown = ranges(&picture.panels[0]);
+    let amber = shown.pd_bars.iter().filter(|bar| bar.grade == Grade::AtRisk).count();
+    assert_eq!(amber + shown.hidden_parts.expect("some are hidden").at_risk, 30);
+
+    play.enter("stop store 2; wait 30s");
     let picture = play.picture(&scene, DESKTOP);
     let count = ranges(&picture.panels[0]).hidden_parts.expect("some are hidden").count;
     let line = format!("{count} more ranges, {count} broken");

@@ -96,6 +96,7 @@ pub(super) fn bar_notes(bar: &RangeBar, lang: Lang) -> Vec<String> {
         (None, None) if bar.grade == Grade::Broken && bar.region.is_some() => {
             &["picture-writes-fail"]
         }
+        (None, None) if bar.grade == Grade::AtRisk => &["ranges-at-risk"],
         (None, _) => &[],
     };
     texts(keys, lang)

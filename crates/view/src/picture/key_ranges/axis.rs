@@ -8,8 +8,8 @@ use sim::TableId;
 use sim::region::{Key, Region};
 use sim::sorted::StableSort;
 
+use super::grade::grade_of;
 use crate::ClusterView;
-use crate::picture::{RegionHealth, region_health};
 use crate::scene::Grade;
 
 /// The label of a cut.
@@ -27,7 +27,7 @@ pub enum Cut {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct HiddenParts {
     pub count: usize,
-    /// How many of them clients cannot use, or PD has in no Region.
+    /// How many of them take no writes, or PD has in no Region.
     pub broken: usize,
     /// How many of the others are at risk.
     pub at_risk: usize,
@@ -124,16 +124,9 @@ impl Axis {
         }
 
         let mut grades = vec![Grade::Neutral; self.part_count()];
-        let mut mark = |region: &Region, grade: Grade| {
-            for part in self.parts_of(region) {
-                grades[part] = grades[part].max(grade);
-            }
-        };
         for row in view.matrix.rows.iter() {
-            if !view.matrix.accepts_writes(row) || view.missing_record(row).is_some() {
-                mark(&row.configuration, Grade::Broken);
-            } else if region_health(row, &view.matrix) != RegionHealth::Healthy {
-                mark(&row.configuration, Grade::AtRisk);
+            for part in self.parts_of(&row.configuration) {
+                grades[part] = grades[part].max(grade_of(row, view));
             }
         }
 

@@ -9,6 +9,7 @@ use sim::region::Region;
 use sim::{RegionId, StoreId};
 
 use super::axis::Axis;
+use super::grade::grade_of;
 use crate::ClusterView;
 use crate::picture::{ReplicaState, Row, RowMember};
 use crate::scene::Grade;
@@ -27,7 +28,8 @@ pub struct RangeBar {
     pub version: Option<u64>,
     /// The replica, unless this is PD's bar or the store has no part in the Region any more.
     pub member: Option<RowMember>,
-    /// Broken if clients cannot use its rows, at risk if it is behind, and otherwise neutral.
+    /// Broken if its rows take no writes, or PD cannot find them. At risk if it is outdated, if its
+    /// replica does not keep up or blocks another, or if it is PD's bar of a Region at risk.
     pub grade: Grade,
     pub note: Option<BarNote>,
 }
@@ -140,10 +142,11 @@ impl<'a> BarSource<'a> {
             return (Grade::AtRisk, Some(note));
         }
         match self.view.matrix.row(region.id) {
-            Some(row) if self.view.matrix.accepts_writes(row) => {
-                (Grade::Neutral, self.view.is_emptied(row).then_some(BarNote::CreatedEmpty))
+            Some(row) if row.leader.is_some() => {
+                let grade = grade_of(row, self.view);
+                let is_noted_as_empty = grade != Grade::Broken && self.view.is_emptied(row);
+                (grade, is_noted_as_empty.then_some(BarNote::CreatedEmpty))
             }
-            Some(row) if row.leader.is_some() => (Grade::Broken, None),
             Some(_) | None => (Grade::Broken, Some(BarNote::NoLeader)),
         }
     }

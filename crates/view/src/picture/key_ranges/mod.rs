@@ -3,10 +3,12 @@
 //! So a missed split, a stale record and a gap need no rule of their own.
 //!
 //! Start at [`add_to_panels`]. `axis.rs` cuts the rows into parts, `lanes.rs` chooses the stores,
-//! and `bars.rs` judges each bar. Lengths are in *ems*, multiples of the font size.
+//! `grade.rs` judges a Region, and `bars.rs` each bar. Lengths are in *ems*, multiples of the font
+//! size.
 
 mod axis;
 mod bars;
+mod grade;
 mod lanes;
 
 use std::rc::Rc;
@@ -19,12 +21,13 @@ use super::arrangement::{Card, CardArrangement, CardSharing};
 use super::columns::PanelStores;
 use super::rows::RowSource;
 use super::{Band, Grid, HiddenRegions, Panel, PanelInput, PanelLayout, PictureFocus, Row, Span};
-use crate::scene::{Scene, ZoomLevel};
+use crate::scene::{Grade, Scene, ZoomLevel};
 use crate::{ClusterView, EntityRef};
 use axis::Axis;
 pub use axis::{Cut, HiddenParts};
 use bars::BarSource;
 pub use bars::{BarNote, RangeBar};
+use grade::grade_of;
 use lanes::LaneChoice;
 
 /// The heights of a lane with the gap below it: the least, one with two lines of text, the most.
@@ -312,8 +315,8 @@ fn fill_columns(
 fn count_other_regions(source: &BarSource<'_>, axis: &Axis) -> Option<HiddenRegions> {
     let matrix = &source.view.matrix;
     let regions = matrix.rows.len() - source.regions.len();
-    let failing = matrix.rows.iter().filter(|row| !matrix.accepts_writes(row));
-    let broken = failing.filter(|row| axis.parts_of(&row.configuration).is_empty()).count();
+    let outside = matrix.rows.iter().filter(|row| axis.parts_of(&row.configuration).is_empty());
+    let broken = outside.filter(|row| grade_of(row, source.view) == Grade::Broken).count();
     (regions > 0).then_some(HiddenRegions { regions, broken, at_risk: 0 })
 }
 
