@@ -85,7 +85,7 @@ fn the_pictures_alone_tell_how_pd_loses_a_recovered_region() {
     }
 
     let spoken = Drawing::from_picture(&restarted, Lang::En).summary;
-    assert!(spoken.contains("No Region: rows 1000 to last"), "{spoken}");
+    assert!(spoken.contains("No Region: rows from 1000 on"), "{spoken}");
     let cause = story.steps[2].panels[0].cause_chain.last().expect("Why? has a chain of causes");
     assert!(cause.en.contains("1001"), "{}", cause.en);
 

@@ -117,7 +117,8 @@ impl Projector {
         view
     }
 
-    /// The search visits every peer, so it runs only if something has happened since `previous`.
+    /// The search visits every peer, so it runs only if something has happened since `previous`,
+    /// or while some range deviates: its holder can catch up without an event.
     fn deviating_ranges(
         &self,
         cluster: &Cluster,

@@ -85,7 +85,7 @@ pub(super) fn bar_notes(bar: &RangeBar, lang: Lang) -> Vec<String> {
         }
         (Some(BarNote::NoLeader), _) => &["picture-pd-leaderless"],
         (Some(BarNote::FromStorage), _) => {
-            &["ranges-from-storage", "ranges-from-storage-short", "ranges-stored"]
+            &["ranges-from-storage", "ranges-from-storage-short", "picture-pd-leaderless"]
         }
         (Some(BarNote::Rejected), _) => &["ranges-rejected", "picture-pd-rejected-short"],
         (Some(BarNote::AwaitsReport), _) => &["ranges-awaits-report"],
@@ -102,11 +102,16 @@ pub(super) fn bar_notes(bar: &RangeBar, lang: Lang) -> Vec<String> {
     texts(keys, lang)
 }
 
-/// A bar in full: "Region 20 · version 50: rows first to last, before the split".
+/// A bar in full: "Region 20 · version 50: rows from first on, before the split".
 pub(super) fn describe_bar(ranges: &KeyRanges, bar: &RangeBar, lang: Lang) -> String {
     let [from, to] = [bar.parts.start, bar.parts.end]
         .map(|index| cut(ranges.cuts[index], lang).unwrap_or_else(|| "…".to_owned()));
-    let mut facts = vec![text!(lang, "ranges-from-to", from, to)];
+    let rows = if ranges.cuts[bar.parts.end] == Cut::LastRow {
+        text!(lang, "ranges-from-on", from)
+    } else {
+        text!(lang, "ranges-from-to", from, to)
+    };
+    let mut facts = vec![rows];
     if let Some(member) = &bar.member {
         facts.push(labels::role_on_store(member, lang));
     }

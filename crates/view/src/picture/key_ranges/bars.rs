@@ -46,7 +46,8 @@ pub enum BarNote {
     /// The same, and its rows keep a new replica of this Region off the store.
     Blocks(RegionId),
     NoLeader,
-    /// PD has loaded the Region from its storage, and rejects the reports of another one for it.
+    /// PD has loaded the Region from its storage, and therefore rejects the reports of the live
+    /// Region with these rows.
     FromStorage,
     /// The replica leads, and PD rejects its reports.
     Rejected,
