@@ -28,8 +28,8 @@ fn bars_on(panel: &Panel, store: u64) -> &[RangeBar] {
 }
 
 /// Bars in short, such as `1001 0..1 v51 Broken FromStorage | none 1..2 Broken`.
-fn told(bars: &[RangeBar]) -> String {
-    let tell = |bar: &RangeBar| {
+fn summary(bars: &[RangeBar]) -> String {
+    let summarize = |bar: &RangeBar| {
         let mut words = vec![bar.region.map_or("none".to_owned(), |region| region.to_string())];
         words.push(format!("{:?}", bar.parts));
         words.extend(bar.version.map(|version| format!("v{version}")));
@@ -39,7 +39,7 @@ fn told(bars: &[RangeBar]) -> String {
         words.extend(bar.note.map(|note| format!("{note:?}")));
         words.join(" ")
     };
-    bars.iter().map(tell).collect::<Vec<_>>().join(" | ")
+    bars.iter().map(summarize).collect::<Vec<_>>().join(" | ")
 }
 
 fn words(picture: &Picture) -> String {
@@ -67,11 +67,11 @@ fn the_pictures_alone_tell_how_pd_loses_a_recovered_region() {
 
     let missed = &picture(0).panels[0];
     assert_eq!(ranges(missed).cuts, [Cut::FirstRow, Cut::Row(1_000), Cut::LastRow]);
-    assert_eq!(told(bars_on(missed, 3)), "20 0..2 v50 AtRisk BeforeSplit");
+    assert_eq!(summary(bars_on(missed, 3)), "20 0..2 v50 AtRisk BeforeSplit");
     assert_eq!(ranges(missed).hidden_stores.count, 2);
 
     let recovered = &picture(1).panels[0];
-    assert_eq!(told(bars_on(recovered, 1)), "1001 0..1 v51 | 20 1..2 v51");
+    assert_eq!(summary(bars_on(recovered, 1)), "1001 0..1 v51 | 20 1..2 v51");
 
     let restarted = picture(2);
     let [faulty, fixed] = &restarted.panels[..] else { panic!("it compares two releases") };
@@ -90,7 +90,7 @@ fn the_pictures_alone_tell_how_pd_loses_a_recovered_region() {
     assert!(cause.en.contains("1001"), "{}", cause.en);
 
     assert_eq!(
-        [missed, recovered, faulty, fixed].map(|panel| told(&ranges(panel).pd_bars)),
+        [missed, recovered, faulty, fixed].map(|panel| summary(&ranges(panel).pd_bars)),
         [
             "1001 0..1 v51 AtRisk | 20 1..2 v51 AtRisk",
             "20 0..2 v50",
@@ -189,7 +189,7 @@ fn a_merge_and_a_failure_move_no_cut_and_no_lane() {
     let before = play.picture(&stock(&play), DESKTOP);
     let halves = &ranges(&before.panels[0]).pd_bars;
     let left = halves[0].region.expect("PD lists the new Region");
-    assert_eq!(told(halves), format!("{left} 0..1 | 60 1..2"));
+    assert_eq!(summary(halves), format!("{left} 0..1 | 60 1..2"));
 
     play.enter(&format!("pd-ctl operator add merge-region {left} 60; wait 30s; stop store 1,2"));
     let after = continued(&play, &before, DESKTOP);

@@ -165,7 +165,7 @@ impl Grid {
 
         let ems = if is_wide && is_alone {
             9.4
-        } else if !scene.has_rows() {
+        } else if !scene.has_region_rows() {
             0.0
         } else if is_wide {
             9.4

@@ -296,7 +296,7 @@ impl Panel {
     /// All rows from top to bottom. A close-up has only the row of its Region.
     pub fn rows(&self) -> impl Iterator<Item = &Row> {
         let close_up = self.region_detail.iter().map(|detail| &detail.row);
-        let in_ranges = self.key_ranges.iter().flat_map(|ranges| &ranges.rows);
+        let in_ranges = self.key_ranges.iter().flat_map(|ranges| &ranges.regions);
         close_up.chain(in_ranges).chain(self.blocks.iter().flat_map(|block| &block.rows))
     }
 }
@@ -540,7 +540,7 @@ fn measurements(views: &[&ClusterView], scene: &Scene) -> Vec<Measurement> {
 fn panel_verdict(view: &ClusterView, scene: &Scene, is_side_by_side: bool) -> Option<Verdict> {
     let is_off_topic =
         is_side_by_side && scene.is_authored && view.findings.health == Health::Degraded;
-    (scene.has_rows() && !is_off_topic).then(|| Verdict::from_view(view))
+    (scene.has_region_rows() && !is_off_topic).then(|| Verdict::from_view(view))
 }
 
 /// Adapts a scene to the clusters' state, which its author may not have foreseen.
@@ -568,7 +568,7 @@ pub fn adapt_scene(scene: &Scene, views: &[&ClusterView]) -> Scene {
         scene.zoom = ZoomLevel::Cluster;
         scene.layers = scene.layers.with(Layer::Caches, true);
     }
-    scene.settle_key_ranges(views);
+    scene.resolve_ranges_table(views);
     scene
 }
 

@@ -222,7 +222,7 @@ impl Scene {
     }
 
     /// Whether the picture has a row for each Region, or for each group of them.
-    pub fn has_rows(&self) -> bool {
+    pub fn has_region_rows(&self) -> bool {
         self.zoom == ZoomLevel::Cluster && self.subject != SceneSubject::Lookups
     }
 
@@ -240,7 +240,7 @@ impl Scene {
 
     /// Decides which table a scene of key ranges shows, and closes the layers, which that distance
     /// does not draw. Without a table, the scene shows the whole cluster.
-    pub fn settle_key_ranges(&mut self, views: &[&ClusterView]) {
+    pub fn resolve_ranges_table(&mut self, views: &[&ClusterView]) {
         let ZoomLevel::KeyRanges { from_row, .. } = self.zoom else { return };
         let Some(table) = self.table_of_ranges(views) else {
             self.zoom = ZoomLevel::Cluster;

@@ -94,7 +94,7 @@ impl ViewChoices {
     /// Shows or hides the Regions that the picture of the whole cluster leaves out. Does nothing in
     /// any other scene.
     pub(crate) fn toggle_all_regions(&mut self, scene: &Scene) {
-        if scene.has_rows() {
+        if scene.has_region_rows() {
             self.shows_all_regions = !self.shows_all_regions;
         }
     }

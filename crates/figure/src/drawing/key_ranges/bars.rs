@@ -29,18 +29,16 @@ pub(super) fn draw(
     let band = inset(lane, (0.11 * lane.height - 0.07 * em).min(0.3 * em));
     let area = Area::new(span, band);
 
-    // The key includes the bar's place, so that a bar whose range changes fades and does not move.
     let holder_id = match holder {
         Node::Store(store) => store.0,
         Node::Pd => 0,
     };
-    let place = ((parts.left as u64) << 52) ^ ((parts.width as u64) << 40);
-    let key = place ^ (holder_id << 20) ^ bar.region.map_or(0, |region| region.0);
+    let key = item_key(bar, holder_id, parts);
     let (color, paint) = style(bar, is_dark);
     pen.draw_rect(("bar", key, holder_id), Depth::Line, area, 0.4, paint);
 
     let mut room = Span { left: span.left + 0.1 * em, width: span.width - 0.2 * em };
-    if let Some(member) = bar.member.filter(|_| !is_dark) {
+    if !is_dark && let Some(member) = bar.member {
         let radius = (0.4 * band.height).min(0.68 * em).min(0.15 * span.width);
         let symbol_width = 2.0 * radius + (0.04 * span.width).min(0.5 * em);
         let center = (span.left + symbol_width - radius, band.middle());
@@ -49,6 +47,13 @@ pub(super) fn draw(
     }
     draw_label(pen, bar, key, Area::new(room, band), span.middle(), Font::small(color).bold());
     add_control(pen, ranges, bar, Area::new(parts, lane), holder);
+}
+
+/// The number that identifies a bar from one drawing to the next. It includes the bar's `place`, so
+/// that a bar whose range changes fades and does not move.
+fn item_key(bar: &RangeBar, holder_id: u64, place: Span) -> u64 {
+    let region_id = bar.region.map_or(0, |region| region.0);
+    ((place.left as u64) << 52) ^ ((place.width as u64) << 40) ^ (holder_id << 20) ^ region_id
 }
 
 /// The color of a bar's text, and its box's paint. Only a broken bar has both fill and outline.
@@ -105,7 +110,7 @@ fn add_control(pen: &mut Pen<'_>, ranges: &KeyRanges, bar: &RangeBar, area: Area
     let Some(region) = bar.region else { return };
     let (role, entity) = match bar.member {
         Some(member) => (ControlRole::Replica(member.state), EntityRef::Peer(region, member.store)),
-        None if holder == Node::Pd && ranges.rows.iter().any(|row| row.regions[0] == region) => {
+        None if holder == Node::Pd && ranges.regions.iter().any(|row| row.regions[0] == region) => {
             (ControlRole::Button, EntityRef::Region(region))
         }
         None => return,

@@ -20,8 +20,8 @@ struct Note {
     target: Option<ClickTarget>,
 }
 
-/// `untold_fault` is a lane that had no room to say what is wrong with its store.
-pub(super) fn draw(pen: &mut Pen<'_>, ranges: &KeyRanges, untold_fault: Option<&Column>) {
+/// `fault_without_room` is a lane that had no room to say what is wrong with its store.
+pub(super) fn draw(pen: &mut Pen<'_>, ranges: &KeyRanges, fault_without_room: Option<&Column>) {
     let Pen { em, layout, .. } = *pen;
     let gap = 0.7 * em;
     let font_of = |note: &Note| Font::small_label(note.color).align_left();
@@ -30,7 +30,7 @@ pub(super) fn draw(pen: &mut Pen<'_>, ranges: &KeyRanges, untold_fault: Option<&
     // the most important ones.
     let mut spare = layout.content.width + gap;
     let mut fitting = Vec::new();
-    for note in notes(pen, ranges, untold_fault) {
+    for note in notes(pen, ranges, fault_without_room) {
         let min_width = pen.text_width(&note.wordings[note.wordings.len() - 1], font_of(&note));
         if min_width + gap <= spare {
             spare -= min_width + gap;
@@ -64,7 +64,7 @@ pub(super) fn draw(pen: &mut Pen<'_>, ranges: &KeyRanges, untold_fault: Option<&
 }
 
 /// The notes, the most important first.
-fn notes(pen: &Pen<'_>, ranges: &KeyRanges, untold_fault: Option<&Column>) -> Vec<Note> {
+fn notes(pen: &Pen<'_>, ranges: &KeyRanges, fault_without_room: Option<&Column>) -> Vec<Note> {
     let lang = pen.lang;
     let mut notes = Vec::new();
     let mut add = |color, wordings, is_on_right, target| {
@@ -85,7 +85,7 @@ fn notes(pen: &Pen<'_>, ranges: &KeyRanges, untold_fault: Option<&Column>) -> Ve
         let (table, _) = ranges.table;
         add(color, wordings, on_right, Some(ClickTarget::KeyRanges(table, hidden.next_row)));
     }
-    if let Some(column) = untold_fault
+    if let Some(column) = fault_without_room
         && let Some((color, faults)) = words::fault(column, lang)
     {
         let named = |stores: String, state: &str| text!(lang, "picture-state-of", stores, state);
@@ -98,7 +98,7 @@ fn notes(pen: &Pen<'_>, ranges: &KeyRanges, untold_fault: Option<&Column>) -> Ve
     if stores.count > 0 {
         let count = stores.count;
         let mut wordings = vec![text!(lang, "ranges-more-stores", count)];
-        if !stores.has_rows {
+        if !stores.has_replica_in_window {
             wordings.insert(0, text!(lang, "ranges-stores-without-rows", count));
         }
         let faulty = text!(lang, "ranges-faulty-stores", count = stores.faulty);

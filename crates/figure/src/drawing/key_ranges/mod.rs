@@ -37,18 +37,21 @@ pub(super) fn draw(pen: &mut Pen<'_>, ranges: &KeyRanges) {
     }
 
     // The first fault that has no room in its lane goes into the footer.
-    let mut untold_fault = None;
+    let mut fault_without_room = None;
     for ((index, column, span), lane) in pen.cards().zip(&ranges.lanes) {
         let band = inset(lane.band, (0.06 * lane.band.height).min(0.17 * pen.em));
         let is_status_drawn = draw_store_lane(pen, index, Area::new(span, band));
-        if !is_status_drawn && untold_fault.is_none() && words::fault(column, pen.lang).is_some() {
-            untold_fault = Some(column);
+        if !is_status_drawn
+            && fault_without_room.is_none()
+            && words::fault(column, pen.lang).is_some()
+        {
+            fault_without_room = Some(column);
         }
         for bar in &lane.bars {
             bars::draw(pen, ranges, bar, Node::Store(column.stores[0]), band, column.is_dark());
         }
     }
-    footer::draw(pen, ranges, untold_fault);
+    footer::draw(pen, ranges, fault_without_room);
 }
 
 /// `band` without a `margin` at its top and its bottom.

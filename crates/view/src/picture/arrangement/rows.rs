@@ -72,7 +72,7 @@ enum RowMode {
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct RowChoices {
     /// Only the whole cluster has rows, unless the scene is about address lookups.
-    has_rows: bool,
+    has_region_rows: bool,
     tables: Vec<String>,
     /// Whether the visitor has asked for all Regions, or for all that match a filter.
     wants_all: bool,
@@ -137,7 +137,7 @@ impl RowArrangement {
         let few = if scene.is_authored { FEW_REGIONS } else { FEW_REGIONS_IN_FREE_PLAY };
         let has_few = grouper.region_count() <= few && scene.subject == SceneSubject::default();
         let includes_all = choices.wants_all || has_few;
-        let (mode, blocks) = if choices.has_rows {
+        let (mode, blocks) = if choices.has_region_rows {
             choose_blocks(grouper, scene, includes_all, height)
         } else {
             (RowMode::Placements, Vec::new())
@@ -170,7 +170,7 @@ impl RowArrangement {
             RowMode::Regions => grouper.single_regions(),
             RowMode::Placements | RowMode::UrgentPlacements => grouper.alike_regions(),
         };
-        if !self.choices.has_rows {
+        if !self.choices.has_region_rows {
             return RowPlan { blocks: Vec::new(), hidden: groups };
         }
 
@@ -240,7 +240,7 @@ impl RowArrangement {
 impl RowChoices {
     fn new(scene: &Scene, focus: &PictureFocus) -> RowChoices {
         RowChoices {
-            has_rows: scene.has_rows(),
+            has_region_rows: scene.has_region_rows(),
             tables: scene.tables().to_vec(),
             wants_all: focus.shows_all_regions || focus.filtered_regions.is_some(),
             filter_query: focus.filter_query.clone(),

@@ -72,7 +72,7 @@ impl<'a> BarSource<'a> {
         BarSource { view, window, held: view.held_ranges(window.start(), window.end()), regions }
     }
 
-    pub(super) fn has_rows_on(&self, store: StoreId) -> bool {
+    pub(super) fn has_replica_on(&self, store: StoreId) -> bool {
         self.held.iter().any(|range| range.holder == Node::Store(store))
     }
 
@@ -175,8 +175,9 @@ impl<'a> BarSource<'a> {
         if let Some(note) = self.missed_change(region) {
             return (Grade::AtRisk, Some(note));
         }
-        let (Some(row), false) = (matrix.row(region.id), matches!(state, None | Some(Stray)))
-        else {
+        let is_member = !matches!(state, None | Some(Stray));
+        let own_row = if is_member { matrix.row(region.id) } else { None };
+        let Some(row) = own_row else {
             return match self.region_kept_off(store, region) {
                 Some(new) => (Grade::AtRisk, Some(BarNote::Blocks(new))),
                 None => (Grade::Neutral, Some(BarNote::LeftOver)),

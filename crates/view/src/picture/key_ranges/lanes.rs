@@ -28,7 +28,7 @@ impl LaneChoice<'_> {
         let is_kept = |id: StoreId| self.subjects.contains(&id) || previous_lane(id).is_some();
         let mut wanted = self.stores.to_vec();
         wanted.retain(|store| {
-            is_kept(store.id) || self.panels.iter().any(|panel| panel.has_rows_on(store.id))
+            is_kept(store.id) || self.panels.iter().any(|panel| panel.has_replica_on(store.id))
         });
 
         // Lanes that are on the screen merge only if nothing else helps.

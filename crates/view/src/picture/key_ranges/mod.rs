@@ -64,7 +64,7 @@ pub struct KeyRanges {
     /// The lane of each of the panel's columns.
     pub lanes: Vec<Lane>,
     /// The Regions that have rows in the window.
-    pub rows: Vec<Row>,
+    pub regions: Vec<Row>,
     pub hidden_parts: Option<HiddenParts>,
     pub hidden_stores: HiddenStores,
 }
@@ -82,8 +82,8 @@ pub struct Lane {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct HiddenStores {
     pub count: usize,
-    /// Whether one of them has rows in the window, and only lacks the room.
-    pub has_rows: bool,
+    /// Whether one of them has a replica in the window, and only lacks the room.
+    pub has_replica_in_window: bool,
     /// How many of them are stopped or have a fault, and still belong to the cluster.
     pub faulty: usize,
 }
@@ -170,14 +170,14 @@ pub(super) fn add_to_panels(
     let lane_cards = cards_for_lanes(&lanes, inputs);
     for (index, (panel, source)) in panels.iter_mut().zip(&sources).enumerate() {
         let view = source.view;
-        let rows = fill_columns(panel, index, &lane_cards, source, inputs);
+        let regions = fill_columns(panel, index, &lane_cards, source, inputs);
         let mut panel_lanes = Vec::new();
         let mut band = Band { top: layout.body.top, height: lane_height };
         for column in &panel.columns {
             let in_zone = view.matrix.stores.iter().filter(|store| store.zone == column.zone);
             panel_lanes.push(Lane {
                 band,
-                bars: source.bars(Node::Store(column.stores[0]), &rows),
+                bars: source.bars(Node::Store(column.stores[0]), &regions),
                 zone_stores: in_zone.map(|store| store.id).collect(),
             });
             band = band.next_below(lane_height);
@@ -192,9 +192,9 @@ pub(super) fn add_to_panels(
             next_table: next_table.map(|next| (next.id, next.name.clone())),
             span,
             cuts: axis.labels(&window),
-            pd_bars: source.bars(Node::Pd, &rows),
+            pd_bars: source.bars(Node::Pd, &regions),
             lanes: panel_lanes,
-            rows,
+            regions,
             hidden_parts: axis.hidden_parts(&window, view),
             hidden_stores: count_hidden_stores(&lanes, source, &inputs.stores[index]),
         });
@@ -333,7 +333,7 @@ fn count_hidden_stores(
         let is_faulty =
             if store.is_stopped() { store.can_return() } else { !faults.badges.is_empty() };
         hidden.count += 1;
-        hidden.has_rows |= source.has_rows_on(store.id);
+        hidden.has_replica_in_window |= source.has_replica_on(store.id);
         hidden.faulty += usize::from(is_faulty);
     }
     hidden

@@ -123,7 +123,7 @@ pub(super) fn choose_scene(
         overrides.zoom = Some(ZoomLevel::Cluster);
     }
     let mut scene = overrides.apply_to(scene);
-    scene.settle_key_ranges(&runs.frame.clusters.iter().collect::<Vec<_>>());
+    scene.resolve_ranges_table(&runs.frame.clusters.iter().collect::<Vec<_>>());
 
     let playing_panels = choices.screen.playing_panels();
     scene.awaits_result = playing_panels.is_some();
