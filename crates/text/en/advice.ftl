@@ -17,8 +17,8 @@ late = If the wait takes over { $time }, { $next }
 
 meaning-dead-or-cut-off = Connections to a store fail. Either the store has stopped, or the network to it is broken.
 meaning-data-lost = Where no replica is left, a recovery creates an empty Region. Queries then succeed without the lost rows.
-meaning-node-not-pruned = `tiup cluster prune` removes only the nodes that `display` names below its table, and skips a store that was deleted with pd-ctl. A reload or an upgrade can fail at such a node. Remove it with `tiup cluster scale-in --force`, which deletes its data. Check either command with `--before` first.
-meaning-node-to-keep = Keep the data of such a node: it may have the last copy of some rows. To rule that out, add the whole output of `pd-ctl region`. All keys need a leader, and no recovery may have lost rows.
+meaning-node-not-pruned = `tiup cluster prune` removes only the nodes that `display` names below its table, and skips a store that was deleted with pd-ctl or given up by a recovery. A reload or an upgrade can fail at such a node. Remove it with `tiup cluster scale-in --force`, which deletes its data. Check either command with `--before` first.
+meaning-node-to-keep = Keep the data of such a node: it may have the last copy of some rows. Add the whole output of `pd-ctl region`, which has to show a leader for all keys.
 meaning-rule-without-regions = The stores cannot meet a placement rule, so the Regions that it covers lack a replica, or have one in the wrong place.
 meaning-operator-may-wait = An operator changes a Region that has a member on a silent store. If it needs that member, for example as the next leader, it waits until it times out, and can leave a learner behind.
 meaning-lookups-despite-restart = A store keeps asking PD for the address of a removed store. That only fills the logs. The lookups return after each restart for as long as a replica lists the removed store.

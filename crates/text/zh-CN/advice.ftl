@@ -17,8 +17,8 @@ late = 如果超过 { $time }，{ $next }
 
 meaning-dead-or-cut-off = 到某个 store 的连接失败。可能是该 store 已停止，也可能是通往它的网络中断。
 meaning-data-lost = 没有副本幸存时，恢复会创建空 Region。此后查询能成功，但不含丢失的行。
-meaning-node-not-pruned = `tiup cluster prune` 只移除 `display` 在表格下方列出的节点，会跳过用 pd-ctl 删除的 store。reload 或升级可能在这样的节点上失败。请用 `tiup cluster scale-in --force` 移除它，这会删除其数据。执行任一命令前，请先用 `--before` 检查。
-meaning-node-to-keep = 请保留这类节点的数据：其上可能有某些行的最后一份副本。要排除这一点，请补充 `pd-ctl region` 的完整输出。所有 key 都必须有 Leader，且不能有因恢复而丢失的行。
+meaning-node-not-pruned = `tiup cluster prune` 只移除 `display` 在表格下方列出的节点，会跳过用 pd-ctl 删除或被恢复放弃的 store。reload 或升级可能在这样的节点上失败。请用 `tiup cluster scale-in --force` 移除它，这会删除其数据。执行任一命令前，请先用 `--before` 检查。
+meaning-node-to-keep = 请保留这类节点的数据：其上可能有某些行的最后一份副本。请补充 `pd-ctl region` 的完整输出，其中所有 key 都必须有 Leader。
 meaning-rule-without-regions = 现有 store 无法满足某条放置规则，因此它所覆盖的 Region 缺少副本，或副本的位置不对。
 meaning-operator-may-wait = operator 正在变更的 Region 有成员位于失去心跳的 store 上。如果它需要该成员（例如作为下一任 leader），就会一直等到超时，并可能留下一个 learner。
 meaning-lookups-despite-restart = 某个 store 不断向 PD 查询一个已移除的 store 的地址，这只会产生日志。只要还有副本把已移除的 store 列为成员，每次重启后查询都会再次出现。

@@ -67,6 +67,9 @@ impl<'a> ReportPage<'a> {
                 { for self.report.leaderless.iter().map(|warning| html! {
                     <p class="first-step"><b>{ sentence(warning, self.lang) }</b></p>
                 }) }
+                if let Some(notice) = self.report.unwatched_stores_notice() {
+                    { notices(vec![notice], self.lang) }
+                }
                 { self.recovery_progress() }
                 { notices(advice::warnings(self.report), self.lang) }
                 if !is_complete { { notices(self.report.problem_texts(), self.lang) } }

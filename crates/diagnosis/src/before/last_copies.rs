@@ -2,11 +2,14 @@
 //! of some Regions.
 
 use sim::StoreId;
+use sim::store::Engine;
 use text::text;
 
 use super::intent::CommandEffect;
+use super::selection::{NodeSelection, tiup_node_id};
 use super::{NO_REGIONS, Safety, SafetyCheck};
-use crate::facts::last_copies::{LastCopyRisk, UNKNOWN_STORES, is_known_empty, last_copy_risk};
+use crate::facts::given_up::{GivenUp, UnrecordedGiveUp};
+use crate::facts::last_copies::{UNKNOWN_STORES, is_known_empty, last_copy_risk, may_be_undrained};
 use crate::facts::regions_on;
 use crate::facts::store_contents::UndercountedStores;
 use crate::report::Report;
@@ -32,23 +35,57 @@ pub(super) fn protect_last_copies(check: &mut SafetyCheck<'_>, report: &Report<'
     check.reasons.extend(others);
 }
 
-/// Ends a `reason` with a `hint` to remove nodes of stores. If such a node may hold a last copy, a
-/// warning takes the hint's place.
-pub(super) fn with_removal_hint(check: &SafetyCheck<'_>, reason: &str, hint: &str) -> String {
-    let SafetyCheck { facts, lang, .. } = *check;
-    let advice = last_copy_risk(facts, UNKNOWN_STORES).map_or(hint, |risk| risk.warning(lang));
-    join_sentences(reason, advice, lang)
+/// Ends a `reason` with a `hint` to remove the `nodes` of stores, and says which data to save first.
+/// While Regions may need such a node, a warning takes the hint's place.
+pub(super) fn with_removal_hint(
+    check: &SafetyCheck<'_>,
+    reason: &str,
+    hint: &str,
+    nodes: &[impl AsRef<str>],
+) -> String {
+    let SafetyCheck { snapshot, facts, lang, .. } = *check;
+    if last_copy_risk(facts, UNKNOWN_STORES).is_some() {
+        return join_sentences(reason, lang.text("before-keep-data"), lang);
+    }
+    let text = join_sentences(reason, hint, lang);
+    if nodes.iter().any(|node| may_be_undrained(snapshot, facts, node.as_ref())) {
+        return join_sentences(&text, lang.text("caution-copy-first"), lang);
+    }
+    text
 }
 
-/// Makes the answer unknown if the command deletes the data of `stores` that may hold a last copy.
+/// Makes the answer unknown if the command deletes the data of `stores` that Regions may need.
 /// A command that is not safe anyway needs no further reason.
 pub(super) fn check_deleted_data(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
-    if check.safety() == Safety::Safe
-        && let Some(risk) = last_copy_risk(check.facts, stores)
-    {
-        let warning = risk.warning(check.lang).to_owned();
+    if check.safety() == Safety::Safe && last_copy_risk(check.facts, stores).is_some() {
+        let warning = text!(check.lang, "before-keep-data");
         check.add_reason_about(Safety::Unknown, warning, stores, NO_REGIONS);
     }
+}
+
+/// Makes the answer unknown if a forced scale-in deletes a TiKV node whose store has left already:
+/// it is a Tombstone, was given up, or is unknown to PD.
+pub(super) fn check_undrained_nodes(check: &mut SafetyCheck<'_>, nodes: &NodeSelection) {
+    let SafetyCheck { snapshot, facts, lang, .. } = *check;
+    let (mut stores, without_store) = nodes.resolve_stores(snapshot);
+    stores.retain(|id| {
+        let was_given_up = matches!(
+            check.given_up.judge(*id),
+            GivenUp::Yes | GivenUp::Maybe(UnrecordedGiveUp::RepairCommand)
+        );
+        facts.engine(*id) == Some(Engine::TiKv)
+            && (was_given_up || facts.stores[id].is_removed())
+            && may_be_undrained(snapshot, facts, &tiup_node_id(&snapshot.stores[id]))
+    });
+    let is_undrained_node = |node: &String| {
+        snapshot.topology.nodes.contains_key(node) && may_be_undrained(snapshot, facts, node)
+    };
+    if stores.is_empty() && !without_store.iter().any(is_undrained_node) {
+        return;
+    }
+    let is_needed = last_copy_risk(facts, &stores).is_some();
+    let text = lang.text(if is_needed { "before-keep-data" } else { "caution-copy-first" });
+    check.add_reason_about(Safety::Unknown, text.to_owned(), &stores, NO_REGIONS);
 }
 
 /// Checks that none of the `stores`, which a command removes, has more data than it seems to have.
@@ -59,12 +96,7 @@ pub(super) fn check_hidden_replicas(check: &mut SafetyCheck<'_>, stores: &[Store
     let mut in_doubt = stores.to_vec();
     in_doubt.retain(|id| seems_empty(*id) && !is_known_empty(facts, *id));
     if !in_doubt.is_empty() {
-        let text = match last_copy_risk(facts, &in_doubt) {
-            Some(risk @ LastCopyRisk::EmptiedRegions) => risk.warning(lang).to_owned(),
-            Some(LastCopyRisk::Needed(_) | LastCopyRisk::KeysWithoutLeader) | None => {
-                text!(lang, "before-not-known-empty", stores = check.describe_stores(&in_doubt))
-            }
-        };
+        let text = text!(lang, "before-not-known-empty", stores = check.describe_stores(&in_doubt));
         check.add_reason_about(Safety::Unknown, text, &in_doubt, NO_REGIONS);
     }
 

@@ -15,7 +15,7 @@ use sim::{RegionId, StoreId};
 use text::{short_list, text};
 
 use super::last_copies::with_removal_hint;
-use super::selection::NodeSelection;
+use super::selection::{NodeSelection, tiup_node_id};
 use super::{NO_REGIONS, Safety, SafetyCheck, Unchecked, topology};
 use crate::facts::{regions_on, slow_eviction, stop_harm};
 
@@ -72,7 +72,8 @@ pub(super) fn check_leader_eviction(
     let silent: Vec<_> = selected.into_iter().filter(|id| facts.stores[id].is_silent()).collect();
     if !silent.is_empty() {
         let text = text!(lang, "before-ends-at-store", stores = check.describe_stores(&silent));
-        let text = with_removal_hint(check, &text, lang.text("before-hint-remove-nodes"));
+        let nodes: Vec<_> = silent.iter().map(|id| tiup_node_id(&snapshot.stores[id])).collect();
+        let text = with_removal_hint(check, &text, lang.text("before-hint-remove-nodes"), &nodes);
         check.add_reason_about(Safety::Unsafe, text, &silent, NO_REGIONS);
     }
 }

@@ -2,9 +2,10 @@
 //!
 //! [`ProposedCommand`] is the parsed command. [`SafetyVerdict::new`] runs the checks for its kind,
 //! and is the place to start reading. Each check adds *reasons*, which say safe, unknown or unsafe,
-//! and the worst reason is the verdict. A safe reason states a fact. Only the one for erasing
-//! Tombstones has a condition, which no file can prove. "Safe" needs complete files from the
-//! cluster; "unsafe" needs only what they do show.
+//! and the worst reason is the verdict. A safe reason states a fact. Only two have a condition,
+//! which no file can prove: that no recovery gave up a Tombstone, and that no offline repair gave
+//! up a silent store. "Safe" needs complete files from the cluster; "unsafe" needs only what they
+//! do show.
 //!
 //! "Safe" is also earned word by word: see the module `arguments`. It comes with a list of
 //! everything that the checks could not see: [`Unchecked`].
@@ -45,6 +46,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use cluster_snapshot::Snapshot;
 use sim::health::{Code, Facts};
 use sim::sorted::StableSort;
+use sim::store::Engine;
 use sim::tiup::{NodeSelector, TiupRole};
 use sim::{RegionId, StoreId, TableId};
 use text::{Lang, short_list, text};
@@ -338,6 +340,26 @@ impl SafetyCheck<'_> {
         } else if let CommandEffect::ScaleIn(nodes) = &intent.effect {
             let (stores, _unmatched) = nodes.resolve_stores(snapshot);
             forced::check_forced_scale_in(self, &stores);
+            // The `force` of PD's API deletes no data.
+            if intent.tiup_call().is_some() {
+                last_copies::check_undrained_nodes(self, nodes);
+                self.add_repair_condition(&stores);
+            }
+        }
+    }
+
+    /// States the condition of a safe answer about the silent TiKV stores among the `stores`. PD
+    /// never learns of an offline repair, so any of them may have been given up.
+    fn add_repair_condition(&mut self, stores: &[StoreId]) {
+        let is_silent_tikv = |id: &StoreId| {
+            let store = self.facts.stores.get(id);
+            store.is_some_and(|store| store.meta.engine == Engine::TiKv && store.is_silent())
+        };
+        let silent: Vec<_> = stores.iter().copied().filter(is_silent_tikv).collect();
+        if !silent.is_empty() {
+            let stores = self.describe_stores(&silent);
+            let text = text!(self.lang, "before-repair-condition", stores);
+            self.add_reason_about(Safety::Safe, text, &silent, NO_REGIONS);
         }
     }
 

@@ -10,7 +10,7 @@ use sim::tiup::TiupRole;
 use text::{short_list, text};
 
 use super::last_copies::with_removal_hint;
-use super::selection::NodeSelection;
+use super::selection::{NodeSelection, tiup_node_id};
 use super::{NO_REGIONS, NO_STORES, Safety, SafetyCheck, pd, unlisted_nodes};
 use crate::facts::crash_loops::{loop_of_role, loop_of_store};
 use crate::facts::given_up::{GivenUp, UnrecordedGiveUp};
@@ -28,10 +28,9 @@ pub(super) enum StartMode {
 /// Checks a command that only starts nodes.
 pub(super) fn check_start(check: &mut SafetyCheck<'_>, nodes: &NodeSelection) {
     check.check_nodes_exist(nodes);
-    check_started_nodes(check, nodes, StartMode::AtOnce);
-
     // This reason is dropped from the verdict if there is a worse one.
     check.add_reason(Safety::Safe, text!(check.lang, "before-starts"));
+    check_started_nodes(check, nodes, StartMode::AtOnce);
 }
 
 /// Whether nothing speaks against starting the `nodes`. The check's own reasons stay as they are.
@@ -54,11 +53,12 @@ pub(super) fn check_started_nodes(
     let snapshot = check.snapshot;
     let is_routine =
         |engine| mode == StartMode::Rolling && nodes.is_all_of(TiupRole::from_engine(engine));
-    for store in snapshot.stores.values() {
-        if is_started(snapshot, nodes, store) {
-            check_store(check, nodes, store, is_routine(store.meta.engine));
-        }
+    let mut started = Vec::new();
+    for store in snapshot.stores.values().filter(|store| is_started(snapshot, nodes, store)) {
+        check_store(check, nodes, store, is_routine(store.meta.engine));
+        started.push(store.meta.id);
     }
+    check.add_repair_condition(&started);
     check_unlisted_stores(check, nodes);
     check_pd_nodes(check, nodes, mode);
     check_crash_loops(check, nodes);
@@ -180,10 +180,11 @@ fn check_store(
     // A reboot succeeds even if a store on the machine does not start.
     let would_fail = is_tombstone && !is_reboot;
 
+    let node = tiup_node_id(store);
     let store = check.describe_stores(&[id]);
     let describe_tombstone = || {
         let text = text!(lang, "before-starts-tombstone", store);
-        with_removal_hint(check, &text, lang.text("before-hint-remove-node"))
+        with_removal_hint(check, &text, lang.text("before-hint-remove-node"), &[&node])
     };
     let (safety, text) = if given_up == GivenUp::Yes && is_surely_deployed {
         (Safety::Unsafe, text!(lang, "before-starts-given-up", store))

@@ -214,14 +214,15 @@ fn describe_dead_machines(
     // After a crash, a start settles the doubt. It is never advised for a given-up store.
     let ids: Vec<String> = ids.into_iter().collect();
     let nodes = short_list(lang, &ids);
-    let text = if start::is_start_safe(check, &NodeSelection::Nodes(NodeSelector::At(ids))) {
+    let text = if start::is_start_safe(check, &NodeSelection::Nodes(NodeSelector::At(ids.clone())))
+    {
         text!(lang, "before-start-first", hosts, nodes)
     } else {
         text!(lang, "before-dead-machines", hosts)
     };
     let hint = lang.text("before-hint-remove-machine");
     if has_store {
-        with_removal_hint(check, &text, hint)
+        with_removal_hint(check, &text, hint, &ids)
     } else {
         join_sentences(&text, hint, lang)
     }

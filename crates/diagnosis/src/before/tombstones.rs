@@ -1,5 +1,5 @@
-//! The safety checks for erasing PD's records of Tombstones. Such a record is all that keeps a
-//! given-up store from registering again with its old data. PD: `grpc_service.go:checkStore`.
+//! The safety checks for erasing PD's records of Tombstones. Without its record, a given-up
+//! store can start and register again with its old data. PD: `grpc_service.go:checkStore`.
 
 use std::collections::BTreeSet;
 
@@ -31,7 +31,7 @@ pub(super) fn check_removal(check: &mut SafetyCheck<'_>, to_keep: &BTreeSet<Stor
     });
     if !nodes.is_empty() {
         let text = text!(lang, "before-tombstones-deployed", nodes = short_list(lang, &nodes));
-        let text = with_removal_hint(check, &text, lang.text("before-hint-prune-or-force"));
+        let text = with_removal_hint(check, &text, lang.text("before-hint-prune-or-force"), &nodes);
         check.add_reason(Safety::Unsafe, text);
     }
     check_given_up_stores(check, to_keep);
@@ -54,11 +54,12 @@ pub(super) fn check_prune(check: &mut SafetyCheck<'_>) {
         // Without any prunable node, the lines that name them may just not have been copied.
         if pruned.is_empty() && !keeps_given_up {
             let text = text!(lang, "before-prunes-unknown", nodes);
-            let text = with_removal_hint(check, &text, lang.text("before-hint-force-unpruned"));
+            let text =
+                with_removal_hint(check, &text, lang.text("before-hint-force-unpruned"), &kept);
             check.add_reason(Safety::Unknown, text);
         } else {
             let text = text!(lang, "before-prune-keeps", nodes);
-            let text = with_removal_hint(check, &text, lang.text("before-hint-force-all"));
+            let text = with_removal_hint(check, &text, lang.text("before-hint-force-all"), &kept);
             check.add_reason(Safety::Unsafe, text);
         }
     } else if pruned.is_empty() {
@@ -93,8 +94,13 @@ fn check_given_up_stores(check: &mut SafetyCheck<'_>, to_keep: &BTreeSet<StoreId
         check.given_up.judge(*id) != GivenUp::No || is_undrained_tombstone(&snapshot.stores[id])
     };
     let suspects: Vec<_> = erased.iter().copied().filter(has_sign).collect();
+    let mut running = check.given_up.removed();
+    running.retain(|id| facts.running_given_up_stores.contains(id));
 
-    if !suspects.is_empty() {
+    if !running.is_empty() {
+        let text = text!(lang, "before-erases-running", stores = check.describe_stores(&running));
+        check.add_reason_about(Safety::Unsafe, text, &running, NO_REGIONS);
+    } else if !suspects.is_empty() {
         let text = text!(lang, "before-erases-given-up", stores = check.describe_stores(&suspects));
         check.add_reason_about(Safety::Unknown, text, &suspects, NO_REGIONS);
     } else if !facts.knows_tombstones && check.given_up.judge_unlisted() != GivenUp::No {
@@ -117,7 +123,7 @@ fn check_empty_prune(check: &mut SafetyCheck<'_>) {
     if !erased.is_empty() {
         let nodes = short_list(lang, &erased);
         let text = text!(lang, "before-prune-may-fail", nodes);
-        let text = with_removal_hint(check, &text, lang.text("before-hint-force-one"));
+        let text = with_removal_hint(check, &text, lang.text("before-hint-force-one"), &erased);
         check.add_reason(Safety::Unknown, text);
     } else if lists_all_store_nodes(snapshot) {
         check.add_reason(Safety::Safe, text!(lang, "before-prunes-nothing"));

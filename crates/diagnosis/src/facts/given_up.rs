@@ -3,19 +3,25 @@
 //!
 //! A store is *given up* if an unsafe recovery has named it, a log shows that one has demoted its
 //! voters, tikv-ctl has removed it, or it is marked as physically destroyed. With its old data,
-//! such a store can form a second majority of a Region, so it must never run again.
+//! such a store can form a second majority of a Region, so it must never run again. Its Tombstone
+//! only makes PD refuse a start: a process that still runs goes on serving.
 
 use std::collections::BTreeSet;
 
-use cluster_snapshot::{Snapshot, UNNAMED_STORE};
+use cluster_snapshot::{Snapshot, Store, UNNAMED_STORE};
 use sim::event::RecoveryStage;
 use sim::health::RecoveryFacts;
 use sim::health::log::{LogMatch, LogMessage};
+use sim::ids::MINUTE;
 use sim::store::{Engine, StoreStatus};
 use sim::{StoreId, Version};
 
 use super::recovery_account::RecoveryAccount;
 use super::{bugs, disk_space, is_heard};
+
+/// A store sends a heartbeat every 10 s, and logs each that fails. The rest of this time allows for
+/// a log that was copied shortly before PD's answers were saved.
+const RECENT_HEARTBEAT_MS: u64 = MINUTE;
 
 /// Whether a store was given up.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -79,13 +85,11 @@ impl<'a> GivenUpStores<'a> {
     }
 
     pub(crate) fn judge(&self, id: StoreId) -> GivenUp {
-        let store = self.snapshot.stores.get(&id);
-        let is_removed = store.is_none_or(|store| store.status == Some(StoreStatus::Tombstone));
         if self.certain.contains(&id) {
             GivenUp::Yes
         } else if self.may_be_named_by_repair(id) {
             GivenUp::Maybe(UnrecordedGiveUp::RepairCommand)
-        } else if is_removed && self.has_unnamed {
+        } else if is_removed(self.snapshot, id) && self.has_unnamed {
             GivenUp::Maybe(UnrecordedGiveUp::AutoDetect)
         } else if self.is_silent_without_peers(id) {
             GivenUp::Maybe(UnrecordedGiveUp::OfflineRepair)
@@ -110,6 +114,27 @@ impl<'a> GivenUpStores<'a> {
         self.certain.iter().copied().filter(|id| !self.snapshot.stores.contains_key(id)).collect()
     }
 
+    /// The given-up stores that are Tombstones or unlisted. PD records no heartbeat of theirs.
+    pub(crate) fn removed(&self) -> Vec<StoreId> {
+        self.certain.iter().copied().filter(|id| is_removed(self.snapshot, *id)).collect()
+    }
+
+    /// The stores of which one has written the log of a running Tombstone that does not name
+    /// itself. None if that may be the harmless Tombstone of an ordinary scale-in.
+    fn behind_unnamed_log(&self) -> Vec<StoreId> {
+        let Snapshot { stores, topology, has_tombstones, .. } = self.snapshot;
+        let may_run = |store: &&Store| {
+            store.status == Some(StoreStatus::Tombstone) && !self.snapshot.has_successor(store)
+        };
+        let mut tombstones: Vec<_> =
+            stores.values().filter(may_run).map(|store| store.meta.id).collect();
+        // `pd-ctl store` leaves the Tombstones out. Then only TiUP shows an ordinary scale-in.
+        if !has_tombstones && topology.nodes.values().all(|node| !node.is_prunable) {
+            tombstones.extend(self.unlisted());
+        }
+        if tombstones.iter().all(|id| self.certain.contains(id)) { tombstones } else { Vec::new() }
+    }
+
     /// Whether the files have a command of tikv-ctl that names the store. One whose stores cannot
     /// be read counts for every silent store.
     fn may_be_named_by_repair(&self, id: StoreId) -> bool {
@@ -126,6 +151,10 @@ impl<'a> GivenUpStores<'a> {
             && !regions.is_empty()
             && regions.iter().all(|region| region.peer_on(id).is_none())
     }
+}
+
+fn is_removed(snapshot: &Snapshot, id: StoreId) -> bool {
+    snapshot.stores.get(&id).is_none_or(|store| store.status == Some(StoreStatus::Tombstone))
 }
 
 pub(crate) fn find_logged(snapshot: &Snapshot, message: LogMessage) -> Option<&LogMatch> {
@@ -150,17 +179,43 @@ fn was_on_living_store(snapshot: &Snapshot, demotion: &LogMatch) -> bool {
         && store.last_heartbeat > Some(demoted_ms)
 }
 
-/// The given-up stores that report to PD.
+/// The given-up stores that report to PD, or whose own logs show that they run.
 pub(crate) fn running_stores(
     snapshot: &Snapshot,
     recovery: Option<&RecoveryFacts>,
 ) -> Vec<StoreId> {
-    let reports = |id: &StoreId| {
-        snapshot.stores.get(id).is_some_and(|store| is_heard(snapshot, store) == Some(true))
-    };
+    let is_logging = |id: StoreId| log_of_running_store(snapshot, id).is_some();
+    let given_up = GivenUpStores::new(snapshot, recovery);
+    let mut running: BTreeSet<_> =
+        given_up.removed().into_iter().filter(|id| is_logging(*id)).collect();
+    if is_logging(UNNAMED_STORE) {
+        running.extend(given_up.behind_unnamed_log());
+    }
+
+    // A store that PD lists in service may have run only before it was given up.
     let recovery = recovery.filter(|recovery| !store_list_predates(snapshot, recovery));
-    let given_up = GivenUpStores::new(snapshot, recovery).certain.into_iter();
-    given_up.filter(|id| reports(id) && !was_demoted_after_store_list(snapshot, *id)).collect()
+    for id in GivenUpStores::new(snapshot, recovery).certain {
+        let reports = snapshot.stores.get(&id).and_then(|store| is_heard(snapshot, store));
+        if (reports == Some(true) || is_logging(id)) && !was_demoted_after_store_list(snapshot, id)
+        {
+            running.insert(id);
+        }
+    }
+    running.into_iter().collect()
+}
+
+/// The name of the store's own log, if that has a failed heartbeat from the time at which the files
+/// were saved. Without PD's answers, that time is the end of the latest log.
+pub(crate) fn log_of_running_store(snapshot: &Snapshot, id: StoreId) -> Option<&str> {
+    let matches = || snapshot.log_matches.iter();
+    let saved_ms = snapshot.now_ms.or_else(|| matches().filter_map(|lines| lines.log_end_ms).max());
+    let is_recent = |lines: &LogMatch| {
+        let times = saved_ms.zip(lines.last_ms);
+        times.is_none_or(|(saved, last)| saved.saturating_sub(last) <= RECENT_HEARTBEAT_MS)
+    };
+    let failures = [LogMessage::HeartbeatFailed(id), LogMessage::HeartbeatRefused(id)];
+    let lines = matches().find(|lines| failures.contains(&lines.message) && is_recent(lines))?;
+    Some(&lines.file)
 }
 
 /// Whether the logs show that a store was given up only after the list of stores was saved.

@@ -1,6 +1,10 @@
 //! May a node hold the last copy of some rows? [`last_copy_risk`] answers that for the report's
 //! hints, for the cures and for `--before`. The gate on the Regions (`RegionCondition`) asks PD the
 //! same question later, as a filter of jq.
+//!
+//! Both see only today's Regions. A TiKV store that left without being drained may also hold rows
+//! of a Region that has since been replaced by an empty one, and no file can rule that out. So its
+//! disk is to be copied in any case: see [`may_be_undrained`].
 
 use std::collections::BTreeSet;
 
@@ -10,7 +14,6 @@ use sim::health::{Code, Diagnosis, Facts, LeaderState, RegionFacts};
 use sim::region::{Peer, Region};
 use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, StoreId};
-use text::Lang;
 
 use super::given_up::GivenUpStores;
 use super::regions_on;
@@ -26,12 +29,9 @@ pub enum LastCopyRisk {
     /// The files do not show a working leader for all keys, so any node may have the only copy.
     /// PD may not even list the Regions of that node: see `docs/findings/live-store-tombstone.md`.
     KeysWithoutLeader,
-    /// A recovery has created empty Regions, whose keys have a leader again but not their rows.
-    EmptiedRegions,
 }
 
-/// Why the nodes of the `stores` may hold the last copy of some rows; `None` if the files show that
-/// they do not.
+/// Why the Regions may need the nodes of the `stores`; `None` if the files show that they do not.
 pub fn last_copy_risk(facts: &Facts<'_>, stores: &[StoreId]) -> Option<LastCopyRisk> {
     let stays = |peer: Peer| facts.may_answer(peer) && !stores.contains(&peer.store);
     let regions = regions_on(facts, stores).map(|listed| listed.region);
@@ -40,25 +40,16 @@ pub fn last_copy_risk(facts: &Facts<'_>, stores: &[StoreId]) -> Option<LastCopyR
     if !needing.is_empty() {
         return Some(LastCopyRisk::Needed(needing));
     }
-    if !are_all_keys_led(facts) {
-        return Some(LastCopyRisk::KeysWithoutLeader);
-    }
-
-    // A recovery creates an empty Region only if no running store has a replica of it.
-    let has_emptied = facts.recovery.iter().any(|recovery| recovery.has_created_empty_regions);
-    let do_all_run =
-        !stores.is_empty() && stores.iter().all(|id| facts.is_running(*id) == Some(true));
-    (has_emptied && !do_all_run).then_some(LastCopyRisk::EmptiedRegions)
+    (!are_all_keys_led(facts)).then_some(LastCopyRisk::KeysWithoutLeader)
 }
 
-impl LastCopyRisk {
-    /// The warning that takes the place of any advice to remove the nodes.
-    pub(crate) fn warning(&self, lang: Lang) -> &'static str {
-        match self {
-            Self::Needed(_) | Self::KeysWithoutLeader => lang.text("before-keep-data"),
-            Self::EmptiedRegions => lang.text("cause-nodes-have-emptied-data"),
-        }
-    }
+/// Whether TiUP's `node` may be that of a TiKV store which PD has not drained. Only TiUP's own list
+/// of nodes to prune shows that it has, unless a recovery has cut that scale-in short.
+pub(crate) fn may_be_undrained(snapshot: &Snapshot, facts: &Facts<'_>, node: &str) -> bool {
+    let Some(listed) = snapshot.topology.nodes.get(node) else { return true };
+    let store = snapshot.store_of_node(node);
+    let is_given_up = store.is_some_and(|store| facts.given_up_stores.contains(&store.meta.id));
+    listed.engine() == Some(Engine::TiKv) && (!listed.is_prunable || is_given_up)
 }
 
 /// Whether the whole list of Regions covers all keys, and every Region has a leader.

@@ -10,7 +10,6 @@ use text::{Lang, short_list, text};
 
 use crate::cure::safeguards::CureRefusal;
 use crate::facts::damage::DamagePart;
-use crate::facts::last_copies::LastCopyRisk;
 use crate::facts::room::RoomShortage;
 use crate::recovery::plan::TABLE_NAMES_QUERY;
 use crate::recovery::warning::PlanWarning;
@@ -95,13 +94,15 @@ pub enum Cause {
     GivenUpInLog { store: StoreId, log: String },
     MarkedDestroyed(StoreId),
     NamedByRecovery(StoreId),
+    RunsUnseenByPd,
+    SomeTombstoneRuns { log: String },
     RecoveryOnlyLogged,
     NeedGivenUpStores(Vec<RegionId>),
     KeepGivenUpStopped(Vec<StoreId>),
     KeepGivenUpData,
-    NodesHaveEmptiedData,
+    CopyBeforeRemoval,
     NodesMayReturn,
-    TombstoneNodes { nodes: Vec<String>, risk: Option<LastCopyRisk> },
+    TombstoneNodes { nodes: Vec<String>, may_be_needed: bool },
 
     // Peers that are down or behind, and address lookups.
     MaybeNetwork,
@@ -313,6 +314,10 @@ impl Cause {
             Self::NamedByRecovery(id) => {
                 text!(lang, "cause-named-by-recovery", store = wording.stores(&[*id]))
             }
+            Self::RunsUnseenByPd => text!(lang, "cause-runs-unseen"),
+            Self::SomeTombstoneRuns { log } => {
+                text!(lang, "cause-some-tombstone-runs", log = wording.log(log))
+            }
             Self::RecoveryOnlyLogged => text!(lang, "cause-only-logged"),
             Self::NeedGivenUpStores(regions) => {
                 text!(lang, "cause-needs-given-up", regions = short_list(lang, regions))
@@ -321,13 +326,14 @@ impl Cause {
                 text!(lang, "cause-keep-given-up-stopped", stores = short_list(lang, stores))
             }
             Self::KeepGivenUpData => text!(lang, "cause-keep-given-up-data"),
-            Self::NodesHaveEmptiedData => text!(lang, "cause-nodes-have-emptied-data"),
+            Self::CopyBeforeRemoval => text!(lang, "caution-copy-first"),
             Self::NodesMayReturn => text!(lang, "cause-nodes-may-return"),
-            Self::TombstoneNodes { nodes, risk } => {
+            Self::TombstoneNodes { nodes, may_be_needed } => {
                 let nodes = text!(lang, "cause-tombstone-nodes", nodes = short_list(lang, nodes));
-                let advice = match risk {
-                    Some(risk) => risk.warning(lang),
-                    None => lang.text("cause-force-tombstone-nodes"),
+                let advice = if *may_be_needed {
+                    lang.text("before-keep-data")
+                } else {
+                    lang.text("cause-force-tombstone-nodes")
                 };
                 join_sentences(&nodes, advice, lang)
             }

@@ -48,7 +48,7 @@ use crate::cure::note::note;
 use crate::cure::safeguards::{Cure, CureRefusal, WithheldCure};
 use crate::cure::waits::StepWait;
 use crate::facts::bugs::KnownBug;
-use crate::facts::last_copies::{UNKNOWN_STORES, last_copy_risk};
+use crate::facts::last_copies::{UNKNOWN_STORES, last_copy_risk, may_be_undrained};
 use crate::facts::placement::may_hold_up_operator;
 use crate::facts::{contradictions, tiup_nodes};
 use crate::recovery::forecast::Forecast;
@@ -274,7 +274,12 @@ impl<'a> ExplainContext<'a> {
 
         // While a recovery runs, give cures only for the findings about that recovery. It takes
         // minutes and can change any Region, so other cures would be out of date by its end.
-        let recovery_codes = [Code::RecoveryHangs, Code::RecoveryRunning, Code::OfflineAtRisk];
+        let recovery_codes = [
+            Code::RecoveryHangs,
+            Code::RecoveryRunning,
+            Code::OfflineAtRisk,
+            Code::GivenUpStoreRuns,
+        ];
         if self.facts.is_recovering() && !recovery_codes.contains(&observation.code) {
             prognosis = Prognosis::Unknown;
             drafts.clear();
@@ -310,10 +315,9 @@ impl<'a> ExplainContext<'a> {
             && !self.facts.is_recovering()
         {
             let nodes = tombstones.iter().cloned().collect();
-            causes.push(Cause::TombstoneNodes {
-                nodes,
-                risk: last_copy_risk(self.facts, UNKNOWN_STORES),
-            });
+            let may_be_needed = last_copy_risk(self.facts, UNKNOWN_STORES).is_some();
+            causes.push(Cause::TombstoneNodes { nodes, may_be_needed });
+            causes.extend(self.copy_advice());
         }
 
         let mut regions = observation.regions.clone();
@@ -343,6 +347,15 @@ impl<'a> ExplainContext<'a> {
         }
     }
 
+    /// What goes with the advice to remove TiUP's Tombstone nodes. While Regions may need them,
+    /// there is no such advice.
+    fn copy_advice(self) -> Option<Cause> {
+        let mut nodes = self.snapshot.tombstone_nodes.iter();
+        let is_due = nodes.any(|node| may_be_undrained(self.snapshot, self.facts, node))
+            && last_copy_risk(self.facts, UNKNOWN_STORES).is_none();
+        is_due.then_some(Cause::CopyBeforeRemoval)
+    }
+
     /// The words for an observation, if its code's name would say too little or mislead.
     fn specific_summary(self, observation: &HealthFinding) -> Option<String> {
         let HealthFinding { code, stores, .. } = observation;
@@ -361,7 +374,9 @@ impl<'a> ExplainContext<'a> {
             Some(text!(self.lang, "summary-maybe-dead"))
         } else if *code == Code::NetworkFault && !network::are_unreachable_stores_alive(self) {
             Some(text!(self.lang, "summary-connections-fail"))
-        } else if *code == Code::NodeToPrune && last_copy_risk(self.facts, UNKNOWN_STORES).is_some()
+        } else if *code == Code::NodeToPrune
+            && (last_copy_risk(self.facts, UNKNOWN_STORES).is_some()
+                || contradictions::may_prune_skip_nodes(self.snapshot))
         {
             Some(text!(self.lang, "summary-tombstone-node"))
         } else if *code == Code::RecoveryDamage && self.has_lost_data() {
@@ -428,10 +443,10 @@ impl<'a> ExplainContext<'a> {
             | Code::IsolationIgnored
             | Code::SettingsDisagree
             | Code::LeftoverRule
-            | Code::NodeToPrune
             | Code::RecoveryDamage
             | Code::BalancerMissing
             | Code::EmptyRegions => Explanation::new(Prognosis::Stays),
+            Code::NodeToPrune => Explanation::new(Prognosis::Stays).because(self.copy_advice()),
             Code::AddressShared => Explanation::new(Prognosis::Stays)
                 .cured_by([PlannedCommand::by_hand(note!("step-separate-addresses"))]),
             Code::PdNoRegions => Explanation::new(Prognosis::Unknown)

@@ -127,7 +127,15 @@ pub(crate) fn order_by_cause(mut findings: Vec<Finding>) -> Vec<Finding> {
         // Lower codes are more important. But unlike a silent store, low space has cost nothing.
         let is_overtaken = root(finding) == Code::LowSpace && has_silent_store;
         let first_code = if is_overtaken { Some(Code::StoreDown) } else { codes().min() };
-        let family_rank = (Reverse(worst_severity), worst_impact, first_code, is_overtaken);
+        // A given-up store that runs loses acknowledged writes, which is worse than any outage.
+        let loses_writes = root(finding) == Code::GivenUpStoreRuns;
+        let family_rank = (
+            Reverse(loses_writes),
+            Reverse(worst_severity),
+            worst_impact,
+            first_code,
+            is_overtaken,
+        );
         // Within a family, the cause comes first.
         (family_rank, finding.follows_from.is_some(), finding.code)
     });

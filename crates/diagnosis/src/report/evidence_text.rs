@@ -201,6 +201,7 @@ fn describe_log_match(
         LogMessage::RefusedForRelease => text!(lang, "log-refused-for-release"),
         LogMessage::RefusedWithoutRules => text!(lang, "log-refused-without-rules"),
         LogMessage::HeartbeatRefused(store) => text!(lang, "log-heartbeat-refused", store),
+        LogMessage::HeartbeatFailed(store) => text!(lang, "log-heartbeat-failed", store),
         LogMessage::WriteRefused(store) => text!(lang, "log-write-refused", store),
         LogMessage::ClusterIdMismatch => text!(lang, "log-cluster-id"),
         LogMessage::PdUnreachable => text!(lang, "log-pd-unreachable"),

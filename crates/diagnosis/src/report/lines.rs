@@ -179,6 +179,9 @@ pub(super) fn add_opening(lines: &mut Lines, report: &Report<'_>, counts: Vec<St
     if let Some(warning) = report.needless_recovery_warning() {
         lines.add(NO_INDENT, LineStyle::Prose, warning);
     }
+    if let Some(notice) = report.unwatched_stores_notice() {
+        lines.add(NO_INDENT, LineStyle::Prose, notice);
+    }
     if report.health == Health::Healthy {
         for line in plan_report::tolerance_summary(report) {
             lines.add(NO_INDENT, LineStyle::Prose, line);

@@ -25,12 +25,13 @@ use sim::health::{CheckSubject, Code, Diagnosis, Health, Severity};
 use sim::ids::HOUR;
 use sim::region::Peer;
 use sim::{RegionId, Release, StoreId};
-use text::{Lang, text};
+use text::{Lang, short_list, text};
 
 use self::evidence_text::running_releases;
 pub use self::problems::ReportProblem;
 use crate::cure::commands::{PlannedCommand, StepTool};
 use crate::cure::safeguards::{Cure, CureRefusal};
+use crate::facts::given_up::GivenUpStores;
 use crate::facts::last_copies::tombstones_to_keep;
 use crate::facts::missing_input::MissingInput;
 use crate::findings::sample_diff::SampleDiff;
@@ -66,6 +67,8 @@ pub struct Report<'a> {
     pub leaderless: Vec<String>,
     has_lost_data: bool,
     pub(crate) tombstones_to_keep: BTreeSet<StoreId>,
+    /// The given-up stores of which neither PD nor a log shows whether they run.
+    unwatched_stores: Vec<StoreId>,
     missing_input: MissingInput,
     /// The findings, the most important first.
     pub findings: Vec<Finding>,
@@ -126,6 +129,8 @@ impl<'a> Report<'a> {
         };
         let findings = context.explain_all();
 
+        let mut unwatched_stores = GivenUpStores::new(snapshot, facts.recovery.as_ref()).removed();
+        unwatched_stores.retain(|id| !facts.running_given_up_stores.contains(id));
         let missing_input = MissingInput::new(snapshot, &facts);
         let mut report = Report {
             snapshot,
@@ -137,6 +142,7 @@ impl<'a> Report<'a> {
             leaderless: losses::describe_leaderless(context),
             has_lost_data: context.has_lost_data(),
             tombstones_to_keep: tombstones_to_keep(snapshot, &facts, &diagnosis),
+            unwatched_stores,
             missing_input,
             problems: problems::find_problems(snapshot, options, &plan, &diagnosis),
             read_all_files: were_all_files_read(snapshot, options),
@@ -390,6 +396,13 @@ impl<'a> Report<'a> {
         (!stores.is_empty()).then(|| {
             text!(lang, "diagnosis-keep-data", stores = snapshot.describe_stores(&stores, lang))
         })
+    }
+
+    /// Says that given-up stores may still run unseen, and how to find out.
+    pub fn unwatched_stores_notice(&self) -> Option<String> {
+        let count = self.unwatched_stores.len();
+        let stores = short_list(self.lang, &self.unwatched_stores);
+        (count > 0).then(|| text!(self.lang, "diagnosis-may-still-run", count, stores))
     }
 
     /// The first cure of each finding that calls for action, the most urgent first.

@@ -52,7 +52,7 @@ codes! {
     PdNotBootstrapped: "pd-not-bootstrapped", Unavailable;
     /// PD has stores, and no Region has reported to it.
     PdNoRegions: "pd-no-regions", Unavailable;
-    /// A store that was given up reports to PD.
+    /// A store that was given up reports to PD, or its own log shows that it runs.
     GivenUpStoreRuns: "given-up-store-runs", Degraded;
     /// Unsafe recovery waits for a dead store, or takes far longer than usual.
     RecoveryHangs: "recovery-hangs", Degraded;

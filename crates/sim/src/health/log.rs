@@ -42,6 +42,9 @@ pub enum LogMessage {
     RefusedWithoutRules,
     /// PD refuses the heartbeats of a running store, of which it has no record.
     HeartbeatRefused(StoreId),
+    /// The store that writes the log runs, and its heartbeats fail. If the log does not name that
+    /// store, PD refuses it as a Tombstone.
+    HeartbeatFailed(StoreId),
     /// TiDB was refused a write because the disk of this store is full.
     WriteRefused(StoreId),
     /// A starting store belongs to another cluster than PD. The detail is the ID of its own.
@@ -206,6 +209,7 @@ impl LogMessage {
             | LogMessage::ConnectFailed(store)
             | LogMessage::AddressHeld(store)
             | LogMessage::HeartbeatRefused(store)
+            | LogMessage::HeartbeatFailed(store)
             | LogMessage::WriteRefused(store)
             | LogMessage::VoterDemoted(store)
             | LogMessage::ReachableVoterDemoted(store)

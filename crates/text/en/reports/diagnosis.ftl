@@ -39,6 +39,10 @@ diagnosis-logs = { $count ->
    *[other] { $count } logs read
 }
 diagnosis-keep-data = Keep the data of { $stores }: a Tombstone may have the last copy of some Regions. Do not prune, scale in or wipe such a node
+diagnosis-may-still-run = { $count ->
+    [one] PD cannot show whether the given-up store { $stores } still runs: try `pgrep -ai 'tikv|tiflash'` on its machine, or add its log
+   *[other] PD cannot show whether the given-up stores { $stores } still run: try `pgrep -ai 'tikv|tiflash'` on their machines, or add their logs
+}
 summary-tiflash-building = TiFlash replicas are being built
 summary-tiflash-incomplete = TiFlash replicas are not complete yet
 summary-stuck = a scale-in is stuck
@@ -131,6 +135,7 @@ log-refused-for-labels = PD refuses the store’s labels. With `strictly-match-l
 log-refused-for-release = PD refuses the store’s release, which is older than the cluster’s. Deploy it with the cluster’s release
 log-refused-without-rules = PD refuses TiFlash while placement rules are off. `pd-ctl config set enable-placement-rules true` turns them on
 log-heartbeat-refused = PD refuses the heartbeats of store { $store }, of which it has no record. Stop the process if that store was scaled in or given up; otherwise a restart registers it
+log-heartbeat-failed = `store heartbeat failed`, written by store { $store } itself
 log-write-refused = TiDB’s write was refused because the disk of store { $store } is full
 log-pd-connect-failed = the store runs, and cannot reach PD at { $addresses }
 log-starting = `Welcome to TiKV`, with no later line that shows the end of this startup
@@ -212,7 +217,7 @@ cause-writes-need-silent = Another voter’s disk is full, so writes fail until 
 cause-leaves-anyway = The stores are being scaled in, and PD copies their replicas from the other stores. They need not be started
 cause-harmless-lookups = No Region has a member on the removed store, so the lookups only fill the logs. A rolling restart ends them, and is not urgent
 cause-lookups-survived = { $log } shows the lookups both before and after a restart, so another restart alone may not end them. A stale replica can still list the removed store (tikv#18121)
-cause-nodes-may-return = Until these nodes are removed, do not run `remove-tombstone` or `prune`. Without its Tombstone record, a node could rejoin with its old data and cause split brain. Keep a machine that TiUP cannot reach off the network until it is wiped
+cause-nodes-may-return = Until these nodes are removed, do not run `remove-tombstone` or `prune`. Without its Tombstone record, a node could start with its old data and cause split brain. The record does not stop a node that still runs, so keep a machine that TiUP cannot reach off the network until it is wiped
 cause-keep-given-up-data = Keep these nodes’ data until the files show a leader for every Region
 cause-maybe-evicted = An interrupted rolling restart can leave an evict-leader scheduler behind, and these files do not list the schedulers
 cause-maybe-evicted-as-slow = PD may have evicted its leaders because it was slow, which these files do not rule out. A leader weight of 0 and the label property `reject-leader` have the same effect
@@ -230,8 +235,10 @@ cause-compute-peers = These stores are TiFlash compute nodes, which cannot hold 
 cause-compute-rules = These rules do not exclude `engine=tiflash_compute`, so PD adds peers on compute nodes: { $rules }
 cause-node-without-store = PD has no store for these nodes: { $nodes }. Either they have never joined, or their Tombstones were erased. Never start the node of a store that was given up
 cause-tiup-release = TiUP deploys { $deployed } on new nodes, but the stores run { $running }. PD refuses a store whose release is too old for the cluster
-cause-marked-destroyed = { $store } is marked as physically destroyed, but sends heartbeats
-cause-named-by-recovery = An unsafe recovery has given up { $store }, and PD no longer has the Tombstone that kept it out
+cause-marked-destroyed = { $store } is marked as physically destroyed, but still runs
+cause-named-by-recovery = An unsafe recovery has given up { $store }, and PD no longer has the Tombstone that refused its start
+cause-runs-unseen = A Tombstone only refuses a start. A process that still runs goes on serving, and PD does not show it
+cause-some-tombstone-runs = { $log } is from a Tombstone that still runs, and does not say from which. Every Tombstone in the files was given up, so stop them all
 cause-needs-given-up = By PD’s list, these Regions have no healthy majority without those stores, and may need a recovery after the stop: { $regions }
 cause-given-up = { $store } was given up. Never start it again with its old data
 cause-given-up-in-log = { $store } was given up, as { $log } shows. Never start it again with its old data
@@ -251,7 +258,6 @@ cause-release-not-modelled = RegionScope has no model of { $release }, and judge
 cause-recovery-timed-out = The last recovery timed out without a report from { $stores }. A retry will wait again, unless it names those stores as failed
 cause-named-store-ran = The last recovery named { $store } as failed, and then got a heartbeat from it. Keep that store stopped, and copy its data before another recovery: it may have the latest writes
 cause-no-recovery-plan = In the last recovery, PD could not make a plan from the stores’ reports. Another one fails in the same way unless those reports change
-cause-nodes-have-emptied-data = Keep the data of these nodes until the lost rows are back, or copy it first: they may have the last replicas of the Regions that the recovery created empty
 cause-withheld-write-node = A cure is withheld, because it would add an ordinary TiFlash node to a disaggregated cluster. If you need another store, add a write node with `flash.disaggregated_mode: tiflash_write` and the cluster’s S3 settings, and diagnose again
 damage-all-rows = All rows of { $tables } are lost: no replica was left, so empty Regions take their place
 damage-some-rows = A range of the rows of { $tables } is lost: no replica was left, so an empty Region takes its place

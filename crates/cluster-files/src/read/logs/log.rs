@@ -17,6 +17,7 @@ use super::log_details::{
     pd_member_address, start_refusal, unknown_store, writing_engine,
 };
 use super::log_errors::{self, is_crash_trace, is_fatal};
+use super::log_heartbeats::FailedHeartbeats;
 use super::log_line::{LogLevel, LogLine};
 use super::log_offline_repair::OfflineRepairs;
 use super::log_recovered::{Demotions, hiding_region};
@@ -56,8 +57,7 @@ pub(crate) struct LogScanner {
     /// Whether an entry of TiDB's slow query log has begun and not ended.
     is_in_slow_query: bool,
     pub(crate) unexplained: UnexplainedErrors,
-    /// The failed stores of the last unsafe recovery in PD's log.
-    failed_stores: Vec<StoreId>,
+    failed_heartbeats: FailedHeartbeats,
     demotions: Demotions,
     pub(crate) offline_repairs: OfflineRepairs,
     /// The time of the last line with a level, if the lines after it may continue its message.
@@ -353,6 +353,7 @@ impl LogScanner {
         let store = || number_field(line, "store_id").map(StoreId);
         let store_in_error = || unknown_store(line);
         let region = || number_field(line, "region_id").map(RegionId);
+        self.failed_heartbeats.handle_line(message, parsed);
 
         if starts_with("resolve store address failed") {
             let kind = lookup_failure(line);
@@ -450,17 +451,16 @@ impl LogScanner {
         }
     }
 
-    /// Follows a recovery in PD's log, whose first stage names the failed stores. They count once
-    /// voters are demoted, because a recovery that fails earlier has changed no Region.
+    /// Follows a recovery in PD's log. Its first stage names the failed stores, which PD has made
+    /// Tombstones by then, whatever becomes of the recovery.
     fn handle_recovery_stage(&mut self, message: &str, time_ms: Option<u64>) {
         if message.contains("collect report stage") {
-            self.failed_stores = failed_stores(message);
             self.demotions.discard_proposed();
-        } else if message.contains("demotes peers") {
-            self.demotions.propose_plan(message);
-            for store in std::mem::take(&mut self.failed_stores) {
+            for store in failed_stores(message) {
                 self.add(LogMessage::VoterDemoted, store, ANY_STORE, time_ms);
             }
+        } else if message.contains("demotes peers") {
+            self.demotions.propose_plan(message);
         }
     }
 
@@ -692,6 +692,7 @@ impl LogScanner {
         }
         let mut active: BTreeMap<LogMessage, MatchingLines> =
             self.active.into_values().flatten().collect();
+        active.extend(self.failed_heartbeats.into_messages());
         let logged: BTreeSet<LogMessage> = active.keys().copied().collect();
         for (store, lines) in self.lookup_hints {
             if !LOOKUP_FAILURES.iter().any(|kind| logged.contains(&kind(store))) {

@@ -81,8 +81,9 @@ fn parse_ids(list: &str) -> impl Iterator<Item = StoreId> {
     digits.filter_map(|id| id.parse().ok()).map(StoreId)
 }
 
-/// The values of `-s` or `--stores`, which are separated by commas or spaces. A shell's variable
-/// may stand for any store.
+/// The values of `-s`, which are separated by commas. tikv-ctl knows neither `--stores` nor spaces
+/// between the values, but notes that misquote it still raise a suspicion. A shell's variable may
+/// stand for any store.
 fn named_stores(arguments: &str) -> Vec<StoreId> {
     let mut stores = Vec::new();
     let mut is_in_list = false;

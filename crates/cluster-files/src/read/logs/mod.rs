@@ -4,6 +4,7 @@ pub(super) mod log;
 pub(super) mod log_counts;
 pub(super) mod log_details;
 pub(super) mod log_errors;
+pub(super) mod log_heartbeats;
 pub(super) mod log_line;
 pub(super) mod log_merge;
 pub(super) mod log_offline_repair;

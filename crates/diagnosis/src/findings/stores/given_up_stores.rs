@@ -1,16 +1,19 @@
 //! The causes and cures for given-up stores that still run, or whose nodes are still deployed.
 
 use cluster_snapshot::topology::NodeListing;
+use cluster_snapshot::{Snapshot, UNNAMED_STORE};
 use sim::StoreId;
 use sim::health::log::LogMessage;
 use sim::health::{Code, HealthFinding};
+use sim::store::{Engine, StoreStatus};
 
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::{DeployTask, is_kubernetes};
 use crate::cure::drafts::{CureDraft, CureKind};
+use crate::cure::note::{NoteValue, note};
 use crate::cure::region_list::RegionCondition;
-use crate::facts::given_up::find_logged;
-use crate::facts::last_copies::{LastCopyRisk, last_copy_risk};
+use crate::facts::given_up::{find_logged, log_of_running_store};
+use crate::facts::last_copies::last_copy_risk;
 use crate::facts::regions_on;
 use crate::facts::stop_harm::has_healthy_majority;
 use crate::findings::regions::replicas;
@@ -36,13 +39,10 @@ pub(crate) fn explain_running_stores(
     let stores = &observation.stores;
     let mut explanation = Explanation::new(Prognosis::Stays);
     for id in stores {
-        explanation.causes.push(if snapshot.stores[id].is_destroyed {
-            Cause::MarkedDestroyed(*id)
-        } else if let Some(lines) = find_logged(snapshot, LogMessage::RemovedOffline(*id)) {
-            Cause::GivenUpInLog { store: *id, log: lines.file.clone() }
-        } else {
-            Cause::NamedByRecovery(*id)
-        });
+        let cause = cause_of_running(snapshot, *id);
+        if !explanation.causes.contains(&cause) {
+            explanation.causes.push(cause);
+        }
     }
     if stores.iter().any(|id| log_as_only_evidence(context, *id).is_some()) {
         explanation.causes.push(Cause::RecoveryOnlyLogged);
@@ -56,10 +56,17 @@ pub(crate) fn explain_running_stores(
     }
 
     // The stop is the urgent step. There is no gate, since the stores are known to run.
+    // An address that another store has taken would lead the command to that store.
+    let has_own_address = |id: &&StoreId| {
+        snapshot.stores.get(*id).is_some_and(|store| !snapshot.has_successor(store))
+    };
+    let (addressed, unaddressed): (Vec<StoreId>, Vec<StoreId>) =
+        stores.iter().partition(has_own_address);
     // Even if TiUP's list lacks a node only because it was filtered, the stop on its host works.
     let is_forgotten =
         |id: &&StoreId| snapshot.node_listing(&snapshot.stores[*id]) >= NodeListing::MaybeUnlisted;
-    let (forgotten, deployed): (Vec<StoreId>, Vec<StoreId>) = stores.iter().partition(is_forgotten);
+    let (forgotten, deployed): (Vec<StoreId>, Vec<StoreId>) =
+        addressed.iter().partition(is_forgotten);
     let mut tasks = Vec::new();
     if !deployed.is_empty() {
         tasks.push(DeployTask::StopLost(deployed.clone()));
@@ -68,7 +75,30 @@ pub(crate) fn explain_running_stores(
         }
     }
     tasks.extend(forgotten.into_iter().map(DeployTask::StopOnHost));
-    explanation.cured_by(tasks.into_iter().map(|task| task.into_step(snapshot)))
+    let mut steps: Vec<_> = tasks.into_iter().map(|task| task.into_step(snapshot)).collect();
+    if !unaddressed.is_empty() {
+        let stores = NoteValue::short_list(&unaddressed);
+        steps.push(PlannedCommand::by_hand(note!("step-stop-log-writer", stores)));
+    }
+    explanation.cured_by(steps)
+}
+
+/// How the files show that a running store was given up, or that a given-up one runs.
+fn cause_of_running(snapshot: &Snapshot, id: StoreId) -> Cause {
+    let store = snapshot.stores.get(&id);
+    if store.is_none_or(|store| store.status == Some(StoreStatus::Tombstone)) {
+        let own_log = log_of_running_store(snapshot, id);
+        match log_of_running_store(snapshot, UNNAMED_STORE) {
+            Some(log) if own_log.is_none() => Cause::SomeTombstoneRuns { log: log.to_owned() },
+            Some(_) | None => Cause::RunsUnseenByPd,
+        }
+    } else if store.is_some_and(|store| store.is_destroyed) {
+        Cause::MarkedDestroyed(id)
+    } else if let Some(lines) = find_logged(snapshot, LogMessage::RemovedOffline(id)) {
+        Cause::GivenUpInLog { store: id, log: lines.file.clone() }
+    } else {
+        Cause::NamedByRecovery(id)
+    }
 }
 
 /// Advises removing the nodes of given-up stores, which is the last step of giving them up.
@@ -79,16 +109,16 @@ pub(crate) fn explain_deployed_nodes(
     let ExplainContext { snapshot, facts, .. } = context;
     let danger = Cause::NodesMayReturn;
     // The removal deletes their data. It also waits for the cure of an outage or a failed recovery.
-    let risk = last_copy_risk(facts, &observation.stores);
-    let is_needed = matches!(risk, Some(LastCopyRisk::Needed(_) | LastCopyRisk::KeysWithoutLeader));
+    let is_needed = last_copy_risk(facts, &observation.stores).is_some();
     if is_needed || replicas::has_outage(context) || context.has_finding(Code::RecoveryFailed) {
         let keep = Cause::KeepGivenUpData;
         return Explanation::new(Prognosis::WithOthers).because([keep, danger]);
     }
 
     let mut explanation = Explanation::new(Prognosis::Stays).because([danger]);
-    if risk == Some(LastCopyRisk::EmptiedRegions) {
-        explanation.causes.push(Cause::NodesHaveEmptiedData);
+    let is_tiflash = |id: &StoreId| facts.engine(*id) == Some(Engine::TiFlash);
+    if observation.stores.is_empty() || !observation.stores.iter().all(is_tiflash) {
+        explanation.causes.push(Cause::CopyBeforeRemoval);
     }
     if observation.stores.is_empty() {
         let save = "pd-ctl store --state Tombstone > tombstones.json";

@@ -143,9 +143,12 @@ fn finding_code(cluster: &Facts<'_>, log_match: &LogMatch) -> Option<Code> {
         LogMessage::OfflineRemovalTried(_) => return None,
         LogMessage::VoterDemoted(store)
         | LogMessage::ReachableVoterDemoted(store)
-        | LogMessage::RemovedOffline(store) => {
+        | LogMessage::RemovedOffline(store)
+        | LogMessage::HeartbeatFailed(store) => {
             return runs_given_up(store).then_some(Code::GivenUpStoreRuns);
         }
+        // A restart would register this store, which has to stop instead.
+        LogMessage::HeartbeatRefused(store) if runs_given_up(store) => return None,
         // The rule for the Region uses this message.
         LogMessage::HidesRecoveredRegion(_) => return None,
         // The other stores are right to refuse a store that was given up.
