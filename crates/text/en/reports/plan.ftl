@@ -304,10 +304,10 @@ plan-page-stores = { $count ->
     [one] store { $ids }
    *[other] stores { $ids }
 }
-plan-page-start = Start { $stores }, and nothing is lost
-plan-page-start-all = Start stores { $stores }, and nothing is lost
-plan-page-start-any-first = Start any { $count } of stores { $stores }, beginning with store { $first }, and nothing is lost
-plan-page-start-any = Start any { $count } of stores { $stores }, and nothing is lost
+plan-page-start = Start { $stores }, and nothing is lost, provided that no tikv-ctl repair has left that store out
+plan-page-start-all = Start stores { $stores }, and nothing is lost, provided that no tikv-ctl repair has left them out
+plan-page-start-any-first = Start any { $count } of stores { $stores }, beginning with store { $first }, and nothing is lost, provided that no tikv-ctl repair has left them out
+plan-page-start-any = Start any { $count } of stores { $stores }, and nothing is lost, provided that no tikv-ctl repair has left them out
 plan-page-running = The recovery that PD shows
 plan-page-now = Now
 plan-page-then = Then

@@ -219,10 +219,10 @@ plan-page-store = store { $id }
 plan-page-stores = { $count ->
    *[other] store { $ids }
 }
-plan-page-start = 启动 { $stores }，就不会丢失任何数据
-plan-page-start-all = 启动 store { $stores }，就不会丢失任何数据
-plan-page-start-any-first = 启动 store { $stores } 中的任意 { $count } 个，先启动 store { $first }，就不会丢失任何数据
-plan-page-start-any = 启动 store { $stores } 中的任意 { $count } 个，就不会丢失任何数据
+plan-page-start = 启动 { $stores }，就不会丢失任何数据，前提是没有 tikv-ctl 修复把它排除在外
+plan-page-start-all = 启动 store { $stores }，就不会丢失任何数据，前提是没有 tikv-ctl 修复把它们排除在外
+plan-page-start-any-first = 启动 store { $stores } 中的任意 { $count } 个，先启动 store { $first }，就不会丢失任何数据，前提是没有 tikv-ctl 修复把它们排除在外
+plan-page-start-any = 启动 store { $stores } 中的任意 { $count } 个，就不会丢失任何数据，前提是没有 tikv-ctl 修复把它们排除在外
 plan-page-running = PD 显示的恢复
 plan-page-now = 现在
 plan-page-then = 届时
