@@ -3,6 +3,7 @@
 
 use super::{Case, Sink};
 use crate::base::ids::{MINUTE, StoreId};
+use crate::base::release::OnlineRecovery;
 use crate::base::store::{SLOW_SCORE, StoreStatus};
 use crate::health::facts::{
     Facts, LeaderState, ProcessState, RecoveryFacts, SpaceState, StoreFacts, StoreRecordState,
@@ -166,7 +167,12 @@ pub(super) fn check_stores<'a>(
             report(Code::StoreOffline, None);
             // A recovery ends by clearing PD's Region cache. The store then looks empty, and PD may
             // make it a Tombstone although it has data. PD: `cluster.go:checkStore`.
-            let is_recovery_ahead = has_lost_majority || cluster.is_recovering();
+            // The offline repair of older releases leaves that cache alone.
+            let has_online_recovery = cluster
+                .behaviors
+                .is_none_or(|behaviors| behaviors.online_recovery == OnlineRecovery::Staged);
+            let is_recovery_ahead =
+                (has_lost_majority && has_online_recovery) || cluster.is_recovering();
             if is_running && !store.is_destroyed && is_recovery_ahead {
                 report(Code::OfflineAtRisk, Some(HealthIssue::OfflineStoreAtRisk(id)));
             }
