@@ -10,7 +10,6 @@ use super::ProposedCommand;
 use super::intent::CommandEffect;
 use super::selection::NodeSelection;
 use crate::cure::commands::PlannedCommand;
-use crate::cure::safeguards::Cure;
 use crate::report::Report;
 use crate::report::lines::cure_flag;
 use crate::words::join_sentences;
@@ -27,7 +26,10 @@ pub(super) fn describe_cure_step(report: &Report<'_>, command: &ProposedCommand)
         for (index, cure) in finding.cures.iter().enumerate() {
             let steps = cure.numbered_steps();
             if let Some(position) = steps.iter().position(|group| group.iter().any(is_command)) {
-                return Some(describe(cure, &cure_flag(finding, index), &steps[..position], lang));
+                let condition =
+                    steps[position][0].own_condition(lang).or_else(|| cure.brief_condition(lang));
+                let flag = cure_flag(finding, index);
+                return Some(describe(&flag, condition, &steps[..position], lang));
             }
         }
     }
@@ -57,10 +59,15 @@ fn do_the_same(a: &ProposedCommand, b: &ProposedCommand, snapshot: &Snapshot) ->
         && a.is_forced() == b.is_forced()
 }
 
-/// The sentences on the step of a `cure` that follows the `earlier` ones.
-fn describe(cure: &Cure, flag: &str, earlier: &[&[PlannedCommand]], lang: Lang) -> String {
+/// The sentences on the step that follows the `earlier` ones in the cure with this `flag`.
+fn describe(
+    flag: &str,
+    condition: Option<String>,
+    earlier: &[&[PlannedCommand]],
+    lang: Lang,
+) -> String {
     let mut text = text!(lang, "before-cure-step", number = earlier.len() + 1, flag);
-    if let Some(condition) = cure.brief_condition(lang) {
+    if let Some(condition) = condition {
         text = join_sentences(&text, &text!(lang, "before-cure-condition", condition), lang);
     }
     if earlier.is_empty() {

@@ -173,6 +173,7 @@ impl StepCheck {
             StepCheck::NoOtherTombstones(_) => note!("step-check-tombstones"),
             StepCheck::Erased(_) => note!("step-check-erased"),
             StepCheck::PdIsEmpty(_) => note!("step-check-pd-empty"),
+            StepCheck::Regions(RegionCondition::VoterOutside { .. }) => note!("step-check-voters"),
             StepCheck::Regions(_) => note!("step-check-regions"),
             StepCheck::Scheduling => note!("step-check-scheduling"),
         }

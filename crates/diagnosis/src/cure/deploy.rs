@@ -89,6 +89,8 @@ pub struct DeployStep {
     pub(crate) caution: Option<&'static str>,
     /// Whether the cure can go on if the task fails for some of its nodes.
     pub(crate) may_fail_partly: bool,
+    /// Whether the task deletes the data of TiKV stores that PD may not have drained.
+    pub(crate) needs_copy: bool,
     pub(crate) cluster_name: CommandText,
     /// The nodes that the command names. There are none with TiDB Operator.
     pub(crate) nodes: Vec<DeployedNode>,
@@ -190,6 +192,7 @@ impl DeployTask {
             Deployment::Tiup => DeployStep {
                 command: self.tiup_command(snapshot),
                 caution: self.caution(snapshot),
+                needs_copy: self.deletes_tikv_data(snapshot),
                 cluster_name: shell::cluster_name(snapshot),
                 nodes: self.nodes(snapshot),
                 task: self,
@@ -199,6 +202,12 @@ impl DeployTask {
             Deployment::OperatorV1 => self.for_operator(snapshot, false),
             Deployment::OperatorV2 => self.for_operator(snapshot, true),
         })
+    }
+
+    fn deletes_tikv_data(&self, snapshot: &Snapshot) -> bool {
+        let DeployTask::Remove { stores, .. } = self else { return false };
+        let mut listed = stores.iter().filter_map(|id| snapshot.stores.get(id));
+        listed.any(|store| store.meta.engine == Engine::TiKv)
     }
 
     /// The nodes that the task names.
@@ -359,6 +368,7 @@ impl DeployTask {
         };
         let caution = self.caution(snapshot);
         DeployStep {
+            needs_copy: self.deletes_tikv_data(snapshot),
             task: self,
             command: commands.join("; ").into(),
             operator: Some(operator),
@@ -430,9 +440,10 @@ impl DeployStep {
         self.operator.as_ref()?.link.as_deref()
     }
 
-    /// The step's purpose and its warning.
+    /// The step's purpose and its warnings.
     pub(super) fn note(&self) -> StepNote {
-        self.task_note().with_caution(self.caution)
+        let note = self.task_note().with_caution(self.caution);
+        if self.needs_copy { note.with_preface("caution-copy-first") } else { note }
     }
 
     /// The step's purpose. With TiDB Operator it also says how, with a link.

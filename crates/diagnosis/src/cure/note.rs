@@ -22,6 +22,8 @@ pub(crate) use note;
 pub struct StepNote {
     key: &'static str,
     values: Vec<(&'static str, NoteValue)>,
+    /// The key of a text that comes first, since it says what to do before the step.
+    preface: Option<&'static str>,
     /// The key of a warning that follows the text.
     caution: Option<&'static str>,
 }
@@ -37,12 +39,16 @@ pub(crate) enum NoteValue {
 
 impl StepNote {
     pub(crate) fn new(key: &'static str) -> StepNote {
-        StepNote { key, values: Vec::new(), caution: None }
+        StepNote { key, values: Vec::new(), preface: None, caution: None }
     }
 
     pub(crate) fn with_value(mut self, name: &'static str, value: impl Into<NoteValue>) -> Self {
         self.values.push((name, value.into()));
         self
+    }
+
+    pub(crate) fn with_preface(self, key: &'static str) -> Self {
+        StepNote { preface: Some(key), ..self }
     }
 
     pub(crate) fn with_caution(self, caution: Option<&'static str>) -> Self {
@@ -54,7 +60,10 @@ impl StepNote {
             self.values.iter().map(|(name, value)| (*name, value.text(lang))).collect();
         let arguments: Vec<_> =
             worded.iter().map(|(name, value)| (*name, value as &dyn Display)).collect();
-        let text = lang.format(self.key, &arguments);
+        let mut text = lang.format(self.key, &arguments);
+        if let Some(key) = self.preface {
+            text = join_sentences(lang.text(key), &text, lang);
+        }
         match self.caution {
             Some(key) => join_sentences(&text, lang.text(key), lang),
             None => text,

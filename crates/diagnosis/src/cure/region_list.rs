@@ -9,13 +9,16 @@ use sim::region::{Key, Region};
 
 use super::shell::jq_is_any_of;
 
-/// A condition that every Region has to meet, in a list that is complete.
+/// A condition that every Region has to meet. All but `VoterOutside` also need a complete list.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RegionCondition {
     /// It has no peer on these stores, and a majority of its voters answers.
     NoPeerOn(Vec<StoreId>),
     /// Its leader and a majority of its voters are on other stores, and answer.
     MajorityWithout(Vec<StoreId>),
+    /// It has a voter on another store, unless it is one of the `emptied` Regions that the plan
+    /// counts as lost. Before a recovery, no more can be asked: there are no leaders yet.
+    VoterOutside { stores: Vec<StoreId>, emptied: usize },
     /// It has at least the version of each of these obsolete Regions that it overlaps.
     NotOlderThan(Vec<Region>),
 }
@@ -32,6 +35,13 @@ impl RegionCondition {
                 let is_led_there = jq_is_any_of(".leader.store_id", stores);
                 format!("({is_led_there} | not) and {}", jq_has_majority(stores))
             }
+            Self::VoterOutside { stores, emptied } => {
+                let is_on_stores = jq_is_any_of(".store_id", stores);
+                return format!(
+                    "pd-ctl region --jq='[.regions[]?] | length > 0 and (map(select(all(.peers[]; \
+                     .role == 1 or .is_learner == true or {is_on_stores}))) | length) <= {emptied}'"
+                );
+            }
             Self::NotOlderThan(obsolete) => format!("{} | not", jq_is_older(obsolete)),
         };
         format!("pd-ctl region --jq='{JQ_IS_COMPLETE} and all(.[]; {test})'")
@@ -39,7 +49,9 @@ impl RegionCondition {
 
     pub(super) fn has_subject(&self) -> bool {
         match self {
-            Self::NoPeerOn(stores) | Self::MajorityWithout(stores) => !stores.is_empty(),
+            Self::NoPeerOn(stores)
+            | Self::MajorityWithout(stores)
+            | Self::VoterOutside { stores, .. } => !stores.is_empty(),
             Self::NotOlderThan(obsolete) => !obsolete.is_empty(),
         }
     }

@@ -263,7 +263,9 @@ impl StepWait {
             StepWait::NoRecovery => (SHORT_TIMEOUT_MIN, SHORT_INTERVAL_S, "late-restart-pd"),
             StepWait::AllRegions
             | StepWait::Regions(
-                RegionCondition::MajorityWithout(_) | RegionCondition::NotOlderThan(_),
+                RegionCondition::MajorityWithout(_)
+                | RegionCondition::VoterOutside { .. }
+                | RegionCondition::NotOlderThan(_),
             ) => (SHORT_TIMEOUT_MIN, LONG_INTERVAL_S, "late-diagnose"),
             StepWait::CaughtUp(_) | StepWait::NoLearners { .. } => {
                 (LONG_TIMEOUT_MIN, LONG_INTERVAL_S, "late-diagnose")
@@ -291,9 +293,10 @@ impl StepWait {
             StepWait::Tombstone(_) => "wait-tombstone",
             StepWait::Repaired(_) => "wait-repaired",
             StepWait::Removed(..) => "wait-removed",
-            StepWait::AllRegions | StepWait::Regions(RegionCondition::MajorityWithout(_)) => {
-                "step-await-regions"
-            }
+            StepWait::AllRegions
+            | StepWait::Regions(
+                RegionCondition::MajorityWithout(_) | RegionCondition::VoterOutside { .. },
+            ) => "step-await-regions",
             StepWait::Regions(RegionCondition::NoPeerOn(_)) => "wait-no-peers",
             StepWait::Regions(RegionCondition::NotOlderThan(_)) => "wait-versions",
             StepWait::Settled(_) => "wait-settled",

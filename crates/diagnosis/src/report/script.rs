@@ -177,7 +177,10 @@ fn group_lines(
 
     let mut lines = Vec::new();
     if let StepEffect::Irreversible(_, gate) = traits.effect {
-        lines.push(say(condition));
+        lines.push(say(&match steps[0].own_condition(lang) {
+            Some(condition) => text!(lang, "script-condition-line", condition),
+            None => condition.to_owned(),
+        }));
         lines.extend(describe_cost(steps, lang).as_deref().map(say));
         lines.push(say(&text!(lang, "script-nodes", nodes = lang.list(gate.nodes()))));
         lines.extend(shown.clone());

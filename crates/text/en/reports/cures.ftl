@@ -136,6 +136,7 @@ step-destroy = Mark the store as destroyed. This is permanent. Never start it wi
 step-free-address = Skip this unless a new store reuses a lost store’s address. The command frees that address permanently. Without this step, PD refuses the new store with `duplicated store address`
 step-check-addresses = Check that no other store has the address of a lost store. Go on only if this prints `true`
 step-check-regions = Check that every key is in a Region with a leader, and that no Region relies on these stores. Go on only if this prints `true`; otherwise keep their data
+step-check-voters = Check that no more Regions have all their voters on these stores than the files show. Go on only if this prints `true`; otherwise keep their data
 step-check-silent = Check that the stores are still silent, which takes { $seconds } seconds. Go on only if this prints `true`
 step-check-stores = Check that the lost stores are still silent and the others still report, which takes { $seconds } seconds. Go on only if this prints `true`
 step-check-scheduling = Check that PD may add and remove replicas. Go on only if this prints `true`; otherwise diagnose again with the output of `pd-ctl config show`

@@ -127,6 +127,7 @@ step-destroy = 把该 store 标记为已销毁。此操作无法撤销。切勿�
 step-free-address = 除非新 store 要沿用丢失的 store 的地址，否则请跳过此步骤。它会永久释放该地址；不释放的话，PD 会以 `duplicated store address` 拒绝新 store
 step-check-addresses = 确认没有其他 store 使用丢失的 store 的地址。只有输出 `true` 才能继续
 step-check-regions = 检查每个 key 是否都属于有 leader 的 Region，且没有 Region 依赖这些 store。仅当输出 `true` 时才继续；否则请保留它们的数据
+step-check-voters = 检查 voter 全部位于这些 store 上的 Region 是否不多于文件所示。仅当输出 `true` 时才继续；否则请保留它们的数据
 step-check-silent = 确认这些 store 仍然没有心跳，需要 { $seconds } 秒。只有输出 `true` 才能继续
 step-check-stores = 确认丢失的 store 仍然没有心跳，且其余 store 仍在上报，需要 { $seconds } 秒。只有输出 `true` 才能继续
 step-check-scheduling = 确认 PD 可以添加和移除副本。只有输出 `true` 才能继续；否则请加上 `pd-ctl config show` 的输出再次诊断

@@ -7,8 +7,8 @@
 //!    majority ([`recovery_steps`]). Either way, it adds the stores that the replicas need;
 //! 3. removes the nodes from the deployment.
 //!
-//! Each irreversible step repeats the check as its gate. The stores end as Tombstones, which PD
-//! refuses and no diagnosis starts.
+//! Each irreversible step repeats the check as its gate. The stores end as Tombstones, which
+//! cannot start. That stops no process which still runs, so step 1 is needed too.
 //!
 //! A [`GiveUpPlan`] holds all decisions, and [`steps`] lists its steps. [`majority`] plans the two
 //! kinds of recovery, [`new_stores`] finds the stores to add, and [`nodes`] has the steps for the

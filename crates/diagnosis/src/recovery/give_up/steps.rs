@@ -2,6 +2,7 @@
 
 use cluster_snapshot::Store;
 use sim::health::recovery::RecoveryStep;
+use sim::region::{Peer, PeerRole};
 use sim::store::{Engine, StoreStatus};
 use sim::{StoreId, Version};
 
@@ -209,8 +210,20 @@ impl GiveUpPlan<'_> {
             &self.also_needed(),
             condition.clone(),
         );
+        // PD has drained the stores, or an earlier step has copied their data.
+        let is_drain = matches!(self.method, GiveUpMethod::Drain);
+        let is_drained = is_drain
+            && (self.removal == NodeRemovalTime::Last || self.deployment == Deployment::OperatorV2);
+        if is_drained || self.removal == NodeRemovalTime::BeforeUpgrade {
+            for step in &mut steps {
+                if let PlannedCommand::Deploy(removal) = step {
+                    removal.needs_copy = false;
+                }
+            }
+        }
         // A recovery empties PD's list of Regions, so the gate could not pass at once.
         if let Some(recovered @ RegionCondition::MajorityWithout(_)) = condition
+            && !is_drain
             && !steps.is_empty()
         {
             steps.insert(0, StepWait::Regions(recovered).into());
@@ -225,17 +238,29 @@ impl GiveUpPlan<'_> {
         steps
     }
 
-    /// What shows that the Regions can do without the nodes' data; `None` if the nodes have to
-    /// leave before that.
+    /// What shows that the Regions can do without the nodes' data; `None` if the nodes of TiFlash
+    /// stores leave before those are drained, which costs no row.
     fn removal_condition(&self) -> Option<RegionCondition> {
         let stores = self.stores.clone();
+        if self.removal == NodeRemovalTime::BeforeUpgrade {
+            let is_lost =
+                |peer: &Peer| peer.role == PeerRole::Learner || stores.contains(&peer.store);
+            let regions = self.snapshot.regions.iter();
+            let emptied = regions.filter(|region| region.peers.iter().all(is_lost)).count();
+            return Some(RegionCondition::VoterOutside { stores, emptied });
+        }
         match self.method {
-            GiveUpMethod::Drain => {
-                (self.removal == NodeRemovalTime::Last).then_some(RegionCondition::NoPeerOn(stores))
+            GiveUpMethod::Drain if self.removal == NodeRemovalTime::Last => {
+                Some(RegionCondition::NoPeerOn(stores))
             }
-            GiveUpMethod::Online(_) | GiveUpMethod::Offline(_) => (self.removal
-                != NodeRemovalTime::BeforeUpgrade)
-                .then_some(RegionCondition::MajorityWithout(stores)),
+            GiveUpMethod::Drain
+                if self.store_ids(|store| store.meta.engine == Engine::TiKv).is_empty() =>
+            {
+                None
+            }
+            GiveUpMethod::Drain | GiveUpMethod::Online(_) | GiveUpMethod::Offline(_) => {
+                Some(RegionCondition::MajorityWithout(stores))
+            }
         }
     }
 
