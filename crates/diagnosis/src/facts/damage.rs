@@ -2,7 +2,7 @@
 //! may have lost its last writes. One that was created empty has lost everything.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::ops::Range;
+use std::ops::{Range, RangeInclusive};
 
 use cluster_snapshot::Snapshot;
 use sim::health::TableFacts;
@@ -21,6 +21,8 @@ pub(crate) struct RecoveryDamage {
     pub(crate) tables: BTreeMap<TableId, TableDamage>,
     /// The Regions whose damage belongs to no known table.
     pub(crate) regions: BTreeMap<RegionId, RegionDamage>,
+    /// The IDs wholly inside an emptied range, if the files do not know a table for each of them.
+    inner_ids: Vec<RangeInclusive<u64>>,
     /// Whether an emptied range has no end, and so includes the tables that were created since.
     includes_new_tables: bool,
 }
@@ -48,6 +50,8 @@ pub enum RegionDamage {
 pub enum DamagePart {
     Tables(TableDamage, Vec<TableId>),
     Regions(RegionDamage, Vec<RegionId>),
+    /// Any table with one of these IDs has lost all its rows.
+    InnerTables(Vec<RangeInclusive<u64>>),
     IncludesNewTables,
 }
 
@@ -80,6 +84,7 @@ impl RecoveryDamage {
             } else if !has_tables {
                 damage.regions.insert(region, RegionDamage::EmptiedOutsideTables);
             }
+            damage.add_inner_ids(snapshot, &keys);
             damage.includes_new_tables |= has_tables && keys.end.is_empty();
         }
         damage
@@ -104,6 +109,17 @@ impl RecoveryDamage {
         has_tables
     }
 
+    /// Records the IDs between the two tables in which the emptied `keys` begin and end. No Region
+    /// shows a table there any more, and PD's account names only the first one.
+    fn add_inner_ids(&mut self, snapshot: &Snapshot, keys: &Range<Key>) {
+        let edges = snapshot.table_of(&keys.start).zip(snapshot.table_of(&keys.end));
+        let Some((TableId(first), TableId(last))) = edges else { return };
+        let inner = first.saturating_add(1)..=last.saturating_sub(1);
+        if inner.clone().any(|id| !self.tables.contains_key(&TableId(id))) {
+            self.inner_ids.push(inner);
+        }
+    }
+
     /// All damaged tables and partitions, ascending.
     pub(crate) fn tables(&self) -> Vec<TableId> {
         self.tables.keys().copied().collect()
@@ -122,6 +138,7 @@ impl RecoveryDamage {
     /// Whether data is lost that cannot be derived from the remaining rows.
     pub(crate) fn needs_backup(&self) -> bool {
         self.tables.values().any(|loss| *loss <= TableDamage::SomeRows)
+            || !self.inner_ids.is_empty()
             || self.regions.values().any(|loss| *loss != RegionDamage::LastMetadataWrites)
     }
 
@@ -135,9 +152,13 @@ impl RecoveryDamage {
         for (damage, regions) in group_by_damage(&self.regions) {
             parts.push(DamagePart::Regions(damage, regions));
         }
-        for (damage, tables) in group_by_damage(&self.tables) {
-            parts.push(DamagePart::Tables(damage, tables));
+        let mut tables = group_by_damage(&self.tables);
+        let emptied = tables.remove_entry(&TableDamage::AllRows);
+        parts.extend(emptied.map(|(damage, ids)| DamagePart::Tables(damage, ids)));
+        if !self.inner_ids.is_empty() {
+            parts.push(DamagePart::InnerTables(self.inner_ids.clone()));
         }
+        parts.extend(tables.into_iter().map(|(damage, ids)| DamagePart::Tables(damage, ids)));
         if self.includes_new_tables {
             parts.push(DamagePart::IncludesNewTables);
         }
@@ -168,6 +189,15 @@ impl DamagePart {
                     RegionDamage::EmptiedOutsideTables => text!(lang, "damage-outside", regions),
                     RegionDamage::LastMetadataWrites => text!(lang, "progress-meta", regions),
                 }
+            }
+            DamagePart::InnerTables(ranges) => {
+                let describe = |ids: &RangeInclusive<u64>| match (ids.start(), ids.end()) {
+                    (first, last) if first == last => first.to_string(),
+                    (first, last) => format!("{first}–{last}"),
+                };
+                let ranges: Vec<_> = ranges.iter().map(describe).collect();
+                let ids = if is_brief { short_list(lang, &ranges) } else { lang.list(&ranges) };
+                text!(lang, "damage-inner-tables", ids)
             }
             DamagePart::IncludesNewTables => text!(lang, "damage-new-tables"),
         }

@@ -266,6 +266,7 @@ damage-last-writes = The last writes to { $tables } may be missing, and so may t
 damage-metadata = These Regions were created empty where TiDB keeps the definitions of its tables: { $regions }. A table whose definition is lost has to be restored whole. If TiDB does not start, restore all tables
 damage-unknown = These Regions were created empty, and their data is lost: { $regions }. The files lack their keys, so any table may be affected
 damage-outside = These Regions were created empty outside the known tables, and any data there is lost: { $regions }
+damage-inner-tables = Any table or partition with one of these IDs lies inside the emptied keys, and has lost all its rows: { $ids }
 damage-new-tables = Of these tables, one that was created after the recovery has lost nothing
 ends-by-itself = It ends by itself
 ends-usually-repair = PD usually begins this repair within minutes, and by default adds up to 15 replicas a minute to each store. These files do not show that the repair has begun. In ten minutes, save the files again and compare with `--earlier`

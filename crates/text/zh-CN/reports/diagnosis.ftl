@@ -248,6 +248,7 @@ damage-last-writes = { $tables } 最后的写入可能缺失，同一 Region 中
 damage-metadata = 这些 Region 被重建为空，而 TiDB 的表结构就存放在其范围内：{ $regions }。表结构已丢失的表必须整表恢复。如果 TiDB 无法启动，则要恢复所有表
 damage-unknown = 这些 Region 被重建为空，其数据已丢失：{ $regions }。文件中没有它们的 key，因此任何表都可能受影响
 damage-outside = 这些 Region 被重建为空，它们不属于任何已知的表，其中原有的数据已丢失：{ $regions }
+damage-inner-tables = ID 为以下值的表或分区都位于被清空的 key 范围内，其所有行都已丢失：{ $ids }
 damage-new-tables = 其中在恢复之后才创建的表没有任何损失
 ends-by-itself = 会自行结束
 ends-usually-repair = PD 通常会在几分钟内开始修复，默认每分钟最多向每个 store 添加 15 个副本。这些文件没有显示修复已经开始。请十分钟后重新保存，并用 `--earlier` 比较
