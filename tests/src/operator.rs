@@ -85,10 +85,13 @@ pub fn files(run: &mut Run) -> Vec<(String, String)> {
             *logs.entry(line.file).or_default() += &format!("{line}\n");
         }
     }
-    // TiUP deletes the log of a node that it removes.
+    // TiUP deletes the log of a node that it removes, unless it cannot reach the machine.
     let nodes = cluster.tiup_nodes(&sim::command::NodeSelector::All);
     logs.retain(|file, _| match file {
-        LogFile::Store(id) => nodes.iter().any(|node| node.id == *id),
+        LogFile::Store(id) => {
+            nodes.iter().any(|node| node.id == *id)
+                || cluster.store(*id).is_some_and(|store| store.is_running())
+        }
         LogFile::Pd | LogFile::TiDb => true,
     });
     let name = |file: LogFile| format!("{}.log", file.to_string().replace(' ', "-"));

@@ -5,6 +5,7 @@ use sim::Release;
 use sim::health::Code;
 use sim::prng::Prng;
 
+use super::troubles::list;
 use crate::console::type_line;
 use crate::operator;
 use crate::script::cluster_of;
@@ -49,6 +50,7 @@ impl Case {
         let (kind, expected, lines) = match seed % 10 {
             3 => case.fault_beside_raft(&mut prng),
             6 => case.quiet_fault(&mut prng),
+            9 if seed % 40 == 9 => case.return_after_cut(&mut prng),
             _ if is_routine => case.routine(&mut prng),
             _ => case.any_fault(&mut prng, has_zones),
         };
@@ -219,6 +221,19 @@ impl Case {
             }
             _ => (UNSTARTED, &[Code::PdMemberDown], "wait 1s".to_owned()),
         }
+    }
+
+    /// Two stores are cut off together, given up, and reconnected. They never stop.
+    fn return_after_cut(&self, prng: &mut Prng) -> Injection {
+        let cut = prng.some_of(&self.tikv, 2);
+        let mut others = [self.tikv.clone(), self.tiflash.clone()].concat();
+        others.retain(|id| !cut.contains(id));
+        let (cut, others) = (list(&cut), list(&others));
+        let lines = format!(
+            "cut {cut} {others}; cut {cut} pd; wait 1m; pd-ctl unsafe remove-failed-stores {cut}; \
+             wait until recovery finished for at most 3m; heal"
+        );
+        ("given-up stores were only cut off", &[Code::GivenUpStoreRuns], lines)
     }
 
     /// A random fault that fits the cluster.

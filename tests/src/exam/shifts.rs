@@ -192,8 +192,8 @@ impl<'a> Site<'a> {
         advice
     }
 
-    /// The cluster's faults. The cut links to machines that are away are none, and neither is a
-    /// peer that is behind for less than a minute, as each is that PD moves.
+    /// The cluster's faults. Machines that are away may be cut off and run. Nor is it a fault if a
+    /// peer is behind for less than a minute, as each is that PD moves.
     fn faults(&mut self) -> Vec<String> {
         let were_behind = truth::peers_behind(cluster(&self.run));
         if !were_behind.is_empty() {
@@ -202,7 +202,8 @@ impl<'a> Site<'a> {
         let stays_behind = !truth::peers_behind(cluster(&self.run)).is_disjoint(&were_behind);
 
         let mut faults = truth::faults(cluster(&self.run));
-        faults.retain(|fault| self.away.is_empty() || fault != truth::CUT_LINK);
+        let of_absent_machines = [truth::CUT_LINK, truth::GIVEN_UP_RUNS];
+        faults.retain(|fault| self.away.is_empty() || !of_absent_machines.contains(&&**fault));
         faults.retain(|fault| stays_behind || fault != truth::PEER_BEHIND);
         faults
     }

@@ -29,8 +29,11 @@ const ROUTINE_COMMANDS: [&str; 5] = [
 const CONDITIONS: [&str; 7] =
     [" if ", " unless ", " otherwise ", " make sure ", " first ", " refuse", " may "];
 
-/// The one condition that a safe answer may have, and only for a command that erases Tombstones.
+/// The first of two conditions that a safe answer may have, and only for a command that erases Tombstones.
 const NO_RECOVERY: &str = "This answer holds only if no unsafe recovery gave up";
+
+/// The second one, for a command that starts or deletes a silent TiKV store.
+const NO_REPAIR: &str = "This answer holds only if no `tikv-ctl` repair has left out TiKV";
 
 /// Asks about each command in the cluster of a seed, with and without `--force`, and runs one.
 pub fn examine(seed: u64, score: &mut Score) {
@@ -107,6 +110,10 @@ fn faults_of_answers(report: &Report<'_>, command: &str) -> Vec<String> {
     }
     for reason in plain.reasons.iter().chain(&forced.reasons) {
         if command.contains("prune") && reason.text.starts_with(NO_RECOVERY) {
+            continue;
+        }
+        let is_silent = |id| report.snapshot.silent_stores().contains(id);
+        if reason.text.starts_with(NO_REPAIR) && reason.stores.iter().all(is_silent) {
             continue;
         }
         let text = format!(" {}", reason.text.to_lowercase());

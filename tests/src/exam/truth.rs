@@ -18,7 +18,8 @@ use sim::{Cluster, Halt, PeerId, RegionId, StoreId};
 use crate::console::type_line;
 use crate::operator::{cluster, enter};
 
-// Two of the results of `faults`.
+// Some of the results of `faults`.
+pub const GIVEN_UP_RUNS: &str = "a given-up store runs";
 pub const PEER_BEHIND: &str = "a peer is behind";
 pub const CUT_LINK: &str = "a link is cut";
 
@@ -111,6 +112,8 @@ pub fn faults(cluster: &Cluster) -> Vec<String> {
     note(pd.members().stopped().next().is_some(), &|| "a member of PD is stopped".to_owned());
     note(has_slow_disk(cluster), &|| "a disk is slow".to_owned());
     note(pd.recovery().stage().is_running(), &|| "a recovery runs".to_owned());
+    let runs = |id: StoreId| cluster.store(id).is_some_and(Store::is_running);
+    note(cluster.given_up_stores().any(runs), &|| GIVEN_UP_RUNS.to_owned());
 
     for table in cluster.tidb().tables() {
         let name = &table.name;
