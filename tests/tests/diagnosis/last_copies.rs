@@ -10,7 +10,7 @@ use diagnosis::cure::commands::PlannedCommand;
 use diagnosis::cure::region_list::RegionCondition;
 use diagnosis::cure::waits::StepWait;
 use diagnosis::facts;
-use diagnosis::facts::last_copies::{LastCopyRisk, is_known_empty, last_copy_risk};
+use diagnosis::facts::last_copies::{is_known_empty, last_copy_risk};
 use diagnosis::report::summary::summary;
 use diagnosis::report::{ReportProblem, lines};
 use sim::StoreId;
@@ -273,24 +273,6 @@ fn the_report_advises_no_removal_of_a_node_that_may_have_the_last_copy() {
     assert!(!recovered.contains("Keep every store’s data"), "{recovered}");
 }
 
-#[test]
-fn the_data_of_a_node_is_not_safely_deleted_after_a_recovery_has_emptied_regions() {
-    let mut texts = texts("tiup/store-replaced");
-    let account = r#"[{"info": "Unsafe recovery Finished", "time": "2020-01-01 00:00:00.000",
-        "details": ["newly created empty regions: 9999"]}]"#;
-    texts.push(("show.json".to_owned(), account.to_owned()));
-    let emptied = operator::read(&texts);
-    let facts = facts::from_snapshot(&emptied);
-
-    assert_eq!(last_copy_risk(&facts, &[StoreId(1)]), Some(LastCopyRisk::EmptiedRegions));
-    assert_eq!(last_copy_risk(&facts, &[StoreId(4)]), None, "it has taken part in the recovery");
-    let mut with_node = recorded_steps::texts("tiup/tombstone-by-pd-ctl");
-    with_node.extend(texts.pop());
-    let with_node = operator::read(&with_node);
-    let force = "tiup cluster scale-in regionscope -N 10.0.1.4:20160 --force";
-    assert_answer(&with_node, force, Unknown, "until the lost rows are back");
-}
-
 /// Whether the gate's condition holds for the Regions in a folder.
 fn passes(condition: &RegionCondition, folder: &str) -> bool {
     let step: PlannedCommand = StepCheck::Regions(condition.clone()).into();
@@ -367,12 +349,7 @@ mod slow {
                         continue;
                     }
                     pass_count += 1;
-                    // No list of Regions shows emptied ones. The cure warns of them instead.
-                    let risk = last_copy_risk(&facts, &stores);
-                    assert!(
-                        matches!(risk, None | Some(LastCopyRisk::EmptiedRegions)),
-                        "{folder}, {stores:?}: {risk:?}"
-                    );
+                    assert_eq!(last_copy_risk(&facts, &stores), None, "{folder}, {stores:?}");
                 }
             }
         }

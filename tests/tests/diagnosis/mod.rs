@@ -21,6 +21,8 @@ mod failed_cures;
 mod gates;
 mod give_up;
 mod given_up;
+mod running_tombstones;
+mod undrained_stores;
 mod in_motion;
 mod reported;
 mod incidents;

@@ -185,6 +185,23 @@ fn a_command_beside_another_fault_is_not_called_safe() {
     assert_eq!(refused + unknown.len(), 9, "these seeds no longer give those cases\n{score}");
 }
 
+/// Every fortieth case has stores that were only cut off, were given up, and have returned.
+#[test]
+fn given_up_stores_that_never_stopped_are_named_and_stopped() {
+    let mut score = Score::default();
+    for seed in [9, 49] {
+        let faults = truth::faults(cluster(&Case::from_seed(seed).run()));
+        assert!(faults.iter().any(|fault| fault == truth::GIVEN_UP_RUNS), "{seed}: {faults:?}");
+        examine_seed(seed, &mut score);
+    }
+    assert!(score.violations.is_empty(), "{score}");
+    assert_eq!(
+        [PROMISES[2], PROMISES[3]].map(|promise| score.percent(promise)),
+        [100; 2],
+        "{score}"
+    );
+}
+
 fn assert_no_violation(score: &Score, seed_count: u64) {
     assert!(score.violations.is_empty(), "{score}");
     // A single seed may give no case to judge.

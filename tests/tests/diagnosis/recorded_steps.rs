@@ -8,8 +8,9 @@ use std::sync::LazyLock;
 use cluster_files::Snapshot;
 use tests::operator;
 
-const ARCHIVES: [&[u8]; 3] = [
+const ARCHIVES: [&[u8]; 4] = [
     include_bytes!("../../recorded/script-trials.tar.xz"),
+    include_bytes!("../../recorded/given-up-steps.tar.xz"),
     include_bytes!("../../recorded/tikv-steps.tar.xz"),
     include_bytes!("../../recorded/story-steps.tar.xz"),
 ];
