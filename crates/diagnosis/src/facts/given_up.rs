@@ -129,7 +129,9 @@ impl<'a> GivenUpStores<'a> {
         let mut tombstones: Vec<_> =
             stores.values().filter(may_run).map(|store| store.meta.id).collect();
         // `pd-ctl store` leaves the Tombstones out. Then only TiUP shows an ordinary scale-in.
-        if !has_tombstones && topology.nodes.values().all(|node| !node.is_prunable) {
+        let rules_out_scale_in = self.snapshot.lists_all_nodes(Engine::TiKv)
+            && topology.nodes.values().all(|node| !node.is_prunable);
+        if !has_tombstones && rules_out_scale_in {
             tombstones.extend(self.unlisted());
         }
         if tombstones.iter().all(|id| self.certain.contains(id)) { tombstones } else { Vec::new() }

@@ -55,7 +55,7 @@ pub(crate) fn explain_running_stores(
         explanation.causes.push(Cause::NeedGivenUpStores(dependent));
     }
 
-    // The stop is the urgent step. There is no gate, since the stores are known to run.
+    // The stop is the urgent step. There is no gate, since these stores must never run.
     // An address that another store has taken would lead the command to that store.
     let has_own_address = |id: &&StoreId| {
         snapshot.stores.get(*id).is_some_and(|store| !snapshot.has_successor(store))
