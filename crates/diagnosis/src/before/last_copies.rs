@@ -47,11 +47,11 @@ pub(super) fn with_removal_hint(
     if last_copy_risk(facts, UNKNOWN_STORES).is_some() {
         return join_sentences(reason, lang.text("before-keep-data"), lang);
     }
-    let text = join_sentences(reason, hint, lang);
+    let mut text = reason.to_owned();
     if nodes.iter().any(|node| may_be_undrained(snapshot, facts, node.as_ref())) {
-        return join_sentences(&text, lang.text("caution-copy-first"), lang);
+        text = join_sentences(&text, lang.text("caution-copy-first"), lang);
     }
-    text
+    join_sentences(&text, hint, lang)
 }
 
 /// Makes the answer unknown if the command deletes the data of `stores` that Regions may need.
@@ -63,7 +63,7 @@ pub(super) fn check_deleted_data(check: &mut SafetyCheck<'_>, stores: &[StoreId]
     }
 }
 
-/// Makes the answer unknown if a forced scale-in deletes a TiKV node whose store has left already:
+/// Makes the answer unknown if TiUP's scale-in would delete a TiKV node whose store has left already:
 /// it is a Tombstone, was given up, or is unknown to PD.
 pub(super) fn check_undrained_nodes(check: &mut SafetyCheck<'_>, nodes: &NodeSelection) {
     let SafetyCheck { snapshot, facts, lang, .. } = *check;

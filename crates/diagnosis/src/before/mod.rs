@@ -315,6 +315,10 @@ impl SafetyCheck<'_> {
         {
             let (stores, _unmatched) = nodes.resolve_stores(snapshot);
             deletion::check_refusals(self, &stores);
+            // The refusal of a store that has left points to `--force`.
+            if intent.tiup_call().is_some() && self.safety() == Safety::Unknown {
+                last_copies::check_undrained_nodes(self, nodes);
+            }
         }
         if !self.is_unsafe()
             && let Some(call) = intent.tiup_call()
