@@ -46,7 +46,7 @@ fn real_tombstones_that_serve_come_first_and_are_stopped_on_their_hosts() {
     let commands: Vec<_> = first.cures[0].steps.iter().map(PlannedCommand::command).collect();
     let stop = "'sudo systemctl disable tikv-20160 && sudo systemctl stop tikv-20160'";
     assert_eq!(commands, [format!("ssh 10.0.1.1 {stop}"), format!("ssh 10.0.1.2 {stop}")]);
-    assert_eq!(report.unwatched_stores_notice(), None);
+    assert_eq!(report.may_still_run_notice(), None);
     assert_eq!(check_safety(&report, "pd-ctl store remove-tombstone").safety, Unsafe);
 
     let mut masked = Vec::new();
@@ -60,7 +60,7 @@ fn a_log_speaks_only_for_its_own_store() {
     let files = operator::read(&split_brain(|name, _| name.contains("10.0.1.1")));
 
     assert_eq!(running(&files), [2]);
-    let notice = report(&files).unwatched_stores_notice().expect("store 8 has no log");
+    let notice = report(&files).may_still_run_notice().expect("store 8 has no log");
     assert!(notice.contains("store 8 still runs"), "{notice}");
 }
 
@@ -83,7 +83,7 @@ fn a_log_that_does_not_name_its_store_counts_unless_a_tombstone_may_be_an_ordina
     *account = account.replace("Failed stores 2, 8", "Failed stores 2");
     let files = operator::read(&files);
     assert!(running(&files).is_empty());
-    assert!(report(&files).unwatched_stores_notice().is_some());
+    assert!(report(&files).may_still_run_notice().is_some());
 }
 
 #[test]
@@ -91,7 +91,7 @@ fn a_log_that_has_ended_or_shows_a_stop_does_not_count() {
     // The machines were rebooted 70 s before PD's answers were saved, and TiKV did not start.
     let ended = operator::read(&texts("trials/tombstones-ended"));
     assert!(running(&ended).is_empty());
-    assert!(report(&ended).unwatched_stores_notice().is_some_and(|text| text.contains("2, 8")));
+    assert!(report(&ended).may_still_run_notice().is_some_and(|text| text.contains("2, 8")));
 
     let mut files = split_brain(|_, _| true);
     let (_, log) = files.iter_mut().find(|(name, _)| name.contains("10.0.1.1")).expect("saved");

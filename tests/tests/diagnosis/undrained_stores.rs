@@ -122,9 +122,9 @@ fn a_removal_before_the_new_store_looks_at_the_regions() {
 
 #[test]
 fn a_removal_before_a_recovery_allows_only_the_losses_of_the_plan() {
-    let answer = |stores: &[u64], emptied| {
+    let answer = |stores: &[u64], max_lost| {
         let stores = stores.iter().copied().map(StoreId).collect();
-        let check = StepCheck::Regions(RegionCondition::VoterOutside { stores, emptied });
+        let check = StepCheck::Regions(RegionCondition::VoterOutside { stores, max_lost });
         real_cures::answer(&check.into(), "trials/store-down")
     };
     let count = trial("store-down", &[]).regions.len();

@@ -67,7 +67,7 @@ impl<'a> ReportPage<'a> {
                 { for self.report.leaderless.iter().map(|warning| html! {
                     <p class="first-step"><b>{ sentence(warning, self.lang) }</b></p>
                 }) }
-                if let Some(notice) = self.report.unwatched_stores_notice() {
+                if let Some(notice) = self.report.may_still_run_notice() {
                     { notices(vec![notice], self.lang) }
                 }
                 { self.recovery_progress() }

@@ -26,8 +26,9 @@ pub(super) fn describe_cure_step(report: &Report<'_>, command: &ProposedCommand)
         for (index, cure) in finding.cures.iter().enumerate() {
             let steps = cure.numbered_steps();
             if let Some(position) = steps.iter().position(|group| group.iter().any(is_command)) {
-                let condition =
-                    steps[position][0].own_condition(lang).or_else(|| cure.brief_condition(lang));
+                let condition = steps[position][0]
+                    .deletion_condition(lang)
+                    .or_else(|| cure.brief_condition(lang));
                 let flag = cure_flag(finding, index);
                 return Some(describe(&flag, condition, &steps[..position], lang));
             }

@@ -78,7 +78,7 @@ impl Cure {
 impl PlannedCommand {
     /// The condition of a step that deletes the data of stores. That of its cure may be about other
     /// stores, or about a decision that earlier steps have already carried out.
-    pub(crate) fn own_condition(&self, lang: Lang) -> Option<String> {
+    pub(crate) fn deletion_condition(&self, lang: Lang) -> Option<String> {
         let Some(DeployTask::Remove { stores, members, .. }) = self.task() else { return None };
         if stores.is_empty() {
             return None;

@@ -16,9 +16,9 @@ pub enum RegionCondition {
     NoPeerOn(Vec<StoreId>),
     /// Its leader and a majority of its voters are on other stores, and answer.
     MajorityWithout(Vec<StoreId>),
-    /// It has a voter on another store, unless it is one of the `emptied` Regions that the plan
-    /// counts as lost. Before a recovery, no more can be asked: there are no leaders yet.
-    VoterOutside { stores: Vec<StoreId>, emptied: usize },
+    /// It has a voter on another store, apart from at most `max_lost` Regions. Before a recovery,
+    /// no more can be asked: there are no leaders yet.
+    VoterOutside { stores: Vec<StoreId>, max_lost: usize },
     /// It has at least the version of each of these obsolete Regions that it overlaps.
     NotOlderThan(Vec<Region>),
 }
@@ -35,11 +35,11 @@ impl RegionCondition {
                 let is_led_there = jq_is_any_of(".leader.store_id", stores);
                 format!("({is_led_there} | not) and {}", jq_has_majority(stores))
             }
-            Self::VoterOutside { stores, emptied } => {
+            Self::VoterOutside { stores, max_lost } => {
                 let is_on_stores = jq_is_any_of(".store_id", stores);
                 return format!(
                     "pd-ctl region --jq='[.regions[]?] | length > 0 and (map(select(all(.peers[]; \
-                     .role == 1 or .is_learner == true or {is_on_stores}))) | length) <= {emptied}'"
+                     .role == 1 or .is_learner == true or {is_on_stores}))) | length) <= {max_lost}'"
                 );
             }
             Self::NotOlderThan(obsolete) => format!("{} | not", jq_is_older(obsolete)),

@@ -121,7 +121,7 @@ impl<'a> GivenUpStores<'a> {
 
     /// The stores of which one has written the log of a running Tombstone that does not name
     /// itself. None if that may be the harmless Tombstone of an ordinary scale-in.
-    fn behind_unnamed_log(&self) -> Vec<StoreId> {
+    fn possible_writers_of_unnamed_log(&self) -> Vec<StoreId> {
         let Snapshot { stores, topology, has_tombstones, .. } = self.snapshot;
         let may_run = |store: &&Store| {
             store.status == Some(StoreStatus::Tombstone) && !self.snapshot.has_successor(store)
@@ -191,7 +191,7 @@ pub(crate) fn running_stores(
     let mut running: BTreeSet<_> =
         given_up.removed().into_iter().filter(|id| is_logging(*id)).collect();
     if is_logging(UNNAMED_STORE) {
-        running.extend(given_up.behind_unnamed_log());
+        running.extend(given_up.possible_writers_of_unnamed_log());
     }
 
     // A store that PD lists in service may have run only before it was given up.

@@ -351,9 +351,9 @@ impl<'a> ExplainContext<'a> {
     /// there is no such advice.
     fn copy_advice(self) -> Option<Cause> {
         let mut nodes = self.snapshot.tombstone_nodes.iter();
-        let is_due = nodes.any(|node| may_be_undrained(self.snapshot, self.facts, node))
+        let needs_copy = nodes.any(|node| may_be_undrained(self.snapshot, self.facts, node))
             && last_copy_risk(self.facts, UNKNOWN_STORES).is_none();
-        is_due.then_some(Cause::CopyBeforeRemoval)
+        needs_copy.then_some(Cause::CopyBeforeRemoval)
     }
 
     /// The words for an observation, if its code's name would say too little or mislead.

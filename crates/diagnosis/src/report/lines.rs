@@ -179,7 +179,7 @@ pub(super) fn add_opening(lines: &mut Lines, report: &Report<'_>, counts: Vec<St
     if let Some(warning) = report.needless_recovery_warning() {
         lines.add(NO_INDENT, LineStyle::Prose, warning);
     }
-    if let Some(notice) = report.unwatched_stores_notice() {
+    if let Some(notice) = report.may_still_run_notice() {
         lines.add(NO_INDENT, LineStyle::Prose, notice);
     }
     if report.health == Health::Healthy {

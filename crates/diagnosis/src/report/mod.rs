@@ -68,7 +68,7 @@ pub struct Report<'a> {
     has_lost_data: bool,
     pub(crate) tombstones_to_keep: BTreeSet<StoreId>,
     /// The given-up stores of which neither PD nor a log shows whether they run.
-    unwatched_stores: Vec<StoreId>,
+    stores_that_may_run: Vec<StoreId>,
     missing_input: MissingInput,
     /// The findings, the most important first.
     pub findings: Vec<Finding>,
@@ -129,8 +129,9 @@ impl<'a> Report<'a> {
         };
         let findings = context.explain_all();
 
-        let mut unwatched_stores = GivenUpStores::new(snapshot, facts.recovery.as_ref()).removed();
-        unwatched_stores.retain(|id| !facts.running_given_up_stores.contains(id));
+        let mut stores_that_may_run =
+            GivenUpStores::new(snapshot, facts.recovery.as_ref()).removed();
+        stores_that_may_run.retain(|id| !facts.running_given_up_stores.contains(id));
         let missing_input = MissingInput::new(snapshot, &facts);
         let mut report = Report {
             snapshot,
@@ -142,7 +143,7 @@ impl<'a> Report<'a> {
             leaderless: losses::describe_leaderless(context),
             has_lost_data: context.has_lost_data(),
             tombstones_to_keep: tombstones_to_keep(snapshot, &facts, &diagnosis),
-            unwatched_stores,
+            stores_that_may_run,
             missing_input,
             problems: problems::find_problems(snapshot, options, &plan, &diagnosis),
             read_all_files: were_all_files_read(snapshot, options),
@@ -399,9 +400,9 @@ impl<'a> Report<'a> {
     }
 
     /// Says that given-up stores may still run unseen, and how to find out.
-    pub fn unwatched_stores_notice(&self) -> Option<String> {
-        let count = self.unwatched_stores.len();
-        let stores = short_list(self.lang, &self.unwatched_stores);
+    pub fn may_still_run_notice(&self) -> Option<String> {
+        let count = self.stores_that_may_run.len();
+        let stores = short_list(self.lang, &self.stores_that_may_run);
         (count > 0).then(|| text!(self.lang, "diagnosis-may-still-run", count, stores))
     }
 

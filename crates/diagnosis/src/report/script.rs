@@ -177,7 +177,7 @@ fn group_lines(
 
     let mut lines = Vec::new();
     if let StepEffect::Irreversible(_, gate) = traits.effect {
-        lines.push(say(&match steps[0].own_condition(lang) {
+        lines.push(say(&match steps[0].deletion_condition(lang) {
             Some(condition) => text!(lang, "script-condition-line", condition),
             None => condition.to_owned(),
         }));

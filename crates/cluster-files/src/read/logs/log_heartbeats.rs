@@ -15,11 +15,12 @@ use super::log_line::LogLine;
 use crate::LogMessage;
 
 /// The messages whose field `store_id` is the writer's own ID. In most others it is another store's.
-const NAME_THEIR_WRITER: [&str; 4] =
+const MESSAGES_WITH_OWN_ID: [&str; 4] =
     ["start store", "broadcasting unreachable", "replicate peer", "insert new region"];
 
 /// The messages that show that the process which wrote the earlier lines ends, or has ended.
-const END_A_PROCESS: [&str; 3] = ["receive signal 15", "receive signal 2,", "Welcome to TiKV"];
+const PROCESS_END_MESSAGES: [&str; 3] =
+    ["receive signal 15", "receive signal 2,", "Welcome to TiKV"];
 
 /// The failed heartbeats of the processes that still run at the current line of one log.
 #[derive(Default)]
@@ -41,9 +42,9 @@ impl FailedHeartbeats {
         let starts_with = |prefix: &str| message.starts_with(prefix);
         if starts_with("store heartbeat failed") {
             self.add(line);
-        } else if END_A_PROCESS.into_iter().any(starts_with) {
+        } else if PROCESS_END_MESSAGES.into_iter().any(starts_with) {
             self.lines.remove(&self.writer.take().unwrap_or(UNNAMED_STORE));
-        } else if NAME_THEIR_WRITER.into_iter().any(starts_with)
+        } else if MESSAGES_WITH_OWN_ID.into_iter().any(starts_with)
             && let Some(id) = number_field(&line.text, "store_id")
         {
             self.name_writer(StoreId(id));
@@ -52,8 +53,8 @@ impl FailedHeartbeats {
 
     fn add(&mut self, line: &LogLine<'_>) {
         // Without the store's ID, only a refusal as a Tombstone narrows down whose log this is.
-        let is_telling = self.writer.is_some() || line.text.contains("store is tombstone");
-        if is_telling && self.lines.len() < MAX_SUBJECTS {
+        let identifies_writer = self.writer.is_some() || line.text.contains("store is tombstone");
+        if identifies_writer && self.lines.len() < MAX_SUBJECTS {
             let store = self.writer.unwrap_or(UNNAMED_STORE);
             self.lines.entry(store).or_default().add(line.time_ms, None);
         }

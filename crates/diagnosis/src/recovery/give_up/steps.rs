@@ -210,10 +210,10 @@ impl GiveUpPlan<'_> {
             &self.also_needed(),
             condition.clone(),
         );
-        // PD has drained the stores, or an earlier step has copied their data.
         let is_drain = matches!(self.method, GiveUpMethod::Drain);
         let is_drained = is_drain
             && (self.removal == NodeRemovalTime::Last || self.deployment == Deployment::OperatorV2);
+        // No copy is needed if PD has drained the stores, or an earlier step has made one.
         if is_drained || self.removal == NodeRemovalTime::BeforeUpgrade {
             for step in &mut steps {
                 if let PlannedCommand::Deploy(removal) = step {
@@ -246,8 +246,8 @@ impl GiveUpPlan<'_> {
             let is_lost =
                 |peer: &Peer| peer.role == PeerRole::Learner || stores.contains(&peer.store);
             let regions = self.snapshot.regions.iter();
-            let emptied = regions.filter(|region| region.peers.iter().all(is_lost)).count();
-            return Some(RegionCondition::VoterOutside { stores, emptied });
+            let max_lost = regions.filter(|region| region.peers.iter().all(is_lost)).count();
+            return Some(RegionCondition::VoterOutside { stores, max_lost });
         }
         match self.method {
             GiveUpMethod::Drain if self.removal == NodeRemovalTime::Last => {
