@@ -35,7 +35,7 @@ pub(super) fn protect_last_copies(check: &mut SafetyCheck<'_>, report: &Report<'
     check.reasons.extend(others);
 }
 
-/// Ends a `reason` with a `hint` to remove the `nodes` of stores, and says which data to save first.
+/// Ends a `reason` with a `hint` to remove the `nodes` of stores, and with what to copy first.
 /// While Regions may need such a node, a warning takes the hint's place.
 pub(super) fn with_removal_hint(
     check: &SafetyCheck<'_>,

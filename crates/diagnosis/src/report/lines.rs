@@ -407,6 +407,9 @@ pub fn plan(report: &Report<'_>) -> Vec<Line> {
     if let Some(warning) = report.keep_data_warning() {
         lines.add(NO_INDENT, LineStyle::Heading, warning);
     }
+    if let Some(notice) = report.may_still_run_notice() {
+        lines.add(NO_INDENT, LineStyle::Prose, notice);
+    }
     lines.blank();
 
     // The opening facts are a table, with their headings in the left column.

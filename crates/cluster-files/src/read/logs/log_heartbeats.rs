@@ -14,7 +14,7 @@ use super::log_details::number_field;
 use super::log_line::LogLine;
 use crate::LogMessage;
 
-/// The messages whose field `store_id` is the writer's own ID. In most others it is another store's.
+/// The messages whose field `store_id` is the writer's own ID. In most, it is another store's.
 const MESSAGES_WITH_OWN_ID: [&str; 4] =
     ["start store", "broadcasting unreachable", "replicate peer", "insert new region"];
 
