@@ -93,11 +93,15 @@ fn a_log_that_has_ended_or_shows_a_stop_does_not_count() {
     assert!(running(&ended).is_empty());
     assert!(report(&ended).may_still_run_notice().is_some_and(|text| text.contains("2, 8")));
 
-    let mut files = split_brain(|_, _| true);
-    let (_, log) = files.iter_mut().find(|(name, _)| name.contains("10.0.1.1")).expect("saved");
-    *log += "[2027/01/04 14:59:49.000 +00:00] [INFO] [signal_handler.rs:33] \
-        [\"receive signal 15, stopping server...\"]\n";
-    assert_eq!(running(&operator::read(&files)), [8]);
+    for last_line in [
+        r#"[INFO] [signal_handler.rs:33] ["receive signal 15, stopping server..."]"#,
+        r#"[FATAL] [lib.rs:553] ["to_commit 9 is out of range [last_index 8]"]"#,
+    ] {
+        let mut files = split_brain(|_, _| true);
+        let (_, log) = files.iter_mut().find(|(name, _)| name.contains("10.0.1.1")).expect("saved");
+        *log += &format!("[2027/01/04 14:59:49.000 +00:00] {last_line}\n");
+        assert_eq!(running(&operator::read(&files)), [8], "{last_line}");
+    }
 }
 
 #[test]

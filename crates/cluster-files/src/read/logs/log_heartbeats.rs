@@ -11,6 +11,7 @@ use sim::health::log::QUIET_MS;
 use super::log::MAX_SUBJECTS;
 use super::log_counts::MatchingLines;
 use super::log_details::number_field;
+use super::log_errors::is_fatal;
 use super::log_line::LogLine;
 use crate::LogMessage;
 
@@ -42,7 +43,7 @@ impl FailedHeartbeats {
         let starts_with = |prefix: &str| message.starts_with(prefix);
         if starts_with("store heartbeat failed") {
             self.add(line);
-        } else if PROCESS_END_MESSAGES.into_iter().any(starts_with) {
+        } else if PROCESS_END_MESSAGES.into_iter().any(starts_with) || is_fatal(line) {
             self.lines.remove(&self.writer.take().unwrap_or(UNNAMED_STORE));
         } else if MESSAGES_WITH_OWN_ID.into_iter().any(starts_with)
             && let Some(id) = number_field(&line.text, "store_id")
