@@ -80,8 +80,7 @@ pub(crate) fn leftover_tiflash_rules(snapshot: &Snapshot) -> Vec<TableId> {
 }
 
 /// TiUP's nodes of the Tombstones that nobody has given up, each with its store if PD lists that.
-/// There are none if the whole list of Regions has a peer on a removed store: other findings
-/// explain that.
+/// There are none if a Region has a peer on a removed store: other findings explain that.
 pub(crate) fn tombstone_nodes<'a>(
     snapshot: &'a Snapshot,
     facts: &Facts<'_>,
@@ -91,7 +90,7 @@ pub(crate) fn tombstone_nodes<'a>(
     };
     let mut peers = snapshot.regions.iter().flat_map(|region| &region.peers);
     if snapshot.tombstone_nodes.is_empty()
-        || (facts.knows_regions && !peers.all(|peer| is_in_service(peer.store)))
+        || (facts.knows_stores && !peers.all(|peer| is_in_service(peer.store)))
     {
         return Vec::new();
     }
