@@ -50,12 +50,29 @@ impl Case {
         let (kind, expected, lines) = match seed % 10 {
             3 => case.fault_beside_raft(&mut prng),
             6 => case.quiet_fault(&mut prng),
-            9 if seed % 40 == 9 => case.return_after_cut(&mut prng),
             _ if is_routine => case.routine(&mut prng),
             _ => case.any_fault(&mut prng, has_zones),
         };
         case.inject(kind, &lines);
         Case { expected, ..case }
+    }
+
+    /// Two stores are cut off together, given up, and reconnected. Nobody stops them, but their old
+    /// data can make them crash, so no code is expected in every case.
+    pub fn with_returning_stores(seed: u64) -> Case {
+        let mut prng = Prng::new(seed);
+        let (mut case, _) = Case::healthy(seed, &mut prng, &RELEASES);
+        let cut = prng.some_of(&case.tikv, 2);
+        let mut others = [case.tikv.clone(), case.tiflash.clone()].concat();
+        others.retain(|id| !cut.contains(id));
+
+        let (cut, others) = (list(&cut), list(&others));
+        let lines = format!(
+            "cut {cut} {others}; cut {cut} pd; wait 1m; pd-ctl unsafe remove-failed-stores {cut}; \
+             wait until recovery finished for at most 3m; heal"
+        );
+        case.inject("given-up stores were only cut off", &lines);
+        case
     }
 
     /// A random cluster of one of the `releases`, and whether its stores are in zones.
@@ -221,19 +238,6 @@ impl Case {
             }
             _ => (UNSTARTED, &[Code::PdMemberDown], "wait 1s".to_owned()),
         }
-    }
-
-    /// Two stores are cut off together, given up, and reconnected. They never stop.
-    fn return_after_cut(&self, prng: &mut Prng) -> Injection {
-        let cut = prng.some_of(&self.tikv, 2);
-        let mut others = [self.tikv.clone(), self.tiflash.clone()].concat();
-        others.retain(|id| !cut.contains(id));
-        let (cut, others) = (list(&cut), list(&others));
-        let lines = format!(
-            "cut {cut} {others}; cut {cut} pd; wait 1m; pd-ctl unsafe remove-failed-stores {cut}; \
-             wait until recovery finished for at most 3m; heal"
-        );
-        ("given-up stores were only cut off", &[Code::GivenUpStoreRuns], lines)
     }
 
     /// A random fault that fits the cluster.

@@ -13,7 +13,7 @@ use sim::raftstore::Store;
 use sim::region::{Key, Peer, PeerRole, Region};
 use sim::store::{StoreState, StoreStatus};
 use sim::tidb::Table;
-use sim::{Cluster, Halt, PeerId, RegionId, StoreId};
+use sim::{Cluster, EventId, Halt, PeerId, RegionId, StoreId};
 
 use crate::console::type_line;
 use crate::operator::{cluster, enter};
@@ -112,8 +112,7 @@ pub fn faults(cluster: &Cluster) -> Vec<String> {
     note(pd.members().stopped().next().is_some(), &|| "a member of PD is stopped".to_owned());
     note(has_slow_disk(cluster), &|| "a disk is slow".to_owned());
     note(pd.recovery().stage().is_running(), &|| "a recovery runs".to_owned());
-    let runs = |id: StoreId| cluster.store(id).is_some_and(Store::is_running);
-    note(cluster.given_up_stores().any(runs), &|| GIVEN_UP_RUNS.to_owned());
+    note(!running_given_up_stores(cluster).is_empty(), &|| GIVEN_UP_RUNS.to_owned());
 
     for table in cluster.tidb().tables() {
         let name = &table.name;
@@ -159,6 +158,13 @@ pub fn faults(cluster: &Cluster) -> Vec<String> {
         CUT_LINK.to_owned()
     });
     faults
+}
+
+/// The running stores that a recovery has given up. The Tombstone of a scale-in is none of them.
+pub fn running_given_up_stores(cluster: &Cluster) -> Vec<StoreId> {
+    let running = cluster.stores().filter(|store| store.is_running()).map(Store::id);
+    let ever = EventId(0)..EventId(u64::MAX);
+    running.filter(|id| cluster.has_recovery_given_up(*id, ever.clone())).collect()
 }
 
 /// The peers that PD shows as pending or down.

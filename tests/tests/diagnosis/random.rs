@@ -2,7 +2,7 @@
 //! `--seeds 1` prints the case as a scenario.
 
 use diagnosis::Report;
-use sim::health::Health;
+use sim::health::{Code, Health};
 use sim::prng::Prng;
 use tests::exam::cases::Case;
 use tests::exam::troubles::TroubledCase;
@@ -18,7 +18,7 @@ const BUSY_SEEDS: u64 = 200;
 /// The same for the clusters with a second trouble.
 const TROUBLED_SEEDS: u64 = 200;
 
-/// The same for the clusters with a silent store.
+/// The same for the clusters with a silent store, and those whose given-up stores return.
 const REBUILD_SEEDS: u64 = 100;
 
 /// Fewer seeds than this give no rate. They are for looking into single cases.
@@ -185,21 +185,29 @@ fn a_command_beside_another_fault_is_not_called_safe() {
     assert_eq!(refused + unknown.len(), 9, "these seeds no longer give those cases\n{score}");
 }
 
-/// Every fortieth case has stores that were only cut off, were given up, and have returned.
 #[test]
+#[expect(clippy::print_stdout, reason = "a long run is there to print its figures")]
 fn given_up_stores_that_never_stopped_are_named_and_stopped() {
+    const NAMED: &str = "the report begins with the given-up stores that run";
+    let seeds = seeds::sample(8, REBUILD_SEEDS);
+    let count = seeds.end - seeds.start;
     let mut score = Score::default();
-    for seed in [9, 49] {
-        let faults = truth::faults(cluster(&Case::from_seed(seed).run()));
-        assert!(faults.iter().any(|fault| fault == truth::GIVEN_UP_RUNS), "{seed}: {faults:?}");
-        examine_seed(seed, &mut score);
+    for seed in seeds {
+        let case = Case::with_returning_stores(seed);
+        let mut run = case.run();
+        let running = truth::running_given_up_stores(cluster(&run));
+        let (_, findings) = exam::diagnose(&mut run);
+        let first = findings.first().filter(|finding| finding.code == Code::GivenUpStoreRuns);
+        let named = first.map_or(&[][..], |finding| &finding.stores);
+        score.count(NAMED, named == running, || format!("{}: {named:?}, {running:?}", case.name));
+        examine_case(&case, seed, &mut score);
     }
-    assert!(score.violations.is_empty(), "{score}");
-    assert_eq!(
-        [PROMISES[2], PROMISES[3]].map(|promise| score.percent(promise)),
-        [100; 2],
-        "{score}"
-    );
+
+    println!("{score}");
+    assert_no_violation(&score, count);
+    for promise in [NAMED, PROMISES[3]] {
+        assert_eq!(score.percent(promise), 100, "{promise}\n{score}");
+    }
 }
 
 fn assert_no_violation(score: &Score, seed_count: u64) {
@@ -209,7 +217,10 @@ fn assert_no_violation(score: &Score, seed_count: u64) {
 }
 
 fn examine_seed(seed: u64, score: &mut Score) {
-    let case = Case::from_seed(seed);
+    examine_case(&Case::from_seed(seed), seed, score);
+}
+
+fn examine_case(case: &Case, seed: u64, score: &mut Score) {
     let (name, mut run) = (&case.name, case.run());
     let mut faults = truth::faults(cluster(&run));
     faults.extend(vec!["a member of PD has never started".to_owned(); case.unstarted_members()]);
@@ -233,7 +244,7 @@ fn examine_seed(seed: u64, score: &mut Score) {
     }
     let mut prng = Prng::new(!seed);
     match prng.once_in(8) {
-        true => exam::wait_out(&case, case.run(), &mut prng, score),
-        false => safety::check(&case, case.run(), &mut prng, score),
+        true => exam::wait_out(case, case.run(), &mut prng, score),
+        false => safety::check(case, case.run(), &mut prng, score),
     }
 }
