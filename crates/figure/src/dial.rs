@@ -8,6 +8,7 @@ use std::rc::Rc;
 
 use scenario::story::Dial;
 use scenario::{Run, Scenario};
+use sim::sorted::SortedSet;
 use sim::{RegionId, StoreId};
 use text::Lang;
 use view::picture::{
@@ -173,17 +174,18 @@ impl ValueRun {
         PicturedRun { seed, has_failed }: PicturedRun,
         measure: ContrastMeasure,
     ) -> ValueRun {
-        let scenario = end.run.scenario();
-        let address = lab_address(scenario, end.run.record());
+        let mut scenario = end.run.scenario().clone();
         // Only the end shows which Region has the fault, so the earlier step is played again.
         let mut cause =
-            dial.cause_step.as_ref().map(|step| FinishedStep::play(scenario, seed, step.index));
+            dial.cause_step.as_ref().map(|step| FinishedStep::play(&scenario, seed, step.index));
 
         if has_failed && let Some(region) = end.worse_region() {
             for step in cause.iter_mut().chain([&mut end]) {
                 step.turn_to(region);
+                step.copy_subject_to(&mut scenario);
             }
         }
+        let address = lab_address(&scenario, end.run.record());
         end.scene.measure = Some(measure);
         end.scene.has_lone_value = true;
         ValueRun {
@@ -198,6 +200,7 @@ impl ValueRun {
 /// A run that has been played to the end of a step, with the scene of that step.
 struct FinishedStep {
     run: Run,
+    step_index: usize,
     /// By cluster.
     views: Vec<ClusterView>,
     scene: Scene,
@@ -226,7 +229,7 @@ impl FinishedStep {
             let last_region = looks.rev().find_map(|look| look.open_region);
             scene.zoom = last_region.map_or(ZoomLevel::Cluster, ZoomLevel::Region);
         }
-        FinishedStep { run, views, scene }
+        FinishedStep { run, step_index, views, scene }
     }
 
     /// The measure that the step's `look` names, or else one in which the releases differ.
@@ -276,8 +279,21 @@ impl FinishedStep {
         }
     }
 
+    /// Rewrites the step's `look` lines, so that the lab shows the same Region as the scene.
+    fn copy_subject_to(&self, scenario: &mut Scenario) {
+        // The scene has the stores of all its `look` lines, but a line may name each only once.
+        let stores: SortedSet<StoreId> = self.scene.stores.iter().copied().collect();
+        for look in &mut scenario.steps[self.step_index].scenes {
+            look.subject = self.scene.subject.clone();
+            look.stores = stores.iter().copied().collect();
+            if look.open_region.is_some() {
+                look.open_region = self.scene.region();
+            }
+        }
+    }
+
     fn into_moment(self) -> PicturedMoment {
-        let FinishedStep { run, mut views, scene } = self;
+        let FinishedStep { run, mut views, scene, .. } = self;
         let view = views.swap_remove(0);
         let detail = RaftDetail::from_cluster(&run.clusters()[0].cluster, &view, &scene);
         PicturedMoment { scene, view, detail }

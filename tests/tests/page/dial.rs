@@ -215,6 +215,23 @@ mod slow {
         assert!(!holds(&dial.goals[0].condition, &run.clusters()[0].cluster));
     }
 
+    /// At 5 s, the story's Region has a leader, and another one has none.
+    #[test]
+    fn the_lab_opens_on_the_region_that_is_pictured() {
+        let story = library::load("tikv-19980").expect("it is in the library");
+        let dial = story.dial.as_deref().expect("it has one");
+        let marks = dial_marks::recorded(&story.id, dial).expect(OUTDATED);
+        let runs = DialRuns::play(&story, dial, &pictured_runs(&story, &marks));
+
+        let ends = runs.pictures(DialBox::End, Lang::En);
+        assert!(ends.iter().any(|end| end.scene.region() != ends[0].scene.region()));
+        for (end, address) in ends.iter().zip(runs.addresses()) {
+            let saved = SavedRun::from_link(address).expect("the lab can open it");
+            let last_step = saved.scenario.steps.last().expect("it has steps");
+            assert_eq!(last_step.scenes[0].open_region, end.scene.region());
+        }
+    }
+
     #[test]
     fn a_harmless_value_shows_and_plays_nothing_of_the_storys_outcome() {
         let story = library::load("pd-9624").expect("it is in the library");
