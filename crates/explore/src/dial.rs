@@ -1,7 +1,7 @@
 //! Plays a scenario at each value of its dial, and records in which runs its failure happens.
 
+use std::fmt;
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::{fmt, mem};
 
 use scenario::story::{Dial, DialMistake};
 use scenario::{
@@ -233,7 +233,7 @@ fn refusals_beyond_story(runs_by_value: &[Vec<RunResult>], story_index: usize) -
     let is_alike = |a: &RefusedLine, b: &RefusedLine| {
         a.line_number == b.line_number
             && a.cluster_index == b.cluster_index
-            && mem::discriminant(&a.refusal) == mem::discriminant(&b.refusal)
+            && a.refusal == b.refusal
     };
     let refusals_at = |index: usize| runs_by_value[index].iter().flat_map(|run| &run.refusals);
 
