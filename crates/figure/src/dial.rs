@@ -181,7 +181,7 @@ impl ValueRun {
 
         if has_failed && let Some(region) = end.worse_region() {
             for step in cause.iter_mut().chain([&mut end]) {
-                step.turn_to(region);
+                step.show_region(region);
                 step.copy_subject_to(&mut scenario);
             }
         }
@@ -257,7 +257,7 @@ impl FinishedStep {
     }
 
     /// Makes the scene show `region` in place of its own Region or tables.
-    fn turn_to(&mut self, region: RegionId) {
+    fn show_region(&mut self, region: RegionId) {
         let matrix = &self.views[0].matrix;
         // The Region may only be created by a later step.
         let Some(row) = matrix.row(region) else { return };
@@ -270,7 +270,8 @@ impl FinishedStep {
         let Some(own_region) = scene.region() else { return };
         scene.zoom = ZoomLevel::Region(region);
 
-        // A scene that points at the members of its own Region points at those of this one.
+        // If the scene highlights a store of the old Region that the new one lacks, highlight the
+        // new Region's stores.
         let is_left_behind = |store: &StoreId| {
             matrix.has_member(own_region, *store) && !matrix.has_member(region, *store)
         };
@@ -279,7 +280,8 @@ impl FinishedStep {
         }
     }
 
-    /// Rewrites the step's `look` lines, so that the lab shows the same Region as the scene.
+    /// Rewrites the step's `look` lines, so that a close-up in the lab has the scene's Region. A
+    /// line at another distance keeps that distance.
     fn copy_subject_to(&self, scenario: &mut Scenario) {
         // The scene has the stores of all its `look` lines, but a line may name each only once.
         let stores: SortedSet<StoreId> = self.scene.stores.iter().copied().collect();

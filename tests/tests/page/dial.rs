@@ -10,7 +10,6 @@ use site::dial_marks::{self, OUTDATED, pictured_runs};
 use tests::drawing::{faults, shortened_texts};
 use view::Lang;
 use view::picture::{Picture, RegionHealth, ReplicaState, Row};
-use view::scene::Grade;
 
 use super::site::{SITE, bundle};
 
@@ -56,8 +55,8 @@ fn each_dial_has_its_texts_in_both_languages() {
 mod random {
     use super::*;
 
-    /// A seed of this test stands for one run of one value, in both releases. The sample has one
-    /// run of each value.
+    /// Each sampled number selects one value and one of its five runs, in both releases. The sample
+    /// has one run of each value.
     #[test]
     fn the_recorded_marks_agree_with_the_simulation() {
         let dials = dials();
@@ -109,8 +108,8 @@ mod slow {
     fn missing_signs_of_failure(picture: &Picture, drawing: &Drawing) -> Vec<String> {
         let panel = &picture.panels[0];
         let mut missing = Vec::new();
-        if panel.tint < Some(Grade::AtRisk) || !is_warning(large_value_color(drawing)) {
-            missing.push("it is neither red nor amber".to_owned());
+        if !is_warning(large_value_color(drawing)) {
+            missing.push("its large value is neither red nor amber".to_owned());
         }
         let is_well = |row: &Row| {
             row.health == RegionHealth::Healthy

@@ -133,13 +133,13 @@ fn notice_of(file: &str) -> String {
 #[test]
 fn a_file_opens_without_a_dial_that_would_mislead() {
     for (right, wrong, expected) in [
-        ("2m story", "1s500ms story", "Line 2: expected a value that differs"),
-        ("1500ms 2m", "0s", "Line 2: expected a value that differs"),
+        ("2m story", "1s500ms story", "Line 2: expected a value that gives another"),
+        ("1500ms 2m", "0s", "Line 2: expected a value that gives another"),
         ("    wait {PAUSE}", "    wait 1s", "Line 2: expected a value that changes the run"),
         ("1500ms", "long", "Line 16, with the value `long`: expected a"),
         ("1500ms", "31d", "Line 16, with the value `31d`: more than 31 days"),
-        ("after the stop", "after {PAUSE}", "Line 7: expected a text that is the same"),
-        ("label en Pause", "label en {PAUSE}", "Line 3: expected a text that is the same"),
+        ("after the stop", "after {PAUSE}", "Line 7: expected a text without the dial"),
+        ("label en Pause", "label en {PAUSE}", "Line 3: expected a text without the dial"),
     ] {
         let notice = notice_of(&FILE.replacen(right, wrong, 1));
         assert!(notice.starts_with(expected), "{wrong}: {notice}");

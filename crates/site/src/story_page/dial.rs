@@ -72,10 +72,12 @@ pub(super) fn section(story: &Story, marks: Option<&DialMarks>, place: PageConte
     let contradiction = Evidence::from_scenario(&story.scenario)
         .and_then(|evidence| evidence.dial_contradiction(lang));
     // Where another run than the story's own is pictured, the address comes with the pictures.
-    let story_run = match marks.pictured_run(dial.story_index) {
-        0 => story.addresses.last().map(|address| place.lab_link(address)),
-        _ => None,
-    };
+    let story_run =
+        if pictured_runs(&story.scenario, marks)[dial.story_index].seed == story.scenario.seed {
+            story.addresses.last().map(|address| place.lab_link(address))
+        } else {
+            None
+        };
     html! {
         <section class="dial" id="dial" data-dial-src={pictures} data-lab={place.lab_link("")}>
             <h2 tabindex="-1">{ lang.text("dial-heading") }</h2>
