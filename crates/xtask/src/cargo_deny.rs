@@ -6,7 +6,7 @@ use crate::{quiet, tools, workspace::Workspace};
 
 const VERSION: &str = "0.19.0";
 
-/// Runs one of cargo-deny's checks: `licenses`, or `advisories`, which downloads RustSec's database.
+/// Runs the check `licenses` or `advisories`. The latter downloads the database of RustSec.
 pub(crate) fn check(workspace: &Workspace, name: &str) -> Result<()> {
     let mut deny = workspace.command(tools::find_or_install(workspace, "cargo-deny", VERSION)?);
     deny.args(["--workspace", "--locked", "check", name]);
