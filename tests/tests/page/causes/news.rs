@@ -35,7 +35,9 @@ fn an_only_voter_that_is_cut_off_costs_analytics_and_wins_no_election() {
 fn a_refused_learner_is_labeled_above_its_own_store_and_not_above_those_on_the_way() {
     let mut pair = after("pd-5044", "add store 6 tikv zone dc2", 1);
     pair.enter("add store 7 tikv zone dc2", 1);
-    let scene = pair.last_scene();
+    // The story ends on key ranges, and the label is drawn when the reader opens the Region.
+    let mut scene = pair.last_scene();
+    scene.zoom = view::scene::ZoomLevel::Region(sim::RegionId(1006));
     let view = pair.views()[0];
     let detail = &RaftDetail::from_cluster(pair.cluster(0), view, &scene);
     let input = PanelInput { cluster: 0, view, detail, heading: None };
