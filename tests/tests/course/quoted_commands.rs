@@ -19,7 +19,7 @@ const PLACEHOLDERS: [(&str, &str); 7] = [
 const EXCUSES: [(&str, &str); 2] = [("en", "not simulated"), ("zh", "未模拟")];
 
 /// The quoted texts of several words that are no whole command.
-const NOT_COMMANDS: [&str; 9] = [
+const NOT_COMMANDS: [&str; 10] = [
     "\"health\": false",
     "ERROR 9001 (HY000): PD server timeout",
     "[{host: new-2}, {host: new-3}]",
@@ -29,6 +29,7 @@ const NOT_COMMANDS: [&str; 9] = [
     "inactive (dead)",
     "resolve store address failed",
     "scale-in --force",
+    "store heartbeat failed",
 ];
 
 fn with_values(code: &str) -> String {
