@@ -35,6 +35,7 @@ const MOVED_SECTIONS = new Map([
   ["diagnosis-rules#further-failures", "json.html#plan"],
   ["embed-a-figure#actions", "embed-a-figure.html#parameters"],
   ["embed-a-figure#releases", "embed-a-figure.html#parameters"],
+  ["embed-a-figure#let-readers-turn-the-cause", "embed-a-figure.html#add-a-dial"],
   ["measurements#clusters-that-have-settled", "measurements.html#the-diagnosis"],
   ["measurements#silent-stores", "measurements.html#the-diagnosis"],
   ["measurements#busy-clusters", "measurements.html#the-diagnosis"],
