@@ -60,6 +60,7 @@ const MOVED_SECTIONS = new Map([
   ["saved-runs#storage-keys", "saved-runs.html#files"],
   ["scenario-format#in-the-console", "command-line.html#console"],
   ["scenario-format#the-state-that-the-learner-leaves", "scenario-format.html#the-state-that-the-student-leaves"],
+  ["scenario-format#drills", "scenario-format.html#tasks-without-a-picture"],
   ["troubleshooting#links-and-saved-runs", "troubleshooting.html#in-the-browser"],
   ["write-a-lesson#add-it-to-the-built-in-course", "common-changes.html#add-a-lesson-or-a-drill"],
 ]);
