@@ -62,6 +62,7 @@ const MOVED_SECTIONS = new Map([
   ["scenario-format#the-state-that-the-learner-leaves", "scenario-format.html#the-state-that-the-student-leaves"],
   ["scenario-format#drills", "scenario-format.html#tasks-without-a-picture"],
   ["troubleshooting#links-and-saved-runs", "troubleshooting.html#in-the-browser"],
+  ["troubleshooting#the-files-of-a-real-cluster", "diagnose.html#limits"],
   ["write-a-lesson#add-it-to-the-built-in-course", "common-changes.html#add-a-lesson-or-a-drill"],
 ]);
 
