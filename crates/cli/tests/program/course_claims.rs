@@ -18,7 +18,8 @@ fn text_before(id: &str, marker: &str) -> &'static str {
 
 /// The cluster of a lesson or drill, and the steps that lead to its exercise.
 fn setup(id: &str) -> &'static str {
-    text_before(id, if id.starts_with("drill-") { "\ncause " } else { "\nexercise\n" })
+    let has_causes = source(id).contains("\ncause ");
+    text_before(id, if has_causes { "\ncause " } else { "\nexercise\n" })
 }
 
 /// The commands, waits and checks of each `solution` or `mistake`, whichever `keyword` says.
