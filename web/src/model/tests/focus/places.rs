@@ -83,6 +83,8 @@ impl Places {
         // Panels side by side are too narrow to keep the gutter beside a close-up.
         let has_other_gutter = after.panels.len() > 1
             && before.scene.region().is_some() != after.scene.region().is_some();
+        // Key ranges have a lane for each store, where the other distances have a column.
+        let has_other_axis = before.scene.zoom.is_key_ranges() != after.scene.zoom.is_key_ranges();
         // A store that starts, or that the visitor or a step points at, unfolds its zone.
         let mut folded = before.panels[0].columns.iter().filter(|column| column.is_lost_zone);
         let has_unfolded = folded.any(|zone| {
@@ -103,6 +105,7 @@ impl Places {
         before.panels.len() != after.panels.len()
             || lookups(&before.scene) != lookups(&after.scene)
             || has_other_gutter
+            || has_other_axis
             || has_unfolded
             || is_other_run
             || has_outgrown
