@@ -29,7 +29,7 @@ const ROUTINE_COMMANDS: [&str; 5] = [
 const CONDITIONS: [&str; 7] =
     [" if ", " unless ", " otherwise ", " make sure ", " first ", " refuse", " may "];
 
-/// The first of two conditions that a safe answer may have, and only for a command that erases Tombstones.
+/// The first of two conditions that a safe answer may have, for a command that erases Tombstones.
 const NO_RECOVERY: &str = "This answer holds only if no unsafe recovery gave up";
 
 /// The second one, for a command that starts or deletes a silent TiKV store.

@@ -63,7 +63,7 @@ pub(super) fn check_deleted_data(check: &mut SafetyCheck<'_>, stores: &[StoreId]
     }
 }
 
-/// Makes the answer unknown if TiUP's scale-in would delete a TiKV node whose store has left already:
+/// Makes the answer unknown if TiUP's scale-in would delete a TiKV node whose store has left:
 /// it is a Tombstone, was given up, or is unknown to PD.
 pub(super) fn check_undrained_nodes(check: &mut SafetyCheck<'_>, nodes: &NodeSelection) {
     let SafetyCheck { snapshot, facts, lang, .. } = *check;

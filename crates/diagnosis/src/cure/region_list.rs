@@ -39,7 +39,8 @@ impl RegionCondition {
                 let is_on_stores = jq_is_any_of(".store_id", stores);
                 return format!(
                     "pd-ctl region --jq='[.regions[]?] | length > 0 and (map(select(all(.peers[]; \
-                     .role == 1 or .is_learner == true or {is_on_stores}))) | length) <= {max_lost}'"
+                     .role == 1 or .is_learner == true or {is_on_stores}))) | length) <= \
+                     {max_lost}'"
                 );
             }
             Self::NotOlderThan(obsolete) => format!("{} | not", jq_is_older(obsolete)),
