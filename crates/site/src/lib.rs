@@ -98,8 +98,8 @@ pub fn build_with_marks(bundle: &Bundle, story: Story, marks: Option<DialMarks>)
     assemble(bundle, &stories, &[marks], Some(&scenario), None)
 }
 
-/// Generates all files of a site. `marks` has an entry for each story. `authors_scenario` is set for
-/// the site of a single scenario.
+/// Generates all files of a site. `marks` has an entry for each story. `authors_scenario` is set
+/// for the site of a single scenario.
 fn assemble(
     bundle: &Bundle,
     stories: &[Story],

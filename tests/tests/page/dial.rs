@@ -86,7 +86,7 @@ mod slow {
     use super::*;
 
     /// The parts that may warn at a harmless value, because they show another harm. tikv-18197 has
-    /// lost a zone at every value: PD still lists the learner there, and has no store for new voters.
+    /// lost a zone at every value: PD still lists the learner there, and has no spare store.
     const OTHER_HARM: [(&str, &str); 3] =
         [("tikv-18197", "listed"), ("tikv-18197", "remark"), ("tikv-18197", "rest-trouble")];
 

@@ -173,10 +173,10 @@ fn picture_boxes(story: &Story, dial: &Dial, lang: Lang) -> Html {
         .cause_step
         .as_ref()
         .map(|step| text!(lang, "dial-release-and", release, words = step.caption.get(lang)));
-    let cause = |dial_box: DialBox| {
+    let cause = |dial_box: DialBox, class: &'static str| {
         let Some(caption) = &caption else { return Html::default() };
         html! {
-            <figure class={format!("dial-{}", box_name(dial_box))}>
+            <figure {class}>
                 <figcaption>{ with_code(caption) }</figcaption>
                 <div data-box={box_name(dial_box)}></div>
             </figure>
@@ -184,10 +184,10 @@ fn picture_boxes(story: &Story, dial: &Dial, lang: Lang) -> Html {
     };
     html! {
         <div class="dial-pictures">
-            { cause(DialBox::Cause) }
+            { cause(DialBox::Cause, "dial-cause") }
             <div data-box={box_name(DialBox::End)}></div>
             <div data-box={box_name(DialBox::NarrowEnd)}></div>
-            { cause(DialBox::NarrowCause) }
+            { cause(DialBox::NarrowCause, "dial-narrow-cause") }
             <p role="alert" hidden=true>{ lang.text("dial-not-loaded") }</p>
         </div>
     }
