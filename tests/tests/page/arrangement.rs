@@ -279,6 +279,8 @@ fn may_arrange_anew(before: &Picture, after: &Picture) -> bool {
         || lookups(&before.scene) != lookups(&after.scene)
         || folded(after) < folded(before)
         || has_other_gutter
+        // Key ranges have a lane for each store, where the other distances have a column.
+        || before.scene.zoom.is_key_ranges() != after.scene.zoom.is_key_ranges()
 }
 
 mod slow {
