@@ -112,6 +112,16 @@ pub(crate) fn draw_states(pen: &mut Pen<'_>, available: Span) {
             !is_healthy(column) || is_highlighted(pen, column)
         });
     }
+    // Then the stores whose cards already say that they are removed.
+    let is_of_removed_store = |label: &StateLabel| {
+        let column = &pen.panel.columns[label.first_column];
+        column.presence == Presence::Destroyed && !is_highlighted(pen, column)
+    };
+    while fitting_level(pen, &labels, available).is_none()
+        && let Some(index) = labels.iter().position(is_of_removed_store)
+    {
+        labels.remove(index);
+    }
     // A card without a status has stores in different states, so not all of them are Up.
     let mut present = pen.panel.columns.iter().filter(|column| column.presence != Presence::Absent);
     if labels.is_empty() && present.all(|column| column.pd_status.is_some()) {
