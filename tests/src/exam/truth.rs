@@ -53,15 +53,15 @@ impl Service {
                 .filter_map(|table| Some((table.name.clone(), rows(&table.name, ReadFrom::TiKv)?)))
                 .collect(),
             on_tiflash: on_tiflash.map(|table| table.name.clone()).collect(),
-            is_whole: cluster.leaderless().next().is_none()
-                && cluster.region_ids().all(|id| commits(cluster, id)),
+            is_whole: stuck_regions(cluster).next().is_none(),
             lost_writes: cluster.client_stats().lost(),
             leaving: cluster.given_up_stores().chain(leaving).collect(),
         }
     }
 
     /// Describes the first way in which the service has become worse since this snapshot. Giving up
-    /// the `announced` stores does not count, nor do missing TiFlash replicas if they are `reset`.
+    /// the `announced` stores does not count, nor do missing TiFlash replicas if they are `reset`,
+    /// nor does an outage of the Regions that are [`broken_by_split_brain`].
     pub fn harm(
         &self,
         cluster: &Cluster,
@@ -70,7 +70,12 @@ impl Service {
     ) -> Option<String> {
         let now = Service::from_cluster(cluster);
         let unannounced = now.leaving.difference(&self.leaving).find(|id| !announced.contains(id));
-        let shrunk = self.tables.iter().find(|(name, rows)| now.tables.get(*name) < Some(rows));
+        let broken = broken_by_split_brain(cluster);
+        let shrunk = self.tables.iter().find(|(name, rows)| match now.tables.get(*name) {
+            Some(left) => left < *rows,
+            None => !has_rows_in(cluster, name, &broken),
+        });
+        let is_stuck = stuck_regions(cluster).any(|id| !broken.contains(&id));
         let unanswered =
             if reset { None } else { self.on_tiflash.difference(&now.on_tiflash).next() };
         let has_lost = now.lost_writes > self.lost_writes && announced.is_empty();
@@ -79,7 +84,7 @@ impl Service {
             shrunk.map(|(table, _)| format!("{table} has lost rows or is unavailable")),
             unanswered.map(|table| format!("TiFlash no longer answers for {table}")),
             has_lost.then(|| "acknowledged writes are lost".to_owned()),
-            (self.is_whole && !now.is_whole).then(|| "a Region is unavailable".to_owned()),
+            (self.is_whole && is_stuck).then(|| "a Region is unavailable".to_owned()),
         ];
         harms.into_iter().flatten().next()
     }
@@ -167,6 +172,23 @@ pub fn running_given_up_stores(cluster: &Cluster) -> Vec<StoreId> {
     running.filter(|id| cluster.has_recovery_given_up(*id, ever.clone())).collect()
 }
 
+/// The Regions that had two leaders, and stay broken although the given-up stores are stopped and
+/// all others run. No cure repairs them. Either PD keeps the given-up leader, because its term is
+/// higher, or the Region cannot commit, because that leader has displaced a peer on a survivor.
+pub fn broken_by_split_brain(cluster: &Cluster) -> BTreeSet<RegionId> {
+    let ever = EventId(0)..EventId(u64::MAX);
+    let is_given_up = |id: StoreId| cluster.has_recovery_given_up(id, ever.clone());
+    if cluster.stores().any(|store| store.is_running() == is_given_up(store.id())) {
+        return BTreeSet::new();
+    }
+    let lists_given_up_leader = |id: RegionId| {
+        let listed = cluster.pd().regions().find(|info| info.id() == id);
+        listed.and_then(|info| info.leader).is_some_and(|leader| is_given_up(leader.store))
+    };
+    let stuck: BTreeSet<RegionId> = stuck_regions(cluster).collect();
+    cluster.split_brain().filter(|id| lists_given_up_leader(*id) || stuck.contains(id)).collect()
+}
+
 /// The peers that PD shows as pending or down.
 pub fn peers_behind(cluster: &Cluster) -> BTreeSet<PeerId> {
     let mut peers = BTreeSet::new();
@@ -237,6 +259,21 @@ pub fn regions_without_voters(
 /// Whether a Region has the definitions of the tables.
 pub fn holds_metadata(region: &Region) -> bool {
     region.contains(&Key::new(b"m"))
+}
+
+/// The Regions that have no leader or cannot commit. One may come twice.
+fn stuck_regions(cluster: &Cluster) -> impl Iterator<Item = RegionId> {
+    let leaderless = cluster.leaderless().map(|region| region.id);
+    leaderless.chain(cluster.region_ids().filter(move |id| !commits(cluster, *id)))
+}
+
+/// Whether the table of this name has rows in one of the `regions`.
+fn has_rows_in(cluster: &Cluster, name: &str, regions: &BTreeSet<RegionId>) -> bool {
+    let Some(table) = cluster.tidb().tables().find(|table| table.name == name) else {
+        return false;
+    };
+    let mut listed = cluster.pd().regions();
+    listed.any(|info| regions.contains(&info.id()) && has_rows(&info.region, table.id))
 }
 
 /// Whether a Region has a regular leader, and most of its voters run and have disk space.

@@ -39,6 +39,9 @@ const PROMISES: [&str; 7] = [
     exam::ALERTED,
 ];
 
+/// The promise for the cases that no cure can heal.
+const DAMAGE_SHOWN: &str = "a cluster that a split brain has broken is not healthy";
+
 #[test]
 #[expect(clippy::print_stdout, reason = "a long run is there to print its figures")]
 fn the_simulation_examines_the_diagnosis() {
@@ -205,9 +208,11 @@ fn given_up_stores_that_never_stopped_are_named_and_stopped() {
 
     println!("{score}");
     assert_no_violation(&score, count);
-    for promise in [NAMED, PROMISES[3]] {
-        assert_eq!(score.percent(promise), 100, "{promise}\n{score}");
-    }
+    assert_eq!(score.percent(NAMED), 100, "{score}");
+    // Lasting damage has to stay rare, so that it cannot hide cures that fail.
+    let broken = score.rates.get(DAMAGE_SHOWN).map_or(0, |(shown, _)| *shown as u64);
+    assert!(broken <= 1 + count / 20, "{score}");
+    assert!(broken == count || score.percent(PROMISES[3]) == 100, "{score}");
 }
 
 fn assert_no_violation(score: &Score, seed_count: u64) {
@@ -238,7 +243,13 @@ fn examine_case(case: &Case, seed: u64, score: &mut Score) {
     let rounds = exam::treat(&mut run, name, score);
     // Where the definitions of all tables are lost with their disks, only a backup helps.
     let has_cure = !is_lost && !truth::has_slow_disk(cluster(&run));
-    if !faults.is_empty() && has_cure && case.unstarted_members() == 0 {
+    if rounds.is_err() && !truth::broken_by_split_brain(cluster(&run)).is_empty() {
+        if exam::diagnose(&mut run).0 == Health::Healthy {
+            score.violations.push(format!("{name}: healthy despite {rounds:?}"));
+        } else {
+            score.count(DAMAGE_SHOWN, true, String::new);
+        }
+    } else if !faults.is_empty() && has_cure && case.unstarted_members() == 0 {
         score.count(PROMISES[3], rounds.is_ok(), || format!("{name}: {rounds:?}"));
         score.count("the first diagnosis is enough", rounds == Ok(1), || name.clone());
     }
