@@ -124,6 +124,7 @@ step-find-keys-offline = Search each store for a Region that has the missing key
 step-repair-keys = If a store has such a Region, keep its data: it may have the only copy of these rows, and needs an offline repair. The lists cover only the running TiKV stores. Stopped stores, TiFlash and the disks of given-up stores may still have the rows. Only if none of those has them either, create an empty Region for the keys. Both repairs are done with tikv-ctl ({ $link }). They are a last resort, so copy the store’s data first
 step-read-store-logs = Read the logs of these stores, whose peers stay pending or down: { $stores }. Look for snapshots that fail or are never applied
 step-read-operators = Check whether PD has operators for these Regions. If so, PD’s log shows why they do not finish. If not, check `pd-ctl store limit` and the schedule limits
+step-stop-log-writer = Stop and disable these stores on the machines that their logs are from: { $stores }. PD has no address for them, or another store has taken it. Do not restart them, and keep their data
 step-check-balancing = Check the store’s `region_weight` and labels in `pd-ctl store`, its rate in `pd-ctl store limit`, and `region-schedule-limit`. If PD has operators for the store, PD’s log shows why they do not finish
 step-restore-balancer = Let the scheduler run again, unless it was stopped on purpose, as for a restore or an import
 step-check-slow-store = Check the latency of the store’s disk and network. Keep the scheduler: PD returns the leaders once the store has recovered

@@ -121,6 +121,7 @@ step-find-keys-offline = 在每个 store 上查找包含缺失 key 的 Region。
 step-repair-keys = 如果某个 store 上有这样的 Region，请保留其数据：它可能是这些行仅存的副本，需要离线修复。这些文件只涵盖正在运行的 TiKV store：已停止的 store、TiFlash 以及已放弃的 store 的磁盘上仍可能有这些行。只有这些地方也都没有时，才为这些 key 创建空 Region。两种修复都用 tikv-ctl 完成（{ $link }）。它们是最后的手段，请先复制该 store 的数据
 step-read-store-logs = 查看这些 store 的日志，其上的 peer 一直处于 pending 或 down 状态：{ $stores }。重点查找失败或始终未应用的快照
 step-read-operators = 查看 PD 是否有针对这些 Region 的 operator。如果有，PD 的日志会说明它们为何无法完成；如果没有，请检查 `pd-ctl store limit` 和各项调度限制
+step-stop-log-writer = 请在这些 store 的日志所在的机器上停止并禁用它们：{ $stores }。PD 没有它们的地址，或该地址已被其他 store 占用。不要重启它们，并请保留其数据
 step-check-balancing = 检查 `pd-ctl store` 中该 store 的 `region_weight` 和 label、`pd-ctl store limit` 中的速率，以及 `region-schedule-limit`。如果 PD 有针对该 store 的 operator，PD 的日志会说明它们为何无法完成
 step-restore-balancer = 让该调度器重新运行，除非它是有意停止的，例如为了恢复或导入数据
 step-check-slow-store = 检查该 store 的磁盘和网络延迟。请保留该调度器：store 恢复后，PD 会把 leader 调度回来

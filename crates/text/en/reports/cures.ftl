@@ -147,7 +147,6 @@ step-see-member-cures = These members of PD were down on other machines: { $memb
 step-see-store-cures = These stores are down too: { $stores }. To add a member, TiUP has to reach their machines. If a machine is gone, first follow the cure for its stores up to the step that removes their nodes. Then continue here
 step-keep-stopped = Stop and disable these nodes, so that systemd does not start them again. If TiUP cannot reach a machine, continue, but keep that machine off the network until its node is disabled or wiped. TiUP silently ignores a node that it does not list: use `systemctl` on that host
 step-stop-on-host = Stop and disable the node on its host, because TiUP no longer lists it. With TiUP’s `systemd_mode: user`, log in as the deploy user, and write `systemctl --user` in place of `sudo systemctl`. If the machine does not answer, keep it off the network until its node is disabled or wiped
-step-stop-log-writer = Stop and disable these stores on the machines that their logs are from: { $stores }. PD has no address for them, or another store has taken it. Do not restart them, and keep their data
 step-enable-service = Enable the store’s service again
 step-find-lost = The files have no address for some of the lost stores. Find their nodes in this command’s output, and keep them stopped with `tiup cluster disable NAME -N NODE` and `tiup cluster stop NAME -N NODE`. If TiUP does not list one, use `systemctl` on its host
 step-topology = Describe the new stores in a topology file. Fill in their hosts, and the directories that your cluster uses

@@ -138,7 +138,6 @@ step-see-member-cures = 以下 PD 成员在其他机器上宕机：{ $members }�
 step-see-store-cures = 以下 store 也已宕机：{ $stores }。添加成员时，TiUP 必须能连上它们的机器。如果某台机器已丢失，请先按其 store 的处理方法操作，移除节点后再回到这里继续
 step-keep-stopped = 停止并禁用（disable）这些节点，以免 systemd 再次启动它们。如果 TiUP 连不上某台机器，请继续，并在禁用或清空其节点之前，不要让它接入网络。TiUP 会静默忽略它未列出的节点：请在该主机上使用 `systemctl`
 step-stop-on-host = TiUP 已不再列出该节点，请在其主机上停止并禁用它。如果 TiUP 配置了 `systemd_mode: user`，请以部署用户登录，并把 `sudo systemctl` 换成 `systemctl --user`。如果机器无法访问，在节点被禁用或清空之前，不要让它接入网络
-step-stop-log-writer = 请在这些 store 的日志所在的机器上停止并禁用它们：{ $stores }。PD 没有它们的地址，或该地址已被其他 store 占用。不要重启它们，并请保留其数据
 step-enable-service = 重新启用该 store 的服务
 step-find-lost = 文件中缺少部分丢失的 store 的地址。请在该命令的输出中找到它们的节点，并用 `tiup cluster disable NAME -N NODE` 和 `tiup cluster stop NAME -N NODE` 让它们保持停止。如果 TiUP 未列出某个节点，请在其主机上使用 `systemctl`
 step-topology = 在拓扑文件中描述新的 store。请填入主机地址，以及集群所用的目录
