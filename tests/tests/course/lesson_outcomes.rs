@@ -7,7 +7,7 @@ use sim::{RegionId, StoreId};
 #[test]
 fn the_given_up_stores_have_a_second_leader_whenever_they_run() {
     let lesson = library::load("convergence").expect("it is listed");
-    let releases = lesson.releases.clone();
+    let releases = lesson.releases;
     let mut run = Run::from_releases(lesson, &releases[..1], None).expect("it is sound");
     let given_up = [StoreId(50), StoreId(51)];
 
