@@ -4,7 +4,7 @@
 //!
 //! Both see only today's Regions. A TiKV store that left without being drained may also hold rows
 //! of a Region that has since been replaced by an empty one, and no file can rule that out. So its
-//! disk is to be copied in any case: see [`may_be_undrained`].
+//! disk is to be copied in any case: see `may_be_undrained`.
 
 use std::collections::BTreeSet;
 
