@@ -126,7 +126,7 @@ fn ticks_do_not_replace_a_look_at_each_host() {
 
     for host in ["tikv-4", "tikv-6", "tiflash-30", "tikv-5"] {
         type_line(&mut model, "pd-ctl unsafe remove-failed-stores 4,5,30");
-        assert!(last_answer(&model).starts_with("Look at the host"), "before {host}");
+        assert!(last_answer(&model).starts_with("First try `ssh HOST df -h`"), "before {host}");
         assert_eq!(command_count(&model), Some(0));
         type_line(&mut model, &format!("ssh {host} df -h"));
     }
