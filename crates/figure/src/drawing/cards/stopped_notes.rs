@@ -2,30 +2,43 @@
 //! start, or its replica needs a snapshot. Only the close view of a Region has room for that.
 
 use sim::store::StoreStatus;
-use view::picture::{Band, RegionDetail, ReplicaState, Span};
+use view::picture::{Band, Column, RegionDetail, ReplicaState, Span};
 use view::state::cluster_view::StatusInPd;
 
 use super::stores::card_id;
 use crate::drawing::canvas::item::{Area, Color, Depth, Paint, Stroke};
-use crate::drawing::canvas::pen::{Font, Pen};
+use crate::drawing::canvas::pen::{Font, Pen, equal_ranges};
 
 /// The distance between the lines of a note, in ems.
 const LINE_HEIGHT: f64 = 1.05;
 
 pub(crate) fn draw(pen: &mut Pen<'_>, detail: &RegionDetail) {
+    // Neighbors share one note, because on a phone each would be wider than its card.
+    let columns = &pen.panel.columns;
+    for (first, last) in equal_ranges(columns, refusal_color) {
+        if let Some(color) = refusal_color(&columns[first]) {
+            let cards = pen.layout.cards[first].through(pen.layout.cards[last]);
+            draw_note(pen, card_id(&columns[first]), cards, &["picture-start-refused"], color);
+        }
+    }
+
     for (index, column, card) in pen.cards().filter(|(_, column, _)| !column.is_lost_zone) {
         let is_subject = pen.picture.scene.is_authored && !column.is_dimmed;
-        if column.is_start_refused && column.is_dark() {
-            // Nothing is lost with a store that was emptied before it became a Tombstone.
-            let is_tombstone = column.pd_status == Some(StatusInPd::Known(StoreStatus::Tombstone));
-            let color =
-                if is_tombstone && column.replicas == 0 { Color::Soft } else { Color::Broken };
-            draw_note(pen, card_id(column), card, &["picture-start-refused"], color);
-        } else if is_subject && needs_snapshot(detail, index) {
+        if is_subject && refusal_color(column).is_none() && needs_snapshot(detail, index) {
             let keys = ["picture-needs-snapshot", "picture-needs-snapshot-short"];
             draw_note(pen, card_id(column), card, &keys, Color::Warn);
         }
     }
+}
+
+/// The color of a card's note that PD has refused its start. `None` if it has no such note.
+fn refusal_color(column: &Column) -> Option<Color> {
+    if !column.is_start_refused || !column.is_dark() || column.is_lost_zone {
+        return None;
+    }
+    // Nothing is lost with a store that was emptied before it became a Tombstone.
+    let is_tombstone = column.pd_status == Some(StatusInPd::Known(StoreStatus::Tombstone));
+    Some(if is_tombstone && column.replicas == 0 { Color::Soft } else { Color::Broken })
 }
 
 /// Whether the log of a stopped member in this column ends before its leader's begins.
