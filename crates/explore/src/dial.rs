@@ -120,7 +120,7 @@ impl PlayedDial {
     }
 }
 
-/// What is kept of one run.
+/// The outcome of one run. The run itself is dropped, because it can be large.
 struct RunResult {
     /// By cluster.
     ends_well: Vec<bool>,

@@ -1,4 +1,4 @@
-//! What the program tells the author of a dial. `site` has the cases of `figure`.
+//! The program's errors and warnings about a dial. `site` has the cases of `figure`.
 
 use std::fs;
 

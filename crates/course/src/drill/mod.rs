@@ -60,7 +60,7 @@ pub struct Debrief {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct KnownSolution {
     pub explanation: Text,
-    /// What differs on a real cluster; may be empty.
+    /// The remark that is folded as "On a real cluster"; may be empty.
     pub reality: Text,
     /// The commands, one on each line.
     pub listing: Text,

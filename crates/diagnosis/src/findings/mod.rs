@@ -347,8 +347,8 @@ impl<'a> ExplainContext<'a> {
         }
     }
 
-    /// What goes with the advice to remove TiUP's Tombstone nodes. While Regions may need them,
-    /// there is no such advice.
+    /// The advice to copy the disks before TiUP's Tombstone nodes are removed. While Regions may
+    /// need those nodes, no removal is advised.
     fn copy_advice(self) -> Option<Cause> {
         let mut nodes = self.snapshot.tombstone_nodes.iter();
         let needs_copy = nodes.any(|node| may_be_undrained(self.snapshot, self.facts, node))

@@ -23,7 +23,7 @@ pub(super) struct DialReport {
     sentence: String,
     seeds: [u64; RUNS_PER_VALUE],
     values: Vec<ValueReport>,
-    /// What a real run showed against the marks of an incident's dial.
+    /// The sentence on a real run that contradicts the marks of an incident's dial.
     #[serde(skip)]
     contradiction: Option<&'static str>,
 }

@@ -238,8 +238,8 @@ impl GiveUpPlan<'_> {
         steps
     }
 
-    /// What shows that the Regions can do without the nodes' data; `None` if the nodes of TiFlash
-    /// stores leave before those are drained, which costs no row.
+    /// The condition under which the Regions can do without the nodes' data; `None` if the nodes of
+    /// TiFlash stores leave before those are drained, which costs no row.
     fn removal_condition(&self) -> Option<RegionCondition> {
         let stores = self.stores.clone();
         if self.removal == NodeRemovalTime::BeforeUpgrade {

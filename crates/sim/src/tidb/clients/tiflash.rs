@@ -39,7 +39,7 @@ pub(crate) fn query(
     }
 }
 
-/// What a learner does with a read.
+/// A learner's reaction to a read.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum LearnerRead {
     Served,

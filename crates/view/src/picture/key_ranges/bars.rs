@@ -34,7 +34,7 @@ pub struct RangeBar {
     pub note: Option<BarNote>,
 }
 
-/// What is special about a bar.
+/// The remark in a bar's label.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BarNote {
     /// Its holder has missed a split.
