@@ -1,7 +1,7 @@
 //! The screen: its modes, one cluster or two, the cached pictures, early clicks and keys.
 
 use sim::StoreId;
-use view::picture::{ClickTarget as Part, Picture, Size};
+use view::picture::{ClickTarget as Part, KeyRanges, Picture, Size};
 use view::scene::{Layer, Scene, ZoomLevel, differing_measure};
 
 use super::*;
@@ -250,6 +250,36 @@ fn key_ranges_show_the_table_of_the_open_region_until_the_visitor_chooses_otherw
     let region = model.shown.focus().scene.region().expect("a Region is open");
     let row = model.runs.cluster_view(0).matrix.row(region).expect("it exists");
     assert_eq!(row.table_id, Some(other.id));
+}
+
+/// The window of the key ranges that are shown.
+fn shown_ranges(model: &mut Model) -> KeyRanges {
+    picture(model).panels.swap_remove(0).key_ranges.expect("the panel shows key ranges")
+}
+
+#[test]
+fn the_button_for_more_ranges_pages_even_after_the_window_has_followed_a_region() {
+    let mut model = playground(LayoutMode::Lab);
+    touch_region(&mut model);
+    run_for(&mut model, "SPLIT TABLE shop.stock BETWEEN (0) AND (40000) REGIONS 40", 30);
+    send(&mut model, ViewMsg::KeyRanges.into());
+    let first_page = shown_ranges(&mut model);
+    let (table, _) = first_page.table;
+    let next_row = first_page.hidden_parts.expect("forty parts do not fit").next_row;
+    let click_more = || ScreenMsg::ClickPicture(Part::KeyRanges(table, next_row), 0, None).into();
+
+    let effects = model.update(click_more()).effects;
+    assert!(effects.contains(&Effect::FocusMoreRanges { table, cluster: 0 }), "{effects:?}");
+    send(&mut model, TICK);
+    let second_page = shown_ranges(&mut model);
+    assert_eq!(second_page.cuts.first(), first_page.cuts.last());
+
+    let earlier_region = first_page.pd_bars[1].region.expect("PD lists it");
+    send(&mut model, Msg::Select(Some(EntityRef::Region(earlier_region))));
+    assert_eq!(shown_ranges(&mut model).pd_bars[0].region, Some(earlier_region));
+
+    send(&mut model, click_more());
+    assert_eq!(shown_ranges(&mut model).cuts, second_page.cuts);
 }
 
 #[test]
