@@ -38,8 +38,9 @@ pub(crate) struct Options {
     full: bool,
     /// Report whether this command is safe to run now. The command is not run. It can be: tiup
     /// cluster start, stop, restart, reload, upgrade, patch, scale-in or prune; pd-ctl store
-    /// delete, store remove-tombstone or unsafe remove-failed-stores; ALTER TABLE … SET TIFLASH
-    /// REPLICA; ssh HOST reboot; kubectl delete pod; or the console's stop, start and restart
+    /// delete, store remove-tombstone, member leader resign or unsafe remove-failed-stores; ALTER
+    /// TABLE … SET TIFLASH REPLICA; ssh HOST reboot; kubectl delete pod; or the console's stop,
+    /// start and restart
     #[arg(long, value_name = "COMMAND")]
     before: Option<String>,
     /// With --before: accept that queries on TiFlash fail while an upgrade or a reload restarts a
