@@ -4,6 +4,7 @@
 //! elections, which the view shows as already done.
 
 use sim::sorted::{SortedMap, SortedSet, StableSort};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -380,8 +381,9 @@ fn does_pd_cover_all_keys(cluster: &Cluster) -> bool {
 fn survey_regions<'a>(
     cluster: &'a Cluster,
     forgotten: &'a [Arc<Region>],
-) -> SortedMap<RegionId, RegionSurvey<'a>> {
-    let mut surveys: SortedMap<RegionId, RegionSurvey<'_>> = SortedMap::new();
+) -> BTreeMap<RegionId, RegionSurvey<'a>> {
+    // Each store adds Regions between those of the stores before it, which is slow in a vector.
+    let mut surveys: BTreeMap<RegionId, RegionSurvey<'_>> = BTreeMap::new();
     for peer in cluster.stores().flat_map(Store::peers) {
         let survey =
             surveys.entry(peer.region_id()).or_insert_with(|| RegionSurvey::new(peer.region()));
