@@ -1,13 +1,14 @@
 //! Finds the Regions without a leader. It looks at the stores themselves, because PD's Region cache
 //! may be outdated or empty.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use super::Cluster;
 use super::invariants::holes;
 use crate::base::ids::RegionId;
 use crate::base::region::{Key, PeerRole, Region};
-use crate::base::sorted::{SortedSet, StableSort};
+use crate::base::sorted::StableSort;
 use crate::pd::records::region_tree::RegionInfo;
 use crate::tidb::clients::newest_regions;
 use crate::tikv::raftstore::PeerFsm;
@@ -42,8 +43,9 @@ impl Cluster {
     /// The leaderless Regions that PD or a running store knows, by ascending ID. If all stores of a
     /// Region have stopped, it counts until another Region has a leader for its keys.
     fn known_leaderless(&self) -> impl Iterator<Item = Arc<Region>> {
-        let cached = self.pd.regions().map(RegionInfo::id);
-        let ids: SortedSet<_> = self.region_ids().chain(cached).collect();
+        let mut ids = BTreeSet::new();
+        ids.extend(self.region_ids());
+        ids.extend(self.pd.regions().map(RegionInfo::id));
         let leaderless = ids.into_iter().filter(|id| self.leader_of(*id).is_none());
         leaderless
             .filter_map(|id| self.best_known_region(id))

@@ -35,7 +35,8 @@ pub use hosts::{Host, NodeLog};
 pub use replay::Replay;
 pub use tiup::{Tiup, TiupJob};
 
-use crate::base::sorted::{SortedMap, SortedSet, StableSort};
+use crate::base::sorted::{SortedMap, StableSort};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use growth::RegionSizes;
@@ -328,8 +329,11 @@ impl Cluster {
     /// Every region that some running store has a peer of, by ascending id, unless it is only
     /// [left over](Cluster::is_left_over).
     pub fn region_ids(&self) -> impl Iterator<Item = RegionId> {
-        let ids = self.stores.values().flat_map(|store| store.peers.keys().copied());
-        ids.collect::<SortedSet<_>>().into_iter().filter(|id| !self.is_left_over(*id))
+        let mut ids = BTreeSet::new();
+        for store in self.stores.values() {
+            ids.extend(store.peers.keys().copied());
+        }
+        ids.into_iter().filter(|id| !self.is_left_over(*id))
     }
 
     /// The peer that leads the region, in the highest term if several think so.

@@ -2,7 +2,7 @@
 //! PD: `pkg/core/region.go`, `region_tree.go`.
 
 use crate::base::sorted::{SortedMap, Values};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Bound;
 use std::sync::Arc;
 
@@ -150,7 +150,7 @@ struct StoreTotals {
 #[derive(Clone, Debug, Default)]
 pub(in crate::pd) struct RegionTree {
     by_id: SortedMap<RegionId, RegionInfo>,
-    by_start: SortedMap<Key, RegionId>,
+    by_start: BTreeMap<Key, RegionId>,
     totals: SortedMap<StoreId, StoreTotals>,
     /// The regions that each store leads. They are trees, because thousands of regions change their
     /// leaders in no particular order when a store stops.

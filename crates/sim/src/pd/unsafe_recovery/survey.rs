@@ -3,6 +3,7 @@
 
 use crate::base::sorted::{SortedMap, SortedSet, StableSort};
 use std::cmp::Reverse;
+use std::collections::BTreeMap;
 use std::ops::Bound;
 
 use super::lost::RecoveryStores;
@@ -33,7 +34,7 @@ impl<'a> ReportedPeer<'a> {
 #[derive(Debug)]
 pub(super) struct Survey<'a> {
     /// Every report, by region; a region's by ascending store id.
-    peers: SortedMap<RegionId, Vec<ReportedPeer<'a>>>,
+    peers: BTreeMap<RegionId, Vec<ReportedPeer<'a>>>,
     newest: NewestTree<'a>,
     /// Members of a region's newest version on an alive store that reported no such region.
     orphans: SortedMap<RegionId, Vec<Peer>>,
@@ -45,7 +46,7 @@ impl<'a> Survey<'a> {
         reports: &'a SortedMap<StoreId, StoreReport>,
         recovery_stores: &RecoveryStores,
     ) -> Survey<'a> {
-        let mut peers: SortedMap<RegionId, Vec<ReportedPeer<'a>>> = SortedMap::new();
+        let mut peers: BTreeMap<RegionId, Vec<ReportedPeer<'a>>> = BTreeMap::new();
         for (store, store_report) in reports {
             for report in &store_report.peer_reports {
                 let reported = ReportedPeer { store: *store, report };
@@ -126,7 +127,7 @@ fn latest<'a>(peers: &[ReportedPeer<'a>]) -> Option<ReportedPeer<'a>> {
 /// The members of a region's newest version whose stores have not failed, and did not report it.
 fn orphans_of(
     newest: &Region,
-    peers: &SortedMap<RegionId, Vec<ReportedPeer<'_>>>,
+    peers: &BTreeMap<RegionId, Vec<ReportedPeer<'_>>>,
     recovery_stores: &RecoveryStores,
 ) -> Vec<Peer> {
     let is_reported =

@@ -2,6 +2,7 @@
 //! store's process, a region's leader, …), so that later events can name it as their cause.
 
 use crate::base::sorted::SortedMap;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::routine::RoutineHistory;
@@ -131,7 +132,7 @@ impl EventKind {
 #[derive(Clone, Debug, Default)]
 pub struct EventLog {
     events: Vec<Event>,
-    latest: SortedMap<EventSubject, EventId>,
+    latest: BTreeMap<EventSubject, EventId>,
     /// The index in `events` of each connection's last failure. The next one is likely to be equal.
     failures: SortedMap<(StoreId, StoreId, u8), usize>,
     pub(crate) routine: RoutineHistory,

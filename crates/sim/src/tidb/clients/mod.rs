@@ -14,6 +14,7 @@ mod backoff;
 pub(crate) mod tiflash;
 
 use crate::base::sorted::{SortedMap, SortedSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::proto::request::{REQUEST_TIMEOUT_MS, RequestError};
@@ -427,7 +428,7 @@ impl Route {
 
 /// The copy of each Region with the newest epoch on any disk, by ascending ID.
 pub(crate) fn newest_regions(stores: &SortedMap<StoreId, Store>) -> Vec<Arc<Region>> {
-    let mut newest: SortedMap<RegionId, Arc<Region>> = SortedMap::new();
+    let mut newest: BTreeMap<RegionId, Arc<Region>> = BTreeMap::new();
     for region in stores.values().flat_map(Store::local_regions) {
         let known = newest.get(&region.id);
         let is_initialized = !region.peers.is_empty();
