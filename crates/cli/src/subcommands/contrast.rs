@@ -51,7 +51,7 @@ pub(crate) struct Options {
     #[arg(long, value_name = "RELEASE", value_parser = source::parse_release)]
     a: Option<Release>,
     /// The second release to compare [default: the scenario's second release, which in an incident
-    /// has the fix; a scenario with one release is compared with a default release]
+    /// has the fix; if it has only one, another recent release]
     #[arg(long, value_name = "RELEASE", value_parser = source::parse_release)]
     b: Option<Release>,
     /// Stop at this simulated time, such as 90s or 1h30m [default: the end of the scenario]

@@ -3,8 +3,11 @@
 //!
 //! A B-tree adds several kilobytes of code for each type of key and value. The page has more than a
 //! hundred such types, and its download is an eighth smaller with vectors. Most maps here are
-//! small; the large ones, by region, are mostly filled in ascending order. Large values that are
-//! often inserted and removed belong in a `Box`.
+//! small, or are filled in ascending order. Large values that are often inserted and removed belong
+//! in a `Box`.
+//!
+//! A large collection that changes in no particular order belongs in a B-tree. Fill it with
+//! `extend`, because `collect` also adds the code of a sort to the page.
 
 use std::borrow::Borrow;
 use std::fmt;

@@ -252,7 +252,6 @@ fn key_ranges_show_the_table_of_the_open_region_until_the_visitor_chooses_otherw
     assert_eq!(row.table_id, Some(other.id));
 }
 
-/// The window of the key ranges that are shown.
 fn shown_ranges(model: &mut Model) -> KeyRanges {
     picture(model).panels.swap_remove(0).key_ranges.expect("the panel shows key ranges")
 }

@@ -152,8 +152,8 @@ pub(in crate::pd) struct RegionTree {
     by_id: SortedMap<RegionId, RegionInfo>,
     by_start: BTreeMap<Key, RegionId>,
     totals: SortedMap<StoreId, StoreTotals>,
-    /// The regions that each store leads. They are trees, because thousands of regions change their
-    /// leaders in no particular order when a store stops.
+    /// The regions that each store leads. The sets are B-trees, because a stopped store moves
+    /// thousands of leaders in no particular order.
     leaders_on: SortedMap<StoreId, BTreeSet<RegionId>>,
     /// The regions whose leader can move between a pair of stores, so that leader balancing need
     /// not scan all leaders. See [`RegionInfo::leader_transfers`].

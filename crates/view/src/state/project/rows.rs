@@ -382,7 +382,7 @@ fn survey_regions<'a>(
     cluster: &'a Cluster,
     forgotten: &'a [Arc<Region>],
 ) -> BTreeMap<RegionId, RegionSurvey<'a>> {
-    // Each store adds Regions between those of the stores before it, which is slow in a vector.
+    // The stores' Region IDs interleave, so inserting them into a sorted vector would be slow.
     let mut surveys: BTreeMap<RegionId, RegionSurvey<'_>> = BTreeMap::new();
     for peer in cluster.stores().flat_map(Store::peers) {
         let survey =
