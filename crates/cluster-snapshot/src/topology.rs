@@ -166,6 +166,11 @@ impl Snapshot {
         self.is_deployed(store) != Some(false) && !self.has_successor(store)
     }
 
+    /// Whether PD lists this store as a Tombstone, or does not list it.
+    pub fn is_store_removed(&self, id: StoreId) -> bool {
+        self.stores.get(&id).is_none_or(|store| store.status == Some(StoreStatus::Tombstone))
+    }
+
     /// Whether a later store has taken this store's address.
     pub fn has_successor(&self, store: &Store) -> bool {
         let is_successor = |other: &Store| {

@@ -145,14 +145,11 @@ pub fn with_gates(steps: &[PlannedCommand]) -> Vec<PlannedCommand> {
 }
 
 fn silence(snapshot: &Snapshot, lost: &[StoreId]) -> SilenceCheck {
-    let is_removed = |id: &StoreId| {
-        snapshot.stores.get(id).is_none_or(|store| store.status == Some(StoreStatus::Tombstone))
-    };
     // Without a store's own start time, any start after the files is a new one.
     let start_ms = |id: &StoreId| snapshot.stores.get(id)?.started_ms.or(snapshot.now_ms);
     let mut check = SilenceCheck {
         stores: lost.to_vec(),
-        removed: lost.iter().copied().filter(is_removed).collect(),
+        removed: lost.iter().copied().filter(|id| snapshot.is_store_removed(*id)).collect(),
         files_time_s: snapshot.now_ms.map(|ms| ms / 1_000),
         last_start_s: lost.iter().filter_map(start_ms).max().map(|ms| ms / 1_000),
         needed: Vec::new(),

@@ -89,7 +89,7 @@ impl<'a> GivenUpStores<'a> {
             GivenUp::Yes
         } else if self.may_be_named_by_repair(id) {
             GivenUp::Maybe(UnrecordedGiveUp::RepairCommand)
-        } else if is_removed(self.snapshot, id) && self.has_unnamed {
+        } else if self.snapshot.is_store_removed(id) && self.has_unnamed {
             GivenUp::Maybe(UnrecordedGiveUp::AutoDetect)
         } else if self.is_silent_without_peers(id) {
             GivenUp::Maybe(UnrecordedGiveUp::OfflineRepair)
@@ -116,7 +116,7 @@ impl<'a> GivenUpStores<'a> {
 
     /// The given-up stores that are Tombstones or unlisted. PD records no heartbeat of theirs.
     pub(crate) fn removed(&self) -> Vec<StoreId> {
-        self.certain.iter().copied().filter(|id| is_removed(self.snapshot, *id)).collect()
+        self.certain.iter().copied().filter(|id| self.snapshot.is_store_removed(*id)).collect()
     }
 
     /// The stores of which one has written the log of a running Tombstone that does not name
@@ -153,10 +153,6 @@ impl<'a> GivenUpStores<'a> {
             && !regions.is_empty()
             && regions.iter().all(|region| region.peer_on(id).is_none())
     }
-}
-
-fn is_removed(snapshot: &Snapshot, id: StoreId) -> bool {
-    snapshot.stores.get(&id).is_none_or(|store| store.status == Some(StoreStatus::Tombstone))
 }
 
 pub(crate) fn find_logged(snapshot: &Snapshot, message: LogMessage) -> Option<&LogMatch> {

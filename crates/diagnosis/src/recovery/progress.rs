@@ -7,7 +7,6 @@ use std::ops::Deref;
 use cluster_snapshot::Snapshot;
 use sim::event::RecoveryStage as Stage;
 use sim::release::RecoveryTimeout;
-use sim::store::StoreStatus;
 use sim::{RegionId, StoreId};
 use text::{Lang, short_list, text};
 
@@ -80,10 +79,7 @@ impl RecoveryProgress {
         // In a Region that needs a force leader, PD destroys a TiFlash peer that is ahead of TiKV.
         self.tiflash_ahead = (&actions.destroyed & &needs_force_leader).into_iter().collect();
 
-        let is_gone = |store: &StoreId| {
-            let store = snapshot.stores.get(store);
-            store.is_none_or(|store| store.status == Some(StoreStatus::Tombstone))
-        };
+        let is_gone = |store: &StoreId| snapshot.is_store_removed(*store);
         // PD makes named stores Tombstone at once, so files that show one as alive are older.
         self.has_given_up = self.failed.iter().any(|store| !is_gone(store));
         self.record_awaited_stores(snapshot);

@@ -5,7 +5,7 @@ use cluster_snapshot::{Snapshot, UNNAMED_STORE};
 use sim::StoreId;
 use sim::health::log::LogMessage;
 use sim::health::{Code, HealthFinding};
-use sim::store::{Engine, StoreStatus};
+use sim::store::Engine;
 
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::{DeployTask, is_kubernetes};
@@ -85,14 +85,13 @@ pub(crate) fn explain_running_stores(
 
 /// How the files show that a running store was given up, or that a given-up one runs.
 fn cause_of_running(snapshot: &Snapshot, id: StoreId) -> Cause {
-    let store = snapshot.stores.get(&id);
-    if store.is_none_or(|store| store.status == Some(StoreStatus::Tombstone)) {
+    if snapshot.is_store_removed(id) {
         let own_log = log_of_running_store(snapshot, id);
         match log_of_running_store(snapshot, UNNAMED_STORE) {
             Some(log) if own_log.is_none() => Cause::SomeTombstoneRuns { log: log.to_owned() },
             Some(_) | None => Cause::RunsUnseenByPd,
         }
-    } else if store.is_some_and(|store| store.is_destroyed) {
+    } else if snapshot.stores[&id].is_destroyed {
         Cause::MarkedDestroyed(id)
     } else if let Some(lines) = find_logged(snapshot, LogMessage::RemovedOffline(id)) {
         Cause::GivenUpInLog { store: id, log: lines.file.clone() }
