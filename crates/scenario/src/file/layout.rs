@@ -135,7 +135,8 @@ pub(super) fn region_size_mib(start: &Key, sizes: &SortedMap<TableId, u64>) -> u
 
 /// Whether the Region that begins at `start` holds rows of the table.
 fn holds_rows(table: &TableSetup, start: &Key) -> bool {
-    *start >= Key::record_prefix(table.id) && *start < Key::table_prefix(TableId(table.id.0 + 1))
+    let (rows_start, rows_end) = Key::row_range(table.id);
+    (rows_start..rows_end).contains(start)
 }
 
 /// The stores of an engine that can take replicas, with their zones.

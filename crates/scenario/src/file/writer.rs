@@ -211,8 +211,7 @@ fn role_keyword(peer: &Peer) -> &'static str {
 fn format_range(setup: &Setup, start: &Key, end: &Key) -> String {
     for TableSetup { id, name, .. } in &setup.tables {
         let index_start = Key::table_prefix(*id);
-        let rows_start = Key::record_prefix(*id);
-        let table_end = Key::table_prefix(TableId(id.0 + 1));
+        let (rows_start, table_end) = Key::row_range(*id);
         if *start == index_start && *end == rows_start {
             return format!("table {name} index");
         }

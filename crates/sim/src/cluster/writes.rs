@@ -36,8 +36,7 @@ impl Cluster {
         if self.count_rows_of(table, ReadFrom::TiKv).is_err() {
             return false;
         }
-        let start = Key::record_prefix(table);
-        let end = Key::table_prefix(TableId(table.0 + 1));
+        let (start, end) = Key::row_range(table);
         let facts = self.facts_of_regions(self.pd.regions_in(&start, &end));
         Diagnosis::from_facts(&facts).outages().is_empty()
     }

@@ -207,13 +207,14 @@ impl Rule {
     /// TiDB's rule for the TiFlash replicas of a table: learners for its rows.
     /// TiDB: `infosync/tiflash_manager.go:MakeNewRule`.
     pub fn tiflash(table: TableId, count: u64, set_by: Option<EventId>) -> Rule {
+        let (start, end) = Key::row_range(table);
         Rule {
             // 120 is TiDB's index for these rules, which sorts them after those of policies.
             group: RuleGroup { id: "tiflash".to_owned(), index: 120, overrides: false },
             id: format!("table-{table}-r"),
             index: 120,
-            start: Key::record_prefix(table),
-            end: Key::table_prefix(TableId(table.0 + 1)),
+            start,
+            end,
             role: RuleRole::Learner,
             constraints: vec![LabelConstraint::tiflash()],
             table: Some(table),

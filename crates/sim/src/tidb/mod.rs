@@ -382,8 +382,7 @@ fn count_replicas(
     stores: &SortedMap<StoreId, Store>,
     ctx: &Context,
 ) -> Option<ReplicaProgress> {
-    let start = Key::record_prefix(table.id);
-    let end = Key::table_prefix(TableId(table.id.0 + 1));
+    let (start, end) = Key::row_range(table.id);
     let regions: SortedSet<RegionId> =
         pd.regions_in(&start, &end).map(|info| info.region.id).collect();
     if regions.is_empty() {

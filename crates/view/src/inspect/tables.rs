@@ -94,8 +94,7 @@ type LearnersByRegion = SortedMap<RegionId, Vec<ListedLearner>>;
 /// The learners of each Region that overlaps the table's rows.
 fn learners_by_region(cluster: &Cluster, table: &Table) -> LearnersByRegion {
     // The rows reach from the table's record prefix to the next table's prefix.
-    let start = Key::record_prefix(table.id);
-    let end = Key::table_prefix(TableId(table.id.0 + 1));
+    let (start, end) = Key::row_range(table.id);
     let mut by_region = SortedMap::new();
     for id in cluster.region_ids() {
         let Some(region) = cluster.newest_region(id) else { continue };

@@ -28,8 +28,7 @@ pub(crate) fn query(
         return Err(SqlError::PdServerTimeout);
     }
 
-    let start = Key::record_prefix(table);
-    let end = Key::table_prefix(TableId(table.0 + 1));
+    let (start, end) = Key::row_range(table);
     let mut regions = pd.regions_in(&start, &end).peekable();
     let is_known = regions.peek().is_some();
     if is_known && regions.all(|info| is_served(&info.region, stores, ctx)) {

@@ -53,8 +53,7 @@ impl Rows {
     pub(super) fn split_among(self, parts: &[&Region]) -> Vec<Rows> {
         let mut shares = vec![Rows::default(); parts.len()];
         for (table, count) in self.0 {
-            let records_start = Key::record_prefix(table);
-            let table_end = Key::table_prefix(TableId(table.0 + 1));
+            let (records_start, table_end) = Key::row_range(table);
             let can_hold = |part: &Region| {
                 part.start < table_end && (part.end.is_empty() || part.end > records_start)
             };
