@@ -121,6 +121,11 @@ fn a_changed_lesson_continues_its_run_or_offers_the_earlier_one() {
         let earlier = link.map(|link| scenario::SavedRun::from_link(link).expect("it opens"));
         let revision = scenario::revision::current(&model.runs.run().scenario().id);
         let mut facts = screen_facts(&model);
+        if let Some(link) = link {
+            let mut lab = Tab::new(&MemoryArea::default());
+            lab.paste(&format!("https://example.org/lab/#{link}"));
+            facts["earlier_attempt"] = screen_facts(&lab.model)["attempt"].clone();
+        }
         facts["earlier_run"] = json!(earlier.map_or("none".to_owned(), |saved| saved.scenario.id));
         facts["is_revised"] = json!(revision > scenario::revision::DEFAULT_REVISION);
         facts
