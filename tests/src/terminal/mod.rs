@@ -28,7 +28,7 @@ const QUESTIONS: [(&str, &str); 2] = [("[yes/no] ", "yes"), ("(default=N) ", "y"
 /// The end of a script's question for the login flags of `scale-out`.
 const LOGIN_QUESTION: &str = "press Enter to keep these: ";
 
-/// What a script has as its standard input.
+/// The kind of a script's standard input.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum ScriptInput {
     Pipe,

@@ -507,10 +507,10 @@ fn no_note_names_a_command_that_would_stop_the_whole_cluster() {
         for verb in ["restart", "stop", "disable"] {
             let mut commands = notes
                 .split('`')
-                .filter(|it| it.starts_with(&format!("tiup cluster {verb}")))
+                .filter(|code| code.starts_with(&format!("tiup cluster {verb}")))
                 .peekable();
             assert!(
-                commands.peek().is_some() && commands.all(|it| it.contains(" -N ")),
+                commands.peek().is_some() && commands.all(|command| command.contains(" -N ")),
                 "{path}: {verb}"
             );
         }

@@ -56,7 +56,10 @@ fn the_only_copy_is_to_be_saved_whether_the_recovery_is_known_or_forgotten() {
         for command in ["scale-in regionscope -N 10.0.1.1:20160 --force", "prune regionscope"] {
             let verdict = check_safety(&report(&files), &format!("tiup cluster {command}"));
             assert!(verdict.safety != Safe, "{verdict:#?}");
-            assert!(verdict.reasons.iter().any(|it| it.text.contains(COPY)), "{verdict:#?}");
+            assert!(
+                verdict.reasons.iter().any(|reason| reason.text.contains(COPY)),
+                "{verdict:#?}"
+            );
         }
     }
 }
@@ -106,7 +109,7 @@ fn no_copy_is_advised_for_a_node_to_prune_or_for_tiflash() {
     ] {
         let verdict = check_safety(&report(&files), command);
         assert!(verdict.safety != Safe, "{verdict:#?}");
-        assert!(verdict.reasons.iter().all(|it| !it.text.contains(COPY)), "{verdict:#?}");
+        assert!(verdict.reasons.iter().all(|reason| !reason.text.contains(COPY)), "{verdict:#?}");
     }
 }
 

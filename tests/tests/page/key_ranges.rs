@@ -7,8 +7,8 @@ use sim::region::{Key, Region};
 use sim::{RegionId, StoreId};
 use view::Lang;
 use view::picture::{
-    BarNote, ClickTarget, Cut, KeyRanges, Panel, PanelInput, Picture, PictureFocus, RaftDetail,
-    RangeBar, Size, recompose,
+    BarNote, ClickTarget, CutLabel, KeyRanges, Panel, PanelInput, Picture, PictureFocus,
+    RaftDetail, RangeBar, Size, recompose,
 };
 use view::scene::{Grade, Scene, ZoomLevel};
 
@@ -66,7 +66,7 @@ fn the_pictures_alone_tell_how_pd_loses_a_recovered_region() {
     let picture = |step: usize| story.steps[step].picture(SceneFormat::Wide.size(), Lang::En);
 
     let missed = &picture(0).panels[0];
-    assert_eq!(ranges(missed).cuts, [Cut::FirstRow, Cut::Row(1_000), Cut::LastRow]);
+    assert_eq!(ranges(missed).cuts, [CutLabel::FirstRow, CutLabel::Row(1_000), CutLabel::LastRow]);
     assert_eq!(summary(bars_on(missed, 3)), "20 0..2 v50 AtRisk BeforeSplit");
     assert_eq!(ranges(missed).hidden_stores.count, 2);
 
@@ -153,10 +153,10 @@ fn each_bar_is_what_its_holder_has_through_a_partition_a_split_and_a_recovery() 
                     !region.peers.is_empty() && region.overlaps_range(&start, &end)
                 });
                 held.sort_by_key(|region| region.start.clone());
-                let row_of = |key: &Key| key.row().map(|row| Cut::Row(row.cast_signed()));
+                let row_of = |key: &Key| key.row().map(|row| CutLabel::Row(row.cast_signed()));
                 let expected = held.iter().map(|region| {
-                    let from = row_of(&region.start).unwrap_or(Cut::FirstRow);
-                    (region.id, from, row_of(&region.end).unwrap_or(Cut::LastRow))
+                    let from = row_of(&region.start).unwrap_or(CutLabel::FirstRow);
+                    (region.id, from, row_of(&region.end).unwrap_or(CutLabel::LastRow))
                 });
                 let cuts = &ranges(panel).cuts;
                 let drawn = bars.iter().filter_map(|bar| {
@@ -195,7 +195,7 @@ fn a_merge_and_a_failure_move_no_cut_and_no_lane() {
     let after = continued(&play, &before, DESKTOP);
 
     let [before, after] = [&before.panels[0], &after.panels[0]];
-    assert_eq!(ranges(after).cuts, [Cut::FirstRow, Cut::Unlabeled, Cut::LastRow]);
+    assert_eq!(ranges(after).cuts, [CutLabel::FirstRow, CutLabel::Unlabeled, CutLabel::LastRow]);
     assert_eq!(ranges(after).pd_bars.iter().map(|bar| bar.parts.len()).collect::<Vec<_>>(), [2]);
     assert_eq!(after.layout, before.layout);
 }

@@ -60,7 +60,9 @@ use columns::{PanelColumns, PanelStores};
 pub use components::Components;
 use groups::RegionGrouper;
 use key_ranges::RangeInputs;
-pub use key_ranges::{BarNote, Cut, HiddenParts, HiddenStores, KeyRanges, Lane, RangeBar};
+pub use key_ranges::{
+    BarNote, CutLabel, HiddenParts, HiddenStores, KeyRanges, RangeBar, StoreLane,
+};
 use layout::OptionalBands;
 pub use layout::{Band, Grid, NameLayout, PanelLayout, Size, Span};
 pub use pd::PdActivity;

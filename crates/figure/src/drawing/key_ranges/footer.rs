@@ -13,7 +13,7 @@ use crate::drawing::canvas::pen::{Font, Pen};
 use crate::drawing::labels;
 
 /// One text of the footer.
-struct Note {
+struct FooterNote {
     color: Color,
     wordings: Vec<String>,
     is_on_right: bool,
@@ -24,7 +24,7 @@ struct Note {
 pub(super) fn draw(pen: &mut Pen<'_>, ranges: &KeyRanges, fault_without_room: Option<&Column>) {
     let Pen { em, layout, .. } = *pen;
     let gap = 0.7 * em;
-    let font_of = |note: &Note| Font::small_label(note.color).align_left();
+    let font_of = |note: &FooterNote| Font::small_label(note.color).align_left();
 
     // Each note gets its shortest wording, as far as there is room. The spare width then goes to
     // the most important ones.
@@ -64,11 +64,15 @@ pub(super) fn draw(pen: &mut Pen<'_>, ranges: &KeyRanges, fault_without_room: Op
 }
 
 /// The notes, the most important first.
-fn notes(pen: &Pen<'_>, ranges: &KeyRanges, fault_without_room: Option<&Column>) -> Vec<Note> {
+fn notes(
+    pen: &Pen<'_>,
+    ranges: &KeyRanges,
+    fault_without_room: Option<&Column>,
+) -> Vec<FooterNote> {
     let lang = pen.lang;
     let mut notes = Vec::new();
     let mut add = |color, wordings, is_on_right, target| {
-        notes.push(Note { color, wordings, is_on_right, target });
+        notes.push(FooterNote { color, wordings, is_on_right, target });
     };
     let (on_left, on_right) = (false, true);
 

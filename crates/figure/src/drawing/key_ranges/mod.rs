@@ -11,7 +11,7 @@ mod words;
 use sim::fault::Node;
 use text::text;
 use view::EntityRef;
-use view::picture::{Band, ClickTarget, Column, Cut, KeyRanges, Presence, Span};
+use view::picture::{Band, ClickTarget, Column, CutLabel, KeyRanges, Presence, Span};
 
 use super::canvas::item::{Area, Color, ControlRole, Depth, Paint, Stroke};
 use super::canvas::pen::{Font, Pen, equal_ranges};
@@ -85,7 +85,7 @@ fn draw_axis(pen: &mut Pen<'_>, ranges: &KeyRanges) {
         // With its place in its key, a label fades instead of moving.
         let place = x as u64;
         pen.draw_text(("cut", place, 0), &label, (x, y), font);
-        if matches!(cut, Cut::Row(_)) {
+        if matches!(cut, CutLabel::Row(_)) {
             let paint = Paint::outline(Color::Dim, Stroke::Thin);
             pen.draw_line(("cut", place, 1), (x, y + 0.55 * em), (x, layout.pd.top), paint);
         }

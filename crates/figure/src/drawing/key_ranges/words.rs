@@ -4,7 +4,7 @@
 use sim::store::StoreStatus;
 use text::text;
 use view::Lang;
-use view::picture::{BarNote, Column, Cut, KeyRanges, Panel, RangeBar};
+use view::picture::{BarNote, Column, CutLabel, KeyRanges, Panel, RangeBar};
 use view::scene::Grade;
 use view::state::cluster_view::{StatusInPd, short_table_name};
 use view::words::faults::texts;
@@ -22,12 +22,12 @@ pub(super) fn table_title(name: &str, lang: Lang) -> [String; 3] {
     ]
 }
 
-pub(super) fn cut(cut: Cut, lang: Lang) -> Option<String> {
+pub(super) fn cut(cut: CutLabel, lang: Lang) -> Option<String> {
     match cut {
-        Cut::FirstRow => Some(text!(lang, "ranges-first")),
-        Cut::LastRow => Some(text!(lang, "ranges-last")),
-        Cut::Row(row) => Some(row.to_string()),
-        Cut::Unlabeled => None,
+        CutLabel::FirstRow => Some(text!(lang, "ranges-first")),
+        CutLabel::LastRow => Some(text!(lang, "ranges-last")),
+        CutLabel::Row(row) => Some(row.to_string()),
+        CutLabel::Unlabeled => None,
     }
 }
 
@@ -106,7 +106,7 @@ pub(super) fn bar_notes(bar: &RangeBar, lang: Lang) -> Vec<String> {
 pub(super) fn describe_bar(ranges: &KeyRanges, bar: &RangeBar, lang: Lang) -> String {
     let [from, to] = [bar.parts.start, bar.parts.end]
         .map(|index| cut(ranges.cuts[index], lang).unwrap_or_else(|| "…".to_owned()));
-    let rows = if ranges.cuts[bar.parts.end] == Cut::LastRow {
+    let rows = if ranges.cuts[bar.parts.end] == CutLabel::LastRow {
         text!(lang, "ranges-from-on", from)
     } else {
         text!(lang, "ranges-from-to", from, to)

@@ -14,7 +14,7 @@ use crate::scene::Grade;
 
 /// The label of a cut.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Cut {
+pub enum CutLabel {
     FirstRow,
     LastRow,
     /// The part on its right begins with this row.
@@ -37,13 +37,13 @@ pub struct HiddenParts {
 
 /// The keys of some cuts, ascending. The first and the last are the two ends.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct Axis {
+pub(super) struct RowAxis {
     pub(super) keys: Vec<Key>,
 }
 
-impl Axis {
+impl RowAxis {
     /// The whole table, with the cuts of all clusters.
-    pub(super) fn for_table(table: TableId, views: &[&ClusterView]) -> Axis {
+    pub(super) fn for_table(table: TableId, views: &[&ClusterView]) -> RowAxis {
         let (start, end) = Key::row_range(table);
         let mut keys = Vec::new();
         for view in views {
@@ -60,7 +60,7 @@ impl Axis {
         keys.push(end);
         keys.stable_sort();
         keys.dedup();
-        Axis { keys }
+        RowAxis { keys }
     }
 
     pub(super) fn part_count(&self) -> usize {
@@ -92,32 +92,32 @@ impl Axis {
     }
 
     /// Up to `size` parts. They begin with that of the key `from`, unless too few follow it.
-    pub(super) fn window(&self, from: &Key, size: usize) -> Axis {
+    pub(super) fn window(&self, from: &Key, size: usize) -> RowAxis {
         let size = size.min(self.part_count());
         let first = self.parts_between(from, self.end()).start.min(self.part_count() - size);
-        Axis { keys: self.keys[first..=first + size].to_vec() }
+        RowAxis { keys: self.keys[first..=first + size].to_vec() }
     }
 
     /// Whether this axis has a cut within `window` that the window lacks.
-    pub(super) fn has_new_cut_in(&self, window: &Axis) -> bool {
+    pub(super) fn has_new_cut_in(&self, window: &RowAxis) -> bool {
         let mut inside =
             self.keys.iter().filter(|key| (window.start()..window.end()).contains(key));
         inside.any(|key| !window.keys.contains(key))
     }
 
     /// The labels of the cuts of `window`, from left to right.
-    pub(super) fn labels(&self, window: &Axis) -> Vec<Cut> {
+    pub(super) fn labels(&self, window: &RowAxis) -> Vec<CutLabel> {
         let label = |key: &Key| match key.row() {
-            _ if key == self.start() => Cut::FirstRow,
-            _ if key == self.end() => Cut::LastRow,
-            Some(row) if self.keys.contains(key) => Cut::Row(row.cast_signed()),
-            Some(_) | None => Cut::Unlabeled,
+            _ if key == self.start() => CutLabel::FirstRow,
+            _ if key == self.end() => CutLabel::LastRow,
+            Some(row) if self.keys.contains(key) => CutLabel::Row(row.cast_signed()),
+            Some(_) | None => CutLabel::Unlabeled,
         };
         window.keys.iter().map(label).collect()
     }
 
     /// Counts the parts outside `window`, with their faults in `view`; `None` if there are none.
-    pub(super) fn hidden_parts(&self, window: &Axis, view: &ClusterView) -> Option<HiddenParts> {
+    pub(super) fn hidden_parts(&self, window: &RowAxis, view: &ClusterView) -> Option<HiddenParts> {
         let shown = self.parts_between(window.start(), window.end());
         if shown.len() == self.part_count() {
             return None;

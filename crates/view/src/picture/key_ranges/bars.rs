@@ -8,7 +8,7 @@ use sim::fault::Node;
 use sim::region::Region;
 use sim::{RegionId, StoreId};
 
-use super::axis::Axis;
+use super::axis::RowAxis;
 use super::grade::grade_of;
 use crate::ClusterView;
 use crate::picture::{ReplicaState, Row, RowMember};
@@ -59,14 +59,14 @@ pub enum BarNote {
 /// The inputs for the bars of one panel.
 pub(super) struct BarSource<'a> {
     pub(super) view: &'a ClusterView,
-    window: &'a Axis,
+    window: &'a RowAxis,
     held: Vec<HeldRange>,
     /// The Regions that have keys in the window.
     pub(super) regions: Vec<&'a RegionRow>,
 }
 
 impl<'a> BarSource<'a> {
-    pub(super) fn new(view: &'a ClusterView, window: &'a Axis) -> BarSource<'a> {
+    pub(super) fn new(view: &'a ClusterView, window: &'a RowAxis) -> BarSource<'a> {
         let all = view.matrix.rows.iter().map(Rc::as_ref);
         let regions = all.filter(|row| !window.parts_of(&row.configuration).is_empty()).collect();
         BarSource { view, window, held: view.held_ranges(window.start(), window.end()), regions }

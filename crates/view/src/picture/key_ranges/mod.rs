@@ -23,8 +23,8 @@ use super::rows::RowSource;
 use super::{Band, Grid, HiddenRegions, Panel, PanelInput, PanelLayout, PictureFocus, Row, Span};
 use crate::scene::{Grade, Scene, ZoomLevel};
 use crate::{ClusterView, EntityRef};
-use axis::Axis;
-pub use axis::{Cut, HiddenParts};
+use axis::RowAxis;
+pub use axis::{CutLabel, HiddenParts};
 use bars::BarSource;
 pub use bars::{BarNote, RangeBar};
 use grade::grade_of;
@@ -59,10 +59,10 @@ pub struct KeyRanges {
     /// The width that the parts share equally.
     pub span: Span,
     /// The cuts from left to right, including both ends.
-    pub cuts: Vec<Cut>,
+    pub cuts: Vec<CutLabel>,
     pub pd_bars: Vec<RangeBar>,
     /// The lane of each of the panel's columns.
-    pub lanes: Vec<Lane>,
+    pub lanes: Vec<StoreLane>,
     /// The Regions that have rows in the window.
     pub regions: Vec<Row>,
     pub hidden_parts: Option<HiddenParts>,
@@ -70,7 +70,7 @@ pub struct KeyRanges {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct Lane {
+pub struct StoreLane {
     /// Its place, with the gap that separates it from its neighbors.
     pub band: Band,
     pub bars: Vec<RangeBar>,
@@ -95,11 +95,11 @@ pub(super) struct RangeArrangement {
     grid: Grid,
     /// The Region that was last selected or named by the headline. The window has moved to it once.
     pinned: Option<RegionId>,
-    window: Axis,
+    window: RowAxis,
     lanes: Vec<Vec<StoreId>>,
 }
 
-/// What the picture's other parts have already found out.
+/// The inputs of the key ranges, most of which were computed for the cards.
 pub(super) struct RangeInputs<'a> {
     pub(super) panels: &'a [PanelInput<'a>],
     pub(super) stores: &'a [PanelStores<'a>],
@@ -137,7 +137,7 @@ pub(super) fn add_to_panels(
     let has_zones = sharing.stores.iter().any(|store| !store.zone.is_empty());
     let mut layout = panels[0].layout.clone();
     let span = divide_width(&mut layout, has_zones, grid.em);
-    let axis = Axis::for_table(table.id, &views);
+    let axis = RowAxis::for_table(table.id, &views);
     let size = (span.width / grid.em / min_part_width(&axis, &views)) as usize;
     let pinned = focus.selected.and_then(EntityRef::region).or(focus.headline_region);
     let window = choose_window(&axis, size.clamp(1, MAX_PARTS), pinned, previous, inputs);
@@ -175,7 +175,7 @@ pub(super) fn add_to_panels(
         let mut band = Band { top: layout.body.top, height: lane_height };
         for column in &panel.columns {
             let in_zone = view.matrix.stores.iter().filter(|store| store.zone == column.zone);
-            panel_lanes.push(Lane {
+            panel_lanes.push(StoreLane {
                 band,
                 bars: source.bars(Node::Store(column.stores[0]), &regions),
                 zone_stores: in_zone.map(|store| store.id).collect(),
@@ -218,7 +218,7 @@ fn divide_width(layout: &mut PanelLayout, has_zones: bool, em: f64) -> Span {
 }
 
 /// The width in which a bar still has its symbol and its Region's ID, and each cut its label.
-fn min_part_width(axis: &Axis, views: &[&ClusterView]) -> f64 {
+fn min_part_width(axis: &RowAxis, views: &[&ClusterView]) -> f64 {
     const SYMBOL_AND_MARGINS: f64 = 1.6;
     const DIGIT_WIDTH: f64 = 0.52;
     let rows = views.iter().flat_map(|view| view.matrix.rows.iter());
@@ -233,12 +233,12 @@ fn min_part_width(axis: &Axis, views: &[&ClusterView]) -> f64 {
 /// The `size` parts to show. The `previous` window stays until it gets a new cut, or another Region
 /// is `pinned` that it lacks.
 fn choose_window(
-    axis: &Axis,
+    axis: &RowAxis,
     size: usize,
     pinned: Option<RegionId>,
     previous: Option<&RangeArrangement>,
     inputs: &RangeInputs<'_>,
-) -> Axis {
+) -> RowAxis {
     let Some(previous) = previous else {
         let ZoomLevel::KeyRanges { table: Some(table), from_row: Some(row) } = inputs.scene.zoom
         else {
@@ -312,7 +312,7 @@ fn fill_columns(
 
 /// Counts the Regions outside the window. Only those outside the table count as broken, because the
 /// hidden parts tell the table's own faults.
-fn count_other_regions(source: &BarSource<'_>, axis: &Axis) -> Option<HiddenRegions> {
+fn count_other_regions(source: &BarSource<'_>, axis: &RowAxis) -> Option<HiddenRegions> {
     let matrix = &source.view.matrix;
     let regions = matrix.rows.len() - source.regions.len();
     let outside = matrix.rows.iter().filter(|row| axis.parts_of(&row.configuration).is_empty());
