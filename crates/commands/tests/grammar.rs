@@ -45,6 +45,10 @@ fn the_same_thing_may_be_typed_in_several_ways() {
             "pd-recover --cluster-id 7 --alloc-id 4000",
         ),
         ("pd-server --force-new-cluster --name=pd-3", "pd-server --force-new-cluster"),
+        (
+            "ssh tidb@pd-3 './bin/pd-server --force-new-cluster --name=pd-3'",
+            "ssh pd-3 pd-server --force-new-cluster",
+        ),
         ("pd-ctl", "help"),
         ("--help", "help"),
         ("pd-ctl -u http://pd:2379 store delete 5 --help", "help pd-ctl store delete"),

@@ -195,13 +195,18 @@ fn is_recovery(command: &Command) -> bool {
 /// Joins the neighboring phases that rebuild PD, and those that start stores which the step's
 /// `look` does not name.
 fn join_sequences(phases: &[StepPhase], step: &Step) -> Vec<StepPhase> {
-    use PdCommand::{ForceNewPdCluster, RebuildPd, RecoverPd, StartPd, StopPd};
+    use PdCommand::{
+        ForceNewPdCluster, ForceNewPdClusterOn, RebuildPd, RecoverPd, StartPd, StopPd,
+    };
 
     let runs_pd_recover =
         |phase: &StepPhase| matches!(phase.commands(), [Command::Pd(RecoverPd | RebuildPd { .. })]);
     let is_part_of_rebuild = |phase: &StepPhase| {
         runs_pd_recover(phase)
-            || matches!(phase.commands(), [Command::Pd(StopPd | StartPd | ForceNewPdCluster)])
+            || matches!(
+                phase.commands(),
+                [Command::Pd(StopPd | StartPd | ForceNewPdCluster | ForceNewPdClusterOn(_))]
+            )
     };
     let starts_other_stores = |phase: &StepPhase| match (phase.commands(), step.scenes.first()) {
         ([Command::StartStores(stores)], Some(look)) => {

@@ -339,6 +339,8 @@ command-health = Show which PD members respond
 command-lose-pd-leader = Let the PD leader lose its lease
 command-lose-pd-disks = Lose the disks of all PD members
 command-force-new-cluster = Start a new PD cluster from one member
+command-force-new-cluster-on = Start a new PD cluster from the member on this host
+command-lose-pd-machine = Lose the machines of single PD members for good
 command-pd-recover = Recover PD from a running old member; deletes all store records
 command-pd-rebuild = Recover a PD that has lost all its disks
 command-resign-pd-leader = Transfer the PD leader to another member
@@ -598,6 +600,10 @@ pd-stopped = PD stopped
 pd-started = PD started
 pd-members-stopped = PD member { $members } stopped
 pd-members-started = PD member { $members } started
+pd-machines-lost = { $count ->
+    [one] The machine of PD member { $members } was lost
+   *[other] The machines of PD members { $members } were lost
+}
 pd-leader-lost = The PD leader lost its lease
 pd-disks-lost = All PD members lost their disks
 command-ran = Ran { $command }
@@ -959,7 +965,7 @@ refused-engine-label = RegionScope does not simulate a change of the label engin
 instead-within-limits = This is a limit of the simulation, not of TiKV. It applies to the size that the cluster would grow to.
 instead-write-file = Files exist only in the simulation. Paste a here-document, or write one in a line: `echo -e 'tikv_servers:\n- host: 10.0.1.9' > scale-out.yml`.
 instead-use = Name the table with its database, or select one with USE first.
-instead-tiup-unreachable = In this simulation, a machine that is cut off from PD is also cut off from TiUP and ssh. What was done before the error stays done.
+instead-tiup-unreachable = In this simulation, TiUP and ssh do not reach a machine that is lost, or cut off from PD. What was done before the error stays done.
 instead-tiup-unreachable-command = To see that, run `tiup cluster display`.
 instead-tiup-topology = Each node needs its own address, and a scaled-in node keeps its address until it is pruned.
 instead-tiup-topology-command = To list the nodes of the topology, run `tiup cluster display`.

@@ -94,6 +94,8 @@ mod slow {
             "region topconfver",
             "region topversion",
             "config placement-rules rule-bundle get",
+            // It sets up a lesson: no repair of free play brings a machine back.
+            "lose pd machine",
             // They need a file, or only shorten what is typed next.
             "echo",
             "cat",

@@ -140,6 +140,14 @@ fn describe_pd_command(command: &PdCommand, lang: Lang) -> Option<String> {
     if let PdCommand::StartMembers(members) = command {
         return Some(text!(lang, "pd-members-started", members = List(members)));
     }
+    if let PdCommand::LoseMemberMachines(members) = command {
+        return Some(text!(
+            lang,
+            "pd-machines-lost",
+            members = List(members),
+            count = members.len()
+        ));
+    }
     let (_, key) = SENTENCES.iter().find(|(known, _)| known == command)?;
     Some(lang.text(key).to_owned())
 }

@@ -134,6 +134,8 @@ fn pd_key(command: &PdCommand) -> &'static str {
         PdCommand::DeleteMember(MemberKey::Name(_)) => "command-delete-member",
         PdCommand::DeleteMember(MemberKey::Id(_)) => "command-delete-member-id",
         PdCommand::ForceNewPdCluster => "command-force-new-cluster",
+        PdCommand::ForceNewPdClusterOn(_) => "command-force-new-cluster-on",
+        PdCommand::LoseMemberMachines(_) => "command-lose-pd-machine",
         PdCommand::LosePdLeader => "command-lose-pd-leader",
         PdCommand::LosePdDisks => "command-lose-pd-disks",
         PdCommand::RebuildPd { .. } => "command-pd-rebuild",

@@ -297,6 +297,8 @@ fn commands_of_pd() -> Vec<Command> {
         Command::Pd(PdCommand::DeleteMember(sim::command::MemberKey::Id(7))),
         sim::tiup::TiupAction::ScaleOutPd(vec!["pd-4".to_owned()]).on(sim::tiup::NodeSelector::All),
         Command::Pd(PdCommand::ForceNewPdCluster),
+        Command::Pd(PdCommand::ForceNewPdClusterOn(sim::PdMemberId(3))),
+        Command::Pd(PdCommand::LoseMemberMachines(vec![sim::PdMemberId(1), sim::PdMemberId(2)])),
         Command::Pd(PdCommand::LosePdLeader),
         Command::Pd(PdCommand::ResignPdLeader),
         Command::Pd(PdCommand::RecoverPd),

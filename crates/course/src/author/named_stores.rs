@@ -92,6 +92,8 @@ fn in_pd_command(command: &PdCommand, id: StoreId) -> bool {
         | PdCommand::StartMembers(..)
         | PdCommand::DeleteMember(..)
         | PdCommand::ForceNewPdCluster
+        | PdCommand::ForceNewPdClusterOn(..)
+        | PdCommand::LoseMemberMachines(..)
         | PdCommand::LosePdLeader
         | PdCommand::LosePdDisks
         | PdCommand::RebuildPd { .. }

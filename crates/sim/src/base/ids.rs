@@ -50,6 +50,11 @@ impl PdMemberId {
         [4, 5, 6].map(PdMemberId).into_iter().chain(PdMemberId::ALL)
     }
 
+    /// The member with this name, which is also that of its host.
+    pub fn from_name(name: &str) -> Option<PdMemberId> {
+        PdMemberId::possible().find(|member| member.name() == name)
+    }
+
     /// Its ID in etcd, which derives it from a hash of the member's URLs.
     pub fn etcd_id(self) -> u64 {
         self.0.wrapping_mul(2_718_281_828_459_045_235)

@@ -3,7 +3,7 @@
 //! into the simulation's command for the stores that it affects.
 
 use super::Cluster;
-use crate::base::ids::StoreId;
+use crate::base::ids::{PdMemberId, StoreId};
 use crate::proto::command::{Command, MachineCommand};
 use crate::proto::event::LogFile;
 use crate::proto::host::{HostAction, HostError, HostSelector, ServiceVerb, data_dir};
@@ -94,9 +94,11 @@ impl Cluster {
         };
 
         // Every host that the command names has to exist, and must not be that of a lost PD node.
+        let members = self.pd.members();
+        let is_gone = |node| !members.is_reachable(node) || members.lost().any(|lost| lost == node);
         let (names, _roles) = selector.filters();
         for name in names {
-            if self.pd.members().lost().any(|node| node.name() == host_of(name)) {
+            if PdMemberId::from_name(host_of(name)).is_some_and(is_gone) {
                 return Err(HostError::Unreachable(name.clone()).into());
             }
             if hosts.iter().all(|host| host.name != host_of(name)) {
@@ -112,6 +114,7 @@ impl Cluster {
 
         // Every selected host has to be reachable. `ssh` and TiUP word that error differently.
         for host in &hosts {
+            members.check_tiup_reaches(PdMemberId::from_name(&host.name))?;
             let stores: Vec<StoreId> = host.disks().map(|(_, store)| store.id()).collect();
             if let Err(tiup_error) = self.check_ssh_reachable(&stores) {
                 if matches!(selected, HostSelector::Ssh(_)) {

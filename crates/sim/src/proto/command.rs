@@ -206,6 +206,11 @@ pub enum PdCommand {
     DeleteMember(MemberKey),
     /// `pd-server --force-new-cluster`: starts one member of a stopped PD, with its disk, alone.
     ForceNewPdCluster,
+    /// `ssh pd-3 pd-server --force-new-cluster`: the same, with the member of that host.
+    ForceNewPdClusterOn(PdMemberId),
+    /// `lose pd machine 1,2`: the machines of these members are gone for good. Their processes end,
+    /// and neither SSH nor TiUP reaches them again.
+    LoseMemberMachines(Vec<PdMemberId>),
     /// `lose pd leader`: the leader fails to renew its lease, and another member leads once the
     /// lease has expired. No process ends.
     LosePdLeader,

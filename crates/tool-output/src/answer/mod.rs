@@ -72,6 +72,11 @@ pub fn command_output(cluster: &Cluster, command: &Command, lang: Lang) -> Resul
     if let Command::Machine(MachineCommand::Restart(stores)) = command {
         check_started(cluster, stores)?;
     }
+    // `start pd` is also `tiup cluster start -R pd`, which starts what it reaches and then fails.
+    if *command == Command::Pd(PdCommand::StartPd) {
+        let members = cluster.pd().members();
+        members.check_tiup_reaches(members.listed_by_tiup())?;
+    }
     if let Command::Tiup(_) = command {
         return tiup::accepted(cluster, lang);
     }

@@ -178,9 +178,11 @@ fn command_clause(command: &Command, lang: Lang) -> String {
         Command::SetTiflashReplica { table, count } => text!(lang, "why-did-tiflash", table, count),
         Command::Pd(PdCommand::StopPd) => text!(lang, "why-did-stop-pd"),
         Command::Pd(PdCommand::StartPd) => text!(lang, "why-did-start-pd"),
-        Command::Pd(PdCommand::StopMembers(_) | PdCommand::StartMembers(_)) => {
-            commands::describe_command(command, lang)
-        }
+        Command::Pd(
+            PdCommand::StopMembers(_)
+            | PdCommand::StartMembers(_)
+            | PdCommand::LoseMemberMachines(_),
+        ) => commands::describe_command(command, lang),
         Command::Pd(PdCommand::LosePdLeader) => text!(lang, "why-did-lose-pd-leader"),
         Command::Pd(PdCommand::LosePdDisks) => text!(lang, "why-did-lose-pd-disks"),
         Command::Pd(PdCommand::RecoverPd) => text!(lang, "why-did-recover-pd"),

@@ -8,10 +8,10 @@ pub(crate) mod launchers;
 mod logs;
 pub(crate) mod tikv_ctl;
 
-use sim::Command;
 use sim::command::MachineCommand;
 use sim::host::{HostAction, HostSelector, ServiceVerb};
 use sim::tiup::host_and_port;
+use sim::{Command, PdCommand, PdMemberId};
 
 use crate::families::tiup::options::{
     NAME_ONLY, node_flags, parse_with_cluster_name, selected_nodes, selection_flags,
@@ -40,6 +40,7 @@ pub(crate) const SYNTAX: &[Syntax] = &[
     other("ssh", "HOST sudo mount -a|DIR", "command-mount", parse_ssh),
     other("ssh", "HOST sudo systemctl start|stop|restart UNIT", "command-systemctl", parse_ssh),
     other("ssh", "HOST systemctl status UNIT", "command-service-status", parse_ssh),
+    other("ssh", "HOST pd-server --force-new-cluster", "command-force-new-cluster-on", parse_ssh),
     other("tiup cluster exec", "NAME [-N HOST,…] [-R ROLE,…] --command TEXT…", "command-tiup-exec",
         parse_tiup_exec),
 ];
@@ -201,6 +202,9 @@ fn parse_remote(hosts: HostSelector, line: Word<'_>) -> Result<Request, ParseErr
     let unknown = || line.error(Problem::NotModelled("ssh HOST df -h".to_owned()));
     let mut words = Words::new(1, line.text);
     words.strip_path();
+    if words.peek().is_some_and(|word| ["pd-server", "pd-recover"].contains(&word.text)) {
+        return parse_pd_program(&hosts, line);
+    }
     let programs = ["cat", "df", "journalctl", "ls", "lsblk", "mount", "systemctl", "tikv-ctl"];
     let is_host_program = words.peek().is_some_and(|word| programs.contains(&word.text));
     if !is_host_program && !logs::reads_log_file(&words) {
@@ -226,6 +230,22 @@ fn parse_remote(hosts: HostSelector, line: Word<'_>) -> Result<Request, ParseErr
     };
     *target = hosts;
     Ok(request)
+}
+
+/// Parses a `line` that runs `pd-server` or `pd-recover` on `hosts`. Only the host of `pd-server`
+/// matters: it selects the member whose disk the new PD cluster begins with.
+fn parse_pd_program(hosts: &HostSelector, line: Word<'_>) -> Result<Request, ParseError> {
+    let request = parse(line.text).map_err(|error| line.error(error.problem))?;
+    if request != Request::Command(PdCommand::ForceNewPdCluster.into()) {
+        // Suggest the same line without a host.
+        return Err(line.error(Problem::NotModelled(request.to_string())));
+    }
+    if let HostSelector::Ssh(host) = hosts
+        && let Some(member) = PdMemberId::from_name(host)
+    {
+        return ok_command(PdCommand::ForceNewPdClusterOn(member));
+    }
+    Err(line.error(Problem::NotModelled("ssh pd-MEMBER pd-server --force-new-cluster".to_owned())))
 }
 
 /// The text of a command for the shell of these hosts.

@@ -21,6 +21,11 @@ pub(crate) const SYNTAX: &[Syntax] = &[
         |words| without_arguments(PdCommand::LosePdLeader, words)),
     other("lose pd disks", "", "command-lose-pd-disks",
         |words| without_arguments(PdCommand::LosePdDisks, words)),
+    other("lose pd machine", "MEMBER,…", "command-lose-pd-machine", |words| {
+        let members = words.pd_members()?;
+        words.expect_end()?;
+        ok_command(PdCommand::LoseMemberMachines(members))
+    }),
     other("pd-server --force-new-cluster", "", "command-force-new-cluster", |words| {
         // The server's other flags are accepted, and have no effect here.
         while let Some(word) = words.next() {

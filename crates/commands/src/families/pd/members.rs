@@ -89,7 +89,7 @@ fn delete_by_name(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let word = next_argument(words, usage)?;
     expect_no_more(words, usage)?;
     let name = plain_name(word)?;
-    let Some(member) = PdMemberId::possible().find(|member| member.name() == name) else {
+    let Some(member) = PdMemberId::from_name(&name) else {
         let answer = format!("Failed to delete member {name}: [404] \"not found, pd: {name}\"");
         return Ok(refused_by_pd(format!("pd-ctl member delete name {name}"), answer));
     };

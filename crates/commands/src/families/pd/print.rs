@@ -19,6 +19,10 @@ pub(crate) fn pd_line(command: &PdCommand) -> String {
         PdCommand::LosePdLeader => "lose pd leader".to_owned(),
         PdCommand::LosePdDisks => "lose pd disks".to_owned(),
         PdCommand::ForceNewPdCluster => "pd-server --force-new-cluster".to_owned(),
+        PdCommand::ForceNewPdClusterOn(member) => {
+            format!("ssh {} pd-server --force-new-cluster", member.name())
+        }
+        PdCommand::LoseMemberMachines(members) => format!("lose pd machine {}", List(members)),
         PdCommand::RecoverPd => "pd-recover --from-old-member".to_owned(),
         PdCommand::RebuildPd { cluster_id, alloc_id } => {
             format!("pd-recover --cluster-id {cluster_id} --alloc-id {alloc_id}")

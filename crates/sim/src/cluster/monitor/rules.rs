@@ -116,8 +116,11 @@ impl AlertRule {
             AlertRule::TikvIsDown => failed_probes(cluster, Engine::TiKv),
             AlertRule::TiflashIsDown => failed_probes(cluster, Engine::TiFlash),
             AlertRule::PdIsDown => {
-                let stopped = cluster.pd.members().stopped();
-                stopped.map(|member| (Some(member.address()), AlertValue::Failed)).collect()
+                // Prometheus probes a node for as long as TiUP lists it, even if PD does not.
+                let members = cluster.pd.members();
+                let gone = members.lost().filter(|node| !members.is_reachable(*node));
+                let down = members.stopped().chain(gone);
+                down.map(|member| (Some(member.address()), AlertValue::Failed)).collect()
             }
             AlertRule::LeaderChange => breach_if_above(1, recent_pd_leaders(cluster, sample)),
             AlertRule::SlowStores => breach_if_above(0, stores(AbnormalStore::Slow)),

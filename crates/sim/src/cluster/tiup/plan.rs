@@ -84,11 +84,15 @@ impl Cluster {
         self.check_node_ids(command, &all)?;
 
         let mut nodes = self.tiup_nodes(&command.nodes);
-        let members = self.pd.members().deployed();
-        let pd: Vec<_> = members.filter(|member| command.nodes.includes_member(*member)).collect();
+        let members = self.pd.members();
+        let mut pd: Vec<_> = members.listed_by_tiup().collect();
+        pd.retain(|node| command.nodes.includes_member(*node) && !self.is_skipped_pd(*node));
         let is_selected = |id: &StoreId| nodes.iter().any(|node| node.id == *id);
         let mut refreshed = in_start_order(&all);
         refreshed.retain(|id| command.action.must_copy_files_to(is_selected(id)));
+        let refreshed_pd = members
+            .listed_by_tiup()
+            .filter(|node| command.action.must_copy_files_to(pd.contains(node)));
 
         let mut skipped = Vec::new();
         let steps = match &command.action {
@@ -96,10 +100,12 @@ impl Cluster {
             TiupAction::Start => start_steps(&nodes, &pd),
             TiupAction::Restart => [stop_steps(&nodes, &pd), start_steps(&nodes, &pd)].concat(),
             TiupAction::Reload(rolling) => {
+                members.check_tiup_reaches(refreshed_pd)?;
                 self.check_ssh_reachable(&refreshed)?;
                 self.plan_rolling(&nodes, &pd, *rolling)?
             }
             TiupAction::Upgrade(target, rolling) => {
+                members.check_tiup_reaches(refreshed_pd)?;
                 self.check_ssh_reachable(&refreshed)?;
                 if command.action.needs_stopped_cluster() && self.pd.has_leader() {
                     return Err(TiupError::NotStopped.into());
@@ -116,7 +122,7 @@ impl Cluster {
             TiupAction::ScaleIn { force } => {
                 let mut pd_steps = self.plan_pd_scale_in(&pd)?;
                 // Only `--force` removes a node whose machine does not answer.
-                for lost in self.pd.members().lost() {
+                for lost in members.lost().filter(|node| self.is_skipped_pd(*node)) {
                     if *force && command.nodes.includes_member(lost) {
                         pd_steps.push(TiupStep::DestroyPd(lost));
                     }
@@ -130,8 +136,15 @@ impl Cluster {
         Ok(TiupPlan { steps, skipped })
     }
 
-    /// The lost nodes of PD at which the real TiUP could fail in this command. Saved runs go on
-    /// after `--force-new-cluster` without scaling them in, so the simulation skips them.
+    /// Whether commands leave out this node of PD. Saved runs go on after `--force-new-cluster`
+    /// without scaling in the nodes that it has left behind, so the simulation skips those. None of
+    /// these runs has lost a member's machine, so TiUP fails at such a node, as the real one does.
+    fn is_skipped_pd(&self, node: PdMemberId) -> bool {
+        let members = self.pd.members();
+        members.is_reachable(node) && members.lost().any(|lost| lost == node)
+    }
+
+    /// The skipped nodes of PD at which the real TiUP could fail in this command.
     pub(super) fn lost_pd_to_skip(&self, command: &TiupCommand) -> Vec<PdMemberId> {
         if matches!(command.action, TiupAction::ScaleIn { force: true } | TiupAction::Prune { .. })
         {
@@ -141,7 +154,8 @@ impl Cluster {
             let is_selected = command.nodes.includes_member(*node);
             is_selected || command.action.must_copy_files_to(is_selected)
         };
-        self.pd.members().lost().filter(is_contacted).collect()
+        let skipped = self.pd.members().lost().filter(|node| self.is_skipped_pd(*node));
+        skipped.filter(is_contacted).collect()
     }
 
     /// Checks that each ID after `-N` names a node of PD, or one of the stores in `all`.
@@ -306,8 +320,9 @@ impl Cluster {
         let mut taken: Vec<_> = members.deployed().chain(members.all()).collect();
         let mut steps = Vec::new();
         for host in hosts {
-            let named = PdMemberId::possible().find(|member| member.name() == *host);
-            let free = PdMemberId::possible().find(|member| !taken.contains(member));
+            let named = PdMemberId::from_name(host);
+            let free = PdMemberId::possible()
+                .find(|member| !taken.contains(member) && members.is_reachable(*member));
             let member = named.or(free).ok_or(ConfigError::NotSimulated(Unsupported::PdMember))?;
 
             // The member must be neither deployed already, nor planned earlier in this command.
@@ -315,6 +330,7 @@ impl Cluster {
             if is_deployed || steps.contains(&TiupStep::JoinPd(member)) {
                 return Err(TiupError::PortConflict(TiupRole::Pd, member.address()).into());
             }
+            members.check_tiup_reaches([member])?;
             // etcd adds a member only while all others answer. etcd: `server.go:mayAddMember`.
             if !self.pd.has_leader() || members.stopped().next().is_some() {
                 return Err(TiupError::StartTimeout(member.address()).into());

@@ -71,7 +71,8 @@ pub(super) enum TiupStep {
     Forget(Vec<StoreId>),
     RemoveTombstone,
     Deploy(Vec<NewNode>),
-    /// Rewrites the nodes' configuration, which only needs their machines to be reachable.
+    /// Rewrites the configuration of these stores and of PD, which only needs their machines to be
+    /// reachable.
     RefreshConfig(Vec<StoreId>),
 }
 
@@ -126,18 +127,17 @@ impl Cluster {
             // A pause lasts for one poll.
             TiupStep::Pause if waited_ms == 0 => return Ok(StepStatus::Waiting),
             TiupStep::AwaitPd | TiupStep::Pause => {}
-            TiupStep::StopPd(members) => self.stop_pd(members, job)?,
+            TiupStep::StopPd(members) => {
+                self.stop_pd(members, job)?;
+                self.pd.members().check_tiup_reaches(members.iter().copied())?;
+            }
             TiupStep::StartPd(members) => self.start_pd(members, job)?,
             TiupStep::JoinPd(member) => {
                 job.output.push(format!("Starting instance {}", member.address()));
                 self.pd.add_member(*member);
             }
             TiupStep::DeletePd(member) => return self.delete_pd(*member, waited_ms, cause),
-            TiupStep::DestroyPd(member) => {
-                self.stop_pd(&[*member], job)?;
-                job.output.push(format!("Destroying instance {}", member.address()));
-                self.pd.undeploy_member(*member);
-            }
+            TiupStep::DestroyPd(member) => self.destroy_pd(*member, job)?,
             TiupStep::SyncPd => self.pd.sync_next_leader(),
             TiupStep::Install(release) => {
                 self.run_subcommand(Command::SetBehaviors(release.behaviors()), cause)?
@@ -181,7 +181,11 @@ impl Cluster {
             TiupStep::Forget(ids) => ids.iter().for_each(|id| self.forget_node(*id)),
             TiupStep::RemoveTombstone => self.erase_tombstones(cause)?,
             TiupStep::Deploy(nodes) => run_in_parallel(nodes, |node| self.deploy_node(node, job))?,
-            TiupStep::RefreshConfig(ids) => self.check_ssh_reachable(ids)?,
+            TiupStep::RefreshConfig(ids) => {
+                let members = self.pd.members();
+                members.check_tiup_reaches(members.listed_by_tiup())?;
+                self.check_ssh_reachable(ids)?;
+            }
         }
         Ok(StepStatus::Done)
     }
@@ -277,19 +281,36 @@ impl Cluster {
 
     /// Starts those of PD's `members` that are stopped. Fails if one does not come up.
     fn start_pd(&mut self, members: &[PdMemberId], job: &mut TiupJob) -> Result<(), Refusal> {
-        let stopped: Vec<PdMemberId> =
-            self.pd.members().stopped().filter(|member| members.contains(member)).collect();
+        let mut stopped: Vec<PdMemberId> = self.pd.members().stopped().collect();
+        stopped
+            .retain(|member| members.contains(member) && self.pd.members().is_reachable(*member));
         for member in &stopped {
             job.output.push(format!("Starting instance {}", member.address()));
         }
         if !stopped.is_empty() {
             self.run_subcommand(PdCommand::StartMembers(stopped), job.cause)?;
         }
+        self.pd.members().check_tiup_reaches(members.iter().copied())?;
         // A member that PD has deleted exits at once.
         match members.iter().find(|member| !self.pd.members().is_running(**member)) {
             Some(deleted) => Err(TiupError::StartTimeout(deleted.address()).into()),
             None => Ok(()),
         }
+    }
+
+    /// Stops a member of PD, and removes it from the topology. If its machine is gone, only
+    /// `--force` removes it.
+    fn destroy_pd(&mut self, member: PdMemberId, job: &mut TiupJob) -> Result<(), Refusal> {
+        if let Err(error) = self.pd.members().check_tiup_reaches([member]) {
+            if job.action.is_forced() {
+                self.pd.undeploy_member(member);
+            }
+            return Err(error);
+        }
+        self.stop_pd(&[member], job)?;
+        job.output.push(format!("Destroying instance {}", member.address()));
+        self.pd.undeploy_member(member);
+        Ok(())
     }
 
     /// Deletes a member of PD, unless it is already gone. A leader resigns at the first call, when

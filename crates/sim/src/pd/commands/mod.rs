@@ -34,27 +34,31 @@ impl Pd {
     pub(crate) fn check(&self, now: Millis, command: &PdCommand) -> Result<(), Refusal> {
         self.check_available(command)?;
         match command {
-            PdCommand::StopMembers(members) => {
-                self.members.check(members, true).map_err(Refusal::Pd)
-            }
-            PdCommand::StartMembers(members) => {
-                self.members.check(members, false).map_err(Refusal::Pd)
+            PdCommand::StopMembers(members) => self.members.check(members, true),
+            PdCommand::StartMembers(members) => self.members.check(members, false),
+            PdCommand::LoseMemberMachines(members) => {
+                members.iter().try_for_each(|member| self.members.check_machine(*member))
             }
             PdCommand::DeleteMember(key) => {
                 self.members.to_delete(*key).map(drop).map_err(Refusal::Pd)
             }
             PdCommand::StartPd if self.members.startable().next().is_none() => {
+                self.members.check_tiup_reaches(self.members.listed_by_tiup())?;
                 Err(Refusal::Pd(PdError::Running))
             }
-            PdCommand::ForceNewPdCluster if self.state != PdState::Stopped => {
-                Err(Refusal::Pd(PdError::Running))
+            PdCommand::ForceNewPdCluster => {
+                self.check_stopped()?;
+                self.members.check_tiup_reaches([self.members.survivor()])
+            }
+            PdCommand::ForceNewPdClusterOn(member) => {
+                self.members.check_machine(*member)?;
+                self.check_stopped()
             }
             PdCommand::LosePdDisks if self.state != PdState::Stopped => {
                 Err(Refusal::Pd(PdError::DisksInUse))
             }
             PdCommand::StopPd
             | PdCommand::StartPd
-            | PdCommand::ForceNewPdCluster
             | PdCommand::LosePdLeader
             | PdCommand::LosePdDisks
             | PdCommand::ResignPdLeader => Ok(()),
@@ -132,6 +136,11 @@ impl Pd {
         }
     }
 
+    /// Checks that no member of PD runs.
+    fn check_stopped(&self) -> Result<(), Refusal> {
+        if self.state == PdState::Stopped { Ok(()) } else { Err(Refusal::Pd(PdError::Running)) }
+    }
+
     /// Carries out a command that has passed `check` in this same state. `cause` is its event.
     pub(crate) fn carry_out(
         &mut self,
@@ -147,16 +156,18 @@ impl Pd {
             PdCommand::StopPd => {
                 self.stop_members(now, &self.members.running().collect::<Vec<_>>(), cause, events);
             }
-            PdCommand::StartPd | PdCommand::ForceNewPdCluster => {
-                if *command == PdCommand::ForceNewPdCluster {
-                    self.members.force_new_cluster();
-                }
-                self.start_members(
-                    now,
-                    &self.members.startable().collect::<Vec<_>>(),
-                    cause,
-                    events,
-                );
+            PdCommand::StartPd => {
+                let startable: Vec<_> = self.members.startable().collect();
+                self.start_members(now, &startable, cause, events);
+            }
+            PdCommand::ForceNewPdCluster => {
+                self.force_new_cluster(now, self.members.survivor(), cause, events);
+            }
+            PdCommand::ForceNewPdClusterOn(member) => {
+                self.force_new_cluster(now, *member, cause, events);
+            }
+            PdCommand::LoseMemberMachines(members) => {
+                self.lose_machines(now, members, cause, events);
             }
             PdCommand::LosePdLeader => {
                 self.lose_leader(now, PdState::Electing(now.after(LEASE_MS)), cause, events);

@@ -171,6 +171,8 @@ impl Pd {
                 | PdCommand::StartMembers(_)
                 | PdCommand::StopMembers(_)
                 | PdCommand::ForceNewPdCluster
+                | PdCommand::ForceNewPdClusterOn(_)
+                | PdCommand::LoseMemberMachines(_)
                 | PdCommand::LosePdDisks
         );
         let stops_running_pd = *command == PdCommand::StopPd && self.state != PdState::Stopped;

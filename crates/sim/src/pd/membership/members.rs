@@ -9,7 +9,9 @@ use crate::base::sorted::StableSort;
 use crate::pd::Pd;
 use crate::proto::command::MemberKey;
 use crate::proto::event::EventLog;
-use crate::proto::refusal::PdError;
+use crate::proto::host::HostError;
+use crate::proto::refusal::{PdError, Refusal};
+use crate::proto::tiup::TiupError;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PdMembers {
@@ -21,6 +23,8 @@ pub struct PdMembers {
     /// TiUP lists them until they are scaled in.
     lost: Vec<PdMemberId>,
     stopped: Vec<PdMemberId>,
+    /// Those whose machines are gone, ascending. They stay here after TiUP has forgotten them.
+    unreachable: Vec<PdMemberId>,
     /// The member that leads, or will after the next election. While none runs, the last such one.
     candidate: PdMemberId,
 }
@@ -33,6 +37,7 @@ impl Default for PdMembers {
             all,
             lost: Vec::new(),
             stopped: Vec::new(),
+            unreachable: Vec::new(),
             candidate: PdMemberId(1),
         }
     }
@@ -76,9 +81,28 @@ impl PdMembers {
         self.all().filter(|member| !self.is_running(*member))
     }
 
-    /// The stopped members that TiUP has not destroyed.
+    /// Whether a member's machine answers.
+    pub fn is_reachable(&self, member: PdMemberId) -> bool {
+        !self.unreachable.contains(&member)
+    }
+
+    /// Checks that TiUP reaches the machines of `nodes`.
+    ///
+    /// # Errors
+    /// TiUP's error for the first machine that is gone.
+    pub fn check_tiup_reaches(
+        &self,
+        nodes: impl IntoIterator<Item = PdMemberId>,
+    ) -> Result<(), Refusal> {
+        match nodes.into_iter().find(|node| !self.is_reachable(*node)) {
+            Some(node) => Err(TiupError::Unreachable(node.name()).into()),
+            None => Ok(()),
+        }
+    }
+
+    /// The stopped members that still have their machines, and that TiUP has not destroyed.
     pub(in crate::pd) fn startable(&self) -> impl Iterator<Item = PdMemberId> {
-        self.stopped().filter(|member| self.deployed.contains(member))
+        self.stopped().filter(|member| self.deployed.contains(member) && self.is_reachable(*member))
     }
 
     /// Whether enough members run to elect a leader.
@@ -86,19 +110,28 @@ impl PdMembers {
         2 * self.running().count() > self.all.len()
     }
 
-    /// Checks that the members exist, and are all running (`must_run`) or all stopped.
+    /// Checks that a member exists, and that its machine answers.
+    pub(in crate::pd) fn check_machine(&self, member: PdMemberId) -> Result<(), Refusal> {
+        if !self.is_reachable(member) {
+            return Err(HostError::Unreachable(member.name()).into());
+        }
+        if !self.all.contains(&member) || !self.deployed.contains(&member) {
+            return Err(Refusal::Pd(PdError::NoSuchMember(member)));
+        }
+        Ok(())
+    }
+
+    /// Checks that the members have machines, and are all running (`must_run`) or all stopped.
     pub(in crate::pd) fn check(
         &self,
         members: &[PdMemberId],
         must_run: bool,
-    ) -> Result<(), PdError> {
+    ) -> Result<(), Refusal> {
         for &member in members {
-            if !self.all.contains(&member) || !self.deployed.contains(&member) {
-                return Err(PdError::NoSuchMember(member));
-            }
+            self.check_machine(member)?;
             match (must_run, self.is_running(member)) {
-                (true, false) => return Err(PdError::MemberStopped(member)),
-                (false, true) => return Err(PdError::MemberRunning(member)),
+                (true, false) => return Err(Refusal::Pd(PdError::MemberStopped(member))),
+                (false, true) => return Err(Refusal::Pd(PdError::MemberRunning(member))),
                 (true, true) | (false, false) => {}
             }
         }
@@ -128,20 +161,22 @@ impl PdMembers {
         self.candidate = later.or(first).unwrap_or(self.candidate);
     }
 
-    /// The member that ran last becomes a cluster of its own. etcd: `force-new-cluster`.
-    pub(in crate::pd) fn force_new_cluster(&mut self) {
-        self.lost = self.listed_by_tiup().filter(|node| *node != self.candidate).collect();
-        self.all = vec![self.candidate];
-        self.deployed = vec![self.candidate];
+    /// The member that `--force-new-cluster` starts if the command names no host: the one that ran
+    /// last, or another if its machine is gone.
+    pub(in crate::pd) fn survivor(&self) -> PdMemberId {
+        if self.is_reachable(self.candidate) {
+            return self.candidate;
+        }
+        self.startable().next().unwrap_or(self.candidate)
     }
 
-    /// Resets to a newly deployed PD: it has all members again, and none runs yet.
+    /// Resets to a newly deployed PD: it has all members and machines again, and none runs yet.
     pub(in crate::pd) fn deploy(&mut self) {
         *self = PdMembers { stopped: PdMemberId::ALL.into(), ..PdMembers::default() };
     }
 
     /// Feeds the members into the run's fingerprint, as far as PD's state does not imply them:
-    /// unusual member lists, and the stopped members while others run.
+    /// unusual member lists, the stopped members while others run, and the lost machines.
     pub(in crate::pd) fn digest(&self, fold: &mut impl FnMut(u64)) {
         // The usual lists are the initial three members, and one after `force-new-cluster`.
         let is_usual = self.all == PdMemberId::ALL || self.all.len() == 1;
@@ -152,6 +187,7 @@ impl PdMembers {
         if self.running().next().is_some() {
             self.stopped().for_each(|member| fold(member.0));
         }
+        self.unreachable.iter().for_each(|member| fold(member.0 << 24));
     }
 }
 
@@ -188,6 +224,40 @@ impl Pd {
         let member = self.members.to_delete(key).expect("the command was checked");
         self.members.all.retain(|other| *other != member);
         self.stop_members(now, &[member], cause, events);
+    }
+
+    /// Starts a member of a stopped PD as a cluster of its own. etcd: `force-new-cluster`.
+    pub(in crate::pd) fn force_new_cluster(
+        &mut self,
+        now: Millis,
+        member: PdMemberId,
+        cause: EventId,
+        events: &mut EventLog,
+    ) {
+        let members = &mut self.members;
+        members.lost = members.listed_by_tiup().filter(|node| *node != member).collect();
+        members.all = vec![member];
+        members.deployed = vec![member];
+        members.candidate = member;
+        self.start_members(now, &[member], cause, events);
+    }
+
+    /// Takes the machines of members away, with the processes that run on them. The members count
+    /// for the majority until PD deletes them.
+    pub(in crate::pd) fn lose_machines(
+        &mut self,
+        now: Millis,
+        members: &[PdMemberId],
+        cause: EventId,
+        events: &mut EventLog,
+    ) {
+        self.members.unreachable.extend(members);
+        self.members.unreachable.stable_sort();
+        let running: Vec<_> =
+            self.members.running().filter(|member| members.contains(member)).collect();
+        if !running.is_empty() {
+            self.stop_members(now, &running, cause, events);
+        }
     }
 
     /// TiUP has destroyed a stopped member. It counts for the majority until PD deletes it.

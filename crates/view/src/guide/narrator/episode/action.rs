@@ -179,7 +179,7 @@ impl Action {
         Some(match last {
             PdCommand::StopPd => Action::StopPd,
             PdCommand::StartPd => Action::StartPd,
-            PdCommand::StopMembers(ids) => {
+            PdCommand::StopMembers(ids) | PdCommand::LoseMemberMachines(ids) => {
                 Action::PdMembers { ids: ids.clone(), are_started: false }
             }
             PdCommand::StartMembers(ids) => {

@@ -179,7 +179,9 @@ fn pd_clause(command: &PdCommand, view: &ClusterView, lang: Lang) -> Option<Stri
         PdCommand::ResignPdLeader => text!(lang, "done-pd-resigned"),
         PdCommand::DeleteMember(_) => text!(lang, "done-pd-member-deleted"),
         PdCommand::LosePdDisks => text!(lang, "done-pd-disks-lost"),
-        PdCommand::ForceNewPdCluster => text!(lang, "done-pd-new-cluster"),
+        PdCommand::ForceNewPdCluster | PdCommand::ForceNewPdClusterOn(_) => {
+            text!(lang, "done-pd-new-cluster")
+        }
         PdCommand::AbortRecovery => text!(lang, "done-recovery-aborted"),
         PdCommand::RecoverPd | PdCommand::RebuildPd { .. } => text!(lang, "done-pd-recover"),
         _ => return None,

@@ -52,7 +52,9 @@ pub fn running_clause(commands: &[&Command], view: &ClusterView, lang: Lang) -> 
         Command::Pd(PdCommand::StopPd) => text!(lang, "running-stop", stores = "PD", count = 1),
         Command::Pd(PdCommand::StartPd) => text!(lang, "running-start", stores = "PD", count = 1),
         Command::Pd(PdCommand::SetMaxReplicas(count)) => text!(lang, "running-max-replicas", count),
-        Command::Pd(PdCommand::ForceNewPdCluster) => text!(lang, "running-pd-new-cluster"),
+        Command::Pd(PdCommand::ForceNewPdCluster | PdCommand::ForceNewPdClusterOn(_)) => {
+            text!(lang, "running-pd-new-cluster")
+        }
         Command::Pd(PdCommand::RecoverPd | PdCommand::RebuildPd { .. }) => {
             text!(lang, "running-pd-recover")
         }
