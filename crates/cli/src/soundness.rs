@@ -3,9 +3,8 @@
 //! that names a store, table or Region that does not exist.
 
 use anyhow::Result;
-use scenario::story::{SceneSpec, SceneSubject};
 use scenario::{Condition, ConsoleOutcome, Request, RequestOrigin, Run, Scenario, Wait};
-use sim::{Cluster, Command, Release};
+use sim::{Command, Release};
 
 use crate::checks::unexpected_outage;
 use crate::terminal;
@@ -93,8 +92,8 @@ fn find_flaws(scenario: &Scenario, release: Release) -> Result<Flaws> {
 
         let specs = scenario.steps[step_index].scenes.iter();
         for spec in specs.filter(|spec| spec.release.is_none_or(|only| only == release)) {
-            for problem in missing_subjects(spec, &run.clusters()[0].cluster) {
-                flaws.messages.push(format!("line {}: look: {problem}", spec.line));
+            for problem in spec.missing_subjects(&run.clusters()[0].cluster) {
+                flaws.messages.push(format!("line {}: {}", spec.line, problem.en));
             }
         }
     }
@@ -174,35 +173,6 @@ fn early_wait_warnings(run: &Run, step_index: usize) -> Vec<String> {
         }
     }
     warnings
-}
-
-/// A message for each store, table or Region that a `look` line names, but that the cluster does
-/// not have. A table or Region of the initial setup is accepted, even if it is gone by now.
-fn missing_subjects(spec: &SceneSpec, cluster: &Cluster) -> Vec<String> {
-    let mut missing = Vec::new();
-    for store in spec.stores.iter().filter(|store| cluster.store(**store).is_none()) {
-        let store_ids: Vec<_> = cluster.stores().map(|store| store.id().to_string()).collect();
-        missing.push(format!("there is no store {store}, only {}", store_ids.join(", ")));
-    }
-
-    if let SceneSubject::Tables(names) = &spec.subject {
-        for name in names {
-            let is_in_setup = cluster.setup().tables.iter().any(|table| table.name == *name);
-            if !is_in_setup && cluster.tidb().table(name).is_none() {
-                missing.push(format!("there is no table {name}"));
-            }
-        }
-    }
-
-    if let Some(id) = spec.open_region {
-        let is_in_setup = cluster.setup().regions.iter().any(|setup| setup.region.id == id);
-        let exists_now =
-            || cluster.newest_region(id).is_some() || cluster.pd().region(id).is_some();
-        if !is_in_setup && !exists_now() {
-            missing.push(format!("there is no Region {id}"));
-        }
-    }
-    missing
 }
 
 /// A failure for each TiUP command that names a different cluster than the scenario's first did.

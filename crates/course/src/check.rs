@@ -1,7 +1,7 @@
 //! Checks that a lesson or drill works, by playing it. A *flaw* is an author's mistake, such as a
 //! `solution` step that does not solve the exercise, or a `mistake` step that does.
 
-use scenario::story::Exercise;
+use scenario::story::{Exercise, SceneSpec};
 use scenario::{ClusterTarget, Request, Run, RunInput, Scenario, Step, Text};
 use sim::health::{HealthIssue, HealthScope};
 use sim::ids::{MINUTE, SECOND};
@@ -9,7 +9,8 @@ use sim::sorted::StableSort;
 use text::{Lang, text};
 use view::words::glossary;
 
-use crate::{Lesson, failure_reason};
+use crate::drill::is_drill;
+use crate::{Lesson, failure_reason, hidden};
 
 /// How long an idle student waits: beyond PD's `max-store-down-time` of 30 minutes.
 const IDLE_MS: u64 = 40 * MINUTE;
@@ -104,7 +105,10 @@ impl VariantChecker<'_> {
     /// Runs all checks on one variant of the lesson.
     fn check_scenario(&mut self, scenario: &Scenario) {
         self.check_placeholders(scenario);
-        self.check_rows_have_regions(scenario);
+        if let Ok(run) = Run::from_releases(scenario.clone(), &scenario.releases[..1], None) {
+            self.check_rows_have_regions(&run);
+            self.check_story_looks(run);
+        }
         let run = Run::at_exercise_start(scenario.clone());
         self.check_steps(&run);
         match &scenario.exercise {
@@ -132,10 +136,7 @@ impl VariantChecker<'_> {
     }
 
     /// Reports each table with rows outside all Regions: it would be unavailable from the start.
-    fn check_rows_have_regions(&mut self, scenario: &Scenario) {
-        let Ok(run) = Run::from_releases(scenario.clone(), &scenario.releases[..1], None) else {
-            return;
-        };
+    fn check_rows_have_regions(&mut self, run: &Run) {
         let cluster = &run.clusters()[0].cluster;
         for table in cluster.tidb().tables() {
             if cluster
@@ -144,6 +145,44 @@ impl VariantChecker<'_> {
             {
                 let line = self.find_line("region", &table.name);
                 self.report(line, |lang| text!(lang, "check-rows", table = &table.name));
+            }
+        }
+    }
+
+    /// Plays a new `run` step by step, and checks each step's `look` lines when it is done.
+    fn check_story_looks(&mut self, mut run: Run) {
+        if run.scenario().steps.iter().all(|step| step.scenes.is_empty()) {
+            return;
+        }
+        while let Some(index) = run.start_next_step() {
+            run.finish_script();
+            self.check_looks(&run.scenario().steps[index], &run);
+        }
+    }
+
+    /// Reports what the `look` lines of a step name in vain. `run` has played the step.
+    fn check_looks(&mut self, step: &Step, run: &Run) {
+        let release = run.scenario().releases[0];
+        let is_shown = |scene: &&SceneSpec| scene.release.is_none_or(|only| only == release);
+        for scene in step.scenes.iter().filter(is_shown) {
+            for message in scene.missing_subjects(&run.clusters()[0].cluster) {
+                self.flaws.push(LessonFlaw { line: scene.line, variant: self.variant, message });
+            }
+        }
+    }
+
+    /// Reports each line of a solution that the page would refuse from a student who has named the
+    /// right cause.
+    fn check_typable(&mut self, scenario: &Scenario, exercise: &Exercise, solution: &Step) {
+        if !exercise.is_without_picture && !is_drill(&scenario.id) {
+            return;
+        }
+        let cause = exercise.cause_drill.as_deref().unwrap_or(&scenario.id);
+        for line in &solution.lines {
+            if let Some(key) = hidden::refusal(scenario, &line.request, Some(cause)) {
+                self.report(line.line_number, |lang| {
+                    text!(lang, "check-untypable", request = &line.written, reason = lang.text(key))
+                });
             }
         }
     }
@@ -196,13 +235,18 @@ impl VariantChecker<'_> {
         }
 
         for solution in &solutions {
-            if let Some(reason) = failure_reason(&play_as_attempt(&scenario, solution)) {
+            self.check_typable(&scenario, exercise, solution);
+            let attempt = play_as_attempt(&scenario, solution);
+            self.check_looks(solution, &attempt);
+            if let Some(reason) = failure_reason(&attempt) {
                 let line = self.line_of_step(solution, "solution");
                 self.report(line, |lang| text!(lang, "check-solution", reason = reason.get(lang)));
             }
         }
         for mistake in scenario.steps.iter().filter(|step| step.is_mistake()) {
-            if is_solved(&play_as_attempt(&scenario, mistake)) {
+            let attempt = play_as_attempt(&scenario, mistake);
+            self.check_looks(mistake, &attempt);
+            if is_solved(&attempt) {
                 let line = self.line_of_step(mistake, "mistake");
                 self.report(line, |lang| text!(lang, "check-mistake"));
             }

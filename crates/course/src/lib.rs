@@ -13,6 +13,7 @@ pub mod class;
 mod course;
 pub mod drill;
 mod file_kind;
+pub mod hidden;
 mod lesson;
 mod line_ends;
 mod outline;

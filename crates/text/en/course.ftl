@@ -83,6 +83,10 @@ check-choices = The simulation makes { $right } of { $all } choices right. A pre
 check-starts-solved = The goals are already met where the task begins
 check-waiting = Waiting alone solves the task. Add a goal, or a limit such as `within 10m`
 check-solution = The solution does not solve the task. { $reason }
+check-untypable = This task hides the cluster, and refuses `{ $request }` from a student. { $reason }
+look-no-store = look: there is no store { $store }, only { $known }
+look-no-table = look: there is no table { $name }
+look-no-region = look: there is no Region { $region }
 check-mistake = This mistake solves the task. Add a goal, `forbid` or `never`
 check-variant = The solutions of other variants solve this one too. Vary an ID that the solution needs
 

@@ -83,6 +83,10 @@ check-choices = 模拟结果表明 { $all } 个选项中有 { $right } 个正确
 check-starts-solved = 任务开始时目标就已达成
 check-waiting = 仅靠等待就能完成任务。请增加目标或时限，如 `within 10m`
 check-solution = 参考解法未能完成任务。{ $reason }
+check-untypable = 这个任务会隐藏集群，学员输入 `{ $request }` 会被拒绝。{ $reason }
+look-no-store = look：store { $store } 不存在，只有 { $known }
+look-no-table = look：表 { $name } 不存在
+look-no-region = look：Region { $region } 不存在
 check-mistake = 这个错误做法也能完成任务。请增加目标、`forbid` 或 `never`
 check-variant = 其他变体的解法也能完成此变体。请让解法所需的某个 ID 随变体变化
 

@@ -70,6 +70,52 @@ fn check_reports_rows_that_belong_to_no_region() {
     assert!(text.contains("Some rows of shop.items belong to no Region"), "{text}");
 }
 
+/// A small lesson with this `look` line, these lines in its exercise, and this solution.
+fn check_small_lesson(look: &str, task: &str, solution: &str) -> (Option<i32>, String) {
+    let lesson = format!(
+        "scenario small\nstore 1,2,3 tikv\ntable db.t\n\
+         step\n{look}\n    wait 20s\n    stop store 1,2\n    wait 1m\n\
+         exercise\n{task}\n    writable db.t\n\
+         solution\n    {solution}\n    wait until writable db.t\n"
+    );
+    outcome(&mut regionscope(CAPS, "check -", &lesson))
+}
+
+#[test]
+fn check_refuses_a_solution_that_the_page_would_refuse() {
+    let start = "start store 1,2";
+    for (task, solution, refused) in [
+        ("debrief", start, None),
+        ("find out", start, None),
+        ("find out\ndebrief", "tiup cluster start prod", None),
+        ("find out\ndebrief", start, Some(start)),
+        ("find out drill-stores-crashed", start, Some(start)),
+        ("find out", "faults\n    start store 1,2", Some("faults")),
+    ] {
+        let (status, text) = check_small_lesson("look all on 1", task, solution);
+        assert_eq!(status, Some(i32::from(refused.is_some())), "{task}: {text}");
+        if let Some(line) = refused {
+            assert!(text.contains(&format!("refuses `{line}` from a student")), "{text}");
+        }
+    }
+}
+
+#[test]
+fn check_refuses_a_look_that_names_nothing() {
+    for (look, flaw) in [
+        ("look db.nope on 1,2 open ranges", "line 5: look: there is no table db.nope"),
+        ("look all on 7", "line 5: look: there is no store 7, only 1, 2, 3"),
+        ("look all on 1 open 77", "line 5: look: there is no Region 77"),
+    ] {
+        let (status, text) = check_small_lesson(look, "find out", "start store 1,2");
+        assert!(status == Some(1) && text.contains(flaw), "{text}");
+    }
+
+    let solution = "start store 1,2\nlook all on 7";
+    let (status, text) = check_small_lesson("look all on 1", "find out", solution);
+    assert!(status == Some(1) && text.contains("there is no store 7"), "{text}");
+}
+
 #[test]
 fn verify_takes_a_course_as_file_or_link_and_does_not_check_what_it_lacks() -> Result<()> {
     const OWN: &str = "../../../tests/inputs/own-course";

@@ -23,7 +23,8 @@
 
 use std::fmt;
 
-use sim::{RegionId, Release, StoreId};
+use sim::{Cluster, RegionId, Release, StoreId};
+use text::text;
 
 use super::reader::append_text;
 use super::{Step, Text};
@@ -136,6 +137,36 @@ impl SceneSpec {
         }
         words.expect_end()?;
         Ok(scene)
+    }
+
+    /// A message for each store, table or Region that the line names, but that `cluster` does not
+    /// have. A table or Region of the initial setup is accepted, even if it is gone by now.
+    pub fn missing_subjects(&self, cluster: &Cluster) -> Vec<Text> {
+        let mut missing = Vec::new();
+        for store in self.stores.iter().filter(|store| cluster.store(**store).is_none()) {
+            let ids: Vec<_> = cluster.stores().map(|store| store.id().to_string()).collect();
+            let known = ids.join(", ");
+            missing.push(Text::from_fn(|lang| text!(lang, "look-no-store", store, known)));
+        }
+
+        if let SceneSubject::Tables(names) = &self.subject {
+            for name in names {
+                let is_in_setup = cluster.setup().tables.iter().any(|table| table.name == *name);
+                if !is_in_setup && cluster.tidb().table(name).is_none() {
+                    missing.push(Text::from_fn(|lang| text!(lang, "look-no-table", name)));
+                }
+            }
+        }
+
+        if let Some(region) = self.open_region {
+            let is_in_setup = cluster.setup().regions.iter().any(|setup| setup.region.id == region);
+            let exists_now =
+                cluster.newest_region(region).is_some() || cluster.pd().region(region).is_some();
+            if !is_in_setup && !exists_now {
+                missing.push(Text::from_fn(|lang| text!(lang, "look-no-region", region)));
+            }
+        }
+        missing
     }
 }
 

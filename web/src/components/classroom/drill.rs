@@ -1,6 +1,7 @@
 //! An on-call drill: the student gets a ticket, names the cause and repairs the cluster without
 //! seeing its picture. This file has the drill's panel, and the terminal that replaces the picture.
 
+use course::hidden::PARTITION_CAUSE;
 use scenario::Attempt;
 use yew::{Callback, Html, classes, html};
 
@@ -19,7 +20,7 @@ use crate::components::{send_if_some, send_on_event, with_inline_code};
 use crate::model::Model;
 use crate::model::choices::classroom::debrief::DebriefMsg;
 use crate::model::choices::classroom::drill::{
-    DrillMsg, DrillState, DrillSymptoms, PARTITION_CAUSE, has_repaired_or_harmed,
+    DrillMsg, DrillState, DrillSymptoms, has_repaired_or_harmed,
 };
 use crate::model::choices::classroom::lesson::STAGE_ID;
 use crate::model::messages::Msg;

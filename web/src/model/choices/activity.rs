@@ -7,9 +7,7 @@ use scenario::story::InputMode;
 use scenario::{Request, RunInput};
 
 use super::classroom::CoursePage;
-use super::classroom::drill::{
-    DrillMsg, DrillState, refusal_in_drill, refusal_on_call, refusal_while_hidden,
-};
+use super::classroom::drill::{DrillMsg, DrillState};
 use super::classroom::lesson::{LessonMsg, LessonStage, LessonState};
 use super::overlays::OverlayMsg;
 use super::sheet::SheetKind;
@@ -119,16 +117,9 @@ impl Activity<'_> {
         if !self.hides_cluster() {
             return Admission::Accept;
         }
-        let has_drill_rules = matches!(self, Activity::Drill(..)) || self.is_drill_like_task();
+        let named_cause = session.run().named_cause();
         for request in requests {
-            let reason = if has_drill_rules {
-                refusal_in_drill(request, session.run().named_cause())
-            } else if self.ends_with_debrief() {
-                refusal_on_call(request)
-            } else {
-                refusal_while_hidden(request)
-            };
-            if let Some(reason) = reason {
+            if let Some(reason) = course::hidden::refusal(&session.scenario, request, named_cause) {
                 return Admission::Refuse(request, reason);
             }
         }

@@ -2,6 +2,7 @@
 
 use course::class::{AcceptedLessons, Assessment, ResultsTable, Submission};
 use course::drill::{CommandRating, DrillKey};
+use course::hidden::{self, PARTITION_CAUSE};
 use course::{Lesson, ProgressStatus};
 use scenario::story::InputMode;
 use view::guide::{toggle_stores, top_actions};
@@ -14,7 +15,7 @@ use super::*;
 use crate::model::choices::classroom::CoursePage;
 use crate::model::choices::classroom::answers::ReplayBudget;
 use crate::model::choices::classroom::debrief::DebriefMsg;
-use crate::model::choices::classroom::drill::{DrillMsg, PARTITION_CAUSE, refusal_in_drill};
+use crate::model::choices::classroom::drill::DrillMsg;
 use crate::model::choices::classroom::editor::{
     CheckState, DraftField, EXAMPLE, EditorMsg, LessonEditor,
 };
@@ -362,9 +363,14 @@ fn a_drill_refuses_the_simulators_commands_and_takes_its_own_solutions() {
     );
 
     for id in library::DRILLS {
-        let steps = library::load(id).expect("it is listed").steps;
-        for line in steps.iter().filter(|step| step.optional).flat_map(|step| &step.lines) {
-            assert_eq!(refusal_in_drill(&line.request, Some(id)), None, "{id}: {}", line.request);
+        let drill = library::load(id).expect("it is listed");
+        for line in drill.steps.iter().filter(|step| step.optional).flat_map(|step| &step.lines) {
+            assert_eq!(
+                hidden::refusal(&drill, &line.request, Some(id)),
+                None,
+                "{id}: {}",
+                line.request
+            );
         }
     }
 }
