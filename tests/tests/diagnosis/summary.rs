@@ -178,10 +178,13 @@ fn the_next_step_for_disks_that_the_data_fills_adds_stores() {
 
 #[test]
 fn the_next_step_for_a_store_that_died_on_a_full_disk_frees_space() {
+    let with_tiflash = "store 1,3,4 tikv\nstore 2 tiflash\ntable db.t tiflash 1 available";
     let commands = "fill disk of 2 to 100%; wait 1m; stop store 2; wait 1m";
-    let report = short(&Situation::after(THREE, commands).without_logs());
-    assert!(report.contains("reported a full disk"), "{report}");
-    assert!(first_line(next(&report)).contains("Free space"), "{report}");
+    for setup in [THREE, with_tiflash] {
+        let report = short(&Situation::after(setup, commands).without_logs());
+        assert!(report.contains("reported a full disk"), "{report}");
+        assert!(first_line(next(&report)).contains("Free space"), "{report}");
+    }
 }
 
 #[test]

@@ -1,10 +1,12 @@
 //! Whether a store's disk is low on space or full, by the rules of PD and TiKV.
 
 use cluster_snapshot::{Snapshot, Store};
-use sim::disk::{DiskSpace, GIB};
+use sim::disk::{DiskSpace, DiskUsage, GIB};
 use sim::health::SpaceState;
 use sim::pd::records::store_load::is_low_space;
 use sim::{ScheduleConfig, StoreId};
+
+use super::is_heard;
 
 /// A Region count too high for PD's exception from `low-space-ratio` for stores with few Regions.
 const MANY_REGIONS: u64 = u64::MAX;
@@ -31,6 +33,11 @@ pub(crate) fn space_state(snapshot: &Snapshot, store: &Store, disk: DiskSpace) -
     let is_small = disk.capacity_mib <= 10 * GIB;
     if is_small && 20 * disk.available_mib > disk.capacity_mib {
         return if is_low { SpaceState::Low } else { SpaceState::Enough };
+    }
+    // TiFlash keeps replicating on a full disk only while it runs. Once it is silent, the disk may
+    // be why, and may keep it from starting (tiflash#6360).
+    if is_heard(snapshot, store) == Some(false) && disk.usage() != DiskUsage::Normal {
+        return SpaceState::Full;
     }
     SpaceState::from_disk(disk, store.meta.engine, is_low)
 }
