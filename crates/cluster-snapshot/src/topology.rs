@@ -31,6 +31,11 @@ pub struct Topology {
 }
 
 impl Topology {
+    /// The nodes of one role, with their IDs.
+    pub fn nodes_of(&self, role: TiupRole) -> impl Iterator<Item = (&String, &TiupNode)> {
+        self.nodes.iter().filter(move |(_, node)| node.role() == Some(role))
+    }
+
     /// Whether the files have rows, but only from outputs that are filtered or cut.
     pub fn is_partial(&self) -> bool {
         self.scope.is_some_and(|scope| scope < DisplayScope::All)
@@ -196,6 +201,41 @@ impl Snapshot {
         let has_all_roles =
             *scope == Some(DisplayScope::All) && has_role(TiupRole::Pd) && has_role(TiupRole::Tikv);
         has_all_roles || stores().any(|store| store.node.is_some())
+    }
+
+    /// Whether the files have stores or Regions. PD lists those only while it has a leader.
+    pub fn has_lists_of_pd(&self) -> bool {
+        !self.stores.is_empty() || !self.regions.is_empty()
+    }
+
+    /// The PD nodes whose state in TiUP's list contradicts PD's own answers. The rows have no time,
+    /// so nothing tells which side is right.
+    pub fn disputed_pd_nodes(&self) -> Vec<&String> {
+        let members = &self.pd_members;
+        let has_answered = self.has_lists_of_pd()
+            || !self.listed_pd_members.is_empty()
+            || members.values().any(|is_up| *is_up);
+        // The reader leaves the members empty if the rows deny the majority of a PD that answers.
+        // A node that is no member proves nothing, unless TiUP knows them all by other addresses.
+        let has_all_members = self.topology.nodes_of(TiupRole::Pd).count() >= members.len();
+        let denies_all = has_all_members && self.are_all_pd_nodes_down();
+        let denies_majority = has_answered && (members.is_empty() || denies_all);
+        let is_disputed = |(id, node): &(&String, &TiupNode)| match members.get(*id) {
+            Some(true) => node.is_down(),
+            Some(false) => node.is_up(),
+            None => node.is_down() && denies_majority,
+        };
+        self.topology.nodes_of(TiupRole::Pd).filter(is_disputed).map(|(id, _)| id).collect()
+    }
+
+    /// Whether TiUP has reached no node of a PD that answers. Its list may then be from a machine
+    /// that is cut off from the cluster, so none of its rows shows a fault.
+    pub fn is_tiup_cut_off(&self) -> bool {
+        self.are_all_pd_nodes_down() && !self.disputed_pd_nodes().is_empty()
+    }
+
+    fn are_all_pd_nodes_down(&self) -> bool {
+        self.topology.nodes_of(TiupRole::Pd).all(|(_, node)| node.is_down())
     }
 
     /// The store that TiUP's node `id` runs, if PD lists it.

@@ -16,6 +16,7 @@ mod recovery_output;
 mod ordinary_input;
 mod contradictions;
 mod costs;
+mod disputed_members;
 mod earned;
 mod failed_cures;
 mod gates;

@@ -104,10 +104,11 @@ impl Reader {
     pub fn finish(mut self) -> Snapshot {
         // Stores and Regions depend on each other. Merging Regions needs the stores' engines and
         // states, so the stores are merged first, and completed once the Regions are known.
-        std::mem::take(&mut self.pd_members).finish(&mut self.snapshot);
         self.stores.merge(&mut self.snapshot);
         let regions_from_rows = self.finish_regions();
         self.stores.finish(&mut self.snapshot);
+        std::mem::take(&mut self.pd_members).finish(&mut self.snapshot);
+        self.stores.add_unmatched_tiup_nodes(&mut self.snapshot);
         self.add_log_positions();
 
         let Reader { mut snapshot, recoveries, .. } = self;

@@ -41,8 +41,7 @@ impl MemberDifferences {
     /// the same nodes by different addresses.
     pub(crate) fn from_snapshot(snapshot: &Snapshot) -> MemberDifferences {
         let topology = &snapshot.topology;
-        let nodes = topology.nodes.iter().filter(|(_, node)| node.role() == Some(TiupRole::Pd));
-        let nodes: SortedSet<&String> = nodes.map(|(id, _)| id).collect();
+        let nodes: SortedSet<&String> = topology.nodes_of(TiupRole::Pd).map(|(id, _)| id).collect();
         // Without `pd-ctl health`, `pd_members` is only a copy of TiUP's rows.
         let members: SortedSet<&String> = if snapshot.listed_pd_members.is_empty() {
             snapshot.pd_members.keys().collect()

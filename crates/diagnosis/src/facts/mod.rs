@@ -33,7 +33,7 @@ pub(crate) mod tiup_nodes;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-use cluster_snapshot::{Problem, Snapshot, Store};
+use cluster_snapshot::{PartialList, Problem, Snapshot, Store};
 use sim::event::RecoveryStage;
 use sim::health::{
     Facts, LeaderState, PeerFacts, RegionFacts, SchedulingFacts, StoreFacts, StoreRecordState,
@@ -59,8 +59,6 @@ use self::tiflash_rules::rule_for_table;
 
 /// Converts a snapshot into the facts that the health rules read.
 pub fn from_snapshot(snapshot: &Snapshot) -> Facts<'_> {
-    // Any list of stores or Regions proves that PD serves. Their absence proves nothing.
-    let has_pd_answered = !snapshot.stores.is_empty() || !snapshot.regions.is_empty();
     let tables = table_facts(snapshot);
     // The newest heartbeat of any store is taken as the current time. If no store is Up, even the
     // newest one is old, so the current time is unknown.
@@ -77,7 +75,8 @@ pub fn from_snapshot(snapshot: &Snapshot) -> Facts<'_> {
             .version()
             .map(|_| snapshot.release().unwrap_or(Release::V5_0_0Rc).behaviors()),
         now_ms: snapshot.now_ms,
-        is_pd_serving: has_pd_answered.then_some(true),
+        // Any list of stores or Regions proves that PD serves. Their absence proves nothing.
+        is_pd_serving: snapshot.has_lists_of_pd().then_some(true),
         is_pd_handing_over: false,
         pd_members: pd_member_counts(snapshot),
         has_pd_leader: has_pd_leader(snapshot),
@@ -177,9 +176,14 @@ fn has_pd_leader(snapshot: &Snapshot) -> bool {
     // Members that share an address may all be running, so their count proves no outage.
     let mut shared = snapshot.shared_pd_addresses.keys();
     let may_be_miscounted = shared.any(|address| snapshot.pd_members.get(address) == Some(&true));
+    // The members that a partial list leaves out may be those that have answered.
+    let may_be_unlisted = snapshot.is_partial(PartialList::PdMembers) && snapshot.has_lists_of_pd();
     // Only a PD with a leader lists its members without their health. With their health, a leader
     // is known only if TiUP's rows show one.
-    snapshot.shows_pd_leader || snapshot.pd_members.is_empty() || may_be_miscounted
+    snapshot.shows_pd_leader
+        || snapshot.pd_members.is_empty()
+        || may_be_miscounted
+        || may_be_unlisted
 }
 
 /// Whether `isolation-level` is set, but missing from the default placement rule. Before 6.5.6,

@@ -7,7 +7,8 @@ use sim::sorted::SortedMap;
 use sim::store::{Engine, StoreStatus};
 use sim::tiup::TiupRole;
 
-/// The down nodes, by their IDs, that the findings about stores and PD's members do not cover.
+/// The down nodes, by their IDs, that the findings about stores and PD's members do not cover. The
+/// rows that PD's own answers put in doubt are a problem of the files instead.
 pub(crate) fn unexplained(snapshot: &Snapshot) -> impl Iterator<Item = (&String, &TiupNode)> {
     let members = &snapshot.pd_members;
     // TiUP gets the states of stores from PD.
@@ -28,20 +29,22 @@ pub(crate) fn unexplained(snapshot: &Snapshot) -> impl Iterator<Item = (&String,
         }
         Some(TiupRole::Tidb) | None => false,
     };
-    snapshot
-        .topology
-        .nodes
-        .iter()
-        .filter(move |(id, node)| node.is_down() && !is_explained(id, node))
+    let is_cut_off = snapshot.is_tiup_cut_off();
+    let disputed_members = snapshot.disputed_pd_nodes();
+    snapshot.topology.nodes.iter().filter(move |(id, node)| {
+        node.is_down() && !is_cut_off && !disputed_members.contains(id) && !is_explained(id, node)
+    })
 }
 
-/// Those of them whose store or member PD counts on. The files do not tell which side is right.
+/// The down nodes whose store or member PD counts on. The files do not tell which side is right.
 pub(crate) fn disputed(snapshot: &Snapshot) -> Vec<&String> {
-    let is_up_in_pd = |id: &&String| match snapshot.store_of_node(id) {
-        Some(store) => store.status != Some(StoreStatus::Tombstone),
-        None => snapshot.pd_members.get(*id) == Some(&true),
+    let has_store_in_service = |id: &&String| {
+        snapshot.store_of_node(id).is_some_and(|store| store.status != Some(StoreStatus::Tombstone))
     };
-    unexplained(snapshot).map(|(id, _)| id).filter(is_up_in_pd).collect()
+    let mut nodes = snapshot.disputed_pd_nodes();
+    nodes.retain(|id| snapshot.topology.nodes[*id].is_down());
+    nodes.extend(unexplained(snapshot).map(|(id, _)| id).filter(has_store_in_service));
+    nodes
 }
 
 /// The nodes of the finding `NodeDown`, or else those of `OtherNodeDown`.
@@ -56,7 +59,7 @@ pub(crate) fn nodes_of(
 /// Whether TiUP lists nodes of a role, and all of them are down.
 pub(crate) fn is_role_down(snapshot: &Snapshot, role: &str) -> bool {
     let nodes = || snapshot.topology.nodes.values().filter(|node| node.role_name == role);
-    nodes().next().is_some() && nodes().all(TiupNode::is_down)
+    nodes().next().is_some() && nodes().all(TiupNode::is_down) && !snapshot.is_tiup_cut_off()
 }
 
 /// A role that every client needs, and whose nodes are all down.

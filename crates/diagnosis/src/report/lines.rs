@@ -271,7 +271,10 @@ pub(super) fn add_next_step<'a>(
     lines.add(indent, LineStyle::Prose, text!(lang, "next-labeled", label, note));
 
     match next {
-        NextStep::Wait(_) | NextStep::ReplaceFiles | NextStep::AwaitReports => {}
+        NextStep::Wait(_)
+        | NextStep::ReplaceFiles
+        | NextStep::AwaitReports
+        | NextStep::SettleDispute => {}
         NextStep::AddOutput => {
             for command in report.missing_commands() {
                 lines.add(command_indent, LineStyle::Command, command);

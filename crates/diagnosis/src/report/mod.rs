@@ -156,8 +156,8 @@ impl<'a> Report<'a> {
             muted: Vec::new(),
         };
         // A file that is unreadable or cut off may have shown a fault, which rules out "healthy".
-        // So may the rows that a list of PD's members leaves out.
-        if !report.allows_all_clear() || missing_input.needs_members {
+        // So may the rows that a list of PD's members leaves out, or that PD contradicts.
+        if !report.allows_all_clear() || missing_input.needs_members || report.is_pd_disputed() {
             report.health = report.health.max(Health::Unknown);
         }
         report
@@ -192,6 +192,11 @@ impl<'a> Report<'a> {
         self.read_all_files
             && !self.snapshot.problems.iter().any(Problem::is_cut_list)
             && self.findings.iter().all(|finding| finding.code != Code::ToolError)
+    }
+
+    /// Whether TiUP's list contradicts PD's own answers about PD's members.
+    fn is_pd_disputed(&self) -> bool {
+        self.problems.iter().any(|problem| matches!(problem, ReportProblem::DisputedPdNodes(_)))
     }
 
     /// Adds a notice if the files are old at `now_ms`, in milliseconds since the Unix epoch.
@@ -265,6 +270,7 @@ impl<'a> Report<'a> {
             .filter(|finding| !self.is_muted(finding))
             .map(|finding| finding.code.severity());
         let knows_enough = self.allows_all_clear()
+            && !self.is_pd_disputed()
             && self.snapshot.is_complete()
             && self.unchecked.iter().all(|subject| !subject.is_essential);
         // Muting can only improve the health, which is ordered from best to worst.
@@ -340,6 +346,7 @@ impl<'a> Report<'a> {
             Health::Healthy if self.has_lost_data => text!(lang, "diagnosis-healthy-after-loss"),
             Health::Healthy => text!(lang, "diagnosis-healthy"),
             Health::Unknown if self.awaits_new_pd_leader() => text!(lang, "diagnosis-new-leader"),
+            Health::Unknown if self.is_pd_disputed() => text!(lang, "diagnosis-unknown-disputed"),
             Health::Unknown => text!(lang, "diagnosis-unknown"),
             Health::Degraded => text!(lang, "diagnosis-degraded", finding),
             Health::Unavailable => text!(lang, "diagnosis-unavailable", finding),

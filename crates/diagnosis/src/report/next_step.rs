@@ -24,6 +24,8 @@ pub enum NextStep<'a> {
     ReplaceFiles,
     /// Save the files again when PD has heard from all stores and Regions.
     AwaitReports,
+    /// Ask TiUP and PD again, because their answers contradict each other.
+    SettleDispute,
     /// Give the finding time to end.
     Wait(&'a Finding),
     /// Begin the finding's first cure, all of which can be undone.
@@ -39,6 +41,10 @@ impl<'a> NextStep<'a> {
         // The first line already says to wait for PD's new leader, and more output would not help.
         if report.awaits_new_pd_leader() {
             return None;
+        }
+        // More files would not end the contradiction, and PD may be unable to give any.
+        if report.health == Health::Unknown && report.is_pd_disputed() {
+            return Some(NextStep::SettleDispute);
         }
         let add_output = NextStep::for_missing_input(report);
 
@@ -113,7 +119,10 @@ impl<'a> NextStep<'a> {
     /// The finding that the step is for.
     pub fn finding(self) -> Option<&'a Finding> {
         match self {
-            NextStep::AddOutput | NextStep::ReplaceFiles | NextStep::AwaitReports => None,
+            NextStep::AddOutput
+            | NextStep::ReplaceFiles
+            | NextStep::AwaitReports
+            | NextStep::SettleDispute => None,
             NextStep::Wait(finding) | NextStep::Run(finding) | NextStep::Decide(finding) => {
                 Some(finding)
             }
@@ -148,6 +157,7 @@ impl<'a> NextStep<'a> {
                 text!(lang, "next-add-output", count = report.missing_commands().len())
             }
             NextStep::ReplaceFiles => replacement_advice(report),
+            NextStep::SettleDispute => text!(lang, "next-settle-dispute"),
             NextStep::AwaitReports => await_reports_step().instruction(lang),
             NextStep::Wait(finding) if finding.prognosis == Prognosis::ByItself => {
                 text!(lang, "next-wait")

@@ -25,6 +25,8 @@ pub enum ReportProblem {
     SameGaps,
     /// PD counts far fewer Regions on these running stores than it lists for them.
     LowCounts(Vec<StoreId>),
+    /// TiUP's list contradicts PD's own answers about these nodes of PD.
+    DisputedPdNodes(Vec<String>),
 }
 
 impl ReportProblem {
@@ -38,6 +40,9 @@ impl ReportProblem {
             Self::SameGaps => text!(lang, "motion-same-gaps"),
             Self::LowCounts(stores) => {
                 text!(lang, "diagnosis-low-counts", stores = short_list(lang, stores))
+            }
+            Self::DisputedPdNodes(nodes) => {
+                text!(lang, "diagnosis-disputed-pd", nodes = short_list(lang, nodes))
             }
         }
     }
@@ -78,6 +83,10 @@ pub(super) fn find_problems(
         }
     }
 
+    let disputed: Vec<String> = snapshot.disputed_pd_nodes().into_iter().cloned().collect();
+    if !disputed.is_empty() {
+        problems.push(ReportProblem::DisputedPdNodes(disputed));
+    }
     let undercounted = UndercountedStores::from_snapshot(snapshot).ids();
     if !undercounted.is_empty() {
         problems.push(ReportProblem::LowCounts(undercounted));

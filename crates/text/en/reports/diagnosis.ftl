@@ -5,6 +5,7 @@
 diagnosis-healthy = Healthy. No fault was found in these files
 diagnosis-healthy-after-loss = Healthy now, but an unsafe recovery has lost data
 diagnosis-unknown = Unknown. These files are not enough to judge the cluster’s health
+diagnosis-unknown-disputed = Unknown. TiUP’s list of nodes contradicts PD’s own answers
 diagnosis-degraded = Degraded: { $finding }
 diagnosis-unavailable = Unavailable: { $finding }
 diagnosis-has-majority = Every Region has its majority. Do not run `unsafe remove-failed-stores`
@@ -27,6 +28,7 @@ diagnosis-as-of = As of { $time }
 diagnosis-as-of-old = As of { $time }, over an hour ago
 diagnosis-old = The latest heartbeat in these files is more than an hour old. The cluster may have changed since then
 diagnosis-low-counts = PD counts far fewer Regions than it lists for these stores: { $stores }. Unless the files are from different times, the likely cause is pd#9657: after an unsafe recovery, PD 6.5 or later, until the fix in 26.3, can leave Regions out of `region_count` and `region store`. Take neither as proof that a store is empty
+diagnosis-disputed-pd = `tiup cluster display` and PD’s own answers disagree on whether these members of PD are up: { $nodes }. The files may be from different times, or the network may keep one side from reaching the members
 diagnosis-muted = muted
 diagnosis-same-cure = The same steps as under [{ $code }]
 diagnosis-many-regions = Region { $first } and others, which `--json` lists

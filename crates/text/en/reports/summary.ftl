@@ -80,6 +80,7 @@ next-add-output = { $count ->
 }
 next-replace-files = Diagnose again with a whole, readable copy of { $files }
 next-unpack = Unpack { $files }, and diagnose the unpacked files
+next-settle-dispute = Run `pd-ctl health` and `tiup cluster display` again, on a machine that can reach PD, and diagnose with the new output in place of the old. If PD no longer answers, leave out its earlier answers
 next-only-if = { $condition }, { $advice }
 decide-recover = give up the failed stores, all at once
 decide-give-up = take the lost stores offline, so that PD replaces their replicas

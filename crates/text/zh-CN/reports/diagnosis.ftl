@@ -5,6 +5,7 @@
 diagnosis-healthy = 健康。在这些文件中没有发现故障
 diagnosis-healthy-after-loss = 目前健康，但 unsafe recovery 丢失了数据
 diagnosis-unknown = 未知。仅凭这些文件无法判断集群状态
+diagnosis-unknown-disputed = 未知。TiUP 的节点列表与 PD 自身的应答相矛盾
 diagnosis-degraded = 部分异常：{ $finding }
 diagnosis-unavailable = 不可用：{ $finding }
 diagnosis-has-majority = 每个 Region 都有多数派。不要运行 `unsafe remove-failed-stores`
@@ -27,6 +28,7 @@ diagnosis-as-of = 数据时间 { $time }
 diagnosis-as-of-old = 截至 { $time }，已超过一小时
 diagnosis-old = 按最新的心跳时间看，这些文件已保存超过一小时，集群状态可能已经变化
 diagnosis-low-counts = PD 为这些 store 统计的 Region 数远少于它列出的数量：{ $stores }。除非文件保存于不同时间，否则原因很可能是 pd#9657：unsafe recovery 之后，6.5 起、26.3 之前的 PD 可能在 `region_count` 和 `region store` 中遗漏 Region。不要据此认定 store 为空
+diagnosis-disputed-pd = `tiup cluster display` 与 PD 自身的应答对以下 PD 成员是否正常的说法不一致：{ $nodes }。文件可能保存于不同时间，也可能有一方因网络问题连不上这些成员
 diagnosis-muted = 已静音
 diagnosis-same-cure = 与 [{ $code }] 中的步骤相同
 diagnosis-many-regions = Region { $first } 等，完整列表见 `--json`

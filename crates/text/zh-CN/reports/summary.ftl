@@ -68,6 +68,7 @@ next-add-output = { $count ->
 }
 next-replace-files = 请提供 { $files } 的完整、可读的副本，然后重新诊断
 next-unpack = 请解压 { $files }，再诊断解压出的文件
+next-settle-dispute = 请在能连上 PD 的机器上重新运行 `pd-ctl health` 和 `tiup cluster display`，用新的输出替换旧的输出后再诊断。如果 PD 已不再应答，请去掉它先前的应答
 next-only-if = { $condition }：{ $advice }
 decide-recover = 一次性放弃所有故障 store
 decide-give-up = 下线丢失的 store，让 PD 替换其上的副本

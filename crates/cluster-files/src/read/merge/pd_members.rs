@@ -1,7 +1,10 @@
-//! Merges what pd-ctl and TiUP say about the members of the PD cluster. PD's own list decides who
-//! is a member, because TiUP also shows nodes that have never joined.
+//! Merges what pd-ctl and TiUP say about the members of the PD cluster. PD's own answers decide who
+//! is a member and who is healthy: TiUP also shows nodes that have never joined, and shows a member
+//! as Down if it merely cannot reach it.
 
 use std::collections::{BTreeMap, BTreeSet};
+
+use sim::health::has_pd_majority;
 
 use crate::read::syntax::json::Value;
 use crate::read::tiup_cluster::tiup::DisplayedNode;
@@ -135,7 +138,8 @@ impl PdMemberMerger {
         self.best_rows = self.best_rows.max(rows);
     }
 
-    /// Moves the members into the snapshot. TiUP's rows stand in if `pd-ctl health` is missing.
+    /// Moves the members into the snapshot, which has its stores and Regions. TiUP's rows stand in
+    /// if `pd-ctl health` is missing.
     pub(crate) fn finish(self, snapshot: &mut Snapshot) {
         let PdMemberMerger { mut health, listed, unstarted, mut tiup_rows, has_leader_row, .. } =
             self;
@@ -148,15 +152,17 @@ impl PdMemberMerger {
             } else {
                 certainty = self.best_rows;
             }
-            health = tiup_rows;
-            snapshot.shows_pd_leader |= has_leader_row;
-        } else {
-            // Both tools have to agree that a member is Up.
-            for (address, is_up) in &mut health {
-                if tiup_rows.get(address) == Some(&false) {
-                    *is_up = false;
-                }
+            // Only a PD with a majority answers with lists. If the rows deny that majority, the
+            // members' health is unknown. One row of a partial list denies nothing.
+            let up = tiup_rows.values().filter(|is_up| **is_up).count();
+            let is_sample = certainty == PdRows::Partial && tiup_rows.len() == 1;
+            let denies_majority =
+                !has_leader_row && !is_sample && !has_pd_majority(up, tiup_rows.len());
+            let has_answered = snapshot.has_lists_of_pd() || !listed.is_empty();
+            if !(denies_majority && has_answered) {
+                health = tiup_rows;
             }
+            snapshot.shows_pd_leader |= has_leader_row;
         }
         if !health.is_empty() {
             if certainty == PdRows::Partial || listed.len() > health.len() {

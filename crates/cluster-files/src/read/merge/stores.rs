@@ -56,7 +56,6 @@ impl StoreMerger {
         let mut differing = self.merge_descriptions(snapshot);
         let disagreements = self.apply_tiup_nodes(&mut snapshot.stores);
         differing.extend(disagreements.other);
-        self.add_unmatched_tiup_nodes(snapshot);
         self.fill_topology(snapshot);
 
         if !disagreements.about_liveness.is_empty() {
@@ -155,11 +154,11 @@ impl StoreMerger {
 
     /// Records in `snapshot.nodes` the TiUP nodes that are not Up and match no store, since they
     /// may be failed stores that a partial list omits. Records none if the list of stores is
-    /// complete, or if PD is down: TiUP gets the nodes' states from PD.
-    fn add_unmatched_tiup_nodes(&self, snapshot: &mut Snapshot) {
+    /// complete, or if TiUP has not reached PD, from which it gets the nodes' states.
+    pub(crate) fn add_unmatched_tiup_nodes(&self, snapshot: &mut Snapshot) {
         let members = &snapshot.pd_members;
         let is_pd_down = !members.is_empty() && members.values().all(|is_up| !is_up);
-        if self.has_complete_list || is_pd_down {
+        if self.has_complete_list || is_pd_down || snapshot.is_tiup_cut_off() {
             return snapshot.nodes.clear();
         }
         for row in self.tiup_nodes.iter().filter(|row| row.node.engine().is_some()) {

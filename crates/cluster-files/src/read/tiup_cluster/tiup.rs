@@ -133,6 +133,16 @@ fn parse_data_dir(row: &str) -> Option<String> {
     words.next()?.starts_with('/').then(|| crate::read::to_printable(data_dir))
 }
 
+/// A word of the column `Status`. Early releases of TiUP, such as 1.0.4, have words of their own
+/// for the members of PD. TiUP: `meta/topology.go:PDSpec.Status`.
+fn parse_status(word: &str) -> Option<StoreStatus> {
+    match word {
+        "Healthy" => Some(StoreStatus::Up),
+        "Unhealthy" => Some(StoreStatus::Down),
+        _ => StoreStatus::ALL.into_iter().find(|status| status.name() == word),
+    }
+}
+
 fn has_port(id: &str) -> bool {
     id.rsplit_once(':').is_some_and(|(_, port)| port.parse::<u16>().is_ok())
 }
@@ -153,10 +163,9 @@ impl DisplayedNode {
         let ports = words.find(|word| are_ports(word) || (repeats_host && *word == port))?;
 
         let mut flags = words.flat_map(|word| word.split('|'));
-        let status = |word: &str| StoreStatus::ALL.into_iter().find(|status| status.name() == word);
         let node = TiupNode {
             role_name,
-            status: flags.find_map(status),
+            status: flags.find_map(parse_status),
             data_dir: parse_data_dir(line),
             is_prunable: false,
         };
