@@ -128,3 +128,48 @@ fn no_cure_replaces_a_write_node_and_the_others_keep_their_numbers() {
     let report = leaving.short();
     assert!(report.contains("store-offline:3") && !report.contains("store-offline:2"), "{report}");
 }
+
+/// The files of `SMALL` with one more store, with all rules.
+fn with_store(store: &str, commands: &str) -> Situation {
+    with_groups(Situation::after(&format!("{store}\n{SMALL}"), commands))
+}
+
+#[test]
+fn a_store_that_no_rule_can_use_gets_a_note_that_names_its_label() {
+    for (engine, label) in [("tikv", "exclusive"), ("tikv", "$mode"), ("tiflash", "exclusive")] {
+        let cluster = with_store(&format!("store 9 {engine} label {label} yes"), "wait 1m");
+
+        assert_eq!(cluster.finding(Code::StoreWithoutRule).stores, [StoreId(9)]);
+        assert_eq!(cluster.health(), Health::Healthy);
+        let report = cluster.short();
+        assert!(report.contains(&format!("The label `{label}` reserves")), "{report}");
+        assert_eq!(cluster.masked().finding(Code::StoreWithoutRule).stores, [StoreId(9)]);
+    }
+}
+
+#[test]
+fn a_store_that_the_constraints_exclude_gets_the_note_too() {
+    let rule = r#"{"group_id":"pd","id":"default","start_key":"","end_key":"","role":"voter","#
+        .to_owned()
+        + r#""count":3,"label_constraints":[{"key":"disk","op":"notIn","values":["hdd"]}]}"#;
+    let commands = format!("echo '[{rule}]' > r.json; {RULES} save --in r.json; wait 10m");
+    let cluster = with_store("store 9 tikv label disk hdd", &commands);
+
+    let [cause] = &cluster.causes(Code::StoreWithoutRule)[..] else { panic!("not one cause") };
+    assert!(cause.starts_with("The label constraints of every rule exclude TiKV 9"), "{cause}");
+}
+
+#[test]
+fn a_store_gets_no_note_if_a_rule_can_use_it_or_the_rules_are_unknown() {
+    let reserved = "store 7,8,9 tikv label exclusive yes";
+    let create = r#"CREATE PLACEMENT POLICY p CONSTRAINTS="[+exclusive=yes]""#;
+    let place = "ALTER TABLE shop.orders PLACEMENT POLICY = p";
+    let used = with_store(reserved, &format!("{create}; {place}"));
+    let mut unknown = with_store(reserved, "wait 1s");
+    unknown.files.retain(|(name, _)| name == "store.json" || name == "region.json");
+
+    // Neither has a rule for its TiFlash store, which is no reason for a note either.
+    for report in [used.printed(), unknown.printed()] {
+        assert!(!report.contains(Code::StoreWithoutRule.name()), "{report}");
+    }
+}

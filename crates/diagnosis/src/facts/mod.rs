@@ -29,6 +29,7 @@ pub mod store_contents;
 pub mod table_ids;
 pub(crate) mod tiflash_rules;
 pub(crate) mod tiup_nodes;
+pub(crate) mod unusable_stores;
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -109,6 +110,7 @@ pub fn from_snapshot(snapshot: &Snapshot) -> Facts<'_> {
         do_settings_disagree: !contradictions::disagreeing_settings(snapshot).is_empty(),
         leftover_tiflash_rules: contradictions::leftover_tiflash_rules(snapshot),
         stores_left_empty: Vec::new(),
+        stores_without_rule: Vec::new(),
         // It takes a second sample to show this.
         stores_with_stuck_work: Vec::new(),
         do_pd_members_differ: MemberDifferences::from_snapshot(snapshot).may_any_run(),
@@ -140,6 +142,7 @@ pub fn from_snapshot(snapshot: &Snapshot) -> Facts<'_> {
     let tombstone_nodes = contradictions::tombstone_nodes(snapshot, &facts);
     facts.nodes_to_prune = tombstone_nodes.into_iter().map(|(_, store)| store).collect();
     facts.stores_left_empty = balancing::stores_left_empty(snapshot, &facts);
+    facts.stores_without_rule = unusable_stores::stores_without_rule(snapshot, &facts);
     if let Some(recovery) = &mut facts.recovery {
         let damage = RecoveryDamage::from_snapshot(snapshot);
         recovery.affected_tables = damage.tables();

@@ -24,6 +24,8 @@ pub enum Cause {
     Isolation { rule: String, level: String, count: u64 },
     LowSpace(Vec<StoreId>),
     ReservedStores { rule: String, stores: Vec<StoreId>, labels: Vec<String> },
+    ReservedByLabel { label: String, stores: Vec<StoreId> },
+    MeetsNoConstraints(Vec<StoreId>),
     GroupOverridesTiflash { group: String, index: u64 },
     RuleOverridesTiflash { id: String },
     CheckerBug { rule: String, issues: Vec<&'static str> },
@@ -178,6 +180,12 @@ impl Cause {
             Self::ReservedStores { rule, stores, labels } => {
                 let labels = short_list(lang, labels);
                 text!(lang, "cause-reserved", rule, labels, stores = wording.stores(stores))
+            }
+            Self::ReservedByLabel { label, stores } => {
+                text!(lang, "cause-reserved-by-label", label, stores = wording.stores(stores))
+            }
+            Self::MeetsNoConstraints(stores) => {
+                text!(lang, "cause-meets-no-constraints", stores = wording.stores(stores))
             }
             Self::GroupOverridesTiflash { group, index } => {
                 text!(lang, "cause-group-overrides", group, index)

@@ -183,7 +183,7 @@ fn store_fact(context: ExplainContext<'_>, code: Code, id: StoreId) -> Option<St
             let ms = snapshot.now_ms?.saturating_sub(store?.started_ms?);
             Some(StoreFact::Uptime { ms: as_printed(ms) })
         }
-        Code::UnevenStores | Code::EmptyRegions => {
+        Code::UnevenStores | Code::EmptyRegions | Code::StoreWithoutRule => {
             context.facts.stores.get(&id)?.region_count.map(StoreFact::Replicas)
         }
         Code::StoreWithoutLeaders => Some(StoreFact::NoLeaders),

@@ -37,7 +37,7 @@ use self::regions::{key_gaps, outages, recovery_damage, replicas};
 use self::stores::rebuild::RebuildOutlook;
 use self::stores::{
     disks, down_nodes, failed_starts, given_up_stores, lack_of_room, network, rebuild,
-    refused_starts, silent_stores, states,
+    refused_starts, silent_stores, states, unusable_stores,
 };
 use self::tiflash::{compute_nodes, missing_tiflash};
 pub use self::traits::CodeTraits;
@@ -496,6 +496,7 @@ impl<'a> ExplainContext<'a> {
             Code::LimitZero => settings::explain_zero_limits(self),
             Code::EvictLeader => settings::explain_evict_leader(self, observation),
             Code::StoreWithoutLeaders => settings::explain_store_without_leaders(self),
+            Code::StoreWithoutRule => unusable_stores::explain(self, observation),
             Code::TombstoneKept => Explanation::new(Prognosis::WithOthers),
             Code::SlowStoreEvicted => Explanation::new(Prognosis::Unknown)
                 .cured_by([PlannedCommand::by_hand(note!("step-check-slow-store"))]),

@@ -46,6 +46,7 @@ impl CodeTraits {
             | Code::IsolationIgnored
             | Code::UnevenStores
             | Code::StoreWithoutLeaders
+            | Code::StoreWithoutRule
             | Code::GivenUpNodeDeployed
             | Code::NodeDown
             | Code::OtherNodeDown

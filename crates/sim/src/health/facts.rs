@@ -66,6 +66,8 @@ pub struct Facts<'a> {
     pub nodes_to_prune: Vec<Option<StoreId>>,
     /// The stores that balancing does not fill, because nearly all Regions are empty.
     pub stores_left_empty: Vec<StoreId>,
+    /// The stores that are Up in a real cluster's files, and that no placement rule can use.
+    pub stores_without_rule: Vec<StoreId>,
     /// The stores on which routine work has not advanced since an earlier sample.
     pub stores_with_stuck_work: Vec<StoreId>,
     /// Whether only one of PD and TiUP lists a PD node that is not known to be down.

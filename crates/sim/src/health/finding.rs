@@ -168,6 +168,8 @@ codes! {
     UnevenStores: "uneven-stores", Note;
     /// A running TiKV store has many voters, and leads no Region.
     StoreWithoutLeaders: "store-without-leaders", Note;
+    /// A store is Up, and its labels match no placement rule.
+    StoreWithoutRule: "store-without-rule", Note;
     /// PD lacks a scheduler that balances Regions or leaders.
     BalancerMissing: "balancer-missing", Note;
     /// A scheduler of PD is paused.

@@ -253,6 +253,8 @@ cause-no-store-joined = A starting store does not reach PD. A new cluster is boo
 cause-found-no-data = { $log } shows that { $store } was started, and found no data. Another start helps only if its data directory can be brought back
 cause-rule-stops-balancing = PD does not balance the replicas of a Region that lacks one for a rule, so new stores can stay empty
 cause-reserved = Rule { $rule } needs another store, but PD adds none of its replicas to a store with { $labels }. That rules out { $stores }
+cause-reserved-by-label = The label `{ $label }` reserves { $stores } for rules with a constraint on that label, and no such rule matches
+cause-meets-no-constraints = The label constraints of every rule exclude { $stores }
 cause-group-overrides = The rule group { $group } has `override` and the index { $index }, so PD ignores TiDB’s TiFlash rules for the keys that this group covers
 cause-rule-overrides = The rule tiflash/{ $id } has `override`, so PD ignores TiDB’s TiFlash rules for the keys that this rule covers
 cause-assumed-groups = The files do not show whether these rule groups override other rules: { $groups }. Add the output of `pd-ctl config placement-rules rule-bundle load --out=""`

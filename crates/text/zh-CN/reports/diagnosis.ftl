@@ -235,6 +235,8 @@ cause-no-store-joined = 正在启动的 store 连接不上 PD。新集群要等�
 cause-found-no-data = { $log } 显示 { $store } 启动过，但没有找到数据。只有找回其数据目录，再次启动才有用
 cause-rule-stops-balancing = Region 缺少规则要求的副本时，PD 不会均衡它的副本，因此新 store 可能一直为空
 cause-reserved = 规则 { $rule } 还需要一个 store，但 PD 不会把它的副本添加到带有 { $labels } 的 store 上，因此不能使用 { $stores }
+cause-reserved-by-label = label `{ $label }` 使 { $stores } 只能用于对该 label 有约束的规则，但没有这样的规则与之匹配
+cause-meets-no-constraints = 每条规则的 label 约束都排除了 { $stores }
 cause-group-overrides = 规则组 { $group } 设置了 `override`，且 index 为 { $index }，因此在该组覆盖的 key 范围内，PD 会忽略 TiDB 的 TiFlash 规则
 cause-rule-overrides = 规则 tiflash/{ $id } 设置了 `override`，因此在该规则覆盖的 key 范围内，PD 会忽略 TiDB 的 TiFlash 规则
 cause-assumed-groups = 文件没有表明这些规则组是否会覆盖其他规则：{ $groups }。请提供 `pd-ctl config placement-rules rule-bundle load --out=""` 的输出

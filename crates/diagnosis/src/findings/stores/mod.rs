@@ -12,3 +12,4 @@ pub mod rebuild;
 pub(crate) mod refused_starts;
 pub(crate) mod silent_stores;
 pub(crate) mod states;
+pub(crate) mod unusable_stores;

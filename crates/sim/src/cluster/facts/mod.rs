@@ -142,6 +142,7 @@ impl Cluster {
             do_settings_disagree: false,
             leftover_tiflash_rules: Vec::new(),
             stores_left_empty: Vec::new(),
+            stores_without_rule: Vec::new(),
             stores_with_stuck_work: Vec::new(),
             do_pd_members_differ: false,
             has_no_regions: false,

@@ -40,6 +40,9 @@ pub(super) fn check_notes<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
     for store in &cluster.stores_left_empty {
         sink(Case::on_store(Code::EmptyRegions, *store));
     }
+    for store in &cluster.stores_without_rule {
+        sink(Case::on_store(Code::StoreWithoutRule, *store));
+    }
     if let Some((_, stores)) = crowded_stores(cluster) {
         for store in stores {
             sink(Case::on_store(Code::UnevenStores, store));
