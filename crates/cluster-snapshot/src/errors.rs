@@ -2,6 +2,7 @@
 //! are out of the diagnosis's scope.
 
 use sim::StoreId;
+use sim::tiup::TiupRole;
 
 use crate::LogMessage;
 
@@ -39,6 +40,10 @@ const NO_PD_LEADER: &str = "pasted-no-pd-leader";
 const DATA_LOCKED: &str = "pasted-data-locked";
 const TOOL_PANIC: &str = "pasted-tool-panic";
 pub const STORE_MISMATCH: &str = "pasted-store-mismatch";
+const TIKV_PORT_TIMEOUT: &str = "pasted-port-timeout";
+const PD_PORT_TIMEOUT: &str = "pasted-pd-port-timeout";
+const TIDB_PORT_TIMEOUT: &str = "pasted-tidb-port-timeout";
+const TIFLASH_PORT_TIMEOUT: &str = "pasted-tiflash-port-timeout";
 const STORE_ZERO: &str = "pasted-store-zero";
 
 /// The error that a client gets for a write to a full store. client-go: `ErrTiKVDiskFull`.
@@ -65,10 +70,10 @@ static KNOWN_ERRORS: [KnownError; 32] = [
     error("pasted-refused", &["connect: connection refused"], NextInput::Nodes),
     error("pasted-unjoined-member", &["that has not joined successfully"], NextInput::Members),
     // TiUP names only the port. These are the default ones; TiKV's are 20160 to 20169.
-    error("pasted-port-timeout", &["timed out waiting for port 2016"], NextInput::TikvLog),
-    error("pasted-pd-port-timeout", &["timed out waiting for port 2379 "], NextInput::PdLog),
-    error("pasted-tidb-port-timeout", &["timed out waiting for port 4000 "], NextInput::TidbLog),
-    error("pasted-tiflash-port-timeout",
+    error(TIKV_PORT_TIMEOUT, &["timed out waiting for port 2016"], NextInput::TikvLog),
+    error(PD_PORT_TIMEOUT, &["timed out waiting for port 2379 "], NextInput::PdLog),
+    error(TIDB_PORT_TIMEOUT, &["timed out waiting for port 4000 "], NextInput::TidbLog),
+    error(TIFLASH_PORT_TIMEOUT,
         &["timed out waiting for port 9000 ", "timed out waiting for port 3930 "],
         NextInput::TiflashLog),
     error("pasted-other-port-timeout", &["timed out waiting for port"], NextInput::Nodes),
@@ -141,6 +146,17 @@ impl KnownError {
     /// The entry that a log message stands for.
     pub fn from_message(message: LogMessage) -> Option<&'static KnownError> {
         KNOWN_ERRORS.iter().find(|known| known.message() == message)
+    }
+
+    /// The role of the node, if the error says that TiUP has stopped waiting for its port.
+    pub fn timed_out_role(&self) -> Option<TiupRole> {
+        match self.key {
+            TIKV_PORT_TIMEOUT => Some(TiupRole::Tikv),
+            PD_PORT_TIMEOUT => Some(TiupRole::Pd),
+            TIDB_PORT_TIMEOUT => Some(TiupRole::Tidb),
+            TIFLASH_PORT_TIMEOUT => Some(TiupRole::Tiflash),
+            _ => None,
+        }
     }
 
     /// The log message under which a snapshot records this error.

@@ -12,6 +12,7 @@ mod arguments;
 mod before;
 mod consistency;
 mod placement;
+mod port_timeouts;
 mod recovery_output;
 mod ordinary_input;
 mod contradictions;

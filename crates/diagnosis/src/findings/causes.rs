@@ -5,6 +5,7 @@ use sim::disk::GIB;
 use sim::health::recovery::RecoveryObstacle;
 use sim::placement::LabelConstraint;
 use sim::store::Engine;
+use sim::tiup::TiupRole;
 use sim::{RegionId, StoreId, TableId};
 use text::{Lang, short_list, text};
 
@@ -139,6 +140,8 @@ pub enum Cause {
     PdLostData { cluster_id: u64 },
     NodesWithoutStore(Vec<String>),
     OtherRelease { deployed: String, running: String },
+    UpDespiteTimeout(TiupRole),
+    TiupAwaitsClosedPort,
 
     // Why a cure is missing, or needs care.
     RecoveryObstacle(RecoveryObstacle),
@@ -262,6 +265,10 @@ impl Cause {
                 store = wording.stores(&[*store]),
                 log = wording.log(log)
             ),
+            Self::UpDespiteTimeout(role) => {
+                text!(lang, "cause-up-despite-timeout", role = role.name())
+            }
+            Self::TiupAwaitsClosedPort => text!(lang, "cause-tiup-closed-port"),
             Self::NeedsReplacing => text!(lang, "cause-replace"),
             Self::CrashLoop { log, quote } => {
                 text!(lang, "cause-crash-loop", log = wording.log(log), quote)

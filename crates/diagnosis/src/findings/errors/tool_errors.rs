@@ -4,6 +4,7 @@ use cluster_snapshot::errors::{KnownError, NextInput};
 use sim::health::HealthFinding;
 use sim::health::log::LogMessage;
 
+use super::port_timeouts;
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::{DeployTask, is_kubernetes};
 use crate::facts::missing_input::MissingInput;
@@ -47,7 +48,8 @@ pub(crate) fn explain_tool_errors(
             steps.push(step);
         }
     }
-    Explanation::new(Prognosis::Unknown).cured_by(steps)
+    let causes = port_timeouts::causes(context, observation);
+    Explanation::new(Prognosis::Unknown).because(causes).cured_by(steps)
 }
 
 /// The input that tells more about a tool's error.
