@@ -4,7 +4,7 @@ use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 use tests::browser::Browser;
 use tests::manifest::{self, fixture, strings};
-use tests::page::{elapsed, ensure_no_errors, reload, wait_for_text};
+use tests::page::{DRAWN, elapsed, ensure_no_errors, reload, wait_for_text};
 
 pub(crate) fn fill_storage(browser: &Browser, items: &str) -> Result<()> {
     browser.visit("../404.html")?;
@@ -178,5 +178,57 @@ fn addresses_of_a_dial_show_it() -> Result<()> {
         browser.visit(&format!("../{}", address.trim()))?;
         wait_for_text(&browser, "body", title).with_context(|| address.clone())?;
     }
+    ensure_no_errors(&browser)
+}
+
+#[test]
+fn addresses_of_lessons_open_them() -> Result<()> {
+    let browser = Browser::blank()?;
+    let lessons = addresses(&fixture("98c86afc", "lesson-links.txt"));
+    ensure!(lessons.len() == 6, "not six lessons: {lessons:?}");
+    for address in lessons.iter().map(|address| address.trim()) {
+        let (_, id) = address.split_once("?lesson=").context("it names no lesson")?;
+        let lesson = course::Lesson::built_in(id).context("no such lesson")?;
+        browser.visit(&format!("../{address}"))?;
+        wait_for_text(&browser, ".lesson h1", &lesson.scenario(0)?.title.en)?;
+    }
+    ensure_no_errors(&browser)
+}
+
+#[test]
+fn a_frame_opens_on_key_ranges() -> Result<()> {
+    let browser = Browser::blank()?;
+    let frames = addresses(&fixture("98c86afc", "embed-addresses.txt"));
+    let tables = ["shop.orders", "shop.orders", "test.quiet", "blog.posts"];
+    ensure!(frames.len() == tables.len(), "not four frames: {frames:?}");
+    for (address, table) in frames.iter().zip(tables) {
+        browser.go("about:blank")?;
+        browser.visit(&format!("../{}", address.trim()))?;
+        browser.click_at(".poster-cover .poster-start")?;
+        let heading = if address.contains("lang=zh") {
+            format!("{table} 的行")
+        } else {
+            format!("Rows of {table}")
+        };
+        wait_for_text(&browser, DRAWN, &heading).with_context(|| address.clone())?;
+    }
+    ensure_no_errors(&browser)
+}
+
+#[test]
+fn an_own_lesson_has_key_ranges_a_remark_and_a_debrief() -> Result<()> {
+    let browser = Browser::blank()?;
+    let link = addresses(&fixture("98c86afc", "own-lesson-link.txt")).concat();
+    browser.visit(&format!("../{}", link.trim()))?;
+    wait_for_text(&browser, ".lesson h1", "Night call: <one> & \"two\" café")?;
+    wait_for_text(&browser, DRAWN, "Rows of shop.orders")?;
+
+    browser.test_id("lesson-continue")?.click()?;
+    browser.find("[data-testid=reality] summary")?.click()?;
+    wait_for_text(&browser, "[data-testid=reality]", "has <many> more Regions & stores")?;
+
+    browser.test_id("to-task")?.click()?;
+    browser.click_at("[data-testid=open-debrief]")?;
+    browser.test_id("debrief")?;
     ensure_no_errors(&browser)
 }
