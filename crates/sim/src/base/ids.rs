@@ -45,9 +45,10 @@ impl PdMemberId {
     /// The members with which every simulated PD begins.
     pub const ALL: [PdMemberId; 3] = [PdMemberId(1), PdMemberId(2), PdMemberId(3)];
 
-    /// Every member that a simulated PD can have: those that can be added, then the initial ones.
+    /// Every member that a simulated PD can have, in the order in which new members get their
+    /// names. The last two only take the places of lost machines.
     pub fn possible() -> impl Iterator<Item = PdMemberId> {
-        [4, 5, 6].map(PdMemberId).into_iter().chain(PdMemberId::ALL)
+        [4, 5, 6, 1, 2, 3, 7, 8].map(PdMemberId).into_iter()
     }
 
     /// The member with this name, which is also that of its host.

@@ -320,9 +320,9 @@ impl Cluster {
         let mut taken: Vec<_> = members.deployed().chain(members.all()).collect();
         let mut steps = Vec::new();
         for host in hosts {
-            let named = PdMemberId::from_name(host);
-            let free = PdMemberId::possible()
-                .find(|member| !taken.contains(member) && members.is_reachable(*member));
+            members.check_tiup_reaches(PdMemberId::from_name(host))?;
+            let named = members.usable_names().find(|member| member.name() == *host);
+            let free = members.usable_names().find(|member| !taken.contains(member));
             let member = named.or(free).ok_or(ConfigError::NotSimulated(Unsupported::PdMember))?;
 
             // The member must be neither deployed already, nor planned earlier in this command.
@@ -330,7 +330,6 @@ impl Cluster {
             if is_deployed || steps.contains(&TiupStep::JoinPd(member)) {
                 return Err(TiupError::PortConflict(TiupRole::Pd, member.address()).into());
             }
-            members.check_tiup_reaches([member])?;
             // etcd adds a member only while all others answer. etcd: `server.go:mayAddMember`.
             if !self.pd.has_leader() || members.stopped().next().is_some() {
                 return Err(TiupError::StartTimeout(member.address()).into());

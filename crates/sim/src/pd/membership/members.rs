@@ -13,6 +13,9 @@ use crate::proto::host::HostError;
 use crate::proto::refusal::{PdError, Refusal};
 use crate::proto::tiup::TiupError;
 
+/// The most members that a simulated PD has at one time.
+const MAX_MEMBERS: usize = 6;
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PdMembers {
     /// Those that count for the majority, ascending.
@@ -84,6 +87,11 @@ impl PdMembers {
     /// Whether a member's machine answers.
     pub fn is_reachable(&self, member: PdMemberId) -> bool {
         !self.unreachable.contains(&member)
+    }
+
+    /// The names that members can have now. That of a lost machine is never used again.
+    pub(crate) fn usable_names(&self) -> impl Iterator<Item = PdMemberId> {
+        PdMemberId::possible().filter(|member| self.is_reachable(*member)).take(MAX_MEMBERS)
     }
 
     /// Checks that TiUP reaches the machines of `nodes`.
