@@ -636,6 +636,12 @@ episode-recovered-empty = { $count ->
    *[other] { $change }, but { $count } Regions lost their data
 }
 episode-recreated-empty = Some rows had no replica left, so the recovery created empty Regions in their place.
+episode-recovery-undid-split = { $change }, but a split is undone
+episode-survivor-missed-split = Unsafe recovery rebuilt Region { $region } from a replica that had missed the split, so Region { $new } is gone.
+episode-dead-learners-too = { $count ->
+    [one] { $sentence } A dead learner stays listed.
+   *[other] { $sentence } { $count } dead learners stay listed.
+}
 episode-recovered-dead-learner = { $count ->
     [one] { $change }, but a dead learner stays listed
    *[other] { $change }, but { $count } dead learners stay listed

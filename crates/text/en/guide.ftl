@@ -189,6 +189,10 @@ now-lost = { $count ->
     [one] { $sentence } { $count } write is lost.
    *[other] { $sentence } { $count } writes are lost.
 }
+now-lost-in-all-regions = { $count ->
+    [one] { $sentence } The cluster lost { $count } write in all.
+   *[other] { $sentence } The cluster lost { $count } writes in all.
+}
 now-release-lost = { $count ->
     [one] { $sentence } { $release } lost { $count } write.
    *[other] { $sentence } { $release } lost { $count } writes.

@@ -140,6 +140,7 @@ now-learners-left = Unsafe recovery 销毁了 { $tables } 在 { $store } 上的 
 now-learners-block = { $tables } 在 { $store } 上残留的 Learner 仍在列表中，所以 PD 不会添加新的。
 now-all-lost = { $sentence }每个版本都丢失了 { $count } 次写入。
 now-lost = { $sentence }丢失了 { $count } 次写入。
+now-lost-in-all-regions = { $sentence }整个集群共丢失了 { $count } 次写入。
 now-release-lost = { $sentence }{ $release } 丢失了 { $count } 次写入。
 now-repaired = 所有 Region 的副本都齐全，也没有残留副本。
 now-event = { $event }。

@@ -224,6 +224,9 @@ fn with_lost_writes(
         text!(lang, "now-release-lost", sentence, release = chosen.release, count)
     } else if clusters.len() > 1 {
         text!(lang, "now-all-lost", sentence, count)
+    } else if chosen.open_region.is_some() {
+        // A close-up counts the writes that its own Region has lost.
+        text!(lang, "now-lost-in-all-regions", sentence, count)
     } else {
         text!(lang, "now-lost", sentence, count)
     }

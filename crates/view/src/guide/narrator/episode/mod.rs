@@ -95,9 +95,10 @@ fn is_recovery_pending(cluster: &NarratedCluster<'_>) -> bool {
     is_later && matches!(command, PdCommand::RemoveFailedStores { .. })
 }
 
-/// Whether the cluster has lost acknowledged writes since the last action.
+/// Whether the cluster has lost acknowledged writes in the course of the episode.
 pub(super) fn has_lost_writes(cluster: &NarratedCluster<'_>) -> bool {
-    let mut events = events_since_action(cluster).unwrap_or_default().iter();
+    let events = recovery::events_of_overtaken(cluster).or_else(|| events_since_action(cluster));
+    let mut events = events.unwrap_or_default().iter();
     events.any(|event| matches!(event.kind, EventKind::EntriesLost { .. }))
 }
 
@@ -144,7 +145,9 @@ struct Episode<'a> {
 impl<'a> Episode<'a> {
     fn new(cluster: &'a NarratedCluster<'a>, lang: Lang) -> Option<Episode<'a>> {
         let view = cluster.view;
-        let events = events_since_action(cluster)?;
+        // The outcome of a recovery matters more than anything that was done while it ran.
+        let recovery_events = recovery::events_of_overtaken(cluster);
+        let events = recovery_events.or_else(|| events_since_action(cluster))?;
         let earlier_events = &cluster.events[..view.event_count - events.len()];
 
         // A store is Down only after a long wait, which the user has usually skipped. The end of
@@ -153,6 +156,8 @@ impl<'a> Episode<'a> {
         let is_action_old = view.at.since(events[0].at) >= OLD_ACTION_MS;
         let action = if is_action_old && view.pd.is_serving && !newly_down.is_empty() {
             Action::MarkDown(newly_down)
+        } else if recovery_events.is_some() {
+            Action::Recover
         } else {
             Action::from_events(events, view)?
         };

@@ -3,11 +3,11 @@
 
 use sim::event::{DestroyReason, RecoveryStage};
 use sim::sorted::SortedSet;
-use sim::store::Engine;
-use sim::{EventKind, RegionId, StoreId};
+use sim::store::{Engine, StoreStatus};
+use sim::{Command, Event, EventKind, PdCommand, RegionId, StoreId};
 use text::text;
 
-use super::{Episode, Mechanism, Statement, Urgency};
+use super::{Episode, Mechanism, NarratedCluster, Statement, Urgency, events_since_action};
 use crate::Lang;
 use crate::guide::change::ChangeKind;
 use crate::guide::narrator::sentence::{
@@ -26,6 +26,34 @@ pub(super) fn pending_stage(lang: Lang) -> Statement {
         text!(lang, "episode-recovery-pending"),
         text!(lang, "episode-recovery-needs-silence"),
         Mechanism::UnsafeRecovery,
+    )
+}
+
+/// The events from the command of an *overtaken* recovery on: one that has ended after the user's
+/// last action, which came while it ran. `None` if there is none, or if that action has aborted it.
+pub(super) fn events_of_overtaken<'a>(cluster: &NarratedCluster<'a>) -> Option<&'a [Event]> {
+    let since_action = events_since_action(cluster)?;
+    let is_aborted =
+        matches!(since_action[0].kind, EventKind::Commanded(Command::Pd(PdCommand::AbortRecovery)));
+    if is_aborted || !since_action.iter().any(is_end_of_recovery) {
+        return None;
+    }
+
+    let events = &cluster.events[..cluster.view.event_count];
+    let start = events.iter().rposition(|event| {
+        matches!(
+            event.kind,
+            EventKind::Commanded(Command::Pd(PdCommand::RemoveFailedStores { .. }))
+        )
+    })?;
+    let from_start = &events[start..];
+    (from_start.len() > since_action.len()).then_some(from_start)
+}
+
+fn is_end_of_recovery(event: &Event) -> bool {
+    matches!(
+        event.kind,
+        EventKind::RecoveryStage { stage: RecoveryStage::Finished | RecoveryStage::Failed, .. }
     )
 }
 
@@ -110,8 +138,13 @@ fn resumed_stage(episode: &Episode<'_>) -> Option<Statement> {
         EventKind::EmptyRegionCreated(_) => Some(ChangeKind::WritesResumed),
         _ => None,
     })?;
-    let change = resumed.clause(episode.view, episode.lang);
+    // After another action, "writes work again" would seem to be that action's result.
+    let change = match events_of_overtaken(episode.cluster) {
+        Some(_) => text!(episode.lang, "done-recovered"),
+        None => resumed.clause(episode.view, episode.lang),
+    };
     emptied_stage(episode, &change)
+        .or_else(|| undone_split_stage(episode, &change))
         .or_else(|| dead_learner_stage(episode, &change))
         .or_else(|| finished_stage(episode, &change))
 }
@@ -128,6 +161,30 @@ fn emptied_stage(episode: &Episode<'_>, change: &str) -> Option<Statement> {
         text!(episode.lang, "episode-recreated-empty"),
         Mechanism::UnsafeRecovery,
     ))
+}
+
+/// The outcome in which the forced leader of a Region had missed a split, so that the Region is
+/// back at an older version. `None` if that has happened to no Region of the subject.
+fn undone_split_stage(episode: &Episode<'_>, change: &str) -> Option<Statement> {
+    let Episode { view, lang, .. } = *episode;
+    // The splits before an earlier recovery were undone by that one, if at all.
+    let newest_first = episode.earlier_events.iter().rev();
+    let mut since_last_recovery = newest_first.take_while(|event| !is_end_of_recovery(event));
+    let mut sentence = since_last_recovery.find_map(|event| {
+        let EventKind::RegionSplit { region: split, new, .. } = &event.kind else { return None };
+        let version = view.matrix.row(split.id)?.configuration.epoch.version;
+        if !episode.is_about(split.id) || version >= split.epoch.version {
+            return None;
+        }
+        Some(text!(lang, "episode-survivor-missed-split", region = split.id, new = new.first()?.id))
+    })?;
+
+    let count = dead_learners(view).filter(|(row, _)| episode.is_about(row.region)).count();
+    if count > 0 {
+        sentence = text!(lang, "episode-dead-learners-too", sentence, count);
+    }
+    let clause = text!(lang, "episode-recovery-undid-split", change);
+    Some(Statement::stuck(clause, sentence, Mechanism::UnsafeRecovery))
 }
 
 /// The outcome in which a learner that the recovery destroyed is still a member. This is the bug of
@@ -204,12 +261,14 @@ fn needless_stage(episode: &Episode<'_>) -> Statement {
     let Episode { view, lang, .. } = *episode;
     let has_forced_elsewhere =
         episode.event_kinds().any(|kind| matches!(kind, EventKind::ForceLeaderEntered { .. }));
-    let was_gone = |id: StoreId| {
-        let before = episode.cluster.view_before_action;
-        before.and_then(|before| before.matrix.store(id)).is_some_and(StoreView::is_gone)
+    let is_given_up_now = |id: &StoreId| {
+        episode.event_kinds().any(|kind| {
+            matches!(kind, EventKind::StoreStatusChanged { store, to: StoreStatus::Tombstone, .. }
+                if store == id)
+        })
     };
     let gone = || view.matrix.stores.iter().filter(|store| store.is_gone()).map(|store| store.id);
-    let mut given_up: Vec<StoreId> = gone().filter(|id| !was_gone(*id)).collect();
+    let mut given_up: Vec<StoreId> = gone().filter(is_given_up_now).collect();
     // A second recovery finishes the work for the stores that the first has given up.
     if given_up.is_empty() && has_forced_elsewhere {
         given_up.extend(gone());
