@@ -3,6 +3,7 @@
 
 use sim::command::MachineCommand;
 use sim::fault::{Links, Node};
+use sim::region::Key;
 use sim::store::{Engine, StoreStatus};
 use sim::tiup::{NodeSelector, TiupAction, node_id};
 use sim::{AddOperator, Command, PdCommand, RegionId, StoreId, TableId};
@@ -38,8 +39,46 @@ pub fn top_actions(
     actions
 }
 
+/// The actions that change the range of a Region of `table`: its split, and its merge into each
+/// neighbor that has rows of that table too. The menu of a bar among key ranges begins with these.
+pub fn range_actions(
+    view: &ClusterView,
+    region: RegionId,
+    table: TableId,
+    allowed: AllowedActions,
+    lang: Lang,
+) -> Vec<QuickAction> {
+    let Some(row) = view.matrix.row(region) else { return Vec::new() };
+    if !allowed.contains(ActionKind::Region) {
+        return Vec::new();
+    }
+
+    let mut merges = Vec::new();
+    let (start, end) = Key::row_range(table);
+    for other in view.matrix.rows.iter() {
+        let range = &other.configuration;
+        if range.is_adjacent_to(&row.configuration) && range.overlaps_range(&start, &end) {
+            let label = text!(lang, "choice-merge", target = other.region);
+            let merge = AddOperator::MergeRegion { source: region, target: other.region };
+            merges.push(QuickAction::from_command(label, ActionKind::Region, merge));
+        }
+    }
+    if merges.is_empty() {
+        let label = text!(lang, "choice-merge-neighbor");
+        let merge = QuickAction::new(label, ActionKind::Region, Vec::new());
+        merges.push(merge.disabled_if(true, lang.text("disabled-no-neighbor")));
+    }
+
+    let mut actions = vec![split_region(region, lang)];
+    actions.append(&mut merges);
+    let if_led = |action: QuickAction| {
+        action.disabled_if(row.leader.is_none(), lang.text("disabled-no-leader"))
+    };
+    actions.into_iter().map(if_led).collect()
+}
+
 /// The actions for a group of stores, such as a zone or a merged card: stop those that are running,
-/// and start those that are stopped.
+/// start those that are stopped, and cut the group off or restore its links.
 pub fn store_group_actions(
     view: &ClusterView,
     ids: &[StoreId],
@@ -60,6 +99,14 @@ pub fn store_group_actions(
         matching_stores(view, |store| ids.contains(&store.id) && store.can_return())
     {
         actions.push(quick_action::start_stores(view, stopped, lang));
+    }
+    if allowed.contains(ActionKind::Fail) {
+        if ids.iter().any(|id| view.matrix.link_faults_of(*id).any(LinkFault::is_blocking)) {
+            actions.extend(quick_action::reconnect(view, lang));
+        }
+        if view.matrix.stores.iter().any(|store| ids.contains(&store.id) && !store.is_stopped()) {
+            actions.push(isolate_stores(view, ids, lang));
+        }
     }
     actions
 }
@@ -104,18 +151,20 @@ fn store_actions(view: &ClusterView, id: StoreId, lang: Lang) -> Vec<QuickAction
     if view.matrix.link_faults_of(id).any(LinkFault::is_blocking) {
         actions.extend(quick_action::reconnect(view, lang));
     }
-    actions.push(if_running(isolate_store(view, id, lang)));
+    actions.push(if_running(isolate_stores(view, &[id], lang)));
     actions.push(unless_gone(lose_disk(store, lang)));
     actions.push(scale_in_step(store, lang));
     actions.push(if_running(fill_or_free_disk(store, lang)));
     actions
 }
 
-/// The action that cuts a store's links to PD and to all other stores.
-pub(super) fn isolate_store(view: &ClusterView, id: StoreId, lang: Lang) -> QuickAction {
-    let others = view.matrix.stores.iter().map(|store| store.id).filter(|other| *other != id);
+/// The action that cuts the links of some stores to PD and to all other stores.
+pub(super) fn isolate_stores(view: &ClusterView, ids: &[StoreId], lang: Lang) -> QuickAction {
+    let others =
+        view.matrix.stores.iter().map(|store| store.id).filter(|other| !ids.contains(other));
     let to = others.map(Node::Store).chain([Node::Pd]).collect();
-    let links = Links { from: vec![id.into()], to, both_ways: true };
+    let from = ids.iter().copied().map(Node::Store).collect();
+    let links = Links { from, to, both_ways: true };
     QuickAction::from_command(text!(lang, "choice-isolate"), ActionKind::Fail, Command::Cut(links))
 }
 

@@ -9,7 +9,7 @@ use sim::{Command, PdCommand, RegionId, StoreId};
 use text::text;
 
 use super::allowed::{ActionKind, AllowedActions};
-use super::context_menu::{fill_or_free_disk, isolate_store};
+use super::context_menu::{fill_or_free_disk, isolate_stores};
 use super::names::store_name;
 use super::quick_action::{self, QuickAction};
 use crate::scene::Layer;
@@ -152,7 +152,7 @@ impl ExperimentKind {
             }),
             ExperimentKind::IsolateLeader => fail_leader(view, row, lang, |leader| QuickAction {
                 label: text!(lang, "experiment-isolate-leader"),
-                ..isolate_store(view, leader, lang)
+                ..isolate_stores(view, &[leader], lang)
             }),
             ExperimentKind::StopTiflash => stop_tiflash(view, row, lang),
             ExperimentKind::FillDisk => fill_follower_disk(view, row, lang),

@@ -35,7 +35,7 @@ pub use awaited::{Awaited, Highlight};
 pub use bar::{ActionBar, BarButton};
 pub use click_target::click_target_for;
 pub use cluster_work::ClusterWork;
-pub use context_menu::{store_group_actions, top_actions};
+pub use context_menu::{range_actions, store_group_actions, top_actions};
 pub use cures::CureCache;
 pub use experiment::{Experiment, ExperimentKind, layer_for_experiment};
 pub use names::zone_or_store_names;

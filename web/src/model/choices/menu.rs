@@ -9,7 +9,8 @@ use sim::{RegionId, StoreId};
 use view::control::actions::{MenuAction, entity_name};
 use view::control::zones;
 use view::guide::{
-    ActionKind, Experiment, QuickAction, store_group_actions, top_actions, zone_or_store_names,
+    ActionKind, Experiment, QuickAction, range_actions, store_group_actions, top_actions,
+    zone_or_store_names,
 };
 use view::{ClusterView, EntityRef, Lang};
 
@@ -213,7 +214,17 @@ impl Overlays {
     ) -> MenuRequest {
         let view = context.view(place.cluster);
         let lang = context.lang;
-        let quick_actions = top_actions(view, entity, context.allowed, lang);
+        let mut quick_actions = Vec::new();
+        if let Some(table) = context.ranges_table
+            && let Some(region) = entity.and_then(EntityRef::region)
+        {
+            quick_actions = range_actions(view, region, table, context.allowed, lang);
+        }
+        for action in top_actions(view, entity, context.allowed, lang) {
+            if quick_actions.iter().all(|earlier| earlier.requests != action.requests) {
+                quick_actions.push(action);
+            }
+        }
         let mut items: Vec<MenuItem> = quick_actions.into_iter().map(MenuItem::Quick).collect();
         // Offer to enlarge the entity's Region, unless the picture shows it enlarged already.
         if let Some(region) = entity.and_then(EntityRef::region)

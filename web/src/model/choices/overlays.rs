@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use scenario::ClusterTarget;
-use sim::RegionId;
+use sim::{RegionId, TableId};
 use view::control::actions::{MenuAction, merged_actions};
 use view::guide::AllowedActions;
 use view::state::timeline::Frame;
@@ -61,6 +61,8 @@ pub(crate) struct OverlayContext {
     pub(crate) selected: Option<EntityRef>,
     /// The Region that the picture shows enlarged.
     pub(crate) open_region: Option<RegionId>,
+    /// The table whose key ranges the picture shows.
+    pub(crate) ranges_table: Option<TableId>,
     pub(crate) allowed: AllowedActions,
     pub(crate) is_lab: bool,
     pub(crate) lang: Lang,

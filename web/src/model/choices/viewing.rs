@@ -17,6 +17,8 @@ pub(crate) enum ViewMsg {
     /// Show the key ranges of the table that matters most.
     KeyRanges,
     WholeCluster,
+    /// Return to the key ranges in which the Region was opened, or else to the whole cluster.
+    LeaveCloseUp,
     ToggleLayer(Layer),
     /// Show all clusters even while they look alike, or stop doing so.
     ToggleBoth,
@@ -44,6 +46,8 @@ pub(crate) struct ViewChoices {
     pub(crate) single_cluster: usize,
     pub(crate) shows_all_regions: bool,
     pub(crate) why_topic: WhyTopic,
+    /// The key ranges from which the visitor has come to the close-up, if any.
+    ranges_before_close_up: Option<ZoomLevel>,
 }
 
 impl ViewChoices {
@@ -56,22 +60,28 @@ impl ViewChoices {
         close_up: impl FnOnce() -> Option<&'a RegionRow>,
     ) {
         // A visitor who chooses a zoom level wants to see the picture, which the monitoring covers.
-        let is_zoom =
-            matches!(msg, ViewMsg::OneRegion | ViewMsg::KeyRanges | ViewMsg::WholeCluster);
+        let is_zoom = matches!(
+            msg,
+            ViewMsg::OneRegion | ViewMsg::KeyRanges | ViewMsg::WholeCluster | ViewMsg::LeaveCloseUp
+        );
         if is_zoom && scene.layers.has(Layer::Monitoring) {
             self.overrides.set_layer(Layer::Monitoring, false);
         }
 
         match msg {
-            ViewMsg::OneRegion => {
-                self.overrides.zoom = close_up().map(|row| ZoomLevel::Region(row.region));
-            }
+            ViewMsg::OneRegion => match close_up() {
+                Some(row) => self.enlarge(row.region, scene),
+                None => self.reset_zoom(),
+            },
             ViewMsg::KeyRanges if scene.zoom.is_key_ranges() => {}
             ViewMsg::KeyRanges => {
                 let zoom = close_up().map_or(ZoomLevel::KEY_RANGES, ZoomLevel::key_ranges_around);
                 self.overrides.zoom = Some(zoom);
             }
             ViewMsg::WholeCluster => self.overrides.zoom = Some(ZoomLevel::Cluster),
+            ViewMsg::LeaveCloseUp => {
+                self.overrides.zoom = self.ranges_before_close_up.or(Some(ZoomLevel::Cluster));
+            }
             ViewMsg::ToggleLayer(layer) => {
                 self.overrides.set_layer(layer, !scene.layers.has(layer))
             }
@@ -80,13 +90,25 @@ impl ViewChoices {
         }
     }
 
+    /// Shows a Region enlarged, in place of the `scene` on the screen.
+    pub(crate) fn enlarge(&mut self, region: RegionId, scene: &Scene) {
+        match scene.zoom {
+            ZoomLevel::KeyRanges { .. } => self.ranges_before_close_up = Some(scene.zoom),
+            ZoomLevel::Cluster => self.ranges_before_close_up = None,
+            ZoomLevel::Region(_) => {}
+        }
+        self.overrides.zoom = Some(ZoomLevel::Region(region));
+    }
+
     /// Drops the visitor's zoom level, so that the steps and the events decide again.
     pub(crate) fn reset_zoom(&mut self) {
         self.overrides.zoom = None;
+        self.ranges_before_close_up = None;
     }
 
     /// Drops the visitor's zoom level and layers, and hides the Regions that were unfolded.
     pub(crate) fn reset_view(&mut self) {
+        self.reset_zoom();
         self.overrides = SceneOverrides::default();
         self.shows_all_regions = false;
     }

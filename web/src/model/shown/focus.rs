@@ -15,10 +15,10 @@ use std::ops::Range;
 
 use figure::staging::ShownPanels;
 use sim::sorted::SortedSet;
-use sim::{Millis, RegionId};
+use sim::{Millis, RegionId, TableId};
 use view::EntityRef;
 use view::inspect::InspectorFocus;
-use view::scene::Scene;
+use view::scene::{Scene, ZoomLevel};
 use view::state::cluster_view::ClusterView;
 
 use crate::model::choices::state::State;
@@ -112,6 +112,14 @@ impl Focus {
     /// The step that writes the headline, if one does.
     pub(crate) fn headline_step(&self) -> Option<SceneStep> {
         self.step.filter(|step| self.landmark == Some(Landmark::Step(step.step)))
+    }
+
+    /// The table whose key ranges the picture shows, if it does.
+    pub(crate) fn ranges_table(&self) -> Option<TableId> {
+        match self.scene.zoom {
+            ZoomLevel::KeyRanges { table, .. } => table,
+            ZoomLevel::Region(_) | ZoomLevel::Cluster => None,
+        }
     }
 
     /// The view of the first cluster in the focus.

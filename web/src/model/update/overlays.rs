@@ -31,6 +31,7 @@ impl Model {
             target: self.state().target_clusters(),
             selected: self.choices.selected(),
             open_region: self.shown.focus().scene.region(),
+            ranges_table: self.shown.focus().ranges_table(),
             allowed: self.choices.allowed_actions,
             is_lab: self.choices.mode == LayoutMode::Lab,
             lang: self.choices.lang,

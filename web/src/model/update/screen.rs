@@ -18,7 +18,10 @@ impl Model {
     pub(crate) fn handle_screen(&mut self, msg: ScreenMsg) -> Update {
         let mut effects = Vec::new();
         match msg {
-            ScreenMsg::ClickPicture(ClickTarget::Entity(EntityRef::Region(region)), ..) => {
+            // Among key ranges, a Region's bar opens its menu instead.
+            ScreenMsg::ClickPicture(ClickTarget::Entity(EntityRef::Region(region)), ..)
+                if !self.shown.focus().scene.zoom.is_key_ranges() =>
+            {
                 self.open_region(region);
                 self.note_user_activity();
                 effects.push(Effect::FocusPicture);
@@ -118,7 +121,7 @@ impl Model {
         self.choices.console.last_answer_start = None;
         self.select(None);
         if has_opened_region {
-            self.handle_view(ViewMsg::WholeCluster);
+            self.handle_view(ViewMsg::LeaveCloseUp);
         }
         None
     }

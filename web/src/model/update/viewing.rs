@@ -67,7 +67,7 @@ impl Model {
         let mut views = self.runs.frame.clusters.iter();
         if let Some(region) = views.find_map(|view| self.shown.focus().scene.link_to(entity, view))
         {
-            self.choices.viewing.overrides.zoom = Some(ZoomLevel::Region(region));
+            self.choices.viewing.enlarge(region, &self.shown.focus().scene);
         }
     }
 
@@ -92,7 +92,7 @@ impl Model {
 
     /// Shows a Region enlarged, and selects it.
     pub(crate) fn open_region(&mut self, region: RegionId) {
-        self.choices.viewing.overrides.zoom = Some(ZoomLevel::Region(region));
+        self.choices.viewing.enlarge(region, &self.shown.focus().scene);
         self.select(Some(EntityRef::Region(region)));
     }
 }

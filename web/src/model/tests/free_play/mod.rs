@@ -5,6 +5,7 @@
 mod experiments;
 mod incidents;
 mod inspectors;
+mod key_ranges;
 mod repairs;
 mod second_actions;
 mod visitor;

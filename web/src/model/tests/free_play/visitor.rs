@@ -35,6 +35,9 @@ impl Visitor {
         if view.starts_with("Whole cluster") {
             send(&mut model, ViewMsg::WholeCluster.into());
         }
+        if view.starts_with("Key ranges") {
+            send(&mut model, ViewMsg::KeyRanges.into());
+        }
         if view.ends_with("on a phone") {
             send(&mut model, ScreenMsg::Resized(Size::new(366, 500)).into());
         }
@@ -73,6 +76,7 @@ impl Visitor {
         let target = match name.split_once(' ').unwrap_or((name, "")) {
             ("switch", id) => ClickTarget::Switch(vec![store(id)]),
             ("store", id) => ClickTarget::Entity(EntityRef::Store(store(id))),
+            ("stores", ids) => ClickTarget::Stores(ids.split(',').map(store).collect()),
             ("link", id) => ClickTarget::Link(store(id)),
             ("replica", id) => ClickTarget::Entity(EntityRef::Peer(RegionId(60), store(id))),
             ("PD", _) => ClickTarget::Entity(EntityRef::Pd),
@@ -102,7 +106,7 @@ impl Visitor {
     }
 
     /// The labels of the open menu's items.
-    fn menu_labels(&self) -> Vec<String> {
+    pub(super) fn menu_labels(&self) -> Vec<String> {
         let items = self.model.choices.overlays.menu.iter().flat_map(|menu| menu.items.iter());
         items.map(|item| item.label().to_owned()).collect()
     }
