@@ -85,7 +85,7 @@ pub(crate) struct App {
     drawing: Option<BusyGuard>,
     /// The element that gets the focus once it is drawn.
     pending_focus: Option<String>,
-    /// The part of a picture that had the focus before the redraw.
+    /// The part of a picture that had the focus before the redraw, or before the menu opened.
     focused_part: Option<effects::SavedFocus>,
     /// The timestamp of the last frame; `None` while no frames are requested.
     last_frame: Option<f64>,
@@ -219,7 +219,10 @@ impl Component for App {
     /// Does what needs the new elements in the document, such as moving the focus.
     fn rendered(&mut self, ctx: &Context<Self>, is_first_render: bool) {
         self.drawing = None;
-        if let Some(part) = self.focused_part.take() {
+        // An open menu has the focus. Its action may replace the part that it returns the focus to.
+        if self.model.choices.overlays.menu.is_none()
+            && let Some(part) = self.focused_part.take()
+        {
             part.restore_if_lost();
         }
         if let Some(id) = self.pending_focus.take() {

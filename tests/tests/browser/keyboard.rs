@@ -100,3 +100,20 @@ fn the_hint_about_the_keys_covers_no_text_and_no_button() -> Result<()> {
     ensure!(covered == json!([]), "{covered}");
     Ok(())
 }
+
+#[test]
+fn the_focus_stays_in_the_picture_when_a_menu_changes_the_distance() -> Result<()> {
+    let browser = Browser::blank()?;
+    playground::open(&browser)?;
+    playground::pause(&browser)?;
+    browser.find("[data-testid=live] [data-touch='distance:ranges']")?.click()?;
+    browser.focus(&format!("{LIVE_PICTURE} [data-target^='table:']"))?;
+
+    // The menu's first item writes a row, and shows that row's Region from close by.
+    browser.press(ENTER)?;
+    browser.find("#menu:focus")?;
+    browser.press(ENTER)?;
+
+    browser.wait_for_count(&format!("{LIVE_PICTURE} [data-target^='ranges:']"), 0)?;
+    browser.find(&format!("{LIVE_PICTURE} :focus")).map(drop)
+}
