@@ -26,6 +26,8 @@
     (query.get("incident") ?? "playground") !== "playground" ||
     ["a", "at", "seed"].some((name) => query.has(name));
   if (isOtherRun) dataset.asked = "";
+  // Nor must it stand in for another view of its own run.
+  else if (/^(\d+|ranges)$/.test(dataset.open ?? "")) dataset.asked ??= "view";
 
   // A page that was made from a scenario file has its run in itself, and a poster of that run.
   if (dataset.run && !isOtherRun) {

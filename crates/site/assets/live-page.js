@@ -63,5 +63,7 @@ if (image instanceof HTMLImageElement) {
     unpackPicture(packed)
       .then((svg) => Object.assign(image, { src: `data:image/svg+xml,${encodeURIComponent(svg)}` }).decode())
       .then(() => (image.hidden = false), () => report("poster", poster));
+  } else if (dataset.asked === "view" && image.dataset.views?.split(",").includes(dataset.open ?? "")) {
+    Object.assign(image, { src: `${image.dataset.pictures}${dataset.open}.svg`, hidden: false });
   }
 }

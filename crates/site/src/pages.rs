@@ -21,7 +21,7 @@ use yew::{Html, html};
 use crate::assets::{Assets, PLAN_EXAMPLE};
 use crate::dial_marks::pictured_runs;
 use crate::live_pages::{AppMode, LivePage};
-use crate::poster::Poster;
+use crate::poster::{OPENED_PICTURES, Poster};
 use crate::story_page::{StoryResults, dial};
 use crate::{Files, embedding, glossary, incidents_page, layout, plan_page, sides, story_page};
 
@@ -169,10 +169,10 @@ impl<'a> Pages<'a> {
     /// Adds the pages that run the app, and the playground's picture. Each page shows a poster, a
     /// static first screen, until the simulation has loaded.
     fn add_live_pages(&mut self, authors_scenario: Option<&Scenario>) {
-        // A poster takes a simulation, so make it only if a wanted page needs it.
+        // The tour's poster plays all its steps, so make it only if a wanted page needs it.
         let first_act = library::tour_ids().next().expect("the tour has an act");
-        let [tour_poster, playground_poster] =
-            [first_act, library::PLAYGROUND].map(|id| LazyCell::new(move || Poster::simulate(id)));
+        let tour_poster = LazyCell::new(move || Poster::simulate(first_act));
+        let playground_poster = &Poster::simulate(library::PLAYGROUND);
         let authors_page = authors_scenario
             .map(|scenario| (live_page(scenario), Poster::before_first_look(scenario)));
         let story =
@@ -195,6 +195,10 @@ impl<'a> Pages<'a> {
                 add_page(AppMode::Embed, name, subfolder, &poster);
             }
             self.add_file(lang, "pictures/playground.svg", || playground_poster.svg_file(lang));
+            for (value, zoom) in playground_poster.openable_views() {
+                let name = format!("{OPENED_PICTURES}{value}.svg");
+                self.add_file(lang, &name, || playground_poster.opened_svg_file(zoom, lang));
+            }
         }
     }
 

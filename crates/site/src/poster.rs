@@ -18,7 +18,7 @@ use view::guide::{
     Verdict,
 };
 use view::picture::{PanelInput, PictureFocus, RaftDetail, Size, compose};
-use view::scene::Scene;
+use view::scene::{Scene, SceneOverrides, ZoomLevel};
 use view::{ClusterView, Projector};
 use yew::{Html, classes, html};
 
@@ -28,6 +28,12 @@ use crate::pages::PageContext;
 /// The selectors of the elements whose content a still replaces. Each has to match both in the
 /// poster's screen and in every still.
 const STILL_PARTS: &str = "h1, .screen-sentence p, .picture-box, .screen-tour, #suggestion";
+
+/// The size of the picture that a frame shows for its parameter `open`, until it is started.
+const OPENED_SIZE: Size = Size::new(676, 440);
+
+/// The start of the path of such a picture. The parameter's value and `.svg` follow.
+pub(crate) const OPENED_PICTURES: &str = "pictures/playground-";
 
 /// The sizes of the scene's box on common screens. `poster.css` chooses by these names.
 fn scene_sizes(mode: AppMode) -> [(&'static str, Size); 6] {
@@ -113,6 +119,47 @@ impl Poster {
         drawing::export(&self.view, self.run.scenario().title.get(lang), lang)
     }
 
+    /// The values that the parameter `open` can have in this cluster, and the view of each.
+    pub(crate) fn openable_views(&self) -> Vec<(String, ZoomLevel)> {
+        let mut views = vec![("ranges".to_owned(), ZoomLevel::KEY_RANGES)];
+        for row in self.view.matrix.rows.iter() {
+            views.push((row.region.to_string(), ZoomLevel::Region(row.region)));
+        }
+        views
+    }
+
+    /// One of those views as a file.
+    pub(crate) fn opened_svg_file(&self, zoom: ZoomLevel, lang: Lang) -> String {
+        let mut overrides = SceneOverrides::default();
+        overrides.zoom = Some(zoom);
+        let mut scene = overrides.apply_to(self.first_scene());
+        scene.resolve_ranges_table(&[&self.view]);
+        // In an image, a switch could not be operated.
+        scene.has_switches = false;
+        drawing::svg_file("", "", &self.draw(&scene, OPENED_SIZE, lang))
+    }
+
+    fn draw(&self, scene: &Scene, size: Size, lang: Lang) -> Drawing {
+        let view = &self.view;
+        let detail = RaftDetail::from_cluster(&self.run.clusters()[0].cluster, view, scene);
+        let side = PanelInput { cluster: 0, view, detail: &detail, heading: None };
+        let picture = compose(&[side], scene, &PictureFocus::default(), size);
+        Drawing::with_still_messages(&picture, lang)
+    }
+
+    /// The image on a frame's cover, for `live-page.js` to fill. Only the playground's cluster has
+    /// pictures of its other views.
+    fn cover_image(&self, place: PageContext<'_>) -> Html {
+        let mut views = Vec::new();
+        if self.link.is_none() {
+            views.extend(self.openable_views().into_iter().map(|(value, _)| value));
+        }
+        html! {
+            <img alt="" hidden=true data-views={views.join(",")}
+                data-pictures={place.link_to(place.lang, OPENED_PICTURES)} />
+        }
+    }
+
     /// The content of `#app` on a live page: the header, the first screen, and the loading status.
     pub(crate) fn html(&self, page: &LivePage<'_>) -> Html {
         let LivePage { mode, name, place, .. } = *page;
@@ -142,9 +189,7 @@ impl Poster {
                 }
                 if mode != AppMode::Course { { self.screen(page) } }
                 <main class="poster-cover">
-                    if is_embed {
-                        <img alt="" hidden=true />
-                    }
+                    if is_embed { { self.cover_image(place) } }
                     { loading_status(mode, place) }
                     if !is_embed {
                         <progress aria-label={lang.text("poster-starting")}></progress>
@@ -190,12 +235,6 @@ impl Poster {
         let view = &self.view;
         let scenario = self.run.scenario();
         let scene = self.first_scene();
-        let detail = RaftDetail::from_cluster(&self.run.clusters()[0].cluster, view, &scene);
-        let draw = |size: Size| {
-            let side = PanelInput { cluster: 0, view, detail: &detail, heading: None };
-            let picture = compose(&[side], &scene, &PictureFocus::default(), size);
-            Drawing::with_still_messages(&picture, lang)
-        };
 
         let PosterTexts { headline, sentence, suggestion } = self.texts(&scene, lang);
         let sentence = if scenario.is_tour() {
@@ -224,7 +263,7 @@ impl Poster {
                     { zoom_switch(scene.zoom, lang, None) }
                 </>
             },
-            scene: scene_in_all_sizes(mode, draw),
+            scene: scene_in_all_sizes(mode, |size| self.draw(&scene, size, lang)),
             tour: html! {
                 if scenario.is_tour() { { tour_progress(0, scenario.steps.len(), lang) } }
             },

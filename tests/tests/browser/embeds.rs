@@ -188,6 +188,26 @@ fn a_run_of_the_playground_is_shared_and_embedded() -> Result<()> {
 }
 
 #[test]
+fn a_frame_shows_the_view_that_it_opens_before_the_simulation_loads() -> Result<()> {
+    let browser = Browser::blank()?;
+    let shown_text = "const image = document.querySelector('.poster-cover img');
+        if (document.querySelector('.poster .screen').offsetHeight) return 'the whole cluster';
+        return image.decode().then(() => fetch(image.src)).then(file => file.text());";
+    for (address, expected) in [
+        ("live.html?open=ranges", "Rows of"),
+        ("live.html?open=30", "Region 30"),
+        ("zh/live.html?open=30", "属于 orders 表"),
+        ("live.html", "the whole cluster"),
+    ] {
+        browser.visit(&format!("../{address}"))?;
+        let shown = browser.execute(shown_text, &[])?;
+        ensure!(shown.as_str().is_some_and(|text| text.contains(expected)), "{address}: {shown}");
+        ensure!(!has_loaded_wasm(&browser)?, "{address} does not wait for a touch");
+    }
+    Ok(())
+}
+
+#[test]
 fn wrong_parameters_are_reported_before_the_simulation_loads() -> Result<()> {
     let browser = Browser::blank()?;
     browser.visit("../live.html?actions=switch,<b>&theme=blue&open=x&incident=y#poster=AAAA")?;
