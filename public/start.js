@@ -4,6 +4,7 @@ import init, * as page from "./regionscope.js";
 import * as crashGuard from "./crash.js";
 import { download } from "./download.js";
 import { startExploring, stopExploring } from "./explore-runner.js";
+import "./fit-captions.js";
 import { filterJson } from "./jq-runner.js";
 import { keepOffline } from "./offline.js";
 import "./picture-keys.js";

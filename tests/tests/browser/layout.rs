@@ -3,6 +3,7 @@
 //! `faults.js` says what a fault is, and `every_screen` leads through the site. The test in this
 //! file makes further demands on the front page.
 
+mod captions;
 mod every_screen;
 mod survey;
 

@@ -1,0 +1,51 @@
+// Keeps the picture in its place when a caption, the headline or the sentence, is long. The style
+// sheet reserves a height for each. A caption that needs more gets smaller type, down to a limit.
+// Beyond that limit it pushes the picture down, so no word is ever hidden.
+
+const CAPTIONS = ".screen-headline > h1, .screen-sentence > p";
+const MIN_FONT_PX = 13;
+const MIN_SCALE = 0.6;
+
+/**
+ * The text and the page's layout for which each caption was last fitted.
+ * @type {WeakMap<Element, string>}
+ */
+const fittedFor = new WeakMap();
+
+/** @param {HTMLElement} caption */
+const fit = (caption) => {
+  caption.style.removeProperty("font-size");
+  const row = getComputedStyle(caption.parentElement ?? caption);
+  const room = parseFloat(row.minHeight) - parseFloat(row.paddingTop) - parseFloat(row.paddingBottom);
+  const fullSize = parseFloat(getComputedStyle(caption).fontSize);
+  // Where no line is reserved, the caption does not stand above the picture.
+  if (!(room >= fullSize)) return;
+
+  const minSize = Math.max(MIN_FONT_PX, MIN_SCALE * fullSize);
+  let size = fullSize;
+  while (size > minSize && caption.getBoundingClientRect().height > room) {
+    size = Math.max(minSize, size - 1);
+    caption.style.fontSize = `${size}px`;
+  }
+};
+
+// The picture changes the document in every frame, so only a caption that has changed is measured.
+const fitChanged = () => {
+  for (const caption of document.querySelectorAll(CAPTIONS)) {
+    const state = `${caption.closest(".app")?.className} ${caption.textContent}`;
+    if (fittedFor.get(caption) === state || !(caption instanceof HTMLElement)) continue;
+    fittedFor.set(caption, state);
+    fit(caption);
+  }
+};
+
+const fitAll = () => {
+  for (const caption of document.querySelectorAll(CAPTIONS)) fittedFor.delete(caption);
+  fitChanged();
+};
+
+const app = document.getElementById("app");
+if (app) new MutationObserver(fitChanged).observe(app, { childList: true, characterData: true, subtree: true });
+addEventListener("resize", fitAll);
+addEventListener("fullscreenchange", fitAll);
+fitAll();

@@ -1,0 +1,46 @@
+//! The picture keeps its place, however long the headline and the sentence above it are.
+
+use anyhow::{Result, ensure};
+use serde_json::json;
+use tests::browser::Browser;
+
+/// Among the narrator's longest words: those after TiKV 1 has stopped at the end of tikv#18872.
+const SENTENCE: &str = "8.5.2: The problem is smaller, because writes paused for a while, so \
+    nothing canceled the snapshot for TiKV 3. One replica on TiKV 3 is still behind. 8.5.8: No \
+    such problem. In each release, other Regions take no writes.";
+const HEADLINE: &str =
+    "TiKV 3 stopped. As before, only the proposed fix can write to every Region.";
+
+/// Writes a headline and a sentence. Returns the top of the picture, the bottom of the sentence,
+/// and its font size.
+const WRITE_AND_MEASURE: &str = "const [headline, sentence] =
+        document.querySelectorAll('.screen-headline > h1, .screen-sentence > p');
+    [headline.textContent, sentence.textContent] = arguments;
+    return new Promise(requestAnimationFrame).then(() => [
+        document.querySelector('.picture-box').getBoundingClientRect().top,
+        sentence.getBoundingClientRect().bottom,
+        parseFloat(getComputedStyle(sentence).fontSize),
+    ]);";
+
+#[test]
+fn long_words_get_smaller_and_leave_the_picture_in_its_place() -> Result<()> {
+    let browser = Browser::blank()?;
+    for (width, height) in [(1440, 900), (1280, 720), (1024, 768), (390, 844)] {
+        browser.resize(width, height)?;
+        // The clock is paused here, so the app does not write words of its own.
+        browser.visit("?incident=tikv-18872")?;
+        browser.find("[data-testid=live] svg.picture")?;
+        let measure = |headline: &str, sentence: &str| -> Result<[f64; 3]> {
+            let sizes = browser.execute(WRITE_AND_MEASURE, &[json!(headline), json!(sentence)])?;
+            Ok(serde_json::from_value(sizes)?)
+        };
+
+        let short @ [top, ..] = measure("Short.", "Short.")?;
+        let [new_top, bottom, font] = measure(HEADLINE, SENTENCE)?;
+
+        ensure!(new_top == top, "at {width} px, the picture moved from {top} to {new_top}");
+        ensure!(bottom <= top && font >= 13.0, "at {width} px: {bottom} > {top}, or {font} px");
+        ensure!(measure("Short.", "Short.")? == short, "at {width} px, the type stays small");
+    }
+    Ok(())
+}
