@@ -220,7 +220,7 @@ impl FinishedStep {
             clusters.map(|cluster| Projector::default().project(cluster)).collect();
         let step = &scenario.steps[step_index];
         let scene = staging::story_scene(scenario, step, &views.iter().collect::<Vec<_>>());
-        // A bubble tells a decision against that of the other release, which is not shown here.
+        // A decision is told against that of the other release, which is not shown here.
         let mut scene = Scene { shows_decisions: false, has_switches: false, ..scene };
         // A dial's box has room for one Region or the whole cluster. At any other distance, it
         // keeps the Region that the story has last shown.
@@ -269,6 +269,7 @@ impl FinishedStep {
         }
         let Some(own_region) = scene.region() else { return };
         scene.zoom = ZoomLevel::Region(region);
+        scene.is_other_region = true;
 
         // If the scene highlights a store of the old Region that the new one lacks, highlight the
         // new Region's stores.

@@ -1,7 +1,7 @@
 //! A step's scene for the smallest frames, from 320 × 420 px on, which have room for one panel.
 //!
 //! A step that compares two releases is laid out as on a phone, and cropped to either panel. So
-//! each release keeps its heading, its large value and its bubbles.
+//! each release keeps its heading and its large value, with the decisions of both below it.
 
 use text::Lang;
 use view::picture::{Picture, Size};

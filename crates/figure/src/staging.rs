@@ -80,7 +80,7 @@ pub fn scene_for_step(scenario: &Scenario, step: &Step) -> Option<Scene> {
     let mut requests = step.lines.iter().map(|line| &line.request);
     let sets_replica_count = requests
         .any(|request| matches!(request, Request::Command(Command::SetTiflashReplica { .. })));
-    // A step that sets a replica count shows PD's remarks instead of bubbles, unless it is last.
+    // A step that sets a replica count tells only PD's answer to that, unless it is last.
     let is_ending =
         step.optional || scenario.steps.iter().rfind(|step| !step.optional) == Some(step);
     Some(Scene {

@@ -12,6 +12,7 @@ mod controls;
 mod course;
 mod deck;
 mod dial;
+mod differences;
 mod download;
 mod determinism;
 mod embeds;

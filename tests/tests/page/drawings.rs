@@ -181,8 +181,8 @@ mod slow {
             (ending, "PD lists the stores"),
             (ending, "No record"),
             (ending, "left the dead learner listed"),
-            (ending, "stock ✓ Writes ✕ TiFlash"),
-            (ending, "stock ✓ Writes ✓ TiFlash"),
+            (ending, "stock ✕ TiFlash"),
+            (ending, "stock ✓ TiFlash"),
             (lookups, " times"),
         ] {
             assert!(texts(step).contains(words), "no “{words}” in {}", texts(step));

@@ -113,10 +113,13 @@ fn a_belief_of_pd_names_its_store_beside_the_state_of_another() {
 }
 
 #[test]
-fn failed_lookups_that_have_ended_are_gray() {
+fn failed_lookups_that_have_ended_are_good_news_only_in_a_story() {
     let failing = "stop store 5; stop pd; wait 3m";
-    let ended =
-        measure(&format!("{failing}; start pd; start store 5; wait 2m"), ContrastMeasure::Lookups);
+    let view = Play::after(&format!("{failing}; start pd; start store 5; wait 2m")).view;
+    let in_story = Scene { shows_decisions: true, ..Scene::default() };
+    let [ended, told] = [Scene::default(), in_story]
+        .map(|scene| Measurement::for_each_cluster(ContrastMeasure::Lookups, &[&view], &scene)[0]);
     assert!(matches!(ended.amount, Amount::Count(1..)), "{ended:?}");
     assert_eq!((ended.grade, ended.panel_grade), (Grade::Neutral, Grade::Neutral));
+    assert_eq!((told.grade, told.panel_grade), (Grade::Good, Grade::Good));
 }

@@ -212,7 +212,7 @@ mod slow {
     #[test]
     fn the_label_of_a_snapshot_covers_no_replica() {
         let story = story("tikv-18872");
-        // Beside the fixed release, a bubble may shorten the label.
+        // Beside the fixed release, the label may be shortened.
         let mut step = story.steps[1].clone();
         step.panels.truncate(1);
         for format in SceneFormat::ALL {

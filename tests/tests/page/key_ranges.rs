@@ -76,7 +76,7 @@ fn the_pictures_alone_tell_how_pd_loses_a_recovered_region() {
     let restarted = picture(2);
     let [faulty, fixed] = &restarted.panels[..] else { panic!("it compares two releases") };
     assert_eq!(ranges(faulty).cuts, ranges(fixed).cuts);
-    assert!(faulty.bubble.is_some() && fixed.bubble.is_some());
+    assert!(!faulty.decisions.is_empty() && !fixed.decisions.is_empty());
     for format in SceneFormat::ALL {
         let words = words(&story.steps[2].picture(format.size(), Lang::En)).to_lowercase();
         for part in ["no region", "reject", "1001 · v", "20 · v"] {

@@ -440,7 +440,7 @@ fn a_close_view_and_the_narrator_speak_of_the_same_election() {
 }
 
 #[test]
-fn a_bubble_ends_with_its_reason() {
+fn a_remark_ends_with_its_reason() {
     let patched = "pd-ctl config set max-store-down-time 2h;\
         pd-ctl scheduler add evict-leader-scheduler 2;wait 1m;stop store 2;wait 40m;start store 2";
     let scaled = "pd-ctl store delete 2;wait 5m;add store 4 tikv";
@@ -567,7 +567,7 @@ fn check_any_scene(visit: &Visit, random: &mut Prng, context: &str) {
     check_named_region(visit, drawn, picture.scene.region(), &context);
     for (side, panel) in picture.panels.iter().enumerate() {
         check_signs(panel, &picture.scene, visit.cluster(side), &context);
-        check_bubble(panel, visit.cluster(side), &context);
+        check_remark(panel, visit.cluster(side), &context);
         let items = drawing.items.iter().filter(|item| item.panel_index() == side);
         let mut colors = items.flat_map(|item| item.colors());
         let shows_a_fault =
@@ -589,9 +589,9 @@ fn check_named_region(visit: &Visit, drawn: &[usize], shown: Option<RegionId>, c
     }
 }
 
-/// PD's bubble waits for a store only while a member does not answer, and says that a learner is
+/// PD's remark waits for a store only while a member does not answer, and says that a learner is
 /// in the way only while there is a dead one.
-fn check_bubble(panel: &Panel, cluster: &Cluster, context: &str) {
+fn check_remark(panel: &Panel, cluster: &Cluster, context: &str) {
     match panel.pd_activity {
         Some(PdActivity::Blocked(BlockedReason::PeerDownStoreUp, _)) => {
             let is_up = |it: &Column| it.pd_status == Some(StatusInPd::Known(StoreStatus::Up));

@@ -236,7 +236,7 @@ mod slow {
         assert_drawn(&story.steps[2], SceneFormat::Wide, &["5, 6", "is blacklisted"]);
         for format in SceneFormat::ALL {
             assert_drawn(&story.steps[2], format, &["Where is", "Was not found"]);
-            assert_drawn(&story.steps[3], format, &["I blacklisted it"]);
+            assert_drawn(&story.steps[3], format, &["I blacklisted"]);
             for lang in Lang::ALL {
                 let drawing = story.steps[2].drawing(format.size(), lang);
                 let names_both =
@@ -313,7 +313,7 @@ mod slow {
                 2,
                 "{format:?}"
             );
-            assert_drawn(&story.steps[6], format, &["Still listed"]);
+            assert_drawn(&story.steps[6], format, &["listed, so I added none"]);
         }
         assert_eq!(words(&story.steps[7], SceneFormat::Wide).matches("502: ").count(), 2);
         assert_eq!(count_parts(&story.steps[8], "leads"), [0, 0]);

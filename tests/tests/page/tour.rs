@@ -78,8 +78,8 @@ fn three_clicks_show_why_the_replica_stays_away_at_any_pace() {
         assert_shows(&beats[0][0], &["Leader", "Follower", "Learner", "slow link"], pause);
         assert_shows(&beats[1][0], &["but behind", "is ahead", "Writes fail"], pause);
         assert_shows(&beats[2][0], &["Dead"], pause);
-        assert_shows(&beats[3][0], &["0%", "Dead", "Still listed"], pause);
-        assert_shows(&beats[3][1], &["100%", "New learner", "Old one unlisted"], pause);
+        assert_shows(&beats[3][0], &["0%", "Dead", "still listed"], pause);
+        assert_shows(&beats[3][1], &["100%", "New learner", "off my list"], pause);
         let lost: Vec<_> = views(&run).iter().map(|view| view.totals.lost_writes).collect();
         assert_eq!(lost, [2, 2], "pause {pause}: both releases lost the last two writes");
     }
@@ -275,7 +275,7 @@ fn the_first_act_keeps_its_surprise_and_explains_itself_on_a_phone() {
         for words in ["2 writes lost", "Analytics fail"] {
             assert!(said(2).contains(words), "{size:?}: no “{words}” in {}", said(2));
         }
-        assert!(!said(2).contains("Still listed"), "PD answers before it is asked");
+        assert!(!said(2).contains("till listed"), "PD answers before it is asked");
         assert!((0..4).all(|step| !said(step).contains("more Region")));
     }
 }

@@ -12,7 +12,7 @@ use view::Lang;
 use view::guide::{Verdict, health_text, short_reason};
 use view::picture::{
     CacheEntry, CacheState, Column, FaultBadge, HiddenRegions, Panel, PdActivity, PdBelief,
-    PdEntryStatus, Picture, Presence, ReplicaState, Row, RowMember, ShownLookup, TableBlock,
+    PdEntryStatus, ReplicaState, Row, RowMember, ShownLookup, TableBlock,
 };
 use view::scene::{Amount, ContrastMeasure, Grade, Measurement};
 use view::state::cluster_view::StatusInPd;
@@ -24,59 +24,6 @@ use view::words::faults::{status_name, texts};
 
 use super::canvas::item::Color;
 use super::close_view::log_summary::LogOffset;
-use super::close_view::mechanisms::FailedDelivery;
-
-/// Describes the picture for screen readers, panel by panel.
-pub(crate) fn summary(picture: &Picture, lang: Lang) -> String {
-    let mut summary = String::new();
-    for panel in &picture.panels {
-        for part in describe_panel(panel, lang) {
-            summary.extend([part.trim(), ". "]);
-        }
-    }
-    summary.trim_end().to_owned()
-}
-
-/// The parts of a panel's description: its release, value, size, Region and verdict.
-fn describe_panel(panel: &Panel, lang: Lang) -> Vec<String> {
-    let mut parts = Vec::new();
-    if let Some(heading) = &panel.heading {
-        parts.push(format!("{} {}", heading.release, heading.role));
-    }
-    if let Some(measurement) = panel.measurement {
-        parts.push(crate::spoken_value(measurement, lang));
-    }
-    for decision in panel.bubble.iter().chain(&panel.second_bubble) {
-        parts.push(super::annotations::bubble::describe(decision, lang));
-    }
-
-    let deployed = panel.columns.iter().filter(|column| column.presence == Presence::Deployed);
-    let without_lane = panel.key_ranges.as_ref().map_or(0, |ranges| ranges.hidden_stores.count);
-    let stores = deployed.map(|column| column.stores.len()).sum::<usize>() + without_lane;
-    let shown: usize = panel.rows().map(|row| row.regions.len()).sum();
-    let regions = shown + panel.hidden_regions.map_or(0, |hidden| hidden.regions);
-    parts.push(text!(lang, "picture-summary", stores, regions));
-
-    if let Some(components) = &panel.components {
-        parts.extend(super::pd_bar::components::describe(components, lang));
-    }
-    if let Some(detail) = &panel.region_detail {
-        parts.push(describe_row(&detail.row, lang));
-        for member in &detail.row.members {
-            if let Some(delivery) = FailedDelivery::for_store(detail, member.store) {
-                let card = panel.columns[member.column].name();
-                parts.push(format!("{card}: {}", delivery.wordings(lang)[0]));
-            }
-        }
-    }
-    if let Some(ranges) = &panel.key_ranges {
-        parts.extend(super::key_ranges::describe(panel, ranges, lang));
-    }
-    if let Some(verdict) = &panel.verdict {
-        parts.push(verdict.text(lang));
-    }
-    parts
-}
 
 /// The text of the large value by which panels are compared, and the label below it.
 pub(crate) fn value_and_label(value: Measurement, lang: Lang) -> (String, String) {

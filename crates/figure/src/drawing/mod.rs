@@ -22,6 +22,7 @@ mod annotations;
 mod motion;
 mod replica_symbols;
 mod labels;
+mod summary;
 
 use std::rc::Rc;
 
@@ -30,12 +31,12 @@ use sim::sorted::StableSort;
 use view::Lang;
 use view::picture::{Dot, Picture};
 
-use annotations::{bubble, margins, verdict};
+use annotations::{decisions, margins, verdict};
 pub(crate) use canvas::file::{
     ROW_WIDTH, slide_file_with_rows, slide_scene_size, svg_file_with_rows,
 };
 pub use canvas::file::{SLIDE_SCENE_SIZE, SLIDE_SIZE, export, export_slide, slide_file, svg_file};
-pub use canvas::item::{Area, Color, Control, ControlRole, DrawingItem, Shape, TextShape};
+pub use canvas::item::{Area, Color, Control, ControlRole, DrawingItem, Shape, TextShape, Weight};
 use canvas::pen::Pen;
 pub(crate) use canvas::pen::wrap;
 pub use canvas::svg::{SceneView, element, opacity_text, px};
@@ -90,7 +91,7 @@ impl Drawing {
             width: picture.grid.width,
             height: picture.grid.height,
             em: picture.grid.em,
-            summary: labels::summary(picture, lang),
+            summary: summary::describe(picture, lang),
             lang,
             region: picture.scene.region(),
             first_panel: drawn_panels.start,
@@ -100,12 +101,10 @@ impl Drawing {
             let mut pen = Pen::new(&mut drawing, picture, panel_index, lang);
             margins::draw_head(&mut pen);
             match &pen.panel.key_ranges {
-                Some(ranges) => {
-                    key_ranges::draw(&mut pen, ranges);
-                    bubble::draw(&mut pen);
-                }
+                Some(ranges) => key_ranges::draw(&mut pen, ranges),
                 None => draw_cards(&mut pen),
             }
+            decisions::draw(&mut pen);
             let paths = messages::MessagePaths::new(&pen);
             drawing.message_paths.push(paths);
         }
@@ -158,6 +157,5 @@ fn draw_cards(pen: &mut Pen<'_>) {
     data_path::draw(pen);
     rows::draw(pen);
     caches::draw(pen);
-    bubble::draw(pen);
     verdict::draw_in_gutter(pen);
 }

@@ -101,7 +101,7 @@ impl CacheEntry {
 impl CacheState {
     /// The sort key on a card. States between which an entry alternates share a rank, so that the
     /// entry does not jump.
-    fn rank(self) -> u8 {
+    pub(super) fn rank(self) -> u8 {
         match self {
             CacheState::Retrying(_) | CacheState::Asking => 0,
             CacheState::Blacklisted | CacheState::GivenUp => 1,

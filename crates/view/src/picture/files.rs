@@ -81,7 +81,7 @@ pub fn compose_from_files(
 
     let columns: Vec<Column> = cards.iter().map(card_column).collect();
     let has_badges = columns.iter().any(|column| !column.badges.is_empty());
-    let bands = OptionalBands { has_badges, has_lookup: false };
+    let bands = OptionalBands { has_badges, has_lookup: false, decision_lines: 0 };
     let panel = Panel {
         cluster: 0,
         heading: None,
@@ -93,8 +93,8 @@ pub fn compose_from_files(
         components: None,
         has_timestamps: true,
         pd_activity: None,
-        bubble: None,
-        second_bubble: None,
+        decisions: Vec::new(),
+        parts: Vec::new(),
         columns,
         lookup: None,
         region_detail: None,

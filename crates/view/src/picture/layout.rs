@@ -253,6 +253,8 @@ pub(super) struct OptionalBands {
     pub(super) has_badges: bool,
     /// An address lookup below PD's bar.
     pub(super) has_lookup: bool,
+    /// The number of decision lines below the panel.
+    pub(super) decision_lines: usize,
 }
 
 /// The bands of a panel from top to bottom, and its cards.
@@ -297,6 +299,8 @@ pub struct PanelLayout {
     pub log: Band,
     /// The verdict and the count of hidden Regions, if the gutter has no room for them.
     pub footer: Band,
+    /// The decision lines, below the panel's background.
+    pub decisions: Band,
 }
 
 impl PanelLayout {
@@ -306,6 +310,9 @@ impl PanelLayout {
     /// The height that a switch takes below its name, in ems.
     pub const SWITCH_LINE_HEIGHT: f64 = 1.2;
 
+    /// The space between a panel's background and its first decision line, in ems.
+    pub const DECISIONS_GAP: f64 = 0.2;
+
     /// The height of the band for the badges of faults, in ems.
     pub(super) const BADGE_HEIGHT: f64 = 1.45;
 
@@ -314,14 +321,20 @@ impl PanelLayout {
         grid: &Grid,
         scene: &Scene,
         columns: &[Column],
-        OptionalBands { has_badges, has_lookup }: OptionalBands,
+        OptionalBands { has_badges, has_lookup, decision_lines }: OptionalBands,
     ) -> PanelLayout {
         let em = grid.em;
         let padding = grid.padding();
-        let height = (grid.panel_height() - 2.0 * padding) / em;
         let is_low = grid.is_low();
         let by_height = |low: f64, roomy: f64| if is_low { low } else { roomy };
         let if_needed = |is_needed: bool, ems: f64| if is_needed { ems } else { 0.0 };
+
+        // A low panel has room for one decision line. A second one takes the place of the footer.
+        let lines_height = by_height(1.1, 1.4 * decision_lines as f64);
+        let decisions = if_needed(decision_lines > 0, PanelLayout::DECISIONS_GAP + lines_height);
+        // Above the lines, the panel's last band takes a part of the padding.
+        let from_padding = if_needed(decision_lines > 0, 0.45 * padding / em);
+        let height = (grid.panel_height() - 2.0 * padding) / em - decisions + from_padding;
 
         // A low scene about lookups needs the room of zones and footer for its address caches.
         let is_about_lookups = scene.subject == SceneSubject::Lookups;
@@ -365,16 +378,19 @@ impl PanelLayout {
             by_height(1.9, 2.5)
         };
         let pd_gap = if is_about_lookups && !is_low {
-            if grid.is_side_by_side() { 4.2 } else { 5.0 }
+            if grid.is_side_by_side() { 3.4 } else { 5.0 }
         } else if scene.shows_both_pd_lists() {
             by_height(1.5, if grid.is_side_by_side() { 2.4 } else { 3.1 })
         } else if has_lookup {
-            by_height(3.1, 4.4)
+            by_height(if decision_lines > 0 { 2.1 } else { 3.1 }, 4.4)
         } else if scene.region().is_some() && !grid.is_side_by_side() {
             by_height(2.0, 3.9)
         } else if has_verdict_in_gutter {
             // The bar and this gap make room for the caption, so that the rows keep their height.
             by_height(1.5, 1.7)
+        } else if decision_lines > 0 {
+            // Decisions need no room here, so the gap is just high enough for a remark.
+            by_height(1.3, 1.5)
         } else {
             by_height(1.5, 2.1)
         };
@@ -420,6 +436,7 @@ impl PanelLayout {
         let zones = names.next_below(zones * em);
         let log = zones.next_below(log * em);
         let footer = log.next_below(footer * em);
+        let decisions = Band { top: grid.panel_height() - decisions * em, height: decisions * em };
         PanelLayout {
             content,
             gutter,
@@ -440,6 +457,7 @@ impl PanelLayout {
             zones,
             log,
             footer,
+            decisions,
         }
     }
 

@@ -13,10 +13,11 @@
 
 mod arrangement;
 mod beliefs;
-mod bubble;
 mod caches;
 mod columns;
 mod components;
+mod decisions;
+mod differences;
 pub mod files;
 pub mod filter;
 mod groups;
@@ -35,7 +36,6 @@ mod traffic;
 
 use std::rc::Rc;
 
-use sim::decision::Decision;
 use sim::sorted::{SortedMap, SortedSet};
 use sim::traffic::TrafficMessage;
 use sim::{Cluster, Millis, RegionId, StoreId};
@@ -43,7 +43,7 @@ use sim::{Cluster, Millis, RegionId, StoreId};
 use crate::guide::{Health, Verdict};
 use crate::scene::{
     ContrastMeasure, Grade, Layer, Measurement, Scene, SceneSubject, ValueSubject, ZoomLevel,
-    differing_measure, panel_grade,
+    differing_measure, grade_worse_and_better, panel_grade,
 };
 use crate::state::cluster_view::RepairsOff;
 use crate::{ClusterView, EntityRef};
@@ -58,6 +58,8 @@ pub(crate) use columns::overdue_reports;
 pub use columns::{Column, Presence, ids_or_count};
 use columns::{PanelColumns, PanelStores};
 pub use components::Components;
+pub use decisions::DecisionLine;
+pub use differences::{Part, Prominence};
 use groups::RegionGrouper;
 use key_ranges::RangeInputs;
 pub use key_ranges::{
@@ -121,10 +123,10 @@ pub struct Panel {
     pub has_timestamps: bool,
     /// PD's current work, if that is worth showing.
     pub pd_activity: Option<PdActivity>,
-    /// The decision that its actor tells in a bubble, in place of `pd_activity`.
-    pub bubble: Option<Decision>,
-    /// A store's decision that goes with PD's, where a fix has changed both programs.
-    pub second_bubble: Option<Decision>,
+    /// The lines below it. Where a fix has changed both programs, a store's follows that of PD.
+    pub decisions: Vec<DecisionLine>,
+    /// How much each part stands out. Empty unless equal parts recede.
+    pub parts: Vec<(Part, Prominence)>,
     /// The stores, from left to right.
     pub columns: Vec<Column>,
     /// The address lookup that is drawn with its request and answer.
@@ -188,6 +190,8 @@ pub struct PictureFocus {
     /// The moment of the visitor's last action. Earlier remarks of PD and the stores are hidden,
     /// because they would read as that action's result.
     pub action_at: Option<Millis>,
+    /// Whether the clusters have yet to reach the end of the step, or have run on since.
+    pub is_in_motion: bool,
 }
 
 impl PictureFocus {
@@ -377,9 +381,11 @@ fn compose_fitting(
     let mut all_columns = columns.iter().flat_map(|columns| &columns.list);
     let has_badge_room = all_columns.any(|column| !column.badges.is_empty())
         || kept.map_or(!scene.is_authored && !grid.is_low(), |kept| kept.has_badge_room);
+    let kept_lines = kept.filter(|_| views.len() > 1).map_or(0, |kept| kept.decision_lines);
     let mut bands = OptionalBands {
         has_badges: has_badge_room,
         has_lookup: scene.layers.has(Layer::Caches) && scene.region().is_none(),
+        decision_lines: decisions::lines_to_reserve(&views, &scene).max(kept_lines),
     };
     let mut layout = PanelLayout::new(&grid, &scene, &columns[0].list, bands);
 
@@ -413,7 +419,7 @@ fn compose_fitting(
         layout = PanelLayout::new(&grid, &scene, &columns[0].list, bands);
     }
 
-    let measurements = measurements(&views, &scene);
+    let measurements = measurements(inputs, &views, &scene);
     let value_subject =
         measurements.first().map(|value| ValueSubject::new(value.measure, &views, &scene));
     let mut panels = Vec::new();
@@ -429,10 +435,7 @@ fn compose_fitting(
         let region =
             scene.region().map(|region| region_detail::region_in_panel(region, view, &views));
         let region_detail = region.and_then(|region| RegionDetail::new(&source, region, &views));
-        let mut measurement = measurements.get(index).copied();
-        if input.heading.as_ref().is_some_and(|heading| heading.is_broken) {
-            measurement = measurement.map(Measurement::of_broken_outcome);
-        }
+        let measurement = measurements.get(index).copied();
         let tint = match measurement {
             Some(value) => Some(value.panel_grade),
             None => grid.is_side_by_side().then(|| panel_grade(Grade::Neutral, view, &scene)),
@@ -454,8 +457,8 @@ fn compose_fitting(
                 grid.is_side_by_side(),
                 focus,
             ),
-            bubble: None,
-            second_bubble: None,
+            decisions: Vec::new(),
+            parts: Vec::new(),
             columns: columns[index].list.clone(),
             lookup,
             blocks: plan.blocks.iter().map(|block| source.block(block)).collect(),
@@ -478,7 +481,8 @@ fn compose_fitting(
     let previous_ranges = previous.and_then(|previous| previous.ranges.as_ref());
     let ranges = key_ranges::add_to_panels(&mut panels, &range_inputs, previous_ranges);
     hide_shared_halt(&mut panels, &views);
-    bubble::add_bubbles(&mut panels, &views, &scene, focus);
+    decisions::add_lines(&mut panels, &views, &scene, focus);
+    differences::compare(&mut panels, &scene, focus);
     for (panel, PanelInput { detail, .. }) in panels.iter_mut().zip(inputs) {
         panel.messages = traffic::still_dots(&detail.messages, detail.at, panel, scene.layers);
     }
@@ -492,6 +496,7 @@ fn compose_fitting(
             rows,
             ranges,
             has_badge_room: bands.has_badges,
+            decision_lines: bands.decision_lines,
         })),
         is_from_files: false,
     }
@@ -528,12 +533,24 @@ fn shows_all_details_in(height: f64, scene: &Scene, rows: &RowArrangement) -> bo
 
 /// The value by which each cluster is compared with the others; empty for a single cluster. It is
 /// the measure that the scene names, or else one in which the clusters differ, or else the verdict.
-fn measurements(views: &[&ClusterView], scene: &Scene) -> Vec<Measurement> {
+fn measurements(
+    inputs: &[PanelInput<'_>],
+    views: &[&ClusterView],
+    scene: &Scene,
+) -> Vec<Measurement> {
     if !scene.has_sides(views.len()) || !scene.has_value || scene.awaits_result {
         return Vec::new();
     }
     let measure = scene.measure.or_else(|| differing_measure(views, scene));
-    Measurement::for_each_cluster(measure.unwrap_or(ContrastMeasure::Verdict), views, scene)
+    let mut values =
+        Measurement::for_each_cluster(measure.unwrap_or(ContrastMeasure::Verdict), views, scene);
+    for (value, input) in values.iter_mut().zip(inputs) {
+        if input.heading.as_ref().is_some_and(|heading| heading.is_broken) {
+            *value = value.of_broken_outcome();
+        }
+    }
+    grade_worse_and_better(&mut values, views, scene);
+    values
 }
 
 /// The verdict on the cluster's health that a panel shows; `None` if it shows no rows of the whole

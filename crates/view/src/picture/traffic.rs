@@ -12,7 +12,7 @@ use sim::traffic::{TrafficContent, TrafficMessage};
 use sim::{Cluster, Millis, StoreId};
 
 use super::columns::running_store_column;
-use super::{Panel, PdActivity, RegionDetail, ReplicaState, Row};
+use super::{Panel, Part, PdActivity, Prominence, RegionDetail, ReplicaState, Row};
 use crate::scene::{Layer, Layers, Scene, SceneSubject};
 use crate::state::cluster_view::StatusInPd;
 use crate::state::links::LinkFault;
@@ -616,7 +616,13 @@ pub(super) fn still_dots(
         if is_losing_vote(message, panel) || is_vote_without_effect(message, panel) {
             continue;
         }
-        let Some(route @ DotRoute::Arc(..)) = route(message, panel, layers) else { continue };
+        let Some(route @ DotRoute::Arc(from, to)) = route(message, panel, layers) else { continue };
+        // An equal replica has no line for its messages to be on.
+        let is_equal =
+            |column| panel.prominence(Part::Replica { row: 0, column }) < Prominence::Context;
+        if is_equal(from) || is_equal(to) {
+            continue;
+        }
         // An arc has room for only a few dots.
         if dots.iter().filter(|dot| dot.route == route).count() < LONGEST_EXCHANGE {
             let is_slow = is_slow(message) && now < message.arrives_at;

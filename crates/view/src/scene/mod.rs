@@ -26,7 +26,7 @@ pub use value::{
     Amount, Grade, Measurement, contrast_measure, dead_learner_stores, differing_measure,
     diverging_measure,
 };
-pub(crate) use value::{is_unavailable, panel_grade, tiflash_tables};
+pub(crate) use value::{grade_worse_and_better, is_unavailable, panel_grade, tiflash_tables};
 pub use value_subject::{SubjectName, ValueSubject};
 
 /// With more Regions than this, a row stands for a group, so rows no longer show a store's load.
@@ -62,8 +62,8 @@ pub struct Scene {
     /// Whether it is a step of the tour. That is about one Region alone, so it neither counts the
     /// hidden Regions nor names the subject of its large value.
     pub is_tour: bool,
-    /// Whether each side says in a bubble what it has decided, as in a story. The tour has PD's
-    /// remarks instead.
+    /// Whether each side tells what it has decided otherwise than the other release, as in a story.
+    /// The tour tells only whether PD has added a learner.
     pub shows_decisions: bool,
     /// Whether its step sets the number of TiFlash replicas, so that the change is drawn.
     pub shows_replica_counts: bool,
@@ -206,6 +206,11 @@ impl Scene {
         let mut rows = rows.peekable();
         let first = rows.peek()?.region;
         if draws_regions && rows.any(|row| self.is_about(row)) { None } else { Some(first) }
+    }
+
+    /// Whether it is the scene of a step of a story, a lesson or the tour.
+    pub(crate) fn is_of_step(&self) -> bool {
+        self.is_tour || self.shows_decisions || self.shows_replica_counts
     }
 
     /// Whether this many panels are drawn as the sides of a comparison.

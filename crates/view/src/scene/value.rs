@@ -2,6 +2,8 @@
 //! of unavailable Regions. A `ContrastMeasure` says what is measured, and a `Grade` gives its
 //! colour.
 
+use std::cmp::Ordering;
+
 use sim::event::RecoveryStage;
 use sim::health::{Code, Health};
 use sim::sorted::SortedSet;
@@ -298,7 +300,7 @@ pub(crate) fn panel_grade(value: Grade, view: &ClusterView, scene: &Scene) -> Gr
 
     if value == Grade::Broken || !can_write_in_scene {
         Grade::Broken
-    } else if view.affected_tables.iter().any(|table| table.empty_regions > 0) {
+    } else if has_emptied_region(view) {
         Grade::AtRisk
     } else if value == Grade::Good
         && can_write_everywhere
@@ -307,6 +309,34 @@ pub(crate) fn panel_grade(value: Grade, view: &ClusterView, scene: &Scene) -> Gr
         Grade::Good
     } else {
         Grade::Neutral
+    }
+}
+
+fn has_emptied_region(view: &ClusterView) -> bool {
+    view.affected_tables.iter().any(|table| table.empty_regions > 0)
+}
+
+/// Makes a color mean the same in every story. Where two sides end differently, the worse one is
+/// never gray, and the better one is never red.
+pub(crate) fn grade_worse_and_better(
+    values: &mut [Measurement],
+    views: &[&ClusterView],
+    scene: &Scene,
+) {
+    let [left, right] = *values else { return };
+    if !scene.is_of_step() || !scene.compares_releases || !left.differs_from(right) {
+        return;
+    }
+    let (better, worse) =
+        match (left.panel_grade, left.grade).cmp(&(right.panel_grade, right.grade)) {
+            Ordering::Less => (0, 1),
+            Ordering::Greater => (1, 0),
+            Ordering::Equal => return,
+        };
+    values[worse].panel_grade = values[worse].panel_grade.max(Grade::AtRisk);
+    if values[better].panel_grade == Grade::Broken {
+        values[better].panel_grade =
+            if has_emptied_region(views[better]) { Grade::AtRisk } else { Grade::Neutral };
     }
 }
 
@@ -476,7 +506,7 @@ fn count_blacklisted_running_stores(view: &ClusterView) -> usize {
 }
 
 /// Sums a field over the failed lookups. A sum that has stopped growing still counts failures, so
-/// it is gray. Only the tour, whose text says that the lookups have ended, shows it as good news.
+/// it is gray. Only a story, whose text says that the lookups have ended, shows it as good news.
 fn sum_failed_lookups(
     view: &ClusterView,
     scene: &Scene,
@@ -486,7 +516,7 @@ fn sum_failed_lookups(
     let sum = lookups.iter().map(field).sum();
     let grade = if lookups.iter().any(|lookup| lookup.state == LookupState::Retrying) {
         Grade::Broken
-    } else if sum == 0 || scene.is_tour {
+    } else if sum == 0 || scene.is_of_step() {
         Grade::Good
     } else {
         Grade::Neutral

@@ -117,7 +117,7 @@ fn a_stopped_pd_neither_answers_nor_speaks() {
     assert_eq!(answers.collect::<Vec<_>>(), [Some(no_answer), None]);
 
     let panels = picture(&after("pd-10350", "stop pd", 1)).panels;
-    assert!(panels.iter().all(|panel| panel.bubble.is_none()));
+    assert!(panels.iter().all(|panel| panel.decisions.is_empty()));
 }
 
 #[test]
@@ -127,7 +127,9 @@ fn a_mistaken_decision_does_not_turn_green_with_the_repair() {
 
     let colors = [0, 1].map(|panel| {
         let mut items = drawing.items.iter();
-        items.rfind(|item| item.panel_index() == panel && item.part() == "bubble")?.colors().next()
+        let line = items.find(|item| item.panel_index() == panel && item.part() == "decision")?;
+        let figure::drawing::Shape::Text(text) = &line.shape else { return None };
+        text.emphasis.first().map(|(_, color)| *color)
     });
 
     assert_eq!(colors, [Some(Color::Ink), Some(Color::Whole)]);
@@ -170,10 +172,10 @@ fn a_dropped_table_needs_no_new_replica() {
 }
 
 #[test]
-fn the_bubble_passes_from_a_restarted_store_to_one_that_still_has_its_blacklist() {
-    let bubble = picture(&after("tikv-19980", "restart store 4", 40)).panels[0].bubble;
+fn the_decision_passes_from_a_restarted_store_to_one_that_still_has_its_blacklist() {
+    let line = picture(&after("tikv-19980", "restart store 4", 40)).panels[0].decisions[0];
 
-    assert_eq!(bubble.map(|bubble| bubble.actor), Some(sim::fault::Node::Store(sim::StoreId(5))));
+    assert_eq!(line.actor(), sim::fault::Node::Store(sim::StoreId(5)));
 }
 
 #[test]

@@ -472,11 +472,10 @@ mod random {
         ];
         let answer = answers.iter().find(|(words, _)| words_of(&narration, 0).starts_with(words));
         let told = answer.map(|(_, trend)| *trend);
-        // A count of lookups never falls, and is gray once it has stopped growing.
+        // A count of lookups never falls, and in a story it is good once it has stopped growing.
         let is_total = matches!(measure, ContrastMeasure::Lookups | ContrastMeasure::LogLines);
         let agrees = match (told, before.amount, now.amount) {
             (Some(_), ..) if is_replaced => false,
-            (Some(Trend::Gone), ..) if is_total => now.grade == Grade::Neutral,
             (Some(Trend::Gone), _, Amount::Health(_)) => {
                 now.reason != Some(sim::health::Code::SnapshotCanceled)
             }

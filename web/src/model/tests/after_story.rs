@@ -5,7 +5,7 @@ use figure::action_bar::SUGGESTION_BUTTON;
 use figure::drawing::ControlRole;
 use scenario::{ExerciseStatus, SavedRun};
 use sim::StoreId;
-use view::picture::{ClickTarget, PdActivity, Size};
+use view::picture::{ClickTarget, Size};
 use view::scene::{FailedService, Layer, Scene};
 
 use super::guide::watch;
@@ -367,7 +367,7 @@ mod slow {
     }
 
     #[test]
-    fn the_end_of_every_incident_has_a_bubble_on_both_sides() {
+    fn the_end_of_every_incident_has_a_decision_on_both_sides_and_shows_what_differs() {
         for id in library::incident_ids() {
             let mut model = played_through(id);
             send(&mut model, ScreenMsg::Resized(Size::new(932, 474)).into());
@@ -376,11 +376,9 @@ mod slow {
             let panels = &model.shown.picture().picture().expect("it has a size").panels;
             assert_eq!(panels.len(), 2, "{id}");
             for panel in panels {
-                let has_remark_of_tour = matches!(
-                    panel.pd_activity,
-                    Some(PdActivity::LearnerInTheWay(_) | PdActivity::LearnerAdded(_))
-                );
-                assert!(panel.bubble.is_some() || has_remark_of_tour, "{id}");
+                assert!(!panel.decisions.is_empty(), "{id}");
+                // There, only the outcome of the recovery differs.
+                assert_eq!(panel.shows_differences(), id != "tikv-12644", "{id}");
             }
         }
     }

@@ -8,11 +8,13 @@
 
 use text::text;
 use view::EntityRef;
-use view::picture::{Band, ClickTarget, HiddenRegions, PanelLayout, Span};
+use view::picture::{
+    Band, ClickTarget, DecisionLine, HiddenRegions, PanelLayout, Part, Prominence, Span,
+};
 use view::scene::{Grade, Measurement, SubjectName};
 
-use super::{bubble, verdict};
-use crate::drawing::canvas::item::{Area, Color, ControlRole, Depth, Paint};
+use super::{decisions, verdict};
+use crate::drawing::canvas::item::{Area, Color, ControlRole, Depth, Paint, Weight};
 use crate::drawing::canvas::pen::{Font, ItemName, Pen};
 use crate::drawing::cards::caches;
 use crate::drawing::close_view::application;
@@ -33,7 +35,9 @@ pub(crate) fn draw_head(pen: &mut Pen<'_>) {
 
 /// Draws the texts in the footer, or else in the gutter.
 pub(crate) fn draw_notes(pen: &mut Pen<'_>) {
-    if pen.layout.footer.height > 0.0 {
+    if pen.layout.footer.height > 0.0 && decisions::covers(pen, pen.layout.footer) {
+        draw_hidden_fault_beside_pd(pen);
+    } else if pen.layout.footer.height > 0.0 {
         draw_footer(pen);
     } else if pen.layout.gutter.width > 0.0 {
         draw_gutter(pen);
@@ -41,9 +45,14 @@ pub(crate) fn draw_notes(pen: &mut Pen<'_>) {
 }
 
 fn draw_background(pen: &mut Pen<'_>, grade: Grade) {
-    let tint = if grade == Grade::Neutral { Color::Sunk } else { Color::from(grade).tint() };
+    let tint = match grade {
+        Grade::Neutral => Color::Sunk,
+        Grade::AtRisk => Color::WarnGround,
+        Grade::Good | Grade::Broken => Color::from(grade).tint(),
+    };
 
-    let (width, height) = pen.picture.grid.panel_size;
+    let (width, _) = pen.picture.grid.panel_size;
+    let height = decisions::band(pen).top;
     let area = Area::new(Span { left: 0.0, width }, Band { top: 0.0, height });
     pen.draw_rect(("panel", 0, 0), Depth::Panel, area, 1.0, Paint::fill(tint));
 }
@@ -198,7 +207,7 @@ fn draw_hidden_regions_in_gutter(
 
 /// Draws one line below the stores: the cluster's state on the left, hidden Regions on the right.
 fn draw_footer(pen: &mut Pen<'_>) {
-    let Pen { em, layout, lang, .. } = *pen;
+    let Pen { em, layout, .. } = *pen;
     let y = layout.footer.bottom() - 0.5 * em;
     let mut left = layout.content.left;
     let mut notes = footer_notes(pen);
@@ -209,12 +218,21 @@ fn draw_footer(pen: &mut Pen<'_>) {
         notes.clear();
         left = area.span.right() + 0.4 * em;
     }
+    // In a comparison, the footer says only what differs, or that it hides a fault.
+    let is_equal = pen.panel.prominence(Part::Verdict) < Prominence::Context;
     for (name, color, note) in notes {
+        let is_omitted = is_equal || (name == REGION_NOTE && pen.panel.shows_differences());
         let font = Font::small_label(color);
-        pen.draw_text(name, &note, (left, y), font.align_left());
+        let item = pen.draw_text(name, &note, (left, y), font.align_left());
+        item.weight = if is_omitted { Weight::Hidden } else { Weight::Full };
         left += pen.text_width(&note, font) + 0.7 * em;
     }
+    pen.draw_detail(Part::Hidden, |pen| draw_hidden_regions_in_footer(pen, left, y));
+}
 
+/// Draws the count of the hidden Regions between `left` and the footer's right end.
+fn draw_hidden_regions_in_footer(pen: &mut Pen<'_>, left: f64, y: f64) {
+    let Pen { em, layout, lang, .. } = *pen;
     // The hidden Regions' worst problem is rightmost. Their number takes the width that remains.
     let Some(hidden) = mentioned_hidden_regions(pen) else { return };
     let mut right = layout.content.right();
@@ -241,19 +259,35 @@ fn draw_footer(pen: &mut Pen<'_>) {
     add_show_all_button(pen, Area::new(span, layout.footer));
 }
 
-/// Draws the store's bubble into the footer of a contrast, or else the change of the TiFlash
-/// replica count. Returns the area that it takes.
+/// Marks a fault of the hidden Regions at the right end of PD's caption, or else below its bar,
+/// because a decision line has the footer's place.
+fn draw_hidden_fault_beside_pd(pen: &mut Pen<'_>) {
+    let Pen { em, layout, lang, panel, .. } = *pen;
+    let Some(hidden) = mentioned_hidden_regions(pen) else { return };
+    let Some((grade, _)) = labels::hidden_regions_problem(hidden, lang) else { return };
+    let [.., count] = labels::hidden_regions(hidden, panel, lang);
+    let note = format!("{count} {}", labels::grade_sign(grade));
+
+    let font = Font::small(grade.into()).align_right();
+    let band = if layout.pd_caption.height > 0.0 { layout.pd_caption } else { layout.pd_gap };
+    let position = (layout.content.right(), band.middle());
+    pen.draw_part(Part::Hidden, |pen| {
+        pen.draw_text(("rest-trouble", 0, 0), &note, position, font);
+    });
+    let width = pen.text_width(&note, font) + 0.3 * em;
+    let span = Span { left: layout.content.right() - width, width };
+    add_show_all_button(pen, Area::new(span, band));
+}
+
+/// Draws the change of the TiFlash replica count into the footer of a contrast. Returns its area.
 fn draw_event_in_footer(pen: &mut Pen<'_>) -> Option<Area> {
     let Pen { em, layout, lang, panel, .. } = *pen;
     // The rest of the footer counts the hidden Regions.
     let span = Span { left: layout.content.left, width: 0.68 * layout.content.width };
     let band = Band { top: layout.footer.top + 0.3 * em, height: 1.35 * em };
-    if let Some(decision) = &panel.second_bubble {
-        return bubble::draw_second(pen, decision, Area::new(span, band));
-    }
-
+    let has_recorded_decision = matches!(panel.decisions[..], [DecisionLine::Recorded(_), ..]);
     let counts = &panel.region_detail.as_ref()?.replica_counts;
-    let is_subject = pen.picture.scene.shows_replica_counts && panel.bubble.is_none();
+    let is_subject = pen.picture.scene.shows_replica_counts && !has_recorded_decision;
     if !pen.is_contrast() || !is_subject || counts.len() < 2 {
         return None;
     }

@@ -8,7 +8,7 @@ use view::{EntityRef, Lang};
 
 use crate::drawing::Drawing;
 use crate::drawing::canvas::item::{
-    Area, Color, Depth, DrawingItem, ExitAnimation, Glyph, ItemKey, Paint, Shape, Stroke,
+    Area, Color, Depth, DrawingItem, ExitAnimation, Glyph, ItemKey, Paint, Shape, Stroke, Weight,
 };
 use crate::drawing::canvas::pen::{Font, width_in_ems};
 
@@ -56,6 +56,7 @@ impl Drawing {
                 opacity: 1.0,
                 exit: ExitAnimation::Fade,
                 is_leaving: false,
+                weight: Weight::Full,
             });
         }
     }

@@ -234,7 +234,10 @@ fn svg_document(
 fn theme_styles() -> [String; 2] {
     // Take the class rules of `picture.css`, up to its comment that begins the rules for web pages.
     let rules = PICTURE_CSS.split("/* In pages").next().unwrap_or_default();
-    let rules: String = rules.lines().filter(|line| line.starts_with('.')).collect();
+    // A file has no setting for more contrast, so equal parts always recede in it.
+    let lines =
+        rules.lines().map(|line| line.trim_start_matches("  :root:not([data-contrast=more]) "));
+    let rules: String = lines.filter(|line| line.starts_with('.')).collect();
     let [mut light, mut dark] = [rules.clone(), rules];
 
     // A variable is a line `--name: value;`. Its value may be `light-dark(light, dark)`.
@@ -262,7 +265,8 @@ fn write_xml(node: &Html, out: &mut String) {
         }
         out.push('>');
         tag.children().into_iter().for_each(|child| write_xml(child, out));
-        out.extend(["</", tag.tag(), ">\n"]);
+        // Within a text, a line break would be drawn as a space.
+        out.extend(["</", tag.tag(), if tag.tag() == "tspan" { ">" } else { ">\n" }]);
     } else if let Html::VList(list) = node {
         list.iter().for_each(|child| write_xml(child, out));
     } else if let Html::VText(text) = node {

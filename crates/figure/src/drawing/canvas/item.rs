@@ -1,6 +1,8 @@
 //! The shapes, colors and clickable areas that every drawing is made of.
 
-use view::picture::{Band, ClickTarget, ReplicaState, Span};
+use std::ops::Range;
+
+use view::picture::{Band, ClickTarget, Prominence, ReplicaState, Span};
 use view::scene::Grade;
 
 /// A point as (x, y), with y growing downwards.
@@ -44,12 +46,37 @@ pub struct DrawingItem {
     pub shape: Shape,
     pub(crate) paint: Paint,
     pub(crate) depth: Depth,
+    pub weight: Weight,
     /// From 0 for invisible to 1.
     pub opacity: f64,
     /// How the item disappears when the next drawing lacks it.
     pub(crate) exit: ExitAnimation,
     /// Whether the item is left over from the previous drawing, during a movement.
     pub(crate) is_leaving: bool,
+}
+
+/// How far an item recedes in a comparison. The style sheet applies it, and so can leave every item
+/// in full for a reader who has asked for more contrast.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Weight {
+    Full,
+    /// A translucent shape, or a gray text.
+    Pale,
+    /// In full, but on the card of a stopped store that has turned from dark to gray.
+    OnGray,
+    Hidden,
+}
+
+impl Weight {
+    /// The weight of a part's own shapes and of its name.
+    pub(crate) fn for_part(prominence: Prominence) -> Weight {
+        if prominence < Prominence::Context { Weight::Pale } else { Weight::Full }
+    }
+
+    /// The weight of the labels and lines that a part loses if it is equal and healthy.
+    pub(crate) fn for_detail(prominence: Prominence) -> Weight {
+        if prominence == Prominence::Equal { Weight::Hidden } else { Weight::for_part(prominence) }
+    }
 }
 
 /// The identity of an item: its panel, its kind, and up to two IDs.
@@ -137,6 +164,8 @@ pub struct TextShape {
     pub size: f64,
     pub(crate) anchor: Anchor,
     pub(crate) is_bold: bool,
+    /// The words that are bold and colored, as ranges of `content` from left to right.
+    pub emphasis: Vec<(Range<usize>, Color)>,
 }
 
 impl TextShape {
@@ -182,6 +211,8 @@ pub enum Color {
     WholeTint,
     Warn,
     WarnTint,
+    /// Paler than the tint, for a whole panel.
+    WarnGround,
     Broken,
     BrokenTint,
 }
@@ -207,6 +238,7 @@ impl Color {
             Color::WholeTint => "whole-tint",
             Color::Warn => "warn",
             Color::WarnTint => "warn-tint",
+            Color::WarnGround => "warn-ground",
             Color::Broken => "broken",
             Color::BrokenTint => "broken-tint",
         }
@@ -218,7 +250,7 @@ impl Color {
             Color::Kv | Color::KvTint => Color::KvTint,
             Color::Flash | Color::FlashTint => Color::FlashTint,
             Color::Whole | Color::WholeTint => Color::WholeTint,
-            Color::Warn | Color::WarnTint => Color::WarnTint,
+            Color::Warn | Color::WarnTint | Color::WarnGround => Color::WarnTint,
             Color::Broken | Color::BrokenTint => Color::BrokenTint,
             Color::Dark | Color::OnDark => Color::Dark,
             Color::Paper

@@ -10,11 +10,11 @@ use std::rc::Rc;
 
 use view::Lang;
 use view::export::sanitize_name;
-use view::picture::{ClickTarget, Column, Grid, Panel, PanelLayout, Picture, Span};
+use view::picture::{ClickTarget, Column, Grid, Panel, PanelLayout, Part, Picture, Span};
 
 use super::item::{
     Anchor, Area, Color, Control, ControlRole, Depth, DrawingItem, ExitAnimation, Glyph, ItemKey,
-    Paint, Point, Shape, Stroke, TextShape,
+    Paint, Point, Shape, Stroke, TextShape, Weight,
 };
 use crate::drawing::Drawing;
 
@@ -76,6 +76,7 @@ impl Font {
             size: ems * em,
             anchor,
             is_bold,
+            emphasis: Vec::new(),
         })
     }
 }
@@ -90,6 +91,8 @@ pub(crate) struct Pen<'a> {
     pub(crate) corner: Point,
     pub(crate) em: f64,
     pub(crate) lang: Lang,
+    /// The weight of the items that are drawn now.
+    weight: Weight,
 }
 
 impl<'a> Pen<'a> {
@@ -109,7 +112,43 @@ impl<'a> Pen<'a> {
             corner: picture.grid.corners[panel_index],
             em: picture.grid.em,
             lang,
+            weight: Weight::Full,
         }
+    }
+
+    /// Runs `draw`, whose items get this weight.
+    pub(crate) fn with_weight<T>(
+        &mut self,
+        weight: Weight,
+        draw: impl FnOnce(&mut Self) -> T,
+    ) -> T {
+        let outer = std::mem::replace(&mut self.weight, weight);
+        let result = draw(self);
+        self.weight = outer;
+        result
+    }
+
+    /// Runs `draw` for a part, which is pale if both sides of a comparison have it alike.
+    pub(crate) fn draw_part<T>(&mut self, part: Part, draw: impl FnOnce(&mut Self) -> T) -> T {
+        let is_on_gray = part.card().is_some_and(|column| {
+            let card = Weight::for_part(self.panel.prominence(Part::Card(column)));
+            card == Weight::Pale && self.panel.columns[column].is_dark()
+        });
+        let weight = match Weight::for_part(self.panel.prominence(part)) {
+            Weight::Full if is_on_gray => Weight::OnGray,
+            weight => weight,
+        };
+        self.with_weight(weight, draw)
+    }
+
+    /// Runs `draw` for the labels or lines that a part loses if it is alike and healthy.
+    pub(crate) fn draw_detail<T>(&mut self, part: Part, draw: impl FnOnce(&mut Self) -> T) -> T {
+        self.with_weight(Weight::for_detail(self.panel.prominence(part)), draw)
+    }
+
+    /// The weight of a shape that several parts share. It is pale if they all are.
+    pub(crate) fn shared_weight(&self, parts: impl Iterator<Item = Part>) -> Weight {
+        parts.map(|part| self.panel.prominence(part)).max().map_or(Weight::Full, Weight::for_part)
     }
 
     /// Whether the picture shows several clusters side by side.
@@ -149,6 +188,7 @@ impl<'a> Pen<'a> {
             shape,
             paint,
             depth,
+            weight: self.weight,
             opacity: 1.0,
             exit: ExitAnimation::Fade,
             is_leaving: false,

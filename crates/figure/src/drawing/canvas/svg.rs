@@ -8,7 +8,9 @@ use sim::sorted::SortedSet;
 use yew::virtual_dom::{AttributeOrProperty, Attributes, VNode, VTag};
 use yew::{AttrValue, Component, Context, Html, Properties, classes, html};
 
-use super::item::{Anchor, Area, Control, ControlRole, DrawingItem, Glyph, Point, Shape, Stroke};
+use super::item::{
+    Anchor, Area, Control, ControlRole, DrawingItem, Glyph, Point, Shape, Stroke, TextShape, Weight,
+};
 use crate::drawing::Drawing;
 
 #[derive(Clone, Properties)]
@@ -156,6 +158,13 @@ pub fn element(item: &DrawingItem) -> Html {
         };
         classes.extend([" s-", color.name(), " ", stroke]);
     }
+    classes += match (item.weight, &item.shape) {
+        (Weight::Full, _) => "",
+        (Weight::Pale, Shape::Text(_)) => " p-quiet",
+        (Weight::Pale, _) => " p-pale",
+        (Weight::OnGray, _) => " p-on-gray",
+        (Weight::Hidden, _) => " p-omitted",
+    };
     let class = Some(classes.into());
     let opacity = opacity_attribute(item.opacity);
     let Shape::Text(text) = &item.shape else {
@@ -179,8 +188,28 @@ pub fn element(item: &DrawingItem) -> Html {
         &["x", "y", "opacity", "font-size", "font-weight", "text-anchor", "class"],
         [x, y, opacity, size, weight, anchor, class],
     );
-    *element.children_mut().expect("a text can have content") = text.content.as_str().into();
+    *element.children_mut().expect("a text can have content") = text_content(text);
     element.into()
+}
+
+/// A text's words, with a `<tspan>` around those that are emphasized. The browser joins the pieces,
+/// whose widths we could only estimate.
+fn text_content(text: &TextShape) -> Html {
+    if text.emphasis.is_empty() {
+        return text.content.as_str().into();
+    }
+    let mut pieces: Vec<Html> = Vec::new();
+    let mut end = 0;
+    for (range, color) in &text.emphasis {
+        let class = ["f-", color.name()].concat();
+        let mut span =
+            tag("tspan", &["font-weight", "class"], [Some("700".into()), Some(class.into())]);
+        span.add_child(text.content[range.clone()].into());
+        pieces.extend([text.content[end..range.start].into(), span.into()]);
+        end = range.end;
+    }
+    pieces.push(text.content[end..].into());
+    pieces.into_iter().collect()
 }
 
 /// An element with those of the attributes that have a value. `html!` would split each `class`

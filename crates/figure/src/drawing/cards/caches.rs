@@ -5,21 +5,20 @@
 //! *Wordings* are alternative texts, longest first. Lengths are multiples of `em`, the text size.
 //! The first argument of a `pen.draw_...` call identifies the shape from one frame to the next.
 
-use sim::fault::Node;
 use sim::message::GetStoreError;
 use sim::sorted::StableSort;
 use sim::store::StoreStatus;
 use text::text;
 use tool_output::log::Level;
 use view::picture::{
-    Band, CacheEntry, CacheState, ClickTarget, Column, Grid, LookupLogLine, PanelLayout,
+    Band, CacheEntry, CacheState, ClickTarget, Column, Grid, LookupLogLine, PanelLayout, Part,
     ShownLookup, Span,
 };
 use view::scene::{Amount, ContrastMeasure, SceneSubject};
 use view::state::cluster_view::StatusInPd;
 
 use super::stores::card_id;
-use crate::drawing::annotations::bubble;
+use crate::drawing::annotations::decisions;
 use crate::drawing::canvas::item::{Area, Color, ControlRole, Depth, Paint, Point, Shape, Stroke};
 use crate::drawing::canvas::pen::{Font, Pen};
 use crate::drawing::labels;
@@ -31,10 +30,12 @@ pub(crate) fn draw(pen: &mut Pen<'_>) {
         draw_caches(pen);
     }
     if let Some(lookup) = &pen.panel.lookup {
-        draw_lookup(pen, lookup);
+        pen.draw_part(Part::Lookup, |pen| draw_lookup(pen, lookup));
         if is_about_lookups(pen) {
             draw_failure_count(pen, lookup);
-            draw_log_line(pen, lookup);
+            if !decisions::covers(pen, pen.layout.log) {
+                pen.draw_part(Part::LogLine, |pen| draw_log_line(pen, lookup));
+            }
         }
     }
 }
@@ -59,12 +60,12 @@ fn draw_caches(pen: &mut Pen<'_>) {
 
     // Each running store shows its cache. A scene about lookups leaves out the stores that it is
     // not about (the dimmed ones), and labels a stopped store to explain why it has no cache.
-    for (_, column, card) in pen.cards() {
+    for (index, column, card) in pen.cards() {
         let is_left_blank = is_about_lookups && column.is_dimmed;
         if column.is_running && !is_left_blank {
-            draw_cache(pen, column, card);
+            draw_cache(pen, index, card);
         } else if is_about_lookups && column.is_dark() && !column.is_lost_zone {
-            draw_stopped_label(pen, column, card);
+            pen.draw_part(Part::Card(index), |pen| draw_stopped_label(pen, column, card));
         }
     }
 }
@@ -95,7 +96,8 @@ fn draw_stopped_label(pen: &mut Pen<'_>, column: &Column, card: Span) {
 }
 
 /// Draws as many entries of a store's cache as fit into its card.
-fn draw_cache(pen: &mut Pen<'_>, column: &Column, card: Span) {
+fn draw_cache(pen: &mut Pen<'_>, column_index: usize, card: Span) {
+    let column = &pen.panel.columns[column_index];
     let em = pen.em;
     let max_width = card.width - 0.5 * em;
     let top = draw_cache_heading(pen, card_id(column), card, max_width);
@@ -136,7 +138,8 @@ fn draw_cache(pen: &mut Pen<'_>, column: &Column, card: Span) {
         let font = Font::small_label(color);
         let font = if has_large_text { font.sized(1.25) } else { font };
         let line = EntryLine { center, area, max_width, font, is_first: index == 0, hidden_count };
-        draw_entry(pen, column, card, entry, line);
+        let part = Part::CacheEntry { column: column_index, target: entry.target };
+        pen.draw_part(part, |pen| draw_entry(pen, column, card, entry, line));
     }
 }
 
@@ -233,11 +236,7 @@ fn entry_color(entry: &CacheEntry, is_looked_up: bool) -> Color {
 pub(crate) fn lookup_paths(pen: &Pen<'_>, lookup: &ShownLookup) -> [[Point; 3]; 2] {
     let store_x = pen.column_x(lookup.column);
     let pd_x = pen.column_x(lookup.pd_column);
-    // A store with a bubble asks from the bubble's upper edge.
-    let mut lane = pen.layout.pd_gap;
-    if let Some(decision) = pen.panel.bubble.filter(|decision| decision.actor != Node::Pd) {
-        lane.height = bubble::band(pen, &decision).top - lane.top - 0.2 * pen.em;
-    }
+    let lane = pen.layout.pd_gap;
 
     // `outward` is one em in the direction from PD's end of the arrows to the store's end. The
     // request is shifted and bent in that direction, and the response in the opposite one.
@@ -264,13 +263,10 @@ fn draw_lookup(pen: &mut Pen<'_>, lookup: &ShownLookup) {
     // No arrow comes back from a PD that does not answer.
     let arrow_count = if lookup.answer == Err(GetStoreError::Unreachable) { 1 } else { 2 };
     for (index, (path, color)) in paths.into_iter().zip(colors).take(arrow_count).enumerate() {
-        draw_arrow(pen, index as u64, path, color);
+        let stroke = if is_settled { Stroke::Thin } else { Stroke::Thick };
+        draw_arrow(pen, index as u64, path, Paint::outline(color, stroke));
     }
 
-    // A bubble tells the answer, and what the store made of it.
-    if pen.panel.bubble.is_some() {
-        return;
-    }
     // A scene about lookups has the number of failures in the gutter, so the label omits it.
     let with_count = !is_about_lookups(pen);
     for (index, wordings) in labels::lookup(lookup, with_count, pen.lang).iter().enumerate() {
@@ -280,8 +276,7 @@ fn draw_lookup(pen: &mut Pen<'_>, lookup: &ShownLookup) {
 }
 
 /// Draws a curved arrow, whose head follows the direction in which the curve ends.
-fn draw_arrow(pen: &mut Pen<'_>, id: u64, path: [Point; 3], color: Color) {
-    let paint = Paint::outline(color, Stroke::Thick);
+fn draw_arrow(pen: &mut Pen<'_>, id: u64, path: [Point; 3], paint: Paint) {
     pen.add_shape(("lookup", id, 0), Depth::Line, Shape::Curve(path), paint);
 
     // The head is two short lines that run back from the tip, half a radian to either side.
@@ -317,15 +312,18 @@ fn draw_arrow_label(
     if is_right_arrow {
         places.reverse();
     }
+    // In the low lane of a contrast, long arrows are so flat that they cross the other side.
+    let is_flat = pen.is_contrast() && right - left > 6.0 * em;
+    let places = if is_flat { &places[..1] } else { &places[..] };
 
     // A tall lane allows larger text. A longer wording is preferred to a better place or size.
-    let sizes: &[f64] = if layout.pd_gap.height > 4.0 * em {
+    let sizes: &[f64] = if layout.pd_gap.height > 4.3 * em {
         &[1.25, 1.0, Grid::SMALL_TEXT]
     } else {
         &[Grid::SMALL_TEXT]
     };
     for text in wordings {
-        for (x, max_width) in places {
+        for &(x, max_width) in places {
             for size in sizes {
                 let font = Font::normal(color).sized(*size).bold();
                 let font = if x == left { font.align_right() } else { font.align_left() };
@@ -416,7 +414,14 @@ fn draw_log_line(pen: &mut Pen<'_>, lookup: &ShownLookup) {
         Span { left: layout.gutter.right(), width: layout.content.width - layout.gutter.width };
     let height = (0.8 * layout.log.height).max(1.3 * em);
     let band = Band { top: layout.log.bottom() - height, height };
-    let color = if level == Level::Error { Color::Broken } else { Color::Warn };
+    // The line of a store that has rightly stopped asking is history, like its gray arrows.
+    let is_target = |column: &Column| column.is_running && column.stores.contains(&lookup.target);
+    let is_over = lookup.final_state.is_some() && !pen.panel.columns.iter().any(is_target);
+    let color = match level {
+        _ if is_over => Color::Soft,
+        Level::Error => Color::Broken,
+        _ => Color::Warn,
+    };
     let background = Paint::tinted(color, Stroke::Thin);
     pen.draw_rect(("log", 0, 0), Depth::Card, Area::new(span, band), 0.4, background);
 

@@ -2,7 +2,7 @@
 //! start, or its replica needs a snapshot. Only the close view of a Region has room for that.
 
 use sim::store::StoreStatus;
-use view::picture::{Band, Column, RegionDetail, ReplicaState, Span};
+use view::picture::{Band, Column, Part, RegionDetail, ReplicaState, Span};
 use view::state::cluster_view::StatusInPd;
 
 use super::stores::card_id;
@@ -18,7 +18,10 @@ pub(crate) fn draw(pen: &mut Pen<'_>, detail: &RegionDetail) {
     for (first, last) in equal_ranges(columns, refusal_color) {
         if let Some(color) = refusal_color(&columns[first]) {
             let cards = pen.layout.cards[first].through(pen.layout.cards[last]);
-            draw_note(pen, card_id(&columns[first]), cards, &["picture-start-refused"], color);
+            let weight = pen.shared_weight((first..=last).map(Part::Card));
+            pen.with_weight(weight, |pen| {
+                draw_note(pen, card_id(&columns[first]), cards, &["picture-start-refused"], color);
+            });
         }
     }
 
@@ -26,7 +29,9 @@ pub(crate) fn draw(pen: &mut Pen<'_>, detail: &RegionDetail) {
         let is_subject = pen.picture.scene.is_authored && !column.is_dimmed;
         if is_subject && refusal_color(column).is_none() && needs_snapshot(detail, index) {
             let keys = ["picture-needs-snapshot", "picture-needs-snapshot-short"];
-            draw_note(pen, card_id(column), card, &keys, Color::Warn);
+            pen.draw_part(Part::Card(index), |pen| {
+                draw_note(pen, card_id(column), card, &keys, Color::Warn);
+            });
         }
     }
 }

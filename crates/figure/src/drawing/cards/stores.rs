@@ -10,14 +10,14 @@ use sim::store::Engine;
 use text::text;
 use view::EntityRef;
 use view::picture::{
-    Band, ClickTarget, Column, FaultBadge, NameLayout, PanelLayout, Presence, Span,
+    Band, ClickTarget, Column, FaultBadge, NameLayout, PanelLayout, Part, Presence, Span,
 };
 use view::scene::Layer;
 use view::state::cluster_view::SpaceState;
 use view::state::flags::StoreFault;
 
 use crate::drawing::canvas::item::{
-    Area, Color, ControlRole, Depth, Glyph, Paint, Point, Shape, Stroke,
+    Area, Color, ControlRole, Depth, Glyph, Paint, Point, Shape, Stroke, Weight,
 };
 use crate::drawing::canvas::pen::{BOX_ROUNDING, Font, MIN_CONTROL_PX, Pen, equal_ranges};
 use crate::drawing::labels;
@@ -28,28 +28,38 @@ pub(crate) fn draw(pen: &mut Pen<'_>) {
     let shows_zones = pen.layout.zone_padding > 0.0;
     if shows_zones {
         for (first, last) in equal_ranges(&pen.panel.columns, |column| column.zone.clone()) {
-            let is_stopped = draw_zone(pen, first, last);
+            // A dark zone would show through a card that has turned gray.
+            let cards = (first..=last).map(|index| pen.panel.prominence(Part::Card(index)));
+            let weight = cards.min().map_or(Weight::Full, Weight::for_part);
+            let is_stopped = pen.with_weight(weight, |pen| draw_zone(pen, first, last));
             is_in_stopped_zone[first..=last].fill(is_stopped);
         }
     }
 
-    for (index, column, card) in pen.cards() {
-        if column.presence != Presence::Deployed {
-            draw_faint_place(pen, column, card, is_in_stopped_zone[index]);
-            continue;
-        }
-        draw_card(pen, column, card, is_in_stopped_zone[index]);
-        if column.is_lost_zone {
-            draw_lost_zone(pen, column, card);
-        } else {
-            draw_name_and_switch(pen, index, card);
-            draw_disk(pen, index, card);
-            draw_counts(pen, index, card);
-            draw_undrawn_replicas(pen, index, card);
-        }
-        draw_fault_badge(pen, column, card);
+    for (index, is_in_stopped_zone) in is_in_stopped_zone.into_iter().enumerate() {
+        pen.draw_part(Part::Card(index), |pen| draw_store(pen, index, is_in_stopped_zone));
     }
     draw_partitions(pen);
+}
+
+/// Draws a card with all that it says about its stores.
+fn draw_store(pen: &mut Pen<'_>, index: usize, is_in_stopped_zone: bool) {
+    let column = &pen.panel.columns[index];
+    let card = pen.layout.cards[index];
+    if column.presence != Presence::Deployed {
+        draw_faint_place(pen, column, card, is_in_stopped_zone);
+        return;
+    }
+    draw_card(pen, column, card, is_in_stopped_zone);
+    if column.is_lost_zone {
+        draw_lost_zone(pen, column, card);
+    } else {
+        draw_name_and_switch(pen, index, card);
+        draw_disk(pen, index, card);
+        draw_counts(pen, index, card);
+        draw_undrawn_replicas(pen, index, card);
+    }
+    draw_fault_badge(pen, column, card);
 }
 
 /// The ID in the keys of a card's items. A merged card has that of its first store, so that the
@@ -300,7 +310,13 @@ fn draw_name_above_switch(pen: &mut Pen<'_>, column: &Column, card: Span, color:
         pen.draw_text(name_item, &lower, (x, y), small);
         pen.text_width(&lower, small)
     } else if column.engine.is_some()
-        && pen.draw_first_fitting(name_item, &[column.name()], (x, y), normal, max_width)
+        && pen.draw_first_fitting(
+            name_item,
+            &[column.name()],
+            (x, y),
+            normal,
+            card.width - 0.6 * em,
+        )
     {
         pen.text_width(&column.name(), normal)
     } else {

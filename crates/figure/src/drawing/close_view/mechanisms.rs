@@ -23,8 +23,7 @@ pub(crate) fn note(detail: &RegionDetail, member: &RowMember, lang: Lang) -> Opt
         return Some(vec![
             text!(lang, "picture-has-blacklisted", stores),
             text!(lang, "picture-blacklists", stores),
-            // The narrowest cards fit only the cross of the arcs' label, "✕ blacklisted".
-            format!("✕ {}", blacklisted.join(",")),
+            text!(lang, "picture-bans", stores = blacklisted.join(",")),
         ]);
     }
     if detail.blacklists.iter().any(|entry| entry.target == member.store) {
@@ -107,9 +106,9 @@ fn draw_blacklists(pen: &mut Pen<'_>, detail: &RegionDetail, body: ReplicaLayout
         let (x, y) = point_on_curve(replica_path(pen.layout, body, pen.em, left, right), 0.5);
         // The arc between neighbors may be a straight line, which leaves no room between them.
         let y = y.min(body.symbol_y - body.radius - 0.8 * pen.em);
-        // A bubble says the same, and a lookup needs the room above the cards.
+        // A lookup needs the room above the cards.
         let covers_lookup = pen.panel.lookup.is_some() && y < pen.layout.body.top + pen.em;
-        if pen.panel.bubble.is_none() && !covers_lookup {
+        if !covers_lookup {
             draw_label_if_free(pen, ("blacklist-label", 0, 0), &text, (x, y));
         }
     }
@@ -139,16 +138,11 @@ fn draw_failed_deliveries(pen: &mut Pen<'_>, detail: &RegionDetail, body: Replic
         let paint = Paint::outline(Color::Broken, Stroke::Thick);
         pen.draw_glyph(("delivery", store, 1), Glyph::Slash, (x, y), radius, paint);
 
-        // The label stands above the symbols. If a bubble pushes it down between them, only the
-        // short wording has room.
-        let above = (y - radius).min(body.symbol_y - body.radius) - 0.75 * em;
-        let highest =
-            if pen.panel.bubble.is_some() { pen.layout.body.top + 0.55 * em } else { 0.0 };
-        let is_pushed_down = highest > above + 0.3 * em;
-        // Above another card on the way, it would seem to be about that store.
+        // The label stands above the symbols. Above another card on the way, it would seem to be
+        // about that store.
         let label_x = if cards_apart > 1 { pen.column_x(member.column) } else { x };
-        let center = (label_x, above.max(highest));
-        for text in &delivery.wordings(pen.lang)[usize::from(is_pushed_down)..] {
+        let center = (label_x, (y - radius).min(body.symbol_y - body.radius) - 0.75 * em);
+        for text in &delivery.wordings(pen.lang) {
             if draw_label_if_free(pen, ("delivery-label", store, 0), text, center) {
                 break;
             }

@@ -54,7 +54,12 @@ impl ReplicaLayout {
 
         // The symbol takes about a third of the height with logs, and nearly two thirds without.
         let (symbol_share, max_symbol_ems) = if has_logs { (0.32, 4.5) } else { (0.62, 5.5) };
+        // In a contrast, a note says more than a larger symbol does.
+        let wanted = note_line_count(pen, narrowest_card) * NOTE_LINE_HEIGHT * em;
+        let above_texts = body.height - 1.2 * em - wanted;
+        let makes_room = pen.is_contrast() && above_texts >= 2.2 * em;
         let symbol_height = (symbol_share * body.height)
+            .min(if makes_room { above_texts } else { body.height })
             .clamp(2.2 * em, max_symbol_ems * em)
             .min(narrowest_card)
             .min(body.height);
@@ -63,7 +68,6 @@ impl ReplicaLayout {
         // Notes get their full height or none. Logs get the rest, if that is enough to read.
         let free = body.height - symbol_height - role_height;
         let reserved_for_logs = if has_logs { 2.9 * em } else { 0.0 };
-        let wanted = note_line_count(pen, narrowest_card) * NOTE_LINE_HEIGHT * em;
         let notes_height = if free - wanted >= reserved_for_logs { wanted } else { 0.0 };
         let left_over = free - notes_height;
         let logs_height = if has_logs && left_over >= 1.6 * em { left_over } else { 0.0 };
@@ -151,18 +155,21 @@ pub(crate) fn draw(pen: &mut Pen<'_>) {
             continue;
         }
         let still_log = StillLog::new(detail, member, &logs, &window);
-        draw_replica(pen, detail, member, body, &logs, still_log);
-        draw_replica_count(pen, members, body);
-        if has_log_stack(member, body) {
-            if let Some(still_log) = still_log {
-                let common_height = base.map(|_| indexes.len());
-                still_log.draw(pen, detail, member, body, common_height);
-            } else {
-                draw_log_stack(pen, detail, member, body, &logs, &indexes);
-                draw_block_label(pen, detail, member, body, &logs, &indexes);
+        let part = pen.panel.replica_part(&detail.row, member.column);
+        pen.draw_part(part, |pen| {
+            draw_replica(pen, detail, member, body, &logs, still_log);
+            draw_replica_count(pen, members, body);
+            if has_log_stack(member, body) {
+                if let Some(still_log) = still_log {
+                    let common_height = base.map(|_| indexes.len());
+                    still_log.draw(pen, detail, member, body, common_height);
+                } else {
+                    draw_log_stack(pen, detail, member, body, &logs, &indexes);
+                    draw_block_label(pen, detail, member, body, &logs, &indexes);
+                }
             }
-        }
-        draw_leader_link(pen, detail, member, body);
+        });
+        pen.draw_detail(part, |pen| draw_leader_link(pen, detail, member, body));
     }
     mechanisms::draw(pen, detail, body);
     stopped_notes::draw(pen, detail);
@@ -220,7 +227,8 @@ fn draw_replica(
 
     let max_width = card.width - 0.35 * pen.em;
     if body.role.height > 0.0 {
-        draw_role(pen, detail, &occupant, body.role, max_width);
+        let part = pen.panel.replica_part(&detail.row, member.column);
+        pen.draw_detail(part, |pen| draw_role(pen, detail, &occupant, body.role, max_width));
     }
     let log_offset = match still_log {
         Some(still_log) => still_log.offset(),
@@ -321,7 +329,8 @@ fn draw_role(
     };
     let full_wording = &wordings[..1];
     let normal = Font::normal(color).bold();
-    let fits_in_full = pen.draw_first_fitting(name, full_wording, position, normal, max_width);
+    let fits_in_full =
+        pen.draw_first_fitting(name, full_wording, position, normal, max_width - 0.3 * pen.em);
     if !fits_in_full {
         let small = Font::small(color).bold();
         pen.draw_first_fitting(name, &wordings, position, small, max_width + 0.3 * pen.em);
@@ -464,7 +473,7 @@ fn draw_block_label(
     let (_, pitch) = stack_size(pen, body);
     let area = block_area(pen, member, body, indexes.len() as u64 - 1, pitch);
     let shows_indexes = pen.picture.scene.layers.has(Layer::Raft);
-    let has_room = area.band.height >= 1.05 * pen.em && !shows_indexes;
+    let has_room = area.band.height >= 1.12 * pen.em && !shows_indexes;
     if !has_room || pen.is_contrast() {
         return;
     }
@@ -487,9 +496,10 @@ fn draw_block_label(
     pen.draw_first_fitting(
         name,
         &[pen.lang.text(key)],
-        area.center(),
+        // The words have no capitals, and the "g" of "missing" would touch the outline.
+        (area.span.middle(), area.band.middle() - 0.08 * pen.em),
         font,
-        area.span.width - 0.3 * pen.em,
+        area.span.width - 0.7 * pen.em,
     );
 }
 
@@ -552,7 +562,13 @@ pub(crate) fn block_area(
 ) -> Area {
     let card = pen.layout.cards[member.column];
     let y = body.logs.bottom() - 0.1 * pen.em - (level as f64 + 0.5) * pitch;
-    Area::centered_at((card.middle(), y), (0.62 * card.width).min(6.0 * pen.em), 0.82 * pitch)
+    // A tall block may have a label, which needs a margin within its outline.
+    let height = (0.82 * pitch).max(pitch - 0.16 * pen.em);
+    Area::centered_at((card.middle(), y), block_width(card.width, pen.em), height)
+}
+
+fn block_width(card_width: f64, em: f64) -> f64 {
+    (0.72 * card_width).min(6.6 * em)
 }
 
 /// The quadratic curve between the replicas in the columns `from` and `to`: an arc over the cards,
@@ -663,8 +679,7 @@ fn draw_link_fault(
     // If the lane is so low that the label would overlap PD's remark, the label is left out. The
     // dotted arc still shows the fault.
     let y = (layout.body.top - 0.7 * em).max(body.symbol_y - body.radius - 1.6 * em);
-    let has_remark = pen.panel.pd_activity.is_some() || pen.panel.bubble.is_some();
-    if has_remark && y < crate::drawing::pd_bar::pd::remark_y(pen) + 1.3 * em {
+    if pen.panel.pd_activity.is_some() && y < crate::drawing::pd_bar::pd::remark_y(pen) + 1.3 * em {
         return;
     }
 
@@ -744,7 +759,7 @@ fn draw_legend_in_gutter(pen: &mut Pen<'_>, body: ReplicaLayout, lines: [&str; 2
     pen.draw_text(("block-note", 0, 0), lines[0], (right, y - 0.55 * em), font);
     pen.draw_text(("block-note", 1, 0), lines[1], (right, y + 0.55 * em), font);
 
-    let block_left = pen.column_x(0) - (0.31 * layout.cards[0].width).min(3.0 * em);
+    let block_left = pen.column_x(0) - block_width(layout.cards[0].width, em) / 2.0;
     let paint = Paint::outline(Color::Dim, Stroke::Thin);
     pen.draw_line(
         ("block-note", 2, 0),

@@ -154,7 +154,7 @@ impl StillLog {
 
         if has_label {
             let above_stack = block_area(pen, member, body, indexes.len() as u64, pitch);
-            let position = (above_stack.span.middle(), above_stack.band.bottom() - 0.4 * pen.em);
+            let position = (above_stack.span.middle(), above_stack.band.bottom() - 0.52 * pen.em);
             let count = log.own_uncommitted;
             let wordings = [
                 text!(pen.lang, "picture-uncommitted-count", count),

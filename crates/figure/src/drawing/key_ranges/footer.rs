@@ -2,13 +2,13 @@
 //! they hide a fault, and leads to them.
 
 use text::text;
-use view::picture::{ClickTarget, Column, HiddenRegions, KeyRanges, Span};
+use view::picture::{ClickTarget, Column, HiddenRegions, KeyRanges, Part, Span};
 use view::scene::Grade;
 use view::state::cluster_view::short_table_name;
 
 use super::words;
-use crate::drawing::annotations::margins;
-use crate::drawing::canvas::item::{Area, Color, ControlRole};
+use crate::drawing::annotations::{decisions, margins};
+use crate::drawing::canvas::item::{Area, Color, ControlRole, Weight};
 use crate::drawing::canvas::pen::{Font, Pen};
 use crate::drawing::labels;
 
@@ -38,7 +38,12 @@ pub(super) fn draw(pen: &mut Pen<'_>, ranges: &KeyRanges, fault_without_room: Op
         }
     }
 
-    let y = layout.footer.bottom() - 0.5 * em;
+    // If a decision line has taken the footer's place, the notes take that of PD's remark.
+    let y = match decisions::covers(pen, layout.footer) {
+        true if pen.panel.pd_activity.is_some() => return,
+        true => layout.pd_gap.middle(),
+        false => layout.footer.bottom() - 0.5 * em,
+    };
     let mut left = layout.content.left;
     let mut right = layout.content.right();
     for (index, (note, min_width)) in (0..).zip(fitting) {
@@ -49,11 +54,15 @@ pub(super) fn draw(pen: &mut Pen<'_>, ranges: &KeyRanges, fault_without_room: Op
 
         let item = ("range-note", index, u64::from(note.is_on_right));
         let span = Span { left: if note.is_on_right { right - width } else { left }, width };
+        // Only the counts of what is hidden lead somewhere. Any other note stays in full.
+        let prominence = pen.panel.prominence(Part::Hidden);
+        let weight =
+            if note.target.is_some() { Weight::for_detail(prominence) } else { Weight::Full };
         if note.is_on_right {
-            pen.draw_text(item, &text, (right, y), font.align_right());
+            pen.draw_text(item, &text, (right, y), font.align_right()).weight = weight;
             right -= width + gap;
         } else {
-            pen.draw_text(item, &text, (left, y), font);
+            pen.draw_text(item, &text, (left, y), font).weight = weight;
             left += width + gap;
         }
         if let Some(target) = note.target.filter(|target| !pen.has_control(target)) {

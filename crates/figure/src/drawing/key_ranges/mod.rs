@@ -11,14 +11,14 @@ mod words;
 use sim::fault::Node;
 use text::text;
 use view::EntityRef;
-use view::picture::{Band, ClickTarget, Column, CutLabel, KeyRanges, Presence, Span};
+use view::picture::{Band, ClickTarget, Column, CutLabel, KeyRanges, Part, Presence, Span};
 
 use super::canvas::item::{Area, Color, ControlRole, Depth, Paint, Stroke};
 use super::canvas::pen::{Font, Pen, equal_ranges};
 use super::cards::stores::{self, card_id};
 use super::labels;
 use super::pd_bar::pd;
-pub(super) use words::describe;
+pub(super) use words::{describe, describe_bar};
 
 /// The corner radius of a lane, in ems.
 const LANE_ROUNDING: f64 = 0.55;
@@ -33,14 +33,16 @@ pub(super) fn draw(pen: &mut Pen<'_>, ranges: &KeyRanges) {
     draw_axis(pen, ranges);
     draw_pd_lane(pen, ranges);
     for (first, last) in equal_ranges(&pen.panel.columns, |column| column.zone.clone()) {
-        draw_zone(pen, ranges, first, last);
+        let weight = pen.shared_weight((first..=last).map(Part::Card));
+        pen.with_weight(weight, |pen| draw_zone(pen, ranges, first, last));
     }
 
     // The first fault that has no room in its lane goes into the footer.
     let mut fault_without_room = None;
     for ((index, column, span), lane) in pen.cards().zip(&ranges.lanes) {
         let band = inset(lane.band, (0.06 * lane.band.height).min(0.17 * pen.em));
-        let is_status_drawn = draw_store_lane(pen, index, Area::new(span, band));
+        let is_status_drawn = pen
+            .draw_part(Part::Card(index), |pen| draw_store_lane(pen, index, Area::new(span, band)));
         if !is_status_drawn
             && fault_without_room.is_none()
             && words::fault(column, pen.lang).is_some()
@@ -48,7 +50,9 @@ pub(super) fn draw(pen: &mut Pen<'_>, ranges: &KeyRanges) {
             fault_without_room = Some(column);
         }
         for bar in &lane.bars {
-            bars::draw(pen, ranges, bar, Node::Store(column.stores[0]), band, column.is_dark());
+            let holder = Node::Store(column.stores[0]);
+            let part = Part::Bar { column: Some(index), start: bar.parts.start };
+            pen.draw_part(part, |pen| bars::draw(pen, ranges, bar, holder, band, column.is_dark()));
         }
     }
     footer::draw(pen, ranges, fault_without_room);
@@ -111,7 +115,8 @@ fn draw_pd_lane(pen: &mut Pen<'_>, ranges: &KeyRanges) {
     let wordings = [text!(lang, "ranges-pd-lists"), "PD".to_owned()];
     pen.draw_first_fitting(("pd", 0, 1), &wordings, position, font, layout.gutter.width - 0.5 * em);
     for bar in &ranges.pd_bars {
-        bars::draw(pen, ranges, bar, Node::Pd, layout.pd, false);
+        let part = Part::Bar { column: None, start: bar.parts.start };
+        pen.draw_part(part, |pen| bars::draw(pen, ranges, bar, Node::Pd, layout.pd, false));
     }
     pd::draw_remark(pen);
 }

@@ -103,7 +103,7 @@ pub(super) fn bar_notes(bar: &RangeBar, lang: Lang) -> Vec<String> {
 }
 
 /// A bar in full: "Region 20 · version 50: rows from first on, before the split".
-pub(super) fn describe_bar(ranges: &KeyRanges, bar: &RangeBar, lang: Lang) -> String {
+pub(crate) fn describe_bar(ranges: &KeyRanges, bar: &RangeBar, lang: Lang) -> String {
     let [from, to] = [bar.parts.start, bar.parts.end]
         .map(|index| cut(ranges.cuts[index], lang).unwrap_or_else(|| "…".to_owned()));
     let rows = if ranges.cuts[bar.parts.end] == CutLabel::LastRow {

@@ -13,6 +13,7 @@ use super::clear_path::BlockedPieces;
 use super::movement::{Pose, point_on_curve};
 use crate::drawing::canvas::item::{
     Area, Color, Depth, DrawingItem, ExitAnimation, Glyph, ItemKey, Paint, Point, Shape, Stroke,
+    Weight,
 };
 use crate::drawing::canvas::pen::{Font, Pen, straight_curve, width_in_ems};
 use crate::drawing::cards::caches;
@@ -309,6 +310,7 @@ fn message_shapes(
             opacity: 1.0,
             exit: ExitAnimation::Fade,
             is_leaving: false,
+            weight: Weight::Full,
         });
     };
 

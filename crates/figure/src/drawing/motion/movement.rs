@@ -11,7 +11,8 @@ use view::picture::{Band, Span};
 
 use crate::drawing::Drawing;
 use crate::drawing::canvas::item::{
-    Area, Color, DrawingItem, ExitAnimation, Glyph, ItemKey, Paint, Point, Shape, Stroke, TextShape,
+    Area, Color, DrawingItem, ExitAnimation, Glyph, ItemKey, Paint, Point, Shape, Stroke,
+    TextShape, Weight,
 };
 use crate::drawing::canvas::pen::straight_curve;
 
@@ -309,7 +310,9 @@ impl Drawing {
                 }
                 (old, new) => old == new,
             };
-            (old.key, old.paint, old.opacity) == (new.key, new.paint, new.opacity) && has_same_shape
+            (old.key, old.paint, old.weight, old.opacity)
+                == (new.key, new.paint, new.weight, new.opacity)
+                && has_same_shape
         };
         self.items.len() != after.items.len()
             || !self.items.iter().zip(&after.items).all(is_unmoved)
@@ -359,7 +362,7 @@ fn draw_changing(
     } else if matches!(new.shape, Shape::Text(_)) {
         // Overlapping texts cannot be read, so one fades out before the other fades in.
         ((1.0 - 2.0 * progress).max(0.0), (2.0 * progress - 1.0).max(0.0))
-    } else if new.paint.fill.is_some() && new.opacity == 1.0 {
+    } else if new.paint.fill.is_some() && new.opacity == 1.0 && new.weight == Weight::Full {
         // A filled shape fades in over the old one, which stays opaque. If both were translucent,
         // the background would show through them.
         (1.0, eased)
@@ -372,7 +375,7 @@ fn draw_changing(
 
 /// Whether `old` can turn into `new` just by moving and resizing, without a cross-fade.
 fn looks_alike(old: &DrawingItem, new: &DrawingItem) -> bool {
-    if old.paint != new.paint {
+    if old.paint != new.paint || old.weight != new.weight {
         return false;
     }
     match (&old.shape, &new.shape) {
@@ -532,6 +535,7 @@ mod tests {
 
     fn dimmed_replicas(stores: Range<u64>) -> Drawing {
         let replica = |store: u64| DrawingItem {
+            weight: Weight::Full,
             key: ItemKey { panel_index: 0, part: "replica", ids: (1, store) },
             shape: Shape::Glyph(Glyph::Circle, (20.0 * store as f64, 0.0), 8.0),
             paint: Paint::fill(Color::Kv),

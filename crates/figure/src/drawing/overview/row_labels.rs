@@ -7,7 +7,7 @@
 use text::text;
 use view::EntityRef;
 use view::picture::{Band, ClickTarget, Panel, PanelLayout, RegionHealth, Row, Span, TableBlock};
-use view::scene::Grade;
+use view::scene::{ContrastMeasure, Grade};
 
 use crate::drawing::canvas::item::{Area, Color, ControlRole, Paint, Stroke};
 use crate::drawing::canvas::pen::{Font, Pen};
@@ -173,6 +173,12 @@ fn trim_status(pen: &Pen<'_>, status: &mut Vec<labels::StatusLine>, height: f64)
     }
 
     let max_lines = ((height / pen.em + 0.3) / PanelLayout::LINE_HEIGHT) as usize;
+    // Beside "✕ TiFlash" on the other side, "✓ Writes" would compare nothing.
+    let compares_tiflash =
+        pen.panel.measurement.is_some_and(|value| value.measure == ContrastMeasure::Tiflash);
+    if compares_tiflash && status.len() == 2 && max_lines == 2 && status[0].grade == Grade::Good {
+        status.remove(0);
+    }
     while status.len() >= max_lines
         && let Some(best) = (0..status.len()).rev().min_by_key(|index| status[*index].grade)
     {

@@ -10,7 +10,8 @@ use sim::store::Engine;
 use text::text;
 use view::EntityRef;
 use view::picture::{
-    Band, ClickTarget, Panel, PanelLayout, RegionHealth, ReplicaState, Row, RowMember, TableBlock,
+    Band, ClickTarget, Panel, PanelLayout, Part, RegionHealth, ReplicaState, Row, RowMember,
+    TableBlock,
 };
 use view::scene::{Layer, SceneSubject};
 use view::state::links::LinkFault;
@@ -18,7 +19,7 @@ use view::state::links::LinkFault;
 use super::leader_share;
 use super::row_labels::{RowLabels, draw_table_status};
 use crate::drawing::canvas::item::{
-    Area, Color, ControlRole, Depth, Glyph, Paint, Point, Shape, Stroke,
+    Area, Color, ControlRole, Depth, Glyph, Paint, Point, Shape, Stroke, Weight,
 };
 use crate::drawing::canvas::pen::{Font, ItemName, MIN_CONTROL_PX, Pen, straight_curve};
 use crate::drawing::close_view::data_path;
@@ -127,16 +128,20 @@ pub(crate) fn draw(pen: &mut Pen<'_>) {
     let blocks = panel.blocks.iter().zip(bands);
     for (block_index, (block, (block_band, row_bands))) in blocks.enumerate() {
         if is_gutter_free && !block.is_vacant {
-            draw_table_status(pen, block_index, block, block_band, row_labels.width);
+            pen.draw_part(Part::Table(block_index), |pen| {
+                draw_table_status(pen, block_index, block, block_band, row_labels.width);
+            });
         }
         for (row_index, (row, band)) in block.rows.iter().zip(row_bands).enumerate() {
             if row.regions.is_empty() {
                 draw_vacant_row(pen, ("vacant-row", block_index as u64, row_index as u64), band);
                 continue;
             }
-            let is_dimmed = has_notable_row && row.is_quiet;
+            let is_dimmed = has_notable_row && row.is_quiet && !panel.shows_differences();
             if is_gutter_free {
-                row_labels.draw(pen, row, band);
+                pen.draw_part(Part::Row(panel.row_index(row)), |pen| {
+                    row_labels.draw(pen, row, band)
+                });
             }
             draw_row_line(pen, row, band, is_dimmed);
             draw_replicas(pen, row, band, is_dimmed, &mut used_labels);
@@ -276,7 +281,12 @@ fn draw_row_line(pen: &mut Pen<'_>, row: &Row, band: Band, is_dimmed: bool) {
         };
         let name = ("row-line", row.regions[0].0, right.store.0);
         let curve = row_path(pen.layout, &partitions, band, left.column, right.column);
-        pen.add_shape(name, Depth::Line, Shape::Curve(curve), paint).opacity = opacity;
+        let prominence =
+            |member: &RowMember| pen.panel.prominence(pen.panel.replica_part(row, member.column));
+        let weight = Weight::for_detail(prominence(left).max(prominence(right)));
+        let line = pen.add_shape(name, Depth::Line, Shape::Curve(curve), paint);
+        line.opacity = opacity;
+        line.weight = weight;
     }
 }
 
@@ -318,7 +328,9 @@ fn draw_replicas(
     for members in row.members.chunk_by(|a, b| a.column == b.column) {
         let column = &pen.panel.columns[members[0].column];
         let card = pen.layout.cards[members[0].column];
-        let is_dimmed = is_row_dimmed || column.is_dimmed;
+        // Where equal parts recede, a dimmed replica would seem to be one of them.
+        let is_dimmed = is_row_dimmed || (column.is_dimmed && !pen.panel.shows_differences());
+        let part = pen.panel.replica_part(row, members[0].column);
 
         // In a card of several stores, the symbols shrink and stand side by side.
         let radius = row_radius.min((card.width / (2.2 * members.len() as f64)).max(0.42 * em));
@@ -327,7 +339,7 @@ fn draw_replicas(
         for (index, member) in shown.iter().enumerate() {
             let slots_from_middle = index as f64 - (shown.len() - 1) as f64 / 2.0;
             let center = (card.middle() + slots_from_middle * 2.05 * radius, band.middle());
-            draw_symbol(pen, row, member, center, radius, is_dimmed);
+            pen.draw_part(part, |pen| draw_symbol(pen, row, member, center, radius, is_dimmed));
             add_replica_button(pen, row, member, center, radius, slot_width, band);
         }
 
@@ -336,9 +348,11 @@ fn draw_replicas(
             && column.is_running
         {
             if pen.picture.scene.layers.has(Layer::Logs) {
-                draw_small_stack(pen, row, member, band, radius);
+                pen.draw_part(part, |pen| draw_small_stack(pen, row, member, band, radius));
             } else if !is_dimmed || member.is_harmful {
-                label_once(pen, row, member, band, radius, used_labels);
+                pen.draw_detail(part, |pen| {
+                    label_once(pen, row, member, band, radius, used_labels)
+                });
             }
         }
     }

@@ -10,7 +10,7 @@ use sim::store::Engine;
 use text::text;
 use view::EntityRef;
 use view::picture::{
-    ClickTarget, Panel, PdActivity, PdEntry, PdEntryStatus, RegionDetail, Span, ids_or_count,
+    ClickTarget, Panel, Part, PdActivity, PdEntry, PdEntryStatus, RegionDetail, Span, ids_or_count,
 };
 use view::scene::SceneSubject;
 
@@ -122,7 +122,9 @@ fn draw_members(pen: &mut Pen<'_>, detail: &RegionDetail, available: Span) {
     let height = (0.74 * pen.layout.pd.height).max(1.4 * em);
     if let Some(reason) = detail.missing_record {
         let room = Area::centered_at((available.middle(), y), available.width, height);
-        pd_missing_record::draw(pen, detail, reason, room);
+        pen.draw_part(Part::MissingRecord, |pen| {
+            pd_missing_record::draw(pen, detail, reason, room)
+        });
         return;
     }
     let entries = list_entries(pen, detail, available);
@@ -156,11 +158,17 @@ fn draw_members(pen: &mut Pen<'_>, detail: &RegionDetail, available: Span) {
     for ((entry, span), slot) in entries.iter().zip(spans).zip(slots) {
         let center = (span.middle(), y);
         match entry {
-            ListEntry::Summary { column, text } => draw_summary(pen, *column, text, center),
+            ListEntry::Summary { column, text } => {
+                let counted = detail.pd_entries.iter().filter(|listed| listed.column == *column);
+                let parts = counted.map(|listed| Part::Member(listed.store, listed.status));
+                let weight = pen.shared_weight(parts);
+                pen.with_weight(weight, |pen| draw_summary(pen, *column, text, center));
+            }
             ListEntry::Member(listed) => {
                 let area = Area::centered_at(center, span.width, height);
                 let text = entry_text(pen, listed, font, slot - gap);
-                draw_member(pen, detail, listed, &text, area, font);
+                let part = Part::Member(listed.store, listed.status);
+                pen.draw_part(part, |pen| draw_member(pen, detail, listed, &text, area, font));
             }
         }
     }
@@ -381,14 +389,17 @@ pub(crate) fn remark_y(pen: &Pen<'_>) -> f64 {
     lane.top + (0.5 * lane.height).min(1.25 * pen.em)
 }
 
-/// Draws PD's remark as a bubble that hangs from its bar, unless a lookup's arrows need the space.
+/// Draws PD's remark as a pill that hangs from its bar, unless a lookup's arrows need the space.
 pub(crate) fn draw_remark(pen: &mut Pen<'_>) {
-    let Pen { em, layout, .. } = *pen;
-    let Some(activity) = pen.panel.pd_activity else { return };
-    if pen.panel.lookup.is_some() {
-        return;
+    if let Some(activity) = pen.panel.pd_activity
+        && pen.panel.lookup.is_none()
+    {
+        pen.draw_part(Part::Remark, |pen| draw_remark_pill(pen, activity));
     }
+}
 
+fn draw_remark_pill(pen: &mut Pen<'_>, activity: PdActivity) {
+    let Pen { em, layout, .. } = *pen;
     let (color, mut wordings) = labels::pd_remark(activity, pen.lang);
     if mixes_lists(pen.panel) {
         for wording in &mut wordings {
@@ -401,7 +412,7 @@ pub(crate) fn draw_remark(pen: &mut Pen<'_>) {
     let left = layout.gutter.right();
     let right = layout.content.right();
     let font = Font::small(color).bold();
-    // The bubble reaches into the gutter only if no wording fits above the cards.
+    // The pill reaches into the gutter only if no wording fits above the cards.
     let text = match pen.first_fitting(&wordings, font, right - left - em) {
         Some(text) => text.to_owned(),
         None => pen.ellipsized(&wordings[wordings.len() - 1], font, layout.content.width - em),
@@ -421,7 +432,7 @@ pub(crate) fn draw_remark(pen: &mut Pen<'_>) {
     };
     let mut x = subject_column.map_or(f64::midpoint(left, right), |column| pen.column_x(column));
 
-    // In the close view of a Region, a line may point from PD's bar at that replica. The bubble
+    // In the close view of a Region, a line may point from PD's bar at that replica. The pill
     // moves to the left of the line, so as not to cover it.
     let width = pen.text_width(&text, font) + 1.4 * em;
     let has_pointer_line = subject_column.is_some()
@@ -432,11 +443,11 @@ pub(crate) fn draw_remark(pen: &mut Pen<'_>) {
         x -= width / 2.0;
     }
 
-    let bubble = pen.draw_pill(("remark", 0, 0), &text, (x, remark_y(pen)), font);
+    let pill = pen.draw_pill(("remark", 0, 0), &text, (x, remark_y(pen)), font);
     // With a stem, a general remark would seem to be about whichever store is below it.
     let Some(column) = subject_column else { return };
-    // At the picture's edge, the bubble is not centered above its card.
-    let stem_x = if has_pointer_line { bubble.span.middle() } else { pen.column_x(column) };
+    // At the picture's edge, the pill is not centered above its card.
+    let stem_x = if has_pointer_line { pill.span.middle() } else { pen.column_x(column) };
     let paint = Paint::outline(color, Stroke::Thin);
-    pen.draw_line(("remark", 1, 0), (stem_x, layout.pd.bottom()), (stem_x, bubble.band.top), paint);
+    pen.draw_line(("remark", 1, 0), (stem_x, layout.pd.bottom()), (stem_x, pill.band.top), paint);
 }

@@ -6,7 +6,7 @@
 use sim::StoreId;
 use sim::store::{Engine, StoreStatus};
 use text::{Lang, text};
-use view::picture::{PdActivity, PdEntry, PdEntryStatus, RegionDetail, Span, ids_or_count};
+use view::picture::{Part, PdActivity, PdEntry, PdEntryStatus, RegionDetail, Span, ids_or_count};
 use view::state::cluster_view::StatusInPd;
 use view::words::faults::status_name;
 
@@ -115,13 +115,17 @@ pub(crate) fn draw(pen: &mut Pen<'_>, detail: &RegionDetail, available: Span) {
         let [member, record] =
             pair.texts(detail, spelled_out.contains(&pair.entry.store_status), lang);
         if !member.is_empty() {
-            draw_member(pen, &pair.entry, &member, [upper, lower], font);
+            let part = Part::Member(pair.entry.store, pair.entry.status);
+            pen.draw_part(part, |pen| draw_member(pen, &pair.entry, &member, [upper, lower], font));
         }
-        draw_record(pen, pair, &record, lower, font);
+        let part = Part::Record(pair.entry.column);
+        pen.draw_part(part, |pen| draw_record(pen, pair, &record, lower, font));
     }
     if let Some(reason) = detail.missing_record {
         let [upper, _] = boxes_in(room);
-        pd_missing_record::draw(pen, detail, reason, upper);
+        pen.draw_part(Part::MissingRecord, |pen| {
+            pd_missing_record::draw(pen, detail, reason, upper)
+        });
     }
 }
 

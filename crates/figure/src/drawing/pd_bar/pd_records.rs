@@ -7,7 +7,7 @@
 
 use sim::store::StoreStatus;
 use text::text;
-use view::picture::{Column, Presence, Span};
+use view::picture::{Column, Part, Presence, Span};
 use view::scene::SceneSubject;
 use view::state::cluster_view::StatusInPd;
 use view::words::faults::status_name;
@@ -56,7 +56,7 @@ pub(crate) fn draw_addresses(pen: &mut Pen<'_>, available: Span) {
 
     let y = pen.layout.pd.middle();
     let height = (0.74 * pen.layout.pd.height).max(1.4 * em);
-    for ((_, column, _), span) in
+    for ((index, column, _), span) in
         pen.cards().zip(place_without_overlap(&preferred, available, 0.15 * em))
     {
         if column.presence == Presence::Absent {
@@ -78,17 +78,20 @@ pub(crate) fn draw_addresses(pen: &mut Pen<'_>, available: Span) {
         let font = Font::normal(color).sized(font.ems).bold();
         let text = pen.fitting_or_ellipsized(&address_wordings(pen, column), font, span.width);
         let shows_only_ids = labels::store_ids(column, pen.lang).contains(&text);
-        pen.draw_rect(("listed", card_id, 0), Depth::Mark, area, 0.4, paint);
-        pen.draw_text(("listed", card_id, 1), &text, area.center(), font);
-        if !has_address && shows_only_ids {
-            strike_out(pen, card_id, area.center(), pen.text_width(&text, font));
-        }
+        pen.draw_part(Part::Record(index), |pen| {
+            pen.draw_rect(("listed", card_id, 0), Depth::Mark, area, 0.4, paint);
+            pen.draw_text(("listed", card_id, 1), &text, area.center(), font);
+            if !has_address && shows_only_ids {
+                strike_out(pen, card_id, area.center(), pen.text_width(&text, font));
+            }
+        });
     }
 }
 
 /// The label of a state that one card, or several adjacent ones, have in PD.
 struct StateLabel {
     first_column: usize,
+    last_column: usize,
     /// The span of all cards that the label is about.
     cards: Span,
     font: Font,
@@ -132,7 +135,8 @@ pub(crate) fn draw_states(pen: &mut Pen<'_>, available: Span) {
 
     let (texts, spans) = lay_out_labels(pen, &labels, available);
     for ((label, text), span) in labels.iter().zip(texts).zip(spans) {
-        draw_state_label(pen, label, &text, span);
+        let weight = pen.shared_weight((label.first_column..=label.last_column).map(Part::Record));
+        pen.with_weight(weight, |pen| draw_state_label(pen, label, &text, span));
     }
 }
 
@@ -189,7 +193,13 @@ fn state_labels(pen: &Pen<'_>) -> Vec<StateLabel> {
         }
         let cards = pen.layout.cards[first].through(pen.layout.cards[last]);
         let font = if is_about_states { Font::normal(color) } else { Font::small(color) };
-        labels.push(StateLabel { first_column: first, cards, font: font.bold(), wordings });
+        labels.push(StateLabel {
+            first_column: first,
+            last_column: last,
+            cards,
+            font: font.bold(),
+            wordings,
+        });
     }
     labels
 }

@@ -42,6 +42,8 @@ pub struct Arrangement {
     pub(super) ranges: Option<RangeArrangement>,
     /// Whether the cards have room for a fault's badge, even while they have none.
     pub(super) has_badge_room: bool,
+    /// The number of decision lines that have room below each panel, even while there are none.
+    pub(super) decision_lines: usize,
 }
 
 impl Arrangement {

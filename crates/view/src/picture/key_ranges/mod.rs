@@ -145,13 +145,12 @@ pub(super) fn add_to_panels(
     // From top to bottom: the axis, PD, and as many lanes as fit.
     let sources: Vec<BarSource> = views.iter().map(|view| BarSource::new(view, &window)).collect();
     let around_lanes = (AXIS_HEIGHT + REMARK_HEIGHT + FOOTER_HEIGHT) * grid.em;
-    let (_, panel_height) = grid.panel_size;
     let padding = layout.head.top;
     let mut top = layout.head.bottom();
     if scene.marks_menus && !grid.is_low() {
         top += POINTER_HEIGHT * grid.em;
     }
-    let room = panel_height - padding - top - around_lanes;
+    let room = layout.decisions.top - padding - top - around_lanes;
     let fitting_lanes = |height: f64| (room / grid.em / height - PD_LANE_FACTOR) as usize;
     let mut subjects = scene.stores.clone();
     subjects.extend(focus.selected.and_then(EntityRef::store));

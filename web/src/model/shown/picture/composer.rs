@@ -154,7 +154,11 @@ impl Composer<'_> {
             if fits_all { (0..count).collect() } else { self.focus.panels[..1].to_vec() };
         let no_entries_in_flight = &[];
         let run = self.state.runs.run_at_shown_moment();
-        let focus = PictureFocus { action_at: self.action_at(), ..PictureFocus::default() };
+        let focus = PictureFocus {
+            action_at: self.action_at(),
+            is_in_motion: self.is_in_motion(),
+            ..PictureFocus::default()
+        };
         let picture = self.compose(None, &clusters, &focus, size, run, no_entries_in_flight);
         Drawing::with_still_messages(&picture, self.state.choices.lang)
     }
@@ -182,7 +186,13 @@ impl Composer<'_> {
         marks.headline_region = self.headline_region();
         marks.shows_all_regions = self.state.choices.viewing.shows_all_regions;
         marks.action_at = self.action_at();
+        marks.is_in_motion = self.is_in_motion();
         marks
+    }
+
+    /// Whether the picture shows anything but the end of a step, as its headline describes it.
+    fn is_in_motion(&self) -> bool {
+        !self.focus.headline_step().is_some_and(|step| step.is_done)
     }
 
     /// The moment of the visitor's last action, unless a step of the scenario has come since.

@@ -22,16 +22,17 @@ fn the_settled_text_names_both_releases() {
 }
 
 #[test]
-fn an_action_ends_a_bubble_unless_the_same_is_decided_again() {
+fn an_action_ends_a_decision_line_unless_the_same_is_decided_again() {
     let mut visitor = Visitor::at_end_of("tikv-17875");
-    let bubbles = |visitor: &mut Visitor| -> Vec<bool> {
-        drawn_panels(visitor).iter().map(|panel| panel.bubble.is_some()).collect()
+    let lines = |visitor: &mut Visitor| -> Vec<bool> {
+        drawn_panels(visitor).iter().map(|panel| !panel.decisions.is_empty()).collect()
     };
-    assert_eq!(bubbles(&mut visitor), [true, true]);
+    assert_eq!(lines(&mut visitor), [true, true]);
 
     visitor.act("type delay 1 2 5ms");
 
-    assert_eq!(bubbles(&mut visitor), [true, false], "only the release with the bug asks again");
+    assert_eq!(lines(&mut visitor), [true, false], "only the release with the bug asks again");
+    assert!(drawn_panels(&mut visitor).iter().all(|panel| !panel.shows_differences()));
 }
 
 #[test]

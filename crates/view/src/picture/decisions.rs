@@ -1,22 +1,104 @@
-//! Chooses the *bubble* of each panel in a story's comparison: the decision that explains why the
-//! large values differ. The store that decided, or PD, says it in place of PD's remark.
+//! Chooses the *decision lines* below each panel of a story's comparison: who decided what, so that
+//! the large values differ.
 //!
-//! Nothing is searched or played again. A bubble shows one of the [`Decision`]s that the run has
+//! Nothing is searched or played again. A line tells one of the [`Decision`]s that the run has
 //! recorded, if it is about what the panel draws and can affect the large value.
 
 use std::cmp::Reverse;
 
+use sim::StoreId;
 use sim::decision::{Choice, Decision, DecisionSubject};
 use sim::fault::Node;
 use sim::release::ReleaseBehavior;
+use sim::store::Engine;
 
-use super::{Panel, PictureFocus};
+use super::{Panel, PdActivity, PictureFocus};
 use crate::ClusterView;
 use crate::scene::{ContrastMeasure, Scene, SceneSubject};
 use crate::state::cluster_view::LookupState;
 
-/// Gives each panel its bubble, if it has one. `views` has the cluster of each panel.
-pub(super) fn add_bubbles(
+/// What one line below a panel tells.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum DecisionLine {
+    /// Another release would have decided otherwise.
+    Recorded(Decision),
+    /// PD has added no TiFlash learner, because it still lists a dead one on this store.
+    AddedNoLearner(StoreId),
+    /// PD has added a learner on this store, in place of a dead one.
+    AddedLearner(StoreId),
+}
+
+impl DecisionLine {
+    pub fn actor(self) -> Node {
+        match self {
+            DecisionLine::Recorded(decision) => decision.actor,
+            DecisionLine::AddedNoLearner(_) | DecisionLine::AddedLearner(_) => Node::Pd,
+        }
+    }
+
+    /// The store that was decided about, if there is one.
+    pub fn store(self) -> Option<StoreId> {
+        let decision = match self {
+            DecisionLine::Recorded(decision) => decision,
+            DecisionLine::AddedNoLearner(store) | DecisionLine::AddedLearner(store) => {
+                return Some(store);
+            }
+        };
+        match (decision.choice, decision.subject) {
+            (
+                Choice::WaitedForLearner(store)
+                | Choice::CanceledSnapshot(store)
+                | Choice::KeptSnapshot(store),
+                _,
+            )
+            | (_, DecisionSubject::Store(store)) => Some(store),
+            (_, DecisionSubject::Region(_)) => None,
+        }
+    }
+}
+
+/// The number of lines that need room below each panel. It does not depend on what the clusters
+/// have decided so far, so that nothing moves when a line comes or goes.
+pub(super) fn lines_to_reserve(views: &[&ClusterView], scene: &Scene) -> usize {
+    let [first, second, ..] = views else { return 0 };
+    if !scene.is_of_step() {
+        return 0;
+    }
+    if scene.is_tour {
+        return usize::from(scene.measure == Some(ContrastMeasure::Tiflash));
+    }
+    // Only the fix of the dead learner has changed both programs; see `carries_out`.
+    let behavior = ReleaseBehavior::LearnersOnDemotion;
+    let differ = behavior.get(&first.behaviors) != behavior.get(&second.behaviors);
+    let has_tiflash = first.matrix.stores.iter().any(|store| store.engine == Engine::TiFlash);
+    if differ && has_tiflash { 2 } else { 1 }
+}
+
+/// Gives each panel its lines, if it has room for them. `views` has the cluster of each panel.
+pub(super) fn add_lines(
+    panels: &mut [Panel],
+    views: &[&ClusterView],
+    scene: &Scene,
+    focus: &PictureFocus,
+) {
+    if panels[0].layout.decisions.height == 0.0 {
+        return;
+    }
+    add_recorded_decisions(panels, views, scene, focus);
+
+    // Without those, PD's answer to a request for a TiFlash replica is what sets the sides apart.
+    for panel in panels.iter_mut().filter(|panel| panel.decisions.is_empty()) {
+        let line = match panel.pd_activity {
+            Some(PdActivity::LearnerInTheWay(store)) => DecisionLine::AddedNoLearner(store),
+            Some(PdActivity::LearnerAdded(store)) => DecisionLine::AddedLearner(store),
+            Some(_) | None => continue,
+        };
+        panel.decisions.push(line);
+        panel.pd_activity = None;
+    }
+}
+
+fn add_recorded_decisions(
     panels: &mut [Panel],
     views: &[&ClusterView],
     scene: &Scene,
@@ -45,13 +127,11 @@ pub(super) fn add_bubbles(
         let closest = on_topic.max_by_key(|decision| likeness(decision, topic));
         let Some(decision) = closest else { continue };
 
-        panel.bubble = Some(**decision);
-        // The second bubble points at its store's card, which key ranges do not have.
-        if panel.key_ranges.is_none() {
-            panel.second_bubble =
-                own.iter().copied().find(|other| carries_out(other, decision)).copied();
+        panel.decisions.push(DecisionLine::Recorded(**decision));
+        if let Some(second) = own.iter().find(|other| carries_out(other, decision)) {
+            panel.decisions.push(DecisionLine::Recorded(**second));
         }
-        // The bubble takes the room between PD and the stores. An outage is told in PD's bar.
+        // A remark on other work would compete with the decision. An outage is told in PD's bar.
         panel.pd_activity = panel.pd_activity.filter(|activity| activity.is_outage());
         if scene.subject != SceneSubject::Lookups {
             panel.lookup = None;
@@ -76,7 +156,7 @@ fn tells_apart(decision: &Decision, view: &ClusterView, views: &[&ClusterView]) 
         && views.iter().any(|other| decision.differs_in(&other.behaviors))
 }
 
-/// A bubble from a stopped PD or store would look like a sign of life.
+/// A line from a stopped PD or store would look like a sign of life.
 fn can_speak(actor: Node, view: &ClusterView) -> bool {
     match actor {
         Node::Pd => view.pd.is_serving,
@@ -84,7 +164,7 @@ fn can_speak(actor: Node, view: &ClusterView) -> bool {
     }
 }
 
-/// A restart clears a store's blacklist. Its bubble would then blame an entry that is gone.
+/// A restart clears a store's blacklist. Its line would then blame an entry that is gone.
 fn is_cleared_blacklisting(decision: &Decision, view: &ClusterView) -> bool {
     decision.choice == Choice::BlacklistedUnknownStore
         && !view.matrix.failed_lookups.iter().any(|lookup| {
@@ -146,7 +226,7 @@ fn precedes_running_stage(decision: &Decision, view: &ClusterView) -> bool {
     view.is_recovering() && decision.at <= view.pd.recovery.since
 }
 
-/// The decision that all bubbles are about. Prefers one with a counterpart in every panel, then
+/// The decision that all first lines are about. Prefers one with a counterpart in every panel, then
 /// one that involves the scene's stores, and then the earliest.
 fn choose_topic<'a>(candidates: &[Vec<&'a Decision>], scene: &Scene) -> Option<&'a Decision> {
     let rank = |decision: &&Decision| {

@@ -1,30 +1,45 @@
-//! The bubbles in which the sides of a story say what they have decided.
+//! The lines in which the sides of a story say what they have decided.
 
-use figure::drawing::Shape;
+use figure::drawing::{Drawing, Shape, TextShape};
 use figure::step_view::SceneFormat;
-use figure::{PlayedStep, staging};
+use figure::{small_scene, staging};
 use scenario::{ClusterConfig, Run, Scenario, library};
 use sim::decision::Decision;
 use sim::fault::Node;
 use sim::release::ReleaseBehavior;
 use sim::{RegionId, Release};
-use view::picture::{PanelInput, Picture, PictureFocus, RaftDetail, compose};
+use view::picture::{DecisionLine, PanelInput, Picture, PictureFocus, RaftDetail, compose};
 use view::scene::{ContrastMeasure, Scene, ZoomLevel};
 use view::{ClusterView, Lang, Projector};
 
 use super::{play_story, without_cures};
 
-/// The texts of one part of a step's drawing, such as its bubbles.
-fn texts_of(part: &str, step: &PlayedStep, format: SceneFormat, lang: Lang) -> Vec<String> {
+/// The texts of one part of a panel, such as its speakers.
+fn texts_of<'a>(part: &str, drawing: &'a Drawing, side: usize) -> Vec<&'a TextShape> {
     let mut texts = Vec::new();
-    for item in &step.drawing(format.size(), lang).items {
+    for item in drawing.items.iter().filter(|item| item.panel_index() == side) {
         if let Shape::Text(text) = &item.shape
             && item.part() == part
         {
-            texts.push(text.content.clone());
+            texts.push(text);
         }
     }
     texts
+}
+
+/// The lines below a panel, with stars around their bold words.
+fn lines_of(drawing: &Drawing, side: usize) -> Vec<String> {
+    let mut lines = Vec::new();
+    let speakers = texts_of("speaker", drawing, side);
+    for (speaker, text) in speakers.iter().zip(texts_of("decision", drawing, side)) {
+        let mut words = text.content.clone();
+        for (range, _) in text.emphasis.iter().rev() {
+            words.insert(range.end, '*');
+            words.insert(range.start, '*');
+        }
+        lines.push(format!("{}: {words}", speaker.content));
+    }
+    lines
 }
 
 fn last_scene(scenario: &Scenario) -> Scene {
@@ -52,8 +67,12 @@ fn picture(views: &[ClusterView; 2], scene: &Scene) -> Picture {
     compose(&inputs, scene, &PictureFocus::default(), SceneFormat::Wide.size())
 }
 
-fn bubbles(views: &[ClusterView; 2], scene: &Scene) -> Vec<Decision> {
-    picture(views, scene).panels.iter().filter_map(|panel| panel.bubble).collect()
+fn decisions(views: &[ClusterView; 2], scene: &Scene) -> Vec<DecisionLine> {
+    picture(views, scene).panels.iter().flat_map(|panel| panel.decisions.clone()).collect()
+}
+
+fn has_recorded_line(picture: &Picture, side: usize) -> bool {
+    picture.panels[side].decisions.iter().any(|line| matches!(line, DecisionLine::Recorded(_)))
 }
 
 /// The end of an incident in its two releases, with the scene of its last step.
@@ -65,30 +84,30 @@ fn ending(id: &str) -> ([ClusterView; 2], Scene) {
 }
 
 #[test]
-fn a_bubble_is_about_the_large_value_and_what_is_drawn() {
+fn a_line_is_about_the_large_value_and_what_is_drawn() {
     let (views, scene) = ending("tikv-18197");
-    assert_eq!(bubbles(&views, &scene).len(), 2);
+    assert_eq!(decisions(&views, &scene).len(), 2);
 
     // The learner of Region 120 was not ahead, so no forced leader had to wait for it.
     let other_region = Scene { zoom: ZoomLevel::Region(RegionId(120)), ..scene.clone() };
-    assert_eq!(bubbles(&views, &other_region), []);
+    assert_eq!(decisions(&views, &other_region), []);
     let other_value = Scene { measure: Some(ContrastMeasure::Verdict), ..scene.clone() };
     let values = picture(&views, &other_value).panels.into_iter().map(|panel| panel.measurement);
     let values: Vec<_> = values.collect();
     assert_ne!(values[0], values[1]);
-    assert_eq!(bubbles(&views, &other_value), []);
+    assert_eq!(decisions(&views, &other_value), []);
     let other_commands = Scene { compares_releases: false, ..scene };
-    assert_eq!(bubbles(&views, &other_commands), []);
+    assert_eq!(decisions(&views, &other_commands), []);
 }
 
 #[test]
-fn a_cluster_that_was_upgraded_to_the_fix_has_no_bubble() {
+fn a_cluster_that_was_upgraded_to_the_fix_has_no_line() {
     let (mut views, scene) = ending("pd-10350");
-    assert_eq!(bubbles(&views, &scene).len(), 2);
+    assert_eq!(decisions(&views, &scene).len(), 2);
 
     views[0].behaviors = views[1].behaviors;
 
-    assert_eq!(bubbles(&views, &scene), []);
+    assert_eq!(decisions(&views, &scene), []);
 }
 
 #[test]
@@ -103,63 +122,104 @@ fn a_new_recovery_shows_its_stages() {
 
     let picture = picture(views.last().expect("it has steps"), &scene);
     let [faulty, fixed] = &picture.panels[..] else { panic!("it has two panels") };
-    assert_eq!(faulty.bubble, None);
+    assert_eq!(faulty.decisions, []);
     assert!(faulty.pd_activity.is_some());
-    assert!(fixed.bubble.is_some(), "its second recovery has finished");
+    assert!(!fixed.decisions.is_empty(), "its second recovery has finished");
+}
+
+#[test]
+fn a_line_that_ends_moves_nothing() {
+    let (views, scene) = ending("pd-9624");
+    let with_lines = picture(&views, &scene);
+    let without = picture(&views, &Scene { compares_releases: false, ..scene });
+
+    assert!(has_recorded_line(&with_lines, 0) && !has_recorded_line(&without, 0));
+    assert_eq!(with_lines.panels[0].layout, without.panels[0].layout);
+}
+
+#[test]
+fn a_picture_of_one_release_has_the_decisions_of_both() {
+    let story = play_story("tikv-18458");
+    let last = story.steps.last().expect("it has steps");
+    for side in [0, 1] {
+        let drawing = Drawing::from_picture(&small_scene::picture(last, side, Lang::En), Lang::En);
+
+        let releases = texts_of("decision-release", &drawing, side);
+        assert!(releases.iter().map(|text| &text.content).eq(["8.5.2", "8.5.5"]));
+        assert_eq!(
+            lines_of(&drawing, side),
+            ["PD: I *left* the dead learner *listed*.", "PD: I *said to drop* the dead learner."]
+        );
+    }
 }
 
 mod slow {
     use super::*;
 
     #[test]
-    fn each_story_ends_with_a_bubble_on_both_sides() {
+    fn each_story_ends_with_a_decision_on_both_sides() {
         let mut printed = String::new();
         for id in library::incident_ids() {
             let story = play_story(id);
             let last = story.steps.last().expect("it has steps");
             for format in SceneFormat::ALL {
                 for lang in Lang::ALL {
-                    let texts = texts_of("bubble", last, format, lang);
-                    let are_both = matches!(&texts[..], [faulty, fixed] if faulty != fixed);
+                    let drawing = last.drawing(format.size(), lang);
+                    let [faulty, fixed] = [0, 1].map(|side| lines_of(&drawing, side));
                     assert!(
-                        are_both,
-                        "{id} needs a bubble on each side, and has {texts:?} in {format:?}, \
-                         {lang:?}. Let its last step show the store or Region of the decision, \
-                         and a value that differs (`by VALUE`)"
+                        !faulty.is_empty() && !fixed.is_empty() && faulty != fixed,
+                        "{id} needs a decision on each side, and has {faulty:?} and {fixed:?} in \
+                         {format:?}, {lang:?}. Let its last step show the store or Region of the \
+                         decision, and a value that differs (`by VALUE`)"
                     );
+                    assert!(faulty.iter().chain(&fixed).all(|line| line.contains('*')), "{id}");
+                    assert_below_panel(&drawing, id);
                 }
             }
 
             printed += &format!("{id}\n");
             let panels = last.picture(SceneFormat::Wide.size(), Lang::En).panels;
             let [long, short] = [SceneFormat::Wide, SceneFormat::Narrow]
-                .map(|size| texts_of("bubble", last, size, Lang::En));
+                .map(|format| last.drawing(format.size(), Lang::En));
             for (side, panel) in panels.iter().enumerate() {
                 let release = &panel.heading.as_ref().expect("it stands beside another").release;
-                printed += &format!("    {release:<18}{}  {}\n", long[side], short[side]);
+                for (long, short) in lines_of(&long, side).iter().zip(lines_of(&short, side)) {
+                    printed += &format!("    {release:<18}{long}  {short}\n");
+                }
             }
 
             // The panels are named after PD if only PD has changed. The decision about a dead
             // learner is about a fix in both programs.
-            let is_of_pd = panels[0].bubble.is_some_and(|decision| {
-                decision.actor == Node::Pd && decision.behavior != ReleaseBehavior::OrphanedPeers
-            });
+            let is_of_pd = matches!(
+                panels[0].decisions[0],
+                DecisionLine::Recorded(decision) if decision.actor == Node::Pd
+                    && decision.behavior != ReleaseBehavior::OrphanedPeers
+            );
             let is_named_after_pd = story.scenario.faulty_program() == "PD";
             assert_eq!(is_named_after_pd, is_of_pd, "correct `is_bug_of_pd` in the entry of {id}");
         }
-        tests::golden::compare("bubbles.golden", &printed);
+        tests::golden::compare("decision-lines.golden", &printed);
+    }
+
+    fn assert_below_panel(drawing: &Drawing, id: &str) {
+        for item in drawing.items.iter().filter(|item| item.part() == "panel") {
+            let Shape::Box(panel, _) = item.shape else { panic!("a panel is a box") };
+            for line in texts_of("decision", drawing, item.panel_index()) {
+                assert!(line.area().band.top >= panel.band.bottom(), "{id}: {}", line.content);
+            }
+        }
     }
 
     #[test]
-    fn a_fix_in_both_programs_has_a_bubble_of_each() {
+    fn a_fix_in_both_programs_has_a_line_of_each() {
         for id in ["tikv-18440", "tikv-18458", "pd-9624"] {
             let story = play_story(id);
             let last = story.steps.last().expect("it has steps");
             for format in SceneFormat::ALL {
-                let [of_pd, of_tikv] = ["bubble", "second-bubble"]
-                    .map(|part| texts_of(part, last, format, Lang::En).pop().unwrap_or_default());
-                assert!(of_pd.starts_with("PD: ") && of_pd.contains("remove"), "{id}: {of_pd}");
-                assert!(of_tikv.starts_with("TiKV: “I removed"), "{id}, {format:?}: {of_tikv}");
+                let lines = lines_of(&last.drawing(format.size(), Lang::En), 1);
+                let [of_pd, of_tikv] = &lines[..] else { panic!("{id}, {format:?}: {lines:?}") };
+                assert!(of_pd.starts_with("PD: ") && of_pd.contains("*said to "), "{id}: {of_pd}");
+                assert!(of_tikv.starts_with("TiKV ") && of_tikv.contains("I *removed*"), "{id}");
             }
         }
     }
@@ -167,7 +227,7 @@ mod slow {
     /// Each step of one release stands beside the end of the other, so that the large values differ
     /// long before the release has decided anything.
     #[test]
-    fn no_bubble_appears_before_its_decision() {
+    fn no_line_appears_before_its_decision() {
         let mut silent_sides = 0;
         for id in library::incident_ids() {
             let scenario = without_cures(id);
@@ -183,8 +243,8 @@ mod slow {
                 };
                 for step in steps.iter().filter(|step| step[side].at < first.at) {
                     let picture = picture(&[step[side].clone(), end[1 - side].clone()], &scene);
-                    assert_eq!(picture.panels[0].bubble, None, "{id} at {:?}", step[side].at);
-                    if picture.panels[1].bubble.is_some() {
+                    assert!(!has_recorded_line(&picture, 0), "{id} at {:?}", step[side].at);
+                    if has_recorded_line(&picture, 1) {
                         silent_sides += 1;
                     }
                 }
@@ -195,7 +255,7 @@ mod slow {
 
     /// Two clusters of one release differ in their large values if one of them is further ahead.
     #[test]
-    fn no_bubble_appears_between_equal_releases() {
+    fn no_line_appears_between_equal_releases() {
         let mut differing_values = 0;
         for id in library::incident_ids() {
             let scenario = without_cures(id);
@@ -205,7 +265,10 @@ mod slow {
                 let [end, _] = steps.last().expect("it has steps");
                 for [_, earlier] in &steps {
                     let picture = picture(&[end.clone(), earlier.clone()], &scene);
-                    assert!(picture.panels.iter().all(|panel| panel.bubble.is_none()), "{id}");
+                    assert!(
+                        !has_recorded_line(&picture, 0) && !has_recorded_line(&picture, 1),
+                        "{id}"
+                    );
                     if picture.panels[0].measurement != picture.panels[1].measurement {
                         differing_values += 1;
                     }
