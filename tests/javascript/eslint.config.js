@@ -7,7 +7,7 @@ export default [
     ignores: [
       "target/",
       "dist/",
-      "crates/site/assets/{embed,figure,plan,plan-worker}.js",
+      "crates/site/assets/{embed,plan,plan-worker}.js",
       "public/{start,theme}.js",
       "tests/embedding/docusaurus/docusaurus.config.js",
     ],
@@ -15,7 +15,4 @@ export default [
   js.configs.recommended,
   { ignores: ["**/*-worker.js"], languageOptions: { globals: globals.browser } },
   { files: ["**/*-worker.js"], languageOptions: { globals: globals.worker } },
-  // player.d.ts explains these names.
-  { files: ["**/story-live.js"], languageOptions: { globals: { playerPosition: "readonly" } } },
-  { files: ["**/player-position.js"], languageOptions: { globals: { module: "readonly" } } },
 ];

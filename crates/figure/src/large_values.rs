@@ -1,4 +1,5 @@
-//! The outcome of a comparison without its picture: a card with the large value of each release.
+//! The outcome of a comparison without its picture: the large value of each release, on a card or
+//! in a tab.
 
 use text::Lang;
 use view::picture::Panel;
@@ -29,22 +30,32 @@ pub fn spoken_value(value: Measurement, lang: Lang) -> String {
     format!("{label}: {amount}")
 }
 
+/// A large value for the tab of its release. Only a screen reader gets its label.
+pub fn tab_value(value: Measurement, lang: Lang) -> Html {
+    let (amount, label) = value_and_label(value, lang);
+    html! { <>{ amount_html(amount, value.grade) }<span class="unseen">{ label }</span></> }
+}
+
 fn card(panel: &Panel, lang: Lang) -> Option<Html> {
     let heading = panel.heading.as_ref()?;
     let value = panel.measurement?;
     let (amount, label) = value_and_label(value, lang);
-    let is_word = amount.contains(char::is_alphabetic);
     Some(html! {
         <p data-grade={grade_name(value.panel_grade)}>
             <b>{ &heading.release }</b>{ " " }
-            <strong class={classes!(is_word.then_some("in-words"))}
-                data-grade={grade_name(value.grade)}>{ amount }</strong>{ " " }
+            { amount_html(amount, value.grade) }{ " " }
             <span>{ label }</span>
         </p>
     })
 }
 
-fn grade_name(grade: Grade) -> &'static str {
+fn amount_html(amount: String, grade: Grade) -> Html {
+    let class = classes!(amount.contains(char::is_alphabetic).then_some("in-words"));
+    html! { <strong {class} data-grade={grade_name(grade)}>{ amount }</strong> }
+}
+
+/// The value of the attribute `data-grade`, which gives an element the colors of this grade.
+pub fn grade_name(grade: Grade) -> &'static str {
     match grade {
         Grade::Good => "good",
         Grade::Neutral => "neutral",

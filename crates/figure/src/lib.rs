@@ -32,7 +32,7 @@ pub mod terms;
 
 pub use frame_heights::FrameHeights;
 pub use issue::{issue_label, issue_link};
-pub use large_values::{large_values, spoken_value};
+pub use large_values::{grade_name, large_values, spoken_value, tab_value};
 pub use render::render;
 pub use staging::{release_label, release_label_in};
 pub use story::{PlayedStep, ReleasePanel, Story, StoryTask, TriedCure};

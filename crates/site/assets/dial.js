@@ -1,5 +1,5 @@
 // A story's dial: the marks, the pictures and the link follow its slider. The pictures come from one
-// file, which is loaded when the section comes near. figure.js moves the section into the story while
+// file, which is loaded when the section comes near. The player moves the section into the story while
 // it is a slide, and then also moves the slider. Whatever moves it sends the event `input`.
 "use strict";
 addEventListener("DOMContentLoaded", () => {

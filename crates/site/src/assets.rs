@@ -9,6 +9,7 @@ use anyhow::{Context, Result, ensure};
 use page_template::page_references;
 use sha2::{Digest, Sha256};
 
+use crate::player_script::player_script;
 use crate::{Bundle, Files, plan_page};
 
 /// The style sheet of the static pages. The shared parts come through the crate `figure`, because a
@@ -23,6 +24,7 @@ pub(crate) fn figure_css() -> String {
         include_str!("../assets/large-values.css"),
         include_str!("../assets/incidents.css"),
         include_str!("../assets/story.css"),
+        include_str!("../assets/closing-slides.css"),
         include_str!("../assets/dial.css"),
         include_str!("../assets/fix.css"),
         include_str!("../assets/real-cluster.css"),
@@ -33,23 +35,23 @@ pub(crate) fn figure_css() -> String {
     .concat()
 }
 
-pub(crate) const FIGURE_JS: &str = concat!(
-    include_str!("../assets/copy.js"),
-    include_str!("../assets/dial.js"),
-    include_str!("../assets/picture-keys.js"),
-    include_str!("../assets/player-position.js"),
-    include_str!("../assets/small-frame.js"),
-    include_str!("../assets/story-offline.js"),
-    include_str!("../assets/story-live.js"),
-    include_str!("../assets/figure.js")
-);
+/// The script of the static pages.
+pub(crate) fn figure_js() -> String {
+    [
+        include_str!("../assets/copy.js"),
+        include_str!("../assets/dial.js"),
+        include_str!("../assets/picture-keys.js"),
+        &player_script(),
+    ]
+    .concat()
+}
+
 pub(crate) const FRAMED_JS: &str = include_str!("../assets/framed.js");
 
 /// The style sheets and scripts of the static pages.
 const STATIC_ASSETS: &[(&str, &str)] = &[
     ("download.js", include_str!("../assets/download.js")),
     ("embed-dialog.js", include_str!("../assets/embed-dialog.js")),
-    ("figure.js", FIGURE_JS),
     ("forward.js", include_str!("../assets/forward.js")),
     ("framed.js", FRAMED_JS),
     ("lesson-file.js", include_str!("../assets/lesson-file.js")),
@@ -108,6 +110,7 @@ impl Assets {
         let mut sources = bundle.0.clone();
         sources.extend(STATIC_ASSETS.iter().map(|&(name, text)| (name.to_owned(), text.into())));
         sources.insert("figure.css".to_owned(), figure_css().into());
+        sources.insert("figure.js".to_owned(), figure_js().into());
         sources.insert(PLAN_EXAMPLE.to_owned(), plan_page::example().into());
         let [files_18440, log_18440] = plan_page::example_18440();
         sources.insert("plan-18440.txt".to_owned(), files_18440.into());

@@ -58,14 +58,21 @@ pub(crate) fn section(story: &Story, place: PageContext<'_>) -> Html {
         <section class="embedding" id="embed">
             <h2>{ lang.text("embedding-title") }</h2>
             <p>{ lang.text("embedding-story-hint") }</p>
-            <button type="button" hidden=true aria-haspopup="dialog" data-embed={story.id.clone()}
-                data-en={story.title.get(Lang::En).to_owned()}
-                data-zh={story.title.get(Lang::Zh).to_owned()}>
-                { lang.text("embedding-open") }
-            </button>
+            { button(story, lang) }
             { dialog(choices, FrameHeights::from_story(story), lang, place.address) }
             <script type="module" src={place.asset("embed-dialog.js")}></script>
         </section>
+    }
+}
+
+/// The button that opens a story's dialog. It is hidden until the dialog's script has loaded.
+pub(crate) fn button(story: &Story, lang: Lang) -> Html {
+    html! {
+        <button type="button" hidden=true aria-haspopup="dialog" data-embed={story.id.clone()}
+            data-en={story.title.get(Lang::En).to_owned()}
+            data-zh={story.title.get(Lang::Zh).to_owned()}>
+            { lang.text("embedding-open") }
+        </button>
     }
 }
 

@@ -96,7 +96,7 @@ fn row(story: &Scenario, place: PageContext<'_>) -> Html {
     } else {
         figure::issue_label(&story.id, lang).unwrap_or_default()
     };
-    let name = |release| figure::release_label(release, lang).replace("TiKV ", "");
+    let name = |release| sides::short_release_label(release, lang);
     let fix = |fixed| match sides::first_version_with_fix(story) {
         Some(release) => text!(lang, "incidents-fixed-from", release),
         None => name(fixed),

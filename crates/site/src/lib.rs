@@ -28,6 +28,7 @@ mod on_demand;
 pub mod outline;
 mod pages;
 mod plan_page;
+mod player_script;
 mod poster;
 mod questions;
 pub mod sides;

@@ -55,6 +55,11 @@ pub(crate) fn first_version_with_fix(scenario: &Scenario) -> Option<&'static str
     Version::parse_plain(first.name()).map(|_| first.name())
 }
 
+/// The name of a release without its program, such as "8.5.2" or "before 6.1.0".
+pub(crate) fn short_release_label(release: Release, lang: Lang) -> String {
+    figure::release_label(release, lang).replace("TiKV ", "")
+}
+
 /// Simulates the whole library, and returns the content of `sides.txt`.
 pub fn generate_table() -> String {
     let entry = |scenario: Scenario| {
@@ -205,7 +210,7 @@ mod tests {
     }
 
     #[test]
-    fn the_first_version_with_a_fix_is_that_of_the_closing_slide() {
+    fn the_first_version_with_a_fix_is_that_of_the_chart_of_releases() {
         let load = |id| library::load(id).expect("it is in the library");
         for (id, expected) in [
             // These stories compare with 8.5.8, master and 5.4.3.

@@ -11,7 +11,7 @@ use serde_json::json;
 use sha2::{Digest, Sha256};
 use text::Lang;
 
-use crate::assets::{Assets, FIGURE_JS, FRAMED_JS, LAB_PAGE, figure_css};
+use crate::assets::{Assets, FRAMED_JS, LAB_PAGE, figure_css, figure_js};
 use crate::story_page::StoryResults;
 use crate::{Bundle, dial_marks, pages};
 
@@ -44,6 +44,7 @@ pub fn single_file_with_marks(
 ) -> Result<String> {
     let assets = Assets::from_bundle(bundle)?;
     let styles = figure_css();
+    let script = figure_js();
     let hash = |inline: &str| format!("'sha256-{}'", STANDARD.encode(Sha256::digest(inline)));
     // The policy allows inline code by its hash. The unpacked lab inherits the policy, and loads
     // its files from `data:` URLs.
@@ -52,7 +53,7 @@ pub fn single_file_with_marks(
          img-src data: blob:; connect-src data:; worker-src data:; frame-src 'self' file:; \
          base-uri 'none'; form-action 'none'",
         hash(UNPACK_JS),
-        hash(FIGURE_JS),
+        hash(&script),
         hash(FRAMED_JS),
         hash(&styles),
     );
@@ -62,7 +63,7 @@ pub fn single_file_with_marks(
          <style>{styles}</style></head>"
     );
     let end = format!(
-        "{PACKED_LAB}{}</script><script>{UNPACK_JS}</script><script>{FIGURE_JS}</script>\
+        "{PACKED_LAB}{}</script><script>{UNPACK_JS}</script><script>{script}</script>\
          <script>{FRAMED_JS}</script></body>",
         packed_lab(&assets)
     );

@@ -3,10 +3,10 @@
 //!
 //! `sections` are the story's steps, already rendered as HTML.
 
+mod closing_slides;
 pub(crate) mod dial;
 mod ending;
 mod fix;
-mod last_slide;
 mod procedure;
 mod real_cluster;
 mod small_frame;

@@ -80,7 +80,11 @@ site-causes = Why it came to this
 site-fix = What the fix changes
 site-fix-before = a build before { $next }
 site-fix-pull-request = Pull request { $name }
-site-fix-proposed = Our proposal, not in any release
+site-fix-proposed = This fix is our proposal, and is not in any release.
+site-fix-unreleased = Fixed in the master branch, and not yet in any release.
+site-fix-released = Fixed in { $release }.
+site-fix-also-in = Fixed in { $release }. The story shows { $shown }, which has the same fix.
+site-fix-also-in-master = Fixed in { $release }. The story shows the master branch, which has the same fix.
 site-fix-simulated = { $count ->
     [one] Simulated: with this change alone, the release with the bug ends like the one with the fix.
    *[other] Simulated: the release with the bug needs both changes to end like the one with the fix.
@@ -91,6 +95,9 @@ site-fix-play = { $count ->
 }
 site-cures = What you can do now, simulated on { $release }
 site-prevention = What prevents it, simulated on { $release }
+closing-cures = What you can do now
+closing-prevention = What prevents it
+closing-simulated-on = Simulated on { $release }
 site-show-chart = Show the chart
 site-show-moment = Show this moment
 site-simulated = All pictures and their numbers are simulated, with TiKV’s own Raft library and models of PD, TiKV and TiDB that were checked against PD.

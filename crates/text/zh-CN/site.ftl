@@ -68,7 +68,11 @@ site-causes = 为什么会这样
 site-fix = 修复改变了什么
 site-fix-before = { $next } 之前的版本
 site-fix-pull-request = PR { $name }
-site-fix-proposed = 这是我们的建议，尚未进入任何版本
+site-fix-proposed = 这个修复是我们的建议，尚未进入任何版本。
+site-fix-unreleased = 已在 master 分支中修复，尚未进入任何版本。
+site-fix-released = 已在 { $release } 中修复。
+site-fix-also-in = 已在 { $release } 中修复。故事中展示的 { $shown } 包含同样的修复。
+site-fix-also-in-master = 已在 { $release } 中修复。故事中展示的 master 分支包含同样的修复。
 site-fix-simulated = { $count ->
     [one] 模拟结果：只加入这一项改动，含有 bug 的版本就和修复后的版本结局相同。
    *[other] 模拟结果：两项改动都加入后，含有 bug 的版本才和修复后的版本结局相同。
@@ -79,6 +83,9 @@ site-fix-play = { $count ->
 }
 site-cures = 现在可以怎么做（在 { $release } 上模拟）
 site-prevention = 如何提前避免（在 { $release } 上模拟）
+closing-cures = 现在可以怎么做
+closing-prevention = 如何提前避免
+closing-simulated-on = 在 { $release } 上模拟
 site-show-chart = 显示图表
 site-show-moment = 查看对应步骤
 site-simulated = 所有图示及其中的数字均为模拟结果：使用 TiKV 自身的 Raft 库，以及与 PD 对照检验过的 PD、TiKV 和 TiDB 模型。

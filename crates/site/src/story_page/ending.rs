@@ -126,11 +126,14 @@ fn cure_item(
     }
 }
 
-/// The heading of the cures. They are a prevention if they are applied before the damage.
+/// Whether the cures are applied before the damage.
+pub(super) fn is_prevention(story: &Story) -> bool {
+    story.task.as_ref().is_some_and(|task| task.is_early)
+}
+
 pub(crate) fn cures_heading(story: &Story, lang: Lang) -> String {
-    let is_prevention = story.task.as_ref().is_some_and(|task| task.is_early);
     let release = figure::release_label_in(&story.scenario, story.releases[0], lang);
-    if is_prevention {
+    if is_prevention(story) {
         text!(lang, "site-prevention", release)
     } else {
         text!(lang, "site-cures", release)

@@ -22,6 +22,7 @@ pub(super) fn fix_section(story: &Story, place: PageContext<'_>) -> Html {
     html! {
         <section class="fix" id="fix">
             <h2>{ lang.text("site-fix") }</h2>
+            <p class="fix-status">{ fix_status(story, &fix, lang) }</p>
             { for changes.iter().map(|change| change_html(&fix, change, lang)) }
             <p class="fix-row fix-trial">
                 <span>{ text!(lang, "site-fix-simulated", count) }</span>
@@ -33,15 +34,28 @@ pub(super) fn fix_section(story: &Story, place: PageContext<'_>) -> Html {
     }
 }
 
+/// Says which release first had the fix, as the list of incidents does. A story can show a later
+/// one: tikv#18440 was fixed in 8.5.5, and its story compares with 8.5.8. Then this says so too.
+pub(super) fn fix_status(story: &Story, fix: &Fix, lang: Lang) -> String {
+    if fix.is_proposed() {
+        return lang.text("site-fix-proposed").to_owned();
+    }
+    let shown = fix.fixed.name();
+    let is_master = fix.fixed == Release::Master;
+    match sides::first_version_with_fix(&story.scenario) {
+        None if is_master => lang.text("site-fix-unreleased").to_owned(),
+        Some(release) if is_master => text!(lang, "site-fix-also-in-master", release),
+        Some(release) if release != shown => text!(lang, "site-fix-also-in", release, shown),
+        _ => text!(lang, "site-fix-released", release = shown),
+    }
+}
+
 /// A behavior's question, where its change comes from, and the answers of both releases.
 fn change_html(fix: &Fix, change: &FixChange, lang: Lang) -> Html {
     html! {
         <div class="fix-change">
             <div class="fix-row">
                 <h3>{ change.question }</h3>
-                if fix.is_proposed() {
-                    <span>{ lang.text("site-fix-proposed") }</span>
-                }
                 { for change.pull_requests.iter().map(|name| html! {
                     <a href={pull_request_address(name)}>
                         { text!(lang, "site-fix-pull-request", name) }
@@ -63,7 +77,7 @@ fn change_html(fix: &Fix, change: &FixChange, lang: Lang) -> Html {
 }
 
 /// The name of a release without a program, because a fix can change both TiKV and PD.
-fn release_name(release: Release, lang: Lang) -> String {
+pub(super) fn release_name(release: Release, lang: Lang) -> String {
     match (release, release.name().strip_prefix("before-")) {
         (Release::Proposed | Release::Master, _) => figure::release_label(release, lang),
         (_, Some(next)) => text!(lang, "site-fix-before", next),

@@ -126,6 +126,7 @@ pub(super) fn cure_account(claim: &EvidenceClaim, lang: Lang) -> Html {
     }
 }
 
-fn result_words(claim: Option<&EvidenceClaim>, lang: Lang) -> &'static str {
+/// What a run on real programs showed, or that there was none.
+pub(super) fn result_words(claim: Option<&EvidenceClaim>, lang: Lang) -> &'static str {
     claim.map_or(lang.text("real-only-simulated"), |claim| claim.label(lang))
 }

@@ -1,16 +1,17 @@
-//! The parts of a story that only the smallest frames show: each step's small scene, the switch
-//! between its releases, and the button that unfolds its sentence. `small-frame.css` shows them,
-//! and `small-frame.js` handles the buttons.
+//! The parts of a story that only the smallest frames show: each step's small scene, the tabs
+//! of its releases, and the button that unfolds its sentence. `small-frame.css` shows them,
+//! and `player/small-frame.js` handles the buttons.
 
 use std::rc::Rc;
 
 use figure::drawing::{Drawing, SceneView, px};
 use figure::{PlayedStep, ReleasePanel, Story, small_scene};
 use text::Lang;
-use view::picture::Size;
+use view::picture::{Panel, Size};
 use yew::{Html, html};
 
 use crate::pages::PageContext;
+use crate::sides::short_release_label;
 
 /// The parts of one step. They follow its `.moment`, which the story's own page shares.
 pub(super) fn step_parts(story: &Story, step: &PlayedStep, place: PageContext<'_>) -> Html {
@@ -19,23 +20,35 @@ pub(super) fn step_parts(story: &Story, step: &PlayedStep, place: PageContext<'_
     }
 
     let lang = place.lang;
-    let release_button = |(index, panel): (usize, &ReleasePanel)| {
-        let name = figure::release_label_in(&story.scenario, panel.releases[0], lang);
-        html! { <button type="button" value={index.to_string()}>{ name }</button> }
-    };
     html! {
         <div class="small-frame">
             if !step.sentence(lang).is_empty() {
                 <button type="button" class="unfold" aria-expanded="false"
                     aria-label={lang.text("figure-show-sentence")}></button>
             }
-            if step.panels.len() > 1 {
-                <div class="release-switch" role="group"
-                    aria-label={lang.text("figure-shown-release")}>
-                    { for step.panels.iter().enumerate().map(release_button) }
-                </div>
-            }
+            if step.panels.len() > 1 { { release_tabs(step, lang) } }
             { scenes(step, true, lang) }
+        </div>
+    }
+}
+
+/// A tab for each release, with its large value in the colors of its panel.
+fn release_tabs(step: &PlayedStep, lang: Lang) -> Html {
+    let picture = small_scene::picture(step, 0, lang);
+    let tab = |(index, (panel, drawn)): (usize, (&ReleasePanel, &Panel))| {
+        // The program's name would leave no room for the value.
+        let name = short_release_label(panel.releases[0], lang);
+        let grade = drawn.measurement.map(|value| figure::grade_name(value.panel_grade));
+        html! {
+            <button type="button" value={index.to_string()} data-grade={grade}>
+                <span>{ name }</span>
+                if let Some(value) = drawn.measurement { { figure::tab_value(value, lang) } }
+            </button>
+        }
+    };
+    html! {
+        <div class="release-switch" role="group" aria-label={lang.text("figure-shown-release")}>
+            { for step.panels.iter().zip(&picture.panels).enumerate().map(tab) }
         </div>
     }
 }

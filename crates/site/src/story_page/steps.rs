@@ -12,8 +12,9 @@ use scenario::{SavedRun, Text};
 use text::{Lang, text};
 use yew::{Html, classes, html};
 
-use super::last_slide::last_slide;
+use super::closing_slides::closing_slides;
 use super::{procedure, real_cluster, small_frame};
+use crate::embedding;
 use crate::pages::{PageContext, render_html, story_path};
 use crate::sides::line_notes_json;
 
@@ -78,12 +79,15 @@ pub(super) fn steps(
             <p class="story-name">
                 if let Some(issue) = &issue { <b>{ issue }</b>{ " · " } }
                 { lang.text("figure-simulation") }
-                if let Some(label) = &label { { " · " }{ label.clone() } }
+                if let Some(label) = label { { " · " }{ label } }
                 <span class="story-title"><span>{ " · " }</span>{ with_code(title) }</span>
                 if !story.is_comparison() && !opening.is_empty() {
                     { with_code(&format!(" · {opening}")) }
                 }
             </p>
+            if place.has_site && !place.is_embedded {
+                <p class="story-embed">{ embedding::button(story, lang) }</p>
+            }
             <h1 class={(!story.is_comparison()).then_some("unseen")}>
                 { with_code(if opening.is_empty() { title } else { opening }) }
             </h1>
@@ -112,7 +116,7 @@ pub(super) fn steps(
                     <p>{ place.glossary().link_text_with_code(opening) }</p>
                 </div>
             }
-            { last_slide(story, issue, label, comparison, lang) }
+            { closing_slides(story, comparison, place) }
             <div class="detour" hidden=true data-title={lang.text("figure-live-cluster")}
                 data-loading={lang.text("figure-live-loading")}
                 data-unavailable={lang.text("figure-live-unavailable")}>
@@ -165,7 +169,7 @@ fn controls(story: &Story, lang: Lang) -> Html {
     html! {
         <nav class="steps" aria-label={lang.text("figure-steps")}>
             <button type="button" class="go" data-begin={lang.text("figure-begin")}
-                data-next={lang.text("figure-next")} data-end={lang.text("site-what-helps")}
+                data-next={lang.text("figure-next")} data-summary={lang.text("site-what-helps")}
                 data-dial={lang.text("dial-heading")}
                 data-search={lang.text("figure-search")} data-skip={lang.text("tour-skip")}>
                 { lang.text(if story.is_comparison() { "figure-begin" } else { "figure-next" }) }

@@ -1,5 +1,5 @@
-//! The app in an iframe over a story's static scene. The story page (`story-live.js`) drives it
-//! with these lines:
+//! The app in an iframe over a story's static scene. The story's player (`simulation.js`) drives
+//! it with these lines:
 //!
 //! | Line | Meaning |
 //! |---|---|

@@ -1,0 +1,36 @@
+// Creates a frame with the app, for the simulation over a step and for the lab over the story.
+import { isSingleFile } from "./page.js";
+
+/**
+ * Whether a frame's document can tell if the app has arrived. In a sandbox without an origin, and in
+ * a local file, the app is as unreadable as an error page.
+ * @type {() => boolean}
+ */
+export const canInspectFrames = () => origin !== "null" && !isSingleFile();
+
+/** @type {(frame: HTMLIFrameElement) => boolean} */
+export const hasApp = (frame) => Boolean(frame.contentDocument?.getElementById("app"));
+
+/**
+ * The address of an embedded app, in the language and the theme of this page.
+ * @type {(link: string, further: Record<string, string | null | undefined>) => string}
+ */
+export const embeddedAddress = (link, further) => {
+  const { lang, dataset } = document.documentElement;
+  const url = new URL(link, location.href);
+  for (const [name, value] of Object.entries({ embed: "1", lang: lang.slice(0, 2), theme: dataset.theme, ...further })) {
+    if (typeof value === "string") url.searchParams.set(name, value);
+  }
+  return url.href;
+};
+
+/** @type {(address: string, onErrorPage: () => void) => HTMLIFrameElement} */
+export const createAppFrame = (address, onErrorPage) => {
+  // In a frame named "stage", the keys of a presentation remote send "back".
+  const frame = Object.assign(document.createElement("iframe"), { name: "stage", src: address });
+  // A browser reports no error for a frame, but loads an error page.
+  frame.addEventListener("load", () => {
+    if (frame.src && canInspectFrames() && !hasApp(frame)) onErrorPage();
+  });
+  return frame;
+};

@@ -1,0 +1,45 @@
+// What each key means in each state. A presentation remote sends Page Up and Page Down, and `b` or
+// `.` for a black screen.
+import { previousPosition } from "./position.js";
+import { canPlay, slidesOf, wayOn } from "./state.js";
+/** @import { PlayerEvent } from "./events.js" */
+/** @import { State } from "./state.js" */
+
+export const REMOTE_KEYS = ["PageUp", "PageDown", "b", "."];
+
+/**
+ * `null` leaves the key to the browser, or to the page around the story's frame.
+ * @type {(state: State, key: string) => PlayerEvent | null}
+ */
+export const eventForKey = (state, key) => {
+  const { layout, lab } = state;
+  // Whatever covers the story gets the key, which then turns no page.
+  if (lab) {
+    const leaves = key === "PageUp" || (key === "PageDown" && lab.status !== "loading");
+    return leaves ? { type: "close-lab" } : null;
+  }
+  if (state.isBlack) return { type: "black", isBlack: false };
+  if (state.phase.name === "live" && ["Escape", "PageUp", "PageDown"].includes(key)) return { type: "hand-back" };
+
+  const sharesKeys = layout.isFramed && !layout.isOnStage;
+  switch (key) {
+    case "PageDown":
+    case "ArrowRight":
+      return sharesKeys && !wayOn(state) ? null : { type: "forward" };
+    case "PageUp":
+    case "ArrowLeft":
+      return sharesKeys && !previousPosition(state.position, slidesOf(state)) ? null : { type: "back" };
+    case "Home":
+      return sharesKeys ? null : { type: "home" };
+    case "b":
+    case ".":
+      return layout.isOnStage ? { type: "black", isBlack: true } : null;
+    case "r":
+    case "R":
+      return canPlay(state) ? { type: "replay" } : null;
+    case "n":
+      return layout.isNotes ? null : { type: "open-notes" };
+    default:
+      return null;
+  }
+};

@@ -1,0 +1,153 @@
+// The story player shows the steps of a story one at a time. Without it, they stand one below the other.
+//
+// Its state is one value (state.js). Listeners turn keys, clicks and messages into events
+// (events.d.ts), and the pure function `update` gives the next state and a list of effects. This
+// file then shows that state, and performs the effects. Start reading at state.js.
+import { followAddress, openingPosition, savePlaceInDeck, writeAddress } from "./address.js";
+import { announceSlide, listenToControls, showControls } from "./controls.js";
+import { listenToKeyboard } from "./keyboard.js";
+import { listenToLab, showLab } from "./lab.js";
+import { readLayout, watchLayout } from "./layout.js";
+import { askStageToSkip, connectNotes, informNotes, openNotes, sendPosition } from "./notes.js";
+import { bringIntoView, closestToTarget, findPage, isFramed, isSingleFile, readOutline, shownStep } from "./page.js";
+import { applyEarlyParameters, checkParameters, introduceRelease } from "./parameters.js";
+import { showPhase } from "./phase.js";
+import { measureSteps } from "./procedure.js";
+import { goBelowStory, listenToSectionLinks } from "./sections.js";
+import { createSimulation, listenToSimulation, seekSimulation, showSimulation, tellSimulation } from "./simulation.js";
+import { enterSlide, showSlide } from "./slide.js";
+import { listenToSmallFrame, showSmallFrame } from "./small-frame.js";
+import { initialState } from "./state.js";
+import { listenToTakeover, showTakeover } from "./takeover.js";
+import { limitExplanation, listenToTerms } from "./terms.js";
+import { update } from "./update.js";
+/** @import { Dispatch, Effect, PlayerEvent, Timer } from "./events.js" */
+/** @import { Page } from "./page.js" */
+/** @import { State } from "./state.js" */
+
+/** @type {Map<Timer, number>} */
+const timers = new Map();
+
+/** @type {(page: Page, state: State, before: State, dispatch: Dispatch) => void} */
+const show = (page, state, before, dispatch) => {
+  showSlide(page, state);
+  showSmallFrame(page, state);
+  showPhase(page, state, before);
+  showControls(page, state);
+  // The simulation's frame follows the scene, and has to be in place before it gets the focus.
+  showSimulation(page, state, before);
+  showTakeover(page, state, before);
+  showLab(page, state, before, dispatch);
+  announceSlide(page, state);
+  informNotes(page, state, before);
+  savePlaceInDeck(state);
+};
+
+/** @type {(page: Page, state: State, effect: Effect, dispatch: Dispatch) => void} */
+const perform = (page, state, effect, dispatch) => {
+  switch (effect.type) {
+    case "publish":
+      sendPosition(page, state);
+      return writeAddress(page, state);
+    case "measure":
+      dispatch({ type: "measured", partCounts: measureSteps(page, state.layout) });
+      return limitExplanation(shownStep(page, state));
+    case "enter-slide":
+      return enterSlide(page, state);
+    case "scroll-to-story":
+      if (page.story.getBoundingClientRect().top < 0) bringIntoView(page.story);
+      return;
+    case "scroll-below":
+      return goBelowStory();
+    case "open-notes":
+      return openNotes(page, state);
+    case "skip-on-stage":
+      return askStageToSkip(page);
+    case "start-timer":
+      clearTimeout(timers.get(effect.timer));
+      timers.set(effect.timer, setTimeout(() => dispatch({ type: "timeout", timer: effect.timer }), effect.ms));
+      return;
+    case "load":
+      return createSimulation(page, state, effect.step, dispatch);
+    case "seek":
+      return seekSimulation(page, effect.step);
+    case "play":
+      return tellSimulation(`play ${page.steps[effect.step - 1].dataset.panels}`);
+    case "end-play":
+      return tellSimulation("skip");
+    case "hand-over":
+      return tellSimulation(["live", ...effect.touched].join(" "));
+  }
+};
+
+/**
+ * Keeps the state. An event that arises while another is handled waits for its turn.
+ * @type {(page: Page, initial: State) => { currentState: () => State, dispatch: Dispatch }}
+ */
+const createLoop = (page, initial) => {
+  let state = initial;
+  /** @type {PlayerEvent[]} */
+  const queue = [];
+
+  /** @type {Dispatch} */
+  const dispatch = (event) => {
+    queue.push(event);
+    if (queue.length > 1) return;
+    try {
+      for (const queued of queue) {
+        const before = state;
+        const next = update(before, queued);
+        state = next.state;
+        show(page, state, before, dispatch);
+        for (const effect of next.effects) perform(page, state, effect, dispatch);
+      }
+    } finally {
+      queue.length = 0;
+    }
+  };
+  return { currentState: () => state, dispatch };
+};
+
+/** @type {(page: Page) => void} */
+const startPlayer = (page) => {
+  const { story, slider } = page;
+  // A single file has no separate page for frames.
+  if (isSingleFile() && isFramed) document.body.classList.add("embedded");
+  const outline = readOutline(page);
+  const layout = readLayout(page);
+  checkParameters(page);
+  const { currentState, dispatch } = createLoop(page, initialState(outline, layout, introduceRelease(page, outline.isComparison)));
+
+  connectNotes(page, layout.isNotes, dispatch);
+  watchLayout(page, dispatch);
+  followAddress(page, currentState, dispatch);
+  listenToControls(page, dispatch);
+  listenToKeyboard(page, currentState, dispatch);
+  listenToSmallFrame(page, dispatch);
+  listenToSimulation(page, currentState, dispatch);
+  listenToTakeover(page, currentState, dispatch);
+  listenToLab(page, dispatch);
+  listenToSectionLinks(page, document.body.matches(".embedded"));
+  slider?.addEventListener("input", () => dispatch({ type: "dial-turned", value: slider.valueAsNumber }));
+  story.addEventListener("click", (event) => {
+    if (closestToTarget(event, ".doors summary")) limitExplanation(shownStep(page, currentState()));
+  });
+
+  story.classList.add("live");
+  // The steps are measured first, because a deck can reopen on a later part of one.
+  const position = openingPosition(page, currentState());
+  dispatch({ type: "layout", layout });
+  dispatch({ type: "open", position });
+  // A single file has nothing to download. Its copies in frames and in the speaker's notes wait, and
+  // unpack-lab.js has hidden a copy that is about to become the lab.
+  if (layout.isSingleFile && !layout.isFramed && !layout.isNotes && !document.documentElement.hidden) dispatch({ type: "prepare" });
+};
+
+// This class comes before anything is drawn, so that only one step gets room.
+document.documentElement.classList.add("script");
+applyEarlyParameters();
+addEventListener("DOMContentLoaded", () => {
+  listenToTerms();
+  const story = document.querySelector("article.story");
+  if (story instanceof HTMLElement) startPlayer(findPage(story));
+});

@@ -1,0 +1,65 @@
+// Shows the slide of the player's position. The classes are for the style sheets, and for framed.js
+// to measure a step.
+import { addressNumber } from "./address.js";
+import { findAll, shownStep } from "./page.js";
+import { showPart } from "./procedure.js";
+import { stepIndex, stepNumber } from "./state.js";
+import { limitExplanation } from "./terms.js";
+/** @import { Page } from "./page.js" */
+/** @import { State } from "./state.js" */
+
+/**
+ * Moves the dial into the story while it is the slide, and back below it.
+ * @type {(page: Page, state: State) => void}
+ */
+const showDial = ({ story, ending, dial, slider }, { position }) => {
+  if (!dial || !slider) return;
+  const isSlide = position.slide === "dial";
+  if (isSlide && !story.contains(dial)) ending.before(dial);
+  if (!isSlide && story.contains(dial)) story.after(dial);
+
+  if (isSlide && slider.valueAsNumber !== position.value) {
+    slider.valueAsNumber = position.value;
+    // dial.js follows the slider.
+    slider.dispatchEvent(new Event("input"));
+  }
+};
+
+/** @type {(page: Page, state: State) => void} */
+export const showSlide = (page, state) => {
+  const { story, steps, headline, closingSlides } = page;
+  const { position, outline, layout } = state;
+  const isOpening = stepNumber(state) === 0 && outline.isComparison;
+
+  story.classList.toggle("on-stage", layout.isOnStage);
+  story.classList.toggle("black", state.isBlack);
+  story.classList.toggle("opening", isOpening);
+  story.classList.toggle("titled", stepNumber(state) === 0 && !isOpening);
+  story.classList.toggle("ended", position.slide !== "step");
+  story.classList.toggle("dialing", position.slide === "dial");
+  headline.classList.toggle("unseen", !isOpening);
+
+  steps.forEach((step, index) => step.classList.toggle("now", index === stepIndex(state)));
+  showPart(state);
+  showDial(page, state);
+  closingSlides.forEach((slide, index) => (slide.hidden = position.slide !== "closing" || position.index !== index));
+
+  // The dialog for embedding offers the shown step.
+  const number = addressNumber(page, stepIndex(state) + 1);
+  for (const button of findAll(document, "[data-embed]")) button.dataset.step = `${number}`;
+};
+
+/**
+ * Starts a new slide at its top. The dial and the ending take the focus, because they hide the
+ * step that may have had it.
+ * @type {(page: Page, state: State) => void}
+ */
+export const enterSlide = (page, state) => {
+  const { position } = state;
+  page.moments.scrollTop = 0;
+  page.ending.scrollTop = 0;
+  limitExplanation(shownStep(page, state));
+  if (position.slide === "dial") page.dial?.querySelector("h2")?.focus({ preventScroll: true });
+  // The filled button keeps the focus, so that Enter leads through all closing slides.
+  if (position.slide === "closing" && !page.controls.contains(document.activeElement)) page.ending.focus({ preventScroll: true });
+};

@@ -1,0 +1,149 @@
+// The player's next state. Nothing here touches the page: main.js shows the state, and performs the
+// effects. The handlers replace fields of a copy of the state, and never change a nested value.
+import { directSimulation, handlePlayEvent, loadSimulation, playOnArrival, showResult } from "./play.js";
+import { atStep, clampPosition, isSameSlide, previousPosition } from "./position.js";
+import { isOrdinaryPage, slidesOf, stepNumber, wayOn } from "./state.js";
+/** @import { Effect, PlayerEvent } from "./events.js" */
+/** @import { Position } from "./position.js" */
+/** @import { State } from "./state.js" */
+
+/** @type {(state: State, position: Position) => void} */
+const setPosition = (state, position) => {
+  // The number of parts is that of the new step.
+  state.position = clampPosition(position, slidesOf({ ...state, position }));
+  if (position.slide === "dial") state.dialValue = position.value;
+};
+
+/**
+ * Within one slide, a play or a live cluster goes on.
+ * @type {(state: State, effects: Effect[], position: Position) => void}
+ */
+const moveTo = (state, effects, position) => {
+  const before = { ...state };
+  setPosition(state, position);
+  if (isSameSlide(state.position, before.position)) return;
+
+  state.hasSearched = false;
+  state.stage = { ...state.stage, partCount: 1 };
+  showResult(state, effects);
+  effects.push({ type: "enter-slide" });
+  if (stepNumber(state) === stepNumber(before) + 1) playOnArrival(state, effects);
+};
+
+/**
+ * A move that the reader makes in this window.
+ * @type {(state: State, effects: Effect[], position: Position | null) => void}
+ */
+const goTo = (state, effects, position) => {
+  if (!position) return;
+  if (!isSameSlide(position, state.position)) effects.push({ type: "scroll-to-story" });
+  moveTo(state, effects, position);
+  effects.push({ type: "publish" });
+};
+
+/** @type {(state: State, effects: Effect[]) => void} */
+const goForward = (state, effects) => {
+  const way = wayOn(state);
+  if (way?.kind === "skip") {
+    if (state.stage.isPlaying) effects.push({ type: "skip-on-stage" });
+    state.stage = { ...state.stage, isPlaying: false };
+    showResult(state, effects);
+  } else if (way?.kind === "move") {
+    goTo(state, effects, way.to);
+  } else if (way?.kind === "scroll-below") {
+    effects.push({ type: "scroll-below" });
+  } else if (way?.kind === "search") {
+    state.hasSearched = true;
+    state.lab = { address: null, status: "loading" };
+  }
+  loadSimulation(state, effects);
+};
+
+/**
+ * Where the story stands after it has entered or left full screen.
+ * @type {(state: State, hasChosenStep: boolean) => Position}
+ */
+const positionAfterFullScreen = (state, hasChosenStep) => {
+  // A talk begins with its title, unless the speaker has already gone to a step.
+  if (!state.outline.isComparison && stepNumber(state) === 1 && !hasChosenStep) return atStep(0);
+  return isOrdinaryPage(state.layout) ? atStep(stepNumber(state)) : state.position;
+};
+
+/** @type {(state: State, effects: Effect[], event: PlayerEvent) => void} */
+const handleEvent = (state, effects, event) => {
+  switch (event.type) {
+    case "open":
+      return setPosition(state, event.position);
+    case "forward":
+      return goForward(state, effects);
+    case "back":
+      return goTo(state, effects, previousPosition(state.position, slidesOf(state)));
+    case "home":
+      state.lab = null;
+      showResult(state, effects);
+      return goTo(state, effects, atStep(slidesOf(state).firstStep));
+    case "go-to":
+      return goTo(state, effects, event.position);
+    case "dial-turned":
+      if (state.position.slide === "dial" && state.position.value !== event.value) goTo(state, effects, { slide: "dial", value: event.value });
+      state.dialValue = event.value;
+      return;
+
+    case "layout":
+    case "full-screen":
+      state.layout = event.layout;
+      state.isBlack &&= event.layout.isOnStage;
+      effects.push({ type: "measure" });
+      if (event.type === "layout") return;
+      showResult(state, effects);
+      return setPosition(state, positionAfterFullScreen(state, event.hasChosenStep));
+    case "measured":
+      state.partCounts = event.partCounts;
+      return setPosition(state, state.position);
+    case "black":
+      state.isBlack = event.isBlack && state.layout.isOnStage;
+      return;
+    case "choose-side":
+      state.side = event.side;
+      return;
+    case "toggle-sentence":
+      state.isUnfolded = !state.isUnfolded;
+      return;
+
+    case "open-lab":
+      state.lab = { address: event.address, status: "shown" };
+      return;
+    case "lab-status":
+      if (state.lab) state.lab = { ...state.lab, status: event.status };
+      return;
+    case "close-lab":
+      state.lab = null;
+      return;
+
+    case "open-notes":
+      effects.push({ type: "open-notes" });
+      return;
+    case "follow":
+      return moveTo(state, effects, event.position);
+    case "stage-plays":
+      state.stage = { ...state.stage, isPlaying: event.isPlaying };
+      return;
+    case "stage-parts":
+      if (!isSameSlide(event.position, state.position)) return;
+      state.stage = { ...state.stage, partCount: event.partCount };
+      return setPosition(state, event.position);
+
+    default:
+      return handlePlayEvent(state, effects, event);
+  }
+};
+
+/** @type {(before: State, event: PlayerEvent) => { state: State, effects: Effect[] }} */
+export const update = (before, event) => {
+  const state = { ...before };
+  /** @type {Effect[]} */
+  const effects = [];
+  handleEvent(state, effects, event);
+  directSimulation(state, effects);
+  return { state, effects };
+};
