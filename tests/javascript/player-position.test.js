@@ -1,17 +1,16 @@
-// Where the keys take a story's player.
+// The order of the positions of a story's player.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import playerPosition from "../../crates/site/assets/player-position.js";
+import { atStep, clampPosition, dialOrder, isSameSlide, nextPosition as next, previousPosition as previous } from "../../crates/site/assets/player/position.js";
 
-const { atStep, clamp, dialOrder, first, isSameSlide, next, previous, stepIndex, stepNumber } = playerPosition;
-
-const ENDING = { slide: "ending" };
+const closing = (index) => ({ slide: "closing", index });
+const ENDING = [closing(0), closing(1)];
 const dial = (value) => ({ slide: "dial", value });
 const part = (step, index) => ({ slide: "step", step, part: index });
 
 /** Two steps after a title slide, and a dial of three values, of which the story has the second. */
-const STAGE = { firstStep: 0, lastStep: 2, partCount: 1, dialValues: dialOrder(3, 1), hasEnding: true };
+const STAGE = { firstStep: 0, lastStep: 2, partCount: 1, dialValues: dialOrder(3, 1), closingCount: 2 };
 /** The same story on its page, where the dial is a section below it. */
 const PAGE = { ...STAGE, firstStep: 1, dialValues: [] };
 
@@ -25,30 +24,30 @@ const walk = (key, start, slides) => {
   return positions;
 };
 
-test("Page Down goes through the steps and each value of the dial, and stops at the ending", () => {
-  assert.deepEqual(walk(next, first(STAGE), STAGE), [atStep(0), atStep(1), atStep(2), dial(1), dial(0), dial(2), ENDING]);
+test("Page Down goes through the steps and each value of the dial, and stops at the last closing slide", () => {
+  assert.deepEqual(walk(next, atStep(0), STAGE), [atStep(0), atStep(1), atStep(2), dial(1), dial(0), dial(2), ...ENDING]);
 });
 
 test("Page Up takes the same way back, wherever the story's value is", () => {
   const stages = [0, 1, 2].map((storyValue) => ({ ...STAGE, dialValues: dialOrder(3, storyValue) }));
   for (const slides of [...stages, PAGE]) {
-    assert.deepEqual(walk(previous, ENDING, slides), walk(next, first(slides), slides).reverse());
+    assert.deepEqual(walk(previous, closing(1), slides), walk(next, atStep(slides.firstStep), slides).reverse());
   }
 });
 
 test("in a frame, the keys pass the dial without turning it", () => {
   const frame = { ...STAGE, dialValues: [2] };
-  assert.deepEqual(walk(next, atStep(2), frame), [atStep(2), dial(2), ENDING]);
-  assert.deepEqual(previous(ENDING, frame), dial(2));
+  assert.deepEqual(walk(next, atStep(2), frame), [atStep(2), dial(2), ...ENDING]);
+  assert.deepEqual(previous(closing(0), frame), dial(2));
 });
 
 test("a page has no dial among its slides, but leaves one that an address has opened", () => {
-  assert.deepEqual(walk(next, first(PAGE), PAGE), [atStep(1), atStep(2), ENDING]);
-  assert.deepEqual([previous(dial(1), PAGE), next(dial(1), PAGE)], [atStep(2), ENDING]);
+  assert.deepEqual(walk(next, atStep(1), PAGE), [atStep(1), atStep(2), ...ENDING]);
+  assert.deepEqual([previous(dial(1), PAGE), next(dial(1), PAGE)], [atStep(2), closing(0)]);
 });
 
 test("a story without an ending stops at its last part", () => {
-  const runbook = { ...PAGE, partCount: 2, hasEnding: false };
+  const runbook = { ...PAGE, partCount: 2, closingCount: 0 };
   assert.deepEqual(walk(next, atStep(2), runbook), [part(2, 0), part(2, 1)]);
 });
 
@@ -58,18 +57,14 @@ test("the parts of a step come before the next step and before the dial", () => 
   assert.deepEqual(walk(previous, part(2, 1), slides), [part(2, 1), part(2, 0), atStep(1), atStep(0)]);
 });
 
-test("a step that the layout lacks becomes the nearest one", () => {
-  assert.deepEqual([atStep(0), part(9, 1)].map((position) => clamp(position, PAGE)), [atStep(1), atStep(2)]);
-  for (const position of [part(1, 1), dial(0), ENDING]) assert.deepEqual(clamp(position, PAGE), position);
+test("a step or a part that the layout lacks becomes the nearest one", () => {
+  assert.deepEqual([atStep(0), part(9, 1)].map((position) => clampPosition(position, PAGE)), [atStep(1), atStep(2)]);
+  assert.deepEqual(clampPosition(part(1, 3), { ...PAGE, partCount: 2 }), part(1, 1));
+  for (const position of [atStep(1), dial(0), closing(1)]) assert.deepEqual(clampPosition(position, PAGE), position);
 });
 
 test("only another part or value is the same slide", () => {
   assert.ok(isSameSlide(part(1, 0), part(1, 1)) && isSameSlide(dial(0), dial(2)));
-  assert.ok(!isSameSlide(atStep(1), atStep(2)) && !isSameSlide(atStep(2), dial(0)) && !isSameSlide(dial(0), ENDING));
-});
-
-test("the dial and the ending lie over the last step", () => {
-  const positions = [atStep(0), part(1, 1), dial(0), ENDING];
-  assert.deepEqual(positions.map((position) => stepNumber(position, 2)), [0, 1, 2, 2]);
-  assert.deepEqual(positions.map((position) => stepIndex(position, 2)), [0, 0, 1, 1]);
+  assert.ok(!isSameSlide(atStep(1), atStep(2)) && !isSameSlide(atStep(2), dial(0)) && !isSameSlide(dial(0), closing(0)));
+  assert.ok(!isSameSlide(closing(0), closing(1)));
 });

@@ -56,14 +56,32 @@ fn visit(browser: &Browser, page: &str, mut files: Files) -> Result<[Site; 2]> {
     Ok([figures, host])
 }
 
-#[test]
-fn a_remote_steps_through_a_story_and_on_and_switches_no_store() -> Result<()> {
-    let browser = Browser::blank()?;
+/// reveal.js, its style sheet, and `deck.js`, which starts it.
+pub(crate) fn reveal_files() -> Result<Files> {
     let reveal = PathBuf::from(env::var_os("REVEAL").context("run `cargo xtask test browser`")?);
     let mut files = Files::from([("deck.js".to_owned(), "Reveal.initialize()".into())]);
     for name in ["reveal.js", "reveal.css"] {
         files.insert(name.to_owned(), fs::read(reveal.join(name))?);
     }
+    Ok(files)
+}
+
+pub(crate) fn wait_for_slide(browser: &Browser, slide: u32) -> Result<()> {
+    browser.wait_until(format!("slide {slide}"), || {
+        let script = "return Reveal.isReady() && Reveal.getIndices().h";
+        Ok(browser.execute(script, &[])? == json!(slide))
+    })
+}
+
+pub(crate) fn wait_for_focus(browser: &Browser, id: &str) -> Result<()> {
+    browser.wait_until(format!("the focus in {id:?}"), || {
+        Ok(browser.execute("return document.activeElement.id", &[])? == json!(id))
+    })
+}
+
+#[test]
+fn a_remote_steps_through_a_story_and_on_and_switches_no_store() -> Result<()> {
+    let browser = Browser::blank()?;
     let deck = "<link rel=stylesheet href=reveal.css><div class=reveal><div class=slides>
         <section>Title</section>
         <section><iframe id=story data-src=HOST/embed/ours.html width=900 height=600></iframe>
@@ -74,18 +92,9 @@ fn a_remote_steps_through_a_story_and_on_and_switches_no_store() -> Result<()> {
         <section><iframe id=talk data-src=HOST/talk.html width=900 height=600></iframe></section>
         <section>Questions</section>
         </div></div><script src=reveal.js></script><script src=deck.js></script>";
-    let _sites = visit(&browser, deck, files)?;
-    let is_on_slide = |slide: u32| {
-        browser.wait_until(format!("slide {slide}"), || {
-            let script = "return Reveal.isReady() && Reveal.getIndices().h";
-            Ok(browser.execute(script, &[])? == json!(slide))
-        })
-    };
-    let has_focus = |id: &str| {
-        browser.wait_until(format!("the focus in {id:?}"), || {
-            Ok(browser.execute("return document.activeElement.id", &[])? == json!(id))
-        })
-    };
+    let _sites = visit(&browser, deck, reveal_files()?)?;
+    let is_on_slide = |slide| wait_for_slide(&browser, slide);
+    let has_focus = |id| wait_for_focus(&browser, id);
     is_on_slide(0)?;
     browser.press(PAGE_DOWN)?;
     is_on_slide(1)?;

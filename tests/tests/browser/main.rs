@@ -44,3 +44,4 @@ mod story;
 mod talk;
 mod time;
 mod touch;
+mod whole_talk;

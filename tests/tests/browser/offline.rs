@@ -284,7 +284,7 @@ fn a_talk_without_its_simulation_shows_still_pictures_and_ends_on_its_closing_sl
 
             let press_on = "const story = document.querySelector('.story');
                 const key = { key: 'PageDown', bubbles: true, cancelable: true };
-                const waits = [3, 4, 'closing', 'search'].map(() => {
+                const waits = [3, 4, 'causes', 'fix', 'cures', 'search'].map(() => {
                     document.body.dispatchEvent(new KeyboardEvent('keydown', key));
                     return story.matches('[data-playing], :has(dialog[open])');
                 });
@@ -305,7 +305,9 @@ fn a_search_that_cannot_be_loaded_says_so_and_a_remote_leads_back() -> Result<()
         browser.go(&format!("{root}incidents/pd-5044.html?step=4"))?;
         browser.find(".live .stage")?.click()?;
         browser.find(".on-stage")?;
-        browser.press(PAGE_DOWN)?;
+        for _ in 0..browser.count(".ending > *")? {
+            browser.press(PAGE_DOWN)?;
+        }
 
         site.fail("touch=search", Failure::Status(503));
         browser.press(PAGE_DOWN)?;

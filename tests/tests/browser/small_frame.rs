@@ -47,6 +47,12 @@ fn the_reader_switches_the_release_unfolds_the_sentence_and_goes_on_live() -> Re
         return [clusters.map(one => one.dataset.world), seen('.now .say').length];";
     browser.find(".live .now .release-switch [value='0'][aria-pressed=true]")?;
     ensure!(browser.execute(shown, &[])? == json!([["0"], 0]), "it opens on the bug, folded");
+    let tabs = "return [...document.querySelectorAll('.now .release-switch button')]
+        .map(tab => [tab.firstChild.textContent, tab.querySelector('strong').innerText,
+            tab.dataset.grade, tab.scrollWidth - tab.clientWidth])";
+    let tabs = browser.execute(tabs, &[])?;
+    let expected = json!([["8.5.8", "0%", "broken", 0], ["Master branch", "100%", "good", 0]]);
+    ensure!(tabs == expected, "the tabs are {tabs}");
 
     browser.find(".now .release-switch [value='1']")?.send_keys(ENTER)?;
     browser.find(".now .unfold")?.send_keys(ENTER)?;

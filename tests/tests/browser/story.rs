@@ -6,7 +6,7 @@ use anyhow::{Context, Result, ensure};
 use figure::Story;
 use scenario::library;
 use serde_json::{Value, json};
-use tests::keys::{ENTER, ESCAPE, HOME, PAGE_DOWN, PAGE_UP};
+use tests::keys::{ENTER, ESCAPE, HOME, LEFT, PAGE_DOWN, PAGE_UP, RIGHT};
 use tests::{browser::Browser, project};
 use view::Lang;
 
@@ -216,7 +216,10 @@ fn a_story_opens_on_its_cluster_and_only_its_card_has_the_two_values() -> Result
 #[test]
 fn the_next_button_keeps_its_place_and_size_in_every_step_and_story() -> Result<()> {
     let browser = Browser::blank()?;
-    let button = "return document.querySelector('.steps .go').getBoundingClientRect().toJSON()";
+    // After the last step, the page scrolls to the dial.
+    let button = "const { x, y, width, height } =
+            document.querySelector('.steps .go').getBoundingClientRect();
+        return [x, y + scrollY, width, height]";
     for (width, height) in SIZES {
         browser.without_waiting(|| browser.resize(width, height))?;
         let mut boxes = Vec::new();
@@ -254,6 +257,29 @@ fn the_last_step_leads_to_the_dial_and_the_link_of_the_fix_plays_only_that_chang
     let drawn = browser.execute(script, &[])?.to_string();
     for part in ["Failed", "TiKV 8.5.0 + patch", "with only tikv#18211", "Finished"] {
         ensure!(drawn.contains(part), "{part} is not among {drawn}");
+    }
+    Ok(())
+}
+
+#[test]
+fn on_its_page_the_keys_lead_from_the_last_step_to_the_sections_below_and_back() -> Result<()> {
+    let browser = Browser::blank()?;
+    browser.visit(&format!("{STORY}#step-9"))?;
+    browser.execute(NO_SIMULATION, &[])?;
+    let promised = browser.find(".live .steps .go")?.text()?;
+    let heading_at_top = "return [...document.querySelectorAll('.now h2, main > section > h2')]
+        .find(heading => heading.getBoundingClientRect().top >= 0).textContent";
+
+    for (key, expected) in [
+        (PAGE_DOWN, promised.as_str()),
+        (RIGHT, "What the fix changes"),
+        (LEFT, "When does it happen?"),
+        (LEFT, "Half an hour later, two tables still lack TiFlash"),
+        (RIGHT, promised.as_str()),
+    ] {
+        turn_page(&browser, key)?;
+        let heading = browser.execute(heading_at_top, &[])?;
+        ensure!(heading == expected, "the key has led to {heading}, and not to {expected:?}");
     }
     Ok(())
 }
@@ -354,6 +380,7 @@ fn speaker_continues_live_and_returns_with_a_clickers_key() -> Result<()> {
 
     browser.press(PAGE_DOWN)?;
     ensure!(browser.count(OVER_THE_STORY)? == 0, "the talk goes on after its end");
+    browser.find(".steps .go[aria-disabled]")?;
     browser.press(HOME)?;
     browser.find(".opening").map(drop)
 }
@@ -386,9 +413,14 @@ fn leave_and_return(browser: &Browser) -> Result<()> {
     for _ in 0..browser.count("#dial [scope=col]")? {
         browser.press(PAGE_DOWN)?;
     }
-    let ending = browser.find(".ended .ending")?.text()?;
-    let is_whole = ending.contains("Why it came to this") && ending.contains("tikv#18440");
-    ensure!(is_whole && ending.contains("Fixed in 8.5.5"), "the talk ends with {ending:?}");
+    for (slide, words) in ["Why it came to this", "Fixed in 8.5.5", "tikv#18440"].iter().enumerate()
+    {
+        if slide > 0 {
+            browser.press(PAGE_DOWN)?;
+        }
+        let ending = browser.find(".ended .ending")?.text()?;
+        ensure!(ending.contains(words), "closing slide {slide} says {ending:?}");
+    }
     Ok(())
 }
 

@@ -91,7 +91,7 @@ fn fix_slide(story: &Story, fix: &Fix, lang: Lang) -> Html {
         <>
             <h2>{ lang.text("site-fix") }</h2>
             <ul class="closing-changes">{ for fix.changes(lang).into_iter().map(change) }</ul>
-            <p class="closing-status">{ fix_status(story, fix, lang) }</p>
+            <p class="closing-status">{ fix_status(&story.scenario, fix, lang) }</p>
         </>
     }
 }

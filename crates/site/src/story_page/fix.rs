@@ -3,6 +3,7 @@
 use explore::{Fix, FixChange};
 use figure::Story;
 use figure::release_chart::pull_request_address;
+use scenario::Scenario;
 use sim::Release;
 use text::{Lang, text};
 use yew::{Html, html};
@@ -22,7 +23,7 @@ pub(super) fn fix_section(story: &Story, place: PageContext<'_>) -> Html {
     html! {
         <section class="fix" id="fix">
             <h2>{ lang.text("site-fix") }</h2>
-            <p class="fix-status">{ fix_status(story, &fix, lang) }</p>
+            <p class="fix-status">{ fix_status(&story.scenario, &fix, lang) }</p>
             { for changes.iter().map(|change| change_html(&fix, change, lang)) }
             <p class="fix-row fix-trial">
                 <span>{ text!(lang, "site-fix-simulated", count) }</span>
@@ -36,13 +37,13 @@ pub(super) fn fix_section(story: &Story, place: PageContext<'_>) -> Html {
 
 /// Says which release first had the fix, as the list of incidents does. A story can show a later
 /// one: tikv#18440 was fixed in 8.5.5, and its story compares with 8.5.8. Then this says so too.
-pub(super) fn fix_status(story: &Story, fix: &Fix, lang: Lang) -> String {
+pub(super) fn fix_status(story: &Scenario, fix: &Fix, lang: Lang) -> String {
     if fix.is_proposed() {
         return lang.text("site-fix-proposed").to_owned();
     }
     let shown = fix.fixed.name();
     let is_master = fix.fixed == Release::Master;
-    match sides::first_version_with_fix(&story.scenario) {
+    match sides::first_version_with_fix(story) {
         None if is_master => lang.text("site-fix-unreleased").to_owned(),
         Some(release) if is_master => text!(lang, "site-fix-also-in-master", release),
         Some(release) if release != shown => text!(lang, "site-fix-also-in", release, shown),
@@ -82,5 +83,30 @@ pub(super) fn release_name(release: Release, lang: Lang) -> String {
         (Release::Proposed | Release::Master, _) => figure::release_label(release, lang),
         (_, Some(next)) => text!(lang, "site-fix-before", next),
         (_, None) => release.name().to_owned(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use scenario::library;
+
+    use super::*;
+
+    #[test]
+    fn the_status_connects_the_first_release_with_the_fix_to_the_one_in_the_story() {
+        for (id, expected) in [
+            ("pd-6107", "Fixed in 6.5.2."),
+            ("tikv-18440", "Fixed in 8.5.5. The story shows 8.5.8, which has the same fix."),
+            (
+                "pd-10350",
+                "Fixed in 26.3.0. The story shows the master branch, which has the same fix.",
+            ),
+            ("pd-10924", "Fixed in the master branch, and not yet in any release."),
+            ("tikv-17875", "This fix is our proposal, and is not in any release."),
+        ] {
+            let story = library::load(id).expect("it is in the library");
+            let fix = sides::recorded_fix(&story).expect("it has a fix");
+            assert_eq!(fix_status(&story, &fix, Lang::En), expected);
+        }
     }
 }
