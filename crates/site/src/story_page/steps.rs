@@ -85,7 +85,8 @@ pub(super) fn steps(
                     { with_code(&format!(" · {opening}")) }
                 }
             </p>
-            if place.has_site && !place.is_embedded {
+            // A runbook has its controls in this place.
+            if place.has_site && !place.is_embedded && !story.is_runbook() {
                 <p class="story-embed">{ embedding::button(story, lang) }</p>
             }
             <h1 class={(!story.is_comparison()).then_some("unseen")}>
