@@ -34,14 +34,16 @@ pub(crate) fn with_filter(request: Request, filter: String) -> Result<Request, P
     }
 }
 
-/// Pipes the query's answer into `program`. Fails unless that is jq, and the answer is JSON and not
-/// filtered yet.
+/// Pipes the query's answer into `program`. Fails unless that is jq, and the answer is JSON. A
+/// second filter is appended to the first, since jq's own `|` feeds it the same values.
 pub(crate) fn pipe_into_jq(query: Query, program: &str) -> Result<Query, Problem> {
     // If the pipe is refused, the error suggests the query without it.
     let unfiltered = Problem::NotModelled(query_line(&query));
-    if let Query::Jq { .. } = query {
-        return Err(unfiltered);
-    }
+    let (query, earlier_filter) = if let Query::Jq { query, filter } = query {
+        (*query, Some(filter))
+    } else {
+        (query, None)
+    };
 
     // Split the program into words, as the shell does.
     let mut rest = program;
@@ -53,7 +55,8 @@ pub(crate) fn pipe_into_jq(query: Query, program: &str) -> Result<Query, Problem
     });
     let is_jq = words.next().is_some_and(|program| program == "jq");
     // The filter is jq's first argument that is not a flag.
-    let filter = words.find(|word| !word.starts_with('-'));
+    let (flags, operands): (Vec<_>, Vec<_>) = words.partition(|word| word.starts_with('-'));
+    let filter = operands.into_iter().next();
 
     // PD answers in JSON, except for its metrics. `asks_pd` does not cover queries of its members.
     let is_json =
@@ -67,5 +70,18 @@ pub(crate) fn pipe_into_jq(query: Query, program: &str) -> Result<Query, Problem
     }
     // Without a filter, jq prints its input.
     let filter = filter.unwrap_or_else(|| ".".to_owned());
+    let filter = match earlier_filter {
+        // With `--slurp`, the filter gets all values at once, in an array.
+        earlier if flags.iter().any(|flag| is_slurp(flag)) => {
+            format!("[{}] | {filter}", earlier.as_deref().unwrap_or("."))
+        }
+        Some(earlier) => format!("{earlier} | {filter}"),
+        None => filter,
+    };
     Ok(Query::Jq { query: Box::new(query), filter })
+}
+
+/// Whether a flag of jq is `--slurp`, or has its letter, as `-cs` does.
+fn is_slurp(flag: &str) -> bool {
+    flag == "--slurp" || (!flag.starts_with("--") && flag.contains('s'))
 }

@@ -303,7 +303,7 @@ fn parse_select(statement: &mut Statement<'_>) -> Result<Query, ParseError> {
     statement.expect_keyword("select")?;
     // `/*+` begins an optimizer hint.
     if statement.skip_keyword("/*+") {
-        return count_from_tiflash(statement);
+        return parse_hinted_count(statement);
     }
     // `table_of` recognises the simulated tables of `information_schema`.
     if let Some(table) = select::table_of(statement) {
@@ -330,12 +330,18 @@ fn parse_counted_table(statement: &mut Statement<'_>) -> Result<String, ParseErr
     statement.table()
 }
 
-/// Parses the rest of a count after `SELECT /*+`. The only supported hint reads the counted table
-/// from TiFlash.
-fn count_from_tiflash(statement: &mut Statement<'_>) -> Result<Query, ParseError> {
-    for word in ["read_from_storage", "(", "tiflash", "["] {
-        statement.expect_keyword(word)?;
-    }
+/// Parses the rest of a count after `SELECT /*+`. The only supported hint chooses the engine from
+/// which the counted table is read.
+fn parse_hinted_count(statement: &mut Statement<'_>) -> Result<Query, ParseError> {
+    statement.expect_keyword("read_from_storage")?;
+    statement.expect_keyword("(")?;
+    let from = if statement.skip_keyword("tikv") {
+        ReadFrom::TiKv
+    } else {
+        statement.expect_keyword("tiflash")?;
+        ReadFrom::TiFlash
+    };
+    statement.expect_keyword("[")?;
     let hinted = statement.token()?;
     for word in ["]", ")", "*/", "count"] {
         statement.expect_keyword(word)?;
@@ -347,7 +353,7 @@ fn count_from_tiflash(statement: &mut Statement<'_>) -> Result<Query, ParseError
     if !name(hinted.text).is_some_and(|hinted| bare_name.eq_ignore_ascii_case(hinted)) {
         return Err(hinted.expected("expect-hinted-table"));
     }
-    Ok(Query::CountRows { table, from: ReadFrom::TiFlash })
+    Ok(Query::CountRows { table, from })
 }
 
 /// The simulated statement that comes nearest to one that the console cannot read.
