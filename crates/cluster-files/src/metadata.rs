@@ -13,7 +13,7 @@ use crate::topology::{DisplayScope, Topology};
 use crate::{LogMatch, LogMessage, PartialList, Problem};
 
 /// The version of the masked files that are written. Version 1 had no metadata lines.
-pub(crate) const FORMAT_VERSION: u64 = 13;
+pub(crate) const FORMAT_VERSION: u64 = 14;
 
 /// The first version with metadata lines. Later ones only add problems, messages and fields.
 pub(crate) const FIRST_VERSIONED_FORMAT: u64 = 2;
@@ -128,7 +128,7 @@ pub(crate) struct StoredLogMatch {
 
 /// Each message with its stored name. Those about a store, Region or table get this ID. The common
 /// errors are not here: they are stored under their keys.
-fn named_messages(id: u64) -> [(&'static str, LogMessage); 40] {
+fn named_messages(id: u64) -> [(&'static str, LogMessage); 41] {
     [
         ("store-not-found", LogMessage::StoreNotFound(StoreId(id))),
         ("store-tombstone", LogMessage::StoreTombstone(StoreId(id))),
@@ -146,6 +146,7 @@ fn named_messages(id: u64) -> [(&'static str, LogMessage); 40] {
         ("refused-without-rules", LogMessage::RefusedWithoutRules),
         ("heartbeat-refused", LogMessage::HeartbeatRefused(StoreId(id))),
         ("heartbeat-failed", LogMessage::HeartbeatFailed(StoreId(id))),
+        ("tombstone-stopped", LogMessage::TombstoneStopped(StoreId(id))),
         ("write-refused", LogMessage::WriteRefused(StoreId(id))),
         ("cluster-id-mismatch", LogMessage::ClusterIdMismatch),
         ("pd-unreachable", LogMessage::PdUnreachable),

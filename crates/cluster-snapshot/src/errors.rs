@@ -59,7 +59,7 @@ const fn out_of_scope(key: &'static str, words: &'static [&'static str]) -> Know
 
 /// The first entry that matches a line counts.
 #[rustfmt::skip] // A table; broken over lines it cannot be read as one.
-static KNOWN_ERRORS: [KnownError; 32] = [
+static KNOWN_ERRORS: [KnownError; 33] = [
     error(NOT_BOOTSTRAPPED, &["ErrNotBootstrapped", "cluster not bootstrapped"],
         NextInput::TikvLog),
     error("pasted-no-region-leader", &["build operator for region with no leader"],
@@ -82,6 +82,7 @@ static KNOWN_ERRORS: [KnownError; 32] = [
         NextInput::Stores),
     error("pasted-too-few-tiflash", &["should be less than the total tiflash server count"],
         NextInput::Stores),
+    error("pasted-rule-without-store", &["can not match any store"], NextInput::Stores),
     error("pasted-leaders-stay", &["store leaders to transfer...", "error evicting store leader"],
         NextInput::Regions),
     error("pasted-no-leader-count", &["failed to get leader count"], NextInput::Stores),

@@ -224,6 +224,10 @@ pub enum ExportFault {
     OtherForm,
     /// Text whose encoding changes in the middle, so that only its first part was read.
     MixedEncodings,
+    /// A log whose lines are wrapped, and cannot be joined with certainty. It is not used.
+    WrappedLog,
+    /// A log that is out of order or rotated, and too large to be put in order.
+    UnorderedLog,
 }
 
 /// Why an archive could not be read to its end.
@@ -275,6 +279,8 @@ impl Problem {
                 ExportFault::Error => text!(lang, "input-export-error", file),
                 ExportFault::OtherForm => text!(lang, "input-export-other-form", file),
                 ExportFault::MixedEncodings => text!(lang, "input-export-mixed-encodings", file),
+                ExportFault::WrappedLog => text!(lang, "input-wrapped-log", file),
+                ExportFault::UnorderedLog => text!(lang, "input-unordered-log", file),
             },
             Problem::NoPeerStatus { count } => text!(lang, "input-no-marks", count),
             Problem::MissingRows { count } => text!(lang, "input-missing-rows", count),

@@ -258,7 +258,7 @@ fn topic_of(kind: &EventKind) -> Option<DivergenceTopic> {
         EventKind::Commanded(_)
         | EventKind::TiupEnded { .. }
         | EventKind::StoreStarted(_)
-        | EventKind::StoreStopped(_)
+        | EventKind::StoreStopped(..)
         | EventKind::StorePaused(_)
         | EventKind::StoreWaitsForPd(_)
         | EventKind::StoreStartFailed { .. }

@@ -57,6 +57,7 @@ pasted-store-zero = `invalid store ID 0`. No store has this ID. TiKV asks for it
 pasted-ssh = a TiUP command has failed on a machine, or could not reach the machine
 pasted-too-few-stores = `ErrStoresNotEnough`. PD refuses to delete the store, because fewer Up stores than `max-replicas` would be left. Add stores first. Do not use `--force`, which destroys the node although PD keeps its store
 pasted-too-few-tiflash = TiDB refuses the number of TiFlash replicas, because the cluster has fewer TiFlash stores than that. Ask for fewer replicas, or add TiFlash stores
+pasted-rule-without-store = PD refuses a placement rule because no store matches its label constraints. Compare them with the stores’ labels. A store with the label `exclusive`, or one that begins with `$`, matches only a rule that names that label
 pasted-leaders-stay = TiUP waits for the leaders to leave a store before it restarts that store. After `--transfer-timeout`, 600 seconds by default, it restarts the store with the leaders that are left. If their number stops falling, their Regions may have no other healthy voter, or PD may not be moving leaders
 pasted-no-leader-count = TiUP has abandoned a rolling restart, because a TiKV node did not say how many leaders it has. That node is stopped, or TiUP cannot reach its status port
 pasted-store-mismatch = `StoreNotMatch`. A store got a message that was meant for another store. It may have taken over that store’s address

@@ -66,6 +66,7 @@ macro_rules! report_files {
             include_str!(concat!("../", $folder, "/reports/input.ftl")),
             include_str!(concat!("../", $folder, "/reports/plan.ftl")),
             include_str!(concat!("../", $folder, "/reports/summary.ftl")),
+            include_str!(concat!("../", $folder, "/reports/logs.ftl")),
         )
     };
 }

@@ -57,6 +57,7 @@ pasted-store-zero = `invalid store ID 0`。没有任何 store 使用这个 ID。
 pasted-ssh = TiUP 的命令在某台机器上执行失败，或无法连接该机器
 pasted-too-few-stores = `ErrStoresNotEnough`。PD 拒绝删除该 store，因为剩余的 Up store 会少于 `max-replicas`。请先扩容。不要使用 `--force`：它会销毁节点，而 PD 仍保留该 store
 pasted-too-few-tiflash = TiDB 拒绝了该 TiFlash 副本数，因为集群的 TiFlash store 少于这个数。请减少副本数，或扩容 TiFlash
+pasted-rule-without-store = PD 拒绝了一条放置规则，因为没有 store 符合其标签约束。请对照各 store 的标签检查约束。带有 `exclusive` 标签或以 `$` 开头的标签的 store，只匹配写明该标签的规则
 pasted-leaders-stay = TiUP 在重启 store 之前，等待其上的 Leader 迁走。超过 `--transfer-timeout`（默认 600 秒）后，即使仍有 Leader，它也会重启该 store。如果数量不再减少，可能是这些 Region 没有其他健康的 Voter，或者 PD 没有在迁移 Leader
 pasted-no-leader-count = TiUP 中止了滚动重启，因为某个 TiKV 节点没有报告自己的 Leader 数量。该节点已停止，或者 TiUP 无法访问它的状态端口
 pasted-store-mismatch = `StoreNotMatch`。某个 store 收到了发给另一个 store 的消息。它可能沿用了那个 store 的地址

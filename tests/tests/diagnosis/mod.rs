@@ -30,6 +30,7 @@ mod reported;
 mod incidents;
 mod last_copies;
 mod log_errors;
+mod log_forms;
 mod member_lists;
 mod not_checked;
 mod pastes;

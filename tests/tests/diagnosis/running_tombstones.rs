@@ -1,13 +1,14 @@
 //! A given-up store that still runs is found by its own log, also while it is a Tombstone.
 
 use cluster_files::Snapshot;
-use diagnosis::before::Safety::Unsafe;
+use diagnosis::before::Safety::{Safe, Unknown, Unsafe};
 use diagnosis::cure::commands::PlannedCommand;
 use diagnosis::report::next_step::NextStep;
 use sim::StoreId;
 use sim::health::{Code, Health};
 use tests::exam::report;
 use tests::operator::{self, cluster};
+use tool_output::log::{self, LogFile};
 
 use super::archives::check_safety;
 use super::recorded_steps::texts;
@@ -17,6 +18,8 @@ const SETUP: &str = "store 1,2,3,4,5 tikv\ntable db.t regions 4";
 const GIVE_UP: &str = "cut 1,2 3,4,5; cut 1,2 pd; wait 1m; \
     pd-ctl unsafe remove-failed-stores 1,2; wait 8m";
 const RETURN: &str = "heal; wait 30s";
+const ERASE: &str = "pd-ctl store remove-tombstone";
+const SCALE_IN: &str = "tiup cluster scale-in prod -N tikv-1:20160; wait 10m";
 const NOTICE: &str = "PD cannot show whether the given-up";
 
 /// The files of the real split brain, with only those lines of each log that pass the `test`.
@@ -87,12 +90,62 @@ fn a_log_that_does_not_name_its_store_counts_unless_a_tombstone_may_be_an_ordina
 }
 
 #[test]
-fn a_log_that_has_ended_or_shows_a_stop_does_not_count() {
+fn an_old_log_without_a_stop_leaves_the_verdict_open_until_it_is_left_out() {
     // The machines were rebooted 70 s before PD's answers were saved, and TiKV did not start.
     let ended = operator::read(&texts("trials/tombstones-ended"));
     assert!(running(&ended).is_empty());
-    assert!(report(&ended).may_still_run_notice().is_some_and(|text| text.contains("2, 8")));
+    let problems = report(&ended).problem_texts().join("\n");
+    for words in ["Store 2 may still run", "Store 8 may still run", "off or wiped"] {
+        assert!(problems.contains(words), "{problems}");
+    }
 
+    let killed = Situation::after(SETUP, GIVE_UP).then(RETURN).then("stop store 1,2; wait 10m");
+    let files = operator::read(&killed.files);
+    let mut open = report(&files);
+    assert_eq!(open.health, Health::Unknown);
+    assert_eq!(NextStep::from_report(&open), Some(NextStep::CopyLogs));
+    open.muted.push(Code::PastErrors);
+    assert_eq!(open.health_unless_muted(), Health::Unknown);
+    assert_eq!(killed.without_logs().health(), Health::Healthy);
+}
+
+#[test]
+fn a_tombstone_that_tiup_lacks_must_not_run_even_if_pd_has_forgotten_the_recovery() {
+    let without = |folder: &str, names: &[&str]| {
+        let mut files = texts(folder);
+        files.retain(|(name, _)| !names.contains(&name.as_str()));
+        operator::read(&files)
+    };
+    let erasure = |files: &Snapshot| check_safety(&report(files), ERASE).safety;
+
+    let fresh = without("trials/tombstones-run", &["recovery.json"]);
+    assert_eq!((running(&fresh), erasure(&fresh)), (vec![2, 8], Unsafe));
+    let findings = report(&fresh).findings;
+    assert!(findings[0].cures[0].steps[0].command().contains("systemctl stop"));
+
+    let old = without("trials/tombstones-ended", &["recovery.json"]);
+    assert_eq!(erasure(&old), Unknown);
+    assert!(report(&old).problem_texts().concat().contains("Store 2 may still run"));
+
+    // Without TiUP's list, these may be the Tombstones of an ordinary scale-in.
+    assert!(
+        running(&without("trials/tombstones-run", &["recovery.json", "display.txt"])).is_empty()
+    );
+}
+
+#[test]
+fn a_log_that_names_none_of_several_tombstones_gets_no_cure_and_no_all_clear() {
+    let mut files = split_brain(|_, line| line.contains("store is tombstone"));
+    files.retain(|(name, _)| name != "recovery.json");
+    let files = operator::read(&files);
+
+    assert!(running(&files).is_empty());
+    assert_eq!(check_safety(&report(&files), ERASE).safety, Unknown);
+    assert!(report(&files).problem_texts().concat().contains("Give the whole log"));
+}
+
+#[test]
+fn a_log_that_shows_a_stop_or_a_crash_does_not_count() {
     for last_line in [
         r#"[INFO] [signal_handler.rs:33] ["receive signal 15, stopping server..."]"#,
         r#"[FATAL] [lib.rs:553] ["to_commit 9 is out of range [last_index 8]"]"#,
@@ -140,11 +193,60 @@ fn an_erased_store_that_runs_is_not_told_to_register() {
 
 #[test]
 fn the_tombstone_of_an_ordinary_scale_in_runs_and_is_harmless() {
-    let drained = Situation::after(SETUP, "tiup cluster scale-in prod -N tikv-1:20160; wait 10m");
+    let drained = Situation::after(SETUP, SCALE_IN);
 
     assert!(drained.files.iter().any(|(_, text)| text.contains("store is tombstone")));
     assert_eq!(drained.health(), Health::Healthy);
     assert!(!drained.printed().contains(NOTICE));
+    let drained = drained.with_display("");
+    assert_eq!(drained.health(), Health::Healthy);
+
+    // The log's folder may be outside those that `prune` deletes.
+    let mut pruned = drained.then("tiup cluster stop prod -N tikv-1:20160; wait 3m; tiup cluster prune prod; wait 5m").with_display("");
+    let log = log_of_store(&pruned, StoreId(1));
+    assert!(log.contains("store is tombstone") && log.contains("receive signal 15"), "{log}");
+    pruned = pruned.with("kept.log", &log);
+    assert_eq!(pruned.health(), Health::Healthy);
+    assert_eq!(pruned.without_lines("kept.log", "receive signal").health(), Health::Unknown);
+}
+
+fn log_of_store(situation: &Situation, store: StoreId) -> String {
+    let cluster = cluster(&situation.run);
+    let lines = cluster.events().iter().flat_map(|event| log::lines(event, &cluster.behaviors()));
+    lines
+        .filter(|line| line.file == LogFile::Store(store))
+        .map(|line| format!("{line}\n"))
+        .collect()
+}
+
+#[test]
+fn prune_is_safe_two_minutes_after_a_logged_stop() {
+    const PRUNE: &str = "tiup cluster prune prod";
+    const DOUBT: &str = "stopped two minutes ago";
+    let stopped = Situation::after(SETUP, SCALE_IN)
+        .then("tiup cluster stop prod -N tikv-1:20160; wait 1m")
+        .with_display("");
+    stopped.answers(PRUNE, Unknown, DOUBT);
+
+    let waited = stopped.then("wait 2m").with_display("");
+    waited.answers(PRUNE, Safe, "have learned");
+    let waited = waited.masked();
+    waited.answers(PRUNE, Safe, "have learned");
+
+    // A killed process logs no stop, and a store that is cut off from PD learns nothing.
+    for commands in ["stop store 1", "cut 2 pd; tiup cluster stop prod -N tikv-1:20160"] {
+        let situation = Situation::after(SETUP, SCALE_IN).then(commands).then("wait 3m");
+        situation.with_display("").answers(PRUNE, Unknown, DOUBT);
+    }
+}
+
+#[test]
+fn a_store_that_pd_has_emptied_may_start_unless_its_release_needed_offline_repairs() {
+    const START: &str = "tiup cluster start prod -N tikv-1:20160";
+    let emptied = Situation::after(SETUP, "stop store 1; wait 50m").with_display("");
+
+    emptied.answers(START, Safe, "only if no `tikv-ctl` repair");
+    emptied.with_version("5.4.3").answers(START, Unknown, "no member of any Region");
 }
 
 #[test]

@@ -320,7 +320,7 @@ mod slow {
             reached("the recovery", &|kind| {
                 matches!(kind, E::Commanded(Command::Pd(PdCommand::RemoveFailedStores { .. })))
             });
-            reached("502's end", &|kind| matches!(kind, E::StoreStopped(LOST_TIFLASH)));
+            reached("502's end", &|kind| matches!(kind, E::StoreStopped(LOST_TIFLASH, _)));
             reached("its cause", &|kind| matches!(kind, E::Commanded(Command::StopStores(_))));
             reached("the lost record", &|kind| matches!(kind, E::StoreForgotten(LOST_TIFLASH)));
             reached(

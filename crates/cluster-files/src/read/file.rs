@@ -15,6 +15,7 @@ use super::Reader;
 use super::json_values::{AnswerContents, MaskedState};
 use super::logs::log_errors;
 use super::logs::log_sources::LogSources;
+use super::logs::log_wrapping::{LineJoiner, MAX_WRAPPED_BYTES};
 use super::merge::regions::ParsedRegion;
 use super::origin::{self, AnswerOrigin};
 use super::pd_ctl::{pd, rules, settings};
@@ -75,6 +76,7 @@ pub(crate) struct FileParser<'a> {
     pub(crate) dump: RaftLogDump,
     pub(crate) masked_state: MaskedState,
     pub(crate) logs: LogSources,
+    joiner: LineJoiner,
 }
 
 /// Reads a plain file to its end. `head` is a copy of the first bytes of `input`.
@@ -151,6 +153,7 @@ impl<'a> FileParser<'a> {
             dump: RaftLogDump::default(),
             masked_state: MaskedState::Unmasked,
             logs: LogSources::default(),
+            joiner: LineJoiner::default(),
         }
     }
 
@@ -201,13 +204,9 @@ impl<'a> FileParser<'a> {
                         self.handle_table_event(event, line)
                     });
                 }
-                LineKind::Other(kind @ (ContentKind::TikvLog | ContentKind::PdLog)) => {
-                    let text = source.take_line();
-                    self.logs.track_source(&text);
-                    if !self.logs.current().handle_line(kind, &text, self.name) {
-                        self.note_unused(kind);
-                    }
-                }
+                LineKind::Other(
+                    kind @ (ContentKind::TikvLog | ContentKind::PdLog | ContentKind::Log),
+                ) => self.read_log_line(kind, source, &mut table),
                 LineKind::Other(kind) => {
                     self.handle_other_line(kind, &source.take_line(), &mut table, line)
                 }
@@ -216,6 +215,40 @@ impl<'a> FileParser<'a> {
         // After a final line feed, the source counts one line more than the input has.
         let last_line = source.line().saturating_sub(1).max(1);
         self.end_table(&mut table, None, last_line);
+    }
+
+    /// Reads a line of a log, with its further rows if it is wrapped.
+    fn read_log_line(
+        &mut self,
+        mut kind: ContentKind,
+        source: &mut ByteSource<'_>,
+        table: &mut TableParser,
+    ) {
+        let line = source.line();
+        let text = match self.joiner.join(source.peek_bytes(MAX_WRAPPED_BYTES)) {
+            Some((text, rows)) => {
+                (0..rows).for_each(|_| source.skip_line());
+                // The first row may have ended before the source file, which names the program.
+                if let LineKind::Other(whole_kind) = line::classify(text.as_bytes()) {
+                    kind = whole_kind;
+                }
+                text
+            }
+            None => source.take_line(),
+        };
+
+        if !matches!(kind, ContentKind::TikvLog | ContentKind::PdLog) {
+            return self.handle_other_line(kind, &text, table, line);
+        }
+        self.logs.track_source(&text);
+        if !self.scan_line(kind, &text) {
+            self.note_unused(kind);
+        }
+    }
+
+    /// Looks for known messages in a line, and returns whether it was understood.
+    fn scan_line(&mut self, kind: ContentKind, text: &str) -> bool {
+        self.logs.handle_line(kind, text, self.name, &mut self.reader.log_copy_bytes)
     }
 
     /// Decides which parser gets the input that begins with `next_byte`. `is_last` says that this
@@ -304,9 +337,7 @@ impl<'a> FileParser<'a> {
         } else if let Some(parsed) = settings::parse_no_evict_leader(text, &self.origin) {
             self.reader.settings.add(parsed);
             self.is_used = true;
-        } else if self.handle_tool_panic(text)
-            || self.logs.current().handle_line(kind, text, self.name)
-        {
+        } else if self.handle_tool_panic(text) || self.scan_line(kind, text) {
             self.origin.end_answer();
             self.is_used = true;
         } else {
@@ -339,7 +370,7 @@ impl<'a> FileParser<'a> {
         let follows_tool = !self.has_error
             && self.origin.command_contains_any(&["tikv-ctl", "pd-ctl", "tiup ctl"]);
         let Some(error) = KnownError::from_panic(text, follows_tool) else { return false };
-        self.logs.current().add_without_quote(error.message(), None);
+        self.logs.current().tool_messages.push(error.message());
         true
     }
 
@@ -392,6 +423,8 @@ impl<'a> FileParser<'a> {
     fn export_fault(&self) -> Option<ExportFault> {
         if self.has_mixed_encodings {
             Some(ExportFault::MixedEncodings)
+        } else if self.joiner.is_in_doubt() {
+            Some(ExportFault::WrappedLog)
         } else if self.is_cut || self.is_in_node_table {
             Some(ExportFault::Cut)
         } else if self.has_failed_command {
@@ -468,7 +501,11 @@ impl<'a> FileParser<'a> {
         reader.snapshot.problems.extend(problems);
         reader.snapshot.has_tiflash_replicas |= has_replicas;
         reader.snapshot.has_all_rules |= has_rules;
-        reader.logs.extend(logs.finish(name));
+        let logs = logs.finish(name, &mut reader.log_copy_bytes);
+        // A message that was joined wrongly may be the one that ends an earlier fault.
+        if fault != Some(ExportFault::WrappedLog) {
+            reader.logs.extend(logs);
+        }
         reader.recoveries.push(self.recovery);
         if !dump.logs.is_empty() {
             reader.dumps.push((name.to_owned(), dump));

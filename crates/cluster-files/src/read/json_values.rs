@@ -147,7 +147,7 @@ impl FileParser<'_> {
     fn handle_other_answer(&mut self, value: Value<'_>) -> bool {
         let unchecked = settings::unchecked_setting(value);
         if let Some(subject) = unchecked {
-            self.logs.current().add_without_quote(subject.message(), None);
+            self.logs.current().tool_messages.push(subject.message());
         }
         if let Some(parsed) = settings::parse_settings(value, &self.origin) {
             self.reader.settings.add(parsed);
@@ -192,7 +192,7 @@ impl FileParser<'_> {
             None => message.as_deref().and_then(KnownError::find_in_line),
         };
         if let Some(known) = known {
-            self.logs.current().add_without_quote(known.message(), None);
+            self.logs.current().tool_messages.push(known.message());
             return true;
         }
         self.has_failed_command |=

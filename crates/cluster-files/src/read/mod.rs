@@ -31,7 +31,8 @@ use sim::{RegionId, StoreId, TableId};
 
 use crate::problem::ContentKind;
 use crate::{PartialList, Problem, RecoveryStage, Snapshot, Store};
-use logs::log_merge;
+use logs::log_sources::SourceLog;
+use logs::{log_merge, log_rotation};
 use merge::pd_members::PdMemberMerger;
 use merge::regions::{Contradictions, ParsedRegion, RegionDetailLevel, RegionRange};
 use merge::stores::StoreMerger;
@@ -60,7 +61,9 @@ pub struct Reader {
     settings: SettingsMerger,
     /// The lists that some file has below a filter.
     filtered_lists: BTreeSet<PartialList>,
-    logs: Vec<log_merge::ScannedLog>,
+    logs: Vec<SourceLog>,
+    /// The memory that the copies of those logs take.
+    log_copy_bytes: usize,
     table_names: BTreeMap<TableId, ParsedTableName>,
     /// The stages of an unsafe recovery, file by file.
     recoveries: Vec<Vec<RecoveryStage>>,
@@ -116,7 +119,8 @@ impl Reader {
         self.settings.finish(&mut snapshot);
         snapshot.recovery = join_recovery_stages(recoveries);
         partial_lists::add_filtered(&mut snapshot, self.filtered_lists);
-        log_merge::add_logs(&mut snapshot, &self.logs);
+        let logs = log_rotation::join_pieces(self.logs, &mut snapshot.problems);
+        log_merge::add_logs(&mut snapshot, &logs);
 
         // Tables are known from SQL results, from the Regions' keys, and from placement rules.
         add_table_names(&mut snapshot, self.table_names);

@@ -7,6 +7,7 @@ mod forms;
 mod logs;
 mod samples;
 mod shapes;
+mod spellings;
 mod written;
 
 use cluster_files::{Problem, Snapshot};

@@ -334,6 +334,7 @@ fn info_table_key(table: InfoTable) -> &'static str {
 fn host_query_key(hosts: &HostSelector, query: &HostQuery) -> Option<&'static str> {
     match (hosts, query) {
         (HostSelector::Exec(_), _) => Some("command-tiup-exec"),
+        (_, HostQuery::Piped(query, _)) => host_query_key(hosts, query),
         (HostSelector::Ssh(_), HostQuery::Df(_)) => Some("command-df"),
         (HostSelector::Ssh(_), HostQuery::Lsblk) => Some("command-lsblk"),
         (HostSelector::Ssh(_), HostQuery::Fstab) => Some("command-fstab"),

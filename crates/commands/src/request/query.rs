@@ -284,6 +284,8 @@ pub enum HostQuery {
         /// The number of lines at the end that are shown; `None` for the whole log.
         last_lines: Option<usize>,
     },
+    /// A pipe within the command of `tiup cluster exec`, which each host runs for itself.
+    Piped(Box<HostQuery>, Vec<LineFilter>),
 }
 
 /// How a shell command names a log.
@@ -319,6 +321,9 @@ impl HostQuery {
             HostQuery::Status(unit) => format!("systemctl status {unit}"),
             HostQuery::List(directory) => format!("ls {directory}"),
             HostQuery::Log { source, last_lines } => source.command(*last_lines),
+            HostQuery::Piped(query, filters) => {
+                filters.iter().fold(query.text(), |line, filter| format!("{line} | {filter}"))
+            }
         }
     }
 }

@@ -165,8 +165,10 @@ fn check_store(
     let id = store.meta.id;
     let given_up = check.given_up.judge(id);
     let is_tombstone = store.status == Some(StoreStatus::Tombstone);
-    // From 6.1 on, an offline repair is too rare to hold up a routine command.
+    // From 6.1 on, an offline repair is too rare to hold up a routine command, or the start of a
+    // store that PD would have emptied anyway. The answer then names it as a condition.
     let is_suspect = given_up == GivenUp::Maybe(UnrecordedGiveUp::OfflineRepair)
+        && !check.given_up.seems_drained(id)
         && (!is_routine || snapshot.is_older_than(Version::ONLINE_RECOVERY) != Some(false));
 
     // The record of a Tombstone usually outlasts its node.

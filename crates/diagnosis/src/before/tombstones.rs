@@ -5,6 +5,8 @@ use std::collections::BTreeSet;
 
 use cluster_snapshot::{Snapshot, Store};
 use sim::StoreId;
+use sim::health::StoreFacts;
+use sim::ids::MINUTE;
 use sim::release::NotFound;
 use sim::store::{Engine, StoreStatus};
 use text::{short_list, text};
@@ -14,8 +16,13 @@ use super::{NO_REGIONS, NO_STORES, Safety, SafetyCheck};
 use crate::facts::given_up::GivenUp;
 use crate::facts::is_undrained_tombstone;
 use crate::facts::last_copies::UNKNOWN_STORES;
+use crate::facts::tombstone_logs::{TombstoneLogs, logged_stop};
 use crate::findings::Cause;
 use crate::releases::is_approximated;
+
+/// The time in which the other stores learn that a stopped store is a Tombstone. Its address stays
+/// in their caches for a minute. TiKV: `resolve.rs:STORE_ADDRESS_REFRESH_SECONDS`.
+const LEARNING_MS: u64 = 2 * MINUTE;
 
 /// Checks `store remove-tombstone`. Any deployed Tombstone may have been given up, since a new
 /// leader of PD has forgotten the recoveries before it.
@@ -67,7 +74,7 @@ pub(super) fn check_prune(check: &mut SafetyCheck<'_>) {
     } else {
         let nodes = short_list(lang, &pruned);
         check.add_reason(Safety::Safe, text!(lang, "before-prunes", nodes));
-        check_address_lookups(check, &nodes);
+        check_address_lookups(check, &pruned);
     }
 
     let stores = pruned.iter().filter_map(|id| snapshot.store_of_node(id));
@@ -94,8 +101,9 @@ fn check_given_up_stores(check: &mut SafetyCheck<'_>, to_keep: &BTreeSet<StoreId
         check.given_up.judge(*id) != GivenUp::No || is_undrained_tombstone(&snapshot.stores[id])
     };
     let suspects: Vec<_> = erased.iter().copied().filter(has_sign).collect();
-    let mut running = check.given_up.removed();
-    running.retain(|id| facts.running_given_up_stores.contains(id));
+    let mut running = facts.running_given_up_stores.clone();
+    running.retain(|id| snapshot.is_store_removed(*id));
+    let logs = TombstoneLogs::new(snapshot, facts.recovery.as_ref()).logs_without_stop();
 
     if !running.is_empty() {
         let text = text!(lang, "before-erases-running", stores = check.describe_stores(&running));
@@ -103,6 +111,9 @@ fn check_given_up_stores(check: &mut SafetyCheck<'_>, to_keep: &BTreeSet<StoreId
     } else if !suspects.is_empty() {
         let text = text!(lang, "before-erases-given-up", stores = check.describe_stores(&suspects));
         check.add_reason_about(Safety::Unknown, text, &suspects, NO_REGIONS);
+    } else if let Some(log) = logs.first() {
+        let text = text!(lang, "before-erases-without-stop", file = log.file);
+        check.add_reason_about(Safety::Unknown, text, &log.stores, NO_REGIONS);
     } else if !facts.knows_tombstones && check.given_up.judge_unlisted() != GivenUp::No {
         check.add_reason(Safety::Unknown, text!(lang, "before-erases-unlisted"));
     } else if !erased.is_empty() {
@@ -134,7 +145,7 @@ fn check_empty_prune(check: &mut SafetyCheck<'_>) {
 
 /// If the `nodes` run until their records are erased, other stores never learn that they were
 /// Tombstones, and keep asking PD for their addresses (tikv#17875).
-fn check_address_lookups(check: &mut SafetyCheck<'_>, nodes: &str) {
+fn check_address_lookups(check: &mut SafetyCheck<'_>, nodes: &[&String]) {
     let lang = check.lang;
     let not_found = check.facts.behaviors.map(|behaviors| behaviors.not_found);
     // Each store does its own lookups, so one on another release is enough for a doubt.
@@ -148,13 +159,30 @@ fn check_address_lookups(check: &mut SafetyCheck<'_>, nodes: &str) {
     }
     match not_found {
         Some(NotFound::Retry) | None => {
-            check.add_reason(Safety::Unknown, text!(lang, "before-stop-tombstones", nodes));
+            let in_doubt: Vec<_> =
+                nodes.iter().filter(|node| !is_known_as_tombstone(check, node)).collect();
+            if in_doubt.is_empty() {
+                check.add_reason(Safety::Safe, text!(lang, "before-tombstones-stopped"));
+            } else {
+                let nodes = short_list(lang, &in_doubt);
+                check.add_reason(Safety::Unknown, text!(lang, "before-stop-tombstones", nodes));
+            }
         }
         Some(NotFound::RetryAndWarn) => {
             check.add_reason(Safety::Safe, text!(lang, "before-lookups-warn"));
         }
         Some(NotFound::Blacklist | NotFound::Refresh) => {}
     }
+}
+
+/// Whether the other stores have learned that a node is a Tombstone: its log shows that it has been
+/// stopped for long enough, and each of them can ask PD.
+fn is_known_as_tombstone(check: &SafetyCheck<'_>, node: &str) -> bool {
+    let SafetyCheck { snapshot, facts, .. } = *check;
+    let stop = snapshot.store_of_node(node).and_then(|store| logged_stop(snapshot, store.meta.id));
+    let times = stop.and_then(|stop| stop.last_ms).zip(snapshot.now_ms);
+    times.is_some_and(|(stopped, now)| now.saturating_sub(stopped) >= LEARNING_MS)
+        && !facts.stores.values().any(StoreFacts::is_silent)
 }
 
 fn lists_all_store_nodes(snapshot: &Snapshot) -> bool {

@@ -8,20 +8,16 @@
 
 use std::collections::BTreeSet;
 
-use cluster_snapshot::{Snapshot, Store, UNNAMED_STORE};
+use cluster_snapshot::{Snapshot, UNNAMED_STORE};
 use sim::event::RecoveryStage;
 use sim::health::RecoveryFacts;
 use sim::health::log::{LogMatch, LogMessage};
-use sim::ids::MINUTE;
 use sim::store::{Engine, StoreStatus};
 use sim::{StoreId, Version};
 
 use super::recovery_account::RecoveryAccount;
+use super::tombstone_logs::{TombstoneLogs, log_of_running_store};
 use super::{bugs, disk_space, is_heard};
-
-/// A store sends a heartbeat every 10 s, and logs each that fails. The rest of this time allows for
-/// a log that was copied shortly before PD's answers were saved.
-const RECENT_HEARTBEAT_MS: u64 = MINUTE;
 
 /// Whether a store was given up.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -119,24 +115,6 @@ impl<'a> GivenUpStores<'a> {
         self.certain.iter().copied().filter(|id| self.snapshot.is_store_removed(*id)).collect()
     }
 
-    /// The stores of which one has written the log of a running Tombstone that does not name
-    /// itself. None if that may be the harmless Tombstone of an ordinary scale-in.
-    fn possible_writers_of_unnamed_log(&self) -> Vec<StoreId> {
-        let Snapshot { stores, topology, has_tombstones, .. } = self.snapshot;
-        let may_run = |store: &&Store| {
-            store.status == Some(StoreStatus::Tombstone) && !self.snapshot.has_successor(store)
-        };
-        let mut tombstones: Vec<_> =
-            stores.values().filter(may_run).map(|store| store.meta.id).collect();
-        // `pd-ctl store` leaves the Tombstones out. Then only TiUP shows an ordinary scale-in.
-        let rules_out_scale_in = self.snapshot.lists_all_nodes(Engine::TiKv)
-            && topology.nodes.values().all(|node| !node.is_prunable);
-        if !has_tombstones && rules_out_scale_in {
-            tombstones.extend(self.unlisted());
-        }
-        if tombstones.iter().all(|id| self.certain.contains(id)) { tombstones } else { Vec::new() }
-    }
-
     /// Whether the files have a command of tikv-ctl that names the store. One whose stores cannot
     /// be read counts for every silent store.
     fn may_be_named_by_repair(&self, id: StoreId) -> bool {
@@ -183,12 +161,7 @@ pub(crate) fn running_stores(
     recovery: Option<&RecoveryFacts>,
 ) -> Vec<StoreId> {
     let is_logging = |id: StoreId| log_of_running_store(snapshot, id).is_some();
-    let given_up = GivenUpStores::new(snapshot, recovery);
-    let mut running: BTreeSet<_> =
-        given_up.removed().into_iter().filter(|id| is_logging(*id)).collect();
-    if is_logging(UNNAMED_STORE) {
-        running.extend(given_up.possible_writers_of_unnamed_log());
-    }
+    let mut running = TombstoneLogs::new(snapshot, recovery).running_stores();
 
     // A store that PD lists in service may have run only before it was given up.
     let recovery = recovery.filter(|recovery| !store_list_predates(snapshot, recovery));
@@ -200,20 +173,6 @@ pub(crate) fn running_stores(
         }
     }
     running.into_iter().collect()
-}
-
-/// The name of the store's own log, if that has a failed heartbeat from the time at which the files
-/// were saved. Without PD's answers, that time is the end of the latest log.
-pub(crate) fn log_of_running_store(snapshot: &Snapshot, id: StoreId) -> Option<&str> {
-    let matches = || snapshot.log_matches.iter();
-    let saved_ms = snapshot.now_ms.or_else(|| matches().filter_map(|lines| lines.log_end_ms).max());
-    let is_recent = |lines: &LogMatch| {
-        let times = saved_ms.zip(lines.last_ms);
-        times.is_none_or(|(saved, last)| saved.saturating_sub(last) <= RECENT_HEARTBEAT_MS)
-    };
-    let failures = [LogMessage::HeartbeatFailed(id), LogMessage::HeartbeatRefused(id)];
-    let lines = matches().find(|lines| failures.contains(&lines.message) && is_recent(lines))?;
-    Some(&lines.file)
 }
 
 /// Whether the logs show that a store was given up only after the list of stores was saved.

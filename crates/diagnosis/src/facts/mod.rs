@@ -29,6 +29,7 @@ pub mod store_contents;
 pub mod table_ids;
 pub(crate) mod tiflash_rules;
 pub(crate) mod tiup_nodes;
+pub(crate) mod tombstone_logs;
 pub(crate) mod unusable_stores;
 
 use std::borrow::Cow;

@@ -98,6 +98,7 @@ pub enum Cause {
     MarkedDestroyed(StoreId),
     NamedByRecovery(StoreId),
     RunsUnseenByPd,
+    RunsWithoutNode,
     SomeTombstoneRuns { log: String },
     RecoveryOnlyLogged,
     NeedGivenUpStores(Vec<RegionId>),
@@ -330,6 +331,7 @@ impl Cause {
                 text!(lang, "cause-named-by-recovery", store = wording.stores(&[*id]))
             }
             Self::RunsUnseenByPd => text!(lang, "cause-runs-unseen"),
+            Self::RunsWithoutNode => text!(lang, "cause-runs-without-node"),
             Self::SomeTombstoneRuns { log } => {
                 text!(lang, "cause-some-tombstone-runs", log = wording.log(log))
             }

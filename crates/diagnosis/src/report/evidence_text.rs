@@ -202,6 +202,7 @@ fn describe_log_match(
         LogMessage::RefusedWithoutRules => text!(lang, "log-refused-without-rules"),
         LogMessage::HeartbeatRefused(store) => text!(lang, "log-heartbeat-refused", store),
         LogMessage::HeartbeatFailed(store) => text!(lang, "log-heartbeat-failed", store),
+        LogMessage::TombstoneStopped(_) => text!(lang, "log-tombstone-stopped"),
         LogMessage::WriteRefused(store) => text!(lang, "log-write-refused", store),
         LogMessage::ClusterIdMismatch => text!(lang, "log-cluster-id"),
         LogMessage::PdUnreachable => text!(lang, "log-pd-unreachable"),

@@ -273,6 +273,7 @@ pub(super) fn add_next_step<'a>(
     match next {
         NextStep::Wait(_)
         | NextStep::ReplaceFiles
+        | NextStep::CopyLogs
         | NextStep::AwaitReports
         | NextStep::SettleDispute => {}
         NextStep::AddOutput => {

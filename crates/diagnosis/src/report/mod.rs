@@ -34,6 +34,7 @@ use crate::cure::safeguards::{Cure, CureRefusal};
 use crate::facts::given_up::GivenUpStores;
 use crate::facts::last_copies::tombstones_to_keep;
 use crate::facts::missing_input::MissingInput;
+use crate::facts::tombstone_logs::{LogWithoutStop, TombstoneLogs, logged_stop};
 use crate::findings::sample_diff::SampleDiff;
 use crate::findings::stores::rebuild::RebuildOutlook;
 use crate::findings::{CodeTraits, ExplainContext, Finding, outlook};
@@ -69,6 +70,7 @@ pub struct Report<'a> {
     pub(crate) tombstones_to_keep: BTreeSet<StoreId>,
     /// The given-up stores of which neither PD nor a log shows whether they run.
     stores_that_may_run: Vec<StoreId>,
+    logs_without_stop: Vec<LogWithoutStop>,
     missing_input: MissingInput,
     /// The findings, the most important first.
     pub findings: Vec<Finding>,
@@ -131,7 +133,15 @@ impl<'a> Report<'a> {
 
         let mut stores_that_may_run =
             GivenUpStores::new(snapshot, facts.recovery.as_ref()).removed();
-        stores_that_may_run.retain(|id| !facts.running_given_up_stores.contains(id));
+        let logs_without_stop =
+            TombstoneLogs::new(snapshot, facts.recovery.as_ref()).logs_without_stop();
+        stores_that_may_run.retain(|id| {
+            !facts.running_given_up_stores.contains(id)
+                && logged_stop(snapshot, *id).is_none()
+                && logs_without_stop.iter().all(|log| log.stores != [*id])
+        });
+        let mut problems = problems::find_problems(snapshot, options, &plan, &diagnosis);
+        problems.extend(logs_without_stop.iter().cloned().map(ReportProblem::NoLoggedStop));
         let missing_input = MissingInput::new(snapshot, &facts);
         let mut report = Report {
             snapshot,
@@ -144,8 +154,9 @@ impl<'a> Report<'a> {
             has_lost_data: context.has_lost_data(),
             tombstones_to_keep: tombstones_to_keep(snapshot, &facts, &diagnosis),
             stores_that_may_run,
+            logs_without_stop,
             missing_input,
-            problems: problems::find_problems(snapshot, options, &plan, &diagnosis),
+            problems,
             read_all_files: were_all_files_read(snapshot, options),
             is_old: false,
             plan,
@@ -157,7 +168,12 @@ impl<'a> Report<'a> {
         };
         // A file that is unreadable or cut off may have shown a fault, which rules out "healthy".
         // So may the rows that a list of PD's members leaves out, or that PD contradicts.
-        if !report.allows_all_clear() || missing_input.needs_members || report.is_pd_disputed() {
+        // And a store may still run that must not.
+        if !report.allows_all_clear()
+            || missing_input.needs_members
+            || report.is_pd_disputed()
+            || !report.logs_without_stop.is_empty()
+        {
             report.health = report.health.max(Health::Unknown);
         }
         report
@@ -272,6 +288,7 @@ impl<'a> Report<'a> {
         let knows_enough = self.allows_all_clear()
             && !self.is_pd_disputed()
             && self.snapshot.is_complete()
+            && self.logs_without_stop.is_empty()
             && self.unchecked.iter().all(|subject| !subject.is_essential);
         // Muting can only improve the health, which is ordered from best to worst.
         self.health.min(match severities.max() {

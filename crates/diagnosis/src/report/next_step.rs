@@ -22,6 +22,8 @@ pub enum NextStep<'a> {
     AddOutput,
     /// Give the files again that could not be read whole.
     ReplaceFiles,
+    /// Give a newer or whole copy of the logs that end without a stop.
+    CopyLogs,
     /// Save the files again when PD has heard from all stores and Regions.
     AwaitReports,
     /// Ask TiUP and PD again, because their answers contradict each other.
@@ -98,6 +100,8 @@ impl<'a> NextStep<'a> {
             Some(NextStep::ReplaceFiles)
         } else if report.missing_input.awaits_reports {
             Some(NextStep::AwaitReports)
+        } else if !report.logs_without_stop.is_empty() {
+            Some(NextStep::CopyLogs)
         } else {
             None
         }
@@ -121,6 +125,7 @@ impl<'a> NextStep<'a> {
         match self {
             NextStep::AddOutput
             | NextStep::ReplaceFiles
+            | NextStep::CopyLogs
             | NextStep::AwaitReports
             | NextStep::SettleDispute => None,
             NextStep::Wait(finding) | NextStep::Run(finding) | NextStep::Decide(finding) => {
@@ -158,6 +163,12 @@ impl<'a> NextStep<'a> {
             }
             NextStep::ReplaceFiles => replacement_advice(report),
             NextStep::SettleDispute => text!(lang, "next-settle-dispute"),
+            NextStep::CopyLogs => {
+                let mut files: Vec<_> =
+                    report.logs_without_stop.iter().map(|log| &log.file).collect();
+                files.dedup();
+                text!(lang, "next-copy-logs", files = short_list(lang, &files))
+            }
             NextStep::AwaitReports => await_reports_step().instruction(lang),
             NextStep::Wait(finding) if finding.prognosis == Prognosis::ByItself => {
                 text!(lang, "next-wait")

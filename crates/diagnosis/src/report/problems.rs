@@ -8,6 +8,7 @@ use text::{Lang, short_list, text};
 use super::ReportOptions;
 use crate::facts::missing_input::has_whole_region_list;
 use crate::facts::store_contents::UndercountedStores;
+use crate::facts::tombstone_logs::LogWithoutStop;
 use crate::recovery::plan::FailurePlan;
 use crate::releases::not_simulated_reason;
 
@@ -27,6 +28,8 @@ pub enum ReportProblem {
     LowCounts(Vec<StoreId>),
     /// TiUP's list contradicts PD's own answers about these nodes of PD.
     DisputedPdNodes(Vec<String>),
+    /// A store that must not run may still do so, and only another copy of its log can tell.
+    NoLoggedStop(LogWithoutStop),
 }
 
 impl ReportProblem {
@@ -43,6 +46,13 @@ impl ReportProblem {
             }
             Self::DisputedPdNodes(nodes) => {
                 text!(lang, "diagnosis-disputed-pd", nodes = short_list(lang, nodes))
+            }
+            Self::NoLoggedStop(LogWithoutStop { file, stores }) if stores.is_empty() => {
+                text!(lang, "diagnosis-unnamed-log", file)
+            }
+            Self::NoLoggedStop(LogWithoutStop { file, stores }) => {
+                let count = stores.len();
+                text!(lang, "diagnosis-old-log", file, count, stores = short_list(lang, stores))
             }
         }
     }

@@ -689,7 +689,7 @@ fn regions_replaced_while_led(cluster: &Cluster) -> SortedSet<RegionId> {
             EventKind::StoreStatusChanged { store, to: StoreStatus::Tombstone, .. } => {
                 tombstones.insert(*store);
             }
-            EventKind::StoreStopped(store) => leader_stores.retain(|_, leader| leader != store),
+            EventKind::StoreStopped(store, _) => leader_stores.retain(|_, leader| leader != store),
             EventKind::PeerDestroyed { region, why: DestroyReason::Recovery, .. }
                 if leader_stores.get(region).is_some_and(|store| tombstones.contains(store)) =>
             {

@@ -428,7 +428,7 @@ behaviors! {
         Bare,
         /// PD's own words after `Success!`, with a quotation mark too many. 7.4 to 8.1 (pd#8309).
         StrayQuote,
-        /// PD's own words. From 8.2.
+        /// PD's own words. From 8.2, in which TiKV's log also says `raft_server` for `node`.
         Full,
     }
     /// Which schedulers PD runs unasked.

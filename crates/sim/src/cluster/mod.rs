@@ -51,9 +51,9 @@ use crate::base::region::{Peer, Region};
 use crate::base::release::ReleaseBehaviors;
 use crate::base::store::StoreState;
 use crate::pd::Pd;
-use crate::proto::command::{Command, Halt};
+use crate::proto::command::{Command, Halt, MachineCommand};
 use crate::proto::decision::Decision;
-use crate::proto::event::{Event, EventKind, EventSubject};
+use crate::proto::event::{Event, EventKind, EventSubject, StopKind};
 use crate::proto::file::FileContent;
 use crate::proto::invariant::Violation;
 use crate::proto::refusal::Refusal;
@@ -752,12 +752,26 @@ impl Cluster {
         });
     }
 
+    /// TiUP sends a signal. The simulator's own commands stand for a failure, and `systemctl` is
+    /// recorded as one of those.
+    fn stop_kind(&self, cause: Option<EventId>) -> StopKind {
+        let Some(EventId(index)) = cause else { return StopKind::Abrupt };
+        let is_failure = matches!(
+            self.events()[index as usize].kind,
+            EventKind::Commanded(
+                Command::StopStores(_) | Command::Machine(MachineCommand::Restart(_))
+            )
+        );
+        if is_failure { StopKind::Abrupt } else { StopKind::Signal }
+    }
+
     /// Ends a store's process, whether it runs or still waits for PD. Without a `cause`, the latest
     /// event of the process, such as a panic, is the cause.
     pub(crate) fn stop_store(&mut self, id: StoreId, cause: Option<EventId>) {
+        let kind = self.stop_kind(cause);
         // A process that still waits for PD has no peers or connections to end.
         if self.end_wait_for_pd(id).is_some() {
-            self.ctx.emit(EventKind::StoreStopped(id), cause);
+            self.ctx.emit(EventKind::StoreStopped(id, kind), cause);
         }
         let Some(store) = self.stores.get_mut(&id).filter(|store| store.is_running()) else {
             return;
@@ -765,7 +779,7 @@ impl Cluster {
         store.stop(&mut self.ctx);
         self.end_process_faults(id);
         let cause = cause.or(self.ctx.events.latest(EventSubject::Process(id)));
-        self.ctx.emit(EventKind::StoreStopped(id), cause);
+        self.ctx.emit(EventKind::StoreStopped(id, kind), cause);
 
         // The machine is still up, so its kernel resets the connections at once.
         for store in self.stores.values().filter(|store| store.is_running()) {

@@ -9,7 +9,7 @@ use super::Cluster;
 use crate::base::ids::{EventId, StoreId};
 use crate::base::store::StoreMeta;
 use crate::proto::command::Command;
-use crate::proto::event::{EventKind, EventSubject};
+use crate::proto::event::{EventKind, EventSubject, StopKind};
 use crate::proto::refusal::{Refusal, StartError};
 use crate::tikv::raftstore::Store;
 
@@ -133,7 +133,7 @@ impl Cluster {
     fn fail_start(&mut self, store: StoreId, error: Refusal, cause: EventId) {
         let failed = EventKind::StoreStartFailed { store, error: Box::new(error) };
         let failed = self.ctx.emit(failed, [cause]);
-        self.ctx.emit(EventKind::StoreStopped(store), [failed]);
+        self.ctx.emit(EventKind::StoreStopped(store, StopKind::Abrupt), [failed]);
     }
 
     /// Stops all the stores, and then starts them. A store that PD refuses stays stopped.

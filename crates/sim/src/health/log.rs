@@ -45,6 +45,9 @@ pub enum LogMessage {
     /// The store that writes the log runs, and its heartbeats fail. If the log does not name that
     /// store, PD refuses it as a Tombstone.
     HeartbeatFailed(StoreId),
+    /// The store that writes the log was told to stop while PD refused it as a Tombstone, so it
+    /// cannot start again while PD has that record. The log may not name the store.
+    TombstoneStopped(StoreId),
     /// TiDB was refused a write because the disk of this store is full.
     WriteRefused(StoreId),
     /// A starting store belongs to another cluster than PD. The detail is the ID of its own.
@@ -210,6 +213,7 @@ impl LogMessage {
             | LogMessage::AddressHeld(store)
             | LogMessage::HeartbeatRefused(store)
             | LogMessage::HeartbeatFailed(store)
+            | LogMessage::TombstoneStopped(store)
             | LogMessage::WriteRefused(store)
             | LogMessage::VoterDemoted(store)
             | LogMessage::ReachableVoterDemoted(store)

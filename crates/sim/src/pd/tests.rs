@@ -11,7 +11,7 @@ use crate::base::region::PeerRole;
 use crate::base::release::Release;
 use crate::base::store::Engine;
 use crate::proto::command::{AddOperator, PdCommand, RecoveryOptions};
-use crate::proto::event::{Event, OperatorEnd, OperatorName, RecoveryStage};
+use crate::proto::event::{Event, OperatorEnd, OperatorName, RecoveryStage, StopKind};
 use crate::proto::message::{PeerReport, StoreReport};
 use crate::proto::refusal::{Refusal, StoreStateError};
 
@@ -427,7 +427,7 @@ fn recovery_halts_scheduling_and_its_end_empties_the_cache() {
 fn every_event_has_a_cause() {
     let mut cluster = TestCluster::new(&[5, 6, 8], &[502, 503], 3, 2);
     cluster.lead(R, &[(11, 5), (12, 6), (13, 8), (14, 502), (15, 503)]);
-    cluster.events.emit(cluster.now, EventKind::StoreStopped(StoreId(502)), []);
+    cluster.events.emit(cluster.now, EventKind::StoreStopped(StoreId(502), StopKind::Abrupt), []);
     cluster.settled = cluster.events.all().len();
     cluster.make_tombstone(502);
     cluster.report_down(R, &[502, 503]);

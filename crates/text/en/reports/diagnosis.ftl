@@ -42,8 +42,8 @@ diagnosis-logs = { $count ->
 }
 diagnosis-keep-data = Keep the data of { $stores }: a Tombstone may have the last copy of some Regions. Do not prune, scale in or wipe such a node
 diagnosis-may-still-run = { $count ->
-    [one] PD cannot show whether the given-up store { $stores } still runs: try `pgrep -ai 'tikv|tiflash'` on its machine, or add its whole log, copied after PD’s answers
-   *[other] PD cannot show whether the given-up stores { $stores } still run: try `pgrep -ai 'tikv|tiflash'` on their machines, or add their whole logs, copied after PD’s answers
+    [one] PD cannot show whether the given-up store { $stores } still runs: try `pgrep -a 'tikv|[Tt]i[Ff]lash'` on its machine, or add its whole log, copied after PD’s answers
+   *[other] PD cannot show whether the given-up stores { $stores } still run: try `pgrep -a 'tikv|[Tt]i[Ff]lash'` on their machines, or add their whole logs, copied after PD’s answers
 }
 summary-tiflash-building = TiFlash replicas are being built
 summary-tiflash-incomplete = TiFlash replicas are not complete yet

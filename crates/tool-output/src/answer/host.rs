@@ -2,7 +2,7 @@
 //! `systemctl status`. A lost disk has been replaced by an empty one, which is mounted. An
 //! unmounted disk is listed by `lsblk` but not by `df`. [`host_files`] has logs and directories.
 
-use commands::{HostQuery, LogSource};
+use commands::{HostQuery, LineFilter, LogSource};
 use sim::disk::{DiskSpace, GIB, TIB};
 use sim::host::{HostError, HostSelector, data_dir};
 use sim::{Cluster, Host, Refusal};
@@ -30,7 +30,8 @@ pub(super) fn answer(
     let mut hosts = cluster.hosts(selected).map_err(refuse)?;
 
     // Leave out the hosts that lack the unit or the file which the query names.
-    match query {
+    let source = if let HostQuery::Piped(source, _) = query { source } else { query };
+    match source {
         HostQuery::Status(unit) | HostQuery::Log { source: LogSource::Journal(Some(unit)), .. } => {
             hosts.retain(|host| host.is_active(unit).is_some());
             if hosts.is_empty() {
@@ -52,7 +53,8 @@ pub(super) fn answer(
         HostQuery::Log { source: LogSource::Journal(None), .. }
         | HostQuery::Df(_)
         | HostQuery::Lsblk
-        | HostQuery::Fstab => {}
+        | HostQuery::Fstab
+        | HostQuery::Piped(..) => {}
     }
 
     if let HostSelector::Exec(_) = selected {
@@ -81,6 +83,9 @@ fn host_output(cluster: &Cluster, host: &Host<'_>, query: &HostQuery) -> String 
         HostQuery::List(path) => host_files::list(host, path).unwrap_or_default(),
         HostQuery::Log { source, last_lines } => {
             host_files::read_log(cluster, host, source, *last_lines)
+        }
+        HostQuery::Piped(source, filters) => {
+            return LineFilter::apply_all(filters, &host_output(cluster, host, source));
         }
     };
     lines.join("\n")

@@ -3,11 +3,11 @@
 //! [`lines`] routes an event to the function for its subject. Each line cites the file and line of
 //! the real program that prints it. `behaviors` are the ways in which releases differ.
 
-use sim::event::{ForceLeaderRefusal, OperatorEnd, VoteError};
+use sim::event::{ForceLeaderRefusal, OperatorEnd, StopKind, VoteError};
 use sim::message::PeerChange;
 use sim::refusal::{Refusal, StartError};
 use sim::region::{Peer, PeerRole, Region};
-use sim::release::{Reconnect, UnknownStoreReply};
+use sim::release::{AnswerWords, Reconnect, UnknownStoreReply};
 use sim::replication::DrState;
 use sim::store::StoreStatus;
 use sim::{Command, Event, EventKind as E, PeerId, ReleaseBehaviors, StoreId, TableId};
@@ -22,6 +22,7 @@ pub fn lines(event: &Event, behaviors: &ReleaseBehaviors) -> Vec<LogLine> {
     // No wildcard here, so that every new kind of event needs a decision.
     match &event.kind {
         E::StoreStarted(_)
+        | E::StoreStopped(_, StopKind::Signal)
         | E::StoreWaitsForPd(_)
         | E::StoreStartFailed { .. }
         | E::StoreHeartbeatRefused { .. }
@@ -85,7 +86,7 @@ pub fn lines(event: &Event, behaviors: &ReleaseBehaviors) -> Vec<LogLine> {
         // The process is gone or suspended, or the real program logs nothing for the event.
         E::Commanded(_)
         | E::TiupEnded { .. }
-        | E::StoreStopped(_)
+        | E::StoreStopped(_, StopKind::Abrupt)
         | E::StorePaused(_)
         | E::SplitBrain { .. }
         | E::StoreResumed(_)
@@ -114,6 +115,9 @@ fn tikv_server_lines(event: &Event, behaviors: &ReleaseBehaviors) -> Vec<LogLine
     let tikv = |store: &StoreId| LineBuilder::new(event, LogFile::Store(*store));
     let line = match &event.kind {
         E::StoreStarted(store) => tikv(store).info("server.rs:1052", "TiKV is ready to serve", &[]),
+        E::StoreStopped(store, _) => {
+            tikv(store).info("signal_handler.rs:33", "receive signal 15, stopping server...", &[])
+        }
         E::StoreWaitsForPd(store) => {
             let error = "Other(\"[components/pd_client/src/util.rs:634]: PD cluster failed to \
                          respond\")";
@@ -121,7 +125,7 @@ fn tikv_server_lines(event: &Event, behaviors: &ReleaseBehaviors) -> Vec<LogLine
             tikv(store).line(Level::Warn, "client.rs:168", message, &[("err", &error)])
         }
         E::StoreStartFailed { store, error } => {
-            return start_failure_line(tikv(store), error).into_iter().collect();
+            return start_failure_line(tikv(store), error, behaviors).into_iter().collect();
         }
         E::StoreHeartbeatRefused { store, is_tombstone } => {
             let error = heartbeat_error(*store, *is_tombstone, behaviors);
@@ -512,19 +516,28 @@ fn heartbeat_error(store: StoreId, is_tombstone: bool, behaviors: &ReleaseBehavi
 
 /// The fatal line of a TiKV that fails to start; `None` for errors that leave no line.
 /// TiKV: `components/server/src/server.rs:init_servers`.
-fn start_failure_line(tikv: LineBuilder, error: &Refusal) -> Option<LogLine> {
+fn start_failure_line(
+    tikv: LineBuilder,
+    error: &Refusal,
+    behaviors: &ReleaseBehaviors,
+) -> Option<LogLine> {
+    // TiKV renamed its `Node` in 8.2, the release in which PD's wording changed too.
+    let node = match behaviors.answer_words {
+        AnswerWords::Bare | AnswerWords::StrayQuote => "node",
+        AnswerWords::Full => "raft_server",
+    };
     let (source, message) = match error {
         Refusal::StoreBuried(_) => {
             let error = "StoreTombstone(\"store is tombstone\")";
-            ("server.rs:975", format!("failed to start node: {error}"))
+            ("server.rs:975", format!("failed to start {node}: {error}"))
         }
         Refusal::Start(StartError::DuplicatedAddress { .. } | StartError::Labels(_)) => {
             let error = format!("[components/pd_client/src/util.rs:953]: {error}");
-            ("server.rs:975", format!("failed to start node: Other({error:?})"))
+            ("server.rs:975", format!("failed to start {node}: Other({error:?})"))
         }
         Refusal::Start(StartError::ClusterIdMismatch { .. }) => {
-            let error = format!("[src/server/node.rs:259]: {error}");
-            ("server.rs:791", format!("failed to bootstrap node id: {error:?}"))
+            let error = format!("[src/server/{node}.rs:259]: {error}");
+            ("server.rs:791", format!("failed to bootstrap {node} id: {error:?}"))
         }
         _ => return None,
     };

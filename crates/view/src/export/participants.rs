@@ -79,7 +79,7 @@ impl LeaderTracker {
                 alone(Store(*store))
             }
             E::StoreStarted(store)
-            | E::StoreStopped(store)
+            | E::StoreStopped(store, _)
             | E::StorePanicked { store, .. }
             | E::StorePaused(store)
             | E::DiskUsageChanged { store, .. }

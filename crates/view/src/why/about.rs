@@ -38,7 +38,7 @@ pub fn event_subject(kind: &E) -> Option<EntityRef> {
         | E::MergeRolledBack { region, .. }
         | E::EmptyRegionCreated(region) => EntityRef::Region(region.id),
         E::StoreStarted(store)
-        | E::StoreStopped(store)
+        | E::StoreStopped(store, _)
         | E::StorePaused(store)
         | E::DiskUsageChanged { store, .. }
         | E::StoreWaitsForPd(store)

@@ -35,7 +35,7 @@ fn silences_leader(events: &[Event], leader: StoreId, follower: StoreId) -> bool
     let mut later = events.iter().map(|event| &event.kind);
     match &events[0].kind {
         // A restart does not undo a stop, because a restarted store is no longer the leader.
-        E::StoreStopped(store) | E::StorePanicked { store, .. } => *store == leader,
+        E::StoreStopped(store, _) | E::StorePanicked { store, .. } => *store == leader,
         E::StorePaused(store) if *store == leader => {
             !later.any(|kind| matches!(kind, E::StoreResumed(store) if *store == leader))
         }

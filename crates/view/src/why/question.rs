@@ -112,7 +112,7 @@ impl Question {
             | E::StoreResumed(store)
             | E::DiskLost(store)
             | E::StoreReplaced { store, .. } => answers(&[(Q::Process(*store), 1)]),
-            E::StoreStopped(store) | E::StorePanicked { store, .. } => {
+            E::StoreStopped(store, _) | E::StorePanicked { store, .. } => {
                 // The stop itself answers better than PD's later removal of the store.
                 answers(&[(Q::Process(*store), 1)]) + 2 * asks_about_member_on(*store)
             }
@@ -207,7 +207,7 @@ fn leader_failure_index(events: &[Event], election_index: usize) -> Option<usize
         return None;
     };
     let stops_leader = |event: &Event| {
-        matches!(&event.kind, E::StoreStopped(store)
+        matches!(&event.kind, E::StoreStopped(store, _)
             | E::StorePaused(store)
             | E::StorePanicked { store, .. } if store == leader)
     };

@@ -40,7 +40,7 @@ fn event_scope(events: &[Event], event: EventId) -> Option<HealthScope> {
             Some(HealthScope::Table(*table))
         }
         E::ResolveFailed { target: store, .. }
-        | E::StoreStopped(store)
+        | E::StoreStopped(store, _)
         | E::StorePaused(store)
         | E::DiskUsageChanged { store, .. }
         | E::StorePanicked { store, .. }

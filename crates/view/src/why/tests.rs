@@ -1,5 +1,6 @@
 //! Causes of small runs made by hand, and of the incident's first minutes.
 
+use sim::event::StopKind;
 use sim::{Command, EventKind, Millis, PdCommand, StoreId};
 
 use super::*;
@@ -14,7 +15,7 @@ fn the_chain_leads_back_to_a_command() {
         event(EventKind::Commanded(Command::Pd(PdCommand::RemoveTombstone)), &[]),
         event(EventKind::RegionCacheReset, &[]),
         event(EventKind::StoreErased(StoreId(502)), &[0]),
-        event(EventKind::StoreStopped(StoreId(1)), &[1, 2]),
+        event(EventKind::StoreStopped(StoreId(1), StopKind::Abrupt), &[1, 2]),
     ];
     let why = WhyGraph::new(&events, EventId(3));
     assert_eq!(why.chain(&events), [EventId(3), EventId(1)]);

@@ -69,7 +69,7 @@ fn event_text(kind: &E, names: &TableNames, lang: Lang) -> String {
             names.with_cluster_name(&commands::describe_command(command, lang))
         }
         E::StoreStarted(store) => text!(lang, "event-store-started", store),
-        E::StoreStopped(store) => text!(lang, "event-store-stopped", store),
+        E::StoreStopped(store, _) => text!(lang, "event-store-stopped", store),
         E::StorePanicked { store, region, .. } => {
             text!(lang, "event-store-panicked", store, region)
         }

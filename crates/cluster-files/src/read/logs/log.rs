@@ -8,6 +8,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use sim::ids::MINUTE;
 use sim::store::Engine;
 use sim::{RegionId, StoreId, TableId};
 
@@ -16,12 +17,13 @@ use super::log_details::{
     demoted_stores, failed_stores, fatal_cause, leading_number, lookup_failure, number_field,
     pd_member_address, start_refusal, unknown_store, writing_engine,
 };
-use super::log_errors::{self, is_crash_trace, is_fatal};
-use super::log_heartbeats::FailedHeartbeats;
+use super::log_errors::{self, is_crash_trace, is_fatal, is_stop_signal};
+use super::log_heartbeats::{FAILED_HEARTBEAT, FailedHeartbeats};
 use super::log_line::{LogLevel, LogLine};
 use super::log_offline_repair::OfflineRepairs;
 use super::log_recovered::{Demotions, hiding_region};
 use super::log_restarts::RestartHistory;
+use super::log_tiflash::{self, ends_tiflash, is_learner_behind, without_logger_name};
 use super::log_unexplained::UnexplainedErrors;
 use crate::errors::{DISK_FULL_MESSAGE, KnownError, STORE_MISMATCH, separate_store_zero};
 use crate::read::origin::is_command;
@@ -40,11 +42,21 @@ pub(crate) const MAX_SUBJECTS: usize = 1_000;
 /// How many details are kept for one message.
 const MAX_DETAILS: usize = 10;
 
-/// A TiFlash learner that lacks this many entries is catching up. Under writes, each lacks a few.
-const FAR_BEHIND_ENTRIES: u64 = 1_000;
+/// A process that goes on for longer after a signal to stop still runs. TiKV first hands over its
+/// leaders, for up to `graceful-shutdown-timeout`, which is 20 s.
+const SHUTDOWN_MS: u64 = MINUTE;
 
 /// Failed connections to one store within this time count as one failure.
 const SAME_FAILURE_MS: u64 = 1_000;
+
+/// What a line means to the scanner.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum LineUse {
+    Unknown,
+    /// A line of a log that shows only that its process ran at that time.
+    Routine,
+    Significant,
+}
 
 /// The messages that are active at the current line of one log.
 #[derive(Default)]
@@ -60,10 +72,14 @@ pub(crate) struct LogScanner {
     failed_heartbeats: FailedHeartbeats,
     demotions: Demotions,
     pub(crate) offline_repairs: OfflineRepairs,
+    /// The other messages of tools, which no line of a log ends.
+    pub(crate) tool_messages: Vec<LogMessage>,
     /// The time of the last line with a level, if the lines after it may continue its message.
     continued_line_ms: Option<u64>,
     /// The time of the last start, if that was successful.
     pub(crate) started_ms: Option<u64>,
+    /// The time of the last signal to stop, unless a start has followed.
+    stop_signal_ms: Option<u64>,
     /// Whether a message was left out, because its kind had [`MAX_SUBJECTS`] subjects already.
     pub(crate) has_overflowed: bool,
     /// Grouped by kind, so that a flood of one kind cannot push out another.
@@ -129,51 +145,85 @@ const RECOVERY_ENDS: [&str; 2] =
     [r#"{\"info\":\"Unsafe recovery Finished"#, r#"{\"info\":\"Unsafe recovery finished"#];
 
 impl LogScanner {
-    /// Handles a line that is neither JSON data nor a table row: one of a log, of a program's
-    /// standard error, or of a tool. Returns whether the line was understood.
-    pub(crate) fn handle_line(&mut self, kind: ContentKind, text: &str, file: &str) -> bool {
-        let line = LogLine::parse(text);
-        if self.track_slow_query(&line) {
-            return true;
-        }
-        if line.message_and_fields().is_none() && self.offline_repairs.handle_plain_line(text) {
-            return true;
-        }
+    /// Handles a line that belongs to a slow query or to an offline repair, and returns whether it
+    /// does. Such a line has no time, and means the same wherever the lines of the log end up.
+    pub(crate) fn handle_unordered_line(&mut self, line: &LogLine<'_>, text: &str) -> bool {
+        self.track_slow_query(line)
+            || (line.message_and_fields().is_none() && self.offline_repairs.handle_plain_line(text))
+    }
+
+    /// Handles any other line of a log, of a program's standard error, or of a tool.
+    pub(crate) fn scan_line(
+        &mut self,
+        kind: ContentKind,
+        line: &LogLine<'_>,
+        file: &str,
+    ) -> LineUse {
         self.advance_time(line.time_ms);
         self.quote = None;
-        let is_fatal = is_fatal(&line);
+        let is_fatal = is_fatal(line) || (ends_tiflash(line) && !self.is_stopping(line));
         if line.level.is_some() {
-            let may_continue = is_fatal || !text.trim_end().ends_with([']', '}']);
+            let may_continue = is_fatal || !line.text.trim_end().ends_with([']', '}']);
             self.continued_line_ms = if may_continue { line.time_ms } else { None };
         }
-        if let Some(program) =
-            line.message_and_fields().and_then(|message| message.strip_prefix("Welcome to "))
-        {
-            self.restarts.add_start(program);
-            self.started_ms = None;
-        }
+        let is_about_process = self.track_process(kind, line);
 
         let is_tikv_pd_or_tidb = matches!(kind, ContentKind::TikvLog | ContentKind::PdLog);
         let has_log_format = is_tikv_pd_or_tidb || kind == ContentKind::Log;
         // A program's standard error has no log format.
         let is_in_log = has_log_format || self.end_ms.is_some() || file.ends_with(".log");
-        let has_fault = is_in_log && self.handle_general_faults(kind, &line, is_fatal);
-        let is_trace = self.handle_crash_trace(&line);
+        let has_fault = is_in_log && self.handle_general_faults(kind, line, is_fatal);
+        let is_trace = self.handle_crash_trace(line);
         // `handle_general_faults` has read the cause in a store's FATAL line.
-        let is_refusal = !is_fatal && self.handle_refusal(kind, &line);
+        let is_refusal = !is_fatal && self.handle_refusal(kind, line);
         let is_known =
-            is_refusal || self.handle_message(kind, &line).is_some() || has_fault || is_trace;
+            is_refusal || self.handle_message(kind, line).is_some() || has_fault || is_trace;
 
         let is_error = if is_known {
-            is_in_log && log_errors::is_error(&line)
+            is_in_log && log_errors::is_error(line)
         } else {
-            is_in_log && self.handle_other_error(&line)
+            is_in_log && self.handle_other_error(line)
         };
         let is_log_line = is_error || has_fault || is_trace || line.message_and_fields().is_some();
         self.has_database_line |= is_log_line && is_tikv_pd_or_tidb;
         self.has_tikv_line |= is_log_line && kind == ContentKind::TikvLog;
         self.has_other_log_line |= is_log_line && !is_tikv_pd_or_tidb;
-        is_known || is_log_line
+
+        if is_known || is_error || is_about_process {
+            LineUse::Significant
+        } else if is_log_line {
+            LineUse::Routine
+        } else {
+            LineUse::Unknown
+        }
+    }
+
+    /// Follows the starts and stops of the process, and which store it runs. Returns whether the
+    /// line tells any of that.
+    fn track_process(&mut self, kind: ContentKind, line: &LogLine<'_>) -> bool {
+        let Some(message) = line.message_and_fields() else { return false };
+        let is_late_heartbeat = message.starts_with(FAILED_HEARTBEAT) && self.is_stopping(line);
+        let is_about_store = kind == ContentKind::TikvLog
+            && !is_late_heartbeat
+            && self.failed_heartbeats.handle_line(message, line);
+
+        if let Some(program) = without_logger_name(message).strip_prefix("Welcome to ") {
+            self.restarts.add_start(program);
+            self.started_ms = None;
+            self.stop_signal_ms = None;
+        } else if is_stop_signal(message) {
+            self.stop_signal_ms = line.time_ms;
+            self.active.remove(&LogMessage::HeartbeatRefused(ANY_STORE));
+        } else {
+            return is_about_store;
+        }
+        true
+    }
+
+    /// Whether a line is from the time between a signal to stop and the end of the process.
+    fn is_stopping(&self, line: &LogLine<'_>) -> bool {
+        let times = self.stop_signal_ms.zip(line.time_ms);
+        times.is_some_and(|(signal, time)| (signal..=signal + SHUTDOWN_MS).contains(&time))
     }
 
     /// Records PD's refusal of a starting store, and returns whether the line has one. The store
@@ -186,7 +236,10 @@ impl LogScanner {
         let Some(refusal) = start_refusal(&line.text) else { return false };
         // The words may be a pattern for grep, or PD's answer to `pd-ctl store label`.
         let is_answer = refusal == LogMessage::RefusedForLabels && is_tool_error(&line.text);
-        if line.level.is_none() && (is_answer || is_command(&line.text)) {
+        // The end of a wrapped line about a heartbeat has the same words as a refused start.
+        let is_last_row = line.text.trim_end().ends_with("\"]") && !line.text.contains('[');
+        let is_ambiguous = refusal == LogMessage::RefusedAsTombstone && is_last_row;
+        if line.level.is_none() && (is_answer || is_ambiguous || is_command(&line.text)) {
             return false;
         }
 
@@ -236,7 +289,7 @@ impl LogScanner {
 
     /// Passes a line to the handler for its program.
     fn handle_message(&mut self, kind: ContentKind, line: &LogLine<'_>) -> Option<()> {
-        if log_errors::is_tiflash_read_timeout(line) {
+        if log_tiflash::is_read_timeout(line) {
             self.add_without_subject(LogMessage::TiflashBehind, line.time_ms);
             Some(())
         } else if kind == ContentKind::TikvLog {
@@ -255,7 +308,7 @@ impl LogScanner {
         Some(())
     }
 
-    pub(crate) fn add_without_quote(&mut self, message: LogMessage, time_ms: Option<u64>) {
+    fn add_without_quote(&mut self, message: LogMessage, time_ms: Option<u64>) {
         self.quote = None;
         self.add_without_subject(message, time_ms);
     }
@@ -320,26 +373,13 @@ impl LogScanner {
         true
     }
 
-    /// Records that a TiFlash learner is behind if a read waits for many entries, or times out.
-    /// A completed start clears an earlier crash. Returns `None` for any other message.
-    /// TiFlash: `Region::waitIndex`, `Server::main`.
+    /// Records that a TiFlash learner is behind. A completed start clears an earlier crash. Returns
+    /// `None` for any other message. TiFlash: `Server::main`.
     fn handle_tiflash_message(&mut self, message: &str, time_ms: Option<u64>) -> Option<()> {
         // This matches `Start` and `start`.
         if message.contains("tart to wait for terminal signal") {
             self.clear_on_successful_start();
-            return Some(());
-        }
-        let (before, after) = message.split_once("wait learner index")?;
-        let is_behind = if before.ends_with("need to ") {
-            // The message gives the applied index before these words, and the awaited one after.
-            let (_, applied) = before.rsplit_once("index")?;
-            let applied = leading_number(applied.trim_start_matches([' ', '=']))?;
-            let awaited = leading_number(after.trim_start_matches([':', ' ']))?;
-            awaited.saturating_sub(applied) >= FAR_BEHIND_ENTRIES
-        } else {
-            after.contains(" timeout")
-        };
-        if is_behind {
+        } else if is_learner_behind(message)? {
             self.add_without_subject(LogMessage::TiflashBehind, time_ms);
         }
         Some(())
@@ -353,7 +393,6 @@ impl LogScanner {
         let store = || number_field(line, "store_id").map(StoreId);
         let store_in_error = || unknown_store(line);
         let region = || number_field(line, "region_id").map(RegionId);
-        self.failed_heartbeats.handle_line(message, parsed);
 
         if starts_with("resolve store address failed") {
             let kind = lookup_failure(line);
@@ -361,7 +400,10 @@ impl LogScanner {
             self.add(kind, store().or_else(store_in_error)?, ANY_STORE, time_ms);
         } else if starts_with("store is not found in PD, retrying resolve") {
             self.add(LogMessage::StoreNotFound, store()?, ANY_STORE, time_ms);
-        } else if starts_with("store heartbeat failed") && line.contains(" not found") {
+        } else if starts_with(FAILED_HEARTBEAT)
+            && line.contains(" not found")
+            && !self.is_stopping(parsed)
+        {
             let (before, _) = line.split_once(" not found")?;
             let (_, store) = before.rsplit_once("store ")?;
             self.add(
@@ -403,7 +445,8 @@ impl LogScanner {
         } else if starts_with("failed to connect to PD member") {
             let address = pd_member_address(line)?;
             self.add_with_detail(LogMessage::PdConnectFailed, Some(address), time_ms);
-        } else if starts_with("connected to PD leader") {
+        } else if starts_with("connected to PD member") || starts_with("connected to PD leader") {
+            // The second is the message before 5.0.
             self.clear(LogMessage::PdConnectFailed, LogMessage::PdConnectFailed);
         } else if starts_with("Welcome to TiKV") {
             self.remember_retry_loops();
@@ -673,6 +716,17 @@ impl LogScanner {
         self.started_ms = self.end_ms;
     }
 
+    /// Takes over the messages of tools from the scanners that have read the same lines first. The
+    /// copy of a log lacks most of their lines.
+    pub(crate) fn adopt_tool_messages<'a>(&mut self, from: impl Iterator<Item = &'a LogScanner>) {
+        self.offline_repairs = OfflineRepairs::default();
+        self.tool_messages = from.flat_map(LogScanner::all_tool_messages).collect();
+    }
+
+    fn all_tool_messages(&self) -> Vec<LogMessage> {
+        [self.offline_repairs.messages(), self.tool_messages.clone()].concat()
+    }
+
     pub(crate) fn is_log(&self) -> bool {
         self.has_database_line || self.has_other_log_line
     }
@@ -687,7 +741,7 @@ impl LogScanner {
     /// The messages that are active at the end of the file. A store with only lookup hints counts
     /// as not found.
     pub(crate) fn finish(mut self, file: &str) -> Vec<LogMatch> {
-        for message in self.offline_repairs.messages() {
+        for message in self.all_tool_messages() {
             self.add_without_quote(message, None);
         }
         let mut active: BTreeMap<LogMessage, MatchingLines> =

@@ -16,9 +16,10 @@ pub(crate) fn demoted_stores(line: &str) -> impl Iterator<Item = StoreId> {
     })
 }
 
-/// The stores after `Failed stores` in a message of PD. There are none with `--auto-detect`.
+/// The stores after `Failed stores` in a message of PD, which has a small `f` up to 7.1. There are
+/// none with `--auto-detect`.
 pub(crate) fn failed_stores(message: &str) -> Vec<StoreId> {
-    let Some((_, rest)) = message.split_once("Failed stores ") else { return Vec::new() };
+    let Some((_, rest)) = message.split_once("ailed stores ") else { return Vec::new() };
     let Some((list, _)) = rest.split_once('\\') else { return Vec::new() };
     list.split(", ").filter_map(|id| id.parse().ok()).map(StoreId).collect()
 }

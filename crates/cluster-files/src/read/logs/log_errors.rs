@@ -2,6 +2,7 @@
 //! causes. The report quotes such lines.
 
 use super::log_line::{LogLevel, LogLine};
+use super::log_tiflash::without_logger_name;
 
 /// Whether a line has a level at which the process ends, or begins a panic.
 pub(crate) fn is_fatal(line: &LogLine<'_>) -> bool {
@@ -31,7 +32,7 @@ fn begins_rust_panic(line: &str) -> bool {
 
 /// Whether a fatal line without a source file has a form that neither PD nor TiDB prints.
 pub(crate) fn may_be_of_store(line: &str) -> bool {
-    begins_rust_panic(line) || line.contains("<Fatal>")
+    begins_rust_panic(line) || line.contains("<Fatal>") || line.contains("<Error>")
 }
 
 /// Whether a program's own output begins with these words. A collector of logs, such as journald,
@@ -61,16 +62,11 @@ pub(crate) fn reports_no_space(line: &str) -> bool {
     line.contains("o space left on device")
 }
 
-/// Whether a line has the error of a query for which a TiFlash learner did not catch up in time.
-/// TiDB logs it, and passes it on to its client. TiFlash: `addRegionWaitIndexTimeout`.
-pub(crate) fn is_tiflash_read_timeout(line: &LogLine<'_>) -> bool {
-    const WORDS: &str = "Region unavailable, region_id=";
-    if !line.text.contains(WORDS) {
-        return false;
-    }
-    // Beside an error field, the line may have a user's statement.
-    let error = line.error_field().unwrap_or(&line.text);
-    error.contains(WORDS) && error.contains(" wait_index=")
+/// Whether a message says that a store was told to stop. TiKV: `signal_handler.rs`. TiFlash:
+/// `BaseDaemon::handleSignal`.
+pub(crate) fn is_stop_signal(message: &str) -> bool {
+    message.starts_with("receive signal ")
+        || without_logger_name(message).starts_with("Received termination signal")
 }
 
 /// Whether a message shows that PD or TiDB has started. PD: `server.go:leaderLoop`,
@@ -80,7 +76,9 @@ pub(crate) fn is_pd_or_tidb_ready(message: &str) -> bool {
         "PD leader is ready to serve",
         "PD cluster leader is ready to serve",
         "API Service leader is ready to serve",
+        "API service leader is ready to serve",
         "start to watch pd leader",
+        "start watch leader",
         "server is running MySQL protocol",
     ];
     messages.iter().any(|ready| message.starts_with(ready))

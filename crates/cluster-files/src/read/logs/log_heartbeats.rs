@@ -11,7 +11,7 @@ use sim::health::log::QUIET_MS;
 use super::log::MAX_SUBJECTS;
 use super::log_counts::MatchingLines;
 use super::log_details::number_field;
-use super::log_errors::is_fatal;
+use super::log_errors::{is_fatal, is_stop_signal};
 use super::log_line::LogLine;
 use crate::LogMessage;
 
@@ -19,9 +19,7 @@ use crate::LogMessage;
 const MESSAGES_WITH_OWN_ID: [&str; 4] =
     ["start store", "broadcasting unreachable", "replicate peer", "insert new region"];
 
-/// The messages that show that the process which wrote the earlier lines ends, or has ended.
-const PROCESS_END_MESSAGES: [&str; 3] =
-    ["receive signal 15", "receive signal 2,", "Welcome to TiKV"];
+pub(crate) const FAILED_HEARTBEAT: &str = "store heartbeat failed";
 
 /// The failed heartbeats of the processes that still run at the current line of one log.
 #[derive(Default)]
@@ -29,32 +27,57 @@ pub(crate) struct FailedHeartbeats {
     writer: Option<StoreId>,
     last_ms: Option<u64>,
     lines: BTreeMap<StoreId, MatchingLines>,
+    /// Whether PD has refused the writer's last heartbeat as that of a Tombstone.
+    is_tombstone: bool,
+    /// The store and the line of a Tombstone's stop, unless there is a later sign of life.
+    stop: Option<(StoreId, MatchingLines)>,
 }
 
 impl FailedHeartbeats {
-    /// Reads a line of TiKV, which begins with this `message`.
-    pub(crate) fn handle_line(&mut self, message: &str, line: &LogLine<'_>) {
+    /// Reads a line of TiKV, which begins with this `message`. Returns whether it has a meaning here.
+    pub(crate) fn handle_line(&mut self, message: &str, line: &LogLine<'_>) -> bool {
         // Where the logs of several stores were joined, the time jumps back.
         if line.time_ms.zip(self.last_ms).is_some_and(|(time, last)| time + QUIET_MS < last) {
             self.writer = None;
+            self.is_tombstone = false;
         }
         self.last_ms = line.time_ms.or(self.last_ms);
 
         let starts_with = |prefix: &str| message.starts_with(prefix);
-        if starts_with("store heartbeat failed") {
+        if starts_with(FAILED_HEARTBEAT) {
             self.add(line);
-        } else if PROCESS_END_MESSAGES.into_iter().any(starts_with) || is_fatal(line) {
-            self.lines.remove(&self.writer.take().unwrap_or(UNNAMED_STORE));
+        } else if is_stop_signal(message) {
+            if self.is_tombstone {
+                let mut lines = MatchingLines::default();
+                lines.add(line.time_ms, None);
+                self.stop = Some((self.writer.unwrap_or(UNNAMED_STORE), lines));
+            }
+            self.end_process();
+        } else if starts_with("Welcome to TiKV") {
+            self.stop = None;
+            self.end_process();
+        } else if is_fatal(line) {
+            self.end_process();
         } else if MESSAGES_WITH_OWN_ID.into_iter().any(starts_with)
             && let Some(id) = number_field(&line.text, "store_id")
         {
             self.name_writer(StoreId(id));
+        } else {
+            return false;
         }
+        true
+    }
+
+    fn end_process(&mut self) {
+        self.lines.remove(&self.writer.take().unwrap_or(UNNAMED_STORE));
+        self.is_tombstone = false;
     }
 
     fn add(&mut self, line: &LogLine<'_>) {
+        self.stop = None;
+        self.is_tombstone = line.text.contains("store is tombstone");
         // Without the store's ID, only a refusal as a Tombstone narrows down whose log this is.
-        let identifies_writer = self.writer.is_some() || line.text.contains("store is tombstone");
+        let identifies_writer = self.writer.is_some() || self.is_tombstone;
         if identifies_writer && self.lines.len() < MAX_SUBJECTS {
             let store = self.writer.unwrap_or(UNNAMED_STORE);
             self.lines.entry(store).or_default().add(line.time_ms, None);
@@ -71,6 +94,8 @@ impl FailedHeartbeats {
     }
 
     pub(crate) fn into_messages(self) -> impl Iterator<Item = (LogMessage, MatchingLines)> {
-        self.lines.into_iter().map(|(store, lines)| (LogMessage::HeartbeatFailed(store), lines))
+        let failures = self.lines.into_iter();
+        let stop = self.stop.map(|(store, lines)| (LogMessage::TombstoneStopped(store), lines));
+        failures.map(|(store, lines)| (LogMessage::HeartbeatFailed(store), lines)).chain(stop)
     }
 }

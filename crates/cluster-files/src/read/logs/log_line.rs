@@ -55,10 +55,15 @@ impl<'a> LogLine<'a> {
         } else if let Some((level, level_end)) = find_level(&line.text) {
             // `[TIME] [LEVEL] [SOURCE] [MESSAGE]`.
             let (header, rest) = line.text.split_at(level_end);
-            let message = rest.strip_prefix("] [").and_then(|rest| rest.split_once("] ["));
+            let source = rest.strip_prefix("] [").and_then(|rest| rest.split_once("] ["));
+            // TiFlash's old format is `TIME [ THREAD ] <Level> MESSAGE`.
+            let old_message = rest.strip_prefix("> ").filter(|_| header.contains(" ] <"));
+            let message = source.map(|(_source, message)| message).or(old_message);
             line.level = Some(level);
-            line.message_start = message.map(|(_source, rest)| line.text.len() - rest.len());
+            line.message_start = message.map(|message| line.text.len() - message.len());
             line.time_ms = parse_time_ms(header);
+        } else if let Some(message) = message_after_source(&line.text) {
+            line.message_start = Some(line.text.len() - message.len());
         }
         line
     }
@@ -74,7 +79,7 @@ impl<'a> LogLine<'a> {
         (!["", "null", "<nil>", "None"].contains(&value)).then_some(value)
     }
 
-    fn field(&self, name: &str) -> Option<&str> {
+    pub(crate) fn field(&self, name: &str) -> Option<&str> {
         Some(&self.text[find_field(&self.text, name)?])
     }
 
@@ -142,6 +147,14 @@ fn find_level(line: &str) -> Option<(LogLevel, usize)> {
         return Some((own_level, end + length));
     }
     Some((level, end))
+}
+
+/// The message of a line that was copied from its source file on: `[server.go:12] [MESSAGE]`.
+pub(crate) fn message_after_source(line: &str) -> Option<&str> {
+    let (source, message) = line.trim_start().strip_prefix('[')?.split_once("] [")?;
+    let (file, number) = source.split_once(':')?;
+    let is_source_file = [".rs", ".go", ".cpp"].iter().any(|ending| file.ends_with(ending));
+    (is_source_file && number.parse::<u32>().is_ok()).then_some(message)
 }
 
 /// Finds the level in the format of TiKV before 3.0: `TIME INFO store.rs:1006: MESSAGE`.

@@ -17,8 +17,9 @@ const ERROR_LOG_NAMES: [(&str, &str); 3] =
 
 /// The results of one log.
 pub(crate) struct ScannedLog {
-    file: String,
-    /// Its file, followed by its source if the file has several logs.
+    /// Several if the log was rotated, the newest last.
+    files: Vec<String>,
+    /// Its newest file, followed by its source if the file has several logs.
     path: String,
     is_log: bool,
     is_tikv_pd_or_tidb: bool,
@@ -32,10 +33,11 @@ pub(crate) struct ScannedLog {
 }
 
 impl ScannedLog {
-    pub(crate) fn new(file: &str, source: &str, mut scanner: LogScanner) -> ScannedLog {
+    pub(crate) fn new(files: Vec<String>, path: String, mut scanner: LogScanner) -> ScannedLog {
+        let file = &files.last().expect("a log has a file").clone();
         ScannedLog {
-            file: file.to_owned(),
-            path: if source.is_empty() { file.to_owned() } else { format!("{file}/{source}") },
+            files,
+            path,
             is_log: scanner.is_log(),
             is_tikv_pd_or_tidb: scanner.has_database_line,
             has_tikv_line: scanner.has_tikv_line,
@@ -85,12 +87,13 @@ pub(crate) fn add_logs(snapshot: &mut Snapshot, logs: &[ScannedLog]) {
         }
 
         if log.is_log {
-            snapshot.log_paths.insert(log.file.clone());
+            snapshot.log_paths.extend(log.files.iter().cloned());
         }
-        snapshot.logs_read += usize::from(log.is_tikv_pd_or_tidb);
-        snapshot.pd_or_tidb_logs += usize::from(log.is_tikv_pd_or_tidb && !log.has_tikv_line);
-        snapshot.other_logs_read += usize::from(log.is_log && !log.is_tikv_pd_or_tidb);
-        snapshot.quiet_logs += usize::from(log.is_log && log.matches.is_empty());
+        let files_if = |condition: bool| if condition { log.files.len() } else { 0 };
+        snapshot.logs_read += files_if(log.is_tikv_pd_or_tidb);
+        snapshot.pd_or_tidb_logs += files_if(log.is_tikv_pd_or_tidb && !log.has_tikv_line);
+        snapshot.other_logs_read += files_if(log.is_log && !log.is_tikv_pd_or_tidb);
+        snapshot.quiet_logs += files_if(log.is_log && log.matches.is_empty());
         snapshot.last_errors.extend(log.last_error.clone());
         snapshot.log_matches.extend(matches);
     }

@@ -1,27 +1,40 @@
 //! Keeps apart the logs of several nodes in one file, so that the start of one node does not clear
-//! the crash of another. A *source* is a file that a header of `tail` names, or a container that
-//! `kubectl logs --prefix` names.
+//! the crash of another. A *source* is a file that `tail` or `grep` names, a host that
+//! `tiup cluster exec` names, or a container that `kubectl logs --prefix` names.
 
 use std::collections::BTreeMap;
 
-use super::log::LogScanner;
-use super::log_merge::ScannedLog;
+use super::log::{LineUse, LogScanner};
+use super::log_copy::LogCopy;
+use super::log_line::LogLine;
+use crate::read::ContentKind;
+use crate::read::origin::is_command;
 use crate::read::syntax::line::split_pod_prefix;
 
-/// A scanner for each source in one file.
+/// The lines of one source.
+#[derive(Default)]
+pub(crate) struct SourceLog {
+    pub(crate) file: String,
+    /// The file, followed by the source if the file names one.
+    pub(crate) path: String,
+    /// It has seen the lines in the order of the file.
+    pub(crate) scanner: LogScanner,
+    pub(crate) copy: LogCopy,
+}
+
+/// The log of each source in one file.
 #[derive(Default)]
 pub(crate) struct LogSources {
     /// Empty until a line names a source.
     current_name: String,
-    current: LogScanner,
-    others: BTreeMap<String, LogScanner>,
+    current: SourceLog,
+    others: BTreeMap<String, SourceLog>,
 }
 
 impl LogSources {
     /// Switches to the source that the line names, if any.
     pub(crate) fn track_source(&mut self, line: &str) {
-        let header = || line.trim().strip_prefix("==> ")?.strip_suffix(" <==");
-        let Some(name) = split_pod_prefix(line).map(|(pod, _)| pod).or_else(header) else { return };
+        let Some(name) = source_name(line) else { return };
         if name == self.current_name {
             return;
         }
@@ -32,8 +45,31 @@ impl LogSources {
         self.others.insert(previous_name, previous);
     }
 
+    /// Handles a line that is neither JSON data nor a table row, and returns whether it was
+    /// understood. `copy_bytes` is the memory that the copies of all logs take.
+    pub(crate) fn handle_line(
+        &mut self,
+        kind: ContentKind,
+        text: &str,
+        file: &str,
+        copy_bytes: &mut usize,
+    ) -> bool {
+        let SourceLog { scanner, copy, .. } = &mut self.current;
+        let line = LogLine::parse(text);
+        if scanner.handle_unordered_line(&line, text) {
+            return true;
+        }
+        let line_use = scanner.scan_line(kind, &line, file);
+        if line_use != LineUse::Unknown || line.level.is_some() {
+            copy.push(kind, text, line.time_ms, line_use == LineUse::Routine, copy_bytes);
+        } else if kind == ContentKind::Text && is_command(text) {
+            copy.add_command();
+        }
+        line_use != LineUse::Unknown
+    }
+
     pub(crate) fn current(&mut self) -> &mut LogScanner {
-        &mut self.current
+        &mut self.current.scanner
     }
 
     pub(crate) fn has_log(&self) -> bool {
@@ -45,12 +81,33 @@ impl LogSources {
     }
 
     fn scanners(&self) -> impl Iterator<Item = &LogScanner> {
-        self.others.values().chain([&self.current])
+        self.others.values().chain([&self.current]).map(|log| &log.scanner)
     }
 
     /// Each source as a log of its own.
-    pub(crate) fn finish(self, file: &str) -> impl Iterator<Item = ScannedLog> {
-        let sources = self.others.into_iter().chain([(self.current_name, self.current)]);
-        sources.map(move |(source, scanner)| ScannedLog::new(file, &source, scanner))
+    pub(crate) fn finish(self, file: &str, copy_bytes: &mut usize) -> Vec<SourceLog> {
+        let mut logs = Vec::new();
+        for (source, mut log) in self.others.into_iter().chain([(self.current_name, self.current)])
+        {
+            log.file = file.to_owned();
+            log.path = if source.is_empty() { file.to_owned() } else { format!("{file}/{source}") };
+            log.copy.close(copy_bytes);
+            logs.push(log);
+        }
+        logs
     }
+}
+
+fn source_name(line: &str) -> Option<&str> {
+    let of_tail = || line.trim().strip_prefix("==> ")?.strip_suffix(" <==");
+    let of_tiup = || line.trim().strip_prefix("Outputs of ")?.rsplit_once(" on ").map(|it| it.1);
+    let of_grep = || {
+        let (path, rest) = line.split_at(line.find(['[', '{', ' '])?);
+        // With `-n`, the number of the line follows the file's name.
+        let path = path.strip_suffix(':')?;
+        let numbered = path.rsplit_once(':').filter(|(_, number)| number.parse::<u64>().is_ok());
+        let path = numbered.map_or(path, |(path, _)| path);
+        (path.contains(".log") && !rest.starts_with(' ')).then_some(path)
+    };
+    split_pod_prefix(line).map(|(pod, _)| pod).or_else(of_tail).or_else(of_tiup).or_else(of_grep)
 }

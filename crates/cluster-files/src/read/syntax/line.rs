@@ -2,7 +2,7 @@
 
 use crate::read::ContentKind;
 use crate::read::logs::log_errors::{begins_panic, is_fatal};
-use crate::read::logs::log_line::{LogLine, find_bare_level};
+use crate::read::logs::log_line::{LogLine, find_bare_level, message_after_source};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum LineKind {
@@ -94,7 +94,7 @@ fn find_embedded_value(line: &[u8]) -> Option<LineKind> {
 }
 
 /// The program whose log this line is from, or `None` if it is not a log line. A log line has a
-/// level in brackets, begins with a date, or is a JSON object that names its caller.
+/// level in brackets, begins with a date or a source file, or is a JSON object that names its caller.
 fn log_kind(text: &str) -> Option<ContentKind> {
     if begins_panic(text) {
         return Some(ContentKind::Log);
@@ -114,7 +114,8 @@ fn log_kind(text: &str) -> Option<ContentKind> {
     let has_level = levels.iter().any(|level| text.contains(level))
         || find_bare_level(text).is_some()
         || is_fatal(&LogLine::parse(text));
-    if !has_caller && !has_level && !starts_with_date(text) {
+    let has_source = has_caller || message_after_source(text).is_some();
+    if !has_source && !has_level && !starts_with_date(text) {
         return None;
     }
 
@@ -140,10 +141,11 @@ pub(crate) fn split_pod_prefix(line: &str) -> Option<(&str, &str)> {
     line.strip_prefix("[pod/")?.split_once("] ")
 }
 
-/// Whether a line begins with a year and a month, such as `2025/05/`.
+/// Whether a line begins with a year and a month, such as `2025/05/`. TiFlash's old format has
+/// `2025.05.`, as other files may have too.
 fn starts_with_date(text: &str) -> bool {
     let pattern = text.bytes().take(8).map(|byte| if byte.is_ascii_digit() { b'0' } else { byte });
-    pattern.eq(*b"0000/00/")
+    pattern.clone().eq(*b"0000/00/") || (pattern.eq(*b"0000.00.") && text.contains(" ] <"))
 }
 
 /// Removes the ANSI escape codes that colour a prompt or a status of TiUP. Each runs from the

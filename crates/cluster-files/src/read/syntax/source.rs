@@ -116,6 +116,12 @@ impl ByteSource<'_> {
         ahead.split(|byte| *byte == b'\n').nth(1).unwrap_or_default()
     }
 
+    /// Up to `length` bytes of the unread input, without consuming them.
+    pub(crate) fn peek_bytes(&mut self, length: usize) -> &[u8] {
+        while self.end - self.position < length && self.refill() {}
+        &self.buffer[self.position..self.end.min(self.position + length)]
+    }
+
     /// Whether the unread input begins with `text`.
     pub(crate) fn is_next(&mut self, text: &[u8]) -> bool {
         while self.end - self.position < text.len() && self.refill() {}

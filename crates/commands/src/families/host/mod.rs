@@ -229,6 +229,14 @@ fn parse_remote(hosts: HostSelector, line: Word<'_>) -> Result<Request, ParseErr
         Request::Command(_) | Request::Wait(_) => return Ok(request),
     };
     *target = hosts;
+
+    // On several hosts, a pipe within the command differs from one behind it.
+    if let Request::Query(Query::Piped(source, filters)) = &request
+        && let Query::Host(hosts @ HostSelector::Exec(_), query) = &**source
+    {
+        let piped = HostQuery::Piped(Box::new(query.clone()), filters.clone());
+        return Ok(Request::Query(Query::Host(hosts.clone(), piped)));
+    }
     Ok(request)
 }
 

@@ -12,10 +12,11 @@ use crate::cure::deploy::{DeployTask, is_kubernetes};
 use crate::cure::drafts::{CureDraft, CureKind};
 use crate::cure::note::{NoteValue, note};
 use crate::cure::region_list::RegionCondition;
-use crate::facts::given_up::{find_logged, log_of_running_store};
+use crate::facts::given_up::find_logged;
 use crate::facts::last_copies::last_copy_risk;
 use crate::facts::regions_on;
 use crate::facts::stop_harm::has_healthy_majority;
+use crate::facts::tombstone_logs::log_of_running_store;
 use crate::findings::regions::replicas;
 use crate::findings::{Cause, ExplainContext, Explanation, Prognosis};
 use crate::recovery::give_up;
@@ -43,6 +44,9 @@ pub(crate) fn explain_running_stores(
         if !explanation.causes.contains(&cause) {
             explanation.causes.push(cause);
         }
+    }
+    if stores.iter().any(|id| !facts.given_up_stores.contains(id)) {
+        explanation.causes.push(Cause::RunsWithoutNode);
     }
     if stores.iter().any(|id| log_as_only_evidence(context, *id).is_some()) {
         explanation.causes.push(Cause::RecoveryOnlyLogged);

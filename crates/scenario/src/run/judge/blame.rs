@@ -146,7 +146,9 @@ impl Run {
                 observed.watch_of(rule)?.request_that_removed(cluster, &observed.commands)
             }
             Harm::FewReplicasConfigured(rule) => observed.watch_of(rule)?.last_request_with_enough,
-            Harm::StoppedStore(store) => cause_of(&|kind| *kind == E::StoreStopped(*store)),
+            Harm::StoppedStore(store) => {
+                cause_of(&|kind| matches!(kind, E::StoreStopped(id, _) if id == store))
+            }
             Harm::StoppedWrites => cause_of(&|kind| {
                 matches!(kind, E::Commanded(Command::SetLoad { writes_per_minute: 0, .. }))
             }),

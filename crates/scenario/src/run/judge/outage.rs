@@ -276,7 +276,7 @@ fn disruption_by_event(cluster: &Cluster, region: &Region, event: &Event) -> Opt
 
     match &event.kind {
         // A voter's store has stopped, and either is still out or did so recently.
-        E::StoreStopped(store) | E::StorePaused(store) | E::StorePanicked { store, .. }
+        E::StoreStopped(store, _) | E::StorePaused(store) | E::StorePanicked { store, .. }
             if voters.contains(store) && (is_recent || !is_working(cluster, *store)) =>
         {
             if has_working_majority(cluster, region) {

@@ -37,7 +37,7 @@ impl EventKind {
         match self {
             E::StoreReplaced { store, .. } => Some(EventSubject::Process(*store)),
             E::StoreStarted(store)
-            | E::StoreStopped(store)
+            | E::StoreStopped(store, _)
             | E::StorePaused(store)
             | E::StoreWaitsForPd(store)
             | E::StoreResumed(store)

@@ -92,7 +92,7 @@ pub enum EventKind {
         is_tombstone: bool,
     },
     /// A store's process ended; its memory is gone.
-    StoreStopped(StoreId),
+    StoreStopped(StoreId, StopKind),
     /// A store's process panicked, as TiKV does, because a leader contradicts entries that the
     /// store's peer knows to be committed.
     StorePanicked {
@@ -416,6 +416,15 @@ pub enum EventKind {
     },
     /// An invariant does not hold: a defect of this program, shown rather than hidden.
     InvariantBroken(Violation),
+}
+
+/// How a store's process ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum StopKind {
+    /// It was told to stop, and has logged that.
+    Signal,
+    /// It crashed, or was killed.
+    Abrupt,
 }
 
 /// Why a peer was destroyed.

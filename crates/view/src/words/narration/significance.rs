@@ -73,7 +73,7 @@ pub fn significance(kind: &E) -> Significance {
     match kind {
         E::Commanded(_)
         | E::TiupEnded { error: None, .. }
-        | E::StoreStopped(_)
+        | E::StoreStopped(..)
         | E::StorePaused(_)
         | E::DiskUsageChanged { .. }
         | E::StoreWaitsForPd(_)

@@ -240,7 +240,7 @@ fn repeats_command(events: &[Event], index: usize) -> bool {
     let is_about_store = matches!(
         effect.kind,
         EventKind::StoreStarted(_)
-            | EventKind::StoreStopped(_)
+            | EventKind::StoreStopped(..)
             | EventKind::StorePaused(_)
             | EventKind::StoreWaitsForPd(_)
             | EventKind::StoreStartFailed { .. }
