@@ -341,10 +341,17 @@ fn every_command_of_the_help_is_known() {
     }
 }
 
+/// `help TOPIC` in a release that has every command.
+fn help_on(topic: &str) -> String {
+    let recovery_abort = sim::release::RecoveryAbort::Offered;
+    let behaviors = sim::ReleaseBehaviors { recovery_abort, ..sim::Release::V8_5_8.behaviors() };
+    commands::help_on(topic, &behaviors, text::Lang::En)
+}
+
 #[test]
 fn help_is_short_and_tells_real_commands_from_those_of_the_simulator() {
     let answer = |line: &str| match parse(line) {
-        Ok(Request::Query(Query::HelpOn(topic))) => commands::help_on(&topic, text::Lang::En),
+        Ok(Request::Query(Query::HelpOn(topic))) => help_on(&topic),
         other => panic!("{line}: {other:?}"),
     };
     for lang in text::Lang::ALL {
@@ -373,8 +380,8 @@ fn only_a_line_for_pd_ctl_is_answered_as_by_pd_ctl() {
 #[test]
 fn commands_for_tests_are_read_but_not_suggested() {
     assert!(parse("tikv-test put 1").is_ok());
-    assert!(commands::help_on("drop", text::Lang::En).contains("MsgSnapshot"));
-    assert!(!commands::help_on("all", text::Lang::En).contains("tikv-test"));
+    assert!(help_on("drop").contains("MsgSnapshot"));
+    assert!(!help_on("all").contains("tikv-test"));
     assert!(!parse("tikv-tes").expect_err("it is no command").to_string().contains("tikv-test"));
 }
 

@@ -1,7 +1,9 @@
 //! `help`: a short overview by tool, and the commands that match some words.
 
+use sim::ReleaseBehaviors;
 use text::{Lang, text};
 
+use crate::families::pd::recovery;
 use crate::grammar::syntax::{CommandTool, Syntax};
 use crate::line::catalog::syntaxes;
 use crate::line::help_topic::commands_matching;
@@ -47,9 +49,15 @@ fn first_words(tool: CommandTool) -> String {
     first_words.join(", ")
 }
 
-/// The text of `help WORDS`: the usage and the effect of each command, the real ones first.
-pub fn help_on(topic: &str, lang: Lang) -> String {
-    let commands = commands_matching(topic);
+/// The text of `help WORDS`: the usage and the effect of each command, the real ones first. It
+/// offers no command of unsafe recovery that the release with these `behaviors` lacks.
+pub fn help_on(topic: &str, behaviors: &ReleaseBehaviors, lang: Lang) -> String {
+    let mut commands = commands_matching(topic);
+    commands.retain(|syntax| !recovery::is_missing_from(syntax, behaviors));
+    if commands.is_empty() {
+        return text!(lang, "help-not-in-release");
+    }
+
     let takes_message = commands.iter().any(|syntax| syntax.usage().contains("[MSG]"));
     let (simulated, real): (Vec<&Syntax>, _) =
         commands.into_iter().partition(|syntax| syntax.tool() == CommandTool::Simulator);

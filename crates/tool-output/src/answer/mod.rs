@@ -11,6 +11,7 @@
 mod advice;
 mod config;
 mod faults;
+mod help;
 mod members;
 mod host;
 mod host_files;
@@ -204,8 +205,8 @@ pub fn query(cluster: &Cluster, request: &Query, lang: Lang) -> Result<String, S
         Query::PdMetrics => metrics(cluster),
         Query::ReplicationStatus => replication_status(cluster),
         Query::Metrics(store) => store_metrics::text(cluster, *store, lang)?,
-        Query::Help => commands::help(lang),
-        Query::HelpOn(topic) => commands::help_on(topic, lang),
+        Query::Help => help::answer(cluster, None, lang),
+        Query::HelpOn(topic) => help::answer(cluster, Some(topic), lang),
     })
 }
 

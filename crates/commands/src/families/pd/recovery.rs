@@ -4,7 +4,8 @@
 
 use sim::ids::SECOND;
 use sim::limits::MAX_SPAN_MS;
-use sim::{PdCommand, RecoveryOptions, StoreId};
+use sim::release::{FailedStoresFrom, OnlineRecovery, RecoveryAbort};
+use sim::{PdCommand, RecoveryOptions, ReleaseBehaviors, StoreId};
 
 use crate::families::pd::operands::{expect_no_more, go_number};
 use crate::grammar::menu_item::{MenuGroup, MenuItemSpec, MenuKind, offer, run, show};
@@ -51,6 +52,16 @@ pub(crate) const OFFERS: &[MenuItemSpec] = &[
     offer(&[MenuKind::Pd], MenuGroup::Inspect, "command-recovery-show", when::always,
         |_| show(Query::Recovery)),
 ];
+
+/// Whether `syntax` is a row of [`SYNTAX`] that a release with these behaviors refuses.
+pub(crate) fn is_missing_from(syntax: &Syntax, behaviors: &ReleaseBehaviors) -> bool {
+    let is_refused = match syntax.help {
+        "command-recover-auto" => behaviors.failed_stores_from == FailedStoresFrom::Command,
+        "command-recovery-abort" => behaviors.recovery_abort == RecoveryAbort::Absent,
+        _ => behaviors.online_recovery != OnlineRecovery::Staged,
+    };
+    is_refused && SYNTAX.contains(syntax)
+}
 
 /// A menu's request to remove these stores. With none, it uses `--auto-detect`.
 fn recovery_request(stores: Vec<StoreId>) -> Option<Request> {
