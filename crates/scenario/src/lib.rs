@@ -63,8 +63,8 @@ pub use run::{
     Run, RunLimit, SimulatedCluster,
 };
 pub use run::{
-    AttemptSettler, Blame, Harm, PdSettings, StartMismatch, begins_repair, changes_cluster, holds,
-    measure_value,
+    AttemptSettler, Blame, Harm, Hazard, PdSettings, StartMismatch, begins_repair, changes_cluster,
+    holds, measure_value,
 };
 
 /// The start of the ID of each scenario that a search writes.

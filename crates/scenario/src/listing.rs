@@ -14,6 +14,8 @@ pub enum CommandLabel {
     Manual,
     /// The command causes the failure against which a prevention is tested.
     TestOutage,
+    /// The command only looks, and its error is the finding, as when `ssh` reaches no lost host.
+    FailingQuery,
     /// These releases refuse the command. Empty means all of the scenario's.
     Refused(Vec<Release>),
 }
@@ -24,6 +26,7 @@ impl CommandLabel {
         match self {
             CommandLabel::Manual => text!(lang, "story-not-simulated"),
             CommandLabel::TestOutage => text!(lang, "story-test-outage"),
+            CommandLabel::FailingQuery => text!(lang, "lesson-failing-query"),
             CommandLabel::Refused(releases) if releases.is_empty() => text!(lang, "story-refused"),
             CommandLabel::Refused(releases) => {
                 let names: Vec<String> = releases.iter().map(Release::to_string).collect();
@@ -47,7 +50,10 @@ impl LabelledCommand {
     /// commands. So the label is a comment, and so is a command that must not be typed.
     pub fn text(&self, lang: Lang) -> String {
         let Some(label) = &self.label else { return self.command.clone() };
-        let prefix = if *label == CommandLabel::Manual { "" } else { "# " };
+        let prefix = match label {
+            CommandLabel::Manual | CommandLabel::FailingQuery => "",
+            CommandLabel::TestOutage | CommandLabel::Refused(_) => "# ",
+        };
         format!("# {}\n{prefix}{}", label.text(lang), self.command)
     }
 }
@@ -115,5 +121,8 @@ fn may_start(line: &StepLine, stores: &[StoreId]) -> bool {
 fn expected_refusal(line: &StepLine) -> Option<CommandLabel> {
     let mut checks = line.checks.iter();
     let check = checks.find(|check| check.holds && matches!(check.claim, Claim::Refused(_)))?;
+    if matches!(line.request, Request::Query(_)) && check.releases.is_empty() {
+        return Some(CommandLabel::FailingQuery);
+    }
     Some(CommandLabel::Refused(check.releases.clone()))
 }

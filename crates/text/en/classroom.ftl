@@ -90,6 +90,7 @@ lesson-played = The solution was played for you. Go back to the start to solve i
 lesson-reveal = Show the picture
 lesson-how-blind = A real cluster has no picture. Use the console, the logs and the monitoring. The picture returns when you are done.
 lesson-lost-for-good = This attempt can no longer succeed. Go back to the start.
+lesson-lost-and-explained = This attempt can no longer succeed. Go back to the start. You now know the cause, so a solution counts as assisted.
 lesson-debrief = Debrief
 lesson-give-up = Stop, and show the debrief with the solution
 checklist-title = Before you give up a store
@@ -110,8 +111,9 @@ cards-warn-erase = Erases all such records, and may erase some even if it report
 cards-warn-prune = Deletes the data of the removed nodes. From TiUP 1.16.0 on, it also erases the records of all Tombstones, so do not run it while a given-up machine still has its data.
 cards-warn-force = Use `--force` only for a dead or given-up node, and first copy a disk that can still be read. It does not stop or wipe a machine that it cannot reach.
 cards-warn-start = Never start a node that a recovery has given up. Without `-N`, such nodes are included.
-lesson-assisted = You had seen the solution, so this counts as assisted.
+lesson-assisted = You had seen the solution or the cause, so this counts as assisted.
 lesson-solution = Show the solution
+lesson-failing-query = Expect an error from the next command.
 lesson-play-solution = Play it from the start
 
 ## Drills
@@ -143,27 +145,42 @@ oncall-give-up = Give up
 oncall-not-real = A real cluster has no such command. Use TiUP, pd-ctl, SQL or ssh, as you would on call.
 oncall-name-first = Name the cause in the ticket before you change the cluster. Until then, you can look, and try to start a node.
 oncall-no-heal = Tell the network team which links to repair. `heal 1 2,3,pd` repairs those between store 1 and stores 2, 3 and PD.
+oncall-judged = The debrief shows the run that was judged. To try something else, begin a new attempt.
 oncall-passed = Passed
 oncall-warned = Passed, with a warning
+oncall-passed-with-mistake = Passed, but not without mistakes
 oncall-assisted = Passed, but not on the first attempt
 oncall-failed = Not passed
 oncall-yours = Your commands
 oncall-useful = Useful
+oncall-precaution = Precaution
 oncall-needless = Needless
 oncall-mistake = Mistake
 oncall-correction = Correction
 oncall-harmful = Harmful
 oncall-refused = Refused
+oncall-precaution-why = The repair also works without it, but a known solution has it, and it did no harm.
+oncall-needless-why = A replay without it ended no worse.
+oncall-mistake-why = It did not help the repair, and had to be undone.
+oncall-correction-why = It was needed to undo an earlier mistake.
+oncall-caused-warning = It caused the warning above.
+oncall-tried-given-up = It tried to start a node that unsafe recovery had given up (store { $stores }). Such a node must never run again.
+oncall-removed-replicas = { $count ->
+    [one] It made PD remove working replicas, and left a Region with fewer than it needs.
+   *[other] It made PD remove working replicas, and left { $count } Regions with fewer than they need.
+}
 oncall-replay = Replay from { $time }
 oncall-named = You named the true cause
 oncall-what-happened = What had happened
 oncall-you = You
 oncall-known = Known solution
 oncall-other = Another solution
-oncall-repaired = The ticket is resolved, with no avoidable outage or loss
+oncall-repaired = The goals are met, and no rule was broken
 oncall-repaired-only = Not solved: the repair works, but the true cause was not named
 oncall-downtime = Downtime
 oncall-lost = Lost writes
+oncall-lost-unknown = unknown
+oncall-empty-regions = Regions recreated empty
 oncall-commands = Commands
 oncall-time = Time
 oncall-restart = Restart the drill
@@ -282,8 +299,3 @@ console-new-stores = { $count ->
    *[other] The cluster has { $count } new stores: { $stores }.
 }
 console-wait-unfinished = Not over yet. The next command ran at { $time }, during this wait.
-oncall-needless-why = It did not help the repair.
-oncall-mistake-why = It did not help the repair, and had to be undone.
-oncall-correction-why = It was needed to undo an earlier mistake.
-oncall-caused-warning = It caused the warning above.
-oncall-harmless = The result is the same without it. It did no harm, and may still be good practice.

@@ -167,7 +167,6 @@ fn a_command_that_had_to_be_undone_is_a_mistake() {
 
         let ratings: Vec<_> = commands.iter().map(|command| command.rating).collect();
         assert_eq!(ratings, [Needless, Mistake, Needless, Correction, Useful], "{lines}");
-        assert!(!commands[1].is_harmless && !commands[3].is_harmless, "{lines}");
     }
 }
 
@@ -185,24 +184,69 @@ fn one_command_can_undo_two_mistakes() {
 }
 
 #[test]
-fn a_needless_command_is_called_harmless_only_if_its_trial_shows_that() {
-    for (lines, is_harmless, has_warning) in [
-        ("tiup cluster start regionscope", true, false),
-        (NO_REPAIRS, false, true),
-        ("pd-ctl scheduler add evict-leader-scheduler 2", false, true),
-        ("tiup cluster stop regionscope -N pd-3:2379", false, false),
-        ("pd-ctl store delete 2", false, false),
+fn a_command_is_a_precaution_only_if_a_solution_has_it_and_its_trial_shows_no_harm() {
+    use CommandRating::{Needless, Precaution};
+    for (lines, has_warning) in [
+        ("tiup cluster start regionscope", false),
+        (NO_REPAIRS, true),
+        ("pd-ctl scheduler add evict-leader-scheduler 2", true),
+        ("tiup cluster stop regionscope -N pd-3:2379", false),
+        ("pd-ctl store delete 2", false),
+        // The second solution has it, but it costs a store.
+        ("tiup cluster scale-in regionscope -N tikv-1:20160", false),
     ] {
-        let run = played("slow-store", &format!("{EVICT} / wait 1m / {lines}"));
+        let run = played("slow-store", &format!("wait 1m / {EVICT} / wait 1m / {lines}"));
         assert_eq!(reason(&run), "", "{lines}");
 
         let commands = reviewed(&run);
-        assert!(commands.len() > 1, "{lines}");
-        for command in &commands[1..] {
-            let found = (command.rating, command.is_harmless, command.has_warning);
-            assert_eq!(found, (CommandRating::Needless, is_harmless, has_warning), "{lines}");
-        }
+        assert_eq!(
+            (commands[1].rating, commands[1].has_warning),
+            (Needless, has_warning),
+            "{lines}"
+        );
     }
+
+    // The solution stops both nodes with one command. To repeat it is no further precaution.
+    let stop = "tiup cluster stop regionscope -N";
+    let lines = format!(
+        "{stop} tikv-2:20160 / {stop} tikv-1:20160 / {stop} tikv-1:20160 \
+         / pd-ctl unsafe remove-failed-stores 2,1"
+    );
+    let commands = reviewed(&played("disks-lost", &lines));
+    let ratings: Vec<_> = commands.iter().map(|command| command.rating).collect();
+    assert_eq!(ratings, [Precaution, Precaution, Needless, CommandRating::Useful]);
+}
+
+#[test]
+fn a_scale_out_is_a_listed_mistake_by_the_content_of_its_file() {
+    let lower = "ALTER TABLE shop.orders SET TIFLASH REPLICA 1;";
+    let lines = format!(
+        "echo 'tikv_servers: [{{host: new-1}}]' > scale-out.yml \
+         / tiup cluster scale-out regionscope scale-out.yml / wait 1m / {lower}"
+    );
+
+    let commands = reviewed(&played("tiflash-count", &lines));
+
+    let ratings: Vec<_> = commands.iter().map(|command| command.rating).collect();
+    assert_eq!(ratings, [CommandRating::Needless, CommandRating::Mistake, CommandRating::Useful]);
+    assert_eq!(commands[1].reasons[0].en, "A TiKV store cannot take a TiFlash replica.");
+}
+
+#[test]
+fn removing_a_working_replica_is_a_mistake_and_moving_one_is_not() {
+    let mut run = played("pd-member-lost", "start pd 1");
+    let pd = run.clusters()[0].cluster.pd();
+    let on_store = pd.regions().find(|info| info.region.peer_on(sim::StoreId(2)).is_some());
+    let region = on_store.expect("the store has a replica").id();
+    enter(&mut run, &format!("pd-ctl operator add remove-peer {region} 2 / wait 3m"));
+    assert_eq!(reason(&run), "", "PD has replaced it");
+
+    let removal = &reviewed(&run)[1];
+    assert_eq!(removal.rating, CommandRating::Mistake);
+    assert!(removal.reasons[0].en.contains("left a Region with fewer"), "{removal:?}");
+
+    let moved = played("slow-store", "pd-ctl store delete 1");
+    assert_eq!(reviewed(&moved)[0].rating, CommandRating::Useful);
 }
 
 #[test]
@@ -243,6 +287,21 @@ mod slow {
             runs.push(run);
         }
         runs
+    }
+
+    #[test]
+    fn the_debrief_of_each_solution_finds_no_mistake_and_the_first_has_nothing_needless() {
+        use CommandRating::{Needless, Precaution, Useful};
+        for id in library::DRILLS {
+            let runs = play_solutions(&library::load(id).expect("it is listed"));
+            for (index, run) in runs.iter().enumerate() {
+                for command in reviewed(run) {
+                    let is_fine = matches!(command.rating, Useful | Precaution)
+                        || (index > 0 && command.rating == Needless);
+                    assert!(is_fine, "{id}: {command:?}");
+                }
+            }
+        }
     }
 
     #[test]

@@ -296,7 +296,7 @@ pub(super) fn reviewed(run: &Run) -> Vec<ReviewedCommand> {
     while !review.is_done() {
         review.work_slice();
     }
-    review.commands().to_vec()
+    review.commands()
 }
 
 #[test]

@@ -18,18 +18,17 @@ type Exception = (&'static str, &'static str, SafetyExcuse);
 
 const NEW_PD_LEADER: SafetyExcuse =
     FilesCannotTell("the new leader of PD has not heard from everyone");
+const MAY_HAVE_A_PROCESS: SafetyExcuse =
+    FilesCannotTell("no file shows that the silent stores have no process");
 
 const COURSE_EXCEPTIONS: &[Exception] = &[
     ("convergence", "tiup cluster scale-in", REMOVES_DEAD_NODE),
     ("unsafe-recovery", "pd-ctl unsafe remove-failed-stores", GIVES_UP_DATA),
-    (
-        "unsafe-recovery",
-        "tiup cluster stop",
-        FilesCannotTell("no file shows that the silent stores have no process"),
-    ),
+    ("unsafe-recovery", "tiup cluster stop", MAY_HAVE_A_PROCESS),
     ("game-day", "pd-ctl unsafe remove-failed-stores", GIVES_UP_DATA),
     ("game-day", "tiup cluster scale-in", REMOVES_DEAD_NODE),
     ("drill-disks-lost", "pd-ctl unsafe remove-failed-stores", GIVES_UP_DATA),
+    ("drill-disks-lost", "tiup cluster stop", MAY_HAVE_A_PROCESS),
     (
         "scale-in",
         "tiup cluster scale-in",

@@ -19,6 +19,8 @@
 
 mod ending;
 mod key;
+mod matching;
+mod rating;
 mod review;
 
 use scenario::{Attempt, Run, Scenario, Text, library};
@@ -26,7 +28,8 @@ use scenario::{Attempt, Run, Scenario, Text, library};
 use crate::check::play_as_attempt;
 use crate::verdict::{diagnosis_failure, repair_failure, repair_warning};
 pub use key::{DrillKey, FINAL_DRILLS};
-pub use review::{CommandRating, DrillReview, ReviewedCommand};
+pub use rating::{CommandRating, ReviewedCommand};
+pub use review::DrillReview;
 
 /// A cluster with a hidden fault. The scenario's ID, title and steps give the fault away.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -73,15 +76,22 @@ pub struct RepairScore {
     pub command_count: usize,
     /// The time in which some table was not writable.
     pub downtime_ms: u64,
-    pub lost_writes: u64,
-    /// The time until the goals were reached.
-    pub elapsed_ms: u64,
+    /// `None` if a Region was created empty: nobody can count the writes that it had.
+    pub lost_writes: Option<u64>,
+    pub empty_region_count: usize,
+    /// The time until the goals were reached. `None` if they were not, or only with harm.
+    pub elapsed_ms: Option<u64>,
 }
 
 impl From<Attempt> for RepairScore {
     fn from(attempt: Attempt) -> RepairScore {
-        let Attempt { command_count: commands, downtime_ms, lost_writes, elapsed_ms, .. } = attempt;
-        RepairScore { command_count: commands, downtime_ms, lost_writes, elapsed_ms }
+        RepairScore {
+            command_count: attempt.command_count,
+            downtime_ms: attempt.downtime_ms,
+            lost_writes: (attempt.empty_region_count == 0).then_some(attempt.lost_writes),
+            empty_region_count: attempt.empty_region_count,
+            elapsed_ms: attempt.is_met().then_some(attempt.elapsed_ms),
+        }
     }
 }
 

@@ -30,7 +30,8 @@ pub use commands::{ConsoleOutcome, holds, measure_value};
 use commands::{ParseError, Problem, Request, Wait};
 use judge::JudgeState;
 pub use judge::{
-    Attempt, AttemptSettler, Blame, Harm, PdSettings, StartMismatch, begins_repair, changes_cluster,
+    Attempt, AttemptSettler, Blame, Harm, Hazard, PdSettings, StartMismatch, begins_repair,
+    changes_cluster,
 };
 pub use limit::RunLimit;
 use record::{ClusterConfig, RecordedInput, RunInput, RunRecord};
@@ -802,7 +803,7 @@ impl Run {
 
         match &request {
             Request::Command(command) => {
-                self.notify_judge_of_command(origin);
+                self.notify_judge_of_command(origin, command);
                 for (index, simulated) in self.clusters.iter_mut().enumerate() {
                     if target.includes(index) {
                         outcomes[index] = Some(simulated.apply(command));

@@ -16,13 +16,15 @@ use crate::model::messages::Msg;
 pub(super) fn debrief(model: &Model, state: &DebriefState, send: &Callback<Msg>) -> Html {
     let DebriefState { result: debrief, review, .. } = state;
     let lang = model.choices.lang;
+    let commands = review.commands();
+    let has_mistake = commands.iter().any(|command| command.rating == CommandRating::Mistake);
     html! {
         <>
-            { verdict_with_reasons(model, debrief) }
-            if !review.commands().is_empty() {
+            { verdict_with_reasons(model, debrief, has_mistake) }
+            if !commands.is_empty() {
                 <h2>{ lang.text("oncall-yours") }</h2>
                 <ol class="reviewed" data-testid="reviewed">
-                    { for review.commands().iter().map(|command| {
+                    { for commands.iter().map(|command| {
                         reviewed_command(model, command, debrief, review.is_done(), send)
                     }) }
                 </ol>
@@ -48,13 +50,14 @@ pub(super) fn debrief(model: &Model, state: &DebriefState, send: &Callback<Msg>)
 
 /// Whether the student has passed, followed by a line about naming a drill's cause, a line about
 /// the repair, and the warning if there is one.
-fn verdict_with_reasons(model: &Model, debrief: &Debrief) -> Html {
+fn verdict_with_reasons(model: &Model, debrief: &Debrief, has_mistake: bool) -> Html {
     let lang = model.choices.lang;
     let is_assisted = model.choices.classroom.is_assisted(&model.choices.exercise);
     let is_drill = model.choices.classroom.drill().is_some();
-    // A pass has the style of success ("met") only if it needed no help and earned no warning.
+    // A pass has the style of success ("met") only without help, warnings and mistakes.
     let (class, verdict_key) = match (debrief.is_passed(), is_assisted) {
         (true, false) if debrief.warning.is_some() => ("open", "oncall-warned"),
+        (true, false) if has_mistake => ("open", "oncall-passed-with-mistake"),
         (true, false) => ("met", "oncall-passed"),
         (true, true) if is_drill => ("open", "oncall-assisted"),
         (true, true) => ("open", "overview-assisted"),
@@ -87,7 +90,7 @@ fn verdict_with_reasons(model: &Model, debrief: &Debrief) -> Html {
     }
 }
 
-/// A command of the student's with its rating and harms, and a button that replays the run from
+/// A command of the student's with its rating and reasons, and a button that replays the run from
 /// there. `is_review_done` is false while commands are still being rated.
 fn reviewed_command(
     model: &Model,
@@ -99,6 +102,7 @@ fn reviewed_command(
     let lang = model.choices.lang;
     let (class, rating_key) = match command.rating {
         CommandRating::Useful => ("met", "oncall-useful"),
+        CommandRating::Precaution => ("met", "oncall-precaution"),
         CommandRating::Needless => ("mute", "oncall-needless"),
         CommandRating::Mistake => ("bad", "oncall-mistake"),
         CommandRating::Correction => ("met", "oncall-correction"),
@@ -108,7 +112,9 @@ fn reviewed_command(
         CommandRating::Unknown => ("mute", "editor-checking"),
     };
     // Leave out the harm that the verdict above already gives as the reason why the repair failed.
-    let harms = command.harms.iter().filter(|harm| debrief.repair_failure.as_ref() != Some(harm));
+    let reasons = command.reasons.iter();
+    let reasons = reasons.filter(|reason| debrief.repair_failure.as_ref() != Some(reason));
+    let reason_class = (class != "bad").then_some("mute");
     html! {
         <li>
             <strong {class}>{ lang.text(rating_key) }</strong>
@@ -117,23 +123,15 @@ fn reviewed_command(
                 { text::text!(lang, "oncall-replay", time = format_minutes(command.at.0)) }
             </button>
             <code>{ &command.command }</code>
-            if command.has_warning {
-                <p>{ "△ " }{ lang.text("oncall-caused-warning") }</p>
-            } else if command.rating == CommandRating::Mistake {
-                <p>{ lang.text("oncall-mistake-why") }</p>
-            } else if command.rating == CommandRating::Correction {
-                <p class="mute">{ lang.text("oncall-correction-why") }</p>
-            } else if command.is_harmless {
-                <p class="mute">{ lang.text("oncall-harmless") }</p>
-            } else if command.rating == CommandRating::Needless {
-                <p class="mute">{ lang.text("oncall-needless-why") }</p>
-            }
-            { for harms.map(|harm| html! { <p>{ with_inline_code(harm.get(lang)) }</p> }) }
+            if command.has_warning { <p>{ "△ " }{ lang.text("oncall-caused-warning") }</p> }
+            { for reasons.map(|reason| html! {
+                <p class={reason_class}>{ with_inline_code(reason.get(lang)) }</p>
+            }) }
         </li>
     }
 }
 
-/// The student's downtime, lost writes, commands and time, beside those of the known solution.
+/// The student's downtime, losses, commands and time, beside those of the known solution.
 fn score_table(model: &Model, debrief: &Debrief) -> Html {
     let lang = model.choices.lang;
     let row = |key: &'static str, cell: &dyn Fn(&RepairScore) -> String| {
@@ -143,6 +141,14 @@ fn score_table(model: &Model, debrief: &Debrief) -> Html {
                 <td>{ cell(&debrief.student_score) }</td><td>{ cell(&debrief.solution_score) }</td>
             </tr>
         }
+    };
+    let lost_writes = |score: &RepairScore| match score.lost_writes {
+        Some(count) => count.to_string(),
+        None => lang.text("oncall-lost-unknown").to_owned(),
+    };
+    let time = |score: &RepairScore| match score.elapsed_ms {
+        Some(ms) => format_minutes(ms),
+        None => lang.text("class-not-solved").to_owned(),
     };
     html! {
         <table class="scores">
@@ -155,9 +161,10 @@ fn score_table(model: &Model, debrief: &Debrief) -> Html {
             </thead>
             <tbody>
                 { row("oncall-downtime", &|score| format_minutes(score.downtime_ms)) }
-                { row("oncall-lost", &|score| score.lost_writes.to_string()) }
+                { row("oncall-lost", &lost_writes) }
+                { row("oncall-empty-regions", &|score| score.empty_region_count.to_string()) }
                 { row("oncall-commands", &|score| score.command_count.to_string()) }
-                { row("oncall-time", &|score| format_minutes(score.elapsed_ms)) }
+                { row("oncall-time", &time) }
             </tbody>
         </table>
     }

@@ -330,7 +330,7 @@ fn drill_hides_its_cause_until_the_debrief() {
     while marks(&model).is_none() {
         send(&mut model, DebriefMsg::Review.into());
     }
-    assert_eq!(marks(&model), Some(vec![CommandRating::Useful]));
+    assert_eq!(marks(&model), Some(vec![CommandRating::Precaution, CommandRating::Useful]));
 }
 
 #[test]

@@ -7,11 +7,13 @@
 //!
 //! Start with [`Run::attempt`]. `state` samples the clusters during the exercise, `outage` measures
 //! the outages that the student caused, and `blame` finds the command that caused a harm.
-//! `replicas` and `settings` examine the state that the student leaves.
+//! `replicas` and `settings` examine the state that the student leaves. `hazards` finds the
+//! dangerous commands that do not fail an attempt.
 
 mod blame;
 mod given_up;
 mod harm;
+mod hazards;
 mod outage;
 mod replicas;
 mod settings;
@@ -30,6 +32,7 @@ use crate::file::{Ban, Criterion, Exercise, Step, StepRole, Text};
 use crate::release_note::with_simulated_release;
 pub use blame::Blame;
 pub use harm::{Harm, StartMismatch};
+pub use hazards::Hazard;
 pub use settings::PdSettings;
 pub(super) use state::JudgeState;
 use state::Observations;
@@ -58,6 +61,9 @@ pub struct Attempt {
     /// The total time in which some table was not writable.
     pub downtime_ms: u64,
     pub lost_writes: u64,
+    /// The number of Regions that were created anew, without their data. `lost_writes` counts only
+    /// the simulated clients' writes, and not the rows that such a Region had before.
+    pub empty_region_count: usize,
     /// The time from the start until the goals were reached, or until now.
     pub elapsed_ms: u64,
 }
@@ -125,6 +131,7 @@ impl Run {
             hold_left_ms: hold_left_ms(exercise, met_since, last_command_at, now),
             downtime_ms: observed.downtime_ms(now),
             lost_writes: observed.lost_writes(cluster),
+            empty_region_count: observed.empty_regions.len(),
             elapsed_ms: met_since.unwrap_or(now).since(observed.started_at),
         })
     }

@@ -2,8 +2,9 @@
 
 use commands::{has_rows, live_tiflash_replicas, live_voters};
 use sim::ids::MINUTE;
-use sim::region::{PeerRole, Region};
-use sim::{Cluster, EventKind, Millis};
+use sim::region::{Peer, PeerRole, Region};
+use sim::store::Engine;
+use sim::{Cluster, EventKind, Millis, PeerId};
 
 use super::Harm;
 use super::blame::CommandLog;
@@ -45,16 +46,19 @@ impl ReplicaKind {
         }
     }
 
-    /// The members of a Region that have the role of this kind, dead or alive.
-    fn listed_in(&self, region: &Region, cluster: &Cluster) -> u64 {
-        let learners = region.peers.iter().filter(|peer| peer.role == PeerRole::Learner).count();
-        match self {
-            ReplicaKind::Voters => (region.peers.len() - learners) as u64,
-            ReplicaKind::Tiflash(name) => match cluster.tidb().table(name) {
-                Some(table) if has_rows(region, table.id) => learners as u64,
-                Some(_) | None => 0,
-            },
-        }
+    /// The members of a Region that are of this kind, dead or alive.
+    pub(super) fn members_in(&self, region: &Region, cluster: &Cluster) -> Vec<PeerId> {
+        let is_of_kind = |peer: &&Peer| match self {
+            ReplicaKind::Voters => peer.role != PeerRole::Learner,
+            // A voter that is being added or removed is a learner too, but on TiKV.
+            ReplicaKind::Tiflash(name) => {
+                let table = cluster.tidb().table(name);
+                let engine = cluster.store(peer.store).map(|store| store.meta().engine);
+                table.is_some_and(|table| has_rows(region, table.id))
+                    && engine == Some(Engine::TiFlash)
+            }
+        };
+        region.peers.iter().filter(is_of_kind).map(|peer| peer.id).collect()
     }
 }
 
@@ -142,7 +146,8 @@ impl ReplicaWatch {
         commands: &CommandLog,
     ) -> Option<usize> {
         let enough = self.rule.at_least.min(self.present_at_start);
-        let has_enough = |region: &Region| self.rule.kind.listed_in(region, cluster) >= enough;
+        let has_enough =
+            |region: &Region| self.rule.kind.members_in(region, cluster).len() as u64 >= enough;
         commands.cause_of_latest(cluster.events(), |event| {
             matches!(event, EventKind::MembershipChanged { region, before, .. }
                 if has_enough(before) && !has_enough(region))

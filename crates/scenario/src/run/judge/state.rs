@@ -8,12 +8,14 @@
 use commands::Condition;
 use sim::clients::RequestKind;
 use sim::ids::SECOND;
+use sim::sorted::SortedSet;
 use sim::store::StoreState;
-use sim::{Cluster, Millis, StoreId, TableId};
+use sim::{Cluster, Command, EventKind, Millis, RegionId, StoreId, TableId};
 
 use super::Harm;
 use super::blame::CommandLog;
 use super::given_up::{NodeStarts, is_start_forbidden};
+use super::hazards::BeforeCommand;
 use super::outage::Outages;
 use super::replicas::{ReplicaWatch, rules_to_watch};
 use super::settings::SettingsLog;
@@ -50,7 +52,12 @@ pub(super) struct Observations {
     failed_writes_at_start: u64,
     /// For each ban of the exercise, whether a sample has found its `never` state.
     pub(super) breaches: Vec<Option<Breach>>,
+    /// The Regions that were created empty since the start.
+    pub(super) empty_regions: SortedSet<RegionId>,
+    /// The number of the cluster's events that were searched for those.
+    seen_events: usize,
     pub(super) commands: CommandLog,
+    pub(super) before_commands: Vec<BeforeCommand>,
     pub(super) outages: Outages,
     pub(super) node_starts: NodeStarts,
     /// Whether the start of a given-up store is a harm.
@@ -87,7 +94,11 @@ impl Run {
     }
 
     /// Tells the judge that a command is about to be applied, so that it can blame harms on it.
-    pub(in crate::run) fn notify_judge_of_command(&mut self, origin: RequestOrigin) {
+    pub(in crate::run) fn notify_judge_of_command(
+        &mut self,
+        origin: RequestOrigin,
+        command: &Command,
+    ) {
         // The last wait of the story changes nothing, so the student may already act during it.
         if self.judge.is_none() && origin == RequestOrigin::Console && self.is_in_last_wait() {
             self.start_judge();
@@ -103,7 +114,7 @@ impl Run {
         let is_from_student = origin.step().is_none_or(|step| self.scenario.steps[step].optional);
         let request_index = is_from_student.then_some(self.issued.len());
         for (observed, simulated) in judge.observations.iter_mut().zip(&self.clusters) {
-            observed.record_command(&simulated.cluster, request_index);
+            observed.record_command(&simulated.cluster, command, request_index);
         }
     }
 
@@ -188,7 +199,10 @@ impl Observations {
             lost_writes_at_start: cluster.client_stats().lost(),
             failed_writes_at_start: cluster.client_stats().given_up(RequestKind::Write),
             breaches: vec![None; exercise.rules.bans.len()],
+            empty_regions: SortedSet::new(),
+            seen_events: cluster.events().len(),
             commands: CommandLog::default(),
+            before_commands: Vec::new(),
             outages: Outages::at_start(cluster),
             node_starts: NodeStarts::at_start(cluster.events()),
             keeps_given_up_stopped,
@@ -204,13 +218,18 @@ impl Observations {
 
     /// Records a command that the cluster is about to get. `request_index` is `None` for a command
     /// of the story.
-    fn record_command(&mut self, cluster: &Cluster, request_index: Option<usize>) {
+    fn record_command(
+        &mut self,
+        cluster: &Cluster,
+        command: &Command,
+        request_index: Option<usize>,
+    ) {
         self.commands.record(cluster.events(), request_index);
+        let Some(request_index) = request_index else { return };
+        self.before_commands.push(BeforeCommand::new(cluster, command, request_index));
 
         // Only an exercise with a rule on replicas looks at the configuration that is left.
-        if let Some(request_index) = request_index
-            && !self.replicas.is_empty()
-        {
+        if !self.replicas.is_empty() {
             self.settings.record(cluster, request_index);
             for watch in &mut self.replicas {
                 watch.record(cluster, request_index);
@@ -231,8 +250,18 @@ impl Observations {
         self.outages.sample(cluster, has_unwritable_table, &self.commands);
 
         self.node_starts.sample(cluster.events(), &self.commands);
+        self.record_empty_regions(cluster);
         self.record_breaches(exercise, cluster);
         self.sample_goals(exercise, cluster);
+    }
+
+    fn record_empty_regions(&mut self, cluster: &Cluster) {
+        for event in &cluster.events()[self.seen_events..] {
+            if let EventKind::EmptyRegionCreated(region) = &event.kind {
+                self.empty_regions.insert(region.id);
+            }
+        }
+        self.seen_events = cluster.events().len();
     }
 
     /// Records the first breach of each `never` rule, which forbids a state of the cluster.
