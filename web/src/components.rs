@@ -20,7 +20,7 @@ mod overlays;
 mod classroom;
 mod shared;
 
-use yew::{Callback, Html, KeyboardEvent, html};
+use yew::{Callback, Html, KeyboardEvent, MouseEvent, html};
 
 use crate::model::messages::Msg;
 
@@ -28,6 +28,19 @@ use crate::model::messages::Msg;
 fn send_on_event<E>(send: &Callback<Msg>, msg: Msg) -> Callback<E> {
     let send = send.clone();
     Callback::from(move |_| send.emit(msg.clone()))
+}
+
+/// Like [`send_on_event`], for a button that ends something. It ignores the second click of a
+/// double click, whose first may have put it under the pointer.
+fn send_on_single_click(send: &Callback<Msg>, msg: Msg) -> Callback<MouseEvent> {
+    send_if_some(send, move |event: MouseEvent| (event.detail() <= 1).then(|| msg.clone()))
+}
+
+/// Like [`send_on_single_click`], for a link or a fold, on which the browser acts by itself.
+fn cancel_second_click(event: MouseEvent) {
+    if event.detail() > 1 {
+        event.prevent_default();
+    }
 }
 
 /// Like [`send_on_event`], for an item of a dropdown, which closes first.

@@ -264,6 +264,22 @@ fn the_game_day_has_every_chart_in_sight_and_ends_with_the_debrief() -> Result<(
 }
 
 #[test]
+fn the_second_click_of_a_double_click_does_not_end_a_task() -> Result<()> {
+    let browser = Browser::blank()?;
+    browser.visit("../course/?lesson=game-day")?;
+    browser.test_id("to-task")?.click()?;
+    browser.test_id("open-debrief")?;
+
+    let click = "document.querySelector(arguments[0])
+        .dispatchEvent(new MouseEvent('click', { bubbles: true, detail: arguments[1] }))";
+    for (click_count, debrief_count) in [(2, 0), (1, 1)] {
+        browser.run(click, &[json!(id("open-debrief")), json!(click_count)])?;
+        ensure!(browser.count(&id("debrief"))? == debrief_count, "click {click_count}");
+    }
+    Ok(())
+}
+
+#[test]
 fn a_drill_keeps_its_next_step_in_sight_on_a_laptop() -> Result<()> {
     let browser = Browser::blank()?;
     browser.resize(1366, 768)?;

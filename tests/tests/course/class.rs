@@ -58,7 +58,7 @@ fn a_signed_answer_in_the_variant_of_no_name_is_replayed() -> Result<()> {
     assert!(results[2].1.starts_with("Still to achieve"), "{results:?}");
     let expected = [
         (Assessment::Solved, "Solved without a name"),
-        (Assessment::Solved, "Solved without a name. The solution was shown first"),
+        (Assessment::Solved, "Solved without a name. The solution or the cause was shown first"),
         (Assessment::NotSolved, results[2].1),
         (Assessment::NotSolved, "This answers the variant of another name"),
         (Assessment::Solved, ""),

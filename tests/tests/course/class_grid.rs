@@ -167,3 +167,23 @@ fn a_drill_is_handed_in_once_its_first_attempt_has_ended() -> Result<()> {
     assert!(OpenedRun::from_link(&bundle.links[0])?.hand_in.saw_solution);
     Ok(())
 }
+
+#[test]
+fn after_an_unassisted_solution_no_later_run_is_handed_in() -> Result<()> {
+    let lessons = [lesson(LESSON)];
+    let first = solved(&lessons[0], "Ann");
+    let mut replay = answer(lessons[0].scenario_for_student("Ann")?, "wait 1s");
+    for issued in first.student_requests(0) {
+        replay.issue(issued.request.clone(), scenario::ClusterTarget::All);
+        replay.finish_script();
+    }
+    replay.settle_attempt(0);
+    assert_eq!(course::failure_reason(&replay), None);
+    let mut progress = Progress::new("Ann");
+    progress.finish_lesson(&lessons[0].key(), ProgressStatus::Solved);
+
+    let bundle = hand_in_all(&lessons, &progress, &[&first, &replay]);
+
+    assert_eq!(bundle.links, [link(&first, "Ann")]);
+    Ok(())
+}

@@ -3,6 +3,9 @@
 //!
 //! A student may go on experimenting after solving a task, and only the longer run is stored. So
 //! the run up to the moment of solving counts as an attempt of its own.
+//!
+//! The progress has the help that was taken up to the first solution, and no later help. So if that
+//! solution was unassisted, no later run is handed in: it would get the same credit.
 
 use scenario::{HandIn, SavedRun, Scenario, Text};
 
@@ -17,8 +20,15 @@ pub struct BestAttempts {
     student: String,
     exercises: Vec<AssignedExercise>,
     /// In the order of the table's rows.
-    attempts: Vec<SavedRun>,
+    attempts: Vec<StoredAttempt>,
     table: ResultsTable,
+}
+
+/// A stored run, or its beginning.
+struct StoredAttempt {
+    saved: SavedRun,
+    /// The place of that run among the student's runs, oldest first.
+    run_index: usize,
 }
 
 /// A lesson or drill as one student gets it.
@@ -69,12 +79,17 @@ impl BestAttempts {
         progress: &Progress,
         mut runs: Vec<SavedRun>,
     ) -> BestAttempts {
-        let exercises: Vec<AssignedExercise> = lessons
+        let mut exercises: Vec<AssignedExercise> = lessons
             .iter()
             .filter_map(|lesson| AssignedExercise::from_lesson(lesson, progress))
-            .chain(drills.iter().filter_map(|key| AssignedExercise::from_drill(*key, progress)))
             .filter(|assigned| assigned.scenario.exercise.is_some())
             .collect();
+        // A drill may be listed twice, or under both forms of its link.
+        for drill in drills.iter().filter_map(|key| AssignedExercise::from_drill(*key, progress)) {
+            if exercises.iter().all(|listed| listed.key != drill.key) {
+                exercises.push(drill);
+            }
+        }
         // The trainer accepts only the student's own variant and the nameless one.
         runs.retain(|run| {
             exercises.iter().any(|AssignedExercise { scenario, .. }| {
@@ -85,10 +100,12 @@ impl BestAttempts {
 
         let mut table = ResultsTable::new(AcceptedLessons::WithLibrary(lessons));
         table.finds_solved_prefixes = true;
-        for run in &runs {
-            table.enqueue(Submission::new(Ok(run.clone().into())));
+        let mut attempts = Vec::new();
+        for (run_index, saved) in runs.into_iter().enumerate() {
+            table.enqueue(Submission::new(Ok(saved.clone().into())));
+            attempts.push(StoredAttempt { saved, run_index });
         }
-        BestAttempts { student: progress.student.clone(), exercises, attempts: runs, table }
+        BestAttempts { student: progress.student.clone(), exercises, attempts, table }
     }
 
     pub fn table(&self) -> &ResultsTable {
@@ -104,7 +121,8 @@ impl BestAttempts {
         // is better: for example, if the student went on to reset a leftover setting.
         if let Some(solution) = self.earlier_solution(index) {
             self.table.enqueue(Submission::new(Ok(solution.clone().into())));
-            self.attempts.push(solution);
+            let run_index = self.attempts[index].run_index;
+            self.attempts.push(StoredAttempt { saved: solution, run_index });
         }
     }
 
@@ -112,7 +130,7 @@ impl BestAttempts {
     fn earlier_solution(&self, index: usize) -> Option<SavedRun> {
         let row = self.table.rows().get(index)?;
         let prefix = row.solved_prefix.as_ref()?;
-        let attempt = &self.attempts[index];
+        let attempt = &self.attempts[index].saved;
 
         let has_later_inputs = prefix.inputs.len() < attempt.record.inputs.len();
         let fails_later = prefix.until < attempt.record.until && row.result != Assessment::Solved;
@@ -120,6 +138,21 @@ impl BestAttempts {
             return None;
         }
         Some(SavedRun { record: prefix.clone(), ..attempt.clone() })
+    }
+
+    /// The row of the attempt to hand in for an exercise.
+    fn chosen_row(&self, exercise: &AssignedExercise) -> Option<&ResultRow> {
+        let mut rows: Vec<&ResultRow> = self.table.answers().collect();
+        rows.retain(|row| row.exercise_key == exercise.key && !row.ends_before_exercise);
+
+        let run_index = |row: &ResultRow| self.attempts[row.number - 1].run_index;
+        let solved = rows.iter().filter(|row| row.result == Assessment::Solved);
+        if exercise.status == ProgressStatus::Solved
+            && let Some(first_solved) = solved.map(|row| run_index(row)).min()
+        {
+            rows.retain(|row| run_index(row) == first_solved);
+        }
+        best_answer(rows.into_iter())
     }
 
     /// The best attempts; `None` until all are judged. `hints_taken` gives the student's number of
@@ -130,11 +163,9 @@ impl BestAttempts {
         }
 
         let mut bundle = AnswerBundle::default();
-        for AssignedExercise { key, title, status, .. } in &self.exercises {
-            let rows = self.table.answers();
-            let best = best_answer(
-                rows.filter(|row| row.exercise_key == *key && !row.ends_before_exercise),
-            );
+        for exercise in &self.exercises {
+            let AssignedExercise { key, title, status, .. } = exercise;
+            let best = self.chosen_row(exercise);
             let grade = best.and_then(ResultRow::grade);
             let may_be_solved = grade.is_some_and(|grade| grade >= AnswerGrade::NotChecked);
             if status.is_solved() && !may_be_solved {
@@ -147,7 +178,7 @@ impl BestAttempts {
                 hints: hints_taken(key),
                 saw_solution: status.saw_solution(),
             };
-            match answer_link(&self.attempts[best.number - 1], &hand_in) {
+            match answer_link(&self.attempts[best.number - 1].saved, &hand_in) {
                 Ok(link) => {
                     bundle.links.push(link);
                     bundle.solved_count += usize::from(grade.is_some_and(AnswerGrade::is_solved));

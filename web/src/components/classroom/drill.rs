@@ -16,7 +16,9 @@ use crate::components::drawer::monitoring::monitoring;
 use crate::components::drawer::size_button;
 use crate::components::panel::exercise::{hand_in_controls, hint_button, hint_list};
 use crate::components::time_bar::clock_bar;
-use crate::components::{send_if_some, send_on_event, with_inline_code};
+use crate::components::{
+    cancel_second_click, send_if_some, send_on_single_click, with_inline_code,
+};
 use crate::model::Model;
 use crate::model::choices::classroom::debrief::DebriefMsg;
 use crate::model::choices::classroom::drill::{
@@ -51,7 +53,7 @@ pub(super) fn drill_panel(model: &Model, state: &DrillState, send: &Callback<Msg
             <footer>
                 { student_line(model, send) }
                 <button type="button" class="screen-link" data-testid="restart-drill"
-                    onclick={send_on_event(send, DrillMsg::Restart.into())}>
+                    onclick={send_on_single_click(send, DrillMsg::Restart.into())}>
                     { lang.text(restart_key) }
                 </button>
                 { glossary_button(model) }
@@ -68,7 +70,7 @@ fn after_debrief(model: &Model, state: &DrillState, send: &Callback<Msg>) -> Htm
         <div class="in-sight after-debrief">
             { hand_in_controls(model, send) }
             if can_link_to_site(model) {
-                <a class="go-on" href={next_drill.to_query()}>
+                <a class="go-on" href={next_drill.to_query()} onclick={cancel_second_click}>
                     { model.choices.lang.text("oncall-next") }
                 </a>
             }
@@ -137,7 +139,7 @@ fn attempt_controls(model: &Model, state: &DrillState, send: &Callback<Msg>) -> 
                     { hint_button(model, &attempt, send) }
                     <button type="button" class={classes!(is_over.then_some("primary"))}
                         data-testid="finish-drill"
-                        onclick={send_on_event(send, DebriefMsg::Open.into())}>
+                        onclick={send_on_single_click(send, DebriefMsg::Open.into())}>
                         { lang.text(if is_over { "oncall-finish" } else { "oncall-give-up" }) }
                     </button>
                 </div>

@@ -16,7 +16,7 @@ use crate::components::panel::exercise::{
     exercise_task, exercise_title, hand_in_controls, solutions,
 };
 use crate::components::panel::exercise_status::{back_to_start_button, exercise_status};
-use crate::components::{send_on_event, with_inline_code};
+use crate::components::{cancel_second_click, send_on_event, with_inline_code};
 use crate::model::Model;
 use crate::model::choices::classroom::debrief::DebriefState;
 use crate::model::choices::classroom::lesson::{LessonMsg, LessonStage, LessonState, STAGE_ID};
@@ -251,5 +251,9 @@ pub(in crate::components) fn next_lesson_link(model: &Model) -> Html {
         None => (course::drill::FINAL_DRILLS[0].to_query(), "oncall-start"),
     };
     let label = model.choices.lang.text(label);
-    html! { <a class="go-on" {href} data-testid="next-lesson">{ label }</a> }
+    html! {
+        <a class="go-on" {href} data-testid="next-lesson" onclick={cancel_second_click}>
+            { label }
+        </a>
+    }
 }

@@ -12,7 +12,7 @@ use super::steps::cure_list;
 use crate::components::classroom::link_field;
 use crate::components::guide::withdrawn::cure_warning;
 use crate::components::picture::target_names;
-use crate::components::{send_if_some, send_on_event, with_inline_code};
+use crate::components::{cancel_second_click, send_if_some, send_on_event, with_inline_code};
 use crate::effects;
 use crate::model::Model;
 use crate::model::choices::classroom::lesson::LessonMsg;
@@ -178,7 +178,7 @@ pub(crate) fn solutions(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         if has_cures || !solutions.is_empty() {
             <details class="to-try" {ontoggle} data-testid="to-try">
-                <summary>
+                <summary onclick={cancel_second_click}>
                     { lang.text(if has_cures { "steps-solutions" } else { "lesson-solution" }) }
                 </summary>
                 if has_cures {

@@ -13,7 +13,7 @@ use yew::{Callback, Html, classes, html};
 
 use super::exercise::reality_fold;
 use crate::components::classroom::next_lesson_link;
-use crate::components::{send_on_event, with_inline_code};
+use crate::components::{send_on_single_click, with_inline_code};
 use crate::model::Model;
 use crate::model::choices::classroom::debrief::DebriefMsg;
 use crate::model::choices::exercise::ExerciseMsg;
@@ -77,7 +77,7 @@ fn debrief_button(model: &Model, is_solved: bool, send: &Callback<Msg>) -> Html 
         if is_solved { ("primary", "oncall-finish") } else { ("screen-link", "lesson-give-up") };
     html! {
         <button type="button" {class} data-testid="open-debrief"
-            onclick={send_on_event(send, DebriefMsg::Open.into())}>
+            onclick={send_on_single_click(send, DebriefMsg::Open.into())}>
             { model.choices.lang.text(key) }
         </button>
     }
@@ -86,7 +86,7 @@ fn debrief_button(model: &Model, is_solved: bool, send: &Callback<Msg>) -> Html 
 pub(crate) fn back_to_start_button(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <button type="button" class="screen-link" data-testid="exercise-back"
-            onclick={send_on_event(send, Msg::Exercise(ExerciseMsg::BackToStart))}>
+            onclick={send_on_single_click(send, Msg::Exercise(ExerciseMsg::BackToStart))}>
             { model.choices.lang.text("exercise-back") }
         </button>
     }
@@ -263,6 +263,7 @@ fn guidance(model: &Model, attempt: &Attempt) -> Html {
     let states = [
         (model.state().is_solved_and_settled(attempt), "lesson-played"),
         (attempt.is_met(), "lesson-holding"),
+        (model.state().has_failure_explained_cause(), "lesson-lost-and-explained"),
         (attempt.is_lost() && model.state().activity().hides_cluster(), "lesson-lost-for-good"),
         (attempt.is_lost() && model.state().was_task_solved(), "lesson-experiment-failed"),
         (attempt.is_lost(), "lesson-lost"),

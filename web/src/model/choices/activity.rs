@@ -78,6 +78,8 @@ impl Activity<'_> {
             | Msg::Sheet(Some(SheetKind::History | SheetKind::Build))
             | Msg::Overlays(OverlayMsg::Palette(_))
             | Msg::Branch(BranchMsg::Switch(_) | BranchMsg::Delete(_)) => false,
+            // These would replace the run that the debrief is about.
+            Msg::Branch(_) | Msg::PlayStep(Some(_)) if self.has_open_debrief() => false,
             // Undo and Redo are only for the student's own repair.
             Msg::Branch(_) => !self.hides_cluster() && is_in_exercise(),
             // The timeline, panels, menus and filters all show the cluster's state.
@@ -97,6 +99,14 @@ impl Activity<'_> {
             if let RunInput::Issue { request, .. } = input {
                 requests.push(request);
             }
+        }
+
+        // Only queries leave the judged run as it is. Anything else would start a branch of it.
+        if self.has_open_debrief()
+            && let Some(request) =
+                requests.iter().find(|request| !matches!(request, Request::Query(_)))
+        {
+            return Admission::Refuse(request, "oncall-judged");
         }
         match self {
             Activity::Free | Activity::Tour | Activity::Story | Activity::CoursePage => {
@@ -184,6 +194,14 @@ impl Activity<'_> {
                 session.scenario.exercise.as_ref().is_some_and(|task| task.has_debrief)
             }
             Activity::Drill(..) => true,
+        }
+    }
+
+    pub(crate) fn has_open_debrief(self) -> bool {
+        match self {
+            Activity::Free | Activity::Tour | Activity::Story | Activity::CoursePage => false,
+            Activity::Lesson(lesson, _) => lesson.debrief.is_some(),
+            Activity::Drill(drill, _) => drill.debrief.is_some(),
         }
     }
 

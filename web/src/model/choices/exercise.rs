@@ -4,7 +4,8 @@
 //! The end of a story is free play. The exercise opens only when the visitor asks for it, or plays
 //! a cure. The run's record says whether it is open, so branches, links and reloads keep that.
 
-use scenario::{Attempt, Condition, ExerciseStatus, Run, RunInput, Scenario, Text};
+use scenario::story::Ban;
+use scenario::{Attempt, Condition, ExerciseStatus, Harm, Run, RunInput, Scenario, Text};
 use sim::{Millis, RegionId, StoreId};
 use view::state::replicas::ReplicasByTable;
 
@@ -30,6 +31,8 @@ pub(crate) struct ExerciseState {
     /// The number of hints that were shown.
     pub(crate) hints_shown: usize,
     pub(crate) saw_solution: bool,
+    /// Whether a failed attempt has explained the cause that the student was to find out.
+    pub(crate) saw_cause: bool,
     /// The link that was handed in, or why there is none, until the run changes.
     pub(crate) answer_link: Option<Result<String, Text>>,
     /// Whether the clock stops as soon as the exercise is solved.
@@ -57,10 +60,15 @@ pub(crate) fn moment_to_go_back_to(run: &Run) -> Option<Millis> {
 }
 
 impl ExerciseState {
+    /// Whether the student has had the kind of help that makes a solution count as assisted.
+    pub(crate) fn is_assisted(&self) -> bool {
+        self.saw_solution || self.saw_cause
+    }
+
     /// The help that was taken, as one line: the scenario's prefix, the number of hints, and
-    /// whether the solution was seen.
+    /// whether the solution or the cause was seen.
     pub(crate) fn serialize_help(&self, scenario: &Scenario) -> String {
-        format!("{}{} {}", help_prefix(scenario), self.hints_shown, self.saw_solution)
+        format!("{}{} {}", help_prefix(scenario), self.hints_shown, self.is_assisted())
     }
 
     /// The `stored` lines of help, with this exercise's line brought up to date.
@@ -207,6 +215,20 @@ impl State<'_> {
     /// known mistake. An exercise with a debrief does so only after a hint was asked for.
     pub(crate) fn may_show_advice(self) -> bool {
         !self.activity().ends_with_debrief() || self.choices.exercise.hints_shown > 0
+    }
+
+    /// Whether a task without a picture is lost, and the page says why in its author's words: with
+    /// the reason of a `never` rule, or the text of a `mistake`. Those tell what the student was to
+    /// find out. The reason of a `forbid` rule only repeats a rule, such as "no spare machine".
+    pub(crate) fn has_failure_explained_cause(self) -> bool {
+        if !self.activity().is_find_out_task() {
+            return false;
+        }
+        let Some(attempt) = self.attempt().filter(Attempt::is_lost) else { return false };
+        let explains_state =
+            |harm: &Harm| matches!(harm, Harm::Banned(Ban::State(_), reason) if !reason.is_empty());
+        attempt.harms.iter().any(explains_state)
+            || (attempt.mistake_step.is_some() && self.may_show_advice())
     }
 
     pub(crate) fn can_hand_in(self) -> bool {

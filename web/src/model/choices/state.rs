@@ -117,7 +117,7 @@ impl<'a> State<'a> {
     /// Whether Undo has an action to take back, or a just removed cluster to bring back.
     pub(crate) fn can_undo(self) -> bool {
         matches!(self.choices.notice, Some(Notice::ClusterRemoved(_)))
-            || self.branch_history().can_undo()
+            || (self.branch_history().can_undo() && !self.activity().has_open_debrief())
     }
 
     pub(crate) fn branch_rows(self) -> Vec<BranchRow> {

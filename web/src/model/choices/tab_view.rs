@@ -23,7 +23,7 @@ use std::fmt;
 use sim::Millis;
 use view::inspect::Tab;
 
-use super::classroom::debrief::AttemptEnd;
+use super::classroom::debrief::{AttemptEnd, DebriefState};
 use super::classroom::lesson::{LessonPlace, LessonState};
 use super::console::ConsoleTranscript;
 use super::drawer::DrawerTab;
@@ -62,7 +62,7 @@ impl TabView {
             run: run_label(&runs.current),
             cursor: runs.playback.cursor,
             is_paused: !runs.playback.clock.is_playing(),
-            debrief: choices.classroom.debrief().map(|debrief| debrief.end),
+            debrief: choices.classroom.debrief().map(DebriefState::end),
             is_lesson: choices.classroom.lesson().is_some(),
             lesson_place: choices.classroom.lesson().map(LessonState::place).unwrap_or_default(),
             inspector: choices.panel.chosen_inspector(),

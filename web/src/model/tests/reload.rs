@@ -200,3 +200,21 @@ fn a_refusal_keeps_its_why_after_a_reload() {
 
     assert_eq!(last_why(&reloaded), last_why(&model));
 }
+
+#[test]
+fn the_link_to_an_earlier_version_stays_until_the_student_works_on_the_new_one() {
+    let earlier = scenario::revision::load("convergence", 3).expect("it is kept");
+    let releases = earlier.releases;
+    let mut model = Model::new(earlier, &releases[..1]);
+    type_line(&mut model, "pd-ctl store");
+    let has_link = |model: &Model| model.choices.classroom.earlier_version_link.is_some();
+
+    for _ in 0..2 {
+        model = load_course(&mut model, "?lesson=convergence");
+        until(&mut model, |model| !model.wants_frames());
+        assert!(has_link(&model));
+    }
+
+    type_line(&mut model, "pd-ctl store");
+    assert!(!has_link(&load_course(&mut model, "?lesson=convergence")));
+}

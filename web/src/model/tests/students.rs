@@ -7,6 +7,8 @@ use super::classroom::{solve, until};
 use super::course_tab::CourseTab;
 use super::tab::MemoryArea;
 use super::*;
+use crate::model::choices::classroom::debrief::DebriefMsg;
+use crate::model::choices::classroom::drill::DrillMsg;
 use crate::model::choices::classroom::hand_in_all::{HandInAllMsg, HandInStage};
 use crate::model::choices::classroom::lesson::LessonMsg;
 use crate::model::choices::classroom::progress::{Confirmation, ProgressMsg};
@@ -267,4 +269,37 @@ fn lessons_that_were_solved_without_a_name_are_handed_in_under_the_first_name() 
 
     overview.sign_in("Bo");
     assert!(hand_in_all(&mut overview).links.is_empty(), "the next student gets none of them");
+}
+
+#[test]
+fn a_new_name_that_is_typed_at_hand_in_is_remembered() {
+    let shared = MemoryArea::default();
+    with_solved(&shared, "Bo", "scale-out").sign_in("");
+    let mut tab = CourseTab::new(&shared, "?lesson=majority");
+    tab.send(LessonMsg::ToTask);
+    solve(&mut tab.model);
+
+    for (typed, remembered) in [("Bo", ""), (" Ann ", "Ann")] {
+        tab.send(ProgressMsg::NameInput(typed.into()));
+        tab.send(Msg::Exercise(ExerciseMsg::CopyAnswer));
+        assert_eq!(tab.at("").model.choices.classroom.students.name(), remembered);
+    }
+
+    assert!(tab.model.state().is_solved() && tab.model.choices.exercise.answer_link.is_some());
+    assert_eq!(hand_in_all(&mut tab.at("")).solved_count, 1);
+}
+
+#[test]
+fn hand_in_all_has_each_finished_drill_once() {
+    let mut tab = CourseTab::new(&MemoryArea::default(), "");
+    tab.sign_in("Ann");
+    // The first is a final drill, and the second is not.
+    for ticket in ["?ticket=5", "?ticket=15"] {
+        tab = tab.at(ticket);
+        tab.send(DrillMsg::NameCause("drill-pd-member-lost"));
+        solve(&mut tab.model);
+        tab.send(DebriefMsg::Open);
+    }
+
+    assert_eq!(hand_in_all(&mut tab.at("")).solved_count, 2);
 }

@@ -8,13 +8,16 @@ use scenario::{HandIn, RunRecord, SavedRun, Scenario, library};
 use crate::model::Model;
 use crate::model::choices::classroom::hand_in_all::{HandInAllMsg, HandInStage};
 use crate::model::choices::classroom::own_lessons::OwnItem;
-use crate::model::choices::classroom::progress::{ProgressMsg, ProgressRequest, attempt_id};
+use crate::model::choices::classroom::progress::{
+    ProgressMsg, ProgressRequest, attempt_id, first_own_input,
+};
 use crate::model::choices::classroom::{
     ClassroomMsg, CoursePage, OWN_LESSONS_HEADING_ID, PageRequest,
 };
 use crate::model::choices::file::FileText;
 use crate::model::choices::share::Address;
 use crate::model::messages::{Effect, Update};
+use crate::model::runs::StoredRun;
 use crate::model::runs::session::{AfterReplay, Session};
 
 impl Model {
@@ -123,7 +126,6 @@ impl Model {
     /// the current one if that fits, and otherwise the newest saved run that does.
     pub(super) fn resume_or_start(&mut self, start: SavedRun) {
         self.runs.update_lesson_texts(&start.scenario);
-        self.choices.classroom.earlier_version_link = None;
 
         // A run can be continued if it has the very same scenario, and is no other student's.
         let source = start.scenario.to_string();
@@ -141,27 +143,40 @@ impl Model {
             if let Some(number) = last {
                 self.continue_saved_run(number);
             } else {
-                self.choices.classroom.earlier_version_link =
-                    self.earlier_version_link(&start.scenario);
                 self.start_run(start);
             }
         }
+        self.choices.classroom.earlier_version_link = self.earlier_version_link();
         self.choices.notice = None;
     }
 
-    /// The link to the student's last run of another version of a lesson or drill. Such a run
-    /// cannot be continued, because the scenario has changed since.
-    fn earlier_version_link(&self, lesson: &Scenario) -> Option<String> {
+    /// The link to the student's last run of another version of the open lesson or drill. Such a
+    /// run cannot be continued, because the scenario has changed since. `None` once the student has
+    /// given an input of their own in the present version.
+    fn earlier_version_link(&self) -> Option<String> {
+        let lesson = &self.runs.current.scenario;
+        let source = lesson.to_string();
         // The ID identifies a built-in lesson. Unrelated own lessons may share an ID, so their
         // titles have to match as well.
         let is_built_in = library::source_text(&lesson.id).is_some();
-        let number = self.runs.find_last_saved(|run| {
-            let is_same_lesson = run.scenario.id == lesson.id
+        let is_attempt = |run: &StoredRun| {
+            run.scenario.id == lesson.id
                 && run.scenario.variant == lesson.variant
-                && (is_built_in || run.scenario.title == lesson.title);
-            is_same_lesson && self.choices.classroom.is_own_attempt(run)
-        })?;
+                && (is_built_in || run.scenario.title == lesson.title)
+                && self.choices.classroom.is_own_attempt(run)
+        };
+        let is_present_version = |run: &StoredRun| run.scenario.to_string() == source;
 
+        let has_input = |record: &RunRecord| first_own_input(lesson, record).is_some();
+        let mut attempts = self.runs.all_saved().filter(|run| is_attempt(run));
+        if has_input(&self.runs.current.record())
+            || attempts.any(|run| is_present_version(run) && has_input(&run.record))
+        {
+            return None;
+        }
+
+        let number =
+            self.runs.find_last_saved(|run| is_attempt(run) && !is_present_version(run))?;
         let run = self.runs.saved(number)?;
         let saved = SavedRun {
             scenario: (*run.scenario).clone(),

@@ -32,8 +32,16 @@ impl Model {
                 effects.push(self.save_help());
                 effects
             }
-            ExerciseMsg::CopyAnswer => self.copy_answer(),
-            ExerciseMsg::SaveAnswer => vec![self.download_answer()],
+            ExerciseMsg::CopyAnswer => {
+                let mut effects = self.copy_answer();
+                effects.extend(self.choices.classroom.remember_typed_name());
+                effects
+            }
+            ExerciseMsg::SaveAnswer => {
+                let mut effects = vec![self.download_answer()];
+                effects.extend(self.choices.classroom.remember_typed_name());
+                effects
+            }
             ExerciseMsg::BackToStart => {
                 if let Some(lesson) = self.choices.classroom.lesson_mut() {
                     lesson.reset_checklist();

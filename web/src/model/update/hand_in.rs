@@ -2,6 +2,7 @@
 //! a student hands in.
 
 use course::ProgressStatus;
+use scenario::SavedRun;
 
 use crate::model::Model;
 use crate::model::choices::classroom::ClassroomMsg;
@@ -56,6 +57,18 @@ impl Model {
         effects
     }
 
+    /// Records it as help once a failure has told the student what a task without a picture hides.
+    /// The picture stays hidden, so that the next attempt is still practice.
+    pub(super) fn record_explained_failure(&mut self) -> Vec<Effect> {
+        if self.choices.exercise.saw_cause || !self.state().has_failure_explained_cause() {
+            return Vec::new();
+        }
+        self.choices.exercise.saw_cause = true;
+        let mut effects = self.choices.classroom.record_status(ProgressStatus::Shown, &self.runs);
+        effects.push(self.save_help());
+        effects
+    }
+
     /// Leads on from a solved exercise. A lesson moves the focus to its panel, which offers the
     /// next lesson. The lab puts the answer's link into the address bar.
     pub(crate) fn announce_solved(&mut self) -> Vec<Effect> {
@@ -69,10 +82,20 @@ impl Model {
         self.answer_link().map(Effect::SetAddress).into_iter().collect()
     }
 
-    /// The lab's address with the whole run as an answer to hand in, or why it has no link.
-    fn answer_link(&mut self) -> Result<String, scenario::Text> {
+    /// The run that an open debrief has judged, or else the whole run so far. It has no cursor, so
+    /// that it opens at its end.
+    fn run_to_hand_in(&mut self) -> SavedRun {
         self.runs.current.capture();
-        let saved = self.runs.current.to_saved_run(None);
+        let mut saved = self.runs.current.to_saved_run(None);
+        if let Some(debrief) = self.choices.classroom.debrief() {
+            saved.record = debrief.judged.clone();
+        }
+        saved
+    }
+
+    /// The lab's address with the run as an answer to hand in, or why it has no link.
+    fn answer_link(&mut self) -> Result<String, scenario::Text> {
+        let saved = self.run_to_hand_in();
         let link =
             course::answer_link(&saved, &self.choices.classroom.hand_in(&self.choices.exercise))?;
         Ok(format!("{}#{link}", self.state().lab_address()))
@@ -97,9 +120,7 @@ impl Model {
 
     /// Returns the effect that downloads the answer as a file, named after the student.
     pub(crate) fn download_answer(&mut self) -> Effect {
-        // Bring the run up to date, and store it without a cursor, so that it opens at its end.
-        self.runs.current.capture();
-        let saved = self.runs.current.to_saved_run(None);
+        let saved = self.run_to_hand_in();
         let hand_in = self.choices.classroom.hand_in(&self.choices.exercise);
         let suffix = format!("-answer-{}.scn", name_for_file(&hand_in.student));
         let name = match self.choices.classroom.drill() {

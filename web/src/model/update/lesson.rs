@@ -95,7 +95,7 @@ impl Model {
     }
 
     /// Keeps the open lesson in step with its run: begins the task when it is due, reveals a hidden
-    /// picture, reacts to a new stage, and records a solved task.
+    /// picture, reacts to a new stage, and records how the task has ended.
     pub(crate) fn sync_lesson(&mut self) -> Vec<Effect> {
         let Some(lesson) = self.choices.classroom.lesson() else { return Vec::new() };
         let mut stage = lesson.stage_in(&self.runs.current);
@@ -113,6 +113,7 @@ impl Model {
             self.has_undrawn_work = true;
         }
         let mut effects = self.enter_stage(stage);
+        effects.extend(self.record_explained_failure());
         effects.extend(self.record_solved_task());
         effects
     }

@@ -3,7 +3,7 @@
 
 use course::Debrief;
 use course::drill::DrillReview;
-use scenario::Run;
+use scenario::{Run, RunRecord};
 use sim::Millis;
 
 use super::{Classroom, CoursePage};
@@ -22,8 +22,8 @@ pub(crate) enum DebriefMsg {
 pub(crate) struct DebriefState {
     pub(crate) result: Debrief,
     pub(crate) review: DrillReview,
-    /// The point of the run that is judged. The clock may run on after it.
-    pub(crate) end: AttemptEnd,
+    /// The run as it was judged, which is the student's answer. The clock may run on after it.
+    pub(crate) judged: RunRecord,
 }
 
 /// The point at which the student has ended an attempt.
@@ -40,8 +40,12 @@ impl DebriefState {
         Some(DebriefState {
             result: Debrief::from_run(run)?,
             review: DrillReview::new(run),
-            end: AttemptEnd { at: run.now(), input_count: run.record().inputs.len() },
+            judged: run.record().clone(),
         })
+    }
+
+    pub(crate) fn end(&self) -> AttemptEnd {
+        AttemptEnd { at: self.judged.until, input_count: self.judged.inputs.len() }
     }
 }
 

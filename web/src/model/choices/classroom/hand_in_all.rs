@@ -105,7 +105,9 @@ impl Classroom {
         if self.is_own_course {
             BestAttempts::new(self.own_course_lessons.clone(), &[], progress, runs)
         } else {
-            BestAttempts::new(self.built_in_lessons(), &FINAL_DRILLS, progress, runs)
+            let mut drills = FINAL_DRILLS.to_vec();
+            drills.extend(progress.drills().map(|(key, _)| key));
+            BestAttempts::new(self.built_in_lessons(), &drills, progress, runs)
         }
     }
 

@@ -54,19 +54,23 @@ pub(crate) enum Confirmation {
 }
 
 /// An ID for a student's attempt that stays the same while the run grows: a hash of the student's
-/// first own input and its time. The lesson's required steps do not count as own inputs. If the run
-/// has nothing else, its end time is hashed instead.
+/// first own input and its time. If the run has none, its end time is hashed instead.
 pub(crate) fn attempt_id(scenario: &Scenario, record: &RunRecord) -> u64 {
-    let first_input = record.inputs.iter().find_map(|input| match &input.action {
+    let (Millis(ms), action) =
+        first_own_input(scenario, record).unwrap_or((record.until, String::new()));
+    stable_hash(&format!("{} {} {ms} {action}", scenario.id, scenario.variant))
+}
+
+/// The time and the text of the student's first input. The lesson's required steps do not count.
+pub(crate) fn first_own_input(scenario: &Scenario, record: &RunRecord) -> Option<(Millis, String)> {
+    record.inputs.iter().find_map(|input| match &input.action {
         RunInput::StartStep(step) if scenario.steps[*step].optional => {
             Some((input.at, step.to_string()))
         }
         RunInput::Issue { request, .. } => Some((input.at, request.to_string())),
         RunInput::NameCause(cause) => Some((input.at, cause.clone())),
         RunInput::StartStep(_) | RunInput::SetBehaviors { .. } => None,
-    });
-    let (Millis(ms), action) = first_input.unwrap_or((record.until, String::new()));
-    stable_hash(&format!("{} {} {ms} {action}", scenario.id, scenario.variant))
+    })
 }
 
 impl Classroom {
@@ -230,10 +234,10 @@ impl Classroom {
         vec![Effect::SyncProgress]
     }
 
-    /// Whether the student has seen the solution: during this visit, or earlier, as the progress
-    /// says.
+    /// Whether the student has seen the solution or the cause: during this visit, or earlier, as
+    /// the progress says.
     pub(crate) fn is_assisted(&self, exercise: &ExerciseState) -> bool {
-        exercise.saw_solution || self.recorded_status().saw_solution()
+        exercise.is_assisted() || self.recorded_status().saw_solution()
     }
 
     pub(crate) fn status_if_solved(&self, exercise: &ExerciseState) -> ProgressStatus {
@@ -244,6 +248,18 @@ impl Classroom {
     /// ever is.
     pub(crate) fn asks_name_at_hand_in(&self) -> bool {
         self.page.is_none() || self.students.name().is_empty()
+    }
+
+    /// Keeps the name that an anonymous student of the course has typed at "Hand in". The name of a
+    /// student who has results here is not taken: that would swap the progress of the open task.
+    pub(crate) fn remember_typed_name(&mut self) -> Vec<Effect> {
+        let name = self.name_input.trim();
+        let is_anonymous = self.page.is_some() && self.students.name().is_empty();
+        if !is_anonymous || name.is_empty() || !self.students.is_new_name(name) {
+            return Vec::new();
+        }
+        self.students.select(name);
+        vec![Effect::SyncProgress]
     }
 
     /// The student's name and the help that was taken, as they accompany an answer.

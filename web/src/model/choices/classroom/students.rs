@@ -169,6 +169,11 @@ impl Students {
         student_key(name) == self.key()
     }
 
+    /// Whether no student of this name has results here.
+    pub(super) fn is_new_name(&self, name: &str) -> bool {
+        !self.records.progress.contains_key(&student_key(name))
+    }
+
     /// Whether an attempt is neither another student's nor from before a reset.
     pub(crate) fn may_continue(&self, attempt: u64) -> bool {
         self.records.owners.get(&attempt).is_none_or(|owner| *owner == Some(self.key()))
@@ -200,8 +205,7 @@ impl Students {
     /// was anonymous and the name is new, it takes over the anonymous results.
     pub(super) fn select(&mut self, name: &str) {
         let progress = Progress::new(name);
-        let is_new = !self.records.progress.contains_key(&student_key(name));
-        if self.name().is_empty() && is_new {
+        if self.name().is_empty() && self.is_new_name(name) {
             self.apply_change(StudentChange::NameAnonymous(progress.student.clone()));
         }
         self.progress = progress;
