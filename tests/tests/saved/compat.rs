@@ -25,6 +25,12 @@ fn replay(SavedRun { scenario, record, viewed_at }: SavedRun) -> Result<Run> {
     Ok(Run::replay(scenario, &record.truncated(viewed_at.unwrap_or(record.until)))?)
 }
 
+/// The library's revision that a scenario is. A file keeps the wording of the version that saved
+/// it, and a rewording makes no revision.
+fn revision_of(scenario: &Scenario) -> Option<u64> {
+    revision::number_of(scenario).or_else(|| revision::number_of(&revision::original(scenario)?))
+}
+
 fn scenario_facts(scenario: &Scenario) -> Value {
     let manual = scenario.steps.first().map(|step| step.manual_before(1).collect::<Vec<_>>());
     let dial = scenario.dial.as_ref().map(|dial| {
@@ -39,7 +45,7 @@ fn scenario_facts(scenario: &Scenario) -> Value {
     json!({
         "id": scenario.id,
         "title": scenario.title.en,
-        "revision": revision::number_of(scenario).map_or(json!("none"), Value::from),
+        "revision": revision_of(scenario).map_or(json!("none"), Value::from),
         "variant": scenario.variant,
         "layout": format!("{:?}", scenario.layout),
         "cluster_name": scenario.cluster_name,
