@@ -37,6 +37,18 @@ fn each_step_fits_the_smallest_frame() -> Result<()> {
 }
 
 #[test]
+fn a_live_frame_that_shows_one_release_has_both_values_in_its_switch() -> Result<()> {
+    let browser = Browser::blank()?;
+    browser.resize(390, 420)?;
+    browser.visit("?embed=1&")?;
+    for (side, value) in [(0, "0%"), (1, "100%")] {
+        let shown = browser.find(&format!("[data-testid=side-{side}] strong"))?.text()?;
+        ensure!(shown == value, "side {side} has the value {shown:?}");
+    }
+    Ok(())
+}
+
+#[test]
 fn the_reader_switches_the_release_unfolds_the_sentence_and_goes_on_live() -> Result<()> {
     let browser = Browser::blank()?;
     browser.resize(320, 420)?;

@@ -13,7 +13,8 @@ use figure::action_bar::{release_caption, zoom_switch};
 use scenario::{ClusterConfig, ClusterTarget};
 use sim::Release;
 use text::text;
-use view::scene::{Layer, Layers, ZoomLevel};
+use view::picture::compared_values;
+use view::scene::{Layer, Layers, Measurement, ZoomLevel};
 use view::{EntityRef, Lang};
 use yew::{Callback, Html, html};
 
@@ -88,7 +89,13 @@ pub(crate) fn cluster_display(model: &Model, feed: &Rc<SceneFeed>, send: &Callba
 pub(crate) fn view_choices(model: &Model, send: &Callback<Msg>) -> Html {
     let focus = model.shown.focus();
     let is_pair = model.runs.frame.clusters.len() == 2;
+    let mut values = Vec::new();
+    if focus.has_cluster_switch {
+        let views: Vec<_> = model.runs.frame.clusters.iter().collect();
+        values = compared_values(&views, &focus.scene);
+    }
     let props = ViewProps {
+        values,
         switch: focus.has_cluster_switch.then(|| (model.state().cluster_names(), focus.panels[0])),
         layers: focus.scene.layers,
         wants_both: is_pair.then_some(model.choices.viewing.wants_both),
@@ -103,6 +110,8 @@ pub(crate) fn view_choices(model: &Model, send: &Callback<Msg>) -> Html {
 struct ViewProps {
     /// If only one cluster fits: the names of all, and the index of the shown one.
     switch: Option<(Vec<String>, usize)>,
+    /// The large value for each cluster's button in that switch. Empty if there is none.
+    values: Vec<Measurement>,
     layers: Layers,
     /// Whether the visitor has asked for both clusters; `None` unless there are two.
     wants_both: Option<bool>,
@@ -119,6 +128,9 @@ fn draw_view_choices(props: &ViewProps) -> Html {
                 data-testid={format!("side-{index}")}
                 onclick={send_on_event(send, ViewMsg::ShowCluster(index).into())}>
                 { name }
+                if let Some(value) = props.values.get(index) {
+                    { " " }{ figure::tab_value(*value, lang) }
+                }
             </button>
         }
     };

@@ -533,17 +533,21 @@ fn shows_all_details_in(height: f64, scene: &Scene, rows: &RowArrangement) -> bo
 
 /// The value by which each cluster is compared with the others; empty for a single cluster. It is
 /// the measure that the scene names, or else one in which the clusters differ, or else the verdict.
+pub fn compared_values(views: &[&ClusterView], scene: &Scene) -> Vec<Measurement> {
+    if !scene.has_sides(views.len()) || !scene.has_value || scene.awaits_result {
+        return Vec::new();
+    }
+    let measure = scene.measure.or_else(|| differing_measure(views, scene));
+    Measurement::for_each_cluster(measure.unwrap_or(ContrastMeasure::Verdict), views, scene)
+}
+
+/// The compared values, in the colors of their panels.
 fn measurements(
     inputs: &[PanelInput<'_>],
     views: &[&ClusterView],
     scene: &Scene,
 ) -> Vec<Measurement> {
-    if !scene.has_sides(views.len()) || !scene.has_value || scene.awaits_result {
-        return Vec::new();
-    }
-    let measure = scene.measure.or_else(|| differing_measure(views, scene));
-    let mut values =
-        Measurement::for_each_cluster(measure.unwrap_or(ContrastMeasure::Verdict), views, scene);
+    let mut values = compared_values(views, scene);
     for (value, input) in values.iter_mut().zip(inputs) {
         if input.heading.as_ref().is_some_and(|heading| heading.is_broken) {
             *value = value.of_broken_outcome();
