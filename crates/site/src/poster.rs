@@ -308,6 +308,7 @@ impl Poster {
             action: None,
             view_before_action: None,
             shown_tables: &[],
+            ranges_table: None,
             symptom: None,
             allows_advice: scenario.exercise.is_none(),
             has_met_goals: false,

@@ -159,7 +159,8 @@ fn each_bar_is_what_its_holder_has_through_a_partition_a_split_and_a_recovery() 
                     (region.id, from, row_of(&region.end).unwrap_or(CutLabel::LastRow))
                 });
                 let cuts = &ranges(panel).cuts;
-                let drawn = bars.iter().filter_map(|bar| {
+                let replicas = bars.iter().filter(|bar| bar.note != Some(BarNote::Dead));
+                let drawn = replicas.filter_map(|bar| {
                     Some((bar.region?, cuts[bar.parts.start], cuts[bar.parts.end]))
                 });
                 assert_eq!(drawn.collect::<Vec<_>>(), expected.collect::<Vec<_>>(), "{line}");
@@ -198,6 +199,47 @@ fn a_merge_and_a_failure_move_no_cut_and_no_lane() {
     assert_eq!(ranges(after).cuts, [CutLabel::FirstRow, CutLabel::Unlabeled, CutLabel::LastRow]);
     assert_eq!(ranges(after).pd_bars.iter().map(|bar| bar.parts.len()).collect::<Vec<_>>(), [2]);
     assert_eq!(after.layout, before.layout);
+}
+
+#[test]
+fn a_dead_learner_has_a_dashed_bar_until_it_is_removed() {
+    let mut play = Play::after("cut 5 1,2; wait 20s; stop store 1,2,502; heal; wait 30s");
+    play.enter("pd-ctl unsafe remove-failed-stores 1,2,502; wait 3m");
+    let picture = play.picture(&stock(&play), DESKTOP);
+
+    assert_eq!(summary(bars_on(&picture.panels[0], 503)), "60 0..1 Broken Dead");
+    assert!(words(&picture).contains("Region 60 · dead, but still a member"));
+    for size in [DESKTOP, PHONE] {
+        let drawing = Drawing::from_picture(&play.picture(&stock(&play), size), Lang::En);
+        assert_eq!(tests::drawing::faults(&drawing, size), [""; 0]);
+    }
+
+    play.enter("pd-ctl operator add remove-peer 60 503; wait 2m");
+    let picture = play.picture(&stock(&play), DESKTOP);
+    assert!(!words(&picture).contains("dead"), "{}", words(&picture));
+}
+
+#[test]
+fn merges_leave_no_window_without_labels_or_half_empty() {
+    let mut play = Play::after("SPLIT TABLE shop.stock BETWEEN (0) AND (30000) REGIONS 30");
+    play.enter("heal; wait 90s");
+    let mut picture = play.picture(&stock(&play), PHONE);
+    let size = ranges(&picture.panels[0]).pd_bars.len();
+
+    play.enter("pd-ctl config set split-merge-interval 1s");
+    play.enter("pd-ctl config set max-merge-region-size 200");
+    for _ in 0..120 {
+        play.wait(5_000);
+        picture = continued(&play, &picture, PHONE);
+        let shown = ranges(&picture.panels[0]);
+        let labels = shown.cuts.iter().filter(|cut| **cut != CutLabel::Unlabeled).count();
+        assert!(shown.cuts[0] != CutLabel::Unlabeled, "{:?}", shown.cuts);
+        assert!(shown.cuts.last() != Some(&CutLabel::Unlabeled), "{:?}", shown.cuts);
+        assert!(shown.hidden_parts.is_none() || 2 * (labels - 1) > size, "{:?}", shown.cuts);
+    }
+
+    let shown = ranges(&picture.panels[0]);
+    assert!(shown.pd_bars.len() <= size && shown.hidden_parts.is_none(), "{shown:?}");
 }
 
 #[test]

@@ -72,6 +72,7 @@ fn narrated_sentence(run: &Run) -> String {
         action: None,
         view_before_action: None,
         shown_tables: &[],
+        ranges_table: None,
         symptom: None,
         allows_advice: true,
         has_met_goals: false,

@@ -201,6 +201,7 @@ impl Visit {
             open_region,
             action,
             shown_tables: &[],
+            ranges_table: None,
             symptom: None,
             allows_advice: true,
             has_met_goals: false,

@@ -126,6 +126,7 @@ impl Play {
             action: self.action_start().map(|index| LastAction::Issued(EventId(index as u64))),
             view_before_action: self.view_before_action.as_ref(),
             shown_tables: &[],
+            ranges_table: None,
             symptom: None,
             allows_advice: true,
             has_met_goals: false,

@@ -86,6 +86,7 @@ fn the_repair_of_one_region_counts_the_others_of_the_shown_table() {
     let verdict = Verdict::from_view(&play.view);
     let cluster = NarratedCluster {
         shown_tables: &["tpcc.stock".to_owned()],
+        ranges_table: None,
         ..play.narrated("it", &verdict, Some(RegionId(52973)))
     };
 

@@ -138,6 +138,7 @@ impl Session {
             open_region: None,
             action: None,
             shown_tables: &[],
+            ranges_table: None,
             symptom: None,
             allows_advice: true,
             has_met_goals: false,

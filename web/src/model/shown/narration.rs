@@ -359,6 +359,7 @@ impl Narrator<'_> {
             release,
             open_region: self.focus.chosen_region,
             shown_tables: self.focus.scene.tables(),
+            ranges_table: self.focus.ranges_table(),
             action: self.narrated_action(cluster),
             view_before_action: frame_before_action.map(|frame| &frame.clusters[cluster]),
             allows_advice: self.allows_advice(),

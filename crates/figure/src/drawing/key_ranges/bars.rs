@@ -63,6 +63,10 @@ fn style(bar: &RangeBar, is_dark: bool) -> (Color, Paint) {
     match bar.grade {
         _ if is_dark => (Color::OnDark, Paint::outline(Color::OnDark, Stroke::Thin)),
         _ if bar.region.is_none() => (Color::Broken, Paint::outline(Color::Broken, Stroke::Dashed)),
+        _ if bar.note == Some(BarNote::Dead) => {
+            let color = if bar.grade == Grade::Broken { Color::Broken } else { Color::Soft };
+            (color, Paint::outline(color, Stroke::Dashed))
+        }
         _ if bar.note == Some(BarNote::LeftOver) => {
             (Color::Soft, Paint::outline(Color::Dim, Stroke::Thin))
         }
@@ -104,8 +108,8 @@ fn draw_label(pen: &mut Pen<'_>, bar: &RangeBar, key: u64, room: Area, middle: f
     }
 }
 
-/// PD's bar opens its Region, and a store's bar the menu of its replica. A Region that the cluster
-/// no longer has offers neither.
+/// PD's bar opens the menu of its Region, and a store's bar that of its replica. A Region that the
+/// cluster no longer has offers neither.
 fn add_control(pen: &mut Pen<'_>, ranges: &KeyRanges, bar: &RangeBar, area: Area, holder: Node) {
     let Some(region) = bar.region else { return };
     let (role, entity) = match bar.member {

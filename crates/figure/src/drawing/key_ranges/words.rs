@@ -83,6 +83,7 @@ pub(super) fn bar_notes(bar: &RangeBar, lang: Lang) -> Vec<String> {
                 text!(lang, "ranges-old"),
             ];
         }
+        (Some(BarNote::Dead), _) => &["ranges-dead", "ranges-dead-short"],
         (Some(BarNote::NoLeader), _) => &["picture-pd-leaderless"],
         (Some(BarNote::FromStorage), _) => {
             &["ranges-from-storage", "ranges-from-storage-short", "picture-pd-leaderless"]

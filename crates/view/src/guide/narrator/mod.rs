@@ -14,6 +14,7 @@ mod condition;
 mod elsewhere;
 mod episode;
 mod fact;
+mod key_ranges;
 mod lost_majority;
 mod mechanism;
 mod sentence;
@@ -23,7 +24,7 @@ mod wording;
 
 use std::ops::Range;
 
-use sim::{Event, EventId, RegionId};
+use sim::{Event, EventId, RegionId, TableId};
 use text::text;
 
 use super::symptom::{Symptom, Trend};
@@ -54,6 +55,8 @@ pub struct NarratedCluster<'a> {
     pub open_region: Option<RegionId>,
     /// The tables that the picture is limited to. Empty if it shows all.
     pub shown_tables: &'a [String],
+    /// The table whose key ranges the picture shows, if it does.
+    pub ranges_table: Option<TableId>,
     /// The user's last action, if it has gone to this cluster.
     pub action: Option<LastAction>,
     /// The cluster shortly before that action, which tells old trouble from new.
@@ -118,6 +121,7 @@ struct Account<'a> {
 impl Narration {
     /// Follows the last action in each of the clusters on screen, and words the result.
     pub fn new(clusters: &[NarratedCluster<'_>], lang: Lang) -> Narration {
+        let clusters = &key_ranges::with_drawn_subject(clusters);
         let accounts: Vec<Account> =
             clusters.iter().map(|cluster| Account::new(cluster, lang)).collect();
         let cluster_index = (0..clusters.len())

@@ -105,6 +105,18 @@ impl RowAxis {
         inside.any(|key| !window.keys.contains(key))
     }
 
+    /// Whether merges have left `window` a poor view of this axis, of which `size` parts fit. A
+    /// window that hides nothing is never one.
+    pub(super) fn has_merged_away(&self, window: &RowAxis, size: usize) -> bool {
+        if window.start() == self.start() && window.end() == self.end() {
+            return false;
+        }
+        // An end that is no cut any more has no label.
+        let has_both_ends = self.keys.contains(window.start()) && self.keys.contains(window.end());
+        let parts_left = self.parts_between(window.start(), window.end()).len();
+        !has_both_ends || self.part_count() <= size || 2 * parts_left <= window.part_count()
+    }
+
     /// The labels of the cuts of `window`, from left to right.
     pub(super) fn labels(&self, window: &RowAxis) -> Vec<CutLabel> {
         let label = |key: &Key| match key.row() {

@@ -1,5 +1,5 @@
 //! The bars of one panel: each record of PD and each replica, over the range that its holder
-//! believes the Region has.
+//! believes the Region has. A member whose replica was destroyed has a bar over its Region's range.
 
 use std::ops::Range;
 use std::rc::Rc;
@@ -28,7 +28,8 @@ pub struct RangeBar {
     pub version: Option<u64>,
     /// The replica, unless this is PD's bar or the store has no part in the Region any more.
     pub member: Option<RowMember>,
-    /// Broken if its rows take no writes, or PD cannot find them. At risk if it is outdated, if its
+    /// Broken if its rows take no writes, or PD cannot find them, or if it is a dead member that
+    /// harms its Region. At risk if it is outdated, if its
     /// replica does not keep up or blocks another, or if it is PD's bar of a Region at risk.
     pub grade: Grade,
     pub note: Option<BarNote>,
@@ -45,6 +46,8 @@ pub enum BarNote {
     LeftOver,
     /// The same, and its rows keep a new replica of this Region off the store.
     Blocks(RegionId),
+    /// The store has destroyed the replica, which the Region still lists as a member.
+    Dead,
     NoLeader,
     /// PD has loaded the Region from its storage, and therefore rejects the reports of the live
     /// Region with these rows.
@@ -74,6 +77,23 @@ impl<'a> BarSource<'a> {
 
     pub(super) fn has_replica_on(&self, store: StoreId) -> bool {
         self.held.iter().any(|range| range.holder == Node::Store(store))
+            || self.regions.iter().any(|row| self.has_dead_member(row, store))
+    }
+
+    /// Whether a Region lists a member that this running store has destroyed.
+    fn has_dead_member(&self, row: &RegionRow, store: StoreId) -> bool {
+        let mut members = self.view.matrix.members(row);
+        members.any(|(cell, on)| on.id == store && !on.is_stopped() && cell.is_destroyed())
+    }
+
+    /// The Region of a part that lists a dead member on `holder`.
+    fn region_with_dead_member(&self, holder: Node, part: usize) -> Option<&Region> {
+        let Node::Store(store) = holder else { return None };
+        let row = self.regions.iter().find(|row| {
+            self.window.parts_of(&row.configuration).contains(&part)
+                && self.has_dead_member(row, store)
+        })?;
+        Some(&row.configuration)
     }
 
     /// Whether two stores have the same Regions in the same versions.
@@ -95,7 +115,8 @@ impl<'a> BarSource<'a> {
     pub(super) fn bars(&self, holder: Node, rows: &[Row]) -> Vec<RangeBar> {
         let mut bars: Vec<RangeBar> = Vec::new();
         for part in 0..self.window.part_count() {
-            let region = self.region_at(holder, part);
+            let held = self.region_at(holder, part);
+            let region = held.or_else(|| self.region_with_dead_member(holder, part));
             if let Some(last) = bars.last_mut()
                 && last.parts.end == part
                 && last.region == region.map(|region| region.id)
@@ -112,11 +133,17 @@ impl<'a> BarSource<'a> {
                     let row = rows.iter().find(|row| row.regions[0] == region.id);
                     let mut members = row.into_iter().flat_map(|row| &row.members);
                     member = members.find(|member| member.store == store).copied();
-                    self.judge_replica(region, store, member.map(|member| member.state))
+                    if held.is_some() {
+                        self.judge_replica(region, store, member.map(|member| member.state))
+                    } else if member.is_some_and(|member| member.is_harmful) {
+                        (Grade::Broken, Some(BarNote::Dead))
+                    } else {
+                        (Grade::Neutral, Some(BarNote::Dead))
+                    }
                 }
                 (Node::Store(_), None) => continue,
             };
-            let disputed = region.filter(|region| self.is_disputed(region));
+            let disputed = held.filter(|region| self.is_disputed(region));
             bars.push(RangeBar {
                 region: region.map(|region| region.id),
                 parts: part..part + 1,

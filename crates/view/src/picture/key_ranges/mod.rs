@@ -229,8 +229,8 @@ fn min_part_width(axis: &RowAxis, views: &[&ClusterView]) -> f64 {
     (SYMBOL_AND_MARGINS + width(highest_id)).max(1.5 * width(highest_row) + 0.3)
 }
 
-/// The `size` parts to show. The `previous` window stays until it gets a new cut, or another Region
-/// is `pinned` that it lacks.
+/// The `size` parts to show. The `previous` window stays until it gets a new cut, merges take too
+/// many of its cuts, or another Region is `pinned` that it lacks.
 fn choose_window(
     axis: &RowAxis,
     size: usize,
@@ -256,7 +256,8 @@ fn choose_window(
     }
     let can_stay = previous.grid == inputs.cards.grid
         && window.part_count() <= size
-        && !axis.has_new_cut_in(window);
+        && !axis.has_new_cut_in(window)
+        && !axis.has_merged_away(window, size);
     if can_stay { window.clone() } else { axis.window(window.start(), size) }
 }
 

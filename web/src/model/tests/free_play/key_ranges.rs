@@ -92,6 +92,26 @@ fn a_zone_can_be_cut_off_and_connected_again() {
     assert!(!visitor.model.runs.cluster_view(0).matrix.has_cut_link());
 }
 
+#[test]
+fn the_headline_tells_of_the_drawn_table_and_a_line_of_the_others() {
+    // TiKV 5 leads three Regions, but not Region 60, which has all rows of the drawn table.
+    let isolated = after_in("Key ranges", &[ISOLATE]).transcript;
+    let headlines: Vec<&str> = isolated
+        .lines()
+        .filter(|line| line.starts_with("  ") && !line.starts_with("   "))
+        .collect();
+    assert_eq!(headlines, ["  TiKV 5 is cut off: Region 60 still has 2 of 3 voters."]);
+    assert!(isolated.contains("(3 other Regions have no working leader.)"), "{isolated}");
+    assert!(!isolated.contains("hibernates"), "{isolated}");
+
+    let stopped = words(&after_in("Key ranges", &["switch 1"]));
+    assert!(stopped.contains("leads now, and writes go on."), "{stopped}");
+
+    // With several of its Regions in trouble, the picture shows what the whole cluster suffers.
+    let failed = words(&after_in("Key ranges", &["replica 1 > Split", FAIL_ZONE]));
+    assert!(failed.contains("Regions lost their majority."), "{failed}");
+}
+
 mod slow {
     use super::*;
 

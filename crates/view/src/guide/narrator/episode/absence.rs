@@ -300,7 +300,7 @@ pub(super) fn with_hibernated_leaders(episode: &Episode<'_>, stage: Statement) -
             Participation::Paused | Participation::Stopped | Participation::Gone => false,
         })
     };
-    if !episode.subject_rows().iter().any(|row| has_stranded_leader(row)) {
+    if !episode.subject_rows().iter().any(|row| episode.is_drawn(row) && has_stranded_leader(row)) {
         return stage;
     }
     let sentence = text!(lang, "episode-hibernated-leaders", sentence = stage.sentence);

@@ -38,6 +38,7 @@ use sim::ids::{MINUTE, SECOND};
 use sim::store::StoreStatus;
 use sim::{Command, Event, EventId, EventKind, Millis, PdCommand, RegionId, StoreId};
 
+use super::key_ranges::is_in_shown_ranges;
 use super::{LastAction, Mechanism, NarratedCluster, Statement, Urgency};
 use crate::guide::change::RecentEvents;
 use crate::guide::names::{listed_stores, store_name};
@@ -289,6 +290,7 @@ impl<'a> Episode<'a> {
         let tables = self.cluster.shown_tables;
         match self.open_row {
             Some(open) => open.region == row.region,
+            None if self.cluster.ranges_table.is_some() => is_in_shown_ranges(self.cluster, row),
             None => {
                 tables.is_empty()
                     || tables.iter().any(|name| row.table.as_deref() == Some(name.as_str()))
