@@ -56,6 +56,9 @@ fn warning_key(request: &Request) -> Option<&'static str> {
             Some("cards-warn-recovery")
         }
         Request::Command(Command::Pd(PdCommand::RemoveTombstone)) => Some("cards-warn-erase"),
+        Request::Command(Command::Pd(
+            PdCommand::ForceNewPdCluster | PdCommand::ForceNewPdClusterOn(_) | PdCommand::RecoverPd,
+        )) => Some("cards-warn-rebuild"),
         Request::Command(Command::Tiup(TiupCommand { action, .. })) => match action {
             TiupAction::Prune { .. } => Some("cards-warn-prune"),
             TiupAction::ScaleIn { .. } => Some("cards-warn-force"),

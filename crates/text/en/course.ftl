@@ -150,3 +150,4 @@ class-true-cause = The true cause was named: { $cause }
 class-leftover-setting = `{ $command }` has left a change in PD that no known solution needs.
 class-one-machine = Regions now depend on one machine: if { $host } fails, they lose their majority, and their writes stop. A new store needs a host of its own.
 expect-drill = the ID of a drill, such as `drill-dead-learners`
+cards-warn-rebuild = Only if too few members can return for a majority. The old members must never start again. `pd-recover` then erases the records of all stores, Tombstones too: start every surviving store before a recovery with `--auto-detect`.

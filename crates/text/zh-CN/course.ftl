@@ -150,3 +150,4 @@ class-true-cause = 指出了正确的原因：{ $cause }
 class-leftover-setting = `{ $command }` 对 PD 的改动仍未还原，而已知的解法都不需要这项改动。
 class-one-machine = 现在有 Region 依赖于单台机器：一旦 { $host } 故障，它们就会失去多数派，写入随之中断。新的 store 应部署在单独的主机上。
 expect-drill = 演练的 ID，例如 `drill-dead-learners`
+cards-warn-rebuild = 仅在能恢复的成员凑不成多数派时使用。旧成员绝不能再启动。随后的 `pd-recover` 会清除所有 store 的记录，包括 Tombstone：用 `--auto-detect` 恢复之前，请先启动每个幸存的 store。

@@ -104,6 +104,7 @@ fn a_card_warns_of_the_commands_that_can_lose_data() {
         ("convergence", "remove-tombstone", Some("split brain")),
         ("bring-it-back", "cluster start", Some("given up")),
         ("bring-it-back", "--force", Some("copy a disk")),
+        ("pd-is-lost", "--force-new-cluster", Some("must never start again")),
         ("scale-in", "prune", Some("erases the records")),
     ] {
         let card = CommandCard::from_lesson(&library::load(id).expect("it is listed"));

@@ -13,6 +13,7 @@ mod judge;
 mod lesson_outcomes;
 mod library;
 mod own_course;
+mod pd_is_lost;
 mod progress;
 mod quoted_commands;
 mod safety;

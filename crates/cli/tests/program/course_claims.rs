@@ -52,13 +52,15 @@ fn a_solution_looks_at_each_disk_before_it_gives_up_the_store() {
             let Some((before, after)) = solution.split_once("remove-failed-stores ") else {
                 continue;
             };
-            for store in after.lines().next().unwrap_or_default().split(',') {
+            // `--auto-detect` gives up the stores that are lost with dc2 in `pd-is-lost`.
+            let stores = after.lines().next().unwrap_or_default().replace("--auto-detect", "{C},{D}");
+            for store in stores.split(',') {
                 assert!(before.contains(&format!("-{store} df -h")), "{id}: store {store}");
                 given_up += 1;
             }
         }
     }
-    assert_eq!(given_up, 8);
+    assert_eq!(given_up, 10);
 }
 
 #[test]
@@ -99,6 +101,22 @@ fn the_solution_of_convergence_works_if_the_destroyed_machines_do_not_answer() {
     let solution = &attempts("convergence", "solution")[0];
     let solution = solution.replace("scale-out.yml\n", "scale-out.yml\ncheck not refused\n");
     assert_checks_hold(setup("convergence"), &format!("{cut}\n{solution}\ncheck healthy {{T}}"));
+}
+
+#[test]
+fn a_rebuilt_pd_keeps_its_settings_and_refuses_to_give_up_a_store_by_its_id() {
+    let until_restart = text_before("pd-is-lost", "\nstep\ntitle en Make its IDs safe");
+    assert_checks_hold(
+        until_restart,
+        "pd-ctl config set leader-schedule-limit 7
+        pd-recover --from-old-member
+        tiup cluster restart regionscope -N pd-3:2379
+        wait 15s
+        pd-ctl config show
+        check answer has \"leader-schedule-limit\": 7
+        pd-ctl unsafe remove-failed-stores {A}
+        check refused doesn't exist",
+    );
 }
 
 #[test]

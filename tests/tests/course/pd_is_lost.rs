@@ -1,0 +1,58 @@
+//! Other ways through the lesson on a lost PD than its solution, which `regionscope check` plays.
+//! In variant 0, stores 3 and 4 are lost with pd-3 and pd-5. Stores 5, 6 and 7 survive with pd-4.
+
+use scenario::library;
+
+use super::answer;
+use super::drills::reason;
+
+const STOP: &str = "tiup cluster stop prod -N pd-4:2379,tikv-5:20160,tikv-6:20160,tikv-7:20160";
+const FORCE: &str = "ssh pd-4 pd-server --force-new-cluster / wait 10s";
+const REPAIR_PD: &str =
+    "pd-recover --from-old-member / tiup cluster restart prod -N pd-4:2379 / wait 15s";
+const START: &str = "tiup cluster start prod -N tikv-5:20160,tikv-6:20160,tikv-7:20160 / wait 30s";
+const RECOVER: &str =
+    "pd-ctl unsafe remove-failed-stores --auto-detect / wait until recovery finished";
+const REMOVE_NODES: &str =
+    "tiup cluster scale-in prod -N pd-3:2379,pd-5:2379,tikv-3:20160,tikv-4:20160 --force";
+const ADD_MEMBERS: &str = "echo 'pd_servers: [{host: pd-6}, {host: pd-7}]' > pd.yml \
+                           / tiup cluster scale-out prod pd.yml";
+
+/// Why these commands fail the task; empty if they solve it.
+fn failure(parts: &[&str]) -> String {
+    let mut run = answer(library::load("pd-is-lost").expect("it is a lesson"), &parts.join(" / "));
+    run.settle_attempt(0);
+    reason(&run)
+}
+
+#[test]
+fn the_order_of_the_documentation_and_other_sound_orders_solve_it() {
+    let by_role = "tiup cluster stop prod -R tikv / tiup cluster stop prod -R pd \
+                   / pd-server --force-new-cluster / wait 10s / pd-recover --from-old-member \
+                   / tiup cluster restart prod -R pd / tiup cluster start prod -R pd / wait 15s";
+    for parts in [
+        &[STOP, FORCE, REPAIR_PD, REMOVE_NODES, ADD_MEMBERS, START, RECOVER][..],
+        &[REMOVE_NODES, STOP, FORCE, REPAIR_PD, "tiup cluster start prod", RECOVER, ADD_MEMBERS],
+        &[by_role, START, RECOVER, REMOVE_NODES, ADD_MEMBERS],
+        &["wait 35m", STOP, FORCE, REPAIR_PD, START, "wait 35m", RECOVER, REMOVE_NODES, ADD_MEMBERS],
+    ] {
+        assert_eq!(failure(parts), "", "{parts:?}");
+    }
+}
+
+#[test]
+fn each_part_of_the_rebuild_is_needed() {
+    let by_id = "pd-ctl unsafe remove-failed-stores 3,4 / wait until recovery finished";
+    let start_two = "tiup cluster start prod -N tikv-5:20160,tikv-6:20160 / wait 30s";
+    for (parts, words) in [
+        (&["tiup cluster start prod", "start pd", RECOVER][..], "PD is rebuilt"),
+        (&[STOP, FORCE, START, by_id, REMOVE_NODES, ADD_MEMBERS], "hand out IDs twice"),
+        (&[STOP, FORCE, REPAIR_PD, START, by_id, REMOVE_NODES, ADD_MEMBERS], "Writes to"),
+        (&[STOP, FORCE, REPAIR_PD, start_two, RECOVER, REMOVE_NODES], "Every surviving store"),
+        (&[STOP, FORCE, REPAIR_PD, START, RECOVER, ADD_MEMBERS], "PD_server_is_down"),
+        (&[STOP, FORCE, REPAIR_PD, START, RECOVER, REMOVE_NODES], "PD has three members"),
+    ] {
+        let failure = failure(parts);
+        assert!(failure.contains(words), "{parts:?}: {failure}");
+    }
+}
