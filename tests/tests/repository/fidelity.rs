@@ -174,40 +174,53 @@ fn replace_marked(text: &str, begin: &str, content: &str) -> String {
 }
 
 #[test]
-fn the_readme_counts_the_reproduced_incidents_and_the_tried_cures() {
-    let count = |result| {
-        claims().iter().filter(|claim| claim.result == result && is_counted(claim)).count()
-    };
-    let stories: Vec<_> = library::incident_ids().filter_map(library::load).collect();
-    // An optional step that is marked `broken` shows what does not help, and is no cure.
-    let steps = stories.iter().flat_map(|story| &story.steps);
-    let cures = steps.filter(|step| step.optional && step.is_solution()).count();
-    let worked = count(TrialResult::Worked);
-    let in_part = count(TrialResult::WorkedInPart);
+fn the_readme_counts_the_reproduced_incidents() {
+    let incidents = library::incident_ids().count();
 
     // The files are read now, because an update would undo any edit made since compiling.
     let read = |path| fs::read_to_string(project::root().join(path)).expect(path);
     let mut english = read("README.md");
-    set_count(&mut english, " incidents](FIDELITY.md", stories.len());
-    set_count(&mut english, " cures there", cures);
+    set_count(&mut english, " incidents](FIDELITY.md", incidents);
     expect_test::expect_file![project::root().join("README.md")].assert_eq(&english);
 
     let mut chinese = read("docs/zh/README.md");
-    set_count(&mut chinese, " 个故障案例中的", stories.len());
-    set_count(&mut chinese, " 个解决办法中的", cures);
+    set_count(&mut chinese, " 个故障案例中的", incidents);
     expect_test::expect_file![project::root().join("docs/zh/README.md")].assert_eq(&chinese);
 
-    for words in [
-        format!("reproduced {} of the {} incidents", count(TrialResult::Reproduced), stories.len()),
-        format!("fix held in {} of", count(TrialResult::Held)),
-        format!("tried {} of the {cures} cures", worked + in_part),
-        format!("{worked} worked, and {in_part} worked in part"),
-    ] {
-        assert!(english.replace('\n', " ").contains(&words), "the README does not say: {words}");
-    }
+    let reproduced = count_claims(TrialResult::Reproduced);
+    let words = format!("reproduced {reproduced} of the {incidents} incidents");
+    assert!(english.replace('\n', " ").contains(&words), "the README does not say: {words}");
 }
 
-/// Whether the README counts a claim. It leaves out the optional steps that are no cure.
+/// The totals above the table of evidence.
+fn evidence_totals() -> String {
+    let stories: Vec<_> = library::incident_ids().filter_map(library::load).collect();
+    let incidents = stories.len();
+    let reproduced = count_claims(TrialResult::Reproduced);
+    let held = count_claims(TrialResult::Held);
+
+    // An optional step that is marked `broken` shows what does not help, and is no cure.
+    let steps = stories.iter().flat_map(|story| &story.steps);
+    let cures = steps.filter(|step| step.optional && step.is_solution()).count();
+    let worked = count_claims(TrialResult::Worked);
+    let in_part = count_claims(TrialResult::WorkedInPart);
+    let tried = worked + in_part;
+    let listed =
+        claims().iter().filter(|claim| matches!(claim.subject, ClaimSubject::Cure(_))).count();
+
+    format!(
+        "\nOf the {incidents} incidents, {reproduced} were reproduced, and the fixes of {held} \
+         held. Of the {cures} cures, {tried} were tried: {worked} worked, and {in_part} worked in \
+         part.\nThe table has {listed} results for cures, because it includes steps that a story \
+         offers to show what does not help.\n"
+    )
+}
+
+fn count_claims(result: TrialResult) -> usize {
+    claims().iter().filter(|claim| claim.result == result && is_counted(claim)).count()
+}
+
+/// Whether the totals count a claim. They leave out the optional steps that are no cure.
 fn is_counted(claim: &EvidenceClaim) -> bool {
     let ClaimSubject::Cure(number) = claim.subject else { return true };
     let story = library::load(claim.incident).expect("it is in the library");
@@ -256,7 +269,8 @@ mod slow {
         let text = fs::read_to_string(&path).expect("it is part of the project");
         let with_counts = replace_marked(&text, BEGIN, &counts());
         let with_incidents = replace_marked(&with_counts, BEGIN_INCIDENTS, &incident_table(&text));
-        let now = replace_marked(&with_incidents, BEGIN_EVIDENCE, &evidence_table());
+        let evidence = format!("{}{}", evidence_totals(), evidence_table());
+        let now = replace_marked(&with_incidents, BEGIN_EVIDENCE, &evidence);
         expect_test::expect_file![path].assert_eq(&now);
     }
 

@@ -193,8 +193,8 @@ fn no_emphasis_is_left_as_stars() {
 
 /// The checksum of what a translation has to follow. Line breaks do not count. Neither does the
 /// README's paragraph of measurements, which changes often: its translation only links to them.
-/// The glossary's terms and the README's numbers of incidents and cures are generated in both
-/// languages, so they are left out too.
+/// The glossary's terms and the README's number of incidents are generated in both languages, so
+/// they are left out too.
 fn checksum(path: &str, text: &str) -> String {
     let text = text.split_once(TERMS_MARK).map_or(text, |(introduction, _)| introduction);
     let mut words = Vec::new();
@@ -205,9 +205,8 @@ fn checksum(path: &str, text: &str) -> String {
         }
     }
     if path == "README.md" {
-        for noun in ["incidents](FIDELITY.md#the-incidents-on-a-real-cluster)", "cures"] {
-            words.remove(words.iter().position(|word| *word == noun).expect(noun) - 1);
-        }
+        let noun = "incidents](FIDELITY.md#the-incidents-on-a-real-cluster)";
+        words.remove(words.iter().position(|word| *word == noun).expect(noun) - 1);
     }
     site::digest(words.join(" ").as_bytes())[..12].to_owned()
 }

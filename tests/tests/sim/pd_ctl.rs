@@ -44,7 +44,7 @@ fn pd_ctl_is_answered_as_by_pd() {
     assert!(differences.is_empty(), "{differences}");
     assert_stated(
         answers,
-        &["README.md", "crates/text/en/health.ftl", "crates/text/zh-CN/health.ftl"],
+        &["FIDELITY.md", "crates/text/en/health.ftl", "crates/text/zh-CN/health.ftl"],
     );
 }
 

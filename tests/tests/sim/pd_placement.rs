@@ -7,7 +7,7 @@ use tests::cases::{assert_all_pass, assert_stated, recorded};
 fn replicas_go_where_pd_places_them() {
     let passed = assert_all_pass(&recorded("placement_8.5.7"));
     assert_eq!(passed, 500);
-    assert_stated(passed, &["README.md", "FIDELITY.md"]);
+    assert_stated(passed, &["FIDELITY.md"]);
 }
 
 #[test]

@@ -12,8 +12,7 @@ fn every_recorded_recovery_ends_as_in_the_pd_of_its_release() {
     let passed =
         ["recoveries_8.5.7", "recoveries_8.5.2"].map(|name| assert_all_pass(&recorded(name)));
     assert_eq!(passed, [300, 100]);
-    let files =
-        ["README.md", "FIDELITY.md", "crates/text/en/health.ftl", "crates/text/zh-CN/health.ftl"];
+    let files = ["FIDELITY.md", "crates/text/en/health.ftl", "crates/text/zh-CN/health.ftl"];
     assert_stated(passed.iter().sum(), &files);
 }
 

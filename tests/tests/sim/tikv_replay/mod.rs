@@ -137,9 +137,6 @@ fn the_stated_agreement_counts_every_recording() -> Result<()> {
     let same = all_moments - KNOWN_DIFFERENCES.len();
     let row = format!("| {all_runs} | {same} of {all_moments} |");
     assert!(fidelity.contains(&row), "FIDELITY.md lacks {row}");
-    let agreement = format!("{all_runs} runs, {same} of {all_moments} steps");
-    let readme = include_str!("../../../../README.md").replace('\n', " ");
-    assert!(readme.contains(&agreement), "the README does not say {agreement}");
     Ok(())
 }
 
