@@ -20,6 +20,7 @@ const MOVED_SECTIONS = new Map([
   ["compatibility#changing-a-library-scenario", "contributing.html#change-a-library-scenario"],
   ["compatibility#changing-a-format", "contributing.html#change-a-saved-format"],
   ["compatibility#deprecated-json-fields", "json.html#deprecated-json-fields"],
+  ["compatibility#corrected-answers", "compatibility.html#after-an-upgrade"],
   ["compatibility#exit-statuses-that-changed-in-040", "compatibility.html#after-an-upgrade"],
   ["compatibility#exit-statuses-that-changed-in-060", "compatibility.html#after-an-upgrade"],
   ["console#help", "console.html#commands"],
