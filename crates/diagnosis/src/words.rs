@@ -83,6 +83,15 @@ fn with_full_stop(text: &str, lang: Lang) -> String {
     text!(lang, "plan-page-sentence", text)
 }
 
+/// Makes a clause the start of a sentence. In Chinese, the English terms keep their case.
+pub(crate) fn capitalize(clause: &str, lang: Lang) -> String {
+    let mut text = clause.to_owned();
+    if let (Lang::En, Some(first)) = (lang, text.get_mut(..1)) {
+        first.make_ascii_uppercase();
+    }
+    text
+}
+
 /// Continues a text with the `next` sentence.
 pub(crate) fn join_sentences(first: &str, next: &str, lang: Lang) -> String {
     text!(lang, "summary-join", first = with_full_stop(first, lang), next)

@@ -52,6 +52,7 @@ macro_rules! common_files {
             include_str!(concat!("../", $folder, "/picture.ftl")),
             include_str!(concat!("../", $folder, "/search.ftl")),
             include_str!(concat!("../", $folder, "/site.ftl")),
+            include_str!(concat!("../", $folder, "/stages.ftl")),
         )
     };
 }
@@ -65,6 +66,7 @@ macro_rules! report_files {
             include_str!(concat!("../", $folder, "/reports/diagnosis.ftl")),
             include_str!(concat!("../", $folder, "/reports/input.ftl")),
             include_str!(concat!("../", $folder, "/reports/plan.ftl")),
+            include_str!(concat!("../", $folder, "/reports/stages.ftl")),
             include_str!(concat!("../", $folder, "/reports/summary.ftl")),
             include_str!(concat!("../", $folder, "/reports/logs.ftl")),
         )

@@ -58,6 +58,7 @@ use self::start::StartMode;
 pub use self::unchecked::Unchecked;
 use crate::cure::deploy::is_kubernetes;
 use crate::facts::given_up::{GivenUp, GivenUpStores};
+use crate::facts::repairs_off::RepairsOff;
 use crate::facts::tiup_nodes;
 use crate::findings::pd::settings;
 use crate::findings::{Cause, Finding};
@@ -549,10 +550,21 @@ impl SafetyCheck<'_> {
 
     /// Checks that no setting keeps PD from adding and removing the replicas that a command needs.
     fn check_scheduling_settings(&mut self) {
-        if let Some(cause) = settings::blocking_setting(self.facts) {
-            let cause = cause.text(Wording::full(self.snapshot, self.lang));
-            self.add_reason(Safety::Unsafe, text!(self.lang, "before-never-ends", cause));
-        } else if self.facts.scheduling.replica_limit.is_none() {
+        if let Some(setting) = RepairsOff::from_facts(self.facts) {
+            self.add_blocking_setting(setting);
+        }
+        self.note_unknown_settings();
+    }
+
+    fn add_blocking_setting(&mut self, setting: RepairsOff) {
+        let cause = settings::setting_cause(setting).text(Wording::full(self.snapshot, self.lang));
+        self.add_reason(Safety::Unsafe, text!(self.lang, "before-never-ends", cause));
+    }
+
+    /// Lists PD's settings as not checked, unless the files have them or show one that blocks.
+    fn note_unknown_settings(&mut self) {
+        let facts = self.facts;
+        if facts.scheduling.replica_limit.is_none() && RepairsOff::from_facts(facts).is_none() {
             self.not_checked.insert(Unchecked::Settings);
         }
     }

@@ -3,14 +3,15 @@
 
 use std::collections::BTreeSet;
 
-use sim::health::{Code, Facts, HealthIssue, HealthScope, RegionFacts, StoreFacts, TableFacts};
+use sim::health::{Diagnosis, Facts, HealthIssue, StoreFacts, TableFacts};
 use sim::region::Peer;
 use sim::store::{Engine, StoreStatus};
-use sim::{PeerId, TableId, Version};
+use sim::{PeerId, RegionId, TableId};
 use text::{short_list, text};
 
 use super::{NO_REGIONS, NO_STORES, Safety, SafetyCheck, stop, tiflash_placement};
 use crate::facts::stop_harm::has_healthy_majority;
+use crate::facts::table_objections::TableObjection;
 use crate::recovery::plan::TABLE_NAMES_QUERY;
 use crate::words::issue_text;
 
@@ -44,14 +45,26 @@ impl SafetyCheck<'_> {
             return self.add_reason(Safety::Unsafe, text!(lang, "before-system-table", table));
         }
 
-        self.check_schema_metadata(&ids);
+        // Several IDs mean a partitioned table. Keep only the partitions, since the table has no
+        // rows under its own ID.
+        let old_labels = ids.iter().find_map(|id| snapshot.tiflash_labels.get(id));
+        if ids.len() > 1 {
+            ids.retain(|id| snapshot.partitions.contains_key(id));
+        }
+
+        // TiDB records any `ALTER TABLE`, so an outage matters even if no replica changes.
+        let objections = TableObjection::all(snapshot, facts, &Diagnosis::from_facts(facts), &ids);
+        for objection in &objections {
+            if let TableObjection::Outage { regions, holds_definition } = objection {
+                self.add_outage(regions, *holds_definition);
+            }
+        }
         // A count of 0 is safe even for an unhealthy table: it is how dead learners are removed.
         if count == 0 {
             return self.add_reason(Safety::Safe, text!(lang, "before-drops-replicas"));
         }
 
         // The statement also sets the labels, and so removes those that it leaves out.
-        let old_labels = ids.iter().find_map(|id| snapshot.tiflash_labels.get(id));
         let lost_labels: Vec<_> =
             old_labels.into_iter().flatten().filter(|label| !labels.contains(label)).collect();
         if !lost_labels.is_empty() {
@@ -59,11 +72,6 @@ impl SafetyCheck<'_> {
             self.add_reason(Safety::Safe, text!(lang, "before-drops-labels", labels));
         }
 
-        // Several IDs mean a partitioned table. Keep only the partitions, since the table has no
-        // rows under its own ID.
-        if ids.len() > 1 {
-            ids.retain(|id| snapshot.partitions.contains_key(id));
-        }
         let keeps_labels = old_labels.map_or(&[][..], Vec::as_slice) == labels;
         if keeps_labels && has_tiflash_replicas_already(facts, &ids, count) {
             return self.add_reason(Safety::Safe, text!(lang, "before-no-change", count));
@@ -71,14 +79,9 @@ impl SafetyCheck<'_> {
 
         // The statement changes replicas, which needs a healthy table and enough TiFlash stores.
         // The safe reason is dropped from the verdict if one of these checks adds a worse one.
-        self.check_scheduling_settings();
-        if snapshot.config.has_placement_rules == Some(false) {
-            self.add_reason(Safety::Unsafe, text!(lang, "before-tiflash-needs-rules"));
-        }
-        self.check_tiflash_addresses();
         let surplus = surplus_learners(facts, &ids, count);
-        self.check_table_health(&ids, &surplus);
-        self.check_placement_policy(&ids);
+        self.add_objections(&objections, &surplus);
+        self.note_unknown_settings();
         tiflash_placement::check_new_replicas(self, &ids, count, labels);
         let leaving_stores = [];
         self.mention_unreliable_stores(Safety::Unknown, &leaving_stores);
@@ -89,43 +92,51 @@ impl SafetyCheck<'_> {
         }
     }
 
-    /// Checks that TiDB can record a change of the tables `ids`, as any `ALTER TABLE` must.
-    fn check_schema_metadata(&mut self, ids: &[TableId]) {
-        let SafetyCheck { snapshot, facts, findings, lang, .. } = *self;
-        let codes = [Code::NoMajority, Code::RegionRefused, Code::WritesRefused];
-        let outages = findings.iter().filter(|finding| codes.contains(&finding.code));
-        let failing: BTreeSet<_> = outages.flat_map(|finding| &finding.regions).copied().collect();
-        if failing.is_empty() {
-            return;
-        }
-
-        let ranges = snapshot.schema_key_ranges(ids.iter().copied());
-        let holds_metadata = |listed: &&RegionFacts<'_>| {
-            listed.has_range
-                && ranges.iter().any(|(start, end)| listed.region.overlaps_range(start, end))
-        };
-        let metadata: Vec<_> =
-            facts.regions.iter().filter(holds_metadata).map(|listed| listed.region.id).collect();
-        let loses_all = !metadata.is_empty() && metadata.iter().all(|id| failing.contains(id));
-
-        // The statement also writes system tables, so any other failing Region may hold it up.
-        let failing = if loses_all { metadata } else { failing.into_iter().collect() };
-        let regions = short_list(lang, &failing);
-        let (safety, text) = if loses_all {
-            (Safety::Unsafe, text!(lang, "before-no-metadata", regions))
+    /// Says that TiDB cannot record the change, or may be unable to, because `regions` are out.
+    fn add_outage(&mut self, regions: &[RegionId], holds_definition: bool) {
+        let lang = self.lang;
+        let listed = short_list(lang, regions);
+        let (safety, text) = if holds_definition {
+            (Safety::Unsafe, text!(lang, "before-no-metadata", regions = listed))
         } else {
-            (Safety::Unknown, text!(lang, "before-maybe-no-metadata", regions))
+            (Safety::Unknown, text!(lang, "before-maybe-no-metadata", regions = listed))
         };
-        self.add_reason_about(safety, text, NO_STORES, &failing);
-        stop::mention_absent_peers(self, safety, Engine::TiKv, NO_STORES, &failing);
+        self.add_reason_about(safety, text, NO_STORES, regions);
+        stop::mention_absent_peers(self, safety, Engine::TiKv, NO_STORES, regions);
     }
 
-    /// Runs the health check of the console's `precheck` on a table, given as its ID or those of
-    /// its partitions. Every issue makes a change of its TiFlash replicas unsafe, except one about
-    /// a `surplus` learner, which the change removes.
-    fn check_table_health(&mut self, ids: &[TableId], surplus: &BTreeSet<PeerId>) {
-        let SafetyCheck { facts, lang, .. } = *self;
-        let mut issues = facts.issues_with_partitions(HealthScope::Table(ids[0]), ids);
+    /// Words the objections to a statement that changes replicas. The console's `precheck` reports
+    /// the same ones.
+    fn add_objections(&mut self, objections: &[TableObjection], surplus: &BTreeSet<PeerId>) {
+        let lang = self.lang;
+        let mut issues = Vec::new();
+        for objection in objections {
+            match objection {
+                // It was reported for every statement.
+                TableObjection::Outage { .. } => {}
+                TableObjection::Setting(setting) => self.add_blocking_setting(*setting),
+                TableObjection::RulesOff => {
+                    self.add_reason(Safety::Unsafe, text!(lang, "before-tiflash-needs-rules"));
+                }
+                TableObjection::SharedAddresses(ids) => {
+                    let text =
+                        text!(lang, "before-shared-address", stores = self.describe_stores(ids));
+                    self.add_reason_about(Safety::Unsafe, text, ids, NO_REGIONS);
+                }
+                TableObjection::Unhealthy(issue) => issues.push(issue),
+                TableObjection::PlacementPolicy { is_certain } => {
+                    let safety = if *is_certain { Safety::Unsafe } else { Safety::Unknown };
+                    self.add_reason(safety, text!(lang, "before-tiflash-with-policy"));
+                }
+            }
+        }
+        self.add_health_issues(issues, surplus);
+    }
+
+    /// Every issue of the table's health makes a change of its TiFlash replicas unsafe, except one
+    /// about a `surplus` learner, which the change removes.
+    fn add_health_issues(&mut self, mut issues: Vec<&HealthIssue>, surplus: &BTreeSet<PeerId>) {
+        let lang = self.lang;
         // Ignore running operators, since a real cluster always has some. Ignore a running
         // recovery too, which `check_preconditions` has reported.
         issues.retain(|issue| {
@@ -153,30 +164,6 @@ impl SafetyCheck<'_> {
                 Safety::Unsafe,
                 text!(lang, "evidence-more", more = issues.len() - MAX_LISTED_ISSUES),
             );
-        }
-    }
-
-    /// Checks that TiDB does not refuse TiFlash replicas because of the table's placement policy
-    /// (tidb#37171). It is not known which releases before 6.1 do so.
-    fn check_placement_policy(&mut self, ids: &[TableId]) {
-        let SafetyCheck { snapshot, lang, .. } = *self;
-        let Some(version) = snapshot.version().and_then(Version::parse) else { return };
-        let has_policy = snapshot.rules.iter().any(|rule| {
-            rule.group.id.starts_with("TiDB_DDL_") && rule.table.is_some_and(|id| ids.contains(&id))
-        });
-        if has_policy && !version.allows_tiflash_with_policy() {
-            let safety = if version.line() < (6, 1) { Safety::Unknown } else { Safety::Unsafe };
-            self.add_reason(safety, text!(lang, "before-tiflash-with-policy"));
-        }
-    }
-
-    /// Checks that no TiFlash store has the address of another store, and so misses its messages.
-    fn check_tiflash_addresses(&mut self) {
-        let SafetyCheck { facts, lang, .. } = *self;
-        let stores = &facts.stores_sharing_addresses;
-        if stores.iter().any(|id| facts.engine(*id) == Some(Engine::TiFlash)) {
-            let text = text!(lang, "before-shared-address", stores = self.describe_stores(stores));
-            self.add_reason_about(Safety::Unsafe, text, stores, NO_REGIONS);
         }
     }
 }

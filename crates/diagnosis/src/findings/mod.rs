@@ -14,7 +14,7 @@ pub(crate) mod pd;
 pub(crate) mod regions;
 pub mod sample_diff;
 pub mod stores;
-pub(crate) mod tiflash;
+pub mod tiflash;
 mod ordering;
 pub(crate) mod outlook;
 mod traits;
@@ -39,6 +39,7 @@ use self::stores::{
     disks, down_nodes, failed_starts, given_up_stores, lack_of_room, network, rebuild,
     refused_starts, silent_stores, states, unusable_stores,
 };
+use self::tiflash::stages::ReplicaStages;
 use self::tiflash::{compute_nodes, missing_tiflash};
 pub use self::traits::CodeTraits;
 use crate::cure::commands::{NewStore, PlannedCommand};
@@ -79,6 +80,9 @@ pub struct Finding {
     pub causes: Vec<Cause>,
     /// For silent stores: what becomes of their replicas if nobody acts.
     pub rebuild: Option<RebuildOutlook>,
+    /// For missing TiFlash replicas: how far they have come. Tables with the same answer share an
+    /// entry.
+    pub replica_stages: Vec<ReplicaStages>,
     pub(crate) impact: Impact,
     /// Whether it ends by itself.
     pub prognosis: Prognosis,
@@ -117,6 +121,9 @@ impl Finding {
         if self.code == Code::StoreOffline && is_stuck {
             return lang.text("summary-stuck");
         }
+        if has_pd_finished(&self.replica_stages) {
+            return lang.text("summary-tiflash-unconfirmed");
+        }
         if self.code == Code::TiflashMissing && self.prognosis == Prognosis::ByItself {
             return lang.text("summary-tiflash-building");
         }
@@ -153,6 +160,7 @@ impl Finding {
     pub(crate) fn outlook_key(&self) -> &'static str {
         match self.prognosis {
             Prognosis::ByItself => "ends-by-itself",
+            Prognosis::Usually if has_pd_finished(&self.replica_stages) => "ends-usually-confirmed",
             Prognosis::Usually => outlook::usual_course_key(self.code),
             Prognosis::Stays => "ends-not",
             Prognosis::WithOthers => "ends-with-others",
@@ -170,6 +178,11 @@ impl Finding {
     }
 }
 
+/// Whether there are `tables` without their TiFlash replicas, and PD has finished for all of them.
+fn has_pd_finished(tables: &[ReplicaStages]) -> bool {
+    !tables.is_empty() && tables.iter().all(ReplicaStages::has_pd_finished)
+}
+
 /// The inputs from which findings are explained.
 #[derive(Clone, Copy)]
 pub(crate) struct ExplainContext<'a> {
@@ -183,6 +196,8 @@ pub(crate) struct ExplainContext<'a> {
     pub(crate) forecast: Option<&'a Forecast>,
     /// How findings have gone since an earlier sample, as far as that shows.
     pub(crate) courses: &'a [(Code, Course)],
+    /// The stages of each table that lacks TiFlash replicas.
+    pub(crate) replica_stages: &'a [ReplicaStages],
     pub(crate) lang: Lang,
 }
 
@@ -322,6 +337,10 @@ impl<'a> ExplainContext<'a> {
 
         let mut regions = observation.regions.clone();
         regions.stable_sort();
+        let mut replica_stages = Vec::new();
+        if observation.code == Code::TiflashMissing {
+            replica_stages = ReplicaStages::join_alike(self.replica_stages.iter());
+        }
         Finding {
             code: observation.code,
             specific_summary: self.specific_summary(observation),
@@ -334,6 +353,7 @@ impl<'a> ExplainContext<'a> {
             table_ids: observation.tables.clone(),
             evidence: FindingEvidence::default(),
             rebuild: None,
+            replica_stages,
             impact: Impact::of(self, observation),
             causes,
             prognosis,
@@ -414,6 +434,8 @@ impl<'a> ExplainContext<'a> {
         } else if code == Code::OperatorRunning && self.regions_of(observation).any(may_be_held_up)
         {
             lang.text("meaning-operator-may-wait")
+        } else if code == Code::TiflashMissing && has_pd_finished(self.replica_stages) {
+            lang.text("meaning-tiflash-unconfirmed")
         } else if code == Code::RuleUnmet && facts.regions.is_empty() {
             lang.text("meaning-rule-without-regions")
         } else if code == Code::NoLeader && !facts.knows_stores {

@@ -8,7 +8,7 @@ use sim::sorted::StableSort;
 use sim::store::Engine;
 
 use super::stores::{failed_starts, silent_stores};
-use super::{ExplainContext, Finding, Prognosis};
+use super::{ExplainContext, Finding, Prognosis, has_pd_finished};
 use crate::cure::drafts::CureKind;
 use crate::facts::{regions_on, tiup_nodes};
 
@@ -161,6 +161,10 @@ fn link_to_causes(findings: &mut [Finding]) {
                 | Code::StoreDown
         );
         let explains = |cause: &Finding| {
+            // Once PD has finished, only a store that does not answer TiDB can hold a replica up.
+            if has_pd_finished(&finding.replica_stages) {
+                return cause.code == Code::StoreDown;
+            }
             // A scale-in covers a store that is down only if the advice is to wait for it.
             if cause.code == Code::StoreOffline && finding.code == Code::StoreDown {
                 return finding.cures.first().is_some_and(|cure| cure.kind == CureKind::Wait);

@@ -264,15 +264,15 @@ impl SampleDiff {
             // Progress is in basis points, and shown in percent.
             let before = earlier_progress.progress_bp;
             let after = progress.progress_bp;
-            if after >= PROGRESS_FULL {
+            if after >= PROGRESS_FULL && progress.is_available {
                 continue;
             }
             let table = later.table_label(*id, lang);
             let what =
                 text!(lang, "motion-tiflash", table, before = before / 100, after = after / 100);
             let pace = ChangePace::estimate(
-                PROGRESS_FULL - before,
-                PROGRESS_FULL - after,
+                PROGRESS_FULL.saturating_sub(before),
+                PROGRESS_FULL.saturating_sub(after),
                 self.elapsed_ms,
             );
             self.add(OngoingChangeKind::Tiflash, None, &what, pace, lang).table = Some(*id);

@@ -4,13 +4,13 @@
 use sim::StoreId;
 use sim::health::{Code, Severity};
 use sim::store::StoreStatus;
-use text::{Lang, rough_duration, text};
+use text::{rough_duration, text};
 use unicode_width::UnicodeWidthStr;
 
 use crate::findings::evidence::{Evidence, FindingEvidence, StoreEvidence, StoreFact, as_printed};
 use crate::findings::{Cause, Finding};
 use crate::report::Report;
-use crate::words::{Wording, few_names};
+use crate::words::{Wording, capitalize, few_names};
 
 /// The room for evidence other than the states of stores, in columns: three lines of a terminal.
 /// The first piece after any counts of errors is printed however long it is.
@@ -181,13 +181,4 @@ fn describe_subjects(finding: &Finding, stores: &[StoreId], report: &Report<'_>)
         (_, Some(data)) => text!(lang, "summary-with", data, stores = name_stores(stores, report)),
     };
     Some(text!(lang, "summary-concerns", subjects))
-}
-
-/// Makes a clause the start of a sentence. In Chinese, the English terms keep their case.
-fn capitalize(clause: &str, lang: Lang) -> String {
-    let mut text = clause.to_owned();
-    if let (Lang::En, Some(first)) = (lang, text.get_mut(..1)) {
-        first.make_ascii_uppercase();
-    }
-    text
 }

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use sim::{RegionId, StoreId};
 use text::Lang;
 
-use super::Report;
+use super::{Report, replica_stages};
 use crate::cure::commands::PlannedCommand;
 use crate::cure::gate::with_gates;
 use crate::cure::safeguards::Cure;
@@ -83,7 +83,7 @@ fn finding_json(finding: &Finding, report: &Report<'_>) -> Value {
         .iter()
         .enumerate()
         .map(|(index, cure)| cure_json(cure, finding.cure_number(index), lang));
-    json!({
+    let mut object = json!({
         "code": finding.code.name(),
         "severity": finding.code.severity().name(),
         "follows_from": finding.follows_from.map(|code| code.name()),
@@ -105,7 +105,11 @@ fn finding_json(finding: &Finding, report: &Report<'_>) -> Value {
         "fixed_in": finding.fixed_in,
         "fix": finding.fix,
         "incident": finding.incident,
-    })
+    });
+    if !finding.replica_stages.is_empty() {
+        object["replica_stages"] = replica_stages::json(finding, report.wording());
+    }
+    object
 }
 
 /// A cure: the stores that it gives up, and its steps. A manual step has no `command`, and only a

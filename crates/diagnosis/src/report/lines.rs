@@ -19,7 +19,7 @@ use crate::report::next_step::{
     NextStep, cure_purpose, is_preparation, saves_output, starts_unknown_store, with_cost,
 };
 use crate::report::plan_report::{PlanReport, PlanSection, advice};
-use crate::report::{Report, plan_report};
+use crate::report::{Report, plan_report, replica_stages};
 use crate::words::{Wording, sentence};
 
 /// The most steps of a cure that are printed. A longer one is left to `--script`: a part of it
@@ -493,6 +493,12 @@ fn add_finding(lines: &mut Lines, finding: &Finding, wording: Wording<'_>) {
         lines.labeled(lang.text("diagnosis-tables"), &short_list(lang, tables));
     }
 
+    for list in finding.stage_lists(wording) {
+        lines.add(BODY_INDENT, LineStyle::Prose, &list.title);
+        for line in replica_stages::numbered_lines(&list, lang) {
+            lines.add(ITEM_INDENT, LineStyle::Prose, line);
+        }
+    }
     lines.list(lang.text("diagnosis-evidence"), &finding.evidence.texts(wording));
     lines.list(lang.text("diagnosis-why"), &finding.cause_texts(wording));
     if let Some(outlook) = &finding.rebuild {

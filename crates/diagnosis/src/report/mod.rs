@@ -12,6 +12,7 @@ pub mod lines;
 mod losses;
 pub mod next_step;
 mod problems;
+mod replica_stages;
 pub mod summary;
 pub mod plan_json;
 pub mod script;
@@ -37,6 +38,7 @@ use crate::facts::missing_input::MissingInput;
 use crate::facts::tombstone_logs::{LogWithoutStop, TombstoneLogs, logged_stop};
 use crate::findings::sample_diff::SampleDiff;
 use crate::findings::stores::rebuild::RebuildOutlook;
+use crate::findings::tiflash::stages::from_files::JudgedFiles;
 use crate::findings::{CodeTraits, ExplainContext, Finding, outlook};
 use crate::recovery::forecast::Forecast;
 use crate::recovery::plan::{FailurePlan, MajorityVerdict};
@@ -119,6 +121,7 @@ impl<'a> Report<'a> {
         let recovery_cure = Cure::check(draft, snapshot, &facts);
 
         let diagnosis = Diagnosis::from_facts(&facts);
+        let files = JudgedFiles { snapshot, facts: &facts, diagnosis: &diagnosis };
         let context = ExplainContext {
             snapshot,
             facts: &facts,
@@ -127,6 +130,7 @@ impl<'a> Report<'a> {
             recovery_steps: &drafted_recovery,
             forecast: forecasts.first(),
             courses: &[],
+            replica_stages: &files.replica_stages(),
             lang,
         };
         let findings = context.explain_all();
@@ -258,6 +262,10 @@ impl<'a> Report<'a> {
             self.missing_input = MissingInput::new(snapshot, &facts);
         }
 
+        let earlier_diagnosis = Diagnosis::from_facts(&earlier_facts);
+        let earlier_files =
+            JudgedFiles { snapshot: earlier, facts: &earlier_facts, diagnosis: &earlier_diagnosis };
+        let files = JudgedFiles { snapshot, facts: &facts, diagnosis: &diagnosis };
         let context = ExplainContext {
             snapshot,
             facts: &facts,
@@ -266,9 +274,9 @@ impl<'a> Report<'a> {
             recovery_steps: &self.drafted_recovery,
             forecast: self.forecasts.first(),
             courses: &[],
+            replica_stages: &files.replica_stages_since(earlier_files, diff.elapsed_ms),
             lang,
         };
-        let earlier_diagnosis = Diagnosis::from_facts(&earlier_facts);
         let courses = outlook::courses(context, diff, earlier, &earlier_diagnosis);
         self.findings = ExplainContext { courses: &courses, ..context }.explain_all();
         diff.withdraw_estimates(&self.findings, lang);

@@ -15,7 +15,7 @@ use super::lines::{
     add_second_start, cure_flag, includes,
 };
 use super::next_step::{NextStep, distinct_purpose, with_cost};
-use super::{Report, ReportProblem};
+use super::{Report, ReportProblem, replica_stages};
 use crate::cure::safeguards::Cure;
 use crate::findings::evidence::StoreEvidence;
 use crate::findings::{Cause, Finding, Prognosis};
@@ -191,6 +191,14 @@ impl<'a> Summary<'a> {
         self.lines.add(NO_INDENT, LineStyle::Prose, opening);
 
         self.add_other_silent_stores(topic);
+        // During an outage, the stage at which a TiFlash replica waits is a detail.
+        if report.health != Health::Unavailable {
+            for finding in topic.findings() {
+                for sentence in replica_stages::brief_sentences(finding, &causes, wording) {
+                    self.add_sentence(&sentence);
+                }
+            }
+        }
         for cause in causes {
             self.add_remark(Remark::Cause(cause), &cause.text(wording));
         }
@@ -261,6 +269,8 @@ impl<'a> Summary<'a> {
         let is_note_beside_fault =
             finding.code.severity() == Severity::Note && self.report.faults().next().is_some();
         // The first line of the report says what a lost majority means.
+        let has_cause =
+            has_cause || finding.replica_stages.iter().any(|group| group.stuck().is_some());
         let lacks_cause = !has_cause && !is_note_beside_fault && finding.code != Code::NoMajority;
         let lacks_advice = finding.cures.is_empty() && self.next.is_none();
         lacks_cause || lacks_advice || has_warning_in_meaning(finding.code)

@@ -6,6 +6,7 @@ use sim::health::HealthScope;
 use sim::{Cluster, Command, Replay, StoreId};
 
 use super::attempt::CureAttempt;
+use super::goal::CureGoal;
 use super::{Ending, PlayableCure, StoppedStores};
 
 /// The steps that made one scope pass the health check in a copy of the cluster, and their cost.
@@ -32,7 +33,6 @@ pub struct Advice {
 
 /// Searches for advice in slices of work, so that a page stays responsive.
 pub struct Advisor {
-    scope: HealthScope,
     replay: Replay,
     /// Whether there are stopped stores of which only the operator knows whether they are lost.
     is_loss_possible: bool,
@@ -63,12 +63,10 @@ impl Advisor {
             let is_replaced = cluster.replaced_stores().any(|id| id == store.id());
             !store.has_process() && !store.has_lost_disk() && !is_replaced
         });
-        // A healthy cluster needs no attempt.
-        let mut attempt = None;
-        if !cluster.health_of(scope).is_empty() {
-            attempt = Some(CureAttempt::new(replay.clone(), scope, StoppedStores::Return));
-        }
-        Advisor { scope, replay, is_loss_possible, attempt, advice: Vec::new() }
+        let goal = CureGoal::new(cluster, scope);
+        let attempt =
+            goal.map(|goal| CureAttempt::new(replay.clone(), goal, StoppedStores::Return));
+        Advisor { replay, is_loss_possible, attempt, advice: Vec::new() }
     }
 
     /// The advice found so far. Advice that starts stopped stores comes first.
@@ -93,10 +91,10 @@ impl Advisor {
         // If all advice so far relies on starting stores, or there is none, try again as if they
         // were lost.
         let is_first = attempt.stopped == StoppedStores::Return;
+        let goal = attempt.goal;
         self.attempt = None;
         if is_first && self.is_loss_possible && self.advice.iter().all(Advice::starts_stores) {
-            self.attempt =
-                Some(CureAttempt::new(self.replay.clone(), self.scope, StoppedStores::Lost));
+            self.attempt = Some(CureAttempt::new(self.replay.clone(), goal, StoppedStores::Lost));
         }
         self.has_more_to_try()
     }

@@ -5,11 +5,12 @@
 use std::collections::{BTreeSet, VecDeque};
 
 use ::commands::{ConditionStatus, Request, Wait, wait_status};
-use sim::health::{Code, HealthIssue, HealthScope};
+use sim::health::{Code, HealthIssue};
 use sim::ids::{MINUTE, SECOND};
 use sim::store::StoreState;
 use sim::{Cluster, Command, Millis, PdCommand, Replay, StoreId};
 
+use super::goal::CureGoal;
 use super::{Advice, Ending, PlayableCure, StoppedStores, playable_cures};
 
 /// How often the copy is diagnosed, in simulated milliseconds.
@@ -32,7 +33,7 @@ pub(super) struct CureAttempt {
     pub(super) advice: Option<Advice>,
     /// Tracks whether writes work until `advice` is set. From then on, its own `ending` is updated.
     ending: Ending,
-    scope: HealthScope,
+    pub(super) goal: CureGoal,
     replay: Replay,
     cluster: Cluster,
     /// The state before the first step, once the copy has reached it.
@@ -63,12 +64,12 @@ struct Baseline {
 }
 
 impl CureAttempt {
-    pub(super) fn new(replay: Replay, scope: HealthScope, stopped: StoppedStores) -> CureAttempt {
+    pub(super) fn new(replay: Replay, goal: CureGoal, stopped: StoppedStores) -> CureAttempt {
         CureAttempt {
             stopped,
             advice: None,
             ending: Ending::default(),
-            scope,
+            goal,
             cluster: replay.start(),
             replay,
             baseline: None,
@@ -119,9 +120,10 @@ impl CureAttempt {
         if let Some(request) = self.pending_requests.pop_front() {
             return self.carry_out(request);
         }
-        let issues = self.cluster.health_of(self.scope);
-        if !issues.is_empty() || self.is_about_to_change() {
-            self.start_next_cure(&issues);
+        let issues = self.cluster.health_of(self.goal.scope());
+        let fails_precheck = self.goal.fails_precheck(&self.cluster);
+        if !issues.is_empty() || fails_precheck || self.is_about_to_change() {
+            self.start_next_cure(&issues, fails_precheck);
             return true;
         }
 
@@ -153,7 +155,7 @@ impl CureAttempt {
 
     /// Queues the most urgent untried cure for these issues, unless the previous one still needs
     /// time to take effect.
-    fn start_next_cure(&mut self, issues: &[HealthIssue]) {
+    fn start_next_cure(&mut self, issues: &[HealthIssue], fails_precheck: bool) {
         let now = self.cluster.now();
         self.next_due = now.after(DIAGNOSE_EVERY_MS);
         // While a recovery makes progress, keep postponing the next cure. The end of a recovery
@@ -161,7 +163,7 @@ impl CureAttempt {
         if self.cluster.pd().recovery().stage().is_running() && self.awaits_only_running_stores() {
             self.next_cure_at = now.after(SETTLE_MS);
         }
-        if now < self.next_cure_at || issues.is_empty() {
+        if now < self.next_cure_at || (issues.is_empty() && !fails_precheck) {
             return;
         }
 
@@ -171,7 +173,7 @@ impl CureAttempt {
             .chain(playable_cures(&self.cluster, self.stopped));
         let is_next = |cure: &PlayableCure| {
             self.tried_cures.iter().all(|tried| tried.requests != cure.requests)
-                && self.concerns(cure, issues)
+                && (self.concerns(cure, issues) || (fails_precheck && is_for_replicas(cure)))
         };
         let Some(cure) = cures.find(is_next) else { return };
 
@@ -357,4 +359,9 @@ impl CureAttempt {
             ending: self.ending.clone(),
         }
     }
+}
+
+/// Whether a cure may end what keeps a healthy table from passing `precheck`.
+fn is_for_replicas(cure: &PlayableCure) -> bool {
+    cure.code == Code::TiflashMissing || cure.restores()
 }

@@ -3,26 +3,34 @@
 //!
 //! Nothing here chooses a cure for a finding: [`crate::findings`] does, as for a real cluster. This
 //! module adds only what a simulation alone can do, such as `heal`. Start at [`playable_cures`]. An
-//! [`Advisor`] tries those cures in a copy of the cluster.
+//! [`Advisor`] tries those cures in a copy of the cluster. [`awaited_replicas`] and [`TableCheck`]
+//! ask the judgements on TiFlash replicas about a simulated cluster.
 
 mod advisor;
 mod attempt;
 mod ending;
+mod goal;
 mod input;
+mod replica_stages;
 mod requests;
+mod table_check;
 
 use ::commands::Request;
 pub use advisor::{Advice, Advisor};
 use cluster_snapshot::Snapshot;
 pub use ending::Ending;
+pub use goal::needs_repair;
+pub use replica_stages::awaited_replicas;
 use sim::command::MachineCommand;
 use sim::health::{Code, Diagnosis, Facts, ProcessState, Severity};
 use sim::sorted::StableSort;
 use sim::{Cluster, Command, PdCommand, RegionId, StoreId};
+pub use table_check::TableCheck;
 use text::Lang;
 
 use crate::cure::commands::PlannedCommand;
 use crate::cure::drafts::CureKind;
+use crate::findings::tiflash::stages::from_files::JudgedFiles;
 use crate::findings::{CodeTraits, ExplainContext, Finding, order_by_cause};
 use crate::recovery::give_up;
 use crate::recovery::plan::FailurePlan;
@@ -114,6 +122,7 @@ fn findings_with_cures(snapshot: &Snapshot, facts: &Facts<'_>) -> Vec<Finding> {
     let recovery_steps = give_up::steps_until_recovered(snapshot, facts, &plan);
 
     let diagnosis = Diagnosis::from_facts(facts);
+    let replica_stages = JudgedFiles { snapshot, facts, diagnosis: &diagnosis }.replica_stages();
     // Only the cures' commands are used, so the language does not matter.
     let context = ExplainContext {
         snapshot,
@@ -123,6 +132,7 @@ fn findings_with_cures(snapshot: &Snapshot, facts: &Facts<'_>) -> Vec<Finding> {
         recovery_steps: &recovery_steps,
         forecast: None,
         courses: &[],
+        replica_stages: &replica_stages,
         lang: Lang::En,
     };
     let serious =

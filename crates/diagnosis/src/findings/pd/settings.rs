@@ -7,6 +7,7 @@ use sim::health::{Code, Facts, HealthFinding};
 use crate::cure::commands::PlannedCommand;
 use crate::cure::note::note;
 use crate::cure::settings::SchedulingSetting;
+use crate::facts::repairs_off::RepairsOff;
 use crate::facts::slow_eviction;
 use crate::facts::slow_eviction::SCHEDULER;
 use crate::findings::{Cause, ExplainContext, Explanation, Finding, Prognosis};
@@ -87,10 +88,14 @@ pub(crate) fn zero_limits(facts: &Facts<'_>) -> impl Iterator<Item = SchedulingS
 
 /// The setting that keeps PD from adding and removing replicas, if one does.
 pub(crate) fn blocking_setting(facts: &Facts<'_>) -> Option<Cause> {
-    if facts.scheduling.is_halted == Some(true) {
-        return Some(Cause::SchedulingHalted);
+    RepairsOff::from_facts(facts).map(setting_cause)
+}
+
+pub(crate) fn setting_cause(setting: RepairsOff) -> Cause {
+    match setting {
+        RepairsOff::Halted => Cause::SchedulingHalted,
+        RepairsOff::LimitZero => Cause::ReplicaLimitZero,
     }
-    (facts.scheduling.replica_limit == Some(0)).then_some(Cause::ReplicaLimitZero)
 }
 
 /// The step that shows whether PD has evicted a store.

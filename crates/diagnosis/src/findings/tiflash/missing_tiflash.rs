@@ -1,14 +1,14 @@
 //! The causes and cures for tables that have fewer TiFlash replicas than they ask for.
 
-use sim::TableId;
 use sim::health::placement::Shortfall;
 use sim::health::{Code, HealthFinding, RegionFacts};
 use sim::region::Peer;
 use sim::sorted::SortedSet;
 use sim::store::{Engine, StoreStatus};
 
-use super::overrides;
 use super::overrides::TiflashOverrides;
+use super::stages::{ReplicaStage, ReplicaStages, StageCause};
+use super::{last_stage, overrides};
 use crate::cure::commands::{NamedTable, PlannedCommand};
 use crate::cure::note::note;
 use crate::facts::bugs;
@@ -19,9 +19,27 @@ use crate::findings::regions::replicas::{
 };
 use crate::findings::{Cause, ExplainContext, Explanation, Prognosis};
 
-/// Explains tables that lack TiFlash replicas. Those whose rules are overridden get no other cure:
-/// a reset, for example, would only write the same rule again.
+/// Explains tables that lack TiFlash replicas. Those for which PD has finished are set apart,
+/// because no cause or cure on PD's side applies to them.
 pub(crate) fn explain(context: ExplainContext<'_>, observation: &HealthFinding) -> Explanation {
+    let (finished, unfinished): (Vec<_>, Vec<_>) =
+        context.replica_stages.iter().partition(|stages| stages.has_pd_finished());
+    if finished.is_empty() {
+        return explain_unfinished(context, observation);
+    }
+    if unfinished.is_empty() {
+        return last_stage::explain(context, &finished);
+    }
+
+    let mut others = observation.clone();
+    others.tables.retain(|id| unfinished.iter().any(|stages| stages.tables.contains(id)));
+    let stuck: Vec<_> = finished.into_iter().filter(|stages| stages.stuck().is_some()).collect();
+    explain_unfinished(context, &others).cured_by(last_stage::look_steps(&stuck))
+}
+
+/// Explains tables for which PD has work left. Those whose rules are overridden get no other cure:
+/// a reset, for example, would only write the same rule again.
+fn explain_unfinished(context: ExplainContext<'_>, observation: &HealthFinding) -> Explanation {
     let ExplainContext { snapshot, facts, .. } = context;
     if !facts.knows_stores || !facts.knows_regions {
         return explain_without_regions(context, observation);
@@ -77,8 +95,7 @@ fn explain_without_overrides(
     context: ExplainContext<'_>,
     observation: &HealthFinding,
 ) -> Explanation {
-    let ExplainContext { snapshot, facts, .. } = context;
-    let named = NamedTable::from_ids(snapshot, observation.tables.iter().copied());
+    let named = NamedTable::from_ids(context.snapshot, observation.tables.iter().copied());
 
     let blockers = tiflash_placement_blockers(context, observation);
     if !blockers.shortfalls.is_empty() {
@@ -86,15 +103,15 @@ fn explain_without_overrides(
     }
 
     // PD adds no learner for a table without a placement rule for TiFlash.
-    let has_rule = |id: &TableId| {
-        let rules = facts.rules.at(&snapshot.record_prefix(*id));
-        rules.iter().any(|rule| rule.engine() == Engine::TiFlash)
+    let lacks_rule = |stages: &&ReplicaStages| {
+        stages.status(ReplicaStage::Rule).cause == Some(StageCause::NoRule)
     };
-    // The rules of unnamed partitions may belong to any table that seems to have none.
-    let mut unlisted = snapshot.tiflash_tables_from_rules.iter();
-    let has_unnamed_rules = unlisted.any(|id| !snapshot.table_names.contains_key(id));
-    let (with_rule, without_rule): (Vec<_>, Vec<_>) =
-        named.into_iter().partition(|table| has_unnamed_rules || table.ids.iter().any(has_rule));
+    let without_rule = context.replica_stages.iter().filter(lacks_rule);
+    let ids_without_rule: SortedSet<_> =
+        without_rule.flat_map(|stages| stages.tables.iter().copied()).collect();
+    let (without_rule, with_rule): (Vec<_>, Vec<_>) = named
+        .into_iter()
+        .partition(|table| table.ids.iter().any(|id| ids_without_rule.contains(id)));
     if !without_rule.is_empty() {
         return explain_missing_tiflash_rules(context, &without_rule);
     }

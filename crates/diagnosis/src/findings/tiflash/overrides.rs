@@ -41,12 +41,17 @@ impl TiflashOverrides {
     }
 }
 
+/// The number of TiFlash replicas that the rules in force at `key` ask for.
+pub(super) fn tiflash_count_at(rules: &RuleSet, key: &Key) -> u64 {
+    let for_tiflash = rules.at(key).iter().filter(|rule| rule.engine() == Engine::TiFlash);
+    for_tiflash.fold(0, |sum, rule| sum.saturating_add(rule.count))
+}
+
 /// Why the rules in force at `key` ask for fewer TiFlash replicas than `rule`, if they do.
 fn override_at(rules: &RuleSet, rule: &Rule, key: &Key) -> Option<Cause> {
     let in_force = rules.at(key);
-    let for_tiflash = in_force.iter().filter(|other| other.engine() == Engine::TiFlash);
-    let count = for_tiflash.fold(0, |sum: u64, other| sum.saturating_add(other.count));
-    if count >= rule.count || in_force.iter().any(|other| other.name() == rule.name()) {
+    let is_in_force = in_force.iter().any(|other| other.name() == rule.name());
+    if is_in_force || tiflash_count_at(rules, key) >= rule.count {
         return None;
     }
 

@@ -1,0 +1,106 @@
+### The five stages of a TiFlash replica
+
+stages-title = TiFlash replicas of { $tables }
+stage-request = TiDB asks for replicas
+stage-rule = PD gets the rule
+stage-learners = PD adds learners
+stage-data = The learners copy the data
+stage-available = TiDB marks it available
+
+stage-state-done = done
+stage-state-under-way = under way
+stage-state-stuck = stuck
+stage-state-waiting = waiting
+stage-state-unknown = unknown
+stage-regions = { $total ->
+    [one] { $done } of 1 Region
+   *[other] { $done } of { $total } Regions
+}
+
+stage-stuck-at = The TiFlash replicas of { $tables } are stuck at stage { $number } of 5, “{ $title }”
+stage-reached = The TiFlash replicas of { $tables } are at stage { $number } of 5, “{ $title }”
+stage-because = { $position }: { $cause }
+
+## The causes, as clauses
+
+stage-cause-held = the health check fails
+stage-cause-rules-off = placement rules are turned off
+stage-cause-no-rule = the placement rule is missing
+stage-cause-overridden = another placement rule overrides TiDB's
+stage-cause-fewer = the placement rule asks for fewer replicas
+stage-cause-pd-silent = PD does not answer
+stage-cause-recovery = unsafe recovery is running
+stage-cause-halted = scheduling is halted
+stage-cause-limit-zero = the limit for replica scheduling is 0
+stage-cause-stopped = { $count ->
+    [one] { $stores } is stopped
+   *[other] { $stores } are stopped
+}
+stage-cause-frozen = { $count ->
+    [one] { $stores } is frozen
+   *[other] { $stores } are frozen
+}
+stage-cause-cut-from-pd = { $count ->
+    [one] { $stores } is cut off from PD
+   *[other] { $stores } are cut off from PD
+}
+stage-cause-silent = { $count ->
+    [one] { $stores } does not report to PD
+   *[other] { $stores } do not report to PD
+}
+stage-cause-few-stores = { $count ->
+    [0] no TiFlash store is in service
+    [one] only one TiFlash store is in service
+   *[other] only { $count } TiFlash stores are in service
+}
+stage-cause-low-space = { $count ->
+    [one] { $stores } is low on space
+   *[other] { $stores } are low on space
+}
+stage-cause-labels = no free TiFlash store has fitting labels
+stage-cause-no-majority = a Region has lost its majority
+stage-cause-earlier-move = a TiKV replica is moved first
+stage-cause-dead = { $count ->
+    [one] { $stores } has destroyed them
+   *[other] { $stores } have destroyed them
+}
+stage-cause-cut-off = { $count ->
+    [one] { $stores } is cut off from TiKV
+   *[other] { $stores } are cut off from TiKV
+}
+stage-cause-no-data = none has caught up for ten minutes
+stage-cause-no-progress = nothing has advanced for ten minutes
+stage-cause-ddl = `AVAILABLE` has stayed 0 for ten minutes, and an open transaction may block the DDL job that sets it
+
+## The narrator's headline for each stage
+
+stuck-request = TiDB holds back the change for { $tables }: { $cause }
+stuck-rule = PD builds no TiFlash replica of { $tables }: { $cause }
+stuck-learners = PD adds no learners for { $tables }: { $cause }
+stuck-data = the learners of { $tables } get no data: { $cause }
+stuck-available = TiDB cannot confirm the replica of { $tables }: { $cause }
+
+## The sentence below that headline
+
+stuck-rule-decides = TiDB writes a rule when a table's number of TiFlash replicas changes. PD follows only its rules, whatever the table asks for.
+stuck-needs-pd = PD orders each new TiFlash learner, and tells TiDB which Regions to count.
+stuck-recovery = While unsafe recovery runs, PD adds no TiFlash learner.
+stuck-needs-heartbeats = A TiFlash replica is a learner in each Region. PD places a new one only on a store that reports to it.
+stuck-needs-room = A TiFlash replica is a learner in each Region. PD places none on a store whose disk is past `low-space-ratio`.
+stuck-needs-labels = A TiFlash replica is a learner in each Region. PD places one only on a store whose labels fit the rule.
+stuck-needs-leader = Only a Region's leader can add a learner on TiFlash, and send it the data.
+stuck-one-operator = PD runs one operator at a time in each Region. This release empties an Offline store before it adds a TiFlash learner.
+stuck-needs-link = PD has added the learners. But a learner gets its data from the Region's leader, which is on TiKV.
+stuck-needs-snapshot = PD has added the learners. Each still needs a snapshot from its Region's leader, which is on TiKV.
+stuck-pd-waits = PD runs one operator at a time in each Region, and limits how fast each store changes.
+
+## The reasons against a change of TiFlash replicas, for `precheck`
+
+precheck-not-now = The TiFlash replicas of { $table } should not be changed now: { $count ->
+    [one] 1 finding
+   *[other] { $count } findings
+}
+objection-setting = A change would never finish: { $setting }
+objection-outage = TiDB may be unable to record a change, because these Regions take no writes: { $regions }
+objection-shared-addresses = New replicas may never get their data, because these stores share addresses: { $stores }
+objection-policy = This release of TiDB may refuse TiFlash replicas of a table with a placement policy (tidb#37171)

@@ -1,0 +1,92 @@
+### The five stages of a TiFlash replica
+
+stages-title = { $tables } 的 TiFlash 副本
+stage-request = TiDB 请求副本
+stage-rule = PD 收到规则
+stage-learners = PD 添加 Learner
+stage-data = Learner 复制数据
+stage-available = TiDB 标记为可用
+
+stage-state-done = 已完成
+stage-state-under-way = 进行中
+stage-state-stuck = 卡住
+stage-state-waiting = 等待中
+stage-state-unknown = 未知
+stage-regions = { $done }/{ $total } 个 Region
+
+stage-stuck-at = { $tables } 的 TiFlash 副本卡在第 { $number } 阶段（共 5 个）“{ $title }”
+stage-reached = { $tables } 的 TiFlash 副本处于第 { $number } 阶段（共 5 个）“{ $title }”
+stage-because = { $position }：{ $cause }
+
+## The causes, as clauses
+
+stage-cause-held = 健康检查未通过
+stage-cause-rules-off = 放置规则已关闭
+stage-cause-no-rule = 缺少放置规则
+stage-cause-overridden = TiDB 的放置规则被其他规则覆盖
+stage-cause-fewer = 放置规则要求的副本数更少
+stage-cause-pd-silent = PD 没有响应
+stage-cause-recovery = unsafe recovery 正在进行
+stage-cause-halted = 调度已暂停
+stage-cause-limit-zero = 副本调度上限为 0
+stage-cause-stopped = { $count ->
+   *[other] { $stores } 已停止
+}
+stage-cause-frozen = { $count ->
+   *[other] { $stores } 已冻结
+}
+stage-cause-cut-from-pd = { $count ->
+   *[other] { $stores } 与 PD 断开
+}
+stage-cause-silent = { $count ->
+   *[other] { $stores } 没有向 PD 上报
+}
+stage-cause-few-stores = { $count ->
+    [0] 没有可用的 TiFlash store
+   *[other] 可用的 TiFlash store 只有 { $count } 个
+}
+stage-cause-low-space = { $count ->
+   *[other] { $stores } 空间不足
+}
+stage-cause-labels = 空余的 TiFlash store 的标签都不符合规则
+stage-cause-no-majority = 有 Region 失去了多数派
+stage-cause-earlier-move = 要先迁移一个 TiKV 副本
+stage-cause-dead = { $count ->
+   *[other] { $stores } 已将它们销毁
+}
+stage-cause-cut-off = { $count ->
+   *[other] { $stores } 与 TiKV 断开
+}
+stage-cause-no-data = 十分钟内没有一个追上
+stage-cause-no-progress = 十分钟内没有任何进展
+stage-cause-ddl = `AVAILABLE` 十分钟来一直是 0，设置它的 DDL 任务可能被未提交的事务阻塞
+
+## The narrator's headline for each stage
+
+stuck-request = TiDB 暂缓了 { $tables } 的变更：{ $cause }
+stuck-rule = PD 不会为 { $tables } 构建 TiFlash 副本：{ $cause }
+stuck-learners = PD 没有为 { $tables } 添加 Learner：{ $cause }
+stuck-data = { $tables } 的 Learner 收不到数据：{ $cause }
+stuck-available = TiDB 无法确认 { $tables } 的副本：{ $cause }
+
+## The sentence below that headline
+
+stuck-rule-decides = 表的 TiFlash 副本数改变时，TiDB 会写入一条规则。无论表要求多少副本，PD 都只按自己的规则行事。
+stuck-needs-pd = 每个新的 TiFlash Learner 都由 PD 安排，TiDB 也要向 PD 查询应统计哪些 Region。
+stuck-recovery = unsafe recovery 进行期间，PD 不会添加 TiFlash Learner。
+stuck-needs-heartbeats = TiFlash 副本就是每个 Region 中的一个 Learner。PD 只会把新的 Learner 放到正常上报的 store 上。
+stuck-needs-room = TiFlash 副本就是每个 Region 中的一个 Learner。磁盘用量超过 `low-space-ratio` 的 store 不会得到新的 Learner。
+stuck-needs-labels = TiFlash 副本就是每个 Region 中的一个 Learner。PD 只会把它放到标签符合规则的 store 上。
+stuck-needs-leader = 只有 Region 的 Leader 才能在 TiFlash 上添加 Learner，并向它发送数据。
+stuck-one-operator = PD 在每个 Region 上一次只执行一个 operator。这个版本会先腾空 Offline 的 store，再添加 TiFlash Learner。
+stuck-needs-link = PD 已添加 Learner。但 Learner 的数据来自 Region 的 Leader，而 Leader 在 TiKV 上。
+stuck-needs-snapshot = PD 已添加 Learner。每个 Learner 还需要 Region 的 Leader 从 TiKV 发来快照。
+stuck-pd-waits = PD 在每个 Region 上一次只执行一个 operator，并限制每个 store 的变更速度。
+
+## The reasons against a change of TiFlash replicas, for `precheck`
+
+precheck-not-now = 现在不应变更 { $table } 的 TiFlash 副本：{ $count } 处问题
+objection-setting = 变更永远无法完成：{ $setting }
+objection-outage = TiDB 可能无法记录变更，因为这些 Region 无法写入：{ $regions }
+objection-shared-addresses = 新副本可能永远收不到数据，因为这些 store 的地址相同：{ $stores }
+objection-policy = 这个版本的 TiDB 可能拒绝为带有放置策略的表设置 TiFlash 副本（tidb#37171）
