@@ -23,6 +23,7 @@ mod failed_cures;
 mod gates;
 mod give_up;
 mod given_up;
+mod replica_stages;
 mod running_tombstones;
 mod undrained_stores;
 mod in_motion;

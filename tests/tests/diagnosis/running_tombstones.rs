@@ -202,7 +202,9 @@ fn the_tombstone_of_an_ordinary_scale_in_runs_and_is_harmless() {
     assert_eq!(drained.health(), Health::Healthy);
 
     // The log's folder may be outside those that `prune` deletes.
-    let mut pruned = drained.then("tiup cluster stop prod -N tikv-1:20160; wait 3m; tiup cluster prune prod; wait 5m").with_display("");
+    let mut pruned = drained
+        .then("tiup cluster stop prod -N tikv-1:20160; wait 3m; tiup cluster prune prod; wait 5m")
+        .with_display("");
     let log = log_of_store(&pruned, StoreId(1));
     assert!(log.contains("store is tombstone") && log.contains("receive signal 15"), "{log}");
     pruned = pruned.with("kept.log", &log);

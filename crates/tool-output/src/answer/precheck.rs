@@ -1,27 +1,32 @@
-//! The `precheck` query: checks whether a table is healthy enough to change its TiFlash replicas,
-//! and gives advice on repairs. Advice is first tried on copies of the simulated cluster.
+//! The `precheck` query: checks whether a table's TiFlash replicas can be changed now, and gives
+//! advice on repairs. Advice is first tried on copies of the simulated cluster.
 
-use diagnosis::simulated::Advisor;
+use diagnosis::facts::table_objections::TableObjection;
+use diagnosis::findings::tiflash::stages::StageStatus;
+use diagnosis::simulated::{Advisor, TableCheck};
 use diagnosis::words::{self, issue_text};
 use serde::Serialize;
 use sim::health::recovery::RecoveryObstacle;
 use sim::health::{HealthIssue, HealthScope};
-use sim::{Cluster, Refusal};
-use text::{Lang, text};
+use sim::{Cluster, Refusal, StoreId};
+use text::{Lang, short_list, text};
 
 use super::advice::{self, AdviceText};
 
 /// How many items a copy of the cluster simulates between two progress callbacks.
 const SLICE_ITEMS: usize = 10_000;
 
-/// The result of a table's health check.
+/// The result of `precheck` for a table.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Precheck {
     pub table: String,
     /// Whether it is safe to change the table's replicas now.
     pub healthy: bool,
-    /// The issues that make the table unhealthy.
+    /// The reasons against a change.
     pub findings: Vec<IssueText>,
+    /// Whether the table fails even the health check, which is only a part of `precheck`.
+    #[serde(skip)]
+    has_health_issues: bool,
     /// How to repair the issues. `None` until [`Precheck::add_advice`] has run.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub advice: Option<Vec<AdviceText>>,
@@ -38,6 +43,9 @@ pub struct IssueText {
     pub region: Option<u64>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub store: Option<u64>,
+    /// The stage at which the table's replicas are stuck, for the kind `replica_stuck`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub stage: Option<&'static str>,
     /// The issue as a sentence.
     pub what: String,
     /// Deprecated: the table's advice as text. See docs/compatibility.md.
@@ -52,28 +60,41 @@ pub fn precheck(cluster: &Cluster, table: &str, lang: Lang) -> Result<String, St
     Precheck::new(cluster, table, lang).map(|precheck| precheck.text(lang))
 }
 
+/// Only the issues of the health check, for which the release `proposed` holds a change back.
+pub(super) fn health_check(cluster: &Cluster, table: &str, lang: Lang) -> String {
+    let issues = cluster.health(table).unwrap_or_default();
+    let objections = issues.into_iter().map(TableObjection::Unhealthy).collect();
+    Precheck::from_check(&TableCheck { stuck: None, objections }, cluster, table, lang).text(lang)
+}
+
 impl Precheck {
-    /// Checks a table's health. The result has no advice yet.
+    /// Checks a table. The result has no advice yet.
     ///
     /// # Errors
     /// TiDB's error message if there is no such table.
     pub fn new(cluster: &Cluster, table: &str, lang: Lang) -> Result<Precheck, String> {
-        let issues = cluster.health(table);
-        let issues = issues.ok_or_else(|| Refusal::UnknownTable(table.to_owned()).to_string())?;
-        let finding = |issue: &HealthIssue| IssueText {
-            kind: issue_kind(issue),
-            region: issue.region().map(|region| region.0),
-            store: issue.store().map(|store| store.0),
-            what: issue_text(issue, lang),
-            mend: String::new(),
-        };
-        let findings = issues.iter().map(finding).collect();
-        let healthy = issues.is_empty();
-        let withheld = if healthy { Vec::new() } else { lasting_recovery_obstacles(cluster, lang) };
-        Ok(Precheck { table: table.to_owned(), healthy, findings, advice: None, withheld })
+        let unknown = || Refusal::UnknownTable(table.to_owned()).to_string();
+        let id = cluster.tidb().table(table).ok_or_else(unknown)?.id;
+        Ok(Precheck::from_check(&TableCheck::new(cluster, id), cluster, table, lang))
     }
 
-    /// Adds advice for an unhealthy table. Trying it on copies of the cluster may take seconds, so
+    fn from_check(check: &TableCheck, cluster: &Cluster, table: &str, lang: Lang) -> Precheck {
+        let stuck = check.stuck.iter().map(|status| IssueText::stuck(status, table, lang));
+        let objections =
+            check.objections.iter().map(|objection| IssueText::from_objection(objection, lang));
+        let healthy = check.passes();
+        let withheld = if healthy { Vec::new() } else { lasting_recovery_obstacles(cluster, lang) };
+        Precheck {
+            table: table.to_owned(),
+            healthy,
+            findings: stuck.chain(objections).collect(),
+            has_health_issues: check.has_health_issues(),
+            advice: None,
+            withheld,
+        }
+    }
+
+    /// Adds advice for a table that fails. Trying it on copies of the cluster may take seconds, so
     /// `on_progress` is called regularly.
     pub fn add_advice(&mut self, cluster: &Cluster, mut on_progress: impl FnMut()) {
         if self.healthy {
@@ -104,7 +125,8 @@ impl Precheck {
         let count = self.findings.len();
         let mut answer = match count {
             0 => text!(lang, "precheck-healthy", table),
-            _ => text!(lang, "precheck-unhealthy", table, count),
+            _ if self.has_health_issues => text!(lang, "precheck-unhealthy", table, count),
+            _ => text!(lang, "precheck-not-now", table, count),
         };
         for IssueText { what, .. } in &self.findings {
             answer += &format!("\n  {what}");
@@ -116,6 +138,50 @@ impl Precheck {
             answer += &format!("\n{reason}");
         }
         answer
+    }
+}
+
+impl IssueText {
+    fn new(kind: &'static str, what: String) -> IssueText {
+        IssueText { kind, region: None, store: None, stage: None, what, mend: String::new() }
+    }
+
+    fn stuck(status: &StageStatus, table: &str, lang: Lang) -> IssueText {
+        let names = |ids: &[StoreId]| format!("TiFlash {}", short_list(lang, ids));
+        let what = status.text(table, &names, lang);
+        IssueText { stage: Some(status.stage.name()), ..IssueText::new("replica_stuck", what) }
+    }
+
+    fn from_objection(objection: &TableObjection, lang: Lang) -> IssueText {
+        match objection {
+            TableObjection::Unhealthy(issue) => IssueText {
+                region: issue.region().map(|region| region.0),
+                store: issue.store().map(|store| store.0),
+                ..IssueText::new(issue_kind(issue), issue_text(issue, lang))
+            },
+            TableObjection::Outage { regions, .. } => {
+                let regions = short_list(lang, regions);
+                IssueText::new("metadata_at_risk", text!(lang, "objection-outage", regions))
+            }
+            TableObjection::Setting(setting) => {
+                let setting = setting.clause(lang);
+                IssueText::new("scheduling_off", text!(lang, "objection-setting", setting))
+            }
+            TableObjection::RulesOff => {
+                let setting = text!(lang, "stage-cause-rules-off");
+                IssueText::new("scheduling_off", text!(lang, "objection-setting", setting))
+            }
+            TableObjection::SharedAddresses(stores) => {
+                let stores = short_list(lang, stores);
+                IssueText::new(
+                    "shared_addresses",
+                    text!(lang, "objection-shared-addresses", stores),
+                )
+            }
+            TableObjection::PlacementPolicy { .. } => {
+                IssueText::new("placement_policy", text!(lang, "objection-policy"))
+            }
+        }
     }
 }
 

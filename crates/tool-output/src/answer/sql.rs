@@ -19,7 +19,7 @@ use sim::{Cluster, Event, EventKind, Millis, Refusal, TableCommand, TableId};
 use text::Lang;
 
 use super::pd::pd_unavailable_error;
-use super::precheck::precheck;
+use super::precheck::health_check;
 use super::store::{AllStoreStatistics, balance_fields, format_size, labels};
 use crate::WallClock;
 
@@ -187,7 +187,7 @@ pub(super) fn set_replica_reply(cluster: &Cluster, name: &str, lang: Lang) -> St
         None => QUERY_OK.to_owned(),
         Some(_) => {
             let note = "Note 1105: the change is deferred until the table is healthy";
-            let health = precheck(cluster, name, lang).unwrap_or_else(|error| error);
+            let health = health_check(cluster, name, lang);
             format!("Query OK, 0 rows affected, 1 warning\n{note}\n{health}")
         }
     }
