@@ -256,6 +256,7 @@ obstacle-dead-learner = { $clause }, because PD still counts a dead learner on {
 obstacle-dead-learner-up = { $clause }, because PD keeps a dead learner while its store, { $store }, is Up
 obstacle-old-learners = { $clause }, because old learners on { $store } block the new one
 obstacle-old-learners-dead = { $clause }, because old learners on { $store } block the new one. PD has given up on the new one
+obstacle-stuck-replica = { $clause }, because { $cause }
 obstacle-earlier-move = { $clause }, because PD first waits for a move to { $store }
 obstacle-blacklist = { $clause }. Only a restart clears a blacklist, and { $from } still blacklists { $to }
 obstacle-tombstone = { $clause }. A majority needs { $store }, which is a Tombstone and cannot start
@@ -682,7 +683,6 @@ episode-tiflash-lowered = { $count ->
    *[other] you asked for only { $count } TiFlash replicas of { $tables }
 }
 episode-pd-checks-list = PD compares that with its list of each Region's members, and adds or removes learners.
-episode-tiflash-held = the change for { $tables } is held back
 episode-dead-learner-stays = a dead learner of { $tables } stays listed
 episode-dead-learner-unwanted = No TiFlash replica is wanted, but PD has not yet removed the dead learner on { $store }.
 episode-reset-without-wait = The count went to 0 and straight back to { $count }, before PD could remove the dead learner on { $store }. So PD adds none.
@@ -698,11 +698,6 @@ episode-tiflash-surplus = { $count ->
     [one] Only one TiFlash replica is wanted, so PD takes the other learners off its list.
    *[other] Only { $count } TiFlash replicas are wanted, so PD takes the other learners off its list.
 }
-episode-tiflash-few-stores = { $stores ->
-    [0] no TiFlash store is in service for { $tables }
-    [one] one TiFlash store cannot hold { $count } replicas of { $tables }
-   *[other] { $stores } TiFlash stores cannot hold { $count } replicas of { $tables }
-}
 episode-tiflash-building = { $count ->
     [one] PD is building the TiFlash replica of { $tables }
    *[other] PD is building { $count } TiFlash replicas of { $tables }
@@ -712,9 +707,7 @@ episode-tiflash-not-removed-yet = PD still lists an extra TiFlash replica of { $
 episode-learner-per-region = PD adds a learner on TiFlash to each Region with rows of the table. A Region of indexes gets none.
 episode-tiflash-copied = TiFlash has copied { $tables }, and is almost ready
 episode-progress-lags = Analytics start once TiDB, the SQL server, has noticed that. It asks for the progress only from time to time.
-episode-tiflash-unconfirmed = TiFlash has copied { $tables }, but it cannot be used yet
 episode-progress-unanswered = TiDB, the SQL server, asks every TiFlash store for the progress. It gives up while { $store } does not answer.
-episode-tiflash-silent = a TiFlash replica of { $tables } does not answer
 episode-waits-for-down = PD still counts the learner on { $store }, and replaces it only when that store is Down.
 episode-tiflash-none = TiFlash no longer has a replica of { $tables }
 episode-tiflash-left = { $count ->

@@ -132,10 +132,6 @@ state-first-write = { $count ->
 }
 state-recovery-failed = unsafe recovery has failed, and writes still stop
 state-pd-silent = without PD, your app can neither read nor write
-state-blocked = { $count ->
-    [one] the TiFlash replica of { $tables } never comes back
-   *[other] the TiFlash replicas of { $tables } never come back
-}
 state-lookups = { $from } keeps asking for the address of { $to }
 state-dead-learners = writes work, but dead learners stay listed
 state-few-replicas = writes go on, with { $count } of { $wanted } replicas
@@ -225,8 +221,6 @@ now-create-empty = Some key ranges have no replica left. Recovery creates empty 
 now-exit-force = The forced leaders step down, and the Regions hold regular elections.
 now-learners-removed = The destroyed learners are no longer listed. But { $table } wants more TiFlash replicas than there are TiFlash stores.
 now-tiflash-coming = TiFlash for { $table } needs a learner in each Region. Its progress lags, because TiDB asks for it only from time to time.
-now-tiflash-lacking = Some Regions of { $table } have fewer working TiFlash replicas than it asks for.
-now-tiflash-no-store = Too few TiFlash stores are up for the replicas that { $table } asks for.
 now-tiflash-held = The change of the TiFlash replicas waits until { $table } passes its health check.
 now-store-out = { $store } is stopped. Every Region still has a majority of its voters, so writes go on.
 now-unheard = PD knows a store only from its heartbeats. It counts { $store } as Up again when the next one arrives.

@@ -378,7 +378,7 @@ inspect-by-store = TiFlash replicas by store
 inspect-on = on
 inspect-rule = Placement rule in PD
 inspect-no-rule = no rule
-inspect-precheck = Health check before changing replicas
+inspect-precheck = Check before changing replicas
 inspect-clients = Client requests
 inspect-writes = writes
 inspect-reads = reads
@@ -414,7 +414,7 @@ inspect-fold-repairs = Repairs and operators
 inspect-fold-service = Members and settings
 inspect-fold-output = The output of pd-ctl
 inspect-fold-replicas = Replicas by Region and by store
-inspect-fold-rule = Placement rule and health check
+inspect-fold-rule = Placement rule and precheck
 inspect-similar-events = { $count ->
     [one] { $count } similar event
    *[other] { $count } similar events

@@ -229,6 +229,7 @@ obstacle-dead-learner = { $clause }，因为 PD 仍把 { $store } 上残留的 L
 obstacle-dead-learner-up = { $clause }，因为 { $store } 仍是 Up，PD 不会替换它上面残留的 Learner
 obstacle-old-learners = { $clause }，因为 { $store } 上的旧 Learner 挡住了新的 Learner
 obstacle-old-learners-dead = { $clause }，因为 { $store } 上的旧 Learner 挡住了新的。PD 已放弃这个新 Learner
+obstacle-stuck-replica = { $clause }，因为{ $cause }
 obstacle-earlier-move = { $clause }，因为 PD 要先等副本迁到 { $store }
 obstacle-blacklist = { $clause }。只有重启才能清空黑名单，而 { $to } 仍在 { $from } 的黑名单中
 obstacle-tombstone = { $clause }。多数派需要 { $store }，但它已是 Tombstone，无法启动
@@ -580,7 +581,6 @@ episode-tiflash-lowered = { $count ->
    *[other] { $tables } 的 TiFlash 副本减少到 { $count } 个
 }
 episode-pd-checks-list = PD 把这个数目与每个 Region 的成员列表相比较，再添加或移除 Learner。
-episode-tiflash-held = { $tables } 的变更被暂缓
 episode-dead-learner-stays = { $tables } 残留的 Learner 仍在列表中
 episode-dead-learner-unwanted = 已不需要 TiFlash 副本，但 PD 还没有移除 { $store } 上残留的 Learner。
 episode-reset-without-wait = 设为 0 之后没有等待就设为 { $count }，PD 来不及移除 { $store } 上残留的 Learner，仍把它算作副本，所以不会添加新的。
@@ -592,19 +592,13 @@ episode-tiflash-surplus = { $count ->
     [0] 已不再需要 TiFlash 副本，所以 PD 把这些 Learner 移出列表。
    *[other] 只需要 { $count } 个 TiFlash 副本，所以 PD 把多余的 Learner 移出列表。
 }
-episode-tiflash-few-stores = { $stores ->
-    [0] 没有可用的 TiFlash store 存放 { $tables } 的副本
-   *[other] { $stores } 个 TiFlash store 放不下 { $tables } 的 { $count } 个副本
-}
 episode-tiflash-building = PD 正在为 { $tables } 创建 { $count } 个 TiFlash 副本
 episode-tiflash-not-built-yet = { $tables } 仍然缺少 TiFlash 副本
 episode-tiflash-not-removed-yet = PD 仍然列有 { $tables } 多余的 TiFlash 副本
 episode-learner-per-region = PD 为表中每个存放数据行的 Region 在 TiFlash 上添加 Learner。只存放索引的 Region 不需要。
 episode-tiflash-copied = TiFlash 已复制完 { $tables }，即将就绪
 episode-progress-lags = TiDB（SQL 层）定期查询进度，得知复制完成后，分析查询才会使用该副本。
-episode-tiflash-unconfirmed = TiFlash 已复制完 { $tables }，但还不能使用
 episode-progress-unanswered = TiDB（SQL 层）会向每个 TiFlash store 查询进度。只要 { $store } 没有响应，查询就会失败。
-episode-tiflash-silent = { $tables } 的一个 TiFlash 副本没有响应
 episode-waits-for-down = PD 仍把 { $store } 上的 Learner 算作副本，等这个 store 变为 Down 才会替换它。
 episode-tiflash-none = TiFlash 上已没有 { $tables } 的副本
 episode-tiflash-left = { $tables } 还剩 { $count } 个 TiFlash 副本

@@ -96,9 +96,6 @@ state-first-write = { $count ->
 }
 state-recovery-failed = unsafe recovery 失败，写入仍然中断
 state-pd-silent = PD 无响应，应用无法读写
-state-blocked = { $count ->
-   *[other] { $tables } 的 TiFlash 副本一直无法补齐
-}
 state-lookups = { $from } 不停地查询 { $to } 的地址
 state-dead-learners = 写入正常，但残留的 Learner 仍在成员列表中
 state-few-replicas = 写入正常，但 { $wanted } 个副本只剩 { $count } 个
@@ -170,8 +167,6 @@ now-create-empty = 一些 key 范围已没有任何副本。恢复流程为其�
 now-exit-force = force leader 退位，各 Region 恢复正常选举。
 now-learners-removed = 已销毁的 learner 已从副本列表中移除。但 { $table } 要求的 TiFlash 副本数多于现有的 TiFlash store。
 now-tiflash-coming = { $table } 的每个数据 Region 都需要 TiFlash learner。进度会滞后，因为 TiDB 只是定期查询。
-now-tiflash-lacking = { $table } 的部分 Region 可用的 TiFlash 副本少于设定的数量。
-now-tiflash-no-store = 可用的 TiFlash store 不足以容纳 { $table } 要求的副本数。
 now-tiflash-held = TiFlash 副本的变更要等 { $table } 通过健康检查后才会执行。
 now-store-out = { $store } 已停止。每个 Region 仍有多数 Voter，写入可以继续。
 now-unheard = PD 只能通过心跳了解 store。下一次心跳到达后，它就会把 { $store } 重新标记为 Up。

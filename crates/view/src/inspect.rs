@@ -22,7 +22,7 @@ mod tests;
 
 use sim::{Cluster, RegionId, StoreId, TableId};
 
-pub use merged::{MergedBlock, MergedRow, merge_blocks, merge_summaries};
+pub use merged::{MergedBlock, MergedRow, merge_blocks, merge_stage_lists, merge_summaries};
 pub use summary::Summary;
 pub use tab::Tab;
 use text::text;

@@ -34,7 +34,17 @@ fn the_order_of_the_documentation_and_other_sound_orders_solve_it() {
         &[STOP, FORCE, REPAIR_PD, REMOVE_NODES, ADD_MEMBERS, START, RECOVER][..],
         &[REMOVE_NODES, STOP, FORCE, REPAIR_PD, "tiup cluster start prod", RECOVER, ADD_MEMBERS],
         &[by_role, START, RECOVER, REMOVE_NODES, ADD_MEMBERS],
-        &["wait 35m", STOP, FORCE, REPAIR_PD, START, "wait 35m", RECOVER, REMOVE_NODES, ADD_MEMBERS],
+        &[
+            "wait 35m",
+            STOP,
+            FORCE,
+            REPAIR_PD,
+            START,
+            "wait 35m",
+            RECOVER,
+            REMOVE_NODES,
+            ADD_MEMBERS,
+        ],
     ] {
         assert_eq!(failure(parts), "", "{parts:?}");
     }

@@ -6,14 +6,13 @@ use sim::health::Code;
 use sim::ids::SECOND;
 use sim::message::GetStoreError;
 use sim::pd::membership::leader::PdState;
-use sim::region::Key;
 use sim::store::{DISCONNECTED_AFTER, Engine, StoreStatus};
 use sim::{Cluster, EventKind, Millis, StoreId};
 use text::text;
 
 use super::quick_action::usable_store_count;
 use super::situation::OutageCause;
-use super::verdict::{Health, LeadingFinding, Verdict};
+use super::verdict::{Health, Verdict};
 use crate::state::cluster_view::{StatusInPd, StoreView, TableView};
 use crate::state::flags::StoreFault;
 use crate::{ClusterView, Lang};
@@ -81,7 +80,7 @@ impl Awaited {
         {
             awaited.push(Awaited::Reports);
         }
-        if is_placing_replicas(cluster, view, verdict) {
+        if is_placing_replicas(view) {
             awaited.push(Awaited::Replicas);
         }
         awaited
@@ -169,9 +168,8 @@ fn is_tidb_outdated(view: &ClusterView) -> bool {
 }
 
 /// Whether PD is changing the members of a Region, or has enough stores to add missing replicas.
-fn is_placing_replicas(cluster: &Cluster, view: &ClusterView, verdict: &Verdict) -> bool {
-    let can_repair =
-        || will_tiflash_become_ready(cluster, view, verdict) || can_replace_tikv_replica(view);
+fn is_placing_replicas(view: &ClusterView) -> bool {
+    let can_repair = || will_tiflash_become_ready(view) || can_replace_tikv_replica(view);
     view.pd.is_changing_regions()
         || (view.pd.repairs_off.is_none() && can_repair())
         || is_about_to_bury_store(view)
@@ -188,26 +186,9 @@ fn is_about_to_bury_store(view: &ClusterView) -> bool {
     })
 }
 
-/// Whether a table lacks a TiFlash replica that PD can add: PD has a rule for it, there are enough
-/// TiFlash stores, no dead learner is in the way, and TiDB will notice the new replica.
-fn will_tiflash_become_ready(cluster: &Cluster, view: &ClusterView, verdict: &Verdict) -> bool {
-    if view.matrix.silent_tiflash_store().is_some() {
-        return false;
-    }
-    let is_blocked = |table: &TableView| {
-        let LeadingFinding::DeadLearners { tables, .. } = &verdict.leading else { return false };
-        tables.contains(&table.name)
-    };
-    let has_rule = |table: &TableView| {
-        let rules = cluster.pd().rule_set().at(&Key::record_prefix(table.id));
-        rules.iter().any(|rule| rule.engine() == Engine::TiFlash)
-    };
-    let tiflash_stores = usable_store_count(view, Engine::TiFlash);
-    view.tables.iter().any(|table| {
-        // The table wants at least one replica, and each replica needs a store of its own.
-        let has_enough_stores = (1..=tiflash_stores).contains(&table.replica_count);
-        has_enough_stores && !table.is_tiflash_ready() && !is_blocked(table) && has_rule(table)
-    })
+/// Whether a table's TiFlash replicas are being built, and no stage of that is stuck.
+fn will_tiflash_become_ready(view: &ClusterView) -> bool {
+    view.replica_stages.iter().any(|stages| stages.stuck().is_none())
 }
 
 /// Whether a Region has a member on a lost TiKV store, and enough stores remain to replace it.

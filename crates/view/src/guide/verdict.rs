@@ -4,6 +4,7 @@
 
 use std::rc::Rc;
 
+use diagnosis::findings::tiflash::stages::ReplicaStages;
 use sim::event::BlockedReason;
 use sim::event::RoutineWork;
 pub use sim::health::Health;
@@ -13,7 +14,7 @@ use sim::{RegionId, StoreId, TableId};
 use text::text;
 
 use super::quick_action::usable_store_count;
-use crate::state::cluster_view::{PeerCondition, RegionRow, TableView, short_table_name};
+use crate::state::cluster_view::{RegionRow, TableView, short_table_name};
 use crate::state::findings::{FindingSummary, Findings};
 use crate::{ClusterView, Lang};
 
@@ -493,22 +494,7 @@ fn tiflash_shortage<'a>(
     })
 }
 
-/// Whether all of a table's missing TiFlash replicas are on their way: each Region that lacks one
-/// already has enough learners on running TiFlash stores, healthy or being set up by an operator.
+/// Whether all of a table's missing TiFlash replicas are on their way.
 pub(crate) fn are_replicas_coming(view: &ClusterView, table: &TableView) -> bool {
-    let has_enough_learners = |row: &Rc<RegionRow>| {
-        let has_operator = view.pd.operators.iter().any(|operator| operator.region == row.region);
-        let learners = view.matrix.members(row).filter(|(cell, store)| {
-            let is_working = has_operator || cell.condition == PeerCondition::Well;
-            store.engine == Engine::TiFlash && !store.is_stopped() && is_working
-        });
-        learners.count() as u64 >= table.replica_count
-    };
-    let mut lacking_regions = view
-        .matrix
-        .rows
-        .iter()
-        .filter(|row| row.lacks_tiflash_replica && row.table_id == Some(table.id));
-    // While a new replica count is held back, PD is not working towards it.
-    table.held_replica_count.is_none() && lacking_regions.all(has_enough_learners)
+    view.replica_stages_of(table.id).is_none_or(ReplicaStages::is_advancing)
 }

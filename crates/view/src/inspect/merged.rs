@@ -2,6 +2,8 @@
 //! clusters is shown once. Each version of a row, note or tool output is stored as a pair: the
 //! indexes of the clusters that have this version, and the version itself.
 
+use diagnosis::findings::tiflash::stages::StageList;
+
 use super::{InspectorBlock, InspectorRow, Summary};
 
 /// The blocks with the same heading from all clusters, merged.
@@ -58,6 +60,17 @@ pub fn merge_summaries(by_cluster: impl Iterator<Item = Summary>) -> Vec<(Vec<us
     let mut versions = Vec::new();
     for (cluster_index, summary) in by_cluster.enumerate() {
         add_version(&mut versions, cluster_index, &summary);
+    }
+    versions
+}
+
+/// Each distinct list of stages, with the indexes of the clusters that have it.
+pub fn merge_stage_lists(by_cluster: &[Vec<StageList>]) -> Vec<(Vec<usize>, StageList)> {
+    let mut versions = Vec::new();
+    for (cluster_index, lists) in by_cluster.iter().enumerate() {
+        for list in lists {
+            add_version(&mut versions, cluster_index, list);
+        }
     }
     versions
 }

@@ -1,7 +1,6 @@
 //! The Tables tab: the TiFlash replicas of all tables as TiDB shows them, and for one table its
-//! replicas by Region and by store, its placement rule, and its health.
+//! replicas by Region and by store, its placement rule, and its `precheck`.
 
-use diagnosis::words::issue_text;
 use sim::sorted::SortedMap;
 
 use sim::region::{Key, PeerRole};
@@ -9,6 +8,7 @@ use sim::store::Engine;
 use sim::tidb::Table;
 use sim::{Cluster, RegionId, StoreId, TableId};
 use text::text;
+use tool_output::answer::Precheck;
 
 use super::{InspectorBlock, Tone, comma_list, plain_cell, store_label, toned_cell};
 use crate::Lang;
@@ -30,7 +30,7 @@ pub(super) fn blocks(cluster: &Cluster, focus: Option<TableId>, lang: Lang) -> V
     blocks.push(stores_block(cluster, table, &learners, lang).folded(replicas));
     let rule = lang.text("inspect-fold-rule");
     blocks.push(rule_block(cluster, table, lang).folded(rule));
-    blocks.push(health_block(cluster, table, lang).folded(rule));
+    blocks.push(precheck_block(cluster, table, lang).folded(rule));
     blocks
 }
 
@@ -194,13 +194,14 @@ fn rule_block(cluster: &Cluster, table: &Table, lang: Lang) -> InspectorBlock {
     block
 }
 
-/// The block with a numbered row for each health issue of the table.
-fn health_block(cluster: &Cluster, table: &Table, lang: Lang) -> InspectorBlock {
+/// The block with a numbered row for each reason against changing the table's replicas.
+fn precheck_block(cluster: &Cluster, table: &Table, lang: Lang) -> InspectorBlock {
     let mut block = InspectorBlock::new(lang.text("inspect-precheck"));
-    for issue in cluster.health(&table.name).unwrap_or_default() {
+    let precheck = Precheck::new(cluster, &table.name, lang).expect("the table exists");
+    for finding in precheck.findings {
         let label = format!("{}", block.rows.len() + 1);
-        let row = block.add_fact(label, toned_cell(issue_text(&issue, lang), Tone::Bad));
-        match (issue.region(), issue.store()) {
+        let row = block.add_fact(label, toned_cell(finding.what, Tone::Bad));
+        match (finding.region.map(RegionId), finding.store.map(StoreId)) {
             (Some(region), Some(store)) => row.link_to(EntityRef::Peer(region, store)),
             (Some(region), None) => row.link_to(EntityRef::Region(region)),
             (None, Some(store)) => row.link_to(EntityRef::Store(store)),

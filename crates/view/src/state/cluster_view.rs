@@ -8,6 +8,8 @@
 //! A *member* is a peer in its Region's configuration. A *lookup* is a store's request to PD for
 //! the address of another store, which TiKV calls a resolve.
 
+pub use diagnosis::facts::repairs_off::RepairsOff;
+use diagnosis::findings::tiflash::stages::ReplicaStages;
 use sim::sorted::{SortedMap, SortedSet};
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
@@ -51,6 +53,8 @@ pub struct ClusterView {
     pub decisions: Rc<[Decision]>,
     /// The tables that have lost something, or wait for TiFlash.
     pub affected_tables: Rc<[AffectedTable]>,
+    /// The stages of each table that awaits a TiFlash replica.
+    pub replica_stages: Rc<[ReplicaStages]>,
     /// The indexes of the committed log entries that each Region lost in its latest recovery.
     pub lost_entries: Rc<SortedMap<RegionId, RangeInclusive<u64>>>,
     /// The Regions that were created empty because no replica had their rows any more, as they were
@@ -160,6 +164,11 @@ pub struct StoreView {
 }
 
 impl ClusterView {
+    /// How far a table's TiFlash replicas have come. `None` unless it awaits some.
+    pub fn replica_stages_of(&self, table: TableId) -> Option<&ReplicaStages> {
+        self.replica_stages.iter().find(|stages| stages.tables == [table])
+    }
+
     /// Whether all keys of a Region lie in one that was created empty.
     pub fn is_emptied(&self, row: &RegionRow) -> bool {
         let Region { start, end, .. } = &*row.configuration;
@@ -476,15 +485,6 @@ pub struct PdView {
     pub repairs_off: Option<RepairsOff>,
     /// Whether no placement rule for voters has location labels or label constraints.
     pub ignores_zones: bool,
-}
-
-/// A setting under which PD adds no missing replica, and removes no surplus one.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum RepairsOff {
-    /// `halt-scheduling` is set, which also stops all balancing.
-    Halted,
-    /// `replica-schedule-limit` is 0.
-    LimitZero,
 }
 
 impl PdView {

@@ -18,6 +18,8 @@ use std::ops::RangeInclusive;
 use std::rc::Rc;
 use std::sync::Arc;
 
+use diagnosis::findings::tiflash::stages::{ReplicaStages, StageState};
+use diagnosis::simulated::awaited_replicas;
 use sim::event::{RecoveryStage, ResolveVerdict};
 use sim::health::{Code, Diagnosis};
 use sim::{Cluster, Command, Event, EventKind, Millis, Refusal, RegionId, StoreId, TableId};
@@ -61,7 +63,8 @@ impl Projector {
             &mut self.row_cache,
             previous_matrix,
         );
-        let (matrix, findings) = diagnose(cluster, matrix, &tables, previous.as_ref());
+        let Diagnosed { matrix, findings, replica_stages } =
+            diagnose(cluster, matrix, &tables, previous.as_ref());
         let deviating_ranges = self.deviating_ranges(cluster, &matrix, previous.as_ref());
         let violations: Vec<String> =
             cluster.violations().iter().map(ToString::to_string).collect();
@@ -90,6 +93,7 @@ impl Projector {
                 cluster.client_stats().discarded_writes().clone(),
             ),
             findings,
+            replica_stages,
             totals,
             writes: WriteCounts::from_stats(cluster.client_stats()),
             writes_by_region: writes_by_region(cluster.client_stats()),
@@ -147,24 +151,35 @@ fn tiup_state(cluster: &Cluster) -> TiupState {
     }
 }
 
-/// Runs the health rules, and returns the matrix with its outages updated, and the findings. The
-/// rules visit every peer, so they run only if something has happened since the previous view.
+/// The parts of a view that come from the health rules.
+struct Diagnosed {
+    /// The matrix with its outages updated.
+    matrix: Rc<ReplicaMatrix>,
+    findings: Rc<Findings>,
+    replica_stages: Rc<[ReplicaStages]>,
+}
+
+/// Runs the health rules. They visit every peer, so they run only if something has happened since
+/// the previous view.
 fn diagnose(
     cluster: &Cluster,
     mut matrix: Rc<ReplicaMatrix>,
     tables: &Rc<[TableView]>,
     previous: Option<&ClusterView>,
-) -> (Rc<ReplicaMatrix>, Rc<Findings>) {
-    // Unchanged parts keep their `Rc`, so equal pointers mean that nothing has changed. But routine
-    // work excuses a lagging replica only for a while, so it is checked again each second.
+) -> Diagnosed {
+    // Unchanged parts keep their `Rc`, so equal pointers mean that nothing has changed.
     if let Some(previous) = previous
-        && (previous.findings.routine_work.is_none()
-            || previous.at.0 / SECOND == cluster.now().0 / SECOND)
+        && (!can_expire(previous) || previous.at.0 / SECOND == cluster.now().0 / SECOND)
         && previous.event_count == cluster.events().len()
         && Rc::ptr_eq(&previous.matrix, &matrix)
         && Rc::ptr_eq(&previous.tables, tables)
     {
-        return (matrix, previous.findings.clone());
+        let ClusterView { findings, replica_stages, .. } = previous;
+        return Diagnosed {
+            matrix,
+            findings: findings.clone(),
+            replica_stages: replica_stages.clone(),
+        };
     }
 
     let facts = cluster.facts();
@@ -181,13 +196,27 @@ fn diagnose(
     if *matrix.outages != outages {
         Rc::make_mut(&mut matrix).outages = Rc::new(outages);
     }
-    (
+
+    let replica_stages = awaited_replicas(cluster, &facts, &diagnosis);
+    Diagnosed {
         matrix,
-        reuse_if_equal(
+        findings: reuse_if_equal(
             previous.map(|view| &view.findings),
             Findings::from_diagnosis(diagnosis, facts.routine.work),
         ),
-    )
+        replica_stages: reuse_slice_if_equal(
+            previous.map(|view| &view.replica_stages),
+            &replica_stages,
+        ),
+    }
+}
+
+/// Whether time alone can change a view's diagnosis. Routine work excuses a lagging replica only
+/// for a while, and a stage without progress becomes stuck.
+fn can_expire(view: &ClusterView) -> bool {
+    let mut statuses = view.replica_stages.iter().flat_map(|stages| &stages.statuses);
+    view.findings.routine_work.is_some()
+        || statuses.any(|status| status.state == StageState::UnderWay)
 }
 
 /// Running totals over the cluster's events, so that each event is read only once.

@@ -1,8 +1,9 @@
 //! Finds the broken part of the cluster (a table, a Region or a store) behind a *Why?* question, so
 //! that the page can search for a fix.
 
+use diagnosis::simulated::needs_repair;
 use sim::event::EventKind as E;
-use sim::health::{HealthIssue, HealthScope};
+use sim::health::HealthScope;
 use sim::{Cluster, Event, EventId};
 
 use super::Question as Q;
@@ -11,9 +12,7 @@ use super::{Question, event_index};
 /// The part of the cluster that `question` is about, if that part is unhealthy now.
 pub fn broken_scope(question: Question, cluster: &Cluster) -> Option<HealthScope> {
     let scope = question_scope(question, cluster.events())?;
-    // A running operator is PD's normal work, and needs no fix.
-    let is_fault = |issue: &HealthIssue| !matches!(issue, HealthIssue::OperatorUnderWay { .. });
-    cluster.health_of(scope).iter().any(is_fault).then_some(scope)
+    needs_repair(cluster, scope).then_some(scope)
 }
 
 /// The part of the cluster that a question is about. `None` if the question implies nothing to fix.

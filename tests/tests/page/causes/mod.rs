@@ -4,6 +4,7 @@
 mod news;
 mod oracle;
 mod releases;
+mod stuck_replicas;
 
 use std::slice;
 

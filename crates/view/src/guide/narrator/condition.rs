@@ -4,11 +4,12 @@ use sim::event::RecoveryStage;
 use sim::{Event, EventId, EventKind};
 use text::text;
 
-use super::sentence::{NarratorSentence, blocks_new_tiflash_replica, leaderless_region_to_name};
+use super::sentence::{NarratorSentence, leaderless_region_to_name};
 use super::stage::{Writes, service};
+use super::stuck_replica::HeldUpReplicas;
 use super::{LastAction, Mechanism, NarratedCluster, Statement, Urgency};
 use crate::guide::names::store_name;
-use crate::guide::verdict::{Health, LeadingFinding, table_names};
+use crate::guide::verdict::{Health, LeadingFinding};
 use crate::state::cluster_view::{LookupState, StatusInPd};
 use crate::why::Question;
 use crate::{ClusterView, Lang};
@@ -22,8 +23,12 @@ pub(super) fn worst_finding(cluster: &NarratedCluster<'_>, lang: Lang) -> Statem
     {
         return statement;
     }
+    let lookups = endless_lookup_clause(view, lang);
+    if let Some(stuck) = leading_stuck_replicas(cluster, lookups.is_some()) {
+        return stuck.statement(lang);
+    }
     let (urgency, clause) = serious
-        .or_else(|| Some((Urgency::Lookups, endless_lookup_clause(view, lang)?)))
+        .or_else(|| Some((Urgency::Lookups, lookups?)))
         .unwrap_or_else(|| mild_condition(cluster, lang));
     let sentence = NarratorSentence::new(view, verdict, events, open_region, lang);
     let mechanism = if urgency == Urgency::Lookups {
@@ -38,6 +43,22 @@ pub(super) fn worst_finding(cluster: &NarratedCluster<'_>, lang: Lang) -> Statem
         urgency,
         ..Statement::unexplained(clause, sentence.text)
     }
+}
+
+/// The stuck TiFlash replicas, if they are what the leading finding is about. Replicas that were
+/// available before matter less than their dead learners, and than endless lookups.
+fn leading_stuck_replicas<'a>(
+    cluster: &NarratedCluster<'a>,
+    has_endless_lookups: bool,
+) -> Option<HeldUpReplicas<'a>> {
+    let only_new_replicas = match cluster.verdict.leading {
+        LeadingFinding::DeadLearners { .. } => true,
+        LeadingFinding::TiflashMissing { .. } => has_endless_lookups,
+        _ => return None,
+    };
+    HeldUpReplicas::find_stuck(cluster.view, &|table| {
+        if only_new_replicas { !table.available } else { !table.is_tiflash_ready() }
+    })
 }
 
 /// Says that an outage is over, but that no write has succeeded since. `None` if the enlarged
@@ -87,8 +108,8 @@ pub(super) fn vanished_region(cluster: &NarratedCluster<'_>, lang: Lang) -> Opti
     Some(statement.with_question(question).with_urgency(Urgency::Degraded))
 }
 
-/// The cluster's condition if its leading finding (the one that the screen reports) is an outage, a
-/// recovery or a blocked TiFlash replica. `None` for milder findings.
+/// The cluster's condition if its leading finding (the one that the screen reports) is an outage or a
+/// recovery. `None` for milder findings.
 fn serious_condition(cluster: &NarratedCluster<'_>, lang: Lang) -> Option<(Urgency, String)> {
     let NarratedCluster { view, verdict, open_region, .. } = *cluster;
     Some(match verdict.leading {
@@ -111,13 +132,6 @@ fn serious_condition(cluster: &NarratedCluster<'_>, lang: Lang) -> Option<(Urgen
         LeadingFinding::Unregistered(store) => {
             let store = store_name(view, store, lang);
             (Urgency::Outage, text!(lang, "state-unregistered", store))
-        }
-        LeadingFinding::DeadLearners { ref tables, .. }
-            if blocks_new_tiflash_replica(view, &verdict.leading) =>
-        {
-            let count = tables.len();
-            let tables = table_names(tables, lang);
-            (Urgency::Stuck, text!(lang, "state-blocked", tables, count))
         }
         _ if verdict.health == Health::Unavailable => (Urgency::Outage, verdict.finding_text(lang)),
         _ => return None,

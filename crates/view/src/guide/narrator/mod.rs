@@ -20,6 +20,7 @@ mod mechanism;
 mod sentence;
 mod stage;
 mod statement;
+mod stuck_replica;
 mod wording;
 
 use std::ops::Range;

@@ -12,11 +12,12 @@ use text::text;
 
 use super::Mechanism;
 use super::lost_majority::explain_no_majority;
+use super::stuck_replica::{HeldUpReplicas, has_destroyed_learners};
 use crate::guide::names::store_name;
 use crate::guide::quick_action::usable_store_count;
 use crate::guide::repairs::Repairs;
 use crate::guide::situation::OutageCause;
-use crate::guide::verdict::{Health, LeadingFinding, Verdict, are_replicas_coming, table_names};
+use crate::guide::verdict::{Health, LeadingFinding, Verdict, table_names};
 use crate::state::cluster_view::{FailedLookups, LookupState, PlanProgress, StatusInPd, StoreView};
 use crate::why::Question;
 use crate::words::narration::{TableNames, describe};
@@ -313,16 +314,9 @@ fn explain_finding(
 /// Whether dead learners block a TiFlash replica that was requested after they died. Once a table's
 /// AVAILABLE flag is 1, it returns to 0 only if the replica is set anew. So a table with dead
 /// learners and AVAILABLE = 0 is waiting for a new replica.
-pub(super) fn blocks_new_tiflash_replica(view: &ClusterView, finding: &LeadingFinding) -> bool {
+fn blocks_new_tiflash_replica(view: &ClusterView, finding: &LeadingFinding) -> bool {
     let LeadingFinding::DeadLearners { tables, .. } = finding else { return false };
     view.tables.iter().any(|table| !table.available && tables.contains(&table.name))
-}
-
-/// Whether an unsafe recovery has finished, and had a stage that destroys TiFlash learners.
-fn has_destroyed_learners(view: &ClusterView) -> bool {
-    let recovery = &view.pd.recovery;
-    recovery.stage == RecoveryStage::Finished
-        && recovery.stages.contains(&RecoveryStage::TombstoneTiFlashLearner)
 }
 
 /// Describes what the running unsafe recovery is doing, or which stopped store it is waiting for.
@@ -370,24 +364,13 @@ pub(super) fn failed_recovery_advice(repairs: &Repairs, lang: Lang) -> Option<St
     repairs.can_recover.then(|| text!(lang, "advice-recover-again"))
 }
 
-/// Explains why a table lacks TiFlash replicas: the change is held back, the replicas are still
-/// being built, or too few TiFlash stores are left.
+/// Explains why a table lacks TiFlash replicas: they are held up, or still being built.
 fn explain_missing_tiflash(view: &ClusterView, id: TableId, lang: Lang) -> String {
-    let table_view =
-        view.tables.iter().find(|table| table.id == id).expect("a finding names a table");
-    let table = table_view.short_name();
-    let has_stores = table_view.replica_count <= usable_store_count(view, Engine::TiFlash);
-    if table_view.held_replica_count.is_some() {
-        text!(lang, "now-tiflash-held", table)
-    } else if has_stores && are_replicas_coming(view, table_view) {
-        text!(lang, "now-tiflash-coming", table)
-    } else if has_stores {
-        text!(lang, "now-tiflash-lacking", table)
-    } else if has_destroyed_learners(view) {
-        text!(lang, "now-learners-removed", table)
-    } else {
-        text!(lang, "now-tiflash-no-store", table)
+    if let Some(held_up) = HeldUpReplicas::find(view, &|table| table.id == id) {
+        return held_up.statement(lang).sentence;
     }
+    let table = view.tables.iter().find(|table| table.id == id).expect("a finding names a table");
+    text!(lang, "now-tiflash-coming", table = table.short_name())
 }
 
 /// Explains a cluster whose Regions have lost members but still have their majorities.
@@ -413,10 +396,8 @@ fn explain_lost_members(view: &ClusterView, lang: Lang) -> NarratorSentence {
     }
 
     // Too few TiKV stores are left. A change in the TiFlash replicas is reported before that.
-    let tiflash_stores = usable_store_count(view, Engine::TiFlash);
-    let mut tiflash_tables = view.tables.iter().filter(|table| table.wants_tiflash());
-    if let Some(table) = tiflash_tables.find(|table| table.replica_count > tiflash_stores) {
-        return with_question(explain_missing_tiflash(view, table.id, lang), Question::FewStores);
+    if let Some(stuck) = HeldUpReplicas::find_stuck(view, &|_| true) {
+        return with_question(stuck.statement(lang).sentence, Question::FewStores);
     }
     with_question(text!(lang, "now-few-stores"), Question::FewStores)
 }

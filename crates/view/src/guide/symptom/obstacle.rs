@@ -1,6 +1,7 @@
 //! Finds the reason why a symptom stays. A reason is given only if the cluster's state shows it
 //! now: the story's own cause may be over, and the user's actions may have brought another.
 
+use diagnosis::findings::tiflash::stages::{ReplicaStage, StageCause};
 use sim::decision::{Choice, Decision, DecisionSubject};
 use sim::fault::Node;
 use sim::store::{Engine, StoreStatus};
@@ -27,6 +28,8 @@ pub(super) enum Obstacle {
     },
     /// The Region's one operator is moving a TiKV replica to this store.
     EarlierMove(StoreId),
+    /// A stage of this table's TiFlash replicas is stuck, for any other cause.
+    StuckReplica(TableId),
     Blacklist {
         from: StoreId,
         to: StoreId,
@@ -118,8 +121,13 @@ fn for_region_without_tiflash(row: &RegionRow, view: &ClusterView) -> Option<Obs
         return (is_move && target.engine == Engine::TiKv)
             .then_some(Obstacle::EarlierMove(target.id));
     }
-    let (_, store) = dead_learners(view).find(|(other, _)| other.region == row.region)?;
-    Some(Obstacle::DeadLearner(store))
+
+    let table = row.table_id?;
+    let stages = view.replica_stages_of(table)?;
+    match &stages.status(ReplicaStage::Data).cause {
+        Some(StageCause::DeadLearners(stores)) => Some(Obstacle::DeadLearner(stores[0])),
+        _ => stages.stuck().map(|_| Obstacle::StuckReplica(table)),
+    }
 }
 
 fn for_writes(view: &ClusterView, open_region: Option<RegionId>) -> Option<Obstacle> {

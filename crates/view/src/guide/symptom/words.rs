@@ -134,6 +134,14 @@ fn with_obstacle(clause: &str, obstacle: Obstacle, view: &ClusterView, lang: Lan
             text!(lang, "obstacle-old-learners-dead", clause, store = name(store))
         }
         Obstacle::EarlierMove(id) => text!(lang, "obstacle-earlier-move", clause, store = name(id)),
+        Obstacle::StuckReplica(table) => {
+            let stuck = view.replica_stages_of(table).and_then(|stages| stages.stuck());
+            let names = |ids: &[StoreId]| listed_stores(view, ids, lang);
+            match stuck.and_then(|status| status.cause_clause(&names, lang)) {
+                Some(cause) => text!(lang, "obstacle-stuck-replica", clause, cause),
+                None => clause.to_owned(),
+            }
+        }
         Obstacle::Blacklist { from, to } => {
             text!(lang, "obstacle-blacklist", clause, from = name(from), to = name(to))
         }

@@ -236,6 +236,7 @@ impl<'a> Episode<'a> {
             | Action::Other(_) => None,
         };
         let stage = stage.unwrap_or_else(|| plain::stage(self));
+        let stage = tiflash::stage_after_ended_action(self, &stage).unwrap_or(stage);
         let stage = comeback::with_discarded_writes(self, stage);
         let stage = absence::with_hibernated_leaders(self, stage);
         Some(blacklist::with_cleared_blacklist(self, stage))

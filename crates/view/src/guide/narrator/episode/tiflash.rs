@@ -1,5 +1,5 @@
-//! The episode of tables whose TiFlash replicas were set: PD adds or removes learners, unless a
-//! dead learner or a lack of stores prevents it.
+//! The episode of tables whose TiFlash replicas were set: PD adds or removes learners. What holds
+//! a new replica up is worded by `stuck_replica.rs`.
 
 use std::rc::Rc;
 
@@ -9,9 +9,9 @@ use text::text;
 
 use super::action::Action;
 use super::pd_work::WorkClauses;
-use super::replicas::{has_data, is_being_changed, member_stores};
-use super::{Episode, Mechanism, Statement};
-use crate::guide::quick_action::usable_store_count;
+use super::replicas::{is_being_changed, member_stores};
+use super::{Episode, Mechanism, Statement, Urgency};
+use crate::guide::narrator::stuck_replica::HeldUpReplicas;
 use crate::guide::verdict::{dead_learners, table_names};
 use crate::state::cluster_view::{RegionRow, TableView};
 use crate::why::Question;
@@ -25,6 +25,12 @@ struct ChangedTables<'a> {
     names: String,
     /// The number of TiFlash replicas that they ask for.
     count: u64,
+}
+
+impl ChangedTables<'_> {
+    fn has(&self, id: TableId) -> bool {
+        self.tables.iter().any(|table| table.id == id)
+    }
 }
 
 /// The stage for the tables `ids`. `None` if they no longer exist.
@@ -43,22 +49,36 @@ pub(super) fn stage(episode: &Episode<'_>, ids: &[TableId]) -> Option<Statement>
         count: first.replica_count,
     };
 
-    let stage = if first.held_replica_count.is_some() {
-        Statement::stuck(
-            text!(lang, "episode-tiflash-held", tables = changed.names),
-            text!(lang, "now-tiflash-held", table = changed.names),
-            Mechanism::TiflashReplica,
-        )
-    } else if episode.has_just_begun() && matches!(episode.action, Action::SetTiflashReplicas(_)) {
+    let is_held = first.held_replica_count.is_some();
+    let is_new =
+        episode.has_just_begun() && matches!(episode.action, Action::SetTiflashReplicas(_));
+    let stage = if is_new && !is_held {
         asked_stage(episode, &changed)
     } else {
-        blocked_stage(episode, &changed)
+        held_up_stage(episode, &changed)
+            .or_else(|| unwanted_learner_stage(episode, &changed))
             .or_else(|| removing_stage(episode, &changed))
             .or_else(|| building_stage(episode, &changed))
             .unwrap_or_else(|| settled_stage(episode, &changed))
     };
     let question = stage.question.unwrap_or(Question::Table(first.id));
     Some(stage.with_question(question))
+}
+
+/// The stage that takes the place of another action's `outcome`, because a replica that TiDB still
+/// waits for is stuck. At an incident's end, its symptom is told instead. A recovery's outcome
+/// matters more.
+pub(super) fn stage_after_ended_action(
+    episode: &Episode<'_>,
+    outcome: &Statement,
+) -> Option<Statement> {
+    let has_ended = outcome.urgency >= Urgency::Degraded;
+    let may_replace = !matches!(episode.action, Action::Recover | Action::SetTiflashReplicas(_));
+    if !has_ended || !may_replace || episode.cluster.symptom.is_some() {
+        return None;
+    }
+    let stuck = HeldUpReplicas::find_stuck(episode.view, &|table| !table.is_tiflash_ready())?;
+    Some(stuck.statement(episode.lang))
 }
 
 /// The first stage, which says what the user has asked for.
@@ -78,34 +98,37 @@ fn asked_stage(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> Statement 
     episode.awaiting_pd(clause, sentence, Mechanism::TiflashReplica)
 }
 
-/// The outcome in which dead learners are in the way. `None` if the tables have none.
-fn blocked_stage(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> Option<Statement> {
+/// The stage in which a known cause holds the new replicas up.
+fn held_up_stage(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> Option<Statement> {
     let Episode { view, lang, .. } = *episode;
-    let is_in_table = |row: &RegionRow, table: &TableView| row.table_id == Some(table.id);
-    let (row, store) = dead_learners(view)
-        .find(|(row, _)| changed.tables.iter().any(|table| is_in_table(row, table)))?;
-    let blocked = changed.tables.iter().filter(|table| {
-        let mut dead = dead_learners(view);
-        dead.any(|(row, _)| is_in_table(row, table))
-    });
-    let blocked: Vec<Rc<str>> = blocked.map(|table| table.name.clone()).collect();
-    let tables = table_names(&blocked, lang);
+    let mut stage = HeldUpReplicas::find(view, &|table| changed.has(table.id))?.statement(lang);
+    if let Some(Question::Member(region, store)) = stage.question
+        && view.matrix.row(region).is_some_and(|row| is_reset_at_once(episode, row))
+    {
+        let store = episode.store_name(store);
+        stage.sentence = text!(lang, "episode-reset-without-wait", count = changed.count, store);
+    }
+    Some(stage)
+}
 
-    let name = episode.store_name(store);
-    let stage = if changed.count == 0 {
-        let clause = text!(lang, "episode-dead-learner-stays", tables);
-        let sentence = text!(lang, "episode-dead-learner-unwanted", store = name);
-        let advice = Some(text!(lang, "advice-wait-for-removal"));
-        Statement { advice, ..Statement::stuck(clause, sentence, Mechanism::DeadLearner) }
-    } else {
-        let clause = text!(lang, "state-blocked", tables, count = blocked.len());
-        let sentence = if is_reset_at_once(episode, row) {
-            text!(lang, "episode-reset-without-wait", count = changed.count, store = name)
-        } else {
-            text!(lang, "now-learners-block", tables, store = name)
-        };
-        Statement::stuck(clause, sentence, Mechanism::DeadLearner)
-    };
+/// The outcome in which the tables want no replica, and still list a dead learner.
+fn unwanted_learner_stage(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> Option<Statement> {
+    let Episode { view, lang, .. } = *episode;
+    if changed.count > 0 {
+        return None;
+    }
+    let (row, store) =
+        dead_learners(view).find(|(row, _)| row.table_id.is_some_and(|id| changed.has(id)))?;
+    let blocked = changed
+        .tables
+        .iter()
+        .filter(|table| dead_learners(view).any(|(row, _)| row.table_id == Some(table.id)));
+    let blocked: Vec<Rc<str>> = blocked.map(|table| table.name.clone()).collect();
+
+    let clause = text!(lang, "episode-dead-learner-stays", tables = table_names(&blocked, lang));
+    let sentence = text!(lang, "episode-dead-learner-unwanted", store = episode.store_name(store));
+    let advice = Some(text!(lang, "advice-wait-for-removal"));
+    let stage = Statement { advice, ..Statement::stuck(clause, sentence, Mechanism::DeadLearner) };
     Some(stage.with_question(Question::Member(row.region, store)))
 }
 
@@ -205,49 +228,28 @@ fn dropped_learner_count(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> 
     (count > 0).then_some(count)
 }
 
-/// The stage in which the replicas are not ready yet. `None` if they are, or if none is wanted.
+/// The stage in which the replicas are on their way. `None` if no table awaits any.
 fn building_stage(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> Option<Statement> {
     let Episode { view, lang, .. } = *episode;
     let ChangedTables { names: tables, count, .. } = changed;
-    let count = *count;
-    let has_all_learners = changed.rows.iter().all(|row| working_learners(episode, row) >= count);
-    let is_reported_ready = changed.tables.iter().all(|table| table.is_tiflash_ready());
-    if count == 0 || (has_all_learners && is_reported_ready) {
+    let awaited: Vec<_> =
+        changed.tables.iter().filter_map(|table| view.replica_stages_of(table.id)).collect();
+    if awaited.is_empty() {
         return None;
     }
 
-    let stores = usable_store_count(view, Engine::TiFlash);
-    Some(if stores < count {
-        Statement::stuck(
-            text!(lang, "episode-tiflash-few-stores", tables, count, stores),
-            text!(lang, "episode-needs-own-store", engine = Engine::TiFlash.name()),
-            Mechanism::TiflashReplica,
-        )
-    } else if has_all_learners && let Some(store) = view.matrix.silent_tiflash_store() {
-        Statement::stuck(
-            text!(lang, "episode-tiflash-unconfirmed", tables),
-            text!(lang, "episode-progress-unanswered", store = episode.store_name(store)),
-            Mechanism::Progress,
-        )
-    } else if has_all_learners {
-        Statement::under_way(
+    if awaited.iter().all(|stages| stages.has_pd_finished()) {
+        return Some(Statement::under_way(
             text!(lang, "episode-tiflash-copied", tables),
             text!(lang, "episode-progress-lags"),
             Mechanism::Progress,
-        )
-    } else if let Some(store) = silent_learner_store(episode, changed) {
-        Statement::stuck(
-            text!(lang, "episode-tiflash-silent", tables),
-            text!(lang, "episode-waits-for-down", store = episode.store_name(store)),
-            Mechanism::Replacement,
-        )
-    } else {
-        let clauses = WorkClauses {
-            working: text!(lang, "episode-tiflash-building", tables, count),
-            waiting: text!(lang, "episode-tiflash-not-built-yet", tables),
-        };
-        work_stage(episode, changed, clauses, text!(lang, "episode-learner-per-region"))
-    })
+        ));
+    }
+    let clauses = WorkClauses {
+        working: text!(lang, "episode-tiflash-building", tables, count),
+        waiting: text!(lang, "episode-tiflash-not-built-yet", tables),
+    };
+    Some(work_stage(episode, changed, clauses, text!(lang, "episode-learner-per-region")))
 }
 
 /// The outcome in which the tables have as many TiFlash replicas as they ask for.
@@ -285,27 +287,4 @@ fn ready_sentence(episode: &Episode<'_>) -> String {
     } else {
         text!(lang, "episode-analytics-read")
     }
-}
-
-/// The number of a Region's TiFlash learners that follow its leader.
-fn working_learners(episode: &Episode<'_>, row: &RegionRow) -> u64 {
-    let view = episode.view;
-    let working = view.matrix.members(row).filter(|(cell, store)| {
-        store.engine == Engine::TiFlash && has_data(cell) && cell.is_working()
-    });
-    working.count() as u64
-}
-
-/// A store that is stopped or out of reach, and whose learner PD still counts as a replica of the
-/// tables.
-fn silent_learner_store(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> Option<StoreId> {
-    let matrix = &episode.view.matrix;
-    changed.rows.iter().find_map(|row| {
-        let (_, silent) = matrix.members(row).find(|(cell, store)| {
-            store.engine == Engine::TiFlash
-                && (store.is_stopped() || cell.participation.is_out_of_reach())
-                && !store.is_being_emptied()
-        })?;
-        Some(silent.id)
-    })
 }
