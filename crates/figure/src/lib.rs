@@ -25,6 +25,7 @@ mod render;
 pub mod screen;
 pub mod slides;
 pub mod small_scene;
+pub mod stage_list;
 pub mod staging;
 pub mod story;
 pub mod release_chart;

@@ -35,6 +35,11 @@ pub(crate) fn figure_css() -> String {
     .concat()
 }
 
+/// The further styles of "Check your cluster".
+fn plan_css() -> String {
+    [include_str!("../assets/plan.css"), figure::stage_list::STAGE_LIST_CSS].concat()
+}
+
 /// The script of the static pages.
 pub(crate) fn figure_js() -> String {
     [
@@ -66,7 +71,6 @@ const STATIC_ASSETS: &[(&str, &str)] = &[
     ("offline-button.js", include_str!("../assets/offline-button.js")),
     ("packed-picture.js", include_str!("../assets/packed-picture.js")),
     ("picture-keys.js", include_str!("../assets/picture-keys.js")),
-    ("plan.css", include_str!("../assets/plan.css")),
     ("plan.js", include_str!("../assets/plan.js")),
     ("plan-worker.js", include_str!("../assets/plan-worker.js")),
     ("poster.js", include_str!("../assets/poster.js")),
@@ -111,6 +115,7 @@ impl Assets {
         sources.extend(STATIC_ASSETS.iter().map(|&(name, text)| (name.to_owned(), text.into())));
         sources.insert("figure.css".to_owned(), figure_css().into());
         sources.insert("figure.js".to_owned(), figure_js().into());
+        sources.insert("plan.css".to_owned(), plan_css().into());
         sources.insert(PLAN_EXAMPLE.to_owned(), plan_page::example().into());
         let [files_18440, log_18440] = plan_page::example_18440();
         sources.insert("plan-18440.txt".to_owned(), files_18440.into());

@@ -3,6 +3,7 @@
 use diagnosis::cure::safeguards::Cure;
 use diagnosis::findings::Finding;
 use diagnosis::report::UncheckedSubject;
+use figure::stage_list::stage_list;
 use figure::terms;
 use real_cluster::CureId;
 use sim::health::Severity;
@@ -74,6 +75,7 @@ impl ReportPage<'_> {
                     <code>{ code.name() }</code>
                 </summary>
                 <p>{ terms::with_code(finding.meaning) }</p>
+                { for finding.stage_lists(wording).iter().map(|list| stage_list(list, html! {})) }
                 <dl>{ for entries.into_iter().filter_map(entry) }</dl>
                 <div id={format!("cure-{}", code.name())}>
                     { for finding.cures.iter().enumerate().map(|(index, cure)| {

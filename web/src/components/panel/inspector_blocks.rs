@@ -3,8 +3,10 @@
 
 use std::rc::Rc;
 
+use figure::stage_list::stage_list;
 use text::{short_list, text};
 use view::Lang;
+use view::guide::StageList;
 use view::inspect::{MergedBlock, MergedRow, Summary};
 use yew::{Callback, Html, classes, html};
 
@@ -20,6 +22,7 @@ pub(crate) struct Props {
     pub(crate) lang: Lang,
     /// Each version of the sentence, with the indexes of the clusters that have it.
     pub(crate) summaries: Rc<Vec<(Vec<usize>, Summary)>>,
+    pub(crate) stage_lists: Rc<Vec<(Vec<usize>, StageList)>>,
     pub(crate) blocks: Rc<Vec<MergedBlock>>,
     pub(crate) cluster_names: Vec<String>,
     /// The index in the run of the first of these clusters.
@@ -60,6 +63,11 @@ pub(crate) fn blocks_view(props: &Props) -> Html {
                     sentence(props, clusters, summary)
                 }) }
             </div>
+            <div>
+                { for props.stage_lists.iter().map(|(clusters, list)| {
+                    stage_list(list, cluster_prefix(&props.cluster_names, clusters))
+                }) }
+            </div>
             <div>{ blocks_in(props, None) }</div>
             <div>{ for fold_titles.into_iter().map(fold) }</div>
         </section>
@@ -75,6 +83,7 @@ fn comparison_text(props: &Props) -> String {
     if !labels.is_empty() && props.summaries.len() <= 1 {
         text!(props.lang, "inspect-differs-in", rows = short_list(props.lang, &labels))
     } else if props.summaries.len() > 1
+        || props.stage_lists.iter().any(|(clusters, _)| clusters.len() < props.cluster_names.len())
         || props.differing_blocks().any(|block| block.fold.is_none())
     {
         text!(props.lang, "inspect-differs")

@@ -58,6 +58,7 @@ fn inspector_blocks(model: &Model, send: &Callback<Msg>) -> Html {
             { memo(blocks_view, inspector_blocks::Props {
                 lang,
                 blocks: content.blocks.clone(),
+                stage_lists: content.stage_lists.clone(),
                 summaries: content.summaries.clone(),
                 cluster_names,
                 first_cluster: clusters.start,

@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+use figure::stage_list::stage_list;
 use text::text;
 use view::Lang;
 use view::why::{Cause, CausePath, CauseRole};
@@ -99,6 +100,7 @@ impl Component for WhyPanel {
                 <div class="in-short" data-testid="why-summary" aria-live="polite">
                     { short_answer(props) }
                 </div>
+                if let Some(list) = &props.answer.stages { { stage_list(list, Html::default()) } }
                 { release_fix(props) }
                 if props.answer.path.is_some() || props.answer.log.is_some() {
                     { cause_details(props) }

@@ -6,6 +6,7 @@ use std::rc::Rc;
 use scenario::Run;
 use sim::Millis;
 use view::Lang;
+use view::guide::{StageList, stage_lists};
 use view::inspect::{self, InspectorFocus, MergedBlock, Summary, Tab};
 use view::state::timeline::Frame;
 
@@ -17,6 +18,8 @@ use crate::model::shown::focus::Focus;
 pub(crate) struct InspectorContent {
     /// Each version of the inspector's sentence, with the indexes of the clusters that have it.
     pub(crate) summaries: Rc<Vec<(Vec<usize>, Summary)>>,
+    /// In the Tables tab, the stages of the awaited replicas, likewise.
+    pub(crate) stage_lists: Rc<Vec<(Vec<usize>, StageList)>>,
     /// The inspector's rows, for all clusters.
     pub(crate) blocks: Rc<Vec<MergedBlock>>,
     /// The moment that the content describes.
@@ -62,14 +65,19 @@ impl InspectorContent {
         let run = runs.past_replay.ready_run().unwrap_or(runs.on_screen().run());
         let mut blocks = Vec::new();
         let mut summaries = Vec::new();
+        let mut lists = Vec::new();
         for index in inputs.clusters.clone() {
             let cluster = &run.clusters()[index].cluster;
             let view = runs.cluster_view(index);
             blocks.push(inspect::inspect(tab, cluster, view, inspected, lang));
             summaries.extend(Summary::new(tab, cluster, view, inspected, lang));
+            if tab == Tab::Tables {
+                lists.push(stage_lists(view, inspected.table, lang));
+            }
         }
         InspectorContent {
             summaries: Rc::new(inspect::merge_summaries(summaries.into_iter())),
+            stage_lists: Rc::new(inspect::merge_stage_lists(&lists)),
             blocks: Rc::new(inspect::merge_blocks(&blocks)),
             at: run.now(),
             clusters: inputs.clusters.clone(),

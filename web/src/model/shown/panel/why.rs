@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use scenario::Run;
 use sim::RegionId;
-use view::guide::{Mechanism, ReleaseFix};
+use view::guide::{Mechanism, ReleaseFix, StageList, stage_list_for};
 use view::why::{CausePath, Question, WhySummary, broken_scope};
 
 use super::texts::{LogEntry, connection_log};
@@ -33,6 +33,8 @@ pub(crate) struct WhyAnswer {
     pub(crate) narrated: Option<(String, Mechanism)>,
     /// The state and its cause; `None` if no event answers the question.
     pub(crate) summary: Option<WhySummary>,
+    /// The stages of a TiFlash replica, if the question is about a table that awaits one.
+    pub(crate) stages: Option<StageList>,
     /// The chain of events that led to it.
     pub(crate) path: Option<CausePath>,
     /// The fix of a bug in that chain.
@@ -77,6 +79,7 @@ impl Explainer<'_> {
     pub(super) fn answer(&self) -> Option<WhyAnswer> {
         let NarratorWhy { asked, mechanism } = self.focus_question()?;
         let (path, summary) = self.find_causes(asked).unzip();
+        let stages = self.stages(asked, mechanism);
 
         let narrator = Narrator { state: self.state, focus: self.focus };
         let mut clusters = Vec::new();
@@ -90,7 +93,8 @@ impl Explainer<'_> {
                 let is_headline_shared = mechanism.is_none()
                     || (self.narration.is_shared
                         && narrator.is_headline_shared(asked.cluster, cluster));
-                if other_summary == summary && is_headline_shared {
+                let has_same_stages = self.stages(other, mechanism) == stages;
+                if other_summary == summary && is_headline_shared && has_same_stages {
                     clusters.push(cluster);
                 } else {
                     other_questions.push(other);
@@ -108,6 +112,7 @@ impl Explainer<'_> {
             subject_link: self.focus.link_to_subject(asked, self.state.runs),
             narrated: mechanism.map(|mechanism| (self.narration.why_heading.clone(), mechanism)),
             summary,
+            stages,
             path,
             log: self.lookup_log(asked),
         })
@@ -162,6 +167,15 @@ impl Explainer<'_> {
         let cluster = self.focus.clusters.start;
         question.answer(self.state.runs.events_so_far(cluster))?;
         Some(WhyQuestion { cluster, question })
+    }
+
+    /// A task that hides the picture would be given away by the list.
+    fn stages(&self, asked: WhyQuestion, mechanism: Option<Mechanism>) -> Option<StageList> {
+        if self.state.activity().hides_cluster() {
+            return None;
+        }
+        let view = self.state.runs.cluster_view(asked.cluster);
+        stage_list_for(asked.question, mechanism, view, self.state.choices.lang)
     }
 
     fn find_causes(&self, asked: WhyQuestion) -> Option<(CausePath, WhySummary)> {
