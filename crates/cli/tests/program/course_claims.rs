@@ -53,7 +53,8 @@ fn a_solution_looks_at_each_disk_before_it_gives_up_the_store() {
                 continue;
             };
             // `--auto-detect` gives up the stores that are lost with dc2 in `pd-is-lost`.
-            let stores = after.lines().next().unwrap_or_default().replace("--auto-detect", "{C},{D}");
+            let stores =
+                after.lines().next().unwrap_or_default().replace("--auto-detect", "{C},{D}");
             for store in stores.split(',') {
                 assert!(before.contains(&format!("-{store} df -h")), "{id}: store {store}");
                 given_up += 1;
