@@ -157,11 +157,19 @@ fn trial_account(claim: &EvidenceClaim, row_programs: &str, shared: &[&str]) -> 
     if !claim.programs.is_empty() && claim.programs.en != row_programs {
         account += &format!(" ({})", claim.programs.en);
     }
-    account += &format!(". {}", claim.seen.en);
-    for sentence in departures(claim) {
-        if !shared.contains(&sentence) {
-            account += &format!(" {sentence}");
-        }
+    account.push('.');
+
+    let mut own_departures = departures(claim);
+    own_departures.retain(|sentence| !shared.contains(sentence));
+    // "Worked. The table got its replica." says the same twice.
+    let is_success =
+        matches!(claim.result, TrialResult::Worked | TrialResult::Held | TrialResult::AbsentLater);
+    let has_remark = claim.seen.en.contains(". ") || !own_departures.is_empty();
+    if !is_success || has_remark {
+        account += &format!(" {}", claim.seen.en);
+    }
+    for sentence in own_departures {
+        account += &format!(" {sentence}");
     }
     account
 }
