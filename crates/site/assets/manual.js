@@ -47,6 +47,8 @@ const MOVED_SECTIONS = new Map([
   ["measurements#busy-clusters", "measurements.html#the-diagnosis"],
   ["measurements#clusters-with-a-second-problem", "measurements.html#the-diagnosis"],
   ["measurements#nodes-that-return", "measurements.html#the-diagnosis"],
+  ["measurements#the-search", "find-a-difference.html#limits"],
+  ["measurements#the-length-of-a-report", "measurements.html#the-diagnosis"],
   ["plan-a-recovery#in-the-browser", "diagnose.html#in-the-browser"],
   ["plan-a-recovery#when-advice-is-withheld", "diagnosis-rules.html#when-a-plan-withholds-advice"],
   ["plan-a-recovery#exit-statuses", "command-line.html#plan"],
