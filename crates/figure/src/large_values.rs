@@ -24,12 +24,6 @@ pub fn large_values(story: &Story, lang: Lang) -> Html {
     }
 }
 
-/// A large value with its label, for screen readers: "TiFlash replica: 0%".
-pub fn spoken_value(value: Measurement, lang: Lang) -> String {
-    let (amount, label) = value_and_label(value, lang);
-    format!("{label}: {amount}")
-}
-
 /// A large value for the tab of its release. Only a screen reader gets its label.
 pub fn tab_value(value: Measurement, lang: Lang) -> Html {
     let (amount, label) = value_and_label(value, lang);

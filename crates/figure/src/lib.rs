@@ -31,9 +31,10 @@ pub mod story;
 pub mod release_chart;
 pub mod terms;
 
+pub use drawing::spoken_value;
 pub use frame_heights::FrameHeights;
 pub use issue::{issue_label, issue_link};
-pub use large_values::{grade_name, large_values, spoken_value, tab_value};
+pub use large_values::{grade_name, large_values, tab_value};
 pub use render::render;
 pub use staging::{release_label, release_label_in};
 pub use story::{PlayedStep, ReleasePanel, Story, StoryTask, TriedCure};

@@ -7,22 +7,25 @@
 //! A picture has one *panel* for each cluster shown; two or more side by side are a *contrast*. In
 //! a panel, PD's *bar* is at the top, each store is a *card* below it, and the *gutter* on the left
 //! holds labels. Each folder except `canvas` is named after the part that it draws with the `Pen`,
-//! so start at `canvas/pen.rs`. Lengths are multiples of `em`, the size of ordinary text.
+//! so start at `canvas/pen.rs`. A part has its own labels and descriptions, and uses only the
+//! modules declared before it. Lengths are multiples of `em`, the size of ordinary text.
 //!
 //! A drawing has no event handlers. Its controls name their [`view::picture::ClickTarget`] in
 //! `data-target`, and the page around them listens.
 
 mod canvas;
-mod pd_bar;
+mod replicas;
+mod table_labels;
+mod decisions;
 mod cards;
-mod overview;
 mod close_view;
-mod key_ranges;
+mod pd_bar;
+mod overview;
 mod annotations;
+mod key_ranges;
 mod motion;
-mod replica_symbols;
-mod labels;
 mod summary;
+mod file;
 
 use std::rc::Rc;
 
@@ -31,22 +34,23 @@ use sim::sorted::StableSort;
 use view::Lang;
 use view::picture::{Dot, Picture};
 
-use annotations::{decisions, margins, verdict};
-pub(crate) use canvas::file::{
-    ROW_WIDTH, slide_file_with_rows, slide_scene_size, svg_file_with_rows,
-};
-pub use canvas::file::{SLIDE_SCENE_SIZE, SLIDE_SIZE, export, export_slide, slide_file, svg_file};
+pub use annotations::large_value::spoken_value;
+pub(crate) use annotations::large_value::value_and_label;
+use annotations::{margins, verdict};
 pub use canvas::item::{Area, Color, Control, ControlRole, DrawingItem, Shape, TextShape, Weight};
 use canvas::pen::Pen;
 pub(crate) use canvas::pen::wrap;
 pub use canvas::svg::{SceneView, element, opacity_text, px};
 use cards::{caches, stores};
-use close_view::{application, data_path, region_detail};
-pub(crate) use labels::value_and_label;
+use close_view::{application, region_detail};
+pub(crate) use file::{
+    ROW_WIDTH, RowKind, TextRow, slide_file_with_rows, slide_scene_size, svg_file_with_rows,
+};
+pub use file::{SLIDE_SCENE_SIZE, SLIDE_SIZE, export, export_slide, slide_file, svg_file};
 pub use motion::messages::DrawnMessage;
 pub use motion::movement::{MOVEMENT_MS, Movement, Pose, Track};
 use motion::{messages, movement};
-use overview::rows;
+use overview::{data_path, rows};
 use pd_bar::{components, pd};
 
 /// The colours and fonts of all pages.

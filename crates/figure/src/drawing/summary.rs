@@ -4,10 +4,11 @@ use text::text;
 use view::Lang;
 use view::picture::{Panel, Part, PdEntryStatus, Picture, Presence, Prominence};
 
-use super::annotations::decisions;
+use super::cards::{cache_labels, store_labels};
 use super::close_view::mechanisms::FailedDelivery;
-use super::pd_bar::components;
-use super::{key_ranges, labels};
+use super::pd_bar::{components, pd_labels};
+use super::replicas::replica_labels;
+use super::{decisions, key_ranges, table_labels};
 
 /// More differences of one side are left to the description of the whole picture.
 const MAX_DIFFERENCES: usize = 8;
@@ -73,19 +74,19 @@ fn describe_part(part: Part, panel: &Panel, lang: Lang) -> Option<String> {
     let named = |stores: &str, state: &str| text!(lang, "picture-state-of", stores, state);
     Some(match part {
         Part::Card(column) | Part::Record(column) => {
-            labels::describe_store(&panel.columns[column], lang)
+            store_labels::describe_store(&panel.columns[column], lang)
         }
         Part::Replica { row, column } => {
             let row = panel.rows().nth(row)?;
             let member = row.members.iter().find(|member| member.column == column)?;
-            labels::describe_member(row, member, lang)
+            replica_labels::describe_member(row, member, lang)
         }
         Part::Table(index) => {
             let block = &panel.blocks[index];
             let shows_losses = true;
-            let status = labels::table_status(block, shows_losses, lang);
+            let status = table_labels::table_status(block, shows_losses, lang);
             let lines: Vec<String> = status.iter().map(|line| line.wordings[0].clone()).collect();
-            named(&labels::table_name(block, lang), &lang.list(&lines))
+            named(&table_labels::table_name(block, lang), &lang.list(&lines))
         }
         Part::Member(store, status) => {
             let key = match status {
@@ -96,7 +97,7 @@ fn describe_part(part: Part, panel: &Panel, lang: Lang) -> Option<String> {
             };
             lang.format(key, &[("store", &store)])
         }
-        Part::MissingRecord | Part::Remark => labels::describe_pd(panel, lang),
+        Part::MissingRecord | Part::Remark => pd_labels::describe_pd(panel, lang),
         Part::Bar { column, start } => {
             let ranges = panel.key_ranges.as_ref()?;
             let (holder, bars) = match column {
@@ -109,7 +110,10 @@ fn describe_part(part: Part, panel: &Panel, lang: Lang) -> Option<String> {
         Part::CacheEntry { column, target } => {
             let column = &panel.columns[column];
             let entry = column.cache.iter().find(|entry| entry.target == target)?;
-            named(&labels::cache_name(column, lang), &labels::cache_entry(entry, lang)[0])
+            named(
+                &cache_labels::cache_name(column, lang),
+                &cache_labels::cache_entry(entry, lang)[0],
+            )
         }
         Part::LogLine => panel.lookup.as_ref()?.log?.message.to_owned(),
         Part::Row(_) | Part::Lookup | Part::Verdict | Part::Hidden => return None,
@@ -130,7 +134,7 @@ fn describe_contents(panel: &Panel, lang: Lang) -> Vec<String> {
         parts.extend(components::describe(components, lang));
     }
     if let Some(detail) = &panel.region_detail {
-        parts.push(labels::describe_row(&detail.row, lang));
+        parts.push(replica_labels::describe_row(&detail.row, lang));
         for member in &detail.row.members {
             if let Some(delivery) = FailedDelivery::for_store(detail, member.store) {
                 let card = panel.columns[member.column].name();

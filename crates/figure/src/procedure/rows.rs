@@ -4,6 +4,7 @@
 use text::{Lang, text};
 
 use super::{AnswerBlock, ProcedureLine, ShownAnswer};
+use crate::drawing::{RowKind, TextRow};
 
 /// The indentation of the rows that continue a line.
 const INDENT: &str = "    ";
@@ -13,21 +14,6 @@ const COLUMN_GAP: usize = 2;
 
 /// The number of rows that are shown of a folded answer.
 const FOLDED_ROWS: usize = 3;
-
-/// One row of text.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct TextRow {
-    pub(crate) kind: RowKind,
-    pub(crate) text: String,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum RowKind {
-    Command,
-    Wait,
-    Answer,
-    Note,
-}
 
 /// The rows of one line of a procedure, each at most `width` wide.
 pub(crate) fn line_rows(line: &ProcedureLine, width: usize, lang: Lang) -> Vec<TextRow> {

@@ -7,18 +7,19 @@
 //! The first argument of a `pen.draw_...` call identifies the shape from one frame to the next.
 
 use text::text;
-use view::EntityRef;
 use view::picture::{
-    Band, ClickTarget, DecisionLine, HiddenRegions, PanelLayout, Part, Prominence, Span,
+    Band, ClickTarget, DecisionLine, HiddenRegions, Panel, PanelLayout, Part, Prominence, Span,
 };
 use view::scene::{Grade, Measurement, SubjectName};
+use view::{EntityRef, Lang};
 
-use super::{decisions, verdict};
-use crate::drawing::canvas::item::{Area, Color, ControlRole, Depth, Paint, Weight};
+use super::{large_value, verdict};
+use crate::drawing::canvas::item::{Area, Color, ControlRole, Depth, Paint, Weight, grade_sign};
 use crate::drawing::canvas::pen::{Font, ItemName, Pen};
 use crate::drawing::cards::caches;
 use crate::drawing::close_view::application;
-use crate::drawing::labels;
+use crate::drawing::decisions;
+use crate::drawing::replicas::replica_labels;
 
 /// A footer with less room has only the release and the verdict.
 const MIN_EMS_FOR_QUIET_NOTE: f64 = 16.0;
@@ -98,7 +99,7 @@ fn draw_value(pen: &mut Pen<'_>, value: Measurement, max_width: f64) -> f64 {
     let em = pen.em;
     let band = pen.layout.head;
     let right = pen.layout.content.right();
-    let (amount, label) = labels::value_and_label(value, pen.lang);
+    let (amount, label) = large_value::value_and_label(value, pen.lang);
 
     // A word is set smaller than a number.
     let height_in_ems = band.height / em - 1.3;
@@ -190,14 +191,14 @@ fn draw_hidden_regions_in_gutter(
     let Pen { em, layout, lang, .. } = *pen;
     let left = layout.gutter.left;
     let bottom = y + 0.6 * em;
-    if let Some((grade, problem)) = labels::hidden_regions_problem(hidden, lang) {
+    if let Some((grade, problem)) = hidden_regions_problem(hidden, lang) {
         let font = Font::small(grade.into()).align_left();
         pen.draw_text(("rest-trouble", 0, 0), &problem, (left, y), font);
         y -= PanelLayout::LINE_HEIGHT * em;
     }
 
     let font = Font::small(Color::Soft).align_left();
-    let wordings = labels::hidden_regions(hidden, pen.panel, lang);
+    let wordings = hidden_regions(hidden, pen.panel, lang);
     pen.draw_first_fitting(("rest", 0, 0), &wordings, (left, y), font, max_width);
 
     let band = Band { top: y - 0.7 * em, height: bottom - y + 0.7 * em };
@@ -236,21 +237,21 @@ fn draw_hidden_regions_in_footer(pen: &mut Pen<'_>, left: f64, y: f64) {
     // The hidden Regions' worst problem is rightmost. Their number takes the width that remains.
     let Some(hidden) = mentioned_hidden_regions(pen) else { return };
     let mut right = layout.content.right();
-    if let Some((grade, problem)) = labels::hidden_regions_problem(hidden, lang) {
+    if let Some((grade, problem)) = hidden_regions_problem(hidden, lang) {
         let font = Font::small(grade.into()).align_right();
         // The verdict's reason on the left may leave room only for the problem's sign. Without the
         // number of hidden Regions, "7 broken" would seem to be about the whole cluster.
-        let [.., shortest_count] = labels::hidden_regions(hidden, pen.panel, lang);
+        let [.., shortest_count] = hidden_regions(hidden, pen.panel, lang);
         let count_width = pen.text_width(&shortest_count, font) + 0.5 * em;
         let is_crowded = left + count_width + pen.text_width(&problem, font) > right;
-        let problem = if is_crowded { labels::grade_sign(grade).to_string() } else { problem };
+        let problem = if is_crowded { grade_sign(grade).to_string() } else { problem };
         pen.draw_text(("rest-trouble", 0, 0), &problem, (right, y), font);
         right -= pen.text_width(&problem, font) + 0.5 * em;
     }
     let font = Font::small(Color::Soft).align_right();
     pen.draw_first_fitting(
         ("rest", 0, 0),
-        &labels::hidden_regions(hidden, pen.panel, lang),
+        &hidden_regions(hidden, pen.panel, lang),
         (right, y),
         font,
         right - left,
@@ -264,9 +265,9 @@ fn draw_hidden_regions_in_footer(pen: &mut Pen<'_>, left: f64, y: f64) {
 fn draw_hidden_fault_beside_pd(pen: &mut Pen<'_>) {
     let Pen { em, layout, lang, panel, .. } = *pen;
     let Some(hidden) = mentioned_hidden_regions(pen) else { return };
-    let Some((grade, _)) = labels::hidden_regions_problem(hidden, lang) else { return };
-    let [.., count] = labels::hidden_regions(hidden, panel, lang);
-    let note = format!("{count} {}", labels::grade_sign(grade));
+    let Some((grade, _)) = hidden_regions_problem(hidden, lang) else { return };
+    let [.., count] = hidden_regions(hidden, panel, lang);
+    let note = format!("{count} {}", grade_sign(grade));
 
     let font = Font::small(grade.into()).align_right();
     let band = if layout.pd_caption.height > 0.0 { layout.pd_caption } else { layout.pd_gap };
@@ -334,7 +335,7 @@ fn footer_notes(pen: &Pen<'_>) -> Vec<(ItemName, Color, String)> {
                 lang.text("picture-writes-fail").to_owned(),
             ));
         } else if notes.is_empty() {
-            notes.push((REGION_NOTE, Color::Soft, labels::region_name(&detail.row, lang)));
+            notes.push((REGION_NOTE, Color::Soft, replica_labels::region_name(&detail.row, lang)));
             // PD's remark has taken the place of the application's box.
             if !pen.is_contrast() && pen.panel.pd_activity.is_some() {
                 let (color, label) = application::one_line_label(pen, detail);
@@ -361,4 +362,30 @@ fn reserved_footer_width(pen: &Pen<'_>) -> f64 {
 fn add_show_all_button(pen: &mut Pen<'_>, area: Area) {
     let label = pen.lang.text("picture-show-all").to_owned();
     pen.add_control(ControlRole::Button, ClickTarget::MoreRegions, label, area);
+}
+
+/// The wordings for the number of a panel's Regions that have no row. They are "more" only if some
+/// Region has one.
+fn hidden_regions(hidden: HiddenRegions, panel: &Panel, lang: Lang) -> [String; 3] {
+    let count = hidden.regions;
+    if panel.rows().next().is_none() {
+        let all = text!(lang, "picture-verdict-regions", count);
+        return [all.clone(), all.clone(), all];
+    }
+    [
+        text!(lang, "picture-rest", count),
+        text!(lang, "picture-rest-short", count),
+        format!("+{count}"),
+    ]
+}
+
+/// The worst problem among the Regions that have no row, if there is one.
+pub(crate) fn hidden_regions_problem(hidden: HiddenRegions, lang: Lang) -> Option<(Grade, String)> {
+    if hidden.broken > 0 {
+        Some((Grade::Broken, text!(lang, "picture-rest-broken", count = hidden.broken)))
+    } else if hidden.at_risk > 0 {
+        Some((Grade::AtRisk, text!(lang, "picture-rest-at-risk", count = hidden.at_risk)))
+    } else {
+        None
+    }
 }

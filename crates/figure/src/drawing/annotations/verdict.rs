@@ -6,9 +6,8 @@ use view::guide::{Verdict, health_text};
 use view::picture::Band;
 use view::scene::Grade;
 
-use crate::drawing::canvas::item::{Area, Color};
+use crate::drawing::canvas::item::{Area, Color, grade_sign};
 use crate::drawing::canvas::pen::{Font, ItemName, Pen};
-use crate::drawing::labels;
 
 /// The distance between the lines in the gutter, in ems.
 const LINE_HEIGHT: f64 = 1.05;
@@ -16,8 +15,7 @@ const LINE_HEIGHT: f64 = 1.05;
 /// The verdict for a footer: its most informative wording that fits, or else its shortest.
 pub(crate) fn one_line(pen: &Pen<'_>, verdict: &Verdict, max_width: f64) -> String {
     let wordings = verdict.wordings(pen.lang);
-    let signed: Vec<String> =
-        wordings.iter().map(|words| labels::signed_verdict(verdict, words)).collect();
+    let signed: Vec<String> = wordings.iter().map(|words| signed_verdict(verdict, words)).collect();
     let font = Font::small(Color::Ink).bold();
     pen.first_fitting(&signed, font, max_width).unwrap_or(&signed[signed.len() - 1]).to_owned()
 }
@@ -53,7 +51,7 @@ pub(crate) fn draw_in_gutter(pen: &mut Pen<'_>) {
 
     let subject_font = Font::small(Color::Soft).align_left();
     pen.draw_text(counted_name(pen), &subject, (left, y - LINE_HEIGHT * em), subject_font);
-    let health = labels::signed_verdict(verdict, health_text(verdict.health, lang));
+    let health = signed_verdict(verdict, health_text(verdict.health, lang));
     pen.draw_text(("verdict", 0, 0), &health, (left, y), font.bold());
 }
 
@@ -100,4 +98,9 @@ fn unavailable_region_count(pen: &Pen<'_>) -> Option<usize> {
 /// that the text fades like the Regions' rows. With one name, the number would change first.
 pub(crate) fn counted_name(pen: &Pen<'_>) -> ItemName {
     ("verdict", 1, unavailable_region_count(pen).unwrap_or(0) as u64)
+}
+
+/// One of a verdict's `words`, after the sign of its health.
+fn signed_verdict(verdict: &Verdict, words: &str) -> String {
+    format!("{} {words}", grade_sign(verdict.health.into()))
 }

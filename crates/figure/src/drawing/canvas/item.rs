@@ -356,3 +356,13 @@ pub enum ControlRole {
     /// A switch, and whether it is on.
     Switch(bool),
 }
+
+/// The symbol that shows a grade without relying on its color.
+pub(crate) fn grade_sign(grade: Grade) -> char {
+    match grade {
+        Grade::Good => '✓',
+        Grade::Neutral => '–',
+        Grade::AtRisk => '△',
+        Grade::Broken => '✕',
+    }
+}

@@ -12,6 +12,7 @@ use view::Lang;
 use view::export::sanitize_name;
 use view::picture::{ClickTarget, Column, Grid, Panel, PanelLayout, Part, Picture, Span};
 
+use super::curve::straight_curve;
 use super::item::{
     Anchor, Area, Color, Control, ControlRole, Depth, DrawingItem, ExitAnimation, Glyph, ItemKey,
     Paint, Point, Shape, Stroke, TextShape, Weight,
@@ -165,6 +166,12 @@ impl<'a> Pen<'a> {
     /// The middle of a column's card.
     pub(crate) fn column_x(&self, column: usize) -> f64 {
         self.layout.cards[column].middle()
+    }
+
+    /// The y of the middle of PD's remark.
+    pub(crate) fn pd_remark_y(&self) -> f64 {
+        let lane = self.layout.pd_gap;
+        lane.top + (0.5 * lane.height).min(1.25 * self.em)
     }
 
     /// `color`, or a light color if the column's card is dark because its store is stopped.
@@ -367,13 +374,6 @@ impl<'a> Pen<'a> {
             Control { cluster, target, role, label, area, is_selected, is_pointed_at: false };
         Rc::make_mut(&mut self.drawing.controls).push(control);
     }
-}
-
-/// A straight line as a quadratic curve, so that an animation can bend it into an arc.
-pub(crate) fn straight_curve(from: Point, to: Point) -> [Point; 3] {
-    let (from_x, from_y) = from;
-    let (to_x, to_y) = to;
-    [from, (f64::midpoint(from_x, to_x), f64::midpoint(from_y, to_y)), to]
 }
 
 /// Estimates the width of a text in common interface fonts, since static pictures are made without

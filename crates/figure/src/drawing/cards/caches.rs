@@ -17,12 +17,12 @@ use view::picture::{
 use view::scene::{Amount, ContrastMeasure, SceneSubject};
 use view::state::cluster_view::StatusInPd;
 
+use super::cache_labels;
 use super::stores::card_id;
-use crate::drawing::annotations::decisions;
+use crate::drawing::canvas::curve::point_on_curve;
 use crate::drawing::canvas::item::{Area, Color, ControlRole, Depth, Paint, Point, Shape, Stroke};
 use crate::drawing::canvas::pen::{Font, Pen};
-use crate::drawing::labels;
-use crate::drawing::motion::movement::point_on_curve;
+use crate::drawing::decisions;
 
 /// Draws the caches and the lookup, if the panel shows them. A scene about lookups gets details.
 pub(crate) fn draw(pen: &mut Pen<'_>) {
@@ -171,7 +171,7 @@ fn draw_entry(pen: &mut Pen<'_>, column: &Column, card: Span, entry: &CacheEntry
     }
 
     // If no wording fits, only the ID of the entry's store is drawn.
-    let mut wordings = labels::cache_entry(entry, pen.lang);
+    let mut wordings = cache_labels::cache_entry(entry, pen.lang);
     if hidden_count > 0 {
         wordings = wordings.iter().map(|words| format!("{words} (+{hidden_count})")).collect();
         wordings.push(format!("{} +{hidden_count}", entry.target));
@@ -183,7 +183,7 @@ fn draw_entry(pen: &mut Pen<'_>, column: &Column, card: Span, entry: &CacheEntry
     // Only the first entry and those that are not gray can be clicked.
     let is_highlighted = font.color != Color::Soft;
     if is_first || is_highlighted {
-        let label = format!("{}: {}", labels::cache_name(column, pen.lang), wordings[0]);
+        let label = format!("{}: {}", cache_labels::cache_name(column, pen.lang), wordings[0]);
         let target = ClickTarget::Cache(entry.owner, entry.target);
         pen.add_control(ControlRole::Button, target, label, area);
     }
@@ -269,7 +269,7 @@ fn draw_lookup(pen: &mut Pen<'_>, lookup: &ShownLookup) {
 
     // A scene about lookups has the number of failures in the gutter, so the label omits it.
     let with_count = !is_about_lookups(pen);
-    for (index, wordings) in labels::lookup(lookup, with_count, pen.lang).iter().enumerate() {
+    for (index, wordings) in cache_labels::lookup(lookup, with_count, pen.lang).iter().enumerate() {
         let other_path = paths[1 - index];
         draw_arrow_label(pen, index as u64, wordings, paths[index], other_path, colors[index]);
     }

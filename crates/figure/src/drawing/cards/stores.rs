@@ -15,12 +15,13 @@ use view::picture::{
 use view::scene::Layer;
 use view::state::cluster_view::SpaceState;
 use view::state::flags::StoreFault;
+use view::words::faults::fault_badge;
 
+use super::store_labels;
 use crate::drawing::canvas::item::{
     Area, Color, ControlRole, Depth, Glyph, Paint, Point, Shape, Stroke, Weight,
 };
 use crate::drawing::canvas::pen::{BOX_ROUNDING, Font, MIN_CONTROL_PX, Pen, equal_ranges};
-use crate::drawing::labels;
 
 /// Draws all zones, and on them the cards.
 pub(crate) fn draw(pen: &mut Pen<'_>) {
@@ -193,7 +194,8 @@ fn draw_lost_zone(pen: &mut Pen<'_>, column: &Column, card: Span) {
 
     // If no rows of Regions cross the card, its middle is free for the name and the state.
     if pen.panel.blocks.is_empty() {
-        let key = if labels::can_return(column) { "picture-zone-off" } else { "picture-zone-lost" };
+        let key =
+            if store_labels::can_return(column) { "picture-zone-off" } else { "picture-zone-lost" };
         let y = layout.body.through(layout.caches).middle();
         pen.draw_text(name_item, &name, (x, y - 0.6 * em), font);
         pen.draw_text(
@@ -412,13 +414,18 @@ pub(crate) fn add_store_button(pen: &mut Pen<'_>, column: &Column, area: Area) {
         [store] => ClickTarget::Entity(EntityRef::Store(store)),
         _ => ClickTarget::Stores(column.stores.clone()),
     };
-    pen.add_control(ControlRole::Button, target, labels::describe_store(column, pen.lang), area);
+    pen.add_control(
+        ControlRole::Button,
+        target,
+        store_labels::describe_store(column, pen.lang),
+        area,
+    );
 }
 
 /// Draws a card's power switch. All of `click_span` is clickable, so that a finger can hit it.
 pub(crate) fn draw_switch(pen: &mut Pen<'_>, column: &Column, (x, y): Point, click_span: Span) {
     // A store that a real cluster has removed cannot be switched on again.
-    let is_removed = pen.picture.is_from_files && !labels::can_return(column);
+    let is_removed = pen.picture.is_from_files && !store_labels::can_return(column);
     if is_removed || !pen.picture.scene.has_switches {
         return;
     }
@@ -465,7 +472,7 @@ pub(crate) fn draw_switch(pen: &mut Pen<'_>, column: &Column, (x, y): Point, cli
 /// Draws a badge with a store's worst fault, and the number of its others if there is room.
 fn draw_fault_badge(pen: &mut Pen<'_>, column: &Column, card: Span) {
     let Some((worst, others)) = column.badges.split_first() else { return };
-    let mut wordings = labels::fault_badge(*worst, pen.lang);
+    let mut wordings = fault_badge(*worst, pen.lang);
     if !others.is_empty() {
         let counted =
             text!(pen.lang, "picture-more-faults", fault = wordings[0], count = others.len());

@@ -11,9 +11,11 @@ use view::picture::{Band, ClickTarget, PanelLayout, RegionDetail, ReplicaState, 
 use view::scene::Grade;
 
 use super::region_detail::{self, ReplicaLayout};
+use crate::drawing::canvas::curve::straight_curve;
 use crate::drawing::canvas::item::{Area, Color, ControlRole, Depth, Paint, Point, Shape, Stroke};
-use crate::drawing::canvas::pen::{BOX_ROUNDING, Font, Pen, straight_curve};
-use crate::drawing::labels;
+use crate::drawing::canvas::pen::{BOX_ROUNDING, Font, Pen};
+use crate::drawing::replicas::replica_labels;
+use crate::drawing::table_labels;
 
 /// Draws the application's box, if the panel shows one Region and has room for the box.
 pub(crate) fn draw(pen: &mut Pen<'_>) {
@@ -168,18 +170,19 @@ fn draw_notes(pen: &mut Pen<'_>, detail: &RegionDetail, area: Area, body: Replic
     if !pen.picture.scene.shows_both_pd_lists() {
         let scene = &pen.picture.scene;
         let font = Font::small_label(if scene.is_other_region { Color::Ink } else { Color::Soft });
-        lines.push((font, vec![labels::region_name(&detail.row, lang)]));
+        lines.push((font, vec![replica_labels::region_name(&detail.row, lang)]));
         // Lost writes are listed here only if no replica's card shows them.
         let shows_losses = region_detail::lost_writes_member(pen, detail, body).is_none();
         // Skip the first status, about writes, which is in the box.
-        let statuses = labels::table_status(&detail.table, shows_losses, lang).into_iter().skip(1);
+        let statuses =
+            table_labels::table_status(&detail.table, shows_losses, lang).into_iter().skip(1);
         let problems: Vec<_> = statuses.filter(|status| status.grade != Grade::Good).collect();
 
         // Name the table, because the narrator refers to it. An authored scene's text does that, so
         // there the name only marks another Region, and never takes the room of a problem.
         let marks_change = scene.is_other_region && line_y(1 + problems.len()) < bottom;
         if detail.table.tables.len() == 1 && (!scene.is_authored || marks_change) {
-            let table = labels::table_name(&detail.table, lang);
+            let table = table_labels::table_name(&detail.table, lang);
             let wordings = vec![
                 text!(lang, "picture-of-table", table),
                 text!(lang, "picture-of-table-short", table),

@@ -10,9 +10,9 @@ use view::picture::{RegionDetail, RowMember};
 use view::words::faults::texts;
 
 use super::region_detail::{ReplicaLayout, replica_path};
+use crate::drawing::canvas::curve::point_on_curve;
 use crate::drawing::canvas::item::{Area, Color, Depth, Glyph, Paint, Point, Shape, Stroke};
 use crate::drawing::canvas::pen::{Font, ItemName, Pen};
-use crate::drawing::motion::movement::point_on_curve;
 
 /// The wordings of the warning below a member's role, if one of these causes concerns it.
 pub(crate) fn note(detail: &RegionDetail, member: &RowMember, lang: Lang) -> Option<Vec<String>> {

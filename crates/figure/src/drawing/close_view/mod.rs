@@ -2,9 +2,9 @@
 //! it.
 
 pub(super) mod application;
-pub(super) mod data_path;
 pub(super) mod log_summary;
 pub(super) mod log_window;
 pub(super) mod mechanisms;
 pub(super) mod region_detail;
+pub(super) mod role_notes;
 pub(super) mod still_log;

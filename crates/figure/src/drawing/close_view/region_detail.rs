@@ -13,17 +13,20 @@ use view::EntityRef;
 use view::picture::{Band, ClickTarget, PanelLayout, RegionDetail, ReplicaState, RowMember};
 use view::scene::{Grade, Layer};
 use view::state::links::LinkFault;
+use view::words::faults::link_fault;
 
 use super::log_summary::{LogOffset, LogSummary};
 use super::mechanisms::FailedDelivery;
 use super::still_log::StillLog;
-use super::{application, log_window, mechanisms};
+use super::{application, log_window, mechanisms, role_notes};
+use crate::drawing::canvas::curve::straight_curve;
 use crate::drawing::canvas::item::{
     Area, Color, ControlRole, Depth, ExitAnimation, Glyph, Paint, Point, Shape, Stroke,
 };
-use crate::drawing::canvas::pen::{Font, Pen, straight_curve};
+use crate::drawing::canvas::pen::{Font, Pen};
 use crate::drawing::cards::stopped_notes;
-use crate::drawing::{labels, replica_symbols};
+use crate::drawing::replicas::{replica_labels, replica_symbols};
+use crate::drawing::table_labels;
 
 /// The height of a line of a note, in ems.
 const NOTE_LINE_HEIGHT: f64 = 1.1;
@@ -212,7 +215,7 @@ fn draw_replica(
     }
 
     let target = ClickTarget::Entity(EntityRef::Peer(region, store));
-    let label = labels::describe_member(&detail.row, member, pen.lang);
+    let label = replica_labels::describe_member(&detail.row, member, pen.lang);
     pen.add_control(
         ControlRole::Replica(member.state),
         target,
@@ -272,14 +275,14 @@ fn draw_slow_link_note(
 ) -> bool {
     let Some(fault @ LinkFault::Slow(_)) = member.link_fault else { return false };
     let shows_terms = pen.picture.scene.layers.has(Layer::Raft);
-    let note = labels::role_note(&detail.row, member, log_offset, shows_terms, pen.lang);
+    let note = role_notes::role_note(&detail.row, member, log_offset, shows_terms, pen.lang);
     let has_warning = note.is_some_and(|(is_warning, _)| is_warning);
     if notes.height == 0.0 || shows_terms || has_warning {
         return false;
     }
 
     // The first wording has all the details, and is only the tooltip.
-    let wordings = labels::link_fault(fault, pen.lang);
+    let wordings = link_fault(fault, pen.lang);
     let line = Band { top: notes.top, height: NOTE_LINE_HEIGHT * pen.em };
     let area = Area::new(pen.layout.cards[member.column], line);
     let name = ("link-note", member.store.0, 0);
@@ -322,7 +325,7 @@ fn draw_role(
     let position = (pen.column_x(member.column), band.middle());
     let color = replica_symbols::color(pen, member);
     let wordings = match mechanisms::old_regions_on(detail, member.store).len() {
-        0 => labels::role(member, detail.replaced_on == Some(member.store), pen.lang),
+        0 => replica_labels::role(member, detail.replaced_on == Some(member.store), pen.lang),
         count => {
             vec![text!(pen.lang, "picture-old-learners", count), text!(pen.lang, "picture-old")]
         }
@@ -350,7 +353,9 @@ fn draw_note(
     let shows_terms = pen.picture.scene.layers.has(Layer::Raft);
     let note = match mechanisms::note(detail, member, pen.lang) {
         Some(warning) if !shows_terms => Some((true, warning)),
-        Some(_) | None => labels::role_note(&detail.row, member, log_offset, shows_terms, pen.lang),
+        Some(_) | None => {
+            role_notes::role_note(&detail.row, member, log_offset, shows_terms, pen.lang)
+        }
     };
     let Some((is_warning, mut wordings)) = note else { return };
 
@@ -364,7 +369,9 @@ fn draw_note(
     }
 
     // On a shared card, the count in the symbol needs the explanation more than the role does.
-    if is_explanation && let Some(note) = labels::shared_card_note(&detail.row, member, pen.lang) {
+    if is_explanation
+        && let Some(note) = role_notes::shared_card_note(&detail.row, member, pen.lang)
+    {
         wordings.insert(0, note);
     }
 
@@ -529,7 +536,7 @@ fn draw_lost_writes(pen: &mut Pen<'_>, detail: &RegionDetail, body: ReplicaLayou
 
     // A narrow card has the text in two lines, if that leaves room for a block.
     let max_lines = if body.logs.height >= 2.4 * em + pitch { 2 } else { 1 };
-    let wordings = labels::lost_writes(detail.lost_writes, pen.lang);
+    let wordings = table_labels::lost_writes(detail.lost_writes, pen.lang);
     let fitting = wordings.iter().find_map(|text| pen.wrapped(text, font, card.width, max_lines));
     let lines = fitting.unwrap_or_default();
 
@@ -679,13 +686,13 @@ fn draw_link_fault(
     // If the lane is so low that the label would overlap PD's remark, the label is left out. The
     // dotted arc still shows the fault.
     let y = (layout.body.top - 0.7 * em).max(body.symbol_y - body.radius - 1.6 * em);
-    if pen.panel.pd_activity.is_some() && y < crate::drawing::pd_bar::pd::remark_y(pen) + 1.3 * em {
+    if pen.panel.pd_activity.is_some() && y < pen.pd_remark_y() + 1.3 * em {
         return;
     }
 
     // The first wording has all the details, and is only the tooltip. The pill gets a shorter one.
     let font = Font::small(Color::Warn).bold();
-    let wordings = labels::link_fault(fault, pen.lang);
+    let wordings = link_fault(fault, pen.lang);
     let text = pen.first_fitting(&wordings[1..], font, cards.width + 0.6 * em).unwrap_or("!");
     let area = pen.draw_pill(("link-name", member.store.0, 0), text, (cards.middle(), y), font);
     pen.add_control(
@@ -710,7 +717,7 @@ fn draw_block_legend(pen: &mut Pen<'_>, detail: &RegionDetail, body: ReplicaLayo
         && first.link_fault != Some(LinkFault::Unreliable);
     let has_stack = first.column == 0 && gets_entries && first.log.is_some() && blocks > 0;
     let shows_losses = true;
-    let status = labels::table_status(&detail.table, shows_losses, lang);
+    let status = table_labels::table_status(&detail.table, shows_losses, lang);
     let is_healthy = status.iter().all(|line| line.grade == Grade::Good);
     if !has_stack || !is_healthy || body.logs.height < 4.5 * em {
         return;

@@ -13,7 +13,7 @@ use super::log_window::INIT_LOG_INDEX;
 use super::region_detail::{MISSING_OPACITY, ReplicaLayout, block_area, entry_id, stack_size};
 use crate::drawing::canvas::item::{Area, Color, Depth, ExitAnimation, Paint, Stroke};
 use crate::drawing::canvas::pen::{Font, Pen};
-use crate::drawing::replica_symbols;
+use crate::drawing::replicas::replica_symbols;
 
 /// A replica that lacks no more entries than this may merely be behind a slow link.
 const MAX_ENTRIES_IN_FLIGHT: u64 = 5;

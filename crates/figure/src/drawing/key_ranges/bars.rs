@@ -9,7 +9,7 @@ use view::scene::Grade;
 use super::{TWO_LINES, inset, words};
 use crate::drawing::canvas::item::{Area, Color, ControlRole, Depth, Paint, Stroke};
 use crate::drawing::canvas::pen::{Font, Pen};
-use crate::drawing::replica_symbols;
+use crate::drawing::replicas::replica_symbols;
 
 /// The gap between two bars, in ems.
 const GAP: f64 = 0.2;

@@ -7,10 +7,10 @@ use view::scene::Grade;
 use view::state::cluster_view::short_table_name;
 
 use super::words;
-use crate::drawing::annotations::{decisions, margins};
-use crate::drawing::canvas::item::{Area, Color, ControlRole, Weight};
+use crate::drawing::annotations::margins;
+use crate::drawing::canvas::item::{Area, Color, ControlRole, Weight, grade_sign};
 use crate::drawing::canvas::pen::{Font, Pen};
-use crate::drawing::labels;
+use crate::drawing::decisions;
 
 /// One text of the footer.
 struct FooterNote {
@@ -93,7 +93,7 @@ fn notes(
         let mut wordings = vec![text!(lang, "ranges-more-parts", count), format!("+{count}")];
         let faults =
             HiddenRegions { regions: count, broken: hidden.broken, at_risk: hidden.at_risk };
-        let color = add_problem(&mut wordings, labels::hidden_regions_problem(faults, lang), pen);
+        let color = add_problem(&mut wordings, margins::hidden_regions_problem(faults, lang), pen);
         wordings.iter_mut().for_each(|wording| wording.push_str(" →"));
         let (table, _) = ranges.table;
         add(color, wordings, on_right, Some(ClickTarget::KeyRanges(table, hidden.next_row)));
@@ -145,7 +145,7 @@ fn add_problem(
     pen: &Pen<'_>,
 ) -> Color {
     let Some((grade, problem)) = problem else { return Color::Soft };
-    let signed = format!("{} {}", wordings[wordings.len() - 1], labels::grade_sign(grade));
+    let signed = format!("{} {}", wordings[wordings.len() - 1], grade_sign(grade));
     for wording in wordings.iter_mut() {
         *wording = text!(pen.lang, "ranges-count-and-problem", counted = wording.as_str(), problem);
     }

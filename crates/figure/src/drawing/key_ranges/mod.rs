@@ -16,8 +16,7 @@ use view::picture::{Band, ClickTarget, Column, CutLabel, KeyRanges, Part, Presen
 use super::canvas::item::{Area, Color, ControlRole, Depth, Paint, Stroke};
 use super::canvas::pen::{Font, Pen, equal_ranges};
 use super::cards::stores::{self, card_id};
-use super::labels;
-use super::pd_bar::pd;
+use super::pd_bar::{pd, pd_labels};
 pub(super) use words::{describe, describe_bar};
 
 /// The corner radius of a lane, in ems.
@@ -99,7 +98,7 @@ fn draw_axis(pen: &mut Pen<'_>, ranges: &KeyRanges) {
 fn draw_pd_lane(pen: &mut Pen<'_>, ranges: &KeyRanges) {
     let Pen { em, layout, lang, .. } = *pen;
     let outage = pd::draw_background(pen, Area::new(layout.content, layout.pd));
-    let label = labels::describe_pd(pen.panel, lang);
+    let label = pd_labels::describe_pd(pen.panel, lang);
     let gutter = Area::new(layout.gutter, layout.pd);
     pen.add_control(ControlRole::Button, ClickTarget::Entity(EntityRef::Pd), label, gutter);
 

@@ -7,10 +7,12 @@ use view::Lang;
 use view::picture::{BarNote, Column, CutLabel, KeyRanges, Panel, RangeBar};
 use view::scene::Grade;
 use view::state::cluster_view::{StatusInPd, short_table_name};
-use view::words::faults::texts;
+use view::words::faults::{fault_badge, texts};
 
 use crate::drawing::canvas::item::Color;
-use crate::drawing::labels;
+use crate::drawing::cards::store_labels;
+use crate::drawing::pd_bar::pd_labels;
+use crate::drawing::replicas::replica_labels;
 
 /// The wordings of the axis' title, for a table with this `db.name`.
 pub(super) fn table_title(name: &str, lang: Lang) -> [String; 3] {
@@ -37,14 +39,16 @@ pub(super) fn fault(column: &Column, lang: Lang) -> Option<(Color, Vec<String>)>
         return Some((Color::Broken, texts(&["picture-start-refused"], lang)));
     }
     let worst = column.badges.first()?;
-    Some((worst.grade().into(), labels::fault_badge(*worst, lang)))
+    Some((worst.grade().into(), fault_badge(*worst, lang)))
 }
 
 /// Like [`fault`], but without a fault it tells the stores' state in PD, unless that is Up.
 pub(super) fn status(column: &Column, lang: Lang) -> Option<(Color, Vec<String>)> {
     let is_up = column.pd_status == Some(StatusInPd::Known(StoreStatus::Up));
     match fault(column, lang) {
-        None if !is_up && column.pd_belief.is_none() => labels::store_status(column, false, lang),
+        None if !is_up && column.pd_belief.is_none() => {
+            pd_labels::store_status(column, false, lang)
+        }
         fault => fault,
     }
 }
@@ -92,7 +96,7 @@ pub(super) fn bar_notes(bar: &RangeBar, lang: Lang) -> Vec<String> {
         (Some(BarNote::AwaitsReport), _) => &["ranges-awaits-report"],
         (Some(BarNote::CreatedEmpty), _) => &["ranges-created-empty", "ranges-empty"],
         (None, Some(member)) if bar.grade == Grade::AtRisk => {
-            return labels::role(member, false, lang);
+            return replica_labels::role(member, false, lang);
         }
         (None, None) if bar.grade == Grade::Broken && bar.region.is_some() => {
             &["picture-writes-fail"]
@@ -114,7 +118,7 @@ pub(crate) fn describe_bar(ranges: &KeyRanges, bar: &RangeBar, lang: Lang) -> St
     };
     let mut facts = vec![rows];
     if let Some(member) = &bar.member {
-        facts.push(labels::role_on_store(member, lang));
+        facts.push(replica_labels::role_on_store(member, lang));
     }
     if bar.note.is_some() || bar.member.is_none() {
         facts.extend(bar_notes(bar, lang).into_iter().next());
@@ -132,7 +136,7 @@ pub(crate) fn describe(panel: &Panel, ranges: &KeyRanges, lang: Lang) -> Vec<Str
         parts.extend(ranges.pd_bars.iter().map(|bar| describe_bar(ranges, bar, lang)));
     }
     for (column, lane) in panel.columns.iter().zip(&ranges.lanes) {
-        parts.push(labels::describe_store(column, lang));
+        parts.push(store_labels::describe_store(column, lang));
         for bar in &lane.bars {
             let is_plain = bar.version.is_none() && bar.note.is_none();
             parts.push(if is_plain {

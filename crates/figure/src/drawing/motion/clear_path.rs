@@ -6,8 +6,8 @@
 
 use view::picture::{Band, Span};
 
-use super::movement::point_on_curve;
 use crate::drawing::Drawing;
+use crate::drawing::canvas::curve::point_on_curve;
 use crate::drawing::canvas::item::{Area, Point, Shape};
 
 /// The number of pieces in which a path is examined.

@@ -4,23 +4,25 @@
 //! progress from 0 to 1. Lengths are multiples of `em`, the text size.
 
 use sim::traffic::TrafficContent;
+use text::text;
 use view::Lang;
 use view::picture::{Band, Dot, DotMotion, DotRoute, Grid, PanelLayout};
 use view::scene::Layer;
 
 use super::clear_path;
 use super::clear_path::BlockedPieces;
-use super::movement::{Pose, point_on_curve};
+use super::movement::Pose;
+use crate::drawing::Drawing;
+use crate::drawing::canvas::curve::{point_on_curve, straight_curve};
 use crate::drawing::canvas::item::{
     Area, Color, Depth, DrawingItem, ExitAnimation, Glyph, ItemKey, Paint, Point, Shape, Stroke,
     Weight,
 };
-use crate::drawing::canvas::pen::{Font, Pen, straight_curve, width_in_ems};
+use crate::drawing::canvas::pen::{Font, Pen, width_in_ems};
 use crate::drawing::cards::caches;
 use crate::drawing::close_view::application;
 use crate::drawing::close_view::region_detail::{self, ReplicaLayout};
 use crate::drawing::overview::rows;
-use crate::drawing::{Drawing, labels};
 
 /// The number of straight segments that approximate a flight's curve.
 const PATH_SEGMENTS: u32 = 12;
@@ -244,8 +246,7 @@ pub(crate) fn draw(
         let is_close_view = is_arc || matches!(dot.route, DotRoute::FromApp(_));
         let mut curve = in_drawing(path);
         let mut label = None;
-        if let Some(text) =
-            labels::message_label(dot.content, paths.shows_indexes && is_close_view, lang)
+        if let Some(text) = message_label(dot.content, paths.shows_indexes && is_close_view, lang)
             && let pill = pill_area(&text, paths.em)
             && let Some(clear_part) = clear_path::longest_clear_part(drawing, label_path, pill)
         {
@@ -357,4 +358,21 @@ fn pill_area(label: &str, em: f64) -> Area {
     let is_bold = true;
     let width = (width_in_ems(label, is_bold) * Grid::SMALL_TEXT + 0.9) * em;
     Area::centered_at((0.0, 0.0), width, 1.3 * em)
+}
+
+/// The label of a message between peers, if it has one. Log entries and the answers to them have
+/// one only `with_indexes`.
+fn message_label(content: TrafficContent, with_indexes: bool, lang: Lang) -> Option<String> {
+    Some(match content {
+        TrafficContent::Entries(index) if with_indexes => text!(lang, "picture-entry", index),
+        TrafficContent::Has(index) if with_indexes => text!(lang, "picture-has", index),
+        TrafficContent::LacksEntries if with_indexes => text!(lang, "picture-lacks-entries"),
+        TrafficContent::RequestVote => text!(lang, "picture-vote"),
+        TrafficContent::RequestPreVote => text!(lang, "picture-pre-vote"),
+        TrafficContent::Granted => text!(lang, "picture-granted"),
+        TrafficContent::VoteRefused => text!(lang, "picture-vote-refused"),
+        TrafficContent::Snapshot => text!(lang, "picture-snapshot"),
+        TrafficContent::TransferLeader => text!(lang, "picture-transfer"),
+        _ => return None,
+    })
 }

@@ -10,11 +10,11 @@ use sim::sorted::{SortedMap, StableSort};
 use view::picture::{Band, Span};
 
 use crate::drawing::Drawing;
+use crate::drawing::canvas::curve::{lerp, lerp_points, straight_curve};
 use crate::drawing::canvas::item::{
     Area, Color, DrawingItem, ExitAnimation, Glyph, ItemKey, Paint, Point, Shape, Stroke,
     TextShape, Weight,
 };
-use crate::drawing::canvas::pen::straight_curve;
 
 pub const MOVEMENT_MS: f64 = 450.0;
 
@@ -433,19 +433,6 @@ fn draw_leaving(items: &mut Vec<DrawingItem>, item: &DrawingItem, progress: f64,
         items.push(DrawingItem { shape, paint, ..leaving.clone() });
     }
     items.push(leaving);
-}
-
-fn lerp(from: f64, to: f64, share: f64) -> f64 {
-    from + (to - from) * share
-}
-
-fn lerp_points((from_x, from_y): Point, (to_x, to_y): Point, share: f64) -> Point {
-    (lerp(from_x, to_x, share), lerp(from_y, to_y, share))
-}
-
-/// The point of a quadratic curve at `share`, from 0 at its start to 1 at its end.
-pub(crate) fn point_on_curve([from, via, to]: [Point; 3], share: f64) -> Point {
-    lerp_points(lerp_points(from, via, share), lerp_points(via, to, share), share)
 }
 
 impl Area {

@@ -2,21 +2,17 @@
 //! of the leaders, so the sectors of a row add up to one leader's filled circle.
 
 use text::text;
-use view::picture::{Column, ReplicaState, Row, RowMember, Span};
+use view::picture::{Column, Row, RowMember, Span};
 
 use crate::drawing::canvas::item::{Color, Glyph, Paint, Point};
 use crate::drawing::canvas::pen::{Font, Pen};
 use crate::drawing::pd_bar::pd_records;
-use crate::drawing::replica_symbols;
+use crate::drawing::replicas::replica_labels::leads_some;
+use crate::drawing::replicas::replica_symbols;
 
 /// A share of the symbol's outer radius. The sector stays clear of the outline, unlike the half
 /// circle of a replica in a joint state.
 const SECTOR_RADIUS: f64 = 0.58;
-
-/// Whether a member leads some of its row's Regions, but not all.
-pub(crate) fn leads_some(member: &RowMember) -> bool {
-    member.state == ReplicaState::Follower && member.leader_count > 0
-}
 
 /// Draws a member's sector, if it has one, into its symbol of this outer `radius`.
 pub(crate) fn draw(

@@ -9,9 +9,10 @@ use view::EntityRef;
 use view::picture::{Band, ClickTarget, Panel, PanelLayout, RegionHealth, Row, Span, TableBlock};
 use view::scene::{ContrastMeasure, Grade};
 
-use crate::drawing::canvas::item::{Area, Color, ControlRole, Paint, Stroke};
+use crate::drawing::canvas::item::{Area, Color, ControlRole, Paint, Stroke, grade_sign};
 use crate::drawing::canvas::pen::{Font, Pen};
-use crate::drawing::labels;
+use crate::drawing::replicas::replica_labels;
+use crate::drawing::table_labels;
 
 /// The distance between the two lines of a wrapped label, in ems.
 const WRAPPED_LINE_HEIGHT: f64 = 0.95;
@@ -43,7 +44,7 @@ fn is_counted(row: &Row) -> bool {
 
 /// A row's label in one line: "×5", or an ID such as "180". Among counts, that is "#180".
 fn short_label(row: &Row, has_counts: bool) -> String {
-    let number = labels::row_number(row);
+    let number = row_number(row);
     if has_counts && !is_counted(row) { format!("#{number}") } else { number }
 }
 
@@ -62,7 +63,7 @@ impl RowLabels {
             width.max(text_width(lang.text("picture-regions-unit")) + ROW_LABEL_MARGIN * em);
         let table_width = layout.gutter.width - width_with_units;
         let keeps_name =
-            |block| text_width(&labels::table_name(block, lang)) < table_width - 0.25 * em;
+            |block| text_width(&table_labels::table_name(block, lang)) < table_width - 0.25 * em;
         let has_units = row_height >= 2.0 * WRAPPED_LINE_HEIGHT * em
             && table_width >= ROOMY_TABLE_WIDTH * em
             && has_counts
@@ -85,7 +86,7 @@ impl RowLabels {
         if has_units && is_counted(row) {
             let offset = WRAPPED_LINE_HEIGHT * pen.em / 2.0;
             let count = if row.hidden_in_row > 0 {
-                labels::row_number(row)
+                row_number(row)
             } else {
                 text!(pen.lang, "picture-regions-number", count = row.regions.len())
             };
@@ -98,7 +99,12 @@ impl RowLabels {
 
         let area = Area::new(Span { left: right - width, width }, band);
         let target = ClickTarget::Entity(EntityRef::Region(region));
-        pen.add_control(ControlRole::Button, target, labels::describe_row(row, pen.lang), area);
+        pen.add_control(
+            ControlRole::Button,
+            target,
+            replica_labels::describe_row(row, pen.lang),
+            area,
+        );
     }
 }
 
@@ -117,7 +123,7 @@ pub(crate) fn draw_table_status(
     // once, and the status leaves it out.
     let differs = |panel: &Panel| panel.blocks[block_index].lost_writes != block.lost_writes;
     let shows_losses = !pen.is_contrast() || pen.picture.panels.iter().any(differs);
-    let mut status = labels::table_status(block, shows_losses, lang);
+    let mut status = table_labels::table_status(block, shows_losses, lang);
 
     // The block of a single table is a button that selects it.
     if let [(table, name)] = &block.tables[..] {
@@ -166,7 +172,7 @@ pub(crate) fn draw_table_status(
 
 /// Keeps the worst lines of a table's status that fit into `height` below a line for its name. They
 /// stay in their order, so that two panels can be compared line by line.
-fn trim_status(pen: &Pen<'_>, status: &mut Vec<labels::StatusLine>, height: f64) {
+fn trim_status(pen: &Pen<'_>, status: &mut Vec<table_labels::StatusLine>, height: f64) {
     // A healthy table gets one line of status, or two in a scene about particular tables.
     if status.iter().all(|line| line.grade == Grade::Good) {
         status.truncate(if pen.picture.scene.tables().is_empty() { 1 } else { 2 });
@@ -195,7 +201,7 @@ struct TableTitle {
 impl TableTitle {
     /// Fits the name into `room`. A bad `grade` adds its color, and its sign if that fits too.
     fn new(pen: &Pen<'_>, block: &TableBlock, grade: Grade, room: Area) -> TableTitle {
-        let name = labels::table_name(block, pen.lang);
+        let name = table_labels::table_name(block, pen.lang);
         let max_width = room.span.width;
         let normal_font = Font::normal(Color::Ink).bold();
         let font = if block.tables.is_empty() && block.caption.is_none() {
@@ -221,7 +227,7 @@ impl TableTitle {
             }
         };
         if grade != Grade::Good
-            && let Some(lines) = whole_lines(&format!("{} {name}", labels::grade_sign(grade)))
+            && let Some(lines) = whole_lines(&format!("{} {name}", grade_sign(grade)))
         {
             return TableTitle { lines, font };
         }
@@ -244,4 +250,15 @@ fn split_name(name: &str, fits: impl Fn(&str) -> bool) -> Option<Vec<String>> {
     let lines =
         splits.find(|lines| lines[0].chars().count() > 1 && lines.iter().all(|line| fits(line)))?;
     Some(lines.map(str::to_owned).into())
+}
+
+/// The ID of a row's Region, or the number of its Regions if it stands for several.
+fn row_number(row: &Row) -> String {
+    let shown = row.regions.len();
+    match row.regions[..] {
+        // Without the total, it would seem that the row had lost Regions.
+        _ if row.hidden_in_row > 0 => format!("{shown}/{}", shown + row.hidden_in_row),
+        [region] => region.to_string(),
+        _ => format!("×{shown}"),
+    }
 }

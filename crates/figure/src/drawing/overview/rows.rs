@@ -18,13 +18,15 @@ use view::state::links::LinkFault;
 
 use super::leader_share;
 use super::row_labels::{RowLabels, draw_table_status};
+use crate::drawing::canvas::curve::straight_curve;
 use crate::drawing::canvas::item::{
     Area, Color, ControlRole, Depth, Glyph, Paint, Point, Shape, Stroke, Weight,
 };
-use crate::drawing::canvas::pen::{Font, ItemName, MIN_CONTROL_PX, Pen, straight_curve};
-use crate::drawing::close_view::data_path;
-use crate::drawing::labels;
-use crate::drawing::replica_symbols::{self, DIMMED_OPACITY};
+use crate::drawing::canvas::pen::{Font, ItemName, MIN_CONTROL_PX, Pen};
+use crate::drawing::cards::store_labels;
+use crate::drawing::pd_bar::components;
+use crate::drawing::replicas::replica_labels;
+use crate::drawing::replicas::replica_symbols::{self, DIMMED_OPACITY};
 
 /// The maximum height of a row, in ems.
 const MAX_ROW_HEIGHT: f64 = 3.6;
@@ -123,7 +125,7 @@ pub(crate) fn draw(pen: &mut Pen<'_>) {
     // Uneventful rows are only dimmed if some row in the picture is worth attention.
     let has_notable_row = pen.picture.panels.iter().flat_map(Panel::rows).any(|row| !row.is_quiet);
 
-    let is_gutter_free = !data_path::is_shown(pen);
+    let is_gutter_free = !components::shows_data_path(pen);
     let mut used_labels = Vec::new();
     let blocks = panel.blocks.iter().zip(bands);
     for (block_index, (block, (block_band, row_bands))) in blocks.enumerate() {
@@ -175,7 +177,7 @@ fn draw_role_legend(pen: &mut Pen<'_>, used_labels: &[String]) {
     let rows = panel.blocks.iter().flat_map(|block| &block.rows);
     let mut members: Vec<&RowMember> = rows.flat_map(|row| &row.members).collect();
     members.retain(|member| {
-        panel.columns[member.column].is_running && !leader_share::leads_some(member)
+        panel.columns[member.column].is_running && !replica_labels::leads_some(member)
     });
     members.stable_sort_by_key(|member| member.state);
     let mut entries: Vec<(&RowMember, String)> = Vec::new();
@@ -365,7 +367,9 @@ fn draw_replicas(
 fn draw_index_note(pen: &mut Pen<'_>, row: &Row, band: Band) {
     let mut columns = pen.panel.columns.iter();
     let Some(column) = columns.position(|column| {
-        column.engine == Some(Engine::TiFlash) && column.is_running && labels::can_return(column)
+        column.engine == Some(Engine::TiFlash)
+            && column.is_running
+            && store_labels::can_return(column)
     }) else {
         return;
     };
@@ -414,7 +418,7 @@ fn add_replica_button(
     let click_width = slot_width.min(3.0 * radius).max(slot_width.min(MIN_CONTROL_PX));
     let area = Area::centered_at(center, click_width, band.height);
     let target = ClickTarget::Entity(EntityRef::Peer(row.regions[0], member.store));
-    let label = labels::describe_member(row, member, pen.lang);
+    let label = replica_labels::describe_member(row, member, pen.lang);
     pen.add_control(ControlRole::Replica(member.state), target, label, area);
 }
 
@@ -511,12 +515,12 @@ fn symbol_wordings(pen: &Pen<'_>, member: &RowMember) -> Vec<String> {
     } else if member.state == ReplicaState::ReplacedLeader {
         // A row has no note below its symbols, so the label itself tells the belief.
         vec![text!(lang, "picture-replaced-label"), text!(lang, "picture-replaced")]
-    } else if leader_share::leads_some(member) {
+    } else if replica_labels::leads_some(member) {
         let count = member.leader_count;
         vec![text!(lang, "picture-leads", count), text!(lang, "picture-leads-short", count)]
     } else {
         let is_renewed = false;
-        labels::role(member, is_renewed, lang)
+        replica_labels::role(member, is_renewed, lang)
     }
 }
 

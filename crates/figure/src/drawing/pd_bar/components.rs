@@ -10,7 +10,10 @@ use view::state::cluster_view::{MemberRole, PdMember};
 
 use crate::drawing::canvas::item::{Area, Color, Depth, Paint, Stroke};
 use crate::drawing::canvas::pen::{BOX_ROUNDING, Font, Pen};
-use crate::drawing::close_view::data_path;
+
+/// The least room for TiDB above the application, in ems.
+const MIN_GUTTER_WIDTH: f64 = 6.0;
+const MIN_BODY_HEIGHT: f64 = 6.5;
 
 /// The minimum height of a box with two lines of text, in ems.
 const TWO_LINE_HEIGHT: f64 = 2.3;
@@ -27,7 +30,7 @@ pub(crate) fn draw(pen: &mut Pen<'_>) {
         Band { top: layout.components.top + 0.2 * em, height: layout.components.height - 0.7 * em };
 
     let gap = (0.03 * content.width).min(0.8 * em);
-    let left = if data_path::is_shown(pen) {
+    let left = if shows_data_path(pen) {
         layout.gutter.right()
     } else {
         draw_tidb_and_link(pen, components, band)
@@ -185,4 +188,16 @@ pub(crate) fn describe(components: &Components, lang: Lang) -> Vec<String> {
     let member = |member: &PdMember| format!("{}: {}", member.id.name(), role(member.role, lang));
     let tidb = components.error.map_or("TiDB".to_owned(), |error| format!("TiDB: {error}"));
     [tidb].into_iter().chain(components.members.iter().map(member)).collect()
+}
+
+/// Whether the panel shows the data path. It then has no room for the tables' names.
+pub(crate) fn shows_data_path(pen: &Pen<'_>) -> bool {
+    let Pen { em, layout, panel, .. } = *pen;
+    let has_room =
+        layout.gutter.width >= MIN_GUTTER_WIDTH * em && layout.body.height >= MIN_BODY_HEIGHT * em;
+    pen.picture.scene.shows_data_path
+        && panel.components.is_some()
+        && !panel.blocks.is_empty()
+        && !pen.is_contrast()
+        && has_room
 }

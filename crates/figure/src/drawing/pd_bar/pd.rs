@@ -14,15 +14,14 @@ use view::picture::{
 };
 use view::scene::SceneSubject;
 
-use super::{pd_caption, pd_lists, pd_missing_record, pd_records};
+use super::{pd_caption, pd_labels, pd_lists, pd_missing_record, pd_records};
 use crate::drawing::canvas::item::{
     Area, Color, ControlRole, Depth, ExitAnimation, Paint, Point, Stroke,
 };
 use crate::drawing::canvas::pen::{BOX_ROUNDING, Font, Pen};
 use crate::drawing::cards::stores::card_id;
 use crate::drawing::close_view::region_detail;
-use crate::drawing::labels;
-use crate::drawing::replica_symbols::engine_color;
+use crate::drawing::replicas::replica_symbols::engine_color;
 
 /// Draws PD's bar, with the contents that the scene calls for. It is dark if PD does not answer.
 pub(crate) fn draw(pen: &mut Pen<'_>) {
@@ -34,7 +33,7 @@ pub(crate) fn draw(pen: &mut Pen<'_>) {
         if scene.shows_both_pd_lists() { layout.content.left } else { layout.gutter.right() };
     let bar = Area::new(Span { left, width: layout.content.right() - left }, layout.pd);
     let outage = draw_background(pen, bar);
-    let label = labels::describe_pd(pen.panel, lang);
+    let label = pd_labels::describe_pd(pen.panel, lang);
     pen.add_control(ControlRole::Button, ClickTarget::Entity(EntityRef::Pd), label, bar);
 
     let available = pd_caption::draw(pen, bar.span, outage.is_some());
@@ -71,7 +70,7 @@ pub(crate) fn draw_background(pen: &mut Pen<'_>, bar: Area) -> Option<PdActivity
 
 /// Says in PD's dark bar why it lists nothing.
 pub(crate) fn draw_outage(pen: &mut Pen<'_>, outage: PdActivity, center: Point) {
-    let (_, wordings) = labels::pd_remark(outage, pen.lang);
+    let (_, wordings) = pd_labels::pd_remark(outage, pen.lang);
     pen.draw_text(("pd-silent", 0, 0), &wordings[0], center, Font::small(Color::OnDark).bold());
 }
 
@@ -276,7 +275,7 @@ fn status_wordings(pen: &Pen<'_>, listed: &PdEntry) -> Option<Vec<String>> {
     {
         return None;
     }
-    labels::member_status(column, pen.lang)
+    pd_labels::member_status(column, pen.lang)
 }
 
 /// The wordings that tell a voter which the recovery has demoted from a dead TiFlash learner.
@@ -383,12 +382,6 @@ pub(crate) fn strike_out(pen: &mut Pen<'_>, store: u64, (x, y): Point, width: f6
     pen.draw_line(("struck", store, 0), (x - half, y), (x + half, y), paint).depth = Depth::Label;
 }
 
-/// The y of the middle of PD's remark.
-pub(crate) fn remark_y(pen: &Pen<'_>) -> f64 {
-    let lane = pen.layout.pd_gap;
-    lane.top + (0.5 * lane.height).min(1.25 * pen.em)
-}
-
 /// Draws PD's remark as a pill that hangs from its bar, unless a lookup's arrows need the space.
 pub(crate) fn draw_remark(pen: &mut Pen<'_>) {
     if let Some(activity) = pen.panel.pd_activity
@@ -400,7 +393,7 @@ pub(crate) fn draw_remark(pen: &mut Pen<'_>) {
 
 fn draw_remark_pill(pen: &mut Pen<'_>, activity: PdActivity) {
     let Pen { em, layout, .. } = *pen;
-    let (color, mut wordings) = labels::pd_remark(activity, pen.lang);
+    let (color, mut wordings) = pd_labels::pd_remark(activity, pen.lang);
     if mixes_lists(pen.panel) {
         for wording in &mut wordings {
             *wording = text!(pen.lang, "picture-in-member-list", remark = wording.as_str());
@@ -443,7 +436,7 @@ fn draw_remark_pill(pen: &mut Pen<'_>, activity: PdActivity) {
         x -= width / 2.0;
     }
 
-    let pill = pen.draw_pill(("remark", 0, 0), &text, (x, remark_y(pen)), font);
+    let pill = pen.draw_pill(("remark", 0, 0), &text, (x, pen.pd_remark_y()), font);
     // With a stem, a general remark would seem to be about whichever store is below it.
     let Some(column) = subject_column else { return };
     // At the picture's edge, the pill is not centered above its card.

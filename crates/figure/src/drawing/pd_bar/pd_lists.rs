@@ -15,7 +15,7 @@ use super::pd_list_names::{self, ListRows};
 use super::pd_missing_record;
 use crate::drawing::canvas::item::{Area, Color, Depth, ExitAnimation, Paint, Stroke};
 use crate::drawing::canvas::pen::{Font, Pen};
-use crate::drawing::replica_symbols::engine_color;
+use crate::drawing::replicas::replica_symbols::engine_color;
 
 /// The record of a store, or of several alike that share a card, with their members above it.
 struct BoxPair {

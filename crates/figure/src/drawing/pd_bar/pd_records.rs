@@ -13,11 +13,12 @@ use view::state::cluster_view::StatusInPd;
 use view::words::faults::status_name;
 
 use super::pd::{place_without_overlap, strike_out};
+use super::pd_labels;
 use crate::drawing::canvas::item::{Area, Color, Depth, Paint, Stroke};
 use crate::drawing::canvas::pen::{Font, Pen, equal_ranges};
+use crate::drawing::cards::store_labels;
 use crate::drawing::cards::stores::card_id;
-use crate::drawing::labels;
-use crate::drawing::replica_symbols::engine_color;
+use crate::drawing::replicas::replica_symbols::engine_color;
 
 /// The space between two labels of states, and the width that each needs beyond its text, in ems.
 const LABEL_GAP: f64 = 0.15;
@@ -26,9 +27,9 @@ const LABEL_PADDING: f64 = 0.75;
 /// The wordings of a card's entry in PD's list of addresses. That of a single store without an
 /// address says why, because PD's answer to a lookup depends on it.
 fn address_wordings(pen: &Pen<'_>, column: &Column) -> Vec<String> {
-    let mut wordings = labels::store_ids(column, pen.lang);
+    let mut wordings = pd_labels::store_ids(column, pen.lang);
     if let ([store], Some(status)) = (&column.stores[..], column.pd_status)
-        && !labels::can_return(column)
+        && !store_labels::can_return(column)
     {
         let state = status_name(status, pen.lang);
         wordings.insert(0, text!(pen.lang, "picture-state-of", stores = store, state));
@@ -63,7 +64,7 @@ pub(crate) fn draw_addresses(pen: &mut Pen<'_>, available: Span) {
             continue;
         }
         // PD has the address of every store that it knows and has not made a Tombstone.
-        let has_address = labels::can_return(column);
+        let has_address = store_labels::can_return(column);
         let (paint, color) = if has_address {
             let color = column.engine.map_or(Color::Kv, engine_color);
             (Paint::fill(color.tint()), color)
@@ -77,7 +78,7 @@ pub(crate) fn draw_addresses(pen: &mut Pen<'_>, available: Span) {
         let area = Area::centered_at((span.middle(), y), span.width, height);
         let font = Font::normal(color).sized(font.ems).bold();
         let text = pen.fitting_or_ellipsized(&address_wordings(pen, column), font, span.width);
-        let shows_only_ids = labels::store_ids(column, pen.lang).contains(&text);
+        let shows_only_ids = pd_labels::store_ids(column, pen.lang).contains(&text);
         pen.draw_part(Part::Record(index), |pen| {
             pen.draw_rect(("listed", card_id, 0), Depth::Mark, area, 0.4, paint);
             pen.draw_text(("listed", card_id, 1), &text, area.center(), font);
@@ -161,7 +162,7 @@ fn state_labels(pen: &Pen<'_>) -> Vec<StateLabel> {
             return None;
         }
         let is_about_records = is_about_states || pen.panel.lookup.is_some();
-        labels::store_status(column, is_about_records, pen.lang)
+        pd_labels::store_status(column, is_about_records, pen.lang)
     };
 
     let has_plain_state = |column: &Column| !column.is_report_overdue && column.pd_belief.is_none();
@@ -179,7 +180,7 @@ fn state_labels(pen: &Pen<'_>) -> Vec<StateLabel> {
         let spans_all_cards = first == 0 && last + 1 == columns.len();
         if has_plain_state(column) && (spans_all_cards || !is_highlighted(pen, column)) {
             let named =
-                labels::status_with_store_names(&columns[first..=last], &wordings[0], pen.lang);
+                pd_labels::status_with_store_names(&columns[first..=last], &wordings[0], pen.lang);
             // The bare state is the last resort.
             wordings = [named, wordings].concat();
         }
@@ -189,7 +190,8 @@ fn state_labels(pen: &Pen<'_>) -> Vec<StateLabel> {
             && shows_plain_state
             && let Some(shortest) = wordings.pop()
         {
-            wordings = labels::status_with_store_names(&columns[first..=last], &shortest, pen.lang);
+            wordings =
+                pd_labels::status_with_store_names(&columns[first..=last], &shortest, pen.lang);
         }
         let cards = pen.layout.cards[first].through(pen.layout.cards[last]);
         let font = if is_about_states { Font::normal(color) } else { Font::small(color) };

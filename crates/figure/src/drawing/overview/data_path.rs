@@ -8,33 +8,17 @@ use view::scene::Grade;
 
 use crate::drawing::canvas::item::{Area, Color, Depth, Paint, Point, Shape, Stroke};
 use crate::drawing::canvas::pen::{BOX_ROUNDING, Font, Pen};
-use crate::drawing::labels;
 use crate::drawing::overview::rows;
 use crate::drawing::pd_bar::components;
-
-/// The least room for TiDB above the application, in ems.
-const MIN_GUTTER_WIDTH: f64 = 6.0;
-const MIN_BODY_HEIGHT: f64 = 6.5;
+use crate::drawing::table_labels;
 
 /// The height from which the application's box has a second line of status, in ems.
 const ROOMY_BODY_HEIGHT: f64 = 8.5;
 
-/// Whether the panel shows the data path. It then has no room for the tables' names.
-pub(crate) fn is_shown(pen: &Pen<'_>) -> bool {
-    let Pen { em, layout, panel, .. } = *pen;
-    let has_room =
-        layout.gutter.width >= MIN_GUTTER_WIDTH * em && layout.body.height >= MIN_BODY_HEIGHT * em;
-    pen.picture.scene.shows_data_path
-        && panel.components.is_some()
-        && !panel.blocks.is_empty()
-        && !pen.is_contrast()
-        && has_room
-}
-
 pub(crate) fn draw(pen: &mut Pen<'_>) {
     let Pen { em, layout, panel, .. } = *pen;
     let Some(parts) = &panel.components else { return };
-    if !is_shown(pen) {
+    if !components::shows_data_path(pen) {
         return;
     }
 
@@ -59,7 +43,8 @@ pub(crate) fn draw(pen: &mut Pen<'_>) {
 fn draw_application(pen: &mut Pen<'_>, area: Area, max_status_lines: usize) {
     let Pen { em, lang, panel, .. } = *pen;
     let shows_losses = true;
-    let by_table = panel.blocks.iter().map(|block| labels::table_status(block, shows_losses, lang));
+    let by_table =
+        panel.blocks.iter().map(|block| table_labels::table_status(block, shows_losses, lang));
     let worst = by_table.max_by_key(|status| status.iter().map(|line| line.grade).max());
     let mut status = worst.unwrap_or_default();
     status.truncate(max_status_lines);

@@ -8,10 +8,24 @@ use view::{ClusterView, Lang};
 use yew::virtual_dom::VTag;
 use yew::{Html, html};
 
-use super::pen::wrap;
-use super::svg::{element, px};
+use super::canvas::pen::wrap;
+use super::canvas::svg::{element, px};
 use crate::drawing::{Drawing, PICTURE_CSS, TOKENS_CSS};
-use crate::procedure::rows::{RowKind, TextRow};
+
+/// One row of text below a drawing.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct TextRow {
+    pub(crate) kind: RowKind,
+    pub(crate) text: String,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum RowKind {
+    Command,
+    Wait,
+    Answer,
+    Note,
+}
 
 /// An SVG file of a whole cluster, headed by its time and its most important finding.
 pub fn export(view: &ClusterView, title: &str, lang: Lang) -> String {

@@ -6,8 +6,10 @@
 use sim::store::Engine;
 use view::picture::{ReplicaState, RowMember};
 
-use super::canvas::item::{Area, Color, Depth, ExitAnimation, Glyph, Paint, Point, Shape, Stroke};
-use super::canvas::pen::Pen;
+use crate::drawing::canvas::item::{
+    Area, Color, Depth, ExitAnimation, Glyph, Paint, Point, Shape, Stroke,
+};
+use crate::drawing::canvas::pen::Pen;
 
 /// The opacity of replicas that the scene is not about.
 pub(crate) const DIMMED_OPACITY: f64 = 0.4;

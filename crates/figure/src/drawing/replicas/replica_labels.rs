@@ -1,0 +1,79 @@
+//! Names a replica's role, and describes replicas and their rows for tooltips and screen readers.
+//! *Wordings* are alternative texts, longest first.
+
+use text::text;
+use view::Lang;
+use view::picture::{ReplicaState, Row, RowMember};
+use view::state::participation::Participation;
+use view::words::faults::texts;
+
+/// The wordings of a replica's role or state. `is_renewed` says that it replaces a destroyed one.
+pub(crate) fn role(member: &RowMember, is_renewed: bool, lang: Lang) -> Vec<String> {
+    let keys: &[&'static str] = match member.state {
+        _ if member.participation == Participation::Paused => &["picture-paused"],
+        ReplicaState::Leader => &["picture-leader"],
+        ReplicaState::StrandedLeader if member.is_stalled => {
+            &["picture-stalled", "picture-stalled-short"]
+        }
+        ReplicaState::StrandedLeader => &["picture-stranded", "picture-stranded-short"],
+        ReplicaState::ReplacedLeader | ReplicaState::StrayLeader => &["picture-replaced"],
+        ReplicaState::ForceLeader => &["picture-force-leader", "picture-force-leader-short"],
+        ReplicaState::Follower | ReplicaState::Leaderless if member.is_candidate => {
+            &["picture-candidate"]
+        }
+        ReplicaState::Follower | ReplicaState::Leaderless => &["picture-follower"],
+        ReplicaState::Learner if is_renewed => &["picture-new-learner", "picture-learner"],
+        ReplicaState::Learner => &["picture-learner"],
+        ReplicaState::Joint => &["picture-joint"],
+        ReplicaState::CutOff => &["picture-unreached"],
+        ReplicaState::Pending => &["picture-pending"],
+        ReplicaState::Stray => &["picture-stray"],
+        ReplicaState::Down => &["picture-down"],
+        ReplicaState::Stopped => &["picture-stopped"],
+        ReplicaState::Dead => &["picture-dead"],
+    };
+    texts(keys, lang)
+}
+
+/// Whether a member's leadership is only its own belief, because it is cut off or replaced.
+pub(crate) fn only_thinks_it_leads(member: &RowMember) -> bool {
+    match member.state {
+        ReplicaState::ReplacedLeader => true,
+        ReplicaState::StrandedLeader => member.participation == Participation::CutOff,
+        _ => false,
+    }
+}
+
+pub(crate) fn region_name(row: &Row, lang: Lang) -> String {
+    match row.regions[..] {
+        [region] => format!("Region {region}"),
+        _ => text!(lang, "picture-regions", count = row.regions.len()),
+    }
+}
+
+pub(crate) fn role_on_store(member: &RowMember, lang: Lang) -> String {
+    let store = format!("{} {}", member.engine.name(), member.store);
+    text!(lang, "picture-member", role = role(member, false, lang)[0], store)
+}
+
+pub(crate) fn describe_member(row: &Row, member: &RowMember, lang: Lang) -> String {
+    let mut parts = vec![role_on_store(member, lang)];
+    if only_thinks_it_leads(member) {
+        parts.push(text!(lang, "picture-thinks-it-leads"));
+    }
+    if leads_some(member) {
+        parts.push(text!(lang, "picture-leads", count = member.leader_count));
+    }
+    format!("{}: {}", region_name(row, lang), lang.list(&parts))
+}
+
+pub(crate) fn describe_row(row: &Row, lang: Lang) -> String {
+    let members: Vec<String> =
+        row.members.iter().map(|member| role_on_store(member, lang)).collect();
+    format!("{}: {}", region_name(row, lang), lang.list(&members))
+}
+
+/// Whether a member leads some of its row's Regions, but not all.
+pub(crate) fn leads_some(member: &RowMember) -> bool {
+    member.state == ReplicaState::Follower && member.leader_count > 0
+}
