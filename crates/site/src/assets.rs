@@ -18,8 +18,8 @@ pub(crate) fn figure_css() -> String {
     [
         figure::drawing::TOKENS_CSS,
         figure::drawing::PICTURE_CSS,
-        figure::drawing::HEADER_CSS,
-        figure::drawing::STRIP_CSS,
+        figure::page_parts::header::HEADER_CSS,
+        figure::page_parts::release_chart::STRIP_CSS,
         include_str!("../assets/figure.css"),
         include_str!("../assets/large-values.css"),
         include_str!("../assets/incidents.css"),
@@ -37,7 +37,7 @@ pub(crate) fn figure_css() -> String {
 
 /// The further styles of "Check your cluster".
 fn plan_css() -> String {
-    [include_str!("../assets/plan.css"), figure::stage_list::STAGE_LIST_CSS].concat()
+    [include_str!("../assets/plan.css"), figure::page_parts::stage_list::STAGE_LIST_CSS].concat()
 }
 
 /// The script of the static pages.

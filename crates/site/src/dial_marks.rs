@@ -7,7 +7,7 @@ use std::thread;
 
 use explore::OneCore;
 use explore::dial::{DialFailure, DialMarks, PlayedDial, RunMarks, seeds};
-use figure::dial::PicturedRun;
+use figure::story::dial::PicturedRun;
 use scenario::story::Dial;
 use scenario::{ClusterConfig, Scenario, library};
 

@@ -1,7 +1,7 @@
 //! The dialog that produces the HTML or Markdown for embedding a story or a run in another site.
 //! `embed-dialog.js` opens it and fills in the code.
 
-use figure::header::other_language;
+use figure::page_parts::header::other_language;
 use figure::{FrameHeights, Story};
 use text::Lang;
 use view::guide::ActionKind;

@@ -1,6 +1,6 @@
 //! The glossary's list of terms, for the manual and for the end of a single-file story page.
 
-use figure::terms;
+use figure::page_parts::terms;
 use text::Lang;
 use view::words::glossary::GlossaryEntry;
 use yew::{Html, html};

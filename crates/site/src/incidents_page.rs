@@ -144,7 +144,7 @@ mod tests {
             let story =
                 Story::from_scenario(&scenario::library::load(id).expect("it is in the library"));
             let step = thumbnail_step(&story).expect("it has steps");
-            let drawing = figure::step_view::thumbnail(step, Lang::En);
+            let drawing = figure::story::step_view::thumbnail(step, Lang::En);
             let texts = drawing.texts().collect::<Vec<_>>().join(" ");
             assert!(texts.contains(words), "{id}: {texts}");
         }

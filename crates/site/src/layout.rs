@@ -1,6 +1,6 @@
 //! The header and the footer of the static pages.
 
-use figure::header::{SiteHeader, SiteSection, other_language};
+use figure::page_parts::header::{SiteHeader, SiteSection, other_language};
 use figure::{Story, issue_link};
 use yew::{Html, html};
 

@@ -3,7 +3,7 @@
 //! All are made from one template, the bundle's `index.html`, whose slots are filled here. Until
 //! the simulation has loaded, they show a poster: a static copy of the app's first screen.
 
-use figure::header::language_folder;
+use figure::page_parts::header::language_folder;
 pub(crate) use page_template::AppMode;
 use page_template::{FRONT, PLAYGROUND, PageVariant, fill_slots};
 use scenario::library;

@@ -13,7 +13,7 @@ mod page;
 mod sources;
 
 use anyhow::Result;
-use figure::header::language_folder;
+use figure::page_parts::header::language_folder;
 use text::Lang;
 
 use crate::assets::Assets;

@@ -5,9 +5,9 @@
 
 mod escape;
 
-use figure::header::language_folder;
-use figure::procedure::{Procedure, ProcedureLine, ShownAnswer, answer_rows};
-use figure::step_view::SceneFormat;
+use figure::page_parts::header::language_folder;
+use figure::story::procedure::{Procedure, ProcedureLine, ShownAnswer, answer_rows};
+use figure::story::step_view::SceneFormat;
 use figure::{PlayedStep, Story, drawing};
 use text::{Lang, text};
 use view::guide::Health;

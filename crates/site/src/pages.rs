@@ -8,10 +8,11 @@ use std::cell::LazyCell;
 use std::ops::Deref;
 
 use explore::dial::DialMarks;
-use figure::dial::DialRuns;
-use figure::header::{SiteHeader, SiteSection, language_folder};
-use figure::terms::Glossary;
-use figure::{Story, step_view};
+use figure::Story;
+use figure::page_parts::header::{SiteHeader, SiteSection, language_folder};
+use figure::page_parts::terms::Glossary;
+use figure::story::dial::DialRuns;
+use figure::story::step_view;
 use futures::executor::block_on;
 use page_template::{COURSE, FRONT, LAB, PLAYGROUND, PLAYGROUND_STORY};
 use scenario::{Scenario, library};

@@ -1,6 +1,7 @@
 //! The page "Check your cluster" in its initial state, and the example input files that it offers.
 //! The examples are pd-ctl and SQL output of simulated clusters.
 
+use figure::page_parts::terms;
 use scenario::{Request, Run, Scenario, library, parse};
 use sim::event::LogFile;
 use sim::{Cluster, Release, StoreId};
@@ -10,7 +11,6 @@ use yew::{Html, html};
 
 use crate::pages::PageContext;
 use crate::questions::questions;
-use figure::terms;
 
 /// The commands whose output the page needs.
 const COMMANDS: &str = "pd-ctl store > store.json\npd-ctl region > region.json";

@@ -4,13 +4,15 @@
 
 use std::rc::Rc;
 
-use figure::action_bar::{
+use figure::drawing::{self, Drawing, SceneView};
+use figure::page_parts::action_bar::{
     SuggestedButton, action_bar, release_caption, tour_progress, zoom_switch,
 };
-use figure::drawing::{self, Drawing, SceneView};
-use figure::header::{SiteHeader, SiteSection, other_language};
-use figure::screen::{self, Screen};
-use figure::{PlayedStep, Story, staging, terms};
+use figure::page_parts::header::{SiteHeader, SiteSection, other_language};
+use figure::page_parts::screen::Screen;
+use figure::page_parts::{screen, terms};
+use figure::story::staging;
+use figure::{PlayedStep, Story};
 use scenario::{FIRST_ELECTIONS, Run, SavedRun, Scenario, library};
 use text::Lang;
 use view::guide::{

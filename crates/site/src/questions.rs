@@ -1,9 +1,8 @@
 //! The common questions about unsafe recovery, shown below the form of "Check your cluster".
 
+use figure::page_parts::terms;
 use text::Lang;
 use yew::{Html, html};
-
-use figure::terms;
 
 /// The text keys of a question and its answer, and the source that backs the answer.
 struct CommonQuestion {

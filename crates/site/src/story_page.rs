@@ -14,7 +14,6 @@ mod steps;
 
 use explore::Comparison;
 use explore::dial::DialMarks;
-use figure::release_chart::{ReleaseChart, ReleaseClick};
 use scenario::{ClusterConfig, SavedRun};
 use sim::Release;
 use yew::{Html, html};
@@ -23,7 +22,9 @@ use crate::pages::PageContext;
 use crate::{glossary, sides};
 use ending::ending;
 pub(crate) use ending::{cure_result, cures_heading};
-use figure::{Story, terms};
+use figure::Story;
+use figure::page_parts::release_chart::{ReleaseChart, ReleaseClick};
+use figure::page_parts::terms;
 use fix::fix_section;
 pub(crate) use steps::render_steps;
 use steps::steps;

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use figure::drawing::{ControlRole, Drawing, Shape};
-use figure::step_view::SceneFormat;
+use figure::story::step_view::SceneFormat;
 use scenario::library;
 use sim::ids::{MINUTE, SECOND};
 use sim::{RegionId, StoreId};

@@ -2,7 +2,7 @@
 
 use anyhow::{Context, Result};
 use figure::Story;
-use figure::procedure::{Procedure, ProcedureLine};
+use figure::story::procedure::{Procedure, ProcedureLine};
 use scenario::{HandIn, SavedRun, Scenario, library};
 use view::Lang;
 

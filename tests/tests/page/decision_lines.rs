@@ -1,8 +1,8 @@
 //! The lines in which the sides of a story say what they have decided.
 
 use figure::drawing::{Drawing, Shape, TextShape};
-use figure::step_view::SceneFormat;
-use figure::{small_scene, staging};
+use figure::story::step_view::SceneFormat;
+use figure::story::{small_scene, staging};
 use scenario::{ClusterConfig, Run, Scenario, library};
 use sim::decision::Decision;
 use sim::fault::Node;

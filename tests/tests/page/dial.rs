@@ -2,8 +2,8 @@
 
 use explore::dial::{DialMarks, RUNS_PER_VALUE, RunMarks, ends_well};
 use figure::Story;
-use figure::dial::{DialBox, DialRuns};
 use figure::drawing::{Color, Drawing};
+use figure::story::dial::{DialBox, DialRuns};
 use scenario::story::Dial;
 use scenario::{ClusterConfig, Run, SavedRun, Scenario, holds, library};
 use site::dial_marks::{self, OUTDATED, pictured_runs};

@@ -1,7 +1,7 @@
 //! In a comparison, what both releases have alike recedes, and a color means the same everywhere.
 
 use figure::drawing::{Drawing, Shape, Weight, svg_file};
-use figure::step_view::SceneFormat;
+use figure::story::step_view::SceneFormat;
 use figure::{PlayedStep, Story};
 use scenario::{Scenario, library};
 use sim::StoreId;

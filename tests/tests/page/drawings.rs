@@ -2,8 +2,9 @@
 //! live pictures are checked in more windows, and also in Chinese.
 
 use figure::drawing::{Area, ControlRole, Drawing, Shape};
-use figure::step_view::{SceneFormat, thumbnail};
-use figure::{PlayedStep, Story, small_scene};
+use figure::story::small_scene;
+use figure::story::step_view::{SceneFormat, thumbnail};
+use figure::{PlayedStep, Story};
 use scenario::library;
 use tests::drawing::{faults, shortened_texts};
 use view::Lang;

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use figure::drawing::{Drawing, Shape};
-use figure::step_view::SceneFormat;
+use figure::story::step_view::SceneFormat;
 use figure::{PlayedStep, ReleasePanel, Story, StoryTask};
 use scenario::story::{SceneSpec, SceneSubject, StatedHealth};
 use scenario::{Run, SavedRun, Scenario, Text, library};

@@ -1,7 +1,7 @@
 //! The distance Key ranges draws what PD and each store believe, and counts what has no room.
 
 use figure::drawing::Drawing;
-use figure::step_view::SceneFormat;
+use figure::story::step_view::SceneFormat;
 use scenario::Scenario;
 use sim::region::{Key, Region};
 use sim::{RegionId, StoreId};

@@ -1,7 +1,7 @@
 //! PD's bar tells a member that its list lacks from a Region of which it has no list at all.
 
 use figure::drawing::{Drawing, Shape};
-use figure::step_view::SceneFormat;
+use figure::story::step_view::SceneFormat;
 use sim::RegionId;
 use sim::ids::SECOND;
 use view::Lang;

@@ -1,8 +1,8 @@
 //! The lines that say what is running while a step plays, and the same words in a procedure.
 
 use figure::Story;
-use figure::phases::StepPhase;
-use figure::procedure::ProcedureLine;
+use figure::story::phases::StepPhase;
+use figure::story::procedure::ProcedureLine;
 use scenario::{Run, Scenario};
 use sim::Millis;
 use sim::ids::SECOND;

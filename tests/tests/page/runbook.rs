@@ -1,6 +1,7 @@
 //! Each form of a runbook shows the lines of its file: every command, wait and answer, in order.
 
-use figure::{Story, slides, step_view};
+use figure::Story;
+use figure::story::{slides, step_view};
 use scenario::story::StoryLayout;
 use scenario::{Run, SavedRun, Scenario, revision};
 use view::Lang;

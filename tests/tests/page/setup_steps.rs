@@ -1,6 +1,7 @@
 //! A story's setup steps are played, keep their numbers, and are published in no form.
 
-use figure::{Story, slides};
+use figure::Story;
+use figure::story::slides;
 use scenario::Scenario;
 use view::Lang;
 

@@ -1,7 +1,7 @@
 //! The stories keep their drawing, and it shows what their texts name.
 
 use figure::drawing::{Color, Shape};
-use figure::step_view::SceneFormat;
+use figure::story::step_view::SceneFormat;
 use figure::{PlayedStep, Story};
 use scenario::{Scenario, Step, library};
 use view::Lang;
@@ -39,7 +39,8 @@ enum DrawingKind {
 }
 
 fn drawing_kind(step: &Step) -> DrawingKind {
-    let scene = figure::staging::scene_from_looks(&step.scenes).expect("each step has a look");
+    let scene =
+        figure::story::staging::scene_from_looks(&step.scenes).expect("each step has a look");
     if scene.subject == SceneSubject::Lookups {
         DrawingKind::Lookup
     } else if scene.region().is_some() {

@@ -2,7 +2,7 @@
 
 use anyhow::Result;
 use figure::Story;
-use figure::procedure::{ProcedureLine, answer_rows};
+use figure::story::procedure::{ProcedureLine, answer_rows};
 use scenario::Scenario;
 use view::Lang;
 use view::picture::Size;

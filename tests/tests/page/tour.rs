@@ -39,7 +39,7 @@ fn views(run: &Run) -> Vec<ClusterView> {
 
 /// A step's scene as a contrast, split into its sides.
 fn drawings(run: &Run, step: usize) -> Vec<Drawing> {
-    let scene = figure::staging::scene_for_step(run.scenario(), &run.scenario().steps[step]);
+    let scene = figure::story::staging::scene_for_step(run.scenario(), &run.scenario().steps[step]);
     let scene = scene.expect("it has a look");
     let (views, members) = (views(run), run.clusters());
     let details =

@@ -2,7 +2,7 @@
 //! one has succeeded.
 
 use figure::Story;
-use figure::step_view::SceneFormat;
+use figure::story::step_view::SceneFormat;
 use scenario::Scenario;
 use sim::health::{Code, Severity};
 use view::Lang;

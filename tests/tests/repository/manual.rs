@@ -140,7 +140,7 @@ fn the_glossary_in_the_repository_has_the_meanings_of_the_tooltips() {
         let (introduction, _) = SOURCES[path].split_once(TERMS_MARK).expect("it has the mark");
         let mut page = format!("{introduction}{TERMS_MARK}\n\n");
         for entry in glossary::alphabetical(true) {
-            let term = figure::terms::term_label(entry, lang);
+            let term = figure::page_parts::terms::term_label(entry, lang);
             page += &format!("- **{term}** — {}\n", entry.meaning(lang));
         }
         expect_test::expect_file![project::root().join(path)].assert_eq(&page);

@@ -10,8 +10,8 @@ pub(super) mod withdrawn;
 
 use std::rc::Rc;
 
-use figure::action_bar::{SUGGESTION_BUTTON, SuggestedButton, action_bar};
-use figure::terms;
+use figure::page_parts::action_bar::{SUGGESTION_BUTTON, SuggestedButton, action_bar};
+use figure::page_parts::terms;
 use sim::RegionId;
 use text::text;
 use view::Lang;

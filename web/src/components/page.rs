@@ -7,8 +7,8 @@ mod notices;
 
 use std::rc::Rc;
 
-use figure::screen::{Screen, screen};
-use figure::staging::ShownPanels;
+use figure::page_parts::screen::{Screen, screen};
+use figure::story::staging::ShownPanels;
 use yew::{Callback, Html, MouseEvent, PointerEvent, classes, html};
 
 use self::header::header;

@@ -9,7 +9,7 @@ mod region_table;
 
 use std::rc::Rc;
 
-use figure::action_bar::{release_caption, zoom_switch};
+use figure::page_parts::action_bar::{release_caption, zoom_switch};
 use scenario::{ClusterConfig, ClusterTarget};
 use sim::Release;
 use text::text;

@@ -11,8 +11,9 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, ensure};
 use clap::{Args, ValueEnum};
+use figure::Story;
 use figure::drawing::{export, export_slide};
-use figure::{Story, slides, step_view};
+use figure::story::{slides, step_view};
 use scenario::{Releases, SavedRun};
 use sim::{Millis, Release};
 use view::export::itf::itf;

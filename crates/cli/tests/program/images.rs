@@ -137,7 +137,7 @@ mod slow {
         let scenario = scenario::Scenario::parse("two", &story).expect("it is a scenario");
         assert!(scenario.to_string().contains(commands), "{scenario}");
         let story = figure::Story::from_scenario(&scenario);
-        let slide = figure::slides::slides(&story, &story.steps[1], view::Lang::En).concat();
+        let slide = figure::story::slides::slides(&story, &story.steps[1], view::Lang::En).concat();
         let places =
             ["The next command is not simulated.", "'s3://b/&lt;1&gt;'", "pd-ctl store limit 1 5"];
         let places = places.map(|line| slide.find(line));

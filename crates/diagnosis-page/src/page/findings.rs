@@ -3,8 +3,8 @@
 use diagnosis::cure::safeguards::Cure;
 use diagnosis::findings::Finding;
 use diagnosis::report::UncheckedSubject;
-use figure::stage_list::stage_list;
-use figure::terms;
+use figure::page_parts::stage_list::stage_list;
+use figure::page_parts::terms;
 use real_cluster::CureId;
 use sim::health::Severity;
 use text::{Lang, text};

@@ -15,7 +15,7 @@ use diagnosis::recovery::plan::TABLE_NAMES_QUERY;
 use diagnosis::report::next_step::NextStep;
 use diagnosis::report::plan_report::{self, PlanSection, SectionLine, advice};
 use diagnosis::{FailurePlan, RecoveryProgress, Report};
-use figure::terms;
+use figure::page_parts::terms;
 use sim::health::Health;
 use text::{Lang, text};
 use yew::{Html, html};

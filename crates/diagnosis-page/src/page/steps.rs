@@ -6,7 +6,7 @@ use diagnosis::cure::cost::describe_cost;
 use diagnosis::cure::listing::general_notes;
 use diagnosis::cure::safeguards::Cure;
 use diagnosis::cure::shell;
-use figure::terms;
+use figure::page_parts::terms;
 use real_cluster::CureId;
 use text::{Lang, text};
 use yew::{Html, classes, html};

@@ -57,8 +57,6 @@ use pd_bar::{components, pd};
 pub const TOKENS_CSS: &str = include_str!("../../assets/tokens.css");
 
 pub const PICTURE_CSS: &str = include_str!("../../assets/picture.css");
-pub const HEADER_CSS: &str = include_str!("../../assets/header.css");
-pub const STRIP_CSS: &str = include_str!("../../assets/strip.css");
 
 /// The shapes of a scene at one instant, in the order in which they are painted.
 #[derive(Clone, Debug, Default, PartialEq)]

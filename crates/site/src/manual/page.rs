@@ -1,7 +1,7 @@
 //! Lays out a page of the manual: the article, the table of contents, the page's own outline, and
 //! the links to the previous and next page.
 
-use figure::header::SiteSection;
+use figure::page_parts::header::SiteSection;
 use pulldown_cmark::{Event, Tag, TagEnd};
 use text::Lang;
 use view::words::glossary::GLOSSARY;

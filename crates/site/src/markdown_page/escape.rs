@@ -4,7 +4,7 @@
 //! Special characters become numeric entities, because MkDocs accepts a backslash before only some
 //! of them.
 
-use figure::terms::{TextPart, split_code};
+use figure::page_parts::terms::{TextPart, split_code};
 
 /// One line of text. Its parts in paired backticks stay code, and nothing else is markup.
 pub(super) fn inline_text(text: &str) -> String {

@@ -6,7 +6,7 @@
 //! cluster may miss its point.
 
 use explore::{Comparison, Fix, FixChange};
-use figure::terms::with_code;
+use figure::page_parts::terms::with_code;
 use figure::{ReleasePanel, Story, TriedCure};
 use scenario::story::StatedHealth;
 use text::{Lang, text};

@@ -1,7 +1,7 @@
 //! The ending of a story: its causes, and its cures with its exercise.
 
+use figure::page_parts::terms::with_code;
 use figure::story::StoryTask;
-use figure::terms::with_code;
 use figure::{Story, TriedCure};
 use scenario::story::StatedHealth;
 use sim::ids::{MINUTE, SECOND};

@@ -2,7 +2,7 @@
 
 use explore::{Fix, FixChange};
 use figure::Story;
-use figure::release_chart::pull_request_address;
+use figure::page_parts::release_chart::pull_request_address;
 use scenario::Scenario;
 use sim::Release;
 use text::{Lang, text};

@@ -1,7 +1,7 @@
 //! The procedure of a step or a cure as HTML. Each command to type has its own Copy button (see
 //! `copy.js`), so that a reader cannot copy several commands and skip the wait between them.
 
-use figure::procedure::{AnswerBlock, ProcedureLine, ShownAnswer};
+use figure::story::procedure::{AnswerBlock, ProcedureLine, ShownAnswer};
 use text::{Lang, text};
 use yew::{Html, html};
 

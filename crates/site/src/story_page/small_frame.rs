@@ -5,7 +5,8 @@
 use std::rc::Rc;
 
 use figure::drawing::{Drawing, SceneView, px};
-use figure::{PlayedStep, ReleasePanel, Story, small_scene};
+use figure::story::small_scene;
+use figure::{PlayedStep, ReleasePanel, Story};
 use text::Lang;
 use view::picture::{Panel, Size};
 use yew::{Html, html};

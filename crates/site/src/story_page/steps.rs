@@ -4,10 +4,10 @@
 //! each step.
 
 use explore::Comparison;
-use figure::step_view::SceneFormat;
-use figure::story::PlayedStep;
-use figure::terms::with_code;
-use figure::{FrameHeights, Story, step_view};
+use figure::page_parts::terms::with_code;
+use figure::story::step_view::SceneFormat;
+use figure::story::{PlayedStep, step_view};
+use figure::{FrameHeights, Story};
 use scenario::{SavedRun, Text};
 use text::{Lang, text};
 use yew::{Html, classes, html};

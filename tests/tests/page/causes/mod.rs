@@ -90,7 +90,7 @@ impl Play {
     fn last_scene(&self) -> Scene {
         let scenario = self.run.scenario();
         let step = scenario.steps.iter().rfind(|step| !step.optional).expect("it has steps");
-        figure::staging::scene_for_step(scenario, step).expect("the last step has a look")
+        figure::story::staging::scene_for_step(scenario, step).expect("the last step has a look")
     }
 
     /// The narration in that scene, which also tells the incident's symptom.

@@ -1,6 +1,6 @@
 //! The student's progress through a lesson, and the menu with all of its steps.
 
-use figure::action_bar::tour_progress;
+use figure::page_parts::action_bar::tour_progress;
 use yew::{Callback, Html, html};
 
 use super::lesson_step::{new_terms, step_title};

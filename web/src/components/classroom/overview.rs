@@ -3,7 +3,7 @@
 
 use course::drill::{DrillKey, FINAL_DRILLS};
 use course::{Drill, OutlineEntry, ProgressStatus};
-use figure::header::language_folder;
+use figure::page_parts::header::language_folder;
 use scenario::library;
 use text::text;
 use yew::{Callback, Html, classes, html};

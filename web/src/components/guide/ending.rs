@@ -2,8 +2,8 @@
 //! cause is shown by one *act*, a scenario of the tour.
 
 use explore::Comparison;
-use figure::header::{SiteSection, language_folder};
-use figure::release_chart::{ReleaseChart, ReleaseClick};
+use figure::page_parts::header::{SiteSection, language_folder};
+use figure::page_parts::release_chart::{ReleaseChart, ReleaseClick};
 use scenario::{Scenario, library};
 use text::text;
 use view::Lang;

@@ -1,7 +1,7 @@
 //! The release comparison: how the visitor's run ends in every release. A worker computes it.
 
 use explore::ComparisonProgress;
-use figure::release_chart::{ReleaseChart, ReleaseClick};
+use figure::page_parts::release_chart::{ReleaseChart, ReleaseClick};
 use scenario::ClusterConfig;
 use sim::Release;
 use text::Lang;

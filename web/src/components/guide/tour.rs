@@ -1,6 +1,6 @@
 //! The tour's progress, and in free play the link back to the tour.
 
-use figure::action_bar::tour_progress;
+use figure::page_parts::action_bar::tour_progress;
 use yew::{Callback, Html, html};
 
 use crate::components::send_on_event;

@@ -1,6 +1,6 @@
 //! The warning about a withdrawn cure or story. It cannot be closed.
 
-use figure::header::language_folder;
+use figure::page_parts::header::language_folder;
 use scenario::library;
 use scenario::withdrawn::Withdrawal;
 use yew::{Html, html};

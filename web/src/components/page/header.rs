@@ -1,6 +1,6 @@
 //! The site's header with the controls of a live page.
 
-use figure::header::{SiteHeader, SiteSection};
+use figure::page_parts::header::{SiteHeader, SiteSection};
 use view::Lang;
 use yew::{AttrValue, Callback, Html, MouseEvent, html};
 

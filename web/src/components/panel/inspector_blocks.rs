@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use figure::stage_list::stage_list;
+use figure::page_parts::stage_list::stage_list;
 use text::{short_list, text};
 use view::Lang;
 use view::guide::StageList;

@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use figure::stage_list::stage_list;
+use figure::page_parts::stage_list::stage_list;
 use text::text;
 use view::Lang;
 use view::why::{Cause, CausePath, CauseRole};

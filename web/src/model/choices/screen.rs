@@ -3,8 +3,8 @@
 //! inspectors and other tools. An *embed* is the app in a frame of another page, and a *story page*
 //! is such a page with steps.
 
-use figure::staging::ShownPanels;
-use figure::step_play::StepPlay;
+use figure::story::staging::ShownPanels;
+use figure::story::step_play::StepPlay;
 use scenario::library::PLAYGROUND;
 use sim::RegionId;
 use view::picture::{ClickTarget, Size};

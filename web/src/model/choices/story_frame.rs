@@ -15,7 +15,7 @@
 //! phases, and the phase's line. It sends `now` again whenever that line changes.
 //! While the reader has taken over, it sends `say` with the narrator's lines, and `back` to return.
 
-use figure::step_play::StepPlay;
+use figure::story::step_play::StepPlay;
 use view::picture::Size;
 
 /// The state of the conversation with the story page.

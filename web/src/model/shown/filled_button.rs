@@ -1,7 +1,7 @@
 //! The *filled button*: the action bar's highlighted one, which plays the tour's next step or takes
 //! the suggested action.
 
-use figure::action_bar::SuggestedButton;
+use figure::page_parts::action_bar::SuggestedButton;
 use scenario::ClusterTarget;
 use text::text;
 use view::guide::{QuickAction, Suggestion};

@@ -13,7 +13,7 @@ mod step;
 
 use std::ops::Range;
 
-use figure::staging::ShownPanels;
+use figure::story::staging::ShownPanels;
 use sim::sorted::SortedSet;
 use sim::{Millis, RegionId, TableId};
 use view::EntityRef;

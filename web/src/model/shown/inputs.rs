@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use figure::staging::ShownPanels;
+use figure::story::staging::ShownPanels;
 use sim::{Millis, RegionId};
 use view::EntityRef;
 use view::picture::Size;

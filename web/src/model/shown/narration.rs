@@ -8,7 +8,7 @@ mod reading;
 
 use std::ops::Range;
 
-use figure::staging;
+use figure::story::staging;
 use scenario::ConsoleOutcome;
 use sim::{RegionId, Release};
 use text::text;

@@ -1,8 +1,8 @@
 //! The end of an incident is free play in all releases, until the visitor opens the exercise.
 
 use course::class::{AcceptedLessons, Assessment, ResultsTable, find_submissions};
-use figure::action_bar::SUGGESTION_BUTTON;
 use figure::drawing::ControlRole;
+use figure::page_parts::action_bar::SUGGESTION_BUTTON;
 use scenario::{ExerciseStatus, SavedRun};
 use sim::StoreId;
 use view::picture::{ClickTarget, Size};

@@ -1,7 +1,8 @@
 //! A step of a story, as the frame over the story's scene plays it.
 
+use figure::Story;
 use figure::drawing::{Color, Drawing, DrawingItem, Shape};
-use figure::{Story, small_scene};
+use figure::story::small_scene;
 use sim::event::RecoveryStage;
 use view::picture::{DotRoute, FaultBadge, PdActivity, Picture, Traffic};
 use view::scene::Grade;

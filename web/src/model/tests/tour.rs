@@ -320,7 +320,7 @@ fn the_other_actions_are_folded_until_the_visitor_asks_or_leaves() {
     send(
         &mut model,
         Msg::Guide(GuideMsg::ClickButton(
-            figure::action_bar::OTHER_ACTIONS_BUTTON.to_owned(),
+            figure::page_parts::action_bar::OTHER_ACTIONS_BUTTON.to_owned(),
             None,
         )),
     );

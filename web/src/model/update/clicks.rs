@@ -1,8 +1,8 @@
 //! Handles clicks on the picture and on the action bar below it. A click submits an action, opens
 //! a menu, or explains what was clicked.
 
-use figure::action_bar::{OTHER_ACTIONS_BUTTON, SUGGESTION_BUTTON, ZOOM_BUTTONS};
-use figure::staging::ShownPanels;
+use figure::page_parts::action_bar::{OTHER_ACTIONS_BUTTON, SUGGESTION_BUTTON, ZOOM_BUTTONS};
+use figure::story::staging::ShownPanels;
 use scenario::ClusterTarget;
 use sim::{StoreId, TableId};
 use text::text;

@@ -1,7 +1,7 @@
 //! Handles the browser's events about the screen, the buttons that change its layout, and the
 //! *early clicks* on the static picture that is shown while the app loads.
 
-use figure::header::SiteSection;
+use figure::page_parts::header::SiteSection;
 use view::EntityRef;
 use view::picture::ClickTarget;
 use view::scene::ZoomLevel;

@@ -1,6 +1,6 @@
 //! Talks to the story page around this frame. `choices::story_frame` lists the lines.
 
-use figure::staging::ShownPanels;
+use figure::story::staging::ShownPanels;
 use view::picture::Size;
 
 use crate::model::Model;

@@ -1,8 +1,8 @@
 //! Plays a step for the story page around this frame. [`StepPlay`] chooses the lines and their
 //! times. This module pauses the script and the clock for them.
 
-use figure::staging::ShownPanels;
-use figure::step_play::{LineContext, StepPlay};
+use figure::story::staging::ShownPanels;
+use figure::story::step_play::{LineContext, StepPlay};
 use scenario::RunInput;
 use view::ClusterView;
 use view::guide::Highlight;

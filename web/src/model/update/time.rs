@@ -2,7 +2,7 @@
 //! The *cursor* is the shown moment if that is not the newest. An *incident* is a scenario with
 //! steps that reproduce a failure.
 
-use figure::action_bar::SUGGESTION_BUTTON;
+use figure::page_parts::action_bar::SUGGESTION_BUTTON;
 use scenario::RunInput;
 use sim::Millis;
 

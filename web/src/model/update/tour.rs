@@ -105,7 +105,7 @@ impl Model {
         self.play_freely();
         update.effects.extend([
             Effect::ScrollToPicture,
-            Effect::Focus(figure::action_bar::SUGGESTION_BUTTON.into()),
+            Effect::Focus(figure::page_parts::action_bar::SUGGESTION_BUTTON.into()),
         ]);
         update
     }

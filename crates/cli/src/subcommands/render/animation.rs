@@ -6,7 +6,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use anyhow::Result;
-use figure::slides::SlideFrame;
+use figure::story::slides::SlideFrame;
 use resvg::tiny_skia::Pixmap;
 
 use super::raster::{Painter, WATERMARK};

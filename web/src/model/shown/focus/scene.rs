@@ -1,7 +1,8 @@
 //! Chooses the picture of the focus: its *scene* (zoom level, layers and large value) and its
 //! *sides* (which clusters get a panel). Start at [`choose_scene`].
 
-use figure::staging::{self, ShownPanels};
+use figure::story::staging;
+use figure::story::staging::ShownPanels;
 use scenario::story::InputMode;
 use scenario::{Request, Scenario};
 use sim::command::MachineCommand;

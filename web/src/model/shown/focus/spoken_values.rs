@@ -1,6 +1,6 @@
 //! The large values of a step's comparison, for screen readers.
 
-use figure::staging::ShownPanels;
+use figure::story::staging::ShownPanels;
 use view::ClusterView;
 use view::scene::Measurement;
 

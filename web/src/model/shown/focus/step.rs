@@ -1,6 +1,7 @@
 //! Decides which step of the scenario the focus follows, and whether its words still apply.
 
-use figure::staging::{self, ShownPanels};
+use figure::story::staging;
+use figure::story::staging::ShownPanels;
 use scenario::Step;
 use sim::ids::SECOND;
 use view::{ClusterView, EntityRef};

@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use figure::staging::ShownPanels;
+use figure::story::staging::ShownPanels;
 use sim::RegionId;
 use sim::health::Health;
 use view::Lang;

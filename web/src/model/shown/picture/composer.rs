@@ -2,7 +2,8 @@
 
 use explore::Fix;
 use figure::drawing::Drawing;
-use figure::staging::{self, ShownPanels};
+use figure::story::staging;
+use figure::story::staging::ShownPanels;
 use scenario::{Run, Scenario};
 use sim::{Millis, RegionId, StoreId};
 use text::text;

@@ -35,7 +35,7 @@ impl Places {
         }
 
         let step = model.shown.focus().step.map(|step| step.step_in(model.runs.on_screen()));
-        let look = step.and_then(|step| figure::staging::scene_from_looks(&step.scenes));
+        let look = step.and_then(|step| figure::story::staging::scene_from_looks(&step.scenes));
         // Only a headline that names a Region can call for its row.
         let headline = &model.shown.narration().headline;
         let naming = if headline.contains("Region ") { headline.clone() } else { String::new() };

@@ -94,7 +94,7 @@ fn play(seed: u64) -> usize {
 
 /// A message that changes what is shown, and is not among those of [`random_move`].
 fn random_choice(model: &Model, random: &mut Prng) -> Msg {
-    let suggestion = figure::action_bar::SUGGESTION_BUTTON.to_owned();
+    let suggestion = figure::page_parts::action_bar::SUGGESTION_BUTTON.to_owned();
     let filter = random.one_of(&["", "dead", "learner"]).to_owned();
     if model.state().activity().is_course() && random.once_in(2) {
         return random.one_of(&[

@@ -4,6 +4,8 @@
 use text::Lang;
 use yew::{AttrValue, Callback, Html, MouseEvent, Properties, component, html};
 
+pub const HEADER_CSS: &str = include_str!("../../assets/header.css");
+
 /// A part of the site. Every site has all of them, including one made for a single scenario.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SiteSection {

@@ -7,10 +7,10 @@ use text::Lang;
 use view::picture::Size;
 use yew::{Html, classes, html};
 
+use super::slides::rows_by_line;
 use crate::drawing::{self, Drawing, SceneView};
-use crate::slides::rows_by_line;
+use crate::page_parts::terms::{Glossary, with_code};
 use crate::story::{PlayedStep, Story};
-use crate::terms::{Glossary, with_code};
 
 /// The size that a static scene is laid out for. A page contains the scene in every format, and its
 /// style sheet shows one that fits without being scaled down.

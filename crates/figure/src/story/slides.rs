@@ -6,12 +6,12 @@
 
 use text::Lang;
 
+use super::procedure::rows::line_rows;
 use crate::Story;
 use crate::drawing::{
     Drawing, MOVEMENT_MS, Movement, ROW_WIDTH, RowKind, TextRow, slide_file_with_rows,
     slide_scene_size,
 };
-use crate::procedure::rows::line_rows;
 use crate::story::PlayedStep;
 
 /// The time between two frames of a movement, in milliseconds. GIF needs a multiple of 10.

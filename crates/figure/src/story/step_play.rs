@@ -16,8 +16,8 @@ use view::ClusterView;
 use view::guide::ClusterWork;
 use view::scene::Scene;
 
-use crate::phases::StepPhase;
-use crate::staging::ShownPanels;
+use super::phases::StepPhase;
+use super::staging::ShownPanels;
 
 /// The time that is divided. The rest of the twelve seconds is for the waits at full speed, and for
 /// the picture's last movement.

@@ -1,6 +1,6 @@
 //! Divides a step into *phases*, each with one line that says what is running while the step plays:
 //! "Now: TiKV 1 and 2 stop", then "Now: waiting 30 minutes". Queries change nothing, and have none.
-//! [`crate::step_play`] decides for which of these lines there is time.
+//! [`super::step_play`] decides for which of these lines there is time.
 //!
 //! A *warm-up* is a short wait before a step's first command other than `load`. It only gives the
 //! cluster a past, such as some writes and heartbeats, so it has no line and takes no time.

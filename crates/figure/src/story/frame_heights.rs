@@ -5,9 +5,9 @@
 
 use text::Lang;
 
+use super::procedure::rows::{answer_rows, wrap_line};
+use super::procedure::{ProcedureLine, ShownAnswer};
 use crate::drawing::wrap;
-use crate::procedure::rows::{answer_rows, wrap_line};
-use crate::procedure::{ProcedureLine, ShownAnswer};
 use crate::{PlayedStep, Story};
 
 /// The controls and the label above a step, the margins of its sentence and its procedure, and its

@@ -19,9 +19,10 @@ use view::scene::{ContrastMeasure, Grade, Scene, SceneSubject, ZoomLevel, differ
 use view::state::cluster_view::{PeerCondition, RegionRow};
 use view::{ClusterView, Projector};
 
+use super::staging;
 use crate::drawing::Drawing;
+use crate::release_label_in;
 use crate::story::lab_address;
-use crate::{release_label_in, staging};
 
 /// A place for a picture of the chosen value. The wide format has `Cause` and `End` side by side,
 /// or else `LoneEnd`. The narrow format has `NarrowEnd`, and `NarrowCause` below it.

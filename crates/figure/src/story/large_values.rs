@@ -1,14 +1,13 @@
-//! The outcome of a comparison without its picture: the large value of each release, on a card or
-//! in a tab.
+//! The outcome of a comparison without its picture: the large value of each release, on a card.
 
 use text::Lang;
 use view::picture::Panel;
-use view::scene::{Grade, Measurement};
-use yew::{Html, classes, html};
+use yew::{Html, html};
 
+use super::step_view::SceneFormat;
 use crate::Story;
 use crate::drawing::value_and_label;
-use crate::step_view::SceneFormat;
+use crate::page_parts::graded_value::{amount_html, grade_name};
 
 /// The values of the last step that shows two releases, with the words and colors of that step's
 /// picture. Empty if the story is no comparison.
@@ -24,12 +23,6 @@ pub fn large_values(story: &Story, lang: Lang) -> Html {
     }
 }
 
-/// A large value for the tab of its release. Only a screen reader gets its label.
-pub fn tab_value(value: Measurement, lang: Lang) -> Html {
-    let (amount, label) = value_and_label(value, lang);
-    html! { <>{ amount_html(amount, value.grade) }<span class="unseen">{ label }</span></> }
-}
-
 fn card(panel: &Panel, lang: Lang) -> Option<Html> {
     let heading = panel.heading.as_ref()?;
     let value = panel.measurement?;
@@ -41,19 +34,4 @@ fn card(panel: &Panel, lang: Lang) -> Option<Html> {
             <span>{ label }</span>
         </p>
     })
-}
-
-fn amount_html(amount: String, grade: Grade) -> Html {
-    let class = classes!(amount.contains(char::is_alphabetic).then_some("in-words"));
-    html! { <strong {class} data-grade={grade_name(grade)}>{ amount }</strong> }
-}
-
-/// The value of the attribute `data-grade`, which gives an element the colors of this grade.
-pub fn grade_name(grade: Grade) -> &'static str {
-    match grade {
-        Grade::Good => "good",
-        Grade::Neutral => "neutral",
-        Grade::AtRisk => "at-risk",
-        Grade::Broken => "broken",
-    }
 }

@@ -3,9 +3,9 @@
 use view::guide::{StageList, StageRow, StageState};
 use yew::{Html, html};
 
-use crate::terms::with_code;
+use super::terms::with_code;
 
-pub const STAGE_LIST_CSS: &str = include_str!("../assets/stage-list.css");
+pub const STAGE_LIST_CSS: &str = include_str!("../../assets/stage-list.css");
 
 /// The list below its title. `label` stands before the title, such as the name of a release.
 pub fn stage_list(list: &StageList, label: Html) -> Html {

@@ -10,7 +10,9 @@ use text::{Lang, text};
 use view::releases::{AnswerKind, AnswerView, QuestionView, RowView};
 use yew::{Callback, Html, classes, html};
 
-use crate::header::language_folder;
+use super::header::language_folder;
+
+pub const STRIP_CSS: &str = include_str!("../../assets/strip.css");
 
 /// The effect of a click on a release.
 pub enum ReleaseClick {

@@ -4,6 +4,23 @@
 //! A step's `look` line (its *scene spec*) has the narrator's sentence, and names the tables and
 //! stores that the sentence *mentions*. A scenario's first release is the *faulty* one, with the
 //! bug. The *lab* is the live page, in which a reader can continue from any step.
+//!
+//! Start at [`Story::from_scenario`], which records a [`PlayedStep`] for each step. [`staging`]
+//! decides what the step shows, and [`procedure`] has its commands, waits and answers. [`phases`]
+//! and [`step_play`] say what is running while it plays. [`step_view`] renders it as HTML, and
+//! [`slides`] as a slide. [`dial`] draws the story at other values of its dial.
+
+pub mod dial;
+mod earlier_step;
+pub(crate) mod frame_heights;
+pub(crate) mod large_values;
+pub mod phases;
+pub mod procedure;
+pub mod slides;
+pub mod small_scene;
+pub mod staging;
+pub mod step_play;
+pub mod step_view;
 
 use std::ops::RangeInclusive;
 use std::rc::Rc;
@@ -25,10 +42,10 @@ use view::words::phrases;
 use view::{ClusterView, Projector};
 
 use crate::drawing::Drawing;
-use crate::earlier_step::EarlierStep;
-use crate::procedure::{self, JqFilter, Procedure, ProcedureLine, RecordedAnswers};
-use crate::staging::{self, ShownPanels};
-use crate::step_play::StepPlay;
+use earlier_step::EarlierStep;
+use procedure::{JqFilter, Procedure, ProcedureLine, RecordedAnswers};
+use staging::ShownPanels;
+use step_play::StepPlay;
 
 /// A chain of causes that is shorter than this says no more than the picture.
 const MIN_CAUSES: usize = 3;
