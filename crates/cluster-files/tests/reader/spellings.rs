@@ -2,7 +2,7 @@
 //! written after the format strings at the releases' tags.
 
 use cluster_files::{LogMatch, LogMessage};
-use sim::{RegionId, StoreId};
+use sim::{RegionId, StoreId, TableId};
 
 use crate::samples::read;
 
@@ -70,6 +70,46 @@ fn a_heartbeat_during_the_shutdown_does_not_undo_a_stop() {
 }
 
 #[test]
+fn the_proxy_of_tiflash_has_its_own_words_for_a_stop_and_a_start() {
+    let refusal = r#"[ERROR] [a.rs:1] ["store heartbeat failed"] [err="store is tombstone"]"#;
+    let name = r#"[INFO] [a.rs:1] ["start store"] [store_id=5]"#;
+    let restart = r#"[INFO] [a.rs:1] ["Welcome To RaftStore Proxy"]"#;
+    let stop = LogMessage::TombstoneStopped(StoreId(5));
+
+    for words in [
+        "found engine-store server status is Stopping, start to stop all services",
+        "got terminal signal from engine-store server and stop all services",
+    ] {
+        let signal = format!(r#"[INFO] [a.rs:1] ["{words}"]"#);
+        assert!(has(&[name, refusal, &signal], stop), "{words}");
+        assert!(!has(&[name, refusal, &signal, restart], stop), "{words}");
+    }
+}
+
+#[test]
+fn each_spelling_names_its_subject() {
+    let old_refusal = r#"[ERROR] [a.go:1] ["tikv reports `DiskFull`"] [diskFull="store_id:4 "]"#;
+    let refusal =
+        r#"[ERROR] [a.go:1] ["Request failed cause of TiKV disk full"] [store_id=" 4 6 "]"#;
+    let old_wait = r#"[INFO] [a.go:1] ["Tiflash replica is not available"] [id=90]"#;
+    for (line, message) in [
+        (old_refusal, LogMessage::WriteRefused(StoreId(4))),
+        (refusal, LogMessage::WriteRefused(StoreId(4))),
+        (refusal, LogMessage::WriteRefused(StoreId(6))),
+        (old_wait, LogMessage::TiflashNotReady(TableId(90))),
+    ] {
+        assert!(has(&[line], message), "{line}");
+    }
+}
+
+#[test]
+fn a_failed_demotion_is_an_error_although_it_begins_like_a_demotion() {
+    let line = r#"[ERROR] [a.rs:1] ["Unsafe recovery, demoting failed voters failed, since x"]"#;
+
+    assert!(has(&[line], LogMessage::UnexplainedError));
+}
+
+#[test]
 fn a_learner_is_behind_after_a_timeout_or_a_long_wait() {
     for (message, is_behind) in [
         ("[region 7, applied: term 6 index 10] need to wait learner index: 5000", true),
@@ -99,6 +139,8 @@ fn a_learner_is_behind_after_a_timeout_or_a_long_wait() {
 fn an_error_with_which_tiflash_exits_makes_a_crash_loop_unless_it_was_stopping() {
     let start = r#"[INFO] [<unknown>] ["Application:Welcome to TiFlash"] [thread_id=1]"#;
     let signal = r#"[INFO] [a.cpp:1] ["Received termination signal (Terminated)"] [thread_id=2]"#;
+    // TiFlash also logs this while an exception unwinds its start.
+    let cleanup = r#"[INFO] [a.cpp:1] ["Received termination signal, stopping server..."]"#;
     let is_loop = |lines: &[&str]| matches(lines).iter().any(|lines| lines.has_survived_restart);
     for (rest, exits) in [
         (r#"["void DB::HandleDestroy(uint64_t):Code: 49, e.displayText() = x"]"#, true),
@@ -106,11 +148,22 @@ fn an_error_with_which_tiflash_exits_makes_a_crash_loop_unless_it_was_stopping()
         (r#"["Code: 75, e.displayText() = x"] [source=Server::main]"#, true),
         (r#"["Application:DB::Exception: cannot open the file"]"#, true),
         (r#"["Net Exception: Address already in use"] [source=Application]"#, true),
+        (r#"["Application:File not found: /data/meta.txt"]"#, true),
+        (r#"["filesystem error: in create_directories: x"] [source=Application]"#, true),
+        (r#"["(from thread 9) Received signal Bus error(7)."] [source=BaseDaemon]"#, true),
+        (r#"["BaseDaemon:(from thread 9) Received signal Aborted (6)."]"#, true),
+        (r#"["GcRawCppPtr:unknown type 77"]"#, true),
+        (r#"["unknown type 77"] [source=ApplyPreHandledSnapshot]"#, true),
+        (r#"["Current status of engine-store is NOT Running, should not happen"]"#, true),
+        (r#"["unknown type 77"] [source=DeltaMerge]"#, false),
+        (r#"["DeltaMerge:File not found: /data/meta.txt"]"#, false),
+        (r#"["Code: 49, Stack trace: DB::HandleDestroy(uint64_t)"]"#, false),
         (r#"["cannot bind the threads: x"] [source=Application]"#, false),
         (r#"["Code: 49, Stack trace: DB::HandleDestroy(uint64_t)"] [source=DeltaMerge]"#, false),
     ] {
         let error = format!("[ERROR] [Exception.cpp:1] {rest} [thread_id=1]");
         assert_eq!(is_loop(&[start, &error, start, &error]), exits, "{rest}");
+        assert_eq!(is_loop(&[start, cleanup, &error, start, cleanup, &error]), exits, "{rest}");
         assert!(!is_loop(&[start, signal, &error, start, signal, &error]), "{rest}");
     }
 }

@@ -17,13 +17,13 @@ use super::log_details::{
     demoted_stores, failed_stores, fatal_cause, leading_number, lookup_failure, number_field,
     pd_member_address, start_refusal, unknown_store, writing_engine,
 };
-use super::log_errors::{self, is_crash_trace, is_fatal, is_stop_signal};
+use super::log_errors::{self, is_crash_trace, is_fatal, is_stop_signal, starting_program};
 use super::log_heartbeats::{FAILED_HEARTBEAT, FailedHeartbeats};
 use super::log_line::{LogLevel, LogLine};
 use super::log_offline_repair::OfflineRepairs;
 use super::log_recovered::{Demotions, hiding_region};
 use super::log_restarts::RestartHistory;
-use super::log_tiflash::{self, ends_tiflash, is_learner_behind, without_logger_name};
+use super::log_tiflash::{self, ends_tiflash, is_learner_behind};
 use super::log_unexplained::UnexplainedErrors;
 use crate::errors::{DISK_FULL_MESSAGE, KnownError, STORE_MISMATCH, separate_store_zero};
 use crate::read::origin::is_command;
@@ -207,7 +207,7 @@ impl LogScanner {
             && !is_late_heartbeat
             && self.failed_heartbeats.handle_line(message, line);
 
-        if let Some(program) = without_logger_name(message).strip_prefix("Welcome to ") {
+        if let Some(program) = starting_program(message) {
             self.restarts.add_start(program);
             self.started_ms = None;
             self.stop_signal_ms = None;
@@ -464,6 +464,9 @@ impl LogScanner {
             self.is_tikv_starting = false;
             self.clear_on_restart();
             self.clear_on_successful_start();
+        } else if starts_with("Unsafe recovery, demoting failed voters failed") {
+            // This error begins like the next message.
+            return None;
         } else if starts_with("Unsafe recovery, demoting failed voters") {
             self.add_demotions(line, time_ms);
         } else if starts_with("peers changed") {
@@ -556,7 +559,8 @@ impl LogScanner {
         let message = parsed.message_and_fields()?;
         let (line, time_ms) = (&*parsed.text, parsed.time_ms);
         let starts_with = |prefix: &str| message.starts_with(prefix);
-        let table = || number_field(line, "tableID").map(TableId);
+        let table_id = || number_field(line, "tableID").or_else(|| number_field(line, "id"));
+        let table = || table_id().map(TableId);
         if starts_with("operator timeout") {
             let region = RegionId(number_field(line, "region-id")?);
             self.add(LogMessage::OperatorTimeout, region, ANY_REGION, time_ms);
@@ -584,6 +588,12 @@ impl LogScanner {
             let store = StoreId(leading_number(rest)?);
             self.quote = Some(parsed.quote());
             self.add(LogMessage::WriteRefused, store, ANY_STORE, time_ms);
+        } else if starts_with("Request failed cause of TiKV disk full") {
+            // TiDB logs the previous message only in 5.2. client-go: `prewrite.go`.
+            self.quote = Some(parsed.quote());
+            for id in parsed.field("store_id")?.split_whitespace() {
+                self.add(LogMessage::WriteRefused, StoreId(id.parse().ok()?), ANY_STORE, time_ms);
+            }
         } else if line.contains("loadStore from PD failed") {
             let store = unknown_store(line)?;
             self.add(LogMessage::TidbStoreNotFound, store, ANY_STORE, time_ms);

@@ -62,11 +62,27 @@ pub(crate) fn reports_no_space(line: &str) -> bool {
     line.contains("o space left on device")
 }
 
-/// Whether a message says that a store was told to stop. TiKV: `signal_handler.rs`. TiFlash:
-/// `BaseDaemon::handleSignal`.
+/// Whether a message says that a store was told to stop.
 pub(crate) fn is_stop_signal(message: &str) -> bool {
-    message.starts_with("receive signal ")
-        || without_logger_name(message).starts_with("Received termination signal")
+    let signals = [
+        // TiKV: `signal_handler.rs`.
+        "receive signal ",
+        // TiFlash: `BaseDaemon::handleSignal`. Without the signal's name in brackets, the same
+        // words also precede the exception of a failed start.
+        "Received termination signal (",
+        // TiFlash's proxy, from 5.3 on and before that. tidb-engine-ext: `run_impl`.
+        "found engine-store server status is ",
+        "got terminal signal from engine-store",
+    ];
+    let text = without_logger_name(message);
+    signals.iter().any(|signal| text.starts_with(signal))
+}
+
+/// The rest of the first message of a process, which begins with the name of its program.
+pub(crate) fn starting_program(message: &str) -> Option<&str> {
+    let text = without_logger_name(message);
+    // TiFlash's proxy writes the capital.
+    text.strip_prefix("Welcome to ").or_else(|| text.strip_prefix("Welcome To "))
 }
 
 /// Whether a message shows that PD or TiDB has started. PD: `server.go:leaderLoop`,

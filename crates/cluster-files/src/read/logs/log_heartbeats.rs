@@ -11,7 +11,7 @@ use sim::health::log::QUIET_MS;
 use super::log::MAX_SUBJECTS;
 use super::log_counts::MatchingLines;
 use super::log_details::number_field;
-use super::log_errors::{is_fatal, is_stop_signal};
+use super::log_errors::{is_fatal, is_stop_signal, starting_program};
 use super::log_line::LogLine;
 use crate::LogMessage;
 
@@ -34,7 +34,8 @@ pub(crate) struct FailedHeartbeats {
 }
 
 impl FailedHeartbeats {
-    /// Reads a line of TiKV, which begins with this `message`. Returns whether it has a meaning here.
+    /// Reads a line of TiKV or of TiFlash's proxy, which begins with this `message`. Returns
+    /// whether it is about a heartbeat, the start or end of the process, or the writer's ID.
     pub(crate) fn handle_line(&mut self, message: &str, line: &LogLine<'_>) -> bool {
         // Where the logs of several stores were joined, the time jumps back.
         if line.time_ms.zip(self.last_ms).is_some_and(|(time, last)| time + QUIET_MS < last) {
@@ -53,7 +54,7 @@ impl FailedHeartbeats {
                 self.stop = Some((self.writer.unwrap_or(UNNAMED_STORE), lines));
             }
             self.end_process();
-        } else if starts_with("Welcome to TiKV") {
+        } else if starting_program(message).is_some() {
             self.stop = None;
             self.end_process();
         } else if is_fatal(line) {

@@ -18,8 +18,9 @@ const SAME_CRASH_MS: u64 = 10 * SECOND;
 const BRIEF_RUN_MS: u64 = 10 * MINUTE;
 
 /// The words that follow `Welcome to ` in the first line of each program.
-const PROGRAM_NAMES: [(&str, TiupRole); 4] = [
+const PROGRAM_NAMES: [(&str, TiupRole); 5] = [
     ("Placement Driver", TiupRole::Pd),
+    ("RaftStore Proxy", TiupRole::Tiflash),
     ("TiDB", TiupRole::Tidb),
     ("TiFlash", TiupRole::Tiflash),
     ("TiKV", TiupRole::Tikv),
