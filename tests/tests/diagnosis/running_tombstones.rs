@@ -224,7 +224,7 @@ fn log_of_store(situation: &Situation, store: StoreId) -> String {
 #[test]
 fn prune_is_safe_two_minutes_after_a_logged_stop() {
     const PRUNE: &str = "tiup cluster prune prod";
-    const DOUBT: &str = "stopped two minutes ago";
+    const DOUBT: &str = "wait two minutes while all other stores are Up";
     let stopped = Situation::after(SETUP, SCALE_IN)
         .then("tiup cluster stop prod -N tikv-1:20160; wait 1m")
         .with_display("");

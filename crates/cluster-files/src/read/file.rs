@@ -227,7 +227,9 @@ impl<'a> FileParser<'a> {
         let line = source.line();
         let text = match self.joiner.join(source.peek_bytes(MAX_WRAPPED_BYTES)) {
             Some((text, rows)) => {
-                (0..rows).for_each(|_| source.skip_line());
+                for _ in 0..rows {
+                    source.skip_line();
+                }
                 // The first row may have ended before the source file, which names the program.
                 if let LineKind::Other(whole_kind) = line::classify(text.as_bytes()) {
                     kind = whole_kind;

@@ -20,12 +20,12 @@ use super::given_up::GivenUpStores;
 /// a log that was copied shortly before PD's answers were saved.
 const RECENT_HEARTBEAT_MS: u64 = MINUTE;
 
-/// The log of a store that must not run. It shows no stop, and yet does not prove which store runs:
-/// it is old, or does not name its writer.
+/// A log that ends in the failed heartbeats of a store that must not run. It does not prove that
+/// a certain store runs, because it is old or does not name its writer.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct LogWithoutStop {
     pub file: String,
-    /// The stores of which one has written it; none if the files do not tell.
+    /// One of these stores has written it. Empty if the files do not tell which ones may have.
     pub stores: Vec<StoreId>,
 }
 
@@ -45,8 +45,8 @@ impl<'a> TombstoneLogs<'a> {
         recent.filter_map(|(id, _)| self.forbidden_writers(id)).flatten().collect()
     }
 
-    /// The logs whose last evidence is that a store runs which must not, apart from those that
-    /// [`TombstoneLogs::running_stores`] accounts for.
+    /// The logs that leave open whether a store still runs that must not. A log that proves it
+    /// counts in [`TombstoneLogs::running_stores`] instead.
     pub(crate) fn logs_without_stop(&self) -> Vec<LogWithoutStop> {
         let snapshot = self.snapshot;
         let running = self.running_stores();
@@ -68,8 +68,11 @@ impl<'a> TombstoneLogs<'a> {
         logs.into_iter().collect()
     }
 
-    /// The stores of which one has written a log that names the writer `id`. `None` if the writer
-    /// is allowed to run, or may be. Empty if it must not run, but cannot be identified.
+    /// The possible writers of a log, if the writer must not run. `id` is the store that the log
+    /// names as its own, or `UNNAMED_STORE`.
+    ///
+    /// `None` if the writer may be a store that is allowed to run. Empty if the writer must not
+    /// run, but the files do not tell which store it is.
     fn forbidden_writers(&self, id: StoreId) -> Option<Vec<StoreId>> {
         if id != UNNAMED_STORE {
             return self.must_not_run(id).then(|| vec![id]);

@@ -172,7 +172,7 @@ impl<'a> Report<'a> {
         };
         // A file that is unreadable or cut off may have shown a fault, which rules out "healthy".
         // So may the rows that a list of PD's members leaves out, or that PD contradicts.
-        // And a store may still run that must not.
+        // A log that leaves open whether a removed store still runs rules it out too.
         if !report.allows_all_clear()
             || missing_input.needs_members
             || report.is_pd_disputed()

@@ -752,8 +752,9 @@ impl Cluster {
         });
     }
 
-    /// TiUP sends a signal. The simulator's own commands stand for a failure, and `systemctl` is
-    /// recorded as one of those.
+    /// How the event `cause` ends a store's process. TiUP sends it a signal. `stop store` and a
+    /// machine's restart stand for a failure. So does `systemctl stop`, which is recorded as
+    /// `stop store`.
     fn stop_kind(&self, cause: Option<EventId>) -> StopKind {
         let Some(EventId(index)) = cause else { return StopKind::Abrupt };
         let is_failure = matches!(

@@ -3,12 +3,12 @@
 input-wrapped-log = 未使用 { $file }：其中的行被折行，且无法可靠地拼回。请复制文件本身，不要从终端复制文本
 input-unordered-log = { $file } 的行顺序错乱或已被轮转，又大到无法排序，因此故障可能被遗漏，也可能已经结束。请把日志合成一个从最早一行开始的文件，或提供较短的一段
 diagnosis-old-log = { $count ->
-    [1] store { $stores } 不应再运行，但可能仍在运行
-   *[other] store { $stores } 都不应再运行，但其中一个可能仍在运行
-}：{ $file } 以心跳失败结束，没有停止记录，但早于 PD 的输出。请重新复制该日志。如果机器已关机或已清空，或 `pgrep -a 'tikv|[Tt]i[Ff]lash'` 找不到该 store 的进程，请去掉这份日志
-diagnosis-unnamed-log = { $file } 以某个 Tombstone 被拒绝的心跳结束，而 TiUP 中没有它的节点。该 store 不应再运行，但可能仍在运行。请提供在 PD 的输出之后复制的完整日志，其中写有 store ID。如果机器已关机或已清空，请去掉这份日志
+    [1] store { $stores } 已被移除，但可能仍在运行
+   *[other] 已移除的 store { $stores } 中，有一个可能仍在运行
+}。{ $file } 早于 PD 的输出，以心跳失败结束，且没有停止记录。请重新复制该日志。如果机器已关机或已清空，或 `pgrep -a 'tikv|[Tt]i[Ff]lash'` 找不到该 store 的进程，请去掉这份日志
+diagnosis-unnamed-log = 一个已移除的 store 可能仍在运行。{ $file } 以某个 Tombstone 被拒绝的心跳结束，而 TiUP 中没有它的节点。请在保存 PD 的输出之后复制并提供完整日志，其中写有 store ID。如果机器已关机或已清空，请去掉这份日志
 next-copy-logs = 请重新完整复制 { $files }，然后再次诊断
 cause-runs-without-node = 一个已移除的 store 仍在运行，而 TiUP 中没有它的节点。正常缩容会保留节点，直到 `prune` 将其停止，因此该 store 是被强制移除的
 log-tombstone-stopped = 停止 Tombstone 的信号
 before-erases-without-stop = { $file } 来自一个已移除、但可能仍在运行的 store。没有了记录，它一重启就会重新注册
-before-tombstones-stopped = 日志表明它们已停止至少两分钟，因此其他 store 已经得知它们是 Tombstone
+before-tombstones-stopped = 这些 Tombstone 的日志表明它们已停止至少两分钟。其他 store 此时已经得知它们被移除

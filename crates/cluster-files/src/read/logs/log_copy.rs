@@ -41,12 +41,13 @@ pub(crate) struct LogCopy {
     open_text: String,
     /// The routine lines at the end of `open_text`.
     stretch: Option<RoutineStretch>,
-    /// The number of lines before each command. No line is moved across one.
+    /// For each shell command in the text, the number of lines before it. Sorting moves no line
+    /// across a command.
     commands: Vec<usize>,
     pub(crate) span: Option<TimeSpan>,
     /// Whether the time has ever jumped back.
     pub(crate) has_jumped_back: bool,
-    /// Whether the lines were given up for lack of memory.
+    /// Whether the lines were dropped, because all copies together exceeded [`MAX_COPY_BYTES`].
     pub(crate) is_lost: bool,
 }
 
@@ -149,8 +150,8 @@ impl LogCopy {
 
     fn compress_open_text(&mut self) {
         let mut encoder = DeflateEncoder::new(Vec::new(), Compression::fast());
-        encoder.write_all(self.open_text.as_bytes()).expect("memory takes it");
-        let mut block = encoder.finish().expect("memory takes it");
+        encoder.write_all(self.open_text.as_bytes()).expect("writing to memory cannot fail");
+        let mut block = encoder.finish().expect("writing to memory cannot fail");
         block.shrink_to_fit();
         self.block_bytes += block.len();
         self.blocks.push((self.times.len(), block));
@@ -177,17 +178,17 @@ impl LogCopy {
             for index in indexes {
                 let (mark, line) = lines[index - first_index].split_at(1);
                 let kind = KIND_MARKS.iter().find(|(_, known)| *known == mark);
-                handle(kind.expect("`push` has marked it").0, line);
+                handle(kind.expect("`push` marks each line").0, line);
             }
         }
     }
 
-    /// The open text counts as the last block.
+    /// Decompresses a block. `open_text` counts as the block after the last.
     fn text_of_block(&self, block: usize) -> String {
         let Some((_, compressed)) = self.blocks.get(block) else { return self.open_text.clone() };
         let mut text = String::new();
         let mut decoder = DeflateDecoder::new(compressed.as_slice());
-        decoder.read_to_string(&mut text).expect("it was compressed here");
+        decoder.read_to_string(&mut text).expect("the block was compressed from text");
         text
     }
 }

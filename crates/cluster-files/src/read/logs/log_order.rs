@@ -53,8 +53,11 @@ fn is_newest_first(times: impl Iterator<Item = u64> + Clone) -> bool {
     count(Ordering::Less) > count(Ordering::Greater)
 }
 
-/// Splits lines where the time jumps back, and where it skips the target of such a jump: of the
-/// pieces 1, 3 and 2, only the last shows where the first ends. Empty without any jump.
+/// Finds the pieces that were joined into one file. Empty if the time never jumps back.
+///
+/// A piece begins where the time jumps back, and the time that it jumps to is a *target*. A piece
+/// also begins where the time skips forward over a target. For example, if the pieces are in the
+/// order 1, 3, 2, only the start of 2 shows that 1 and 3 are two pieces.
 fn find_pieces(times: impl Iterator<Item = Option<u64>> + Clone) -> Vec<(TimeSpan, Range<usize>)> {
     let mut targets = Vec::new();
     let mut latest = 0;

@@ -85,7 +85,8 @@ fn begins_line(row: &str) -> bool {
         || row.starts_with("{\"level\"")
 }
 
-/// Messages quote commands and PD's API, but do not end with a word of theirs.
+/// Whether a row is a shell command. The rest of a wrapped message can mention a command too, but
+/// then it has a closing quote or a field.
 fn is_prompt(row: &str) -> bool {
     is_command(row) && !row.contains(['"', '='])
 }

@@ -141,7 +141,7 @@ fn finding_code(cluster: &Facts<'_>, log_match: &LogMatch) -> Option<Code> {
         LogMessage::ErrorNamesStore(_) | LogMessage::EpochBehind(_) => return None,
         // Only the cures and `--before` act on a mere suspicion.
         LogMessage::OfflineRemovalTried(_) => return None,
-        // This only ends a doubt.
+        // A stop is no fault. It only shows that the Tombstone no longer runs.
         LogMessage::TombstoneStopped(_) => return None,
         LogMessage::VoterDemoted(store)
         | LogMessage::ReachableVoterDemoted(store)
