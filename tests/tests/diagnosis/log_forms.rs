@@ -145,6 +145,29 @@ fn a_wrapped_log_is_never_misread_at_any_width() {
 }
 
 #[test]
+fn a_wrapped_log_is_not_misread_behind_a_prefix() {
+    // The quotes may differ, since they lack a row that has only the prefix.
+    let counts = |files: &Snapshot| -> Vec<_> {
+        files.log_matches.iter().map(|lines| (lines.message, lines.count, lines.last_ms)).collect()
+    };
+    let refusal = format!("[ERROR] [pd.rs:1351] {REFUSAL}");
+    for prefix in
+        ["", "[pod/basic-tikv-0/tikv] ", "May 06 10:01:00 tikv-node-01 run_tikv.sh[2012]: "]
+    {
+        let whole =
+            log(&[(1, &refusal), (2, &refusal)]).replace("[2025", &format!("{prefix}[2025"));
+        let expected = counts(&read(&[("tikv.log", &whole)]));
+        assert!(!expected.is_empty(), "{prefix}");
+
+        for width in 20..160 {
+            let files = read(&[("tikv.log", &wrapped(&whole, width, true))]);
+            let is_misread = !is_called_wrapped(&files) && counts(&files) != expected;
+            assert!(!is_misread, "{prefix}, {width}: {:?}", counts(&files));
+        }
+    }
+}
+
+#[test]
 fn a_cut_line_swallows_nothing_and_its_end_is_no_refused_start() {
     let cut = log(&[(1, r#"[INFO] [a.rs:1] ["a line that was cut in its mess"#)]);
     let messages = |text: &str| -> Vec<_> {

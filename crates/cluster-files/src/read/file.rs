@@ -15,7 +15,7 @@ use super::Reader;
 use super::json_values::{AnswerContents, MaskedState};
 use super::logs::log_errors;
 use super::logs::log_sources::LogSources;
-use super::logs::log_wrapping::{LineJoiner, MAX_WRAPPED_BYTES};
+use super::logs::log_wrapping::{LineJoiner, MAX_HEADER_END, MAX_WRAPPED_BYTES};
 use super::merge::regions::ParsedRegion;
 use super::origin::{self, AnswerOrigin};
 use super::pd_ctl::{pd, rules, settings};
@@ -173,6 +173,10 @@ impl<'a> FileParser<'a> {
             let line = source.line();
             let is_last = source.is_at_line_start() && source.is_in_last_line();
             let kind = self.classify_next(source, next_byte, &mut table, is_last);
+            // Without its whole header, a line of a log passes for JSON or for other text.
+            if matches!(kind, LineKind::Json(_) | LineKind::Other(_)) {
+                self.joiner.check_header(source.peek_bytes(MAX_HEADER_END));
+            }
 
             match kind {
                 LineKind::Blank => source.skip_line(),

@@ -4,12 +4,20 @@
 //! spaces belong. Inside quotes, only the width does: a row that is too short has lost one. If the
 //! file does not prove its width, `heartbeat` and `failed` may have been one word or two, and the
 //! result cannot be trusted.
+//!
+//! A line is recognised by its *header*, `[TIME] [LEVEL]`. If a long prefix such as journald's has
+//! pushed a part of the header into the next row, the rows are not joined, and the file is reported.
 
-use super::log_line::LogLine;
+use std::ops::Range;
+
+use super::log_line::{LogLine, fits_time_pattern};
 use crate::read::origin::is_command;
 
 /// The longest line that is joined. TiKV logs its whole configuration in one.
 pub(crate) const MAX_WRAPPED_BYTES: usize = 48 << 10;
+
+/// How far into a line its header is looked for.
+pub(crate) const MAX_HEADER_END: usize = 256;
 
 /// A program that breaks lines between words leaves its rows shorter by up to this much.
 const RAGGED_BYTES: usize = 40;
@@ -29,6 +37,8 @@ pub(crate) struct LineJoiner {
     widest_unbroken: usize,
     /// Whether a line has several full rows, and no end.
     has_endless_line: bool,
+    /// Whether a row has ended within a header.
+    has_broken_header: bool,
 }
 
 /// The position in a line's brackets and quotes.
@@ -37,7 +47,7 @@ struct Nesting {
     depth: usize,
     is_quoted: bool,
     is_escaped: bool,
-    /// How many of the outermost square brackets have ended.
+    /// How many of the outermost square brackets have ended, from the header on.
     closed: usize,
 }
 
@@ -91,7 +101,35 @@ fn is_prompt(row: &str) -> bool {
     is_command(row) && !row.contains(['"', '='])
 }
 
+/// The position of the first header in `text`, which may span several rows.
+fn find_header(text: &[u8]) -> Option<Range<usize>> {
+    let text = &text[..text.len().min(MAX_HEADER_END)];
+    let mut starts = (0..text.len()).filter(|start| text[*start] == b'[');
+    starts.find_map(|start| Some(start..start + header_length(&text[start..])?))
+}
+
+/// The length of the header with which `text` begins. Spaces and line breaks are ignored, because
+/// a break can be anywhere, and can have replaced a space.
+fn header_length(text: &[u8]) -> Option<usize> {
+    const BEFORE_LEVEL: &[u8] = b"[0000/00/0000:00:00.000+00:00][";
+    let mut bytes = text.iter().enumerate().filter(|(_, byte)| !byte.is_ascii_whitespace());
+    for expected in BEFORE_LEVEL {
+        let (_, byte) = bytes.next()?;
+        if !fits_time_pattern(*byte, *expected) {
+            return None;
+        }
+    }
+    let (index, after_level) = bytes.find(|(_, byte)| !byte.is_ascii_uppercase())?;
+    (*after_level == b']').then_some(index + 1)
+}
+
 impl LineJoiner {
+    /// Notes whether the row at the beginning of `text` ends within a header.
+    pub(crate) fn check_header(&mut self, text: &[u8]) {
+        let Some(row_end) = text.iter().position(|byte| *byte == b'\n') else { return };
+        self.has_broken_header |= find_header(text).is_some_and(|header| header.contains(&row_end));
+    }
+
     /// If the line at the beginning of `text` is wrapped, returns it whole, with its number of
     /// rows.
     pub(crate) fn join(&mut self, text: &[u8]) -> Option<(String, usize)> {
@@ -106,8 +144,12 @@ impl LineJoiner {
             return None;
         }
 
+        // A prefix such as `[pod/tikv-0/tikv]` has brackets too.
+        let (prefix, own_text) =
+            first.split_at(find_header(first).map_or(0, |header| header.start));
+        let mut nesting = Nesting { closed: 0, ..Nesting::default().after(prefix) }.after(own_text);
+
         // Each row, with the position at its end.
-        let mut nesting = Nesting::default().after(first);
         let mut rows = vec![(first, nesting)];
         let mut candidate = Some(second);
         while let Some(row) = candidate.filter(|row| nesting.is_continued_by(row)) {
@@ -167,7 +209,7 @@ impl LineJoiner {
         // A terminal would have wrapped the longer lines too.
         let has_longer_lines = self.widest_unbroken > self.widest_broken + RAGGED_BYTES;
         let is_wrapped = self.widest_broken > 0 && !has_longer_lines;
-        is_wrapped && (may_lack_spaces || self.has_endless_line)
+        self.has_broken_header || (is_wrapped && (may_lack_spaces || self.has_endless_line))
     }
 }
 
