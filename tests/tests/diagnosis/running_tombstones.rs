@@ -95,7 +95,8 @@ fn an_old_log_without_a_stop_leaves_the_verdict_open_until_it_is_left_out() {
     let ended = operator::read(&texts("trials/tombstones-ended"));
     assert!(running(&ended).is_empty());
     let problems = report(&ended).problem_texts().join("\n");
-    for words in ["Store 2 may still run", "Store 8 may still run", "off or wiped"] {
+    // Only the log of store 8 names its writer.
+    for words in ["stores 2, 8 may still run", "Store 8 may still run", "off or wiped"] {
         assert!(problems.contains(words), "{problems}");
     }
 
@@ -125,7 +126,10 @@ fn a_tombstone_that_tiup_lacks_must_not_run_even_if_pd_has_forgotten_the_recover
 
     let old = without("trials/tombstones-ended", &["recovery.json"]);
     assert_eq!(erasure(&old), Unknown);
-    assert!(report(&old).problem_texts().concat().contains("Store 2 may still run"));
+    let problems = report(&old).problem_texts().join("\n");
+    for words in ["A removed store may still run", "Store 8 may still run"] {
+        assert!(problems.contains(words), "{problems}");
+    }
 
     // Without TiUP's list, these may be the Tombstones of an ordinary scale-in.
     assert!(
