@@ -3,6 +3,9 @@
 //! Start at [`Reader`], which takes the files as people save them, and returns a [`Snapshot`] of
 //! what it understood. For a ticket, [`write()`] turns a masked snapshot into one *masked file*
 //! that the reader accepts again. The snapshot's types are those of the crate `cluster-snapshot`.
+//!
+//! The folders of [`read`] are, from the bottom up: `syntax`, `origin`, `pd_ctl` and `logs`,
+//! `merge` and `file`.
 
 pub mod read;
 mod metadata;

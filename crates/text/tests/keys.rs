@@ -123,7 +123,7 @@ const NOT_OURS: [&str; 53] = [
     "commands/src/families/tiup/mod.rs",
     "cluster-snapshot/src/errors.rs",
     "cluster-snapshot/src/names.rs",
-    "cluster-files/src/read/origin.rs",
+    "cluster-files/src/read/origin/mod.rs",
     "cluster-files/src/read/tool_errors.rs",
     "cluster-files/src/read/logs/log_offline_repair.rs",
     "diagnosis/src/facts/damage.rs",

@@ -1,25 +1,25 @@
 //! Reads an operator's files and pastes into a [`Snapshot`]. Each is recognised by its content.
 //!
-//! Start at [`Reader::read`], which makes one pass over a file:
+//! From the bottom up:
 //!
-//! 1. `file` calls `syntax` to turn the bytes into lines, JSON values and tables.
-//! 2. `json_values` and `origin` recognise the command that printed them.
-//! 3. `pd_ctl`, `tidb`, `tikv_ctl`, `tiup_cluster` and `logs` know the fields of each program.
+//! 1. `syntax` turns bytes into lines, JSON values and tables.
+//! 2. `origin` tracks the command that printed them.
+//! 3. `pd_ctl`, `tikv_ctl`, `tiup` and `logs` know the fields of each program.
+//! 4. `merge` combines what several files say of one store or Region, and compares the files.
+//! 5. `file` makes one pass over a file, and adds each answer to what has been read.
 //!
-//! Several files may describe the same store or Region. [`Reader::finish`] calls `merge` to combine
-//! the descriptions, and to compare the files with each other.
+//! Start at [`Reader::read`], which calls `file`. [`Reader::finish`] calls `merge`.
 
 mod syntax;
+mod origin;
+mod parsed_region;
+mod tool_errors;
 mod pd_ctl;
-mod tidb;
-mod tiup_cluster;
+mod tikv_ctl;
+mod tiup;
 mod logs;
 mod merge;
 mod file;
-mod origin;
-mod tikv_ctl;
-mod tool_errors;
-mod json_values;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, BufRead};
@@ -31,19 +31,19 @@ use sim::{RegionId, StoreId, TableId};
 
 use crate::problem::ContentKind;
 use crate::{PartialList, Problem, RecoveryStage, Snapshot, Store};
+use file::archive;
+use file::tidb_rows::ParsedTableName;
 use logs::log_sources::SourceLog;
 use logs::{log_merge, log_rotation};
 use merge::pd_members::PdMemberMerger;
-use merge::regions::{Contradictions, ParsedRegion, RegionDetailLevel, RegionRange};
+use merge::regions::Contradictions;
 use merge::stores::StoreMerger;
-use merge::{cross_checks, new_leader, partial_lists, regions};
+use merge::{cross_checks, cut_peers, new_leader, partial_lists, regions};
+use parsed_region::{ParsedRegion, RegionDetailLevel, RegionRange};
 use pd_ctl::rules::RuleMerger;
 pub(crate) use pd_ctl::settings::ParsedSettings;
 use pd_ctl::settings::SettingsMerger;
-use syntax::archive;
 pub use syntax::encoding::decode;
-use tidb::cut_peers;
-use tidb::rows::ParsedTableName;
 use tikv_ctl::RaftLogDump;
 
 /// Reads files and pastes, in any order, and merges them into a snapshot of one cluster.

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use sim::{RegionId, StoreId};
 
-use super::merge::regions::ParsedRegion;
+use super::parsed_region::ParsedRegion;
 use super::pd_ctl::pd;
 use super::syntax::json::Value;
 use crate::LogPosition;

@@ -17,16 +17,17 @@ use super::log_details::{
     demoted_stores, failed_stores, fatal_cause, leading_number, lookup_failure, number_field,
     pd_member_address, start_refusal, unknown_store, writing_engine,
 };
-use super::log_errors::{self, is_crash_trace, is_fatal, is_stop_signal, starting_program};
+use super::log_errors::{self, is_crash_trace, is_stop_signal, starting_program};
 use super::log_heartbeats::{FAILED_HEARTBEAT, FailedHeartbeats};
-use super::log_line::{LogLevel, LogLine};
 use super::log_offline_repair::OfflineRepairs;
 use super::log_recovered::{Demotions, hiding_region};
 use super::log_restarts::RestartHistory;
 use super::log_tiflash::{self, ends_tiflash, is_learner_behind};
 use super::log_unexplained::UnexplainedErrors;
 use crate::errors::{DISK_FULL_MESSAGE, KnownError, STORE_MISMATCH, separate_store_zero};
-use crate::read::origin::is_command;
+use crate::read::syntax::crash::is_fatal;
+use crate::read::syntax::line::is_command;
+use crate::read::syntax::log_line::{LogLevel, LogLine};
 use crate::read::tool_errors::is_tool_error;
 use crate::read::{ContentKind, to_printable};
 use crate::{LastError, LogMatch, LogMessage};

@@ -1,53 +1,18 @@
 //! Recognises errors, crashes and full disks in the log of any program, without knowing their
 //! causes. The report quotes such lines.
 
-use super::log_line::{LogLevel, LogLine};
 use super::log_tiflash::without_logger_name;
-
-/// Whether a line has a level at which the process ends, or begins a panic.
-pub(crate) fn is_fatal(line: &LogLine<'_>) -> bool {
-    match line.level {
-        // TiFlash goes on after this one. TiFlash v8.5.7: `ProxyFFI.cpp`.
-        Some(LogLevel::Fatal) => !line.text.contains("HandleComputeStoreStats"),
-        Some(LogLevel::Error | LogLevel::BelowError) | None => begins_panic(&line.text),
-    }
-}
+use crate::read::syntax::crash::begins_rust_panic;
+use crate::read::syntax::log_line::{LogLevel, LogLine};
 
 /// Whether a line has the level ERROR or above, or a field with an error.
 pub(crate) fn is_error(line: &LogLine<'_>) -> bool {
     line.level >= Some(LogLevel::Error) || line.error_field().is_some()
 }
 
-/// Whether a line begins what the runtime of Go or Rust prints to standard error at a crash.
-pub(crate) fn begins_panic(line: &str) -> bool {
-    output_begins_with(line, "panic: ")
-        || output_begins_with(line, "fatal error: ")
-        || begins_rust_panic(line)
-}
-
-fn begins_rust_panic(line: &str) -> bool {
-    output_begins_with(line, "fatal runtime error: ")
-        || (output_begins_with(line, "thread '") && line.contains(" panicked at "))
-}
-
 /// Whether a fatal line without a source file has a form that neither PD nor TiDB prints.
 pub(crate) fn may_be_of_store(line: &str) -> bool {
     begins_rust_panic(line) || line.contains("<Fatal>") || line.contains("<Error>")
-}
-
-/// Whether a program's own output begins with these words. A collector of logs, such as journald,
-/// may have put a time or a name before it.
-fn output_begins_with(line: &str, words: &str) -> bool {
-    if !line.contains(words) {
-        return false;
-    }
-    let line = line.trim_start().trim_start_matches("{\"log\":\"");
-    let Some((prefix, _)) = line.split_once(words) else { return false };
-
-    let is_message_or_cell =
-        prefix.contains(['"', '\'']) || prefix.contains("] [") || prefix.starts_with('|');
-    let is_collectors = prefix.contains([':', ']', '|']) && prefix.ends_with([' ', '\t', ':']);
-    prefix.is_empty() || (is_collectors && !is_message_or_cell)
 }
 
 /// Whether a line belongs to the trace of a crash: of TiFlash's signal handler, or of a panic of

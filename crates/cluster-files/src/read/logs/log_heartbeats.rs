@@ -11,9 +11,10 @@ use sim::health::log::QUIET_MS;
 use super::log::MAX_SUBJECTS;
 use super::log_counts::MatchingLines;
 use super::log_details::number_field;
-use super::log_errors::{is_fatal, is_stop_signal, starting_program};
-use super::log_line::LogLine;
+use super::log_errors::{is_stop_signal, starting_program};
 use crate::LogMessage;
+use crate::read::syntax::crash::is_fatal;
+use crate::read::syntax::log_line::LogLine;
 
 /// The messages whose field `store_id` is the writer's own ID. In most, it is another store's.
 const MESSAGES_WITH_OWN_ID: [&str; 4] =

@@ -8,7 +8,7 @@ use sim::store::Engine;
 use sim::tiup::TiupRole;
 
 use super::log::MAX_SUBJECTS;
-use super::log_line::LogLine;
+use crate::read::syntax::log_line::LogLine;
 use crate::{LogMatch, LogMessage};
 
 /// Fatal lines within this time belong to one crash. systemd waits 15 s before the next start.

@@ -5,11 +5,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::log::LogScanner;
-use super::log_line::LogLine;
 use super::log_merge::ScannedLog;
 use super::log_sources::SourceLog;
 use crate::Problem;
 use crate::problem::ExportFault;
+use crate::read::syntax::log_line::LogLine;
 
 /// Returns one result for each log, however many pieces it has.
 pub(crate) fn join_pieces(sources: Vec<SourceLog>, problems: &mut Vec<Problem>) -> Vec<ScannedLog> {

@@ -6,10 +6,9 @@ use std::collections::BTreeMap;
 
 use super::log::{LineUse, LogScanner};
 use super::log_copy::LogCopy;
-use super::log_line::LogLine;
 use crate::read::ContentKind;
-use crate::read::origin::is_command;
-use crate::read::syntax::line::split_pod_prefix;
+use crate::read::syntax::line::{is_command, split_pod_prefix};
+use crate::read::syntax::log_line::LogLine;
 
 /// The lines of one source.
 #[derive(Default)]

@@ -1,7 +1,7 @@
 //! Recognises the messages of TiFlash, whose words and levels differ between its releases.
 
 use super::log_details::leading_number;
-use super::log_line::{LogLevel, LogLine};
+use crate::read::syntax::log_line::{LogLevel, LogLine};
 
 /// A learner that lacks this many entries is catching up. Under writes, each lacks a few.
 const FAR_BEHIND_ENTRIES: u64 = 1_000;

@@ -10,7 +10,7 @@ use sim::{RegionId, StoreId};
 use super::log::MAX_SUBJECTS;
 use super::log_counts::MatchingLines;
 use super::log_details::leading_number;
-use super::log_line::LogLine;
+use crate::read::syntax::log_line::LogLine;
 use crate::{LogMatch, LogMessage};
 
 /// How many of a log's errors are quoted.

@@ -10,8 +10,8 @@
 
 use std::ops::Range;
 
-use super::log_line::{LogLine, fits_time_pattern};
-use crate::read::origin::is_command;
+use crate::read::syntax::line::is_command;
+use crate::read::syntax::log_line::{LogLine, fits_time_pattern};
 
 /// The longest line that is joined. TiKV logs its whole configuration in one.
 pub(crate) const MAX_WRAPPED_BYTES: usize = 48 << 10;

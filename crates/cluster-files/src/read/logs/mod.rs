@@ -11,7 +11,6 @@ pub(super) mod log_counts;
 pub(super) mod log_details;
 pub(super) mod log_errors;
 pub(super) mod log_heartbeats;
-pub(super) mod log_line;
 pub(super) mod log_merge;
 pub(super) mod log_offline_repair;
 pub(super) mod log_order;

@@ -2,6 +2,7 @@
 //! checks the result.
 
 pub(super) mod cross_checks;
+pub(super) mod cut_peers;
 pub(super) mod new_leader;
 pub(super) mod partial_lists;
 pub(super) mod pd_members;

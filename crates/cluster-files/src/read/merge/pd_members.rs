@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use sim::health::has_pd_majority;
 
 use crate::read::syntax::json::Value;
-use crate::read::tiup_cluster::tiup::DisplayedNode;
+use crate::read::tiup::DisplayedNode;
 use crate::read::to_printable;
 use crate::topology::url_address;
 use crate::{PartialList, Snapshot};

@@ -10,7 +10,7 @@ use sim::region::{PeerRole, Region};
 use sim::store::{Engine, StoreStatus};
 
 use crate::read::pd_ctl::pd;
-use crate::read::tiup_cluster::tiup::DisplayedNode;
+use crate::read::tiup::DisplayedNode;
 use crate::topology::succession_order;
 use crate::{PartialList, Problem, Snapshot, Store};
 

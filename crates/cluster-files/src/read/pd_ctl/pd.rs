@@ -12,7 +12,7 @@ use sim::region::{Key, Peer, PeerRole, Region, RegionEpoch};
 use sim::store::{Engine, StoreMeta, StoreStatus};
 use sim::{PeerId, RegionId, StoreId};
 
-use crate::read::merge::regions::{ParsedRegion, RegionDetailLevel};
+use crate::read::parsed_region::{ParsedRegion, RegionDetailLevel};
 use crate::read::syntax::json::Value;
 use crate::read::syntax::units;
 use crate::{RecoveryStage, Store};

@@ -8,9 +8,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 use sim::{RegionId, StoreId};
 
-use super::list_command::PdList;
 use crate::errors::{KnownError, REJECT_LEADER};
 use crate::read::origin::AnswerOrigin;
+use crate::read::origin::list_command::PdList;
 use crate::read::syntax::json::Value;
 use crate::read::syntax::units;
 use crate::{Config, Snapshot};

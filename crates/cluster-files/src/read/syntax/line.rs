@@ -1,8 +1,8 @@
 //! Classifies a line of a file or paste by its beginning, to choose the parser for it.
 
+use super::crash::{begins_panic, is_fatal};
+use super::log_line::{LogLine, find_bare_level, message_after_source};
 use crate::read::ContentKind;
-use crate::read::logs::log_errors::{begins_panic, is_fatal};
-use crate::read::logs::log_line::{LogLine, find_bare_level, message_after_source};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum LineKind {
@@ -209,6 +209,28 @@ pub(crate) fn binary_kind(head: &[u8]) -> Option<ContentKind> {
         return None;
     }
     Some(ContentKind::Binary)
+}
+
+/// Whether a line is a prompt, or a command of a tool or of SQL. `»` is pd-ctl's prompt, `]> `
+/// ends that of MariaDB's client, and `]# ` and `]$ ` end those of a shell.
+pub(crate) fn is_command(line: &str) -> bool {
+    let line = line.trim_start().to_ascii_lowercase();
+    let prefixes = ["»", "$ ", "select ", "mysql ", "curl ", "tikv-ctl ", "./tikv-ctl "];
+    let fragments = ["pd-ctl", "tiup ctl", "/pd/api/", "mysql>", "]> ", "> select", "]# ", "]$ "];
+    // A command that was typed at pd-ctl's own prompt is often copied without it.
+    let bare_commands = [
+        "scheduler show",
+        "scheduler config",
+        "operator show",
+        "config show",
+        "config placement-rules",
+        "store check",
+        "region check",
+        "unsafe remove-failed-stores",
+    ];
+    prefixes.iter().chain(&bare_commands).any(|text| line.starts_with(text))
+        || fragments.iter().any(|text| line.contains(text))
+        || matches!(line.trim_end(), "select" | "$")
 }
 
 #[cfg(test)]

@@ -180,7 +180,7 @@ impl TableParser {
         }
         // A command or a footer may contain the separator, too.
         let line = String::from_utf8_lossy(head);
-        !crate::read::origin::is_command(&line) && parse_row_count(&line).is_none()
+        !super::line::is_command(&line) && parse_row_count(&line).is_none()
     }
 
     /// Whether a table is being read.
@@ -462,8 +462,7 @@ fn parse_separated_header(line: &[u8]) -> Option<(u8, Vec<String>)> {
     // A number or a command among the cells shows that the line is no header.
     let is_header = columns().any(is_id_column)
         && columns().count() <= MAX_CELLS
-        && !columns()
-            .any(|name| name.parse::<u64>().is_ok() || crate::read::origin::is_command(name));
+        && !columns().any(|name| name.parse::<u64>().is_ok() || super::line::is_command(name));
     is_header.then(|| (separator, columns().map(str::to_owned).collect()))
 }
 

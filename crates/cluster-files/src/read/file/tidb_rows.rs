@@ -10,11 +10,11 @@ use sim::region::{Key, Peer, PeerRole, RegionEpoch};
 use sim::store::StoreStatus;
 use sim::{PeerId, RegionId, StoreId, TableId};
 
+use super::json_values::MaskedState;
 use crate::problem::{ContentKind, DamageCause, ListKind};
 use crate::read::file::FileParser;
 use crate::read::insert_max;
-use crate::read::json_values::MaskedState;
-use crate::read::merge::regions::{ParsedRegion, RegionDetailLevel, RegionRange};
+use crate::read::parsed_region::{ParsedRegion, RegionDetailLevel, RegionRange};
 use crate::read::pd_ctl::pd;
 use crate::read::syntax::json::{self, Tape};
 use crate::read::syntax::source::ByteSource;

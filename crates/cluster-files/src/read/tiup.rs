@@ -5,8 +5,8 @@ use sim::Version;
 use sim::store::StoreStatus;
 use sim::tiup::host_and_port;
 
-use crate::read::origin::is_command;
-use crate::read::pd_ctl::list_command::pipe_keeps_all_entries;
+use super::origin::list_command::pipe_keeps_all_entries;
+use super::syntax::line::is_command;
 use crate::read::syntax::json::Value;
 use crate::topology::{DisplayScope, TiupNode};
 

@@ -5,32 +5,36 @@
 //! A *masked* file is an anonymised export that this crate has written. The parser's `origin` is
 //! the command, or else the file name, that says what the current answer is about.
 
+pub(super) mod archive;
+mod json_values;
+pub(super) mod tidb_rows;
+mod tiup_nodes;
+
 use std::collections::BTreeMap;
 use std::io::{self, Read};
 
 use sim::RegionId;
 use sim::placement::Rule;
 
-use super::Reader;
-use super::json_values::{AnswerContents, MaskedState};
-use super::logs::log_errors;
 use super::logs::log_sources::LogSources;
 use super::logs::log_wrapping::{LineJoiner, MAX_HEADER_END, MAX_WRAPPED_BYTES};
-use super::merge::regions::ParsedRegion;
-use super::origin::{self, AnswerOrigin};
+use super::origin::AnswerOrigin;
+use super::parsed_region::ParsedRegion;
 use super::pd_ctl::{pd, rules, settings};
+use super::syntax::crash;
 use super::syntax::encoding::DecodingReader;
 use super::syntax::json::{self, Tape};
 use super::syntax::line::{self, LineKind};
 use super::syntax::source::ByteSource;
 use super::syntax::table::{self, TableParser};
 use super::tikv_ctl::{self, RaftLogDump};
-use super::tiup_cluster::display::NodeTable;
-use super::tiup_cluster::tiup::{self, DisplayHeader, DisplayedNode};
-use super::tool_errors;
+use super::tiup::{self, DisplayHeader, DisplayedNode};
+use super::{Reader, tool_errors};
 use crate::errors::KnownError;
 use crate::problem::{ContentKind, DamageCause, ExportFault, FileLine, ListKind};
 use crate::{Problem, RecoveryStage};
+use json_values::{AnswerContents, MaskedState};
+use tiup_nodes::NodeTable;
 
 /// The state of reading one file. `json_values`, `rows` and `display` have more of its methods.
 pub(crate) struct FileParser<'a> {
@@ -355,11 +359,11 @@ impl<'a> FileParser<'a> {
                     || (tool_errors::is_certain_error(text) && !self.logs.has_log());
             }
             self.has_missing_feature |= tool_errors::is_missing_feature(text);
-            if origin::is_command(text) {
+            if line::is_command(text) {
                 self.end_table(table, None, line);
             }
             self.origin.handle_line(text);
-            if origin::is_command(text) {
+            if line::is_command(text) {
                 self.reader.filtered_lists.extend(self.origin.filtered_list());
             }
             self.note_unused(kind);
@@ -369,7 +373,7 @@ impl<'a> FileParser<'a> {
     /// Records the panic of a tool as that tool's error, since no node has crashed. Returns whether
     /// the line begins such a panic.
     fn handle_tool_panic(&mut self, text: &str) -> bool {
-        if !log_errors::begins_panic(text) || self.name.ends_with("_stderr.log") {
+        if !crash::begins_panic(text) || self.name.ends_with("_stderr.log") {
             return false;
         }
         // A tool that has printed an error has ended.

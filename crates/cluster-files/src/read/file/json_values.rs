@@ -10,18 +10,18 @@
 use sim::placement::Rule;
 use sim::store::StoreStatus;
 
-use super::file::FileParser;
-use super::merge::pd_members::PdMemberEntry;
-use super::merge::regions::ParsedRegion;
-use super::pd_ctl::list_command::PdList;
-use super::pd_ctl::{pd, settings};
-use super::syntax::json::Value;
-use super::syntax::table::PrintedRow;
-use super::syntax::units;
-use super::{insert_max, tikv_ctl, to_printable, tool_errors};
+use super::FileParser;
 use crate::errors::KnownError;
 use crate::metadata::{EndLine, FIRST_VERSIONED_FORMAT, FORMAT_VERSION, MetadataLine};
 use crate::problem::{ContentKind, DamageCause, ListKind};
+use crate::read::merge::pd_members::PdMemberEntry;
+use crate::read::origin::list_command::PdList;
+use crate::read::parsed_region::ParsedRegion;
+use crate::read::pd_ctl::{pd, settings};
+use crate::read::syntax::json::Value;
+use crate::read::syntax::table::PrintedRow;
+use crate::read::syntax::units;
+use crate::read::{insert_max, tikv_ctl, to_printable, tool_errors};
 use crate::{PartialList, Problem, RecoveryStage};
 
 /// The contents of the current answer's elements so far.

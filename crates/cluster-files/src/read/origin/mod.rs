@@ -1,8 +1,11 @@
 //! Tracks which command printed the next answer in a file. `[]`, `Empty set` and filtered lists do
 //! not say what they list, so the prompt before them decides, or else the name of the file.
 
-use super::pd_ctl::list_command::{CONNECTION_FLAGS, PdList, calls_filter};
+pub(super) mod list_command;
+
+use super::syntax::line::is_command;
 use crate::PartialList;
+use list_command::{CONNECTION_FLAGS, PdList, calls_filter};
 
 /// How much of a command is kept.
 pub(crate) const MAX_COMMAND_BYTES: usize = 1 << 11;
@@ -188,26 +191,4 @@ fn request_in(line: &str) -> String {
         }
     }
     kept.join(" ")
-}
-
-/// Whether a line is a prompt, or a command of a tool or of SQL. `»` is pd-ctl's prompt, `]> `
-/// ends that of MariaDB's client, and `]# ` and `]$ ` end those of a shell.
-pub(crate) fn is_command(line: &str) -> bool {
-    let line = line.trim_start().to_ascii_lowercase();
-    let prefixes = ["»", "$ ", "select ", "mysql ", "curl ", "tikv-ctl ", "./tikv-ctl "];
-    let fragments = ["pd-ctl", "tiup ctl", "/pd/api/", "mysql>", "]> ", "> select", "]# ", "]$ "];
-    // A command that was typed at pd-ctl's own prompt is often copied without it.
-    let bare_commands = [
-        "scheduler show",
-        "scheduler config",
-        "operator show",
-        "config show",
-        "config placement-rules",
-        "store check",
-        "region check",
-        "unsafe remove-failed-stores",
-    ];
-    prefixes.iter().chain(&bare_commands).any(|text| line.starts_with(text))
-        || fragments.iter().any(|text| line.contains(text))
-        || matches!(line.trim_end(), "select" | "$")
 }

@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 
 use sim::tiup::TiupRole;
 
-use super::tiup::{self, DisplayHeader, DisplayedNode};
 use crate::read::file::FileParser;
 use crate::read::merge::pd_members::PdRows;
 use crate::read::syntax::json::Value;
+use crate::read::tiup::{self, DisplayHeader, DisplayedNode};
 use crate::topology::DisplayScope;
 
 /// The output that is being read.
