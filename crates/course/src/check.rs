@@ -9,7 +9,7 @@ use sim::sorted::StableSort;
 use text::{Lang, text};
 use view::words::glossary;
 
-use crate::drill::is_drill;
+use crate::lesson::is_drill;
 use crate::{Lesson, failure_reason, hidden};
 
 /// How long an idle student waits: beyond PD's `max-store-down-time` of 30 minutes.

@@ -4,7 +4,7 @@
 use scenario::{Query, Request, Scenario, begins_repair};
 use sim::{Command, PdCommand};
 
-use crate::drill::is_drill;
+use crate::lesson::is_drill;
 
 /// The text key of the reason why the hidden cluster of `scenario` refuses a request, or `None` if
 /// it accepts it. `named_cause` is the ID of the drill whose cause the student has named.

@@ -171,3 +171,7 @@ pub fn answer_link(saved: &SavedRun, hand_in: &HandIn) -> Result<String, Text> {
 pub fn answer_file(saved: &SavedRun, hand_in: &HandIn) -> String {
     hand_in.to_file(saved)
 }
+
+pub fn is_drill(id: &str) -> bool {
+    library::DRILLS.contains(&id)
+}

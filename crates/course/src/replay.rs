@@ -4,6 +4,11 @@
 use scenario::{AttemptSettler, RecordedOutcome, Replay, Run, RunRecord, Scenario, Text};
 use sim::ids::SECOND;
 
+/// The [`scenario::Run::work`] that one answer may take. A lesson needs hours to use it up.
+pub const ANSWER_BUDGET: u64 = 3_000_000;
+/// The [`scenario::Run::work`] of one slice of replaying: about one frame of the page.
+pub(crate) const WORK_PER_SLICE: u64 = 20_000;
+
 /// The simulated time that one step covers.
 const STEP_MS: u64 = 2 * SECOND;
 

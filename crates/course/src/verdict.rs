@@ -7,7 +7,7 @@ use sim::tiup::host_and_port;
 use text::text;
 use view::words::phrases;
 
-use crate::drill::is_drill;
+use crate::lesson::is_drill;
 
 /// Whether a run passes at its present moment. This is cheaper than wording a [`failure_reason`].
 pub(crate) fn passes(run: &Run) -> bool {

@@ -219,7 +219,7 @@ fn no_sentence_stands_in_the_code_of_the_page() {
 }
 
 /// These look for words of both languages in other people's text.
-const READERS_OF_PROSE: [&str; 2] = ["course/src/author/renumber.rs", "course/src/class/chat.rs"];
+const READERS_OF_PROSE: [&str; 2] = ["course/src/author/renumber.rs", "course/src/files/chat.rs"];
 
 /// Lines with these speak to programmers only.
 const FOR_PROGRAMMERS: [&str; 5] = ["expect(", "panic!", "unreachable!", "assert", "reason = "];

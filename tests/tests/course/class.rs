@@ -1,7 +1,8 @@
 //! Answers in pasted text, and their table.
 
 use anyhow::Result;
-use course::class::{AcceptedLessons, Assessment, ResultsTable, Submission, find_submissions};
+use course::class::{AcceptedLessons, Assessment, ResultsTable};
+use course::files::{Submission, find_submissions};
 use course::{Course, HandIn, Lesson, Progress, answer_file, answer_link};
 use scenario::Run;
 use tests::project;

@@ -4,9 +4,10 @@ use anyhow::{Context, Result};
 use course::class::AnswerGrade::{Assisted, NotChecked, NotSolved, Solved};
 use course::class::{
     AcceptedLessons, AnswerBundle, Assessment, BestAttempts, ClassGrid, GridCell, ResultRow,
-    ResultsTable, Submission, counted_answers, find_submissions,
+    ResultsTable, counted_answers,
 };
 use course::drill::FINAL_DRILLS;
+use course::files::{Submission, find_submissions};
 use course::{Course, Drill, Lesson, Progress, ProgressStatus};
 use scenario::{OpenedRun, Run};
 

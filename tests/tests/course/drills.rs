@@ -4,8 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write as _;
 
 use anyhow::{Context, Result, ensure};
-use course::class::{AcceptedLessons, Assessment, ResultRow, ResultsTable, Submission};
+use course::class::{AcceptedLessons, Assessment, ResultRow, ResultsTable};
 use course::drill::{CommandRating, DrillKey, DrillReview, FINAL_DRILLS, ReviewedCommand};
+use course::files::Submission;
 use course::{Debrief, Drill, HandIn, answer_link, failure_reason, repair_failure};
 use scenario::{
     ConsoleOutcome, Request, Run, RunInput, SavedRun, Scenario, changes_cluster, library, revision,

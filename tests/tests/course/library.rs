@@ -1,6 +1,6 @@
 //! The lessons and drills of the course. `crates/cli/tests/program/course.rs` plays them all.
 
-use course::{CommandCard, built_in_parts, drill};
+use course::{CommandCard, built_in_parts};
 use scenario::{Harm, Run, Scenario, Step, library, revision};
 use sim::StoreId;
 
@@ -38,7 +38,7 @@ fn each_lesson_has_all_its_parts_in_both_languages() {
         assert_eq!(count("en"), count("zh"), "{id}");
         assert!(!scenario.title.zh.is_empty() && scenario::variant::has_variants(text), "{id}");
         let has = |part: fn(&Step) -> bool| scenario.steps.iter().any(part);
-        if drill::is_drill(id) {
+        if course::is_drill(id) {
             assert!(id.starts_with("drill-") && !scenario.causes.is_empty(), "{id}");
             let rules = scenario.exercise.expect("it has a ticket").rules;
             assert!(rules.asks_cause && rules.max_outage_ms.is_some(), "{id}");

@@ -87,7 +87,7 @@ fn single_commands(scenario: &Scenario) -> Vec<String> {
         commands.push(format!("ssh {} sudo mount -a", host_and_port(&store.address).0));
     }
 
-    if course::drill::is_drill(&scenario.id) {
+    if course::is_drill(&scenario.id) {
         commands.retain(|command| scenario::is_real(command));
     }
     commands

@@ -1,8 +1,9 @@
 //! The links and files of earlier versions hold what their manifests in `tests/compat` say.
 
 use anyhow::{Context, Ok, Result};
-use course::class::{AcceptedLessons, ResultsTable, Submission, find_submissions};
+use course::class::{AcceptedLessons, ResultsTable};
 use course::drill::DrillKey;
+use course::files::{Submission, find_submissions};
 use course::{Drill, Handout, Lesson};
 use scenario::{OpenedRun, Run, RunInput, SavedRun, Scenario, revision};
 use serde_json::{Value, json};

@@ -132,7 +132,7 @@ pub(crate) struct StoredRun {
 impl StoredRun {
     /// The run's name in a list. The title of a drill reveals its cause, so a drill has its number.
     pub(crate) fn name(&self, lang: Lang) -> String {
-        if course::drill::is_drill(&self.scenario.id) {
+        if course::is_drill(&self.scenario.id) {
             course::drill::DrillKey::from_scenario(&self.scenario.id, self.scenario.variant)
                 .name(lang)
         } else {

@@ -8,8 +8,9 @@ use anstyle::Style;
 use anyhow::{Result, anyhow, bail, ensure};
 use clap::Args;
 use cluster_files::is_unprintable;
-use course::class::{self, AcceptedLessons, Assessment, COLUMNS, ResultsTable, Submission};
-use course::{Course, Lesson};
+use course::class::{self, AcceptedLessons, Assessment, COLUMNS, ResultsTable};
+use course::files::Submission;
+use course::{Course, Lesson, files};
 use scenario::{OpenedRun, Text};
 use textwrap::core::display_width;
 use view::Lang;
@@ -65,7 +66,7 @@ pub(crate) fn verify(options: &Options) -> Result<ExitReason> {
     }
 
     // The budget limits how long each answer is replayed.
-    let budget = if options.no_budget { None } else { Some(class::ANSWER_BUDGET) };
+    let budget = if options.no_budget { None } else { Some(course::ANSWER_BUDGET) };
     let mut table = ResultsTable::with_budget(lessons, budget);
     for submission in &submissions {
         table.add(submission);
@@ -157,7 +158,7 @@ fn open_submissions(name: &str) -> Vec<Submission> {
         if Course::is_file(&text) {
             return vec![Submission::from_file(name, &text)];
         }
-        let links = class::find_links_in_file(name, &text);
+        let links = files::find_links_in_file(name, &text);
         if links.is_empty() {
             return one_submission(source::parse_file(name, &text));
         }
@@ -165,7 +166,7 @@ fn open_submissions(name: &str) -> Vec<Submission> {
     }
 
     // Links go through the same parser as those in a pasted text, so both are treated alike.
-    let links = class::find_submissions(name);
+    let links = files::find_submissions(name);
     if links.is_empty() {
         return one_submission(source::open_without_notices(name));
     }
@@ -197,7 +198,7 @@ fn find_submissions(text: &str) -> Vec<Submission> {
         chat_text.push('\n');
     }
 
-    submissions.extend(class::find_submissions(&chat_text));
+    submissions.extend(files::find_submissions(&chat_text));
     submissions.sort_by_key(|submission| submission.line);
     submissions
 }

@@ -10,8 +10,9 @@
 use scenario::{HandIn, SavedRun, Scenario, Text};
 
 use super::row::best_answer;
-use super::{AcceptedLessons, AnswerGrade, Assessment, ResultRow, ResultsTable, Submission};
+use super::{AcceptedLessons, AnswerGrade, Assessment, ResultRow, ResultsTable};
 use crate::drill::DrillKey;
+use crate::files::Submission;
 use crate::lesson::NAMELESS_VARIANT;
 use crate::{Drill, Lesson, OutlineEntry, Progress, ProgressStatus, answer_link};
 

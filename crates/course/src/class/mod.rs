@@ -1,19 +1,16 @@
 //! Grades the answers of a class. An *answer* is a student's run of an exercise, as a link or file.
-//! [`find_submissions`] extracts answers from a pasted chat, and a [`ResultsTable`] replays each
-//! [`Submission`] and judges it into a [`ResultRow`]. A [`ClassGrid`] arranges the rows by student
-//! and exercise, and [`BestAttempts`] chooses what a student hands in. Start at [`ResultsTable`].
+//! A [`ResultsTable`] replays each [`Submission`] and judges it into a [`ResultRow`]. A
+//! [`ClassGrid`] arranges the rows by student and exercise, and [`BestAttempts`] chooses what a
+//! student hands in. Start at [`ResultsTable`].
 //!
 //! An answer is replayed in the *original* scenario, the trainer's or the library's, and never in
 //! the answer's own copy. That verifies the work, but not who did it.
 
-mod address;
 mod best_attempts;
-mod chat;
 mod export;
 mod grid;
 mod original;
 mod row;
-mod submission;
 
 use std::collections::VecDeque;
 
@@ -21,22 +18,16 @@ use scenario::{ConsoleOutcome, OpenedRun, Run, RunRecord, SavedRun, Text};
 use sim::sorted::SortedSet;
 use text::{Lang, text};
 
+use crate::files::submission::{self, Submission};
 use crate::lesson::NAMELESS_VARIANT;
-use crate::replay::{AnswerReplay, ReplayStatus};
+use crate::replay::{ANSWER_BUDGET, AnswerReplay, ReplayStatus, WORK_PER_SLICE};
 use crate::verdict::passes;
-use crate::{drill, failure_reason, repair_warning, variant_for_name};
+use crate::{failure_reason, lesson, repair_warning, variant_for_name};
 pub use best_attempts::{AnswerBundle, BestAttempts};
-pub use chat::{find_links_in_file, find_submissions};
 pub use export::{COLUMNS, headings};
 pub use grid::{ClassGrid, ExerciseColumn, GridCell, StudentRow};
 pub use original::AcceptedLessons;
 pub use row::{AnswerGrade, Assessment, ResultRow, counted_answers};
-pub use submission::Submission;
-
-/// The [`scenario::Run::work`] that one answer may take. A lesson needs hours to use it up.
-pub const ANSWER_BUDGET: u64 = 3_000_000;
-/// The [`scenario::Run::work`] of one [`ResultsTable::work_slice`]: about one frame of the page.
-pub(crate) const WORK_PER_SLICE: u64 = 20_000;
 
 /// The results of a class.
 pub struct ResultsTable {
@@ -299,7 +290,7 @@ fn remark_on_solution(run: &Run, saw_solution: bool, is_begun_without_name: bool
         keys.push("class-without-name");
     }
     if saw_solution {
-        let is_drill = drill::is_drill(&run.scenario().id);
+        let is_drill = lesson::is_drill(&run.scenario().id);
         keys.push(if is_drill { "class-second-attempt" } else { "class-saw-solution" });
     }
     Text::from_fn(|lang| {

@@ -3,7 +3,7 @@
 
 use scenario::{Scenario, Text, revision};
 
-use crate::{Lesson, drill};
+use crate::{Lesson, drill, lesson};
 
 /// The lessons that answers are checked against.
 #[derive(Clone, Debug)]
@@ -83,7 +83,7 @@ fn matching_original(
     };
 
     // The variant of a drill comes from its link, and not from a name.
-    let is_drill = drill::is_drill(lesson.id());
+    let is_drill = lesson::is_drill(lesson.id());
     let is_personal = lesson.has_variants() && !is_drill;
     let exercise_key = if is_drill {
         drill::exercise_key(lesson_key, scenario.variant)

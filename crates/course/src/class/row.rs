@@ -63,7 +63,7 @@ impl AnswerGrade {
 pub struct ResultRow {
     /// The row's position in the table, from 1.
     pub number: usize,
-    /// See [`super::Submission::line`].
+    /// See [`crate::files::Submission::line`].
     pub line: usize,
     /// The student's name in the answer, followed by the sender's if that is a different person.
     pub name: String,

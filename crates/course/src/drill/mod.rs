@@ -26,6 +26,7 @@ mod review;
 use scenario::{Attempt, Run, Scenario, Text, library};
 
 use crate::check::play_as_attempt;
+use crate::lesson::is_drill;
 use crate::verdict::{diagnosis_failure, repair_failure, repair_warning};
 pub use key::{DrillKey, FINAL_DRILLS};
 pub use rating::{CommandRating, ReviewedCommand};
@@ -99,10 +100,6 @@ impl From<Attempt> for RepairScore {
 pub fn causes() -> Vec<(&'static str, Text)> {
     let cause = |id: &&'static str| Some((*id, library::load(id)?.title));
     library::DRILLS.iter().filter_map(cause).collect()
-}
-
-pub fn is_drill(id: &str) -> bool {
-    library::DRILLS.contains(&id)
 }
 
 /// Each variant of a drill is an exercise of its own.

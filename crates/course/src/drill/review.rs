@@ -10,8 +10,7 @@ use scenario::{Request, Run, RunInput, RunRecord, Scenario};
 
 use super::ending::ReplayEnding;
 use super::rating::{ReviewedCommand, StudentCommand, TrialResult};
-use crate::class::{ANSWER_BUDGET, WORK_PER_SLICE};
-use crate::replay::{AnswerReplay, ReplayStatus};
+use crate::replay::{ANSWER_BUDGET, AnswerReplay, ReplayStatus, WORK_PER_SLICE};
 
 /// The [`Run::work`] that all replays of one review may take.
 const REVIEW_BUDGET: u64 = 10 * ANSWER_BUDGET;

@@ -360,9 +360,7 @@ impl Classroom {
             (Some(Handout::Lesson(lesson)), _) => self.open_lesson(&lesson, None),
             (None, Some(id)) => match Lesson::built_in(&id) {
                 // A drill is opened with `drill=` or `ticket=`, never as a lesson.
-                Some(lesson) if !course::drill::is_drill(&id) => {
-                    self.open_lesson(&lesson, Some(id))
-                }
+                Some(lesson) if !course::is_drill(&id) => self.open_lesson(&lesson, Some(id)),
                 Some(_) | None => Err(unknown_name_error(&id)),
             },
             (None, None) => self.open_drill_or_overview(),

@@ -1,6 +1,7 @@
 //! The end of an incident is free play in all releases, until the visitor opens the exercise.
 
-use course::class::{AcceptedLessons, Assessment, ResultsTable, find_submissions};
+use course::class::{AcceptedLessons, Assessment, ResultsTable};
+use course::files::find_submissions;
 use figure::drawing::ControlRole;
 use figure::page_parts::action_bar::SUGGESTION_BUTTON;
 use scenario::{ExerciseStatus, SavedRun};

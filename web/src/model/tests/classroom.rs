@@ -1,7 +1,8 @@
 //! The course: lessons, progress, drills, a class and the editor.
 
-use course::class::{AcceptedLessons, Assessment, ResultsTable, Submission};
+use course::class::{AcceptedLessons, Assessment, ResultsTable};
 use course::drill::{CommandRating, DrillKey};
+use course::files::Submission;
 use course::hidden::{self, PARTITION_CAUSE};
 use course::{Lesson, ProgressStatus};
 use scenario::story::InputMode;

@@ -292,7 +292,7 @@ fn a_file_that_is_chosen_in_the_wrong_place_says_where_it_opens() {
     let errors = [
         course::Progress::from_file(runs).err(),
         course::Handout::from_file_or_link(runs).err(),
-        course::class::Submission::all_in_file("runs.txt", runs).remove(0).opened.err(),
+        course::files::Submission::all_in_file("runs.txt", runs).remove(0).opened.err(),
     ];
     for error in errors {
         assert!(error.as_ref().is_some_and(|error| error.en.contains("“Share”")), "{error:?}");

@@ -1,7 +1,7 @@
 //! Saves the runs in browser storage and restores them, and handles the warnings when that fails.
 //! The *journal* is the stored text of all runs.
 
-use course::drill::is_drill;
+use course::is_drill;
 
 use crate::model::Model;
 use crate::model::choices::drawer::DrawerTab;

@@ -3,8 +3,9 @@
 
 use std::collections::VecDeque;
 
-use course::OutlineEntry;
-use course::class::{self, ANSWER_BUDGET, AcceptedLessons, ClassGrid, ResultsTable, Submission};
+use course::class::{AcceptedLessons, ClassGrid, ResultsTable};
+use course::files::Submission;
+use course::{ANSWER_BUDGET, OutlineEntry, files};
 
 use crate::model::choices::file::FileText;
 use crate::model::runs::storage::StorageArea;
@@ -136,7 +137,7 @@ impl CollectedAnswers {
         };
 
         let answers = match source {
-            AnswerSource::Chat => class::find_submissions(&self.pasted),
+            AnswerSource::Chat => files::find_submissions(&self.pasted),
             AnswerSource::File(index) => match &self.files[index] {
                 (name, Ok(text)) => Submission::all_in_file(name, text),
                 // A file that could not be read gets a row with its name and its error.

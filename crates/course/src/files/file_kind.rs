@@ -3,8 +3,8 @@
 
 use scenario::{OpenedRun, SavedRun, Text};
 
-use crate::class::find_submissions;
-use crate::{Course, progress, with_line_feeds};
+use super::{find_submissions, progress};
+use crate::{Course, with_line_feeds};
 
 /// The first line of the file from "Download all runs", with the version of its format.
 pub const ALL_RUNS_HEADER: &str = "== regionscope runs 2";

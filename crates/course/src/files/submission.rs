@@ -3,8 +3,8 @@
 use scenario::{HandIn, OpenedRun, RunRecord, SavedRun, Text};
 use text::text;
 
+use super::course::parse_error_text;
 use super::find_links_in_file;
-use crate::course::parse_error_text;
 use crate::{Course, open_link_or_explain};
 
 /// One answer, before it is judged.
@@ -71,6 +71,6 @@ fn is_bare_exercise(OpenedRun { saved, hand_in, .. }: &OpenedRun) -> bool {
         && played == SavedRun::at_start(saved.scenario.clone()).record
 }
 
-pub(super) fn handout_remark() -> Text {
+pub(crate) fn handout_remark() -> Text {
     Text::from_fn(|lang| text!(lang, "class-handout-remark"))
 }
