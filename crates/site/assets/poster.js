@@ -47,7 +47,7 @@
   const rememberStill = (still) => history.replaceState({ ...history.state, still }, "");
 
   /**
-   * Shows the tour's next still. crates/site/src/poster.rs writes the stills, and names their parts.
+   * Shows the tour's next still. crates/site/src/pages/live/poster.rs writes the stills, and names their parts.
    * @returns {boolean} Whether the page has one, and it is downloaded.
    */
   const showNextStill = () => {

@@ -1,9 +1,15 @@
 //! Generates the static site in memory, from the stories and a [`Bundle`] of compiled files.
+//! From the bottom up:
+//!
+//! 1. `assets` has the scripts, styles and modules, and [`results`] the tables about the stories.
+//! 2. `layout` has what all pages share.
+//! 3. [`pages`] has a module for each kind of page.
+//! 4. `generator` lists the pages with their addresses, and builds them.
 //!
 //! A story page shows the story of a scenario, with a picture of each step. The live pages (the
 //! playground, the lab, the course and the embedded cluster) run the simulation in the browser; all
-//! other pages are static. Start at [`build`], then read `pages`. [`OnDemand`] makes the same files
-//! one at a time for a server, and [`single_file()`] packs one story into one HTML file.
+//! other pages are static. Start at [`build`], then read `generator`. [`OnDemand`] makes the same
+//! files one at a time for a server, and [`single_file()`] packs one story into one HTML file.
 //! [`markdown_files`] writes a story as a page for other sites.
 //!
 //! Pages, pictures and `embed.js` have fixed addresses. Everything that a page loads is in
@@ -13,27 +19,10 @@
 #![allow(clippy::wildcard_enum_match_arm, reason = "presentation picks a few variants of many")]
 
 mod assets;
-mod bundle;
-pub mod dial_marks;
-mod embedding;
-pub mod evidence;
-mod glossary;
-mod incidents_page;
+mod generator;
 mod layout;
-mod live_pages;
-mod manifest;
-pub mod manual;
-mod markdown_page;
-mod on_demand;
-pub mod outline;
-mod pages;
-mod plan_page;
-mod player_script;
-mod poster;
-mod questions;
-pub mod sides;
-mod single_file;
-mod story_page;
+pub mod pages;
+pub mod results;
 
 use std::collections::BTreeMap;
 use std::thread;
@@ -41,19 +30,23 @@ use std::thread;
 use anyhow::Result;
 use explore::dial::DialMarks;
 use figure::Story;
+use generator::manifest;
+use pages::manual;
+use results::dial_marks;
 use scenario::{Scenario, library};
 
 use crate::assets::Assets;
-use crate::pages::Pages;
-use crate::story_page::StoryResults;
+use generator::page_list::Pages;
+use pages::story::StoryResults;
 
+pub use assets::bundle::Bundle;
 pub use assets::digest;
-pub use bundle::Bundle;
-pub use manifest::FILE as MANIFEST;
-pub use markdown_page::markdown_files;
-pub use on_demand::OnDemand;
-pub use pages::{live_page, render_html};
-pub use single_file::{is_single_file, single_file, single_file_with_marks};
+pub use generator::manifest::FILE as MANIFEST;
+pub use generator::on_demand::OnDemand;
+pub use generator::single_file::{is_single_file, single_file, single_file_with_marks};
+pub use layout::document::render_html;
+pub use layout::paths::live_page;
+pub use pages::markdown::markdown_files;
 
 /// File contents by relative path, with `/` between folders.
 pub type Files = BTreeMap<String, Vec<u8>>;

@@ -11,19 +11,23 @@ use std::{env, fs, path::Path};
 use anyhow::{Context, Result, bail};
 use figure::Story;
 use scenario::Scenario;
-use site::{Bundle, outline::outline};
+use site::Bundle;
+use site::pages::outline::outline;
 use text::Lang;
 
 fn main() -> Result<()> {
     match env::args().skip(1).collect::<Vec<_>>().as_slice() {
         [flag] if flag == "--sides" => {
             let here = Path::new(env!("CARGO_MANIFEST_DIR"));
-            fs::write(here.join("../explore/first-act.txt"), site::sides::first_act().to_string())?;
-            fs::write(here.join("sides.txt"), site::sides::generate_table())?;
+            fs::write(
+                here.join("../explore/first-act.txt"),
+                site::results::sides::first_act().to_string(),
+            )?;
+            fs::write(here.join("sides.txt"), site::results::sides::generate_table())?;
         }
         [flag] if flag == "--dials" => {
             let table = Path::new(env!("CARGO_MANIFEST_DIR")).join("dials.txt");
-            fs::write(table, site::dial_marks::generate_table())?;
+            fs::write(table, site::results::dial_marks::generate_table())?;
         }
         [file] => {
             let story = Story::from_scenario(&Scenario::parse(file, &fs::read_to_string(file)?)?);

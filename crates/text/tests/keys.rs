@@ -158,8 +158,8 @@ const NOT_OURS: [&str; 53] = [
     // The titles of Grafana's panels.
     "view/src/monitoring/mod.rs",
     // Errors of the build and the command line, which are in English.
-    "site/src/assets.rs",
-    "site/src/manifest.rs",
+    "site/src/assets/mod.rs",
+    "site/src/generator/manifest.rs",
     // The excuses of commands, which only tests read.
     "scenario/src/incidents.rs",
     // Files for other programs.

@@ -6,7 +6,7 @@ use figure::drawing::{Color, Drawing};
 use figure::story::dial::{DialBox, DialRuns};
 use scenario::story::Dial;
 use scenario::{ClusterConfig, Run, SavedRun, Scenario, holds, library};
-use site::dial_marks::{self, OUTDATED, pictured_runs};
+use site::results::dial_marks::{self, OUTDATED, pictured_runs};
 use tests::drawing::{faults, shortened_texts};
 use view::Lang;
 use view::picture::{Picture, RegionHealth, ReplicaState, Row};

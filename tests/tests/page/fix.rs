@@ -3,7 +3,7 @@
 mod slow {
     use explore::{Fix, Rerun};
     use scenario::{SavedRun, library};
-    use site::sides;
+    use site::results::sides;
     use view::Lang;
 
     #[test]
@@ -69,7 +69,7 @@ mod slow {
 #[test]
 fn a_behavior_that_took_two_pull_requests_names_both() {
     let story = scenario::library::load("pd-10350").expect("it is in the library");
-    let fix = site::sides::recorded_fix(&story).expect("each incident has one");
+    let fix = site::results::sides::recorded_fix(&story).expect("each incident has one");
     assert_eq!(fix.changes(view::Lang::En)[0].pull_requests, ["pd#9919", "pd#10349"]);
     assert_eq!(fix.patched_role(view::Lang::En), "with only pd#9919, pd#10349");
 }
@@ -77,7 +77,7 @@ fn a_behavior_that_took_two_pull_requests_names_both() {
 #[test]
 fn a_changed_copy_of_an_incident_has_no_recorded_fix() {
     let mut story = scenario::library::load("tikv-18197").expect("it is in the library");
-    assert!(site::sides::recorded_fix(&story).is_some());
+    assert!(site::results::sides::recorded_fix(&story).is_some());
     story.steps.pop();
-    assert_eq!(site::sides::recorded_fix(&story), None);
+    assert_eq!(site::results::sides::recorded_fix(&story), None);
 }

@@ -2,7 +2,7 @@
 
 use figure::Story;
 use scenario::{library, revision};
-use site::evidence::Evidence;
+use site::results::evidence::Evidence;
 use view::Lang;
 
 use super::site::bundle;

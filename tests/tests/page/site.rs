@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 use figure::Story;
 use scenario::library;
 use sim::Release;
-use site::sides;
+use site::results::sides;
 use site::{Bundle, Files};
 use tests::project;
 
@@ -92,7 +92,7 @@ fn sides_on<const N: usize>(page: &str, releases: [&str; N]) -> [Option<u64>; N]
 }
 
 mod slow {
-    use site::sides::OUTDATED;
+    use site::results::sides::OUTDATED;
 
     use super::*;
 

@@ -11,7 +11,7 @@ use sim::{EventKind, Release, invariants};
 use sim_checks::sweep::RandomPlan;
 use sim_checks::sweep::convergence::SweepRun;
 use sim_checks::sweep::summary::{Summary, TABLED, table};
-use site::evidence::{ClaimSubject, EvidenceClaim, TrialResult, claims};
+use site::results::evidence::{ClaimSubject, EvidenceClaim, TrialResult, claims};
 use tests::{golden, project};
 use view::Lang;
 
@@ -250,7 +250,7 @@ fn incident_table(text: &str) -> String {
         "\n| Incident | Deciding behavior | Upstream change | Note |\n|---|---|---|---|\n",
     );
     for story in library::incident_ids().filter_map(library::load) {
-        let fix = site::sides::recorded_fix(&story).expect(site::sides::OUTDATED);
+        let fix = site::results::sides::recorded_fix(&story).expect(site::results::sides::OUTDATED);
         let deciding: Vec<String> =
             fix.behaviors.iter().map(|behavior| format!("`{}`", behavior.field())).collect();
         let pull_requests: Vec<_> =

@@ -5,7 +5,7 @@ use std::fs;
 use std::sync::LazyLock;
 
 use site::Files;
-use site::manual::{self, TERMS_MARK, headings, links, resolve_link, translation_path};
+use site::pages::manual::{self, TERMS_MARK, headings, links, resolve_link, translation_path};
 use tests::project;
 use view::Lang;
 use view::words::glossary;

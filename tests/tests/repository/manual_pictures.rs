@@ -12,7 +12,7 @@ const SIZE: Size = Size { width: 840, height: 400, font: 14 };
 
 #[test]
 fn the_manual_shows_the_scenes_as_they_are_drawn() {
-    for (name, id, index) in site::manual::SCENES {
+    for (name, id, index) in site::pages::manual::SCENES {
         let story = Story::from_scenario(&library::load(id).expect("it is in the library"));
         let step = &story.steps[index];
         for (lang, folder) in [(Lang::En, "docs"), (Lang::Zh, "docs/zh")] {

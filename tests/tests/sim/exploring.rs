@@ -12,7 +12,7 @@ use scenario::story::StatedHealth;
 use scenario::{Run, SavedRun, Scenario, library};
 use sim::Release;
 use sim::release::ReleaseBehavior;
-use site::sides;
+use site::results::sides;
 use tests::golden;
 use view::Lang;
 

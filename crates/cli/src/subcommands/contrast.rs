@@ -18,7 +18,7 @@ use clap::Args;
 use scenario::{ClusterConfig, Run, SavedRun};
 use serde::Serialize;
 use sim::{Millis, Release};
-use site::evidence::Evidence;
+use site::results::evidence::Evidence;
 use view::Lang;
 use view::export::summary::ClusterSummary;
 

@@ -10,7 +10,7 @@ use explore::dial::{DialFailure, DialMarks, seeds};
 use figure::FrameHeights;
 use scenario::Scenario;
 use scenario::withdrawn::Withdrawals;
-use site::dial_marks;
+use site::results::dial_marks;
 
 use crate::folder::{self, FolderKind};
 use crate::overwrite::{self, FileOrigin};

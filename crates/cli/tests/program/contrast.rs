@@ -105,7 +105,7 @@ mod slow {
             let (answer, _) = report.split_once("\n\n").expect("it has paragraphs");
             assert!(!answer.contains("both"), "{id} ends alike in its releases:\n{report}");
             let story = library::load(id).expect("it is in the library");
-            let fix = site::sides::recorded_fix(&story).expect("each incident has one");
+            let fix = site::results::sides::recorded_fix(&story).expect("each incident has one");
             for change in fix.changes(Lang::En) {
                 let sources =
                     if fix.is_proposed() { vec!["proposal"] } else { change.pull_requests };

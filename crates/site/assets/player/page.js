@@ -1,4 +1,4 @@
-// The elements of a story's page, which `site/src/story_page` renders, and small tools for them.
+// The elements of a story's page, which `site/src/pages/story` renders, and small tools for them.
 import { stepIndex } from "./state.js";
 /** @import { Outline, State } from "./state.js" */
 

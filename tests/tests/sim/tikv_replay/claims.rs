@@ -5,7 +5,7 @@ use anyhow::{Context, Result, bail, ensure};
 use commands::Request;
 use scenario::story::Dial;
 use scenario::{Scenario, Step, library};
-use site::evidence::{
+use site::results::evidence::{
     ClaimSubject, Evidence, EvidenceClaim, ObservedLine, PrintedText, TrialResult, claims,
 };
 use tests::project;
@@ -206,7 +206,8 @@ fn a_real_run_contradicts_a_dial_if_no_simulated_run_ends_like_it() {
 
         // Each of these recordings checks the dial's goals at its end.
         let ended_well = !read_file(recording, "observed.txt")?.contains(": FAILS");
-        let marks = site::dial_marks::recorded(&story.id, dial).context("it has no marks")?;
+        let marks =
+            site::results::dial_marks::recorded(&story.id, dial).context("it has no marks")?;
         let agrees = marks.by_value[index][0].contains(&ended_well);
         ensure!(agrees == (claim.result == TrialResult::Agreed), "the marks say otherwise");
         Ok(())

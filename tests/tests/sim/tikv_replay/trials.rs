@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use anyhow::{Context, Result, ensure};
-use site::evidence::claims;
+use site::results::evidence::claims;
 use tests::project;
 
 use super::recording::{TIUP, read_transcript};

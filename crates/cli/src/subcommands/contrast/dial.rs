@@ -7,7 +7,7 @@ use explore::dial::{DialFailure, DialMarks, RUNS_PER_VALUE, RunMarks, seeds};
 use scenario::story::Dial;
 use scenario::{SavedRun, library};
 use serde::Serialize;
-use site::evidence::Evidence;
+use site::results::evidence::Evidence;
 use textwrap::core::display_width;
 use view::Lang;
 

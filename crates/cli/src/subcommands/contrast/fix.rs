@@ -30,7 +30,7 @@ impl DecidingFix {
     /// fix, and has come to a decision that the fix changes. Of any other run, only a search could
     /// tell which behavior decides it.
     pub(super) fn from_run(run: &Run) -> Option<DecidingFix> {
-        let fix = site::sides::recorded_fix(run.scenario())?;
+        let fix = site::results::sides::recorded_fix(run.scenario())?;
         let configs = &run.record().clusters;
         let faulty = ClusterConfig::from_release(fix.faulty);
         let faulty_index = configs.iter().position(|config| *config == faulty)?;

@@ -1,0 +1,8 @@
+//! Puts the pages together into a site. Start at `page_list`, which gives each page its address. A
+//! new kind of page is added there. `on_demand` makes the same files one at a time, and
+//! `single_file` packs one story into one file. `manifest` lists a finished site for offline use.
+
+pub(crate) mod manifest;
+pub(crate) mod on_demand;
+pub(crate) mod page_list;
+pub(crate) mod single_file;

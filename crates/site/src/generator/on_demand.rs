@@ -1,0 +1,112 @@
+//! The site for a server: each file is generated on its first request, and then cached.
+
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex, MutexGuard, OnceLock};
+
+use anyhow::Result;
+use figure::Story;
+use scenario::{Scenario, library};
+
+use super::manifest;
+use super::page_list::Pages;
+use crate::assets::Assets;
+use crate::layout::paths;
+use crate::pages::manual;
+use crate::pages::story::StoryResults;
+use crate::results::dial_marks;
+use crate::{Bundle, Files};
+
+/// Files by their paths, with contents that all requests share.
+type SharedFiles = BTreeMap<String, Arc<[u8]>>;
+
+/// A file that one request generates while the others wait. `None` if the site does not have it.
+type FileSlot = Arc<OnceLock<Option<Arc<[u8]>>>>;
+
+/// Serves the same files as [`build`](crate::build) with all incidents and no public address.
+pub struct OnDemand {
+    bundle: Bundle,
+    assets: Assets,
+    incidents: Vec<Scenario>,
+    /// The single files that are generated, or being generated.
+    cache: Mutex<BTreeMap<String, FileSlot>>,
+    /// The pages of the manual share their figures, so they are made together.
+    manual: OnceLock<SharedFiles>,
+    /// The complete site. The manifest and the service worker need the hashes of all pages.
+    whole_site: OnceLock<SharedFiles>,
+}
+
+impl OnDemand {
+    /// Prepares the assets and checks the bundle, but generates no page yet.
+    ///
+    /// # Errors
+    /// If the bundle is incomplete.
+    pub fn new(bundle: Bundle) -> Result<OnDemand> {
+        let assets = Assets::from_bundle(&bundle)?;
+        manual::check(&bundle)?;
+        let incidents = library::incident_ids().filter_map(library::load).collect();
+        Ok(OnDemand {
+            bundle,
+            assets,
+            incidents,
+            cache: Mutex::default(),
+            manual: OnceLock::new(),
+            whole_site: OnceLock::new(),
+        })
+    }
+
+    /// The content of a path, if the site has it. Several threads may call this at once.
+    pub fn file(&self, path: &str) -> Option<Arc<[u8]>> {
+        // These two files require building the whole site, which then serves all requests.
+        let needs_whole_site = [manifest::FILE, manifest::WORKER].contains(&path);
+        if needs_whole_site || self.whole_site.get().is_some() {
+            let build = || {
+                crate::build(&self.bundle, &crate::stories(), None).expect("the bundle was checked")
+            };
+            return self.whole_site.get_or_init(|| share(build())).get(path).cloned();
+        }
+
+        if path.contains(paths::MANUAL_FOLDER) {
+            let pages =
+                || manual::pages(&self.bundle, &self.assets, None).expect("the bundle was checked");
+            return self.manual.get_or_init(|| share(pages())).get(path).cloned();
+        }
+
+        let slot = Arc::clone(self.cache().entry(path.to_owned()).or_default());
+        let generate = || self.generate_page(path).or_else(|| self.asset(path)).map(Arc::from);
+        let content = slot.get_or_init(generate).clone();
+        // Requests for missing files must not fill the cache.
+        if content.is_none() {
+            self.cache().remove(path);
+        }
+        content
+    }
+
+    /// Generates the page or picture at `path`. Plays only the incidents whose ID is in the path.
+    fn generate_page(&self, path: &str) -> Option<Vec<u8>> {
+        let scenarios: Vec<_> = self.incidents.iter().collect();
+        let mut pages = Pages::new(Some(path), &scenarios, &self.assets, None);
+        pages.add_general(None);
+        for incident in &self.incidents {
+            if pages.may_want(&incident.id) {
+                let story = Story::from_scenario(incident);
+                let marks = dial_marks::marks_for(incident).expect("its marks are recorded");
+                pages.add_dial_pictures(incident, marks.as_ref());
+                pages.add_story(&story, &StoryResults::new(&story, marks), false);
+            }
+        }
+        pages.files.remove(path)
+    }
+
+    fn asset(&self, path: &str) -> Option<Vec<u8>> {
+        let asset = self.assets.by_name.values().find(|asset| asset.path == path)?;
+        Some(asset.content.clone())
+    }
+
+    fn cache(&self) -> MutexGuard<'_, BTreeMap<String, FileSlot>> {
+        self.cache.lock().expect("nothing panics with the lock")
+    }
+}
+
+fn share(files: Files) -> SharedFiles {
+    files.into_iter().map(|(path, content)| (path, content.into())).collect()
+}

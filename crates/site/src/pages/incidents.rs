@@ -1,0 +1,162 @@
+//! The page that lists the incidents, grouped by subject below the one to start with.
+
+use figure::page_parts::header::SiteSection;
+use figure::{PlayedStep, Story};
+use page_template::PLAYGROUND_STORY;
+use scenario::Scenario;
+use scenario::incidents::{Incident, IncidentGroup};
+use text::text;
+use yew::{Html, html};
+
+use crate::layout;
+use crate::layout::context::PageContext;
+use crate::layout::document::html_document;
+use crate::layout::paths::{INCIDENTS, story_path};
+use crate::results::evidence::Evidence;
+use crate::results::sides;
+
+/// The groups in the order of the page, each with the text key of its heading. Stories that are no
+/// incidents of the library come last.
+const GROUPS: [(Option<IncidentGroup>, &str); 5] = [
+    (Some(IncidentGroup::Tiflash), "incidents-tiflash"),
+    (Some(IncidentGroup::Recovery), "incidents-recovery"),
+    (Some(IncidentGroup::Lookups), "incidents-lookups"),
+    (Some(IncidentGroup::Records), "incidents-records"),
+    (None, "incidents-other"),
+];
+
+/// The step that a story's title describes, for its thumbnail: usually an incident's
+/// last step, or the step of the first cause in an act of the tour.
+pub(crate) fn thumbnail_step(story: &Story) -> Option<&PlayedStep> {
+    match Incident::find(&story.id).and_then(|incident| incident.thumbnail_step) {
+        Some(index) => story.steps.get(index),
+        None if story.scenario.is_tour() => story.steps.get(story.causes.first()?.step),
+        None => story.steps.last(),
+    }
+}
+
+/// The page's `main` element: the featured story, and a heading and rows for each group.
+pub(crate) fn list(stories: &[&Scenario], place: PageContext<'_>) -> Html {
+    let (featured, listed): (Vec<&Scenario>, Vec<&Scenario>) =
+        stories.iter().copied().partition(|story| story.id == PLAYGROUND_STORY);
+    let group_of = |story: &Scenario| Incident::find(&story.id).map(|incident| incident.group);
+    let section = |(group, key): (Option<IncidentGroup>, &'static str)| {
+        let members: Vec<&Scenario> =
+            listed.iter().copied().filter(|story| group_of(story) == group).collect();
+        html! {
+            if !members.is_empty() {
+                <h2>{ place.lang.text(key) }</h2>
+                <ul>{ for members.into_iter().map(|story| row(story, place)) }</ul>
+            }
+        }
+    };
+    html! {
+        <main class="incidents" id="incidents">
+            <h1>{ place.lang.text("header-incidents") }</h1>
+            <p>{ place.lang.text("incidents-description") }</p>
+            { for featured.into_iter().map(|story| featured_card(story, place)) }
+            { for GROUPS.map(section) }
+            if place.has_library {
+                <p class="incidents-legend">{ place.lang.text("real-legend") }</p>
+            }
+        </main>
+    }
+}
+
+/// The story to start with. It is played for its large values.
+fn featured_card(story: &Scenario, place: PageContext<'_>) -> Html {
+    let lang = place.lang;
+    // The card already shows what the story opens on.
+    let first_step = format!("{}?step=1", place.link_to(lang, &story_path(&story.id)));
+    html! {
+        <article class="featured">
+            <div>
+                <p class="start-here">
+                    { lang.text("incidents-start-here") }
+                    if let Some((issue, _)) = figure::issue_link(&story.id) { { " · " }{ issue } }
+                    if let Some(evidence) = Evidence::from_scenario(story) {
+                        { " · " }{ evidence.label(lang) }
+                    }
+                </p>
+                <h2>{ story.title.get(lang) }</h2>
+                <p>{ story.opening.get(lang) }</p>
+            </div>
+            { figure::large_values(&Story::from_scenario(story), lang) }
+            <a class="go" href={first_step}>
+                { lang.text("figure-begin") }
+            </a>
+        </article>
+    }
+}
+
+/// A story's row: its title and opening, its GitHub issue, a release with its bug and the first one
+/// with the fix, and whether the bug was reproduced.
+fn row(story: &Scenario, place: PageContext<'_>) -> Html {
+    let lang = place.lang;
+    let href = place.link_to(lang, &story_path(&story.id));
+    let evidence = Evidence::from_scenario(story);
+    let origin = if evidence.is_some_and(Evidence::is_found_here) {
+        lang.text("real-found-here").to_owned()
+    } else {
+        figure::issue_label(&story.id, lang).unwrap_or_default()
+    };
+    let name = |release| sides::short_release_label(release, lang);
+    let fix = |fixed| match sides::first_version_with_fix(story) {
+        Some(release) => text!(lang, "incidents-fixed-from", release),
+        None => name(fixed),
+    };
+    let mark = |sign: &'static str, key: &'static str| {
+        html! { <span role="img" aria-label={lang.text(key)}>{ sign }</span> }
+    };
+    // Without `expect` lines, nothing says that one release has a bug and the other its fix.
+    let bug_and_fix = if story.expectations.is_empty() { None } else { story.releases.pair() };
+    html! {
+        <li>
+            <h3><a {href}>{ story.title.get(lang) }</a></h3>
+            <p>{ story.opening.get(lang) }</p>
+            <p class="incident-facts">
+                <span>{ origin }</span>
+                if let Some([faulty, fixed]) = bug_and_fix {
+                    <span>{ mark("✕ ", "cluster-with-bug") }{ name(faulty) }</span>
+                    <span>{ mark("✓ ", "cluster-fixed") }{ fix(fixed) }</span>
+                } else {
+                    { for story.releases.into_iter().map(|release| html! {
+                        <span>{ name(release) }</span>
+                    }) }
+                }
+                if let Some(evidence) = evidence { <span>{ evidence.short_label(lang) }</span> }
+            </p>
+        </li>
+    }
+}
+
+pub(crate) fn incidents_document(stories: &[&Scenario], place: PageContext<'_>) -> String {
+    let about = [SiteSection::Incidents.name(place.lang), place.lang.text("incidents-description")];
+    let body = layout::with_header_and_footer(list(stories, place), INCIDENTS, None, place);
+    html_document(place, about, INCIDENTS, None, body)
+}
+
+#[cfg(test)]
+mod tests {
+    use text::Lang;
+
+    use super::*;
+
+    #[test]
+    fn a_thumbnail_shows_what_its_title_names() {
+        for (id, words) in [
+            ("pd-5044", "TiFlash"),
+            ("tikv-12644", "Unsafe recovery timed out"),
+            ("tikv-17875", "Not found"),
+            ("tikv-18197", "Recovery waits"),
+            ("live-store-tombstone", "Tombstone"),
+        ] {
+            let story =
+                Story::from_scenario(&scenario::library::load(id).expect("it is in the library"));
+            let step = thumbnail_step(&story).expect("it has steps");
+            let drawing = figure::story::step_view::thumbnail(step, Lang::En);
+            let texts = drawing.texts().collect::<Vec<_>>().join(" ");
+            assert!(texts.contains(words), "{id}: {texts}");
+        }
+    }
+}

@@ -1,0 +1,375 @@
+//! The poster: a static copy of the app's first screen, which a live page shows until the
+//! simulation has loaded. It shows the tour or the playground at its first moment. The tour's
+//! poster also has a *still* of each later step, so that its button works during the download.
+
+use std::rc::Rc;
+
+use figure::drawing::{self, Drawing, SceneView};
+use figure::page_parts::action_bar::{
+    SuggestedButton, action_bar, release_caption, tour_progress, zoom_switch,
+};
+use figure::page_parts::header::{SiteHeader, SiteSection, other_language};
+use figure::page_parts::screen::Screen;
+use figure::page_parts::{screen, terms};
+use figure::story::staging;
+use figure::{PlayedStep, Story};
+use scenario::{FIRST_ELECTIONS, Run, SavedRun, Scenario, library};
+use text::Lang;
+use view::guide::{
+    ActionBar, AllowedActions, CureCache, Experiment, NarratedCluster, Narration, Suggestion,
+    Verdict,
+};
+use view::picture::{PanelInput, PictureFocus, RaftDetail, Size, compose};
+use view::scene::{Scene, SceneOverrides, ZoomLevel};
+use view::{ClusterView, Projector};
+use yew::{Html, classes, html};
+
+use super::{AppMode, LivePage};
+use crate::layout::context::PageContext;
+
+/// The selectors of the elements whose content a still replaces. Each has to match both in the
+/// poster's screen and in every still.
+const STILL_PARTS: &str = "h1, .screen-sentence p, .picture-box, .screen-tour, #suggestion";
+
+/// The size of the picture that a frame shows for its parameter `open`, until it is started.
+const OPENED_SIZE: Size = Size::new(676, 440);
+
+/// The start of the path of such a picture. The parameter's value and `.svg` follow.
+pub(crate) const OPENED_PICTURES: &str = "pictures/playground-";
+
+/// The sizes of the scene's box on common screens. `poster.css` chooses by these names.
+fn scene_sizes(mode: AppMode) -> [(&'static str, Size); 6] {
+    let [phone, tablet, laptop, desktop] = match mode {
+        AppMode::Playground => [(364, 513), (956, 519), (1276, 472), (1345, 570)],
+        AppMode::Lab | AppMode::Course => [(366, 476), (620, 500), (932, 474), (984, 594)],
+        AppMode::Embed => [(296, 480), (676, 520), (940, 400), (1100, 560)],
+    };
+    let tiny = (296, 240);
+    let frame = (616, 262);
+    let sizes = [
+        ("tiny", tiny),
+        ("phone", phone),
+        ("frame", frame),
+        ("tablet", tablet),
+        ("laptop", laptop),
+        ("desktop", desktop),
+    ];
+    sizes.map(|(name, (width, height))| (name, Size::new(width, height)))
+}
+
+/// A scene in each of its sizes, of which `poster.css` shows one.
+fn scene_in_all_sizes(mode: AppMode, draw: impl Fn(Size) -> Drawing) -> Html {
+    let in_size = |(name, size): (&'static str, Size)| {
+        html! {
+            <div class="poster-size" data-size={name}>
+                <SceneView drawing={Rc::new(draw(size))} interactive=true />
+            </div>
+        }
+    };
+    scene_sizes(mode).into_iter().map(in_size).collect()
+}
+
+/// The first moment of the run that the app opens if the URL names none.
+pub(crate) struct Poster {
+    run: Run,
+    view: ClusterView,
+    /// The end of each step of the tour, from its warm-up on. Empty for any other run.
+    tour_steps: Vec<PlayedStep>,
+    /// The run encoded as a link. `None` for the library's runs, which the app finds by itself.
+    pub(crate) link: Option<String>,
+}
+
+/// The texts around a poster's scene.
+struct PosterTexts<'a> {
+    headline: &'a str,
+    sentence: String,
+    /// The label of the suggested next action, if there is one.
+    suggestion: Option<String>,
+}
+
+impl Poster {
+    /// Simulates a scenario of the library up to its first moment.
+    pub(crate) fn simulate(id: &str) -> Poster {
+        let scenario = library::load(id).expect("it is in the library");
+        let tour_steps =
+            if scenario.is_tour() { Story::from_scenario(&scenario).steps } else { Vec::new() };
+        let SavedRun { scenario, record, .. } = SavedRun::at_start(scenario);
+        let run = Run::replay(scenario, &record).expect("the library's scenarios run");
+        let view = Projector::default().project(&run.clusters()[0].cluster);
+        Poster { run, view, tour_steps, link: None }
+    }
+
+    /// Simulates the steps of an author's scenario that come before the first `look`.
+    pub(crate) fn before_first_look(scenario: &Scenario) -> Poster {
+        let run = Run::from_releases(scenario.clone(), &scenario.releases, None);
+        let mut run = run.expect("a scenario that was read can be run");
+        while run.next_step().is_some_and(|step| scenario.steps[step].scenes.is_empty()) {
+            run.start_next_step();
+            run.finish_script();
+        }
+        // Let the Regions elect leaders, even if those steps take no time.
+        run.advance(run.now().max(FIRST_ELECTIONS));
+
+        let view = Projector::default().project(&run.clusters()[0].cluster);
+        let saved =
+            SavedRun { scenario: scenario.clone(), record: run.record().clone(), viewed_at: None };
+        Poster { run, view, tour_steps: Vec::new(), link: Some(saved.to_link()) }
+    }
+
+    /// The whole cluster as a file, for a link in Markdown.
+    pub(crate) fn svg_file(&self, lang: Lang) -> String {
+        drawing::export(&self.view, self.run.scenario().title.get(lang), lang)
+    }
+
+    /// The values that the parameter `open` can have in this cluster, and the view of each.
+    pub(crate) fn openable_views(&self) -> Vec<(String, ZoomLevel)> {
+        let mut views = vec![("ranges".to_owned(), ZoomLevel::KEY_RANGES)];
+        for row in self.view.matrix.rows.iter() {
+            views.push((row.region.to_string(), ZoomLevel::Region(row.region)));
+        }
+        views
+    }
+
+    /// One of those views as a file.
+    pub(crate) fn opened_svg_file(&self, zoom: ZoomLevel, lang: Lang) -> String {
+        let mut overrides = SceneOverrides::default();
+        overrides.zoom = Some(zoom);
+        let mut scene = overrides.apply_to(self.first_scene());
+        scene.resolve_ranges_table(&[&self.view]);
+        // In an image, a switch could not be operated.
+        scene.has_switches = false;
+        drawing::svg_file("", "", &self.draw(&scene, OPENED_SIZE, lang))
+    }
+
+    fn draw(&self, scene: &Scene, size: Size, lang: Lang) -> Drawing {
+        let view = &self.view;
+        let detail = RaftDetail::from_cluster(&self.run.clusters()[0].cluster, view, scene);
+        let side = PanelInput { cluster: 0, view, detail: &detail, heading: None };
+        let picture = compose(&[side], scene, &PictureFocus::default(), size);
+        Drawing::with_still_messages(&picture, lang)
+    }
+
+    /// The image on a frame's cover, for `live-page.js` to fill. Only the playground's cluster has
+    /// pictures of its other views.
+    fn cover_image(&self, place: PageContext<'_>) -> Html {
+        let mut views = Vec::new();
+        if self.link.is_none() {
+            views.extend(self.openable_views().into_iter().map(|(value, _)| value));
+        }
+        html! {
+            <img alt="" hidden=true data-views={views.join(",")}
+                data-pictures={place.link_to(place.lang, OPENED_PICTURES)} />
+        }
+    }
+
+    /// The content of `#app` on a live page: the header, the first screen, and the loading status.
+    pub(crate) fn html(&self, page: &LivePage<'_>) -> Html {
+        let LivePage { mode, name, place, .. } = *page;
+        let PageContext { lang, root, .. } = place;
+        let other_lang = other_language(lang);
+        let (current, translation) = match mode {
+            AppMode::Lab => {
+                (SiteSection::Lab, format!("{root}{}", SiteSection::Lab.path(other_lang)))
+            }
+            AppMode::Course => (SiteSection::Course, place.link_to(other_lang, name)),
+            AppMode::Playground | AppMode::Embed => {
+                let page = place.link_to(other_lang, name);
+                (SiteSection::Playground, format!("{page}?lang={}", &other_lang.tag()[..2]))
+            }
+        };
+        let is_lab = mode == AppMode::Lab;
+        let is_embed = mode == AppMode::Embed;
+        html! {
+            <div lang={lang.tag()} class={classes!("app", "poster",
+                is_lab.then_some("with-panel"), is_embed.then_some("embedded"))}>
+                if !is_embed {
+                    <SiteHeader {lang} {root} {current} {translation}>
+                        // Invisible placeholders that reserve space for the app's controls.
+                        <span class="header-tool full-screen"></span>
+                        <span class="header-tool"></span>
+                    </SiteHeader>
+                }
+                if mode != AppMode::Course { { self.screen(page) } }
+                <main class="poster-cover">
+                    if is_embed { { self.cover_image(place) } }
+                    { loading_status(mode, place) }
+                    if !is_embed {
+                        <progress aria-label={lang.text("poster-starting")}></progress>
+                    }
+                </main>
+                if is_lab {
+                    <aside class="instruments"></aside>
+                }
+                { for (1..self.tour_steps.len()).map(|index| self.still(index, mode, lang)) }
+            </div>
+        }
+    }
+
+    /// The parts of the screen that the tour's step at `index` changes, for `poster.js` to put in
+    /// place. Being part of the page, they arrive before the simulation is even requested.
+    /// `data-end` tells the script that the still has been downloaded in full.
+    fn still(&self, index: usize, mode: AppMode, lang: Lang) -> Html {
+        let step = &self.tour_steps[index];
+        let scenario = self.run.scenario();
+        let suggested = instruction_after(scenario, index, lang)
+            .map(|label| SuggestedButton { label, is_waiting: false });
+        let screen = screen::screen(Screen {
+            headline: html! { <h1>{ terms::headline(step.title.get(lang)) }</h1> },
+            sentence: html! { <p>{ terms::with_tooltips(&step.sentence(lang), lang) }</p> },
+            scene: scene_in_all_sizes(mode, |size| step.drawing(size, lang)),
+            tour: tour_progress(index, scenario.steps.len(), lang),
+            actions: action_bar(suggested.as_ref(), None, lang, None),
+            ..Screen::default()
+        });
+        html! {
+            <template data-still={index.to_string()} data-parts={STILL_PARTS}>
+                { screen }
+                <i data-end=""></i>
+            </template>
+        }
+    }
+
+    /// The app's first screen without event handlers: the texts, the scene in every size, and the
+    /// controls.
+    fn screen(&self, page: &LivePage<'_>) -> Html {
+        let LivePage { mode, place, .. } = *page;
+        let lang = place.lang;
+        let view = &self.view;
+        let scenario = self.run.scenario();
+        let scene = self.first_scene();
+
+        let PosterTexts { headline, sentence, suggestion } = self.texts(&scene, lang);
+        let sentence = if scenario.is_tour() {
+            terms::with_tooltips(&sentence, lang)
+        } else {
+            terms::with_code(&sentence)
+        };
+        let suggested = suggestion.map(|label| SuggestedButton { label, is_waiting: false });
+        let release_chip = |release: sim::Release| {
+            html! { <span class="release-choice"><span>{ release.name() }</span></span> }
+        };
+        let caption = release_caption(scenario.releases.len(), lang);
+        let releases = [caption].into_iter().chain(scenario.releases.into_iter().map(release_chip));
+        let buttons = ActionBar::new(&[view], AllowedActions::ALL).buttons;
+        // The tour begins with only its suggested action: no other buttons, and no releases.
+        let is_folded = scenario.is_tour() && mode == AppMode::Playground;
+        let shown_buttons = if is_folded { None } else { Some(&buttons[..]) };
+
+        screen::screen(Screen {
+            // A still replaces both texts, while the focus stays on the filled button.
+            headline: html! { <h1 aria-live="polite">{ headline }</h1> },
+            sentence: html! { <p aria-live="polite">{ sentence }</p> },
+            view: html! {
+                <>
+                    <span class="layers"><span>{ lang.text("view-layers") }</span></span>
+                    { zoom_switch(scene.zoom, lang, None) }
+                </>
+            },
+            scene: scene_in_all_sizes(mode, |size| self.draw(&scene, size, lang)),
+            tour: html! {
+                if scenario.is_tour() { { tour_progress(0, scenario.steps.len(), lang) } }
+            },
+            actions: action_bar(suggested.as_ref(), shown_buttons, lang, None),
+            links: lab_link(page),
+            time: loading_status(mode, place),
+            releases: if is_folded { Html::default() } else { releases.collect() },
+            ..Screen::default()
+        })
+    }
+
+    /// The scene of the scenario's warm-up, which is its first step, or else the default scene.
+    fn first_scene(&self) -> Scene {
+        let scenario = self.run.scenario();
+        if scenario.warm_up_end().is_none() {
+            return Scene::default();
+        }
+        staging::scene_for_step(scenario, &scenario.steps[0]).unwrap_or_default()
+    }
+
+    /// The tour's texts come from its scenario file. Other runs get the texts that the app
+    /// generates from the cluster's state.
+    fn texts(&self, scene: &Scene, lang: Lang) -> PosterTexts<'_> {
+        let scenario = self.run.scenario();
+        if scenario.is_tour() {
+            let first_step = &scenario.steps[0];
+            return PosterTexts {
+                headline: first_step.title.get(lang),
+                sentence: staging::step_sentence(first_step.scenes.iter(), lang),
+                suggestion: instruction_after(scenario, 0, lang),
+            };
+        }
+
+        let view = &self.view;
+        let cluster = &self.run.clusters()[0].cluster;
+        let narrated = NarratedCluster {
+            view,
+            verdict: &Verdict::from_view(view),
+            events: cluster.events(),
+            release: "",
+            open_region: scene.region(),
+            action: None,
+            view_before_action: None,
+            shown_tables: &[],
+            ranges_table: None,
+            symptom: None,
+            allows_advice: scenario.exercise.is_none(),
+            has_met_goals: false,
+        };
+        let sentence = Narration::new(&[narrated], lang).sentence;
+        if scenario.warm_up_end().is_none() {
+            // Only the app knows whether the next action is a step of the scenario.
+            return PosterTexts { headline: scenario.title.get(lang), sentence, suggestion: None };
+        }
+
+        let cures = [CureCache::from_cluster(cluster, view)];
+        let allowed = AllowedActions::ALL;
+        let experiments = || Experiment::all(view, scene.region(), &[], allowed, lang);
+        let suggestion = Suggestion::new(&[view], &[cluster], &cures, allowed, false, &[], lang)
+            .or_experiment(&[view], experiments);
+        let suggestion = match suggestion {
+            Suggestion::Do(action) => Some(action.label),
+            Suggestion::Watch | Suggestion::StartOver => None,
+        };
+        PosterTexts { headline: lang.text("guide-intro"), sentence, suggestion }
+    }
+}
+
+/// The label of the tour's filled button at the end of the step at `index`.
+fn instruction_after(scenario: &Scenario, index: usize, lang: Lang) -> Option<String> {
+    Some(scenario.steps.get(index + 1)?.instruction.as_ref()?.get(lang).to_owned())
+}
+
+/// The one link of the playground that works before the simulation has loaded.
+fn lab_link(page: &LivePage<'_>) -> Html {
+    html! {
+        if page.mode == AppMode::Playground {
+            <a class="screen-link" href={page.place.lab_link("")}>
+                { page.place.lang.text("lab-open") }
+            </a>
+        }
+    }
+}
+
+/// The loading status. An embedded page loads on request, so it has a start button and, at first,
+/// no message. Without JavaScript, a link leads to the incidents.
+fn loading_status(mode: AppMode, place: PageContext<'_>) -> Html {
+    let lang = place.lang;
+    let starting = lang.text("poster-starting");
+    html! {
+        <div class="poster-foot">
+            if mode == AppMode::Embed {
+                <button type="button" class="poster-start">{ lang.text("poster-start") }</button>
+            }
+            <p class="poster-status" role="status" data-starting={starting}
+                data-kept={lang.text("poster-kept")}
+                data-replaying={(mode != AppMode::Course).then(|| lang.text("replaying-run"))}>
+                if mode != AppMode::Embed { { starting } }
+            </p>
+            <noscript>
+                <a href={format!("{}{}", place.root, SiteSection::Incidents.path(lang))}>
+                    { lang.text("poster-no-script") }
+                </a>
+            </noscript>
+        </div>
+    }
+}

@@ -1,0 +1,76 @@
+//! The manual at `docs/`, rendered from the repository's Markdown.
+//!
+//! The bundle carries the Markdown, so editing it needs no compilation, and it can be recovered
+//! from a built site. Every page exists in each language: one without a translation shows the
+//! English original. Start at `pages`; `page` lays out one page, and `markdown` converts its
+//! text.
+
+mod contents;
+mod figures;
+mod headings;
+mod markdown;
+mod page;
+mod sources;
+
+use anyhow::Result;
+use figure::page_parts::header::language_folder;
+use text::Lang;
+
+use crate::assets::Assets;
+use crate::layout::context::PageContext;
+use crate::{Bundle, Files};
+use figures::Figures;
+use sources::ManualSources;
+
+pub use figures::SCENES;
+pub use headings::{Heading, headings};
+pub use sources::{FILE, links, resolve_link, translation_path};
+
+/// The manual's first page.
+pub(crate) const INDEX: &str = "docs/index.html";
+
+/// The line in the glossary's Markdown below which the terms are listed for readers of the
+/// repository. The site leaves that part out, and lists the terms itself, each with an anchor.
+pub const TERMS_MARK: &str = "<!-- generated-terms -->";
+
+/// Checks the bundle's manual without rendering it. Fails exactly if [`pages`] would.
+pub(crate) fn check(bundle: &Bundle) -> Result<()> {
+    ManualSources::from_bundle(bundle).map(drop)
+}
+
+/// All pages of the manual, by their paths in the site.
+pub(crate) fn pages(bundle: &Bundle, assets: &Assets, address: Option<&str>) -> Result<Files> {
+    let places = [(Lang::En, "../"), (Lang::Zh, "../../")].map(|(lang, root)| PageContext {
+        lang,
+        assets,
+        root,
+        address,
+        has_site: true,
+        has_library: true,
+        is_embedded: false,
+    });
+    let mut files = Files::new();
+    let Some(sources) = ManualSources::from_bundle(bundle)? else {
+        // The bundle has no manual, but other pages link to these two, so write placeholders.
+        for place in places {
+            for name in [INDEX, crate::layout::glossary::PAGE] {
+                files.insert(
+                    language_folder(place.lang).to_owned() + name,
+                    page::placeholder_page(name, place).into(),
+                );
+            }
+        }
+        return Ok(files);
+    };
+
+    let figures = Figures::simulate();
+    for place in places {
+        let contents = contents::groups(&sources, place.lang);
+        for original in sources.originals() {
+            let html = page::manual_page(original, &sources, &contents, &figures, place);
+            let name = language_folder(place.lang).to_owned() + &sources::page_name(original);
+            files.insert(name, html.into());
+        }
+    }
+    Ok(files)
+}

@@ -1,0 +1,194 @@
+//! The slides that end a story on a stage and in a frame: why it came to this, what the fix changes,
+//! and what to do now. Each is a heading and a plain list, and is left out if it has no content.
+//!
+//! A story without causes and cures ends on its outcome. Only a comparison of releases gets a
+//! generated one. Any other story ends in its author's words, because a verdict on the whole
+//! cluster may miss its point.
+
+use explore::{Comparison, Fix, FixChange};
+use figure::page_parts::terms::with_code;
+use figure::{ReleasePanel, Story, TriedCure};
+use scenario::story::StatedHealth;
+use text::{Lang, text};
+use view::guide::Health;
+use yew::{Html, html};
+
+use super::ending::{cure_result, is_prevention};
+use super::fix::{fix_status, release_name};
+use super::real_cluster;
+use crate::layout::context::PageContext;
+use crate::results::evidence::{ClaimSubject, Evidence};
+use crate::results::sides;
+
+/// All closing slides, of which the player shows one at a time.
+pub(super) fn closing_slides(
+    story: &Story,
+    comparison: &Comparison,
+    place: PageContext<'_>,
+) -> Html {
+    let lang = place.lang;
+    let fix = sides::recorded_fix(&story.scenario);
+    let mut slides = Vec::new();
+    if !story.causes.is_empty() {
+        slides.push(causes_slide(story, lang));
+    }
+    if let Some(fix) = &fix {
+        slides.push(fix_slide(story, fix, lang));
+    }
+    if !story.cures.is_empty() {
+        slides.push(cures_slide(story, lang));
+    } else if story.causes.is_empty() {
+        slides.push(outcome(story, lang));
+    }
+
+    // An author's own comparison has no slide for its fix, so its last one names the release.
+    let mut fixed_in = None;
+    if fix.is_none() && story.is_comparison() {
+        let release = comparison.first_fixed(&story.scenario);
+        fixed_in = release.map(|release| text!(lang, "figure-fixed", release));
+    }
+    let last_slide = slides.pop();
+    html! {
+        <div class="ending" tabindex="0">
+            { for slides.into_iter().map(|slide| html! { <div>{ slide }</div> }) }
+            <div>{ last_slide }{ footnote(story, fixed_in, place) }</div>
+        </div>
+    }
+}
+
+fn causes_slide(story: &Story, lang: Lang) -> Html {
+    let causes = story.causes.iter().map(|cause| with_code(cause.text.get(lang)));
+    html! {
+        <>
+            <h2>{ lang.text("site-causes") }</h2>
+            <ol class="closing-causes">{ for causes.map(|cause| html! { <li>{ cause }</li> }) }</ol>
+        </>
+    }
+}
+
+/// Each deciding behavior as a question, with the answers of both releases.
+fn fix_slide(story: &Story, fix: &Fix, lang: Lang) -> Html {
+    let answer = |is_fixed: bool, words: &'static str| {
+        let (release, role) =
+            if is_fixed { (fix.fixed, "cluster-fixed") } else { (fix.faulty, "cluster-with-bug") };
+        html! {
+            <p class="closing-answer">
+                { mark(is_fixed, lang.text(role)) }
+                <span>{ release_name(release, lang) }</span>{ " " }<span>{ words }</span>
+            </p>
+        }
+    };
+    let change = |change: FixChange| {
+        html! {
+            <li>
+                <p>{ change.question }</p>
+                { answer(false, change.faulty_answer) }
+                { answer(true, change.fixed_answer) }
+            </li>
+        }
+    };
+    html! {
+        <>
+            <h2>{ lang.text("site-fix") }</h2>
+            <ul class="closing-changes">{ for fix.changes(lang).into_iter().map(change) }</ul>
+            <p class="closing-status">{ fix_status(&story.scenario, fix, lang) }</p>
+        </>
+    }
+}
+
+/// Each cure with its result in the simulation, and on a real cluster if it was tried there.
+fn cures_slide(story: &Story, lang: Lang) -> Html {
+    let evidence = Evidence::from_scenario(&story.scenario);
+    let item = |(number, cure): (usize, &TriedCure)| {
+        let mut result = cure_result(cure, lang);
+        if let Some(evidence) = evidence {
+            let claim = evidence.claim(ClaimSubject::Cure(number));
+            result += &format!(" · {}", real_cluster::result_words(claim, lang));
+        }
+        let verdict = lang.text(if cure.is_repaired() { "cure-works" } else { "cure-fails" });
+        html! {
+            <li>
+                { mark(cure.is_repaired(), verdict) }
+                <p>{ with_code(cure.title.get(lang)) }</p>
+                <p>{ result }</p>
+            </li>
+        }
+    };
+    let heading = if is_prevention(story) { "closing-prevention" } else { "closing-cures" };
+    let release = figure::release_label_in(&story.scenario, story.releases[0], lang);
+    html! {
+        <>
+            <h2>
+                <span>{ lang.text(heading) }</span>{ " " }
+                <small>{ text!(lang, "closing-simulated-on", release) }</small>
+            </h2>
+            <ul class="closing-cures">{ for (1..).zip(&story.cures).map(item) }</ul>
+        </>
+    }
+}
+
+/// A check mark or a cross, which a screen reader calls `meaning`.
+fn mark(is_good: bool, meaning: &'static str) -> Html {
+    let (class, sign) = if is_good { ("whole", "✓") } else { ("broken", "✕") };
+    html! { <b {class} role="img" aria-label={meaning}>{ sign }</b> }
+}
+
+/// The foot of the last slide: the issue, whether its bug was reproduced, and the limits of that.
+fn footnote(story: &Story, fixed_in: Option<String>, place: PageContext<'_>) -> Html {
+    let lang = place.lang;
+    let issue = figure::issue_label(&story.id, lang).map(Html::from);
+    let parts = [issue, real_cluster::label(story, place), fixed_in.map(Html::from)];
+    let parts: Vec<Html> = parts.into_iter().flatten().collect();
+    if parts.is_empty() {
+        return Html::default();
+    }
+    html! {
+        <div class="closing-note">
+            <p>
+                { for parts.into_iter().enumerate().map(|(index, part)| html! {
+                    <>if index > 0 { { " · " } }{ part }</>
+                }) }
+            </p>
+            if let Some(evidence) = Evidence::from_scenario(&story.scenario) {
+                <p class="real-limits">{ evidence.limits(lang) }</p>
+            }
+        </div>
+    }
+}
+
+/// The story's title, the state of each cluster after the last step, and that step's sentence.
+fn outcome(story: &Story, lang: Lang) -> Html {
+    let Some(last) = story.steps.last() else { return Html::default() };
+    let result = |panel: &ReleasePanel| {
+        let verdict = &panel.verdict;
+        let (is_whole, mut words) = match panel.stated_outcome() {
+            Some((health, text)) => (health == StatedHealth::Whole, text.get(lang).to_owned()),
+            None if !story.is_comparison() => return Html::default(),
+            None => (verdict.health == Health::Healthy, verdict.text(lang)),
+        };
+        let losses = verdict.losses_text(lang);
+        if let Some(losses) = &losses {
+            words += &format!(" · {losses}");
+        }
+        let releases: Vec<String> = panel
+            .releases
+            .iter()
+            .map(|release| figure::release_label_in(&story.scenario, *release, lang))
+            .collect();
+        html! {
+            <p class="last-words">
+                <span>{ lang.list(&releases) }</span>
+                <b class={if is_whole && losses.is_none() { "whole" } else { "broken" }}>
+                    { words }
+                </b>
+            </p>
+        }
+    };
+    html! {
+        <div class="outcome">
+            <p class="headline">{ with_code(story.title.get(lang)) }</p>
+            { for last.panels.iter().map(result) }
+            <p>{ last.sentence(lang).replace('`', "") }</p>
+        </div>
+    }
+}

@@ -1,0 +1,112 @@
+//! The section "What the fix changes", which only a story of the library has.
+
+use explore::{Fix, FixChange};
+use figure::Story;
+use figure::page_parts::release_chart::pull_request_address;
+use scenario::Scenario;
+use sim::Release;
+use text::{Lang, text};
+use yew::{Html, html};
+
+use crate::layout::context::PageContext;
+use crate::results::sides;
+
+/// Each behavior that decides the story, and a link that tries them in the lab. Empty for a story
+/// that is not the library's.
+pub(super) fn fix_section(story: &Story, place: PageContext<'_>) -> Html {
+    let Some(fix) = sides::recorded_fix(&story.scenario) else { return Html::default() };
+    let lang = place.lang;
+    let changes = fix.changes(lang);
+    let count = changes.len();
+    let release = release_name(fix.faulty, lang);
+    let address = format!("#{}", fix.trial_run(&story.scenario).to_link());
+    html! {
+        <section class="fix" id="fix">
+            <h2>{ lang.text("site-fix") }</h2>
+            <p class="fix-status">{ fix_status(&story.scenario, &fix, lang) }</p>
+            { for changes.iter().map(|change| change_html(&fix, change, lang)) }
+            <p class="fix-row fix-trial">
+                <span>{ text!(lang, "site-fix-simulated", count) }</span>
+                <a href={place.lab_link(&address)}>
+                    { text!(lang, "site-fix-play", release, count) }
+                </a>
+            </p>
+        </section>
+    }
+}
+
+/// Says which release first had the fix, as the list of incidents does. A story can show a later
+/// one: tikv#18440 was fixed in 8.5.5, and its story compares with 8.5.8. Then this says so too.
+pub(super) fn fix_status(story: &Scenario, fix: &Fix, lang: Lang) -> String {
+    if fix.is_proposed() {
+        return lang.text("site-fix-proposed").to_owned();
+    }
+    let shown = fix.fixed.name();
+    let is_master = fix.fixed == Release::Master;
+    match sides::first_version_with_fix(story) {
+        None if is_master => lang.text("site-fix-unreleased").to_owned(),
+        Some(release) if is_master => text!(lang, "site-fix-also-in-master", release),
+        Some(release) if release != shown => text!(lang, "site-fix-also-in", release, shown),
+        _ => text!(lang, "site-fix-released", release = shown),
+    }
+}
+
+/// A behavior's question, where its change comes from, and the answers of both releases.
+fn change_html(fix: &Fix, change: &FixChange, lang: Lang) -> Html {
+    html! {
+        <div class="fix-change">
+            <div class="fix-row">
+                <h3>{ change.question }</h3>
+                { for change.pull_requests.iter().map(|name| html! {
+                    <a href={pull_request_address(name)}>
+                        { text!(lang, "site-fix-pull-request", name) }
+                    </a>
+                }) }
+            </div>
+            <dl>
+                <div class="fix-before">
+                    <dt>{ release_name(fix.faulty, lang) }</dt>
+                    <dd>{ change.faulty_answer }</dd>
+                </div>
+                <div class="fix-after">
+                    <dt>{ release_name(fix.fixed, lang) }</dt>
+                    <dd>{ change.fixed_answer }</dd>
+                </div>
+            </dl>
+        </div>
+    }
+}
+
+/// The name of a release without a program, because a fix can change both TiKV and PD.
+pub(super) fn release_name(release: Release, lang: Lang) -> String {
+    match (release, release.name().strip_prefix("before-")) {
+        (Release::Proposed | Release::Master, _) => figure::release_label(release, lang),
+        (_, Some(next)) => text!(lang, "site-fix-before", next),
+        (_, None) => release.name().to_owned(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use scenario::library;
+
+    use super::*;
+
+    #[test]
+    fn the_status_connects_the_first_release_with_the_fix_to_the_one_in_the_story() {
+        for (id, expected) in [
+            ("pd-6107", "Fixed in 6.5.2."),
+            ("tikv-18440", "Fixed in 8.5.5. The story shows 8.5.8, which has the same fix."),
+            (
+                "pd-10350",
+                "Fixed in 26.3.0. The story shows the master branch, which has the same fix.",
+            ),
+            ("pd-10924", "Fixed in the master branch, and not yet in any release."),
+            ("tikv-17875", "This fix is our proposal, and is not in any release."),
+        ] {
+            let story = library::load(id).expect("it is in the library");
+            let fix = sides::recorded_fix(&story).expect("it has a fix");
+            assert_eq!(fix_status(&story, &fix, Lang::En), expected);
+        }
+    }
+}

@@ -1,0 +1,173 @@
+//! The content of a story's page: its steps, its dial, what its fix changes, its causes and cures,
+//! what real programs showed, and its outcome in every release.
+//!
+//! `sections` are the story's steps, already rendered as HTML.
+
+mod closing_slides;
+pub(crate) mod dial;
+mod ending;
+mod fix;
+mod procedure;
+mod real_cluster;
+mod small_frame;
+mod steps;
+
+use explore::Comparison;
+use explore::dial::DialMarks;
+use scenario::{ClusterConfig, SavedRun};
+use sim::Release;
+use text::Lang;
+use yew::{Html, html};
+
+use crate::assets::Assets;
+use crate::layout;
+use crate::layout::context::PageContext;
+use crate::layout::document::html_document;
+use crate::layout::glossary;
+use crate::results::sides;
+use ending::ending;
+pub(crate) use ending::{cure_result, cures_heading};
+use figure::Story;
+use figure::page_parts::release_chart::{ReleaseChart, ReleaseClick};
+use figure::page_parts::terms;
+use fix::fix_section;
+pub(crate) use steps::render_steps;
+use steps::steps;
+
+/// The results that need extra runs of a story, computed once for all of its pages.
+pub(crate) struct StoryResults {
+    /// The outcome in every release.
+    pub(crate) comparison: Comparison,
+    /// The marks of its dial, if it has one.
+    marks: Option<DialMarks>,
+}
+
+impl StoryResults {
+    pub(crate) fn new(story: &Story, marks: Option<DialMarks>) -> StoryResults {
+        StoryResults { marks, comparison: sides::comparison_for(&story.scenario) }
+    }
+}
+
+/// The `main` element of a story's own page.
+pub(crate) fn full_content(
+    story: &Story,
+    sections: &[Html],
+    StoryResults { comparison, marks }: &StoryResults,
+    place: PageContext<'_>,
+) -> Html {
+    html! {
+        <main>
+            { steps(story, sections, comparison, place) }
+            { dial::section(story, marks.as_ref(), place) }
+            { fix_section(story, place) }
+            { ending(story, place) }
+            { real_cluster::section(story, place) }
+            { release_chart_section(story, comparison, place) }
+            { crate::layout::embedding::section(story, place) }
+        </main>
+    }
+}
+
+/// The `main` element for an iframe or a single file. A single file cannot link to the manual's
+/// glossary, so it lists the terms itself.
+pub(crate) fn standalone_content(
+    story: &Story,
+    sections: &[Html],
+    StoryResults { comparison, marks }: &StoryResults,
+    place: PageContext<'_>,
+) -> Html {
+    let glossary_entries = terms::linked_terms().map(|(entry, _)| entry).collect();
+    html! {
+        <main>
+            { steps(story, sections, comparison, place) }
+            { dial::section(story, marks.as_ref(), place) }
+            if !place.is_embedded { { fix_section(story, place) } }
+            { ending(story, place) }
+            if !place.is_embedded { { real_cluster::section(story, place) } }
+            if !place.has_site {
+                <section>
+                    <h2>{ place.lang.text("glossary") }</h2>
+                    { glossary::list(glossary_entries, place.lang) }
+                </section>
+            }
+        </main>
+    }
+}
+
+/// The chart of the story's outcome in every release. Each release links to the lab, which shows
+/// the end of the story in that release next to the story's first release.
+fn release_chart_section(story: &Story, comparison: &Comparison, place: PageContext<'_>) -> Html {
+    if comparison.groups.is_empty() {
+        return Html::default();
+    }
+    let lang = place.lang;
+
+    let mut finished_run = SavedRun::at_start(story.scenario.clone());
+    finished_run.record.start_all_steps(&story.scenario);
+    if let Some(last_step) = story.steps.last() {
+        finished_run.record.until = last_step.at;
+    }
+    let address = |release: Release| {
+        let mut saved = finished_run.clone();
+        let releases = [story.releases[0], release];
+        saved.record.clusters = releases.map(ClusterConfig::from_release).into();
+        // The first release is not compared with itself.
+        saved.record.clusters.dedup();
+        Some(place.lab_link(&saved.to_query()?))
+    };
+    let addresses =
+        Release::ALL.into_iter().filter_map(|release| Some((release, address(release)?)));
+
+    let chart = ReleaseChart {
+        on_click: ReleaseClick::Link(addresses.collect()),
+        root: place.has_library.then_some(place.root),
+        lang,
+    };
+    let questions = comparison.question_views(&story.scenario, &story.releases, lang);
+    html! {
+        <section id="releases">
+            <h2>{ lang.text("releases-of-story") }</h2>
+            { chart.folded_html(&questions) }
+        </section>
+    }
+}
+
+/// A story's complete page at path `name`, with the site's header and footer. `sections` are its
+/// rendered steps.
+pub(crate) fn story_document(
+    story: &Story,
+    sections: &[Html],
+    results: &StoryResults,
+    name: &str,
+    place: PageContext<'_>,
+) -> String {
+    let main = full_content(story, sections, results, place);
+    let body = layout::with_header_and_footer(main, name, Some(story), place);
+    let sides = sides::sides_json(&story.scenario, &results.comparison);
+    html_document(place, title_and_description(story, place.lang), name, Some(&sides), body)
+}
+
+pub(crate) fn title_and_description(story: &Story, lang: Lang) -> [&str; 2] {
+    [story.title.get(lang), story.opening.get(lang)]
+}
+
+/// A single-file story page. The caller inlines its styles and scripts.
+pub(crate) fn single_file_document(
+    story: &Story,
+    results: &StoryResults,
+    lang: Lang,
+    assets: &Assets,
+) -> String {
+    let place = PageContext {
+        lang,
+        assets,
+        root: "",
+        address: None,
+        has_site: false,
+        has_library: false,
+        is_embedded: false,
+    };
+    let body = standalone_content(story, &render_steps(story, place), results, place);
+    let sides = sides::sides_json(&story.scenario, &results.comparison);
+    html_document(place, title_and_description(story, lang), "", Some(&sides), body)
+}
