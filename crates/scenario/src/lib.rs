@@ -7,9 +7,15 @@
 //! or a link. [`divergence`] finds the first difference between two clusters. Start reading at
 //! [`Scenario`], then [`Run`].
 //!
+//! From the bottom up: [`migration`] updates old formats, `file` parses a scenario, [`library`] and
+//! [`revision`] have the built-in ones, `run` plays and judges one, and `link` saves a run.
+//!
 //! This crate uses no screen, clock or file system: a scenario arrives as text.
 
+mod bilingual;
+mod course_ids;
 mod file;
+mod file_error;
 pub mod incidents;
 pub mod library;
 pub mod listing;
@@ -45,10 +51,12 @@ pub mod variant {
     //! The variants of a scenario file that has `vary` lines.
     pub use crate::file::variant::{has_variants, split_mix64, with_variant};
 }
-pub use file::{Claim, FIRST_ELECTIONS, KeptReplicas, LineCheck, ReplicaKind};
+pub use bilingual::Text;
 pub use file::{
-    ConditionCheck, FileError, MAX_FILE_BYTES, Releases, Scenario, Step, StepLine, Text,
+    Claim, ConditionCheck, FIRST_ELECTIONS, KeptReplicas, LineCheck, Releases, ReplicaKind,
+    Scenario, Step, StepLine,
 };
+pub use file_error::{FileError, MAX_FILE_BYTES};
 pub use link::{
     HandIn, course_from_link, course_to_link, file_from_link, file_to_link, normalize_student_name,
 };
@@ -57,7 +65,9 @@ pub use link::{
     RecordedOutcome, SavedRun, parse_moment,
 };
 pub use release_note::{is_unknown_release, release_named, release_note};
-pub use run::record::{ClusterConfig, ExerciseStatus, RecordedInput, Replay, RunInput, RunRecord};
+pub use run::record::{
+    ClusterConfig, ExerciseStatus, RecordedInput, Replay, RunInput, RunRecord, can_continue_in,
+};
 pub use run::{
     ActiveWait, Attempt, ClusterTarget, ConsoleOutcome, IssuedRequest, Observer, RequestOrigin,
     Run, RunLimit, SimulatedCluster,

@@ -10,9 +10,11 @@ use std::sync::OnceLock;
 use commands::{Request, Wait};
 use sim::Millis;
 
+use crate::bilingual::Text;
+pub use crate::course_ids::{DRILLS, LESSONS};
+use crate::file::Scenario;
 use crate::file::reader::parse_library_file;
 use crate::file::variant::with_variant;
-use crate::file::{Scenario, Text};
 use crate::incidents::{INCIDENTS, Incident};
 
 /// The ID of the cluster on the front page.
@@ -66,12 +68,6 @@ const TOUR: &[LibraryFile] = scenarios![
 
 /// The ID of the tour's file that repeats the first act without its slow link.
 pub const TOUR_EXPERIMENT: &str = "tour-no-slow-link";
-
-/// The IDs of the lessons, sorted.
-pub const LESSONS: &[&str] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
-
-/// The IDs of the kinds of drill, sorted.
-pub const DRILLS: &[&str] = include!(concat!(env!("OUT_DIR"), "/drills.rs"));
 
 /// The file that lists the parts of the course, and their lessons in order.
 pub const LESSON_ORDER: &str = include_str!("../course/lessons.txt");

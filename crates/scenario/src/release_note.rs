@@ -7,7 +7,7 @@ use sim::{Command, Release, Version};
 use text::text;
 
 use crate::Request;
-use crate::file::Text;
+use crate::bilingual::Text;
 use crate::migration::retired_release;
 
 /// The release that is simulated for a name in an address or a flag. Show its [`release_note`].

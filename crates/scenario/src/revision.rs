@@ -6,11 +6,11 @@
 
 use text::text;
 
+use crate::bilingual::Text;
 use crate::file::variant::with_variant;
-use crate::file::{ExerciseRules, Scenario, StepRole, Text};
+use crate::file::{ExerciseRules, Scenario, StepRole};
 use crate::library;
 use crate::release_note::with_simulated_release;
-use crate::run::record::{RunInput, RunRecord};
 
 /// The revision of a run that names none: that of commit c5760fc, whose links had no revision. A
 /// new scenario starts at this number too.
@@ -103,28 +103,6 @@ pub fn essential_script(scenario: Scenario) -> String {
         };
     }
     scenario.to_string().lines().collect::<Vec<_>>().join("\n")
-}
-
-/// Whether a run of the `earlier` scenario, with this `record`, is the same run in `scenario`. The
-/// two may differ in their prose, their mistakes, and the solutions that the run has not played.
-pub fn can_continue_in(scenario: &Scenario, earlier: &Scenario, record: &RunRecord) -> bool {
-    // A run refers to steps by their index, which also counts the mistakes.
-    let roles = |scenario: &Scenario| -> Vec<StepRole> {
-        scenario.steps.iter().map(|step| step.role).collect()
-    };
-    if roles(earlier) != roles(scenario) {
-        return false;
-    }
-
-    let mut updated = earlier.clone();
-    for (index, step) in updated.steps.iter_mut().enumerate() {
-        let is_played =
-            record.inputs.iter().any(|input| input.action == RunInput::StartStep(index));
-        if step.role == StepRole::Solution && !is_played {
-            step.clone_from(&scenario.steps[index]);
-        }
-    }
-    essential_script(updated) == essential_script(scenario.clone())
 }
 
 /// The notice for a run that uses an earlier revision; `None` for the current one.

@@ -127,7 +127,7 @@ fn a_run_continues_in_a_new_revision_only_if_no_more_than_an_unplayed_solution_h
         if plays_solution {
             run.start_step(earlier.solution_step().expect("it has one"));
         }
-        revision::can_continue_in(&library::load(id).expect("it is listed"), &earlier, run.record())
+        scenario::can_continue_in(&library::load(id).expect("it is listed"), &earlier, run.record())
     };
     assert!(continues("rolling-restart", 2, false));
     assert!(!continues("rolling-restart", 2, true));

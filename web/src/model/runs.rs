@@ -32,9 +32,7 @@ pub(crate) mod workers;
 
 use std::rc::Rc;
 
-use scenario::{
-    RecordedInput, Run, RunInput, RunRecord, SavedRun, Scenario, Text, library, revision,
-};
+use scenario::{RecordedInput, Run, RunInput, RunRecord, SavedRun, Scenario, Text, library};
 use view::Lang;
 use view::guide::Verdict;
 use view::state::timeline::Frame;
@@ -242,7 +240,7 @@ impl Runs {
     pub(crate) fn update_lesson_texts(&mut self, lesson: &Scenario) {
         let lesson = self.intern_scenario(Rc::new(lesson.clone()));
         for run in self.saved.iter_mut().filter(|run| run.scenario.id == lesson.id) {
-            if revision::can_continue_in(&lesson, &run.scenario, &run.record) {
+            if scenario::can_continue_in(&lesson, &run.scenario, &run.record) {
                 run.scenario = lesson.clone();
             }
         }

@@ -25,7 +25,8 @@ use super::reader::{
     parse_expanded,
 };
 use super::variant::{is_comment, is_name, starts_with_keyword};
-use super::{ConditionCheck, Scenario, SceneSpec, Step, Text};
+use super::{ConditionCheck, Scenario, SceneSpec, Step};
+use crate::bilingual::Text;
 
 pub(super) const KEYWORD: &str = "dial";
 

@@ -13,7 +13,8 @@ use sim::{Cluster, Command, PdMemberId, StoreId, TableCommand};
 use text::text;
 
 use super::variant::starts_with_keyword;
-use super::{Dial, Scenario, StepLine, Text};
+use super::{Dial, Scenario, StepLine};
+use crate::bilingual::Text;
 
 const TOO_LONG: Problem =
     Problem::Limit { what: "limit-dial-days", most: (MAX_RUN_MS / DAY) as usize };

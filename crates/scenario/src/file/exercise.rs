@@ -25,10 +25,11 @@ use commands::words::{List, Span, Word, Words, table_name};
 use commands::{ParseError, Problem};
 use sim::StoreId;
 
+use super::ConditionCheck;
 use super::lesson::{Criterion, rest_of_line};
 use super::reader::{append_text, duplicate_error, parse_condition_check};
 use super::writer::write_text;
-use super::{ConditionCheck, Text};
+use crate::bilingual::Text;
 
 /// The task of a scenario: something to repair or to prevent.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -234,7 +235,7 @@ impl ExerciseParser {
         words.expect_keywords("out", "find out")?;
         self.exercise.is_without_picture = true;
         if let Some(drill) = words.next() {
-            if crate::library::DRILLS.iter().all(|id| *id != drill.text) {
+            if crate::course_ids::DRILLS.iter().all(|id| *id != drill.text) {
                 return Err(drill.expected("expect-drill"));
             }
             self.exercise.cause_drill = Some(drill.text.to_owned());

@@ -28,7 +28,8 @@ use commands::{ParseError, Request};
 
 use super::reader::{append_text, parse_condition_check};
 use super::writer::write_text;
-use super::{ConditionCheck, StatedHealth, Step, Text};
+use super::{ConditionCheck, StatedHealth, Step};
+use crate::bilingual::Text;
 
 /// How a lesson expects the student to act.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -67,19 +67,18 @@ mod writer;
 use std::fmt;
 
 use sim::{Millis, Release, Setup};
-use text::Lang;
 
-use commands::ParseError;
 use commands::words::Words;
-use commands::{Condition, Request};
+use commands::{Condition, ParseError, Request};
 
+use crate::bilingual::Text;
+use crate::file_error::FileError;
 use crate::migration;
 pub use dial::{CauseStep, Dial};
 pub use dial_mistake::{DialMistake, GoalName};
 pub use exercise::{Ban, ConditionalHint, Exercise, ExerciseRules, KeptReplicas, ReplicaKind};
 pub use lesson::{Criterion, InputMode, Prediction, PredictionChoice, StepRole};
 pub use line_check::{Claim, LineCheck};
-pub use reader::MAX_FILE_BYTES;
 pub use releases::Releases;
 pub use story::{IncidentCause, SceneSpec, SceneSubject, StatedHealth, StoryLayout};
 
@@ -301,32 +300,7 @@ pub struct StepLine {
     pub checks: Vec<LineCheck>,
 }
 
-/// A text in English and Chinese. If one language is empty, the other stands in for it.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Text {
-    pub en: String,
-    pub zh: String,
-}
-
 impl Text {
-    /// Builds a text by calling `text_in` for each language.
-    pub fn from_fn(text_in: impl Fn(Lang) -> String) -> Text {
-        Text { en: text_in(Lang::En), zh: text_in(Lang::Zh) }
-    }
-
-    /// The text in `lang`, or in the other language if that is empty.
-    pub fn get(&self, lang: Lang) -> &str {
-        let (preferred, fallback) = match lang {
-            Lang::En => (&self.en, &self.zh),
-            Lang::Zh => (&self.zh, &self.en),
-        };
-        if preferred.is_empty() { fallback } else { preferred }
-    }
-
-    pub fn is_empty(&self) -> bool {
-        self.en.is_empty() && self.zh.is_empty()
-    }
-
     /// Parses `en …` or `zh …`.
     fn parse(line: &str, words: Words<'_>) -> Result<Text, ParseError> {
         let mut text = Text::default();
@@ -351,22 +325,6 @@ impl Text {
         if self.is_empty() { Text { en: otherwise(), ..self } } else { self }
     }
 }
-
-/// A parse error, with the name of the scenario file.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct FileError {
-    pub file: String,
-    pub error: ParseError,
-}
-
-impl fmt::Display for FileError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let ParseError { line, column, problem } = &self.error;
-        write!(f, "{}:{line}:{column}: {problem}", self.file)
-    }
-}
-
-impl std::error::Error for FileError {}
 
 impl Scenario {
     /// Parses a scenario file of the current or an earlier format. `file` is its name, for errors.

@@ -12,14 +12,15 @@ use super::cluster::SetupParser;
 use super::dial::CheckedValues;
 use super::releases::{EXPECT_RELEASE, Releases};
 use super::story::{self, IncidentCause, SceneSpec, StoryLayout};
-use super::{ConditionCheck, Expectation, Scenario, Step, StepLine, Text};
-use super::{InputMode, StepRole, dial, exercise, lesson, variant};
+use super::{
+    ConditionCheck, Expectation, InputMode, Scenario, Step, StepLine, StepRole, dial, exercise,
+    lesson, variant,
+};
+use crate::bilingual::Text;
+use crate::file_error::MAX_FILE_BYTES;
 use commands::parse_condition;
 use commands::words::{Word, Words, number};
 use commands::{ParseError, Problem};
-
-/// The maximum file size, which is enough for about twenty thousand Regions.
-pub const MAX_FILE_BYTES: usize = 8 << 20;
 
 /// Rejects a scenario file or run file that is too large, or whose lines end in a bare CR and so
 /// would be read as a single line.

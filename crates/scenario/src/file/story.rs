@@ -26,8 +26,9 @@ use std::fmt;
 use sim::{Cluster, RegionId, Release, StoreId};
 use text::text;
 
+use super::Step;
 use super::reader::append_text;
-use super::{Step, Text};
+use crate::bilingual::Text;
 use commands::ParseError;
 pub use commands::look::SceneSubject;
 use commands::look::{ContrastMeasure, Layer, Layers};

@@ -8,7 +8,8 @@ use sim::setup::{RegionSetup, StoreSetup, TableSetup};
 use sim::store::{Engine, StoreState};
 use sim::{Setup, StoreId, TableId};
 
-use super::{InputMode, Scenario, StatedHealth, Step, StepRole, StoryLayout, Text, lesson};
+use super::{InputMode, Scenario, StatedHealth, Step, StepRole, StoryLayout, lesson};
+use crate::bilingual::Text;
 use commands::words::{List, Span};
 
 impl fmt::Display for Scenario {

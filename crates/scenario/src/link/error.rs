@@ -5,7 +5,8 @@ use std::fmt;
 use text::text;
 
 use super::{MAX_LINK_CHARS, MAX_LINK_TEXT_BYTES};
-use crate::file::{FileError, Text};
+use crate::bilingual::Text;
+use crate::file_error::FileError;
 use commands::words::is_invisible;
 
 /// Why a link cannot be opened or made.

@@ -29,7 +29,8 @@ use sim::{Millis, Release};
 
 use super::cluster_spec::{ClusterSpec, behavior_named, describe_cluster, resolve_cluster};
 use super::{HandIn, MAX_CLUSTERS, OpenedRun, SavedRun, normalize_student_name};
-use crate::file::{FileError, Scenario, lesson, reader, variant};
+use crate::file::{Scenario, lesson, reader, variant};
+use crate::file_error::FileError;
 use crate::run::ClusterTarget;
 use crate::run::record::{
     ClusterConfig, ExerciseStatus, RecordedInput, RunInput, RunRecord, validate_record,

@@ -24,7 +24,8 @@ use miniz_oxide::deflate::compress_to_vec_zlib;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_zlib_with_limit};
 use sim::Millis;
 
-use crate::file::{Scenario, Text};
+use crate::bilingual::Text;
+use crate::file::Scenario;
 use crate::migration;
 use crate::run::Run;
 use crate::run::record::{ClusterConfig, RecordedInput, RunInput, RunRecord};

@@ -17,7 +17,7 @@ use sim::sorted::SortedMap;
 use sim::store::StoreState;
 use text::{Lang, text};
 
-use crate::file::Text;
+use crate::bilingual::Text;
 use crate::run::record::RunRecord;
 use crate::run::{ConsoleOutcome, Run};
 

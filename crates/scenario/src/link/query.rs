@@ -21,7 +21,8 @@ use text::text;
 
 use super::error::quoted;
 use super::{MAX_CLUSTERS, OpenedRun, SavedRun, address};
-use crate::file::{Scenario, Text};
+use crate::bilingual::Text;
+use crate::file::Scenario;
 use crate::release_note::{release_named, release_note};
 use crate::run::record::{ClusterConfig, ExerciseStatus, RecordedInput, RunInput};
 use crate::{library, revision};

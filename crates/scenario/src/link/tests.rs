@@ -4,7 +4,7 @@ use commands::parse;
 use sim::{Millis, Release};
 
 use super::*;
-use crate::file::FileError;
+use crate::file_error::FileError;
 use crate::library;
 use crate::run::record::{ExerciseStatus, RecordedInput, RunInput};
 use crate::run::{ClusterTarget, Run};

@@ -8,7 +8,8 @@ use commands::{Problem, parse};
 use text::text;
 
 use super::{behaviors, retired_release};
-use crate::file::{MAX_FILE_BYTES, Text};
+use crate::bilingual::Text;
+use crate::file_error::MAX_FILE_BYTES;
 
 /// Converts a file to the current format, and returns it with the notices to show. `None` if it has
 /// no old word to replace.

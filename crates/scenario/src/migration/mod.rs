@@ -1,13 +1,11 @@
 //! Opens data in old formats: those of commit 55eb78a, and releases that used to be simulated as
-//! others. Nothing writes these formats. `exercise` completes a run that does not say whether its
-//! exercise is open.
+//! others. Nothing writes these formats.
 //!
 //! Each converter produces text, so the current parser does all validation: `packed_link` and
 //! `storage` produce run files of that commit, and `file` updates the keywords of such a file.
 //! Start reading at `parse_with_migration`. The tables in these modules describe data that users
 //! still hold, and must never change.
 
-mod exercise;
 mod file;
 mod behaviors;
 mod packed_link;
@@ -19,8 +17,8 @@ use commands::ParseError;
 use sim::Release;
 use text::{Lang, text};
 
-use crate::file::{FileError, Text};
-pub(crate) use exercise::implied_exercise_status;
+use crate::bilingual::Text;
+use crate::file_error::FileError;
 pub(crate) use packed_link::decode_packed_link;
 pub use releases::with_former_releases;
 pub use storage::convert_to_journal;

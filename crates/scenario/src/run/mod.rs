@@ -12,6 +12,7 @@
 //! Every cluster gets each command at the same moment. How the caller slices the time changes
 //! nothing, because a wait's condition is polled every 100 ms from the start of the wait.
 
+mod implied_status;
 mod judge;
 mod limit;
 pub(crate) mod record;

@@ -6,9 +6,10 @@ use std::collections::VecDeque;
 
 use sim::{Millis, Release, ReleaseBehaviors};
 
+use super::implied_status::implied_exercise_status;
 use super::{ClusterTarget, Run};
-use crate::file::Scenario;
-use crate::migration;
+use crate::file::{Scenario, StepRole};
+use crate::revision::essential_script;
 use commands::{Problem, Request};
 
 /// Everything that is needed to replay a run of a scenario.
@@ -201,7 +202,7 @@ impl Run {
 
     /// The status that the record states, or else the one that its inputs so far imply.
     pub fn exercise_status(&self) -> ExerciseStatus {
-        self.record.exercise.unwrap_or_else(|| migration::implied_exercise_status(self))
+        self.record.exercise.unwrap_or_else(|| implied_exercise_status(self))
     }
 
     /// States in the record whether the exercise is open. `None` leaves that unsaid.
@@ -243,6 +244,28 @@ pub(crate) fn validate_record(scenario: &Scenario, record: &RunRecord) -> Result
         }
     }
     Ok(())
+}
+
+/// Whether a run of the `earlier` scenario, with this `record`, is the same run in `scenario`. The
+/// two may differ in their prose, their mistakes, and the solutions that the run has not played.
+pub fn can_continue_in(scenario: &Scenario, earlier: &Scenario, record: &RunRecord) -> bool {
+    // A run refers to steps by their index, which also counts the mistakes.
+    let roles = |scenario: &Scenario| -> Vec<StepRole> {
+        scenario.steps.iter().map(|step| step.role).collect()
+    };
+    if roles(earlier) != roles(scenario) {
+        return false;
+    }
+
+    let mut updated = earlier.clone();
+    for (index, step) in updated.steps.iter_mut().enumerate() {
+        let is_played =
+            record.inputs.iter().any(|input| input.action == RunInput::StartStep(index));
+        if step.role == StepRole::Solution && !is_played {
+            step.clone_from(&scenario.steps[index]);
+        }
+    }
+    essential_script(updated) == essential_script(scenario.clone())
 }
 
 #[cfg(test)]

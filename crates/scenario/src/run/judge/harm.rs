@@ -5,7 +5,8 @@ use commands::words::{List, Span};
 use sim::{Release, StoreId};
 use text::{Lang, text};
 
-use crate::file::{Ban, KeptReplicas, ReplicaKind, Text};
+use crate::bilingual::Text;
+use crate::file::{Ban, KeptReplicas, ReplicaKind};
 
 /// Damage beyond what an exercise allows.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -28,7 +28,8 @@ use sim::{Cluster, Command, Millis, PdCommand, Release, TableCommand};
 
 use super::record::{ClusterConfig, RunInput};
 use super::{ConsoleOutcome, IssuedRequest, Run, evaluate_checks, holds};
-use crate::file::{Ban, Criterion, Exercise, Step, StepRole, Text};
+use crate::bilingual::Text;
+use crate::file::{Ban, Criterion, Exercise, Step, StepRole};
 use crate::release_note::with_simulated_release;
 pub use blame::Blame;
 pub use harm::{Harm, StartMismatch};
