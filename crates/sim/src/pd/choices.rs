@@ -3,7 +3,7 @@
 
 use super::Pd;
 use super::checkers::checker::{CheckResult, Repair, check};
-use super::checkers::strategy::ClusterInfo;
+use super::operators::cluster_info::ClusterInfo;
 use super::records::region_tree::RegionInfo;
 use super::records::store_deletion::{StoreDeletionMode, deletion_error};
 use crate::base::behavior_reader::BehaviorReader;

@@ -6,11 +6,16 @@
 //! it knows what heartbeats have reported, which may be outdated or wrong. Many of the incidents
 //! here come from that gap.
 //!
-//! Start at `Pd::on_region_heartbeat` and `Pd::advance`. Heartbeats change the [`records`]. The
-//! [`checkers`] compare a changed Region with its [`placement`] rules, the `schedulers` balance the
-//! stores, and both act through [`operators`]. [`membership`] has PD's own members and leader, and
-//! `commands` what users ask of it. A `cause` is the earlier event that a new event names as its
-//! reason.
+//! Start at `Pd::on_region_heartbeat` and `Pd::advance`. The folders are, from the bottom up:
+//!
+//! 1. [`records`], which heartbeats change, and the [`placement`] rules.
+//! 2. [`operators`], through which PD changes a Region.
+//! 3. [`checkers`], which compare a changed Region with its rules, the `schedulers`, which balance
+//!    the stores, and [`unsafe_recovery`].
+//! 4. [`membership`], with PD's own members and leader.
+//! 5. `commands`, with what users ask of PD.
+//!
+//! A `cause` is the earlier event that a new event names as its reason.
 //!
 //! Left out: all schedulers but those in `schedulers`.
 
@@ -18,6 +23,7 @@ pub mod checkers;
 mod choices;
 mod commands;
 mod injected;
+mod lost_stores;
 pub mod membership;
 pub mod operators;
 pub mod placement;
@@ -53,19 +59,20 @@ use crate::proto::setting::ScheduleConfig;
 use crate::proto::setup::{Setup, StoreSetup};
 use checkers::merge_checker::MergeChecker;
 use checkers::patrol::Patrol;
+use checkers::repairs;
 use injected::InjectedPlans;
+use lost_stores::LostStores;
 use membership::leader::{Collecting, PdState, PdStorage};
 use membership::members::PdMembers;
 use operators::limits::StoreLimits;
 use operators::operator::{DispatchSource, Operator, Operators};
 use placement::fit::RegionFit;
 pub use placement::rules::RuleSet;
-use records::lost_stores::LostStores;
 use records::region_tree::{RegionInfo, RegionTree};
+use records::scheduler_config::Schedulers;
 use records::store_check::STORE_CHECK_MS;
 use records::stores::{IdAllocator, StoreRecord, StoreTable};
 use replication::Replication;
-use schedulers::Schedulers;
 use schedulers::balance_leader::BalanceLeader;
 use schedulers::balance_region::BalanceRegion;
 use unsafe_recovery::{RecoveryEnv, RecoveryRequest, UnsafeRecovery};
@@ -595,7 +602,7 @@ impl Pd {
 /// Emits the event that a region's leader reports `peer` as down. Its causes are the earlier events
 /// of that peer, and the leader's election.
 fn announce_down_peer(now: Millis, region: RegionId, peer: Peer, events: &mut EventLog) -> EventId {
-    let mut causes = operators::scheduling::member_history(events, region, peer);
+    let mut causes = repairs::member_history(events, region, peer);
     causes.extend(events.latest(EventSubject::Leader(region)));
     let causes = causes::latest_first(causes);
     events.emit(now, EventKind::PeerDown { region, peer }, causes)

@@ -3,7 +3,7 @@
 use crate::base::sorted::SortedMap;
 use std::sync::Arc;
 
-use super::checkers::strategy::ClusterInfo;
+use super::operators::cluster_info::ClusterInfo;
 use super::operators::limits::StoreLimits;
 use super::placement::rules::RuleSet;
 use super::records::region_tree::{RegionInfo, RegionTree};

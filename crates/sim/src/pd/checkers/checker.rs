@@ -10,70 +10,22 @@
 
 use std::cmp::Reverse;
 
-use super::strategy::{ClusterInfo, StoreChoice, distinct_score};
-use crate::base::ids::{EventId, Millis, PeerId, StoreId};
+use super::strategy::{StoreChoice, distinct_score};
+use crate::base::ids::{EventId, Millis, PeerId};
 use crate::base::region::{Key, Peer, PeerRole};
 use crate::base::release::{
     DisconnectedPeers, MissingLearner, OrphanRules, RuleSwap, SecondOrphan, SingleReplica,
 };
 use crate::base::store::{Engine, StoreMeta, StoreState, StoreStatus};
 use crate::pd::operators::builder::build_steps;
+use crate::pd::operators::change::Change;
+use crate::pd::operators::cluster_info::ClusterInfo;
 use crate::pd::placement::fit::{RegionFit, RuleFit, fit};
 use crate::pd::records::region_tree::RegionInfo;
 use crate::pd::records::stores::StoreRecord;
 use crate::proto::command::StoreLimitType;
 use crate::proto::event::{BlockedReason, OperatorName};
 use crate::proto::placement::RuleRole;
-
-/// The goal of an operator.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::pd) enum Change {
-    /// A new peer.
-    Add { store: StoreId, role: PeerRole },
-    /// A member goes.
-    Remove(Peer),
-    /// A new peer takes a member's place.
-    Replace {
-        old: Peer,
-        /// The store of the new one.
-        store: StoreId,
-        role: PeerRole,
-    },
-    /// A member's role becomes this one.
-    SetRole(Peer, PeerRole),
-    /// An orphan takes the place and role of a member, which is removed.
-    TakeOver { orphan: Peer, old: Peer },
-    /// The peer on this store leads.
-    TransferLeader(StoreId),
-    /// The joint configuration is left.
-    LeaveJoint,
-}
-
-impl Change {
-    /// The store that gets a new peer.
-    pub(in crate::pd) fn adds_on(self) -> Option<StoreId> {
-        match self {
-            Change::Add { store, .. } | Change::Replace { store, .. } => Some(store),
-            Change::Remove(_)
-            | Change::SetRole(..)
-            | Change::TakeOver { .. }
-            | Change::TransferLeader(_)
-            | Change::LeaveJoint => None,
-        }
-    }
-
-    pub(in crate::pd) fn removes(self) -> Option<Peer> {
-        match self {
-            Change::Remove(peer)
-            | Change::Replace { old: peer, .. }
-            | Change::TakeOver { old: peer, .. } => Some(peer),
-            Change::Add { .. }
-            | Change::SetRole(..)
-            | Change::TransferLeader(_)
-            | Change::LeaveJoint => None,
-        }
-    }
-}
 
 /// A change that PD wants, with the name of its operator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -609,6 +561,7 @@ impl<'a> RuleChecker<'a> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::base::ids::StoreId;
     use crate::pd::placement::rules::RuleSet;
     use crate::pd::records::stores::StoreTable;
     use crate::pd::testing::{info, look_at, store_table};

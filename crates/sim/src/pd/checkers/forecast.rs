@@ -3,20 +3,22 @@
 
 use std::sync::Arc;
 
-use super::checker::{Change, CheckResult, check};
-use super::strategy::{ClusterInfo, is_isolated};
+use super::checker::{CheckResult, check};
+use super::strategy::is_isolated;
 use crate::base::behavior_reader::BehaviorReader;
 use crate::base::ids::{HOUR, Millis, PeerId, StoreId};
 use crate::base::region::{Peer, PeerRole, Region};
 use crate::base::release::ReleaseBehaviors;
 use crate::base::store::{StoreMeta, StoreState};
 use crate::pd::operators::builder::members_after;
+use crate::pd::operators::change::Change;
+use crate::pd::operators::cluster_info::ClusterInfo;
 use crate::pd::operators::limits::StoreLimits;
 use crate::pd::placement::fit::{RuleFit, fit};
 use crate::pd::placement::rules::RuleSet;
 use crate::pd::records::region_tree::{RegionInfo, RegionTree};
+use crate::pd::records::scheduler_config::Schedulers;
 use crate::pd::records::stores::{StoreRecord, StoreTable};
-use crate::pd::schedulers::Schedulers;
 use crate::proto::placement::{Rule, RuleRole};
 use crate::proto::setting::ScheduleConfig;
 

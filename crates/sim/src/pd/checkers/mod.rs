@@ -1,5 +1,6 @@
 //! The checkers, which look at each Region that the `patrol` hands them. Start at `checker`, which
-//! repairs a Region that misses its placement rules. PD: `pkg/schedule/checker`.
+//! finds the change for a Region that misses its placement rules. `repairs` starts its operator.
+//! PD: `pkg/schedule/checker`.
 
 pub(super) mod checker;
 pub mod decision;
@@ -7,4 +8,5 @@ pub(super) mod deferrals;
 pub(crate) mod forecast;
 pub(super) mod merge_checker;
 pub(super) mod patrol;
+pub(super) mod repairs;
 pub(super) mod strategy;

@@ -4,19 +4,15 @@
 //! Three filters that only delay a peer are left out: `isBusy`, `tooManySnapshots` and
 //! `tooManyPendingPeers`.
 
-use crate::base::behavior_reader::BehaviorReader;
 use crate::base::ids::{Millis, StoreId};
 use crate::base::release::SingleReplica;
 use crate::base::store::{StoreMeta, StoreState};
-use crate::pd::operators::limits::StoreLimits;
-use crate::pd::placement::rules::RuleSet;
-use crate::pd::records::region_tree::{RegionInfo, RegionTree};
+use crate::pd::operators::cluster_info::ClusterInfo;
+use crate::pd::records::region_tree::RegionInfo;
 use crate::pd::records::store_load::Score;
-use crate::pd::records::stores::{StoreRecord, StoreTable};
-use crate::pd::schedulers::Schedulers;
+use crate::pd::records::stores::StoreRecord;
 use crate::proto::command::StoreLimitType;
 use crate::proto::placement::Rule;
-use crate::proto::setting::ScheduleConfig;
 
 /// The result of selecting a store for a new peer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -25,18 +21,6 @@ pub(in crate::pd) enum StoreChoice {
     /// A store would do, but its store limit allows no peer before this time.
     Deferred(Millis),
     Nowhere,
-}
-
-/// The state that PD consults when it decides about a region. PD: `CheckerCluster`.
-pub(in crate::pd) struct ClusterInfo<'a> {
-    pub(in crate::pd) now: Millis,
-    pub(in crate::pd) stores: &'a StoreTable,
-    pub(in crate::pd) regions: &'a RegionTree,
-    pub(in crate::pd) rules: &'a RuleSet,
-    pub(in crate::pd) limits: &'a StoreLimits,
-    pub(in crate::pd) behaviors: &'a BehaviorReader,
-    pub(in crate::pd) schedulers: &'a Schedulers,
-    pub(in crate::pd) config: &'a ScheduleConfig,
 }
 
 impl ClusterInfo<'_> {
@@ -129,22 +113,6 @@ impl ClusterInfo<'_> {
             && !store.is_low_space(|| self.regions.count_on(id), self.config)
             && (is_isolated(&store.meta, rule, others) || needs_no_isolation())
     }
-
-    pub(in crate::pd) fn region_score(&self, store: &StoreRecord) -> Score {
-        store.region_score(self.regions.size_on(store.meta.id), self.config)
-    }
-
-    /// Whether leadership may be transferred to the store.
-    /// PD: `builder.go:allowLeader`, `StoreStateFilter.Target`.
-    pub(in crate::pd) fn allows_leader(&self, info: &RegionInfo, store: StoreId) -> bool {
-        let Some(record) = self.stores.get(&store) else { return false };
-        let is_in_service = record.state == StoreState::Up && !record.is_disconnected(self.now);
-        if !is_in_service || self.schedulers.evicts(store) {
-            return false;
-        }
-        let rules = self.rules.for_region(&info.region).unwrap_or_default();
-        rules.iter().any(|rule| rule.role.allows_leader() && rule.admits(&record.meta))
-    }
 }
 
 /// The sum of the store's distances from the `others`. PD: `DistinctScore`.
@@ -173,8 +141,14 @@ pub(in crate::pd) fn is_isolated(store: &StoreMeta, rule: &Rule, others: &[&Stor
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::base::behavior_reader::BehaviorReader;
     use crate::base::store::Engine;
+    use crate::pd::operators::limits::StoreLimits;
+    use crate::pd::placement::rules::RuleSet;
+    use crate::pd::records::region_tree::RegionTree;
+    use crate::pd::records::stores::StoreTable;
     use crate::pd::testing::{heartbeat, info, region, store_table};
+    use crate::proto::setting::ScheduleConfig;
 
     fn find(stores: &StoreTable, limits: &StoreLimits, rule: &Rule) -> StoreChoice {
         let mut regions = RegionTree::default();

@@ -7,9 +7,9 @@
 pub(super) mod rule_commands;
 
 use super::Pd;
-use super::checkers::checker::Change;
 use super::membership::leader::{LEASE_MS, PdState, RESIGN_MS};
 use super::operators::builder::build_steps;
+use super::operators::change::Change;
 use super::operators::operator::Priority;
 use super::operators::scheduling::OperatorPlan;
 use super::records::region_tree::RegionInfo;

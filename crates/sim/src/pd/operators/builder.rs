@@ -1,13 +1,13 @@
 //! Builds an operator's steps, which take a region from its present members to the target members.
 //! PD: `pkg/schedule/operator/builder.go`, with joint consensus enabled.
 
+use super::change::Change;
+use super::cluster_info::ClusterInfo;
 use super::steps::OpStep;
 use crate::base::ids::{PeerId, StoreId};
 use crate::base::region::{Peer, PeerRole};
 use crate::base::sorted::StableSort;
 use crate::base::store::StoreState;
-use crate::pd::checkers::checker::Change;
-use crate::pd::checkers::strategy::ClusterInfo;
 use crate::pd::records::region_tree::RegionInfo;
 
 /// The membership changes between two lists of peers, each list sorted by store.

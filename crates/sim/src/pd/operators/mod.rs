@@ -3,6 +3,8 @@
 //! PD: `pkg/schedule/operator`.
 
 pub(super) mod builder;
+pub(super) mod change;
+pub(super) mod cluster_info;
 pub(super) mod limits;
 pub mod operator;
 pub(super) mod ranges;

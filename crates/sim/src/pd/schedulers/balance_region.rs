@@ -13,7 +13,7 @@ use crate::base::region::{Peer, PeerRole};
 use crate::base::sorted::StableSort;
 use crate::base::store::StoreState;
 use crate::pd::Pd;
-use crate::pd::checkers::checker::Change;
+use crate::pd::operators::change::Change;
 use crate::pd::operators::operator::{Operator, OperatorKind};
 use crate::pd::operators::scheduling::OperatorPlan;
 use crate::pd::operators::steps::OpStep;

@@ -1,4 +1,4 @@
-//! The list of schedulers, and the evict-leader scheduler. Users add evict-leader before they work
+//! The commands about schedulers, and the evict-leader scheduler. Users add it before they work
 //! on a store: it moves every leader off the store, and keeps new ones away.
 //! PD: `pkg/schedule/schedulers/evict_leader.go`, `tools/pd-ctl/pdctl/command/scheduler.go`.
 //!
@@ -8,15 +8,12 @@
 pub(super) mod balance_leader;
 pub(super) mod balance_region;
 
-use crate::base::sorted::SortedMap;
-
 use self::balance_leader::next_interval;
 use super::Pd;
 use super::operators::operator::OperatorKind;
 use super::operators::scheduling::OperatorPlan;
 use super::records::region_tree::RegionInfo;
-use crate::base::ids::{EventId, Millis, RegionId, SECOND, StoreId};
-use crate::base::limits::MAX_SPAN_MS;
+use crate::base::ids::{EventId, Millis, RegionId, StoreId};
 use crate::base::region::PeerRole;
 use crate::base::release::{DefaultSchedulers, PdCommands};
 use crate::base::store::Engine;
@@ -29,80 +26,6 @@ use crate::proto::setting::SchedulerKind;
 
 /// Leaders that one round takes off a store. PD: `EvictLeaderBatchSize`.
 const BATCH: u64 = 3;
-
-/// Which schedulers run, and their settings. PD persists these.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Schedulers {
-    without_balance_leader: bool,
-    without_balance_region: bool,
-    /// Stores that are to lead nothing, and the events of the commands that asked for it.
-    evicting: SortedMap<StoreId, EventId>,
-    /// The `batch` of evict-leader, if it was set.
-    pub(super) evict_batch: Option<u64>,
-    /// Until when schedulers are paused. Only the leader's memory has this.
-    paused: SortedMap<SchedulerKind, Millis>,
-    /// Whether evict-leader was added under the present leader, which then need not load it.
-    is_evict_added: bool,
-    /// When evict-leader runs next.
-    due: Millis,
-    interval: u64,
-}
-
-impl Schedulers {
-    pub(super) fn balances_leaders(&self) -> bool {
-        !self.without_balance_leader
-    }
-
-    pub(super) fn balances_regions(&self) -> bool {
-        !self.without_balance_region
-    }
-
-    /// Whether the store is to lead nothing. PD: `AllowLeaderTransferIn`.
-    pub(super) fn evicts(&self, store: StoreId) -> bool {
-        self.evicting.contains_key(&store)
-    }
-
-    /// When evict-leader runs next, if it has any store.
-    pub(super) fn due(&self) -> Option<Millis> {
-        (!self.evicting.is_empty()).then_some(self.due)
-    }
-
-    /// Pauses a scheduler; for 0 seconds, resumes it. PD: `PauseOrResumeScheduler`.
-    pub(super) fn pause(&mut self, now: Millis, kind: SchedulerKind, seconds: u64) {
-        self.paused.insert(kind, now.after(seconds.saturating_mul(SECOND).min(MAX_SPAN_MS)));
-    }
-
-    pub(super) fn on_new_leader(&mut self) {
-        self.is_evict_added = false;
-        self.paused.clear();
-    }
-
-    /// Removes a scheduler with its configuration.
-    pub(super) fn remove(&mut self, kind: SchedulerKind) {
-        self.paused.remove(&kind);
-        match kind {
-            SchedulerKind::BalanceLeader => self.without_balance_leader = true,
-            SchedulerKind::BalanceRegion => self.without_balance_region = true,
-            SchedulerKind::EvictLeader => {
-                self.evicting.clear();
-                self.evict_batch = None;
-            }
-        }
-    }
-
-    /// Feeds the changes that users have made into the run's fingerprint, a hash by which two runs
-    /// are compared. The two flags are odd numbers and store ids are made even, to keep them apart.
-    pub(super) fn digest(&self, fold: &mut impl FnMut(u64)) {
-        if self.without_balance_leader {
-            fold(1);
-        }
-        if self.without_balance_region {
-            fold(3);
-        }
-        self.evicting.keys().for_each(|store| fold(store.0 << 1));
-        self.paused.values().map(|until| until.0).chain(self.evict_batch).for_each(fold);
-    }
-}
 
 impl Pd {
     /// The running schedulers, by their names in PD. Those for hot spots, slow stores and witnesses

@@ -5,10 +5,10 @@
 
 use crate::base::sorted::{SortedMap, SortedSet};
 
+use super::operators::change::Change;
 use crate::base::ids::{Millis, StoreId};
 use crate::base::store::{DOWN_AFTER, StoreState};
 use crate::pd::Pd;
-use crate::pd::checkers::checker::Change;
 use crate::pd::operators::scheduling::OperatorPlan;
 use crate::proto::event::{EventLog, OperatorName};
 use crate::proto::message::MemberQuestion;
