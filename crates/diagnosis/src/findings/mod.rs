@@ -6,12 +6,15 @@
 //! subject. That function returns an `Explanation` with *drafts* of cures, and [`Cure::check`] has
 //! the last word on each. A cure that *gives up* stores is only for the case that their data is
 //! lost for good.
+//!
+//! The subjects are, from the bottom up: `pd`, `stores`, `regions`, `tiflash` and `errors`.
 
 mod causes;
 pub(crate) mod errors;
 pub mod evidence;
 pub(crate) mod pd;
 pub(crate) mod regions;
+mod repair_obstacles;
 pub mod sample_diff;
 pub mod stores;
 pub mod tiflash;

@@ -5,4 +5,3 @@ pub(crate) mod key_gaps;
 pub(crate) mod outages;
 pub(crate) mod recovery_damage;
 pub(crate) mod replicas;
-pub(crate) mod shortfalls;

@@ -5,7 +5,7 @@
 use std::collections::BTreeSet;
 
 use sim::health::placement::Shortfall;
-use sim::health::{Code, HealthFinding, RegionFacts, Severity, StoreFacts, StoreRecordState};
+use sim::health::{Code, HealthFinding, RegionFacts, StoreFacts, StoreRecordState};
 use sim::ids::{HOUR, SECOND};
 use sim::region::{Peer, PeerRole};
 use sim::store::{Engine, StoreStatus};
@@ -18,8 +18,9 @@ use crate::facts::balancing::stores_with_working_peers;
 use crate::facts::bugs;
 use crate::facts::placement::PlacementBlockers;
 use crate::findings::outlook::Course;
-use crate::findings::pd::settings;
+use crate::findings::repair_obstacles::{has_outage, repair_prognosis, waiting_for_others};
 use crate::findings::stores::network;
+use crate::findings::stores::shortfalls::tiflash_store_count;
 use crate::findings::{Cause, ExplainContext, Explanation, Prognosis};
 
 /// Advises replacing dead TiFlash learners: by a reset where the table has no working replica to
@@ -418,60 +419,6 @@ pub(crate) fn explain_pending_peer(
         .with_bug(&bugs::SNAPSHOT_CANCELED)
 }
 
-/// Whether PD's rule checker can finish a repair by itself. That takes known rules and limit, and
-/// fit stores. The module `outlook` then checks that the repair has begun.
-pub(crate) fn repair_prognosis(context: ExplainContext<'_>) -> Prognosis {
-    let facts = context.facts;
-    if facts.knows_rules && facts.scheduling.replica_limit.is_some() && !has_unfit_store(context) {
-        Prognosis::ByItself
-    } else {
-        Prognosis::Unknown
-    }
-}
-
-/// Whether an operator may have to wait for a store that is silent, cut off, slow or full.
-pub(crate) fn has_unfit_store(context: ExplainContext<'_>) -> bool {
-    let is_awaited =
-        |store: &StoreFacts<'_>| store.is_silent() && store.status() != Some(StoreStatus::Offline);
-    context.facts.stores.values().any(is_awaited) || fault_of_running_store(context).is_some()
-}
-
-/// The first finding that may make an operator wait for a store that reports to PD.
-pub(crate) fn fault_of_running_store(context: ExplainContext<'_>) -> Option<Code> {
-    let faults = [
-        Code::AddressShared,
-        Code::DiskFull,
-        Code::DownPeer,
-        Code::NetworkFault,
-        Code::StoreBlacklisted,
-        Code::StoreSlow,
-    ];
-    faults.into_iter().find(|code| context.has_finding(*code))
-}
-
-/// The explanation for a repair that waits for a setting, for the `silent` stores, or for the end
-/// of an outage; `None` if it waits for none of these.
-pub(crate) fn waiting_for_others(
-    context: ExplainContext<'_>,
-    silent: &[StoreId],
-) -> Option<Explanation> {
-    let mut causes: Vec<_> = settings::blocking_setting(context.facts).into_iter().collect();
-    if !silent.is_empty() {
-        causes.push(Cause::SilentStores(silent.to_vec()));
-    }
-    if causes.is_empty() && !has_outage(context) {
-        return None;
-    }
-    Some(Explanation::new(Prognosis::WithOthers).because(causes))
-}
-
-/// Whether Regions lack a leader. That is cured first, and changes what else is needed. Refused
-/// writes are as severe, but their Regions still have leaders.
-pub(crate) fn has_outage(context: ExplainContext<'_>) -> bool {
-    let mut codes = context.diagnosis.findings.iter().map(|finding| finding.code);
-    codes.any(|code| code.severity() == Severity::Unavailable && code != Code::WritesRefused)
-}
-
 pub(crate) fn silent_stores(context: ExplainContext<'_>, engine: Engine) -> Vec<StoreId> {
     let stores = context
         .facts
@@ -489,18 +436,6 @@ pub(crate) fn is_met_by_silent_stores(context: ExplainContext<'_>, shortfall: &S
             && shortfall.rule.admits(store.meta)
     };
     context.facts.stores.values().filter(may_serve).count() as u64 >= shortfall.missing
-}
-
-/// How many TiFlash stores stay in the cluster, alive or not.
-pub(crate) fn tiflash_store_count(context: ExplainContext<'_>) -> u64 {
-    let stores = context
-        .facts
-        .stores
-        .values()
-        .filter(|store| store.meta.engine == Engine::TiFlash && !store.is_compute);
-    stores
-        .filter(|store| !store.is_removed() && store.status() != Some(StoreStatus::Offline))
-        .count() as u64
 }
 
 /// The wait until TiDB shows the table's TiFlash replicas as complete.

@@ -17,8 +17,7 @@ use crate::facts::last_copies::last_copy_risk;
 use crate::facts::regions_on;
 use crate::facts::stop_harm::has_healthy_majority;
 use crate::facts::tombstone_logs::log_of_running_store;
-use crate::findings::regions::replicas;
-use crate::findings::{Cause, ExplainContext, Explanation, Prognosis};
+use crate::findings::{Cause, ExplainContext, Explanation, Prognosis, repair_obstacles};
 use crate::recovery::give_up;
 
 /// The name of a log that shows a store as given up, if PD's own answers do not show that.
@@ -113,7 +112,10 @@ pub(crate) fn explain_deployed_nodes(
     let danger = Cause::NodesMayReturn;
     // The removal deletes their data. It also waits for the cure of an outage or a failed recovery.
     let is_needed = last_copy_risk(facts, &observation.stores).is_some();
-    if is_needed || replicas::has_outage(context) || context.has_finding(Code::RecoveryFailed) {
+    if is_needed
+        || repair_obstacles::has_outage(context)
+        || context.has_finding(Code::RecoveryFailed)
+    {
         let keep = Cause::KeepGivenUpData;
         return Explanation::new(Prognosis::WithOthers).because([keep, danger]);
     }

@@ -17,8 +17,7 @@ use crate::facts::stop_harm::has_healthy_majority;
 use crate::facts::{regions_on, room};
 use crate::findings::outlook::{Course, has_repair_operator};
 use crate::findings::pd::settings;
-use crate::findings::regions::replicas;
-use crate::findings::{Cause, ExplainContext};
+use crate::findings::{Cause, ExplainContext, repair_obstacles};
 use crate::words::{Wording, few_names, join_sentences};
 
 /// PD's default `max-store-down-time`.
@@ -202,7 +201,7 @@ fn unblocked_stage(
     if snapshot.config.has_placement_rules == Some(false) {
         return RebuildStage::Unknown(RebuildDoubt::PlacementRulesOff);
     }
-    if let Some(code) = replicas::fault_of_running_store(context) {
+    if let Some(code) = repair_obstacles::fault_of_running_store(context) {
         return RebuildStage::Unknown(RebuildDoubt::OtherFault(code));
     }
     if context.course(Code::StoreOffline) == Some(Course::Stuck) {

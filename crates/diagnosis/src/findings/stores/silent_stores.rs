@@ -8,7 +8,7 @@ use sim::sorted::SortedMap;
 use sim::store::{StoreMeta, StoreStatus};
 use text::{short_list, text};
 
-use super::{disks, down_nodes, given_up_stores};
+use super::{disks, down_nodes, given_up_stores, majority_start};
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::DeployTask;
 use crate::cure::drafts::{CureDraft, CureKind};
@@ -16,7 +16,6 @@ use crate::cure::note::note;
 use crate::cure::waits::StepWait;
 use crate::facts::disk_space;
 use crate::facts::start_obstacles::{StartObstacle, start_obstacle};
-use crate::findings::regions::outages;
 use crate::findings::{Cause, ExplainContext, Explanation, Prognosis};
 
 /// How to bring silent stores back. Each is started, restarted, waited for, or left to the cure
@@ -125,14 +124,16 @@ impl StartPlan {
         let make_room = disks::make_room_step(snapshot, Code::DiskFull, self.full.clone());
         if awaits_majority {
             // Making room takes time, so leave the full stores out if the others are enough.
-            if !self.must_check_mount && outages::suffice(context, &with_space, &self.to_start) {
-                return outages::start_for_majority(context, &with_space).into();
+            if !self.must_check_mount
+                && majority_start::suffice(context, &with_space, &self.to_start)
+            {
+                return majority_start::start_for_majority(context, &with_space).into();
             }
             if !self.full.is_empty() {
                 steps.push(make_room);
             }
             if !self.to_start.is_empty() {
-                steps.extend(outages::start_for_majority(context, &self.to_start));
+                steps.extend(majority_start::start_for_majority(context, &self.to_start));
             }
             return steps;
         }

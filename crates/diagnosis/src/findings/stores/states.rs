@@ -11,8 +11,9 @@ use sim::ids::MINUTE;
 use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, StoreId};
 
+use super::shortfalls::leftover_table;
 use super::silent_stores::{AfterStart, StartPlan};
-use super::{down_nodes, lack_of_room};
+use super::{down_nodes, lack_of_room, shortfalls};
 use crate::cure::commands::{NamedTable, PlannedCommand};
 use crate::cure::deploy::{DeployTask, is_kubernetes};
 use crate::cure::drafts::CureKind;
@@ -25,10 +26,7 @@ use crate::facts::stop_harm::{has_healthy_majority, is_rolling_restart_safe};
 use crate::facts::{bugs, regions_on};
 use crate::findings::outlook::Course;
 use crate::findings::pd::settings;
-use crate::findings::regions::replicas;
-use crate::findings::regions::shortfalls::leftover_table;
-use crate::findings::tiflash::missing_tiflash;
-use crate::findings::{Cause, ExplainContext, Explanation, Prognosis};
+use crate::findings::{Cause, ExplainContext, Explanation, Prognosis, repair_obstacles};
 use crate::recovery::give_up;
 use crate::releases::approximated_pd;
 
@@ -77,7 +75,7 @@ fn await_scale_in(
     explanation: Explanation,
 ) -> Explanation {
     let advances = context.course(Code::StoreOffline) == Some(Course::Advances);
-    if !advances && replicas::repair_prognosis(context) != Prognosis::ByItself {
+    if !advances && repair_obstacles::repair_prognosis(context) != Prognosis::ByItself {
         return Explanation { prognosis: Prognosis::Unknown, ..explanation };
     }
     Explanation { prognosis: Prognosis::WithOthers, ..explanation }
@@ -91,8 +89,8 @@ fn leave_unhindered(context: ExplainContext<'_>, dead: &[StoreId]) -> bool {
     let facts = context.facts;
     let Some(scale_in) = context.diagnosis.finding(Code::StoreOffline) else { return false };
     if !dead.iter().all(|store| scale_in.stores.contains(store))
-        || replicas::has_unfit_store(context)
-        || replicas::has_outage(context)
+        || repair_obstacles::has_unfit_store(context)
+        || repair_obstacles::has_outage(context)
         || context.course(Code::StoreOffline) == Some(Course::Stuck)
         || lack_of_room::find_shortage(context, scale_in).is_some()
     {
@@ -170,7 +168,7 @@ pub(crate) fn explain_offline_stores(
 
     // Nothing is in the way, so the scale-in only takes time.
     let waits = StepWait::drained(&observation.stores);
-    Explanation::new(replicas::repair_prognosis(context))
+    Explanation::new(repair_obstacles::repair_prognosis(context))
         .because([Cause::StoreLimit])
         .because(
             approximated_pd(context.snapshot)
@@ -280,7 +278,7 @@ fn explain_blocked_scale_in(
     let tables =
         rules.filter(|rule| rule.engine() == Engine::TiFlash).filter_map(|rule| rule.table);
     let fewer_replicas =
-        missing_tiflash::fewer_tiflash_replicas(context, &NamedTable::from_ids(snapshot, tables));
+        shortfalls::fewer_tiflash_replicas(context, &NamedTable::from_ids(snapshot, tables));
 
     // Before pd#9919, PD counts TiFlash stores when it checks that enough TiKV stores are left.
     let lacks_tikv_stores = blockers.shortfalls.iter().any(|shortfall| {

@@ -14,9 +14,10 @@ use crate::cure::note::note;
 use crate::facts::bugs;
 use crate::facts::placement::PlacementBlockers;
 use crate::findings::regions::replicas::{
-    is_met_by_silent_stores, repair_prognosis, reset_steps, silent_stores, tiflash_store_count,
-    wait_until_ready, waiting_for_others,
+    is_met_by_silent_stores, reset_steps, silent_stores, wait_until_ready,
 };
+use crate::findings::repair_obstacles::{repair_prognosis, waiting_for_others};
+use crate::findings::stores::shortfalls::{fewer_tiflash_replicas, tiflash_store_count};
 use crate::findings::{Cause, ExplainContext, Explanation, Prognosis};
 
 /// Explains tables that lack TiFlash replicas. Those for which PD has finished are set apart,
@@ -193,18 +194,6 @@ fn explain_too_few_tiflash_stores(
         .cured_by(fewer_replicas)
         .cured_by_adding(snapshot, new_stores)
         .cured_by(blockers.unreserve_step())
-}
-
-/// The steps that lower the TiFlash replica count of `tables` to the number of stores that stay.
-pub(crate) fn fewer_tiflash_replicas(
-    context: ExplainContext<'_>,
-    tables: &[NamedTable],
-) -> Vec<PlannedCommand> {
-    let snapshot = context.snapshot;
-    let store_count = tiflash_store_count(context);
-    let too_many =
-        tables.iter().filter(|table| table.tiflash_replicas(snapshot) > Some(store_count));
-    too_many.map(|table| table.set_tiflash_step(snapshot, store_count)).collect()
 }
 
 /// With pd#10924, PD adds a missing learner only after it has moved the Region's peer off an

@@ -6,13 +6,14 @@ use sim::health::{Code, Facts};
 use sim::placement::Rule;
 use sim::release::{RuleSwap, SingleReplica};
 use sim::sorted::SortedSet;
+use sim::store::{Engine, StoreStatus};
 use sim::{Release, TableId};
 
-use crate::cure::commands::PlannedCommand;
+use crate::cure::commands::{NamedTable, PlannedCommand};
 use crate::cure::note::{NoteValue, note};
 use crate::facts::placement::PlacementBlockers;
-use crate::findings::Cause;
 use crate::findings::stores::disks;
+use crate::findings::{Cause, ExplainContext};
 
 /// How many different causes are listed.
 const MAX_CAUSES: usize = 5;
@@ -138,4 +139,28 @@ fn cause_of(blockers: &PlacementBlockers, shortfall: &Shortfall, facts: &Facts<'
 pub(crate) fn leftover_table(shortfall: &Shortfall, facts: &Facts<'_>) -> Option<TableId> {
     let rule = &shortfall.rule;
     rule.table.filter(|id| rule.group.id == "tiflash" && facts.leftover_tiflash_rules.contains(id))
+}
+
+/// The steps that lower the TiFlash replica count of `tables` to the number of stores that stay.
+pub(crate) fn fewer_tiflash_replicas(
+    context: ExplainContext<'_>,
+    tables: &[NamedTable],
+) -> Vec<PlannedCommand> {
+    let snapshot = context.snapshot;
+    let store_count = tiflash_store_count(context);
+    let too_many =
+        tables.iter().filter(|table| table.tiflash_replicas(snapshot) > Some(store_count));
+    too_many.map(|table| table.set_tiflash_step(snapshot, store_count)).collect()
+}
+
+/// How many TiFlash stores stay in the cluster, alive or not.
+pub(crate) fn tiflash_store_count(context: ExplainContext<'_>) -> u64 {
+    let stores = context
+        .facts
+        .stores
+        .values()
+        .filter(|store| store.meta.engine == Engine::TiFlash && !store.is_compute);
+    stores
+        .filter(|store| !store.is_removed() && store.status() != Some(StoreStatus::Offline))
+        .count() as u64
 }
