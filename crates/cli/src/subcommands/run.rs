@@ -117,7 +117,8 @@ pub(crate) fn run(options: &Options) -> Result<ExitReason> {
         }
         if options.metrics {
             let only_store = None;
-            let text = tool_output::metrics::text(&simulated.cluster, only_store, Lang::En);
+            let text =
+                tool_output::answer::store_metrics::text(&simulated.cluster, only_store, Lang::En);
             writeln!(out, "\n{}", text.unwrap_or_default())?;
         }
     }

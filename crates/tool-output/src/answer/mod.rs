@@ -21,6 +21,7 @@ mod refused;
 mod region;
 mod sql;
 mod store;
+pub mod store_metrics;
 mod tikv_ctl;
 pub(crate) mod tiup;
 
@@ -33,12 +34,10 @@ use sim::{Cluster, Command, Event, EventId, EventKind, PdCommand, Refusal, Sched
 use text::Lang;
 
 use crate::alerts::Alerts;
-use crate::metrics as store_metrics;
 
 pub use advice::{AdviceText, text as advice_text};
 pub use diagnosis::simulated::{Advice, Advisor};
 pub use faults::faults;
-pub(crate) use pd::stage_json;
 pub use pd::{
     metrics, operator, operators, pd_unavailable_error, placement_rules, recovery, recovery_json,
     replication, replication_status, rule_groups, rules_of_region, schedulers,

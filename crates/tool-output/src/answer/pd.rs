@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 
 use commands::rule_json;
 use serde_json::{Value, json};
-use sim::event::{OperatorEnd, StageOutput};
+use sim::event::OperatorEnd;
 use sim::pd::operators::operator::{Operator, OperatorKind};
 use sim::pd::records::region_check::RegionCheck;
 use sim::placement::RuleGroup;
@@ -15,6 +15,7 @@ use sim::{Cluster, EventKind, Refusal, RegionId};
 
 use super::pretty_json;
 use crate::WallClock;
+use crate::recovery_stage::stage_json;
 
 const SHOWN_KINDS: [&str; 3] = OperatorKind::SHOWN;
 
@@ -96,25 +97,6 @@ pub fn recovery(cluster: &Cluster) -> Result<String, String> {
 pub fn recovery_json(cluster: &Cluster) -> Value {
     let stages = cluster.pd().recovery().show(cluster.now());
     stages.iter().map(stage_json).collect()
-}
-
-/// One stage in the output of `unsafe remove-failed-stores show`. PD logs the same JSON when the
-/// stage begins.
-pub(crate) fn stage_json(stage: &StageOutput) -> Value {
-    let mut fields = json!({"info": stage.info});
-    if let Some(at) = stage.time {
-        fields["time"] = json!(WallClock::at(at).recovery_format());
-    }
-    if !stage.actions.is_empty() {
-        // Go sorts the keys as strings: `store 503` comes before `store 6`.
-        let actions = stage.actions.iter().map(|(id, lines)| (format!("store {id}"), json!(lines)));
-        fields["actions"] = actions.collect();
-        fields["actions"].sort_all_objects();
-    }
-    if !stage.details.is_empty() {
-        fields["details"] = json!(stage.details);
-    }
-    fields
 }
 
 /// `pd-ctl config show replication`. PD: `ReplicationConfig`.

@@ -13,7 +13,7 @@ use sim::store::StoreStatus;
 use sim::{Command, Event, EventKind as E, PeerId, ReleaseBehaviors, StoreId, TableId};
 
 use super::{Fields, Level, LineBuilder, LogFile, LogLine, connections};
-use crate::answer::stage_json;
+use crate::recovery_stage::stage_json;
 
 const BYTES_PER_MIB: u128 = 1 << 20;
 
