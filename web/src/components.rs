@@ -6,19 +6,25 @@
 //! `memo`, so that Yew skips it while they are unchanged. A part with a state of its own is a Yew
 //! component.
 //!
-//! Each folder draws one part of the screen. Start reading at `page`, which arranges the others.
+//! Above the `wrappers`, each folder draws one part of the screen, and may use those before it:
+//! `drawer`, `picture`, `panel`, `overlays`, `guide`, `time_bar`, `classroom` and `page`. Start
+//! reading at `page`, which arranges the others.
 
 #![allow(clippy::wildcard_enum_match_arm, reason = "these matches only decide what is drawn")]
 
-pub(crate) mod page;
-mod guide;
-pub(crate) mod picture;
-mod time_bar;
-mod panel;
+mod wrappers;
+mod cluster_names;
+mod links;
+mod why_button;
+mod withdrawn;
 mod drawer;
+pub(crate) mod picture;
+mod panel;
 mod overlays;
+mod guide;
+mod time_bar;
 mod classroom;
-mod shared;
+pub(crate) mod page;
 
 use yew::{Callback, Html, KeyboardEvent, MouseEvent, html};
 

@@ -23,15 +23,14 @@ use std::fmt::Debug;
 
 use yew::{Callback, Event, Html, html};
 
+use super::links::can_link_to_site;
 use super::overlays::glossary;
 use crate::effects::{self, share as files};
 use crate::model::Model;
 use crate::model::choices::classroom::CoursePage;
 use crate::model::choices::file::FileText;
-use crate::model::choices::screen::LayoutMode;
 use crate::model::messages::Msg;
 pub(super) use drill::terminal;
-pub(super) use lesson::next_lesson_link;
 
 /// The course's open page, if there is one.
 pub(super) fn current_page(model: &Model, send: &Callback<Msg>) -> Html {
@@ -47,28 +46,11 @@ pub(super) fn current_page(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// Whether the page can link to the rest of the site. An embedded frame or a single HTML file holds
-/// only one lesson.
-fn can_link_to_site(model: &Model) -> bool {
-    model.choices.screen.site_root.is_some() && model.choices.mode != LayoutMode::Embed
-}
-
 fn glossary_button(model: &Model) -> Html {
     html! {
         <button type="button" class="screen-link" popovertarget={glossary::POPOVER_ID}>
             { model.choices.lang.text("glossary") }
         </button>
-    }
-}
-
-fn all_lessons_link(model: &Model) -> Html {
-    html! {
-        if can_link_to_site(model) {
-            <a class="screen-link" href={model.choices.classroom.href(None)}
-                data-testid="all-lessons">
-                { model.choices.lang.text("overview-all") }
-            </a>
-        }
     }
 }
 
@@ -100,25 +82,6 @@ fn earlier_run_notice(model: &Model) -> Html {
                 </a>
             }
         </p>
-    }
-}
-
-/// A read-only field with `link`, and whether copying it worked. If the browser refuses to copy,
-/// the link is selected in this field. `label_key` is the text key of the field's label.
-pub(super) fn link_field(model: &Model, link: &str, label_key: &'static str) -> Html {
-    let lang = model.choices.lang;
-    let status = model.choices.share.copied.map(|is_copied| match is_copied {
-        true => lang.text("handin-copied"),
-        false => lang.text("share-not-copied"),
-    });
-    html! {
-        <>
-            // The Share dialog has the same ID while it is open.
-            <input id={(!model.choices.share.is_open).then_some("share-link")} class="link-field"
-                type="text" readonly=true value={link.to_owned()} aria-label={lang.text(label_key)}
-                data-testid="course-link" />
-            <p class="mute" role="status">{ status.unwrap_or_default() }</p>
-        </>
     }
 }
 

@@ -6,22 +6,21 @@ pub(super) mod ending;
 pub(super) mod links;
 pub(super) mod release_comparison;
 pub(super) mod tour;
-pub(super) mod withdrawn;
 
 use std::rc::Rc;
 
 use figure::page_parts::action_bar::{SUGGESTION_BUTTON, SuggestedButton, action_bar};
 use figure::page_parts::terms;
-use sim::RegionId;
 use text::text;
 use view::Lang;
 use view::guide::{BarButton, TroubleElsewhere};
 use view::words::clock::format_minutes;
 use yew::{Callback, Html, html};
 
+use super::links::region_link;
 use super::panel::steps::has_next_step_button;
 use super::send_on_event;
-use super::shared::memo::memo;
+use super::wrappers::memo::memo;
 use crate::model::Model;
 use crate::model::messages::{BranchMsg, GuideMsg, Msg};
 use crate::model::runs::actions::main_line;
@@ -124,16 +123,6 @@ fn sentence_with_labels(narration: &ShownNarration) -> Html {
     }
     parts.push(terms::with_code(&sentence[start..]));
     parts.into_iter().collect()
-}
-
-/// The link that moves the focus to a Region.
-pub(super) fn region_link(region: RegionId, lang: Lang, send: &Callback<Msg>) -> Html {
-    html! {
-        <button type="button" class="screen-link"
-            onclick={send_on_event(send, Msg::Guide(GuideMsg::ShowRegion(region)))}>
-            { text!(lang, "elsewhere-show", region) }
-        </button>
-    }
 }
 
 /// The action bar: the suggested action, and the other buttons unless they are collapsed.

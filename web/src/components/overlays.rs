@@ -11,39 +11,17 @@ pub(super) mod settings;
 pub(super) mod share;
 mod sheet;
 
-use view::Lang;
 use yew::{Callback, Html, html};
 
 use self::menu::MenuBox;
 use self::palette::PaletteBox;
 use self::sheet::sheet;
+use super::cluster_names::target_names;
 use super::panel::why::why_panel;
-use super::picture::target_names;
-use super::send_on_event;
-use crate::effects;
 use crate::model::Model;
-use crate::model::choices::palette::PaletteMsg;
 use crate::model::choices::screen::LayoutMode;
 use crate::model::choices::settings::RegionDisplay;
 use crate::model::messages::Msg;
-
-/// The button that opens the command palette. It shows the platform's keyboard shortcut.
-pub(crate) fn palette_button(lang: Lang, send: &Callback<Msg>) -> Html {
-    let keys = if effects::has_command_key() { "⌘K" } else { "Ctrl K" };
-    html! {
-        <button type="button" class="palette-open" data-testid="palette-open"
-            aria-haspopup="dialog" aria-keyshortcuts="Control+K Meta+K"
-            title={lang.text("palette-hint")}
-            onclick={send_on_event(send, PaletteMsg::Toggle.into())}>
-            <span class="unseen">{ lang.text("palette") }</span>
-            <svg width="13" height="13" viewBox="0 0 13 13" aria-hidden="true">
-                <path fill="none" stroke="currentcolor" stroke-width="1.6"
-                    d="M1.5 5.2a3.7 3.7 0 1 0 7.4 0a3.7 3.7 0 1 0-7.4 0M8 8l4 4" />
-            </svg>
-            <small aria-hidden="true">{ keys }</small>
-        </button>
-    }
-}
 
 /// A progress bar that covers the clusters while a run is replayed to the requested moment.
 /// Otherwise the moments in between would be mistaken for the result.

@@ -10,9 +10,8 @@ mod region_table;
 use std::rc::Rc;
 
 use figure::page_parts::action_bar::{release_caption, zoom_switch};
-use scenario::{ClusterConfig, ClusterTarget};
+use scenario::ClusterConfig;
 use sim::Release;
-use text::text;
 use view::picture::compared_values;
 use view::scene::{Layer, Layers, Measurement, ZoomLevel};
 use view::{EntityRef, Lang};
@@ -22,7 +21,7 @@ use self::heatmap::Heatmap;
 use self::live_picture::{LivePicture, SceneFeed};
 use self::region_table::RegionTable;
 use super::drawer::monitoring::monitoring;
-use super::shared::memo::memo;
+use super::wrappers::memo::memo;
 use super::{send_if_some, send_on_event};
 use crate::effects;
 use crate::model::Model;
@@ -270,30 +269,4 @@ fn release_options(chosen: Option<Release>, lang: Lang) -> Html {
         }
     };
     lines.into_iter().map(Some).chain([None]).map(group).collect()
-}
-
-/// The clusters that a command is for, such as `8.5.2 and 8.5.8`.
-pub(crate) fn target_names(model: &Model) -> String {
-    match model.state().target_clusters() {
-        ClusterTarget::All => joined_names(&model.state().cluster_names(), model.choices.lang),
-        ClusterTarget::One(cluster) => model.state().cluster_name(cluster),
-    }
-}
-
-pub(crate) fn joined_names(names: &[String], lang: Lang) -> String {
-    match names {
-        [first, second] => text!(lang, "inspect-both", first, second),
-        _ => lang.list(names),
-    }
-}
-
-/// The names of `clusters`, to stand before a text that applies only to them. Empty if they are all
-/// the clusters.
-pub(crate) fn cluster_prefix(all_names: &[String], clusters: &[usize]) -> Html {
-    if clusters.len() >= all_names.len() {
-        return Html::default();
-    }
-    let names: Vec<_> =
-        clusters.iter().filter_map(|cluster| all_names.get(*cluster)).cloned().collect();
-    html! { <b>{ names.join(", ") }{ ": " }</b> }
 }

@@ -4,7 +4,7 @@
 use course::CommandCard;
 use yew::{Html, html};
 
-use super::{all_lessons_link, can_link_to_site};
+use crate::components::links::{all_lessons_link, can_link_to_site};
 use crate::components::with_inline_code;
 use crate::effects::screen;
 use crate::model::Model;

@@ -7,13 +7,12 @@ use yew::{Callback, Html, classes, html};
 
 use super::debrief::debrief;
 use super::progress::student_line;
-use super::{
-    all_lessons_link, can_link_to_site, dropdown, earlier_run_notice, glossary_button, problems,
-};
+use super::{dropdown, earlier_run_notice, glossary_button, problems};
 use crate::components::drawer::console::console_panel;
 use crate::components::drawer::log::log_panel;
 use crate::components::drawer::monitoring::monitoring;
 use crate::components::drawer::size_button;
+use crate::components::links::{all_lessons_link, can_link_to_site};
 use crate::components::panel::exercise::{hand_in_controls, hint_button, hint_list};
 use crate::components::time_bar::clock_bar;
 use crate::components::{

@@ -5,7 +5,8 @@ use text::{Lang, text};
 use yew::{Callback, Event, Html, InputEvent, classes, html};
 
 use super::editor_form::draft_form;
-use super::{all_lessons_link, file_button, link_field, own_lessons};
+use super::{file_button, own_lessons};
+use crate::components::links::{all_lessons_link, link_field};
 use crate::components::send_on_event;
 use crate::effects::{self, share as files};
 use crate::model::Model;

@@ -6,7 +6,7 @@ use text::{Lang, text};
 use yew::{Callback, Html, html};
 
 use super::class_results::{checking_bar, checking_status};
-use super::link_field;
+use crate::components::links::link_field;
 use crate::components::send_on_event;
 use crate::model::Model;
 use crate::model::choices::classroom::ClassroomMsg;

@@ -6,7 +6,8 @@ use course::{Course, Handout, OutlineEntry};
 use text::text;
 use yew::{Callback, Event, Html, InputEvent, html};
 
-use super::{dropdown, file_button, link_field};
+use super::{dropdown, file_button};
+use crate::components::links::link_field;
 use crate::components::{send_if_some, send_on_event, with_inline_code};
 use crate::effects;
 use crate::model::Model;

@@ -10,13 +10,14 @@ use super::checklist::checklist;
 use super::debrief::debrief;
 use super::lesson_outline::outline;
 use super::lesson_step::{current_step, step_controls, step_title};
+use super::problems;
 use super::progress::student_line;
-use super::{can_link_to_site, problems};
+use crate::components::links::next_lesson_link;
 use crate::components::panel::exercise::{
     exercise_task, exercise_title, hand_in_controls, solutions,
 };
 use crate::components::panel::exercise_status::{back_to_start_button, exercise_status};
-use crate::components::{cancel_second_click, send_on_event, with_inline_code};
+use crate::components::{send_on_event, with_inline_code};
 use crate::model::Model;
 use crate::model::choices::classroom::debrief::DebriefState;
 use crate::model::choices::classroom::lesson::{LessonMsg, LessonStage, LessonState, STAGE_ID};
@@ -227,33 +228,4 @@ fn position_in_course(model: &Model, lesson: &LessonState) -> String {
         }
     }
     lang.text("lesson-own").to_owned()
-}
-
-/// The link to the next lesson. After the last one it leads to a drill, or in an own course back to
-/// the overview.
-pub(in crate::components) fn next_lesson_link(model: &Model) -> Html {
-    let classroom = &model.choices.classroom;
-    // A lesson outside a course has no key for its progress, and no next lesson.
-    let Some(key) =
-        model.choices.classroom.lesson().and_then(|lesson| lesson.progress_key.as_ref())
-    else {
-        return Html::default();
-    };
-    if !can_link_to_site(model) {
-        return Html::default();
-    }
-
-    let lessons = classroom.parts.iter().flat_map(|part| &part.lessons);
-    let next_lesson = lessons.skip_while(|entry| entry.id != *key).nth(1);
-    let (href, label) = match next_lesson {
-        Some(next) => (classroom.href(Some(&next.id)), "lesson-next"),
-        None if classroom.is_own_course => (classroom.href(None), "overview-all"),
-        None => (course::drill::FINAL_DRILLS[0].to_query(), "oncall-start"),
-    };
-    let label = model.choices.lang.text(label);
-    html! {
-        <a class="go-on" {href} data-testid="next-lesson" onclick={cancel_second_click}>
-            { label }
-        </a>
-    }
 }

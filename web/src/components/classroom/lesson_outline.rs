@@ -3,8 +3,9 @@
 use figure::page_parts::action_bar::tour_progress;
 use yew::{Callback, Html, html};
 
+use super::glossary_button;
 use super::lesson_step::{new_terms, step_title};
-use super::{all_lessons_link, glossary_button};
+use crate::components::links::all_lessons_link;
 use crate::components::panel::exercise::reality_fold;
 use crate::components::{send_from_dropdown, with_inline_code};
 use crate::model::Model;

@@ -11,7 +11,7 @@ use yew::{Callback, Html, classes, html};
 use super::hand_in_all::hand_in_panel;
 use super::progress::{self, student_line};
 use super::{own_lessons, problems};
-use crate::components::guide::release_comparison::library_root;
+use crate::components::links::library_root;
 use crate::components::{send_on_event, with_inline_code};
 use crate::model::Model;
 use crate::model::choices::classroom::hand_in_all::HandInAllMsg;

@@ -5,7 +5,8 @@ use yew::{Callback, Html, InputEvent, html};
 
 use super::class_results::results_section;
 use super::hand_out::hand_out_section;
-use super::{all_lessons_link, file_button, problems};
+use super::{file_button, problems};
+use crate::components::links::all_lessons_link;
 use crate::components::send_on_event;
 use crate::effects::share as files;
 use crate::model::Model;

@@ -7,8 +7,8 @@ use yew::{Callback, Component, Context, Html, KeyboardEvent, Properties, classes
 
 use super::indented_json::{self, indented_json, is_worth_indenting};
 use crate::app::console_input_msg;
-use crate::components::panel::inspectors::why_button;
-use crate::components::shared::memo::memo;
+use crate::components::why_button::why_button;
+use crate::components::wrappers::memo::memo;
 use crate::components::{send_if_some, send_on_event, with_inline_code};
 use crate::effects;
 use crate::model::Model;

@@ -9,11 +9,10 @@ use text::text;
 use view::Lang;
 use yew::{Callback, Html, classes, html};
 
-use super::release_comparison;
 use crate::components::overlays::difference_search::search_button;
-use crate::components::send_on_event;
-use crate::components::shared::fold::Fold;
-use crate::components::shared::memo::memo;
+use crate::components::wrappers::fold::Fold;
+use crate::components::wrappers::memo::memo;
+use crate::components::{links, send_on_event};
 use crate::model::Model;
 use crate::model::choices::release_comparison::ComparisonMsg;
 use crate::model::choices::tour::{ENDING_ID, NEXT_CARD_ID, Tour, TourMsg};
@@ -35,7 +34,7 @@ pub(crate) fn tour_ending(model: &Model, send: &Callback<Msg>) -> Html {
         act_card(model, position, act, scenario, next_unseen == Some(act), send)
     };
 
-    let library_root = release_comparison::library_root(model).map(str::to_owned);
+    let library_root = links::library_root(model).map(str::to_owned);
     let chart = ChartProps { library_root, lang, send: send.clone() };
     html! {
         <section class="tour-ending" id={ENDING_ID} tabindex="-1" aria-labelledby="ending-title">

@@ -5,7 +5,7 @@ use view::guide::AllowedActions;
 use yew::{Callback, Html, html};
 
 use crate::components::overlays::share::share_button;
-use crate::components::shared::memo::memo;
+use crate::components::wrappers::memo::memo;
 use crate::components::{send_from_dropdown, send_on_event};
 use crate::effects;
 use crate::model::Model;

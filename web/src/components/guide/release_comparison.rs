@@ -7,6 +7,7 @@ use sim::Release;
 use text::Lang;
 use yew::{Callback, Html, html};
 
+use crate::components::links::library_root;
 use crate::components::with_inline_code;
 use crate::model::Model;
 use crate::model::choices::release_comparison::{COMPARISON_ID, ComparisonMsg, ComparisonState};
@@ -66,12 +67,4 @@ fn progress_bar(progress: Option<ComparisonProgress>, lang: Lang) -> Html {
             { progress.map(|progress| progress.text(lang)).unwrap_or_default() }
         </p>
     }
-}
-
-/// The path to the site's root, for links to the story pages of the library's incidents.
-/// `None` on an author's own site, which has no such pages.
-pub(crate) fn library_root(model: &Model) -> Option<&str> {
-    // Only a site with those pages names one for its playground.
-    let has_stories = model.choices.screen.story.is_some();
-    if has_stories { model.choices.screen.site_root.as_deref() } else { None }
 }

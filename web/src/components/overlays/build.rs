@@ -3,21 +3,10 @@
 use view::control::forms::{FORMS, Form, FormField, FormFieldKind};
 use yew::{Callback, Event, Html, InputEvent, SubmitEvent, html};
 
-use crate::components::send_on_event;
 use crate::effects;
 use crate::model::Model;
 use crate::model::choices::build_forms::BuildMsg;
-use crate::model::choices::sheet::SheetKind;
 use crate::model::messages::Msg;
-
-pub(crate) fn build_button(model: &Model, send: &Callback<Msg>) -> Html {
-    html! {
-        <button type="button" aria-haspopup="dialog" data-testid="open-build"
-            onclick={send_on_event(send, Msg::Sheet(Some(SheetKind::Build)))}>
-            { model.choices.lang.text("build") }
-        </button>
-    }
-}
 
 pub(crate) fn build_forms(model: &Model, send: &Callback<Msg>) -> Html {
     html! {

@@ -10,7 +10,7 @@ use yew::{Callback, Event, Html, classes, html};
 
 use super::build::build_forms;
 use super::glossary;
-use crate::components::picture::cluster_prefix;
+use crate::components::cluster_names::cluster_prefix;
 use crate::components::send_on_event;
 use crate::effects;
 use crate::model::Model;

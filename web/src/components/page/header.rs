@@ -6,7 +6,7 @@ use yew::{AttrValue, Callback, Html, MouseEvent, html};
 
 use crate::components::overlays::settings;
 use crate::components::send_if_some;
-use crate::components::shared::memo::memo;
+use crate::components::wrappers::memo::memo;
 use crate::effects::screen;
 use crate::model::Model;
 use crate::model::choices::screen::{LayoutMode, ScreenMsg};

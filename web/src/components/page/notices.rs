@@ -3,9 +3,9 @@
 use text::text;
 use yew::{Callback, Html, html};
 
-use crate::components::guide::withdrawn::played_warnings;
 use crate::components::overlays::share::share_notice;
 use crate::components::send_on_event;
+use crate::components::withdrawn::played_warnings;
 use crate::model::Model;
 use crate::model::choices::console::ConsoleMsg;
 use crate::model::choices::notice::{Notice, SavingMsg};

@@ -9,9 +9,9 @@ use yew::{Callback, Event, Html, InputEvent, html};
 
 use super::exercise_status::watched_step;
 use super::steps::cure_list;
-use crate::components::classroom::link_field;
-use crate::components::guide::withdrawn::cure_warning;
-use crate::components::picture::target_names;
+use crate::components::cluster_names::target_names;
+use crate::components::links::link_field;
+use crate::components::withdrawn::cure_warning;
 use crate::components::{cancel_second_click, send_if_some, send_on_event, with_inline_code};
 use crate::effects;
 use crate::model::Model;

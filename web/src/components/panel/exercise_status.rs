@@ -12,7 +12,7 @@ use view::words::phrases;
 use yew::{Callback, Html, classes, html};
 
 use super::exercise::reality_fold;
-use crate::components::classroom::next_lesson_link;
+use crate::components::links::next_lesson_link;
 use crate::components::{send_on_single_click, with_inline_code};
 use crate::model::Model;
 use crate::model::choices::classroom::debrief::DebriefMsg;

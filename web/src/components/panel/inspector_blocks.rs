@@ -11,9 +11,9 @@ use view::inspect::{MergedBlock, MergedRow, Summary};
 use yew::{Callback, Html, classes, html};
 
 use super::inspector_rows::{differing_row, shared_row};
-use super::inspectors::why_button;
-use crate::components::picture::{cluster_prefix, joined_names};
-use crate::components::shared::fold::Fold;
+use crate::components::cluster_names::{cluster_prefix, joined_names};
+use crate::components::why_button::why_button;
+use crate::components::wrappers::fold::Fold;
 use crate::model::messages::Msg;
 use crate::model::runs::advice::WhyQuestion;
 

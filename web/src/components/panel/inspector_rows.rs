@@ -5,8 +5,8 @@ use view::inspect::{InspectorCell, InspectorRow, MergedRow, Tone};
 use yew::{Html, classes, html};
 
 use super::inspector_blocks::Props;
-use super::inspectors::why_button;
 use crate::components::send_on_event;
+use crate::components::why_button::why_button;
 use crate::model::messages::Msg;
 use crate::model::runs::advice::WhyQuestion;
 

@@ -1,18 +1,14 @@
 //! The content of the lab's inspectors: events, Region, store and others.
 
-use view::Lang;
 use view::inspect::Tab;
 use view::words::clock::Elapsed;
 use yew::{Callback, Html, html};
 
 use super::inspector_blocks::{self, blocks_view};
 use super::just_happened::{JustHappened, divergence_row};
-use crate::components::send_on_event;
-use crate::components::shared::memo::memo;
+use crate::components::wrappers::memo::memo;
 use crate::model::Model;
-use crate::model::choices::panel::SidePanelMsg;
 use crate::model::messages::Msg;
-use crate::model::runs::advice::WhyQuestion;
 
 /// The content of the open inspector. Most consist only of the model's blocks of rows.
 pub(super) fn inspector_content(model: &Model, open: Tab, send: &Callback<Msg>) -> Html {
@@ -65,23 +61,5 @@ fn inspector_blocks(model: &Model, send: &Callback<Msg>) -> Html {
                 send: send.clone(),
             }) }
         </>
-    }
-}
-
-/// A *Why?* button that asks for the causes of something. `subject` names it for screen readers.
-pub(crate) fn why_button(
-    id: String,
-    asked: WhyQuestion,
-    subject: &str,
-    lang: Lang,
-    send: &Callback<Msg>,
-) -> Html {
-    let opener = id.clone();
-    html! {
-        <button type="button" class="ask" {id}
-            aria-label={format!("{} {subject}", lang.text("why"))}
-            onclick={send_on_event(send, Msg::SidePanel(SidePanelMsg::AskWhy(asked, opener)))}>
-            { lang.text("why") }
-        </button>
     }
 }

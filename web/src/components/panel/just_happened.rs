@@ -8,10 +8,10 @@ use view::words::clock::{Elapsed, format_minutes};
 use view::words::narration::Importance;
 use yew::{Callback, Component, Context, Html, Properties, classes, html};
 
-use super::inspectors::why_button;
-use crate::components::picture::cluster_prefix;
+use crate::components::cluster_names::cluster_prefix;
 use crate::components::send_on_event;
-use crate::components::shared::fold::Fold;
+use crate::components::why_button::why_button;
+use crate::components::wrappers::fold::Fold;
 use crate::model::Model;
 use crate::model::choices::panel::SidePanelMsg;
 use crate::model::messages::{Msg, SeekTarget};

@@ -10,18 +10,18 @@ use yew::{Callback, Event, Html, classes, html};
 
 use super::behaviors::BehaviorPanel;
 use super::filter::filter_bar;
-use crate::components::overlays::build::build_button;
-use crate::components::overlays::palette_button;
-use crate::components::picture::joined_names;
-use crate::components::shared::memo::memo;
+use crate::components::cluster_names::joined_names;
+use crate::components::wrappers::memo::memo;
 use crate::components::{send_from_dropdown, send_on_event};
 use crate::effects;
 use crate::model::Model;
 use crate::model::choices::console::ConsoleMsg;
 use crate::model::choices::menu::MenuMsg;
+use crate::model::choices::palette::PaletteMsg;
 use crate::model::choices::panel::{SidePanelMsg, Tool};
 use crate::model::choices::screen::ScreenMsg;
 use crate::model::choices::settings::{Preference, RegionDisplay};
+use crate::model::choices::sheet::SheetKind;
 use crate::model::messages::{ClusterMsg, Msg};
 
 pub(super) fn scenario_and_tools(model: &Model, send: &Callback<Msg>) -> Html {
@@ -267,5 +267,32 @@ fn view_switch(model: &Model, send: &Callback<Msg>) -> Html {
         <div class="segments" role="group" aria-label={model.choices.lang.text("view")}>
             { for RegionDisplay::ALL.map(button) }
         </div>
+    }
+}
+
+/// The button that opens the command palette. It shows the platform's keyboard shortcut.
+fn palette_button(lang: Lang, send: &Callback<Msg>) -> Html {
+    let keys = if effects::has_command_key() { "⌘K" } else { "Ctrl K" };
+    html! {
+        <button type="button" class="palette-open" data-testid="palette-open"
+            aria-haspopup="dialog" aria-keyshortcuts="Control+K Meta+K"
+            title={lang.text("palette-hint")}
+            onclick={send_on_event(send, PaletteMsg::Toggle.into())}>
+            <span class="unseen">{ lang.text("palette") }</span>
+            <svg width="13" height="13" viewBox="0 0 13 13" aria-hidden="true">
+                <path fill="none" stroke="currentcolor" stroke-width="1.6"
+                    d="M1.5 5.2a3.7 3.7 0 1 0 7.4 0a3.7 3.7 0 1 0-7.4 0M8 8l4 4" />
+            </svg>
+            <small aria-hidden="true">{ keys }</small>
+        </button>
+    }
+}
+
+fn build_button(model: &Model, send: &Callback<Msg>) -> Html {
+    html! {
+        <button type="button" aria-haspopup="dialog" data-testid="open-build"
+            onclick={send_on_event(send, Msg::Sheet(Some(SheetKind::Build)))}>
+            { model.choices.lang.text("build") }
+        </button>
     }
 }

@@ -8,7 +8,7 @@ use yew::{Callback, Html, classes, html};
 
 use super::exercise::{exercise_task, exercise_title, solutions};
 use super::just_happened::divergence_row;
-use crate::components::guide::withdrawn::cure_warning;
+use crate::components::withdrawn::cure_warning;
 use crate::components::{send_on_event, with_inline_code};
 use crate::model::Model;
 use crate::model::choices::exercise::{ExerciseMsg, moment_to_go_back_to, turn_start};

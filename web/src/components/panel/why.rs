@@ -12,10 +12,10 @@ use view::words::narration::Importance;
 use yew::{Callback, Component, Context, Html, KeyboardEvent, Properties, classes, html};
 
 use super::advice::what_helps;
+use crate::components::cluster_names::joined_names;
 use crate::components::drawer::log;
-use crate::components::guide::region_link;
-use crate::components::picture::joined_names;
-use crate::components::shared::fold::Fold;
+use crate::components::links::region_link;
+use crate::components::wrappers::fold::Fold;
 use crate::components::{send_if_some, send_on_event, with_inline_code};
 use crate::model::Model;
 use crate::model::choices::panel::{NARRATOR_WHY_ID, SidePanelMsg};

@@ -14,7 +14,7 @@ use view::words::clock::Elapsed;
 use yew::{Callback, Html, classes, html};
 
 use crate::components::send_if_some;
-use crate::components::shared::memo::memo;
+use crate::components::wrappers::memo::memo;
 use crate::effects;
 use crate::model::Model;
 use crate::model::choices::screen::LayoutMode;

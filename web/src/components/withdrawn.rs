@@ -5,7 +5,7 @@ use scenario::library;
 use scenario::withdrawn::Withdrawal;
 use yew::{Html, html};
 
-use super::release_comparison::library_root;
+use super::links::library_root;
 use crate::model::Model;
 use crate::model::choices::screen::LayoutMode;
 
