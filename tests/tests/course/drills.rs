@@ -13,6 +13,7 @@ use scenario::{
 };
 use sim::clients::ReadFrom;
 use sim::ids::{MINUTE, SECOND};
+use view::{Lang, Projector};
 
 use super::{answer, enter, saved};
 
@@ -44,6 +45,21 @@ fn ticket(number: DrillKey) -> String {
     let drill = library::load(number.scenario_id()).expect("it is a kind of drill");
     let title = drill.exercise.expect("it has a ticket").title.en;
     title.replace(|c: char| c.is_ascii_digit(), "")
+}
+
+#[test]
+fn the_debrief_of_a_missing_replica_names_the_stage_at_which_it_is() {
+    for kind in ["dead-learners", "still-copying", "tiflash-stopped"] {
+        let run = named(kind);
+        let view = Projector::default().project(&run.clusters()[0].cluster);
+        let status = view.replica_stages[0].current().expect("the replica is not available");
+        let cause = &run.scenario().causes[0].text;
+        for lang in [Lang::En, Lang::Zh] {
+            assert!(cause.get(lang).contains(status.stage.title(lang)), "{kind}: {status:?}");
+        }
+        assert!(cause.en.contains(&format!("stage {} of 5", status.stage.number())), "{kind}");
+        assert_eq!(cause.en.contains("stuck"), view.replica_stages[0].stuck().is_some(), "{kind}");
+    }
 }
 
 #[test]
