@@ -27,6 +27,11 @@ const COURSE_EXCEPTIONS: &[Exception] = &[
     ("unsafe-recovery", "tiup cluster stop", MAY_HAVE_A_PROCESS),
     ("game-day", "pd-ctl unsafe remove-failed-stores", GIVES_UP_DATA),
     ("game-day", "tiup cluster scale-in", REMOVES_DEAD_NODE),
+    ("pd-is-lost", "tiup cluster stop", CostIsTold("no store can start again until PD is rebuilt")),
+    ("pd-is-lost", "tiup cluster restart", CostIsTold("takes PD away once more")),
+    ("pd-is-lost", "tiup cluster start", FilesCannotTell("the rebuilt PD lists no store")),
+    ("pd-is-lost", "pd-ctl unsafe remove-failed-stores", GIVES_UP_DATA),
+    ("pd-is-lost", "tiup cluster scale-in", FilesCannotTell("PD has no record of the lost nodes")),
     ("drill-disks-lost", "pd-ctl unsafe remove-failed-stores", GIVES_UP_DATA),
     ("drill-disks-lost", "tiup cluster stop", MAY_HAVE_A_PROCESS),
     (

@@ -70,6 +70,7 @@ fn a_line_that_follows_a_pattern_is_recognized_as_its_row() {
         let line = match pattern.syntax.help {
             "command-write-file" => "echo '[]' > rules.json".to_owned(),
             "command-tiup-exec" => example.replace("--command 1", "--command lsblk"),
+            "command-force-new-cluster-on" => example.replace("ssh 1", "ssh pd-1"),
             "command-set-rule" => example.replace("-d 1", "-d '{\"group_id\": \"a\"}'"),
             "command-delete-rule" => example + "default",
             "command-create-policy" | "command-alter-policy" => example.replace('1', "FOLLOWERS=1"),
