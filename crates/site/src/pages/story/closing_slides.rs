@@ -1,5 +1,6 @@
-//! The slides that end a story on a stage and in a frame: why it came to this, what the fix changes,
-//! and what to do now. Each is a heading and a plain list, and is left out if it has no content.
+//! The slides that end a story on a stage and in a frame: why it came to this, what the fix
+//! changes, and what to do now. Each is a heading and a plain list, and is left out if it has no
+//! content.
 //!
 //! A story without causes and cures ends on its outcome. Only a comparison of releases gets a
 //! generated one. Any other story ends in its author's words, because a verdict on the whole
