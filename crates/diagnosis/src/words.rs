@@ -93,7 +93,7 @@ pub(crate) fn capitalize(clause: &str, lang: Lang) -> String {
 }
 
 /// Continues a text with the `next` sentence.
-pub(crate) fn join_sentences(first: &str, next: &str, lang: Lang) -> String {
+pub fn join_sentences(first: &str, next: &str, lang: Lang) -> String {
     text!(lang, "summary-join", first = with_full_stop(first, lang), next)
 }
 

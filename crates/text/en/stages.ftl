@@ -61,8 +61,8 @@ stage-cause-labels = no free TiFlash store has fitting labels
 stage-cause-no-majority = a Region has lost its majority
 stage-cause-earlier-move = a TiKV replica is moved first
 stage-cause-dead = { $count ->
-    [one] { $stores } has destroyed them
-   *[other] { $stores } have destroyed them
+    [one] { $stores } has destroyed its learners
+   *[other] { $stores } have destroyed their learners
 }
 stage-cause-cut-off = { $count ->
     [one] { $stores } is cut off from TiKV
@@ -78,6 +78,10 @@ stuck-request = TiDB holds back the change for { $tables }: { $cause }
 stuck-rule = PD builds no TiFlash replica of { $tables }: { $cause }
 stuck-learners = PD adds no learners for { $tables }: { $cause }
 stuck-data = the learners of { $tables } get no data: { $cause }
+stuck-for-good = { $count ->
+    [one] the TiFlash replica of { $tables } never comes back: { $cause }
+   *[other] the TiFlash replicas of { $tables } never come back: { $cause }
+}
 stuck-available = TiDB cannot confirm the replica of { $tables }: { $cause }
 
 ## The sentence below that headline

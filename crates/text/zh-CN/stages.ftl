@@ -52,7 +52,7 @@ stage-cause-labels = 空余的 TiFlash store 的标签都不符合规则
 stage-cause-no-majority = 有 Region 失去了多数派
 stage-cause-earlier-move = 要先迁移一个 TiKV 副本
 stage-cause-dead = { $count ->
-   *[other] { $stores } 已将它们销毁
+   *[other] { $stores } 上的 Learner 已被销毁
 }
 stage-cause-cut-off = { $count ->
    *[other] { $stores } 与 TiKV 断开
@@ -67,6 +67,9 @@ stuck-request = TiDB 暂缓了 { $tables } 的变更：{ $cause }
 stuck-rule = PD 不会为 { $tables } 构建 TiFlash 副本：{ $cause }
 stuck-learners = PD 没有为 { $tables } 添加 Learner：{ $cause }
 stuck-data = { $tables } 的 Learner 收不到数据：{ $cause }
+stuck-for-good = { $count ->
+   *[other] { $tables } 的 TiFlash 副本一直无法补齐：{ $cause }
+}
 stuck-available = TiDB 无法确认 { $tables } 的副本：{ $cause }
 
 ## The sentence below that headline

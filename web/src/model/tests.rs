@@ -426,6 +426,7 @@ mod overlays;
 mod panels;
 mod refused;
 mod reload;
+mod replica_stages;
 mod screen;
 mod sharing;
 mod stored;

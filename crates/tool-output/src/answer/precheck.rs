@@ -243,17 +243,19 @@ mod tests {
         let printed = found.text(Lang::En);
         let printed: Vec<&str> = printed.lines().collect();
         assert_eq!(
-            printed[..3],
+            printed[..4],
             [
-                "test.t is not healthy: 2 findings",
+                "test.t is not healthy: 3 findings",
+                "  The TiFlash replicas of test.t are stuck at stage 4 of 5, \
+                 “The learners copy the data”: TiFlash 4 is stopped",
                 "  PD has not heard from store 4 for 722 s",
                 "  Learner 24 of Region 20 on store 4: that store is Disconnected",
             ]
         );
-        assert_eq!(printed[3], "What helps:");
-        assert_eq!(printed[4..6], ["  start store 4", "  wait until running 4"]);
-        assert!(printed[6].starts_with("Tried in a copy: the cluster is healthy"), "{printed:?}");
-        assert!(printed[8].starts_with("Only if the stores 4 can never return"), "{printed:?}");
+        assert_eq!(printed[4], "What helps:");
+        assert_eq!(printed[5..7], ["  start store 4", "  wait until running 4"]);
+        assert!(printed[7].starts_with("Tried in a copy: the cluster is healthy"), "{printed:?}");
+        assert!(printed[9].starts_with("Only if the stores 4 can never return"), "{printed:?}");
     }
 
     #[test]

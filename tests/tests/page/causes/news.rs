@@ -263,11 +263,12 @@ fn a_tombstone_that_pd_keeps_is_not_said_to_be_erased() {
     let [bug, fix] = [0, 1].map(|release| {
         let mut play = Play::at_end_of("tikv-18458", release);
         play.enter("pd-ctl store remove-tombstone", 2);
-        play.narrate(None).headline
+        play.narrate(None)
     });
 
-    assert_eq!(bug, "PD kept its record of TiFlash 502.");
-    assert_eq!(fix, "PD erased its records of the Tombstone stores.");
+    // With the bug, a stuck replica has the headline.
+    assert!(bug.sentence.starts_with("PD kept its record of TiFlash 502. "), "{}", bug.sentence);
+    assert_eq!(fix.headline, "PD erased its records of the Tombstone stores.");
 }
 
 #[test]

@@ -16,7 +16,7 @@ use super::*;
 
 const CLUSTER: &str = "\
 store 1,2,3 tikv capacity 500GiB
-store 52,53 tiflash capacity 500GiB
+store 52,53 tiflash capacity 20GiB
 table 101 shop.orders regions 6
 table 102 shop.items regions 2";
 const ORDERS: TableId = TableId(101);

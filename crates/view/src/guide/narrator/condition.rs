@@ -108,8 +108,8 @@ pub(super) fn vanished_region(cluster: &NarratedCluster<'_>, lang: Lang) -> Opti
     Some(statement.with_question(question).with_urgency(Urgency::Degraded))
 }
 
-/// The cluster's condition if its leading finding (the one that the screen reports) is an outage or a
-/// recovery. `None` for milder findings.
+/// The cluster's condition if its leading finding (the one that the screen reports) is an outage or
+/// a recovery. `None` for milder findings.
 fn serious_condition(cluster: &NarratedCluster<'_>, lang: Lang) -> Option<(Urgency, String)> {
     let NarratedCluster { view, verdict, open_region, .. } = *cluster;
     Some(match verdict.leading {

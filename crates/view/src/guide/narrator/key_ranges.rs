@@ -49,8 +49,8 @@ fn drawn_subject(cluster: &NarratedCluster<'_>) -> Option<RegionId> {
     }
 }
 
-/// Whether a Region takes no writes, took none before the last action, or has lost its leader since.
-/// That stays true after its election, so the subject does not change in the middle of an episode.
+/// Whether a Region takes no writes, took none before the last action, or has lost its leader
+/// since. That stays true after its election, so the subject does not change during an episode.
 fn is_disturbed(cluster: &NarratedCluster<'_>, row: &RegionRow) -> bool {
     if cluster.view.matrix.outages.contains_key(&row.region) {
         return true;

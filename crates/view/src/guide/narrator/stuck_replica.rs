@@ -74,6 +74,9 @@ impl<'a> HeldUpReplicas<'a> {
             ReplicaStage::Request => text!(lang, "stuck-request", tables, cause),
             ReplicaStage::Rule => text!(lang, "stuck-rule", tables, cause),
             ReplicaStage::Learners => text!(lang, "stuck-learners", tables, cause),
+            ReplicaStage::Data if matches!(self.cause, StageCause::DeadLearners(_)) => {
+                text!(lang, "stuck-for-good", tables, cause, count = self.tables.len())
+            }
             ReplicaStage::Data => text!(lang, "stuck-data", tables, cause),
             ReplicaStage::Available => text!(lang, "stuck-available", tables, cause),
         }

@@ -217,7 +217,8 @@ fn no_election_is_awaited_under_a_leader_that_applies_nothing() {
 fn a_replica_is_not_almost_ready_while_a_tiflash_store_does_not_answer() {
     let visitor = after(&["table shop.stock > Set 0", "switch 502", "table shop.stock > Set 1"]);
     let narration = visitor.model.shown.narration();
-    assert_eq!(narration.headline, "TiFlash has copied table stock, but it cannot be used yet.");
+    let headline = "TiDB cannot confirm the replica of table stock: TiFlash 502 is stopped.";
+    assert_eq!(narration.headline, headline);
     assert!(narration.sentence.contains("TiFlash 502 does not answer"), "{}", narration.sentence);
 }
 

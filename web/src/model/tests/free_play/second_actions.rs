@@ -9,6 +9,9 @@ use super::*;
 use crate::model::choices::tour::TourMsg;
 use crate::model::tests::guide::watch;
 
+const RULE_IS_MISSING: &str =
+    "PD builds no TiFlash replica of table stock: the placement rule is missing.";
+
 fn button(visitor: &Visitor) -> String {
     visitor
         .model
@@ -79,7 +82,7 @@ fn a_change_that_pd_or_tikv_holds_back_is_not_told_as_progress() {
         (&["switch 2", "replica 1 > Remove this"], "TiKV refuses to remove Region 60 from TiKV 1."),
         (
             &["store 503 > Isolate", "TiFlash replicas > Set TiFlash replicas of stock again"],
-            "A TiFlash replica of table stock does not answer.",
+            "The learners of table stock get no data: TiFlash 503 is cut off from TiKV.",
         ),
     ]);
 }
@@ -134,7 +137,9 @@ fn the_filled_button_rebuilds_a_pd_that_has_started_from_empty_disks() {
     assert_eq!(visitor.model.shown.narration().headline, headline);
     assert_eq!(button(&visitor), "Rebuild PD with the old cluster ID");
     visitor.act("suggestion");
-    assert_eq!(visitor.model.shown.narration().headline, "PD was rebuilt, and knows all 5 stores.");
+    let narration = visitor.model.shown.narration();
+    assert_eq!(narration.headline, RULE_IS_MISSING);
+    assert!(narration.sentence.starts_with("PD was rebuilt, and knows all 5 stores. "));
 }
 
 #[test]
@@ -153,10 +158,9 @@ fn undo_says_what_it_has_taken_back_until_the_next_action() {
 #[test]
 fn no_replica_is_awaited_once_its_rule_is_deleted() {
     let visitor = after(&["table shop.stock > More > Delete the TiFlash rule"]);
-    assert_eq!(
-        visitor.model.shown.narration().headline,
-        "PD's TiFlash rule for table stock is deleted."
-    );
+    let narration = visitor.model.shown.narration();
+    assert_eq!(narration.headline, RULE_IS_MISSING);
+    assert!(narration.sentence.starts_with("PD's TiFlash rule for table stock is deleted. "));
     assert_eq!(button(&visitor), "Set 0 TiFlash replicas, wait, set them again");
 }
 
@@ -291,7 +295,7 @@ fn nothing_is_told_as_progress_while_scheduling_is_halted() {
     for (line, headline) in [
         (
             "table shop.orders > Set 1",
-            "You asked for one TiFlash replica, but PD's scheduling is halted.",
+            "PD adds no learners for table orders: scheduling is halted.",
         ),
         (
             "replica 2 > Remove this",
@@ -517,7 +521,7 @@ fn an_action_is_not_blamed_for_leaders_that_were_missing_before() {
 fn a_tiflash_replica_that_tidb_cannot_confirm_is_not_waited_for() {
     let visitor = after(&["switch 503", "table shop.orders > Set 1"]);
     let narration = visitor.model.shown.narration();
-    assert!(narration.headline.ends_with("cannot be used yet."), "{}", visitor.transcript);
+    assert!(narration.headline.starts_with("TiDB cannot confirm"), "{}", visitor.transcript);
     assert!(visitor.model.runs.pace.awaited.is_some_and(|awaited| awaited.is_long()));
     // Any wait without a timer is given up after five minutes.
     assert!(visitor.model.runs.frame.at < Millis(4 * sim::ids::MINUTE));

@@ -2,8 +2,8 @@
 //! TiDB's flag `AVAILABLE`. The narrator, *Why?*, `precheck` and `diagnose` all ask here.
 //!
 //! [`ReplicaStages`] is the answer. Start reading at `judge.rs`, which decides it from the facts of
-//! a simulated or a real cluster. `from_files.rs` and [`crate::simulated::awaited_replicas`] add what
-//! those facts lack, and `words.rs` has the texts.
+//! a simulated or a real cluster. `from_files.rs` and [`crate::simulated::awaited_replicas`] add
+//! what those facts lack, and `words.rs` has the texts.
 
 mod causes;
 pub(crate) mod from_files;

@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+use diagnosis::words::join_sentences;
 use sim::store::Engine;
 use sim::{EventKind, RegionId, StoreId, TableId};
 use text::text;
@@ -11,6 +12,7 @@ use super::action::Action;
 use super::pd_work::WorkClauses;
 use super::replicas::{is_being_changed, member_stores};
 use super::{Episode, Mechanism, Statement, Urgency};
+use crate::guide::narrator::full_sentence;
 use crate::guide::narrator::stuck_replica::HeldUpReplicas;
 use crate::guide::verdict::{dead_learners, table_names};
 use crate::state::cluster_view::{RegionRow, TableView};
@@ -78,7 +80,11 @@ pub(super) fn stage_after_ended_action(
         return None;
     }
     let stuck = HeldUpReplicas::find_stuck(episode.view, &|table| !table.is_tiflash_ready())?;
-    Some(stuck.statement(episode.lang))
+    let stage = stuck.statement(episode.lang);
+    // The user still has to learn what has come of the action.
+    let told_first = full_sentence(&outcome.clause, episode.view, episode.lang);
+    let sentence = join_sentences(&told_first, &stage.sentence, episode.lang);
+    Some(Statement { sentence, ..stage })
 }
 
 /// The first stage, which says what the user has asked for.

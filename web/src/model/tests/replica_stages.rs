@@ -1,0 +1,59 @@
+//! Where the page lists the stages of a TiFlash replica, and where it does not.
+
+use view::guide::StageList;
+use view::guide::StageState::{self, Done, Stuck, Waiting};
+
+use super::classroom::{lesson, opened, until};
+use super::*;
+use crate::model::choices::classroom::lesson::{LessonMsg, LessonStage};
+
+fn states(list: &StageList) -> Vec<StageState> {
+    list.rows.iter().map(|row| row.state).collect()
+}
+
+fn list_in_why(model: &mut Model) -> Option<StageList> {
+    send(model, Msg::SidePanel(SidePanelMsg::AskNarrator));
+    model.shown.panel().why.as_ref()?.stages.clone()
+}
+
+#[test]
+fn why_and_the_tables_tab_list_the_stages_of_a_stuck_replica() {
+    let playground = library::load(library::PLAYGROUND).expect("it is in the library");
+    let mut model = Model::new(playground, &[Release::V8_5_2, Release::V8_5_8]);
+    type_line(&mut model, "pd-ctl config set halt-scheduling true");
+    type_line(&mut model, "ALTER TABLE shop.orders SET TIFLASH REPLICA 1");
+    until(&mut model, |model| model.shown.narration().headline.contains("scheduling is halted"));
+
+    let list = list_in_why(&mut model).expect("Why? has the list");
+    assert_eq!(states(&list), [Done, Done, Stuck, Waiting, Waiting]);
+
+    send(&mut model, Msg::SidePanel(SidePanelMsg::Open(Tab::Tables)));
+    assert_eq!(*model.shown.panel().inspector.stage_lists, [(vec![0, 1], list)]);
+}
+
+#[test]
+fn lesson_12_can_ask_why_while_its_replica_is_built() {
+    let mut model = opened("?lesson=tiflash-learners", "");
+    until(&mut model, |model| model.state().lesson_stage() == Some(LessonStage::Before(1)));
+    lesson(&mut model, LessonMsg::Predict(0));
+    let statement = model.runs.run().scenario().steps[1].lines[0].request.to_string();
+    type_line(&mut model, &statement);
+    until(&mut model, |model| model.state().lesson_stage() == Some(LessonStage::After(1)));
+    lesson(&mut model, LessonMsg::Continue);
+
+    assert_eq!(model.state().lesson_stage(), Some(LessonStage::Before(2)));
+    assert!(model.shown.narration().why.is_some(), "the link is enabled");
+    let list = list_in_why(&mut model).expect("Why? has the list");
+    assert_eq!(states(&list)[0], Done);
+    assert!(states(&list).contains(&StageState::UnderWay), "{list:?}");
+}
+
+#[test]
+fn a_task_without_a_picture_has_no_list() {
+    let mut model = opened("?lesson=missing-tiflash-replica", "");
+    lesson(&mut model, LessonMsg::ToTask);
+    until(&mut model, |model| model.state().is_in_task() && model.runs.run().is_idle());
+
+    assert!(model.runs.cluster_view(0).replica_stages[0].stuck().is_some());
+    assert_eq!(list_in_why(&mut model), None);
+}
