@@ -3,7 +3,7 @@
 use figure::drawing::{ControlRole, Drawing, Shape, TextShape};
 use sim::health::Code;
 use view::Lang;
-use view::guide::short_reason;
+use view::judgement::short_reason;
 use view::picture::Size;
 
 /// The ways in which a drawing for a size is hard to read: text that is too small, leaves the

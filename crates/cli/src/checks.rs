@@ -12,7 +12,7 @@ use scenario::{FIRST_ELECTIONS, Step, holds, measure_value, revision};
 use serde::Serialize;
 use sim::{Cluster, StoreId};
 use tool_output::log;
-use view::guide::{self, Verdict};
+use view::judgement::{Health, Verdict};
 use view::{Lang, Projector};
 
 /// PD moves no leader between two stores whose leader counts differ by this or less: it subtracts
@@ -110,7 +110,7 @@ pub(crate) fn explain_timeout(condition: &Condition, cluster: &Cluster) -> Vec<S
     }
 
     let verdict = Verdict::from_view(&Projector::default().project(cluster));
-    if verdict.health != guide::Health::Healthy {
+    if verdict.health != Health::Healthy {
         sentences.push(format!("State of the cluster: {}", verdict.finding_text(Lang::En)));
     }
 

@@ -5,7 +5,6 @@
 //! events. `CausePath` and `WhySummary` put the chain into words. [`refused`] explains refused
 //! commands.
 
-mod about;
 mod election;
 mod path;
 mod question;
@@ -22,7 +21,6 @@ use petgraph::algo::astar;
 use petgraph::graph::{DiGraph, NodeIndex};
 use sim::{Event, EventId, EventKind};
 
-pub use about::event_subject;
 pub use path::{Cause, CausePath, CauseRole, DecidedBy};
 pub use question::Question;
 pub use scope::broken_scope;

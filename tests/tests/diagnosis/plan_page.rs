@@ -14,8 +14,8 @@ use sim::region::{Key, Region};
 use sim::{RegionId, Release, StoreId, TableId};
 use tests::console::type_line;
 use tests::project;
-use view::picture::ReplicaState;
-use view::picture::files::Caption;
+use view::judgement::ReplicaState;
+use view::picture::Caption;
 use view::{Lang, Projector};
 
 /// A recorded cluster before its recovery.

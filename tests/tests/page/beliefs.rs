@@ -4,7 +4,7 @@ use figure::drawing::{ControlRole, Drawing, Shape};
 use sim::{RegionId, StoreId};
 use view::Lang;
 use view::inspect::{InspectorFocus, Summary, Tab, inspect};
-use view::picture::ReplicaState;
+use view::judgement::ReplicaState;
 use view::scene::ZoomLevel;
 
 use super::labels::{CLOSE, Play};

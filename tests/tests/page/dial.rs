@@ -9,7 +9,8 @@ use scenario::{ClusterConfig, Run, SavedRun, Scenario, holds, library};
 use site::results::dial_marks::{self, OUTDATED, pictured_runs};
 use tests::drawing::{faults, shortened_texts};
 use view::Lang;
-use view::picture::{Picture, RegionHealth, ReplicaState, Row};
+use view::judgement::{RegionHealth, ReplicaState};
+use view::picture::{Picture, Row};
 
 use super::site::{SITE, bundle};
 

@@ -8,7 +8,8 @@ use figure::{PlayedStep, Story};
 use scenario::library;
 use tests::drawing::{faults, shortened_texts};
 use view::Lang;
-use view::picture::{ReplicaState, Size};
+use view::judgement::ReplicaState;
+use view::picture::Size;
 
 use super::play_story;
 

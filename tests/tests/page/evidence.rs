@@ -1,6 +1,6 @@
 //! Counts, colors and verdicts give good news, and bad news, only on evidence.
 
-use view::guide::Health;
+use view::judgement::Health;
 use view::scene::ZoomLevel;
 use view::scene::{Amount, ContrastMeasure, Grade, Measurement, Scene};
 use view::state::participation::Participation::{CutOff, Gone, Paused, Stopped, Working};

@@ -7,7 +7,7 @@ use figure::story::step_view::SceneFormat;
 use figure::{PlayedStep, ReleasePanel, Story, StoryTask};
 use scenario::story::{SceneSpec, SceneSubject, StatedHealth};
 use scenario::{Run, SavedRun, Scenario, Text, library};
-use view::guide::{self, Verdict};
+use view::judgement::{Health, Verdict};
 use view::scene::Layer;
 use view::state::replicas::ReplicaStatus;
 use view::{Lang, Projector};
@@ -186,7 +186,7 @@ fn check_half(half: &ReleasePanel, place: &str, faults: &mut Vec<String>) {
     if matches!(half.stated_outcome(), Some((StatedHealth::Whole, _))) && half.is_broken() {
         faults.push(format!("{place}: called whole, but something there is broken"));
     }
-    let is_healthy = half.verdict.health == guide::Health::Healthy;
+    let is_healthy = half.verdict.health == Health::Healthy;
     if matches!(half.stated_outcome(), Some((StatedHealth::Broken, _))) && is_healthy {
         faults.push(format!("{place}: called broken, but the verdict is healthy"));
     }

@@ -5,10 +5,10 @@ use scenario::{ClusterTarget, Run, SavedRun, library, parse};
 use sim::ids::{MINUTE, SECOND};
 use sim::message::GetStoreError;
 use sim::{Cluster, RegionId, StoreId};
-use view::guide::{AllowedActions, BarButton, QuickAction, Verdict, top_actions};
+use view::guide::{AllowedActions, BarButton, QuickAction, top_actions};
+use view::judgement::{ReplicaState, Verdict};
 use view::picture::{
-    ClickTarget, FaultBadge, PanelInput, Picture, PictureFocus, RaftDetail, ReplicaState, Row,
-    Size, compose,
+    ClickTarget, FaultBadge, PanelInput, Picture, PictureFocus, RaftDetail, Row, Size, compose,
 };
 use view::scene::{Layer, Scene, ZoomLevel};
 use view::state::timeline::{StretchKind, Timeline};

@@ -4,7 +4,9 @@
 use scenario::{ConsoleOutcome, Run, Scenario};
 use sim::{Cluster, EventKind, Release, StoreId};
 use tests::console::type_line;
-use view::guide::{AllowedActions, NarratedCluster, Narration, Suggestion, Verdict};
+use view::guide::{AllowedActions, Suggestion};
+use view::judgement::Verdict;
+use view::narrator::{NarratedCluster, Narration};
 use view::why::refused::refusal_hint;
 use view::words::narration::{TableNames, describe};
 use view::{ClusterView, Lang, Projector};

@@ -14,13 +14,14 @@ use sim::region::{Peer, PeerRole};
 use sim::store::StoreStatus;
 use sim::{Cluster, Command, DeadReason, EventId, EventKind, RegionId, StoreId};
 use view::guide::{
-    ActionBar, ActionKind, AllowedActions, Awaited, BarButton, CureCache, Experiment, Health,
-    LastAction, NarratedCluster, Narration, QuickAction, Situation, Suggestion, Verdict,
-    continues_action, top_actions,
+    ActionBar, ActionKind, AllowedActions, Awaited, BarButton, CureCache, Experiment, QuickAction,
+    Suggestion, continues_action, top_actions,
 };
+use view::judgement::{Health, RegionHealth, ReplicaState, Situation, Verdict};
+use view::narrator::{LastAction, NarratedCluster, Narration};
 use view::picture::{
-    Column, FaultBadge, Panel, PanelInput, PdActivity, Picture, PictureFocus, RaftDetail,
-    RegionHealth, ReplicaState, Size, compose, recompose,
+    Column, FaultBadge, Panel, PanelInput, PdActivity, Picture, PictureFocus, RaftDetail, Size,
+    compose, recompose,
 };
 use view::scene::{Layer, Scene, ZoomLevel, worst_region};
 use view::state::cluster_view::{SpaceState, StatusInPd};
@@ -135,7 +136,7 @@ impl Visit {
             &cures.collect::<Vec<_>>(),
             AllowedActions::ALL,
             is_busy,
-            &refused.iter().copied().map(view::guide::Setback::Refused).collect::<Vec<_>>(),
+            &refused.iter().copied().map(view::judgement::Setback::Refused).collect::<Vec<_>>(),
             Lang::En,
         )
         .or_experiment(&views, || self.experiment_towards_bug())

@@ -5,7 +5,7 @@ use figure::story::step_view::SceneFormat;
 use figure::{PlayedStep, Story};
 use scenario::{Scenario, Step, library};
 use view::Lang;
-use view::guide::Health;
+use view::judgement::Health;
 use view::picture::Panel;
 use view::scene::{Grade, SceneSubject};
 

@@ -6,7 +6,7 @@ use figure::story::step_view::SceneFormat;
 use scenario::Scenario;
 use sim::health::{Code, Severity};
 use view::Lang;
-use view::guide::short_reason;
+use view::judgement::short_reason;
 use view::scene::Scene;
 use view::state::timeline::{StretchKind, Timeline};
 use view::state::write_bars::do_writes_succeed_at;

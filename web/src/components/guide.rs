@@ -13,7 +13,8 @@ use figure::page_parts::action_bar::{SUGGESTION_BUTTON, SuggestedButton, action_
 use figure::page_parts::terms;
 use text::text;
 use view::Lang;
-use view::guide::{BarButton, TroubleElsewhere};
+use view::guide::BarButton;
+use view::narrator::TroubleElsewhere;
 use view::words::clock::format_minutes;
 use yew::{Callback, Html, html};
 

@@ -171,7 +171,7 @@ fn announcement(model: &Model) -> String {
         format!(
             "{}: {}. {finding}",
             model.state().cluster_name(index),
-            view::guide::health_text(verdict.health, lang)
+            view::judgement::health_text(verdict.health, lang)
         )
     };
     let verdicts: String = (0..model.runs.frame.clusters.len()).map(sentence).collect();

@@ -34,7 +34,7 @@ use std::rc::Rc;
 
 use scenario::{RecordedInput, Run, RunInput, RunRecord, SavedRun, Scenario, Text, library};
 use view::Lang;
-use view::guide::Verdict;
+use view::judgement::Verdict;
 use view::state::timeline::Frame;
 
 use advice::AdviceQueue;

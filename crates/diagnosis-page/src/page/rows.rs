@@ -16,7 +16,7 @@ use sim::region::{Peer, PeerRole};
 use sim::sorted::SortedSet;
 use sim::store::Engine;
 use sim::{PeerId, RegionId, StoreId, TableId};
-use view::picture::ReplicaState;
+use view::judgement::ReplicaState;
 
 /// How many stores get a column of their own.
 const MAX_COLUMNS: usize = 14;

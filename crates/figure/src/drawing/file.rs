@@ -1,6 +1,7 @@
 //! Writes a drawing as a self-contained SVG file, for Markdown, slides and animations.
 
 use view::export::sanitize_name;
+use view::judgement::Verdict;
 use view::picture::{PanelInput, PictureFocus, RaftDetail, Size, compose};
 use view::scene::Scene;
 use view::words::clock::Elapsed;
@@ -50,7 +51,7 @@ fn draw_whole_cluster(view: &ClusterView, size: Size, lang: Lang) -> Drawing {
 
 /// The simulated time and the cluster's most important finding.
 fn state_line(view: &ClusterView, lang: Lang) -> String {
-    format!("{} · {}", Elapsed(view.at), view::guide::Verdict::from_view(view).finding_text(lang))
+    format!("{} · {}", Elapsed(view.at), Verdict::from_view(view).finding_text(lang))
 }
 
 /// An SVG file of a drawing under a headline and a sentence, either of which may be empty. The file

@@ -1,6 +1,6 @@
 //! The five stages of a TiFlash replica as a list, for the lab's panels and for a report.
 
-use view::guide::{StageList, StageRow, StageState};
+use view::narrator::{StageList, StageRow, StageState};
 use yew::{Html, html};
 
 use super::terms::with_code;

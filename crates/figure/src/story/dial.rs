@@ -11,9 +11,9 @@ use scenario::{Run, Scenario};
 use sim::sorted::SortedSet;
 use sim::{RegionId, StoreId};
 use text::Lang;
+use view::judgement::region_health;
 use view::picture::{
     Arrangement, Heading, PanelInput, Picture, PictureFocus, RaftDetail, Size, recompose,
-    region_health,
 };
 use view::scene::{ContrastMeasure, Grade, Scene, SceneSubject, ZoomLevel, differing_measure};
 use view::state::cluster_view::{PeerCondition, RegionRow};

@@ -32,7 +32,7 @@ use scenario::withdrawn::{Withdrawal, Withdrawals};
 use scenario::{ConsoleOutcome, IssuedRequest, Run, RunRecord, SavedRun, Scenario, Step, Text};
 use sim::{Cluster, Millis, RegionId, Release, StoreId};
 use text::{Lang, text};
-use view::guide::{self, Verdict};
+use view::judgement::{Health, Verdict};
 use view::picture::{Heading, PanelInput, Picture, PictureFocus, RaftDetail, Size, recompose};
 use view::scene::Scene;
 use view::state::replicas::{ReplicaStatus, ReplicasByTable, StoreSummary};
@@ -472,7 +472,7 @@ impl ReleasePanel {
     fn is_as_expected(&self) -> Option<bool> {
         let (stated_health, _) = self.stated_outcome()?;
         Some(match stated_health {
-            StatedHealth::Broken => self.verdict.health != guide::Health::Healthy,
+            StatedHealth::Broken => self.verdict.health != Health::Healthy,
             StatedHealth::Whole => !self.is_broken(),
         })
     }

@@ -11,7 +11,7 @@ use sim::ids::{MINUTE, SECOND};
 use sim::{Command, PdCommand};
 use text::{Lang, text};
 use view::ClusterView;
-use view::guide::{are_of_one_kind, running_clause};
+use view::narrator::{are_of_one_kind, running_clause};
 
 /// A wait of this length is part of a step's event, as in "Half an hour later".
 const LONG_WAIT_MS: u64 = 2 * MINUTE;

@@ -13,7 +13,7 @@ use sim::event::RecoveryStage;
 use sim::ids::SECOND;
 use text::{Lang, text};
 use view::ClusterView;
-use view::guide::ClusterWork;
+use view::narrator::ClusterWork;
 use view::scene::Scene;
 
 use super::phases::StepPhase;

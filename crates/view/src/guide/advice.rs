@@ -6,7 +6,7 @@ use text::text;
 use tool_output::answer::{Advice, AdviceText};
 
 use super::cures::action_for_cure;
-use super::names::zone_or_store_names;
+use crate::words::names::zone_or_store_names;
 use crate::{ClusterView, Lang};
 
 /// One way to repair a fault, and how it ended in copies of the clusters.

@@ -10,9 +10,7 @@ use sim::store::{DISCONNECTED_AFTER, Engine, StoreStatus};
 use sim::{Cluster, EventKind, Millis, StoreId};
 use text::text;
 
-use super::quick_action::usable_store_count;
-use super::situation::OutageCause;
-use super::verdict::{Health, Verdict};
+use crate::judgement::{Health, OutageCause, Verdict, usable_store_count};
 use crate::state::cluster_view::{StatusInPd, StoreView, TableView};
 use crate::state::flags::StoreFault;
 use crate::{ClusterView, Lang};

@@ -15,10 +15,10 @@ use sim::{AddOperator, Cluster, Command, Millis, PdCommand, StoreId};
 use text::text;
 
 use super::allowed::ActionKind;
-use super::names::zone_or_store_names;
 use super::quick_action::{self, QuickAction};
 use crate::state::cluster_view::{TableView, short_table_name};
 use crate::state::findings::Findings;
+use crate::words::names::zone_or_store_names;
 use crate::{ClusterView, Lang};
 
 /// How long cached cures stay valid. They expire because cures also depend on facts that no finding

@@ -10,10 +10,10 @@ use text::text;
 
 use super::allowed::{ActionKind, AllowedActions};
 use super::context_menu::{fill_or_free_disk, isolate_stores};
-use super::names::store_name;
 use super::quick_action::{self, QuickAction};
 use crate::scene::Layer;
 use crate::state::cluster_view::{RegionRow, StoreView};
+use crate::words::names::store_name;
 use crate::{ClusterView, Lang};
 
 #[derive(Clone, Debug, PartialEq, Eq)]

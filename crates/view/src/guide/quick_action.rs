@@ -14,10 +14,10 @@ use sim::{AddOperator, ClientRequest, Command, PdCommand, RegionId, StoreId, Tab
 use text::text;
 
 use super::allowed::ActionKind;
-use super::names::zone_or_store_names;
-use super::verdict::dead_learners;
+use crate::judgement::{dead_learners, usable_store_count};
 use crate::state::cluster_view::{MemberRole, StatusInPd, StoreView, TableView};
 use crate::state::links::LinkFault;
+use crate::words::names::zone_or_store_names;
 use crate::{ClusterView, Lang};
 
 /// The most tables that a label lists by name.
@@ -155,15 +155,6 @@ pub(super) fn matching_stores(
     let matching = view.matrix.stores.iter().filter(|store| predicate(store));
     let ids: Vec<_> = matching.map(|store| store.id).collect();
     if ids.is_empty() { None } else { Some(ids) }
-}
-
-/// The number of stores of an engine that are running and may receive replicas.
-pub(super) fn usable_store_count(view: &ClusterView, engine: Engine) -> u64 {
-    let is_leaving = |store: &StoreView| {
-        store.is_gone() || store.pd_status == StatusInPd::Known(StoreStatus::Offline)
-    };
-    let running = view.matrix.stores.iter().filter(|store| !store.is_stopped());
-    running.filter(|store| store.engine == engine && !is_leaving(store)).count() as u64
 }
 
 /// The number of TiFlash stores, also those that are out of service.

@@ -10,10 +10,8 @@ use sim::{Cluster, Command};
 use super::allowed::AllowedActions;
 use super::cures::{CureCache, upgrades_and_recovers};
 use super::experiment::Experiment;
-use super::quick_action::{self, QuickAction, matching_stores, usable_store_count};
-use super::repairs::Repairs;
-use super::setback::Setback;
-use super::verdict::{Health, Verdict};
+use super::quick_action::{self, QuickAction, matching_stores};
+use crate::judgement::{Health, Repairs, Setback, Verdict, usable_store_count};
 use crate::state::cluster_view::{StatusInPd, StoreView, TableView};
 use crate::{ClusterView, Lang};
 

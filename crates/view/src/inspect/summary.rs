@@ -5,11 +5,10 @@ use sim::{Cluster, RegionId, StoreId};
 use text::{short_list, text};
 
 use super::{InspectorFocus, Tab, store_label};
-use crate::picture::{FaultBadge, badges_of};
+use crate::picture::{FaultBadge, badges_of, fault_badge};
 use crate::state::cluster_view::StatusInPd;
 use crate::state::participation::VoterCount;
 use crate::why::Question;
-use crate::words::faults::fault_badge;
 use crate::words::phrases;
 use crate::{ClusterView, Lang};
 

@@ -8,6 +8,7 @@ use sim::fault::Node;
 use sim::sorted::StableSort;
 use sim::store::StoreStatus;
 use sim::{RegionId, StoreId};
+use text::{Lang, text};
 
 use super::overdue_reports;
 use crate::ClusterView;
@@ -15,6 +16,8 @@ use crate::scene::{Grade, Layer, Scene, ZoomLevel};
 use crate::state::cluster_view::{ReplicaMatrix, SpaceState, StatusInPd, StoreView};
 use crate::state::flags::StoreFault;
 use crate::state::links::{FaultyLink, LinkFault};
+use crate::words::faults::{MIN_SLOW_DELAY_MS, link_fault, status_name, texts};
+use crate::words::flags::store_fault_name;
 
 /// A fault of a store, the worst first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -292,4 +295,53 @@ fn partitions(matrix: &ReplicaMatrix) -> Vec<usize> {
         }
     }
     partitions
+}
+
+/// The wordings of a fault badge on a store's card.
+pub fn fault_badge(badge: FaultBadge, lang: Lang) -> Vec<String> {
+    match badge {
+        FaultBadge::DiskLost => texts(&["picture-disk-lost", "picture-disk-lost-short"], lang),
+        FaultBadge::CutOff => texts(&["picture-cut-off", "picture-cut-off-short"], lang),
+        FaultBadge::DiskFull => texts(&["picture-disk-full", "picture-disk-full-short"], lang),
+        FaultBadge::LowSpace => texts(&["picture-low-space"], lang),
+        FaultBadge::NoPd => texts(&["picture-no-pd", "picture-no-pd-short"], lang),
+        FaultBadge::NoLink(store) => {
+            vec![text!(lang, "picture-no-link", store), format!("✕ {store}")]
+        }
+        FaultBadge::NoAddress(store) => {
+            vec![text!(lang, "picture-no-address", store), format!("{store} → ?")]
+        }
+        // To a newcomer, "Offline" alone means that the store cannot be reached.
+        FaultBadge::PdStatus(StatusInPd::Known(StoreStatus::Offline)) => {
+            texts(&["picture-leaving", "picture-leaving-short"], lang)
+        }
+        FaultBadge::PdStatus(status) => {
+            let state = status_name(status, lang);
+            let mut wordings = vec![text!(lang, "picture-in-pd", state), state.to_owned()];
+            if status.is_silent() {
+                wordings.push(text!(lang, "picture-silent"));
+            }
+            wordings
+        }
+        FaultBadge::Machine(fault @ StoreFault::SlowDisk(_)) => {
+            let short = texts(&["store-mark-slow-disk", "picture-slow-disk-short"], lang);
+            [vec![store_fault_name(fault, lang)], short].concat()
+        }
+        FaultBadge::Machine(StoreFault::Unmounted) => {
+            texts(&["store-mark-unmounted", "picture-unmounted-short"], lang)
+        }
+        FaultBadge::Machine(fault) => vec![store_fault_name(fault, lang)],
+        FaultBadge::DropsAll(region) => link_fault(LinkFault::DropsAll(region), lang),
+        FaultBadge::Unreliable => link_fault(LinkFault::Unreliable, lang),
+        FaultBadge::SlowLink(ms, other_end) => {
+            let mut wordings = link_fault(LinkFault::Slow(ms), lang);
+            if let Some(store) = other_end
+                && ms >= MIN_SLOW_DELAY_MS
+            {
+                wordings[0] = text!(lang, "picture-link-slow-to", store);
+            }
+            wordings
+        }
+        FaultBadge::WouldHelp => texts(&["picture-would-help", "picture-would-help-short"], lang),
+    }
 }

@@ -9,17 +9,30 @@ use sim::StoreId;
 use sim::sorted::{SortedMap, StableSort};
 use sim::store::Engine;
 
-use super::arrangement::Card;
 use super::badges::{self, FaultBadge, StoreFaults};
 use super::beliefs::outdated_beliefs;
-use super::{CacheEntry, PdBelief, ReplicaState};
+use super::{CacheEntry, PdBelief};
 use crate::ClusterView;
+use crate::judgement::ReplicaState;
 use crate::scene::{Scene, SceneSubject};
 use crate::state::cluster_view::{PlanProgress, SpaceState, StatusInPd, StoreView};
 
 /// Unsafe recovery has waited unusually long for a report after this many milliseconds: stores
 /// report with their heartbeats, every ten seconds.
 const REPORT_OVERDUE_MS: u64 = 30_000;
+
+/// The facts about a card that are the same in all panels, whatever state its stores are in.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Card {
+    pub(super) stores: Vec<StoreId>,
+    /// Their engine, if they have the same.
+    pub(super) engine: Option<Engine>,
+    /// Their zone; empty if they have none, or several.
+    pub(super) zone: String,
+    /// The host of its only store, if the picture names stores by their hosts.
+    pub(super) host: Option<String>,
+    pub(super) is_lost_zone: bool,
+}
 
 /// The card of one store, or of several merged stores.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -6,10 +6,12 @@ use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, StoreId};
 
 use super::layout::OptionalBands;
+use super::rows::Caption;
 use super::{
-    Column, FaultBadge, Grid, Panel, PanelLayout, PdBelief, Picture, Presence, RegionHealth,
-    ReplicaState, Row, RowMember, Size, TableBlock,
+    Column, FaultBadge, Grid, Panel, PanelLayout, PdBelief, Picture, Presence, Row, RowMember,
+    Size, TableBlock,
 };
+use crate::judgement::{RegionHealth, ReplicaState};
 use crate::scene::{Grade, Scene};
 use crate::state::cluster_view::{SpaceState, StatusInPd};
 use crate::state::participation::Participation;
@@ -49,15 +51,6 @@ pub struct FileTables {
     pub replica_states: Vec<Option<ReplicaState>>,
     /// Whether some of their Regions have no majority.
     pub is_unavailable: bool,
-}
-
-/// The words beside a row of a real cluster, in place of a simulated table's status.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Caption {
-    /// The name of the tables.
-    pub name: String,
-    /// Their fault, if they have one, in wordings from the longest to the shortest.
-    pub fault: Option<(Grade, Vec<String>)>,
 }
 
 /// Lays out the cards and rows. The picture is as high as its rows need, and wider than `width`

@@ -10,9 +10,9 @@ use std::rc::Rc;
 use sim::sorted::StableSort;
 use sim::{RegionId, StoreId, TableId};
 
-use super::arrangement::Card;
-use super::columns::PanelColumns;
-use super::{PictureFocus, RegionHealth, ReplicaState, region_health};
+use super::PictureFocus;
+use super::columns::{Card, PanelColumns};
+use crate::judgement::{RegionHealth, ReplicaState, region_health};
 use crate::scene::Scene;
 use crate::state::cluster_view::RegionRow;
 use crate::{ClusterView, EntityRef};

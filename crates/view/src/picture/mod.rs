@@ -24,7 +24,8 @@ mod groups;
 pub mod heat;
 mod key_ranges;
 mod layout;
-mod replica_state;
+mod range_axis;
+mod range_grade;
 mod region_detail;
 mod pd;
 mod rows;
@@ -40,7 +41,7 @@ use sim::sorted::{SortedMap, SortedSet};
 use sim::traffic::TrafficMessage;
 use sim::{Cluster, Millis, RegionId, StoreId};
 
-use crate::guide::{Health, Verdict};
+use crate::judgement::{Health, ReplicaState, Verdict};
 use crate::scene::{
     ContrastMeasure, Grade, Layer, Measurement, Scene, SceneSubject, ValueSubject, ZoomLevel,
     differing_measure, grade_worse_and_better, panel_grade,
@@ -49,8 +50,8 @@ use crate::state::cluster_view::RepairsOff;
 use crate::{ClusterView, EntityRef};
 pub use arrangement::Arrangement;
 use arrangement::{CardArrangement, CardSharing, RowArrangement};
-pub use badges::FaultBadge;
 pub(crate) use badges::badges_of;
+pub use badges::{FaultBadge, fault_badge};
 pub use beliefs::PdBelief;
 pub(crate) use caches::drawn_blacklisting;
 pub use caches::{CacheEntry, CacheState, LookupLogLine, ShownLookup};
@@ -62,15 +63,13 @@ pub use decisions::DecisionLine;
 pub use differences::{Part, Prominence};
 use groups::RegionGrouper;
 use key_ranges::RangeInputs;
-pub use key_ranges::{
-    BarNote, CutLabel, HiddenParts, HiddenStores, KeyRanges, RangeBar, StoreLane,
-};
+pub use key_ranges::{BarNote, HiddenStores, KeyRanges, RangeBar, StoreLane};
 use layout::OptionalBands;
 pub use layout::{Band, Grid, NameLayout, PanelLayout, Size, Span};
 pub use pd::PdActivity;
+pub use range_axis::{CutLabel, HiddenParts};
 pub use region_detail::{OldLearner, PdEntry, PdEntryStatus, RegionDetail, ReplicaLog};
-pub use replica_state::{RegionHealth, ReplicaState, region_health};
-pub use rows::{HiddenRegions, Row, RowMember, TableBlock};
+pub use rows::{Caption, HiddenRegions, Row, RowMember, TableBlock};
 pub use target::ClickTarget;
 pub use traffic::{Dot, DotMotion, DotRoute, ShownMessages, Traffic};
 

@@ -6,8 +6,9 @@ use sim::event::{BlockedReason, OperatorName, RecoveryStage};
 use sim::store::Engine;
 
 use super::columns::overdue_reports;
-use super::{PictureFocus, RegionDetail, ReplicaState};
+use super::{PictureFocus, RegionDetail};
 use crate::ClusterView;
+use crate::judgement::ReplicaState;
 use crate::scene::{ContrastMeasure, Scene, SceneSubject};
 use crate::state::cluster_view::{BlockedRepair, RegionRow, RepairsOff, StatusInPd, StoreView};
 

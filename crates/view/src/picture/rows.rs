@@ -10,10 +10,10 @@ use sim::{RegionId, StoreId, TableId};
 
 use super::arrangement::PlannedBlock;
 use super::columns::PanelColumns;
-use super::files::Caption;
 use super::groups::RegionGroup;
-use super::{PictureFocus, RaftDetail, RegionHealth, ReplicaLog, ReplicaState, region_health};
-use crate::guide::OutageCause;
+use super::{PictureFocus, RaftDetail, ReplicaLog};
+use crate::judgement::{OutageCause, RegionHealth, ReplicaState, region_health};
+use crate::scene::Grade;
 use crate::state::cluster_view::{
     CellRole, PeerCondition, RegionRow, SpaceState, StoreView, TableView,
 };
@@ -54,6 +54,15 @@ pub struct TableBlock {
     /// For a real cluster, the text that replaces all of the above.
     pub caption: Option<Caption>,
     pub rows: Vec<Row>,
+}
+
+/// The words beside a row of a real cluster, in place of a simulated table's status.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Caption {
+    /// The name of the tables.
+    pub name: String,
+    /// Their fault, if they have one, in wordings from the longest to the shortest.
+    pub fault: Option<(Grade, Vec<String>)>,
 }
 
 /// A Region, or several with the same members in the same state.

@@ -7,6 +7,7 @@ use sim::{Cluster, Command, Millis, RegionId, Release, Setup, StoreId, TableId};
 
 use super::*;
 use crate::Projector;
+use crate::judgement::{RegionHealth, region_health};
 use crate::scene::{Amount, Grade, SceneOverrides};
 use crate::state::project::testing::{region, two_tables};
 

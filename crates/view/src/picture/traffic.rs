@@ -12,7 +12,8 @@ use sim::traffic::{TrafficContent, TrafficMessage};
 use sim::{Cluster, Millis, StoreId};
 
 use super::columns::running_store_column;
-use super::{Panel, Part, PdActivity, Prominence, RegionDetail, ReplicaState, Row};
+use super::{Panel, Part, PdActivity, Prominence, RegionDetail, Row};
+use crate::judgement::ReplicaState;
 use crate::scene::{Layer, Layers, Scene, SceneSubject};
 use crate::state::cluster_view::StatusInPd;
 use crate::state::links::LinkFault;

@@ -3,7 +3,7 @@
 
 use super::{ContrastMeasure, Scene};
 use crate::ClusterView;
-use crate::guide::Outage;
+use crate::judgement::Outage;
 use crate::state::cluster_view::RegionRow;
 
 /// A service that has worked in some cluster before the visitor's actions, and now fails there.

@@ -16,9 +16,9 @@ pub use commands::look::{ContrastMeasure, Layer, Layers, SceneSubject};
 use sim::region::Key;
 use sim::{EventKind, RegionId, StoreId, TableId};
 
-use crate::picture::{RegionHealth, region_health};
+use crate::judgement::{RegionHealth, region_health};
 use crate::state::cluster_view::{RegionRow, StoreView, TableView, differing_rows};
-use crate::why::event_subject;
+use crate::state::entity::event_subject;
 use crate::{ClusterView, EntityRef};
 pub use failed_service::FailedService;
 pub use faults::FAULT_LAYERS;

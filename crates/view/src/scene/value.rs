@@ -11,7 +11,7 @@ use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, StoreId};
 
 use super::{ContrastMeasure, FailedService, Scene, SceneSubject};
-use crate::guide::{Outage, Verdict, are_replicas_coming};
+use crate::judgement::{Outage, Verdict, are_replicas_coming};
 use crate::state::cluster_view::{
     FailedLookups, LookupState, RegionRow, StatusInPd, StoreView, TableView,
 };

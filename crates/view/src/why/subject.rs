@@ -3,9 +3,10 @@
 
 use sim::{Event, EventId};
 
-use super::{Question, event_index, event_subject};
+use super::{Question, event_index};
 use crate::scene::{Scene, SceneSubject};
 use crate::state::cluster_view::{LookupState, RegionRow};
+use crate::state::entity::event_subject;
 use crate::{ClusterView, EntityRef};
 
 use Question as Q;

@@ -6,6 +6,7 @@
 pub mod clock;
 pub mod glossary;
 pub mod behavior;
+pub mod names;
 pub mod narration;
 pub mod phrases;
 pub mod faults;

@@ -11,9 +11,8 @@ use std::slice;
 use scenario::{ClusterTarget, Request, Run, library, parse};
 use sim::ids::SECOND;
 use sim::{Cluster, EventId, EventKind, RegionId};
-use view::guide::{
-    LastAction, Mechanism, NarratedCluster, Narration, Symptom, SymptomHistory, Verdict,
-};
+use view::judgement::Verdict;
+use view::narrator::{LastAction, Mechanism, NarratedCluster, Narration, Symptom, SymptomHistory};
 use view::scene::Scene;
 use view::why::{CausePath, CauseRole, Question};
 use view::words::narration::TableNames;

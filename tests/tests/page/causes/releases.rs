@@ -3,7 +3,8 @@
 
 use sim::StoreId;
 use sim::pd::operators::steps::OpStep;
-use view::guide::{Advantage, HeadlineKind, Situation, Symptom, SymptomHistory, Writes};
+use view::judgement::Situation;
+use view::narrator::{Advantage, HeadlineKind, Symptom, SymptomHistory, Writes};
 use view::picture::{PanelInput, PictureFocus, RaftDetail, Size, compose};
 use view::scene::{Amount, ContrastMeasure, FailedService, Grade, Measurement, Scene, ZoomLevel};
 
@@ -304,7 +305,8 @@ fn a_release_without_a_tiflash_replica_is_not_better_off_when_tiflash_stops() {
 
 mod random {
     use sim::prng::Prng;
-    use view::guide::{Progress, short_reason};
+    use view::judgement::short_reason;
+    use view::narrator::Progress;
 
     use super::super::random::{WAITS_MS, random_action, random_region};
     use super::*;

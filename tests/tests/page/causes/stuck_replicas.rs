@@ -10,7 +10,7 @@ use tests::console::type_line;
 use tests::script::cluster_of;
 use tests::{exam, operator};
 use tool_output::answer::Precheck;
-use view::guide::{stage_list_for, stage_lists};
+use view::narrator::{stage_list_for, stage_lists};
 
 use super::*;
 

@@ -12,10 +12,8 @@ use sim::ids::SECOND;
 use sim::prng::Prng;
 use sim::{Cluster, Release};
 use view::control::actions::actions;
-use view::guide::{
-    AllowedActions, CureCache, Health, Outage, OutageCause, Situation, Suggestion, WaitReason,
-    top_actions,
-};
+use view::guide::{AllowedActions, CureCache, Suggestion, top_actions};
+use view::judgement::{Health, Outage, OutageCause, Situation, WaitReason};
 use view::scene::{Amount, ContrastMeasure, Grade, Measurement, Scene};
 use view::state::cluster_view::RegionRow;
 use view::{ClusterView, EntityRef, Lang, Projector};

@@ -129,8 +129,8 @@ impl Session {
         self.log.read(events, &cluster.behaviors());
         self.log.newest_entries(events.len(), 20, |_| true);
 
-        let verdict = &view::guide::Verdict::from_view(&view);
-        let narrated = view::guide::NarratedCluster {
+        let verdict = &view::judgement::Verdict::from_view(&view);
+        let narrated = view::narrator::NarratedCluster {
             view: &view,
             verdict,
             events,
@@ -144,15 +144,15 @@ impl Session {
             has_met_goals: false,
             view_before_action: None,
         };
-        view::guide::Narration::new(&[narrated], lang);
+        view::narrator::Narration::new(&[narrated], lang);
         // Any command can be the last action of a visitor.
         let is_command = |event: &sim::Event| matches!(event.kind, sim::EventKind::Commanded(_));
         if let Some(index) = events.iter().rposition(is_command) {
-            let action = Some(view::guide::LastAction::Issued(sim::EventId(index as u64)));
+            let action = Some(view::narrator::LastAction::Issued(sim::EventId(index as u64)));
             let first_region = view.matrix.rows.first().map(|row| row.region);
             for open_region in [None, first_region] {
-                let narrated = view::guide::NarratedCluster { action, open_region, ..narrated };
-                view::guide::Narration::new(&[narrated], lang);
+                let narrated = view::narrator::NarratedCluster { action, open_region, ..narrated };
+                view::narrator::Narration::new(&[narrated], lang);
             }
         }
         view::guide::ActionBar::new(&[&view], view::guide::AllowedActions::ALL);

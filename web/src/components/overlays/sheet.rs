@@ -3,7 +3,7 @@
 //! the run, which forks from it at some moment.
 
 use view::Lang;
-use view::guide::Verdict;
+use view::judgement::Verdict;
 use view::state::branches::describe_differences;
 use view::words::clock::Elapsed;
 use yew::{Callback, Event, Html, classes, html};

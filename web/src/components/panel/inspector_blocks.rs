@@ -6,8 +6,8 @@ use std::rc::Rc;
 use figure::page_parts::stage_list::stage_list;
 use text::{short_list, text};
 use view::Lang;
-use view::guide::StageList;
 use view::inspect::{MergedBlock, MergedRow, Summary};
+use view::narrator::StageList;
 use yew::{Callback, Html, classes, html};
 
 use super::inspector_rows::{differing_row, shared_row};

@@ -10,8 +10,8 @@ use view::control::actions::{MenuAction, entity_name};
 use view::control::zones;
 use view::guide::{
     ActionKind, Experiment, QuickAction, range_actions, store_group_actions, top_actions,
-    zone_or_store_names,
 };
+use view::words::names::zone_or_store_names;
 use view::{ClusterView, EntityRef, Lang};
 
 use super::action::InputSubmission;

@@ -10,12 +10,12 @@ use scenario::{ConsoleOutcome, Request, Run};
 use sim::ids::SECOND;
 use sim::sorted::SortedSet;
 use sim::{EventKind, Millis, RegionId};
-use view::guide::Verdict;
+use view::judgement::Verdict;
 use view::picture::look_alike;
 use view::scene::{ContrastMeasure, Scene, contrast_measure, differing_measure, diverging_measure};
 use view::state::cluster_view::{ClusterView, differing_rows};
+use view::state::entity::event_subject;
 use view::state::timeline::Frame;
-use view::why::event_subject;
 use view::words::narration::significance;
 
 use super::landmark::ClusterEvent;

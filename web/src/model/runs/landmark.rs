@@ -5,7 +5,7 @@
 use scenario::{Request, Run};
 use sim::{Event, EventId, Millis};
 use view::EntityRef;
-use view::why::event_subject;
+use view::state::entity::event_subject;
 
 use super::Runs;
 use super::comparison::DivergenceCause;

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use scenario::{ConsoleOutcome, Request, Run, SavedRun};
 use sim::{Event, Millis, StoreId};
-use view::guide::{Setback, Verdict, has_same_faults};
+use view::judgement::{Setback, Verdict, has_same_faults};
 use view::state::cluster_view::ClusterView;
 use view::state::timeline::Frame;
 use view::why::Question;

@@ -8,7 +8,8 @@ use std::rc::Rc;
 
 use sim::Millis;
 use sim::ids::{MINUTE, SECOND};
-use view::guide::{Awaited, Highlight, TrackedWrite};
+use view::guide::{Awaited, Highlight};
+use view::narrator::TrackedWrite;
 use view::state::timeline::Frame;
 
 use super::Runs;

@@ -1,5 +1,5 @@
 //! The headline and the sentence above the picture. The words are the *narrator's*
-//! (`view::guide::Narration`), unless a step of the scenario or a visited event has its own.
+//! (`view::narrator::Narration`), unless a step of the scenario or a visited event has its own.
 //!
 //! Start at [`Narrator::narrate`]. `reading` keeps a narration until it can have been read.
 
@@ -13,13 +13,16 @@ use scenario::ConsoleOutcome;
 use sim::{RegionId, Release};
 use text::text;
 use view::Lang;
-use view::guide::{
-    Awaited, LastAction, Mechanism, NarratedCluster, Narration, Situation, Symptom, SymptomHistory,
-    TroubleElsewhere, WaitReason, explain_unchanged_lookup, zone_or_store_names,
+use view::guide::Awaited;
+use view::judgement::{Situation, WaitReason};
+use view::narrator::{
+    LastAction, Mechanism, NarratedCluster, Narration, Symptom, SymptomHistory, TroubleElsewhere,
+    explain_unchanged_lookup,
 };
 use view::scene::Scene;
 use view::state::cluster_view::TiupState;
 use view::why::Question;
+use view::words::names::zone_or_store_names;
 
 use super::focus::{Focus, SceneStep};
 use super::inputs::FocusInputs;

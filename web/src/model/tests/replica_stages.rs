@@ -1,7 +1,7 @@
 //! Where the page lists the stages of a TiFlash replica, and where it does not.
 
-use view::guide::StageList;
-use view::guide::StageState::{self, Done, Stuck, Waiting};
+use view::narrator::StageList;
+use view::narrator::StageState::{self, Done, Stuck, Waiting};
 
 use super::classroom::{lesson, opened, until};
 use super::*;

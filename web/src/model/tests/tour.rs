@@ -298,7 +298,7 @@ fn an_action_leaves_the_tour_and_one_click_returns() {
     click(&mut model);
     let headline = model.shown.narration().headline.clone();
     type_line(&mut model, "start store 1,2");
-    watch(&mut model, |model| model.runs.verdict(0).health != view::guide::Health::Unavailable);
+    watch(&mut model, |model| model.runs.verdict(0).health != view::judgement::Health::Unavailable);
     assert!(
         model.shown.next_on_tour(model.state()).is_none()
             && model.shown.narration().headline != headline

@@ -7,7 +7,8 @@
 use scenario::{ClusterTarget, ConsoleOutcome, Request, RunInput, Wait};
 use sim::Command;
 use text::text;
-use view::guide::{Highlight, TrackedWrite, layer_for_experiment, written_region};
+use view::guide::{Highlight, layer_for_experiment, written_region};
+use view::narrator::TrackedWrite;
 
 use crate::model::Model;
 use crate::model::choices::action::{ActionInProgress, InputSubmission};

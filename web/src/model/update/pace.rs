@@ -3,7 +3,8 @@
 //! Start at [`Model::simulated_ms_in_frame`].
 
 use sim::RegionId;
-use view::guide::{Awaited, ClusterWork, Highlight};
+use view::guide::{Awaited, Highlight};
+use view::narrator::ClusterWork;
 
 use crate::model::Model;
 use crate::model::choices::activity::Activity;

@@ -3,7 +3,7 @@
 use sim::event::RecoveryStage;
 use text::text;
 use view::Lang;
-use view::guide::{health_text, short_reason};
+use view::judgement::{health_text, short_reason};
 use view::scene::{Amount, ContrastMeasure, Measurement};
 use view::words::faults::status_name;
 

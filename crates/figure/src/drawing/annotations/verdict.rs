@@ -2,7 +2,7 @@
 //! whatever the verdict is, so a change of health moves no card or row.
 
 use text::text;
-use view::guide::{Verdict, health_text};
+use view::judgement::{Verdict, health_text};
 use view::picture::Band;
 use view::scene::Grade;
 

@@ -2,7 +2,8 @@
 
 use std::ops::Range;
 
-use view::picture::{Band, ClickTarget, Prominence, ReplicaState, Span};
+use view::judgement::ReplicaState;
+use view::picture::{Band, ClickTarget, Prominence, Span};
 use view::scene::Grade;
 
 /// A point as (x, y), with y growing downwards.

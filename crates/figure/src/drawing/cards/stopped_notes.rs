@@ -2,7 +2,8 @@
 //! start, or its replica needs a snapshot. Only the close view of a Region has room for that.
 
 use sim::store::StoreStatus;
-use view::picture::{Band, Column, Part, RegionDetail, ReplicaState, Span};
+use view::judgement::ReplicaState;
+use view::picture::{Band, Column, Part, RegionDetail, Span};
 use view::state::cluster_view::StatusInPd;
 
 use super::stores::card_id;

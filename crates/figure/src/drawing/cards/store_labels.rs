@@ -4,9 +4,9 @@
 use sim::store::StoreStatus;
 use text::text;
 use view::Lang;
-use view::picture::{Column, FaultBadge};
+use view::picture::{Column, FaultBadge, fault_badge};
 use view::state::cluster_view::StatusInPd;
-use view::words::faults::{fault_badge, status_name, texts};
+use view::words::faults::{status_name, texts};
 
 /// Whether PD would accept a card's stores if they started again.
 pub(crate) fn can_return(column: &Column) -> bool {

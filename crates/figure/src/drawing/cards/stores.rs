@@ -11,11 +11,11 @@ use text::text;
 use view::EntityRef;
 use view::picture::{
     Band, ClickTarget, Column, FaultBadge, NameLayout, PanelLayout, Part, Presence, Span,
+    fault_badge,
 };
 use view::scene::Layer;
 use view::state::cluster_view::SpaceState;
 use view::state::flags::StoreFault;
-use view::words::faults::fault_badge;
 
 use super::store_labels;
 use crate::drawing::canvas::item::{

@@ -7,7 +7,8 @@
 
 use text::text;
 use view::EntityRef;
-use view::picture::{Band, ClickTarget, PanelLayout, RegionDetail, ReplicaState, Span};
+use view::judgement::ReplicaState;
+use view::picture::{Band, ClickTarget, PanelLayout, RegionDetail, Span};
 use view::scene::Grade;
 
 use super::region_detail::{self, ReplicaLayout};

@@ -1,7 +1,8 @@
 //! Compares the Raft logs of a Region's replicas: which are ahead, which are behind, and which
 //! entries are at risk.
 
-use view::picture::{Column, RegionDetail, ReplicaLog, ReplicaState, RowMember};
+use view::judgement::ReplicaState;
+use view::picture::{Column, RegionDetail, ReplicaLog, RowMember};
 
 /// The most uncommitted entries that the stacks show without a working leader. A stranded leader
 /// appends ever more. If those filled the stacks, the committed writes would seem to be gone.

@@ -4,7 +4,8 @@
 //! With the layer of Raft's details, a block is any log entry. Otherwise it is a client's write.
 //! The *internal* entries of Raft and TiKV are then left out, because they would pass for writes.
 
-use view::picture::{RegionDetail, ReplicaLog, ReplicaState};
+use view::judgement::ReplicaState;
+use view::picture::{RegionDetail, ReplicaLog};
 
 /// The index before the first entry of every Region's log. TiKV: `RAFT_INIT_LOG_INDEX`.
 pub(crate) const INIT_LOG_INDEX: u64 = 5;

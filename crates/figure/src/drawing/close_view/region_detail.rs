@@ -10,7 +10,8 @@
 use sim::store::Engine;
 use text::text;
 use view::EntityRef;
-use view::picture::{Band, ClickTarget, PanelLayout, RegionDetail, ReplicaState, RowMember};
+use view::judgement::ReplicaState;
+use view::picture::{Band, ClickTarget, PanelLayout, RegionDetail, RowMember};
 use view::scene::{Grade, Layer};
 use view::state::links::LinkFault;
 use view::words::faults::link_fault;

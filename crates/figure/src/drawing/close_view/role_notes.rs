@@ -3,7 +3,8 @@
 use sim::store::Engine;
 use text::text;
 use view::Lang;
-use view::picture::{ReplicaState, Row, RowMember};
+use view::judgement::ReplicaState;
+use view::picture::{Row, RowMember};
 use view::state::links::LinkFault;
 use view::state::participation::Participation;
 use view::words::faults::texts;

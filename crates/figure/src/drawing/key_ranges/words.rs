@@ -4,10 +4,10 @@
 use sim::store::StoreStatus;
 use text::text;
 use view::Lang;
-use view::picture::{BarNote, Column, CutLabel, KeyRanges, Panel, RangeBar};
+use view::picture::{BarNote, Column, CutLabel, KeyRanges, Panel, RangeBar, fault_badge};
 use view::scene::Grade;
 use view::state::cluster_view::{StatusInPd, short_table_name};
-use view::words::faults::{fault_badge, texts};
+use view::words::faults::texts;
 
 use crate::drawing::canvas::item::Color;
 use crate::drawing::cards::store_labels;

@@ -6,7 +6,8 @@
 
 use text::text;
 use view::EntityRef;
-use view::picture::{Band, ClickTarget, Panel, PanelLayout, RegionHealth, Row, Span, TableBlock};
+use view::judgement::RegionHealth;
+use view::picture::{Band, ClickTarget, Panel, PanelLayout, Row, Span, TableBlock};
 use view::scene::{ContrastMeasure, Grade};
 
 use crate::drawing::canvas::item::{Area, Color, ControlRole, Paint, Stroke, grade_sign};

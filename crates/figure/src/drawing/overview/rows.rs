@@ -9,10 +9,8 @@ use sim::sorted::StableSort;
 use sim::store::Engine;
 use text::text;
 use view::EntityRef;
-use view::picture::{
-    Band, ClickTarget, Panel, PanelLayout, Part, RegionHealth, ReplicaState, Row, RowMember,
-    TableBlock,
-};
+use view::judgement::{RegionHealth, ReplicaState};
+use view::picture::{Band, ClickTarget, Panel, PanelLayout, Part, Row, RowMember, TableBlock};
 use view::scene::{Layer, SceneSubject};
 use view::state::links::LinkFault;
 

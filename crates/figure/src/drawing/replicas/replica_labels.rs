@@ -3,7 +3,8 @@
 
 use text::text;
 use view::Lang;
-use view::picture::{ReplicaState, Row, RowMember};
+use view::judgement::ReplicaState;
+use view::picture::{Row, RowMember};
 use view::state::participation::Participation;
 use view::words::faults::texts;
 

@@ -4,7 +4,8 @@
 //! The first argument of a `pen.draw_...` call identifies the shape from one frame to the next.
 
 use sim::store::Engine;
-use view::picture::{ReplicaState, RowMember};
+use view::judgement::ReplicaState;
+use view::picture::RowMember;
 
 use crate::drawing::canvas::item::{
     Area, Color, Depth, ExitAnimation, Glyph, Paint, Point, Shape, Stroke,

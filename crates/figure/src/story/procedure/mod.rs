@@ -13,7 +13,7 @@ use scenario::{Query, Request, Scenario, Step, StepLine, Wait, is_real};
 use sim::Command;
 use text::{Lang, text};
 use view::ClusterView;
-use view::guide::running_clause;
+use view::narrator::running_clause;
 use view::scene::Scene;
 
 pub(crate) use answer::RecordedAnswers;

@@ -15,10 +15,9 @@ use figure::story::staging;
 use figure::{PlayedStep, Story};
 use scenario::{FIRST_ELECTIONS, Run, SavedRun, Scenario, library};
 use text::Lang;
-use view::guide::{
-    ActionBar, AllowedActions, CureCache, Experiment, NarratedCluster, Narration, Suggestion,
-    Verdict,
-};
+use view::guide::{ActionBar, AllowedActions, CureCache, Experiment, Suggestion};
+use view::judgement::Verdict;
+use view::narrator::{NarratedCluster, Narration};
 use view::picture::{PanelInput, PictureFocus, RaftDetail, Size, compose};
 use view::scene::{Scene, SceneOverrides, ZoomLevel};
 use view::{ClusterView, Projector};

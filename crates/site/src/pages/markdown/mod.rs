@@ -10,7 +10,7 @@ use figure::story::procedure::{Procedure, ProcedureLine, ShownAnswer, answer_row
 use figure::story::step_view::SceneFormat;
 use figure::{PlayedStep, Story, drawing};
 use text::{Lang, text};
-use view::guide::Health;
+use view::judgement::Health;
 
 use super::story::{cure_result, cures_heading};
 use crate::Files;

@@ -11,7 +11,7 @@ use figure::page_parts::terms::with_code;
 use figure::{ReleasePanel, Story, TriedCure};
 use scenario::story::StatedHealth;
 use text::{Lang, text};
-use view::guide::Health;
+use view::judgement::Health;
 use yew::{Html, html};
 
 use super::ending::{cure_result, is_prevention};

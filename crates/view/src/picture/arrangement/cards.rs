@@ -3,10 +3,9 @@
 
 use sim::StoreId;
 use sim::sorted::SortedSet;
-use sim::store::Engine;
 
 use super::sharing::{CardSharing, SharingLevel};
-use crate::picture::columns::common_value;
+use crate::picture::columns::{Card, common_value};
 use crate::picture::{Column, Grid, Size};
 use crate::scene::{Scene, SceneSubject};
 
@@ -24,19 +23,6 @@ const GUTTER_WIDTH: f64 = 9.0;
 
 /// The gap that is reserved beside each card.
 const CARD_GAP: f64 = 0.3;
-
-/// The facts about a card that are the same in all panels, whatever state its stores are in.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(in crate::picture) struct Card {
-    pub(in crate::picture) stores: Vec<StoreId>,
-    /// Their engine, if they have the same.
-    pub(in crate::picture) engine: Option<Engine>,
-    /// Their zone; empty if they have none, or several.
-    pub(in crate::picture) zone: String,
-    /// The host of its only store, if the picture names stores by their hosts.
-    pub(in crate::picture) host: Option<String>,
-    pub(in crate::picture) is_lost_zone: bool,
-}
 
 /// The cards, and the conditions for which they were arranged.
 #[derive(Clone, Debug, PartialEq)]

@@ -21,14 +21,16 @@
 //! badge of a fault.
 //!
 //! `cards.rs` and `rows.rs` apply these rules. `sharing.rs` says which stores may share a card.
+//! `ranges.rs` has what stays at the distance Key ranges.
 
 mod cards;
+mod ranges;
 mod rows;
 mod sharing;
 
-use super::key_ranges::RangeArrangement;
 use crate::scene::Scene;
-pub(super) use cards::{Card, CardArrangement};
+pub(super) use cards::CardArrangement;
+pub(super) use ranges::RangeArrangement;
 pub(super) use rows::{PlannedBlock, RowArrangement};
 pub(super) use sharing::CardSharing;
 

@@ -11,8 +11,9 @@ use std::cmp::Reverse;
 use sim::TableId;
 use sim::sorted::{SortedMap, SortedSet, StableSort};
 
+use crate::judgement::RegionHealth;
 use crate::picture::groups::{RegionGroup, RegionGrouper, RowKey, join_across_tables};
-use crate::picture::{PanelLayout, PictureFocus, RegionHealth};
+use crate::picture::{PanelLayout, PictureFocus};
 use crate::scene::{Scene, SceneSubject};
 
 /// More rows than this are hard to read, however high the picture is.

@@ -5,9 +5,10 @@ use sim::health::{Code, Health};
 use sim::message::GetStoreError;
 
 use super::Part;
+use crate::judgement::{RegionHealth, ReplicaState};
 use crate::picture::{
     BarNote, CacheState, FaultBadge, KeyRanges, MAX_HIDDEN_ENTRIES, Panel, PdActivity, PdBelief,
-    PdEntryStatus, Presence, RegionDetail, RegionHealth, ReplicaState, RowMember, TableBlock,
+    PdEntryStatus, Presence, RegionDetail, RowMember, TableBlock,
 };
 use crate::scene::{Grade, Layer, Scene, SceneSubject};
 use crate::state::cluster_view::{SpaceState, StatusInPd};

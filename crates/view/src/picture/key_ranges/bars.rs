@@ -8,10 +8,11 @@ use sim::fault::Node;
 use sim::region::Region;
 use sim::{RegionId, StoreId};
 
-use super::axis::RowAxis;
-use super::grade::grade_of;
 use crate::ClusterView;
-use crate::picture::{ReplicaState, Row, RowMember};
+use crate::judgement::ReplicaState;
+use crate::picture::range_axis::RowAxis;
+use crate::picture::range_grade::grade_of;
+use crate::picture::{Row, RowMember};
 use crate::scene::Grade;
 use crate::state::cluster_view::{PeerOnDisk, RegionRow};
 use crate::state::held_ranges::HeldRange;
@@ -194,7 +195,13 @@ impl<'a> BarSource<'a> {
         store: StoreId,
         state: Option<ReplicaState>,
     ) -> (Grade, Option<BarNote>) {
-        use ReplicaState::{CutOff, Down, Leader, Pending, ReplacedLeader, Stray, StrayLeader};
+        use crate::judgement::ReplicaState::CutOff;
+        use crate::judgement::ReplicaState::Down;
+        use crate::judgement::ReplicaState::Leader;
+        use crate::judgement::ReplicaState::Pending;
+        use crate::judgement::ReplicaState::ReplacedLeader;
+        use crate::judgement::ReplicaState::Stray;
+        use crate::judgement::ReplicaState::StrayLeader;
         let matrix = &self.view.matrix;
         if matrix.store(store).is_some_and(|store| store.is_stopped()) {
             return (Grade::Neutral, None);

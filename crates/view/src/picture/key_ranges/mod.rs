@@ -2,13 +2,11 @@
 //! each store have a *lane*, with a *bar* for each Region over the range that they believe it has.
 //! So a missed split, a stale record and a gap need no rule of their own.
 //!
-//! Start at [`add_to_panels`]. `axis.rs` cuts the rows into parts, `lanes.rs` chooses the stores,
-//! `grade.rs` judges a Region, and `bars.rs` each bar. Lengths are in *ems*, multiples of the font
-//! size.
+//! Start at [`add_to_panels`]. `lanes.rs` chooses the stores, and `bars.rs` judges each bar. Beside
+//! this folder, `range_axis.rs` cuts the rows into parts, and `range_grade.rs` judges a Region.
+//! Lengths are in *ems*, multiples of the font size.
 
-mod axis;
 mod bars;
-mod grade;
 mod lanes;
 
 use std::rc::Rc;
@@ -17,17 +15,16 @@ use sim::fault::Node;
 use sim::region::Key;
 use sim::{RegionId, StoreId, TableId};
 
-use super::arrangement::{Card, CardArrangement, CardSharing};
-use super::columns::PanelStores;
+use super::arrangement::{CardArrangement, CardSharing, RangeArrangement};
+use super::columns::{Card, PanelStores};
+use super::range_axis::{CutLabel, HiddenParts, RowAxis};
+use super::range_grade::grade_of;
 use super::rows::RowSource;
-use super::{Band, Grid, HiddenRegions, Panel, PanelInput, PanelLayout, PictureFocus, Row, Span};
+use super::{Band, HiddenRegions, Panel, PanelInput, PanelLayout, PictureFocus, Row, Span};
 use crate::scene::{Grade, Scene, ZoomLevel};
 use crate::{ClusterView, EntityRef};
-use axis::RowAxis;
-pub use axis::{CutLabel, HiddenParts};
 use bars::BarSource;
 pub use bars::{BarNote, RangeBar};
-use grade::grade_of;
 use lanes::LaneChoice;
 
 /// The heights of a lane with the gap below it: the least, one with two lines of text, the most.
@@ -86,17 +83,6 @@ pub struct HiddenStores {
     pub has_replica_in_window: bool,
     /// How many of them are stopped or have a fault, and still belong to the cluster.
     pub faulty: usize,
-}
-
-/// The window and the lanes, which the next picture keeps.
-#[derive(Clone, Debug, PartialEq)]
-pub(super) struct RangeArrangement {
-    zoom: ZoomLevel,
-    grid: Grid,
-    /// The Region that was last selected or named by the headline. The window has moved to it once.
-    pinned: Option<RegionId>,
-    window: RowAxis,
-    lanes: Vec<Vec<StoreId>>,
 }
 
 /// The inputs of the key ranges, most of which were computed for the cards.

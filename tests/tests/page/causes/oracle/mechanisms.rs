@@ -8,7 +8,7 @@ use sim::fault::Fault;
 use sim::region::{PeerRole, Region};
 use sim::store::{StoreState, StoreStatus};
 use sim::{Command, EventKind as E, PdCommand, StoreId};
-use view::guide::Mechanism;
+use view::narrator::Mechanism;
 
 use super::RunEvidence;
 

@@ -16,7 +16,7 @@ use sim::fault::Fault;
 use sim::region::{Peer, PeerRole, Region};
 use sim::store::Engine;
 use sim::{Cluster, Command, EventKind, RegionId, StoreId};
-use view::guide::Narration;
+use view::narrator::Narration;
 
 use super::Play;
 

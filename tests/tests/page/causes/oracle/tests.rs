@@ -3,7 +3,8 @@
 
 use scenario::library;
 use sim::{RegionId, StoreId};
-use view::guide::Mechanism::{self, *};
+use view::narrator::Mechanism;
+use view::narrator::Mechanism::*;
 
 use super::changes::RULES;
 use super::{Play, RunEvidence};

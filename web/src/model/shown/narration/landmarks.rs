@@ -5,10 +5,11 @@ use sim::EventKind;
 use text::text;
 use view::EntityRef;
 use view::control::actions::entity_name;
-use view::guide::zone_or_store_names;
 use view::scene::dead_learner_stores;
-use view::why::{Question, event_subject, leaves_dead_member, past_event_clause};
+use view::state::entity::event_subject;
+use view::why::{Question, leaves_dead_member, past_event_clause};
 use view::words::clock::format_minutes;
+use view::words::names::zone_or_store_names;
 use view::words::narration::TableNames;
 
 use super::Narrator;

@@ -6,8 +6,8 @@ use std::rc::Rc;
 use scenario::Run;
 use sim::Millis;
 use view::Lang;
-use view::guide::{StageList, stage_lists};
 use view::inspect::{self, InspectorFocus, MergedBlock, Summary, Tab};
+use view::narrator::{StageList, stage_lists};
 use view::state::timeline::Frame;
 
 use crate::model::choices::state::State;

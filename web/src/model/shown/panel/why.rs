@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use scenario::Run;
 use sim::RegionId;
-use view::guide::{Mechanism, ReleaseFix, StageList, stage_list_for};
+use view::narrator::{Mechanism, ReleaseFix, StageList, stage_list_for};
 use view::why::{CausePath, Question, WhySummary, broken_scope};
 
 use super::texts::{LogEntry, connection_log};

@@ -13,7 +13,7 @@ use view::guide::top_actions;
 use view::inspect::{Summary, merge_summaries};
 use view::picture::look_alike;
 use view::scene::{ContrastMeasure, Grade};
-use view::why::event_subject;
+use view::state::entity::event_subject;
 
 use super::places::Places;
 use super::*;

@@ -1,7 +1,8 @@
 //! The experiments of *Fail something* and of the filled button, and actions that do not apply.
 
 use sim::Release;
-use view::guide::{AllowedActions, ReleaseFix};
+use view::guide::AllowedActions;
+use view::narrator::ReleaseFix;
 use view::scene::Layer;
 
 use super::*;

@@ -126,7 +126,8 @@ mod slow {
     use std::fmt::Write;
 
     use expect_test::expect_file;
-    use view::guide::{AllowedActions, Setback, Suggestion};
+    use view::guide::{AllowedActions, Suggestion};
+    use view::judgement::Setback;
 
     use super::*;
 

@@ -10,7 +10,7 @@ mod repairs;
 mod second_actions;
 mod visitor;
 
-use view::guide::Mechanism;
+use view::narrator::Mechanism;
 use view::state::write_bars::{do_writes_succeed_at, write_bars};
 
 use super::*;
