@@ -727,8 +727,8 @@ impl LogScanner {
         self.started_ms = self.end_ms;
     }
 
-    /// Takes the messages of tools from the scanners that have read the files. This scanner has seen
-    /// only their copies, which lack most of the output of tools.
+    /// Takes the messages of tools from the scanners that have read the files. This scanner has
+    /// seen only their copies, which lack most of the output of tools.
     pub(crate) fn adopt_tool_messages<'a>(&mut self, from: impl Iterator<Item = &'a LogScanner>) {
         self.offline_repairs = OfflineRepairs::default();
         self.tool_messages = from.flat_map(LogScanner::all_tool_messages).collect();

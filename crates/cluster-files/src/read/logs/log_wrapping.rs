@@ -6,7 +6,8 @@
 //! result cannot be trusted.
 //!
 //! A line is recognised by its *header*, `[TIME] [LEVEL]`. If a long prefix such as journald's has
-//! pushed a part of the header into the next row, the rows are not joined, and the file is reported.
+//! pushed a part of the header into the next row, the rows are not joined, and the file is
+//! reported.
 
 use std::ops::Range;
 

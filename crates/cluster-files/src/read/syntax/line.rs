@@ -94,7 +94,8 @@ fn find_embedded_value(line: &[u8]) -> Option<LineKind> {
 }
 
 /// The program whose log this line is from, or `None` if it is not a log line. A log line has a
-/// level in brackets, begins with a date or a source file, or is a JSON object that names its caller.
+/// level in brackets, begins with a date or a source file, or is a JSON object that names its
+/// caller.
 fn log_kind(text: &str) -> Option<ContentKind> {
     if begins_panic(text) {
         return Some(ContentKind::Log);
