@@ -273,7 +273,6 @@ fn a_command_that_tiup_refuses_or_abandons_is_not_safe() {
         (deleted, "upgrade prod v8.5.8", Unsafe, "is a Tombstone"),
         (deleted, "scale-in prod -N tikv-5:20160", Unknown, "fails without `--force`"),
         (cut, "reload prod -R tiflash", Unknown, "known to run on them: tikv-5"),
-        (cut, "restart prod -N tikv-5:20160", Unknown, "no member of any Region"),
         (cut, "restart prod -N tikv-5:20160,tiflash-6:9000", Unknown, "run on them: tikv-5"),
         (cut, "scale-in prod -N tikv-4:20160", Unknown, "known to run on them: tikv-5"),
         (removed, "scale-in prod -N tikv-5:20160", Unsafe, "no node with the ID"),
@@ -286,6 +285,10 @@ fn a_command_that_tiup_refuses_or_abandons_is_not_safe() {
             words,
         );
     }
+
+    // The restart of a silent node only starts it, so whether TiUP reaches it is not checked.
+    let restart = "tiup cluster restart prod -N tikv-5:20160";
+    Situation::after(FIVE, cut).answers(restart, Safe, "only if no `tikv-ctl` repair");
 }
 
 #[test]
