@@ -40,6 +40,12 @@ fn review(run: &Run) -> (Vec<CommandRating>, Vec<String>) {
 }
 
 #[test]
+fn a_mount_that_names_its_disk_is_the_mount_of_the_solution() {
+    let (ratings, _) = review(&played(&["ssh tikv-5 sudo mount /dev/nvme0n1 /tikv/5/data"]));
+    assert_eq!(ratings, [Useful]);
+}
+
+#[test]
 fn a_slow_student_and_other_sound_orders_solve_it() {
     for parts in [
         &["wait 35m", SAVE, RECOVER, RESET, REMOVE_NODES][..],

@@ -1,10 +1,11 @@
 //! Other ways through the lesson on a lost PD than its solution, which `regionscope check` plays.
 //! In variant 0, stores 3 and 4 are lost with pd-3 and pd-5. Stores 5, 6 and 7 survive with pd-4.
 
+use course::drill::CommandRating::Harmful;
 use scenario::library;
 
 use super::answer;
-use super::drills::reason;
+use super::drills::{reason, reviewed};
 
 const STOP: &str = "tiup cluster stop prod -N pd-4:2379,tikv-5:20160,tikv-6:20160,tikv-7:20160";
 const FORCE: &str = "ssh pd-4 pd-server --force-new-cluster / wait 10s";
@@ -58,11 +59,24 @@ fn each_part_of_the_rebuild_is_needed() {
         (&["tiup cluster start prod", "start pd", RECOVER][..], "PD is rebuilt"),
         (&[STOP, FORCE, START, by_id, REMOVE_NODES, ADD_MEMBERS], "hand out IDs twice"),
         (&[STOP, FORCE, REPAIR_PD, START, by_id, REMOVE_NODES, ADD_MEMBERS], "Writes to"),
-        (&[STOP, FORCE, REPAIR_PD, start_two, RECOVER, REMOVE_NODES], "Every surviving store"),
+        (&[STOP, FORCE, REPAIR_PD, start_two, RECOVER, REMOVE_NODES], "has given up store 7"),
         (&[STOP, FORCE, REPAIR_PD, START, RECOVER, ADD_MEMBERS], "PD_server_is_down"),
         (&[STOP, FORCE, REPAIR_PD, START, RECOVER, REMOVE_NODES], "PD has three members"),
     ] {
         let failure = failure(parts);
         assert!(failure.contains(words), "{parts:?}: {failure}");
     }
+}
+
+#[test]
+fn the_debrief_blames_the_recovery_that_gave_up_a_survivor() {
+    let start_two = "tiup cluster start prod -N tikv-5:20160,tikv-6:20160 / wait 30s";
+    let start_third = "tiup cluster start prod -N tikv-7:20160 / wait 10s";
+    let lines = [STOP, FORCE, REPAIR_PD, start_two, RECOVER, start_third].join(" / ");
+    let commands = reviewed(&answer(library::load("pd-is-lost").expect("it is a lesson"), &lines));
+
+    let recovery = commands.iter().find(|command| command.command.contains("--auto-detect"));
+    let recovery = recovery.expect("it was typed");
+    assert_eq!(recovery.rating, Harmful);
+    assert!(recovery.reasons[0].en.contains("has given up store 7"), "{recovery:?}");
 }

@@ -2,8 +2,9 @@
 //! may have named its stores in another order, or its file otherwise.
 
 use scenario::Request;
-use sim::command::TiupCommand;
+use sim::command::{MachineCommand, TiupCommand};
 use sim::file::FileCommand;
+use sim::host::HostAction;
 use sim::tiup::NodeSelector;
 use sim::{Command, PdCommand};
 
@@ -48,6 +49,11 @@ pub(super) fn is_covered_by(request: &Request, listed: &Request) -> bool {
             Command::Pd(PdCommand::RemoveFailedStores { stores, .. }),
             Command::Pd(PdCommand::RemoveFailedStores { stores: all, .. }),
         ) => stores.len() == all.len() && stores.iter().all(|store| all.contains(store)),
+        // `mount -a` mounts whatever disk the student has named.
+        (
+            Command::Machine(MachineCommand::OnHost(hosts, HostAction::Mount(_))),
+            Command::Machine(MachineCommand::OnHost(listed_hosts, HostAction::Mount(names))),
+        ) if names.is_empty() => hosts == listed_hosts,
         _ => command == listed,
     }
 }

@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 use sim::{Command, Event, EventId, EventKind as E};
 use text::{Lang, text};
 
+use super::given_up::request_that_gave_up;
 use super::outage::Disruption;
 use super::{Harm, request_starts_with};
 use crate::file::Ban;
@@ -142,6 +143,7 @@ impl Run {
             Harm::StartedGivenUp(stores) => {
                 observed.node_starts.request_that_started(cluster, stores)
             }
+            Harm::GaveUpNeeded(store) => request_that_gave_up(cluster, *store, &observed.commands),
             Harm::FewReplicas(rule) => {
                 observed.watch_of(rule)?.request_that_removed(cluster, &observed.commands)
             }

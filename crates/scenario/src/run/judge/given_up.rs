@@ -1,12 +1,14 @@
-//! Notices when a student starts the node of a store that an unsafe recovery has given up. The
-//! simulation says which stores those are.
+//! Notices when a student starts the node of a store that an unsafe recovery has given up, or would
+//! have to start it to reach a goal. The simulation says which stores those are.
 
+use commands::Condition;
 use sim::sorted::SortedMap;
-use sim::{Cluster, Event, EventId, EventKind, StoreId};
+use sim::{Cluster, Command, Event, EventId, EventKind, PdCommand, StoreId};
 use std::ops::Range;
 
 use super::Harm;
 use super::blame::CommandLog;
+use crate::file::Exercise;
 use crate::{Scenario, library, revision};
 
 /// Whether the start of a given-up store fails the scenario's exercise. The course's lessons and
@@ -16,6 +18,26 @@ pub(super) fn is_start_forbidden(scenario: &Scenario) -> bool {
     let id = scenario.id.as_str();
     let is_in_course = library::LESSONS.contains(&id) || library::DRILLS.contains(&id);
     has_rule || (is_in_course && revision::is_current(scenario))
+}
+
+/// Whether a recovery has given up a store with the event `first`, or later.
+fn is_given_up_since(cluster: &Cluster, store: StoreId, first: EventId) -> bool {
+    cluster.has_recovery_given_up(store, first..EventId(cluster.events().len() as u64))
+}
+
+/// The student's recovery that has given up a store, as an index in
+/// [`Run::issued`](crate::Run::issued).
+pub(super) fn request_that_gave_up(
+    cluster: &Cluster,
+    store: StoreId,
+    commands: &CommandLog,
+) -> Option<usize> {
+    let (recovery, _) = commands.events_newest_first(cluster.events()).find(|(id, event)| {
+        let EventKind::Commanded(Command::Pd(command)) = &event.kind else { return false };
+        matches!(command, PdCommand::RemoveFailedStores { .. })
+            && is_given_up_since(cluster, store, *id)
+    })?;
+    commands.cause_of(cluster.events(), recovery)
 }
 
 /// The starts of one cluster's nodes since the exercise began.
@@ -76,6 +98,26 @@ impl NodeStarts {
     /// One harm for each command that has started given-up stores.
     pub(super) fn harms(&self, cluster: &Cluster) -> impl Iterator<Item = Harm> {
         self.harmful_starts(cluster).into_iter().map(|start| Harm::StartedGivenUp(start.stores))
+    }
+
+    /// One harm for each given-up store that a goal needs to run, and that has not run all along.
+    /// Only a forbidden start could reach that goal, so the attempt is lost with the recovery.
+    pub(super) fn lost_goals(&self, exercise: &Exercise, cluster: &Cluster) -> Vec<Harm> {
+        let starts = self.harmful_starts(cluster);
+        let mut harms = Vec::new();
+        for goal in &exercise.goals {
+            let (Condition::Running(stores), true) = (&goal.condition, goal.holds) else {
+                continue;
+            };
+            for &id in stores {
+                let is_stopped = cluster.store(id).is_some_and(|store| !store.is_running());
+                let was_started = starts.iter().any(|start| start.stores.contains(&id));
+                if was_started || (is_stopped && is_given_up_since(cluster, id, EventId(0))) {
+                    harms.push(Harm::GaveUpNeeded(id));
+                }
+            }
+        }
+        harms
     }
 
     /// The student's command behind the harm that names these stores.

@@ -26,6 +26,8 @@ pub enum Harm {
     Failures(u64),
     /// One command has started the nodes of these stores, which an unsafe recovery had given up.
     StartedGivenUp(Vec<StoreId>),
+    /// An unsafe recovery has given up this stopped store, which a goal needs to run.
+    GaveUpNeeded(StoreId),
     /// A store that ran at the start is stopped.
     StoppedStore(StoreId),
     /// Clients no longer write to a table.
@@ -64,6 +66,7 @@ impl Harm {
             Harm::Outage(ms) => text!(lang, "harm-outage", time = Span(*ms)),
             Harm::Failures(most) => text!(lang, "harm-failures", most),
             Harm::StartedGivenUp(stores) => text!(lang, "harm-given-up", stores = List(stores)),
+            Harm::GaveUpNeeded(store) => text!(lang, "harm-gave-up-needed", store),
             Harm::StoppedStore(store) => text!(lang, "exercise-stopped", store),
             Harm::StoppedWrites => text!(lang, "harm-stopped-writes"),
             Harm::Unwritable(table) => text!(lang, "harm-unwritable", table),

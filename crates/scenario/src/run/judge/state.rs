@@ -345,6 +345,7 @@ impl Observations {
             }
         }
         if self.keeps_given_up_stopped {
+            harms.extend(self.node_starts.lost_goals(exercise, cluster));
             harms.extend(self.node_starts.harms(cluster));
         }
 
