@@ -80,7 +80,7 @@ fn with_full_stop(text: &str, lang: Lang) -> String {
     if text.ends_with(['.', '。', ':', '：', ';']) {
         return text.to_owned();
     }
-    text!(lang, "plan-page-sentence", text)
+    text!(lang, "sentence-ended", text)
 }
 
 /// Makes a clause the start of a sentence. In Chinese, the English terms keep their case.
@@ -94,7 +94,7 @@ pub(crate) fn capitalize(clause: &str, lang: Lang) -> String {
 
 /// Continues a text with the `next` sentence.
 pub fn join_sentences(first: &str, next: &str, lang: Lang) -> String {
-    text!(lang, "summary-join", first = with_full_stop(first, lang), next)
+    text!(lang, "sentences-joined", first = with_full_stop(first, lang), next)
 }
 
 /// Why no unsafe recovery is advised.

@@ -151,7 +151,6 @@ compared-serves-all-analytics = query every TiFlash table
 
 compared-label = { $release }:
 compared-proposed = the proposed fix
-compared-clause = { $clause }.
 compared-fewer-voters = writes go on, with { $working } of { $total } voters
 compared-analytics-fail = writes go on, but analytics fail
 compared-degraded = writes go on, but the cluster is degraded ({ $reason })

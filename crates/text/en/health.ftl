@@ -226,3 +226,8 @@ expect-disk-percent = a percentage, such as `85%`
 expect-disk-size = a size in MiB, GiB or TiB, such as `500GiB`
 missing-check = what is expected, such as `all regions led`
 expect-program = a program, because this variable could change what the command does
+
+## Sentences from clauses, in reports and in the lab
+
+sentence-ended = { $text }.
+sentences-joined = { $first } { $next }

@@ -577,6 +577,7 @@ why-is-leaderless = Region { $region } has lost its leader
 why-is-leader = Store { $store } was elected to lead Region { $region }
 why-is-force-leader = Store { $store } was made the leader of Region { $region } without a majority
 why-is-listed = Region { $region } still lists a replica on store { $store } that does not answer
+why-is-counted = TiDB counts the TiFlash replicas of { $table } as { $percent }% complete
 why-is-few-stores = PD has too few stores for the replicas that are wanted
 why-is-created = Store { $store } got a new replica of Region { $region }
 why-is-copied = Store { $store } received a copy of the data of Region { $region }

@@ -76,8 +76,8 @@ stage-cause-ddl = `AVAILABLE` has stayed 0 for ten minutes, and an open transact
 
 stuck-request = TiDB holds back the change for { $tables }: { $cause }
 stuck-rule = PD builds no TiFlash replica of { $tables }: { $cause }
-stuck-learners = PD adds no learners for { $tables }: { $cause }
-stuck-data = the learners of { $tables } get no data: { $cause }
+stuck-learners = PD does not add the missing learners of { $tables }: { $cause }
+stuck-data = learners of { $tables } get no data: { $cause }
 stuck-for-good = { $count ->
     [one] the TiFlash replica of { $tables } never comes back: { $cause }
    *[other] the TiFlash replicas of { $tables } never come back: { $cause }

@@ -141,7 +141,6 @@ compared-serves-all-analytics = 可以执行全部分析查询
 
 compared-label = { $release }：
 compared-proposed = 建议的修复
-compared-clause = { $clause }。
 compared-fewer-voters = { $total } 个 Voter 还剩 { $working } 个，写入继续
 compared-analytics-fail = 写入继续，但分析查询失败
 compared-degraded = 写入继续，但集群处于降级状态（{ $reason }）

@@ -221,3 +221,8 @@ expect-disk-percent = 百分比，例如 `85%`
 expect-disk-size = 以 MiB、GiB 或 TiB 为单位的大小，例如 `500GiB`
 missing-check = 预期的条件，如 `all regions led`
 expect-program = 程序名，因为这个变量可能改变命令的行为
+
+## Sentences from clauses, in reports and in the lab
+
+sentence-ended = { $text }。
+sentences-joined = { $first }{ $next }

@@ -547,6 +547,7 @@ why-is-leaderless = Region { $region } 失去了 leader
 why-is-leader = store { $store } 当选为 Region { $region } 的 leader
 why-is-force-leader = store { $store } 在没有多数派的情况下被强制指定为 Region { $region } 的 leader
 why-is-listed = Region { $region } 的成员列表中仍有 store { $store } 上的副本，但该副本没有响应
+why-is-counted = TiDB 统计到 { $table } 的 TiFlash 副本完成了 { $percent }%
 why-is-few-stores = PD 可用的 store 不足以放置所需的副本
 why-is-created = store { $store } 上新建了 Region { $region } 的副本
 why-is-copied = store { $store } 收到了 Region { $region } 的完整数据

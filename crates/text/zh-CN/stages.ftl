@@ -65,7 +65,7 @@ stage-cause-ddl = `AVAILABLE` 十分钟来一直是 0，设置它的 DDL 任务�
 
 stuck-request = TiDB 暂缓了 { $tables } 的变更：{ $cause }
 stuck-rule = PD 不会为 { $tables } 构建 TiFlash 副本：{ $cause }
-stuck-learners = PD 没有为 { $tables } 添加 Learner：{ $cause }
+stuck-learners = PD 没有为 { $tables } 补齐 Learner：{ $cause }
 stuck-data = { $tables } 的 Learner 收不到数据：{ $cause }
 stuck-for-good = { $count ->
    *[other] { $tables } 的 TiFlash 副本一直无法补齐：{ $cause }

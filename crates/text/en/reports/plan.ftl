@@ -364,7 +364,6 @@ plan-page-tiup-ctl = Where TiUP has deployed the cluster, type `tiup ctl:v{ $ver
 plan-page-start-again = First, try to start the stores again
 plan-page-before-recovery = Before a recovery
 plan-page-the-recovery = The recovery
-plan-page-sentence = { $text }.
 plan-page-docs = documentation
 plan-page-copy = Copy
 

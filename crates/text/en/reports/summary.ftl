@@ -38,7 +38,6 @@ summary-no-recovery = Do not run `unsafe remove-failed-stores`: it does not repa
 
 ## A finding’s paragraph
 
-summary-join = { $first } { $next }
 summary-note = Note: { $name }
 summary-muted = [{ $code }] (muted)
 summary-silent = { $count ->

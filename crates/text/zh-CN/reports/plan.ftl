@@ -261,7 +261,6 @@ plan-page-tiup-ctl = 如果集群由 TiUP 部署，请用 `tiup ctl:v{ $version 
 plan-page-start-again = 首先尝试重新启动 store
 plan-page-before-recovery = 恢复之前
 plan-page-the-recovery = 执行恢复
-plan-page-sentence = { $text }。
 plan-page-docs = 文档
 plan-page-copy = 复制
 

@@ -26,7 +26,6 @@ summary-no-recovery = 不要运行 `unsafe remove-failed-stores`：它无法修�
 
 ## 每个诊断项的段落
 
-summary-join = { $first }{ $next }
 summary-note = 提示：{ $name }
 summary-muted = [{ $code }]（已静音）
 summary-silent = { $count ->

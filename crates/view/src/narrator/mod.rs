@@ -250,7 +250,7 @@ fn with_lost_writes(
 
 /// Gives a clause its capital letter and its full stop.
 fn full_sentence(clause: &str, view: &ClusterView, lang: Lang) -> String {
-    text!(lang, "compared-clause", clause = capitalized(clause, view, lang))
+    text!(lang, "sentence-ended", text = capitalized(clause, view, lang))
 }
 
 /// Capitalizes an English clause to begin a sentence, unless its first word names a member of PD. A

@@ -1,8 +1,9 @@
 //! The list of a TiFlash replica's five stages, for *Why?* and the Tables tab.
 
-use diagnosis::findings::tiflash::stages::ReplicaStages;
+use diagnosis::findings::tiflash::stages::{ReplicaStage, ReplicaStages};
 pub use diagnosis::findings::tiflash::stages::{StageList, StageRow, StageState};
 use sim::TableId;
+use sim::sorted::StableSort;
 use sim::store::Engine;
 use text::short_list;
 
@@ -38,14 +39,15 @@ pub fn stage_list_for(
     Some(worded(view.replica_stages_of(table)?, view, lang))
 }
 
-/// The lists of the tables that await a replica, beginning with that of the table `first`. Tables
-/// with the same answer share one.
-pub fn stage_lists(view: &ClusterView, first: Option<TableId>, lang: Lang) -> Vec<StageList> {
+/// The lists of the tables that await a replica. Tables with the same answer share one. Those that
+/// TiDB does not call ready come first, and among equals the `inspected` table.
+pub fn stage_lists(view: &ClusterView, inspected: Option<TableId>, lang: Lang) -> Vec<StageList> {
     let mut groups = ReplicaStages::join_alike(view.replica_stages.iter());
-    let has_first = |group: &ReplicaStages| first.is_some_and(|id| group.tables.contains(&id));
-    if let Some(index) = groups.iter().position(has_first) {
-        groups.swap(0, index);
-    }
+    groups.stable_sort_by_key(|group| {
+        let is_ready = group.status(ReplicaStage::Available).state == StageState::Done;
+        let is_inspected = inspected.is_some_and(|id| group.tables.contains(&id));
+        (is_ready, !is_inspected)
+    });
     groups.iter().take(MAX_LISTS).map(|group| worded(group, view, lang)).collect()
 }
 

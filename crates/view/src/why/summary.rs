@@ -44,7 +44,7 @@ impl WhySummary {
             let event = past_event_clause(answer, names, lang);
             text!(lang, "why-at", time = format_minutes(answer.at.0), event)
         } else {
-            question_clause(question, &answer.kind, lang)
+            question_clause(question, &answer.kind, view, lang)
                 .unwrap_or_else(|| event_clause(answer, names, lang))
         };
 
@@ -107,7 +107,12 @@ pub fn past_event_clause(event: &Event, names: &TableNames, lang: Lang) -> Strin
 
 /// States what `question` asks about, in the cases where the event that answers it describes
 /// something else, such as a store that stopped. `None` if that event's own clause fits.
-fn question_clause(question: Question, answer: &E, lang: Lang) -> Option<String> {
+fn question_clause(
+    question: Question,
+    answer: &E,
+    view: &ClusterView,
+    lang: Lang,
+) -> Option<String> {
     Some(match (question, answer) {
         // The Region has a leader, which the election's own clause says.
         (Question::Leader(_), E::BecameLeader { .. } | E::ForceLeaderEntered { .. }) => {
@@ -115,6 +120,11 @@ fn question_clause(question: Question, answer: &E, lang: Lang) -> Option<String>
         }
         (Question::Leader(region), _) => text!(lang, "why-is-leaderless", region),
         (Question::Member(region, store), _) => text!(lang, "why-is-listed", region, store),
+        // The event has the progress of its own time.
+        (Question::Table(id), E::TableNotReady { .. }) => {
+            let table = view.tables.iter().find(|table| table.id == id)?;
+            text!(lang, "why-is-counted", table = table.name, percent = table.progress_bp / 100)
+        }
         (Question::FewStores, _) => text!(lang, "why-is-few-stores"),
         _ => return None,
     })

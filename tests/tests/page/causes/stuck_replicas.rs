@@ -11,6 +11,8 @@ use tests::script::cluster_of;
 use tests::{exam, operator};
 use tool_output::answer::Precheck;
 use view::narrator::{stage_list_for, stage_lists};
+use view::why::{CausePath, Question, WhySummary};
+use view::words::narration::TableNames;
 
 use super::*;
 
@@ -101,7 +103,7 @@ fn stopped_stores_get_no_learners() {
     assert_stuck(
         &["stop store 52,53", "wait 1m", ASK],
         ReplicaStage::Learners,
-        "PD adds no learners for table orders: TiFlash 52 and 53 are stopped.",
+        "PD does not add the missing learners of table orders: TiFlash 52 and 53 are stopped.",
     );
 }
 
@@ -110,7 +112,8 @@ fn stores_that_are_cut_off_from_pd_get_no_learners() {
     assert_stuck(
         &["cut 52,53 pd", "wait 1m", ASK],
         ReplicaStage::Learners,
-        "PD adds no learners for table orders: TiFlash 52 and 53 are cut off from PD.",
+        "PD does not add the missing learners of table orders: \
+         TiFlash 52 and 53 are cut off from PD.",
     );
 }
 
@@ -119,7 +122,7 @@ fn stores_that_are_low_on_space_get_no_learners() {
     assert_stuck(
         &LOW_SPACE,
         ReplicaStage::Learners,
-        "PD adds no learners for table orders: TiFlash 52 and 53 are low on space.",
+        "PD does not add the missing learners of table orders: TiFlash 52 and 53 are low on space.",
     );
 }
 
@@ -128,7 +131,8 @@ fn a_limit_of_zero_stops_the_learners() {
     assert_stuck(
         &LIMIT_ZERO,
         ReplicaStage::Learners,
-        "PD adds no learners for table orders: the limit for replica scheduling is 0.",
+        "PD does not add the missing learners of table orders: \
+         the limit for replica scheduling is 0.",
     );
 }
 
@@ -137,7 +141,7 @@ fn halted_scheduling_stops_the_learners() {
     assert_stuck(
         &["pd-ctl config set halt-scheduling true", ASK],
         ReplicaStage::Learners,
-        "PD adds no learners for table orders: scheduling is halted.",
+        "PD does not add the missing learners of table orders: scheduling is halted.",
     );
 }
 
@@ -146,7 +150,7 @@ fn learners_that_are_cut_off_from_tikv_get_no_data() {
     assert_stuck(
         &["cut 52,53 1,2,3", ASK],
         ReplicaStage::Data,
-        "The learners of table orders get no data: TiFlash 52 and 53 are cut off from TiKV.",
+        "Learners of table orders get no data: TiFlash 52 and 53 are cut off from TiKV.",
     );
 }
 
@@ -155,7 +159,7 @@ fn learners_whose_snapshots_are_dropped_get_no_data() {
     assert_stuck(
         &SNAPSHOTS_DROPPED,
         ReplicaStage::Data,
-        "The learners of table orders get no data: none has caught up for ten minutes.",
+        "Learners of table orders get no data: none has caught up for ten minutes.",
     );
 }
 
@@ -205,7 +209,10 @@ fn tables_with_the_same_answer_share_a_list_and_a_headline() {
 
     play.enter("pd-ctl config set leader-schedule-limit 8", 5);
     let headline = play.narrate(None).headline;
-    assert!(headline.starts_with("PD adds no learners for orders and items:"), "{headline}");
+    assert!(
+        headline.starts_with("PD does not add the missing learners of orders and items:"),
+        "{headline}"
+    );
 }
 
 #[test]
@@ -220,4 +227,18 @@ fn the_advice_for_a_healthy_table_gets_its_replica_going() {
         play.wait(2 * 60 * SECOND);
         assert!(play.view.tables[0].is_tiflash_ready(), "{lines:?}");
     }
+}
+
+#[test]
+fn why_has_the_progress_that_tidb_shows_now() {
+    let mut play = play(&["fill disk of 52 to 90%", "wait 30s"]);
+    play.enter("ALTER TABLE shop.orders SET TIFLASH REPLICA 2", 300);
+
+    let question = Question::Table(ORDERS);
+    let events = play.cluster().events();
+    let answer = question.answer(events).expect("TiDB has counted");
+    let names = TableNames::from_view(&play.view);
+    let path = CausePath::new(events, answer, &play.view.behaviors, &names, Lang::En);
+    let summary = WhySummary::new(question, &path, events, &play.view, Lang::En);
+    assert_eq!(summary.state, "TiDB counts the TiFlash replicas of shop.orders as 50% complete.");
 }

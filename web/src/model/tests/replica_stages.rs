@@ -1,7 +1,7 @@
-//! Where the page lists the stages of a TiFlash replica, and where it does not.
+//! Where the course lists the stages of a TiFlash replica, and where it does not.
 
 use view::narrator::StageList;
-use view::narrator::StageState::{self, Done, Stuck, Waiting};
+use view::narrator::StageState::{self, Done, UnderWay};
 
 use super::classroom::{lesson, opened, until};
 use super::*;
@@ -14,21 +14,6 @@ fn states(list: &StageList) -> Vec<StageState> {
 fn list_in_why(model: &mut Model) -> Option<StageList> {
     send(model, Msg::SidePanel(SidePanelMsg::AskNarrator));
     model.shown.panel().why.as_ref()?.stages.clone()
-}
-
-#[test]
-fn why_and_the_tables_tab_list_the_stages_of_a_stuck_replica() {
-    let playground = library::load(library::PLAYGROUND).expect("it is in the library");
-    let mut model = Model::new(playground, &[Release::V8_5_2, Release::V8_5_8]);
-    type_line(&mut model, "pd-ctl config set halt-scheduling true");
-    type_line(&mut model, "ALTER TABLE shop.orders SET TIFLASH REPLICA 1");
-    until(&mut model, |model| model.shown.narration().headline.contains("scheduling is halted"));
-
-    let list = list_in_why(&mut model).expect("Why? has the list");
-    assert_eq!(states(&list), [Done, Done, Stuck, Waiting, Waiting]);
-
-    send(&mut model, Msg::SidePanel(SidePanelMsg::Open(Tab::Tables)));
-    assert_eq!(*model.shown.panel().inspector.stage_lists, [(vec![0, 1], list)]);
 }
 
 #[test]
@@ -45,7 +30,7 @@ fn lesson_12_can_ask_why_while_its_replica_is_built() {
     assert!(model.shown.narration().why.is_some(), "the link is enabled");
     let list = list_in_why(&mut model).expect("Why? has the list");
     assert_eq!(states(&list)[0], Done);
-    assert!(states(&list).contains(&StageState::UnderWay), "{list:?}");
+    assert!(states(&list).contains(&UnderWay), "{list:?}");
 }
 
 #[test]

@@ -43,6 +43,22 @@ fn the_inspector_shows_the_drawn_region_and_why_a_member_takes_no_part() {
 }
 
 #[test]
+fn why_and_the_tables_tab_list_the_stages_of_a_stuck_replica() {
+    use view::narrator::StageState::{Done, Stuck, Waiting};
+    let lines = ["PD > More > Halt all scheduling", "table shop.orders > Set 1"];
+    let mut model = lab_after(&lines, Tab::Tables);
+    let in_tab = model.shown.panel().inspector.stage_lists.clone();
+    let [(clusters, list)] = &in_tab[..] else { panic!("{in_tab:?}") };
+    assert_eq!(*clusters, [0, 1]);
+    let states: Vec<_> = list.rows.iter().map(|row| row.state).collect();
+    assert_eq!(states, [Done, Done, Stuck, Waiting, Waiting]);
+
+    send(&mut model, Msg::SidePanel(SidePanelMsg::AskNarrator));
+    let answer = model.shown.panel().why.clone().expect("the headline has a question");
+    assert_eq!(answer.stages.as_ref(), Some(list));
+}
+
+#[test]
 fn events_of_one_kind_share_a_row() {
     let model = lab_after(&["switch 1", "switch 2", "Unsafe recovery"], Tab::Story);
     let rows = &model.shown.panel().events;

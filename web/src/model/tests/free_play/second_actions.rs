@@ -82,7 +82,7 @@ fn a_change_that_pd_or_tikv_holds_back_is_not_told_as_progress() {
         (&["switch 2", "replica 1 > Remove this"], "TiKV refuses to remove Region 60 from TiKV 1."),
         (
             &["store 503 > Isolate", "TiFlash replicas > Set TiFlash replicas of stock again"],
-            "The learners of table stock get no data: TiFlash 503 is cut off from TiKV.",
+            "Learners of table stock get no data: TiFlash 503 is cut off from TiKV.",
         ),
     ]);
 }
@@ -295,7 +295,7 @@ fn nothing_is_told_as_progress_while_scheduling_is_halted() {
     for (line, headline) in [
         (
             "table shop.orders > Set 1",
-            "PD adds no learners for table orders: scheduling is halted.",
+            "PD does not add the missing learners of table orders: scheduling is halted.",
         ),
         (
             "replica 2 > Remove this",
