@@ -6,8 +6,8 @@
 //! `sim-checks` shares the generator of runs ([`script`]) and the shrinker ([`shrink`]).
 //! [`dial`] plays a scenario at each value of its dial.
 //!
-//! Start with `outcome.rs`, which defines how a run can end, and then read `comparison` or
-//! `search`. A [`Host`] supplies the threads, and shows the progress.
+//! From the bottom up, read [`script`], then `outcome.rs`, which defines how a run can end, and
+//! then `comparison` or `search`. A [`Host`] supplies the threads, and shows the progress.
 
 mod comparison;
 mod deciding;
