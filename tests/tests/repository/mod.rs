@@ -2,6 +2,8 @@
 
 mod dependencies;
 mod fidelity;
+mod folder_cycles;
+mod imports;
 mod manual;
 mod manual_pictures;
 mod tidy;

@@ -10,6 +10,8 @@ use tests::{
     source::{code_only, functions, string_literals},
 };
 
+use super::imports::{imports, module_of, without_tests};
+
 const LINE_LIMIT: usize = 100;
 
 /// The folders that hold our Rust.
@@ -176,21 +178,21 @@ fn no_banned_name_is_used() -> Result<()> {
 
 #[test]
 fn each_layer_of_the_simulation_imports_only_those_below_it() -> Result<()> {
-    let faults = wrong_imports("crates/sim/src", "crate::", &LAYERS)?;
+    let faults = wrong_imports("crates/sim/src", &LAYERS)?;
     none_of("a layer of crates/sim/src imports what it may not", &faults);
     Ok(())
 }
 
 #[test]
 fn each_layer_of_the_page_imports_only_those_below_it() -> Result<()> {
-    let faults = wrong_imports("web/src/model", "crate::model::", &PAGE_LAYERS)?;
+    let faults = wrong_imports("web/src/model", &PAGE_LAYERS)?;
     none_of("a layer of web/src/model imports what it may not", &faults);
     Ok(())
 }
 
 #[test]
 fn each_layer_of_the_diagnosis_imports_only_those_below_it() -> Result<()> {
-    let faults = wrong_imports("crates/diagnosis/src", "crate::", &DIAGNOSIS_LAYERS)?;
+    let faults = wrong_imports("crates/diagnosis/src", &DIAGNOSIS_LAYERS)?;
     none_of("a layer of crates/diagnosis/src imports what it may not", &faults);
     Ok(())
 }
@@ -198,15 +200,9 @@ fn each_layer_of_the_diagnosis_imports_only_those_below_it() -> Result<()> {
 #[test]
 fn each_layer_of_the_commands_imports_only_those_below_it() -> Result<()> {
     let folder = "crates/commands/src";
-    let mut files = project::files(folder, ".rs")?;
-
     // A test may use any layer, for example to parse its examples.
-    files.retain(|file| !file.path.ends_with("_tests.rs"));
-    for File { text, .. } in &mut files {
-        if let Some(start) = text.find("\nmod tests {") {
-            text.truncate(start);
-        }
-    }
+    let mut files: Vec<File> =
+        project::files(folder, ".rs")?.iter().filter_map(without_tests).collect();
 
     for (path, import) in COMMAND_LAYER_EXCEPTIONS {
         let file =
@@ -215,7 +211,7 @@ fn each_layer_of_the_commands_imports_only_those_below_it() -> Result<()> {
         file.text = file.text.replace(import, "");
     }
 
-    let faults = wrong_imports_in(files, folder, "crate::", &COMMAND_LAYERS)?;
+    let faults = wrong_imports_in(files, folder, &COMMAND_LAYERS)?;
     none_of("a layer of crates/commands/src imports what it may not", &faults);
     Ok(())
 }
@@ -246,45 +242,33 @@ fn only_the_update_layer_takes_the_page_model_to_change_it() -> Result<()> {
     Ok(())
 }
 
-/// The imports by which the `layers` in `folder` break their order. `root` is the path with which
-/// the code names that folder's module.
-fn wrong_imports(folder: &str, root: &str, layers: &[(&str, &[&str])]) -> Result<Vec<String>> {
-    wrong_imports_in(project::files(folder, ".rs")?, folder, root, layers)
+/// The imports by which the `layers` in `folder` break their order, or leave the folder.
+fn wrong_imports(folder: &str, layers: &[(&str, &[&str])]) -> Result<Vec<String>> {
+    wrong_imports_in(project::files(folder, ".rs")?, folder, layers)
 }
 
 /// Like [`wrong_imports`], for these `files` of the folder.
 fn wrong_imports_in(
     files: Vec<File>,
     folder: &str,
-    root: &str,
     layers: &[(&str, &[&str])],
 ) -> Result<Vec<String>> {
+    let root = module_of(folder);
     let mut faults = Vec::new();
-    for File { path, text } in files {
-        let within = path[folder.len() + 1..].trim_end_matches(".rs");
-        let place: Vec<&str> = within.split('/').filter(|part| *part != "mod").collect();
-        let layer = place[0];
-        if layer == "lib" || layer == "tests" {
+    for file in files {
+        let path = &file.path;
+        let module = module_of(path);
+        let Some(layer) = module.get(root.len()).filter(|layer| *layer != "tests") else {
             continue;
-        }
-        let row = layers.iter().find(|(name, _)| *name == layer);
+        };
+        let row = layers.iter().find(|(name, _)| name == layer);
         let (_, below) = row.with_context(|| format!("{path} is in no layer"))?;
-        let code = code_only(&text);
-        for (at, _) in code.match_indices("crate::") {
-            let import = code[at..].strip_prefix(root).unwrap_or(&code[at..]);
-            let is_part = |c: char| c.is_alphanumeric() || c == '_';
-            let import = import.split(|c| !is_part(c)).next().unwrap_or_default();
-            if import != layer && !below.contains(&import) {
-                faults.push(format!(
-                    "{path} uses {import:?}; {layer} may use {below:?} in {root}, each by a `use` \
-                     of its own"
-                ));
+        for import in imports(&file) {
+            let used = import.strip_prefix(root.as_slice()).and_then(<[String]>::first);
+            if !used.is_some_and(|used| used == layer || below.contains(&used.as_str())) {
+                let import = import.join("::");
+                faults.push(format!("{path} uses crate::{import}; {layer} may use {below:?}"));
             }
-        }
-        // A test module in the file is one level deeper.
-        let above_tests = code.split("\nmod tests {").next().unwrap_or_default();
-        if above_tests.contains(&"super::".repeat(place.len())) {
-            faults.push(format!("{path} leaves its layer by super::; write {root}"));
         }
     }
     Ok(faults)
