@@ -131,6 +131,15 @@ fn a_screen_reader_hears_the_differences_of_both_sides_first() {
 }
 
 #[test]
+fn a_sentence_that_is_true_of_both_sides_is_not_told_as_a_difference() {
+    let drawing = Drawing::from_picture(&wide(&last_step("pd-10350")), Lang::En);
+
+    let (first, _) = drawing.summary.split_once("The whole picture").expect("it follows");
+    assert!(first.contains("Offline in PD") && first.contains("Up in PD"), "{first}");
+    assert!(!first.contains("PD lists 4"), "{first}");
+}
+
+#[test]
 fn an_exported_picture_recedes_and_has_the_decisions() {
     let file = svg_file("", "", &Drawing::from_picture(&wide(&last_step("pd-10350")), Lang::En));
 

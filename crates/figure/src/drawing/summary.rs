@@ -10,7 +10,7 @@ use super::pd_bar::{components, pd_labels};
 use super::replicas::replica_labels;
 use super::{decisions, key_ranges, table_labels};
 
-/// More differences of one side are left to the description of the whole picture.
+/// The most differences that are told for one side, before the whole picture is described.
 const MAX_DIFFERENCES: usize = 8;
 
 pub(super) fn describe(picture: &Picture, lang: Lang) -> String {
@@ -18,10 +18,7 @@ pub(super) fn describe(picture: &Picture, lang: Lang) -> String {
     let shows_differences = picture.panels.iter().any(Panel::shows_differences);
     if shows_differences {
         sentences.push(text!(lang, "picture-differs"));
-        for panel in &picture.panels {
-            sentences.extend(describe_outcome(panel, lang));
-            sentences.extend(describe_differences(panel, lang));
-        }
+        sentences.extend(describe_comparison(&picture.panels, lang));
         sentences.push(text!(lang, "picture-in-full"));
     }
     for panel in &picture.panels {
@@ -38,6 +35,22 @@ pub(super) fn describe(picture: &Picture, lang: Lang) -> String {
         summary.extend([sentence.trim(), ". "]);
     }
     summary.trim_end().to_owned()
+}
+
+/// Each side's outcome, followed by the parts that set it apart.
+fn describe_comparison(panels: &[Panel], lang: Lang) -> Vec<String> {
+    let sides: Vec<Vec<String>> =
+        panels.iter().map(|panel| describe_differences(panel, lang)).collect();
+    // A part can differ in a fact that its sentence leaves out. In pd-10350, both sides would say
+    // "PD lists 4", and a listener would search for a difference between the two.
+    let is_distinct = |sentence: &&String| sides.iter().any(|side| !side.contains(sentence));
+
+    let mut sentences = Vec::new();
+    for (panel, differences) in panels.iter().zip(&sides) {
+        sentences.extend(describe_outcome(panel, lang));
+        sentences.extend(differences.iter().filter(is_distinct).take(MAX_DIFFERENCES).cloned());
+    }
+    sentences
 }
 
 /// A panel's release, large value and decisions.
@@ -59,7 +72,6 @@ fn describe_differences(panel: &Panel, lang: Lang) -> Vec<String> {
     let mut differences = Vec::new();
     for (part, prominence) in &panel.parts {
         if *prominence == Prominence::Differs
-            && differences.len() < MAX_DIFFERENCES
             && let Some(description) = describe_part(*part, panel, lang)
             && !differences.contains(&description)
         {
