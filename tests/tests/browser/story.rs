@@ -530,13 +530,13 @@ fn the_first_click_on_next_ends_a_playing_step_and_the_second_goes_on() -> Resul
 #[test]
 fn why_covers_only_the_cards_of_a_comparison() -> Result<()> {
     let browser = Browser::blank()?;
-    // A panel has its large value above PD's bar, and its bubble right below it.
+    // A panel has its large value above PD's bar, and the labels of PD's arrows right below it.
     let covered = "const why = document.querySelector('.now details[open] > div');
         const box = why.getBoundingClientRect();
         const bars = [...document.querySelectorAll('.now .scene [data-target=pd]')]
             .map(bar => bar.getBoundingClientRect()).filter(bar => bar.height > 0);
-        const bubblesEnd = Math.max(...bars.map(bar => bar.bottom + 0.6 * bar.height));
-        return [bars.length, box.top >= bubblesEnd, box.height >= 110, box.left >= 0];";
+        const labelsEnd = Math.max(...bars.map(bar => bar.bottom + 0.6 * bar.height));
+        return [bars.length, box.top >= labelsEnd, box.height >= 110, box.left >= 0];";
     for (width, height) in SIZES {
         browser.resize(width, height)?;
         let folder = if width == 700 { "embed" } else { "incidents" };
