@@ -11,7 +11,7 @@ import { isOrdinaryPage, stepNumber } from "./state.js";
 /** @import { Position } from "./position.js" */
 /** @import { State } from "./state.js" */
 
-/** Identifies the story of a frame, whose name can outlive it. */
+/** Saved with the position in the frame's name, because a deck may load another story into the same frame. */
 const openingAddress = location.pathname + location.search + openingFragment;
 
 /** @type {(page: Page) => number} */
@@ -55,10 +55,10 @@ const placeInDeck = () => {
 /** @type {(page: Page, state: State) => Position} */
 export const openingPosition = (page, state) => {
   const step = readChoice(page, "step", page.dial ? [...addressNumbers(page), "dial"] : addressNumbers(page));
-  const ofFragment = positionOfFragment(page, state, openingFragment);
+  const fromFragment = positionOfFragment(page, state, openingFragment);
   /** @type {Position} */
-  const ofParameter = step === "dial" ? { slide: "dial", value: state.dialValue } : positionOfNumber(page, Number(step ?? 0));
-  return placeInDeck() ?? ofFragment ?? ofParameter;
+  const fromParameter = step === "dial" ? { slide: "dial", value: state.dialValue } : positionOfNumber(page, Number(step ?? 0));
+  return placeInDeck() ?? fromFragment ?? fromParameter;
 };
 
 /** Whether the address names a step, or did so when the page was opened. */

@@ -57,6 +57,7 @@ export const announceSlide = (page, state) => {
   if (state.phase.name === "live") return;
   const status = findOne(page.story, ":scope > [role=status]", HTMLElement);
   const sentences = sentencesToAnnounce(page, state, status).filter(Boolean);
+  // A heading gets a full stop, so that a screen reader pauses after it.
   setText(status, sentences.map((sentence) => sentence?.replace(/[^.?!。？！]$/, "$&.")).join(" "));
 };
 

@@ -2,8 +2,8 @@
 import { isSingleFile } from "./page.js";
 
 /**
- * Whether a frame's document can tell if the app has arrived. In a sandbox without an origin, and in
- * a local file, the app is as unreadable as an error page.
+ * Whether this page may read a frame's document, to tell the app from an error page. It may not in
+ * a sandbox without an origin, nor in a local file.
  * @type {() => boolean}
  */
 export const canInspectFrames = () => origin !== "null" && !isSingleFile();
@@ -26,7 +26,7 @@ export const embeddedAddress = (link, further) => {
 
 /** @type {(address: string, onErrorPage: () => void) => HTMLIFrameElement} */
 export const createAppFrame = (address, onErrorPage) => {
-  // In a frame named "stage", the keys of a presentation remote send "back".
+  // In a frame of this name, the app answers the keys of a presentation remote with the message "back".
   const frame = Object.assign(document.createElement("iframe"), { name: "stage", src: address });
   // A browser reports no error for a frame, but loads an error page.
   frame.addEventListener("load", () => {

@@ -29,7 +29,7 @@ const openDialog = ({ story, labDialog }, lab, dispatch) => {
 };
 
 /**
- * The frame goes, because it would keep a remote's keys.
+ * Says that the lab has failed to load. Its frame is removed, because it would swallow a remote's keys.
  * @type {(page: Page) => void}
  */
 const showFailure = ({ labDialog, liveBar }) => {

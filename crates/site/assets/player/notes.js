@@ -26,7 +26,7 @@ const sendParts = (page, state) => {
 /** @type {(page: Page, state: State) => void} */
 export const sendPosition = (page, state) => {
   channel?.postMessage({ positionOf: page.story.dataset.story, position: state.position, isNotes: state.layout.isNotes });
-  // The notes have ignored the parts of a step that they did not show yet.
+  // The notes ignore the part count of a step that they do not show, so it is sent again after the position.
   sendParts(page, state);
 };
 

@@ -36,7 +36,10 @@ export const applyEarlyParameters = () => {
   if (isFramed && /^#(step-\d+|dial)$/.test(location.hash)) history.replaceState(null, "", location.pathname + location.search);
 };
 
-/** @type {(template: string | undefined, first: string, second: string) => string} */
+/**
+ * Replaces `%1` and `%2` in a translated text.
+ * @type {(template: string | undefined, first: string, second: string) => string}
+ */
 const fillIn = (template = "", first, second) => template.replace(/%[12]/g, (mark) => (mark === "%1" ? first : second));
 
 /** @type {(page: Page, name: string, value: string, known: string[]) => void} */

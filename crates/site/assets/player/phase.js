@@ -5,10 +5,13 @@ import { isInPlay, stepNumber } from "./state.js";
 /** @import { Page } from "./page.js" */
 /** @import { State } from "./state.js" */
 
-/** The share of a step's dash that fills during its play. The rest fills when the step has ended. */
+/** The share of a step's dash in the progress bar that fills during its play. The rest fills when the step has ended. */
 const PLAYED_SHARE = 0.9;
 
-/** @type {(state: State) => "playing" | "loading" | "shown" | "unavailable" | null} */
+/**
+ * The value of `data-detour`. "shown" means the live cluster, and `null` that nothing lies over the scene.
+ * @type {(state: State) => "playing" | "loading" | "shown" | "unavailable" | null}
+ */
 const detourOf = ({ phase, simulation }) => {
   if (phase.name === "playing" && phase.progress) return "playing";
   if (phase.name !== "live") return null;

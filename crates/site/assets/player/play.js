@@ -12,7 +12,8 @@ const MAX_LOADING_MS = 3_000;
 const PATIENCE_MS = 10_000;
 
 /**
- * The step at whose end the simulation is needed.
+ * The step at whose end the simulation has to stand: the shown one, or the one before it if the
+ * shown one is about to play.
  * @type {(state: State) => number}
  */
 const neededStep = (state) => stepNumber(state) - (state.phase.name === "loading" ? 1 : 0);
@@ -26,7 +27,7 @@ export const loadSimulation = (state, effects) => {
 };
 
 /**
- * Ends a play or a takeover.
+ * Ends a play or a takeover, so that the step's static picture is shown.
  * @type {(state: State, effects: Effect[]) => void}
  */
 export const showResult = (state, effects) => {

@@ -6,7 +6,7 @@ import { atStep, dialOrder, nextPosition } from "./position.js";
  * What a story consists of. It never changes.
  * @typedef {object} Outline
  * @property {number} stepCount
- * @property {boolean} isComparison Then step 0 is the cluster at the start, and not a title slide.
+ * @property {boolean} isComparison Whether it compares releases. If so, step 0 is the cluster at the start, and not a title slide.
  * @property {{ valueCount: number, storyValue: number } | null} dial
  * @property {number} closingCount
  * @property {boolean} hasSummary Whether it has causes, a fix or cures.
@@ -46,7 +46,7 @@ import { atStep, dialOrder, nextPosition } from "./position.js";
  *   what it was last asked for.
  * @property {number | null} step The step at whose end it stands or will stand. `null` once the
  *   reader has changed the cluster.
- * @property {boolean} isMissing It has failed to load, or was too late for a step. Until it has
+ * @property {boolean} isMissing Whether it has failed to load, or was too late for a step. Until it has
  *   loaded, each step shows its result at once, and no search is offered.
  */
 
@@ -104,7 +104,10 @@ export const stepNumber = ({ position, outline }) => (position.slide === "step" 
  */
 export const stepIndex = (state) => Math.max(stepNumber(state) - 1, 0);
 
-/** @type {(state: State) => boolean} */
+/**
+ * Whether the slide is one of the author's steps, and not step 0, the dial or a closing slide.
+ * @type {(state: State) => boolean}
+ */
 export const isAtPublishedStep = ({ position }) => position.slide === "step" && position.step > 0;
 
 /**

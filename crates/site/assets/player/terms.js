@@ -20,7 +20,7 @@ const toggleTerm = (term) => {
   bringIntoView(card, { block: "nearest" });
 };
 
-/** Stories once listed their terms. Now the manual does, except in a single file. */
+/** Sends an old link to a story's `#terms` on to the manual's glossary. A single file lists its terms itself. */
 const forwardToGlossary = () => {
   if (!/^#term(s$|-)/.test(location.hash) || !document.querySelector(".story") || document.getElementById("terms")) return;
   const folder = document.documentElement.lang === "en" ? "" : "zh/";

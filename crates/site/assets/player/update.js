@@ -5,7 +5,7 @@ import { atStep, clampPosition, isSameSlide, previousPosition } from "./position
 import { isOrdinaryPage, slidesOf, stepNumber, wayOn } from "./state.js";
 /** @import { Effect, PlayerEvent } from "./events.js" */
 /** @import { Position } from "./position.js" */
-/** @import { State } from "./state.js" */
+/** @import { Layout, State } from "./state.js" */
 
 /** @type {(state: State, position: Position) => void} */
 const setPosition = (state, position) => {
@@ -15,7 +15,8 @@ const setPosition = (state, position) => {
 };
 
 /**
- * Within one slide, a play or a live cluster goes on.
+ * Sets the position. Entering another slide ends a play or a takeover, and the step after the shown
+ * one begins to play. A move to another part of the same slide interrupts nothing.
  * @type {(state: State, effects: Effect[], position: Position) => void}
  */
 const moveTo = (state, effects, position) => {
@@ -59,6 +60,13 @@ const goForward = (state, effects) => {
   loadSimulation(state, effects);
 };
 
+/** @type {(state: State, effects: Effect[], layout: Layout) => void} */
+const setLayout = (state, effects, layout) => {
+  state.layout = layout;
+  if (!layout.isOnStage) state.isBlack = false;
+  effects.push({ type: "measure" });
+};
+
 /**
  * Where the story stands after it has entered or left full screen.
  * @type {(state: State, hasChosenStep: boolean) => Position}
@@ -85,16 +93,16 @@ const handleEvent = (state, effects, event) => {
     case "go-to":
       return goTo(state, effects, event.position);
     case "dial-turned":
-      if (state.position.slide === "dial" && state.position.value !== event.value) goTo(state, effects, { slide: "dial", value: event.value });
+      if (state.position.slide === "dial" && state.position.value !== event.value) {
+        goTo(state, effects, { slide: "dial", value: event.value });
+      }
       state.dialValue = event.value;
       return;
 
     case "layout":
+      return setLayout(state, effects, event.layout);
     case "full-screen":
-      state.layout = event.layout;
-      state.isBlack &&= event.layout.isOnStage;
-      effects.push({ type: "measure" });
-      if (event.type === "layout") return;
+      setLayout(state, effects, event.layout);
       showResult(state, effects);
       return setPosition(state, positionAfterFullScreen(state, event.hasChosenStep));
     case "measured":

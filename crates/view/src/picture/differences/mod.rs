@@ -1,8 +1,8 @@
 //! Decides which parts of a comparison *recede*, because both releases have them alike.
 //!
 //! Each panel is taken apart into [`Part`]s, each with the facts that a reader can see of it. A
-//! part is equal if the other panel has it with the same facts. Places are no facts, and neither is
-//! chance, such as which voter leads. `facts.rs` lists them.
+//! part is equal if the other panel has it with the same facts. `facts.rs` lists those facts. They
+//! leave out a part's position, and what is decided by chance, such as which voter leads.
 
 mod facts;
 
@@ -147,9 +147,12 @@ fn columns_of_decisions(panel: &Panel) -> Vec<usize> {
     stores.into_iter().filter_map(column_of).collect()
 }
 
-/// Whether an equal part stays because of others that are `standing_out`. A running store's card
-/// stays with anything on it. A stopped store's card does not, because it would outweigh that. But
-/// if it stands out itself, it is dark, and pale parts could not be read on it.
+/// Whether an equal part is drawn in full because of other parts that are `standing_out`:
+///
+/// - A running store's card is, if anything on it stands out. A stopped store's card is not,
+///   because its dark ground would outweigh what is on it.
+/// - Anything on a stopped store's card is, if that card stands out. The card is then dark, and
+///   pale parts could not be read on it.
 fn stays_with(standing_out: &[&SeenPart], seen: &SeenPart, columns: &[Column]) -> bool {
     let Some(column) = seen.part.card() else { return false };
     let card = Part::Card(column);

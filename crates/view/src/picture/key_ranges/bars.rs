@@ -30,8 +30,8 @@ pub struct RangeBar {
     /// The replica, unless this is PD's bar or the store has no part in the Region any more.
     pub member: Option<RowMember>,
     /// Broken if its rows take no writes, or PD cannot find them, or if it is a dead member that
-    /// harms its Region. At risk if it is outdated, if its
-    /// replica does not keep up or blocks another, or if it is PD's bar of a Region at risk.
+    /// harms its Region. At risk if it is outdated, if its replica does not keep up or blocks
+    /// another, or if it is PD's bar of a Region at risk.
     pub grade: Grade,
     pub note: Option<BarNote>,
 }
