@@ -107,6 +107,21 @@ pub(crate) fn pull_requests_gained(
     }
 }
 
+/// The same for several behaviors. A pull request that changes more than one is listed once.
+pub(crate) fn distinct_pull_requests(
+    behaviors: &[ReleaseBehavior],
+    from: Release,
+    to: Release,
+) -> Vec<&'static str> {
+    let mut distinct = Vec::new();
+    for gained in behaviors.iter().flat_map(|behavior| pull_requests_gained(*behavior, from, to)) {
+        if !distinct.contains(&gained) {
+            distinct.push(gained);
+        }
+    }
+    distinct
+}
+
 /// The number of seeds, out of [`SEED_COUNT`], with which a release ends with a fact.
 #[derive(Clone, Copy)]
 pub(crate) struct SeedCount(usize);
@@ -181,8 +196,7 @@ impl DecidingBehaviors {
         if from >= to {
             return Vec::new();
         }
-        let behaviors = self.behaviors.iter();
-        behaviors.flat_map(|behavior| pull_requests_gained(*behavior, from, to)).collect()
+        distinct_pull_requests(&self.behaviors, from, to)
     }
 
     /// The words before the list of [`DecidingBehaviors::describe_changes`].

@@ -10,7 +10,7 @@ use sim::{Release, ReleaseBehaviors};
 use text::{Lang, text};
 use view::words::behavior;
 
-use crate::deciding::{pull_requests_gained, switch_behaviors};
+use crate::deciding::{distinct_pull_requests, pull_requests_gained, switch_behaviors};
 
 /// Some of the behaviors in which a story's two releases differ.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -108,11 +108,8 @@ impl Fix {
     }
 
     fn pull_requests(&self) -> Vec<String> {
-        let behaviors = self.behaviors.iter();
-        behaviors
-            .flat_map(|behavior| pull_requests_gained(*behavior, self.faulty, self.fixed))
-            .map(str::to_owned)
-            .collect()
+        let pull_requests = distinct_pull_requests(&self.behaviors, self.faulty, self.fixed);
+        pull_requests.into_iter().map(str::to_owned).collect()
     }
 }
 
@@ -138,10 +135,13 @@ mod tests {
 
         assert_eq!(role(&[orphans]).as_deref(), Some("with only pd#9554"));
         assert_eq!(role(&[orphans, learners]).as_deref(), Some("with only tikv#18760, pd#9554"));
+        let overlaps = (ReleaseBehavior::OverlapCheck, 1);
+        let flags = (ReleaseBehavior::RecoveryFlags, 1);
+        assert_eq!(role(&[overlaps, flags]).as_deref(), Some("with only pd#10639"));
         assert_eq!(role(&[]), None);
         // 8.5.7 blacklists an unknown store, but the story's fixed release, 8.5.8, does not.
         assert_eq!(role(&[orphans, (ReleaseBehavior::NotFound, 1)]), None);
-        // No pull request is known for this change.
+        // The texts of this behavior name no pull request.
         assert_eq!(role(&[orphans, (ReleaseBehavior::PlanResend, 1)]), None);
     }
 }

@@ -1,7 +1,8 @@
 //! Links and files lead back to the run they were made of.
 
 use commands::parse;
-use sim::{Millis, Release};
+use sim::release::{OverlapCheck, PlanResend, ReleaseBehavior};
+use sim::{Millis, Release, ReleaseBehaviors};
 
 use super::*;
 use crate::file_error::FileError;
@@ -215,4 +216,52 @@ fn names_that_cannot_be_seen_and_too_much_of_anything_are_refused() {
     assert!(message(&large).ends_with("more than 8388608 bytes in a file"));
     let typed = parse("add store 9 tikv zone \u{202e}x address a:1").expect_err("it is refused");
     assert_eq!((typed.column, typed.problem.to_string().contains("U+202E")), (23, true));
+}
+
+/// The cluster that a run file describes in these words.
+fn cluster_from_words(words: &str) -> ClusterConfig {
+    let file = incident().to_file().replace("cluster 8.5.2", &format!("cluster {words}"));
+    OpenedRun::from_file("run.scn", &file).expect(words).saved.record.clusters[0]
+}
+
+#[test]
+fn a_line_with_only_plan_resend_derives_the_behaviors_that_came_with_it() {
+    let older = cluster_from_words("like 8.5.5 plan_resend 1").behaviors;
+    let not_found = Release::V8_5_5.behaviors().not_found;
+    assert_eq!(older, ReleaseBehaviors { not_found, ..Release::V8_5_7.behaviors() });
+
+    let newer = cluster_from_words("like 8.5.8 plan_resend 0").behaviors;
+    assert_eq!(newer.overlap_check, OverlapCheck::Partial);
+    // pd-ctl shows this release as the stores' version.
+    assert_eq!(Release::closest_to_behaviors(&newer), Release::V8_5_8);
+}
+
+#[test]
+fn a_run_that_overrides_plan_resend_names_the_behaviors_that_came_with_it() {
+    let plan_resend = PlanResend::After60s;
+    let behaviors = ReleaseBehaviors { plan_resend, ..Release::V8_5_2.behaviors() };
+    let mut saved = incident();
+    saved.record.clusters[0] = ClusterConfig::from_behaviors(behaviors);
+
+    let words = "like 8.5.2 plan_resend 1 recovery_flags 0 overlap_check 0 last_region_store 0 \
+                 last_region_listing 0";
+    assert!(saved.to_file().contains(&format!("cluster {words}\n")), "{}", saved.to_file());
+    assert_eq!(cluster_from_words(words).behaviors, behaviors);
+}
+
+#[test]
+fn each_mixture_of_plan_resend_and_the_behaviors_that_came_with_it_is_saved() {
+    let mut varied = vec![ReleaseBehavior::PlanResend];
+    varied.extend(ReleaseBehavior::CHANGED_WITH_PLAN_RESEND);
+    for bits in 0..1 << varied.len() {
+        let mut behaviors = Release::V8_5_8.behaviors();
+        for (index, behavior) in varied.iter().enumerate() {
+            behaviors = behavior.set(behaviors, (bits >> index) & 1);
+        }
+        let mut saved = incident();
+        saved.record.clusters[0] = ClusterConfig::from_behaviors(behaviors);
+
+        let opened = OpenedRun::from_file("run.scn", &saved.to_file()).expect("it was saved");
+        assert_eq!(opened.saved.record.clusters, saved.record.clusters);
+    }
 }

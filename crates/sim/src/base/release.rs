@@ -304,9 +304,46 @@ behaviors! {
     PlanResend {
         /// 40 s. Up to 8.5.6.
         After40s,
-        /// 60 s. From 8.5.7, where it became an option (`--plan-execution-timeout`), and
-        /// `--disable-paranoid-check` came with it. The check itself finds more since then.
+        /// 60 s. From 8.5.7 (pd#10639).
         After60s,
+    }
+    /// Whether a recovery takes `--plan-execution-timeout` and `--disable-paranoid-check`.
+    recovery_flags:
+    /// Whether a recovery takes `--plan-execution-timeout` and `--disable-paranoid-check`.
+    RecoveryFlags {
+        /// pd-ctl knows neither flag. Up to 8.5.6.
+        Absent,
+        /// It takes both. From 8.5.7 (pd#10639).
+        Offered,
+    }
+    /// Which peers PD notices in a range for which a recovery is to create an empty Region.
+    overlap_check:
+    /// Which peers PD's *paranoid check* notices in a range for which a recovery is to create an
+    /// empty Region. Such a peer fails the recovery.
+    OverlapCheck {
+        /// Only a peer that begins or ends in the range, and none in the range after the last
+        /// Region. Up to 8.5.6.
+        Partial,
+        /// Every peer with keys in the range. From 8.5.7 (pd#10639).
+        Complete,
+    }
+    /// Where a recovery creates the empty Region at the end of the key space.
+    last_region_store:
+    /// Where a recovery creates the empty Region at the end of the key space.
+    LastRegionStore {
+        /// On the store that has reported the Region before it, which may be TiFlash. Up to 8.5.6.
+        AnyEngine,
+        /// On a TiKV store, like any other empty Region. From 8.5.7 (pd#10639).
+        TikvOnly,
+    }
+    /// Whether a recovery lists the empty Region that it has created at the end of the key space.
+    last_region_listing:
+    /// Whether a recovery lists the empty Region that it has created at the end of the key space.
+    LastRegionListing {
+        /// It lists only the other empty Regions. Up to 8.5.6.
+        Omitted,
+        /// It lists all of them. From 8.5.7 (pd#10639).
+        Listed,
     }
     /// Whether a recovery can be aborted, and how its rounds are numbered.
     recovery_abort:
@@ -596,19 +633,22 @@ behaviors! {
     }
 }
 
+impl ReleaseBehavior {
+    /// The behaviors that pd#10639 changed together with [`PlanResend`]. In every release, the
+    /// value of each has the same index as that of `PlanResend`.
+    pub const CHANGED_WITH_PLAN_RESEND: [ReleaseBehavior; 4] = [
+        ReleaseBehavior::RecoveryFlags,
+        ReleaseBehavior::OverlapCheck,
+        ReleaseBehavior::LastRegionStore,
+        ReleaseBehavior::LastRegionListing,
+    ];
+}
+
 impl PlanResend {
     pub fn interval_ms(self) -> u64 {
         match self {
             PlanResend::After40s => 40_000,
             PlanResend::After60s => 60_000,
-        }
-    }
-
-    /// Whether the recovery command has `--plan-execution-timeout` and `--disable-paranoid-check`.
-    pub fn has_options(self) -> bool {
-        match self {
-            PlanResend::After40s => false,
-            PlanResend::After60s => true,
         }
     }
 }
@@ -691,6 +731,10 @@ releases! {
         detected_stores: DetectedStores::Sent,
         leader_choice: LeaderChoice::Log,
         plan_resend: PlanResend::After40s,
+        recovery_flags: RecoveryFlags::Absent,
+        overlap_check: OverlapCheck::Partial,
+        last_region_store: LastRegionStore::AnyEngine,
+        last_region_listing: LastRegionListing::Omitted,
         recovery_abort: RecoveryAbort::Absent,
         show_words: ShowWords::OneString,
         orphan_rules: OrphanRules::WhenHealthy,
@@ -966,10 +1010,15 @@ releases! {
         down_members: DownMembers::LeftOut,
         snapshot_cancel: SnapshotCancel::WhenLogIsCut,
     }
-    /// An unknown store is blacklisted (tikv#18023).
+    /// An unknown store is blacklisted (tikv#18023), and a recovery checks its empty Regions more
+    /// thoroughly (pd#10639).
     V8_5_7: "8.5.7", like V8_5_5 {
         not_found: NotFound::Blacklist,
         plan_resend: PlanResend::After60s,
+        recovery_flags: RecoveryFlags::Offered,
+        overlap_check: OverlapCheck::Complete,
+        last_region_store: LastRegionStore::TikvOnly,
+        last_region_listing: LastRegionListing::Listed,
     }
     /// An unknown store is asked for again, quietly (tikv#19993).
     V8_5_8: "8.5.8", like V8_5_7 {
@@ -1040,11 +1089,16 @@ impl Release {
 
     /// The release that differs from `behaviors` in the fewest behaviors; the newest of several.
     pub fn closest_to_behaviors(behaviors: &ReleaseBehaviors) -> Release {
+        // `PlanResend` counts for all of pd#10639. Five differences from one pull request would
+        // make 8.5.8 without it report itself as 8.5.5.
+        let mut counted = ReleaseBehavior::ALL.to_vec();
+        counted.retain(|behavior| !ReleaseBehavior::CHANGED_WITH_PLAN_RESEND.contains(behavior));
+
         let difference_count = |release: &Release| {
             let in_release = release.behaviors();
             let differs =
                 |behavior: &&ReleaseBehavior| behavior.get(&in_release) != behavior.get(behaviors);
-            ReleaseBehavior::ALL.iter().filter(differs).count()
+            counted.iter().filter(differs).count()
         };
         Release::ALL.into_iter().rev().min_by_key(difference_count).expect("there are releases")
     }
@@ -1399,6 +1453,20 @@ mod tests {
         }
         // pd#7219
         assert_change(("7.1.2", RuleSwap::Stuck), ("7.1.3", RuleSwap::Swaps));
+        // pd#10639
+        assert_change(("8.5.6", OverlapCheck::Partial), ("8.5.7", OverlapCheck::Complete));
+    }
+
+    /// Saved runs that name only `plan_resend` rely on this.
+    #[test]
+    fn each_release_has_all_of_pd_10639_or_nothing() {
+        for release in Release::ALL {
+            let behaviors = release.behaviors();
+            let expected = ReleaseBehavior::PlanResend.get(&behaviors);
+            for behavior in ReleaseBehavior::CHANGED_WITH_PLAN_RESEND {
+                assert_eq!(behavior.get(&behaviors), expected, "{release}: {behavior:?}");
+            }
+        }
     }
 
     #[test]

@@ -161,6 +161,26 @@ const BEHAVIOR_TEXTS: [BehaviorTexts; ReleaseBehavior::ALL.len()] = [
         values: &[("value-40-s", "8.5.6"), ("value-60-s", "8.5.7")],
     },
     BehaviorTexts {
+        behavior: ReleaseBehavior::RecoveryFlags,
+        question: "behavior-recovery-flags",
+        values: &[("value-not-available", "8.5.6"), ("value-available", "pd#10639")],
+    },
+    BehaviorTexts {
+        behavior: ReleaseBehavior::OverlapCheck,
+        question: "behavior-overlap-check",
+        values: &[("value-overlap-partial", "8.5.6"), ("value-overlap-complete", "pd#10639")],
+    },
+    BehaviorTexts {
+        behavior: ReleaseBehavior::LastRegionStore,
+        question: "behavior-last-region-store",
+        values: &[("value-tikv-or-tiflash", "8.5.6"), ("value-tikv-only", "pd#10639")],
+    },
+    BehaviorTexts {
+        behavior: ReleaseBehavior::LastRegionListing,
+        question: "behavior-last-region-listing",
+        values: &[("value-last-region-omitted", "8.5.6"), ("value-last-region-listed", "pd#10639")],
+    },
+    BehaviorTexts {
         behavior: ReleaseBehavior::RecoveryAbort,
         question: "behavior-recovery-abort",
         values: &[("value-not-available", "pd#10640"), ("value-available", "pd#10641")],

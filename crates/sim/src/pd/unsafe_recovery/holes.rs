@@ -1,8 +1,5 @@
 //! The CreateEmptyRegion stage. A hole is a key range that no reported region covers any more; an
 //! empty region fills it.
-//!
-//! The PD release that changed `PlanResend` also changed this stage, so that behavior identifies
-//! the release here: `After40s` means up to 8.5.6, and `After60s` any later one.
 
 use std::sync::Arc;
 
@@ -11,7 +8,7 @@ use super::plan::Planner;
 use super::survey::Survey;
 use crate::base::ids::{PeerId, RegionId, StoreId};
 use crate::base::region::{Key, Peer, PeerRole, Region, RegionEpoch};
-use crate::base::release::PlanResend;
+use crate::base::release::{LastRegionListing, LastRegionStore, OverlapCheck};
 use crate::base::store::Engine;
 use crate::pd::records::stores::IdAllocator;
 
@@ -39,10 +36,9 @@ impl Planner<'_> {
         }
 
         // Unless it is disabled, the paranoid check makes sure that no peer has keys in a hole.
-        // Later releases find more of these overlaps.
         if self.paranoid
             && let Some((peer, empty)) =
-                self.behaviors.decide(|release| find_overlap(self.survey, &created, release))
+                self.behaviors.decide(|check| find_overlap(self.survey, &created, check))
         {
             return Err(RecoveryError::PeerInEmptyRange { peer, empty });
         }
@@ -50,8 +46,7 @@ impl Planner<'_> {
         let has_holes = !created.is_empty();
         for region in created {
             self.draft.affected.record(&region);
-            // Older releases omit the region at the very end from the list that `show` prints.
-            let is_omitted = region.end.is_empty() && self.behaviors.is(PlanResend::After40s);
+            let is_omitted = region.end.is_empty() && self.behaviors.is(LastRegionListing::Omitted);
             if !is_omitted {
                 self.draft.created.push(region.id);
             }
@@ -65,13 +60,12 @@ impl Planner<'_> {
     /// TiKV, or else the first alive TiKV (PD takes any).
     fn store_for(&self, hole: &Hole) -> Result<StoreId, RecoveryError> {
         let is_tikv = |store: &StoreId| self.engine(*store) == Some(Engine::TiKv);
-        // Up to 8.5.6, PD could choose a TiFlash neighbour for the hole at the end of the key
-        // space: it checked the engine there only if the last region had a hole before it, too.
-        let checks_engine = match self.behaviors.read() {
-            PlanResend::After40s => !hole.end.is_empty() || hole.follows_hole,
-            PlanResend::After60s => true,
+        // Older releases can choose a TiFlash neighbour for the hole at the end of the key space.
+        // They check the engine there only if the last region has a hole before it, too.
+        let may_skip_check = hole.end.is_empty() && !hole.follows_hole;
+        let suits = |store: &StoreId| {
+            is_tikv(store) || (may_skip_check && self.behaviors.is(LastRegionStore::AnyEngine))
         };
-        let suits = |store: &StoreId| !checks_engine || is_tikv(store);
         let first_tikv = || self.recovery_stores.alive.iter().copied().find(is_tikv);
         hole.neighbour.filter(suits).or_else(first_tikv).ok_or(RecoveryError::NoStoreForEmptyRegion)
     }
@@ -126,22 +120,22 @@ fn empty_region(hole: Hole, store: StoreId, ids: &mut IdAllocator) -> Region {
 fn find_overlap(
     survey: &Survey<'_>,
     created: &[Region],
-    release: PlanResend,
+    check: OverlapCheck,
 ) -> Option<(Arc<Region>, Region)> {
     survey.regions().flatten().filter(|reported| reported.is_initialized()).find_map(|reported| {
         let peer = reported.region();
-        let empty = overlapping(created, peer).find(|empty| !overlooks(release, peer, empty))?;
+        let empty = overlapping(created, peer).find(|empty| !overlooks(check, peer, empty))?;
         Some((reported.report.region.clone(), empty.clone()))
     })
 }
 
-/// Whether the release misses this overlap. Up to 8.5.6, PD did not look for peers in the range
-/// after the last region, and overlooked one that exceeds the range on both sides (pd#10639).
-fn overlooks(release: PlanResend, peer: &Region, empty: &Region) -> bool {
+/// Whether the check misses this overlap. The partial one does not look for peers in the range
+/// after the last region, and overlooks one that exceeds the range on both sides.
+fn overlooks(check: OverlapCheck, peer: &Region, empty: &Region) -> bool {
     let ends_later = || peer.end.is_empty() || peer.end > empty.end;
-    match release {
-        PlanResend::After40s => empty.end.is_empty() || (peer.start < empty.start && ends_later()),
-        PlanResend::After60s => false,
+    match check {
+        OverlapCheck::Partial => empty.end.is_empty() || (peer.start < empty.start && ends_later()),
+        OverlapCheck::Complete => false,
     }
 }
 

@@ -41,7 +41,7 @@ use crate::base::behavior_reader::BehaviorReader;
 use crate::base::ids::{EventId, Millis, RegionId, SECOND, StoreId, WALL_CLOCK_START_MS};
 use crate::base::region::Peer;
 use crate::base::release::{
-    DetectedStores, FailedStoresFrom, OnlineRecovery, OrphanedPeers, PlanResend, RecoveryAbort,
+    DetectedStores, FailedStoresFrom, OnlineRecovery, OrphanedPeers, PlanResend, RecoveryAbort, RecoveryFlags,
     RecoveryTimeout, TiflashReports,
 };
 use crate::base::store::{Engine, StoreState, StoreStatus};
@@ -266,10 +266,9 @@ impl UnsafeRecovery {
         } else {
             return Ok(());
         };
-        if self.behaviors.decide(PlanResend::has_options) {
-            Ok(())
-        } else {
-            Err(Refusal::UnknownFlag(flag))
+        match self.behaviors.read() {
+            RecoveryFlags::Absent => Err(Refusal::UnknownFlag(flag)),
+            RecoveryFlags::Offered => Ok(()),
         }
     }
 

@@ -67,21 +67,21 @@ enum PeerIs {
 }
 
 /// The region of which some peer has keys where an empty region [b, d) is to be.
-fn overlap(regions: &[Given], release: PlanResend) -> Option<u64> {
+fn overlap(regions: &[Given], check: OverlapCheck) -> Option<u64> {
     let reports = report(regions);
     let survey = Survey::from_reports(&reports, &RecoveryStores::default());
-    find_overlap(&survey, &[region(1, "b", "d")], release).map(|(peer, _)| peer.id.0)
+    find_overlap(&survey, &[region(1, "b", "d")], check).map(|(peer, _)| peer.id.0)
 }
 
 #[test]
 fn test_find_overlap_peer_with_empty_regions() {
     let both = [(2, "a", "z", PeerIs::Initialized), (3, "b", "y", PeerIs::Uninitialized)];
-    assert_eq!(overlap(&both, PlanResend::After60s), Some(2));
-    assert_eq!(overlap(&both[1..], PlanResend::After60s), None);
+    assert_eq!(overlap(&both, OverlapCheck::Complete), Some(2));
+    assert_eq!(overlap(&both[1..], OverlapCheck::Complete), None);
     // Before 8.5.7, only a peer that ends or begins there was found.
-    assert_eq!(overlap(&both, PlanResend::After40s), None);
+    assert_eq!(overlap(&both, OverlapCheck::Partial), None);
     let ends = [(2, "a", "c", PeerIs::Initialized)];
-    assert_eq!(overlap(&ends, PlanResend::After40s), Some(2));
+    assert_eq!(overlap(&ends, OverlapCheck::Partial), Some(2));
 }
 
 /// PD passes over a second peer of the same range and version, and must not pass over one of
@@ -89,9 +89,9 @@ fn test_find_overlap_peer_with_empty_regions() {
 #[test]
 fn test_find_overlap_peer_with_empty_regions_fast_path() {
     let same = [(2, "x", "z", PeerIs::Initialized), (3, "x", "z", PeerIs::Initialized)];
-    assert_eq!(overlap(&same, PlanResend::After60s), None);
+    assert_eq!(overlap(&same, OverlapCheck::Complete), None);
     let differs = [(2, "x", "z", PeerIs::Initialized), (3, "a", "z", PeerIs::Initialized)];
-    assert_eq!(overlap(&differs, PlanResend::After60s), Some(3));
+    assert_eq!(overlap(&differs, OverlapCheck::Complete), Some(3));
 }
 
 /// How many empty regions come of the holes that `newest` leaves, while `all` peers were reported;

@@ -98,24 +98,20 @@ fn online_recovery_whether_pd_ctl_knows_the_command() {
 }
 
 #[test]
-fn plan_resend_how_long_and_whether_it_can_be_chosen() {
+fn plan_resend_how_long_pd_waits_for_a_report() {
     let waits = |plan_resend: PlanResend| {
         let behaviors = ReleaseBehaviors { plan_resend, ..Release::V8_5_2.behaviors() };
         let mut pd = pd_with(behaviors, &[1, 2], &[]);
-        let options = RecoveryOptions { plan_timeout_s: Some(7), disable_paranoid_check: false };
-        let request = RecoveryRequest { failed: &ids(&[2]), options, ..Default::default() };
-        let flag = pd.recovery.check_start(pd.now, &pd.stores, request);
         pd.start(&[2], None);
         pd.heartbeat(1);
         let again = |second: &u64| {
             pd.now = Millis(second * SECOND + 1);
             pd.heartbeat(1).is_some()
         };
-        ((1..).find(again), flag.map_err(|no| no.to_string()))
+        (1..).find(again)
     };
-    let unknown = Err("unknown flag: --plan-execution-timeout".to_owned());
-    assert_eq!(waits(PlanResend::After40s), (Some(40), unknown));
-    assert_eq!(waits(PlanResend::After60s), (Some(60), Ok(())));
+    assert_eq!(waits(PlanResend::After40s), Some(40));
+    assert_eq!(waits(PlanResend::After60s), Some(60));
 }
 
 #[test]
