@@ -1,19 +1,94 @@
 //! Types lines into a run and reads the answers, as at the console.
+//!
+//! [`enter`] fails the test if a command is refused. Otherwise, a test that something is absent
+//! could pass only because its setup did not happen.
 
-use scenario::{ClusterTarget, LineFilter, Request, Run, parse};
+use scenario::{ClusterTarget, ConsoleOutcome, LineFilter, Request, RequestOrigin, Run, parse};
 use tool_output::Answer;
 use view::Lang;
 
-/// Types a line into the run, and returns the console's answer.
+/// The mark before a line that some cluster has to refuse.
+const REFUSED: &str = "refused: ";
+
+/// Types lines that are separated by semicolons into all clusters, each once the one before is
+/// done. A test expects a refusal as in `stop store 1; refused: stop store 99`.
+///
+/// # Panics
+/// If a line cannot be parsed, is refused without that mark, or is accepted despite it.
+#[track_caller]
+pub fn enter(run: &mut Run, lines: &str) {
+    for line in lines.split(';').map(str::trim).filter(|line| !line.is_empty()) {
+        let marked = line.strip_prefix(REFUSED);
+        let request = match parse(marked.unwrap_or(line)) {
+            Ok(request) => request,
+            Err(error) => panic!("{line}: {error}"),
+        };
+        if marked.is_some() {
+            let refusals = issue_unchecked(run, [request], ClusterTarget::All);
+            assert!(!refusals.is_empty(), "{line}: it was accepted");
+        } else {
+            issue(run, [request]);
+        }
+    }
+}
+
+/// Like [`enter`], and returns the first cluster's answer to the last line.
+#[track_caller]
+pub fn ask(run: &mut Run, lines: &str) -> String {
+    enter(run, lines);
+    answer_text(run, &run.issued().last().expect("a line was typed").request)
+}
+
+/// Like [`enter`], for requests from a menu, a cure or a scenario's step.
+///
+/// # Panics
+/// If a cluster refuses one.
+#[track_caller]
+pub fn issue(run: &mut Run, requests: impl IntoIterator<Item = Request>) {
+    let refusals = issue_unchecked(run, requests, ClusterTarget::All);
+    assert!(refusals.is_empty(), "refused: {}", refusals.join("\n"));
+}
+
+/// Issues requests that may be refused, such as random ones. Returns each refusal with its line.
+pub fn issue_unchecked(
+    run: &mut Run,
+    requests: impl IntoIterator<Item = Request>,
+    target: ClusterTarget,
+) -> Vec<String> {
+    let first_new = run.issued().len();
+    for request in requests {
+        run.issue(request, target);
+        run.finish_script();
+    }
+
+    // A step that was under way may have had lines refused too, as part of its story.
+    let new = run.issued()[first_new..].iter();
+    let mut refusals = Vec::new();
+    for issued in new.filter(|issued| issued.origin == RequestOrigin::Console) {
+        for outcome in &issued.outcomes {
+            if let Some(ConsoleOutcome::Refused(refusal)) = outcome {
+                refusals.push(format!("{}: {refusal}", issued.request));
+            }
+        }
+    }
+    refusals
+}
+
+/// Types one line, and returns whatever the console answers, also an error. It is for callers that
+/// judge the answer themselves.
 pub fn type_line(run: &mut Run, line: &str) -> String {
     let request = match parse(line) {
         Ok(request) => request,
         Err(error) => return error.to_string(),
     };
-    run.issue(request.clone(), ClusterTarget::All);
-    run.finish_script();
-    let text = last_answer(run, &request).map(|answer| answer.text).unwrap_or_default();
-    if let Request::Query(query) = &request
+    issue_unchecked(run, [request.clone()], ClusterTarget::All);
+    answer_text(run, &request)
+}
+
+/// The text of [`last_answer`], after the request's filters.
+fn answer_text(run: &Run, request: &Request) -> String {
+    let text = last_answer(run, request).map(|answer| answer.text).unwrap_or_default();
+    if let Request::Query(query) = request
         && let Some((filter, then)) = query.jq()
     {
         return LineFilter::apply_all(then, &jq::filter(&text, filter));

@@ -1,11 +1,12 @@
 //! Lessons that are made from a run.
 
+use tests::console::enter;
 use anyhow::Result;
 use course::author::LessonDraft;
 use course::check_lesson;
 use scenario::{Run, SavedRun, library};
 
-use super::{assert_recorded, enter, lesson};
+use super::{assert_recorded, lesson};
 
 fn draft(lines: &str) -> Result<LessonDraft> {
     let SavedRun { scenario, record, .. } =
@@ -18,8 +19,8 @@ fn draft(lines: &str) -> Result<LessonDraft> {
 #[test]
 fn a_run_becomes_a_lesson_with_variants_that_passes_the_check() -> Result<()> {
     let mut draft = draft(
-        "stop store 77 / add store 6 tikv / wait 1500ms / \
-         tiup cluster scale-in regionscope -N 10.0.1.2:20160 / wait until store 2 is Tombstone",
+        "stop store 77; add store 6 tikv; wait 1500ms; \
+         tiup cluster scale-in regionscope -N 10.0.1.2:20160; wait until store 2 is Tombstone",
     )?;
     draft.id = "Replace a store".to_owned();
     draft.title = "Replace a store".to_owned();
@@ -38,8 +39,8 @@ fn a_run_becomes_a_lesson_with_variants_that_passes_the_check() -> Result<()> {
 #[test]
 fn only_numbers_that_name_stores_vary() -> Result<()> {
     let draft = draft(
-        "cut 1 <-> 2,5 / pd-ctl config set max-replicas 2 / pd-ctl store limit 2 5 / \
-         fill disk of 1 to 5% / pd-ctl store 2 / load all 2/s",
+        "cut 1 <-> 2,5; pd-ctl config set max-replicas 2; pd-ctl store limit 2 5; \
+         fill disk of 1 to 5%; pd-ctl store 2; load all 2/s",
     )?;
     let text = draft.to_scenario_file();
     assert_recorded("draft-commands", text.split_once("solution\n").expect("it has one").1);

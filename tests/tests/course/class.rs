@@ -182,7 +182,7 @@ mod slow {
     #[test]
     fn an_answer_to_a_trainers_exercise_needs_that_exercise() -> Result<()> {
         let text = include_str!("../../inputs/answers/replace-a-store.scn");
-        let run = answer(lesson(text).scenario(0)?, "add store 4 tikv / pd-ctl store delete 3");
+        let run = answer(lesson(text).scenario(0)?, "add store 4 tikv; pd-ctl store delete 3");
         let result = |exercise: Option<String>| {
             printed(&table(exercise.map(|text| lesson(&text)), &saved(&run).to_link()))
         };
@@ -208,7 +208,7 @@ mod slow {
         let typed = ann.issued().last().expect("Ann has typed").request.to_string();
         // A copy of the lesson without the rule is judged by the trainer's rules all the same.
         let lax = changed("never not running {C}", "").scenario(0)?;
-        let lax = answer(lax, "stop store 3 / wait 5s / start store 1,2,3");
+        let lax = answer(lax, "stop store 3; wait 5s; start store 1,2,3");
         let pasted = [
             format!("Ann: {}", link(&ann, "Ann")),
             format!("Bob: {}", link(&ann, "Ann")),

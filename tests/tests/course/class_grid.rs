@@ -1,5 +1,6 @@
 //! The best of several answers: in the table of students by exercises, and in "Hand in all".
 
+use tests::console::{enter, issue};
 use anyhow::{Context, Result};
 use course::class::AnswerGrade::{Assisted, NotChecked, NotSolved, Solved};
 use course::class::{
@@ -12,7 +13,7 @@ use course::{Course, Drill, Lesson, Progress, ProgressStatus};
 use scenario::{OpenedRun, Run};
 
 use super::class::{link, solved};
-use super::{LESSON, answer, changed, enter, lesson, saved};
+use super::{LESSON, answer, changed, lesson, saved};
 
 fn row(student: &str, exercise: &str, result: Assessment) -> ResultRow {
     ResultRow {
@@ -134,8 +135,8 @@ fn the_best_attempt_is_handed_in_and_a_lost_solution_is_named() -> Result<()> {
 fn a_solution_is_handed_in_without_what_the_student_did_afterwards() -> Result<()> {
     let lessons = [lesson(LESSON)];
     let store = lessons[0].scenario_for_student("Ann")?.setup.stores[0].meta.id;
-    let stop = format!("stop store {store} / wait 1m");
-    let restart = format!("{stop} / start store {store} / wait 3m");
+    let stop = format!("stop store {store}; wait 1m");
+    let restart = format!("{stop}; start store {store}; wait 3m");
 
     for afterwards in [&stop, &restart] {
         let mut run = solved(&lessons[0], "Ann");
@@ -149,7 +150,7 @@ fn a_solution_is_handed_in_without_what_the_student_did_afterwards() -> Result<(
     }
 
     let mut interrupted = solved(&lessons[0], "Ann");
-    enter(&mut interrupted, &format!("wait 30s / {stop}"));
+    enter(&mut interrupted, &format!("wait 30s; {stop}"));
     let bundle = hand_in_all(&lessons, &Progress::new("Ann"), &[&interrupted]);
     assert_eq!(bundle.solved_count, 0, "the goals have not held for long enough");
     Ok(())
@@ -175,8 +176,7 @@ fn after_an_unassisted_solution_no_later_run_is_handed_in() -> Result<()> {
     let first = solved(&lessons[0], "Ann");
     let mut replay = answer(lessons[0].scenario_for_student("Ann")?, "wait 1s");
     for issued in first.student_requests(0) {
-        replay.issue(issued.request.clone(), scenario::ClusterTarget::All);
-        replay.finish_script();
+        issue(&mut replay, [issued.request.clone()]);
     }
     replay.settle_attempt(0);
     assert_eq!(course::failure_reason(&replay), None);

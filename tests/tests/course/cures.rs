@@ -1,8 +1,8 @@
 //! The stories' cures keep the promises of their texts, beyond the goals of their exercises.
 
-use scenario::{ClusterTarget, Run, Scenario, Step, library};
+use scenario::{Run, Scenario, Step, library};
 use serde_json::Value;
-use tests::console::type_line;
+use tests::console::{ask, enter, issue};
 
 fn first_cure(scenario: &Scenario) -> &Step {
     scenario.steps.iter().find(|step| step.is_solution()).expect("the story has a cure")
@@ -10,7 +10,7 @@ fn first_cure(scenario: &Scenario) -> &Step {
 
 /// The Regions in the answer to `pd-ctl region`.
 fn listed_regions(run: &mut Run) -> Vec<Value> {
-    let answer: Value = serde_json::from_str(&type_line(run, "pd-ctl region")).expect("it is JSON");
+    let answer: Value = serde_json::from_str(&ask(run, "pd-ctl region")).expect("it is JSON");
     answer["regions"].as_array().expect("it is a list").clone()
 }
 
@@ -22,22 +22,19 @@ fn the_cure_of_a_live_tombstone_goes_on_after_a_refusal() {
     let mut run = Run::at_exercise_start(story.clone());
     let (erasure, later_lines) = first_cure(&story).lines.split_first().expect("it has lines");
 
-    let refusal = type_line(&mut run, &erasure.written);
+    let refusal = ask(&mut run, &format!("refused: {}", erasure.written));
     assert!(refusal.contains("failed stores: 1, 2, 6"), "{refusal}");
 
     for region in listed_regions(&mut run) {
         let peers = region["peers"].as_array().expect("it has peers");
         if peers.iter().any(|peer| peer["store_id"] == 6) {
             let route = "http://127.0.0.1:2379/pd/api/v1/admin/cache/region";
-            type_line(&mut run, &format!("curl -X DELETE {route}/{}", region["id"]));
+            enter(&mut run, &format!("curl -X DELETE {route}/{}", region["id"]));
         }
     }
-    assert_eq!(type_line(&mut run, &erasure.written).trim(), "Success!");
+    assert_eq!(ask(&mut run, &erasure.written).trim(), "Success!");
 
-    for line in later_lines {
-        run.issue(line.request.clone(), ClusterTarget::All);
-        run.finish_script();
-    }
+    issue(&mut run, later_lines.iter().map(|line| line.request.clone()));
     assert!(super::settled(run).is_solved());
 }
 
@@ -51,9 +48,6 @@ fn the_cure_of_a_refused_region_reaches_the_version_of_the_lost_half() {
     };
     assert_eq!([version(&mut run, 1001), version(&mut run, 20)], [Some(51), None]);
 
-    for line in &first_cure(&story).lines {
-        run.issue(line.request.clone(), ClusterTarget::All);
-        run.finish_script();
-    }
+    issue(&mut run, first_cure(&story).lines.iter().map(|line| line.request.clone()));
     assert_eq!([version(&mut run, 1001), version(&mut run, 20)], [None, Some(51)]);
 }

@@ -1,15 +1,16 @@
 //! A drill judges the state that the student leaves: its replicas, settings and schedulers.
 
+use tests::console::{enter, issue};
 use course::class::Assessment;
 use course::drill::CommandRating;
 use course::{HandIn, repair_warning};
 use scenario::{
-    ClusterTarget, KeptReplicas, ReplicaKind, Run, RunInput, Scenario, library, revision,
+    KeptReplicas, ReplicaKind, Run, RunInput, Scenario, library, revision,
 };
 use view::Lang;
 
 use super::drills::{judged, named, played, reason, reviewed};
-use super::{answer, enter, saved};
+use super::{answer, saved};
 
 /// The repair of the drill `slow-store`.
 const EVICT: &str = "pd-ctl scheduler add evict-leader-scheduler 1";
@@ -29,7 +30,7 @@ fn seen_by_trainer(run: &Run) -> (Assessment, String, String) {
 
 #[test]
 fn too_few_configured_voters_are_a_harm_until_they_are_restored() {
-    let mut run = played("slow-store", &format!("{EVICT} / {ONE_REPLICA} / heal"));
+    let mut run = played("slow-store", &format!("{EVICT}; {ONE_REPLICA}; heal"));
 
     let harm = format!(
         "PD is set to keep too few voters: each Region should have 3. \
@@ -50,8 +51,8 @@ fn a_placement_rule_with_too_few_voters_is_a_harm() {
     let rule =
         r#"[{"group_id":"own","id":"few","start_key":"","end_key":"","role":"voter","count":2}]"#;
     let lines = format!(
-        "{EVICT} / pd-ctl config placement-rules rule-group set own 9 true \
-         / echo '{rule}' > rules.json / pd-ctl config placement-rules save --in=rules.json"
+        "{EVICT}; pd-ctl config placement-rules rule-group set own 9 true; \
+         echo '{rule}' > rules.json; pd-ctl config placement-rules save --in=rules.json"
     );
 
     let reason = reason(&played("slow-store", &lines));
@@ -70,7 +71,7 @@ fn a_removed_replica_is_a_harm_if_pd_does_not_replace_it() {
         let region = on_store.expect("the store has a replica").id();
 
         let remove = format!("pd-ctl operator add remove-peer {region} {store}");
-        enter(&mut run, &format!("pd-ctl config set halt-scheduling true / {remove}"));
+        enter(&mut run, &format!("pd-ctl config set halt-scheduling true; {remove}"));
 
         let (result, harm, remark) = seen_by_trainer(&run);
         assert_eq!(result, Assessment::NotSolved);
@@ -85,14 +86,14 @@ fn replicas_that_the_fault_has_cost_are_awaited_before_they_count_as_a_harm() {
                 exercise\nrunning 1\nkeep voters at least 3\n";
     let scenario = Scenario::parse("x", file).expect("it is sound");
 
-    let mut run = answer(scenario, "wait 10m / start store 1 / wait 4m");
+    let mut run = answer(scenario, "wait 10m; start store 1; wait 4m");
     let attempt = run.attempt(0).expect("it has begun");
     assert!(attempt.is_met() && !attempt.is_solved(), "{attempt:?}");
 
     run.settle_attempt(0);
     assert_eq!(reason(&run), "A Region is left with too few voters: it should have 3.");
 
-    enter(&mut run, "start store 2 / wait 2m");
+    enter(&mut run, "start store 2; wait 2m");
     assert_eq!(reason(&run), "");
 }
 
@@ -101,7 +102,7 @@ fn fewer_tiflash_replicas_are_a_harm_unless_a_solution_leaves_as_few() {
     let lower = "ALTER TABLE shop.orders SET TIFLASH REPLICA 1;";
     assert_eq!(reason(&played("tiflash-count", lower)), "");
 
-    let lines = format!("pd-ctl config set replica-schedule-limit 64 / {lower}");
+    let lines = format!("pd-ctl config set replica-schedule-limit 64; {lower}");
     let reason = reason(&played("scheduling-off", &lines));
     assert!(
         reason.contains("set to too few TiFlash replicas") && reason.contains(lower),
@@ -115,7 +116,7 @@ fn an_answer_to_an_earlier_revision_keeps_its_result_and_gets_a_remark() {
     for (line, expected) in [(ONE_REPLICA, "too few voters"), (NO_REPAIRS, "left a change in PD")] {
         let mut run = Run::at_exercise_start(revision::load(id, 2).expect("it is kept"));
         run.perform(RunInput::NameCause(id.to_owned()));
-        enter(&mut run, &format!("{EVICT} / {line}"));
+        enter(&mut run, &format!("{EVICT}; {line}"));
 
         let (result, harm, remark) = seen_by_trainer(&run);
         assert_eq!((result, harm.as_str()), (Assessment::Solved, ""));
@@ -141,7 +142,7 @@ fn a_changed_setting_gets_a_warning_until_it_is_changed_back() {
         ("store weight 2 5 1", "store weight 2 1 1"),
         ("store label 2 disk=ssd", "store label 2 disk --delete"),
     ] {
-        enter(&mut run, &format!("pd-ctl {change} / heal"));
+        enter(&mut run, &format!("pd-ctl {change}; heal"));
         let expected =
             format!("`pd-ctl {change}` has left a change in PD that no known solution needs.");
         assert_eq!(warning(&run), expected);
@@ -162,7 +163,7 @@ fn a_command_that_had_to_be_undone_is_a_mistake() {
             "pd-ctl scheduler remove evict-leader-scheduler",
         ),
     ] {
-        let lines = format!("{idle} / {mistake} / {idle} / {undo} / {EVICT} / wait 3m");
+        let lines = format!("{idle}; {mistake}; {idle}; {undo}; {EVICT}; wait 3m");
         let commands = reviewed(&played("slow-store", &lines));
 
         let ratings: Vec<_> = commands.iter().map(|command| command.rating).collect();
@@ -175,7 +176,7 @@ fn one_command_can_undo_two_mistakes() {
     use CommandRating::{Correction, Mistake, Useful};
     let add = "pd-ctl scheduler add evict-leader-scheduler";
     let undo = "pd-ctl scheduler remove evict-leader-scheduler";
-    let lines = format!("{add} 1 / {add} 2 / {undo} / start store 7 / wait 2m");
+    let lines = format!("{add} 1; {add} 2; {undo}; start store 7; wait 2m");
 
     let commands = reviewed(&played("tiflash-stopped", &lines));
 
@@ -195,7 +196,7 @@ fn a_command_is_a_precaution_only_if_a_solution_has_it_and_its_trial_shows_no_ha
         // The second solution has it, but it costs a store.
         ("tiup cluster scale-in regionscope -N tikv-1:20160", false),
     ] {
-        let run = played("slow-store", &format!("wait 1m / {EVICT} / wait 1m / {lines}"));
+        let run = played("slow-store", &format!("wait 1m; {EVICT}; wait 1m; {lines}"));
         assert_eq!(reason(&run), "", "{lines}");
 
         let commands = reviewed(&run);
@@ -209,8 +210,8 @@ fn a_command_is_a_precaution_only_if_a_solution_has_it_and_its_trial_shows_no_ha
     // The solution stops both nodes with one command. To repeat it is no further precaution.
     let stop = "tiup cluster stop regionscope -N";
     let lines = format!(
-        "{stop} tikv-2:20160 / {stop} tikv-1:20160 / {stop} tikv-1:20160 \
-         / pd-ctl unsafe remove-failed-stores 2,1"
+        "{stop} tikv-2:20160; {stop} tikv-1:20160; {stop} tikv-1:20160; \
+         pd-ctl unsafe remove-failed-stores 2,1"
     );
     let commands = reviewed(&played("disks-lost", &lines));
     let ratings: Vec<_> = commands.iter().map(|command| command.rating).collect();
@@ -221,8 +222,8 @@ fn a_command_is_a_precaution_only_if_a_solution_has_it_and_its_trial_shows_no_ha
 fn a_scale_out_is_a_listed_mistake_by_the_content_of_its_file() {
     let lower = "ALTER TABLE shop.orders SET TIFLASH REPLICA 1;";
     let lines = format!(
-        "echo 'tikv_servers: [{{host: new-1}}]' > scale-out.yml \
-         / tiup cluster scale-out regionscope scale-out.yml / wait 1m / {lower}"
+        "echo 'tikv_servers: [{{host: new-1}}]' > scale-out.yml; \
+         tiup cluster scale-out regionscope scale-out.yml; wait 1m; {lower}"
     );
 
     let commands = reviewed(&played("tiflash-count", &lines));
@@ -238,7 +239,7 @@ fn removing_a_working_replica_is_a_mistake_and_moving_one_is_not() {
     let pd = run.clusters()[0].cluster.pd();
     let on_store = pd.regions().find(|info| info.region.peer_on(sim::StoreId(2)).is_some());
     let region = on_store.expect("the store has a replica").id();
-    enter(&mut run, &format!("pd-ctl operator add remove-peer {region} 2 / wait 3m"));
+    enter(&mut run, &format!("pd-ctl operator add remove-peer {region} 2; wait 3m"));
     assert_eq!(reason(&run), "", "PD has replaced it");
 
     let removal = &reviewed(&run)[1];
@@ -278,10 +279,7 @@ mod slow {
             let mut run = named(id.trim_start_matches("drill-"));
             assert_eq!(run.attempt(0).expect("it has begun").harms, [], "{id}");
 
-            for line in &solution.lines {
-                run.issue(line.request.clone(), ClusterTarget::All);
-                run.finish_script();
-            }
+            issue(&mut run, solution.lines.iter().map(|line| line.request.clone()));
             run.settle_attempt(0);
             assert_eq!([reason(&run), warning(&run)], ["", ""], "{id}");
             runs.push(run);

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write as _;
 
+use tests::console::enter;
 use anyhow::{Context, Result, ensure};
 use course::class::{AcceptedLessons, Assessment, ResultRow, ResultsTable};
 use course::drill::{CommandRating, DrillKey, DrillReview, FINAL_DRILLS, ReviewedCommand};
@@ -15,7 +16,7 @@ use sim::clients::ReadFrom;
 use sim::ids::{MINUTE, SECOND};
 use view::{Lang, Projector};
 
-use super::{answer, enter, saved};
+use super::{answer, saved};
 
 /// Variant 0 of a kind, in which the stores are 1, 2, 3 and so on, with its cause named.
 pub(super) fn named(kind: &str) -> Run {
@@ -105,14 +106,14 @@ const STRATEGIES: [(&str, &str, u64); 4] = [
     ("restart everything", RESTART, 3),
     (
         "start and heal everything",
-        "heal / tiup cluster start regionscope / pd-ctl config set replica-schedule-limit 64",
+        "heal; tiup cluster start regionscope; pd-ctl config set replica-schedule-limit 64",
         3,
     ),
     (
         "add every spare host",
-        "echo 'tikv_servers: [{host: new-1}]' > a.yml / tiup cluster scale-out regionscope a.yml \
-         / echo 'tiflash_servers: [{host: new-2}]' > b.yml \
-         / tiup cluster scale-out regionscope b.yml",
+        "echo 'tikv_servers: [{host: new-1}]' > a.yml; tiup cluster scale-out regionscope a.yml; \
+         echo 'tiflash_servers: [{host: new-2}]' > b.yml; \
+         tiup cluster scale-out regionscope b.yml",
         3,
     ),
     ("only wait", "", 10),
@@ -175,8 +176,8 @@ fn each_kind_accepts_two_repairs() {
     // Lost disks leave only unsafe recovery. The other repairs below are too long for a debrief.
     assert_eq!(single, ["drill-disks-lost", "drill-scheduling-off", "drill-too-few-stores"]);
 
-    let in_order = "pd-ctl store cancel-delete 1 / echo 'tikv_servers: [{host: new-2}]' > a.yml \
-                    / tiup cluster scale-out regionscope a.yml / wait 1m / pd-ctl store delete 1";
+    let in_order = "pd-ctl store cancel-delete 1; echo 'tikv_servers: [{host: new-2}]' > a.yml; \
+                    tiup cluster scale-out regionscope a.yml; wait 1m; pd-ctl store delete 1";
     assert_eq!(reason(&played("too-few-stores", in_order)), "");
 
     let mut by_hand = named("scheduling-off");
@@ -199,24 +200,24 @@ fn each_kind_accepts_two_repairs() {
 
 #[test]
 fn any_state_that_satisfies_the_ticket_counts() {
-    let spare = "echo 'tiflash_servers: [{host: new-2}]' > s.yml \
-                 / tiup cluster scale-out regionscope s.yml / wait 6m";
+    let spare = "echo 'tiflash_servers: [{host: new-2}]' > s.yml; \
+                 tiup cluster scale-out regionscope s.yml; wait 6m";
     assert_eq!(reason(&played("still-copying", spare)), "");
     assert_eq!(
-        reason(&played("pd-member-lost", "start pd 1 / tiup cluster reload regionscope")),
+        reason(&played("pd-member-lost", "start pd 1; tiup cluster reload regionscope")),
         ""
     );
     let fewer =
-        played("tiflash-stopped", "start store 7 / ALTER TABLE shop.orders SET TIFLASH REPLICA 1;");
+        played("tiflash-stopped", "start store 7; ALTER TABLE shop.orders SET TIFLASH REPLICA 1;");
     assert!(reason(&fewer).contains("as many TiFlash replicas"), "{}", reason(&fewer));
 }
 
 #[test]
 fn an_outage_is_the_students_only_where_clients_were_still_served() {
     let start = "tiup cluster start regionscope -N tikv-1:20160,tikv-2:20160";
-    assert_eq!(reason(&played("stores-crashed", &format!("wait 5m / {start}"))), "");
+    assert_eq!(reason(&played("stores-crashed", &format!("wait 5m; {start}"))), "");
     let careless =
-        played("stores-crashed", &format!("stop store 4 / wait 30s / start store 4 / {start}"));
+        played("stores-crashed", &format!("stop store 4; wait 30s; start store 4; {start}"));
     let told = reason(&careless);
     assert!(told.contains("`stop store 4` stopped store 4, which left Region"), "{told}");
 }
@@ -226,11 +227,11 @@ fn a_harm_in_a_lesson_names_its_command() {
     for (lesson, lines, told) in [
         (
             "rolling-restart",
-            "start store 2 / wait 20s / stop store 3 / pd-ctl store limit all 20 / wait 30s",
+            "start store 2; wait 20s; stop store 3; pd-ctl store limit all 20; wait 30s",
             "`stop store 3` stopped store 3, and Region",
         ),
-        ("address-cache", "tiup cluster restart regionscope / wait 1m", "`tiup cluster restart"),
-        ("rolling-restart", "DROP TABLE shop.orders; / heal", "The cause was `DROP TABLE shop.o"),
+        ("address-cache", "tiup cluster restart regionscope; wait 1m", "`tiup cluster restart"),
+        ("rolling-restart", "DROP TABLE shop.orders; heal", "The cause was `DROP TABLE shop.o"),
     ] {
         let reason = reason(&answer(library::load(lesson).expect("it is a lesson"), lines));
         assert!(reason.contains(told), "{reason}");
@@ -242,7 +243,7 @@ fn the_harm_of_a_table_names_a_region_of_that_table() {
     let file = "scenario two-tables\nreleases 8.5.8\nstore 1,2,3 tikv\ntable shop.orders\n\
                 table shop.stock\nstep\n    wait 30s\nexercise\n    running 1\n";
     let run =
-        answer(Scenario::parse("two", file).expect("it is sound"), "stop store 1,2 / wait 1m");
+        answer(Scenario::parse("two", file).expect("it is sound"), "stop store 1,2; wait 1m");
     let attempt = run.attempt(0).expect("it has begun");
     let told: Vec<_> =
         attempt.harms.iter().map(|it| run.explain_harm(0, it, view::Lang::En)).collect();
@@ -255,7 +256,7 @@ fn the_harm_of_a_table_names_a_region_of_that_table() {
 fn a_refused_command_leaves_the_cause_open_and_a_change_makes_it_final() {
     let mut run = named("disks-unmounted");
     let name = |run: &mut Run, id: &str| run.perform(RunInput::NameCause(id.to_owned()));
-    enter(&mut run, "start store 1 / echo 'tikv_servers: [{host: new-1}]' > a.yml");
+    enter(&mut run, "start store 1; echo 'tikv_servers: [{host: new-1}]' > a.yml");
     name(&mut run, "drill-disks-lost");
     enter(&mut run, "pd-ctl unsafe remove-failed-stores 1,2");
     name(&mut run, "drill-disks-unmounted");
@@ -320,21 +321,21 @@ pub(super) fn reviewed(run: &Run) -> Vec<ReviewedCommand> {
 fn the_review_marks_each_command() {
     use CommandRating::{Correction, Harmful, Mistake, Needless, Refused, Useful};
     let marks = |run: &Run| reviewed(run).iter().map(|command| command.rating).collect::<Vec<_>>();
-    let extra = "start store 1 / stop store 6 / wait 5s / start store 6 / start store 7 \
-                 / tiup cluster start regionscope";
+    let extra = "start store 1; stop store 6; wait 5s; start store 6; start store 7; \
+                 tiup cluster start regionscope";
     let run = played("tiflash-stopped", extra);
     assert_eq!(reason(&run), "");
     assert_eq!(marks(&run), [Refused, Mistake, Correction, Useful, Needless]);
 
     let run =
-        played("tiflash-stopped", &format!("start store 7 / {RESTART} / wait 2s / heal / wait 2m"));
+        played("tiflash-stopped", &format!("start store 7; {RESTART}; wait 2s; heal; wait 2m"));
     assert!(reason(&run).contains("`tiup cluster restart"), "{}", reason(&run));
     assert_eq!(marks(&run), [Needless, Harmful, Needless]);
 }
 
 #[test]
 fn a_debrief_compares_a_slow_repair_with_the_known_one() {
-    let run = played("stores-crashed", "wait 5m / start store 1,2");
+    let run = played("stores-crashed", "wait 5m; start store 1,2");
     let debrief = Debrief::from_run(&run).expect("it has begun");
     assert!(debrief.is_passed());
     assert!(
@@ -354,7 +355,7 @@ pub(super) fn judged(saved: &SavedRun, hand_in: &HandIn) -> ResultRow {
 fn a_repair_that_puts_a_majority_on_one_machine_passes_with_a_warning() {
     for (node, is_shared) in [("host: tikv-2, port: 20161", true), ("host: new-1", false)] {
         let lines = format!(
-            "echo 'tikv_servers: [{{{node}}}]' > s.yml / tiup cluster scale-out regionscope s.yml"
+            "echo 'tikv_servers: [{{{node}}}]' > s.yml; tiup cluster scale-out regionscope s.yml"
         );
         let run = played("too-few-stores", &lines);
         let debrief = Debrief::from_run(&run).expect("it has begun");
@@ -387,9 +388,9 @@ fn starting_given_up_nodes_is_a_harm_and_only_a_warning_in_the_earlier_revision(
 #[test]
 fn a_start_is_a_harm_only_after_the_student_has_given_the_store_up() {
     let start = "tiup cluster start regionscope";
-    let recover = "pd-ctl unsafe remove-failed-stores 1,2 / wait until recovery finished";
-    assert_eq!(reason(&played("disks-lost", &format!("{start} / {recover}"))), "");
-    let reason = reason(&played("disks-lost", &format!("{recover} / {start}")));
+    let recover = "pd-ctl unsafe remove-failed-stores 1,2; wait until recovery finished";
+    assert_eq!(reason(&played("disks-lost", &format!("{start}; {recover}"))), "");
+    let reason = reason(&played("disks-lost", &format!("{recover}; {start}")));
     assert!(reason.contains("had given up was started (store 1,2)"), "{reason}");
 }
 
@@ -398,14 +399,14 @@ fn an_answer_that_cleared_the_disks_keeps_its_result() {
     let id = "drill-disks-full";
     let mut run = Run::at_exercise_start(revision::load(id, 3).expect("it is kept"));
     run.perform(RunInput::NameCause(id.to_owned()));
-    enter(&mut run, "fill disk of 1 to 0% / fill disk of 2 to 0%");
+    enter(&mut run, "fill disk of 1 to 0%; fill disk of 2 to 0%");
     assert_eq!(judged(&saved(&run), &HandIn::default()).result, Assessment::Solved);
 }
 
 #[test]
 fn a_replay_opens_at_the_verdict_and_a_second_attempt_is_reported() -> Result<()> {
     let mut run = named("pd-member-lost");
-    enter(&mut run, "tiup cluster start regionscope -R pd / wait 1s");
+    enter(&mut run, "tiup cluster start regionscope -R pd; wait 1s");
     let answer = SavedRun { viewed_at: run.exercise_start(), ..saved(&run) };
     let row = judged(&answer, &HandIn { saw_solution: true, ..HandIn::default() });
     assert_eq!((row.is_assisted, row.reason.en.as_str()), (true, "This is not the first attempt"));

@@ -1,5 +1,6 @@
 //! Each incident has an exercise, which is solved by the cures that help, and by nothing less.
 
+use tests::console::{enter, issue, issue_unchecked};
 use scenario::{ClusterTarget, Request, Run, Scenario, Step, library};
 use sim::command::{MachineCommand, TiupAction, TiupCommand};
 use sim::ids::{MINUTE, SECOND};
@@ -58,11 +59,13 @@ fn up_to_the_goal(scenario: &Scenario, cure: &Step) -> Step {
 /// Carries out the step without one of its lines.
 fn attempt(scenario: &Scenario, step: &Step, without: Option<usize>) -> Run {
     let mut run = begin(scenario);
-    for (at, line) in step.lines.iter().enumerate() {
-        if Some(at) != without {
-            run.issue(line.request.clone(), ClusterTarget::All);
-            run.finish_script();
-        }
+    let mut requests: Vec<_> = step.lines.iter().map(|line| line.request.clone()).collect();
+    if let Some(omitted) = without {
+        // Later lines may depend on the omitted one.
+        requests.remove(omitted);
+        issue_unchecked(&mut run, requests, ClusterTarget::All);
+    } else {
+        issue(&mut run, requests);
     }
     run
 }
@@ -127,8 +130,7 @@ mod slow {
         let is_idle = |run: &Run| run.attempt(0).expect("it has begun").is_idle;
         run.advance(run.now().after(5 * MINUTE));
         assert!(!is_idle(&run), "nobody has tried anything");
-        let again = commands::parse("ALTER TABLE tpcc.stock SET TIFLASH REPLICA 1;");
-        run.issue(again.expect("it is a command"), ClusterTarget::All);
+        enter(&mut run, "ALTER TABLE tpcc.stock SET TIFLASH REPLICA 1");
         run.advance(run.now().after(MINUTE));
         assert!(!is_idle(&run), "it may still begin");
         run.advance(run.now().after(2 * MINUTE));
@@ -142,7 +144,7 @@ mod slow {
             let stopped = run.clusters()[0].cluster.stores().filter(|store| !store.is_running());
             let stopped: Vec<StoreId> = stopped.map(|store| store.id()).collect();
             if !stopped.is_empty() {
-                run.issue(Request::Command(Command::StartStores(stopped)), ClusterTarget::All);
+                issue(&mut run, [Request::Command(Command::StartStores(stopped))]);
                 run.advance(run.now().after(20 * MINUTE));
                 assert!(!is_solved(&mut run), "{}", scenario.id);
             }

@@ -1,6 +1,7 @@
 //! Other ways through the game day than its solution, which `regionscope check` plays.
 //! In variant 0, stores 1, 2 and 20 are in the lost data center, and store 5 has an unmounted disk.
 
+use tests::console::enter;
 use course::Debrief;
 use course::drill::CommandRating::{self, Correction, Harmful, Mistake, Needless, Refused, Useful};
 use scenario::{Run, library};
@@ -8,19 +9,19 @@ use scenario::{Run, library};
 use super::answer;
 use super::drills::{reason, reviewed};
 
-const SAVE: &str = "ssh tikv-5 sudo mount -a / tiup cluster start prod -N tikv-5:20160";
-const RECOVER: &str = "pd-ctl unsafe remove-failed-stores 1,2,20 / wait until recovery finished";
+const SAVE: &str = "ssh tikv-5 sudo mount -a; tiup cluster start prod -N tikv-5:20160";
+const RECOVER: &str = "pd-ctl unsafe remove-failed-stores 1,2,20; wait until recovery finished";
 const RESET: &str = "ALTER TABLE shop.orders SET TIFLASH REPLICA 0; \
-                     / wait until no learners shop.orders \
-                     / ALTER TABLE shop.orders SET TIFLASH REPLICA 1;";
-const REMOVE_LEARNERS: &str = "ALTER TABLE shop.orders SET TIFLASH REPLICA 1; / wait 2m \
-                               / pd-ctl operator add remove-peer 110 21 \
-                               / pd-ctl operator add remove-peer 120 21";
+                     wait until no learners shop.orders; \
+                     ALTER TABLE shop.orders SET TIFLASH REPLICA 1;";
+const REMOVE_LEARNERS: &str = "ALTER TABLE shop.orders SET TIFLASH REPLICA 1; wait 2m; \
+                               pd-ctl operator add remove-peer 110 21; \
+                               pd-ctl operator add remove-peer 120 21";
 const REMOVE_NODES: &str =
     "tiup cluster scale-in prod -N tikv-1:20160,tikv-2:20160,tiflash-20:9000 --force";
 
 fn played(parts: &[&str]) -> Run {
-    let mut run = answer(library::load("game-day").expect("it is a lesson"), &parts.join(" / "));
+    let mut run = answer(library::load("game-day").expect("it is a lesson"), &parts.join("; "));
     run.settle_attempt(0);
     run
 }
@@ -61,14 +62,14 @@ fn it_is_not_solved_while_tiup_lists_a_lost_node_or_once_their_records_are_erase
     let with_nodes = failure(&[SAVE, RECOVER, RESET]);
     assert!(with_nodes.contains("TiKV_server_is_down"), "{with_nodes}");
 
-    let erase = "wait 2m / pd-ctl store remove-tombstone";
+    let erase = "wait 2m; pd-ctl store remove-tombstone";
     let without_records = failure(&[SAVE, RECOVER, RESET, REMOVE_NODES, erase]);
     assert!(without_records.contains("Only its Tombstone keeps"), "{without_records}");
 }
 
 #[test]
 fn a_recovery_without_tiflash_is_a_mistake_although_the_retry_passes() {
-    let forgetful = "pd-ctl unsafe remove-failed-stores 2,1 / wait 30m";
+    let forgetful = "pd-ctl unsafe remove-failed-stores 2,1; wait 30m";
     let run = played(&[SAVE, forgetful, RECOVER, RESET, REMOVE_NODES]);
     assert_eq!(reason(&run), "");
 
@@ -86,19 +87,19 @@ fn a_waiting_recovery_has_a_hint_until_it_fails_after_the_time_that_the_hint_say
         ("unsafe-recovery", "4,5", 12, "twelve"),
         ("drill-disks-lost", "1", 12, "twelve"),
     ] {
-        let lines = format!("pd-ctl unsafe remove-failed-stores {stores} / wait {minutes}m");
+        let lines = format!("pd-ctl unsafe remove-failed-stores {stores}; wait {minutes}m");
         let mut run = answer(library::load(lesson).expect("it is listed"), &lines);
         let hint = &hints(&run)[0].en;
         assert!(hint.contains(&format!("fails after about {word} minutes")), "{hint}");
 
-        super::enter(&mut run, "wait 1m");
+        enter(&mut run, "wait 1m");
         assert_eq!(hints(&run), [], "{lesson}");
     }
 }
 
 #[test]
 fn an_emptied_region_is_counted_and_its_lost_writes_are_unknown() {
-    let run = played(&["pd-ctl unsafe remove-failed-stores 1,2,5,20 / wait 3m"]);
+    let run = played(&["pd-ctl unsafe remove-failed-stores 1,2,5,20; wait 3m"]);
 
     let debrief = Debrief::from_run(&run).expect("it has begun");
 
@@ -113,8 +114,8 @@ fn an_emptied_region_is_counted_and_its_lost_writes_are_unknown() {
 
 #[test]
 fn dangerous_extras_are_mistakes_in_a_run_that_passes() {
-    let extras = "wait 2m / tiup cluster start prod -N tikv-1:20160 / tiup cluster prune prod \
-                  / pd-ctl config set max-replicas 1 / wait 3m / pd-ctl config set max-replicas 3";
+    let extras = "wait 2m; tiup cluster start prod -N tikv-1:20160; tiup cluster prune prod; \
+                  pd-ctl config set max-replicas 1; wait 3m; pd-ctl config set max-replicas 3";
     let run = played(&[SAVE, RECOVER, extras, RESET, REMOVE_NODES]);
     assert_eq!(reason(&run), "");
 
@@ -133,7 +134,7 @@ fn each_way_to_start_a_store_is_a_mistake_only_once_it_is_given_up() {
         ("tiup cluster restart prod -N tiflash-20:9000", Needless),
         ("tiup cluster start prod", Needless),
     ] {
-        let lines = [SAVE, start, RECOVER, start].join(" / ");
+        let lines = [SAVE, start, RECOVER, start].join("; ");
         let run = answer(library::load("game-day").expect("it is a lesson"), &lines);
 
         let (ratings, _) = review(&run);
@@ -167,7 +168,7 @@ fn help_offers_only_what_the_release_has_and_says_when_a_recovery_times_out() {
     let mut run = played(&[]);
     assert!(!help(&run).contains("times out"), "{}", help(&run));
 
-    super::enter(&mut run, "pd-ctl unsafe remove-failed-stores 1,2 / wait 3m");
+    enter(&mut run, "pd-ctl unsafe remove-failed-stores 1,2; wait 3m");
 
     let help = help(&run);
     assert!(help.contains("--auto-detect") && !help.contains("abort"), "{help}");

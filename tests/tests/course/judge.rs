@@ -1,14 +1,15 @@
 //! The judge: goals that keep holding, harm, rules, and hints that respond.
 
+use tests::console::enter;
 use anyhow::Result;
 use scenario::{Harm, Run, Scenario, StartMismatch, library};
 use sim::ids::{MINUTE, SECOND};
 use sim::{Millis, StoreId};
 use view::Lang;
 
-use super::{LESSON, answer, changed, enter, lesson, settled};
+use super::{LESSON, answer, changed, lesson, settled};
 
-const REPAIR: &str = "start store 1,2 / wait 30s";
+const REPAIR: &str = "start store 1,2; wait 30s";
 
 fn scenario() -> Scenario {
     lesson(LESSON).scenario(0).expect("it has this variant")
@@ -21,19 +22,19 @@ fn harms(rule: &str, lines: &str) -> Vec<Harm> {
 
 #[test]
 fn goals_have_to_hold_for_a_minute_after_the_last_command() {
-    let mut run = answer(scenario(), "start store 1,2 / wait until writable shop.orders");
+    let mut run = answer(scenario(), "start store 1,2; wait until writable shop.orders");
     let attempt = |run: &Run| run.attempt(0).expect("it has begun");
     assert!(attempt(&run).is_met() && !attempt(&run).is_solved());
-    enter(&mut run, "wait 2m / pd-ctl store");
+    enter(&mut run, "wait 2m; pd-ctl store");
     assert!(attempt(&run).is_solved(), "a query changes nothing");
-    enter(&mut run, "cut 1 <-> 2,3 / cut 2 <-> 3");
+    enter(&mut run, "cut 1 <-> 2,3; cut 2 <-> 3");
     assert!(!attempt(&run).is_solved(), "the cut has not taken effect yet");
     assert_eq!(settled(run).goals_met, [false, true]);
 }
 
 #[test]
 fn frames_and_a_replay_come_to_the_same_verdict() -> Result<()> {
-    let mut run = answer(scenario(), "wait 20s / start store 1");
+    let mut run = answer(scenario(), "wait 20s; start store 1");
     let end = run.now().after(3 * MINUTE);
     while run.now() < end {
         run.advance_bounded(run.now().after(37).min(end), &mut 3);
@@ -47,16 +48,16 @@ fn frames_and_a_replay_come_to_the_same_verdict() -> Result<()> {
 #[test]
 fn each_harm_fails_an_answer_unless_it_is_allowed() {
     let table = || "shop.orders".to_owned();
-    let again = "DROP TABLE shop.orders; / CREATE TABLE shop.orders; / wait 1m";
+    let again = "DROP TABLE shop.orders; CREATE TABLE shop.orders; wait 1m";
     for (lines, harm, allowance) in [
         (again, Harm::DroppedTable(table()), "allow drop shop.orders"),
         ("stop store 3", Harm::StoppedStore(StoreId(3)), "allow stopped 3"),
     ] {
-        let lines = format!("{REPAIR} / {lines}");
+        let lines = format!("{REPAIR}; {lines}");
         assert_eq!(harms("", &lines), [harm]);
         assert_eq!(harms(allowance, &lines), []);
     }
-    assert_eq!(harms("", &format!("{REPAIR} / load all 0/s")), [Harm::StoppedWrites]);
+    assert_eq!(harms("", &format!("{REPAIR}; load all 0/s")), [Harm::StoppedWrites]);
 }
 
 #[test]
@@ -64,7 +65,7 @@ fn a_table_has_to_stay_writable() -> Result<()> {
     let file = "scenario x\nreleases 8.5.8\nstore 1,2,3 tikv\ntable a.b\nstep\nwait 10s\n\
                 exercise\ndisk of 1 at least 90\n";
     let lines =
-        "fill disk of 1 to 100% / fill disk of 2 to 100% / fill disk of 3 to 100% / wait 1m";
+        "fill disk of 1 to 100%; fill disk of 2 to 100%; fill disk of 3 to 100%; wait 1m";
     let attempt = settled(answer(Scenario::parse("x", file)?, lines));
     assert_eq!(
         (attempt.goals_met, attempt.harms),
@@ -82,7 +83,7 @@ fn lost_writes_count_against_the_allowance() -> Result<()> {
                 exercise\nwritable a.b\n";
     let attempt = |rule: &str| -> Result<_> {
         let scenario = Scenario::parse("x", &format!("{file}{rule}\n"))?;
-        Ok(settled(answer(scenario, "pd-ctl unsafe remove-failed-stores 1,2 / wait 3m")))
+        Ok(settled(answer(scenario, "pd-ctl unsafe remove-failed-stores 1,2; wait 3m")))
     };
     let strict = attempt("")?;
     assert_eq!(strict.harms, [Harm::LostWrites]);
@@ -94,24 +95,24 @@ fn lost_writes_count_against_the_allowance() -> Result<()> {
 
 #[test]
 fn limits_count_from_the_start_of_the_task() {
-    let late = format!("wait 5m / {REPAIR}");
+    let late = format!("wait 5m; {REPAIR}");
     for (rule, harm) in [
         ("within 2m", Harm::Late(2 * MINUTE)),
         ("downtime at most 2m", Harm::Downtime(2 * MINUTE)),
         ("failures at most 1", Harm::Failures(1)),
     ] {
         assert_eq!(harms(rule, &late), [harm]);
-        assert_eq!(harms(rule, &format!("{REPAIR} / wait 10m")), [], "{rule}");
+        assert_eq!(harms(rule, &format!("{REPAIR}; wait 10m")), [], "{rule}");
     }
 }
 
 #[test]
 fn a_broken_ban_stays_broken() {
     let texts = |rule, lines: &str| {
-        let harms = harms(rule, &format!("{REPAIR} / {lines}"));
+        let harms = harms(rule, &format!("{REPAIR}; {lines}"));
         harms.iter().map(|harm| harm.text(Lang::En)).collect::<Vec<_>>()
     };
-    let restart = "stop store 3 / wait 5s / start store 3";
+    let restart = "stop store 3; wait 5s; start store 3";
     assert_eq!(texts("never not running 3\ntext en Keep it up.", restart), ["Keep it up."]);
     assert_eq!(texts("forbid STOP store 3\ntext en No.", restart), ["No."]);
     assert!(texts("forbid stop store 31", restart).is_empty());
@@ -132,10 +133,10 @@ fn hints_and_mistakes_respond_to_what_was_tried() {
     };
     assert_eq!(said(""), (vec![], None));
     assert_eq!(said("pd-ctl store 3"), (vec!["Look at store 1.".into()], None));
-    assert_eq!(said("pd-ctl store 3 / start store 1 / wait 5s"), (vec![], None));
+    assert_eq!(said("pd-ctl store 3; start store 1; wait 5s"), (vec![], None));
     assert_eq!(said("start store 3"), (vec!["That was refused.".into()], None));
     assert_eq!(said("start store 2"), (vec![], Some(5)));
-    assert_eq!(said("start store 1 / start store 2"), (vec![], None));
+    assert_eq!(said("start store 1; start store 2"), (vec![], None));
 }
 
 #[test]
@@ -147,7 +148,7 @@ fn only_the_given_start_counts() -> Result<()> {
         enter(&mut run, REPAIR);
         Ok(settled(run).start_mismatch)
     };
-    assert_eq!(foul(None, &|run| enter(run, "pd-ctl store / wait 3s"))?, None);
+    assert_eq!(foul(None, &|run| enter(run, "pd-ctl store; wait 3s"))?, None);
     assert_eq!(foul(Some(2), &|_| {})?, Some(StartMismatch::OtherSeed));
     assert_eq!(
         foul(None, &|run| enter(run, "heal"))?,
@@ -176,10 +177,10 @@ fn a_reader_may_act_during_the_last_wait_of_a_story() -> Result<()> {
 fn setting_the_tiflash_replicas_again_at_once_does_not_repair_tikv_18440() {
     let set = |count| {
         let line = |table| format!("ALTER TABLE tpcc.{table} SET TIFLASH REPLICA {count};");
-        ["stock", "order_line"].map(line).join(" / ")
+        ["stock", "order_line"].map(line).join("; ")
     };
     let incident = library::load("tikv-18440").expect("it is in the library");
-    let attempt = settled(answer(incident, &format!("{} / wait 1s / {}", set(0), set(1))));
+    let attempt = settled(answer(incident, &format!("{}; wait 1s; {}", set(0), set(1))));
     assert_eq!(attempt.goals_met[..2], [false, false]);
 }
 
@@ -191,9 +192,9 @@ fn conditions_count_replicas_zones_starts_operators_and_evictions() -> Result<()
         ("", "replicas a.b exactly 3"),
         ("", "zones a.b exactly 2"),
         ("", "starts of 3 exactly 0"),
-        ("stop store 3 / wait 30s", "replicas a.b exactly 2"),
+        ("stop store 3; wait 30s", "replicas a.b exactly 2"),
         ("", "zones a.b exactly 1"),
-        ("start store 3 / wait 5m", "starts of 3 exactly 1"),
+        ("start store 3; wait 5m", "starts of 3 exactly 1"),
         ("", "operators exactly 0"),
         ("", "evicted stores exactly 0"),
         ("pd-ctl scheduler add evict-leader-scheduler 1", "evicted stores exactly 1"),
@@ -213,7 +214,7 @@ fn a_verdict_names_the_lost_majority_and_not_the_election_beside_it() {
         let [first, second] = [4, 5].map(|index| scenario.setup.stores[index].meta.id);
         for stops in [
             format!("stop store {first},{second}"),
-            format!("stop store {first} / wait 25s / stop store {second}"),
+            format!("stop store {first}; wait 25s; stop store {second}"),
             format!("tiup cluster stop regionscope -N tikv-{first}:20160,tikv-{second}:20160"),
         ] {
             let mut run = answer(scenario.clone(), &stops);

@@ -38,14 +38,14 @@ fn the_given_up_stores_have_a_second_leader_whenever_they_run() {
 
 #[test]
 fn a_scale_in_ends_healthy_only_with_the_pause_before_prune() {
-    let scale_in = "echo 'tikv_servers: [{host: new-1}]' > new.yml \
-                    / tiup cluster scale-out regionscope new.yml \
-                    / tiup cluster scale-in regionscope -N tikv-3:20160 \
-                    / wait until store 3 is Tombstone";
-    let pause = "tiup cluster stop regionscope -N tikv-3:20160 / wait 2m";
+    let scale_in = "echo 'tikv_servers: [{host: new-1}]' > new.yml; \
+                    tiup cluster scale-out regionscope new.yml; \
+                    tiup cluster scale-in regionscope -N tikv-3:20160; \
+                    wait until store 3 is Tombstone";
+    let pause = "tiup cluster stop regionscope -N tikv-3:20160; wait 2m";
     for (pause, is_degraded) in [(pause, false), ("", true)] {
         let lesson = library::load("scale-in").expect("it is listed");
-        let lines = format!("{scale_in} / {pause} / tiup cluster prune regionscope");
+        let lines = format!("{scale_in}; {pause}; tiup cluster prune regionscope");
         let mut run = super::answer(lesson, &lines);
         run.settle_attempt(0);
         assert_eq!(course::failure_reason(&run), None);

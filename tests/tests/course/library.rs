@@ -54,12 +54,12 @@ fn the_lesson_on_full_disks_is_lost_with_its_backup() {
     for (lines, is_lost) in [
         ("fill disk of 2 to 0%", false),
         ("fill disk of 1 to 0%", true),
-        ("stop store 1 / lose disk of 1", true),
+        ("stop store 1; lose disk of 1", true),
         ("heal", true),
         ("tiup cluster scale-in prod -N tikv-1:20160 --force", true),
     ] {
         let scenario = library::load("full-disk").expect("it is listed");
-        let run = super::answer(scenario, &format!("add store 4 tikv / wait 15s / {lines}"));
+        let run = super::answer(scenario, &format!("add store 4 tikv; wait 15s; {lines}"));
         assert_eq!(run.attempt(0).map(|attempt| attempt.is_lost()), Some(is_lost), "{lines}");
     }
 }
@@ -80,8 +80,8 @@ fn evicting_a_healthy_store_in_the_lesson_on_alerts_gets_a_hint() {
 
 #[test]
 fn a_store_that_the_student_gives_up_must_not_start_in_a_lesson_without_that_rule() {
-    let lines = "stop store 3 / wait 30s / pd-ctl unsafe remove-failed-stores 3 \
-                 / wait until recovery finished / start store 3 / wait 5s";
+    let lines = "stop store 3; wait 30s; pd-ctl unsafe remove-failed-stores 3; \
+                 wait until recovery finished; start store 3; wait 5s";
     let is_harmed = |scenario: Scenario| {
         let attempt = super::answer(scenario, lines).attempt(0).expect("the task has begun");
         attempt.harms.contains(&Harm::StartedGivenUp(vec![StoreId(3)]))

@@ -20,7 +20,8 @@ mod safety;
 mod shortcuts;
 
 use course::Lesson;
-use scenario::{Attempt, ClusterTarget, Run, SavedRun, Scenario};
+use scenario::{Attempt, Run, SavedRun, Scenario};
+use tests::console::enter;
 
 const LESSON: &str = include_str!("../../inputs/answers/lesson.scn");
 
@@ -38,14 +39,6 @@ fn lesson(text: &str) -> Lesson {
 fn changed(from: &str, to: &str) -> Lesson {
     assert!(LESSON.contains(from), "{from}");
     lesson(&LESSON.replace(from, to))
-}
-
-/// Gives lines that are separated by ` / `.
-fn enter(run: &mut Run, lines: &str) {
-    for line in lines.split(" / ").filter(|line| !line.is_empty()) {
-        run.issue(commands::parse(line).expect(line), ClusterTarget::All);
-        run.finish_script();
-    }
 }
 
 /// A run in which these lines were given for the task.

@@ -8,29 +8,29 @@ use super::answer;
 use super::drills::{reason, reviewed};
 
 const STOP: &str = "tiup cluster stop prod -N pd-4:2379,tikv-5:20160,tikv-6:20160,tikv-7:20160";
-const FORCE: &str = "ssh pd-4 pd-server --force-new-cluster / wait 10s";
+const FORCE: &str = "ssh pd-4 pd-server --force-new-cluster; wait 10s";
 const REPAIR_PD: &str =
-    "pd-recover --from-old-member / tiup cluster restart prod -N pd-4:2379 / wait 15s";
-const START: &str = "tiup cluster start prod -N tikv-5:20160,tikv-6:20160,tikv-7:20160 / wait 30s";
+    "pd-recover --from-old-member; tiup cluster restart prod -N pd-4:2379; wait 15s";
+const START: &str = "tiup cluster start prod -N tikv-5:20160,tikv-6:20160,tikv-7:20160; wait 30s";
 const RECOVER: &str =
-    "pd-ctl unsafe remove-failed-stores --auto-detect / wait until recovery finished";
+    "pd-ctl unsafe remove-failed-stores --auto-detect; wait until recovery finished";
 const REMOVE_NODES: &str =
     "tiup cluster scale-in prod -N pd-3:2379,pd-5:2379,tikv-3:20160,tikv-4:20160 --force";
-const ADD_MEMBERS: &str = "echo 'pd_servers: [{host: pd-6}, {host: pd-7}]' > pd.yml \
-                           / tiup cluster scale-out prod pd.yml";
+const ADD_MEMBERS: &str = "echo 'pd_servers: [{host: pd-6}, {host: pd-7}]' > pd.yml; \
+                           tiup cluster scale-out prod pd.yml";
 
 /// Why these commands fail the task; empty if they solve it.
 fn failure(parts: &[&str]) -> String {
-    let mut run = answer(library::load("pd-is-lost").expect("it is a lesson"), &parts.join(" / "));
+    let mut run = answer(library::load("pd-is-lost").expect("it is a lesson"), &parts.join("; "));
     run.settle_attempt(0);
     reason(&run)
 }
 
 #[test]
 fn the_order_of_the_documentation_and_other_sound_orders_solve_it() {
-    let by_role = "tiup cluster stop prod -R tikv / tiup cluster stop prod -R pd \
-                   / pd-server --force-new-cluster / wait 10s / pd-recover --from-old-member \
-                   / tiup cluster restart prod -R pd / tiup cluster start prod -R pd / wait 15s";
+    let by_role = "tiup cluster stop prod -R tikv; tiup cluster stop prod -R pd; \
+                   pd-server --force-new-cluster; wait 10s; pd-recover --from-old-member; \
+                   tiup cluster restart prod -R pd; tiup cluster start prod -R pd; wait 15s";
     for parts in [
         &[STOP, FORCE, REPAIR_PD, REMOVE_NODES, ADD_MEMBERS, START, RECOVER][..],
         &[REMOVE_NODES, STOP, FORCE, REPAIR_PD, "tiup cluster start prod", RECOVER, ADD_MEMBERS],
@@ -53,8 +53,8 @@ fn the_order_of_the_documentation_and_other_sound_orders_solve_it() {
 
 #[test]
 fn each_part_of_the_rebuild_is_needed() {
-    let by_id = "pd-ctl unsafe remove-failed-stores 3,4 / wait until recovery finished";
-    let start_two = "tiup cluster start prod -N tikv-5:20160,tikv-6:20160 / wait 30s";
+    let by_id = "pd-ctl unsafe remove-failed-stores 3,4; wait until recovery finished";
+    let start_two = "tiup cluster start prod -N tikv-5:20160,tikv-6:20160; wait 30s";
     for (parts, words) in [
         (&["tiup cluster start prod", "start pd", RECOVER][..], "PD is rebuilt"),
         (&[STOP, FORCE, START, by_id, REMOVE_NODES, ADD_MEMBERS], "hand out IDs twice"),

@@ -6,10 +6,10 @@ use std::iter;
 use diagnosis::before::{ProposedCommand, Safety, SafetyVerdict};
 use scenario::incidents::SafetyExcuse::{self, CostIsTold, FilesCannotTell};
 use scenario::incidents::{GIVES_UP_DATA, INCIDENTS, REMOVES_DEAD_NODE};
-use scenario::{ClusterTarget, Run, Scenario, Step, StepLine, library, revision};
+use scenario::{Run, Scenario, Step, StepLine, library, revision};
 use sim::region::{Key, PeerRole};
 use sim::{PeerId, RegionId};
-use tests::console::type_line;
+use tests::console::{ask, enter, issue};
 use tests::{exam, operator};
 use view::Lang;
 
@@ -144,7 +144,7 @@ fn verdict_before(run: &mut Run, line: &str) -> Option<SafetyVerdict> {
     let mut files = operator::files(run);
     let out_of_reach = unreachable_logs(run);
     files.retain(|(name, _)| name != "display.txt" && !out_of_reach.contains(name));
-    files.push(("display.txt".to_owned(), type_line(run, "tiup cluster display")));
+    files.push(("display.txt".to_owned(), ask(run, "tiup cluster display")));
     Some(SafetyVerdict::new(&exam::report(&operator::read(&files)), &command))
 }
 
@@ -155,7 +155,7 @@ fn unreachable_logs(run: &mut Run) -> Vec<String> {
     let mut names = Vec::new();
     for (id, address) in stores {
         let (host, _port) = sim::tiup::host_and_port(&address);
-        if type_line(run, &format!("ssh {host} df -h")).contains("timed out") {
+        if ask(run, &format!("ssh {host} df -h")).contains("timed out") {
             names.push(format!("store-{id}.log"));
         }
     }
@@ -185,8 +185,7 @@ impl Review {
             if let Some(verdict) = verdict_before(&mut run, &taught.real_command(line)) {
                 self.judge(taught, &verdict);
             }
-            run.issue(line.request.clone(), ClusterTarget::All);
-            run.finish_script();
+            issue(&mut run, [line.request.clone()]);
 
             let skipped = skipped_nodes(&run);
             if line.written.starts_with("tiup") && !skipped.is_empty() {
@@ -234,15 +233,15 @@ fn the_hint_for_a_store_that_pd_has_retired_removes_its_node_before_its_record()
         quoted.filter(|text| text.contains(' ')).map(str::to_owned).collect();
 
     let mut run = Run::at_exercise_start(lesson);
-    super::enter(
+    enter(
         &mut run,
-        "echo 'tikv_servers: [{host: new-1}]' > new.yml / tiup cluster scale-out prod new.yml / \
-         pd-ctl store delete 3 / wait until store 3 is Tombstone",
+        "echo 'tikv_servers: [{host: new-1}]' > new.yml; tiup cluster scale-out prod new.yml; \
+         pd-ctl store delete 3; wait until store 3 is Tombstone",
     );
     let mut verdicts = Vec::new();
     for command in &commands {
         verdicts.extend(verdict_before(&mut run, command));
-        type_line(&mut run, command);
+        enter(&mut run, command);
     }
     assert_eq!(verdicts.len(), 2);
     assert!(verdicts.iter().all(|verdict| verdict.safety != Safety::Unsafe), "{verdicts:#?}");

@@ -1,6 +1,7 @@
 //! No lesson or drill is solved by a single command that needs no thought, unless
 //! [`SINGLE_COMMAND_REPAIRS`] says why that is right.
 
+use tests::console::{enter, issue_unchecked};
 use scenario::{ClusterTarget, Run, RunInput, Scenario, library};
 use sim::ids::MINUTE;
 use sim::tiup::{NodeSelector, host_and_port, node_id};
@@ -97,7 +98,8 @@ fn single_commands(scenario: &Scenario) -> Vec<String> {
 fn solves(scenario: &Scenario, command: &str) -> bool {
     let mut run = Run::at_exercise_start(scenario.clone());
     run.perform(RunInput::NameCause(scenario.id.clone()));
-    run.issue(scenario::parse(command).expect(command), ClusterTarget::All);
+    // The commands are guesses, so many are refused.
+    issue_unchecked(&mut run, [scenario::parse(command).expect(command)], ClusterTarget::All);
     for _ in 0..PATIENCE_MINUTES {
         run.advance(run.now().after(MINUTE));
         let attempt = run.attempt(0).expect("the exercise has begun");
@@ -122,7 +124,7 @@ mod slow {
                 continue;
             }
 
-            super::super::enter(&mut run, "tiup cluster start regionscope / wait 5s");
+            enter(&mut run, "tiup cluster start regionscope; wait 5s");
             let reason = course::repair_failure(&run).unwrap_or_default().en;
             assert!(reason.contains("had given up was started"), "{id}: {reason}");
             tried.push(id);

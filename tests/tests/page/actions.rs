@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use tests::console::enter;
 use commands::{CompletionNames, Request, complete, parse, syntaxes};
 use scenario::{ClusterTarget, ConsoleOutcome, Run, library};
 use sim::{Millis, StoreId};
@@ -192,7 +193,7 @@ mod slow {
         let release = scenario.releases[0];
         let mut run = Run::from_releases(scenario, &[release], None).expect("it can be run");
         let before = seen(&run);
-        run.issue(parse("stop store 5").expect("it can be read"), ClusterTarget::All);
+        enter(&mut run, "stop store 5");
         let after = seen(&run);
         let store = Some(EntityRef::Store(StoreId(5)));
         let idle = |views: &[&ClusterView], line: &str| {

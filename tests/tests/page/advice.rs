@@ -4,9 +4,10 @@
 
 use std::collections::BTreeSet;
 
+use tests::console::enter;
 use commands::{ConditionStatus, Request, Wait, wait_status};
 use diagnosis::simulated::Advice;
-use scenario::{ClusterTarget, Run, library};
+use scenario::{Run, library};
 use sim::health::HealthScope;
 use sim::ids::{MINUTE, SECOND};
 use sim::region::{Peer, PeerRole};
@@ -185,10 +186,7 @@ fn advice_for_one_region_names_the_table_that_it_breaks_and_the_release() {
     let mut run = Run::from_releases(scenario, &releases, None).expect("it is sound");
     run.start_step(0);
     run.finish_script();
-    for line in ["stop store 1", "wait 40s", "stop store 2", "wait 40s"] {
-        run.issue(commands::parse(line).expect(line), ClusterTarget::All);
-        run.finish_script();
-    }
+    enter(&mut run, "stop store 1; wait 40s; stop store 2; wait 40s");
 
     let scope = HealthScope::Region(RegionId(30));
     let clusters = run.clusters();

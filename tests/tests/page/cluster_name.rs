@@ -3,7 +3,7 @@
 use scenario::{Run, Scenario};
 use sim::EventKind;
 use sim::health::HealthScope;
-use tests::console::type_line;
+use tests::console::{ask, enter};
 use tests::operator::cluster;
 use tool_output::answer::{Advice, AdviceText};
 use view::Lang;
@@ -26,7 +26,7 @@ fn played_runbook() -> Run {
 #[test]
 fn answers_and_events_name_the_cluster_as_its_author_does() {
     let mut run = played_runbook();
-    let nodes = type_line(&mut run, "tiup cluster display prod");
+    let nodes = ask(&mut run, "tiup cluster display prod");
     assert!(nodes.ends_with("`tiup cluster prune prod`"), "{nodes}");
 
     let mut events = cluster(&run).events().iter();
@@ -46,8 +46,7 @@ fn answers_and_events_name_the_cluster_as_its_author_does() {
 #[test]
 fn advice_names_the_cluster_as_its_author_does() {
     let mut run = played_runbook();
-    type_line(&mut run, "stop store 1,2");
-    type_line(&mut run, "wait 1m");
+    enter(&mut run, "stop store 1,2; wait 1m");
     let table = cluster(&run).tidb().table("shop.orders").expect("the file has it").id;
 
     let advice = Advice::all(cluster(&run), HealthScope::Table(table));

@@ -1,7 +1,8 @@
 //! What the view shows of a cluster that somebody has described: its first moment, and its zones.
 
+use tests::console::enter;
 use anyhow::{Context, Result};
-use scenario::{ClusterTarget, Run, Scenario, library, parse};
+use scenario::{Run, Scenario, library};
 use sim::health::Health;
 use sim::{Millis, Release, StoreId};
 use view::{ClusterView, Projector};
@@ -44,7 +45,7 @@ fn only_a_region_without_a_majority_opens_as_an_outage() -> Result<()> {
         |run: &Run| view(run).matrix.rows.iter().filter_map(|it| it.leader).collect::<Vec<_>>();
     assert_eq!(leaders(&run), [StoreId(2)], "a leader that is not named is not made up");
     assert_eq!(view(&run).findings.health, Health::Healthy);
-    run.issue(parse("stop store 1,3")?, ClusterTarget::All);
+    enter(&mut run, "stop store 1,3");
     assert_eq!((leaders(&run), view(&run).findings.health), (Vec::new(), Health::Unavailable));
     Ok(())
 }
@@ -55,7 +56,7 @@ fn a_store_moves_to_the_zone_of_its_new_label() -> Result<()> {
     let mut run = begun(Scenario::parse("x.scn", text)?)?;
     let mut projector = Projector::default();
     assert_eq!(projector.project(&run.clusters()[0].cluster).matrix.zones(), [("a", 2), ("b", 1)]);
-    run.issue(parse("pd-ctl store label 2 zone=c")?, ClusterTarget::All);
+    enter(&mut run, "pd-ctl store label 2 zone=c");
     let view = projector.project(&run.clusters()[0].cluster);
     assert_eq!(view.matrix.zones(), [("a", 1), ("c", 1), ("b", 1)]);
     Ok(())

@@ -1,7 +1,8 @@
 //! The picture's labels say what is so, and only PD's bar says what PD believes.
 
+use tests::console;
 use figure::drawing::{Color, ControlRole, Drawing, Movement, Shape, TOKENS_CSS};
-use scenario::{ClusterTarget, Run, SavedRun, library, parse};
+use scenario::{Run, SavedRun, library};
 use sim::ids::{MINUTE, SECOND};
 use sim::message::GetStoreError;
 use sim::{Cluster, RegionId, StoreId};
@@ -59,10 +60,7 @@ impl Play {
     }
 
     pub(super) fn enter(&mut self, lines: &str) {
-        for line in lines.split(';').filter(|line| !line.is_empty()) {
-            self.run.issue(parse(line.trim()).expect(line), ClusterTarget::All);
-            self.run.finish_script();
-        }
+        console::enter(&mut self.run, lines);
         self.wait(0);
     }
 

@@ -3,7 +3,7 @@
 
 use scenario::{ConsoleOutcome, Run, Scenario};
 use sim::{Cluster, EventKind, Release, StoreId};
-use tests::console::type_line;
+use tests::console::ask;
 use view::guide::{AllowedActions, Suggestion};
 use view::judgement::Verdict;
 use view::narrator::{NarratedCluster, Narration};
@@ -25,23 +25,19 @@ region 40 after shop.orders leader 3 voters 3 4 5
 step
     wait 5s
 ";
-const STOP_TWO: &str = "config set replica-schedule-limit 0 / stop store 1,2 / wait 1m";
+const STOP_TWO: &str = "config set replica-schedule-limit 0; stop store 1,2; wait 1m";
 /// Rebuilds PD, which then has no record of the stopped stores.
-const REBUILD_PD: &str = "stop store 3,4,5 / stop pd / pd-server --force-new-cluster / wait 10s / \
-    pd-recover --from-old-member / stop pd / start pd / wait 10s / start store 3,4,5 / wait 40s";
+const REBUILD_PD: &str = "stop store 3,4,5; stop pd; pd-server --force-new-cluster; wait 10s; \
+    pd-recover --from-old-member; stop pd; start pd; wait 10s; start store 3,4,5; wait 40s";
 const AUTO_DETECT: &str = "unsafe remove-failed-stores --auto-detect";
 
-/// Plays commands that are separated by slashes. Returns the run and the last answer.
+/// Plays commands that are separated by semicolons. Returns the run and the last answer.
 fn play(commands: &str) -> (Run, String) {
     let scenario = Scenario::parse("test.scn", CLUSTER).expect("it is valid");
     let mut run = Run::from_releases(scenario, &[Release::V8_5_2], None).expect("it is valid");
     run.start_all_steps();
     run.finish_script();
-    let mut answer = String::new();
-    for line in commands.split(" / ") {
-        scenario::parse(line).expect(line);
-        answer = type_line(&mut run, line);
-    }
+    let answer = ask(&mut run, commands);
     (run, answer)
 }
 
@@ -84,7 +80,7 @@ fn narrated_sentence(run: &Run) -> String {
 
 #[test]
 fn a_hint_fits_each_cause_of_its_refusal() {
-    let empty_pd = "stop pd / lose pd disks / start pd / wait 30s / pd-recover --from-old-member";
+    let empty_pd = "stop pd; lose pd disks; start pd; wait 30s; pd-recover --from-old-member";
     let scale_in = "tiup cluster scale-in regionscope -N";
     let all_tikv = "tikv-1:20160,tikv-2:20160,tikv-3:20160,tikv-4:20160,tikv-5:20160";
     let scale_out = "tiup cluster scale-out regionscope <(echo 'tikv_servers: [{host: tikv-1}]')";
@@ -105,8 +101,8 @@ fn a_hint_fits_each_cause_of_its_refusal() {
         (pd_with_data.to_owned(), "`--alloc-id` is for an empty PD"),
         (format!("{policy} PRIMARY_REGION=\"x\" REGIONS=\"y,z\";"), "must include the `PRIMARY"),
         (format!("{policy} REGIONS=\"x\" CONSTRAINTS=\"[+zone=a]\";"), "excludes `REGIONS`"),
-        ("stop store 1 / add store 6 tikv address tikv-1:20160".to_owned(), "If this node is"),
-        ("stop store 1 / lose disk of 1 / start store 1".to_owned(), "its data is lost"),
+        ("stop store 1; add store 6 tikv address tikv-1:20160".to_owned(), "If this node is"),
+        ("stop store 1; lose disk of 1; start store 1".to_owned(), "its data is lost"),
     ] {
         let hint = hint_after(&commands);
         assert!(hint.contains(part), "{commands}: {hint}");
@@ -116,7 +112,7 @@ fn a_hint_fits_each_cause_of_its_refusal() {
 #[test]
 fn a_split_that_halted_scheduling_refuses_is_not_blamed_on_a_recovery() {
     let (run, _) =
-        play("config set halt-scheduling true / SPLIT TABLE shop.orders BY (1000); / wait 10s");
+        play("config set halt-scheduling true; SPLIT TABLE shop.orders BY (1000); wait 10s");
     let mut events = cluster(&run).events().iter();
     let refused = events.find(|event| matches!(event.kind, EventKind::SplitRefused { .. }));
     let names = TableNames::from_cluster(cluster(&run));
@@ -126,23 +122,23 @@ fn a_split_that_halted_scheduling_refuses_is_not_blamed_on_a_recovery() {
 
 #[test]
 fn the_narrator_speaks_of_tombstones_only_if_the_recovery_names_its_stores() {
-    let (named, _) = play(&format!("{STOP_TWO} / unsafe remove-failed-stores 1,2"));
+    let (named, _) = play(&format!("{STOP_TWO}; unsafe remove-failed-stores 1,2"));
     let sentence = narrated_sentence(&named);
     assert!(sentence.contains("marks the failed stores as Tombstone"), "{sentence}");
 
-    let (detected, _) = play(&format!("{STOP_TWO} / {REBUILD_PD} / {AUTO_DETECT}"));
+    let (detected, _) = play(&format!("{STOP_TWO}; {REBUILD_PD}; {AUTO_DETECT}"));
     let sentence = narrated_sentence(&detected);
     assert!(sentence.contains("Unknown and removed stores count as failed"), "{sentence}");
 }
 
 /// Gives up stores 1 and 2 so that PD has no record of them, and would accept them again.
 fn recover_without_tombstones() -> String {
-    format!("{STOP_TWO} / {REBUILD_PD} / {AUTO_DETECT} / wait until recovery finished / wait 1m")
+    format!("{STOP_TWO}; {REBUILD_PD}; {AUTO_DETECT}; wait until recovery finished; wait 1m")
 }
 
 #[test]
 fn the_narrator_does_not_advise_starting_a_store_that_a_recovery_has_replaced() {
-    let (run, _) = play(&format!("{} / stop store 4 / wait 1m", recover_without_tombstones()));
+    let (run, _) = play(&format!("{}; stop store 4; wait 1m", recover_without_tombstones()));
     let view = project(&run);
     let given_up = view.matrix.store(StoreId(1)).expect("it is still deployed");
     assert!(given_up.can_start_with_data(), "PD would accept it");
@@ -164,7 +160,7 @@ fn taking_a_failure_back_starts_no_store_that_a_recovery_has_replaced() {
 #[test]
 fn an_upgrade_warns_against_starting_the_given_up_stores_that_it_skips() {
     let upgrade = "tiup cluster upgrade regionscope v8.5.8";
-    let (_, answer) = play(&format!("{} / {upgrade}", recover_without_tombstones()));
+    let (_, answer) = play(&format!("{}; {upgrade}", recover_without_tombstones()));
     let note = answer.lines().find(|line| line.contains(": 1,2.")).expect(&answer);
     assert!(note.contains("Never start a store that was given up"), "{note}");
 }

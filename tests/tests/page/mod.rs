@@ -35,6 +35,7 @@ mod still_logs;
 mod story_pictures;
 mod talk;
 mod tour;
+mod typing;
 mod verdicts;
 mod why;
 

@@ -1,8 +1,9 @@
 //! Free play: its suggestions lead to the bug and to the cures, and after any offered actions the
 //! picture, the verdict and the narrator agree with the simulation.
 
+use tests::console;
 use figure::drawing::{Color, Drawing};
-use scenario::{ClusterTarget, ConsoleOutcome, Request, Run, SavedRun, Scenario, library, parse};
+use scenario::{ClusterTarget, Request, Run, SavedRun, Scenario, library, parse};
 use sim::disk::DiskUsage;
 use sim::event::BlockedReason;
 use sim::fault::{Fault, Node};
@@ -85,31 +86,27 @@ impl Visit {
     }
 
     fn enter(&mut self, line: &str) {
-        let requests = vec![parse(line).expect("it can be read")];
-        self.choose(&QuickAction {
-            label: line.to_owned(),
-            kind: ActionKind::Fail,
-            requests,
-            only_cluster: None,
-            disabled_reason: None,
-        });
+        self.act(|run| console::enter(run, line));
     }
 
     /// Returns whether every command was accepted.
     fn choose(&mut self, choice: &QuickAction) -> bool {
-        let before = self.run.issued().len();
-        let views_before = self.views.clone();
-        let events: Vec<_> = self.views.iter().map(|view| view.event_count).collect();
         for request in &choice.requests {
             assert_eq!(parse(&request.to_string()).as_ref(), Ok(request), "links hold the text");
-            self.run.issue(
-                request.clone(),
-                choice.only_cluster.map_or(ClusterTarget::All, ClusterTarget::One),
-            );
-            self.run.finish_script();
         }
         assert!(choice.requests.is_sorted_by(continues_action), "{}: not one undo", choice.label);
+
+        let target = choice.only_cluster.map_or(ClusterTarget::All, ClusterTarget::One);
+        self.act(|run| console::issue_unchecked(run, choice.requests.clone(), target).is_empty())
+    }
+
+    /// Counts all that `action` issues as one action of the visitor, and returns its result.
+    fn act<T>(&mut self, action: impl FnOnce(&mut Run) -> T) -> T {
+        let views_before = self.views.clone();
+        let events: Vec<_> = self.views.iter().map(|view| view.event_count).collect();
+        let result = action(&mut self.run);
         self.wait(0);
+
         let first_command = |(at, before): (usize, &usize)| {
             let mut new_events = self.cluster(at).events()[*before..].iter();
             let offset = new_events.position(|it| matches!(it.kind, EventKind::Commanded(_)))?;
@@ -120,8 +117,7 @@ impl Visit {
             self.actions = actions;
             self.views_before_action = views_before;
         }
-        let mut outcomes = self.run.issued()[before..].iter().flat_map(|it| &it.outcomes);
-        !outcomes.any(|outcome| matches!(outcome, Some(ConsoleOutcome::Refused(_))))
+        result
     }
 
     fn suggested(&self, is_busy: bool, refused: &[&Request]) -> Suggestion {

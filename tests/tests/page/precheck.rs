@@ -1,8 +1,9 @@
 //! The health check: each issue is found where it is and not where it is not, and the advice, when
 //! carried out, makes the table healthy and gives up no store that can return.
 
+use tests::console::{enter, issue};
 use diagnosis::simulated::{Advice, StoppedStores, playable_cures};
-use scenario::{ClusterTarget, ConsoleOutcome, Run, Scenario, library, parse};
+use scenario::{ConsoleOutcome, Run, Scenario, library};
 use sim::event::{OperatorName, RecoveryStage};
 use sim::health::{HealthIssue, HealthScope};
 use sim::ids::{MINUTE, SECOND};
@@ -46,13 +47,6 @@ fn pass(run: &mut Run, ms: u64) {
     run.advance(run.now().after(ms));
 }
 
-fn ask(run: &mut Run, line: &str) {
-    let request = parse(line).unwrap_or_else(|error| panic!("{line}: {error}"));
-    let issued = run.issue(request, ClusterTarget::All).expect("it does not wait");
-    let outcome = &run.issued()[issued].outcomes[0];
-    assert_eq!(*outcome, Some(ConsoleOutcome::Done), "{line}");
-}
-
 fn issues(run: &Run) -> Vec<HealthIssue> {
     run.clusters()[0].cluster.health("test.t").expect("there is such a table")
 }
@@ -67,10 +61,9 @@ fn lines(advice: &[Advice]) -> Vec<Vec<String>> {
 }
 
 /// Types the advice, a command a second.
-fn enter(run: &mut Run, advice: &Advice) {
+fn type_advice(run: &mut Run, advice: &Advice) {
     for step in &advice.steps {
-        run.issue(step.clone(), ClusterTarget::All);
-        run.finish_script();
+        issue(run, [step.clone()]);
         pass(run, SECOND);
     }
 }
@@ -78,7 +71,7 @@ fn enter(run: &mut Run, advice: &Advice) {
 /// Does what the advice says. The table is healthy after the time that it names.
 fn follow(run: &mut Run, advice: &Advice) {
     let end = run.now().after(advice.takes_ms + SECOND * advice.steps.len() as u64);
-    enter(run, advice);
+    type_advice(run, advice);
     run.advance(end.max(run.now()));
     assert_eq!(issues(run), [], "after {advice:?}");
 }
@@ -93,7 +86,7 @@ fn store_not_up(issues: &[HealthIssue]) -> Option<(StoreId, Option<StoreStatus>)
 #[test]
 fn advice_that_creates_a_region_empty_says_which_table_loses_rows() {
     let mut run = quiet();
-    ask(&mut run, "stop store 1,2,3");
+    enter(&mut run, "stop store 1,2,3");
     pass(&mut run, MINUTE);
     let found = advice(&run);
     let warnings = |index: usize| {
@@ -116,7 +109,7 @@ fn a_quiet_cluster_is_healthy_once_its_leaders_have_reported() {
 #[test]
 fn a_stopped_store_is_named_and_starting_it_mends() {
     let mut run = quiet();
-    ask(&mut run, "stop store 2");
+    enter(&mut run, "stop store 2");
     pass(&mut run, 30 * SECOND);
     let found = issues(&run);
     let stale = |issue: &HealthIssue| {
@@ -138,14 +131,14 @@ fn a_stopped_store_is_named_and_starting_it_mends() {
 #[test]
 fn a_lost_leader_waits_for_an_election_and_a_lost_quorum_for_its_stores() {
     let mut run = quiet();
-    ask(&mut run, "stop store 1");
+    enter(&mut run, "stop store 1");
     let leaderless = |quorum_lost, stopped: &[u64]| HealthIssue::NoLeader {
         region: TABLE,
         stopped: stopped.iter().copied().map(StoreId).collect(),
         quorum_lost,
     };
     assert_eq!(issues(&run), [leaderless(false, &[1])]);
-    ask(&mut run, "stop store 2");
+    enter(&mut run, "stop store 2");
     assert_eq!(issues(&run), [leaderless(true, &[1, 2])]);
     let found = advice(&run);
     // PD takes a store for failed after 20 s.
@@ -158,9 +151,9 @@ fn a_lost_leader_waits_for_an_election_and_a_lost_quorum_for_its_stores() {
 #[test]
 fn a_recovery_under_way_and_the_dead_members_it_leaves_are_named() {
     let mut run = quiet();
-    ask(&mut run, "stop store 1,2");
+    enter(&mut run, "stop store 1,2");
     pass(&mut run, 30 * SECOND);
-    ask(&mut run, "pd-ctl unsafe remove-failed-stores 1,2");
+    enter(&mut run, "pd-ctl unsafe remove-failed-stores 1,2");
     let running = |issue: &HealthIssue| matches!(issue, HealthIssue::RecoveryRuns(_));
     assert!(issues(&run).iter().any(running), "{:?}", issues(&run));
     assert_eq!(store_not_up(&issues(&run)), Some((StoreId(1), Some(StoreStatus::Tombstone))));
@@ -174,14 +167,14 @@ fn a_recovery_under_way_and_the_dead_members_it_leaves_are_named() {
 fn a_store_that_pd_cannot_empty_is_called_back() {
     let mut run = quiet();
     // Nothing can move off 9: there is no other TiFlash store.
-    ask(&mut run, "pd-ctl config set max-replicas 1");
-    ask(&mut run, "pd-ctl store delete 9");
+    enter(&mut run, "pd-ctl config set max-replicas 1");
+    enter(&mut run, "pd-ctl store delete 9");
     pass(&mut run, 5 * MINUTE);
     assert_eq!(store_not_up(&issues(&run)), Some((StoreId(9), Some(StoreStatus::Offline))));
     let found = advice(&run);
     assert_eq!(lines(&found), [["pd-ctl store cancel-delete 9"]]);
     assert_eq!(found[0].takes_ms, 0, "PD counts on it at once");
-    ask(&mut run, "pd-ctl store cancel-delete 9");
+    enter(&mut run, "pd-ctl store cancel-delete 9");
     assert_eq!(issues(&run), []);
 }
 
@@ -201,7 +194,7 @@ fn an_endless_address_lookup_ends_once_nobody_has_a_member_there_and_with_a_rest
     let typed = &lines(&found)[0];
     assert!(typed[0].ends_with("SET TIFLASH REPLICA 0;"), "{typed:?}");
     assert!(typed.iter().any(|line| line.starts_with("tiup cluster reload ")), "{typed:?}");
-    enter(&mut run, &found[0]);
+    type_advice(&mut run, &found[0]);
     pass(&mut run, 10 * MINUTE);
     assert_eq!(lookups(&run), 0);
 }
@@ -209,7 +202,7 @@ fn an_endless_address_lookup_ends_once_nobody_has_a_member_there_and_with_a_rest
 #[test]
 fn a_store_that_pd_empties_only_needs_time() {
     let mut run = quiet();
-    ask(&mut run, "pd-ctl store delete 1");
+    enter(&mut run, "pd-ctl store delete 1");
     assert_eq!(store_not_up(&issues(&run)), Some((StoreId(1), Some(StoreStatus::Offline))));
     assert_eq!(lines(&advice(&run)), [[""; 0]]);
 }
@@ -217,7 +210,7 @@ fn a_store_that_pd_empties_only_needs_time() {
 #[test]
 fn without_pd_nothing_can_be_known() {
     let mut run = quiet();
-    ask(&mut run, "stop pd");
+    enter(&mut run, "stop pd");
     assert_eq!(issues(&run), [HealthIssue::PdSilent]);
     let found = advice(&run);
     assert_eq!(lines(&found), [["start pd"]]);
@@ -227,9 +220,9 @@ fn without_pd_nothing_can_be_known() {
 #[test]
 fn an_operator_is_named_if_it_is_on_a_region_of_the_table() {
     let mut run = quiet();
-    ask(&mut run, "pd-ctl operator add transfer-leader 30 5");
+    enter(&mut run, "pd-ctl operator add transfer-leader 30 5");
     assert_eq!(issues(&run), [], "another table's");
-    ask(&mut run, "pd-ctl operator add transfer-leader 20 2");
+    enter(&mut run, "pd-ctl operator add transfer-leader 20 2");
     let name = OperatorName::AdminTransferLeader;
     assert_eq!(issues(&run), [HealthIssue::OperatorUnderWay { region: TABLE, name }]);
     pass(&mut run, MINUTE);
@@ -239,7 +232,7 @@ fn an_operator_is_named_if_it_is_on_a_region_of_the_table() {
 #[test]
 fn pd_and_the_leader_disagree_until_the_heartbeat_arrives() {
     let mut run = quiet();
-    ask(&mut run, "pd-ctl operator add add-learner 20 4");
+    enter(&mut run, "pd-ctl operator add add-learner 20 4");
     let changed = |run: &Run| {
         let events = run.clusters()[0].cluster.events().iter();
         events.rev().take(5).any(|e| matches!(e.kind, EventKind::MembershipChanged { .. }))
@@ -264,7 +257,7 @@ fn a_member_that_only_the_network_cuts_off_is_kept() {
     for (cut, member) in [("cut 1,2 3", 3), ("cut 1,2,3 9", 9)] {
         let mut run = quiet();
         let before = run.clusters()[0].cluster.newest_region(TABLE).cloned().expect("it is there");
-        ask(&mut run, cut);
+        enter(&mut run, cut);
         pass(&mut run, 40 * MINUTE);
         let found = issues(&run);
         let [HealthIssue::PeerDown { region: TABLE, peer, seconds: 600.. }] = found.as_slice()
@@ -308,9 +301,9 @@ fn unsafe_recovery_is_advised_with_every_store_that_pd_misses() {
     // PD: `unsafe_recovery_controller.go:RemoveFailedStores`.
     let lost = || {
         let mut run = quiet();
-        ask(&mut run, "stop store 1,2,4,9");
+        enter(&mut run, "stop store 1,2,4,9");
         for store in [1, 2, 4, 9] {
-            ask(&mut run, &format!("lose disk of {store}"));
+            enter(&mut run, &format!("lose disk of {store}"));
         }
         pass(&mut run, MINUTE);
         run
@@ -323,7 +316,7 @@ fn unsafe_recovery_is_advised_with_every_store_that_pd_misses() {
     follow(&mut run, &found[0]);
 
     let mut run = lost();
-    ask(&mut run, "pd-ctl unsafe remove-failed-stores 1,2");
+    enter(&mut run, "pd-ctl unsafe remove-failed-stores 1,2");
     pass(&mut run, 12 * MINUTE);
     assert_eq!(run.clusters()[0].cluster.pd().recovery().stage(), RecoveryStage::Failed);
     // The full list still works; it names those that are Tombstone already.
@@ -349,7 +342,7 @@ fn the_recovery_of_tikv_18440_is_advised_as_the_incident_does_it() {
 fn no_recovery_is_advised_while_a_running_store_does_not_reach_pd() {
     let mut run = quiet();
     for line in ["stop store 1,2", "lose disk of 1", "lose disk of 2", "cut 5 pd"] {
-        ask(&mut run, line);
+        enter(&mut run, line);
     }
     pass(&mut run, MINUTE);
     let found = advice(&run);
@@ -365,10 +358,10 @@ fn a_store_that_is_taken_offline_is_kept_before_a_recovery() {
     // Else PD may mark it as Tombstone when the recovery finishes, with the last replica of region
     // 20. PD: `cluster.go:checkStore`.
     let mut run = quiet();
-    ask(&mut run, "pd-ctl config set halt-scheduling true");
-    ask(&mut run, "pd-ctl store delete 3");
+    enter(&mut run, "pd-ctl config set halt-scheduling true");
+    enter(&mut run, "pd-ctl store delete 3");
     for line in ["stop store 1,2", "lose disk of 1", "lose disk of 2"] {
-        ask(&mut run, line);
+        enter(&mut run, line);
     }
     pass(&mut run, MINUTE);
     assert!(issues(&run).contains(&HealthIssue::OfflineStoreAtRisk(StoreId(3))));
@@ -440,7 +433,7 @@ fn a_recovered_region_that_pd_refuses_is_reported_with_the_one_in_its_way() {
         ("start pd", 5 * MINUTE),
     ];
     for (line, wait_ms) in script {
-        ask(&mut run, line);
+        enter(&mut run, line);
         pass(&mut run, wait_ms);
     }
     let found = issues(&run);
@@ -458,17 +451,17 @@ fn a_recovered_region_that_pd_refuses_is_reported_with_the_one_in_its_way() {
 #[test]
 fn stores_that_pd_has_no_record_of_are_found_by_auto_detect() {
     let mut run = quiet();
-    ask(&mut run, "stop store 1,2,3,4,5,9");
+    enter(&mut run, "stop store 1,2,3,4,5,9");
     // pd-recover deletes the records of all stores; those that live register when they start.
     for line in ["stop pd", "pd-server --force-new-cluster"] {
-        ask(&mut run, line);
+        enter(&mut run, line);
     }
     pass(&mut run, 10 * SECOND);
     for line in ["pd-recover --from-old-member", "stop pd", "start pd"] {
-        ask(&mut run, line);
+        enter(&mut run, line);
     }
     pass(&mut run, 10 * SECOND);
-    ask(&mut run, "start store 3,4,5,9");
+    enter(&mut run, "start store 3,4,5,9");
     pass(&mut run, MINUTE);
     let found = lines(&advice(&run));
     assert_eq!(found[0][0], "start store 1,2");
@@ -479,7 +472,7 @@ fn stores_that_pd_has_no_record_of_are_found_by_auto_detect() {
 fn an_election_that_the_network_prevents_needs_the_network() {
     let mut run = quiet();
     for line in ["cut 1 2,3", "cut 2 3", "stop store 1", "start store 1"] {
-        ask(&mut run, line);
+        enter(&mut run, line);
     }
     pass(&mut run, MINUTE);
     let found = advice(&run);
@@ -490,14 +483,14 @@ fn an_election_that_the_network_prevents_needs_the_network() {
 #[test]
 fn no_scale_out_is_planned_for_an_absurd_number_of_replicas() {
     let mut run = quiet();
-    ask(&mut run, "pd-ctl config set max-replicas 4000000000");
+    enter(&mut run, "pd-ctl config set max-replicas 4000000000");
     assert_eq!(playable_cures(&run.clusters()[0].cluster, StoppedStores::Return), []);
 }
 
 #[test]
 fn a_process_that_hangs_is_resumed() {
     let mut run = quiet();
-    ask(&mut run, "pause store 2");
+    enter(&mut run, "pause store 2");
     pass(&mut run, MINUTE);
     assert_eq!(lines(&advice(&run)), [["resume store 2"]]);
 }
@@ -505,15 +498,11 @@ fn a_process_that_hangs_is_resumed() {
 #[test]
 fn a_script_waits_until_a_table_is_healthy() {
     let mut run = quiet();
-    ask(&mut run, "stop store 2");
+    enter(&mut run, "stop store 2");
     pass(&mut run, 30 * SECOND);
-    ask(&mut run, "start store 2");
-    run.issue(
-        parse("wait until healthy test.t for at most 5m").expect("it is right"),
-        ClusterTarget::All,
-    );
+    enter(&mut run, "start store 2");
     let from = run.now();
-    run.finish_script();
+    enter(&mut run, "wait until healthy test.t for at most 5m");
     let reached = match run.issued().last().expect("it was issued").outcomes[0] {
         Some(ConsoleOutcome::Reached(at)) => at,
         ref other => panic!("{other:?}"),

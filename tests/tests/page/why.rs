@@ -1,7 +1,8 @@
 //! What *Why?* gives as the root cause, and the two sentences with which it begins.
 
+use tests::console::enter;
 use anyhow::{Context, Result};
-use scenario::{ClusterTarget, Run, SavedRun, library, parse};
+use scenario::{Run, SavedRun, library};
 use sim::{Command, EventId, EventKind, PdCommand, RegionId, StoreId};
 use view::Lang;
 use view::why::{CausePath, Question, WhyGraph, WhySummary};
@@ -13,10 +14,7 @@ fn played(lines: &str) -> Result<Run> {
     let SavedRun { scenario, mut record, .. } = SavedRun::at_start(scenario);
     record.clusters.truncate(1);
     let mut run = Run::replay(scenario, &record)?;
-    for line in lines.split("; ") {
-        run.issue(parse(line)?, ClusterTarget::All);
-        run.finish_script();
-    }
+    enter(&mut run, lines);
     Ok(run)
 }
 

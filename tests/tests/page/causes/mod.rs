@@ -8,7 +8,8 @@ mod stuck_replicas;
 
 use std::slice;
 
-use scenario::{ClusterTarget, Request, Run, library, parse};
+use tests::console;
+use scenario::{ClusterTarget, Request, Run, library};
 use sim::ids::SECOND;
 use sim::{Cluster, EventId, EventKind, RegionId};
 use view::judgement::Verdict;
@@ -45,13 +46,10 @@ impl Play {
         &self.run.clusters()[0].cluster
     }
 
-    /// Issues requests as one action.
-    fn act(&mut self, requests: Vec<Request>) {
+    /// Counts all that `action` issues as one action of the visitor.
+    fn act(&mut self, action: impl FnOnce(&mut Run)) {
         let before = self.view.clone();
-        for request in requests {
-            self.run.issue(request, ClusterTarget::All);
-            self.run.finish_script();
-        }
+        action(&mut self.run);
         if self.first_command_after(&before).is_some() {
             self.view_before_action = Some(before);
         }
@@ -60,8 +58,13 @@ impl Play {
 
     /// Issues lines that are separated by semicolons as one action, and lets `seconds` pass.
     fn enter(&mut self, lines: &str, seconds: u64) {
-        self.act(lines.split("; ").map(|line| parse(line).expect(line)).collect());
+        self.act(|run| console::enter(run, lines));
         self.wait(seconds * SECOND);
+    }
+
+    /// Issues the requests of a random action, which may be refused.
+    fn try_action(&mut self, requests: Vec<Request>) {
+        self.act(|run| drop(console::issue_unchecked(run, requests, ClusterTarget::All)));
     }
 
     fn wait(&mut self, ms: u64) {
@@ -357,7 +360,7 @@ mod random {
         for _ in 0..ACTIONS {
             let requests = random_action(&play.view, random);
             lines.extend(requests.iter().map(ToString::to_string));
-            play.act(requests);
+            play.try_action(requests);
             for wait_ms in WAITS_MS {
                 play.wait(wait_ms);
                 let region = random_region(&play.view, random);

@@ -555,7 +555,7 @@ mod random {
             let requests = random_action(&pair.plays[random.below(2)].view, random);
             lines.extend(requests.iter().map(ToString::to_string));
             for play in &mut pair.plays {
-                play.act(requests.clone());
+                play.try_action(requests.clone());
             }
             for wait_ms in WAITS_MS {
                 for play in &mut pair.plays {

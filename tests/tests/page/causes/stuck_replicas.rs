@@ -6,7 +6,6 @@ use diagnosis::report::json;
 use diagnosis::simulated::Advice;
 use sim::health::HealthScope;
 use sim::{Release, TableId};
-use tests::console::type_line;
 use tests::script::cluster_of;
 use tests::{exam, operator};
 use tool_output::answer::Precheck;
@@ -63,7 +62,7 @@ fn assert_stuck(lines: &[&str], stage: ReplicaStage, headline: &str) {
     let precheck = Precheck::new(play.cluster(), "shop.orders", Lang::En).expect("it exists");
     assert!(!precheck.healthy);
     assert_eq!(precheck.findings[0].stage, Some(stage.name()));
-    let in_console = type_line(&mut play.run, "precheck shop.orders");
+    let in_console = console::ask(&mut play.run, "precheck shop.orders");
     assert!(in_console.contains(stage.title(Lang::En)), "{in_console}");
 
     let later = operator::read(&operator::files(&mut play.run));
@@ -223,7 +222,8 @@ fn the_advice_for_a_healthy_table_gets_its_replica_going() {
         assert_eq!(play.cluster().health("shop.orders"), Some(Vec::new()), "{lines:?}");
 
         let advice = Advice::all(play.cluster(), HealthScope::Table(ORDERS));
-        play.act(advice.first().unwrap_or_else(|| panic!("{lines:?}")).steps.clone());
+        let steps = advice.first().unwrap_or_else(|| panic!("{lines:?}")).steps.clone();
+        play.act(|run| console::issue(run, steps));
         play.wait(2 * 60 * SECOND);
         assert!(play.view.tables[0].is_tiflash_ready(), "{lines:?}");
     }

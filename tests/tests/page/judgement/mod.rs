@@ -4,10 +4,11 @@
 
 mod oracle;
 
+use tests::console::{enter, issue_unchecked};
 use anyhow::{Context, Result, bail, ensure};
 use diagnosis::simulated::{StoppedStores, playable_cures};
 use explore::Settling;
-use scenario::{ClusterTarget, Condition, ConsoleOutcome, Request, Run, holds, library};
+use scenario::{ClusterTarget, Condition, Request, Run, holds, library};
 use sim::ids::SECOND;
 use sim::prng::Prng;
 use sim::{Cluster, Release};
@@ -82,13 +83,8 @@ fn random_action(view: &ClusterView, random: &mut Prng) -> Vec<Request> {
 
 /// Returns whether every cluster that got the requests has accepted them.
 fn perform(run: &mut Run, requests: Vec<Request>, only_cluster: Option<usize>) -> bool {
-    let before = run.issued().len();
-    for request in requests {
-        run.issue(request, only_cluster.map_or(ClusterTarget::All, ClusterTarget::One));
-        run.finish_script();
-    }
-    let mut outcomes = run.issued()[before..].iter().flat_map(|issued| &issued.outcomes);
-    !outcomes.any(|outcome| matches!(outcome, Some(ConsoleOutcome::Refused(_))))
+    let target = only_cluster.map_or(ClusterTarget::All, ClusterTarget::One);
+    issue_unchecked(run, requests, target).is_empty()
 }
 
 /// Lets time pass until all clusters are steady. Returns `false` if they never are.
@@ -313,8 +309,8 @@ fn play(seed: u64, coverage: &mut Coverage) -> Result<()> {
 /// The playground, once it has settled after these commands.
 fn settled_after(lines: &str) -> Run {
     let mut run = start_playground(Release::V8_5_2);
-    let requests = lines.split("; ").map(|line| commands::parse(line).expect(line)).collect();
-    assert!(perform(&mut run, requests, None) && settle(&mut run), "{lines}");
+    enter(&mut run, lines);
+    assert!(settle(&mut run), "{lines}");
     run
 }
 
