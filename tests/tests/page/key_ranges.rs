@@ -1,5 +1,6 @@
 //! The distance Key ranges draws what PD and each store believe, and counts what has no room.
 
+use figure::Story;
 use figure::drawing::Drawing;
 use figure::story::step_view::SceneFormat;
 use scenario::Scenario;
@@ -293,9 +294,20 @@ fn a_look_line_opens_a_region_or_the_ranges() {
     let file = |look: &str| {
         format!("scenario own\nstore 1,2,3 tikv\ntable a.b regions 2\nstep\n{look}\nwait 1s\n")
     };
-    let look = "look a.b on 1 open ranges by routes";
-    let scenario = Scenario::parse("own.scn", &file(look)).expect("it is valid");
-    assert_eq!(scenario.steps[0].scenes[0].to_string(), look);
+    let shown = |look: &str| {
+        let scenario = Scenario::parse("own.scn", &file(look)).expect("it is valid");
+        assert_eq!(scenario.steps[0].scenes[0].to_string(), look);
+        Story::from_scenario(&scenario).steps[0].picture(DESKTOP, Lang::En).panels.remove(0)
+    };
+
+    let with_ranges = shown("look a.b on 1 open ranges by routes");
+    assert_eq!(ranges(&with_ranges).pd_bars.len(), 2);
+    assert!(with_ranges.region_detail.is_none());
+
+    let second = *ranges(&with_ranges).regions[1].regions.first().expect("a row has a Region");
+    let with_region = shown(&format!("look a.b on 1 open {second}"));
+    assert!(with_region.key_ranges.is_none());
+    assert_eq!(with_region.region_detail.expect("it is open").row.regions[0], second);
 
     let error = Scenario::parse("own.scn", &file("look a.b on 1 open range")).expect_err("a typo");
     assert!(error.to_string().contains("or `ranges`"), "{error}");

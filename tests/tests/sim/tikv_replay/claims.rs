@@ -1,5 +1,5 @@
 //! Holds each claim of `crates/site/evidence.txt`, and those of `docs/findings`, against its
-//! recording and against the story as it is today. Nothing is simulated here.
+//! recording and against the story as it is today. Only the dials are simulated here.
 
 use anyhow::{Context, Result, bail, ensure};
 use commands::Request;
@@ -197,24 +197,6 @@ fn programs_of_trial(trial: &str) -> Result<String> {
 }
 
 #[test]
-fn a_real_run_contradicts_a_dial_if_no_simulated_run_ends_like_it() {
-    check_each_claim(|claim, story| {
-        let ClaimSubject::Dial(value) = claim.subject else { return Ok(()) };
-        let (dial, index) = dial_value(story, value)?;
-        let recording = claim.proof.recording;
-        ensure!(recording.ends_with(&format!("-dial-{value}")), "it ran with another value");
-
-        // Each of these recordings checks the dial's goals at its end.
-        let ended_well = !read_file(recording, "observed.txt")?.contains(": FAILS");
-        let marks =
-            site::results::dial_marks::recorded(&story.id, dial).context("it has no marks")?;
-        let agrees = marks.by_value[index][0].contains(&ended_well);
-        ensure!(agrees == (claim.result == TrialResult::Agreed), "the marks say otherwise");
-        Ok(())
-    });
-}
-
-#[test]
 fn each_claim_names_the_programs_that_ran() {
     check_each_claim(|claim, story| {
         if claim.result == TrialResult::Modelled {
@@ -290,4 +272,33 @@ fn the_recordings_show_what_the_manual_adds() -> Result<()> {
         ensure!(transcript.contains(answer), "PD never answered {answer}");
     }
     Ok(())
+}
+
+mod slow {
+    use explore::dial::{ends_well, seeds};
+    use scenario::ClusterConfig;
+
+    use super::*;
+
+    #[test]
+    fn a_real_run_contradicts_a_dial_if_no_simulated_run_ends_like_it() {
+        check_each_claim(|claim, story| {
+            let ClaimSubject::Dial(value) = claim.subject else { return Ok(()) };
+            let (dial, index) = dial_value(story, value)?;
+            let recording = claim.proof.recording;
+            ensure!(recording.ends_with(&format!("-dial-{value}")), "it ran with another value");
+
+            // Each of these recordings checks the dial's goals at its end.
+            let ended_well = !read_file(recording, "observed.txt")?.contains(": FAILS");
+            let scenario = dial.scenario_at(index, story);
+            let clusters: Vec<_> =
+                story.releases.into_iter().map(ClusterConfig::from_release).collect();
+            let agrees = seeds(story.seed).into_iter().any(|seed| {
+                let by_cluster = ends_well(dial, &scenario, &clusters, seed);
+                by_cluster.expect("the library stays within the limits")[0] == ended_well
+            });
+            ensure!(agrees == (claim.result == TrialResult::Agreed), "the runs say otherwise");
+            Ok(())
+        });
+    }
 }

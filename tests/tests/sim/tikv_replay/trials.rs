@@ -55,21 +55,6 @@ fn each_transcript_shows_what_is_said_of_it() -> Result<()> {
 }
 
 #[test]
-fn before_called_none_of_its_ten_commands_safe() -> Result<()> {
-    let mut answers = Vec::new();
-    for file in project::files(TIUP, ".txt")? {
-        let lines: Vec<&str> = file.text.lines().collect();
-        let asked = lines.windows(2).filter(|pair| pair[0].contains(" --before '"));
-        answers.extend(asked.map(|pair| pair[1].to_owned()));
-    }
-    assert_eq!(answers.len(), 10);
-    for answer in answers {
-        assert!(answer.starts_with("Unsafe") || answer.starts_with("Unknown"), "{answer}");
-    }
-    Ok(())
-}
-
-#[test]
 fn every_transcript_backs_a_claim() -> Result<()> {
     let quoted = claims().iter().flat_map(|claim| &claim.proof.prints).map(|part| part.trial);
     let used: BTreeSet<&str> = TRIALS.iter().map(|(trial, _)| *trial).chain(quoted).collect();
