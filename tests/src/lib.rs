@@ -10,6 +10,7 @@ pub mod driver;
 pub mod element;
 pub mod engine;
 pub mod exam;
+pub mod export;
 pub mod facts;
 pub mod golden;
 pub mod keys;

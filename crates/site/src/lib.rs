@@ -43,7 +43,7 @@ pub use assets::bundle::Bundle;
 pub use assets::digest;
 pub use generator::manifest::FILE as MANIFEST;
 pub use generator::on_demand::OnDemand;
-pub use generator::single_file::{is_single_file, single_file, single_file_with_marks};
+pub use generator::single_file::{is_single_file, single_file};
 pub use layout::document::render_html;
 pub use layout::paths::live_page;
 pub use pages::markdown::markdown_files;
@@ -72,20 +72,11 @@ pub fn build(bundle: &Bundle, stories: &[Story], address: Option<&str>) -> Resul
 }
 
 /// Builds the site of an author's own scenario. It has a live page for the cluster and, if any step
-/// has a `look` line, the story as its front page.
+/// has a `look` line, the story as its front page. `marks` are those of its dial.
 ///
 /// # Errors
 /// If the bundle is incomplete.
-pub fn build_for_scenario(bundle: &Bundle, story: Story) -> Result<Files> {
-    let marks = dial_marks::marks_for(&story.scenario)?;
-    build_with_marks(bundle, story, marks)
-}
-
-/// Like [`build_for_scenario`], for a caller that has already played the story's dial.
-///
-/// # Errors
-/// If the bundle is incomplete.
-pub fn build_with_marks(bundle: &Bundle, story: Story, marks: Option<DialMarks>) -> Result<Files> {
+pub fn build_for_scenario(bundle: &Bundle, story: Story, marks: Option<DialMarks>) -> Result<Files> {
     let scenario = story.scenario.clone();
     let has_story = scenario.steps.iter().any(|step| !step.scenes.is_empty());
     let stories = if has_story { vec![story] } else { Vec::new() };

@@ -3,6 +3,7 @@
 use std::path::PathBuf;
 use std::{env, fs};
 
+use tests::export::{own_site, single_file};
 use anyhow::{Context, Result, ensure};
 use figure::Story;
 use scenario::Scenario;
@@ -41,11 +42,11 @@ fn visit(browser: &Browser, page: &str, mut files: Files) -> Result<[Site; 2]> {
     let (figures, host) = (Site::start(browser)?, Site::start(browser)?);
     let bundle = Bundle::from_site(&project::root().join("dist"))?;
     let story = Story::from_scenario(&Scenario::parse("ours", OURS)?);
-    let mut figure = site::build_for_scenario(&bundle, story)?;
+    let mut figure = own_site(&bundle, story)?;
     // Packing the lab is slow, so only a page that shows the talk gets it.
     if page.contains("HOST/talk.html") {
         let talk = Story::from_scenario(&Scenario::parse("talk", &format!("layout talk\n{OURS}"))?);
-        figure.insert("talk.html".to_owned(), site::single_file(&talk, Lang::En, &bundle)?.into());
+        figure.insert("talk.html".to_owned(), single_file(&talk, Lang::En, &bundle)?.into());
     }
     figures.publish(figure);
 

@@ -2,6 +2,7 @@
 
 use std::fs;
 
+use tests::export::{own_site, single_file};
 use anyhow::{Result, ensure};
 use figure::Story;
 use scenario::Scenario;
@@ -45,10 +46,10 @@ fn own_scenario_opens_in_the_lab_from_a_folder_and_from_a_single_file() -> Resul
     let bundle = Bundle::from_site(&project::root().join("dist"))?;
     let folder = tempfile::tempdir()?;
     let file = folder.path().join("talk.html");
-    fs::write(&file, site::single_file(&story, Lang::En, &bundle)?)?;
+    fs::write(&file, single_file(&story, Lang::En, &bundle)?)?;
     let browser = Browser::blank()?;
     let host = Site::start(&browser)?;
-    host.publish(site::build_for_scenario(&bundle, story)?);
+    host.publish(own_site(&bundle, story)?);
 
     browser.go(&host.address())?;
     ensure!(browser.count("#inj")? == 0, "the author's text became markup");

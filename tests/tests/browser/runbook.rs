@@ -1,5 +1,6 @@
 //! A runbook of one's own: in a page of documentation of the same origin, and as a talk.
 
+use tests::export::{own_site};
 use anyhow::{Result, ensure};
 use figure::{FrameHeights, Story};
 use scenario::Scenario;
@@ -29,7 +30,7 @@ fn visit(browser: &Browser, body: &str, page: &str) -> Result<Site> {
 
 fn visit_story(browser: &Browser, story: Story, body: &str, page: &str) -> Result<Site> {
     let bundle = Bundle::from_site(&project::root().join("dist"))?;
-    let mut files = site::build_for_scenario(&bundle, story)?;
+    let mut files = own_site(&bundle, story)?;
     files.insert("host.html".to_owned(), format!("<!doctype html>{body}").into());
     let site = Site::start(browser)?;
     site.publish(files);

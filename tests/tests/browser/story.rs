@@ -2,6 +2,7 @@
 
 use std::fs;
 
+use tests::export::{single_file};
 use anyhow::{Context, Result, ensure};
 use figure::Story;
 use scenario::library;
@@ -359,7 +360,7 @@ fn speaker_continues_live_and_returns_with_a_clickers_key() -> Result<()> {
     let lab = site::Bundle::from_site(&project::root().join("dist"))?;
     let folder = tempfile::tempdir()?;
     let file = folder.path().join("talk.html");
-    fs::write(&file, site::single_file(&Story::from_scenario(&scenario), Lang::En, &lab)?)?;
+    fs::write(&file, single_file(&Story::from_scenario(&scenario), Lang::En, &lab)?)?;
     browser.go(&format!("file://{}", file.display()))?;
     leave_and_return(&browser).context("in a single file")?;
 

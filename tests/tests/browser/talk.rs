@@ -3,6 +3,7 @@
 use std::fs;
 use std::path::Path;
 
+use tests::export::{own_site, single_file};
 use anyhow::{Context, Result, ensure};
 use figure::Story;
 use scenario::Scenario;
@@ -84,7 +85,7 @@ fn ensure_played(browser: &Browser, steps: &[u32]) -> Result<()> {
 fn a_single_file_fills_its_window_and_plays_its_first_step_by_keys_alone() -> Result<()> {
     let folder = tempfile::tempdir()?;
     let file = folder.path().join("talk.html");
-    fs::write(&file, site::single_file(&story(TALK)?, Lang::En, &bundle()?)?)?;
+    fs::write(&file, single_file(&story(TALK)?, Lang::En, &bundle()?)?)?;
     let browser = Browser::blank()?;
     browser.allow_motion()?;
     browser.go(&format!("file://{}", file.display()))?;
@@ -146,7 +147,7 @@ fn the_picture_of_a_talk_or_a_runbook_has_one_box() -> Result<()> {
         let story = story(file)?;
         let (id, step_count) = (story.id.clone(), story.steps.len());
         let site = Site::start(&browser)?;
-        site.publish(site::build_for_scenario(&bundle()?, story)?);
+        site.publish(own_site(&bundle()?, story)?);
 
         for (page, width, height, is_on_stage) in [
             ("embed", 700, 530, false),
@@ -180,7 +181,7 @@ fn the_picture_of_a_talk_or_a_runbook_has_one_box() -> Result<()> {
 /// Opens the talk as a single file in `folder`, on the slide of its first step.
 fn open_on_stage(folder: &Path) -> Result<Browser> {
     let file = folder.join("talk.html");
-    fs::write(&file, site::single_file(&story(TALK)?, Lang::En, &bundle()?)?)?;
+    fs::write(&file, single_file(&story(TALK)?, Lang::En, &bundle()?)?)?;
     let browser = Browser::blank()?;
     browser.resize(1280, 720)?;
     browser.go(&format!("file://{}#step-2", file.display()))?;

@@ -2,6 +2,7 @@
 
 use std::fs;
 
+use tests::export::{single_file};
 use anyhow::{Context, Result, ensure};
 use figure::Story;
 use scenario::library;
@@ -36,7 +37,7 @@ fn talk() -> Result<(String, Vec<String>)> {
     headings.extend(closing.map(String::from));
 
     let bundle = Bundle::from_site(&project::root().join("dist"))?;
-    Ok((site::single_file(&story, Lang::En, &bundle)?, headings))
+    Ok((single_file(&story, Lang::En, &bundle)?, headings))
 }
 
 fn ensure_heading(browser: &Browser, expected: &str) -> Result<()> {

@@ -171,7 +171,7 @@ mod slow {
         let story = Story::from_scenario(&library::load("pd-6107").expect("it is in the library"));
         let by_value = vec![vec![[true, true, false, false, true], NEVER]; 3];
         let page =
-            site::single_file_with_marks(&story, Some(DialMarks { by_value }), Lang::En, &bundle());
+            site::single_file(&story, Some(DialMarks { by_value }), Lang::En, &bundle());
         let page = page.expect("the bundle is complete");
 
         let marks = page.split("class=\"dial-marks\"").nth(1).expect("it has marks");

@@ -1,5 +1,6 @@
 //! What the pages say about real programs. `sim/tikv_replay/claims.rs` checks that it is true.
 
+use tests::export::{single_file};
 use figure::Story;
 use scenario::{library, revision};
 use site::results::evidence::Evidence;
@@ -58,7 +59,7 @@ mod slow {
             rest.split_once("</p>").expect("the note ends").0.to_owned()
         };
         let story = Story::from_scenario(&library::load("tikv-19980").expect("it is an incident"));
-        let file = site::single_file(&story, Lang::En, &bundle()).expect("the bundle is complete");
+        let file = single_file(&story, Lang::En, &bundle()).expect("the bundle is complete");
         assert!(note(&file).contains("the one run with 10 s ended well"));
         assert!(!note(page("incidents/tikv-18440.html")).contains("one minute"));
     }
@@ -81,7 +82,7 @@ mod slow {
     #[test]
     fn a_bug_that_the_storys_own_steps_did_not_show_says_so_in_each_label() {
         let story = Story::from_scenario(&library::load("pd-10924").expect("it is in the library"));
-        let file = site::single_file(&story, Lang::En, &bundle()).expect("the bundle is complete");
+        let file = single_file(&story, Lang::En, &bundle()).expect("the bundle is complete");
 
         let labels = [texts_after(&file, "\"real-long"), texts_after(&file, "\"real-short")];
         let labels = labels.concat();
@@ -95,7 +96,7 @@ mod slow {
     fn a_changed_copy_of_a_story_has_no_label_section_or_mark() {
         let mut scenario = library::load("pd-10924").expect("it is in the library");
         let parts = |scenario: &_| {
-            let file = site::single_file(&Story::from_scenario(scenario), Lang::En, &bundle());
+            let file = single_file(&Story::from_scenario(scenario), Lang::En, &bundle());
             let file = file.expect("the bundle is complete");
             ["\"real-label", "id=\"real-cluster", "\"real-mark"].map(|part| file.contains(part))
         };

@@ -2,6 +2,7 @@
 
 use figure::Story;
 use figure::story::{slides, step_view};
+use tests::export::{own_site, single_file};
 use scenario::story::StoryLayout;
 use scenario::{Run, SavedRun, Scenario, revision};
 use view::Lang;
@@ -223,8 +224,8 @@ mod slow {
 
     #[test]
     fn pages_frames_and_single_files_show_the_lines_of_the_file() -> anyhow::Result<()> {
-        let files = site::build_for_scenario(&bundle(), story())?;
-        let mut pages = vec![("single file", site::single_file(&story(), Lang::En, &bundle())?)];
+        let files = own_site(&bundle(), story())?;
+        let mut pages = vec![("single file", single_file(&story(), Lang::En, &bundle())?)];
         for path in ["index.html", "incidents/replace-tiflash.html", "embed/replace-tiflash.html"] {
             pages.push((path, String::from_utf8(files[path].clone())?));
         }

@@ -2,6 +2,7 @@
 
 use figure::Story;
 use figure::story::slides;
+use tests::export::{own_site, single_file};
 use scenario::Scenario;
 use view::Lang;
 
@@ -48,13 +49,13 @@ mod slow {
         assert_eq!(story.unpublished_commands(), ["pd-ctl config set location-labels zone"]);
         assert_eq!(story.steps[0].at, sim::Millis(77_000), "the setup is played");
 
-        let mut files = site::build_for_scenario(&bundle(), story.clone())?;
+        let mut files = own_site(&bundle(), story.clone())?;
         assert_links_lead_somewhere(&files);
         assert!(files["pictures/dead-node-1.svg"] == files["pictures/dead-node-3.svg"]);
 
         files.retain(|path, _| path.contains("dead-node") || path == "index.html");
         files.extend(site::markdown_files(&story));
-        files.insert("talk".to_owned(), site::single_file(&story, Lang::En, &bundle())?.into());
+        files.insert("talk".to_owned(), single_file(&story, Lang::En, &bundle())?.into());
         for (index, frame) in slides::animation_frames(&story, Lang::En).into_iter().enumerate() {
             files.insert(format!("frame {index}"), frame.svg.into());
         }

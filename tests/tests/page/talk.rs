@@ -1,5 +1,6 @@
 //! The slides of an author's own talk about two releases.
 
+use tests::export::{single_file};
 use anyhow::Result;
 use figure::Story;
 use figure::story::procedure::{ProcedureLine, answer_rows};
@@ -74,7 +75,7 @@ fn an_equal_answer_is_shown_once() -> Result<()> {
 fn backticks_mark_code_in_titles_and_causes() -> Result<()> {
     let story = talk("\ncause 2\ntext en It accepts `store delete`.")?;
 
-    let page = site::single_file(&story, Lang::En, &super::site::bundle())?;
+    let page = single_file(&story, Lang::En, &super::site::bundle())?;
 
     for words in ["Why", "Run", "It accepts"] {
         assert!(page.contains(&format!("{words} <code>store delete</code>")), "{words}");

@@ -5,7 +5,8 @@ use std::fs;
 use std::sync::LazyLock;
 
 use site::Files;
-use site::pages::manual::{self, TERMS_MARK, headings, links, resolve_link, translation_path};
+use pulldown_cmark::{Event, Options, Parser, Tag};
+use site::pages::manual::{self, TERMS_MARK, headings, resolve_link, translation_path};
 use tests::project;
 use view::Lang;
 use view::words::glossary;
@@ -51,6 +52,17 @@ fn on_site(path: &str) -> &'static str {
 #[track_caller]
 fn assert_none(faults: &[String]) {
     assert!(faults.is_empty(), "\n{}\n", faults.join("\n"));
+}
+
+/// The targets of all links and pictures in a Markdown text, as they are written.
+fn links(text: &str) -> Vec<String> {
+    let mut links = Vec::new();
+    for event in Parser::new_ext(text, Options::ENABLE_TABLES) {
+        if let Event::Start(Tag::Link { dest_url, .. } | Tag::Image { dest_url, .. }) = event {
+            links.push(dest_url.into_string());
+        }
+    }
+    links
 }
 
 #[test]

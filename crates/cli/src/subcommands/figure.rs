@@ -94,7 +94,7 @@ pub(crate) fn figure(options: &Options) -> Result<ExitReason> {
         if out.extension().is_none_or(|extension| !extension.eq_ignore_ascii_case("html")) {
             out.add_extension("html");
         }
-        let build = || site::single_file_with_marks(&story, marks, options.lang.lang(), &bundle);
+        let build = || site::single_file(&story, marks, options.lang.lang(), &bundle);
         let mut page = with_elapsed_time(DRAWING, build)?;
         page += &checksum_line(page.as_bytes());
         overwrite::write_with_note(&out, page.as_bytes(), recognize_single_file, options.force)?;
@@ -102,7 +102,7 @@ pub(crate) fn figure(options: &Options) -> Result<ExitReason> {
         let FrameHeights { wide, narrow } = FrameHeights::from_story(&story);
         let mut files =
             if options.markdown { site::markdown_files(&story) } else { site::Files::new() };
-        files.extend(with_elapsed_time(DRAWING, || site::build_with_marks(&bundle, story, marks))?);
+        files.extend(with_elapsed_time(DRAWING, || site::build_for_scenario(&bundle, story, marks))?);
         folder::write(&out, &files, FolderKind::Figure)?;
 
         let page = out.join(format!("{}.md", scenario.id));

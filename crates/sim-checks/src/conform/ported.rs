@@ -90,25 +90,3 @@ pub fn file_of_test(name: &str) -> Option<&'static str> {
     let has_test = |(_, names): &&(&str, &[&str])| names.contains(&name);
     PORTED.iter().find(has_test).map(|(file, _)| *file)
 }
-
-/// The name a test of PD has here: `TestRunning` is `test_running`.
-pub fn rust_name(name: &str) -> String {
-    let mut rust = String::new();
-    for letter in name.chars() {
-        if letter.is_ascii_uppercase() && !rust.is_empty() {
-            rust.push('_');
-        }
-        rust.push(letter.to_ascii_lowercase());
-    }
-    rust
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_go_name_becomes_a_rust_name() {
-        assert_eq!(rust_name("TestFindOverlapPeer"), "test_find_overlap_peer");
-    }
-}

@@ -15,7 +15,6 @@ use crate::Bundle;
 use crate::assets::{Assets, FRAMED_JS, LAB_PAGE, figure_css, figure_js};
 use crate::pages::story;
 use crate::pages::story::StoryResults;
-use crate::results::dial_marks;
 
 const UNPACK_JS: &str = include_str!("../../assets/unpack-lab.js");
 
@@ -27,18 +26,11 @@ const PACKED_LAB: &str = r#"<script type="text/plain" id="packed-lab">"#;
 const COMPRESSION_LEVEL: u8 = 7;
 
 /// Builds a story's single file: its page with inline styles and scripts, and the compressed lab.
+/// `marks` are those of its dial.
 ///
 /// # Errors
 /// If the bundle is incomplete.
-pub fn single_file(story: &Story, lang: Lang, bundle: &Bundle) -> Result<String> {
-    single_file_with_marks(story, dial_marks::marks_for(&story.scenario)?, lang, bundle)
-}
-
-/// Like [`single_file()`], for a caller that has already played the story's dial.
-///
-/// # Errors
-/// If the bundle is incomplete.
-pub fn single_file_with_marks(
+pub fn single_file(
     story: &Story,
     marks: Option<DialMarks>,
     lang: Lang,

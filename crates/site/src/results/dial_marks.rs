@@ -57,7 +57,7 @@ pub fn marks_or_else(
 }
 
 /// Like [`marks_or_else`], but plays an author's dial on one core, and silently.
-pub(crate) fn marks_for(story: &Scenario) -> Result<Option<DialMarks>, DialFailure> {
+pub fn marks_for(story: &Scenario) -> Result<Option<DialMarks>, DialFailure> {
     marks_or_else(story, |dial, _| simulate(story, dial))
 }
 

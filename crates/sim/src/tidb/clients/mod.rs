@@ -74,11 +74,6 @@ impl Clients {
         self.rates.iter().map(|((kind, table), rate)| (*kind, *table, *rate))
     }
 
-    /// Queries per minute that only TiFlash may answer, by table.
-    pub fn query_rates(&self) -> impl Iterator<Item = (TableId, u64)> {
-        self.query_rates.iter().map(|(table, rate)| (*table, *rate))
-    }
-
     /// The Regions whose writes cannot be sent: clients have no route to them, and PD has none to
     /// give.
     pub(crate) fn regions_without_route(&self, pd: &Pd) -> impl Iterator<Item = RegionId> {

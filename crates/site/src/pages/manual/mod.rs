@@ -24,7 +24,7 @@ use sources::ManualSources;
 
 pub use figures::SCENES;
 pub use headings::{Heading, headings};
-pub use sources::{FILE, links, resolve_link, translation_path};
+pub use sources::{FILE, resolve_link, translation_path};
 
 /// The manual's first page.
 pub(crate) const INDEX: &str = "docs/index.html";

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use anyhow::{Result, ensure};
-use pulldown_cmark::{Event, Options, Parser, Tag};
+use pulldown_cmark::{Options, Parser};
 use text::Lang;
 
 use super::{INDEX, headings};
@@ -97,17 +97,6 @@ pub(super) fn page_name(original: &str) -> String {
 /// Parses Markdown with GitHub's tables.
 pub(super) fn parse(text: &str) -> Parser<'_> {
     Parser::new_ext(text, Options::ENABLE_TABLES)
-}
-
-/// The targets of all links and pictures in a Markdown text, as they are written.
-pub fn links(text: &str) -> Vec<String> {
-    let mut links = Vec::new();
-    for event in parse(text) {
-        if let Event::Start(Tag::Link { dest_url, .. } | Tag::Image { dest_url, .. }) = event {
-            links.push(dest_url.into_string());
-        }
-    }
-    links
 }
 
 /// Resolves a relative link in the file `from` to a path in the repository and an anchor, which may
