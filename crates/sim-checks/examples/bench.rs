@@ -19,6 +19,7 @@ use raft::storage::MemStorage;
 use raft::{Config, RawNode};
 use scenario::{Run, SavedRun, library};
 use sim::ids::{MINUTE, SECOND};
+use sim::prng::Prng;
 use sim::region::{Key, Peer, PeerRole, Region, RegionEpoch};
 use sim::setup::{RegionSetup, StoreSetup, TableSetup};
 use sim::store::{Engine, StoreMeta, StoreState};
@@ -161,6 +162,13 @@ impl Group {
         self.pass_messages()
     }
 
+    /// Ticks one node, and passes the messages that follow, such as a leader's heartbeats.
+    fn tick_node(&mut self, index: usize) {
+        if self.nodes[index].tick() {
+            self.pass_messages();
+        }
+    }
+
     /// Passes messages until there are none, and returns their number.
     fn pass_messages(&mut self) -> u64 {
         let mut passed = 0;
@@ -228,10 +236,40 @@ fn two_minutes(regions: u64) -> (Duration, Cluster) {
 
 /// Measures how the cost of a store's failure grows from 2,000 to 20,000 regions. It needs a
 /// release build: a debug build checks the invariants of the whole cluster after every message.
+///
+/// The budget is the growth of a bare loop with as many groups. That exceeds ten times too, once
+/// the nodes no longer fit into the processor's cache.
 fn bench_stopped_store() {
-    let [small_s, large_s] =
-        [2_000, 20_000].map(|regions| two_minutes_without_a_store(regions).as_secs_f64());
-    println!("stopped-store\t{:.1} x ({large_s:.2} s against {small_s:.2} s)", large_s / small_s);
+    print_growth("stopped-store", two_minutes_without_a_store);
+    print_growth("shuffled-loop", shuffled_bare_loop);
+}
+
+/// Prints how much longer `measure` takes with 20,000 regions than with 2,000.
+fn print_growth(row: &str, measure: fn(u64) -> Duration) {
+    let [small_s, large_s] = [2_000, 20_000].map(|regions| measure(regions).as_secs_f64());
+    println!("{row}\t{:.1} x ({large_s:.2} s against {small_s:.2} s)", large_s / small_s);
+}
+
+/// How long bare Raft groups of three nodes take for a minute without writes. Their nodes tick in
+/// a shuffled order, since the timers of a cluster's peers do not follow their places in memory.
+fn shuffled_bare_loop(groups: u64) -> Duration {
+    const PEERS: usize = 3;
+    const TICKS: usize = 60;
+
+    let mut groups: Vec<Group> = (0..groups).map(|_| Group::new(PEERS as u64)).collect();
+    let mut order: Vec<usize> = (0..groups.len() * PEERS).collect();
+    let mut random = Prng::new(1);
+    for last in (1..order.len()).rev() {
+        order.swap(last, random.below(last + 1));
+    }
+
+    time(|| {
+        for _ in 0..TICKS {
+            for node in &order {
+                groups[node / PEERS].tick_node(node % PEERS);
+            }
+        }
+    })
 }
 
 /// How long two minutes take after one of six stores has stopped, with three voters in a region.

@@ -33,7 +33,7 @@ struct Budget {
 /// How often each measurement is taken. The table shows the median.
 const RUNS: usize = 3;
 
-const BUDGETS: [Budget; 30] = [
+const BUDGETS: [Budget; 31] = [
     Budget { row: sizes::FRONT, description: "until the first picture, brotli", limit: "100 KB" },
     Budget { row: "live", description: "until the cluster is live, brotli", limit: "1600 KB" },
     Budget {
@@ -103,8 +103,9 @@ const BUDGETS: [Budget; 30] = [
     Budget {
         row: "stopped-store",
         description: "a stopped store, 20,000 : 2,000 Regions",
-        limit: "13 x",
+        limit: "the row below",
     },
+    Budget { row: "shuffled-loop", description: "the same for bare raft-rs, shuffled", limit: "" },
     Budget { row: "plan", description: "diagnosis and plan of a million Regions", limit: "10 s" },
     Budget { row: "plan-memory", description: "memory: the same", limit: "1024 MB" },
     Budget {
