@@ -76,7 +76,11 @@ pub fn build(bundle: &Bundle, stories: &[Story], address: Option<&str>) -> Resul
 ///
 /// # Errors
 /// If the bundle is incomplete.
-pub fn build_for_scenario(bundle: &Bundle, story: Story, marks: Option<DialMarks>) -> Result<Files> {
+pub fn build_for_scenario(
+    bundle: &Bundle,
+    story: Story,
+    marks: Option<DialMarks>,
+) -> Result<Files> {
     let scenario = story.scenario.clone();
     let has_story = scenario.steps.iter().any(|step| !step.scenes.is_empty());
     let stories = if has_story { vec![story] } else { Vec::new() };

@@ -3,13 +3,13 @@
 use std::path::PathBuf;
 use std::{env, fs};
 
-use tests::export::{own_site, single_file};
 use anyhow::{Context, Result, ensure};
 use figure::Story;
 use scenario::Scenario;
 use serde_json::json;
 use site::{Bundle, Files};
 use tests::browser::Browser;
+use tests::export::{own_site, single_file};
 use tests::keys::{PAGE_DOWN, PAGE_UP};
 use tests::{project, site::Site};
 use view::Lang;

@@ -2,12 +2,12 @@
 
 use std::fs;
 
-use tests::export::{own_site, single_file};
 use anyhow::{Result, ensure};
 use figure::Story;
 use scenario::Scenario;
 use serde_json::json;
 use site::Bundle;
+use tests::export::{own_site, single_file};
 use tests::page::{ENTER, elapsed};
 use tests::{browser::Browser, project, site::Site};
 use view::Lang;

@@ -1,11 +1,11 @@
 //! A runbook of one's own: in a page of documentation of the same origin, and as a talk.
 
-use tests::export::{own_site};
 use anyhow::{Result, ensure};
 use figure::{FrameHeights, Story};
 use scenario::Scenario;
 use serde_json::json;
 use site::Bundle;
+use tests::export::own_site;
 use tests::keys::{HOME, PAGE_DOWN};
 use tests::page::wait_for_text;
 use tests::{browser::Browser, project, site::Site};

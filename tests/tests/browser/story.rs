@@ -2,11 +2,11 @@
 
 use std::fs;
 
-use tests::export::{single_file};
 use anyhow::{Context, Result, ensure};
 use figure::Story;
 use scenario::library;
 use serde_json::{Value, json};
+use tests::export::single_file;
 use tests::keys::{ENTER, ESCAPE, HOME, LEFT, PAGE_DOWN, PAGE_UP, RIGHT};
 use tests::{browser::Browser, project};
 use view::Lang;

@@ -3,12 +3,12 @@
 use std::fs;
 use std::path::Path;
 
-use tests::export::{own_site, single_file};
 use anyhow::{Context, Result, ensure};
 use figure::Story;
 use scenario::Scenario;
 use serde_json::json;
 use site::Bundle;
+use tests::export::{own_site, single_file};
 use tests::keys::{HOME, PAGE_DOWN, PAGE_UP};
 use tests::{browser::Browser, project, site::Site};
 use view::Lang;

@@ -2,12 +2,12 @@
 
 use std::fs;
 
-use tests::export::{single_file};
 use anyhow::{Context, Result, ensure};
 use figure::Story;
 use scenario::library;
 use serde_json::json;
 use site::{Bundle, Files};
+use tests::export::single_file;
 use tests::keys::{PAGE_DOWN, PAGE_UP};
 use tests::{browser::Browser, project, site::Site};
 use view::Lang;

@@ -1,10 +1,10 @@
 //! Lessons that are made from a run.
 
-use tests::console::enter;
 use anyhow::Result;
 use course::author::LessonDraft;
 use course::check_lesson;
 use scenario::{Run, SavedRun, library};
+use tests::console::enter;
 
 use super::{assert_recorded, lesson};
 

@@ -1,6 +1,5 @@
 //! The best of several answers: in the table of students by exercises, and in "Hand in all".
 
-use tests::console::{enter, issue};
 use anyhow::{Context, Result};
 use course::class::AnswerGrade::{Assisted, NotChecked, NotSolved, Solved};
 use course::class::{
@@ -11,6 +10,7 @@ use course::drill::FINAL_DRILLS;
 use course::files::{Submission, find_submissions};
 use course::{Course, Drill, Lesson, Progress, ProgressStatus};
 use scenario::{OpenedRun, Run};
+use tests::console::{enter, issue};
 
 use super::class::{link, solved};
 use super::{LESSON, answer, changed, lesson, saved};

@@ -1,12 +1,10 @@
 //! A drill judges the state that the student leaves: its replicas, settings and schedulers.
 
-use tests::console::{enter, issue};
 use course::class::Assessment;
 use course::drill::CommandRating;
 use course::{HandIn, repair_warning};
-use scenario::{
-    KeptReplicas, ReplicaKind, Run, RunInput, Scenario, library, revision,
-};
+use scenario::{KeptReplicas, ReplicaKind, Run, RunInput, Scenario, library, revision};
+use tests::console::{enter, issue};
 use view::Lang;
 
 use super::drills::{judged, named, played, reason, reviewed};

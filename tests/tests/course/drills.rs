@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write as _;
 
-use tests::console::enter;
 use anyhow::{Context, Result, ensure};
 use course::class::{AcceptedLessons, Assessment, ResultRow, ResultsTable};
 use course::drill::{CommandRating, DrillKey, DrillReview, FINAL_DRILLS, ReviewedCommand};
@@ -14,6 +13,7 @@ use scenario::{
 };
 use sim::clients::ReadFrom;
 use sim::ids::{MINUTE, SECOND};
+use tests::console::enter;
 use view::{Lang, Projector};
 
 use super::{answer, saved};
@@ -242,8 +242,7 @@ fn a_harm_in_a_lesson_names_its_command() {
 fn the_harm_of_a_table_names_a_region_of_that_table() {
     let file = "scenario two-tables\nreleases 8.5.8\nstore 1,2,3 tikv\ntable shop.orders\n\
                 table shop.stock\nstep\n    wait 30s\nexercise\n    running 1\n";
-    let run =
-        answer(Scenario::parse("two", file).expect("it is sound"), "stop store 1,2; wait 1m");
+    let run = answer(Scenario::parse("two", file).expect("it is sound"), "stop store 1,2; wait 1m");
     let attempt = run.attempt(0).expect("it has begun");
     let told: Vec<_> =
         attempt.harms.iter().map(|it| run.explain_harm(0, it, view::Lang::En)).collect();

@@ -1,10 +1,10 @@
 //! Each incident has an exercise, which is solved by the cures that help, and by nothing less.
 
-use tests::console::{enter, issue, issue_unchecked};
 use scenario::{ClusterTarget, Request, Run, Scenario, Step, library};
 use sim::command::{MachineCommand, TiupAction, TiupCommand};
 use sim::ids::{MINUTE, SECOND};
 use sim::{AddOperator, Command, PdCommand, StoreId};
+use tests::console::{enter, issue, issue_unchecked};
 use view::Lang;
 use view::words::phrases;
 

@@ -1,10 +1,10 @@
 //! Other ways through the game day than its solution, which `regionscope check` plays.
 //! In variant 0, stores 1, 2 and 20 are in the lost data center, and store 5 has an unmounted disk.
 
-use tests::console::enter;
 use course::Debrief;
 use course::drill::CommandRating::{self, Correction, Harmful, Mistake, Needless, Refused, Useful};
 use scenario::{Run, library};
+use tests::console::enter;
 
 use super::answer;
 use super::drills::{reason, reviewed};

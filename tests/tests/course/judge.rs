@@ -1,10 +1,10 @@
 //! The judge: goals that keep holding, harm, rules, and hints that respond.
 
-use tests::console::enter;
 use anyhow::Result;
 use scenario::{Harm, Run, Scenario, StartMismatch, library};
 use sim::ids::{MINUTE, SECOND};
 use sim::{Millis, StoreId};
+use tests::console::enter;
 use view::Lang;
 
 use super::{LESSON, answer, changed, lesson, settled};
@@ -64,8 +64,7 @@ fn each_harm_fails_an_answer_unless_it_is_allowed() {
 fn a_table_has_to_stay_writable() -> Result<()> {
     let file = "scenario x\nreleases 8.5.8\nstore 1,2,3 tikv\ntable a.b\nstep\nwait 10s\n\
                 exercise\ndisk of 1 at least 90\n";
-    let lines =
-        "fill disk of 1 to 100%; fill disk of 2 to 100%; fill disk of 3 to 100%; wait 1m";
+    let lines = "fill disk of 1 to 100%; fill disk of 2 to 100%; fill disk of 3 to 100%; wait 1m";
     let attempt = settled(answer(Scenario::parse("x", file)?, lines));
     assert_eq!(
         (attempt.goals_met, attempt.harms),

@@ -1,10 +1,10 @@
 //! No lesson or drill is solved by a single command that needs no thought, unless
 //! [`SINGLE_COMMAND_REPAIRS`] says why that is right.
 
-use tests::console::{enter, issue_unchecked};
 use scenario::{ClusterTarget, Run, RunInput, Scenario, library};
 use sim::ids::MINUTE;
 use sim::tiup::{NodeSelector, host_and_port, node_id};
+use tests::console::{enter, issue_unchecked};
 
 /// The exercise, the beginning of a command that solves it alone, and why it may. The commands are
 /// those of variant 0, in which the stores are 1, 2, 3 and so on.

@@ -3,10 +3,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use tests::console::enter;
 use commands::{CompletionNames, Request, complete, parse, syntaxes};
 use scenario::{ClusterTarget, ConsoleOutcome, Run, library};
 use sim::{Millis, StoreId};
+use tests::console::enter;
 use tests::named_stores;
 use view::control::actions::{Care, MenuAction, actions, entity_name, merged_actions};
 use view::{ClusterView, EntityRef, Lang, Projector};

@@ -4,7 +4,6 @@
 
 use std::collections::BTreeSet;
 
-use tests::console::enter;
 use commands::{ConditionStatus, Request, Wait, wait_status};
 use diagnosis::simulated::Advice;
 use scenario::{Run, library};
@@ -14,6 +13,7 @@ use sim::region::{Peer, PeerRole};
 use sim::store::StoreState;
 use sim::{Cluster, Command, EventKind, Millis, PdCommand, RegionId, Release, Setup, StoreId};
 use sim_checks::sweep::{RandomPlan, ScriptAction};
+use tests::console::enter;
 use view::guide::Remedy;
 use view::{Lang, Projector};
 

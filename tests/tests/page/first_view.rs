@@ -1,10 +1,10 @@
 //! What the view shows of a cluster that somebody has described: its first moment, and its zones.
 
-use tests::console::enter;
 use anyhow::{Context, Result};
 use scenario::{Run, Scenario, library};
 use sim::health::Health;
 use sim::{Millis, Release, StoreId};
+use tests::console::enter;
 use view::{ClusterView, Projector};
 
 fn begun(scenario: Scenario) -> Result<Run> {

@@ -1,11 +1,11 @@
 //! The picture's labels say what is so, and only PD's bar says what PD believes.
 
-use tests::console;
 use figure::drawing::{Color, ControlRole, Drawing, Movement, Shape, TOKENS_CSS};
 use scenario::{Run, SavedRun, library};
 use sim::ids::{MINUTE, SECOND};
 use sim::message::GetStoreError;
 use sim::{Cluster, RegionId, StoreId};
+use tests::console;
 use view::guide::{AllowedActions, BarButton, QuickAction, top_actions};
 use view::judgement::{ReplicaState, Verdict};
 use view::picture::{

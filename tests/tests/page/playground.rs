@@ -1,7 +1,6 @@
 //! Free play: its suggestions lead to the bug and to the cures, and after any offered actions the
 //! picture, the verdict and the narrator agree with the simulation.
 
-use tests::console;
 use figure::drawing::{Color, Drawing};
 use scenario::{ClusterTarget, Request, Run, SavedRun, Scenario, library, parse};
 use sim::disk::DiskUsage;
@@ -14,6 +13,7 @@ use sim::raftstore::ProgressState;
 use sim::region::{Peer, PeerRole};
 use sim::store::StoreStatus;
 use sim::{Cluster, Command, DeadReason, EventId, EventKind, RegionId, StoreId};
+use tests::console;
 use view::guide::{
     ActionBar, ActionKind, AllowedActions, Awaited, BarButton, CureCache, Experiment, QuickAction,
     Suggestion, continues_action, top_actions,

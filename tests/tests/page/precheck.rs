@@ -1,7 +1,6 @@
 //! The health check: each issue is found where it is and not where it is not, and the advice, when
 //! carried out, makes the table healthy and gives up no store that can return.
 
-use tests::console::{enter, issue};
 use diagnosis::simulated::{Advice, StoppedStores, playable_cures};
 use scenario::{ConsoleOutcome, Run, Scenario, library};
 use sim::event::{OperatorName, RecoveryStage};
@@ -9,6 +8,7 @@ use sim::health::{HealthIssue, HealthScope};
 use sim::ids::{MINUTE, SECOND};
 use sim::store::StoreStatus;
 use sim::{EventKind, Millis, PeerId, RegionId, Release, StoreId, TableId};
+use tests::console::{enter, issue};
 use tests::named_stores;
 use tool_output::answer::AdviceText;
 use view::Lang;

@@ -1,9 +1,9 @@
 //! What the pages say about real programs. `sim/tikv_replay/claims.rs` checks that it is true.
 
-use tests::export::{single_file};
 use figure::Story;
 use scenario::{library, revision};
 use site::results::evidence::Evidence;
+use tests::export::single_file;
 use view::Lang;
 
 use super::site::bundle;

@@ -2,9 +2,9 @@
 
 use figure::Story;
 use figure::story::{slides, step_view};
-use tests::export::{own_site, single_file};
 use scenario::story::StoryLayout;
 use scenario::{Run, SavedRun, Scenario, revision};
+use tests::export::{own_site, single_file};
 use view::Lang;
 
 use super::site::bundle;

@@ -2,8 +2,8 @@
 
 use figure::Story;
 use figure::story::slides;
-use tests::export::{own_site, single_file};
 use scenario::Scenario;
+use tests::export::{own_site, single_file};
 use view::Lang;
 
 use super::site::{assert_links_lead_somewhere, bundle};

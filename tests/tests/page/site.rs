@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
-use tests::export::{own_site};
 use figure::Story;
 use scenario::library;
 use sim::Release;
 use site::results::sides;
 use site::{Bundle, Files};
+use tests::export::own_site;
 use tests::project;
 
 /// `public/`, and placeholders for the compiled files: nothing here runs them.
@@ -218,8 +218,7 @@ mod slow {
     fn the_site_of_an_own_scenario_has_its_story_in_front_and_simulates_its_sides() {
         let mut scenario = library::load("tikv-18197").expect("it is in the library");
         scenario.id = "mine".to_owned();
-        let site = own_site(&bundle(), Story::from_scenario(&scenario))
-            .expect("it is complete");
+        let site = own_site(&bundle(), Story::from_scenario(&scenario)).expect("it is complete");
         assert_links_lead_somewhere(&site);
         let front = text(&site, "index.html");
         assert!(front.contains("data-story=\"mine\""));

@@ -1,10 +1,10 @@
 //! The slides of an author's own talk about two releases.
 
-use tests::export::{single_file};
 use anyhow::Result;
 use figure::Story;
 use figure::story::procedure::{ProcedureLine, answer_rows};
 use scenario::Scenario;
+use tests::export::single_file;
 use view::Lang;
 use view::picture::Size;
 

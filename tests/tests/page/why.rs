@@ -1,9 +1,9 @@
 //! What *Why?* gives as the root cause, and the two sentences with which it begins.
 
-use tests::console::enter;
 use anyhow::{Context, Result};
 use scenario::{Run, SavedRun, library};
 use sim::{Command, EventId, EventKind, PdCommand, RegionId, StoreId};
+use tests::console::enter;
 use view::Lang;
 use view::why::{CausePath, Question, WhyGraph, WhySummary};
 use view::words::narration::TableNames;

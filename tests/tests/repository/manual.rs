@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::sync::LazyLock;
 
-use site::Files;
 use pulldown_cmark::{Event, Options, Parser, Tag};
+use site::Files;
 use site::pages::manual::{self, TERMS_MARK, headings, resolve_link, translation_path};
 use tests::project;
 use view::Lang;

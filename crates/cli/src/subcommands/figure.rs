@@ -102,7 +102,9 @@ pub(crate) fn figure(options: &Options) -> Result<ExitReason> {
         let FrameHeights { wide, narrow } = FrameHeights::from_story(&story);
         let mut files =
             if options.markdown { site::markdown_files(&story) } else { site::Files::new() };
-        files.extend(with_elapsed_time(DRAWING, || site::build_for_scenario(&bundle, story, marks))?);
+        files.extend(with_elapsed_time(DRAWING, || {
+            site::build_for_scenario(&bundle, story, marks)
+        })?);
         folder::write(&out, &files, FolderKind::Figure)?;
 
         let page = out.join(format!("{}.md", scenario.id));

@@ -8,10 +8,10 @@ mod stuck_replicas;
 
 use std::slice;
 
-use tests::console;
 use scenario::{ClusterTarget, Request, Run, library};
 use sim::ids::SECOND;
 use sim::{Cluster, EventId, EventKind, RegionId};
+use tests::console;
 use view::judgement::Verdict;
 use view::narrator::{LastAction, Mechanism, NarratedCluster, Narration, Symptom, SymptomHistory};
 use view::scene::Scene;

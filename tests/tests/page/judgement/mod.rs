@@ -4,7 +4,6 @@
 
 mod oracle;
 
-use tests::console::{enter, issue_unchecked};
 use anyhow::{Context, Result, bail, ensure};
 use diagnosis::simulated::{StoppedStores, playable_cures};
 use explore::Settling;
@@ -12,6 +11,7 @@ use scenario::{ClusterTarget, Condition, Request, Run, holds, library};
 use sim::ids::SECOND;
 use sim::prng::Prng;
 use sim::{Cluster, Release};
+use tests::console::{enter, issue_unchecked};
 use view::control::actions::actions;
 use view::guide::{AllowedActions, CureCache, Suggestion, top_actions};
 use view::judgement::{Health, Outage, OutageCause, Situation, WaitReason};

@@ -41,8 +41,8 @@ use crate::base::behavior_reader::BehaviorReader;
 use crate::base::ids::{EventId, Millis, RegionId, SECOND, StoreId, WALL_CLOCK_START_MS};
 use crate::base::region::Peer;
 use crate::base::release::{
-    DetectedStores, FailedStoresFrom, OnlineRecovery, OrphanedPeers, PlanResend, RecoveryAbort, RecoveryFlags,
-    RecoveryTimeout, TiflashReports,
+    DetectedStores, FailedStoresFrom, OnlineRecovery, OrphanedPeers, PlanResend, RecoveryAbort,
+    RecoveryFlags, RecoveryTimeout, TiflashReports,
 };
 use crate::base::store::{Engine, StoreState, StoreStatus};
 use crate::pd::records::stores::{IdAllocator, StoreTable};
