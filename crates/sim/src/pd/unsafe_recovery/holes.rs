@@ -124,7 +124,8 @@ fn find_overlap(
 ) -> Option<(Arc<Region>, Region)> {
     survey.regions().flatten().filter(|reported| reported.is_initialized()).find_map(|reported| {
         let peer = reported.region();
-        let empty = overlapping(created, peer).find(|empty| !overlooks(check, peer, empty))?;
+        let empty = empty_regions_overlapping(created, peer)
+            .find(|empty| !overlooks(check, peer, empty))?;
         Some((reported.report.region.clone(), empty.clone()))
     })
 }
@@ -139,14 +140,16 @@ fn overlooks(check: OverlapCheck, peer: &Region, empty: &Region) -> bool {
     }
 }
 
-/// The regions in `ascending`, which are sorted and disjoint, that overlap `region`.
-fn overlapping<'a>(
-    ascending: &'a [Region],
-    region: &'a Region,
+/// Those of the `empty_regions`, which are sorted and disjoint, that overlap a peer's range.
+/// PD: `emptyRegionIndex.findOverlap`.
+fn empty_regions_overlapping<'a>(
+    empty_regions: &'a [Region],
+    peer: &'a Region,
 ) -> impl Iterator<Item = &'a Region> {
-    let ends_before = |empty: &Region| !empty.end.is_empty() && empty.end <= region.start;
-    let first = ascending.partition_point(ends_before);
-    ascending[first..].iter().take_while(|empty| empty.overlaps(region))
+    // An empty end key is the end of the key space.
+    let ends_before_peer = |empty: &Region| !empty.end.is_empty() && empty.end <= peer.start;
+    let first = empty_regions.partition_point(ends_before_peer);
+    empty_regions[first..].iter().take_while(|empty| empty.overlaps(peer))
 }
 
 #[cfg(test)]

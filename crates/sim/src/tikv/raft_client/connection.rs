@@ -122,16 +122,16 @@ impl Connection {
         self.last_error.is_some()
     }
 
-    /// How long the task sleeps before the next pass (resolve and connect) of its loop; `None` if
-    /// it goes on at once. TiKV: `raft_client.rs:maybe_backoff`.
-    pub(super) fn backoff_ms(&mut self, now: Millis, behaviors: &BehaviorReader) -> Option<u64> {
+    /// Ends a pass, and returns how many milliseconds the task sleeps before the next. Returns
+    /// `None`, and resets a growing backoff, if the pass itself has taken longer than that.
+    /// TiKV: `raft_client.rs:maybe_backoff`.
+    pub(super) fn end_pass(&mut self, now: Millis, behaviors: &BehaviorReader) -> Option<u64> {
         // There is no sleep before the first pass.
         let last_wake = self.last_wake?;
         let pause = behaviors.decide(|reconnect| match reconnect {
             Reconnect::Growing => BACKOFF_STEP_MS * self.passes.min(MAX_STEPS),
             Reconnect::FiveSeconds => BACKOFF_MS,
         });
-        // A pass that took longer than the sleep has waited enough. A growing backoff starts over.
         if now.since(last_wake) > pause {
             self.passes = 0;
             return None;

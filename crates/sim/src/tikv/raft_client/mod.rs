@@ -188,7 +188,7 @@ impl RaftClient {
     /// TiKV: `raft_client.rs:start`.
     fn next_pass(&mut self, id: ConnectionId, ctx: &mut Context) {
         let connection = self.connection(id);
-        match connection.backoff_ms(ctx.now, &ctx.behaviors) {
+        match connection.end_pass(ctx.now, &ctx.behaviors) {
             Some(pause) => {
                 connection.phase = Phase::BackingOff { until: ctx.now.after(pause) };
                 self.arm_timer(id, pause, ctx);

@@ -26,7 +26,7 @@ fn test_empty_region_index() {
     let empty = [region(1, "b", "d"), region(2, "f", "h"), region(3, "z", "")];
     let overlap = |start, end| {
         let peer = region(9, start, end);
-        let mut overlapping = overlapping(&empty, &peer);
+        let mut overlapping = empty_regions_overlapping(&empty, &peer);
         overlapping.next().map(|empty| empty.id.0)
     };
     assert_eq!(overlap("a", "c"), Some(1));
