@@ -337,9 +337,12 @@ impl ReplicaLog {
         depth < ENTRIES_READ && self.internal_entries >> depth & 1 == 1
     }
 
-    /// How far it is behind, if it lacks entries up to the index `committed`. The entries that a
-    /// `blocked_leader` waits to commit then count too, so that the number grows with that log.
+    /// The number of entries by which this replica lags; 0 if it has all `committed` ones.
+    ///
+    /// The lag is measured up to the commit index. A `blocked_leader` appends entries that it
+    /// cannot commit, so the lag is then measured up to the end of its log, and keeps growing.
     pub fn entries_behind(&self, committed: u64, blocked_leader: Option<ReplicaLog>) -> u64 {
+        // Another leader may replace what this replica has appended as the leader.
         let last_kept = self.last_index - self.own_uncommitted;
         if last_kept >= committed {
             return 0;

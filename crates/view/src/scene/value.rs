@@ -133,9 +133,9 @@ pub fn diverging_measure(
     })
 }
 
-/// The measure to show for clusters that have differed in `earlier` before. A repair ends that
-/// difference, but the measure stays, so that its good end can be seen. `None` if there is
-/// nothing to compare.
+/// Chooses what the large values of compared clusters measure. That is a measure in which they
+/// differ now, or else the one in which they differed `earlier`: after a repair, both sides then
+/// show its good value. `None` if there is neither.
 pub fn contrast_measure(
     views: &[&ClusterView],
     scene: &Scene,
@@ -144,7 +144,8 @@ pub fn contrast_measure(
     let differing = differing_measure(views, scene);
     let Some(earlier) = earlier else { return differing };
 
-    // The old value must not hide an outage, nor stand for replicas that nobody wants any more.
+    // The earlier measure is dropped during an outage, which it would hide. The measure of TiFlash
+    // replicas is also dropped once no table asks for one.
     let is_tiflash = earlier == ContrastMeasure::Tiflash;
     let has_outage = views.iter().any(|view| view.findings.health == Health::Unavailable);
     let lacks_tables = views.iter().any(|view| tiflash_tables(view, scene).next().is_none());
@@ -152,8 +153,8 @@ pub fn contrast_measure(
         return differing;
     }
 
-    // Dead learners are the cause of the difference in TiFlash, and no new one. Their number takes
-    // over neither while both replicas start again at 0%, nor while PD tidies up after the repair.
+    // Dead learners only cause the difference in TiFlash replicas. So that measure stays while they
+    // alone differ, as when both replicas restart at 0%, or while PD tidies up after the repair.
     if is_tiflash && differing == Some(ContrastMeasure::Dead) {
         return Some(earlier);
     }

@@ -35,7 +35,7 @@ pub(super) fn removal_stage(
 ) -> Option<Statement> {
     let (region, store) = *replicas.first()?;
     if let Some(outage) = outage {
-        return Some(handover_stage(episode, region, store).unwrap_or(outage));
+        return Some(explain_leader_transfer(episode, region, store).unwrap_or(outage));
     }
     if was_destroyed_by_recovery(episode, region, store) {
         return repair_stage(episode, replicas);
@@ -92,13 +92,17 @@ pub(super) fn removal_stage(
     Some(stage)
 }
 
-/// The stage in which the leader on `store` hands over, so that its replica can be removed. `None`
-/// if writes fail for another reason.
-fn handover_stage(episode: &Episode<'_>, region: RegionId, store: StoreId) -> Option<Statement> {
-    let is_handover = episode.led_before_action(region, store)
+/// Explains that writes pause because PD removes the Region's leader on `store`, which first has to
+/// transfer its leadership. `None` if writes fail for another reason.
+fn explain_leader_transfer(
+    episode: &Episode<'_>,
+    region: RegionId,
+    store: StoreId,
+) -> Option<Statement> {
+    let is_transferring = episode.led_before_action(region, store)
         && episode.situation.waits_for == Some(WaitReason::Election)
         && is_being_changed(region, episode.view);
-    if !is_handover {
+    if !is_transferring {
         return None;
     }
     let clause = text!(episode.lang, "episode-removing", store = episode.store_name(store), region);
