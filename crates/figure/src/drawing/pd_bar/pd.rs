@@ -268,7 +268,7 @@ fn status_wordings(pen: &Pen<'_>, listed: &PdEntry) -> Option<Vec<String>> {
     let column = &pen.panel.columns[listed.column];
     // A newcomer first meets stale entries in the tour, after its recovery, and in two colors.
     if listed.status == PdEntryStatus::Stale && pen.picture.scene.is_tour && !pen.is_contrast() {
-        return stale_wordings(pen, listed);
+        return stale_learner_wordings(pen, listed);
     }
     if listed.status == PdEntryStatus::StruckOut
         || (pen.picture.scene.is_authored && !column.is_running)
@@ -278,8 +278,9 @@ fn status_wordings(pen: &Pen<'_>, listed: &PdEntry) -> Option<Vec<String>> {
     pd_labels::member_status(column, pen.lang)
 }
 
-/// The wordings that tell a voter which the recovery has demoted from a dead TiFlash learner.
-fn stale_wordings(pen: &Pen<'_>, listed: &PdEntry) -> Option<Vec<String>> {
+/// The wordings of a learner that PD lists although its replica is gone. On TiKV it is a "former
+/// voter", which the recovery has demoted. On TiFlash it is a "dead learner". `None` for a voter.
+fn stale_learner_wordings(pen: &Pen<'_>, listed: &PdEntry) -> Option<Vec<String>> {
     let mut members = pen.panel.region_detail.as_ref()?.row.members.iter();
     let store = members.find(|member| member.store == listed.store && member.is_learner)?.store;
     let keys = match listed.engine {

@@ -3,7 +3,8 @@
 //!
 //! The *gutter* is the margin left of the cards. Lengths are multiples of `em`, the text size.
 
-use text::text;
+use sim::RegionId;
+use text::{Lang, text};
 use view::picture::{Band, Span};
 use view::scene::SceneSubject;
 use view::state::missing_record::MissingRecord;
@@ -24,34 +25,53 @@ struct Caption {
 }
 
 impl Caption {
+    /// The caption for what the panel's bar lists.
     fn new(pen: &Pen<'_>) -> Caption {
-        let lang = pen.lang;
         if let Some(detail) = &pen.panel.region_detail {
             let region = detail.row.regions[0];
-            // The bar then shows another Region, so it has no room to say this.
+            // The bar then shows another Region, so it has no room to say that this one is missing.
             if let Some(MissingRecord::RejectedFor(_)) = detail.missing_record {
-                let in_gutter =
-                    [text!(lang, "picture-pd-lacks-short"), text!(lang, "picture-pd-lacks-what")];
-                let wordings = vec![text!(lang, "picture-pd-lacks", region), in_gutter[0].clone()];
-                return Caption { in_gutter, wordings };
-            }
-
-            let in_gutter = [text!(lang, "picture-pd-is"), text!(lang, "picture-pd-lists")];
-            // Only a panel without a release introduces PD. Any other comes after such a panel, and
-            // its footer has the release in place of the Region's name.
-            let longest = if pen.panel.heading.is_some() {
-                text!(lang, "picture-pd-lists-members-of", region)
+                Caption::for_missing_region(region, pen.lang)
             } else {
-                in_gutter.join(" ")
-            };
-            let wordings = vec![longest, text!(lang, "picture-pd-lists")];
-            return Caption { in_gutter, wordings };
+                Caption::for_members(region, pen.panel.heading.is_some(), pen.lang)
+            }
+        } else if pen.picture.scene.subject == SceneSubject::Lookups {
+            Caption::for_addresses(pen.lang)
+        } else {
+            Caption::for_stores(pen.lang)
         }
-        if pen.picture.scene.subject == SceneSubject::Lookups {
-            let in_gutter = [text!(lang, "picture-pd-knows"), text!(lang, "picture-pd-addresses")];
-            let wordings = vec![in_gutter.join(" "), text!(lang, "picture-pd-lists-addresses")];
-            return Caption { in_gutter, wordings };
-        }
+    }
+
+    /// "has no record of Region 60"
+    fn for_missing_region(region: RegionId, lang: Lang) -> Caption {
+        let in_gutter =
+            [text!(lang, "picture-pd-lacks-short"), text!(lang, "picture-pd-lacks-what")];
+        let wordings = vec![text!(lang, "picture-pd-lacks", region), in_gutter[0].clone()];
+        Caption { in_gutter, wordings }
+    }
+
+    /// "the scheduler, lists the members". In a panel that `has_release`, the line above the bar
+    /// is "lists the members of Region 60": an earlier panel has introduced PD, and this one's
+    /// footer has the release in place of the Region's name.
+    fn for_members(region: RegionId, has_release: bool, lang: Lang) -> Caption {
+        let in_gutter = [text!(lang, "picture-pd-is"), text!(lang, "picture-pd-lists")];
+        let longest = if has_release {
+            text!(lang, "picture-pd-lists-members-of", region)
+        } else {
+            in_gutter.join(" ")
+        };
+        Caption { in_gutter, wordings: vec![longest, text!(lang, "picture-pd-lists")] }
+    }
+
+    /// "knows each store's address", or shorter, "lists the addresses"
+    fn for_addresses(lang: Lang) -> Caption {
+        let in_gutter = [text!(lang, "picture-pd-knows"), text!(lang, "picture-pd-addresses")];
+        let wordings = vec![in_gutter.join(" "), text!(lang, "picture-pd-lists-addresses")];
+        Caption { in_gutter, wordings }
+    }
+
+    /// "lists the stores"
+    fn for_stores(lang: Lang) -> Caption {
         let in_gutter = [text!(lang, "picture-pd-lists-verb"), text!(lang, "picture-pd-stores")];
         Caption { wordings: vec![in_gutter.join(" ")], in_gutter }
     }

@@ -262,27 +262,34 @@ fn lay_out_labels(
     (texts, place_without_overlap(&preferred, available, gap))
 }
 
-/// Draws one state into `span` of PD's bar. A highlighted one has a frame and a line to its cards.
+/// Draws a store's state, such as "Offline", into `span` of PD's bar. A highlighted state has a
+/// frame, and a line to its cards.
 fn draw_state_label(pen: &mut Pen<'_>, label: &StateLabel, text: &str, span: Span) {
+    const SHARE_OF_BAR_HEIGHT: f64 = 0.72;
+    const MIN_HEIGHT_EMS: f64 = 1.4;
+    const CORNER_RADIUS_EMS: f64 = 0.4;
+
     let layout = pen.layout;
     let column = &pen.panel.columns[label.first_column];
-    let card_id = card_id(column);
+    let [box_name, text_name, line_name] = [0, 1, 2].map(|part| ("state", card_id(column), part));
     let color = label.font.color;
     let center = (span.middle(), layout.pd.middle());
-    let area = Area::centered_at(center, span.width, (0.72 * layout.pd.height).max(1.4 * pen.em));
+    let height = (SHARE_OF_BAR_HEIGHT * layout.pd.height).max(MIN_HEIGHT_EMS * pen.em);
+    let area = Area::centered_at(center, span.width, height);
+    let has_several_cards = label.cards.width > layout.cards[label.first_column].width;
 
     if is_highlighted(pen, column) {
         let frame = Paint::tinted(color, Stroke::Thick);
-        pen.draw_rect(("state", card_id, 0), Depth::Mark, area, 0.4, frame);
+        pen.draw_rect(box_name, Depth::Mark, area, CORNER_RADIUS_EMS, frame);
         // An address lookup's arrows take the space between PD and the cards.
         if pen.panel.lookup.is_none() {
             let from = (span.middle(), area.band.bottom());
             let to = (label.cards.middle(), layout.body.top);
-            pen.draw_line(("state", card_id, 2), from, to, Paint::outline(color, Stroke::Thick));
+            pen.draw_line(line_name, from, to, Paint::outline(color, Stroke::Thick));
         }
-    } else if label.cards.width > layout.cards[label.first_column].width {
-        // With several cards, a background shows which of them the label is about.
-        pen.draw_rect(("state", card_id, 0), Depth::Mark, area, 0.4, Paint::fill(color.tint()));
+    } else if has_several_cards {
+        // A background shows which of the cards the label is about.
+        pen.draw_rect(box_name, Depth::Mark, area, CORNER_RADIUS_EMS, Paint::fill(color.tint()));
     }
-    pen.draw_text(("state", card_id, 1), text, center, label.font);
+    pen.draw_text(text_name, text, center, label.font);
 }
