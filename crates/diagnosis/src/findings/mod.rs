@@ -426,7 +426,7 @@ impl<'a> ExplainContext<'a> {
             facts.knows_stores && facts.stores.values().all(|store| store.is_running().is_some());
         if code == Code::NetworkFault && !network::are_unreachable_stores_alive(self) {
             lang.text("meaning-dead-or-cut-off")
-        } else if code == Code::AddressLookup && states::lookups_despite_restart(self).is_some() {
+        } else if code == Code::AddressLookup && states::find_log_of_stale_replica(self).is_some() {
             lang.text("meaning-lookups-despite-restart")
         } else if code == Code::RecoveryDamage && self.has_lost_data() {
             lang.text("meaning-data-lost")

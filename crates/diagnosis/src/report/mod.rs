@@ -22,7 +22,7 @@ pub mod plan_report;
 use std::collections::{BTreeMap, BTreeSet};
 
 use cluster_snapshot::{Problem, Snapshot};
-use sim::health::{CheckSubject, Code, Diagnosis, Health, Severity};
+use sim::health::{CheckSubject, Code, Diagnosis, Facts, Health, Severity};
 use sim::ids::HOUR;
 use sim::region::Peer;
 use sim::{RegionId, Release, StoreId};
@@ -120,6 +120,7 @@ impl<'a> Report<'a> {
         let drafted_recovery = draft.steps.clone();
         let recovery_cure = Cure::check(draft, snapshot, &facts);
 
+        // Find the faults, and explain each with its causes and cures.
         let diagnosis = Diagnosis::from_facts(&facts);
         let files = JudgedFiles { snapshot, facts: &facts, diagnosis: &diagnosis };
         let context = ExplainContext {
@@ -135,18 +136,13 @@ impl<'a> Report<'a> {
         };
         let findings = context.explain_all();
 
-        let mut stores_that_may_run =
-            GivenUpStores::new(snapshot, facts.recovery.as_ref()).removed();
+        // Note what the files lack.
         let logs_without_stop =
             TombstoneLogs::new(snapshot, facts.recovery.as_ref()).logs_without_stop();
-        stores_that_may_run.retain(|id| {
-            !facts.running_given_up_stores.contains(id)
-                && logged_stop(snapshot, *id).is_none()
-                && logs_without_stop.iter().all(|log| log.stores != [*id])
-        });
         let mut problems = problems::find_problems(snapshot, options, &plan, &diagnosis);
         problems.extend(logs_without_stop.iter().cloned().map(ReportProblem::NoLoggedStop));
         let missing_input = MissingInput::new(snapshot, &facts);
+
         let mut report = Report {
             snapshot,
             lang,
@@ -157,7 +153,7 @@ impl<'a> Report<'a> {
             leaderless: losses::describe_leaderless(context),
             has_lost_data: context.has_lost_data(),
             tombstones_to_keep: tombstones_to_keep(snapshot, &facts, &diagnosis),
-            stores_that_may_run,
+            stores_that_may_run: stores_that_may_run(snapshot, &facts, &logs_without_stop),
             logs_without_stop,
             missing_input,
             problems,
@@ -170,17 +166,20 @@ impl<'a> Report<'a> {
             sample_diff: None,
             muted: Vec::new(),
         };
-        // A file that is unreadable or cut off may have shown a fault, which rules out "healthy".
-        // So may the rows that a list of PD's members leaves out, or that PD contradicts.
-        // A log that leaves open whether a removed store still runs rules it out too.
-        if !report.allows_all_clear()
-            || missing_input.needs_members
-            || report.is_pd_disputed()
-            || !report.logs_without_stop.is_empty()
-        {
+        if report.may_miss_a_fault() {
             report.health = report.health.max(Health::Unknown);
         }
         report
+    }
+
+    /// Whether the files leave room for a fault that the report does not show, which rules out
+    /// "healthy". It may be in a damaged file, or in the rows that a list of PD's members leaves
+    /// out or that PD contradicts. Or a log leaves open whether a removed store still runs.
+    fn may_miss_a_fault(&self) -> bool {
+        !self.allows_all_clear()
+            || self.missing_input.needs_members
+            || self.is_pd_disputed()
+            || !self.logs_without_stop.is_empty()
     }
 
     /// How the full report words causes and evidence.
@@ -527,6 +526,21 @@ fn unchecked_subjects(diagnosis: &Diagnosis, missing: MissingInput) -> Vec<Unche
         .into_iter()
         .map(|(subject, is_essential)| UncheckedSubject { subject, is_essential })
         .collect()
+}
+
+/// The given-up stores of which neither PD nor a log shows whether they run.
+fn stores_that_may_run(
+    snapshot: &Snapshot,
+    facts: &Facts<'_>,
+    logs_without_stop: &[LogWithoutStop],
+) -> Vec<StoreId> {
+    let mut stores = GivenUpStores::new(snapshot, facts.recovery.as_ref()).removed();
+    stores.retain(|id| {
+        !facts.running_given_up_stores.contains(id)
+            && logged_stop(snapshot, *id).is_none()
+            && logs_without_stop.iter().all(|log| log.stores != [*id])
+    });
+    stores
 }
 
 /// Simulates the plan's recovery on the releases that the user chose, or else on the default ones.

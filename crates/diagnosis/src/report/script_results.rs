@@ -25,11 +25,13 @@ pub(super) fn functions(lang: Lang) -> String {
     with_messages(include_str!("script_results.sh"), &MESSAGES, lang)
 }
 
-/// The lines that check the result of consecutive steps of one kind. If they cannot, they ask
-/// whether to go on, unless these steps are the last.
+/// The shell lines that check whether consecutive steps of one kind have taken effect. If a check
+/// is left to the operator, they ask whether to go on, unless these steps are the last.
 pub(super) fn result_lines(steps: &[PlannedCommand], is_last: bool, lang: Lang) -> Vec<String> {
     let PlannedCommand::Deploy(first) = &steps[0] else { return Vec::new() };
     if first.may_fail_partly && matches!(first.task, DeployTask::Upgrade(_)) {
+        // The script sets `has_failed` if the step's command fails. The function `unchecked` prints
+        // the advice, and repeats it at the script's end.
         let advice = shell_quote(lang.text("script-finish-upgrade"));
         return vec![format!("[[ $has_failed == no ]] || unchecked {advice}")];
     }
@@ -43,7 +45,10 @@ pub(super) fn result_lines(steps: &[PlannedCommand], is_last: bool, lang: Lang) 
         return checks;
     }
 
+    // A check that cannot tell the result sets `is_unchecked`.
     let mut lines = vec!["is_unchecked=no".to_owned()];
+    // The checks look for their nodes in `topology`, the output of `tiup cluster display`. A stop
+    // on the host is for a node that TiUP does not list.
     if matches!(first.task, DeployTask::StopOnHost(_)) {
         lines.push("topology=".to_owned());
     } else {

@@ -35,41 +35,53 @@ pub(crate) fn explain_running_stores(
     context: ExplainContext<'_>,
     observation: &HealthFinding,
 ) -> Explanation {
-    let ExplainContext { snapshot, facts, .. } = context;
     let stores = &observation.stores;
-    let mut explanation = Explanation::new(Prognosis::Stays);
+    Explanation::new(Prognosis::Stays)
+        .because(causes_of_running_stores(context, stores))
+        .cured_by(steps_to_stop(context.snapshot, stores))
+}
+
+/// Why these given-up `stores` run, and the Regions that lack a majority without them.
+fn causes_of_running_stores(context: ExplainContext<'_>, stores: &[StoreId]) -> Vec<Cause> {
+    let ExplainContext { snapshot, facts, .. } = context;
+    let mut causes = Vec::new();
     for id in stores {
         let cause = cause_of_running(snapshot, *id);
-        if !explanation.causes.contains(&cause) {
-            explanation.causes.push(cause);
+        if !causes.contains(&cause) {
+            causes.push(cause);
         }
     }
     if stores.iter().any(|id| !facts.given_up_stores.contains(id)) {
-        explanation.causes.push(Cause::RunsWithoutNode);
+        causes.push(Cause::RunsWithoutNode);
     }
     if stores.iter().any(|id| log_as_only_evidence(context, *id).is_some()) {
-        explanation.causes.push(Cause::RecoveryOnlyLogged);
+        causes.push(Cause::RecoveryOnlyLogged);
     }
 
     let dependent =
         regions_on(facts, stores).filter(|region| !has_healthy_majority(facts, region, stores));
     let dependent: Vec<_> = dependent.map(|region_facts| region_facts.region.id).collect();
     if !dependent.is_empty() {
-        explanation.causes.push(Cause::NeedGivenUpStores(dependent));
+        causes.push(Cause::NeedGivenUpStores(dependent));
     }
+    causes
+}
 
-    // The stop is the urgent step. There is no gate, since these stores must never run.
+/// The steps that stop these given-up `stores`. They have no gate: such stores must never run.
+fn steps_to_stop(snapshot: &Snapshot, stores: &[StoreId]) -> Vec<PlannedCommand> {
     // An address that another store has taken would lead the command to that store.
     let has_own_address = |id: &&StoreId| {
         snapshot.stores.get(*id).is_some_and(|store| !snapshot.has_successor(store))
     };
     let (addressed, unaddressed): (Vec<StoreId>, Vec<StoreId>) =
         stores.iter().partition(has_own_address);
+
     // Even if TiUP's list lacks a node only because it was filtered, the stop on its host works.
     let is_forgotten =
         |id: &&StoreId| snapshot.node_listing(&snapshot.stores[*id]) >= NodeListing::MaybeUnlisted;
     let (forgotten, deployed): (Vec<StoreId>, Vec<StoreId>) =
         addressed.iter().partition(is_forgotten);
+
     let mut tasks = Vec::new();
     if !deployed.is_empty() {
         tasks.push(DeployTask::StopLost(deployed.clone()));
@@ -83,7 +95,7 @@ pub(crate) fn explain_running_stores(
         let stores = NoteValue::short_list(&unaddressed);
         steps.push(PlannedCommand::by_hand(note!("step-stop-log-writer", stores)));
     }
-    explanation.cured_by(steps)
+    steps
 }
 
 /// How the files show that a running store was given up, or that a given-up one runs.

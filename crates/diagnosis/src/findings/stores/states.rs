@@ -343,7 +343,7 @@ pub(crate) fn explain_address_lookups(
     }
 
     let mut steps = Vec::new();
-    if let Some(lookups) = lookups_despite_restart(context) {
+    if let Some(lookups) = find_log_of_stale_replica(context) {
         explanation.causes.push(Cause::LookupsSurvivedRestart { log: lookups.file.clone() });
         let stores = NoteValue::short_list(&observation.stores);
         steps.push(PlannedCommand::by_hand(note!("step-find-stale-replica", stores)));
@@ -359,10 +359,12 @@ pub(crate) fn explain_address_lookups(
     explanation.cured_by(steps)
 }
 
-/// Lookups of a removed store that went on after a restart, although no Region in PD has a peer
-/// there. A new process can only have the store's ID from a replica, as in tikv#18121.
-pub(crate) fn lookups_despite_restart(context: ExplainContext<'_>) -> Option<&LogMatch> {
+/// The log lines that show a store with a stale replica: it looks up a removed store even after a
+/// restart, although no Region in PD has a peer there. A new process can only have that store's ID
+/// from one of its replicas, as in tikv#18121.
+pub(crate) fn find_log_of_stale_replica(context: ExplainContext<'_>) -> Option<&LogMatch> {
     let observation = context.diagnosis.finding(Code::AddressLookup)?;
+    // If PD still lists a peer on the store, that explains the lookups.
     if !are_lookups_harmless(context, observation) {
         return None;
     }
