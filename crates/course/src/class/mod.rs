@@ -140,7 +140,10 @@ impl ResultsTable {
             ResultRow { number: self.rows.len() + 1, line, name: sender, ..ResultRow::default() };
         let prepared = match &opened {
             _ if is_handout => Err((Assessment::Handout, submission::handout_remark())),
-            Ok(opened) => self.prepare_replay(opened, &mut row),
+            Ok(opened) => {
+                self.describe_answer(opened, &mut row);
+                self.prepare_replay(opened, &mut row)
+            }
             Err(reason) => Err((Assessment::Unreadable, reason.clone())),
         };
         match prepared {
@@ -149,18 +152,12 @@ impl ResultsTable {
         }
     }
 
-    /// Fills `row` with what the answer states, and prepares its replay in the original scenario.
-    /// If it cannot be replayed, the error is the row's verdict and the reason.
-    fn prepare_replay(
-        &mut self,
-        opened: &OpenedRun,
-        row: &mut ResultRow,
-    ) -> Result<PendingRow, (Assessment, Text)> {
-        let OpenedRun { saved, hand_in, outcome, .. } = opened;
-        let is_signed = !hand_in.student.is_empty();
+    /// Fills `row` with what an answer states: its student, its exercise and the hints.
+    fn describe_answer(&mut self, opened: &OpenedRun, row: &mut ResultRow) {
+        let OpenedRun { saved, hand_in, .. } = opened;
         // Outside a pasted chat, the sender may be only the name of a file.
         let is_pasted = row.line != 0;
-        if is_signed {
+        if !hand_in.student.is_empty() {
             row.student.clone_from(&hand_in.student);
         } else if is_pasted {
             row.student.clone_from(&row.name);
@@ -171,7 +168,16 @@ impl ResultsTable {
         row.notices = opened.notices();
         row.duplicate_of = self.register_run(saved, row.number);
         row.set_replay_link(&saved.scenario, &saved.record);
+    }
 
+    /// Prepares an answer's replay in its original scenario, and links `row` to that exercise.
+    /// If it cannot be replayed, the error is the row's verdict and the reason.
+    fn prepare_replay(
+        &self,
+        opened: &OpenedRun,
+        row: &mut ResultRow,
+    ) -> Result<PendingRow, (Assessment, Text)> {
+        let OpenedRun { saved, hand_in, outcome, .. } = opened;
         let original = self.lessons.find_original(&saved.scenario);
         row.exercise_key = match &original {
             Ok(original) => original.exercise_key.clone(),
@@ -183,6 +189,7 @@ impl ResultsTable {
         // An answer in another name's variant may have been copied from that student.
         // Anybody may use the nameless variant, because the course can be begun without a name.
         let variant = saved.scenario.variant;
+        let is_signed = !hand_in.student.is_empty();
         let has_other_variant =
             original.is_personal && is_signed && variant != variant_for_name(&hand_in.student);
         if has_other_variant && variant != NAMELESS_VARIANT {

@@ -29,37 +29,46 @@ impl AcceptedLessons {
     /// # Errors
     /// The message that says why no lesson matches.
     pub(super) fn find_original(&self, answered: &Scenario) -> Result<OriginalScenario, Text> {
-        let (lessons, has_library) = match self {
-            AcceptedLessons::Only(lessons) => (lessons, false),
-            AcceptedLessons::WithLibrary(lessons) => (lessons, true),
-        };
-
-        // The lessons with this ID, then their forms in build 89ff3086, then the built-in one.
-        // Each comes with its present key.
-        let same_id = lessons.iter().filter(|lesson| lesson.id() == answered.id);
-        let mut candidates: Vec<(Lesson, String)> =
-            same_id.clone().map(|lesson| (lesson.clone(), lesson.key())).collect();
-        candidates.extend(
-            same_id.filter_map(|lesson| Some((lesson.with_former_releases()?, lesson.key()))),
-        );
-        if has_library && let Some(lesson) = Lesson::built_in(&answered.id) {
-            let key = lesson.key();
-            candidates.push((lesson, key));
-        }
+        let candidates = self.lessons_with_id(&answered.id);
         if let Some(original) =
             candidates.iter().find_map(|(lesson, key)| matching_original(lesson, key, answered))
         {
             return Ok(original);
         }
 
-        let key = if !candidates.is_empty() {
+        let message = if !candidates.is_empty() {
             "class-changed"
-        } else if has_library {
+        } else if matches!(self, AcceptedLessons::WithLibrary(_)) {
             "class-unknown-exercise"
         } else {
             "class-other-exercise"
         };
-        Err(Text::from_fn(|lang| lang.text(key).to_owned()))
+        Err(Text::from_fn(|lang| lang.text(message).to_owned()))
+    }
+
+    /// The lessons that an answer with this ID may belong to, in the order in which they are tried.
+    /// Each comes with the key under which its results are listed.
+    fn lessons_with_id(&self, id: &str) -> Vec<(Lesson, String)> {
+        let (AcceptedLessons::Only(lessons) | AcceptedLessons::WithLibrary(lessons)) = self;
+        let own_lessons = lessons.iter().filter(|lesson| lesson.id() == id);
+        let mut candidates: Vec<_> =
+            own_lessons.clone().map(|lesson| (lesson.clone(), lesson.key())).collect();
+
+        // An early version simulated some releases as others, such as 6.4.0 as 6.5.0, and its
+        // answers name the substitute. They count for the lesson as the trainer wrote it.
+        for lesson in own_lessons {
+            if let Some(with_substitutes) = lesson.with_former_releases() {
+                candidates.push((with_substitutes, lesson.key()));
+            }
+        }
+
+        if let AcceptedLessons::WithLibrary(_) = self
+            && let Some(built_in) = Lesson::built_in(id)
+        {
+            let key = built_in.key();
+            candidates.push((built_in, key));
+        }
+        candidates
     }
 }
 

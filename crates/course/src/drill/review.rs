@@ -103,17 +103,22 @@ impl DrillReview {
         }
     }
 
+    /// Rates the command that a finished replay has tried, by how the replay ends.
     fn record_result(&mut self, kind: ReplayKind, ending: Option<ReplayEnding>) {
         match kind {
+            // The replay with all commands tries none. The others are compared with it.
             ReplayKind::Baseline => self.baseline = ending,
             ReplayKind::Without(index) => self.rate_omitted(index, ending),
-            ReplayKind::PutBack(index) => {
-                if let (Some(baseline), Some(trial)) = (&self.baseline, ending)
-                    && trial.is_worse_than(baseline)
-                {
-                    self.commands[index].trial = TrialResult::Undone;
-                }
-            }
+            ReplayKind::PutBack(index) => self.rate_restored(index, ending),
+        }
+    }
+
+    /// Rates a command that seemed to make no difference, after a replay with it but without the
+    /// student's later corrections. If that ends worse, it was a mistake that they have undone.
+    fn rate_restored(&mut self, restored: usize, ending: Option<ReplayEnding>) {
+        let (Some(baseline), Some(trial)) = (&self.baseline, ending) else { return };
+        if trial.is_worse_than(baseline) {
+            self.commands[restored].trial = TrialResult::Undone;
         }
     }
 

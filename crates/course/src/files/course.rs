@@ -49,9 +49,11 @@ impl Course {
         if Course::is_file(text) {
             return Some(Course::parse(text));
         }
-        // A course link is an address that fails to open as a run. This excludes a scenario file
-        // that only mentions such a link.
-        if !matches!(OpenedRun::from_address(text), Some(Err(_))) {
+        // A text can contain a course's link without being one: a scenario file may mention it in a
+        // comment. `from_address` gives `None` for such a file, a run for a run's link, and an
+        // error for a course's link.
+        let is_link_but_no_run = matches!(OpenedRun::from_address(text), Some(Err(_)));
+        if !is_link_but_no_run {
             return None;
         }
         let file = scenario::course_from_link(text)?;
