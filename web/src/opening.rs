@@ -92,7 +92,7 @@ fn replay_then_show(mut opened: StartedPage, deadline: f64) {
 fn show_app(mut opened: StartedPage) {
     let still = shown_still();
     if let Some(step) = still
-        && !opened.work_towards_still(step)
+        && !opened.work_towards_step(step)
     {
         return next_turn(move || show_app(opened));
     }
@@ -237,10 +237,10 @@ impl StartedPage {
     }
 
     /// Plays the tour for one turn. Returns whether it has reached the end of `step`.
-    fn work_towards_still(&mut self, step: usize) -> bool {
+    fn work_towards_step(&mut self, step: usize) -> bool {
         let end_of_turn = effects::now_ms() + TURN_MS;
         while effects::now_ms() < end_of_turn {
-            if let Some(effects) = self.model.catch_up_with_still(step) {
+            if let Some(effects) = self.model.simulate_tour_to_step(step) {
                 self.effects.extend(effects);
                 return true;
             }

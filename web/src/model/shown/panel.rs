@@ -78,40 +78,59 @@ pub(super) struct PanelSources<'a> {
     pub(super) narration: &'a Rc<ShownNarration>,
 }
 
-impl PanelMemory {
-    /// Brings the panel up to date if it is due, and otherwise holds it.
-    pub(super) fn update(&mut self, sources: &PanelSources<'_>, caches: &mut PanelCaches) {
+impl PanelSubject {
+    fn from_sources(sources: &PanelSources<'_>) -> PanelSubject {
         let State { runs, choices } = sources.state;
-        let subject = PanelSubject {
+        PanelSubject {
             session: runs.on_screen().serial,
             is_replaying: runs.current.is_replaying(),
             is_replaying_past: runs.past_replay.is_under_way(),
             interaction_count: choices.interaction_count,
             inspected: sources.focus.inspected,
             clusters: sources.focus.clusters.clone(),
-        };
+        }
+    }
+}
+
+impl PanelMemory {
+    /// Brings the panel up to date if it is due, and otherwise holds it.
+    pub(super) fn update(&mut self, sources: &PanelSources<'_>, caches: &mut PanelCaches) {
+        let runs = sources.state.runs;
+        let subject = PanelSubject::from_sources(sources);
         // The contents name events by their numbers, which mean others in another session.
         if subject.session != self.subject.session {
             self.panel = Panel::default();
         }
+
         if runs.playback.is_scrubbing() {
             self.panel.is_held = true;
             return;
         }
-
-        let is_running = runs.playback.clock.is_playing() || subject.is_replaying;
-        let has_new_frame = self.frame.as_ref() != Some(&runs.frame);
-        let is_due = has_new_frame && !self.is_being_read(sources.state);
-        if is_running && subject == self.subject && !is_due {
-            self.panel.is_held = has_new_frame;
+        if !self.is_due(&subject, sources.state) {
+            self.panel.is_held = self.is_behind_picture(sources.state);
             return;
         }
+
         *self = PanelMemory {
             panel: caches.derive(sources, &self.panel),
             subject,
             frame: Some(runs.frame.clone()),
             updated_ms: runs.playback.wall_ms,
         };
+    }
+
+    /// Whether the panel has to be derived anew. While time passes and the subject stays, that
+    /// takes a new frame, and enough time to read the old contents.
+    fn is_due(&self, subject: &PanelSubject, state: State<'_>) -> bool {
+        let is_running = state.runs.playback.clock.is_playing() || subject.is_replaying;
+        if !is_running || *subject != self.subject {
+            return true;
+        }
+        self.is_behind_picture(state) && !self.is_being_read(state)
+    }
+
+    fn is_behind_picture(&self, state: State<'_>) -> bool {
+        self.frame.as_ref() != Some(&state.runs.frame)
     }
 
     /// Whether the last update is too recent for another. A fast-forward has so few frames that the

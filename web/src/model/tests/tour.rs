@@ -360,7 +360,7 @@ fn the_app_takes_over_with_the_cluster_and_the_texts_of_each_still() {
     for (mut model, step) in
         [(front_page(), 1), (front_page(), 3), (at_the_contrast(), 2), (in_free_play, 3)]
     {
-        while model.catch_up_with_still(step).is_none() {}
+        while model.simulate_tour_to_step(step).is_none() {}
 
         let still = &story.steps[step];
         let narration = model.shown.narration();

@@ -12,7 +12,7 @@ use crate::model::choices::exercise::turn_start;
 use crate::model::choices::notice::Notice;
 use crate::model::messages::{Effect, SeekTarget, Update};
 use crate::model::runs::clock::PlayMode;
-use crate::model::runs::landmark::{Landmark, moment_of_result};
+use crate::model::runs::landmark::{ClusterEvent, Landmark, moment_of_result};
 use crate::model::runs::playback::{StepUnit, TimeDirection};
 
 impl Model {
@@ -82,9 +82,9 @@ impl Model {
     }
 
     /// Moves the cursor on the timeline. Any move but the one to the newest moment pauses.
-    pub(crate) fn seek(&mut self, seek: SeekTarget) -> Update {
+    pub(crate) fn seek(&mut self, target: SeekTarget) -> Update {
         let old_now = self.runs.run().now();
-        let destination = match seek {
+        let destination = match target {
             SeekTarget::SliderPosition(position) => {
                 self.runs.current.timeline().time_at_position(position).unwrap_or(old_now)
             }
@@ -94,20 +94,8 @@ impl Model {
             SeekTarget::Divergence | SeekTarget::Event(_) if self.runs.previous.is_some() => {
                 return Update::nothing();
             }
-            SeekTarget::Divergence => {
-                let Some(place) = self.runs.current.divergence() else { return Update::nothing() };
-                let mut update = self.visit(Landmark::Divergence(place.cause), place.at);
-                // The comparison of all releases may have scrolled the headline out of view.
-                update.effects.push(Effect::ScrollToPicture);
-                return update;
-            }
-            SeekTarget::Event(event) => {
-                let Some(moment) = event.first_shown_at(&self.runs.current) else {
-                    return Update::nothing();
-                };
-                self.choices.viewing.single_cluster = event.cluster;
-                return self.visit(Landmark::Event(event), moment);
-            }
+            SeekTarget::Divergence => return self.visit_divergence(),
+            SeekTarget::Event(event) => return self.visit_event(event),
             SeekTarget::Step(unit @ StepUnit::Divergence, direction)
                 if self.runs.recorded_moment(unit, direction).is_some() =>
             {
@@ -115,27 +103,51 @@ impl Model {
             }
             SeekTarget::Step(unit, direction) => self.reach_next_moment(unit, direction),
         };
-        let stops_clock = seek != SeekTarget::Newest && self.runs.playback.clock.is_playing();
+
+        let stops_clock = target != SeekTarget::Newest && self.runs.playback.clock.is_playing();
         if stops_clock {
             self.runs.playback.clock.mode = PlayMode::Paused;
         }
         let now = self.runs.run().now();
         self.runs.playback.move_cursor(destination, now);
         self.select_frame();
+        Update { redraw: true, effects: self.save_after_seek(stops_clock, now > old_now) }
+    }
 
-        // A reload has to find the shown moment in the stored run, which lags behind a running
-        // clock. A step forward from the newest moment has extended the run, too.
+    /// Saves the run if a move of the cursor has stopped the clock or extended the run. The added
+    /// time may also have advanced a lesson, or solved its exercise.
+    fn save_after_seek(&mut self, has_stopped_clock: bool, has_extended_run: bool) -> Vec<Effect> {
         let mut effects = Vec::new();
-        if stops_clock || now > old_now {
+        // A reload has to find the shown moment in the stored run, which lags behind a running
+        // clock.
+        if has_stopped_clock || has_extended_run {
             effects.push(self.persist_runs());
         }
-        if now > old_now {
+        if has_extended_run {
             effects.extend(self.sync_lesson());
             if self.state().is_solved() {
                 effects.extend(self.announce_solved());
             }
         }
-        Update { redraw: true, effects }
+        effects
+    }
+
+    /// Shows the moment at which the clusters begin to differ, if they do.
+    fn visit_divergence(&mut self) -> Update {
+        let Some(place) = self.runs.current.divergence() else { return Update::nothing() };
+        let mut update = self.visit(Landmark::Divergence(place.cause), place.at);
+        // The comparison of all releases may have scrolled the headline out of view.
+        update.effects.push(Effect::ScrollToPicture);
+        update
+    }
+
+    /// Shows an event in its cluster.
+    fn visit_event(&mut self, event: ClusterEvent) -> Update {
+        let Some(moment) = event.first_shown_at(&self.runs.current) else {
+            return Update::nothing();
+        };
+        self.choices.viewing.single_cluster = event.cluster;
+        self.visit(Landmark::Event(event), moment)
     }
 
     /// Moves the focus to a step or an event, which is shown at `moment`.

@@ -49,19 +49,23 @@ impl Model {
         }
     }
 
-    /// Does a slice of the work of reaching the end of the first part's `step`, which the visitor
-    /// has seen as a still while the app was loading. Returns the last slice's effects, or `None`
-    /// if there is more to do.
-    pub(crate) fn catch_up_with_still(&mut self, step: usize) -> Option<Vec<Effect>> {
-        // After a reload, the tab's earlier run is open. It stays among the saved runs.
-        let is_on_the_way = self.runs.tour_part() == Some(0)
+    /// Simulates the tour's first scenario towards the end of `step`. While the app was loading,
+    /// the visitor has clicked through static pictures up to there, and the app has to take over
+    /// with the same picture.
+    ///
+    /// Each call does a short slice of the work, and returns `None` until the end is reached.
+    pub(crate) fn simulate_tour_to_step(&mut self, step: usize) -> Option<Vec<Effect>> {
+        // After a reload, the tab's earlier run is open. If it is another scenario or has passed
+        // the step, the tour starts anew, and that run stays among the saved ones.
+        let can_reach_step = self.runs.tour_part() == Some(0)
             && self.runs.is_live()
             && self.state().is_on_tour()
             && self.runs.tour_step() <= step;
-        if !is_on_the_way {
+        if !can_reach_step {
             self.open_part(0);
         }
 
+        // Finish the step that is playing, and then start the next one.
         let session = &mut self.runs.current;
         let next_step = session.run().next_step().filter(|next| *next <= step);
         if !session.run().is_idle() && session.run().limit().is_none() {
@@ -76,6 +80,7 @@ impl Model {
             return None;
         }
 
+        // The end of `step` is reached, so the clock may run.
         self.select_frame();
         self.play_freely();
         self.refresh();
