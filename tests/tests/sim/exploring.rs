@@ -340,6 +340,19 @@ mod slow {
     }
 
     #[test]
+    fn a_recovery_that_the_overlap_check_fails_is_blamed_on_that_check() {
+        let file = include_str!("../../inputs/outdated-replica.scn");
+        let run = SavedRun::at_start(Scenario::parse("own.scn", file).expect("it is valid"));
+
+        let comparison = Comparison::from_rerun(&Rerun::from_saved(run), &OneCore);
+
+        let boundary = comparison.boundaries.iter().find(|found| found.to == Release::V8_5_7);
+        let deciding = &boundary.expect("8.5.7 ends differently").behaviors;
+        assert_eq!(deciding.behaviors, [ReleaseBehavior::OverlapCheck]);
+        assert_eq!(deciding.fixes(Release::V8_5_5, Release::V8_5_7), ["pd#10639"]);
+    }
+
+    #[test]
     fn the_search_finds_the_missing_tiflash_replica_and_no_step_can_be_left_out() {
         let found = search(SearchGoal::Difference(Release::V8_5_8, Release::V8_5_2), 24, &OneCore);
         let first = &found[0];
