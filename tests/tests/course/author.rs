@@ -19,7 +19,7 @@ fn draft(lines: &str) -> Result<LessonDraft> {
 #[test]
 fn a_run_becomes_a_lesson_with_variants_that_passes_the_check() -> Result<()> {
     let mut draft = draft(
-        "stop store 77; add store 6 tikv; wait 1500ms; \
+        "refused: stop store 77; add store 6 tikv; wait 1500ms; \
          tiup cluster scale-in regionscope -N 10.0.1.2:20160; wait until store 2 is Tombstone",
     )?;
     draft.id = "Replace a store".to_owned();

@@ -205,7 +205,8 @@ mod slow {
         let mut played = Run::at_exercise_start(lesson.scenario_for_student("Cy")?);
         played.start_step(played.scenario().solution_step().expect("it has one"));
         let helped = HandIn { student: "Di".into(), hints: 2, saw_solution: true };
-        let typed = ann.issued().last().expect("Ann has typed").request.to_string();
+        // Ann's command names a store that Bob's variant does not have.
+        let typed = format!("refused: {}", ann.issued().last().expect("Ann has typed").request);
         // A copy of the lesson without the rule is judged by the trainer's rules all the same.
         let lax = changed("never not running {C}", "").scenario(0)?;
         let lax = answer(lax, "stop store 3; wait 5s; start store 1,2,3");

@@ -255,7 +255,7 @@ fn the_harm_of_a_table_names_a_region_of_that_table() {
 fn a_refused_command_leaves_the_cause_open_and_a_change_makes_it_final() {
     let mut run = named("disks-unmounted");
     let name = |run: &mut Run, id: &str| run.perform(RunInput::NameCause(id.to_owned()));
-    enter(&mut run, "start store 1; echo 'tikv_servers: [{host: new-1}]' > a.yml");
+    enter(&mut run, "refused: start store 1; echo 'tikv_servers: [{host: new-1}]' > a.yml");
     name(&mut run, "drill-disks-lost");
     enter(&mut run, "pd-ctl unsafe remove-failed-stores 1,2");
     name(&mut run, "drill-disks-unmounted");
@@ -320,7 +320,7 @@ pub(super) fn reviewed(run: &Run) -> Vec<ReviewedCommand> {
 fn the_review_marks_each_command() {
     use CommandRating::{Correction, Harmful, Mistake, Needless, Refused, Useful};
     let marks = |run: &Run| reviewed(run).iter().map(|command| command.rating).collect::<Vec<_>>();
-    let extra = "start store 1; stop store 6; wait 5s; start store 6; start store 7; \
+    let extra = "refused: start store 1; stop store 6; wait 5s; start store 6; start store 7; \
                  tiup cluster start regionscope";
     let run = played("tiflash-stopped", extra);
     assert_eq!(reason(&run), "");

@@ -144,7 +144,9 @@ mod slow {
             let stopped = run.clusters()[0].cluster.stores().filter(|store| !store.is_running());
             let stopped: Vec<StoreId> = stopped.map(|store| store.id()).collect();
             if !stopped.is_empty() {
-                issue(&mut run, [Request::Command(Command::StartStores(stopped))]);
+                // PD refuses a Tombstone, and that would refuse one command for all stores.
+                let start = |id| Request::Command(Command::StartStores(vec![id]));
+                issue_unchecked(&mut run, stopped.into_iter().map(start), ClusterTarget::All);
                 run.advance(run.now().after(20 * MINUTE));
                 assert!(!is_solved(&mut run), "{}", scenario.id);
             }

@@ -130,7 +130,7 @@ fn dangerous_extras_are_mistakes_in_a_run_that_passes() {
 #[test]
 fn each_way_to_start_a_store_is_a_mistake_only_once_it_is_given_up() {
     for (start, rating_before) in [
-        ("ssh tikv-1 sudo systemctl start tikv-20160", Refused),
+        ("refused: ssh tikv-1 sudo systemctl start tikv-20160", Refused),
         ("tiup cluster restart prod -N tiflash-20:9000", Needless),
         ("tiup cluster start prod", Needless),
     ] {

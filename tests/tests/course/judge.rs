@@ -116,7 +116,7 @@ fn a_broken_ban_stays_broken() {
     assert_eq!(texts("forbid STOP store 3\ntext en No.", restart), ["No."]);
     assert!(texts("forbid stop store 31", restart).is_empty());
     assert!(texts("forbid stop sto", restart).is_empty(), "only whole words match");
-    assert!(texts("forbid stop store", "stop store 9").is_empty(), "it was refused");
+    assert!(texts("forbid stop store", "refused: stop store 9").is_empty());
     let forced = "tiup cluster scale-in demo -N tikv-3:20160 --force";
     assert_eq!(texts("forbid tiup cluster scale-in --force\ntext en No.", forced)[0], "No.");
 }
@@ -133,7 +133,7 @@ fn hints_and_mistakes_respond_to_what_was_tried() {
     assert_eq!(said(""), (vec![], None));
     assert_eq!(said("pd-ctl store 3"), (vec!["Look at store 1.".into()], None));
     assert_eq!(said("pd-ctl store 3; start store 1; wait 5s"), (vec![], None));
-    assert_eq!(said("start store 3"), (vec!["That was refused.".into()], None));
+    assert_eq!(said("refused: start store 3"), (vec!["That was refused.".into()], None));
     assert_eq!(said("start store 2"), (vec![], Some(5)));
     assert_eq!(said("start store 1; start store 2"), (vec![], None));
 }

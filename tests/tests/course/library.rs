@@ -81,7 +81,7 @@ fn evicting_a_healthy_store_in_the_lesson_on_alerts_gets_a_hint() {
 #[test]
 fn a_store_that_the_student_gives_up_must_not_start_in_a_lesson_without_that_rule() {
     let lines = "stop store 3; wait 30s; pd-ctl unsafe remove-failed-stores 3; \
-                 wait until recovery finished; start store 3; wait 5s";
+                 wait until recovery finished; refused: start store 3; wait 5s";
     let is_harmed = |scenario: Scenario| {
         let attempt = super::answer(scenario, lines).attempt(0).expect("the task has begun");
         attempt.harms.contains(&Harm::StartedGivenUp(vec![StoreId(3)]))

@@ -54,11 +54,13 @@ fn the_order_of_the_documentation_and_other_sound_orders_solve_it() {
 #[test]
 fn each_part_of_the_rebuild_is_needed() {
     let by_id = "pd-ctl unsafe remove-failed-stores 3,4; wait until recovery finished";
+    let [refused_by_id, refused_recovery] =
+        [by_id, RECOVER].map(|lines| format!("refused: {lines}"));
     let start_two = "tiup cluster start prod -N tikv-5:20160,tikv-6:20160; wait 30s";
     for (parts, words) in [
-        (&["tiup cluster start prod", "start pd", RECOVER][..], "PD is rebuilt"),
+        (&["tiup cluster start prod", "refused: start pd", &refused_recovery][..], "PD is rebuilt"),
         (&[STOP, FORCE, START, by_id, REMOVE_NODES, ADD_MEMBERS], "hand out IDs twice"),
-        (&[STOP, FORCE, REPAIR_PD, START, by_id, REMOVE_NODES, ADD_MEMBERS], "Writes to"),
+        (&[STOP, FORCE, REPAIR_PD, START, &refused_by_id, REMOVE_NODES, ADD_MEMBERS], "Writes to"),
         (&[STOP, FORCE, REPAIR_PD, start_two, RECOVER, REMOVE_NODES], "has given up store 7"),
         (&[STOP, FORCE, REPAIR_PD, START, RECOVER, ADD_MEMBERS], "PD_server_is_down"),
         (&[STOP, FORCE, REPAIR_PD, START, RECOVER, REMOVE_NODES], "PD has three members"),
@@ -70,9 +72,9 @@ fn each_part_of_the_rebuild_is_needed() {
 
 #[test]
 fn the_debrief_blames_the_recovery_that_gave_up_a_survivor() {
-    let start_two = "tiup cluster start prod -N tikv-5:20160,tikv-6:20160 / wait 30s";
-    let start_third = "tiup cluster start prod -N tikv-7:20160 / wait 10s";
-    let lines = [STOP, FORCE, REPAIR_PD, start_two, RECOVER, start_third].join(" / ");
+    let start_two = "tiup cluster start prod -N tikv-5:20160,tikv-6:20160; wait 30s";
+    let start_third = "tiup cluster start prod -N tikv-7:20160; wait 10s";
+    let lines = [STOP, FORCE, REPAIR_PD, start_two, RECOVER, start_third].join("; ");
     let commands = reviewed(&answer(library::load("pd-is-lost").expect("it is a lesson"), &lines));
 
     let recovery = commands.iter().find(|command| command.command.contains("--auto-detect"));

@@ -51,7 +51,8 @@ fn project(run: &Run) -> ClusterView {
 
 /// The hint below the refusal of the last command.
 fn hint_after(commands: &str) -> String {
-    let (run, answer) = play(commands);
+    let (setup, last) = commands.rsplit_once("; ").unwrap_or(("", commands));
+    let (run, answer) = play(&format!("{setup}; refused: {last}"));
     let outcome = &run.issued().last().expect("it was issued").outcomes[0];
     let Some(ConsoleOutcome::Refused(refusal)) = outcome else {
         panic!("{commands} is not refused: {answer}");

@@ -182,7 +182,7 @@ fn the_decision_passes_from_a_restarted_store_to_one_that_still_has_its_blacklis
 #[test]
 fn a_refused_start_ends_with_the_record_of_its_tombstone() {
     let mut play = Play::at_end_of("live-store-tombstone", 0);
-    play.enter("start store 6", 5);
+    play.enter("refused: start store 6", 5);
     assert_eq!(play.view.refused_starts.len(), 1);
 
     play.enter("pd-ctl store remove-tombstone", 5);
