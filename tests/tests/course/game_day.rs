@@ -32,7 +32,7 @@ fn failure(parts: &[&str]) -> String {
 }
 
 /// The rating of each command, and its reasons as one text.
-fn review(run: &Run) -> (Vec<CommandRating>, Vec<String>) {
+pub(super) fn review(run: &Run) -> (Vec<CommandRating>, Vec<String>) {
     let commands = reviewed(run).into_iter().map(|command| {
         let reasons: Vec<_> = command.reasons.into_iter().map(|reason| reason.en).collect();
         (command.rating, reasons.join(" "))
@@ -77,6 +77,17 @@ fn a_recovery_without_tiflash_is_a_mistake_although_the_retry_passes() {
 
     assert_eq!(ratings, [Useful, Useful, Mistake, Useful, Useful, Useful, Useful]);
     assert!(reasons[2].contains("store 20") && reasons[2].contains("times out"), "{reasons:?}");
+}
+
+#[test]
+fn the_right_recovery_is_no_precaution_if_it_came_too_early_and_timed_out() {
+    let too_early = "pd-ctl unsafe remove-failed-stores 1,2,20 / wait until recovery failed";
+    let run = played(&[too_early, SAVE, RECOVER, RESET, REMOVE_NODES]);
+    assert_eq!(reason(&run), "");
+
+    let (ratings, _) = review(&run);
+
+    assert_eq!(ratings, [Needless, Useful, Useful, Useful, Useful, Useful, Useful]);
 }
 
 #[test]

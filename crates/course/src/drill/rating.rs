@@ -5,7 +5,7 @@ use commands::words::List;
 use scenario::{
     ConsoleOutcome, Hazard, Request, RequestOrigin, Run, RunInput, Step, Text, changes_cluster,
 };
-use sim::Millis;
+use sim::{Command, Millis, PdCommand};
 use text::text;
 
 use super::matching::{is_covered_by, with_file_contents};
@@ -77,8 +77,8 @@ pub(super) struct StudentCommand {
     pub(super) has_warning: bool,
     at: Millis,
     printed: String,
-    /// Whether it only writes a file or selects a database, or repeats an earlier command.
-    adds_nothing: bool,
+    /// Whether it counts as a precaution if its trial finds it spare and harmless.
+    may_be_precaution: bool,
     /// The explanation of each harm that it caused.
     harms: Vec<Text>,
     hazards: Vec<Hazard>,
@@ -123,6 +123,13 @@ impl StudentCommand {
             let may_be_mistake = is_accepted && changes_cluster(request) && !is_in_a_solution;
             let mistake = if may_be_mistake { steps.find(|step| step.is_mistake()) } else { None };
 
+            // A spare recovery may have blocked the needed one until it timed out. Its trial cannot
+            // show that delay, because the later commands keep their times.
+            let may_be_precaution = is_in_a_solution
+                && changes_cluster(request)
+                && !accepted.contains(&request)
+                && !is_recovery(request);
+
             // A solution may have to remove working replicas, as a TiFlash count of 0 does.
             let mut hazards = run.hazards(0, request_index);
             if is_in_a_solution {
@@ -149,7 +156,7 @@ impl StudentCommand {
                     .any(|warning| warning.request_index == Some(request_index)),
                 at: issued.at,
                 printed: scenario.with_cluster_name(&issued.request),
-                adds_nothing: !changes_cluster(request) || accepted.contains(&request),
+                may_be_precaution,
                 harms,
                 hazards,
                 listed_mistake: mistake.map(explanation_of),
@@ -176,7 +183,6 @@ impl StudentCommand {
 
     fn rating(&self, are_trials_over: bool) -> CommandRating {
         let is_listed = self.listed_mistake.is_some();
-        let may_be_precaution = self.is_in_a_solution && !self.adds_nothing;
         match self.trial {
             TrialResult::Harmful => CommandRating::Harmful,
             // A hazard is a mistake even if the command also helped, or failed.
@@ -186,7 +192,7 @@ impl StudentCommand {
             TrialResult::Undoing => CommandRating::Correction,
             TrialResult::Undone => CommandRating::Mistake,
             TrialResult::Spare { .. } if is_listed => CommandRating::Mistake,
-            TrialResult::Spare { is_harmless: true } if may_be_precaution => {
+            TrialResult::Spare { is_harmless: true } if self.may_be_precaution => {
                 CommandRating::Precaution
             }
             TrialResult::Spare { .. } => CommandRating::Needless,
@@ -218,6 +224,10 @@ impl StudentCommand {
         }
         reasons
     }
+}
+
+fn is_recovery(request: &Request) -> bool {
+    matches!(request, Request::Command(Command::Pd(PdCommand::RemoveFailedStores { .. })))
 }
 
 fn has_request(step: &Step, request: &Request) -> bool {
