@@ -7,7 +7,7 @@ use scenario::{KeptReplicas, ReplicaKind, Run, RunInput, Scenario, library, revi
 use tests::console::{enter, issue};
 use view::Lang;
 
-use super::drills::{judged, named, played, reason, reviewed};
+use super::drills::{judged, played, reason, reviewed};
 use super::{answer, saved};
 
 /// The repair of the drill `slow-store`.
@@ -269,12 +269,13 @@ fn a_wrong_or_repeated_keep_rule_is_refused() {
 mod slow {
     use super::*;
 
-    /// Plays each solution of a drill, which has to begin without harm and pass without a warning.
+    /// Plays each solution of a task, which has to begin without harm and pass without a warning.
     fn play_solutions(scenario: &Scenario) -> Vec<Run> {
         let id = &scenario.id;
         let mut runs = Vec::new();
         for solution in scenario.steps.iter().filter(|step| step.is_solution()) {
-            let mut run = named(id.trim_start_matches("drill-"));
+            let mut run = Run::at_exercise_start(scenario.clone());
+            run.perform(RunInput::NameCause(id.clone()));
             assert_eq!(run.attempt(0).expect("it has begun").harms, [], "{id}");
 
             issue(&mut run, solution.lines.iter().map(|line| line.request.clone()));
@@ -288,7 +289,7 @@ mod slow {
     #[test]
     fn the_debrief_of_each_solution_finds_no_mistake_and_the_first_has_nothing_needless() {
         use CommandRating::{Needless, Precaution, Useful};
-        for id in library::DRILLS {
+        for id in library::DRILLS.iter().chain(&["game-day", "pd-is-lost"]) {
             let runs = play_solutions(&library::load(id).expect("it is listed"));
             for (index, run) in runs.iter().enumerate() {
                 for command in reviewed(run) {

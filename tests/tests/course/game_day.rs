@@ -81,7 +81,7 @@ fn a_recovery_without_tiflash_is_a_mistake_although_the_retry_passes() {
 
 #[test]
 fn the_right_recovery_is_no_precaution_if_it_came_too_early_and_timed_out() {
-    let too_early = "pd-ctl unsafe remove-failed-stores 1,2,20 / wait until recovery failed";
+    let too_early = "pd-ctl unsafe remove-failed-stores 1,2,20; wait until recovery failed";
     let run = played(&[too_early, SAVE, RECOVER, RESET, REMOVE_NODES]);
     assert_eq!(reason(&run), "");
 

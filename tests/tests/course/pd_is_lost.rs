@@ -1,11 +1,13 @@
 //! Other ways through the lesson on a lost PD than its solution, which `regionscope check` plays.
 //! In variant 0, stores 3 and 4 are lost with pd-3 and pd-5. Stores 5, 6 and 7 survive with pd-4.
 
-use course::drill::CommandRating::Harmful;
-use scenario::library;
+use course::Debrief;
+use course::drill::CommandRating::{Harmful, Mistake, Needless};
+use scenario::{Run, library};
 
 use super::answer;
 use super::drills::{reason, reviewed};
+use super::game_day::review;
 
 const STOP: &str = "tiup cluster stop prod -N pd-4:2379,tikv-5:20160,tikv-6:20160,tikv-7:20160";
 const FORCE: &str = "ssh pd-4 pd-server --force-new-cluster; wait 10s";
@@ -19,11 +21,15 @@ const REMOVE_NODES: &str =
 const ADD_MEMBERS: &str = "echo 'pd_servers: [{host: pd-6}, {host: pd-7}]' > pd.yml; \
                            tiup cluster scale-out prod pd.yml";
 
-/// Why these commands fail the task; empty if they solve it.
-fn failure(parts: &[&str]) -> String {
+fn played(parts: &[&str]) -> Run {
     let mut run = answer(library::load("pd-is-lost").expect("it is a lesson"), &parts.join("; "));
     run.settle_attempt(0);
-    reason(&run)
+    run
+}
+
+/// Why these commands fail the task; empty if they solve it.
+fn failure(parts: &[&str]) -> String {
+    reason(&played(parts))
 }
 
 #[test]
@@ -81,4 +87,48 @@ fn the_debrief_blames_the_recovery_that_gave_up_a_survivor() {
     let recovery = recovery.expect("it was typed");
     assert_eq!(recovery.rating, Harmful);
     assert!(recovery.reasons[0].en.contains("has given up store 7"), "{recovery:?}");
+}
+
+#[test]
+fn starting_a_store_that_auto_detect_has_given_up_is_a_mistake() {
+    let start_lost = "tiup cluster start prod -N tikv-3:20160";
+    let run =
+        played(&[STOP, FORCE, REPAIR_PD, START, RECOVER, start_lost, REMOVE_NODES, ADD_MEMBERS]);
+    assert_eq!(reason(&run), "");
+
+    let (ratings, reasons) = review(&run);
+
+    assert_eq!(ratings[6], Mistake);
+    assert!(reasons[6].contains("had given up (store 3)"), "{reasons:?}");
+}
+
+#[test]
+fn auto_detect_before_pd_recover_times_out_and_is_no_precaution() {
+    let too_early = "pd-ctl unsafe remove-failed-stores --auto-detect; wait until recovery failed";
+    let restart = "tiup cluster restart prod -N tikv-5:20160,tikv-6:20160,tikv-7:20160; wait 30s";
+    let run = played(&[
+        STOP,
+        FORCE,
+        START,
+        too_early,
+        REPAIR_PD,
+        restart,
+        RECOVER,
+        REMOVE_NODES,
+        ADD_MEMBERS,
+    ]);
+    assert_eq!(reason(&run), "");
+
+    assert_eq!(review(&run).0[3], Needless);
+}
+
+#[test]
+fn recovering_before_the_last_replica_has_registered_empties_its_region() {
+    let start_others = "tiup cluster start prod -N tikv-6:20160,tikv-7:20160; wait 30s";
+    let run = played(&[STOP, FORCE, REPAIR_PD, start_others, RECOVER]);
+
+    let debrief = Debrief::from_run(&run).expect("it has begun");
+
+    assert_eq!(debrief.student_score.empty_region_count, 1);
+    assert_eq!(review(&run).0[5], Harmful);
 }

@@ -132,7 +132,7 @@ impl Run {
             hold_left_ms: hold_left_ms(exercise, met_since, last_command_at, now),
             downtime_ms: observed.downtime_ms(now),
             lost_writes: observed.lost_writes(cluster),
-            empty_region_count: observed.empty_regions.len(),
+            empty_region_count: observed.empty_regions(cluster).len(),
             elapsed_ms: met_since.unwrap_or(now).since(observed.started_at),
         })
     }

@@ -52,9 +52,9 @@ pub(super) struct Observations {
     failed_writes_at_start: u64,
     /// For each ban of the exercise, whether a sample has found its `never` state.
     pub(super) breaches: Vec<Option<Breach>>,
-    /// The Regions that were created empty since the start.
-    pub(super) empty_regions: SortedSet<RegionId>,
-    /// The number of the cluster's events that were searched for those.
+    /// The Regions that were created empty between the start and the latest sample.
+    sampled_empty_regions: SortedSet<RegionId>,
+    /// The number of the cluster's events at the latest sample.
     seen_events: usize,
     pub(super) commands: CommandLog,
     pub(super) before_commands: Vec<BeforeCommand>,
@@ -199,7 +199,7 @@ impl Observations {
             lost_writes_at_start: cluster.client_stats().lost(),
             failed_writes_at_start: cluster.client_stats().given_up(RequestKind::Write),
             breaches: vec![None; exercise.rules.bans.len()],
-            empty_regions: SortedSet::new(),
+            sampled_empty_regions: SortedSet::new(),
             seen_events: cluster.events().len(),
             commands: CommandLog::default(),
             before_commands: Vec::new(),
@@ -250,18 +250,22 @@ impl Observations {
         self.outages.sample(cluster, has_unwritable_table, &self.commands);
 
         self.node_starts.sample(cluster.events(), &self.commands);
-        self.record_empty_regions(cluster);
+        self.sampled_empty_regions = self.empty_regions(cluster);
+        self.seen_events = cluster.events().len();
         self.record_breaches(exercise, cluster);
         self.sample_goals(exercise, cluster);
     }
 
-    fn record_empty_regions(&mut self, cluster: &Cluster) {
+    /// The Regions that were created empty since the start. A recovery can finish just after it has
+    /// created one, and the debrief then opens before the next sample.
+    pub(super) fn empty_regions(&self, cluster: &Cluster) -> SortedSet<RegionId> {
+        let mut regions = self.sampled_empty_regions.clone();
         for event in &cluster.events()[self.seen_events..] {
             if let EventKind::EmptyRegionCreated(region) = &event.kind {
-                self.empty_regions.insert(region.id);
+                regions.insert(region.id);
             }
         }
-        self.seen_events = cluster.events().len();
+        regions
     }
 
     /// Records the first breach of each `never` rule, which forbids a state of the cluster.
