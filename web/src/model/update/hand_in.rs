@@ -58,7 +58,8 @@ impl Model {
     }
 
     /// Records it as help once a failure has told the student what a task without a picture hides.
-    /// The picture stays hidden, so that the next attempt is still practice.
+    /// The picture stays hidden until a reload, because the stored help does not tell a shown cause
+    /// from a shown solution.
     pub(super) fn record_explained_failure(&mut self) -> Vec<Effect> {
         if self.choices.exercise.saw_cause || !self.state().has_failure_explained_cause() {
             return Vec::new();
