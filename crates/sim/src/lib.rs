@@ -164,7 +164,7 @@ pub use cluster::{Cluster, DeadReason, Host, NodeLog, Replay, Tiup, TiupJob};
 pub use proto::command::{
     AddOperator, Command, Halt, PdCommand, RecoveryOptions, Scheduler, SplitPoints, TableCommand,
 };
-pub use proto::command::{ClientRequest, TikvTest};
+pub use proto::command::{ClientRequest, TableScope, TiflashChange, TikvTest};
 pub use proto::event::{Event, EventKind};
 pub use proto::refusal::Refusal;
 pub use proto::setting::{ScheduleConfig, Setting};

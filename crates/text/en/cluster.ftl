@@ -63,7 +63,7 @@ instead-list-rules = To see the placement rules that the policies create, run `p
 instead-create-policy = There is no placement policy of that name. It has to be created first.
 instead-member-runs = PD is still running. It counts as running while any of its members runs, even without a leader.
 instead-policy-options = TiDB checks each option of a policy, and how they combine. For example, `CONSTRAINTS` excludes `REGIONS`, and `REGIONS` must include the `PRIMARY_REGION`.
-instead-match-labels = PD accepts a placement rule only if some store has the labels that it asks for.
+instead-match-labels = PD accepts a placement rule only if some store has the labels that it asks for. If that store also has the label `exclusive`, or one that begins with `$`, the rule has to name that label too.
 instead-list-labels = To see the labels of the stores, run `pd-ctl store`.
 instead-split-evenly = A split creates at most 1000 Regions, with at least 1000 rows each. The upper bound must be larger than the lower one.
 instead-voter-needed = Raft needs at least one voter in each Region. Learners do not count.
@@ -452,6 +452,8 @@ command-help = List the commands, or explain those with certain words
 
 # SQL
 command-tiflash-replica = Set the number of TiFlash replicas
+command-tiflash-labels = Set the number of TiFlash replicas, and the labels by which they are kept apart
+command-tiflash-database = Set the number of TiFlash replicas of every table in a database
 menu-replicas-0 = Delete the TiFlash replicas
 menu-replicas-1 = Create one TiFlash replica
 menu-replicas-2 = Create two TiFlash replicas

@@ -63,7 +63,7 @@ instead-list-rules = 执行 `pd-ctl config placement-rules show` 可查看放置
 instead-create-policy = 没有这个名字的放置策略，需要先创建。
 instead-member-runs = PD 仍在运行。只要还有一个成员在运行，即使没有 Leader，PD 也算在运行。
 instead-policy-options = TiDB 会检查放置策略的每个选项及其组合。例如，`CONSTRAINTS` 与 `REGIONS` 不能同时使用，`REGIONS` 必须包含 `PRIMARY_REGION`。
-instead-match-labels = 只有当某个 store 具有放置规则所要求的 label 时，PD 才接受该规则。
+instead-match-labels = 只有当某个 store 具有放置规则所要求的 label 时，PD 才接受该规则。如果该 store 还带有 `exclusive` 或以 `$` 开头的 label，规则也必须写明这个 label。
 instead-list-labels = 执行 `pd-ctl store` 可查看各 store 的 label。
 instead-split-evenly = 一次最多切分为 1000 个 Region，每个至少 1000 行，且上界须大于下界。
 instead-voter-needed = Raft 要求每个 Region 至少有一个 voter，learner 不计在内。
@@ -441,6 +441,8 @@ command-help = 列出命令，或说明含有某些关键词的命令
 
 # SQL
 command-tiflash-replica = 设置 TiFlash 副本数
+command-tiflash-labels = 设置 TiFlash 副本数，以及用于分散这些副本的位置标签
+command-tiflash-database = 设置一个数据库中所有表的 TiFlash 副本数
 menu-replicas-0 = 删除 TiFlash 副本
 menu-replicas-1 = 创建 1 个 TiFlash 副本
 menu-replicas-2 = 创建 2 个 TiFlash 副本

@@ -64,6 +64,33 @@ fn the_debrief_of_a_missing_replica_names_the_stage_at_which_it_is() {
 }
 
 #[test]
+fn every_form_of_a_forbidden_statement_fails_the_drill() {
+    let run = named("still-copying");
+    let mut tables = run.clusters()[0].cluster.tidb().tables();
+    let table = &tables.find(|table| table.awaits_tiflash()).expect("one is being copied").name;
+    let (database, name) = table.split_once('.').expect("it has a database");
+    let reason_after = |lines: String| reason(&played("still-copying", &lines));
+
+    for reset in [
+        format!("ALTER DATABASE {database} SET TIFLASH REPLICA 0"),
+        format!("ALTER TABLE {table} SET TIFLASH REPLICA 0 LOCATION LABELS 'zone'"),
+        format!("USE {database}; ALTER TABLE {name} SET TIFLASH REPLICA 0 LOCATION LABELS 'zone'"),
+    ] {
+        let reason = reason_after(format!("{reset}; ALTER TABLE {table} SET TIFLASH REPLICA 2"));
+        assert!(reason.contains("With a count of 0"), "{reset}: {reason}");
+    }
+
+    let other_database = "CREATE TABLE test.new; ALTER DATABASE test SET TIFLASH REPLICA 0";
+    let reason = reason_after(other_database.to_owned());
+    assert!(!reason.contains("With a count of 0"), "{reason}");
+
+    // `keep tiflash replicas` looks at the table, whatever statement has changed it.
+    let reason = reason_after(format!("ALTER DATABASE {database} SET TIFLASH REPLICA 1"));
+    assert_eq!(reason, reason_after(format!("ALTER TABLE {table} SET TIFLASH REPLICA 1")));
+    assert!(!reason.is_empty());
+}
+
+#[test]
 fn links_that_were_handed_out_keep_their_drill() {
     for (seed, kind) in [
         (7, "drill-disks-lost"),

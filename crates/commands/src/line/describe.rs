@@ -52,6 +52,7 @@ pub fn describe_command(command: &Command, lang: Lang) -> String {
         }
         Command::SetBehaviors(_) => lang.text("behavior-changed").to_owned(),
         Command::SetTiflashReplica { .. }
+        | Command::ChangeTiflashReplicas(_)
         | Command::Table(_)
         | Command::Tiup(_)
         | Command::File(_) => quote_command(command, lang),

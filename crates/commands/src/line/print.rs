@@ -60,7 +60,11 @@ pub(crate) fn command_line(command: &Command) -> String {
         Command::SetQueries { tables, queries_per_minute } => {
             clients::line("query", tables, *queries_per_minute)
         }
-        Command::SetTiflashReplica { table, count } => tables::set_tiflash_replica(table, *count),
+        Command::SetTiflashReplica { .. } | Command::ChangeTiflashReplicas(_) => {
+            tables::set_tiflash_replica(
+                &command.tiflash_change().expect("it sets TiFlash replicas"),
+            )
+        }
         Command::Table(command) => tables::line(command),
         Command::Pd(command) => pd_line(command),
         Command::Tiup(command) => tiup::line(command),

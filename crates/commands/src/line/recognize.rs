@@ -13,7 +13,8 @@ use sim::placement::RuleChange;
 use sim::tidb::infoschema::InfoTable;
 use sim::tiup::TiupAction;
 use sim::{
-    ClientRequest, Command, PdCommand, Scheduler, Setting, SplitPoints, TableCommand, TikvTest,
+    ClientRequest, Command, PdCommand, Scheduler, Setting, SplitPoints, TableCommand, TableScope,
+    TikvTest,
 };
 
 use crate::families::pd::operators;
@@ -63,6 +64,10 @@ fn command_key(command: &Command) -> Option<&'static str> {
         Command::SetReads { .. } => "command-read",
         Command::SetQueries { .. } => "command-query",
         Command::SetTiflashReplica { .. } => "command-tiflash-replica",
+        Command::ChangeTiflashReplicas(change) => match change.scope {
+            TableScope::Table(_) => "command-tiflash-labels",
+            TableScope::Database(_) => "command-tiflash-database",
+        },
         Command::Table(command) => table_key(command),
         Command::Pd(command) => pd_key(command),
         Command::Tiup(command) => tiup_key(&command.action),

@@ -20,7 +20,8 @@ use sim::store::{Engine, StoreMeta, StoreState, StoreStatus};
 use sim::tidb::infoschema::InfoTable;
 use sim::{
     AddOperator, ClientRequest, Command, Halt, PdCommand, PeerId, RecoveryOptions, RegionId,
-    Scheduler, Setting, SplitPoints, StoreId, TableCommand, TableId, TikvTest,
+    Scheduler, Setting, SplitPoints, StoreId, TableCommand, TableId, TableScope, TiflashChange,
+    TikvTest,
 };
 
 fn stores(ids: &[u64]) -> Vec<StoreId> {
@@ -190,6 +191,16 @@ fn commands() -> Vec<Command> {
         split(SplitPolicy::UseKey, &[Key::record(TableId(45), 7), Key::record(TableId(45), 9)]),
         Command::from(AddOperator::MergeRegion { source: region, target: RegionId(52982) }),
         Command::Pd(PdCommand::RemoveOperator(region)),
+        Command::from(TiflashChange {
+            scope: TableScope::Table(table.clone()),
+            count: 2,
+            location_labels: vec!["zone".to_owned(), "host".to_owned()],
+        }),
+        Command::from(TiflashChange {
+            scope: TableScope::Database("shop".to_owned()),
+            count: 1,
+            location_labels: Vec::new(),
+        }),
         Command::SetTiflashReplica { table, count: 2 },
     ];
     faults().into_iter().chain(others).chain(of_tables()).collect()

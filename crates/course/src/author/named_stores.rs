@@ -37,6 +37,7 @@ fn in_command(command: &Command, id: StoreId) -> bool {
         | Command::SetReads { .. }
         | Command::SetQueries { .. }
         | Command::SetTiflashReplica { .. }
+        | Command::ChangeTiflashReplicas(_)
         | Command::Table(..)
         | Command::Tiup(..)
         | Command::File(..)

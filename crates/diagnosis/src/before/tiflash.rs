@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use sim::health::{Diagnosis, Facts, HealthIssue, StoreFacts, TableFacts};
 use sim::region::Peer;
 use sim::store::{Engine, StoreStatus};
+use sim::tidb::SYSTEM_SCHEMAS;
 use sim::{PeerId, RegionId, TableId};
 use text::{short_list, text};
 
@@ -17,10 +18,6 @@ use crate::words::issue_text;
 
 /// How many issues of a table are spelled out.
 const MAX_LISTED_ISSUES: usize = 10;
-
-/// The databases whose tables can have no TiFlash replica. TiDB: `isTableTiFlashSupported`.
-const SYSTEM_DATABASES: [&str; 4] =
-    ["mysql", "information_schema", "performance_schema", "metrics_schema"];
 
 impl SafetyCheck<'_> {
     /// Checks `ALTER TABLE table SET TIFLASH REPLICA count LOCATION LABELS labels`.
@@ -39,8 +36,9 @@ impl SafetyCheck<'_> {
             );
         }
 
+        // System tables can have no TiFlash replica. TiDB: `isTableTiFlashSupported`.
         if let Some((database, _)) = snapshot.database_and_name(ids[0])
-            && SYSTEM_DATABASES.contains(&database.to_lowercase().as_str())
+            && SYSTEM_SCHEMAS.contains(&database.to_lowercase().as_str())
         {
             return self.add_reason(Safety::Unsafe, text!(lang, "before-system-table", table));
         }

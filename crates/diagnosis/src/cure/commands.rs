@@ -711,9 +711,7 @@ fn location_labels_clause(labels: &[String]) -> CommandText {
 
 /// A label from the files, or a placeholder if it has characters that PD allows in none.
 fn plain_label_or(label: CommandText, placeholder: Placeholder) -> CommandText {
-    let is_allowed = |c: char| c.is_ascii_alphanumeric() || "._-/".contains(c);
-    let text = label.as_str();
-    if !text.is_empty() && text.chars().all(is_allowed) { label } else { placeholder.into() }
+    if sim::store::is_plain_label(label.as_str()) { label } else { placeholder.into() }
 }
 
 /// The labels of a new store. They come from the files, so odd ones become placeholders.

@@ -6,9 +6,9 @@ use commands::{Bound, ClusterMeasure, Condition, DEFAULT_LIMIT_MS, Query, Reques
 use sim::command::{AddOperator, MachineCommand, MemberKey, RemoveFailStores, Scheduler};
 use sim::file::{FileCommand, FileContent, FileReader};
 use sim::placement::RuleChange;
-use sim::store::{Engine, StoreMeta, StoreState};
+use sim::store::{Engine, StoreMeta, StoreState, is_plain_label};
 use sim::tiup::{NewNode, NodeSelector, Rolling, TiupAction, host_and_port};
-use sim::{Command, PdCommand, StoreId, TableId};
+use sim::{Command, PdCommand, StoreId, TableId, TableScope, TiflashChange};
 
 use super::commands::{NewStore, PlannedCommand, plain_labels};
 use super::deploy::{DeployStep, DeployTask};
@@ -112,8 +112,10 @@ impl StepTranslator<'_> {
                 id: format!("table-{table}-r"),
             })),
 
-            Step::SetTiflashReplica { table, count, .. } => self.set_replicas(table, *count)?,
-            Step::RemoveTiflashReplicas { table, .. } => self.set_replicas(table, 0)?,
+            Step::SetTiflashReplica { table, count, labels, .. } => {
+                self.set_replicas(table, *count, labels)?
+            }
+            Step::RemoveTiflashReplicas { table, .. } => self.set_replicas(table, 0, &[])?,
             Step::DescribeStores(stores) => one(self.write_topology(stores)),
             Step::RepairOffline { store, failed, .. } => one(repair_command(*store, failed)),
             Step::FreeDisk(stores) | Step::EnlargeDisk(stores) => {
@@ -263,8 +265,15 @@ impl StepTranslator<'_> {
         Command::File(FileCommand::Write(TOPOLOGY_FILE.to_owned(), content))
     }
 
-    fn set_replicas(&self, name: &str, count: u64) -> Requests {
-        let set = |table| Request::Command(Command::SetTiflashReplica { table, count });
+    fn set_replicas(&self, name: &str, count: u64, labels: &[String]) -> Requests {
+        // A count of 0 needs no labels, and the console reads only plain ones.
+        let mut location_labels = if count > 0 { labels.to_vec() } else { Vec::new() };
+        location_labels.retain(|label| is_plain_label(label));
+        let set = |table| {
+            let scope = TableScope::Table(table);
+            let change = TiflashChange { scope, count, location_labels: location_labels.clone() };
+            Request::Command(change.into())
+        };
         Ok(self.tables_named(name)?.into_iter().map(set).collect())
     }
 

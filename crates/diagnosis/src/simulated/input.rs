@@ -73,6 +73,13 @@ fn add_tables(snapshot: &mut Snapshot, cluster: &Cluster) {
         // count that was asked for, even then.
         if let count @ 1.. = table.held_replica_count.unwrap_or(table.replica_count) {
             snapshot.tiflash_replicas.insert(table.id, count);
+            let labels = match table.held_replica_count {
+                Some(_) => &table.held_location_labels,
+                None => &table.location_labels,
+            };
+            if !labels.is_empty() {
+                snapshot.tiflash_labels.insert(table.id, labels.clone());
+            }
             let progress =
                 TiflashProgress { is_available: table.available, progress_bp: table.progress_bp };
             snapshot.tiflash_progress.insert(table.id, progress);

@@ -6,7 +6,7 @@
 
 use scenario::story::{SceneSpec, StatedHealth};
 use scenario::{Request, Scenario, Step};
-use sim::{Command, Release};
+use sim::Release;
 use text::{Lang, text};
 use view::ClusterView;
 use view::picture::{Heading, look_alike};
@@ -79,7 +79,7 @@ pub fn scene_from_looks(specs: &[SceneSpec]) -> Option<Scene> {
 pub fn scene_for_step(scenario: &Scenario, step: &Step) -> Option<Scene> {
     let mut requests = step.lines.iter().map(|line| &line.request);
     let sets_replica_count = requests
-        .any(|request| matches!(request, Request::Command(Command::SetTiflashReplica { .. })));
+        .any(|request| matches!(request, Request::Command(command) if command.tiflash_change().is_some()));
     // A step that sets a replica count tells only PD's answer to that, unless it is last.
     let is_ending =
         step.optional || scenario.steps.iter().rfind(|step| !step.optional) == Some(step);

@@ -40,6 +40,11 @@ pub const SPECIAL_USE: &str = "specialUse";
 /// The values of that label that have an effect. PD: `filters.go:allSpecialUses`.
 pub const SPECIAL_USES: [&str; 2] = ["hotRegion", "reserved"];
 
+/// Whether a label's key or value has only characters that need no escapes in SQL or a shell.
+pub fn is_plain_label(text: &str) -> bool {
+    !text.is_empty() && text.chars().all(|c| c.is_ascii_alphanumeric() || "._-/".contains(c))
+}
+
 impl StoreMeta {
     /// The address of a store that is given none. It is unique, and shows engine and ID.
     pub fn default_address(id: StoreId, engine: Engine) -> String {

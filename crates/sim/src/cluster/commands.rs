@@ -11,13 +11,13 @@ use crate::base::ids::{EventId, StoreId, TableId};
 use crate::base::limits::MAX_PER_MINUTE;
 use crate::base::release::ReplicaChange;
 use crate::base::store::{Engine, StoreState};
-use crate::proto::command::Command;
+use crate::proto::command::{Command, TableScope, TiflashChange};
 use crate::proto::event::{EventKind, EventSubject};
 use crate::proto::file::FileCommand;
 use crate::proto::health::{HealthIssue, HealthScope};
 use crate::proto::refusal::{PdError, Refusal, TableError};
 use crate::proto::request::RequestKind;
-use crate::tidb::clients;
+use crate::tidb::{SYSTEM_SCHEMAS, clients};
 use crate::tikv::raftstore::Store;
 
 impl Cluster {
@@ -50,16 +50,8 @@ impl Cluster {
             Command::SetQueries { tables, queries_per_minute } => {
                 self.check_client_rate("queries", tables, *queries_per_minute)
             }
-            // TiDB asks PD how many TiFlash stores there are, as no two replicas share one. TiDB:
-            // `pkg/ddl/executor.go:checkTiFlashReplicaCount`.
-            Command::SetTiflashReplica { table, count } => {
-                let table = self.require_table(table)?;
-                self.check_pd_for_tidb()?;
-                let stores = self.tiflash_store_count();
-                if *count > stores {
-                    return Err(Refusal::TooManyTiflashReplicas { wanted: *count, stores });
-                }
-                Ok(self.pd.check_tiflash_rule(table, *count).map_err(TableError::RulesRefused)?)
+            Command::SetTiflashReplica { .. } | Command::ChangeTiflashReplicas(_) => {
+                command.tiflash_change().map_or(Ok(()), |change| self.check_tiflash_change(&change))
             }
             Command::Table(command) => self.check_table_command(command),
             Command::Pd(command) => self.pd.check(self.ctx.now, command),
@@ -88,6 +80,41 @@ impl Cluster {
             return Err(Refusal::Pd(PdError::UnreachableFromTidb));
         }
         Ok(())
+    }
+
+    /// Checks a `SET TIFLASH REPLICA`. TiDB: `pkg/ddl/executor.go:{AlterTableSetTiFlashReplica,
+    /// ModifySchemaSetTiFlashReplica}`.
+    fn check_tiflash_change(&self, change: &TiflashChange) -> Result<(), Refusal> {
+        let tables = self.tables_in(&change.scope);
+        if tables.is_empty() {
+            return Err(match change.scope.clone() {
+                TableScope::Table(name) => Refusal::UnknownTable(name),
+                TableScope::Database(name) if SYSTEM_SCHEMAS.contains(&name.as_str()) => {
+                    TableError::TiflashForSystemSchema.into()
+                }
+                TableScope::Database(name) if self.tidb.has_schema(&name) => {
+                    TableError::EmptySchema(name).into()
+                }
+                TableScope::Database(name) => TableError::UnknownSchema(name).into(),
+            });
+        }
+
+        // TiDB asks PD how many TiFlash stores there are, as no two replicas share one. TiDB:
+        // `checkTiFlashReplicaCount`.
+        self.check_pd_for_tidb()?;
+        let stores = self.tiflash_store_count();
+        if change.count > stores {
+            return Err(Refusal::TooManyTiflashReplicas { wanted: change.count, stores });
+        }
+        for table in tables {
+            self.pd.check_tiflash_rule(table, change.count).map_err(TableError::RulesRefused)?;
+        }
+        Ok(())
+    }
+
+    pub(super) fn tables_in(&self, scope: &TableScope) -> Vec<TableId> {
+        let tables = self.tidb.tables().filter(|table| scope.contains(&table.name));
+        tables.map(|table| table.id).collect()
     }
 
     /// The number of TiFlash stores that PD knows, without Tombstones.
@@ -147,9 +174,11 @@ impl Cluster {
                     self.clients.set_query_rate(table, *queries_per_minute, &mut self.ctx);
                 }
             }
-            Command::SetTiflashReplica { table, count } => {
-                let table = self.require_table(table).expect("the command was checked");
-                self.change_tiflash_replicas(table, *count, cause);
+            Command::SetTiflashReplica { .. } | Command::ChangeTiflashReplicas(_) => {
+                let change = command.tiflash_change().expect("it sets TiFlash replicas");
+                for table in self.tables_in(&change.scope) {
+                    self.change_tiflash_replicas(table, &change, cause);
+                }
             }
             Command::Table(command) => self.execute_table_command(command, cause),
             Command::Pd(command) => {
@@ -169,14 +198,16 @@ impl Cluster {
         }
     }
 
-    /// Changes the number of a table's TiFlash replicas, or holds the change back if the table is
-    /// unhealthy.
-    fn change_tiflash_replicas(&mut self, table: TableId, count: u64, cause: EventId) {
-        // Asking for the same number again does nothing, even if PD has lost the rule.
+    /// Changes a table's TiFlash replicas, or holds the change back if the table is unhealthy.
+    fn change_tiflash_replicas(&mut self, table: TableId, change: &TiflashChange, cause: EventId) {
+        let count = change.count;
+        let labels = change.location_labels.clone();
+        // Asking for the same number and labels again does nothing, even if PD has lost the rule.
         // TiDB: `executor.go:shouldModifyTiFlashReplica`.
         let is_unchanged = self.tidb.tables().any(|current| {
             current.id == table
                 && current.replica_count == count
+                && current.location_labels == labels
                 && current.held_replica_count.is_none()
         });
         // A count of 0 always goes through, so that a leftover rule is deleted.
@@ -186,11 +217,11 @@ impl Cluster {
 
         let issues = self.reasons_to_hold(table, count);
         if issues.is_empty() {
-            return self.write_tiflash_rule(table, count, cause);
+            return self.write_tiflash_rule(table, count, labels, cause);
         }
 
         // The event about the held change cites this command, and whatever caused each issue.
-        self.tidb.hold_replica_change(table, count);
+        self.tidb.hold_replica_change(table, count, labels);
         let mut causes: Vec<EventId> =
             issues.iter().filter_map(|issue| issue.cause(&self.ctx.events)).collect();
         causes.push(cause);
@@ -214,7 +245,8 @@ impl Cluster {
                 // The table's latest event is the one that announced the held change.
                 let held_event = self.ctx.events.latest(EventSubject::Table(table));
                 let cause = held_event.expect("that it was held is an event");
-                self.write_tiflash_rule(table, count, cause);
+                let labels = self.tidb.take_held_labels(table);
+                self.write_tiflash_rule(table, count, labels, cause);
                 self.schedule_pd_timer();
             }
         }
@@ -222,10 +254,17 @@ impl Cluster {
 
     /// Sets a table's number of TiFlash replicas in TiDB, and the matching placement rule in PD,
     /// which then adds or removes the learners. TiDB: `infosync.ConfigureTiFlashPDForTable`.
-    pub(super) fn write_tiflash_rule(&mut self, table: TableId, count: u64, cause: EventId) {
+    pub(super) fn write_tiflash_rule(
+        &mut self,
+        table: TableId,
+        count: u64,
+        labels: Vec<String>,
+        cause: EventId,
+    ) {
         self.tidb.set_replica_count(table, count);
+        self.tidb.set_location_labels(table, &labels);
         let cause = self.ctx.emit(EventKind::ReplicaRuleSet { table, count }, [cause]);
-        self.pd.set_tiflash_rule(self.ctx.now, table, count, cause);
+        self.pd.set_tiflash_rule(self.ctx.now, table, count, labels, cause);
     }
 
     /// Checks the rate and the tables of a client load. `requests` names its kind in the error.

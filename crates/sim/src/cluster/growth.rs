@@ -235,9 +235,10 @@ impl Cluster {
                 let empty = stores.filter(|store| store.finds_no_data());
                 empty.for_each(|store| demand.add_store(store.meta().engine));
             }
-            Command::SetTiflashReplica { table, count } => {
-                if let Ok(table) = self.require_table(table) {
-                    demand.tiflash.insert(table, *count);
+            Command::SetTiflashReplica { .. } | Command::ChangeTiflashReplicas(_) => {
+                let change = command.tiflash_change().expect("it sets TiFlash replicas");
+                for table in self.tables_in(&change.scope) {
+                    demand.tiflash.insert(table, change.count);
                 }
             }
             Command::Table(command) => self.add_statement_demand(command, &mut demand)?,

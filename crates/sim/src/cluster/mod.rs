@@ -800,6 +800,9 @@ fn digest_tidb(tidb: &Tidb, digest: &mut Fingerprint) {
         digest.add_number(table.replica_count);
         digest.add_number(table.held_replica_count.unwrap_or(u64::MAX));
         digest.add_number(table.progress_bp << 1 | u64::from(table.available));
+        for label in table.location_labels.iter().chain(&table.held_location_labels) {
+            digest.add_bytes(label.as_bytes());
+        }
         table.policy.iter().for_each(|policy| digest.add_bytes(policy.as_bytes()));
     }
     for policy in tidb.policies() {

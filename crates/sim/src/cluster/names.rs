@@ -4,7 +4,7 @@
 use std::borrow::Cow;
 
 use super::Cluster;
-use crate::proto::command::{Command, MachineCommand, TableCommand};
+use crate::proto::command::{Command, MachineCommand, TableCommand, TableScope};
 use crate::proto::file::FileCommand;
 use crate::proto::refusal::Refusal;
 
@@ -24,13 +24,19 @@ impl Cluster {
             return self.resolve_on_hosts(hosts, action).map(Cow::Owned);
         }
 
+        if let Some(mut change) = command.tiflash_change() {
+            if let TableScope::Table(table) = &mut change.scope {
+                *table = self.tidb.qualified_name(table)?;
+            }
+            return Ok(Cow::Owned(change.into()));
+        }
+
         // Of the other commands, only SQL statements name a table.
-        if !matches!(command, Command::Table(_) | Command::SetTiflashReplica { .. }) {
+        if !matches!(command, Command::Table(_)) {
             return Ok(Cow::Borrowed(command));
         }
         let mut command = command.clone();
-        if let Command::SetTiflashReplica { table, .. }
-        | Command::Table(
+        if let Command::Table(
             TableCommand::Create { table, .. }
             | TableCommand::Drop { table, .. }
             | TableCommand::Place { table, .. }

@@ -332,7 +332,7 @@ impl Cluster {
         let destroyed = self.ctx.emit(EventKind::TableDestroyed { table, replicas }, dropped_at);
         // Delete the table's TiFlash rule, and the rules of its placement policy.
         let tiflash_replicas = 0;
-        self.pd.set_tiflash_rule(self.ctx.now, table, tiflash_replicas, destroyed);
+        self.pd.set_tiflash_rule(self.ctx.now, table, tiflash_replicas, Vec::new(), destroyed);
         let policy = None;
         self.apply_policy(table, policy, destroyed);
     }

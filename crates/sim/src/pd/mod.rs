@@ -243,9 +243,11 @@ impl Pd {
         now: Millis,
         table: TableId,
         count: u64,
+        location_labels: Vec<String>,
         cause: EventId,
     ) {
-        let (start, end) = self.rules.set_tiflash(table, count, Some(cause));
+        let rule = Rule { location_labels, ..Rule::tiflash(table, count, Some(cause)) };
+        let (start, end) = self.rules.set_tiflash(rule);
         for info in self.regions.in_range(&start, &end) {
             self.patrol.queue_check(now, info.id(), Some(cause));
         }

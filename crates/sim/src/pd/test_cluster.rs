@@ -142,7 +142,7 @@ impl TestCluster {
     pub(super) fn set_rule(&mut self, count: u64) {
         let kind = EventKind::ReplicaRuleSet { table: TABLE, count };
         let cause = self.events.emit(self.now, kind, []);
-        self.pd.set_tiflash_rule(self.now, TABLE, count, cause);
+        self.pd.set_tiflash_rule(self.now, TABLE, count, Vec::new(), cause);
     }
 
     pub(super) fn command(&mut self, command: &PdCommand) -> Result<(), Refusal> {

@@ -83,6 +83,9 @@ pub enum Command {
         /// Replicas wanted; 0 deletes the rule.
         count: u64,
     },
+    /// The other forms of that statement: with `LOCATION LABELS`, or for a whole database.
+    /// [`Command::tiflash_change`] reads all forms alike.
+    ChangeTiflashReplicas(Box<TiflashChange>),
     /// A SQL statement on tables, databases or placement policies.
     Table(TableCommand),
     /// A request to PD, or an action on PD's processes and disks.
@@ -98,6 +101,70 @@ pub enum Command {
     TikvTest(TikvTest),
     /// A well-formed command whose arguments the real tool refuses. It is always refused.
     Invalid(Box<InvalidCommand>),
+}
+
+impl Command {
+    /// What the command asks for, if it is any form of `SET TIFLASH REPLICA`.
+    pub fn tiflash_change(&self) -> Option<TiflashChange> {
+        if let Command::ChangeTiflashReplicas(change) = self {
+            return Some(*change.clone());
+        }
+        let Command::SetTiflashReplica { table, count } = self else { return None };
+        let scope = TableScope::Table(table.clone());
+        Some(TiflashChange { scope, count: *count, location_labels: Vec::new() })
+    }
+}
+
+/// `ALTER TABLE` or `ALTER DATABASE`, with `SET TIFLASH REPLICA n [LOCATION LABELS …]`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct TiflashChange {
+    pub scope: TableScope,
+    /// Replicas wanted; 0 deletes the rules.
+    pub count: u64,
+    /// The labels by which PD keeps a Region's TiFlash replicas apart. They replace earlier ones,
+    /// so a statement without labels removes those.
+    pub location_labels: Vec<String>,
+}
+
+impl From<TiflashChange> for Command {
+    fn from(change: TiflashChange) -> Command {
+        match change.scope {
+            TableScope::Table(table) if change.location_labels.is_empty() => {
+                Command::SetTiflashReplica { table, count: change.count }
+            }
+            TableScope::Table(_) | TableScope::Database(_) => {
+                Command::ChangeTiflashReplicas(Box::new(change))
+            }
+        }
+    }
+}
+
+/// The tables that a statement changes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum TableScope {
+    Table(String),
+    /// The tables that a database has now. Those created later are not affected.
+    Database(String),
+}
+
+impl TableScope {
+    /// The name of the table or database.
+    pub fn name(&self) -> &str {
+        let (TableScope::Table(name) | TableScope::Database(name)) = self;
+        name
+    }
+
+    /// Whether the statement changes `table`, which is `db.name`. Until the cluster has resolved
+    /// it, a statement may name a table without its database.
+    pub fn contains(&self, table: &str) -> bool {
+        let (database, bare_name) = table.split_once('.').unwrap_or(("", table));
+        match self {
+            TableScope::Table(name) => {
+                name.eq_ignore_ascii_case(table) || name.eq_ignore_ascii_case(bare_name)
+            }
+            TableScope::Database(name) => name.eq_ignore_ascii_case(database),
+        }
+    }
 }
 
 /// A command such as `pd-ctl store limit all 500`. It is a command, and not an error of the line,

@@ -680,6 +680,10 @@ pub enum TableError {
     Unknown(String),
     /// There is no such database.
     UnknownSchema(String),
+    /// A database that is to get TiFlash replicas has no tables.
+    EmptySchema(String),
+    /// One of TiDB's own databases is to get TiFlash replicas.
+    TiflashForSystemSchema,
     /// A database of this name already exists.
     SchemaExists(String),
     /// The lower bound of `BETWEEN` is not below the upper bound.
@@ -725,6 +729,11 @@ impl fmt::Display for TableError {
             Self::UnknownSchema(schema) => {
                 write!(f, "ERROR 1049 (42000): Unknown database '{schema}'")
             }
+            Self::EmptySchema(schema) => write!(f, "ERROR 1049 (42000): Empty database '{schema}'"),
+            Self::TiflashForSystemSchema => f.write_str(
+                "ERROR 8200 (HY000): Unsupported `set TiFlash replica` settings for system table \
+                 and memory table",
+            ),
             Self::SchemaExists(schema) => {
                 write!(f, "ERROR 1007 (HY000): Can't create database '{schema}'; database exists")
             }

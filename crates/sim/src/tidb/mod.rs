@@ -62,12 +62,16 @@ pub struct Table {
     pub name: String,
     /// REPLICA_COUNT; 0 means that the table has no TiFlash replica and no row there.
     pub replica_count: u64,
+    /// LOCATION_LABELS.
+    pub location_labels: Vec<String>,
     /// AVAILABLE. Once set it stays until the replica count is 0.
     pub available: bool,
     /// PROGRESS in 1/10000: replicas found, of regions times REPLICA_COUNT.
     pub progress_bp: u64,
     /// A new replica count that is held back until the table passes its health check.
     pub held_replica_count: Option<u64>,
+    /// The location labels of the change that is held back.
+    pub held_location_labels: Vec<String>,
     /// The regions short of a replica at the last poll.
     pub missing_regions: Vec<RegionId>,
     pub policy: Option<String>,
@@ -255,14 +259,27 @@ impl Tidb {
         }
         table.replica_count = count;
         table.held_replica_count = None;
+        table.held_location_labels.clear();
         table.missing_regions.clear();
         table.backoff = PollBackoff::START;
     }
 
+    /// Replaces the `LOCATION LABELS` of a table. One without replicas has none.
+    pub(crate) fn set_location_labels(&mut self, table: TableId, labels: &[String]) {
+        let table = self.table_mut(table);
+        table.location_labels = if table.replica_count > 0 { labels.to_vec() } else { Vec::new() };
+    }
+
     /// Holds a change of the replica count back. It replaces an earlier held change, whose result
     /// it would overwrite anyway.
-    pub(crate) fn hold_replica_change(&mut self, table: TableId, count: u64) {
-        self.table_mut(table).held_replica_count = Some(count);
+    pub(crate) fn hold_replica_change(&mut self, table: TableId, count: u64, labels: Vec<String>) {
+        let table = self.table_mut(table);
+        table.held_replica_count = Some(count);
+        table.held_location_labels = labels;
+    }
+
+    pub(crate) fn take_held_labels(&mut self, table: TableId) -> Vec<String> {
+        std::mem::take(&mut self.table_mut(table).held_location_labels)
     }
 
     /// Each table with a change that is held back, and its new replica count.
@@ -321,7 +338,9 @@ impl Table {
             replica_count: setup.tiflash_replicas,
             available: setup.available && setup.tiflash_replicas > 0,
             progress_bp: if setup.available { PROGRESS_FULL } else { 0 },
+            location_labels: Vec::new(),
             held_replica_count: None,
+            held_location_labels: Vec::new(),
             missing_regions: Vec::new(),
             policy: None,
             backoff: PollBackoff::START,

@@ -30,7 +30,9 @@ use sim::command::MachineCommand;
 use sim::host::HostAction;
 use sim::release::AnswerWords;
 use sim::setting::LabelChange;
-use sim::{Cluster, Command, Event, EventId, EventKind, PdCommand, Refusal, Scheduler, StoreId};
+use sim::{
+    Cluster, Command, Event, EventId, EventKind, PdCommand, Refusal, Scheduler, StoreId, TableScope,
+};
 use text::Lang;
 
 use crate::alerts::Alerts;
@@ -93,8 +95,11 @@ pub fn command_output(cluster: &Cluster, command: &Command, lang: Lang) -> Resul
     if let Command::Table(command) = command {
         return Ok(sql::table_command_reply(cluster, command));
     }
-    if let Command::SetTiflashReplica { table, .. } = command {
-        return Ok(sql::set_replica_reply(cluster, table, lang));
+    if let Some(change) = command.tiflash_change() {
+        return Ok(match &change.scope {
+            TableScope::Table(table) => sql::set_replica_reply(cluster, table, lang),
+            TableScope::Database(_) => sql::database_replicas_reply(cluster, &change.scope),
+        });
     }
     if *command == Command::Pd(PdCommand::RemoveTombstone) {
         return store::remove_tombstone(cluster);

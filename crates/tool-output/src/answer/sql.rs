@@ -15,7 +15,7 @@ use sim::region::{Key, PeerRole};
 use sim::store::StoreState;
 use sim::tidb::Table;
 use sim::tidb::infoschema::{Column, InfoTable};
-use sim::{Cluster, Event, EventKind, Millis, Refusal, TableCommand, TableId};
+use sim::{Cluster, Event, EventKind, Millis, Refusal, TableCommand, TableId, TableScope};
 use text::Lang;
 
 use super::pd::pd_unavailable_error;
@@ -193,6 +193,20 @@ pub(super) fn set_replica_reply(cluster: &Cluster, name: &str, lang: Lang) -> St
     }
 }
 
+/// TiDB's reply to an `ALTER DATABASE … SET TIFLASH REPLICA` that it has just accepted. It skips
+/// the tables that already have this count and these labels. TiDB: `ModifySchemaSetTiFlashReplica`.
+pub(super) fn database_replicas_reply(cluster: &Cluster, database: &TableScope) -> String {
+    let total = cluster.tidb().tables().filter(|table| database.contains(&table.name)).count();
+    let newest_first = cluster.events().iter().rev().map(|event| &event.kind);
+    let effects = newest_first.take_while(|kind| !matches!(kind, EventKind::Commanded(_)));
+    let is_change = |kind: &&EventKind| {
+        matches!(kind, EventKind::ReplicaRuleSet { .. } | EventKind::ReplicaChangeHeld { .. })
+    };
+    let changed = effects.filter(is_change).count();
+    let skipped = total.saturating_sub(changed);
+    format!("{QUERY_OK}\nIn total {total} tables: {changed} succeed, 0 failed, {skipped} skipped")
+}
+
 /// The columns in the result of `SPLIT TABLE`.
 const SPLIT_COLUMNS: [Column; 2] = [("TOTAL_SPLIT_REGION", true), ("SCATTER_FINISH_RATIO", true)];
 
@@ -341,7 +355,7 @@ fn tiflash_replicas(cluster: &Cluster) -> Vec<SqlRow> {
             name.to_owned(),
             table.id.to_string(),
             table.replica_count.to_string(),
-            String::new(), // LOCATION_LABELS
+            table.location_labels.join(","),
             u64::from(table.available).to_string(),
             progress.to_string(),
         ]

@@ -74,7 +74,7 @@ pub fn lines(event: &Event, behaviors: &ReleaseBehaviors) -> Vec<LogLine> {
         | E::MaxReplicasSet(_)
         | E::RecoveryStage { .. } => pd_server_lines(event),
 
-        E::Commanded(Command::SetTiflashReplica { .. })
+        E::Commanded(Command::SetTiflashReplica { .. } | Command::ChangeTiflashReplicas(_))
         | E::TableCreated { .. }
         | E::TableDropped { .. }
         | E::TableSplit { .. }
@@ -461,8 +461,9 @@ fn pd_server_lines(event: &Event) -> Vec<LogLine> {
 fn tidb_lines(event: &Event) -> Vec<LogLine> {
     let tidb = LineBuilder::new(event, LogFile::TiDb);
     let line = match &event.kind {
-        E::Commanded(Command::SetTiflashReplica { table, count }) => {
-            let sql = format!("ALTER TABLE {table} SET TIFLASH REPLICA {count}");
+        E::Commanded(command) => {
+            let statement = commands::Request::Command(command.clone()).to_string();
+            let sql = statement.trim_end_matches(';');
             tidb.info("session.go:4544", "CRUCIAL OPERATION", &[("sql", &sql)])
         }
         E::TableCreated { table, .. } => ddl_finished_line(tidb, "create table", "public", *table),

@@ -78,7 +78,9 @@ impl ActionKind {
             | Command::Delay { .. }
             | Command::SetMessageFaults { .. }
             | Command::Heal(_) => ActionKind::Fail,
-            Command::SetTiflashReplica { .. } => ActionKind::Tiflash,
+            Command::SetTiflashReplica { .. } | Command::ChangeTiflashReplicas(_) => {
+                ActionKind::Tiflash
+            }
             Command::AddStores(_)
             | Command::Tiup(_)
             | Command::Pd(

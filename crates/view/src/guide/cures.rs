@@ -148,7 +148,8 @@ fn reset_label(cure: &PlayableCure, lang: Lang) -> String {
     let is_wait = |request: &&Request| matches!(request, Request::Wait(_));
     let mut after_wait = cure.requests.iter().skip_while(|request| !is_wait(request));
     let sets_replicas = |request: &Request| {
-        matches!(request, Request::Command(Command::SetTiflashReplica { count: 1.., .. }))
+        let Request::Command(command) = request else { return false };
+        command.tiflash_change().is_some_and(|change| change.count > 0)
     };
     if after_wait.any(sets_replicas) {
         text!(lang, "choice-reset-tiflash-with-wait")
@@ -215,6 +216,10 @@ fn label_and_kind(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> (Strin
         Command::SetTiflashReplica { table, count } => {
             let tables = short_table_name(table);
             (text!(lang, "choice-tiflash-for", count, tables), ActionKind::Tiflash)
+        }
+        Command::ChangeTiflashReplicas(change) => {
+            let tables = short_table_name(change.scope.name());
+            (text!(lang, "choice-tiflash-for", count = change.count, tables), ActionKind::Tiflash)
         }
         Command::Pd(PdCommand::AddOperator(_)) if cure.code == Code::DeadLearner => {
             (text!(lang, "choice-remove-learners"), ActionKind::Region)

@@ -10,7 +10,10 @@ use sim::ids::{MINUTE, SECOND};
 use sim::pd::membership::identity::CLUSTER_ID;
 use sim::pd::membership::leader::LEASE_MS;
 use sim::store::{Engine, StoreMeta, StoreStatus};
-use sim::{AddOperator, ClientRequest, Command, PdCommand, RegionId, StoreId, TableId, TikvTest};
+use sim::{
+    AddOperator, ClientRequest, Command, PdCommand, RegionId, StoreId, TableId, TableScope,
+    TikvTest,
+};
 use text::text;
 
 use super::allowed::ActionKind;
@@ -68,7 +71,7 @@ impl QuickAction {
 /// A saved run has only the requests, so Undo and the timeline use this to regroup them into
 /// actions. The pairs listed here are those that occur within a quick action or a cure.
 pub fn continues_action(before: &Request, next: &Request) -> bool {
-    use Command::{Machine, Pd, SetTiflashReplica, StartStores, Tiup};
+    use Command::{ChangeTiflashReplicas, Machine, Pd, SetTiflashReplica, StartStores, Tiup};
     use Condition::{NoLearners, RecoveryFinished, Running, TiupFinished, Within};
     use MachineCommand::Restart;
     use PdCommand::{RemoveFailedStores, StartPd};
@@ -87,7 +90,7 @@ pub fn continues_action(before: &Request, next: &Request) -> bool {
         // A wait, then the command that needed it.
         (Request::Wait(Wait::Until { condition, .. }), Request::Command(next)) => matches!(
             (condition, next),
-            (NoLearners(_), SetTiflashReplica { .. })
+            (NoLearners(_), SetTiflashReplica { .. } | ChangeTiflashReplicas(_))
                 | (Within(ClusterMeasure::Operators, _), Pd(PdCommand::AddOperator(_)))
                 | (TiupFinished, Tiup(_))
                 | (Running(_), Machine(Restart(_)))
@@ -107,7 +110,7 @@ pub fn continues_action(before: &Request, next: &Request) -> bool {
 /// Whether two commands in a row belong to one action: they are the steps of one procedure, or the
 /// same command for several targets.
 fn continues_commands(before: &Command, next: &Command) -> bool {
-    use Command::{Delay, Heal, LoseDisk, Machine, Pd, SetTiflashReplica, StartStores, StopStores};
+    use Command::{Delay, Heal, LoseDisk, Machine, Pd, StartStores, StopStores};
     use MachineCommand::{FillDisk, ResizeDisk};
     use PdCommand::{
         CancelDeleteStore, DeleteStore, RebuildPd, RecoverPd, RemoveFailedStores, RemoveTombstone,
@@ -115,6 +118,9 @@ fn continues_commands(before: &Command, next: &Command) -> bool {
     };
     let removes_peer = |command: &Command| {
         matches!(command, Pd(PdCommand::AddOperator(AddOperator::RemovePeer { .. })))
+    };
+    let sets_table_replicas = |command: &Command| {
+        command.tiflash_change().is_some_and(|change| matches!(change.scope, TableScope::Table(_)))
     };
     let frees_disk = |command: &Command| {
         matches!(command, Machine(FillDisk { percent: 0, .. } | ResizeDisk { .. }))
@@ -129,14 +135,15 @@ fn continues_commands(before: &Command, next: &Command) -> bool {
             | (Pd(RemoveTombstone), StartStores(_))
             | (Pd(CancelDeleteStore(_)), Pd(RemoveFailedStores { .. }))
     );
-    let is_next_target = matches!(
-        (before, next),
-        (SetTiflashReplica { .. }, SetTiflashReplica { .. })
-            | (Heal(_), Heal(_))
-            | (Delay { .. }, Delay { .. })
-            | (Pd(DeleteStore(_)), Pd(DeleteStore(_)))
-            | (Pd(CancelDeleteStore(_)), Pd(CancelDeleteStore(_)))
-    );
+    let is_next_table = sets_table_replicas(before) && sets_table_replicas(next);
+    let is_next_target = is_next_table
+        || matches!(
+            (before, next),
+            (Heal(_), Heal(_))
+                | (Delay { .. }, Delay { .. })
+                | (Pd(DeleteStore(_)), Pd(DeleteStore(_)))
+                | (Pd(CancelDeleteStore(_)), Pd(CancelDeleteStore(_)))
+        );
     is_next_step
         || is_next_target
         || (removes_peer(before) && removes_peer(next))

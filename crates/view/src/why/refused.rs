@@ -323,7 +323,9 @@ fn table_hint(fault: &TableError) -> RefusalHint {
         TableError::Exists(_)
         | TableError::SchemaExists(_)
         | TableError::Unknown(_)
-        | TableError::UnknownSchema(_) => command_hint("instead-list-tables"),
+        | TableError::UnknownSchema(_)
+        | TableError::EmptySchema(_)
+        | TableError::TiflashForSystemSchema => command_hint("instead-list-tables"),
         TableError::UnknownPolicy(_) => {
             fact_and_command("instead-create-policy", "instead-list-rules")
         }

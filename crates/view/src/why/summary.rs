@@ -186,6 +186,9 @@ fn command_clause(command: &Command, lang: Lang) -> String {
         Command::Cut(_) => text!(lang, "why-did-cut"),
         Command::Heal(_) => text!(lang, "why-did-heal"),
         Command::SetTiflashReplica { table, count } => text!(lang, "why-did-tiflash", table, count),
+        Command::ChangeTiflashReplicas(change) => {
+            text!(lang, "why-did-tiflash", table = change.scope.name(), count = change.count)
+        }
         Command::Pd(PdCommand::StopPd) => text!(lang, "why-did-stop-pd"),
         Command::Pd(PdCommand::StartPd) => text!(lang, "why-did-start-pd"),
         Command::Pd(

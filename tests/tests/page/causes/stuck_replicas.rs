@@ -242,3 +242,12 @@ fn why_has_the_progress_that_tidb_shows_now() {
     let summary = WhySummary::new(question, &path, events, &play.view, Lang::En);
     assert_eq!(summary.state, "TiDB counts the TiFlash replicas of shop.orders as 50% complete.");
 }
+
+#[test]
+fn a_statement_for_a_database_is_told_for_all_its_tables() {
+    let ask_for_all = "ALTER DATABASE shop SET TIFLASH REPLICA 1";
+    let mut stuck = play(&["pd-ctl config set halt-scheduling true", ask_for_all]);
+    stuck.wait(60 * SECOND);
+    let headline = stuck.narrate(None).headline;
+    assert!(headline.ends_with("orders and items: scheduling is halted."), "{headline}");
+}

@@ -4,8 +4,9 @@
 use std::cmp::Reverse;
 
 use sim::clients::ReadFrom;
+use sim::store::is_plain_label;
 use sim::tidb::SYSTEM_SCHEMAS;
-use sim::{Command, SplitPoints, TableCommand};
+use sim::{Command, SplitPoints, TableCommand, TableScope, TiflashChange};
 
 use crate::families::sql::statement::{Statement, name};
 use crate::families::sql::{policies, select};
@@ -23,6 +24,9 @@ use crate::request::{Request, ok_command};
 #[rustfmt::skip] // Keeps the rows of the table compact.
 pub(crate) const SYNTAX: &[Syntax] = &[
     sql("ALTER TABLE", "TABLE SET TIFLASH REPLICA COUNT;", "command-tiflash-replica"),
+    sql("ALTER TABLE", "TABLE SET TIFLASH REPLICA COUNT LOCATION LABELS 'KEY',…;",
+        "command-tiflash-labels"),
+    sql("ALTER DATABASE", "NAME SET TIFLASH REPLICA COUNT;", "command-tiflash-database"),
     sql("CREATE DATABASE", "[IF NOT EXISTS] NAME;", "command-create-database"),
     sql("USE", "NAME;", "command-use"),
     sql("CREATE TABLE", "[IF NOT EXISTS] NAME;", "command-create-table"),
@@ -107,7 +111,7 @@ pub(crate) fn parse_statement(words: &mut Words<'_>) -> Result<Request, ParseErr
     statement.finish(request)
 }
 
-/// Parses the rest of `ALTER PLACEMENT POLICY` or `ALTER TABLE`, after `ALTER`.
+/// Parses the rest of `ALTER PLACEMENT POLICY`, `ALTER DATABASE` or `ALTER TABLE`, after `ALTER`.
 fn parse_alter(statement: &mut Statement<'_>) -> Result<Request, ParseError> {
     if statement.skip_keywords(POLICY)? {
         let if_exists = skip_if(statement, EXISTS)?;
@@ -117,14 +121,21 @@ fn parse_alter(statement: &mut Statement<'_>) -> Result<Request, ParseError> {
         });
     }
 
-    statement.expect_keyword("table")?;
-    let table = statement.table()?;
-    if statement.skip_keywords(POLICY)? {
-        return policies::parse_table_policy(table, statement);
-    }
+    let scope = if statement.skip_keyword("database") || statement.skip_keyword("schema") {
+        TableScope::Database(statement.name()?)
+    } else {
+        statement.expect_keyword("table")?;
+        let table = statement.table()?;
+        if statement.skip_keywords(POLICY)? {
+            return policies::parse_table_policy(table, statement);
+        }
+        TableScope::Table(table)
+    };
 
     let count = parse_replica_count(statement)?;
-    ok_command(Command::SetTiflashReplica { table, count })
+    // A saved run has the printed statement, so a label must not need escapes.
+    let location_labels = parse_location_labels(statement, is_plain_label)?;
+    ok_command(TiflashChange { scope, count, location_labels })
 }
 
 /// Parses `SET TIFLASH REPLICA COUNT`.
@@ -135,21 +146,32 @@ fn parse_replica_count(statement: &mut Statement<'_>) -> Result<u64, ParseError>
     statement.count()
 }
 
-/// Parses `ALTER TABLE … SET TIFLASH REPLICA` with its `LOCATION LABELS`, which are not simulated.
+/// Parses `LOCATION LABELS 'zone', 'host'`, if the statement has that clause.
+fn parse_location_labels(
+    statement: &mut Statement<'_>,
+    is_supported: fn(&str) -> bool,
+) -> Result<Vec<String>, ParseError> {
+    let mut labels = Vec::new();
+    let mut has_next = statement.skip_keywords(&["location", "labels"])?;
+    while has_next {
+        let label = statement.quoted_string()?;
+        if !is_supported(&label) {
+            return Err(statement.unread_at(statement.last_read()));
+        }
+        labels.push(label);
+        has_next = statement.skip_keyword(",");
+    }
+    Ok(labels)
+}
+
+/// Parses an `ALTER TABLE … SET TIFLASH REPLICA` that is meant for a real cluster.
 pub(crate) fn parse_real_tiflash_replica(words: &Words<'_>) -> Result<Invocation, ParseError> {
     let mut statement = Statement::new(words, nearest_statement);
     statement.expect_keyword("alter")?;
     statement.expect_keyword("table")?;
     let table = statement.table()?;
     let count = parse_replica_count(&mut statement)?;
-
-    let mut location_labels = Vec::new();
-    if statement.skip_keywords(&["location", "labels"])? {
-        location_labels.push(statement.quoted_string()?);
-        while statement.skip_keyword(",") {
-            location_labels.push(statement.quoted_string()?);
-        }
-    }
+    let location_labels = parse_location_labels(&mut statement, |_| true)?;
     statement.expect_end()?;
     Ok(Invocation::SetTiflashReplica { table, count, location_labels })
 }
@@ -274,9 +296,19 @@ pub(crate) fn line(command: &TableCommand) -> String {
     }
 }
 
-/// The text of `ALTER TABLE … SET TIFLASH REPLICA`.
-pub(crate) fn set_tiflash_replica(table: &str, count: u64) -> String {
-    format!("ALTER TABLE {table} SET TIFLASH REPLICA {count};")
+/// The text of `ALTER … SET TIFLASH REPLICA`.
+pub(crate) fn set_tiflash_replica(change: &TiflashChange) -> String {
+    let TiflashChange { scope, count, location_labels } = change;
+    let keyword = match scope {
+        TableScope::Table(_) => "TABLE",
+        TableScope::Database(_) => "DATABASE",
+    };
+    let labels = if location_labels.is_empty() {
+        String::new()
+    } else {
+        format!(" LOCATION LABELS '{}'", location_labels.join("', '"))
+    };
+    format!("ALTER {keyword} {} SET TIFLASH REPLICA {count}{labels};", scope.name())
 }
 
 fn if_not_exists_clause(has_clause: bool) -> &'static str {
@@ -367,7 +399,7 @@ fn nearest_statement(statement: &Statement<'_>) -> String {
         }
     }
 
-    // Take the row that begins most alike. Both rows of `ALTER TABLE` do, so other words count too.
+    // Take the row that begins most alike. All rows of `ALTER TABLE` do, so other words count too.
     let likeness = |syntax: &Syntax| {
         let shared_words = syntax.arguments.split(' ').filter(|word| statement.contains(word));
         (statement.leading_words_of(syntax.words), shared_words.count())

@@ -24,7 +24,7 @@ use sim::command::{MachineCommand, TiupAction, TiupCommand};
 use sim::file::FileCommand;
 use sim::host::{HostAction, ServiceVerb};
 use sim::ids::{MINUTE, SECOND};
-use sim::{Cluster, Command, Millis, PdCommand, Release, TableCommand};
+use sim::{Cluster, Command, Millis, PdCommand, Release, TableCommand, TableScope, TiflashChange};
 
 use super::record::{ClusterConfig, RunInput};
 use super::{ConsoleOutcome, IssuedRequest, Run, evaluate_checks, holds};
@@ -468,7 +468,9 @@ fn criterion_holds(
 /// words matches at any position. An upgrade is matched by its simulated release, so that it is
 /// judged alike in every version that behaves alike.
 fn request_starts_with(request: &Request, words: &str) -> bool {
-    let line = with_simulated_release(request).to_string().to_lowercase();
+    let request =
+        as_change_of_named_table(request, words).unwrap_or_else(|| with_simulated_release(request));
+    let line = request.to_string().to_lowercase();
     let words = words.to_lowercase();
     let (flags, prefix): (Vec<&str>, Vec<&str>) =
         words.split(' ').partition(|word| word.starts_with("--"));
@@ -476,6 +478,22 @@ fn request_starts_with(request: &Request, words: &str) -> bool {
     let Some(rest) = line.strip_prefix(&prefix.join(" ")) else { return false };
     let ends_mid_word = rest.starts_with(char::is_alphanumeric);
     !ends_mid_word && flags.iter().all(|flag| line.split([' ', '=']).any(|word| word == *flag))
+}
+
+/// Rewrites `ALTER DATABASE`, or a statement with `LOCATION LABELS`, as an `ALTER TABLE` of the
+/// table that `words` name, if it changes that table. Otherwise `ALTER DATABASE shop SET TIFLASH
+/// REPLICA 0` would get around `forbid ALTER TABLE shop.orders SET TIFLASH REPLICA 0`.
+fn as_change_of_named_table(request: &Request, words: &str) -> Option<Request> {
+    let Request::Command(Command::ChangeTiflashReplicas(change)) = request else { return None };
+    let words = words.to_lowercase();
+    let table = match words.strip_prefix("alter table")?.split_whitespace().next() {
+        Some(table) if change.scope.contains(table) => table,
+        Some(_) => return None,
+        // `ALTER TABLE` alone matches any table.
+        None => change.scope.name(),
+    };
+    let scope = TableScope::Table(table.to_owned());
+    Some(Request::Command(TiflashChange { scope, ..*change.clone() }.into()))
 }
 
 /// The index of the step whose commands the student has repeated, among the steps that are known

@@ -66,12 +66,12 @@ impl Pd {
     /// Checks the rule that TiDB would write for a table's TiFlash replicas. A count of 0 deletes
     /// the rule.
     pub(crate) fn check_tiflash_rule(&self, table: TableId, count: u64) -> Result<(), ConfigError> {
+        let rule = Rule::tiflash(table, count, None);
         if count > 0 {
-            let rule = Rule::tiflash(table, count, None);
             self.check_rule_content(&rule.group.id, &rule).map_err(ConfigError::RuleContent)?;
         }
         let mut changed = self.rules.clone();
-        changed.set_tiflash(table, count, None);
+        changed.set_tiflash(rule);
         changed.check()
     }
 

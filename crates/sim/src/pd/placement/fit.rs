@@ -291,7 +291,7 @@ mod tests {
 
     fn rules(voters: u64, learners: u64) -> RuleSet {
         let mut rules = RuleSet::new(vec![Rule::pd_default(voters)]);
-        rules.set_tiflash(TableId(45), learners, None);
+        rules.set_tiflash(Rule::tiflash(TableId(45), learners, None));
         rules
     }
 

@@ -220,16 +220,10 @@ impl RuleSet {
         true
     }
 
-    /// Writes the TiFlash rule of a table, or deletes it if `count` is 0, and returns its range.
-    pub(in crate::pd) fn set_tiflash(
-        &mut self,
-        table: TableId,
-        count: u64,
-        cause: Option<EventId>,
-    ) -> (Key, Key) {
-        let rule = Rule::tiflash(table, count, cause);
+    /// Writes the TiFlash rule of a table, or deletes it if its count is 0, and returns its range.
+    pub(in crate::pd) fn set_tiflash(&mut self, rule: Rule) -> (Key, Key) {
         let range = (rule.start.clone(), rule.end.clone());
-        if count > 0 {
+        if rule.count > 0 {
             self.set(rule);
         } else {
             self.rules.retain(|existing| existing.name() != rule.name());
@@ -353,7 +347,7 @@ mod tests {
     fn with_tables(tables: &[(u64, u64)]) -> RuleSet {
         let mut rules = RuleSet::new(vec![Rule::pd_default(3)]);
         for (table, count) in tables {
-            rules.set_tiflash(TableId(*table), *count, None);
+            rules.set_tiflash(Rule::tiflash(TableId(*table), *count, None));
         }
         rules
     }

@@ -11,7 +11,7 @@ use sim::{
 use text::text;
 
 use super::other_commands;
-use crate::state::cluster_view::{StatusInPd, StoreView, TableView, TiupState, short_table_name};
+use crate::state::cluster_view::{StatusInPd, StoreView, TableView, TiupState};
 use crate::words::names::{listed_stores, store_name};
 use crate::{ClusterView, Lang};
 
@@ -148,7 +148,7 @@ impl Action {
             Command::Machine(MachineCommand::FillDisk { store, percent }) => {
                 Action::FillDisk { store: *store, percent: *percent }
             }
-            Command::SetTiflashReplica { .. } => {
+            Command::SetTiflashReplica { .. } | Command::ChangeTiflashReplicas(_) => {
                 Action::SetTiflashReplicas(changed_tables(commands, view))
             }
             Command::TikvTest(TikvTest::Request { region, request: ClientRequest::Put }) => {
@@ -390,15 +390,8 @@ pub(super) fn stores_at(nodes: &[String], view: &ClusterView) -> Vec<StoreId> {
 
 /// The tables whose TiFlash replicas the `commands` set.
 fn changed_tables(commands: &[&Command], view: &ClusterView) -> Vec<TableId> {
-    let is_changed = |name: &str| {
-        commands.iter().any(|command| match command {
-            // A command may name the table without its database.
-            Command::SetTiflashReplica { table, .. } => {
-                name == table || short_table_name(name) == table
-            }
-            _ => false,
-        })
-    };
+    let changes: Vec<_> = commands.iter().filter_map(|command| command.tiflash_change()).collect();
+    let is_changed = |name: &str| changes.iter().any(|change| change.scope.contains(name));
     view.tables.iter().filter(|table| is_changed(&table.name)).map(|table| table.id).collect()
 }
 
