@@ -48,12 +48,14 @@ const IS_A_RELOAD: &str = "an upgrade restarts the nodes as a reload does";
 const WAITING_REPAIRS: &str = "waiting is the repair, and the command takes nothing away";
 
 /// The commands without arguments. A drill refuses those of the simulator.
-const PLAIN_COMMANDS: [&str; 8] = [
+const PLAIN_COMMANDS: [&str; 10] = [
     "tiup cluster prune regionscope",
     "tiup cluster upgrade regionscope v8.5.8",
     "pd-ctl store remove-tombstone",
     "pd-ctl unsafe remove-failed-stores --auto-detect",
     "pd-ctl member leader resign",
+    "pd-server --force-new-cluster",
+    "pd-recover --from-old-member",
     "heal",
     "start pd",
     "stop pd",
