@@ -57,7 +57,7 @@ stage-cause-low-space = { $count ->
     [one] { $stores } is low on space
    *[other] { $stores } are low on space
 }
-stage-cause-labels = no free TiFlash store has fitting labels
+stage-cause-labels = no other TiFlash store has the labels that the rule requires
 stage-cause-no-majority = a Region has lost its majority
 stage-cause-earlier-move = a TiKV replica is moved first
 stage-cause-dead = { $count ->
@@ -68,7 +68,7 @@ stage-cause-cut-off = { $count ->
     [one] { $stores } is cut off from TiKV
    *[other] { $stores } are cut off from TiKV
 }
-stage-cause-no-data = none has caught up for ten minutes
+stage-cause-no-data = no learner has caught up for ten minutes
 stage-cause-no-progress = nothing has advanced for ten minutes
 stage-cause-ddl = `AVAILABLE` has stayed 0 for ten minutes, and an open transaction may block the DDL job that sets it
 

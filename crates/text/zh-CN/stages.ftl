@@ -57,7 +57,7 @@ stage-cause-dead = { $count ->
 stage-cause-cut-off = { $count ->
    *[other] { $stores } 与 TiKV 断开
 }
-stage-cause-no-data = 十分钟内没有一个追上
+stage-cause-no-data = 十分钟内没有 Learner 追上进度
 stage-cause-no-progress = 十分钟内没有任何进展
 stage-cause-ddl = `AVAILABLE` 十分钟来一直是 0，设置它的 DDL 任务可能被未提交的事务阻塞
 

@@ -158,7 +158,7 @@ fn learners_whose_snapshots_are_dropped_get_no_data() {
     assert_stuck(
         &SNAPSHOTS_DROPPED,
         ReplicaStage::Data,
-        "Learners of table orders get no data: none has caught up for ten minutes.",
+        "Learners of table orders get no data: no learner has caught up for ten minutes.",
     );
 }
 
