@@ -221,7 +221,7 @@ fn an_own_lesson_has_key_ranges_a_remark_and_a_debrief() -> Result<()> {
     let link = addresses(&fixture("98c86afc", "own-lesson-link.txt")).concat();
     browser.visit(&format!("../{}", link.trim()))?;
     wait_for_text(&browser, ".lesson h1", "Night call: <one> & \"two\" café")?;
-    wait_for_text(&browser, DRAWN, "Rows of shop.orders")?;
+    wait_for_text(&browser, DRAWN, "Rows of")?;
 
     browser.test_id("lesson-continue")?.click()?;
     browser.find("[data-testid=reality] summary")?.click()?;

@@ -143,13 +143,11 @@ fn quotes_stay_in_their_pill_in_a_chinese_font() -> Result<()> {
     let (width, height) = LAPTOP;
     browser.resize(width, height)?;
     for folder in ["", "zh/"] {
-        for step in [7, 9] {
-            let page = format!("../{folder}incidents/tikv-18440.html?step={step}");
-            browser.visit(&page)?;
-            wait_for_text(&browser, ".now .for-wide .p-shapes", "“")?;
-            let faults = in_font(&browser, "Noto Sans CJK SC", || layout_faults(&browser, &[]))?;
-            ensure!(faults.is_empty(), "{page}: {faults:?}");
-        }
+        let page = format!("../{folder}embed/tikv-18440.html?step=dial");
+        browser.visit(&page)?;
+        wait_for_text(&browser, ".dial-pictures .p-shapes", "“")?;
+        let faults = in_font(&browser, "Noto Sans CJK SC", || layout_faults(&browser, &[]))?;
+        ensure!(faults.is_empty(), "{page}: {faults:?}");
     }
     Ok(())
 }

@@ -45,7 +45,7 @@ fn journey_tour_three_clicks_lead_to_the_bug_and_the_lab_keeps_the_run() -> Resu
     browser.click_at("#why-sentence")?;
     wait_for_text(&browser, "[data-testid=why-summary]", "a bug of this release")?;
     // The lab has only some of the texts, which no native test would notice.
-    wait_for_text(&browser, "[data-testid=replica-stages]", "has destroyed its learners.")?;
+    wait_for_text(&browser, "[data-testid=replica-stages]", "has dead learners.")?;
     let is_beside = "const box = name => document.querySelector(name).getBoundingClientRect();
         return box('.picture-box').right <= box('.causes').left";
     ensure!(browser.execute(is_beside, &[])? == true, "the answer covers a release");

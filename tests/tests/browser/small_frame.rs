@@ -4,7 +4,7 @@ use anyhow::{Result, ensure};
 use serde_json::json;
 use tests::browser::Browser;
 use tests::keys::PAGE_DOWN;
-use tests::page::ENTER;
+use tests::page::{ENTER, STORY_END_MS};
 
 use crate::layout::SMALLEST_TEXT;
 use crate::story::NO_SIMULATION;
@@ -40,10 +40,13 @@ fn each_step_fits_the_smallest_frame() -> Result<()> {
 fn a_live_frame_that_shows_one_release_has_both_values_in_its_switch() -> Result<()> {
     let browser = Browser::blank()?;
     browser.resize(390, 420)?;
-    browser.visit("?embed=1&")?;
+    browser
+        .visit(&format!("?embed=1&incident=tikv-18440&rev=3&a=8.5.2&b=8.5.8&at={STORY_END_MS}"))?;
     for (side, value) in [(0, "0%"), (1, "100%")] {
-        let shown = browser.find(&format!("[data-testid=side-{side}] strong"))?.text()?;
-        ensure!(shown == value, "side {side} has the value {shown:?}");
+        let tab = format!("[data-testid=side-{side}] strong");
+        browser.wait_until(format!("the value {value} in {tab}"), || {
+            Ok(browser.find(&tab)?.text()? == value)
+        })?;
     }
     Ok(())
 }

@@ -53,7 +53,7 @@ fn of_the_stories() -> Result<()> {
 fn walk_story(browser: &Browser, survey: &mut Survey, page: &str) -> Result<()> {
     let next = ".story.live .steps .go";
     let is_last = "const next = document.querySelector(arguments[0]);
-        return [next.dataset.end, next.dataset.dial].includes(next.textContent);";
+        return [next.dataset.summary, next.dataset.dial].includes(next.textContent);";
     for screen in 0..MAX_SCREENS {
         survey.look(browser, &format!("{page}-{screen}"), &[next])?;
         if browser.execute(is_last, &[json!(next)])? == true {
