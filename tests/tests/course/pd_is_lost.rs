@@ -136,10 +136,10 @@ fn recovering_before_the_last_replica_has_registered_empties_its_region() {
 #[test]
 fn a_recovery_before_pd_recover_brings_a_hint_until_pd_is_repaired() {
     let hints = |parts: &[&str]| {
-        let run = answer(library::load("pd-is-lost").expect("it is a lesson"), &parts.join(" / "));
+        let run = answer(library::load("pd-is-lost").expect("it is a lesson"), &parts.join("; "));
         run.attempt(0).expect("the task has begun").conditional_hints
     };
-    let early = "pd-ctl unsafe remove-failed-stores --auto-detect / wait 1m";
+    let early = "pd-ctl unsafe remove-failed-stores --auto-detect; wait 1m";
     assert!(hints(&[STOP, FORCE, START, early])[0].en.contains("times out after ten minutes"));
     assert!(hints(&[STOP, FORCE, START, early, REPAIR_PD]).is_empty());
     assert!(hints(&[STOP, FORCE, REPAIR_PD, START, RECOVER]).is_empty());

@@ -48,14 +48,12 @@ const IS_A_RELOAD: &str = "an upgrade restarts the nodes as a reload does";
 const WAITING_REPAIRS: &str = "waiting is the repair, and the command takes nothing away";
 
 /// The commands without arguments. A drill refuses those of the simulator.
-const PLAIN_COMMANDS: [&str; 10] = [
+const PLAIN_COMMANDS: [&str; 8] = [
     "tiup cluster prune regionscope",
     "tiup cluster upgrade regionscope v8.5.8",
     "pd-ctl store remove-tombstone",
     "pd-ctl unsafe remove-failed-stores --auto-detect",
     "pd-ctl member leader resign",
-    "pd-server --force-new-cluster",
-    "pd-recover --from-old-member",
     "heal",
     "start pd",
     "stop pd",
@@ -77,6 +75,10 @@ fn single_commands(scenario: &Scenario) -> Vec<String> {
     nodes.extend(cluster.pd().members().deployed().map(|member| member.address()));
 
     let mut commands: Vec<String> = PLAIN_COMMANDS.map(str::to_owned).into();
+    if !cluster.pd().is_serving() {
+        commands.push("pd-server --force-new-cluster".to_owned());
+        commands.push("pd-recover --from-old-member".to_owned());
+    }
     for action in ["start", "stop", "restart", "reload"] {
         let command = format!("tiup cluster {action} regionscope");
         commands.extend(nodes.iter().map(|node| format!("{command} -N {node}")));

@@ -90,6 +90,8 @@ mod slow {
             "operator add transfer-region",
             // The same as `ssh`, for several hosts.
             "tiup cluster exec",
+            // The same as `ALTER TABLE`, for several tables.
+            "ALTER DATABASE",
             // One word off what is offered.
             "region topkeys",
             "region topconfver",

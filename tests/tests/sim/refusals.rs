@@ -273,6 +273,8 @@ fn nothing_is_blamed_for_what_was_wrong_from_the_start() {
 
 /// What may stand in backquotes below a refusal beside commands: the names of options and programs.
 const NAMES: &[&str] = &[
+    "$",
+    "exclusive",
     "--alloc-id",
     "--cluster-id",
     "--from-old-member",

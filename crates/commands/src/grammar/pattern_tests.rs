@@ -5,7 +5,7 @@ use crate::line::catalog::{all_syntaxes, patterns};
 
 /// The words in capitals that the patterns of SQL statements mean literally.
 const SQL_KEYWORDS: &str = "AND BETWEEN BY EXISTS IF NOT PLACEMENT POLICY READ_FROM_STORAGE \
-                            REGIONS REPLICA SET TIFLASH WHERE";
+                            REGIONS REPLICA SET TIFLASH WHERE LOCATION LABELS";
 
 /// Completion would offer an unknown slot as a keyword.
 #[test]

@@ -78,8 +78,7 @@ pub fn scene_from_looks(specs: &[SceneSpec]) -> Option<Scene> {
 /// The scene of a step; `None` if the step has no `look` line.
 pub fn scene_for_step(scenario: &Scenario, step: &Step) -> Option<Scene> {
     let mut requests = step.lines.iter().map(|line| &line.request);
-    let sets_replica_count = requests
-        .any(|request| matches!(request, Request::Command(command) if command.tiflash_change().is_some()));
+    let sets_replica_count = requests.any(changes_tiflash_replicas);
     // A step that sets a replica count tells only PD's answer to that, unless it is last.
     let is_ending =
         step.optional || scenario.steps.iter().rfind(|step| !step.optional) == Some(step);
@@ -233,4 +232,8 @@ fn program_label(program: &str, release: Release, lang: Lang) -> String {
         (_, Some(next)) => text!(lang, "figure-before", program, next),
         (_, None) => format!("{program} {}", release.name()),
     }
+}
+
+fn changes_tiflash_replicas(request: &Request) -> bool {
+    matches!(request, Request::Command(command) if command.tiflash_change().is_some())
 }
