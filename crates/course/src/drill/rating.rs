@@ -45,7 +45,7 @@ pub struct ReviewedCommand {
     pub has_warning: bool,
 }
 
-/// What the replays without a command have shown.
+/// The result of the replays without a command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum TrialResult {
     Pending,
@@ -66,7 +66,7 @@ pub(super) enum TrialResult {
     Refused,
 }
 
-/// What is known of one of the student's commands.
+/// One of the student's commands, with the facts from which its rating follows.
 pub(super) struct StudentCommand {
     /// The command's index in the record's inputs.
     pub(super) input_index: usize,

@@ -1,4 +1,4 @@
-//! What a search for advice has to achieve.
+//! The goal of a search for advice: health, or for a healthy table the rest of `precheck`.
 
 use sim::health::{HealthIssue, HealthScope};
 use sim::{Cluster, TableId};

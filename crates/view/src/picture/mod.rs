@@ -380,7 +380,10 @@ fn compose_fitting(
     let mut all_columns = columns.iter().flat_map(|columns| &columns.list);
     let has_badge_room = all_columns.any(|column| !column.badges.is_empty())
         || kept.map_or(!scene.is_authored && !grid.is_low(), |kept| kept.has_badge_room);
-    let kept_lines = kept.filter(|_| views.len() > 1).map_or(0, |kept| kept.decision_lines);
+    let kept_lines = match kept {
+        Some(kept) if views.len() > 1 => kept.decision_lines,
+        Some(_) | None => 0,
+    };
     let mut bands = OptionalBands {
         has_badges: has_badge_room,
         has_lookup: scene.layers.has(Layer::Caches) && scene.region().is_none(),

@@ -50,7 +50,7 @@ const SHUTDOWN_MS: u64 = MINUTE;
 /// Failed connections to one store within this time count as one failure.
 const SAME_FAILURE_MS: u64 = 1_000;
 
-/// What a line means to the scanner.
+/// How the scanner has used a line.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum LineUse {
     Unknown,

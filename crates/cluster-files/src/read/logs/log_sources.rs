@@ -99,7 +99,9 @@ impl LogSources {
 
 fn source_name(line: &str) -> Option<&str> {
     let of_tail = || line.trim().strip_prefix("==> ")?.strip_suffix(" <==");
-    let of_tiup = || line.trim().strip_prefix("Outputs of ")?.rsplit_once(" on ").map(|it| it.1);
+    let of_tiup = || {
+        line.trim().strip_prefix("Outputs of ")?.rsplit_once(" on ").map(|(_command, host)| host)
+    };
     let of_grep = || {
         let (path, rest) = line.split_at(line.find(['[', '{', ' '])?);
         // With `-n`, the number of the line follows the file's name.

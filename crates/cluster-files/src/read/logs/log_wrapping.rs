@@ -23,7 +23,7 @@ pub(crate) const MAX_HEADER_END: usize = 256;
 /// A program that breaks lines between words leaves its rows shorter by up to this much.
 const RAGGED_BYTES: usize = 40;
 
-/// What the wrapped lines of one file have shown so far. Widths are in bytes, as for `fold`.
+/// Joins the wrapped lines of one file. Widths are in bytes, as for `fold`.
 #[derive(Default)]
 pub(crate) struct LineJoiner {
     /// The number of characters in a row that was broken where no space could have been lost.
@@ -79,7 +79,8 @@ impl Nesting {
     /// rest of `[TIME] [LEVEL] [SOURCE] [MESSAGE]`, or a field.
     fn is_continued_by(self, row: &[u8]) -> bool {
         let text = String::from_utf8_lossy(row);
-        let opens_field = |rest: &str| rest.split(']').next().is_some_and(|it| it.contains('='));
+        let opens_field =
+            |rest: &str| rest.split(']').next().is_some_and(|field| field.contains('='));
         let fits = self.is_open()
             || text.trim_start().strip_prefix('[').is_some_and(|rest| {
                 (1..4).contains(&self.closed) || (self.closed > 0 && opens_field(rest))

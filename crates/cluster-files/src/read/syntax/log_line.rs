@@ -57,7 +57,7 @@ impl<'a> LogLine<'a> {
             let (header, rest) = line.text.split_at(level_end);
             let source = rest.strip_prefix("] [").and_then(|rest| rest.split_once("] ["));
             // TiFlash's old format is `TIME [ THREAD ] <Level> MESSAGE`.
-            let old_message = rest.strip_prefix("> ").filter(|_| header.contains(" ] <"));
+            let old_message = if header.contains(" ] <") { rest.strip_prefix("> ") } else { None };
             let message = source.map(|(_source, message)| message).or(old_message);
             line.level = Some(level);
             line.message_start = message.map(|message| line.text.len() - message.len());

@@ -13,7 +13,7 @@ use crate::findings::{Cause, ExplainContext};
 /// configures it, and still waits for it. TiUP: `spec/tiflash.go:Ready`, tiup#2230.
 const OPTIONAL_TCP_PORT: Version = Version { major: 7, minor: 1, patch: 0 };
 
-/// What speaks against a failure of the nodes whose ports TiUP has waited for.
+/// The evidence against a failure of the nodes whose ports TiUP has waited for.
 pub(super) fn causes(context: ExplainContext<'_>, observation: &HealthFinding) -> Vec<Cause> {
     let has_timed_out = |role: &TiupRole| {
         let matches = observation.log_matches.iter();
