@@ -163,3 +163,9 @@ warn-already-recovered = No recovery is advised: the logs show that these Region
 warn-no-recovery = Before TiKV 6.1 there is no `unsafe remove-failed-stores`, or only an experimental command of that name. The surviving stores have to be repaired offline with tikv-ctl (https://docs.pingcap.com/tidb/stable/tikv-control). The plan’s forecast of a recovery applies only to later releases
 warn-only-witnesses = Only witnesses of these Regions are alive, and a witness has no data: { $regions }. `unsafe remove-failed-stores` cannot finish. Bring back one of their failed stores that was not given up
 warn-metadata-lost = If the failed stores are gone for good, the whole database is lost: those stores hold TiDB’s definitions of all tables. Start those that were not given up, or restore a backup
+
+## When PD has finished with a TiFlash replica
+
+meaning-tiflash-unconfirmed = Every Region of these tables has its TiFlash learners, and PD shows none of them as behind. TiDB counts them by asking the TiFlash stores, and then sets `AVAILABLE` with a DDL job.
+step-read-tiflash-status = Check that TiDB’s DDL owner can reach each TiFlash store at the `status_address` that `pd-ctl store` shows. That is another port than Raft’s, so a firewall can block it alone. Then look for errors in TiFlash’s log, and in the log of the DDL owner
+step-read-ddl-jobs = Run `ADMIN SHOW DDL JOBS`, and look for a job `update tiflash replica status` that does not end. One such job holds up all tables. From 6.3 on, the view `mysql.tidb_mdl_view` shows the open transactions that it waits for

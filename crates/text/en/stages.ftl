@@ -23,60 +23,60 @@ stage-because = { $position }: { $cause }
 
 ## The causes, as clauses
 
-stage-cause-held = the health check fails
-stage-cause-rules-off = placement rules are turned off
-stage-cause-no-rule = the placement rule is missing
-stage-cause-overridden = another placement rule overrides TiDB's
-stage-cause-fewer = the placement rule asks for fewer replicas
-stage-cause-pd-silent = PD does not answer
-stage-cause-recovery = unsafe recovery is running
-stage-cause-halted = scheduling is halted
-stage-cause-limit-zero = the limit for replica scheduling is 0
-stage-cause-stopped = { $count ->
+stage-held-by-check = the health check fails
+stage-held-by-rules-off = placement rules are turned off
+stage-held-by-no-rule = the placement rule is missing
+stage-held-by-overridden = another rule overrides TiDB's
+stage-held-by-fewer = the rule asks for fewer replicas
+stage-held-by-pd-silent = PD does not answer
+stage-held-by-recovery = unsafe recovery is running
+stage-held-by-halted = scheduling is halted
+stage-held-by-limit-zero = the limit for replica scheduling is 0
+stage-held-by-stopped = { $count ->
     [one] { $stores } is stopped
    *[other] { $stores } are stopped
 }
-stage-cause-frozen = { $count ->
+stage-held-by-frozen = { $count ->
     [one] { $stores } is frozen
    *[other] { $stores } are frozen
 }
-stage-cause-cut-from-pd = { $count ->
+stage-held-by-cut-from-pd = { $count ->
     [one] { $stores } is cut off from PD
    *[other] { $stores } are cut off from PD
 }
-stage-cause-silent = { $count ->
+stage-held-by-silent = { $count ->
     [one] { $stores } does not report to PD
    *[other] { $stores } do not report to PD
 }
-stage-cause-few-stores = { $count ->
+stage-held-by-few-stores = { $count ->
     [0] no TiFlash store is in service
     [one] only one TiFlash store is in service
    *[other] only { $count } TiFlash stores are in service
 }
-stage-cause-low-space = { $count ->
+stage-held-by-low-space = { $count ->
     [one] { $stores } is low on space
    *[other] { $stores } are low on space
 }
-stage-cause-labels = no other TiFlash store has the labels that the rule requires
-stage-cause-no-majority = a Region has lost its majority
-stage-cause-earlier-move = a TiKV replica is moved first
-stage-cause-dead = { $count ->
-    [one] { $stores } has destroyed its learners
-   *[other] { $stores } have destroyed their learners
+stage-held-by-labels = no other TiFlash store fits the rule
+stage-held-by-no-majority = a Region has lost its majority
+stage-held-by-earlier-move = a TiKV replica is moved first
+stage-held-by-dead = { $count ->
+    [one] { $stores } has dead learners
+   *[other] { $stores } have dead learners
 }
-stage-cause-cut-off = { $count ->
+stage-held-by-cut-off = { $count ->
     [one] { $stores } is cut off from TiKV
    *[other] { $stores } are cut off from TiKV
 }
-stage-cause-no-data = no learner has caught up for ten minutes
-stage-cause-no-progress = nothing has advanced for ten minutes
-stage-cause-ddl = `AVAILABLE` has stayed 0 for ten minutes, and an open transaction may block the DDL job that sets it
+stage-held-by-no-data = no learner has caught up for ten minutes
+stage-held-by-no-progress = nothing has advanced for ten minutes
+stage-held-by-ddl = `AVAILABLE` has stayed 0 for ten minutes, and an open transaction may block the DDL job that sets it
 
 ## The narrator's headline for each stage
 
 stuck-request = TiDB holds back the change for { $tables }: { $cause }
 stuck-rule = PD builds no TiFlash replica of { $tables }: { $cause }
-stuck-learners = PD does not add the missing learners of { $tables }: { $cause }
+stuck-learners = PD adds too few learners for { $tables }: { $cause }
 stuck-data = learners of { $tables } get no data: { $cause }
 stuck-for-good = { $count ->
     [one] the TiFlash replica of { $tables } never comes back: { $cause }

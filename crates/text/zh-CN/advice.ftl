@@ -153,3 +153,9 @@ warn-already-recovered = 不建议执行恢复：日志表明这些 Region 已�
 warn-no-recovery = TiKV 6.1 之前没有 `unsafe remove-failed-stores`，或只有同名的实验功能。需要用 tikv-ctl 离线修复存活的 store（https://docs.pingcap.com/tidb/stable/tikv-control）。计划中对恢复的预测适用于更高的版本
 warn-only-witnesses = 以下 Region 只有 witness 仍在运行，而 witness 没有数据：{ $regions }。`unsafe remove-failed-stores` 无法完成，请让它们的一个未被放弃的故障 store 恢复运行
 warn-metadata-lost = 如果故障 store 永久丢失，整个数据库都会丢失：TiDB 所有表的定义都保存在其中。请重新启动其中未被放弃的 store，或者从备份中恢复数据
+
+## When PD has finished with a TiFlash replica
+
+meaning-tiflash-unconfirmed = 这些表的每个 Region 都已有 TiFlash learner，PD 也没有显示它们落后。TiDB 通过询问各个 TiFlash store 来统计它们，再用一个 DDL 任务设置 `AVAILABLE`。
+step-read-tiflash-status = 检查 TiDB 的 DDL owner 能否访问每个 TiFlash store 的 `status_address`（见 `pd-ctl store`）。它与 Raft 的端口不同，所以防火墙可能只拦住它。然后在 TiFlash 和 DDL owner 的日志中查找错误
+step-read-ddl-jobs = 执行 `ADMIN SHOW DDL JOBS`，查找一直没有结束的 `update tiflash replica status` 任务。一个这样的任务就会阻塞所有表。从 6.3 起，视图 `mysql.tidb_mdl_view` 会显示它所等待的未提交事务

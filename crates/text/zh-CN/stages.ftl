@@ -20,46 +20,46 @@ stage-because = { $position }：{ $cause }
 
 ## The causes, as clauses
 
-stage-cause-held = 健康检查未通过
-stage-cause-rules-off = 放置规则已关闭
-stage-cause-no-rule = 缺少放置规则
-stage-cause-overridden = TiDB 的放置规则被其他规则覆盖
-stage-cause-fewer = 放置规则要求的副本数更少
-stage-cause-pd-silent = PD 没有响应
-stage-cause-recovery = unsafe recovery 正在进行
-stage-cause-halted = 调度已暂停
-stage-cause-limit-zero = 副本调度上限为 0
-stage-cause-stopped = { $count ->
+stage-held-by-check = 健康检查未通过
+stage-held-by-rules-off = 放置规则已关闭
+stage-held-by-no-rule = 缺少放置规则
+stage-held-by-overridden = TiDB 的放置规则被其他规则覆盖
+stage-held-by-fewer = 放置规则要求的副本数更少
+stage-held-by-pd-silent = PD 没有响应
+stage-held-by-recovery = unsafe recovery 正在进行
+stage-held-by-halted = 调度已暂停
+stage-held-by-limit-zero = 副本调度上限为 0
+stage-held-by-stopped = { $count ->
    *[other] { $stores } 已停止
 }
-stage-cause-frozen = { $count ->
+stage-held-by-frozen = { $count ->
    *[other] { $stores } 已冻结
 }
-stage-cause-cut-from-pd = { $count ->
+stage-held-by-cut-from-pd = { $count ->
    *[other] { $stores } 与 PD 断开
 }
-stage-cause-silent = { $count ->
+stage-held-by-silent = { $count ->
    *[other] { $stores } 没有向 PD 上报
 }
-stage-cause-few-stores = { $count ->
+stage-held-by-few-stores = { $count ->
     [0] 没有可用的 TiFlash store
    *[other] 可用的 TiFlash store 只有 { $count } 个
 }
-stage-cause-low-space = { $count ->
+stage-held-by-low-space = { $count ->
    *[other] { $stores } 空间不足
 }
-stage-cause-labels = 空余的 TiFlash store 的标签都不符合规则
-stage-cause-no-majority = 有 Region 失去了多数派
-stage-cause-earlier-move = 要先迁移一个 TiKV 副本
-stage-cause-dead = { $count ->
+stage-held-by-labels = 空余的 TiFlash store 的标签都不符合规则
+stage-held-by-no-majority = 有 Region 失去了多数派
+stage-held-by-earlier-move = 要先迁移一个 TiKV 副本
+stage-held-by-dead = { $count ->
    *[other] { $stores } 上的 Learner 已被销毁
 }
-stage-cause-cut-off = { $count ->
+stage-held-by-cut-off = { $count ->
    *[other] { $stores } 与 TiKV 断开
 }
-stage-cause-no-data = 十分钟内没有 Learner 追上进度
-stage-cause-no-progress = 十分钟内没有任何进展
-stage-cause-ddl = `AVAILABLE` 十分钟来一直是 0，设置它的 DDL 任务可能被未提交的事务阻塞
+stage-held-by-no-data = 十分钟内没有 Learner 追上进度
+stage-held-by-no-progress = 十分钟内没有任何进展
+stage-held-by-ddl = `AVAILABLE` 十分钟来一直是 0，设置它的 DDL 任务可能被未提交的事务阻塞
 
 ## The narrator's headline for each stage
 

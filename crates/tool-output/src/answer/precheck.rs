@@ -168,7 +168,7 @@ impl IssueText {
                 IssueText::new("scheduling_off", text!(lang, "objection-setting", setting))
             }
             TableObjection::RulesOff => {
-                let setting = text!(lang, "stage-cause-rules-off");
+                let setting = text!(lang, "stage-held-by-rules-off");
                 IssueText::new("scheduling_off", text!(lang, "objection-setting", setting))
             }
             TableObjection::SharedAddresses(stores) => {

@@ -16,6 +16,8 @@ pub(super) struct Statement {
     pub(super) urgency: Urgency,
     /// Whether `clause` says what was done. Below a headline that says so, it would be redundant.
     pub(super) repeats_action: bool,
+    /// The outcome of the last action, if `clause` tells something more urgent in its place.
+    pub(super) replaced_clause: Option<String>,
     /// The stores on which, as `clause` says, PD is adding or removing replicas.
     pub(super) changed_stores: Vec<StoreId>,
 }
@@ -72,6 +74,7 @@ impl Statement {
             question: None,
             urgency: Urgency::Healthy,
             repeats_action: false,
+            replaced_clause: None,
             changed_stores: Vec::new(),
         }
     }

@@ -297,7 +297,10 @@ impl Account<'_> {
     /// Says how the cluster has reacted, without saying again what was done. `None` if nothing sets
     /// it apart from the other `accounts`.
     fn reaction_sentence(&self, accounts: &[Account<'_>], lang: Lang) -> Option<String> {
-        if self.action.is_none() || self.statement.repeats_action || have_same_clause(accounts) {
+        let own_clause = Some(&self.statement.clause);
+        let is_true_of_another = have_same_clause(accounts)
+            || accounts.iter().any(|other| other.statement.replaced_clause.as_ref() == own_clause);
+        if self.action.is_none() || self.statement.repeats_action || is_true_of_another {
             return self.state_sentence(accounts, lang);
         }
         Some(full_sentence(&self.statement.clause, self.cluster.view, lang))

@@ -102,7 +102,7 @@ fn stopped_stores_get_no_learners() {
     assert_stuck(
         &["stop store 52,53", "wait 1m", ASK],
         ReplicaStage::Learners,
-        "PD does not add the missing learners of table orders: TiFlash 52 and 53 are stopped.",
+        "PD adds too few learners for table orders: TiFlash 52 and 53 are stopped.",
     );
 }
 
@@ -111,8 +111,7 @@ fn stores_that_are_cut_off_from_pd_get_no_learners() {
     assert_stuck(
         &["cut 52,53 pd", "wait 1m", ASK],
         ReplicaStage::Learners,
-        "PD does not add the missing learners of table orders: \
-         TiFlash 52 and 53 are cut off from PD.",
+        "PD adds too few learners for table orders: TiFlash 52 and 53 are cut off from PD.",
     );
 }
 
@@ -121,7 +120,7 @@ fn stores_that_are_low_on_space_get_no_learners() {
     assert_stuck(
         &LOW_SPACE,
         ReplicaStage::Learners,
-        "PD does not add the missing learners of table orders: TiFlash 52 and 53 are low on space.",
+        "PD adds too few learners for table orders: TiFlash 52 and 53 are low on space.",
     );
 }
 
@@ -130,8 +129,7 @@ fn a_limit_of_zero_stops_the_learners() {
     assert_stuck(
         &LIMIT_ZERO,
         ReplicaStage::Learners,
-        "PD does not add the missing learners of table orders: \
-         the limit for replica scheduling is 0.",
+        "PD adds too few learners for table orders: the limit for replica scheduling is 0.",
     );
 }
 
@@ -140,7 +138,7 @@ fn halted_scheduling_stops_the_learners() {
     assert_stuck(
         &["pd-ctl config set halt-scheduling true", ASK],
         ReplicaStage::Learners,
-        "PD does not add the missing learners of table orders: scheduling is halted.",
+        "PD adds too few learners for table orders: scheduling is halted.",
     );
 }
 
@@ -208,10 +206,7 @@ fn tables_with_the_same_answer_share_a_list_and_a_headline() {
 
     play.enter("pd-ctl config set leader-schedule-limit 8", 5);
     let headline = play.narrate(None).headline;
-    assert!(
-        headline.starts_with("PD does not add the missing learners of orders and items:"),
-        "{headline}"
-    );
+    assert!(headline.starts_with("PD adds too few learners for orders and items:"), "{headline}");
 }
 
 #[test]

@@ -77,7 +77,7 @@ fn three_clicks_show_each_stage_and_the_bug_within_a_minute() {
     let narration = model.shown.narration();
     assert!(narration.headline.contains("only 8.5.8 can query"), "{narration:?}");
     let clause = "8.5.2: The TiFlash replica of table stock never comes back: \
-                  TiFlash 503 has destroyed its learners. 8.5.8: ";
+                  TiFlash 503 has dead learners. 8.5.8: ";
     assert!(narration.sentence.starts_with(clause), "{narration:?}");
 }
 

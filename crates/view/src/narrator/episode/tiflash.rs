@@ -84,7 +84,7 @@ pub(super) fn stage_after_ended_action(
     // The user still has to learn what has come of the action.
     let told_first = full_sentence(&outcome.clause, episode.view, episode.lang);
     let sentence = join_sentences(&told_first, &stage.sentence, episode.lang);
-    Some(Statement { sentence, ..stage })
+    Some(Statement { sentence, replaced_clause: Some(outcome.clause.clone()), ..stage })
 }
 
 /// The first stage, which says what the user has asked for.

@@ -295,7 +295,7 @@ fn nothing_is_told_as_progress_while_scheduling_is_halted() {
     for (line, headline) in [
         (
             "table shop.orders > Set 1",
-            "PD does not add the missing learners of table orders: scheduling is halted.",
+            "PD adds too few learners for table orders: scheduling is halted.",
         ),
         (
             "replica 2 > Remove this",

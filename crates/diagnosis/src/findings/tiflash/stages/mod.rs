@@ -109,7 +109,7 @@ pub enum StageCause {
     DdlJobWaits,
 }
 
-/// What is known about a store that does not do its part.
+/// The way in which a store fails to do its part.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StoreAbsence {
     Stopped,

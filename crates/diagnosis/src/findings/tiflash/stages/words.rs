@@ -106,33 +106,33 @@ impl StageStatus {
     /// The cause in a few words, without a capital letter or a full stop.
     pub fn cause_clause(&self, names: StoreNames, lang: Lang) -> Option<String> {
         Some(match self.cause.as_ref()? {
-            StageCause::ChangeHeld => text!(lang, "stage-cause-held"),
-            StageCause::RulesOff => text!(lang, "stage-cause-rules-off"),
-            StageCause::NoRule => text!(lang, "stage-cause-no-rule"),
-            StageCause::RuleOverridden => text!(lang, "stage-cause-overridden"),
-            StageCause::RuleAsksForFewer => text!(lang, "stage-cause-fewer"),
-            StageCause::PdSilent => text!(lang, "stage-cause-pd-silent"),
-            StageCause::RecoveryRuns => text!(lang, "stage-cause-recovery"),
+            StageCause::ChangeHeld => text!(lang, "stage-held-by-check"),
+            StageCause::RulesOff => text!(lang, "stage-held-by-rules-off"),
+            StageCause::NoRule => text!(lang, "stage-held-by-no-rule"),
+            StageCause::RuleOverridden => text!(lang, "stage-held-by-overridden"),
+            StageCause::RuleAsksForFewer => text!(lang, "stage-held-by-fewer"),
+            StageCause::PdSilent => text!(lang, "stage-held-by-pd-silent"),
+            StageCause::RecoveryRuns => text!(lang, "stage-held-by-recovery"),
             StageCause::Setting(setting) => setting.clause(lang).to_owned(),
             StageCause::StoresAbsent(absence, ids) => absence.clause(&names(ids), ids.len(), lang),
-            StageCause::TooFewStores(count) => text!(lang, "stage-cause-few-stores", count),
+            StageCause::TooFewStores(count) => text!(lang, "stage-held-by-few-stores", count),
             StageCause::LowSpace(ids) => {
-                text!(lang, "stage-cause-low-space", stores = names(ids), count = ids.len())
+                text!(lang, "stage-held-by-low-space", stores = names(ids), count = ids.len())
             }
-            StageCause::LabelsDoNotFit => text!(lang, "stage-cause-labels"),
-            StageCause::NoMajority => text!(lang, "stage-cause-no-majority"),
-            StageCause::EarlierMove => text!(lang, "stage-cause-earlier-move"),
+            StageCause::LabelsDoNotFit => text!(lang, "stage-held-by-labels"),
+            StageCause::NoMajority => text!(lang, "stage-held-by-no-majority"),
+            StageCause::EarlierMove => text!(lang, "stage-held-by-earlier-move"),
             StageCause::DeadLearners(ids) => {
-                text!(lang, "stage-cause-dead", stores = names(ids), count = ids.len())
+                text!(lang, "stage-held-by-dead", stores = names(ids), count = ids.len())
             }
             StageCause::CutOff(ids) => {
-                text!(lang, "stage-cause-cut-off", stores = names(ids), count = ids.len())
+                text!(lang, "stage-held-by-cut-off", stores = names(ids), count = ids.len())
             }
             StageCause::NoProgress if self.stage == ReplicaStage::Data => {
-                text!(lang, "stage-cause-no-data")
+                text!(lang, "stage-held-by-no-data")
             }
-            StageCause::NoProgress => text!(lang, "stage-cause-no-progress"),
-            StageCause::DdlJobWaits => text!(lang, "stage-cause-ddl"),
+            StageCause::NoProgress => text!(lang, "stage-held-by-no-progress"),
+            StageCause::DdlJobWaits => text!(lang, "stage-held-by-ddl"),
         })
     }
 }
@@ -140,10 +140,10 @@ impl StageStatus {
 impl StoreAbsence {
     fn clause(self, stores: &str, count: usize, lang: Lang) -> String {
         match self {
-            StoreAbsence::Stopped => text!(lang, "stage-cause-stopped", stores, count),
-            StoreAbsence::Frozen => text!(lang, "stage-cause-frozen", stores, count),
-            StoreAbsence::CutFromPd => text!(lang, "stage-cause-cut-from-pd", stores, count),
-            StoreAbsence::Silent => text!(lang, "stage-cause-silent", stores, count),
+            StoreAbsence::Stopped => text!(lang, "stage-held-by-stopped", stores, count),
+            StoreAbsence::Frozen => text!(lang, "stage-held-by-frozen", stores, count),
+            StoreAbsence::CutFromPd => text!(lang, "stage-held-by-cut-from-pd", stores, count),
+            StoreAbsence::Silent => text!(lang, "stage-held-by-silent", stores, count),
         }
     }
 }
@@ -152,8 +152,8 @@ impl RepairsOff {
     /// The setting in a few words, without a capital letter or a full stop.
     pub fn clause(self, lang: Lang) -> &'static str {
         lang.text(match self {
-            RepairsOff::Halted => "stage-cause-halted",
-            RepairsOff::LimitZero => "stage-cause-limit-zero",
+            RepairsOff::Halted => "stage-held-by-halted",
+            RepairsOff::LimitZero => "stage-held-by-limit-zero",
         })
     }
 }
