@@ -69,10 +69,11 @@ fn where_pd_has_finished_the_report_points_to_tidb_and_tiflash() {
 fn a_setting_of_pd_is_not_blamed_where_pd_has_finished() {
     let situation = Situation::after(FIVE, "pd-ctl config set replica-schedule-limit 0");
     let snapshot = unconfirmed(&situation, 10_000);
-    let report = compared_with_itself(&snapshot, 35);
-    let finding = report.findings.iter().find(|finding| finding.code == Code::TiflashMissing);
-    let finding = finding.expect("the replica is missing");
-    assert_eq!((finding.follows_from, &finding.causes[..]), (None, &[][..]));
+    for report in [exam::report(&snapshot), compared_with_itself(&snapshot, 35)] {
+        let finding = report.findings.iter().find(|finding| finding.code == Code::TiflashMissing);
+        let finding = finding.expect("the replica is missing");
+        assert_eq!((finding.follows_from, &finding.causes[..]), (None, &[][..]));
+    }
 }
 
 #[test]

@@ -189,8 +189,11 @@ fn a_stage_without_a_cause_is_stuck_only_after_ten_minutes_and_until_a_cure() {
 #[test]
 fn an_action_with_an_outcome_of_its_own_is_told_first() {
     let mut play = play(&LOW_SPACE);
-    play.enter("pd-ctl member leader resign", 0);
-    assert!(!play.narrate(None).headline.contains("low on space"));
+    play.enter("stop store 1", 2);
+    assert!(play.view.replica_stages[0].stuck().is_some());
+    let headline = play.narrate(None).headline;
+    assert!(headline.starts_with("TiKV 1 stopped"), "{headline}");
+
     play.wait(2 * 60 * SECOND);
     assert!(play.narrate(None).headline.contains("low on space"));
 }

@@ -39,6 +39,10 @@ fn a_task_without_a_picture_has_no_list() {
     lesson(&mut model, LessonMsg::ToTask);
     until(&mut model, |model| model.state().is_in_task() && model.runs.run().is_idle());
 
-    assert!(model.runs.cluster_view(0).replica_stages[0].stuck().is_some());
-    assert_eq!(list_in_why(&mut model), None);
+    let stages = model.runs.cluster_view(0).replica_stages[0].clone();
+    assert!(stages.stuck().is_some());
+
+    let asked = WhyQuestion { cluster: 0, question: Question::Table(stages.tables[0]) };
+    send(&mut model, Msg::SidePanel(SidePanelMsg::AskWhy(asked, "opener".to_owned())));
+    assert_eq!(model.shown.panel().why.as_ref().and_then(|answer| answer.stages.as_ref()), None);
 }
