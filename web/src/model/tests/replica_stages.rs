@@ -44,5 +44,5 @@ fn a_task_without_a_picture_has_no_list() {
 
     let asked = WhyQuestion { cluster: 0, question: Question::Table(stages.tables[0]) };
     send(&mut model, Msg::SidePanel(SidePanelMsg::AskWhy(asked, "opener".to_owned())));
-    assert_eq!(model.shown.panel().why.as_ref().and_then(|answer| answer.stages.as_ref()), None);
+    assert!(model.shown.panel().why.is_none(), "Why? would give the task away");
 }

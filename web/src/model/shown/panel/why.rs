@@ -169,11 +169,7 @@ impl Explainer<'_> {
         Some(WhyQuestion { cluster, question })
     }
 
-    /// A task that hides the picture would be given away by the list.
     fn stages(&self, asked: WhyQuestion, mechanism: Option<Mechanism>) -> Option<StageList> {
-        if self.state.activity().hides_cluster() {
-            return None;
-        }
         let view = self.state.runs.cluster_view(asked.cluster);
         stage_list_for(asked.question, mechanism, view, self.state.choices.lang)
     }
