@@ -1,4 +1,4 @@
-//! The findings about TiFlash. Start at [`missing_tiflash`], which explains the tables that lack
+//! The findings about TiFlash. Start at `missing_tiflash`, which explains the tables that lack
 //! replicas. [`stages`] decides where those replicas are stuck.
 
 pub(crate) mod compute_nodes;
