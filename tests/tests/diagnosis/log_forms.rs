@@ -168,12 +168,25 @@ fn a_wrapped_log_is_not_misread_behind_a_prefix() {
 }
 
 #[test]
+fn a_row_that_names_a_path_of_the_api_is_no_command() {
+    let request = "Method:HTTP/1.1/GET:/pd/api/v1/regions, ".repeat(6);
+    let audit = format!(r#"[INFO] [audit.go:126] ["audit log"] [service-info="{request}"]"#);
+    let whole = newest_first(&log(&[(1, CRASH), (2, &audit), (3, READY)]));
+
+    // A command between the lines would keep the crash behind the start that ends it.
+    assert!(!shows_crash(&[("tikv.log", &wrapped(&whole, 110, false))]));
+}
+
+#[test]
 fn a_cut_line_swallows_nothing_and_its_end_is_no_refused_start() {
     let cut = log(&[(1, r#"[INFO] [a.rs:1] ["a line that was cut in its mess"#)]);
     let messages = |text: &str| -> Vec<_> {
         read(&[("tikv.log", text)]).log_matches.iter().map(|lines| lines.message).collect()
     };
     assert_eq!(messages(&format!("{cut}panic: boom\n")), [LogMessage::Fatal]);
+    let crashed = log(&[(0, CRASH)]);
+    let paste = format!("{}{cut}[root@b ~]# tail tikv.log\n{crashed}", log(&[(1, READY)]));
+    assert_eq!(messages(&paste), [LogMessage::Panic], "the command parts two nodes' logs");
     assert_eq!(messages("bstone(\\\"store is tombstone\\\")\"]\n"), []);
 }
 

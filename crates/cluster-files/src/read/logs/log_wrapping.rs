@@ -75,17 +75,18 @@ impl Nesting {
         self.depth > 0 || self.is_quoted
     }
 
-    /// Whether a `row` can be the rest of the line. Behind a closed bracket, that has to be the
-    /// rest of `[TIME] [LEVEL] [SOURCE] [MESSAGE]`, or a field.
+    /// Whether a `row` can be the rest of the line. Within brackets or quotes, that is any text,
+    /// even one that reads like a command: PD's audit log names the paths of its API. Behind a
+    /// closed bracket, it has to be the rest of `[TIME] [LEVEL] [SOURCE] [MESSAGE]`, or a field.
     fn is_continued_by(self, row: &[u8]) -> bool {
         let text = String::from_utf8_lossy(row);
         let opens_field =
             |rest: &str| rest.split(']').next().is_some_and(|field| field.contains('='));
-        let fits = self.is_open()
-            || text.trim_start().strip_prefix('[').is_some_and(|rest| {
-                (1..4).contains(&self.closed) || (self.closed > 0 && opens_field(rest))
-            });
-        fits && !row.is_empty() && !begins_line(&text) && !is_prompt(&text)
+        let opens_next_part = text.trim_start().strip_prefix('[').is_some_and(|rest| {
+            (1..4).contains(&self.closed) || (self.closed > 0 && opens_field(rest))
+        });
+        let fits = self.is_open() || (opens_next_part && !is_prompt(&text));
+        fits && !row.is_empty() && !begins_line(&text)
     }
 }
 
@@ -160,8 +161,11 @@ impl LineJoiner {
             candidate = next_row();
         }
 
-        // A message with line breaks of its own, such as a stack trace, has rows of any width.
         let (_, broken) = rows.split_last()?;
+        let has_full_rows = broken.len() > 1 && broken[1].0.len() == first.len();
+        self.has_endless_line |= has_full_rows && nesting.is_open();
+
+        // A message with line breaks of its own, such as a stack trace, has rows of any width.
         let widest = rows.iter().map(|(row, _)| row.len()).max()?;
         let is_even = broken.iter().all(|(row, _)| row.len() + RAGGED_BYTES >= widest);
         if broken.is_empty() || !is_even {
@@ -169,7 +173,6 @@ impl LineJoiner {
             return None;
         }
         if nesting.is_open() {
-            self.has_endless_line |= broken.len() > 1 && broken[1].0.len() == first.len();
             return None;
         }
         Some((self.join_rows(&rows), rows.len()))
@@ -191,7 +194,7 @@ impl LineJoiner {
         let mut line = rows[0].0.to_vec();
         for (row, nesting, next) in breaks() {
             let has_space = row.ends_with(b" ") || next.starts_with(b" ");
-            let is_short = !self.keeps_spaces && Some(row.len()) < self.proven_width;
+            let is_short = Some(row.len()) < self.proven_width;
             if !has_space && (!nesting.is_open() || (nesting.is_quoted && is_short)) {
                 line.push(b' ');
             } else if !has_space && nesting.is_quoted {
