@@ -453,6 +453,7 @@ episode-analytics-fail = { $done }: analytics on { $tables } fail
 episode-analytics-still-fail = { $done }. Analytics still fail
 episode-no-tiflash = Analytics read from TiFlash, where no copy of these rows works. Writes go on: they need only the voters, on TiKV.
 episode-tiflash-cut = { $store } has to ask the leader before each read, and cannot reach it. Writes go on: they need only the voters, on TiKV.
+episode-tiflash-lags = { $store } applies no new writes. A query uses all TiFlash replicas, so it times out there once the table has changed.
 episode-rebuilding = { $store } is Down, and PD is rebuilding its replicas
 episode-not-rebuilt-yet = { $store } is Down, and its replicas have yet to be rebuilt
 episode-pd-queues = PD has not begun that yet. It runs one operator at a time in each Region, and limits how fast each store changes.

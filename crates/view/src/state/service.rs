@@ -36,9 +36,10 @@ impl ClusterView {
         if !table.wants_tiflash() || row.is_index {
             return None;
         }
-        let has_learner = self.matrix.serving_tiflash_stores(row).next().is_some();
+        let do_learners_serve = self.matrix.serving_tiflash_stores(row).next().is_some()
+            && self.matrix.lagging_tiflash_store(row).is_none();
         let has_leader = self.matrix.has_working_leader(row);
-        Some(table.available && has_learner && has_leader && self.pd.gives_timestamps)
+        Some(table.available && do_learners_serve && has_leader && self.pd.gives_timestamps)
     }
 
     /// Whether queries can read all of these Regions that need a TiFlash replica; `None` if none
@@ -101,11 +102,24 @@ impl ReplicaMatrix {
         serving.map(|(_, store)| store)
     }
 
-    /// Whether a Region has members on TiFlash, and none of them serves because of a fault.
-    /// Learners that are all still being built have none.
+    /// A TiFlash store that takes queries on a Region, but applies none of its writes. TiDB spreads
+    /// a query over all replicas, so one such store fails it, whatever the others do.
+    pub fn lagging_tiflash_store<'a>(&'a self, row: &'a RegionRow) -> Option<&'a StoreView> {
+        let lagging = self.tiflash_members(row).find(|(cell, store)| {
+            let is_running = !store.is_stopped() && !store.faults.contains(&StoreFault::Paused);
+            let has_data = matches!(cell.disk, PeerOnDisk::Peer(_));
+            is_running && has_data && store.faults.contains(&StoreFault::HeldApplier)
+        });
+        lagging.map(|(_, store)| store)
+    }
+
+    /// Whether a fault keeps a Region's members on TiFlash from answering: one of them lags, or
+    /// none serves. Learners that are all still being built have no fault.
     pub fn is_tiflash_unresponsive(&self, row: &RegionRow) -> bool {
-        self.serving_tiflash_stores(row).next().is_none()
-            && self.tiflash_members(row).any(|(cell, store)| !applies_new_writes(cell, store))
+        let has_faulty_member =
+            self.tiflash_members(row).any(|(cell, store)| !applies_new_writes(cell, store));
+        self.lagging_tiflash_store(row).is_some()
+            || (has_faulty_member && self.serving_tiflash_stores(row).next().is_none())
     }
 
     fn tiflash_members<'a>(

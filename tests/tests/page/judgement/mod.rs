@@ -328,6 +328,22 @@ fn a_hibernated_leader_whose_address_is_lost_accepts_no_writes() -> Result<()> {
 }
 
 #[test]
+fn one_lagging_tiflash_replica_fails_queries_while_its_store_runs() -> Result<()> {
+    for (lines, do_queries_work) in [
+        ("pause apply of 503", false),
+        ("pause apply of 503; cut 503 1,2,502,5,pd", false),
+        ("pause apply of 503; stop store 503", true),
+    ] {
+        let run = settled_after(lines);
+
+        let mut coverage = Coverage::default();
+        check_cluster(&views(&run)[0], &run.clusters()[0].cluster, &mut coverage).context(lines)?;
+        assert_eq!(coverage.failed_queries == 0, do_queries_work, "{lines}");
+    }
+    Ok(())
+}
+
+#[test]
 fn a_full_leader_accepts_writes_only_if_its_successor_can_commit() -> Result<()> {
     for (lines, do_writes_work) in [
         ("fill disk of 1 to 100%", true),

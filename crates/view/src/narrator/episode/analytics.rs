@@ -10,7 +10,7 @@ use crate::judgement::table_names;
 use crate::state::cluster_view::RegionRow;
 use crate::state::participation::Participation;
 
-/// The outcome in which a Region has lost its last working TiFlash replica since the action.
+/// The outcome in which a Region's TiFlash replicas have stopped answering since the action.
 pub(super) fn broken_stage(episode: &Episode<'_>) -> Option<Statement> {
     let before = episode.cluster.view_before_action?;
     let has_broken = episode.subject_rows().iter().any(|row| {
@@ -25,7 +25,7 @@ pub(super) fn broken_stage(episode: &Episode<'_>) -> Option<Statement> {
     failed_stage(episode).map(Statement::repeating_action)
 }
 
-/// The outcome in which none of a Region's TiFlash replicas serves. `None` if the subject has no
+/// The outcome in which a Region's TiFlash replicas do not answer. `None` if the subject has no
 /// such Region.
 pub(super) fn failed_stage(episode: &Episode<'_>) -> Option<Statement> {
     let Episode { view, lang, ref action_clause, .. } = *episode;
@@ -52,11 +52,12 @@ pub(super) fn failed_stage(episode: &Episode<'_>) -> Option<Statement> {
     let cut_off = view.matrix.members(first).find(|(cell, store)| {
         store.engine == Engine::TiFlash && cell.participation == Participation::CutOff
     });
-    let sentence = match cut_off {
-        Some((_, store)) => {
-            text!(lang, "episode-tiflash-cut", store = episode.store_name(store.id))
-        }
-        None => text!(lang, "episode-no-tiflash"),
+    let sentence = if let Some(store) = view.matrix.lagging_tiflash_store(first) {
+        text!(lang, "episode-tiflash-lags", store = episode.store_name(store.id))
+    } else if let Some((_, store)) = cut_off {
+        text!(lang, "episode-tiflash-cut", store = episode.store_name(store.id))
+    } else {
+        text!(lang, "episode-no-tiflash")
     };
     Some(Statement::stuck(clause, sentence, Mechanism::TiflashLearners))
 }
