@@ -106,7 +106,7 @@ impl ReplicaMatrix {
     /// a query over all replicas, so one such store fails it, whatever the others do.
     pub fn lagging_tiflash_store<'a>(&'a self, row: &'a RegionRow) -> Option<&'a StoreView> {
         let lagging = self.tiflash_members(row).find(|(cell, store)| {
-            let is_running = !store.is_stopped() && !store.faults.contains(&StoreFault::Paused);
+            let is_running = !store.is_stopped() && !store.is_paused();
             let has_data = matches!(cell.disk, PeerOnDisk::Peer(_));
             is_running && has_data && store.faults.contains(&StoreFault::HeldApplier)
         });
