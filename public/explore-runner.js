@@ -1,4 +1,4 @@
-// Starts and ends the worker of each task of web/src/model/runs/workers.rs, and hands its reports to the page.
+// Starts and ends the worker of each task of crates/page-model/src/runs/workers.rs, and hands its reports to the page.
 
 /** The page draws once for all reports of so many milliseconds. */
 const BATCH_MS = 90;

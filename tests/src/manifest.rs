@@ -1,7 +1,7 @@
 //! Reads the `manifest.toml` of each folder in `tests/compat`, and compares its expectations with
 //! what a test finds. `tests/compat/README.md` describes the format.
 //!
-//! The tests of `web` and of the program include this file by its path.
+//! The tests of `page-model` and of the program include this file by its path.
 
 use std::fmt::Debug;
 use std::fs;
@@ -27,7 +27,7 @@ const KINDS: [(&str, &[&str]); 21] = [
     ("call", &["line"]),
     ("slow_call", &["line", "typed", "writes"]),
     ("recorded_calls", &[]),
-    // web/src/model/tests/compat.rs
+    // crates/page-model/src/tests/compat.rs
     ("stored_runs", &[]),
     ("download", &[]),
     ("pasted_run", &[]),

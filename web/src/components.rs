@@ -28,7 +28,7 @@ pub(crate) mod page;
 
 use yew::{Callback, Html, KeyboardEvent, MouseEvent, html};
 
-use crate::model::messages::Msg;
+use page_model::messages::Msg;
 
 /// A callback that ignores its event and sends `msg`.
 fn send_on_event<E>(send: &Callback<Msg>, msg: Msg) -> Callback<E> {

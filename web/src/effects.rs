@@ -15,8 +15,8 @@ use web_sys::{
     Element, Event, HtmlDialogElement, HtmlElement, HtmlInputElement, HtmlSelectElement, MouseEvent,
 };
 
-use crate::model::choices::settings::Theme;
-use crate::model::messages::keys::Keystroke;
+use page_model::choices::settings::Theme;
+use page_model::messages::keys::Keystroke;
 
 pub(crate) mod animation;
 pub(crate) mod crash;

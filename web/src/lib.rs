@@ -1,13 +1,12 @@
 //! The live page: playground, lab and embedded cluster, drawn with Yew.
 //!
-//! `model` holds the page's logic and never calls the browser. `effects` holds the browser calls,
-//! and `components` turn the model's data into elements. `opening` starts the page, and `app`
-//! connects the three. Start reading at `model`.
+//! The crate `page-model` holds the page's logic. Here, `effects` holds the browser calls, and
+//! `components` turn the model's data into elements. `opening` starts the page, and `app` connects
+//! the three. Start reading at `app`.
 
 mod app;
 mod components;
 mod effects;
-mod model;
 mod opening;
 mod precompile;
 

@@ -10,15 +10,15 @@ use view::picture::{ClickTarget, Size};
 use yew::Callback;
 
 use crate::components::page::page;
-use crate::model::Model;
-use crate::model::choices::screen::{LayoutMode, ScreenMsg};
-use crate::model::choices::share::{Address, AddressMsg};
-use crate::model::choices::viewing::ViewMsg;
-use crate::model::messages::{Effect, Msg};
-use crate::model::runs::clock::MAX_FRAME_MS;
-use crate::model::runs::session::{AfterReplay, Session};
-use crate::model::runs::storage::PreviousExit;
 use crate::opening::first_run;
+use page_model::Model;
+use page_model::choices::screen::{LayoutMode, ScreenMsg};
+use page_model::choices::share::{Address, AddressMsg};
+use page_model::choices::viewing::ViewMsg;
+use page_model::messages::{Effect, Msg};
+use page_model::runs::clock::MAX_FRAME_MS;
+use page_model::runs::session::{AfterReplay, Session};
+use page_model::runs::storage::PreviousExit;
 
 const PHONE_SCENE: Size = Size::new(366, 500);
 

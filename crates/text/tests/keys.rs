@@ -189,6 +189,7 @@ fn no_sentence_stands_in_the_code_of_the_page() {
         "crates/cluster-snapshot",
         "crates/diagnosis",
         "crates/diagnosis-page",
+        "crates/page-model",
         "web",
     ];
     for path in of_page.iter().flat_map(|part| sources_in(root().join(part).join("src"))) {

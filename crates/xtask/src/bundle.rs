@@ -58,11 +58,12 @@ const QUICK_FLAGS: [&str; 3] = ["-Cdebug-assertions=off", "-Clto=off", "-Cstrip=
 
 /// The crates that the page runs most, which the quick build optimizes at level 1, with their
 /// numbers of codegen units: fewer units speed up a full build, more speed up a rebuild.
-const HOT_CRATES: [(&str, u8); 6] = [
+const HOT_CRATES: [(&str, u8); 7] = [
     ("regionscope-sim", 4),
     ("regionscope-commands", 1),
     ("regionscope-view", 8),
     ("regionscope-figure", 8),
+    ("regionscope-page-model", 8),
     ("web", 8),
     ("yew", 8),
 ];

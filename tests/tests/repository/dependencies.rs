@@ -7,7 +7,7 @@ use serde_json::Value;
 use tests::project::{cargo, metadata};
 
 /// Our crates and which of ours each may know. What is absent here is the architecture.
-const MAY_KNOW: [(&str, &[&str]); 25] = [
+const MAY_KNOW: [(&str, &[&str]); 26] = [
     ("server", &[]),
     ("page-template", &[]),
     ("wasm", &["diagnosis-page", "jq", "scenario", "sim-checks", "web"]),
@@ -56,8 +56,22 @@ const MAY_KNOW: [(&str, &[&str]); 25] = [
         &["real-cluster", "figure", "cluster-files", "diagnosis", "sim", "text", "view"],
     ),
     (
-        "web",
+        "page-model",
         &["course", "explore", "figure", "scenario", "seeds", "sim", "text", "tool-output", "view"],
+    ),
+    (
+        "web",
+        &[
+            "course",
+            "explore",
+            "figure",
+            "page-model",
+            "scenario",
+            "sim",
+            "text",
+            "tool-output",
+            "view",
+        ],
     ),
     ("xtask", &["page-template", "server"]),
     (

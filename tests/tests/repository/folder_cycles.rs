@@ -15,7 +15,7 @@ const EXCEPTIONS: [&str; 2] = [
     "crates/commands/src: families/, line/",
     // Each part of the page defines its messages beside its state, and `Msg` gathers them. The
     // parts in turn answer with messages and effects.
-    "web/src/model: choices/, messages/",
+    "crates/page-model/src: choices/, messages/",
 ];
 
 /// The imports between the modules of one folder. For a module and one that it uses, the value is

@@ -36,12 +36,13 @@ const BANNED: [(&str, &str, &[&str]); 9] = [
 const ONE_SORT: &str = "each standard sort adds kilobytes to the page; use sim::sorted::StableSort";
 
 /// The folders that are part of the lab's module and have no sort in a hot loop.
-const DOWNLOADED: [&str; 9] = [
+const DOWNLOADED: [&str; 10] = [
     "crates/commands/src",
     "crates/course/src",
     "crates/diagnosis/src",
     "crates/explore/src",
     "crates/figure/src",
+    "crates/page-model/src",
     "crates/real-cluster/src",
     "crates/tool-output/src",
     "crates/view/src",
@@ -185,8 +186,8 @@ fn each_layer_of_the_simulation_imports_only_those_below_it() -> Result<()> {
 
 #[test]
 fn each_layer_of_the_page_imports_only_those_below_it() -> Result<()> {
-    let faults = wrong_imports("web/src/model", &PAGE_LAYERS)?;
-    none_of("a layer of web/src/model imports what it may not", &faults);
+    let faults = wrong_imports("crates/page-model/src", &PAGE_LAYERS)?;
+    none_of("a layer of crates/page-model/src imports what it may not", &faults);
     Ok(())
 }
 
@@ -219,8 +220,8 @@ fn each_layer_of_the_commands_imports_only_those_below_it() -> Result<()> {
 /// A part's messages are defined beside its state, where the test of the imports would allow them.
 #[test]
 fn what_the_page_shows_knows_no_message() -> Result<()> {
-    let mut files = project::files("web/src/model", ".rs")?;
-    files.retain(|file| file.path.starts_with("web/src/model/shown"));
+    let mut files = project::files("crates/page-model/src", ".rs")?;
+    files.retain(|file| file.path.starts_with("crates/page-model/src/shown"));
     assert!(!files.is_empty());
     files.retain(|file| code_only(&file.text).contains("Msg"));
     none_of("a message is used", &files.into_iter().map(|file| file.path).collect::<Vec<_>>());
@@ -230,14 +231,17 @@ fn what_the_page_shows_knows_no_message() -> Result<()> {
 #[test]
 fn only_the_update_layer_takes_the_page_model_to_change_it() -> Result<()> {
     let mut files = project::files("web/src", ".rs")?;
-    files.retain(|file| !file.path.starts_with("web/src/model/tests"));
+    files.extend(project::files("crates/page-model/src", ".rs")?);
+    files.retain(|file| !file.path.starts_with("crates/page-model/src/tests"));
     files.retain(|file| {
         let code = code_only(&file.text);
         code.contains("impl Model ") || code.contains("&mut Model")
     });
     assert!(!files.is_empty());
     let mut paths: Vec<String> = files.into_iter().map(|file| file.path).collect();
-    paths.retain(|path| path != "web/src/model.rs" && !path.starts_with("web/src/model/update"));
+    paths.retain(|path| {
+        path != "crates/page-model/src/lib.rs" && !path.starts_with("crates/page-model/src/update")
+    });
     none_of("Model has methods or is borrowed mutably outside the update layer", &paths);
     Ok(())
 }

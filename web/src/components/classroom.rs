@@ -26,11 +26,11 @@ use yew::{Callback, Event, Html, html};
 use super::links::can_link_to_site;
 use super::overlays::glossary;
 use crate::effects::{self, share as files};
-use crate::model::Model;
-use crate::model::choices::classroom::CoursePage;
-use crate::model::choices::file::FileText;
-use crate::model::messages::Msg;
 pub(super) use drill::terminal;
+use page_model::Model;
+use page_model::choices::classroom::CoursePage;
+use page_model::choices::file::FileText;
+use page_model::messages::Msg;
 
 /// The course's open page, if there is one.
 pub(super) fn current_page(model: &Model, send: &Callback<Msg>) -> Html {

@@ -5,7 +5,7 @@ use text::text;
 use view::Lang;
 use yew::{Html, html};
 
-use crate::model::Model;
+use page_model::Model;
 
 /// The clusters that a command is for, such as `8.5.2 and 8.5.8`.
 pub(crate) fn target_names(model: &Model) -> String {

@@ -15,9 +15,9 @@ use self::monitoring::monitoring;
 use super::send_on_event;
 use super::wrappers::deferred::{Deferred, unless_held};
 use super::wrappers::memo::memo;
-use crate::model::Model;
-use crate::model::choices::drawer::{DRAWER_ID, Drawer, DrawerMsg, DrawerTab};
-use crate::model::messages::Msg;
+use page_model::Model;
+use page_model::choices::drawer::{DRAWER_ID, Drawer, DrawerMsg, DrawerTab};
+use page_model::messages::Msg;
 
 pub(super) fn drawer(model: &Model, send: &Callback<Msg>) -> Html {
     if !model.state().has_drawer() {

@@ -22,11 +22,11 @@ use super::links::region_link;
 use super::panel::steps::has_next_step_button;
 use super::send_on_event;
 use super::wrappers::memo::memo;
-use crate::model::Model;
-use crate::model::messages::{BranchMsg, GuideMsg, Msg};
-use crate::model::runs::actions::main_line;
-use crate::model::runs::landmark::Landmark;
-use crate::model::shown::narration::ShownNarration;
+use page_model::Model;
+use page_model::messages::{BranchMsg, GuideMsg, Msg};
+use page_model::runs::actions::main_line;
+use page_model::runs::landmark::Landmark;
+use page_model::shown::narration::ShownNarration;
 
 pub(crate) fn headline(model: &Model) -> Html {
     let focus = model.shown.focus();

@@ -6,9 +6,9 @@ use view::Lang;
 use yew::{Callback, Html, html};
 
 use super::{cancel_second_click, send_on_event};
-use crate::model::Model;
-use crate::model::choices::screen::LayoutMode;
-use crate::model::messages::{GuideMsg, Msg};
+use page_model::Model;
+use page_model::choices::screen::LayoutMode;
+use page_model::messages::{GuideMsg, Msg};
 
 /// The link that moves the focus to a Region.
 pub(crate) fn region_link(region: RegionId, lang: Lang, send: &Callback<Msg>) -> Html {

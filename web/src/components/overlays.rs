@@ -18,10 +18,10 @@ use self::palette::PaletteBox;
 use self::sheet::sheet;
 use super::cluster_names::target_names;
 use super::panel::why::why_panel;
-use crate::model::Model;
-use crate::model::choices::screen::LayoutMode;
-use crate::model::choices::settings::RegionDisplay;
-use crate::model::messages::Msg;
+use page_model::Model;
+use page_model::choices::screen::LayoutMode;
+use page_model::choices::settings::RegionDisplay;
+use page_model::messages::Msg;
 
 /// A progress bar that covers the clusters while a run is replayed to the requested moment.
 /// Otherwise the moments in between would be mistaken for the result.

@@ -32,10 +32,10 @@ use super::wrappers::deferred::Deferred;
 use super::wrappers::memo::memo;
 use super::{classroom, send_if_some};
 use crate::effects;
-use crate::model::Model;
-use crate::model::choices::menu::MenuMsg;
-use crate::model::choices::screen::LayoutMode;
-use crate::model::messages::Msg;
+use page_model::Model;
+use page_model::choices::menu::MenuMsg;
+use page_model::choices::screen::LayoutMode;
+use page_model::messages::Msg;
 
 /// Arranges the header, the course's panel, the clusters, the side panel and the overlays. CSS
 /// classes on the root tell the stylesheet which of them are present.

@@ -28,10 +28,10 @@ use super::wrappers::deferred::{Deferred, unless_held};
 use super::wrappers::memo::memo;
 use super::{send_if_some, send_on_event};
 use crate::effects;
-use crate::model::Model;
-use crate::model::choices::panel::{PanelTab, SidePanelMsg};
-use crate::model::choices::screen::LayoutMode;
-use crate::model::messages::Msg;
+use page_model::Model;
+use page_model::choices::panel::{PanelTab, SidePanelMsg};
+use page_model::choices::screen::LayoutMode;
+use page_model::messages::Msg;
 
 /// The number of tabs that have a button. The other inspectors are under More.
 const TAB_BUTTONS: usize = 4;

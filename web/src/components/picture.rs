@@ -24,11 +24,11 @@ use super::drawer::monitoring::monitoring;
 use super::wrappers::memo::memo;
 use super::{send_if_some, send_on_event};
 use crate::effects;
-use crate::model::Model;
-use crate::model::choices::settings::RegionDisplay;
-use crate::model::choices::viewing::ViewMsg;
-use crate::model::messages::{GuideMsg, Msg};
-use crate::model::runs::names::{cluster_letter, release_name};
+use page_model::Model;
+use page_model::choices::settings::RegionDisplay;
+use page_model::choices::viewing::ViewMsg;
+use page_model::messages::{GuideMsg, Msg};
+use page_model::runs::names::{cluster_letter, release_name};
 
 /// The height that a heatmap's heading and legend take, in pixels.
 const HEATMAP_MARGIN: f64 = 76.0;

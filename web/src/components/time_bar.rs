@@ -15,10 +15,10 @@ use yew::{Callback, Html, classes, html};
 use self::time_tools::{icon, time_tools};
 use self::timeline::timeline_slider;
 use super::{guide, send_on_event};
-use crate::model::Model;
-use crate::model::choices::notice::Notice;
-use crate::model::choices::screen::LayoutMode;
-use crate::model::messages::{GuideMsg, Msg, SeekTarget};
+use page_model::Model;
+use page_model::choices::notice::Notice;
+use page_model::choices::screen::LayoutMode;
+use page_model::messages::{GuideMsg, Msg, SeekTarget};
 
 /// The whole bar. The lab has a row of extra time controls below it.
 pub(crate) fn time_bar(model: &Model, send: &Callback<Msg>) -> Html {

@@ -4,9 +4,9 @@ use view::Lang;
 use yew::{Callback, Html, html};
 
 use super::send_on_event;
-use crate::model::choices::panel::SidePanelMsg;
-use crate::model::messages::Msg;
-use crate::model::runs::advice::WhyQuestion;
+use page_model::choices::panel::SidePanelMsg;
+use page_model::messages::Msg;
+use page_model::runs::advice::WhyQuestion;
 
 /// A *Why?* button that asks for the causes of something. `subject` names it for screen readers.
 pub(crate) fn why_button(

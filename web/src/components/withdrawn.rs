@@ -6,8 +6,8 @@ use scenario::withdrawn::Withdrawal;
 use yew::{Html, html};
 
 use super::links::library_root;
-use crate::model::Model;
-use crate::model::choices::screen::LayoutMode;
+use page_model::Model;
+use page_model::choices::screen::LayoutMode;
 
 /// The warnings above the clusters, about what the run plays.
 pub(crate) fn played_warnings(model: &Model) -> Html {

@@ -6,7 +6,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 
 use super::busy::BusyGuard;
 use super::when_settled;
-use crate::model::update::library::unpack;
+use page_model::update::library::unpack;
 
 #[wasm_bindgen]
 extern "C" {

@@ -13,8 +13,8 @@ use web_sys::{
 };
 
 use super::{defer, element_by_id, when_settled};
-use crate::model::choices::file::{FileReadError, FileText, MAX_READ_BYTES};
-use crate::model::choices::share::Address;
+use page_model::choices::file::{FileReadError, FileText, MAX_READ_BYTES};
+use page_model::choices::share::Address;
 
 /// The page's URL, split into the page itself, the query (with `?`) and the fragment (without `#`).
 pub(crate) fn address() -> Address {

@@ -2,7 +2,7 @@
 
 use gloo::events::{EventListener, EventListenerOptions};
 
-use crate::model::runs::storage::StorageArea;
+use page_model::runs::storage::StorageArea;
 
 /// The key under which another page of the site (`plan.js`) passes a file to open.
 const PASSED_FILE_KEY: &str = "regionscope.open";

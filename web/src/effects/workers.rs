@@ -3,7 +3,7 @@
 
 use wasm_bindgen::prelude::{Closure, JsValue, wasm_bindgen};
 
-use crate::model::runs::workers::{self, WorkerTask};
+use page_model::runs::workers::{self, WorkerTask};
 
 #[wasm_bindgen]
 extern "C" {

@@ -1,5 +1,5 @@
 // The simulation's frame, which lies exactly over the step's scene. It stays hidden, except while it
-// plays a step and while the reader has taken over. web/src/model/choices/story_frame.rs describes
+// plays a step and while the reader has taken over. crates/page-model/src/choices/story_frame.rs describes
 // the messages.
 import { createAppFrame, embeddedAddress } from "./frames.js";
 import { findAll, shownScene, shownStep } from "./page.js";

@@ -7,7 +7,7 @@ use yew::{Html, html};
 use crate::components::links::{all_lessons_link, can_link_to_site};
 use crate::components::with_inline_code;
 use crate::effects::screen;
-use crate::model::Model;
+use page_model::Model;
 
 /// The open lesson's card. In a course, it links to the page with all cards.
 pub(super) fn lesson_card(model: &Model) -> Html {

@@ -3,10 +3,10 @@
 use yew::{Callback, Html, html};
 
 use crate::components::{send_on_event, with_inline_code};
-use crate::model::Model;
-use crate::model::choices::classroom::checklist::{CHECKLIST_ID, Checklist, ITEM_KEYS};
-use crate::model::choices::classroom::lesson::LessonMsg;
-use crate::model::messages::Msg;
+use page_model::Model;
+use page_model::choices::classroom::checklist::{CHECKLIST_ID, Checklist, ITEM_KEYS};
+use page_model::choices::classroom::lesson::LessonMsg;
+use page_model::messages::Msg;
 
 /// The items to tick. If a command was held back and all are ticked, says that it can be repeated.
 pub(super) fn checklist(model: &Model, checklist: Checklist, send: &Callback<Msg>) -> Html {

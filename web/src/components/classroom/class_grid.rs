@@ -6,9 +6,9 @@ use text::{Lang, text};
 use yew::{Callback, Html, KeyboardEvent, classes, html};
 
 use crate::components::send_on_event;
-use crate::model::choices::classroom::answers::CellPosition;
-use crate::model::choices::classroom::trainer::TrainerMsg;
-use crate::model::messages::Msg;
+use page_model::choices::classroom::answers::CellPosition;
+use page_model::choices::classroom::trainer::TrainerMsg;
+use page_model::messages::Msg;
 
 /// The grades in the legend's order. `None` stands for an exercise that was not handed in.
 const LEGEND: [Option<AnswerGrade>; 7] = [

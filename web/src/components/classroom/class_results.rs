@@ -6,10 +6,10 @@ use yew::{Callback, Html, classes, html};
 
 use super::class_grid::{class_grid, grade_class};
 use crate::components::send_on_event;
-use crate::model::Model;
-use crate::model::choices::classroom::answers::{CellPosition, CollectedAnswers, ReplayBudget};
-use crate::model::choices::classroom::trainer::{CELL_ANSWERS_ID, RESULTS_ID, TrainerMsg};
-use crate::model::messages::Msg;
+use page_model::Model;
+use page_model::choices::classroom::answers::{CellPosition, CollectedAnswers, ReplayBudget};
+use page_model::choices::classroom::trainer::{CELL_ANSWERS_ID, RESULTS_ID, TrainerMsg};
+use page_model::messages::Msg;
 
 /// How far the check of a table has come, in words.
 pub(super) fn checking_status(table: &ResultsTable, lang: Lang) -> String {

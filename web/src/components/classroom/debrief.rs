@@ -9,9 +9,9 @@ use yew::{Callback, Html, classes, html};
 
 use crate::components::panel::exercise::reality_fold;
 use crate::components::{send_on_event, with_inline_code};
-use crate::model::Model;
-use crate::model::choices::classroom::debrief::{DebriefMsg, DebriefState};
-use crate::model::messages::Msg;
+use page_model::Model;
+use page_model::choices::classroom::debrief::{DebriefMsg, DebriefState};
+use page_model::messages::Msg;
 
 pub(super) fn debrief(model: &Model, state: &DebriefState, send: &Callback<Msg>) -> Html {
     let DebriefState { result: debrief, review, .. } = state;

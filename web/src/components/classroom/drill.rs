@@ -18,13 +18,13 @@ use crate::components::time_bar::clock_bar;
 use crate::components::{
     cancel_second_click, send_if_some, send_on_single_click, with_inline_code,
 };
-use crate::model::Model;
-use crate::model::choices::classroom::debrief::DebriefMsg;
-use crate::model::choices::classroom::drill::{
+use page_model::Model;
+use page_model::choices::classroom::debrief::DebriefMsg;
+use page_model::choices::classroom::drill::{
     DrillMsg, DrillState, DrillSymptoms, has_repaired_or_harmed,
 };
-use crate::model::choices::classroom::lesson::STAGE_ID;
-use crate::model::messages::Msg;
+use page_model::choices::classroom::lesson::STAGE_ID;
+use page_model::messages::Msg;
 
 /// The drill's panel: the ticket with the controls of the attempt, or afterwards the debrief.
 pub(super) fn drill_panel(model: &Model, state: &DrillState, send: &Callback<Msg>) -> Html {

@@ -9,12 +9,12 @@ use super::{file_button, own_lessons};
 use crate::components::links::{all_lessons_link, link_field};
 use crate::components::send_on_event;
 use crate::effects::{self, share as files};
-use crate::model::Model;
-use crate::model::choices::classroom::ClassroomMsg;
-use crate::model::choices::classroom::editor::{
+use page_model::Model;
+use page_model::choices::classroom::ClassroomMsg;
+use page_model::choices::classroom::editor::{
     CheckState, EditorMsg, LessonEditor, LessonSource, ParsedLesson,
 };
-use crate::model::messages::Msg;
+use page_model::messages::Msg;
 
 /// The editor's page: the toolbar, the form or the text, the status with the outputs, and preview.
 pub(super) fn editor_page(model: &Model, editor: &LessonEditor, send: &Callback<Msg>) -> Html {

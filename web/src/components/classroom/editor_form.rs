@@ -11,9 +11,9 @@ use yew::{Callback, Event, Html, InputEvent, html};
 
 use crate::components::{send_if_some, send_on_event};
 use crate::effects;
-use crate::model::Model;
-use crate::model::choices::classroom::editor::{DraftField, EditorMsg};
-use crate::model::messages::Msg;
+use page_model::Model;
+use page_model::choices::classroom::editor::{DraftField, EditorMsg};
+use page_model::messages::Msg;
 
 /// The whole form: the title, the cluster, the steps, the task, its goals, and two options. The
 /// author picks the goals from conditions that the solution makes true (`new_goals`), and from

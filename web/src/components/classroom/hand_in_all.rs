@@ -8,11 +8,11 @@ use yew::{Callback, Html, html};
 use super::class_results::{checking_bar, checking_status};
 use crate::components::links::link_field;
 use crate::components::send_on_event;
-use crate::model::Model;
-use crate::model::choices::classroom::ClassroomMsg;
-use crate::model::choices::classroom::hand_in_all::{HAND_IN_ALL_ID, HandInAllMsg, HandInStage};
-use crate::model::choices::classroom::progress::ProgressMsg;
-use crate::model::messages::Msg;
+use page_model::Model;
+use page_model::choices::classroom::ClassroomMsg;
+use page_model::choices::classroom::hand_in_all::{HAND_IN_ALL_ID, HandInAllMsg, HandInStage};
+use page_model::choices::classroom::progress::ProgressMsg;
+use page_model::messages::Msg;
 
 pub(super) fn hand_in_panel(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.choices.lang;

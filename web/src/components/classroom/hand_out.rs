@@ -10,12 +10,10 @@ use super::{dropdown, file_button};
 use crate::components::links::link_field;
 use crate::components::{send_if_some, send_on_event, with_inline_code};
 use crate::effects;
-use crate::model::Model;
-use crate::model::choices::classroom::ClassroomMsg;
-use crate::model::choices::classroom::trainer::{
-    HandoutChoice, TrainerMsg, TrainerPage, newer_text,
-};
-use crate::model::messages::Msg;
+use page_model::Model;
+use page_model::choices::classroom::ClassroomMsg;
+use page_model::choices::classroom::trainer::{HandoutChoice, TrainerMsg, TrainerPage, newer_text};
+use page_model::messages::Msg;
 
 /// The choice of the handout, its link, and the controls that import one from a link or a file.
 pub(super) fn hand_out_section(model: &Model, trainer: &TrainerPage, send: &Callback<Msg>) -> Html {

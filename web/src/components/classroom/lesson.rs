@@ -18,10 +18,10 @@ use crate::components::panel::exercise::{
 };
 use crate::components::panel::exercise_status::{back_to_start_button, exercise_status};
 use crate::components::{send_on_event, with_inline_code};
-use crate::model::Model;
-use crate::model::choices::classroom::debrief::DebriefState;
-use crate::model::choices::classroom::lesson::{LessonMsg, LessonStage, LessonState, STAGE_ID};
-use crate::model::messages::{GuideMsg, Msg};
+use page_model::Model;
+use page_model::choices::classroom::debrief::DebriefState;
+use page_model::choices::classroom::lesson::{LessonMsg, LessonStage, LessonState, STAGE_ID};
+use page_model::messages::{GuideMsg, Msg};
 
 /// What a stage puts into the three parts of the panel. A phone has the picture after the title.
 #[derive(Default)]

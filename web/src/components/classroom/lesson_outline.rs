@@ -8,10 +8,10 @@ use super::lesson_step::{new_terms, step_title};
 use crate::components::links::all_lessons_link;
 use crate::components::panel::exercise::reality_fold;
 use crate::components::{send_from_dropdown, with_inline_code};
-use crate::model::Model;
-use crate::model::choices::classroom::lesson::{LessonMsg, LessonStage, lesson_steps, result_of};
-use crate::model::choices::screen::LayoutMode;
-use crate::model::messages::Msg;
+use page_model::Model;
+use page_model::choices::classroom::lesson::{LessonMsg, LessonStage, lesson_steps, result_of};
+use page_model::choices::screen::LayoutMode;
+use page_model::messages::Msg;
 
 /// A dash for each step and for the task, beside the menu of steps. That menu also restarts or
 /// leaves the lesson.

@@ -10,12 +10,12 @@ use yew::{Callback, Html, classes, html};
 use super::checklist::checklist;
 use crate::components::panel::exercise::reality_fold;
 use crate::components::{send_on_event, with_inline_code};
-use crate::model::Model;
-use crate::model::choices::classroom::checklist::is_unsafe_recovery;
-use crate::model::choices::classroom::lesson::{
+use page_model::Model;
+use page_model::choices::classroom::checklist::is_unsafe_recovery;
+use page_model::choices::classroom::lesson::{
     LessonMsg, LessonStage, LessonState, PREDICTION_ID, STEP_CONTROLS_ID, lesson_steps, result_of,
 };
-use crate::model::messages::Msg;
+use page_model::messages::Msg;
 
 /// A step's title, or else its number among the steps that the student sees.
 pub(super) fn step_title(model: &Model, index: usize) -> Html {

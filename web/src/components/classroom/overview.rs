@@ -13,9 +13,9 @@ use super::progress::{self, student_line};
 use super::{own_lessons, problems};
 use crate::components::links::library_root;
 use crate::components::{send_on_event, with_inline_code};
-use crate::model::Model;
-use crate::model::choices::classroom::hand_in_all::HandInAllMsg;
-use crate::model::messages::Msg;
+use page_model::Model;
+use page_model::choices::classroom::hand_in_all::HandInAllMsg;
+use page_model::messages::Msg;
 
 /// The lessons by part, with the student's progress. The built-in course also has the drills, the
 /// trainer's links, the own lessons, and further reading.

@@ -6,10 +6,10 @@ use yew::{Callback, Html, html};
 
 use super::file_button;
 use crate::components::send_on_event;
-use crate::model::Model;
-use crate::model::choices::classroom::own_lessons::OwnItem;
-use crate::model::choices::classroom::{ClassroomMsg, OWN_LESSONS_HEADING_ID};
-use crate::model::messages::Msg;
+use page_model::Model;
+use page_model::choices::classroom::own_lessons::OwnItem;
+use page_model::choices::classroom::{ClassroomMsg, OWN_LESSONS_HEADING_ID};
+use page_model::messages::Msg;
 
 /// The list, a button that imports a trainer's file, and Undo for the last removal.
 pub(super) fn own_lessons_section(model: &Model, send: &Callback<Msg>) -> Html {

@@ -6,11 +6,11 @@ use yew::{Callback, Html, InputEvent, SubmitEvent, html};
 use super::file_button;
 use crate::components::send_on_event;
 use crate::effects;
-use crate::model::Model;
-use crate::model::choices::classroom::progress::{
+use page_model::Model;
+use page_model::choices::classroom::progress::{
     CONFIRMATION_ID, Confirmation, PROGRESS_HEADING_ID, ProgressMsg,
 };
-use crate::model::messages::Msg;
+use page_model::messages::Msg;
 
 /// Asks for the student's name, which selects their progress and their variant of each lesson.
 /// Other students known to this browser are offered as buttons.

@@ -9,10 +9,10 @@ use super::{file_button, problems};
 use crate::components::links::all_lessons_link;
 use crate::components::send_on_event;
 use crate::effects::share as files;
-use crate::model::Model;
-use crate::model::choices::classroom::answers::{CollectedAnswers, ReplayBudget};
-use crate::model::choices::classroom::trainer::{TrainerMsg, TrainerPage};
-use crate::model::messages::Msg;
+use page_model::Model;
+use page_model::choices::classroom::answers::{CollectedAnswers, ReplayBudget};
+use page_model::choices::classroom::trainer::{TrainerMsg, TrainerPage};
+use page_model::messages::Msg;
 
 /// The whole page: the results if there are any, what is handed out, and the collected answers.
 pub(super) fn trainer_page(model: &Model, trainer: &TrainerPage, send: &Callback<Msg>) -> Html {

@@ -11,11 +11,9 @@ use crate::components::why_button::why_button;
 use crate::components::wrappers::memo::memo;
 use crate::components::{send_if_some, send_on_event, with_inline_code};
 use crate::effects;
-use crate::model::Model;
-use crate::model::choices::console::{
-    CompletionList, Console, ConsoleEntry, ConsoleMsg, EntryKind,
-};
-use crate::model::messages::Msg;
+use page_model::Model;
+use page_model::choices::console::{CompletionList, Console, ConsoleEntry, ConsoleMsg, EntryKind};
+use page_model::messages::Msg;
 
 /// Longer output is rendered as one text node, because it is rendered again on each key press.
 const MAX_LINE_BLOCKS: usize = 100;

@@ -7,10 +7,10 @@ use view::Lang;
 use yew::{Callback, Component, Context, Html, Properties, classes, html};
 
 use crate::components::send_on_event;
-use crate::model::Model;
-use crate::model::choices::settings::{LogFilter, Preference};
-use crate::model::messages::Msg;
-use crate::model::shown::panel::texts::LogEntry;
+use page_model::Model;
+use page_model::choices::settings::{LogFilter, Preference};
+use page_model::messages::Msg;
+use page_model::shown::panel::texts::LogEntry;
 
 pub(crate) fn log_panel(model: &Model, send: &Callback<Msg>) -> Html {
     let lines: Vec<_> = model.runs.frame.clusters.iter().map(|view| view.log_lines).collect();

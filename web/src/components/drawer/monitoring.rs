@@ -6,7 +6,7 @@ use view::monitoring::{Chart, ChartLine, HEIGHT, WIDTH, Window};
 use yew::{Component, Context, Html, Properties, classes, html};
 
 use crate::components::with_inline_code;
-use crate::model::Model;
+use page_model::Model;
 
 /// A dashboard for each cluster on the screen, up to the shown moment. It fits its container.
 pub(crate) fn monitoring(model: &Model) -> Html {

@@ -13,10 +13,10 @@ use crate::components::overlays::difference_search::search_button;
 use crate::components::wrappers::fold::Fold;
 use crate::components::wrappers::memo::memo;
 use crate::components::{links, send_on_event};
-use crate::model::Model;
-use crate::model::choices::release_comparison::ComparisonMsg;
-use crate::model::choices::tour::{ENDING_ID, NEXT_CARD_ID, Tour, TourMsg};
-use crate::model::messages::Msg;
+use page_model::Model;
+use page_model::choices::release_comparison::ComparisonMsg;
+use page_model::choices::tour::{ENDING_ID, NEXT_CARD_ID, Tour, TourMsg};
+use page_model::messages::Msg;
 
 /// A card for each act, the sentence on the releases, and links that lead further.
 pub(crate) fn tour_ending(model: &Model, send: &Callback<Msg>) -> Html {

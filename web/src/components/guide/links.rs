@@ -8,12 +8,12 @@ use crate::components::overlays::share::share_button;
 use crate::components::wrappers::memo::memo;
 use crate::components::{send_from_dropdown, send_on_event};
 use crate::effects;
-use crate::model::Model;
-use crate::model::choices::difference_search::SearchMsg;
-use crate::model::choices::panel::{NARRATOR_WHY_ID, SidePanelMsg};
-use crate::model::choices::release_comparison::ComparisonMsg;
-use crate::model::choices::screen::{LayoutMode, ScreenMsg};
-use crate::model::messages::{BranchMsg, Msg, SeekTarget};
+use page_model::Model;
+use page_model::choices::difference_search::SearchMsg;
+use page_model::choices::panel::{NARRATOR_WHY_ID, SidePanelMsg};
+use page_model::choices::release_comparison::ComparisonMsg;
+use page_model::choices::screen::{LayoutMode, ScreenMsg};
+use page_model::messages::{BranchMsg, Msg, SeekTarget};
 
 /// The links beside the actions: *Why?*, Undo, Share, and a navigation link. That one opens
 /// the lab, or returns to the story page around an embedded frame.

@@ -9,9 +9,9 @@ use yew::{Callback, Html, html};
 
 use crate::components::links::library_root;
 use crate::components::with_inline_code;
-use crate::model::Model;
-use crate::model::choices::release_comparison::{COMPARISON_ID, ComparisonMsg, ComparisonState};
-use crate::model::messages::Msg;
+use page_model::Model;
+use page_model::choices::release_comparison::{COMPARISON_ID, ComparisonMsg, ComparisonState};
+use page_model::messages::Msg;
 
 /// The comparison's section: the outcome in each release, or in those played so far.
 pub(crate) fn release_comparison(model: &Model, send: &Callback<Msg>) -> Html {

@@ -4,9 +4,9 @@ use figure::page_parts::action_bar::tour_progress;
 use yew::{Callback, Html, html};
 
 use crate::components::send_on_event;
-use crate::model::Model;
-use crate::model::choices::tour::TourMsg;
-use crate::model::messages::Msg;
+use page_model::Model;
+use page_model::choices::tour::TourMsg;
+use page_model::messages::Msg;
 
 /// The progress through the steps of the current act (one scenario of the tour).
 pub(crate) fn progress(model: &Model) -> Html {

@@ -4,9 +4,9 @@ use view::control::forms::{FORMS, Form, FormField, FormFieldKind};
 use yew::{Callback, Event, Html, InputEvent, SubmitEvent, html};
 
 use crate::effects;
-use crate::model::Model;
-use crate::model::choices::build_forms::BuildMsg;
-use crate::model::messages::Msg;
+use page_model::Model;
+use page_model::choices::build_forms::BuildMsg;
+use page_model::messages::Msg;
 
 pub(crate) fn build_forms(model: &Model, send: &Callback<Msg>) -> Html {
     html! {

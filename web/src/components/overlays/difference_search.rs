@@ -8,13 +8,13 @@ use text::{Lang, text};
 use yew::{Callback, Html, html};
 
 use crate::components::{send_on_event, with_inline_code};
-use crate::model::Model;
-use crate::model::choices::difference_search::{
+use page_model::Model;
+use page_model::choices::difference_search::{
     DifferenceSearch, SEARCH_DIALOG_ID, SEARCH_NEXT_ID, SEARCH_TITLE_ID, SearchMsg, SearchPhase,
     TryResult,
 };
-use crate::model::messages::Msg;
-use crate::model::runs::search_worker::FoundDifference;
+use page_model::messages::Msg;
+use page_model::runs::search_worker::FoundDifference;
 
 pub(crate) fn search_button(model: &Model, class: &'static str, send: &Callback<Msg>) -> Html {
     html! {

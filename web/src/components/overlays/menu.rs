@@ -9,9 +9,9 @@ use yew::{
 
 use crate::components::{has_browser_modifier, send_if_some, send_on_event, with_inline_code};
 use crate::effects::{self, SavedFocus};
-use crate::model::choices::menu::{ContextMenu, MenuItem, MenuMsg, MenuNote};
-use crate::model::choices::overlays::HighlightMove;
-use crate::model::messages::Msg;
+use page_model::choices::menu::{ContextMenu, MenuItem, MenuMsg, MenuNote};
+use page_model::choices::overlays::HighlightMove;
+use page_model::messages::Msg;
 
 /// An action with more commands shows only the number of the rest.
 const MAX_COMMANDS_SHOWN: usize = 5;

@@ -8,9 +8,9 @@ use yew::{Callback, Component, Context, Html, KeyboardEvent, Properties, classes
 use crate::components::drawer::console::help_line;
 use crate::components::{send_if_some, send_on_event};
 use crate::effects::{self, SavedFocus};
-use crate::model::choices::overlays::HighlightMove;
-use crate::model::choices::palette::{Palette, PaletteEntry, PaletteMsg};
-use crate::model::messages::Msg;
+use page_model::choices::overlays::HighlightMove;
+use page_model::choices::palette::{Palette, PaletteEntry, PaletteMsg};
+use page_model::messages::Msg;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {

@@ -5,8 +5,8 @@ use yew::{Callback, Html, classes, html};
 
 use super::glossary;
 use crate::components::send_on_event;
-use crate::model::choices::settings::{Preference, Settings, Theme};
-use crate::model::messages::Msg;
+use page_model::choices::settings::{Preference, Settings, Theme};
+use page_model::messages::Msg;
 
 /// The popover's element ID, which buttons name in `popovertarget`.
 pub(crate) const POPOVER_ID: &str = "settings";

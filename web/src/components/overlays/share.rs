@@ -8,12 +8,12 @@ use yew::{Callback, Event, Html, InputEvent, classes, html};
 
 use crate::components::send_on_event;
 use crate::effects::share as files;
-use crate::model::Model;
-use crate::model::choices::screen::{LayoutMode, ScreenMsg};
-use crate::model::choices::share::{
+use page_model::Model;
+use page_model::choices::screen::{LayoutMode, ScreenMsg};
+use page_model::choices::share::{
     AddressMsg, ExportFormat, LinkDestination, SHARE_DIALOG_ID, ShareDialog, ShareMsg,
 };
-use crate::model::messages::Msg;
+use page_model::messages::Msg;
 
 pub(crate) fn share_button(lang: Lang, send: &Callback<Msg>) -> Html {
     html! {

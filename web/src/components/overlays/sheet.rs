@@ -13,15 +13,15 @@ use super::glossary;
 use crate::components::cluster_names::cluster_prefix;
 use crate::components::send_on_event;
 use crate::effects;
-use crate::model::Model;
-use crate::model::choices::notice::SavingMsg;
-use crate::model::choices::screen::LayoutMode;
-use crate::model::choices::settings::Preference;
-use crate::model::choices::sheet::SheetKind;
-use crate::model::messages::{BranchMsg, Msg, SeekTarget};
-use crate::model::runs::StoredRun;
-use crate::model::runs::bookmarks::{Bookmark, BookmarkMsg};
-use crate::model::runs::branches::BranchRow;
+use page_model::Model;
+use page_model::choices::notice::SavingMsg;
+use page_model::choices::screen::LayoutMode;
+use page_model::choices::settings::Preference;
+use page_model::choices::sheet::SheetKind;
+use page_model::messages::{BranchMsg, Msg, SeekTarget};
+use page_model::runs::StoredRun;
+use page_model::runs::bookmarks::{Bookmark, BookmarkMsg};
+use page_model::runs::branches::BranchRow;
 
 /// The open sheet, if there is one.
 pub(crate) fn sheet(model: &Model, send: &Callback<Msg>) -> Html {

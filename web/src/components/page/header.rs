@@ -8,10 +8,10 @@ use crate::components::overlays::settings;
 use crate::components::send_if_some;
 use crate::components::wrappers::memo::memo;
 use crate::effects::screen;
-use crate::model::Model;
-use crate::model::choices::screen::{LayoutMode, ScreenMsg};
-use crate::model::choices::settings::Preference;
-use crate::model::messages::Msg;
+use page_model::Model;
+use page_model::choices::screen::{LayoutMode, ScreenMsg};
+use page_model::choices::settings::Preference;
+use page_model::messages::Msg;
 
 /// The site's header, with the section of the page's mode marked as current.
 pub(crate) fn header(model: &Model, send: &Callback<Msg>) -> Html {

@@ -5,8 +5,8 @@ use gloo::events::EventListener;
 use yew::{Callback, Component, Context, Html, Properties};
 
 use crate::effects::history;
-use crate::model::choices::screen::ScreenMsg;
-use crate::model::messages::Msg;
+use page_model::choices::screen::ScreenMsg;
+use page_model::messages::Msg;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {

@@ -6,11 +6,11 @@ use yew::{Callback, Html, html};
 use crate::components::overlays::share::share_notice;
 use crate::components::send_on_event;
 use crate::components::withdrawn::played_warnings;
-use crate::model::Model;
-use crate::model::choices::console::ConsoleMsg;
-use crate::model::choices::notice::{Notice, SavingMsg};
-use crate::model::choices::sheet::SheetKind;
-use crate::model::messages::{BranchMsg, LibraryMsg, Msg};
+use page_model::Model;
+use page_model::choices::console::ConsoleMsg;
+use page_model::choices::notice::{Notice, SavingMsg};
+use page_model::choices::sheet::SheetKind;
+use page_model::messages::{BranchMsg, LibraryMsg, Msg};
 
 /// A button: its test ID, the key of its label, and its message.
 type NoticeButton = (&'static str, &'static str, Msg);

@@ -5,7 +5,7 @@ use view::guide::{CommandListing, Remedy, TrialResult};
 use view::words::clock::format_minutes;
 use yew::{Html, classes, html};
 
-use crate::model::runs::advice::SuggestedFix;
+use page_model::runs::advice::SuggestedFix;
 
 /// The remedies, or a note that they are being tried. `releases` names the tried clusters.
 pub(super) fn what_helps(fix: &SuggestedFix, releases: &[String], lang: Lang) -> Html {

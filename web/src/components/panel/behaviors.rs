@@ -7,7 +7,7 @@ use yew::{Callback, Component, Context, Event, Html, Properties, classes, html};
 
 use crate::components::send_on_event;
 use crate::effects;
-use crate::model::messages::Msg;
+use page_model::messages::Msg;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {

@@ -14,11 +14,11 @@ use crate::components::links::link_field;
 use crate::components::withdrawn::cure_warning;
 use crate::components::{cancel_second_click, send_if_some, send_on_event, with_inline_code};
 use crate::effects;
-use crate::model::Model;
-use crate::model::choices::classroom::lesson::LessonMsg;
-use crate::model::choices::classroom::progress::ProgressMsg;
-use crate::model::choices::exercise::ExerciseMsg;
-use crate::model::messages::Msg;
+use page_model::Model;
+use page_model::choices::classroom::lesson::LessonMsg;
+use page_model::choices::classroom::progress::ProgressMsg;
+use page_model::choices::exercise::ExerciseMsg;
+use page_model::messages::Msg;
 
 pub(crate) fn exercise_title(model: &Model) -> Html {
     let lang = model.choices.lang;

@@ -14,10 +14,10 @@ use yew::{Callback, Html, classes, html};
 use super::exercise::reality_fold;
 use crate::components::links::next_lesson_link;
 use crate::components::{send_on_single_click, with_inline_code};
-use crate::model::Model;
-use crate::model::choices::classroom::debrief::DebriefMsg;
-use crate::model::choices::exercise::ExerciseMsg;
-use crate::model::messages::Msg;
+use page_model::Model;
+use page_model::choices::classroom::debrief::DebriefMsg;
+use page_model::choices::exercise::ExerciseMsg;
+use page_model::messages::Msg;
 
 /// The verdict, the goals, and the buttons that lead on. Harm precedes the goals, so that no tick
 /// is seen without it. `cause` is a lesson's question about the cause.

@@ -9,9 +9,9 @@ use yew::{Callback, Html, classes, html};
 
 use crate::components::{send_if_some, send_on_event};
 use crate::effects;
-use crate::model::Model;
-use crate::model::choices::filter::{FILTER_FIELD_ID, FilterMsg};
-use crate::model::messages::Msg;
+use page_model::Model;
+use page_model::choices::filter::{FILTER_FIELD_ID, FilterMsg};
+use page_model::messages::Msg;
 
 /// The filter's field, its chips, and its error or match count. `view_switch`, which chooses
 /// between picture, heatmap and table, is placed beside the field.

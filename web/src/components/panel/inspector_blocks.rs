@@ -14,8 +14,8 @@ use super::inspector_rows::{differing_row, shared_row};
 use crate::components::cluster_names::{cluster_prefix, joined_names};
 use crate::components::why_button::why_button;
 use crate::components::wrappers::fold::Fold;
-use crate::model::messages::Msg;
-use crate::model::runs::advice::WhyQuestion;
+use page_model::messages::Msg;
+use page_model::runs::advice::WhyQuestion;
 
 #[derive(Clone, PartialEq)]
 pub(crate) struct Props {

@@ -7,8 +7,8 @@ use yew::{Html, classes, html};
 use super::inspector_blocks::Props;
 use crate::components::send_on_event;
 use crate::components::why_button::why_button;
-use crate::model::messages::Msg;
-use crate::model::runs::advice::WhyQuestion;
+use page_model::messages::Msg;
+use page_model::runs::advice::WhyQuestion;
 
 /// A value of at most so many characters stays on one line.
 const MAX_UNWRAPPED_CHARS: usize = 10;

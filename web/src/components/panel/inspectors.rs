@@ -7,8 +7,8 @@ use yew::{Callback, Html, html};
 use super::inspector_blocks::{self, blocks_view};
 use super::just_happened::{JustHappened, divergence_row};
 use crate::components::wrappers::memo::memo;
-use crate::model::Model;
-use crate::model::messages::Msg;
+use page_model::Model;
+use page_model::messages::Msg;
 
 /// The content of the open inspector. Most consist only of the model's blocks of rows.
 pub(super) fn inspector_content(model: &Model, open: Tab, send: &Callback<Msg>) -> Html {

@@ -12,12 +12,12 @@ use crate::components::cluster_names::cluster_prefix;
 use crate::components::send_on_event;
 use crate::components::why_button::why_button;
 use crate::components::wrappers::fold::Fold;
-use crate::model::Model;
-use crate::model::choices::panel::SidePanelMsg;
-use crate::model::messages::{Msg, SeekTarget};
-use crate::model::runs::comparison::DivergenceCause;
-use crate::model::runs::landmark::ClusterEvent;
-use crate::model::shown::panel::texts::EventItem;
+use page_model::Model;
+use page_model::choices::panel::SidePanelMsg;
+use page_model::messages::{Msg, SeekTarget};
+use page_model::runs::comparison::DivergenceCause;
+use page_model::runs::landmark::ClusterEvent;
+use page_model::shown::panel::texts::EventItem;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct Props {

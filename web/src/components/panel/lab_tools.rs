@@ -14,15 +14,15 @@ use crate::components::cluster_names::joined_names;
 use crate::components::wrappers::memo::memo;
 use crate::components::{send_from_dropdown, send_on_event};
 use crate::effects;
-use crate::model::Model;
-use crate::model::choices::console::ConsoleMsg;
-use crate::model::choices::menu::MenuMsg;
-use crate::model::choices::palette::PaletteMsg;
-use crate::model::choices::panel::{SidePanelMsg, Tool};
-use crate::model::choices::screen::ScreenMsg;
-use crate::model::choices::settings::{Preference, RegionDisplay};
-use crate::model::choices::sheet::SheetKind;
-use crate::model::messages::{ClusterMsg, Msg};
+use page_model::Model;
+use page_model::choices::console::ConsoleMsg;
+use page_model::choices::menu::MenuMsg;
+use page_model::choices::palette::PaletteMsg;
+use page_model::choices::panel::{SidePanelMsg, Tool};
+use page_model::choices::screen::ScreenMsg;
+use page_model::choices::settings::{Preference, RegionDisplay};
+use page_model::choices::sheet::SheetKind;
+use page_model::messages::{ClusterMsg, Msg};
 
 pub(super) fn scenario_and_tools(model: &Model, send: &Callback<Msg>) -> Html {
     html! {

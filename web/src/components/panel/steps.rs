@@ -10,11 +10,11 @@ use super::exercise::{exercise_task, exercise_title, solutions};
 use super::just_happened::divergence_row;
 use crate::components::withdrawn::cure_warning;
 use crate::components::{send_on_event, with_inline_code};
-use crate::model::Model;
-use crate::model::choices::exercise::{ExerciseMsg, moment_to_go_back_to, turn_start};
-use crate::model::choices::screen::LayoutMode;
-use crate::model::choices::tour::TourMsg;
-use crate::model::messages::{GuideMsg, Msg};
+use page_model::Model;
+use page_model::choices::exercise::{ExerciseMsg, moment_to_go_back_to, turn_start};
+use page_model::choices::screen::LayoutMode;
+use page_model::choices::tour::TourMsg;
+use page_model::messages::{GuideMsg, Msg};
 
 /// A step's text is folded after the sentence that reaches this length. It is in bytes, because a
 /// Chinese character (three bytes) says about as much as three letters.

@@ -17,14 +17,14 @@ use crate::components::drawer::log;
 use crate::components::links::region_link;
 use crate::components::wrappers::fold::Fold;
 use crate::components::{send_if_some, send_on_event, with_inline_code};
-use crate::model::Model;
-use crate::model::choices::panel::{NARRATOR_WHY_ID, SidePanelMsg};
-use crate::model::choices::release_comparison::ComparisonMsg;
-use crate::model::choices::screen::LayoutMode;
-use crate::model::messages::{Msg, SeekTarget};
-use crate::model::runs::advice::{SuggestedFix, WhyQuestion};
-use crate::model::runs::landmark::ClusterEvent;
-use crate::model::shown::panel::why::WhyAnswer;
+use page_model::Model;
+use page_model::choices::panel::{NARRATOR_WHY_ID, SidePanelMsg};
+use page_model::choices::release_comparison::ComparisonMsg;
+use page_model::choices::screen::LayoutMode;
+use page_model::messages::{Msg, SeekTarget};
+use page_model::runs::advice::{SuggestedFix, WhyQuestion};
+use page_model::runs::landmark::ClusterEvent;
+use page_model::shown::panel::why::WhyAnswer;
 
 /// The number of log entries below the causes.
 const LOG_LINES: usize = 3;

@@ -16,8 +16,8 @@ use yew::{Callback, Component, Context, Html, Properties, classes, html};
 use super::heatmap_symbols::{flag_class, flag_symbol};
 use crate::components::{has_browser_modifier, send_on_event};
 use crate::effects;
-use crate::model::choices::filter::FilterMsg;
-use crate::model::messages::Msg;
+use page_model::choices::filter::FilterMsg;
+use page_model::messages::Msg;
 
 /// The pixels reserved for the line above the grid, with its gaps.
 const HEADER_HEIGHT: f64 = 40.0;

@@ -13,9 +13,9 @@ use super::messages::message_layer;
 use crate::components::{has_browser_modifier, send_if_some};
 use crate::effects::animation::{self, RunningAnimation};
 use crate::effects::screen;
-use crate::model::choices::screen::ScreenMsg;
-use crate::model::messages::Msg;
-use crate::model::shown::picture::SceneFrame;
+use page_model::choices::screen::ScreenMsg;
+use page_model::messages::Msg;
+use page_model::shown::picture::SceneFrame;
 
 /// Passes each frame straight to the scene's component, so that the page need not be rendered.
 #[derive(Default)]

@@ -7,13 +7,13 @@ use yew::{Callback, Event, Html, classes, html};
 use super::timeline_buttons::TimelineButtons;
 use crate::components::{send_if_some, send_on_event};
 use crate::effects;
-use crate::model::Model;
-use crate::model::choices::panel::Tool;
-use crate::model::choices::sheet::SheetKind;
-use crate::model::messages::{BranchMsg, GuideMsg, Msg, SeekTarget};
-use crate::model::runs::bookmarks::BookmarkMsg;
-use crate::model::runs::clock::{AUTO_SPEED, QuietMode, SPEEDS};
-use crate::model::runs::playback::{StepUnit, TimeDirection};
+use page_model::Model;
+use page_model::choices::panel::Tool;
+use page_model::choices::sheet::SheetKind;
+use page_model::messages::{BranchMsg, GuideMsg, Msg, SeekTarget};
+use page_model::runs::bookmarks::BookmarkMsg;
+use page_model::runs::clock::{AUTO_SPEED, QuietMode, SPEEDS};
+use page_model::runs::playback::{StepUnit, TimeDirection};
 
 // The icons, as SVG path data.
 const REDO_ICON: &str =

@@ -16,10 +16,10 @@ use yew::{Callback, Html, classes, html};
 use crate::components::send_if_some;
 use crate::components::wrappers::memo::memo;
 use crate::effects;
-use crate::model::Model;
-use crate::model::choices::screen::LayoutMode;
-use crate::model::messages::{Msg, SeekTarget};
-use crate::model::shown::track::{TRACK_WIDTH, TimelineTrack, x_on_track};
+use page_model::Model;
+use page_model::choices::screen::LayoutMode;
+use page_model::messages::{Msg, SeekTarget};
+use page_model::shown::track::{TRACK_WIDTH, TimelineTrack, x_on_track};
 
 /// The track, and over it the range input that moves the shown moment.
 pub(crate) fn timeline_slider(model: &Model, send: &Callback<Msg>) -> Html {

@@ -8,10 +8,10 @@ use view::words::clock::Elapsed;
 use yew::{Callback, Component, Context, Html, Properties, classes, html};
 
 use crate::components::send_on_event;
-use crate::model::messages::{BranchMsg, Msg, SeekTarget};
-use crate::model::runs::bookmarks::Bookmark;
-use crate::model::runs::branches::BranchRow;
-use crate::model::shown::panel::texts::MarkerLabel;
+use page_model::messages::{BranchMsg, Msg, SeekTarget};
+use page_model::runs::bookmarks::Bookmark;
+use page_model::runs::branches::BranchRow;
+use page_model::shown::panel::texts::MarkerLabel;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {

@@ -4,7 +4,7 @@ use gloo::render::AnimationFrame;
 use yew::{Component, Context, Html, Properties};
 
 use crate::effects::{self, busy::BusyGuard};
-use crate::model::Model;
+use page_model::Model;
 
 /// Computes the content of a [`Deferred`] panel. Returns `None` while the panel is held (throttled,
 /// or the timeline is dragged), which leaves it as it is.
