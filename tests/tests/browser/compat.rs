@@ -184,8 +184,9 @@ fn addresses_of_a_dial_show_it() -> Result<()> {
 #[test]
 fn addresses_of_lessons_open_them() -> Result<()> {
     let browser = Browser::blank()?;
-    let lessons = addresses(&fixture("98c86afc", "lesson-links.txt"));
-    ensure!(lessons.len() == 6, "not six lessons: {lessons:?}");
+    let links = ["98c86afc", "4fca7924"].map(|commit| fixture(commit, "lesson-links.txt"));
+    let lessons = addresses(&links.concat());
+    ensure!(lessons.len() == 7, "not seven lessons: {lessons:?}");
     for address in lessons.iter().map(|address| address.trim()) {
         let (_, id) = address.split_once("?lesson=").context("it names no lesson")?;
         let lesson = course::Lesson::built_in(id).context("no such lesson")?;
