@@ -13,7 +13,7 @@ use crate::topology::{DisplayScope, Topology};
 use crate::{LogMatch, LogMessage, PartialList, Problem};
 
 /// The version of the masked files that are written. Version 1 had no metadata lines.
-pub(crate) const FORMAT_VERSION: u64 = 14;
+pub(crate) const FORMAT_VERSION: u64 = 15;
 
 /// The first version with metadata lines. Later ones only add problems, messages and fields.
 pub(crate) const FIRST_VERSIONED_FORMAT: u64 = 2;
@@ -62,6 +62,11 @@ pub(crate) struct EndLine {
     pub(crate) pd_or_tidb_logs: u32,
     #[serde(default)]
     pub(crate) quiet_logs: u32,
+    /// Missing before format 15.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) old_logs: Vec<String>,
+    #[serde(default)]
+    pub(crate) old_tikv_logs: u32,
     /// The state of each TiUP node, by its ID.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub(crate) nodes: BTreeMap<String, String>,

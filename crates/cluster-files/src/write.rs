@@ -87,6 +87,8 @@ fn end_line(snapshot: &Snapshot) -> EndLine {
         pd_or_tidb_logs: snapshot.pd_or_tidb_logs.try_into().unwrap_or(u32::MAX),
         other_logs_read: snapshot.other_logs_read.try_into().unwrap_or(u32::MAX),
         quiet_logs: snapshot.quiet_logs.try_into().unwrap_or(u32::MAX),
+        old_logs: snapshot.old_logs.clone(),
+        old_tikv_logs: snapshot.old_tikv_logs.try_into().unwrap_or(u32::MAX),
         nodes: nodes.collect(),
         topology: snapshot.topology.clone(),
         has_empty_region_list: snapshot.has_empty_region_list,
@@ -250,6 +252,7 @@ fn needs_storing(problem: &Problem) -> bool {
     match problem {
         Problem::Archive { .. }
         | Problem::Damaged { .. }
+        | Problem::DamagedLog { .. }
         | Problem::CountTooHigh { .. }
         | Problem::Cut { .. }
         | Problem::Unreadable { .. }

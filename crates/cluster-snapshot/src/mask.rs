@@ -138,6 +138,7 @@ impl Snapshot {
         self.log_paths.clear();
         let mut real_names: Vec<String> = Vec::new();
         let log_files = self.log_matches.iter_mut().map(|log_match| &mut log_match.file);
+        let log_files = log_files.chain(&mut self.old_logs);
         for file in self.problems.iter_mut().flat_map(file_names_mut).chain(log_files) {
             let index = real_names.iter().position(|name| name == file).unwrap_or_else(|| {
                 real_names.push(file.clone());
@@ -147,6 +148,7 @@ impl Snapshot {
         }
         // The new names may sort differently.
         self.log_matches.sort();
+        self.old_logs.sort();
     }
 
     /// Masks the addresses of PD's members, those that stores failed to reach PD at, and those of
@@ -442,6 +444,7 @@ fn file_names_mut(problem: &mut Problem) -> &mut [String] {
         Problem::CountTooHigh { place, .. }
         | Problem::Cut { place, .. }
         | Problem::Damaged { place, .. }
+        | Problem::DamagedLog { place, .. }
         | Problem::Unreadable { place, .. } => slice::from_mut(&mut place.file),
         Problem::WhichStore { file, .. }
         | Problem::Archive { file, .. }

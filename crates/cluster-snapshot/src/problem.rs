@@ -27,6 +27,12 @@ pub enum Problem {
         place: FileLine,
         cause: DamageCause,
     },
+    /// Lines of a log do not follow its format. Only the lines that were written later are used.
+    DamagedLog {
+        /// The first of them.
+        place: FileLine,
+        damage: LogDamage,
+    },
     /// A file has nothing usable where an answer should be.
     FailedExport {
         file: String,
@@ -211,6 +217,21 @@ pub enum DamageCause {
     Garbled,
 }
 
+/// How the lines of a log break its format.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum LogDamage {
+    /// A line ends too early, because it was cut or wrapped.
+    Broken,
+    /// Several lines are in one.
+    Joined,
+    CurlyQuotes,
+    /// Other characters were replaced or escaped.
+    Altered,
+    /// The lines are inside JSON of an unknown kind.
+    Packed,
+}
+
 /// The content of a file in place of the answer that was to be saved in it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
@@ -224,8 +245,10 @@ pub enum ExportFault {
     OtherForm,
     /// Text whose encoding changes in the middle, so that only its first part was read.
     MixedEncodings,
-    /// A log whose lines are wrapped, and cannot be joined with certainty. It is not used.
+    /// A log whose lines are wrapped. Only masked files of format 14 have this.
     WrappedLog,
+    /// A log whose times go back and forth, as when the logs of several nodes are joined.
+    ShuffledLog,
     /// A log that is out of order or rotated, and too large to be put in order.
     UnorderedLog,
 }
@@ -273,6 +296,13 @@ impl Problem {
                 DamageCause::Exponent => text!(lang, "input-exponent", place),
                 DamageCause::Garbled => text!(lang, "input-garbled", place),
             },
+            Problem::DamagedLog { place, damage } => match damage {
+                LogDamage::Broken => text!(lang, "input-log-broken", place),
+                LogDamage::Joined => text!(lang, "input-log-joined", place),
+                LogDamage::CurlyQuotes => text!(lang, "input-curly-quotes", place),
+                LogDamage::Altered => text!(lang, "input-log-altered", place),
+                LogDamage::Packed => text!(lang, "input-log-packed", place),
+            },
             Problem::FailedExport { file, fault } => match fault {
                 ExportFault::Empty => text!(lang, "input-export-empty", file),
                 ExportFault::Cut => text!(lang, "input-export-cut", file),
@@ -280,6 +310,7 @@ impl Problem {
                 ExportFault::OtherForm => text!(lang, "input-export-other-form", file),
                 ExportFault::MixedEncodings => text!(lang, "input-export-mixed-encodings", file),
                 ExportFault::WrappedLog => text!(lang, "input-wrapped-log", file),
+                ExportFault::ShuffledLog => text!(lang, "input-shuffled-log", file),
                 ExportFault::UnorderedLog => text!(lang, "input-unordered-log", file),
             },
             Problem::NoPeerStatus { count } => text!(lang, "input-no-marks", count),
@@ -393,6 +424,7 @@ impl Problem {
             | Problem::FailedExport { .. }
             | Problem::Dropped { .. }
             | Problem::Damaged { .. }
+            | Problem::DamagedLog { .. }
             | Problem::TwoMoments { .. }
             | Problem::Outdated { .. }
             | Problem::Keyspaces { .. }
@@ -405,13 +437,14 @@ impl Problem {
 
     /// The file that could not be read whole, if that is the problem.
     pub fn damaged_file(&self) -> Option<&str> {
-        use Problem::{Archive, CountTooHigh, Cut, Damaged, FailedExport, Unreadable};
+        use Problem::{Archive, CountTooHigh, Cut, Damaged, DamagedLog, FailedExport, Unreadable};
         if let Archive { file, .. } | FailedExport { file, .. } = self {
             return Some(file);
         }
         let (CountTooHigh { place, .. }
         | Cut { place, .. }
         | Damaged { place, .. }
+        | DamagedLog { place, .. }
         | Unreadable { place, .. }) = self
         else {
             return None;
@@ -440,7 +473,20 @@ impl Problem {
         if let Problem::NotUsed { kind, .. } = self {
             return kind.may_hide_export();
         }
-        matches!(self, Problem::Dropped { .. } | Problem::FailedExport { .. })
+        matches!(
+            self,
+            Problem::DamagedLog { .. } | Problem::Dropped { .. } | Problem::FailedExport { .. }
+        )
+    }
+
+    /// Whether a log does not follow its format, or its order is unknown.
+    pub fn is_damaged_log(&self) -> bool {
+        use ExportFault::{ShuffledLog, UnorderedLog, WrappedLog};
+        matches!(
+            self,
+            Problem::DamagedLog { .. }
+                | Problem::FailedExport { fault: ShuffledLog | UnorderedLog | WrappedLog, .. }
+        )
     }
 
     /// Whether entries of any list were lost.
@@ -490,6 +536,7 @@ impl Problem {
             | Problem::RegionsDiffer { .. } => true,
             // Entries that were lost to the damage are reported as a problem of their own.
             Problem::Damaged { .. }
+            | Problem::DamagedLog { .. }
             | Problem::FailedExport { .. }
             | Problem::Dropped { .. }
             | Problem::UnknownStores { .. }

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 use sim::disk::DiskSpace;
+use sim::ids::MINUTE;
 use sim::placement::Rule;
 use sim::region::{Peer, PeerRole, Region};
 use sim::sorted::{SortedMap, SortedSet};
@@ -15,6 +16,9 @@ use crate::{LogMatch, PartialList, Problem};
 
 /// PD's default, used if there is neither a rule nor a Region to go by.
 pub const DEFAULT_MAX_REPLICAS: u64 = 3;
+
+/// Evidence that is older than this does not show the present state of a cluster.
+pub const MAX_AGE_MS: u64 = 10 * MINUTE;
 
 /// How many Regions are enough to tell the usual number of voters.
 const SAMPLED_REGIONS: usize = 1_000;
@@ -132,6 +136,10 @@ pub struct Snapshot {
     pub other_logs_read: usize,
     /// How many logs have no unexplained error, and none of the modeled messages at their end.
     pub quiet_logs: usize,
+    /// The logs that end over [`MAX_AGE_MS`] before PD's answers, sorted.
+    pub old_logs: Vec<String>,
+    /// How many of the files with lines of TiKV belong to such a log.
+    pub old_tikv_logs: usize,
     /// The position of each replica's Raft log, as `tikv-ctl` printed it on its store.
     pub log_positions: BTreeMap<(RegionId, StoreId), LogPosition>,
     /// The output of `unsafe remove-failed-stores show`, stage by stage.

@@ -1,24 +1,23 @@
 //! The same lines of a log mean the same, however they were saved.
 
-use cluster_files::problem::ExportFault;
 use cluster_files::{LogMessage, Problem, Snapshot};
 use sim::StoreId;
-use sim::health::{Code, Health};
+use sim::health::Code;
 use tests::exam::{self, report};
 use tests::operator;
 
 use super::recorded_steps::texts;
 
-type Files = Vec<(String, String)>;
+pub(super) type Files = Vec<(String, String)>;
 
-const REFUSAL: &str =
+pub(super) const REFUSAL: &str =
     r#"["store heartbeat failed"] [err="StoreTombstone(\"store is tombstone\")"]"#;
-const CRASH: &str = r#"[FATAL] [lib.rs:1] ["boom"]"#;
-const READY: &str = r#"[INFO] [server.rs:1] ["TiKV is ready to serve"]"#;
-const ROUTINE: &str = r#"[INFO] [raft.rs:1] ["became leader at term 7"]"#;
+pub(super) const CRASH: &str = r#"[FATAL] [lib.rs:1] ["boom"]"#;
+pub(super) const READY: &str = r#"[INFO] [server.rs:1] ["TiKV is ready to serve"]"#;
+pub(super) const ROUTINE: &str = r#"[INFO] [raft.rs:1] ["became leader at term 7"]"#;
 
 /// Lines of a log, each with its minute.
-fn log(lines: &[(u32, &str)]) -> String {
+pub(super) fn log(lines: &[(u32, &str)]) -> String {
     let line = |(minute, rest): &(u32, &str)| {
         format!("[2025/05/06 10:{minute:02}:00.000 +08:00] {rest}\n")
     };
@@ -39,44 +38,21 @@ fn newest_first(log: &str) -> String {
     log.lines().rev().map(|line| format!("{line}\n")).collect()
 }
 
-/// Wraps lines as a terminal does. A copy from it may lack the spaces at the ends of rows.
-fn wrapped(log: &str, width: usize, is_trimmed: bool) -> String {
-    let mut text = String::new();
-    for line in log.lines() {
-        for row in line.chars().collect::<Vec<_>>().chunks(width) {
-            let row: String = row.iter().collect();
-            text += if is_trimmed { row.strip_suffix(' ').unwrap_or(&row) } else { &row };
-            text.push('\n');
-        }
-    }
-    text
-}
-
-fn with_logs(files: &Files, change: impl Fn(&str) -> String) -> Files {
+pub(super) fn with_logs(files: &Files, change: impl Fn(&str) -> String) -> Files {
     let save = |(name, text): &(String, String)| {
         (name.clone(), if name.ends_with(".log") { change(text) } else { text.clone() })
     };
     files.iter().map(save).collect()
 }
 
-fn is_called_wrapped(files: &Snapshot) -> bool {
-    let is_wrapped = |problem: &Problem| {
-        matches!(problem, Problem::FailedExport { fault: ExportFault::WrappedLog, .. })
-    };
-    files.problems.iter().any(is_wrapped)
-}
-
 #[test]
-fn a_real_split_brain_is_found_newest_first_and_wrapped() {
+fn a_real_split_brain_is_found_newest_first() {
     let files = texts("trials/tombstones-run");
     let codes = |files: &Files| exam::codes(&report(&operator::read(files)).findings);
     let expected = codes(&files);
     assert_eq!(expected[0], Code::GivenUpStoreRuns.name());
 
     assert_eq!(codes(&with_logs(&files, newest_first)), expected);
-    for width in [80, 100, 120] {
-        assert_eq!(codes(&with_logs(&files, |log| wrapped(log, width, true))), expected, "{width}");
-    }
 }
 
 #[test]
@@ -100,7 +76,9 @@ fn the_start_of_another_node_ends_no_crash() {
     let crashed = log(&[(1, ROUTINE), (3, CRASH)]);
     let overlapping = log(&[(0, ROUTINE), (2, ROUTINE), (4, READY)]);
     assert!(shows_crash(&[("tikv.log.1", &crashed), ("tikv.log", &overlapping)]));
-    assert!(shows_crash(&[("all.log", &(overlapping + &crashed))]));
+    for joined in [format!("{overlapping}{crashed}"), format!("{crashed}{overlapping}")] {
+        assert!(read(&[("all.log", &joined)]).problems.iter().any(Problem::is_damaged_log));
+    }
 
     let later = log(&[(4, READY), (5, ROUTINE)]);
     assert!(!shows_crash(&[("all.log", &format!("{later}{crashed}"))]));
@@ -122,59 +100,6 @@ fn a_repair_beside_a_log_that_is_sorted_still_counts() {
     let messages: Vec<_> = matches.iter().map(|lines| lines.message).collect();
 
     assert_eq!(messages, [LogMessage::RemovedOffline(StoreId(4))]);
-}
-
-#[test]
-fn a_wrapped_log_is_never_misread_at_any_width() {
-    let refusal = format!("[ERROR] [pd.rs:1351] {REFUSAL}");
-    let whole = log(&[(1, &refusal), (2, &refusal)]);
-    let expected = read(&[("tikv.log", &whole)]).log_matches;
-
-    let mut doubts = 0;
-    for width in 41..130 {
-        let files = read(&[("tikv.log", &wrapped(&whole, width, true))]);
-        if is_called_wrapped(&files) {
-            doubts += 1;
-            let report = report(&files);
-            assert!(report.findings.is_empty() && !report.allows_all_clear(), "{width}");
-        } else {
-            assert_eq!(files.log_matches, expected, "{width}");
-        }
-    }
-    assert!((1..60).contains(&doubts), "{doubts}");
-}
-
-#[test]
-fn a_wrapped_log_is_not_misread_behind_a_prefix() {
-    // The quotes may differ, since they lack a row that has only the prefix.
-    let counts = |files: &Snapshot| -> Vec<_> {
-        files.log_matches.iter().map(|lines| (lines.message, lines.count, lines.last_ms)).collect()
-    };
-    let refusal = format!("[ERROR] [pd.rs:1351] {REFUSAL}");
-    for prefix in
-        ["", "[pod/basic-tikv-0/tikv] ", "May 06 10:01:00 tikv-node-01 run_tikv.sh[2012]: "]
-    {
-        let whole =
-            log(&[(1, &refusal), (2, &refusal)]).replace("[2025", &format!("{prefix}[2025"));
-        let expected = counts(&read(&[("tikv.log", &whole)]));
-        assert!(!expected.is_empty(), "{prefix}");
-
-        for width in 20..160 {
-            let files = read(&[("tikv.log", &wrapped(&whole, width, true))]);
-            let is_misread = !is_called_wrapped(&files) && counts(&files) != expected;
-            assert!(!is_misread, "{prefix}, {width}: {:?}", counts(&files));
-        }
-    }
-}
-
-#[test]
-fn a_row_that_names_a_path_of_the_api_is_no_command() {
-    let request = "Method:HTTP/1.1/GET:/pd/api/v1/regions, ".repeat(6);
-    let audit = format!(r#"[INFO] [audit.go:126] ["audit log"] [service-info="{request}"]"#);
-    let whole = newest_first(&log(&[(1, CRASH), (2, &audit), (3, READY)]));
-
-    // A command between the lines would keep the crash behind the start that ends it.
-    assert!(!shows_crash(&[("tikv.log", &wrapped(&whole, 110, false))]));
 }
 
 #[test]
@@ -252,25 +177,13 @@ mod random {
         let join_pieces = |log: &str| {
             shuffled_pieces(log, &mut Prng::new(seed)).into_iter().map(|(_, piece)| piece).collect()
         };
-        let (width, is_trimmed) = (60 + prng.below(140), prng.once_in(2));
-        let wrap = |log: &str| wrapped(log, width, is_trimmed);
         for (form, saved) in [
             ("newest first", with_logs(files, reverse)),
             ("rotated", rotated(files, prng)),
             ("pieces in one file", with_logs(files, join_pieces)),
-            ("wrapped", with_logs(files, wrap)),
-            ("newest first and wrapped", with_logs(files, |log| wrap(&reverse(log)))),
         ] {
             let found = operator::read(&saved);
-            let case = format!("seed {seed}, {form}, width {width}");
-            if form.ends_with("wrapped") && is_called_wrapped(&found) {
-                assert_ne!(report(&found).health, Health::Healthy, "{case}");
-                assert!(
-                    found.log_matches.iter().all(|it| expected.log_matches.contains(it)),
-                    "{case}"
-                );
-                continue;
-            }
+            let case = format!("seed {seed}, {form}");
             let differing =
                 found.log_matches.iter().zip(&expected.log_matches).find(|(a, b)| a != b);
             assert_eq!(differing, None, "{case}");

@@ -30,6 +30,7 @@ mod in_motion;
 mod reported;
 mod incidents;
 mod last_copies;
+mod log_damage;
 mod log_errors;
 mod log_forms;
 mod member_lists;

@@ -98,7 +98,7 @@ impl Reader {
         }
     }
 
-    /// The number of files so far that had usable content.
+    /// The number of files so far that had usable content, or damage that the snapshot names.
     pub fn used_file_count(&self) -> usize {
         self.used_files
     }

@@ -1,6 +1,11 @@
 ## How a log was saved, and what the log of a removed store shows
 
-input-wrapped-log = { $file } is not used: its lines are wrapped, and cannot be joined with certainty. Copy the file itself, not its text from a terminal
+input-wrapped-log = { $file } is not used, because its lines are wrapped. Copy the file itself, not its text from a terminal
+input-log-broken = { $place }: a line of a log is cut or wrapped, so a fault may be missed. Copy the file itself, not its text from a terminal or a mail. If it has this line too, delete the line in your copy
+input-log-joined = { $place }: several lines of a log are joined into one, so a fault may be missed. Copy the file itself. If it has this line too, delete the line in your copy
+input-log-altered = { $place }: characters of a log were replaced or escaped, so a fault may be missed. Copy the file itself, not its text from another program
+input-log-packed = { $place }: a log is packed into JSON, and is not read. Give the log file itself, or the output of `journalctl -o cat`
+input-shuffled-log = The lines of { $file } are not in the order of their times, so a fault may be missed. If it joins the logs of several nodes, give each as a file of its own
 input-unordered-log = { $file } is out of order or rotated, and too large to sort, so a fault may be missed or may be over. Give the log as one file with its oldest line first, or a shorter section
 diagnosis-old-log = { $count ->
     [one] Store { $stores } may still run, although it was removed

@@ -1,6 +1,11 @@
 ## 日志的保存方式，以及已移除的 store 的日志说明了什么
 
-input-wrapped-log = 未使用 { $file }：其中的行被折行，且无法可靠地拼回。请复制文件本身，不要从终端复制文本
+input-wrapped-log = 未使用 { $file }，因为其中的行被折行。请复制文件本身，不要从终端复制文本
+input-log-broken = { $place }：日志行被截断或折行，因此故障可能被遗漏。请复制文件本身，不要从终端或邮件复制文本。如果原文件中也有这一行，请在副本中删除它
+input-log-joined = { $place }：多行日志被合并成一行，因此故障可能被遗漏。请复制文件本身。如果原文件中也有这一行，请在副本中删除它
+input-log-altered = { $place }：日志中的字符被替换或转义，因此故障可能被遗漏。请复制文件本身，不要从其他程序复制文本
+input-log-packed = { $place }：日志被封装在 JSON 中，未被读取。请提供日志文件本身，或 `journalctl -o cat` 的输出
+input-shuffled-log = { $file } 的行没有按时间排列，因此故障可能被遗漏。如果它合并了多个节点的日志，请把每份日志作为单独的文件提供
 input-unordered-log = { $file } 的行顺序错乱或已被轮转，又大到无法排序，因此故障可能被遗漏，也可能已经结束。请把日志合成一个从最早一行开始的文件，或提供较短的一段
 diagnosis-old-log = { $count ->
     [1] store { $stores } 已被移除，但可能仍在运行

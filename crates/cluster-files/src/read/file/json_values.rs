@@ -19,6 +19,7 @@ use crate::read::origin::list_command::PdList;
 use crate::read::parsed_region::ParsedRegion;
 use crate::read::pd_ctl::{pd, settings};
 use crate::read::syntax::json::Value;
+use crate::read::syntax::log_line::LogLine;
 use crate::read::syntax::table::PrintedRow;
 use crate::read::syntax::units;
 use crate::read::{insert_max, tikv_ctl, to_printable, tool_errors};
@@ -43,6 +44,16 @@ pub(crate) enum MaskedState {
     Open,
     /// It has a later format, and is not read further.
     NewerFormat,
+}
+
+/// Whether a value is a line of a log, as a string or as an object of the JSON format.
+fn is_line_of_log(value: Value<'_>) -> bool {
+    let Some(text) = value.text() else {
+        return ["level", "time", "message"].iter().all(|name| value.get(name).is_some());
+    };
+    let text = String::from_utf8_lossy(text);
+    let line = LogLine::parse(text.trim_start());
+    line.level.is_some() && line.time_ms.is_some()
 }
 
 impl FileParser<'_> {
@@ -181,6 +192,11 @@ impl FileParser<'_> {
         }
         if has_repair {
             return true;
+        }
+
+        if value.subtree().any(is_line_of_log) {
+            self.packed_log_line.get_or_insert(value.line());
+            return false;
         }
 
         // `as_leader` marks the output of `pd-ctl hot read` and `hot write`, which is about load
@@ -531,6 +547,8 @@ impl FileParser<'_> {
         snapshot.pd_or_tidb_logs += end.pd_or_tidb_logs as usize;
         snapshot.other_logs_read += end.other_logs_read as usize;
         snapshot.quiet_logs += end.quiet_logs as usize;
+        snapshot.old_logs.extend(end.old_logs.iter().map(|file| to_printable(file)));
+        snapshot.old_tikv_logs += end.old_tikv_logs as usize;
         snapshot.pd_utc_offset_s = snapshot.pd_utc_offset_s.max(end.pd_utc_offset_s);
         snapshot.pd_versions.extend(end.pd_versions.iter().map(|version| to_printable(version)));
         snapshot.shows_pd_leader |= end.shows_pd_leader;

@@ -17,7 +17,6 @@ use sim::RegionId;
 use sim::placement::Rule;
 
 use super::logs::log_sources::LogSources;
-use super::logs::log_wrapping::{LineJoiner, MAX_HEADER_END, MAX_WRAPPED_BYTES};
 use super::origin::AnswerOrigin;
 use super::parsed_region::ParsedRegion;
 use super::pd_ctl::{pd, rules, settings};
@@ -31,7 +30,7 @@ use super::tikv_ctl::{self, RaftLogDump};
 use super::tiup::{self, DisplayHeader, DisplayedNode};
 use super::{Reader, tool_errors};
 use crate::errors::KnownError;
-use crate::problem::{ContentKind, DamageCause, ExportFault, FileLine, ListKind};
+use crate::problem::{ContentKind, DamageCause, ExportFault, FileLine, ListKind, LogDamage};
 use crate::{Problem, RecoveryStage};
 use json_values::{AnswerContents, MaskedState};
 use tiup_nodes::NodeTable;
@@ -80,7 +79,8 @@ pub(crate) struct FileParser<'a> {
     pub(crate) dump: RaftLogDump,
     pub(crate) masked_state: MaskedState,
     pub(crate) logs: LogSources,
-    joiner: LineJoiner,
+    /// The line of the first JSON value that has lines of a log in it.
+    pub(crate) packed_log_line: Option<u64>,
 }
 
 /// Reads a plain file to its end. `head` is a copy of the first bytes of `input`.
@@ -157,7 +157,7 @@ impl<'a> FileParser<'a> {
             dump: RaftLogDump::default(),
             masked_state: MaskedState::Unmasked,
             logs: LogSources::default(),
-            joiner: LineJoiner::default(),
+            packed_log_line: None,
         }
     }
 
@@ -177,9 +177,13 @@ impl<'a> FileParser<'a> {
             let line = source.line();
             let is_last = source.is_at_line_start() && source.is_in_last_line();
             let kind = self.classify_next(source, next_byte, &mut table, is_last);
-            // Without its whole header, a line of a log passes for JSON or for other text.
-            if matches!(kind, LineKind::Json(_) | LineKind::Other(_)) {
-                self.joiner.check_header(source.peek_bytes(MAX_HEADER_END));
+            // A piece of a log's line can pass for JSON, or for the row of a table.
+            if matches!(kind, LineKind::Json(_) | LineKind::Row)
+                && source.is_at_line_start()
+                && self.logs.check_other_row(source.peek_line(), line)
+            {
+                source.skip_line();
+                continue;
             }
 
             match kind {
@@ -212,9 +216,13 @@ impl<'a> FileParser<'a> {
                         self.handle_table_event(event, line)
                     });
                 }
-                LineKind::Other(
-                    kind @ (ContentKind::TikvLog | ContentKind::PdLog | ContentKind::Log),
-                ) => self.read_log_line(kind, source, &mut table),
+                LineKind::Other(kind @ (ContentKind::TikvLog | ContentKind::PdLog)) => {
+                    let text = source.take_line();
+                    self.logs.track_source(&text);
+                    if !self.scan_line(kind, &text, line) {
+                        self.note_unused(kind);
+                    }
+                }
                 LineKind::Other(kind) => {
                     self.handle_other_line(kind, &source.take_line(), &mut table, line)
                 }
@@ -225,40 +233,9 @@ impl<'a> FileParser<'a> {
         self.end_table(&mut table, None, last_line);
     }
 
-    /// Reads a line of a log, with its further rows if it is wrapped.
-    fn read_log_line(
-        &mut self,
-        mut kind: ContentKind,
-        source: &mut ByteSource<'_>,
-        table: &mut TableParser,
-    ) {
-        let line = source.line();
-        let text = match self.joiner.join(source.peek_bytes(MAX_WRAPPED_BYTES)) {
-            Some((text, rows)) => {
-                for _ in 0..rows {
-                    source.skip_line();
-                }
-                // The first row may have ended before the source file, which names the program.
-                if let LineKind::Other(whole_kind) = line::classify(text.as_bytes()) {
-                    kind = whole_kind;
-                }
-                text
-            }
-            None => source.take_line(),
-        };
-
-        if !matches!(kind, ContentKind::TikvLog | ContentKind::PdLog) {
-            return self.handle_other_line(kind, &text, table, line);
-        }
-        self.logs.track_source(&text);
-        if !self.scan_line(kind, &text) {
-            self.note_unused(kind);
-        }
-    }
-
     /// Looks for known messages in a line, and returns whether it was understood.
-    fn scan_line(&mut self, kind: ContentKind, text: &str) -> bool {
-        self.logs.handle_line(kind, text, self.name, &mut self.reader.log_copy_bytes)
+    fn scan_line(&mut self, kind: ContentKind, text: &str, line: u64) -> bool {
+        self.logs.handle_line(kind, text, (self.name, line), &mut self.reader.log_copy_bytes)
     }
 
     /// Decides which parser gets the input that begins with `next_byte`. `is_last` says that this
@@ -347,7 +324,7 @@ impl<'a> FileParser<'a> {
         } else if let Some(parsed) = settings::parse_no_evict_leader(text, &self.origin) {
             self.reader.settings.add(parsed);
             self.is_used = true;
-        } else if self.handle_tool_panic(text) || self.scan_line(kind, text) {
+        } else if self.handle_tool_panic(text) || self.scan_line(kind, text, line) {
             self.origin.end_answer();
             self.is_used = true;
         } else {
@@ -428,18 +405,20 @@ impl<'a> FileParser<'a> {
         !self.cut_lines.contains_key(&list) && !self.unreadable.contains_key(&list)
     }
 
+    fn has_damage(&self) -> bool {
+        !self.damage_lines.is_empty() || self.packed_log_line.is_some() || self.logs.has_damage()
+    }
+
     /// Why the file lacks the answer that it was meant to have. `None` if it has the answer, or
     /// seems to be an unrelated file.
     fn export_fault(&self) -> Option<ExportFault> {
         if self.has_mixed_encodings {
             Some(ExportFault::MixedEncodings)
-        } else if self.joiner.is_in_doubt() {
-            Some(ExportFault::WrappedLog)
         } else if self.is_cut || self.is_in_node_table {
             Some(ExportFault::Cut)
         } else if self.has_failed_command {
             Some(ExportFault::Error)
-        } else if self.is_used || !self.damage_lines.is_empty() {
+        } else if self.is_used || self.has_damage() {
             // Damage is reported as a problem of its own.
             None
         } else if self.has_error {
@@ -469,6 +448,10 @@ impl<'a> FileParser<'a> {
         }
         for (&cause, &line) in &self.damage_lines {
             problems.push(Problem::Damaged { place: self.file_line(line), cause });
+        }
+        if let Some(line) = self.packed_log_line {
+            let place = self.file_line(line);
+            problems.push(Problem::DamagedLog { place, damage: LogDamage::Packed });
         }
         problems
     }
@@ -507,23 +490,21 @@ impl<'a> FileParser<'a> {
             problems.push(Problem::Dropped { file: self.name.to_owned() });
         }
 
+        let has_damage = self.has_damage();
         let FileParser { name, reader, logs, dump, .. } = self;
         reader.snapshot.problems.extend(problems);
         reader.snapshot.has_tiflash_replicas |= has_replicas;
         reader.snapshot.has_all_rules |= has_rules;
         let logs = logs.finish(name, &mut reader.log_copy_bytes);
-        // A message that was joined wrongly may be the one that ends an earlier fault.
-        if fault != Some(ExportFault::WrappedLog) {
-            reader.logs.extend(logs);
-        }
+        reader.logs.extend(logs);
         reader.recoveries.push(self.recovery);
         if !dump.logs.is_empty() {
             reader.dumps.push((name.to_owned(), dump));
         }
 
-        reader.used_files += usize::from(self.is_used);
+        reader.used_files += usize::from(self.is_used || has_damage);
         // List an unused file, unless a problem already explains it.
-        if !self.is_used && self.damage_lines.is_empty() && fault.is_none() {
+        if !self.is_used && !has_damage && fault.is_none() {
             reader
                 .unused_files
                 .entry(main_kind(self.unused_counts))

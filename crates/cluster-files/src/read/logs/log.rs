@@ -237,9 +237,10 @@ impl LogScanner {
         let Some(refusal) = start_refusal(&line.text) else { return false };
         // The words may be a pattern for grep, or PD's answer to `pd-ctl store label`.
         let is_answer = refusal == LogMessage::RefusedForLabels && is_tool_error(&line.text);
-        // The end of a wrapped line about a heartbeat has the same words as a refused start.
-        let is_last_row = line.text.trim_end().ends_with("\"]") && !line.text.contains('[');
-        let is_ambiguous = refusal == LogMessage::RefusedAsTombstone && is_last_row;
+        // The end of a line about a heartbeat has the same words as a refused start.
+        let is_end_of_line =
+            line.text.trim_end().ends_with(']') && !line.text.contains("failed to");
+        let is_ambiguous = refusal == LogMessage::RefusedAsTombstone && is_end_of_line;
         if line.level.is_none() && (is_answer || is_ambiguous || is_command(&line.text)) {
             return false;
         }

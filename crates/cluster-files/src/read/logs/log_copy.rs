@@ -10,7 +10,7 @@ use flate2::read::DeflateDecoder;
 use flate2::write::DeflateEncoder;
 use sim::ids::MINUTE;
 
-use super::log_order::{JITTER_MS, TimeSpan, written_order};
+use super::log_order::{JITTER_MS, TimeSpan, disordered_until, written_order};
 use crate::read::ContentKind;
 
 /// The memory for the copies of all logs.
@@ -161,10 +161,26 @@ impl LogCopy {
 
     /// The indexes of the lines in the order in which they were written.
     pub(crate) fn order(&self) -> Vec<usize> {
-        let time_of = |index: usize| self.times[index].map(NonZeroU64::get);
+        self.excerpt_orders().flatten().collect()
+    }
+
+    /// The latest time at which the order of the lines is unknown; `None` if it is known.
+    pub(crate) fn disordered_until_ms(&self) -> Option<u64> {
+        let until = |order: Vec<usize>| {
+            disordered_until(order.into_iter().filter_map(|index| self.time_of(index)))
+        };
+        self.excerpt_orders().filter_map(until).max()
+    }
+
+    /// The order of the lines between each two commands.
+    fn excerpt_orders(&self) -> impl Iterator<Item = Vec<usize>> {
         let starts = [0].into_iter().chain(self.commands.iter().copied());
         let ends = self.commands.iter().copied().chain([self.times.len()]);
-        starts.zip(ends).flat_map(|(start, end)| written_order(start..end, time_of)).collect()
+        starts.zip(ends).map(|(start, end)| written_order(start..end, |index| self.time_of(index)))
+    }
+
+    fn time_of(&self, index: usize) -> Option<u64> {
+        self.times[index].map(NonZeroU64::get)
     }
 
     /// Passes each line to `handle`, in the order of writing.

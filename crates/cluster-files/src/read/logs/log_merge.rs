@@ -4,6 +4,7 @@
 //! but never a line about a start. So only other files can show that such a crash is over: the
 //! *main log* of the same process, or PD's answers.
 
+use cluster_snapshot::MAX_AGE_MS;
 use sim::health::log::{FrequentError, QUIET_MS};
 use sim::store::{Engine, StoreStatus};
 
@@ -47,6 +48,32 @@ impl ScannedLog {
             failed_dials: scanner.unexplained.take_failed_dials(file, scanner.end_ms),
             matches: scanner.finish(file),
         }
+    }
+
+    /// Drops what a damaged log says up to `time_ms`, since a lost line may have ended it. Nothing
+    /// ends the removal of a store, and a cure must know of it, so that is kept. The log no longer
+    /// counts as read.
+    pub(crate) fn distrust_until(&mut self, time_ms: u64) {
+        let is_later = |lines: &LogMatch| lines.last_ms > Some(time_ms);
+        let removes_store = |lines: &LogMatch| {
+            use LogMessage::{OfflineRemovalTried, RemovedOffline, VoterDemoted};
+            matches!(lines.message, OfflineRemovalTried(_) | RemovedOffline(_) | VoterDemoted(_))
+        };
+        self.matches.retain(|lines| is_later(lines) || removes_store(lines));
+        self.failed_dials.retain(|(_, lines)| is_later(lines));
+        self.started_ms = self.started_ms.filter(|started_ms| *started_ms > time_ms);
+        self.last_error = None;
+        self.is_log = false;
+        self.is_tikv_pd_or_tidb = false;
+    }
+
+    /// Whether the log ends too long before PD's answers to show the cluster's state. An error log
+    /// has lines only after a crash.
+    fn is_old(&self, snapshot: &Snapshot) -> bool {
+        let times = snapshot.now_ms.zip(self.end_ms);
+        self.is_log
+            && self.main_log_path().is_none()
+            && times.is_some_and(|(now, end)| now.saturating_sub(end) > MAX_AGE_MS)
     }
 
     /// The last part of the path.
@@ -94,11 +121,17 @@ pub(crate) fn add_logs(snapshot: &mut Snapshot, logs: &[ScannedLog]) {
         snapshot.pd_or_tidb_logs += files_if(log.is_tikv_pd_or_tidb && !log.has_tikv_line);
         snapshot.other_logs_read += files_if(log.is_log && !log.is_tikv_pd_or_tidb);
         snapshot.quiet_logs += files_if(log.is_log && log.matches.is_empty());
+        if log.is_old(snapshot) {
+            snapshot.old_logs.extend(log.files.last().cloned());
+            snapshot.old_tikv_logs += files_if(log.has_tikv_line);
+        }
         snapshot.last_errors.extend(log.last_error.clone());
         snapshot.log_matches.extend(matches);
     }
     snapshot.log_matches.sort();
     snapshot.last_errors.sort();
+    snapshot.old_logs.sort();
+    snapshot.old_logs.dedup();
 }
 
 fn as_unexplained_error(mut crash: LogMatch) -> LogMatch {

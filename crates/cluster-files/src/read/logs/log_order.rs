@@ -2,7 +2,8 @@
 //!
 //! A viewer may show the newest line first, and `cat` may join rotated pieces in any order. But
 //! `cat` also joins the logs of several nodes, and sorting those would let the start of one node
-//! end the crash of another. So pieces are only reordered if their times do not overlap.
+//! end the crash of another. So pieces are only reordered if their times do not overlap. Otherwise
+//! the order is unknown, and the log counts as damaged.
 
 use std::cmp::Ordering;
 use std::ops::Range;
@@ -44,6 +45,19 @@ pub(crate) fn written_order(
         return order;
     }
     pieces.into_iter().flat_map(|(_, positions)| &order[positions]).copied().collect()
+}
+
+/// The latest of these `times` from which the time jumps back; `None` if it never does.
+pub(crate) fn disordered_until(times: impl Iterator<Item = u64>) -> Option<u64> {
+    let mut latest = 0;
+    let mut until = None;
+    for time in times {
+        if jumps_back(latest, time) {
+            until = Some(latest);
+        }
+        latest = latest.max(time);
+    }
+    until
 }
 
 /// Whether the time falls more often than it rises.

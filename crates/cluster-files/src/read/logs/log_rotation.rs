@@ -8,7 +8,7 @@ use super::log::LogScanner;
 use super::log_merge::ScannedLog;
 use super::log_sources::SourceLog;
 use crate::Problem;
-use crate::problem::ExportFault;
+use crate::problem::{ExportFault, FileLine};
 use crate::read::syntax::log_line::LogLine;
 
 /// Returns one result for each log, however many pieces it has.
@@ -34,20 +34,46 @@ pub(crate) fn join_pieces(sources: Vec<SourceLog>, problems: &mut Vec<Problem>) 
 
     let mut logs = Vec::new();
     for pieces in groups {
-        let is_rotated = pieces.len() > 1;
-        if let Some(lost) = pieces.iter().find(|piece| piece.copy.is_lost) {
-            if is_rotated || lost.copy.has_jumped_back {
-                let file = lost.file.clone();
-                problems.push(Problem::FailedExport { file, fault: ExportFault::UnorderedLog });
+        let unreliable_until_ms = pieces.iter().filter_map(|piece| report_damage(piece, problems));
+        let unreliable_until_ms = unreliable_until_ms.max();
+        for mut log in scan_in_order(pieces, problems) {
+            if let Some(time_ms) = unreliable_until_ms {
+                log.distrust_until(time_ms);
             }
-            logs.extend(pieces.into_iter().map(as_read));
-        } else if is_rotated || !pieces[0].copy.order().is_sorted() {
-            logs.push(scan_again(&pieces));
-        } else {
-            logs.extend(pieces.into_iter().map(as_read));
+            logs.push(log);
         }
     }
     logs
+}
+
+/// Adds a problem for each damage in a piece, and returns the time up to which its lines prove
+/// nothing. `None` if it is whole.
+fn report_damage(piece: &SourceLog, problems: &mut Vec<Problem>) -> Option<u64> {
+    for (&damage, &line) in &piece.integrity.damage {
+        let place = FileLine { file: piece.file.clone(), line };
+        problems.push(Problem::DamagedLog { place, damage });
+    }
+    // Damaged rows may have wrong times, so beside them the order is no news.
+    let disordered_until_ms = piece.copy.disordered_until_ms();
+    if disordered_until_ms.is_some() && piece.integrity.damage.is_empty() {
+        let file = piece.file.clone();
+        problems.push(Problem::FailedExport { file, fault: ExportFault::ShuffledLog });
+    }
+    piece.integrity.unreliable_until_ms().max(disordered_until_ms)
+}
+
+/// The pieces of one log as one result, or as one each if they are too large to be joined.
+fn scan_in_order(pieces: Vec<SourceLog>, problems: &mut Vec<Problem>) -> Vec<ScannedLog> {
+    let is_rotated = pieces.len() > 1;
+    if let Some(lost) = pieces.iter().find(|piece| piece.copy.is_lost) {
+        if is_rotated || lost.copy.has_jumped_back {
+            let file = lost.file.clone();
+            problems.push(Problem::FailedExport { file, fault: ExportFault::UnorderedLog });
+        }
+    } else if is_rotated || !pieces[0].copy.order().is_sorted() {
+        return vec![scan_again(&pieces)];
+    }
+    pieces.into_iter().map(as_read).collect()
 }
 
 /// Whether files that are sorted by time follow each other. Files with the same name are from

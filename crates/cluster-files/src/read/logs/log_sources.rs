@@ -6,9 +6,12 @@ use std::collections::BTreeMap;
 
 use super::log::{LineUse, LogScanner};
 use super::log_copy::LogCopy;
+use super::log_integrity::LogIntegrity;
 use crate::read::ContentKind;
 use crate::read::syntax::line::{is_command, split_pod_prefix};
+use crate::read::syntax::log_grammar::RowShape;
 use crate::read::syntax::log_line::LogLine;
+use crate::read::syntax::source::{LOOKAHEAD_BYTES, MAX_LINE_BYTES};
 
 /// The lines of one source.
 #[derive(Default)]
@@ -19,6 +22,7 @@ pub(crate) struct SourceLog {
     /// It has seen the lines in the order of the file.
     pub(crate) scanner: LogScanner,
     pub(crate) copy: LogCopy,
+    pub(crate) integrity: LogIntegrity,
 }
 
 /// The log of each source in one file.
@@ -44,17 +48,45 @@ impl LogSources {
         self.others.insert(previous_name, previous);
     }
 
+    /// Checks the `beginning` of a row that does not look like a line of a log. Returns whether it
+    /// is a piece of one, which no other parser should get.
+    pub(crate) fn check_other_row(&mut self, beginning: &[u8], number: u64) -> bool {
+        if beginning.len() >= LOOKAHEAD_BYTES {
+            return false;
+        }
+        let text = String::from_utf8_lossy(beginning);
+        let line = LogLine::parse(&text);
+        let shape = RowShape::from_row(&text, &line);
+        self.current.integrity.add_row(shape, &line, number);
+        !matches!(shape, RowShape::Other | RowShape::Whole)
+    }
+
     /// Handles a line that is neither JSON data nor a table row, and returns whether it was
     /// understood. `copy_bytes` is the memory that the copies of all logs take.
     pub(crate) fn handle_line(
         &mut self,
         kind: ContentKind,
-        text: &str,
-        file: &str,
+        mut text: &str,
+        (file, number): (&str, u64),
         copy_bytes: &mut usize,
     ) -> bool {
-        let SourceLog { scanner, copy, .. } = &mut self.current;
-        let line = LogLine::parse(text);
+        let SourceLog { scanner, copy, integrity, .. } = &mut self.current;
+        let mut line = LogLine::parse(text);
+        let mut shape = RowShape::from_row(text, &line);
+        if shape == RowShape::LacksEnd && text.len() >= MAX_LINE_BYTES {
+            // The file has the end, which the reader has skipped.
+            shape = RowShape::Whole;
+        } else if shape == RowShape::LacksEnd {
+            // `store_id=50` may be the beginning of `store_id=502`.
+            text = text.trim_end().trim_end_matches(|c: char| c.is_ascii_digit());
+            line = LogLine::parse(text);
+        }
+        if shape == RowShape::Other && kind == ContentKind::Text && is_command(text) {
+            integrity.add_command();
+        } else {
+            integrity.add_row(shape, &line, number);
+        }
+
         if scanner.handle_unordered_line(&line, text) {
             return true;
         }
@@ -75,12 +107,20 @@ impl LogSources {
         self.scanners().any(LogScanner::is_log)
     }
 
+    pub(crate) fn has_damage(&self) -> bool {
+        self.logs().any(|log| !log.integrity.damage.is_empty())
+    }
+
     pub(crate) fn has_overflowed(&self) -> bool {
         self.scanners().any(|scanner| scanner.has_overflowed)
     }
 
     fn scanners(&self) -> impl Iterator<Item = &LogScanner> {
-        self.others.values().chain([&self.current]).map(|log| &log.scanner)
+        self.logs().map(|log| &log.scanner)
+    }
+
+    fn logs(&self) -> impl Iterator<Item = &SourceLog> {
+        self.others.values().chain([&self.current])
     }
 
     /// Each source as a log of its own.

@@ -152,8 +152,12 @@ impl AnswerOrigin {
     pub(crate) fn is_named_like_export(&self) -> bool {
         const SUBJECTS: &str = "store region health member rule config schedul evict operator \
             replica recovery display tomb input";
-        !self.file_name.ends_with(".log")
-            && SUBJECTS.split(' ').any(|word| self.file_name.contains(word))
+        // A node that has run has written these. Other logs may be empty, or in any format.
+        const MAIN_LOGS: [&str; 4] = ["tikv.log", "pd.log", "tidb.log", "tiflash.log"];
+        if self.file_name.ends_with(".log") {
+            return MAIN_LOGS.contains(&self.file_name.as_str());
+        }
+        SUBJECTS.split(' ').any(|word| self.file_name.contains(word))
     }
 
     /// Whether the command itself has one of these texts.

@@ -24,7 +24,7 @@ pub(crate) fn begins_rust_panic(line: &str) -> bool {
 }
 
 /// Whether a program's own output begins with these words. A collector of logs, such as journald,
-/// may have put a time or a name before it.
+/// may have put a time or a name before it, and a mail its marks of quotation.
 fn output_begins_with(line: &str, words: &str) -> bool {
     if !line.contains(words) {
         return false;
@@ -35,5 +35,6 @@ fn output_begins_with(line: &str, words: &str) -> bool {
     let is_message_or_cell =
         prefix.contains(['"', '\'']) || prefix.contains("] [") || prefix.starts_with('|');
     let is_collectors = prefix.contains([':', ']', '|']) && prefix.ends_with([' ', '\t', ':']);
-    prefix.is_empty() || (is_collectors && !is_message_or_cell)
+    let is_margin = prefix.chars().all(|c| c == '>' || c == ' ');
+    is_margin || (is_collectors && !is_message_or_cell)
 }

@@ -1,6 +1,7 @@
 //! Classifies a line of a file or paste by its beginning, to choose the parser for it.
 
 use super::crash::{begins_panic, is_fatal};
+use super::log_grammar::JSON_LINE_STARTS;
 use super::log_line::{LogLine, find_bare_level, message_after_source};
 use crate::read::ContentKind;
 
@@ -103,9 +104,7 @@ fn log_kind(text: &str) -> Option<ContentKind> {
 
     let text = split_pod_prefix(text).map_or(text, |(_, rest)| rest);
     // Kubernetes wraps each line in JSON, and `log.format = "json"` makes each an object.
-    let is_log_object = ["{\"log\"", "{\"level\"", "{\"time\"", "{\"ts\""]
-        .iter()
-        .any(|prefix| text.starts_with(prefix));
+    let is_log_object = JSON_LINE_STARTS.iter().any(|prefix| text.starts_with(prefix));
     // Other JSON may quote a log level in its strings, and is still no log.
     if text.starts_with(['{', '"']) && !is_log_object {
         return None;

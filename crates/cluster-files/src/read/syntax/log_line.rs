@@ -32,6 +32,8 @@ pub(crate) struct LogLine<'a> {
     /// The program's own words: without the wrapping of Kubernetes, and without a user's SQL.
     pub(crate) text: Cow<'a, str>,
     pub(crate) level: Option<LogLevel>,
+    /// Where the name of the level ends in `text`, unless the line is JSON.
+    pub(super) level_end: Option<usize>,
     /// Where the message begins in `text`. Only the unified log format and JSON have one.
     message_start: Option<usize>,
     /// In milliseconds since the Unix epoch.
@@ -47,7 +49,14 @@ impl<'a> LogLine<'a> {
             }
         }
 
-        let mut line = LogLine { original, text, level: None, message_start: None, time_ms: None };
+        let mut line = LogLine {
+            original,
+            text,
+            level: None,
+            level_end: None,
+            message_start: None,
+            time_ms: None,
+        };
         if is_json(&line.text) {
             line.level = line.field("level").and_then(LogLevel::from_name);
             line.message_start = find_field(&line.text, "message").map(|value| value.start);
@@ -60,6 +69,7 @@ impl<'a> LogLine<'a> {
             let old_message = if header.contains(" ] <") { rest.strip_prefix("> ") } else { None };
             let message = source.map(|(_source, message)| message).or(old_message);
             line.level = Some(level);
+            line.level_end = Some(level_end);
             line.message_start = message.map(|message| line.text.len() - message.len());
             line.time_ms = parse_time_ms(header);
         } else if let Some(message) = message_after_source(&line.text) {
@@ -207,7 +217,7 @@ fn find_field(line: &str, name: &str) -> Option<Range<usize>> {
 }
 
 /// The number of bytes before the quote that closes a string, or all if the string was cut.
-fn string_length(text: &str) -> usize {
+pub(super) fn string_length(text: &str) -> usize {
     let mut is_escaped = false;
     for (index, byte) in text.bytes().enumerate() {
         if byte == b'"' && !is_escaped {

@@ -5,6 +5,7 @@ pub(super) mod crash;
 pub(super) mod encoding;
 pub(super) mod json;
 pub(super) mod line;
+pub(super) mod log_grammar;
 pub(super) mod log_line;
 pub(super) mod source;
 pub(super) mod table;

@@ -3,9 +3,9 @@
 use std::io::{self, Read};
 
 /// How far ahead the `peek_` methods look: enough to classify a line.
-const LOOKAHEAD_BYTES: usize = 1 << 10;
-/// The longest row of a table.
-const MAX_LINE_BYTES: usize = 1 << 16;
+pub(crate) const LOOKAHEAD_BYTES: usize = 1 << 10;
+/// The longest row of a table, and how much of a line of a log is read.
+pub(crate) const MAX_LINE_BYTES: usize = 1 << 16;
 const BUFFER_BYTES: usize = 1 << 16;
 
 /// Reads one input from front to back, and never holds more than one buffer of it.
@@ -114,12 +114,6 @@ impl ByteSource<'_> {
         while self.end - self.position < LOOKAHEAD_BYTES && self.refill() {}
         let ahead = &self.buffer[self.position..self.end.min(self.position + LOOKAHEAD_BYTES)];
         ahead.split(|byte| *byte == b'\n').nth(1).unwrap_or_default()
-    }
-
-    /// Up to `length` bytes of the unread input, without consuming them.
-    pub(crate) fn peek_bytes(&mut self, length: usize) -> &[u8] {
-        while self.end - self.position < length && self.refill() {}
-        &self.buffer[self.position..self.end.min(self.position + length)]
     }
 
     /// Whether the unread input begins with `text`.
