@@ -18,6 +18,7 @@ mod ordinary_input;
 mod contradictions;
 mod costs;
 mod disputed_members;
+mod doubts;
 mod earned;
 mod failed_cures;
 mod gates;

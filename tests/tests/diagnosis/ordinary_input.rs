@@ -31,7 +31,7 @@ fn the_json_of_display_gives_what_its_text_gives() {
             assert!(read == expected, "{state}");
         }
         let cut = with_json_display(state, &json[..json.len() / 2]);
-        assert!(!exam::report(&cut).allows_all_clear(), "{state}");
+        assert!(cut.problems.iter().any(cluster_files::Problem::is_unread_file), "{state}");
     }
 }
 

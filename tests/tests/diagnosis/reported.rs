@@ -416,7 +416,8 @@ fn a_log_past_its_limit_gives_no_all_clear() {
     };
     for (count, is_whole) in [(1_000, true), (1_001, false)] {
         let input = operator::read(&[("tidb.log".to_owned(), (1..=count).map(line).collect())]);
-        assert_eq!(exam::report(&input).read_all_files, is_whole, "{count}");
+        let has_unread_file = input.problems.iter().any(cluster_files::Problem::is_unread_file);
+        assert_eq!(has_unread_file, !is_whole, "{count}");
     }
 }
 

@@ -47,6 +47,10 @@ pub(crate) struct Options {
     /// table's only TiFlash replica
     #[arg(long, requires = "before")]
     accept_tiflash_pause: bool,
+    /// Judge the files as of the time at which they were saved, as for a review or a test. By
+    /// default, --before calls nothing safe if they are over ten minutes old, or have no time
+    #[arg(long)]
+    as_saved: bool,
     /// With --pd: read PD a second time after this many seconds, and report what is moving and what
     /// is stuck
     #[arg(long, value_name = "SECONDS", requires = "pd", conflicts_with = "earlier")]
@@ -96,7 +100,10 @@ pub(crate) fn diagnose(options: &Options) -> Result<ExitReason> {
     let releases = own_release_if_simulated(&snapshot, lang);
     let report_options = diagnosis::ReportOptions { failed: None, releases, unread, lang };
     let mut report = Report::new(&snapshot, &report_options);
-    report.note_age(input::now_ms());
+    // PD's own answers are of this moment, whatever its clock says.
+    if !options.as_saved && options.connection.pd.is_none() {
+        report.note_age(input::now_ms());
+    }
     report.muted.clone_from(&options.mute);
     if let Some(earlier) = &earlier {
         report.compare_with_earlier(earlier);

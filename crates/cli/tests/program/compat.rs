@@ -64,13 +64,18 @@ fn promised<'a>(folder: &Path, lines: impl Iterator<Item = &'a str>) -> Result<B
     Ok(promised)
 }
 
+/// A command line after the upgrade step of 0.15.0, without which `--before` refuses old files.
+fn as_saved(line: &str) -> String {
+    line.replace(" --before ", " --as-saved --before ")
+}
+
 fn json_of(folder: &Path, line: &str) -> Result<Value> {
     serde_json::from_slice(&call(folder, line).stdout).with_context(|| line.to_owned())
 }
 
 /// Runs a command line, and returns its output. Fails if it lacks a promised status or field.
 fn keep_promises(folder: &Path, line: &str, promised: &BTreeSet<String>) -> Result<String> {
-    let output = call(folder, line);
+    let output = call(folder, &as_saved(line));
     let status = format!("exit {}", output.status.code().context("it exits by itself")?);
     let mut found = BTreeSet::from([status]);
     shape(&output.stdout, &mut found);
@@ -150,7 +155,7 @@ fn call_facts(entry: &ManifestEntry) -> Result<Value> {
         line += " < typed.txt";
     }
 
-    let output = call(folder.path(), &line);
+    let output = call(folder.path(), &as_saved(&line));
     let stdout = String::from_utf8(output.stdout)?;
     let report: Value = serde_json::from_str(&stdout).unwrap_or_default();
     let codes: Option<Vec<&Value>> = report["findings"]

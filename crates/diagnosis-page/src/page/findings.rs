@@ -126,7 +126,7 @@ impl ReportPage<'_> {
             html! {
                 <li>
                     <p>
-                        { unchecked.text(lang) }
+                        { unchecked.text(self.snapshot, lang) }
                         if unchecked.is_essential {
                             { " · " }<b>{ lang.text("diagnosis-needed") }</b>
                         }

@@ -4,8 +4,8 @@
 //! and is the place to start reading. Each check adds *reasons*, which say safe, unknown or unsafe,
 //! and the worst reason is the verdict. A safe reason states a fact. Only two have a condition,
 //! which no file can prove: that no recovery gave up a Tombstone, and that no offline repair gave
-//! up a silent store. "Safe" needs complete files from the cluster; "unsafe" needs only what they
-//! do show.
+//! up a silent store. "Safe" needs files that leave no doubt (`report::all_clear`); "unsafe" needs
+//! only what they do show.
 //!
 //! "Safe" is also earned word by word: see the module `arguments`. It comes with a list of
 //! everything that the checks could not see: [`Unchecked`].
@@ -63,6 +63,7 @@ use crate::facts::tiup_nodes;
 use crate::findings::pd::settings;
 use crate::findings::{Cause, Finding};
 use crate::report::Report;
+use crate::report::all_clear::GoodNews;
 use crate::words::Wording;
 
 /// For a reason that concerns no particular store, or no particular Region.
@@ -138,6 +139,7 @@ impl SafetyVerdict {
         };
 
         arguments::check_arguments(&mut check);
+        check.add_doubts(report);
         check.check_preconditions(report);
         check.check_effect(report);
         if let Some(nodes) = intent.effect.nodes() {
@@ -155,6 +157,9 @@ impl SafetyVerdict {
         last_copies::protect_last_copies(&mut check, report);
         if check.safety() == Safety::Safe {
             partial_lists::check_lists(&mut check);
+        }
+        if !snapshot.old_logs.is_empty() {
+            check.not_checked.insert(Unchecked::OldLogs);
         }
 
         let safety = check.safety();
@@ -213,16 +218,31 @@ struct SafetyCheck<'a> {
 }
 
 impl SafetyCheck<'_> {
-    /// Runs the checks that apply to every command: that the files are complete and of this
-    /// cluster, that no recovery runs, that its versions fit, and that PD has a majority.
+    /// Makes the answer unknown for each reason to distrust the files.
+    fn add_doubts(&mut self, report: &Report<'_>) {
+        let SafetyCheck { snapshot, lang, .. } = *self;
+        let only_stops = self.only_stopped_stores();
+        for doubt in report.doubts_against(GoodNews::Safe { only_stops: &only_stops }) {
+            let text = doubt.text(snapshot, lang);
+            self.add_reason_about(Safety::Unknown, text, doubt.stores(), NO_REGIONS);
+        }
+    }
+
+    /// The stores that the command stops. Empty if it does anything else, or to any other node.
+    fn only_stopped_stores(&self) -> Vec<StoreId> {
+        let CommandEffect::Stop(nodes) = &self.intent.effect else { return Vec::new() };
+        let (stores, unmatched) = nodes.resolve_stores(self.snapshot);
+        let is_whole_host = matches!(nodes, NodeSelection::Host(_));
+        if !unmatched.is_empty() || is_whole_host || nodes.includes_pd(self.snapshot) {
+            return Vec::new();
+        }
+        stores
+    }
+
+    /// Runs the checks that apply to every command: that the files are of this cluster, that no
+    /// recovery runs, that its versions fit, and that PD has a majority.
     fn check_preconditions(&mut self, report: &Report<'_>) {
         let SafetyCheck { snapshot, facts, intent, lang, .. } = *self;
-        let knows_liveness = facts.stores.values().all(|store| store.is_running().is_some());
-        if !facts.knows_stores || !facts.knows_regions || !knows_liveness {
-            self.add_reason(Safety::Unknown, text!(lang, "before-incomplete"));
-        } else if !report.allows_all_clear() {
-            self.add_reason(Safety::Unknown, text!(lang, "before-unread"));
-        }
         // A start takes nothing away, and may be what a recovery or PD is waiting for.
         let only_starts = matches!(intent.effect, CommandEffect::Start(_));
         if facts.is_recovering() && !only_starts {

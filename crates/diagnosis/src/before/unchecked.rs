@@ -32,6 +32,8 @@ pub enum Unchecked {
     Schedulers,
     PausedSchedulers,
     SlowStoreEviction,
+    /// The time between the end of a log and PD's answers.
+    OldLogs,
 }
 
 impl Unchecked {
@@ -68,6 +70,7 @@ impl Unchecked {
             Self::Schedulers => ("schedulers", "unseen-schedulers"),
             Self::PausedSchedulers => ("paused-schedulers", "unseen-paused-schedulers"),
             Self::SlowStoreEviction => ("slow-store-eviction", "unseen-slow-store-eviction"),
+            Self::OldLogs => ("old-logs", "unseen-old-logs"),
         }
     }
 }

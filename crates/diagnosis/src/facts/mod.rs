@@ -139,7 +139,7 @@ pub fn from_snapshot(snapshot: &Snapshot) -> Facts<'_> {
         failed_lookups: Vec::new(),
         routine: Default::default(),
         log_matches: has_log_input.then_some(&snapshot.log_matches),
-        knows_logs: snapshot.logs_read > snapshot.pd_or_tidb_logs,
+        knows_logs: snapshot.logs_read > snapshot.pd_or_tidb_logs + snapshot.old_tikv_logs,
     };
     facts.routine.lagging_peers = balancing::moving_learners(&facts);
     let tombstone_nodes = contradictions::tombstone_nodes(snapshot, &facts);

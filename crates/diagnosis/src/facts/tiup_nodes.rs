@@ -36,15 +36,12 @@ pub(crate) fn unexplained(snapshot: &Snapshot) -> impl Iterator<Item = (&String,
     })
 }
 
-/// The down nodes whose store or member PD counts on. The files do not tell which side is right.
+/// The down nodes whose store PD counts on. The files do not tell which side is right.
 pub(crate) fn disputed(snapshot: &Snapshot) -> Vec<&String> {
     let has_store_in_service = |id: &&String| {
         snapshot.store_of_node(id).is_some_and(|store| store.status != Some(StoreStatus::Tombstone))
     };
-    let mut nodes = snapshot.disputed_pd_nodes();
-    nodes.retain(|id| snapshot.topology.nodes[*id].is_down());
-    nodes.extend(unexplained(snapshot).map(|(id, _)| id).filter(has_store_in_service));
-    nodes
+    unexplained(snapshot).map(|(id, _)| id).filter(has_store_in_service).collect()
 }
 
 /// The nodes of the finding `NodeDown`, or else those of `OtherNodeDown`.

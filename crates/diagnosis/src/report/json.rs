@@ -39,7 +39,7 @@ pub fn diagnosis(report: &Report<'_>) -> Value {
             "logs": report.snapshot.logs_read,
             "version": report.snapshot.version(),
             "time": report.time().map(|time| time.to_string()),
-            "old": report.is_old,
+            "old": report.is_over_an_hour_old(),
             "releases": versions,
             "problems": report.problem_texts(),
         },

@@ -216,7 +216,7 @@ fn add_missing_input(lines: &mut Lines, report: &Report<'_>) {
         lines.heading(text!(lang, "diagnosis-unchecked"));
     }
     for unchecked in &report.unchecked {
-        let mut subject = unchecked.text(lang).to_owned();
+        let mut subject = unchecked.text(report.snapshot, lang);
         if unchecked.is_essential {
             subject = format!("{subject} ({})", text!(lang, "diagnosis-needed"));
         }

@@ -3,8 +3,9 @@
 //! [`json`] and [`plan_json`] as JSON, and [`script`] a cure as a Bash script. A *finding* is one
 //! thing that the health rules found; a *fault* is a finding that is more than a note.
 //!
-//! `Report::allows_all_clear` decides whether a damaged file rules out "healthy" and "safe".
+//! `all_clear` decides whether the files are good enough for "healthy" and "safe".
 
+pub(crate) mod all_clear;
 mod description;
 mod evidence_text;
 pub mod json;
@@ -21,7 +22,7 @@ pub mod plan_report;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use cluster_snapshot::{Problem, Snapshot};
+use cluster_snapshot::{MAX_AGE_MS, Problem, Snapshot};
 use sim::health::{CheckSubject, Code, Diagnosis, Facts, Health, Severity};
 use sim::ids::HOUR;
 use sim::region::Peer;
@@ -72,7 +73,10 @@ pub struct Report<'a> {
     pub(crate) tombstones_to_keep: BTreeSet<StoreId>,
     /// The given-up stores of which neither PD nor a log shows whether they run.
     stores_that_may_run: Vec<StoreId>,
+    running_given_up_stores: Vec<StoreId>,
     logs_without_stop: Vec<LogWithoutStop>,
+    /// Whether the files show all Regions, and of all stores whether they run.
+    knows_stores_and_regions: bool,
     missing_input: MissingInput,
     /// The findings, the most important first.
     pub findings: Vec<Finding>,
@@ -80,10 +84,10 @@ pub struct Report<'a> {
     pub unchecked: Vec<UncheckedSubject>,
     /// The problems with the files themselves.
     pub problems: Vec<ReportProblem>,
-    /// Whether every file could be read.
-    pub read_all_files: bool,
-    /// Whether the files are over an hour old: see [`Report::note_age`].
-    pub is_old: bool,
+    /// Whether a file could not be opened, or PD has failed to answer.
+    has_unread_input: bool,
+    /// The current time, unless the files are judged as of their own: see [`Report::note_age`].
+    judged_at_ms: Option<u64>,
     /// The consequences of the failed stores.
     pub plan: FailurePlan,
     /// The recovery, simulated on each release. Empty unless a majority is lost.
@@ -149,16 +153,20 @@ impl<'a> Report<'a> {
             health: diagnosis.health,
             losses: losses::describe_losses(context),
             findings,
-            unchecked: unchecked_subjects(&diagnosis, missing_input),
+            unchecked: unchecked_subjects(snapshot, &diagnosis, missing_input),
             leaderless: losses::describe_leaderless(context),
             has_lost_data: context.has_lost_data(),
             tombstones_to_keep: tombstones_to_keep(snapshot, &facts, &diagnosis),
             stores_that_may_run: stores_that_may_run(snapshot, &facts, &logs_without_stop),
+            running_given_up_stores: facts.running_given_up_stores.clone(),
             logs_without_stop,
+            knows_stores_and_regions: facts.knows_stores
+                && facts.knows_regions
+                && facts.stores.values().all(|store| store.is_running().is_some()),
             missing_input,
             problems,
-            read_all_files: were_all_files_read(snapshot, options),
-            is_old: false,
+            has_unread_input: !options.unread.is_empty(),
+            judged_at_ms: None,
             plan,
             forecasts,
             drafted_recovery,
@@ -166,20 +174,8 @@ impl<'a> Report<'a> {
             sample_diff: None,
             muted: Vec::new(),
         };
-        if report.may_miss_a_fault() {
-            report.health = report.health.max(Health::Unknown);
-        }
+        report.health = report.verdict_for(diagnosis.health);
         report
-    }
-
-    /// Whether the files leave room for a fault that the report does not show, which rules out
-    /// "healthy". It may be in a damaged file, or in the rows that a list of PD's members leaves
-    /// out or that PD contradicts. Or a log leaves open whether a removed store still runs.
-    fn may_miss_a_fault(&self) -> bool {
-        !self.allows_all_clear()
-            || self.missing_input.needs_members
-            || self.is_pd_disputed()
-            || !self.logs_without_stop.is_empty()
     }
 
     /// How the full report words causes and evidence.
@@ -205,25 +201,27 @@ impl<'a> Report<'a> {
         reasons.collect::<BTreeSet<_>>().into_iter().map(str::to_owned).collect()
     }
 
-    /// Whether the files can support "healthy" or "safe": none is unreadable, empty or cut off, and
-    /// none contains a tool's error.
-    pub fn allows_all_clear(&self) -> bool {
-        self.read_all_files
-            && !self.snapshot.problems.iter().any(Problem::is_cut_list)
-            && self.findings.iter().all(|finding| finding.code != Code::ToolError)
-    }
-
     /// Whether TiUP's list contradicts PD's own answers about PD's members.
     fn is_pd_disputed(&self) -> bool {
         self.problems.iter().any(|problem| matches!(problem, ReportProblem::DisputedPdNodes(_)))
     }
 
-    /// Adds a notice if the files are old at `now_ms`, in milliseconds since the Unix epoch.
+    /// Judges the files at `now_ms`, in milliseconds since the Unix epoch: the report then says if
+    /// they are old, and old files allow no command. Without this call, they are judged as of their
+    /// own time.
     pub fn note_age(&mut self, now_ms: u64) {
-        self.is_old = self.snapshot.now_ms.is_some_and(|saved| now_ms.saturating_sub(saved) > HOUR);
-        if self.is_old {
+        self.judged_at_ms = Some(now_ms);
+        if self.is_over_an_hour_old() {
             self.problems.push(ReportProblem::Old);
         }
+    }
+
+    fn age_ms(&self) -> Option<u64> {
+        Some(self.judged_at_ms?.saturating_sub(self.snapshot.now_ms?))
+    }
+
+    pub(crate) fn is_over_an_hour_old(&self) -> bool {
+        self.age_ms() > Some(HOUR)
     }
 
     /// Adds the progress since an `earlier` sample, and explains the findings anew in its light. It
@@ -292,17 +290,11 @@ impl<'a> Report<'a> {
             .iter()
             .filter(|finding| !self.is_muted(finding))
             .map(|finding| finding.code.severity());
-        let knows_enough = self.allows_all_clear()
-            && !self.is_pd_disputed()
-            && self.snapshot.is_complete()
-            && self.logs_without_stop.is_empty()
-            && self.unchecked.iter().all(|subject| !subject.is_essential);
         // Muting can only improve the health, which is ordered from best to worst.
         self.health.min(match severities.max() {
             Some(Severity::Unavailable) => Health::Unavailable,
             Some(Severity::Degraded) => Health::Degraded,
-            Some(Severity::Note) | None if knows_enough => Health::Healthy,
-            Some(Severity::Note) | None => Health::Unknown,
+            Some(Severity::Note) | None => self.verdict_for(Health::Healthy),
         })
     }
 
@@ -340,8 +332,10 @@ impl<'a> Report<'a> {
         let mut parts = Vec::new();
         if let Some(time) = self.time() {
             let time = time.to_string().replace('T', " ").replace('Z', " UTC");
-            parts.push(if self.is_old {
+            parts.push(if self.is_over_an_hour_old() {
                 text!(self.lang, "diagnosis-as-of-old", time)
+            } else if self.age_ms() > Some(MAX_AGE_MS) {
+                text!(self.lang, "diagnosis-as-of-minutes-ago", time)
             } else {
                 text!(self.lang, "diagnosis-as-of", time)
             });
@@ -460,7 +454,9 @@ impl<'a> Report<'a> {
     /// Whether a majority is lost. A file that could not be read may have shown that one is.
     pub fn plan_verdict(&self) -> MajorityVerdict {
         let verdict = self.plan.verdict(self.snapshot);
-        if verdict == MajorityVerdict::NoMajorityLost && !self.read_all_files {
+        let has_unread_file =
+            self.has_unread_input || self.snapshot.problems.iter().any(Problem::is_unread_file);
+        if verdict == MajorityVerdict::NoMajorityLost && has_unread_file {
             MajorityVerdict::NotEnoughData
         } else {
             verdict
@@ -504,7 +500,11 @@ impl<'a> Report<'a> {
 
 /// The subjects that further output would cover. A list that the files have whole is not among
 /// them, even if something else keeps the rules from relying on it.
-fn unchecked_subjects(diagnosis: &Diagnosis, missing: MissingInput) -> Vec<UncheckedSubject> {
+fn unchecked_subjects(
+    snapshot: &Snapshot,
+    diagnosis: &Diagnosis,
+    missing: MissingInput,
+) -> Vec<UncheckedSubject> {
     // A PD that is not bootstrapped has no stores and no Regions to ask for.
     if diagnosis.finding(Code::PdNotBootstrapped).is_some() {
         return Vec::new();
@@ -518,6 +518,9 @@ fn unchecked_subjects(diagnosis: &Diagnosis, missing: MissingInput) -> Vec<Unche
     if missing.needs_members {
         // PD may be unable to answer, so its list of stores is asked for first.
         subjects.insert(CheckSubject::PdMembers, !missing.needs_stores);
+    }
+    if !snapshot.old_logs.is_empty() {
+        subjects.insert(CheckSubject::Logs, false);
     }
     if !missing.needs_regions {
         subjects.remove(&CheckSubject::Regions);
@@ -557,15 +560,13 @@ fn simulate_on_releases(
     releases.into_iter().filter_map(|release| Forecast::simulate(snapshot, plan, release)).collect()
 }
 
-/// Whether no file was unreadable, dropped, or the result of a failed export.
-fn were_all_files_read(snapshot: &Snapshot, options: &ReportOptions) -> bool {
-    options.unread.is_empty() && !snapshot.problems.iter().any(Problem::is_unread_file)
-}
-
 impl UncheckedSubject {
     /// The subject's name, translated.
-    pub fn text(self, lang: Lang) -> &'static str {
-        lang.text(match self.subject {
+    pub fn text(self, snapshot: &Snapshot, lang: Lang) -> String {
+        if let Some(text) = self.old_logs_text(snapshot, lang) {
+            return text;
+        }
+        let name = lang.text(match self.subject {
             CheckSubject::Stores => "subject-stores",
             CheckSubject::Regions => "subject-regions",
             CheckSubject::Tiflash => "subject-tiflash",
@@ -575,14 +576,26 @@ impl UncheckedSubject {
             CheckSubject::Schedulers => "subject-schedulers",
             CheckSubject::PdMembers => "subject-pd-members",
             CheckSubject::Logs => "subject-logs",
-        })
+        });
+        name.to_owned()
+    }
+
+    /// The words for the subject `Logs`, if logs were given that end too early.
+    fn old_logs_text(self, snapshot: &Snapshot, lang: Lang) -> Option<String> {
+        if self.subject != CheckSubject::Logs || snapshot.old_logs.is_empty() {
+            return None;
+        }
+        Some(text!(lang, "subject-old-logs", files = short_list(lang, &snapshot.old_logs)))
     }
 
     /// The subject in a word or two, for a list. If the files have a part of it, the words say
     /// which part is missing.
-    pub(crate) fn short_text(self, snapshot: &Snapshot, lang: Lang) -> &'static str {
+    pub(crate) fn short_text(self, snapshot: &Snapshot, lang: Lang) -> String {
+        if let Some(text) = self.old_logs_text(snapshot, lang) {
+            return text;
+        }
         let has_logs = snapshot.logs_read + snapshot.other_logs_read > 0;
-        lang.text(match self.subject {
+        let name = lang.text(match self.subject {
             CheckSubject::Stores if !snapshot.stores.is_empty() => "short-subject-all-stores",
             CheckSubject::Regions if !snapshot.regions.is_empty() => "short-subject-all-regions",
             CheckSubject::Logs if has_logs => "short-subject-tikv-logs",
@@ -595,7 +608,8 @@ impl UncheckedSubject {
             CheckSubject::Schedulers => "short-subject-schedulers",
             CheckSubject::PdMembers => "short-subject-pd-members",
             CheckSubject::Logs => "short-subject-logs",
-        })
+        });
+        name.to_owned()
     }
 
     /// Where its command is typed.

@@ -351,7 +351,7 @@ impl<'a> Summary<'a> {
             subjects.push(if unchecked.is_essential && report.health == Health::Unknown {
                 text!(lang, "summary-needed", subject)
             } else {
-                subject.to_owned()
+                subject
             });
         }
         if subjects.is_empty() {

@@ -26,6 +26,7 @@ diagnosis-incident = Related incident
 diagnosis-new-leader = Unknown. PD seems to have a new leader: diagnose again in two minutes
 diagnosis-as-of = As of { $time }
 diagnosis-as-of-old = As of { $time }, over an hour ago
+diagnosis-as-of-minutes-ago = As of { $time }, over ten minutes ago
 diagnosis-old = The latest heartbeat in these files is more than an hour old. The cluster may have changed since then
 diagnosis-low-counts = PD counts far fewer Regions than it lists for these stores: { $stores }. Unless the files are from different times, the likely cause is pd#9657: after an unsafe recovery, PD 6.5 or later, until the fix in 26.3, can leave Regions out of `region_count` and `region store`. Take neither as proof that a store is empty
 diagnosis-disputed-pd = `tiup cluster display` and PD’s own answers disagree on whether these members of PD are up: { $nodes }. The files may be from different times, or the network may keep one side from reaching the members
@@ -60,6 +61,7 @@ subject-disks = disk space
 subject-limits = the schedule limits
 subject-schedulers = the schedulers
 subject-logs = address lookups and connections, which only TiKV’s logs show
+subject-old-logs = newer logs ({ $files } ended over ten minutes before PD’s answers)
 
 subject-pd-members = PD’s own members
 ## Evidence

@@ -26,6 +26,7 @@ diagnosis-incident = 相关案例
 diagnosis-new-leader = 未知。PD 似乎刚切换了 Leader，请在两分钟后重试
 diagnosis-as-of = 数据时间 { $time }
 diagnosis-as-of-old = 截至 { $time }，已超过一小时
+diagnosis-as-of-minutes-ago = 截至 { $time }，已超过十分钟
 diagnosis-old = 按最新的心跳时间看，这些文件已保存超过一小时，集群状态可能已经变化
 diagnosis-low-counts = PD 为这些 store 统计的 Region 数远少于它列出的数量：{ $stores }。除非文件保存于不同时间，否则原因很可能是 pd#9657：unsafe recovery 之后，6.5 起、26.3 之前的 PD 可能在 `region_count` 和 `region store` 中遗漏 Region。不要据此认定 store 为空
 diagnosis-disputed-pd = `tiup cluster display` 与 PD 自身的应答对以下 PD 成员是否正常的说法不一致：{ $nodes }。文件可能保存于不同时间，也可能有一方因网络问题连不上这些成员
@@ -51,6 +52,7 @@ subject-disks = 磁盘空间
 subject-limits = 调度限制
 subject-schedulers = 调度器
 subject-logs = 地址解析与连接，只有 TiKV 日志能反映
+subject-old-logs = 更新的日志（{ $files } 比 PD 的输出早十分钟以上结束）
 
 subject-pd-members = PD 自身的成员
 ## 依据
