@@ -60,14 +60,22 @@ fn a_doubt_leaves_a_fault_and_a_danger_as_they_are() {
 #[test]
 fn while_a_given_up_store_may_run_only_its_stop_is_safe() {
     let running = split_brain();
-    for command in [STOP, "stop store 1,5", "start store 3"] {
-        running.answers(command, Unknown, "These given-up stores still run");
+    let files = operator::read(&running.files);
+    for command in [STOP, "stop store 1,5", "start store 3", "pd-ctl member leader resign"] {
+        let answer = check_safety(&report(&files), command);
+        let names_stores = |text: &str| text.starts_with("These given-up stores still run: TiKV 1");
+        assert_ne!(answer.safety, Safe, "{command}");
+        assert!(answer.reasons.iter().any(|reason| names_stores(&reason.text)), "{answer:?}");
     }
     running.answers("stop store 1,2", Safe, "must be stopped anyway");
     running.answers("tiup cluster stop prod -N tikv-1:20160", Safe, "must be stopped anyway");
 
     let damaged = running.without_logs().with("tikv.log", &cut_log());
-    damaged.answers(STOP, Unknown, "A log is damaged").answers("stop store 1", Safe, "majority");
+    damaged.answers("start store 3", Unknown, "A log is damaged").answers(
+        "stop store 1",
+        Safe,
+        "majority",
+    );
     // Without its logs, the cluster is one that was recovered in the ordinary way.
     let unseen = damaged.without_logs();
     assert_eq!(unseen.health(), Health::Healthy);

@@ -220,7 +220,8 @@ mod random {
                 let (shown, expected) = (messages(&found, log), messages(&clean, log));
                 if damaged.contains(&log.as_str()) {
                     let is_true = |message| expected.iter().any(|(other, ..)| other == message);
-                    assert!(shown.iter().all(|(message, ..)| is_true(message)), "{case}: {log}");
+                    let is_subset = shown.iter().all(|(message, ..)| is_true(message));
+                    assert!(is_subset, "{case}: {log}: {shown:?}\n{expected:?}");
                 } else {
                     assert_eq!(shown, expected, "{case}: {log}");
                 }

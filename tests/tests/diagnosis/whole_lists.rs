@@ -52,10 +52,11 @@ fn some_rows_of_tiup_are_not_taken_for_all_members() {
         members,
     ] {
         let cluster = with_members(&file);
-        for command in [STOP_MEMBER, "pd-ctl member leader resign", "restart host tikv-1"] {
+        for command in
+            [STOP_MEMBER, STOP_STORE, "pd-ctl member leader resign", "restart host tikv-1"]
+        {
             cluster.answers(command, Unknown, "`pd-ctl health`");
         }
-        cluster.answers(STOP_STORE, Safe, "");
         assert_eq!(cluster.health(), Health::Unknown, "{file}");
         assert!(cluster.short().contains("pd-ctl health"), "{}", cluster.short());
         assert_eq!(cluster.masked().health(), Health::Unknown, "{file}");

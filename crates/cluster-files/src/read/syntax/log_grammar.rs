@@ -88,7 +88,8 @@ fn unified_shape(text: &str, level_end: Option<usize>) -> RowShape {
         // People also copy a line from its source file on.
         None if message_after_source(text).is_some() => items_shape(text),
         None if ends_in_header(text) => RowShape::LacksEnd,
-        None if has_field(text) => RowShape::LacksBeginning,
+        // A whole header without a level is within a string of another format.
+        None if has_field(text) && !has_header(text) => RowShape::LacksBeginning,
         None => RowShape::Other,
     }
 }
@@ -152,12 +153,19 @@ fn item_length(content: &str) -> Result<usize, ItemError> {
                     return Err(ItemError::Invalid);
                 }
             }
+            b' ' if has_time_value(content) => {}
             b'"' | b' ' => return Err(ItemError::Invalid),
             _ => {}
         }
         index += 1;
     }
     Err(ItemError::Unfinished)
+}
+
+/// Whether an item is a field whose value is a time. Go's logger leaves its spaces unquoted.
+fn has_time_value(content: &str) -> bool {
+    let Some((name, value)) = content.split_once('=') else { return false };
+    !name.contains(' ') && value.starts_with(|c: char| c.is_ascii_digit())
 }
 
 /// Whether an item names the place in the program that has written the line.
@@ -214,6 +222,7 @@ mod tests {
             (r#"HEAD [a.rs:1] ["a \"b\" ]"] ["raft id"=1] [err=]"#, Whole),
             (r#"May 06 10:00:00 h run.sh[7]: HEAD [raft] [a.go:1] [done]"#, Whole),
             (r#"{"log":"HEAD [a.rs:1] [\"a b\"]\n","stream":"stderr"}"#, Whole),
+            ("HEAD [a.go:1] [saved] [] [last=0001/01/01 00:00:00.000 +00:00]", Whole),
             (r#"{"level":"INFO","message":"a"}"#, Whole),
             (r#"HEAD [a.rs:1] ["a b"] [store_id=5"#, LacksEnd),
             ("HEAD [a.rs:1]", LacksEnd),
