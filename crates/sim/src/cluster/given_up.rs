@@ -93,6 +93,14 @@ impl Cluster {
                 }
                 given_up.failed.extend(given_up.detected.drain(..).map(|store| (store, at)));
             }
+
+            // The stores that really have the keys of an empty Region may only be cut off.
+            if let EventKind::EmptyRegionCreated(empty) = &event.kind {
+                let stores = given_up.replaced.iter().filter_map(|id| self.stores.get(id));
+                let peers = stores.flat_map(|store| store.peers());
+                let old_peers = peers.filter(|peer| peer.region().overlaps(empty));
+                self.ctx.client_stats.record_abandoned(old_peers.map(|peer| peer.id()));
+            }
         }
     }
 }

@@ -1,10 +1,11 @@
 //! Counts the outcomes of clients' requests. A write is *lost* if a leader has acknowledged it, and
-//! it is not in the log that an unsafe recovery has left.
+//! it is not in the log that an unsafe recovery has left. That includes the writes that an old leader
+//! acknowledges after the recovery, in a split brain.
 
 use std::ops::RangeInclusive;
 
-use crate::base::ids::{Millis, RegionId, StoreId, TableId};
-use crate::base::region::{Key, Region};
+use crate::base::ids::{Millis, PeerId, RegionId, StoreId, TableId};
+use crate::base::region::{Key, PeerRole, Region};
 use crate::base::sorted::{SortedMap, SortedSet};
 use crate::proto::request::{RequestKind, RequestOutcome, SqlError};
 
@@ -21,6 +22,8 @@ pub struct ClientStats {
     discarded: SortedMap<(RegionId, StoreId), DiscardedWrites>,
     /// The regions that recovery has created empty.
     empty_regions: Vec<Region>,
+    /// The peers on failed stores that a recovery has gone on without.
+    abandoned_peers: SortedSet<PeerId>,
     /// Indexed by request kind.
     given_up: [u64; 2],
     errors: SortedMap<(RequestKind, SqlError), u64>,
@@ -172,10 +175,26 @@ impl ClientStats {
         *count += 1;
     }
 
-    /// Records that a leader has acknowledged the write at a log index. Consecutive indices are
-    /// stored as one run.
+    /// Records that a recovery has given the keys of these peers to others.
+    pub(crate) fn record_abandoned(&mut self, peers: impl IntoIterator<Item = PeerId>) {
+        self.abandoned_peers.extend(peers);
+    }
+
+    /// Whether the peers that a recovery has gone on without are a majority of `region`.
+    fn is_abandoned(&self, region: &Region) -> bool {
+        let voters = region.peers.iter().filter(|peer| peer.role != PeerRole::Learner);
+        let abandoned = voters.clone().filter(|peer| self.abandoned_peers.contains(&peer.id));
+        2 * abandoned.count() > voters.count()
+    }
+
+    /// Records that a leader has acknowledged the write at a log index. `region` is as that leader
+    /// knows it. Consecutive indices are stored as one run.
     pub(crate) fn record_acknowledged(&mut self, region: &Region, table: TableId, index: u64) {
         self.count(region.id, RequestKind::Write, RequestOutcome::Answered);
+        if self.is_abandoned(region) {
+            *self.lost.entry((region.id, table)).or_default() += 1;
+            return;
+        }
         let no_writes = || AcknowledgedWrites { key: region.start.clone(), runs: Vec::new() };
         let runs = &mut self.acknowledged.entry((region.id, table)).or_insert_with(no_writes).runs;
         match runs.last_mut() {

@@ -290,6 +290,8 @@ impl PeerFsm {
         let cause = cause.or(ctx.events.latest(EventSubject::Recovery));
         self.cause = Some(ctx.emit(kind, cause));
 
+        let on_failed_stores = region.peers.iter().filter(|peer| failed.contains(&peer.store));
+        ctx.client_stats.record_abandoned(on_failed_stores.map(|peer| peer.id));
         if !failed_but_running.is_empty() {
             ctx.checker.expect_two_leaders(region.id);
         }
