@@ -11,6 +11,8 @@ use super::situation::Situation;
 
 const SETUP: &str = "store 1,2,3,4,5 tikv\ntable db.t regions 4";
 const NODE: &str = "tikv-1:20160";
+const UNCONFIRMED: &str =
+    "The script could not confirm the result of every step, so it exits with 2.\n";
 const DONE: &str = "All steps are done";
 
 /// Store 1 was given up, and runs again.
@@ -134,8 +136,8 @@ fn a_stop_that_cannot_be_checked_is_asked_about_and_repeated_at_the_end() {
 
     let ScriptResult { status, output, .. } =
         run_script(&script, &mut situation.run, 40, |_, _| true);
-    assert!(status == 0 && !output.contains(DONE), "{output}");
-    assert!(output.ends_with("stays off the network: tikv-1:20160\n"), "{output}");
+    assert!(status == 2 && !output.contains(DONE), "{output}");
+    assert!(output.ends_with(&format!("off the network: tikv-1:20160\n{UNCONFIRMED}")), "{output}");
 }
 
 #[test]
@@ -149,6 +151,6 @@ fn an_upgrade_that_stops_after_tikv_is_left_for_after_the_recovery() {
     let ScriptResult { status, output, .. } =
         run_script(&script, &mut situation.run, 40, |_, _| true);
 
-    assert!(status == 0 && output.contains("The upgrade has stopped"), "{output}");
-    assert!(output.ends_with("so that it reaches the remaining nodes.\n"), "{output}");
+    assert!(status == 2 && output.contains("The upgrade has stopped"), "{output}");
+    assert!(output.ends_with(&format!("the remaining nodes.\n{UNCONFIRMED}")), "{output}");
 }

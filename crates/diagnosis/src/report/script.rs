@@ -18,9 +18,10 @@ use crate::cure::traits::{ScriptMode, StepEffect, StepProgram, SuccessSign};
 use crate::cure::waits::ExpectedAnswer;
 
 /// The variables of `script.sh` that hold its messages, with the keys of those.
-const MESSAGES: [(&str, &str); 19] = [
+const MESSAGES: [(&str, &str); 20] = [
     ("all_done", "script-done"),
     ("left_to_check", "script-left-to-check"),
+    ("not_confirmed", "script-not-confirmed"),
     ("silent", "script-silent"),
     ("returned", "script-returned"),
     ("way_on", "script-way-on"),

@@ -44,7 +44,8 @@ finish() {
     if [[ -z $to_check ]]; then
         printf '\n%s\n' "$all_done"
     else
-        printf '\n%s\n' "$left_to_check$to_check"
+        printf '\n%s\n%s\n' "$left_to_check$to_check" "$not_confirmed"
+        exit 2
     fi
 }
 stop() {
