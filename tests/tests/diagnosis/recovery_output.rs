@@ -106,7 +106,7 @@ fn rows_come_from_a_backup_and_indexes_from_the_rows() {
     let secret = Key::record(ORDERS, 123_456);
     let rows = after_creating(&range(secret.clone(), Key::table_prefix(ITEMS)));
     let report = rows.printed();
-    assert!(report.starts_with("Healthy now, but an unsafe recovery has lost data"), "{report}");
+    assert!(report.starts_with("Healthy now. An unsafe recovery has lost rows"), "{report}");
     assert!(report.contains("into another cluster") && report.contains("Copy the lost rows back"));
     assert!(!rows.masked().files[0].1.contains(&secret.to_string()));
 

@@ -360,15 +360,16 @@ impl<'a> Report<'a> {
         let losses = self.losses.iter().cloned();
         let losses = losses.reduce(|first, next| text!(lang, "advice-and", first, next));
         let finding = losses.or(name).unwrap_or_default();
-        match self.health {
-            Health::Healthy if self.has_lost_data => text!(lang, "diagnosis-healthy-after-loss"),
+        let verdict = match self.health {
+            Health::Healthy if self.has_lost_data => text!(lang, "diagnosis-healthy-now"),
             Health::Healthy => text!(lang, "diagnosis-healthy"),
             Health::Unknown if self.awaits_new_pd_leader() => text!(lang, "diagnosis-new-leader"),
             Health::Unknown if self.is_pd_disputed() => text!(lang, "diagnosis-unknown-disputed"),
             Health::Unknown => text!(lang, "diagnosis-unknown"),
             Health::Degraded => text!(lang, "diagnosis-degraded", finding),
             Health::Unavailable => text!(lang, "diagnosis-unavailable", finding),
-        }
+        };
+        if self.has_lost_data { text!(lang, "diagnosis-after-loss", verdict) } else { verdict }
     }
 
     /// A finding's name. The commonest one would say too little without its stores.

@@ -3,7 +3,8 @@
 ## Verdict
 
 diagnosis-healthy = Healthy. No fault was found in these files
-diagnosis-healthy-after-loss = Healthy now, but an unsafe recovery has lost data
+diagnosis-healthy-now = Healthy now
+diagnosis-after-loss = { $verdict }. An unsafe recovery has lost rows
 diagnosis-unknown = Unknown. These files are not enough to judge the cluster’s health
 diagnosis-unknown-disputed = Unknown. TiUP’s list of nodes contradicts PD’s own answers
 diagnosis-degraded = Degraded: { $finding }

@@ -3,7 +3,8 @@
 ## 结论
 
 diagnosis-healthy = 健康。在这些文件中没有发现故障
-diagnosis-healthy-after-loss = 目前健康，但 unsafe recovery 丢失了数据
+diagnosis-healthy-now = 目前健康
+diagnosis-after-loss = { $verdict }。unsafe recovery 丢失了数据行
 diagnosis-unknown = 未知。仅凭这些文件无法判断集群状态
 diagnosis-unknown-disputed = 未知。TiUP 的节点列表与 PD 自身的应答相矛盾
 diagnosis-degraded = 部分异常：{ $finding }
