@@ -4,9 +4,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
-use sim::StoreId;
+use sim::health::has_pd_majority;
 use sim::store::{Engine, StoreStatus};
 use sim::tiup::TiupRole;
+use sim::{StoreId, Version};
 
 use crate::{Snapshot, Store};
 
@@ -212,9 +213,10 @@ impl Snapshot {
     /// so nothing tells which side is right.
     pub fn disputed_pd_nodes(&self) -> Vec<&String> {
         let members = &self.pd_members;
-        let has_answered = self.has_lists_of_pd()
-            || !self.listed_pd_members.is_empty()
-            || members.values().any(|is_up| *is_up);
+        if self.is_pd_leaderless() {
+            return Vec::new();
+        }
+        let has_answered = self.has_answer_of_pd_leader() || members.values().any(|is_up| *is_up);
         // The reader leaves the members empty if the rows deny the majority of a PD that answers.
         // A node that is no member proves nothing, unless TiUP knows them all by other addresses.
         let has_all_members = self.topology.nodes_of(TiupRole::Pd).count() >= members.len();
@@ -226,6 +228,30 @@ impl Snapshot {
             None => node.is_down() && denies_majority,
         };
         self.topology.nodes_of(TiupRole::Pd).filter(is_disputed).map(|(id, _)| id).collect()
+    }
+
+    /// Whether PD's health and TiUP's rows together show members that run without a leader. TiUP's
+    /// check of a member needs a leader, so it then shows them all as Down. From 8.5.5 on, a member
+    /// answers PD's own check by itself. TiUP: `pdapi.go:CheckHealth`. PD: `middleware.go`.
+    pub fn is_pd_leaderless(&self) -> bool {
+        const LOCAL_HEALTH_CHECK: Version = Version { major: 8, minor: 5, patch: 5 };
+        let members = &self.pd_members;
+        let healthy = members.values().filter(|is_up| **is_up).count();
+        let version = self.topology.version.as_deref().and_then(Version::parse);
+        // A PD with too few healthy members has no leader, whatever its release.
+        let may_answer_without_leader =
+            version >= Some(LOCAL_HEALTH_CHECK) || !has_pd_majority(healthy, members.len());
+
+        healthy > 0
+            && may_answer_without_leader
+            && !self.has_answer_of_pd_leader()
+            && self.topology.nodes_of(TiupRole::Pd).count() >= members.len()
+            && self.are_all_pd_nodes_down()
+    }
+
+    /// Whether the files have a list that PD gives only while it has a leader.
+    fn has_answer_of_pd_leader(&self) -> bool {
+        self.has_lists_of_pd() || !self.listed_pd_members.is_empty()
     }
 
     /// Whether TiUP has reached no node of a PD that answers. Its list may then be from a machine

@@ -26,7 +26,7 @@ fn assert_is_disputed(situation: &Situation, nodes: &str) {
     assert!(report.contains(&format!("{DISAGREEMENT}: {nodes}.")), "{report}");
     assert!(report.contains("Next: Run `pd-ctl health`"), "{report}");
     assert!(!report.contains('['), "it has a finding: {report}");
-    situation.answers("stop store 1", Safety::Unknown, "does not show them as Up");
+    situation.answers("stop store 1", Safety::Unknown, "TiUP and PD disagree");
 }
 
 #[test]

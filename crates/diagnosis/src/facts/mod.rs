@@ -41,7 +41,7 @@ use cluster_snapshot::{PartialList, Problem, Snapshot, Store};
 use sim::event::RecoveryStage;
 use sim::health::{
     Facts, LeaderState, PeerFacts, RegionFacts, SchedulingFacts, StoreFacts, StoreRecordState,
-    TableFacts,
+    TableFacts, has_pd_majority,
 };
 use sim::pd::RuleSet;
 use sim::placement::Rule;
@@ -79,8 +79,7 @@ pub fn from_snapshot(snapshot: &Snapshot) -> Facts<'_> {
             .version()
             .map(|_| snapshot.release().unwrap_or(Release::V5_0_0Rc).behaviors()),
         now_ms: snapshot.now_ms,
-        // Any list of stores or Regions proves that PD serves. Their absence proves nothing.
-        is_pd_serving: snapshot.has_lists_of_pd().then_some(true),
+        is_pd_serving: is_pd_serving(snapshot),
         is_pd_handing_over: false,
         pd_members: pd_member_counts(snapshot),
         has_pd_leader: has_pd_leader(snapshot),
@@ -163,6 +162,16 @@ pub(crate) fn regions_on<'a>(
     facts.regions.iter().filter(|region_facts| {
         region_facts.region.peers.iter().any(|peer| stores.contains(&peer.store))
     })
+}
+
+/// Whether PD serves, as far as the count of its members does not tell. Any list of stores or
+/// Regions proves that it does. Their absence proves nothing.
+fn is_pd_serving(snapshot: &Snapshot) -> Option<bool> {
+    if snapshot.has_lists_of_pd() {
+        return Some(true);
+    }
+    let (up, total) = pd_member_counts(snapshot)?;
+    (snapshot.is_pd_leaderless() && has_pd_majority(up, total)).then_some(false)
 }
 
 /// How many of PD's members are up, and how many there are; `None` if the files do not tell.

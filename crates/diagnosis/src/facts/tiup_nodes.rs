@@ -12,10 +12,12 @@ use sim::tiup::TiupRole;
 pub(crate) fn unexplained(snapshot: &Snapshot) -> impl Iterator<Item = (&String, &TiupNode)> {
     let members = &snapshot.pd_members;
     // TiUP gets the states of stores from PD.
-    let is_pd_down = !members.is_empty() && members.values().all(|is_up| !is_up);
+    let is_leaderless = snapshot.is_pd_leaderless();
+    let is_pd_down = is_leaderless || (!members.is_empty() && members.values().all(|is_up| !is_up));
     let silent = snapshot.silent_stores();
     let is_explained = move |id: &String, node: &TiupNode| match node.role() {
         Some(TiupRole::Pd) => match members.get(id) {
+            _ if is_leaderless => true,
             Some(is_up) => !is_up,
             // A member that never started keeps all other nodes from joining.
             None => !snapshot.unstarted_pd_members.is_empty(),
