@@ -59,7 +59,7 @@ const fn out_of_scope(key: &'static str, words: &'static [&'static str]) -> Know
 
 /// The first entry that matches a line counts.
 #[rustfmt::skip] // A table; broken over lines it cannot be read as one.
-static KNOWN_ERRORS: [KnownError; 33] = [
+static KNOWN_ERRORS: [KnownError; 34] = [
     error(NOT_BOOTSTRAPPED, &["ErrNotBootstrapped", "cluster not bootstrapped"],
         NextInput::TikvLog),
     error("pasted-no-region-leader", &["build operator for region with no leader"],
@@ -69,6 +69,8 @@ static KNOWN_ERRORS: [KnownError; 33] = [
         &["[503] no leader", "[500] no leader", "redirect finds no leader"], NextInput::Nodes),
     error("pasted-refused", &["connect: connection refused"], NextInput::Nodes),
     error("pasted-unjoined-member", &["that has not joined successfully"], NextInput::Members),
+    // TiUP: `module/wait_for.go`. Its error names the service, which may be an exporter's.
+    error("pasted-stop-timeout", &[" to be stopped after "], NextInput::Nodes),
     // TiUP names only the port. These are the default ones; TiKV's are 20160 to 20169.
     error(TIKV_PORT_TIMEOUT, &["timed out waiting for port 2016"], NextInput::TikvLog),
     error(PD_PORT_TIMEOUT, &["timed out waiting for port 2379 "], NextInput::PdLog),

@@ -70,7 +70,7 @@ stage-held-by-cut-off = { $count ->
 }
 stage-held-by-no-data = no learner has caught up for ten minutes
 stage-held-by-no-progress = nothing has advanced for ten minutes
-stage-held-by-ddl = `AVAILABLE` has stayed 0 for ten minutes, and an open transaction may block the DDL job that sets it
+stage-held-by-ddl = `AVAILABLE` has stayed 0 for ten minutes. An open transaction may block the DDL job that sets it, or TiDB’s DDL owner may not reach TiFlash
 
 ## The narrator's headline for each stage
 

@@ -59,7 +59,7 @@ stage-held-by-cut-off = { $count ->
 }
 stage-held-by-no-data = 十分钟内没有 Learner 追上进度
 stage-held-by-no-progress = 十分钟内没有任何进展
-stage-held-by-ddl = `AVAILABLE` 十分钟来一直是 0，设置它的 DDL 任务可能被未提交的事务阻塞
+stage-held-by-ddl = `AVAILABLE` 十分钟来一直是 0。设置它的 DDL 任务可能被未提交的事务阻塞，TiDB 的 DDL owner 也可能连不上 TiFlash
 
 ## The narrator's headline for each stage
 

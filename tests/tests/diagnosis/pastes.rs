@@ -43,7 +43,12 @@ fn a_common_error_is_explained_and_gets_the_one_file_to_save() {
         ("Error: timed out waiting for port 2379 to be started", "of PD", "> pd-tail.log"),
         ("Error: timed out waiting for port 4000 to be started", "TiDB", "> tidb-tail.log"),
         ("Error: timed out waiting for port 9000 to be started", "TiFlash", "> tiflash-tail.log"),
-        ("Error: timed out waiting for port 9100 to be started", "by its port", "> display.txt"),
+        ("Error: timed out waiting for port 9100 to be started", "an exporter", "> display.txt"),
+        (
+            "Error: timed out waiting for port 20160 to be stopped after 2m0s",
+            "tried to stop",
+            "> display.txt",
+        ),
         (
             "Failed to get store: [503] [PD:apiutil:ErrRedirectNoLeader]redirect finds no leader",
             "PD has no leader",

@@ -41,7 +41,9 @@ pub(super) fn explain(context: ExplainContext<'_>, tables: &[&ReplicaStages]) ->
     Explanation::new(prognosis).cured_by(look_steps(tables))
 }
 
-/// The steps that say where to look. There are none without tables.
+/// The steps that say where to look. There are none without tables. The TiDB server that answers a
+/// query computes `PROGRESS` itself, so even a full one does not show that the DDL owner reaches
+/// TiFlash. TiDB: `infosync/info.go:MustGetTiFlashProgress`.
 pub(super) fn look_steps(tables: &[&ReplicaStages]) -> Vec<PlannedCommand> {
     let is_fully_counted = |table: &&ReplicaStages| {
         let count = table.status(ReplicaStage::Available).count;
@@ -51,8 +53,6 @@ pub(super) fn look_steps(tables: &[&ReplicaStages]) -> Vec<PlannedCommand> {
     let read_ddl = PlannedCommand::by_hand(note!("step-read-ddl-jobs"));
     if tables.is_empty() {
         Vec::new()
-    } else if tables.iter().all(is_fully_counted) {
-        vec![read_ddl]
     } else if tables.iter().any(is_fully_counted) {
         vec![read_ddl, read_tiflash]
     } else {
