@@ -93,6 +93,7 @@ step-delete-member = 删除无法启动的成员。它会计入多数派，并�
 step-delete-member-by-name = 如果 TiUP 未列出的这些成员已永久丢失，请先用 `pd-ctl health` 确认它们仍处于宕机状态，再用 `pd-ctl member delete name NAME` 逐个删除。此操作不可撤销
 step-correct-pd-addresses = 请先更正该 store 启动命令中的 PD 地址。其日志显示，重启之后它仍在使用旧地址
 step-remove-crash-cause = 再次启动该节点之前，请先消除 { $log } 中致命错误的原因。请检查其磁盘和配置，不要删除它的任何数据。如果数据已损坏，则需要替换该节点
+step-replace-damaged-pd = { $log } 中的 PD 成员的数据已损坏，因此每次启动都会失败。请保留其数据目录的副本。如果其他成员构成多数派，请替换该成员，否则需要重建 PD
 step-install-cluster-release = PD 拒绝了 { $log } 中的 store，因为它的版本低于集群版本。再次启动该节点之前，请为它安装集群的版本，并保留其数据
 step-correct-labels = PD 拒绝了 { $log } 中 store 的标签。再次启动该节点之前，请让它的 `server.labels` 与 PD 的 `location-labels` 一致，或关闭 `strictly-match-label`。PD 还会保留该 store 以前的标签：从 6.3 起，可用 `pd-ctl store label ID KEY --delete` 删除多余的标签
 step-enable-placement-rules = PD 拒绝了 { $log } 中的 TiFlash store。再次启动该节点之前，请用 `pd-ctl config set enable-placement-rules true` 开启 Placement Rules

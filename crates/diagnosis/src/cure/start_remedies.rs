@@ -3,9 +3,13 @@
 use cluster_snapshot::{LogMatch, LogMessage};
 
 use crate::cure::note::{StepNote, note};
+use crate::facts::crash_loops::shows_damaged_pd;
 
 /// Says to remove the cause of the `crashes`, and how, if the cause is known.
 pub(crate) fn remove_cause_note(crashes: &LogMatch) -> StepNote {
+    if shows_damaged_pd(crashes) {
+        return note!("step-replace-damaged-pd", log = &crashes.file);
+    }
     refusal_remedy(crashes).unwrap_or_else(|| note!("step-remove-crash-cause", log = &crashes.file))
 }
 

@@ -1,5 +1,5 @@
 //! A *crash loop* is a series of starts that end in the same fatal error. If PD refuses a store's
-//! labels, release or engine, one start is enough to tell. A log does not name its node: a loop
+//! labels, release or engine, or its own data is damaged, one start is enough to tell. A log does not name its node: a loop
 //! counts for every node of its role that has not been heard from since.
 
 use cluster_snapshot::{LogMatch, LogMessage, Snapshot};
@@ -23,7 +23,14 @@ pub(crate) fn is_crash_loop(snapshot: &Snapshot, lines: &LogMatch) -> bool {
     let lacks_rules =
         lines.message == RefusedWithoutRules && snapshot.config.has_placement_rules != Some(true);
     let is_refused = lacks_rules || matches!(lines.message, RefusedForLabels | RefusedForRelease);
-    is_refused || (lines.has_survived_restart && causes.contains(&lines.message))
+    is_refused
+        || shows_damaged_pd(lines)
+        || (lines.has_survived_restart && causes.contains(&lines.message))
+}
+
+/// Whether a member of PD has ended because its data is damaged. The detail names the file.
+pub(crate) fn shows_damaged_pd(lines: &LogMatch) -> bool {
+    lines.message == LogMessage::Fatal && !lines.details.is_empty()
 }
 
 /// The latest crash loop that a stopped node of this role may be in.

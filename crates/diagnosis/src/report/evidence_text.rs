@@ -9,6 +9,7 @@ use sim::tidb::PROGRESS_FULL;
 use text::{Lang, rough_duration, short_list, text};
 
 use crate::facts::contradictions::SettingDisagreement;
+use crate::facts::crash_loops::shows_damaged_pd;
 use crate::findings::evidence::{
     DiskFigures, Evidence, FindingEvidence, MAX_LISTED, StoreEvidence, StoreFact,
 };
@@ -226,6 +227,7 @@ fn describe_log_match(
         LogMessage::ErrorNamesStore(store) => text!(lang, "log-error-names-store", store),
         LogMessage::UnexplainedError | LogMessage::EpochBehind(_) => text!(lang, "log-unexplained"),
         LogMessage::NoSpaceLeft => text!(lang, "log-no-space"),
+        LogMessage::Fatal if shows_damaged_pd(log_match) => text!(lang, "log-damaged-pd"),
         LogMessage::Panic | LogMessage::Fatal => text!(lang, "log-panic"),
         LogMessage::OperatorTimeout(region) => text!(lang, "log-operator-timeout", region),
         LogMessage::TombstoneKept(store) => text!(lang, "log-tombstone-kept", store),

@@ -128,6 +128,7 @@ log-duplicate-address = `duplicated store address`. Another store has this addre
 log-cluster-id = the store has another cluster ID than PD. If PD has lost its data, restore the ID with `pd-recover`. Do not delete the store’s data
 log-pd-unreachable = the starting store cannot reach PD
 log-panic = a fatal error, after which the process has ended or hangs
+log-damaged-pd = a member of PD cannot start, because its data is damaged
 log-evicted-as-slow = PD began to keep leaders off store { $store }
 log-slow-network = PD found the network of store { $store } slow, and stopped moving leaders there
 log-operator-timeout = an operator on Region { $region } timed out

@@ -113,6 +113,7 @@ log-duplicate-address = `duplicated store address`。该地址已被另一个 st
 log-cluster-id = 该 store 的集群 ID 与 PD 不同。如果 PD 丢失了数据，请用 `pd-recover` 恢复集群 ID，不要删除 store 的数据
 log-pd-unreachable = 正在启动的 store 无法连接 PD
 log-panic = 发生了致命错误，此后进程已退出或卡住
+log-damaged-pd = PD 成员因数据损坏而无法启动
 log-evicted-as-slow = PD 开始驱逐 store { $store } 上的 leader
 log-slow-network = PD 发现 store { $store } 的网络变慢，不再向它迁入 leader
 log-operator-timeout = Region { $region } 上的 operator 已超时

@@ -95,6 +95,8 @@ pub(crate) struct LogScanner {
     pub(crate) end_ms: Option<u64>,
     /// The current line, if the messages that it adds are to quote it.
     quote: Option<String>,
+    /// The first fatal line of the last crash. Later ones often show only its consequences.
+    crash_quote: Option<String>,
     /// The last error of a store since its last successful start.
     last_error: Option<(Engine, String)>,
     /// Whether an active `Fatal` is of PD or TiDB, so that the start of a store does not clear it.
@@ -349,13 +351,19 @@ impl LogScanner {
         if has_no_space {
             self.add_without_subject(LogMessage::NoSpaceLeft, line.time_ms);
         }
+        if is_fatal && self.restarts.continues_last_crash(line) {
+            self.quote.clone_from(&self.crash_quote);
+        } else if is_fatal {
+            self.crash_quote.clone_from(&self.quote);
+        }
         if is_fatal && engine.is_some() {
             self.active.remove(&LogMessage::Starting);
             let message = self.add_fatal(&line.text, line.time_ms);
             self.restarts.add_fatal(line, message, engine, self.started_ms);
         } else if is_fatal {
             self.has_pd_or_tidb_fatal |= !log_errors::may_be_of_store(&line.text);
-            self.add_without_subject(LogMessage::Fatal, line.time_ms);
+            let damaged_file = log_errors::damaged_file_of_pd(&line.text);
+            self.add_with_detail(LogMessage::Fatal, damaged_file, line.time_ms);
             self.restarts.add_fatal(line, LogMessage::Fatal, None, self.started_ms);
         }
         is_fatal || has_no_space

@@ -15,6 +15,12 @@ pub(crate) fn may_be_of_store(line: &str) -> bool {
     begins_rust_panic(line) || line.contains("<Fatal>") || line.contains("<Error>")
 }
 
+/// The file that a fatal line of PD calls damaged: etcd's database is behind its last snapshot,
+/// whose own copy of it is missing. etcd: `etcdserver/server.go:NewServer`.
+pub(crate) fn damaged_file_of_pd(line: &str) -> Option<&'static str> {
+    line.contains("failed to recover v3 backend from snapshot").then_some("member/snap/db")
+}
+
 /// Whether a line belongs to the trace of a crash: of TiFlash's signal handler, or of a panic of
 /// TiKV whose lines were unfolded.
 pub(crate) fn is_crash_trace(line: &str) -> bool {

@@ -79,7 +79,7 @@ impl RestartHistory {
     }
 
     /// Whether a fatal line is from the same process as the one before it.
-    fn continues_last_crash(&self, line: &LogLine<'_>) -> bool {
+    pub(crate) fn continues_last_crash(&self, line: &LogLine<'_>) -> bool {
         let Some(last) = &self.last_crash else { return false };
         if self.has_started_since_crash {
             return false;
@@ -118,6 +118,9 @@ impl RestartHistory {
         // PD refuses the next start for the same reason, so one failure already counts for a role.
         if log_match.message == LogMessage::RefusedWithoutRules {
             log_match.role = Some(TiupRole::Tiflash);
+        } else if log_match.message == LogMessage::Fatal && !log_match.details.is_empty() {
+            // The detail is a damaged file of PD, which the next start reads again.
+            log_match.role = Some(TiupRole::Pd);
         } else if let LogMessage::RefusedForLabels | LogMessage::RefusedForRelease =
             log_match.message
         {

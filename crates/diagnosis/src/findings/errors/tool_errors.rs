@@ -21,6 +21,11 @@ pub(crate) fn explain_tool_errors(
     let missing = MissingInput::new(snapshot, facts);
     let knows_members = facts.pd_members.is_some() && !missing.needs_members;
     let save = |command: &str| PlannedCommand::SaveOutput(command.to_owned());
+    // A log that has no error to quote may be that of another node of the role.
+    let has_log = |role: &str| {
+        let mut faults = snapshot.log_matches.iter().filter(|lines| lines.quote.is_some());
+        faults.any(|lines| lines.file.rsplit(['/', '\\']).next().unwrap_or("").starts_with(role))
+    };
     let mut steps = Vec::new();
     for index in &observation.log_matches {
         let Some(next) = next_input(snapshot.log_matches[*index].message) else { continue };
@@ -39,6 +44,10 @@ pub(crate) fn explain_tool_errors(
             NextInput::TiflashReplicas => save(
                 "mysql -e 'SELECT * FROM information_schema.tiflash_replica' > tiflash_replica.txt",
             ),
+            NextInput::PdLog if has_log("pd") => continue,
+            NextInput::TidbLog if has_log("tidb") => continue,
+            NextInput::TikvLog if has_log("tikv") => continue,
+            NextInput::TiflashLog if has_log("tiflash") => continue,
             NextInput::PdLog => save("tail -n 10000 pd.log > pd-tail.log"),
             NextInput::TidbLog => save("tail -n 10000 tidb.log > tidb-tail.log"),
             NextInput::TikvLog => save("tail -n 10000 tikv.log > tikv-tail.log"),
