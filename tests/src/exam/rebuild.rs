@@ -48,7 +48,7 @@ pub fn examine(seed: u64, score: &mut Score) {
                 && replicas_after(REBUILD_S) == 0
         }
         RebuildStage::Due | RebuildStage::UnderWay { .. } => replicas_after(REBUILD_S) == 0,
-        RebuildStage::Done => replicas_after(0) == 0,
+        RebuildStage::Done | RebuildStage::VotersMissing { .. } => replicas_after(0) == 0,
         RebuildStage::Blocked(_) => replicas_after(down_minutes * 60 + REBUILD_S) > 0,
         RebuildStage::PartlyBlocked { count, .. } => {
             replicas_after(down_minutes * 60 + REBUILD_S) == count

@@ -104,7 +104,7 @@ fn a_leftover_learner_on_the_only_free_store_is_named() {
 
     let blocked = waiting.then("wait 45m");
     let report = blocked.short();
-    assert!(report.contains("remove-peer REGION_ID 4`, for these Regions: 20"), "{report}");
+    assert!(report.contains("remove-peer REGION_ID STORE_ID`: Region 20 on store 4"), "{report}");
     assert!(!report.contains("Too few TiKV stores"), "{report}");
 
     let repaired = blocked.then("pd-ctl operator add remove-peer 20 4; wait 2m").short();

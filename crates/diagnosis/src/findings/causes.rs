@@ -24,6 +24,7 @@ pub enum Cause {
     Constraints { rule: String, count: u64, constraints: Vec<LabelConstraint> },
     Isolation { rule: String, level: String, count: u64 },
     LowSpace(Vec<StoreId>),
+    LikelyLowSpace(Vec<StoreId>),
     ReservedStores { rule: String, stores: Vec<StoreId>, labels: Vec<String> },
     ReservedByLabel { label: String, stores: Vec<StoreId> },
     MeetsNoConstraints(Vec<StoreId>),
@@ -32,7 +33,7 @@ pub enum Cause {
     CheckerBug { rule: String, issues: Vec<&'static str> },
     StoreNotChosen { rule: String },
     LearnerInTheWay(StoreId),
-    LeftoverLearners { store: StoreId, regions: Vec<RegionId> },
+    LeftoverLearners(Vec<(RegionId, StoreId)>),
     LeftoverRules(Vec<TableId>),
     AssumedRules,
     AssumedGroups(Vec<String>),
@@ -199,8 +200,15 @@ impl Cause {
                 text!(lang, "cause-checker", rule, issues = short_list(lang, issues))
             }
             Self::StoreNotChosen { rule } => text!(lang, "cause-store-not-chosen", rule),
-            Self::LeftoverLearners { store, regions } => {
-                text!(lang, "cause-leftover-learners", store, regions = short_list(lang, regions))
+            Self::LikelyLowSpace(stores) => {
+                text!(lang, "cause-likely-low-space", stores = short_list(lang, stores))
+            }
+            Self::LeftoverLearners(learners) => {
+                let name = |(region, store): &(RegionId, StoreId)| {
+                    text!(lang, "cause-learner-place", region, store)
+                };
+                let names: Vec<String> = learners.iter().map(name).collect();
+                text!(lang, "cause-leftover-learners", learners = short_list(lang, &names))
             }
             Self::LearnerInTheWay(store) => text!(lang, "cause-learner-in-the-way", store),
             Self::LeftoverRules(tables) => {

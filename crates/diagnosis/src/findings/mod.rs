@@ -91,6 +91,10 @@ pub struct Finding {
     pub prognosis: Prognosis,
     /// The ways to end it, the recommended one first.
     pub cures: Vec<Cure>,
+    /// The number by which `--cure` knows each of them. Withheld cures have numbers too.
+    cure_numbers: Vec<usize>,
+    /// Whether the cure that would be recommended is withheld.
+    lacks_best_cure: bool,
     /// The cures that are not offered, by ascending number.
     pub withheld: Vec<WithheldCure>,
     /// The release that fixes its cause, in a sentence.
@@ -136,18 +140,14 @@ impl Finding {
         self.specific_summary.as_deref().unwrap_or(crate::words::code_name(self.code, lang))
     }
 
-    /// The number by which `--cure` knows the cure with this `index`. Withheld cures count too.
+    /// The number by which `--cure` knows the cure with this `index`.
     pub fn cure_number(&self, index: usize) -> usize {
-        let mut number = index + 1;
-        for withheld in &self.withheld {
-            number += usize::from(withheld.number <= number);
-        }
-        number
+        self.cure_numbers[index]
     }
 
     /// Its first cure. If that is withheld, an alternative does not become the recommendation.
     pub(crate) fn recommended_cure(&self) -> Option<&Cure> {
-        if self.cure_number(0) == 1 { self.cures.first() } else { None }
+        if self.lacks_best_cure { None } else { self.cures.first() }
     }
 
     /// Its causes, each in a sentence or two.
@@ -211,7 +211,10 @@ pub(crate) struct Explanation {
     prognosis: Prognosis,
     /// The finding that it follows from, if that takes more than the codes to tell.
     follows_from: Option<Code>,
+    /// In the order of their numbers.
     drafts: Vec<CureDraft>,
+    /// A draft that is recommended before the others, and has the number after theirs.
+    best_draft: Option<CureDraft>,
     bug: Option<&'static KnownBug>,
 }
 
@@ -235,6 +238,14 @@ impl Explanation {
 
     fn cured_by(self, steps: impl IntoIterator<Item = PlannedCommand>) -> Explanation {
         self.with_draft(CureDraft::new(CureKind::Repair, steps.into_iter().collect()))
+    }
+
+    /// Adds the recommended cure, without changing the numbers that users' jobs know the others by.
+    fn best_cured_by(self, steps: Vec<PlannedCommand>) -> Explanation {
+        if steps.is_empty() {
+            return self;
+        }
+        Explanation { best_draft: Some(CureDraft::new(CureKind::Repair, steps)), ..self }
     }
 
     fn cured_by_waiting(self, waits: impl IntoIterator<Item = StepWait>) -> Explanation {
@@ -288,7 +299,14 @@ impl<'a> ExplainContext<'a> {
 
     /// Checks the drafts of an explanation, and joins it with its observation.
     fn build_finding(self, observation: &HealthFinding, explanation: Explanation) -> Finding {
-        let Explanation { mut causes, mut prognosis, follows_from, mut drafts, bug } = explanation;
+        let Explanation {
+            mut causes,
+            mut prognosis,
+            follows_from,
+            mut drafts,
+            mut best_draft,
+            bug,
+        } = explanation;
 
         // While a recovery runs, give cures only for the findings about that recovery. It takes
         // minutes and can change any Region, so other cures would be out of date by its end.
@@ -301,6 +319,7 @@ impl<'a> ExplainContext<'a> {
         if self.facts.is_recovering() && !recovery_codes.contains(&observation.code) {
             prognosis = Prognosis::Unknown;
             drafts.clear();
+            best_draft = None;
         }
 
         // A new store cannot restore a majority, and the recovery adds the stores that it needs.
@@ -310,13 +329,24 @@ impl<'a> ExplainContext<'a> {
         }
 
         let mut cures = Vec::new();
+        let mut cure_numbers = Vec::new();
         let mut withheld = Vec::new();
-        for draft in drafts {
+        let mut best_number = 1;
+        let ordinary_drafts = drafts.len();
+        for (index, draft) in drafts.into_iter().chain(best_draft).enumerate() {
+            let number = cures.len() + withheld.len() + 1;
             match Cure::check(draft, self.snapshot, self.facts) {
-                Ok(cure) => cures.push(cure),
+                Ok(cure) if index == ordinary_drafts => {
+                    cures.insert(0, cure);
+                    cure_numbers.insert(0, number);
+                    best_number = number;
+                }
+                Ok(cure) => {
+                    cures.push(cure);
+                    cure_numbers.push(number);
+                }
                 Err(CureRefusal::NothingToDo) => {}
                 Err(refusal) => {
-                    let number = cures.len() + withheld.len() + 1;
                     withheld.push(WithheldCure { number, refusal });
                     causes.push(Cause::CureWithheld(refusal));
                 }
@@ -361,6 +391,8 @@ impl<'a> ExplainContext<'a> {
             causes,
             prognosis,
             cures,
+            lacks_best_cure: cure_numbers.first() != Some(&best_number),
+            cure_numbers,
             withheld,
             fix: bug.and_then(|bug| bug.fix_text(self.snapshot, self.lang)),
             fixed_in: bug

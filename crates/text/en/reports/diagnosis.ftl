@@ -159,6 +159,7 @@ cause-few-stores = Too few { $engine } stores: each replica needs a store of its
 cause-constraints = Rule { $rule } asks for { $count } replicas on stores with { $constraints }, and too few stores meet these constraints
 cause-isolation = Rule { $rule } has `isolation-level` { $level }: each of its { $count } replicas needs a { $level } of its own, and no other { $level } has a store that can take one
 cause-low-space = The only stores that could take the replicas are past `low-space-ratio`: { $stores }
+cause-likely-low-space = The scale-in is probably stuck for lack of space. Too few other stores can take the replicas, because these are past `low-space-ratio`: { $stores }
 cause-no-room = The remaining data does not fit. About { $needed } GiB can go only to these stores: { $stores }. They have room for { $room } GiB below `low-space-ratio`, and PD keeps filling them. New stores must be large enough for the rest
 cause-checker = There is a store that meets rule { $rule }, but PD’s rule checker in this release does not choose that store ({ $issues })
 cause-store-not-chosen = There is a store that meets rule { $rule }, but PD’s rule checker does not choose it for these Regions
@@ -234,7 +235,8 @@ cause-withheld-start = A cure is withheld, because it would start a store that w
 cause-withheld-without-subject = A cure is withheld, because the files do not name the stores, nodes or tables for one of its steps
 cause-rules-off = With `enable-placement-rules` off, PD does not repair a Region with a member on a store that it has no record of. It logs `lost the store`
 cause-learner-in-the-way = PD has added a learner on store { $store } to replace a voter, but that learner is down. PD neither promotes nor replaces it while its store is running
-cause-leftover-learners = Store { $store } could take the missing voter, but an unfinished move has left a learner there, which PD does not promote. No new store is needed if you remove it with `pd-ctl operator add remove-peer REGION_ID { $store }`, for these Regions: { $regions }
+cause-leftover-learners = Unfinished moves have left learners on the stores that could take the missing voters, and PD does not promote them. No new store is needed if you remove these with `pd-ctl operator add remove-peer REGION_ID STORE_ID`: { $learners }
+cause-learner-place = Region { $region } on store { $store }
 cause-long-down-learners = Learners have been down for over an hour, although other peers on their stores work
 cause-voters-behind = Voters have fallen behind on stores that have not just started: { $stores }. The cause can be a cut network link or an overloaded store
 cause-region-skipped = A recovery skips a Region if most of its voters are on living stores, even if those stores no longer have the voters. Such a Region cannot elect a leader
@@ -297,6 +299,7 @@ rebuild-under-way = { $count ->
    *[other] PD is rebuilding the replicas, and has { $count } Regions left
 }
 rebuild-done = PD has nothing left to rebuild: all replicas are on other stores
+rebuild-voters-missing = No Region has a replica there any more, but Regions still lack voters: the worst has { $count } of { $wanted }
 rebuild-blocked = PD cannot rebuild the replicas by itself
 rebuild-partly-blocked = PD cannot rebuild { $count } of the { $total } replicas by itself
 rebuild-others-start = PD starts to rebuild the rest in about { $time }

@@ -25,7 +25,7 @@ impl PdList {
     /// The subcommands of pd-ctl that print all of it.
     fn subcommands(self) -> &'static [&'static str] {
         match self {
-            PdList::Stores => &["store", "store check tombstone"],
+            PdList::Stores => &["store", "stores show", "store check tombstone"],
             PdList::Regions => &["region"],
             PdList::Members => &["health", "member"],
             PdList::Rules => &[

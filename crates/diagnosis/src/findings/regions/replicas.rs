@@ -153,7 +153,8 @@ pub(crate) fn explain_missing_voters(
             .because(causes)
             .cured_by(blockers.make_room_step(snapshot))
             .cured_by_adding(snapshot, blockers.new_stores(facts))
-            .cured_by(relabel);
+            .cured_by(relabel)
+            .best_cured_by(blockers.remove_learner_steps(snapshot));
     }
 
     if let Some(explanation) = waiting_for_others(context, &silent_stores(context, Engine::TiKv)) {

@@ -52,8 +52,14 @@ pub enum RebuildStage {
     UnderWay {
         regions_left: usize,
     },
-    /// The stores have no replica left.
+    /// The stores have no replica left, and no Region lacks voters.
     Done,
+    /// The stores have no replica left, but Regions lack voters, as after an offline repair. The
+    /// worst has `count` of the `wanted` ones.
+    VotersMissing {
+        count: u64,
+        wanted: u64,
+    },
     /// The replicas stay missing until somebody acts.
     Blocked(Vec<Cause>),
     /// `count` of the `total` replicas stay missing until somebody acts.
@@ -148,7 +154,11 @@ fn stage(context: ExplainContext<'_>, silent: &[StoreId]) -> RebuildStage {
         replicas.extend(peers.map(|peer| SilentReplica { listed, store: peer.store }));
     }
     if knows_cluster && replicas.is_empty() {
-        return RebuildStage::Done;
+        let shortage = context.diagnosis.finding(Code::FewReplicas);
+        return match shortage.and_then(|finding| finding.voters) {
+            Some((count, wanted)) => RebuildStage::VotersMissing { count, wanted },
+            None => RebuildStage::Done,
+        };
     }
     if let Some(setting) = settings::blocking_setting(facts) {
         return RebuildStage::Blocked(vec![setting]);
@@ -288,6 +298,9 @@ impl RebuildOutlook {
                 text!(lang, "rebuild-under-way", count = regions_left)
             }
             RebuildStage::Done => text!(lang, "rebuild-done"),
+            RebuildStage::VotersMissing { count, wanted } => {
+                text!(lang, "rebuild-voters-missing", count, wanted)
+            }
             RebuildStage::Blocked(_) => text!(lang, "rebuild-blocked"),
             RebuildStage::PartlyBlocked { count, total, .. } => {
                 text!(lang, "rebuild-partly-blocked", count, total)

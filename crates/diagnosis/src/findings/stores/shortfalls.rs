@@ -50,6 +50,16 @@ impl PlacementBlockers {
         Some(disks::make_room_step(snapshot, Code::LowSpace, stores.into_iter().collect()))
     }
 
+    /// The steps that remove leftover learners, if those are the only reason for all shortfalls.
+    pub(crate) fn remove_learner_steps(&self, snapshot: &Snapshot) -> Vec<PlannedCommand> {
+        let is_leftover =
+            |shortfall: &Shortfall| matches!(shortfall.hindrance, Hindrance::LeftoverLearner(_));
+        if self.shortfalls.is_empty() || !self.shortfalls.iter().all(is_leftover) {
+            return Vec::new();
+        }
+        PlannedCommand::remove_peers(snapshot, self.leftover_learners.iter().copied())
+    }
+
     /// The step that needs no new machine, if labels are the only reason for all shortfalls.
     pub(crate) fn relabel_step(&self) -> Option<PlannedCommand> {
         let lacks_labels = |shortfall: &Shortfall| shortfall.hindrance == Hindrance::Constraints;
@@ -91,10 +101,8 @@ fn cause_of(blockers: &PlacementBlockers, shortfall: &Shortfall, facts: &Facts<'
             Cause::FewStores { engine: shortfall.rule.engine(), rule, count }
         }
         Hindrance::DownLearner(store) => Cause::LearnerInTheWay(*store),
-        Hindrance::LeftoverLearner(store) => {
-            let learners = blockers.leftover_learners.iter().filter(|(_, other)| other == store);
-            let regions = learners.map(|(region, _)| *region).collect();
-            Cause::LeftoverLearners { store: *store, regions }
+        Hindrance::LeftoverLearner(_) => {
+            Cause::LeftoverLearners(blockers.leftover_learners.iter().copied().collect())
         }
         Hindrance::Constraints => {
             // TiDB may add a constraint on `engine` to every placement policy, so that one explains

@@ -6,7 +6,9 @@ use std::collections::BTreeSet;
 
 use sim::health::log::{LogMatch, LogMessage};
 use sim::health::placement::Hindrance;
-use sim::health::{Code, HealthFinding, LeaderState, RegionFacts, StoreRecordState};
+use sim::health::{
+    Code, HealthFinding, LeaderState, RegionFacts, SpaceState, StoreFacts, StoreRecordState,
+};
 use sim::ids::MINUTE;
 use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, StoreId};
@@ -185,14 +187,20 @@ fn explain_scale_in_without_regions(
 ) -> Explanation {
     let ExplainContext { snapshot, facts, .. } = context;
     // A store on which PD counts no Region is about to become a Tombstone, whatever the rules say.
-    let may_have_replicas = |id: &StoreId| facts.stores[id].region_count != Some(0);
+    let may_have_replicas =
+        |id: &StoreId| facts.stores.get(id).is_none_or(|store| store.region_count != Some(0));
     let blockers = PlacementBlockers::from_stores(facts, &observation.stores)
         .retain_shortfalls(|shortfall| shortfall.leaving.iter().any(may_have_replicas));
     let setting = settings::blocking_setting(facts);
     if blockers.shortfalls.is_empty() {
         let is_held_up = setting.is_some() && observation.stores.iter().any(may_have_replicas);
         let prognosis = if is_held_up { Prognosis::WithOthers } else { Prognosis::Unknown };
-        return Explanation::new(prognosis).because(setting).cured_by(context.save_missing_lists());
+        let leaving: Vec<_> =
+            observation.stores.iter().copied().filter(may_have_replicas).collect();
+        return Explanation::new(prognosis)
+            .because(setting)
+            .because(likely_lack_of_space(context, &leaving))
+            .cured_by(context.save_missing_lists());
     }
 
     Explanation::new(Prognosis::Stays)
@@ -200,6 +208,23 @@ fn explain_scale_in_without_regions(
         .because(setting)
         .cured_by(cancel_steps(context, observation, &blockers))
         .cured_by_adding(snapshot, blockers.new_stores(facts))
+}
+
+/// The TiKV stores that are low on space, if too few others stay for all replicas of a Region. Only
+/// the list of Regions would prove that a replica of the `leaving` stores has to go there.
+fn likely_lack_of_space(context: ExplainContext<'_>, leaving: &[StoreId]) -> Option<Cause> {
+    let ExplainContext { snapshot, facts, .. } = context;
+    if !facts.knows_stores || leaving.iter().all(|id| facts.engine(*id) != Some(Engine::TiKv)) {
+        return None;
+    }
+    let (low, roomy): (Vec<&StoreFacts<'_>>, Vec<_>) = facts
+        .up_stores(Engine::TiKv)
+        .partition(|store| matches!(store.space, Some(SpaceState::Low | SpaceState::Full)));
+    let replicas = facts.max_replicas.unwrap_or_else(|| snapshot.max_replicas());
+    if low.is_empty() || roomy.len() as u64 >= replicas {
+        return None;
+    }
+    Some(Cause::LikelyLowSpace(low.iter().map(|store| store.meta.id).collect()))
 }
 
 /// The steps that cancel the scale-in of the stuck stores. Only one that still runs can stay.
@@ -292,6 +317,7 @@ fn explain_blocked_scale_in(
         .cured_by_adding(snapshot, blockers.new_stores(facts))
         .cured_by(fewer_replicas)
         .cured_by(blockers.unreserve_step())
+        .best_cured_by(blockers.remove_learner_steps(snapshot))
         .with_bug(if is_miscounted { bugs::DELETE_CHECK.if_affects(snapshot) } else { None })
 }
 
