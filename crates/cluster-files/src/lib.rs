@@ -15,6 +15,6 @@ pub use cluster_snapshot::{
     Config, LastError, LogMatch, LogMessage, LogPosition, PartialList, Problem, RecoveryStage,
     Snapshot, Store, TiflashProgress, errors, problem, topology,
 };
-pub use read::{Reader, decode, is_unprintable, to_printable};
+pub use read::{PdAnswer, Reader, decode, is_unprintable, to_printable};
 pub use text::Encoding;
 pub use write::write;

@@ -10,10 +10,10 @@ pub mod page;
 
 use std::collections::BTreeSet;
 
-use cluster_files::{Reader, Snapshot};
+use cluster_files::{Reader, Snapshot, to_printable};
 use diagnosis::report::lines::{self, Line};
 use diagnosis::{Report, ReportOptions};
-use page::ReportPage;
+use page::{ReportPage, SampleFiles};
 use sim::StoreId;
 use text::Lang;
 #[cfg(target_arch = "wasm32")]
@@ -26,6 +26,9 @@ pub struct Planner {
     lang: Lang,
     reader: Reader,
     snapshot: Snapshot,
+    /// The sample before this one, which the report compares it with.
+    earlier: Option<Snapshot>,
+    files: SampleFiles,
     /// The stores that the user has marked as failed. `None` leaves that to the files.
     failed: Option<BTreeSet<StoreId>>,
     now_ms: u64,
@@ -44,9 +47,22 @@ impl Planner {
     /// Reads a file. Returns whether it had usable content.
     pub fn read(&mut self, name: &str, content: &[u8]) -> bool {
         let used_before = self.reader.used_file_count();
+        self.files.current.push(to_printable(name));
         // Reading from memory cannot fail.
         let _ = self.reader.read(name, content);
         self.reader.used_file_count() > used_before
+    }
+
+    /// The kinds of PD's answers in the files since the last call, with one bit for each kind.
+    pub fn take_pd_answers(&mut self) -> u32 {
+        self.reader.take_pd_answers().into_iter().map(|kind| 1 << kind as u32).sum()
+    }
+
+    /// Makes the report compare these files with an `earlier` sample. Call it before `finish`.
+    pub fn compare_with(&mut self, earlier: &Planner) {
+        self.reader.follow(&earlier.snapshot);
+        self.earlier = Some(earlier.snapshot.clone());
+        self.files.earlier.clone_from(&earlier.files.current);
     }
 
     /// Merges the files that were read into the snapshot that the other methods use.
@@ -67,26 +83,27 @@ impl Planner {
 
     /// The report as HTML.
     pub async fn html(&self) -> String {
-        let page = ReportPage::new(&self.report(&self.snapshot)).html();
+        let report = self.report(&self.snapshot, self.earlier.as_ref());
+        let page = ReportPage::new(&report).with_files(self.files.clone()).html();
         figure::render(page).await
     }
 
     /// A run file with this cluster, masked. Empty if the simulator cannot show the cluster.
     pub fn live(&self) -> String {
-        real_cluster::lab_run_file(&self.report(&self.masked())).unwrap_or_default()
+        real_cluster::lab_run_file(&self.masked_report(&self.masked())).unwrap_or_default()
     }
 
     /// A run file with this cluster and the cure that a button names in `data-cure`; empty if it
     /// cannot be played.
     pub fn cure(&self, id: &str) -> String {
-        real_cluster::cure_run_file(&self.report(&self.masked()), id).unwrap_or_default()
+        real_cluster::cure_run_file(&self.masked_report(&self.masked()), id).unwrap_or_default()
     }
 
     /// The output of `regionscope diagnose --full` and `regionscope plan`, with names and addresses
     /// masked.
     pub fn ticket(&self) -> String {
         let masked = self.masked();
-        let report = self.report(&masked);
+        let report = self.masked_report(&masked);
         let mut ticket: Vec<String> =
             lines::diagnosis(&report).iter().map(Line::to_string).collect();
         if !masked.stores.is_empty() && !masked.regions.is_empty() {
@@ -99,12 +116,20 @@ impl Planner {
 }
 
 impl Planner {
-    fn report<'a>(&self, snapshot: &'a Snapshot) -> Report<'a> {
+    fn report<'a>(&self, snapshot: &'a Snapshot, earlier: Option<&Snapshot>) -> Report<'a> {
         let failed = self.failed.clone();
         let options = ReportOptions { failed, lang: self.lang, ..ReportOptions::default() };
         let mut report = Report::new(snapshot, &options);
         report.note_age(self.now_ms);
+        if let Some(earlier) = earlier {
+            report.compare_with_earlier(earlier);
+        }
         report
+    }
+
+    /// The report on the `masked` snapshot. The earlier sample is masked for it too.
+    fn masked_report<'a>(&self, masked: &'a Snapshot) -> Report<'a> {
+        self.report(masked, self.earlier.clone().map(Snapshot::masked).as_ref())
     }
 
     /// The masked snapshot, for tickets and run files, which may leave the user's machine.

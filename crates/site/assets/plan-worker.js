@@ -1,7 +1,8 @@
 // Reads files and plans beside the page, which stays quick meanwhile. Whatever it is sent stays here.
 import init, { Planner } from "./planner.js";
 
-let files = [];
+// A sample is the files from one time, each with its name, its bytes and the kinds of PD's answers in it.
+let samples = { current: [], earlier: [] };
 let planner;
 let turn = Promise.resolve();
 
@@ -12,25 +13,57 @@ loaded.then(() => "ready", () => "notLoaded").then((task) => self.postMessage({ 
 // Of a file that says nothing of the cluster, this much is kept: it names its kind.
 const HEAD = 65536;
 
-const take = async (added, again, lang) => {
-  // What was saved again replaces what it was before. Pastes have no names of their own.
-  const isOutdated = (file) => file.name !== "paste" && added.some(({ name }) => name === file.name);
-  const kept = again ? [] : files.filter((file) => !isOutdated(file));
-  const next = new Planner(lang);
-  for (const { name, bytes } of kept) next.read(name, bytes);
-  // A file may be gone or changed when the next one comes, so its bytes are kept.
-  for (const file of added) {
-    const bytes = new Uint8Array(await file.arrayBuffer());
-    kept.push({ name: file.name, bytes: next.read(file.name, bytes) ? bytes : bytes.slice(0, HEAD) });
+const pdAnswersIn = (files) => files.reduce((kinds, file) => kinds | file.pdAnswers, 0);
+
+const readAll = (reader, files) => {
+  for (const { name, bytes } of files) reader.read(name, bytes);
+  return reader;
+};
+
+// Makes `next`, which has read the `current` files, the planner of the page.
+const usePlanner = (next, current, earlier, lang) => {
+  if (earlier.length > 0) {
+    const before = readAll(new Planner(lang), earlier);
+    before.finish();
+    next.compare_with(before);
+    before.free();
   }
   next.finish();
   planner?.free();
-  [planner, files] = [next, kept];
+  [planner, samples] = [next, { current, earlier }];
 };
 
-const carryOut = async ({ task, lang, added, again, failed, cure }) => {
+const take = async (added, again, lang) => {
+  const next = new Planner(lang);
+  const dropped = [];
+  // A file may be gone or changed when the next one comes, so its bytes are kept.
+  for (const file of added) {
+    const bytes = new Uint8Array(await file.arrayBuffer());
+    const isUsed = next.read(file.name, bytes);
+    dropped.push({ name: file.name, bytes: isUsed ? bytes : bytes.slice(0, HEAD), pdAnswers: next.take_pd_answers() });
+  }
+  if (again) return usePlanner(next, dropped, [], lang);
+  // A second answer of one kind is from another time, so it begins a new sample.
+  if (pdAnswersIn(dropped) & pdAnswersIn(samples.current)) return usePlanner(next, dropped, samples.current, lang);
+
+  // What was saved again replaces what it was before. Pastes have no names of their own.
+  const isOutdated = (file) => file.name !== "paste" && added.some(({ name }) => name === file.name);
+  const kept = samples.current.filter((file) => !isOutdated(file));
+  usePlanner(readAll(next, kept), [...dropped, ...kept], samples.earlier, lang);
+};
+
+// Removes one file of a sample, or without an index all of them. The earlier sample replaces an empty current one.
+const remove = ({ sample, index }, lang) => {
+  const left = { ...samples, [sample]: index === undefined ? [] : samples[sample].filter((_, other) => other !== Number(index)) };
+  const [current, earlier] = left.current.length > 0 ? [left.current, left.earlier] : [left.earlier, []];
+  usePlanner(readAll(new Planner(lang), current), current, earlier, lang);
+};
+
+const carryOut = async ({ task, lang, added, again, removed, failed, cure }) => {
   await loaded;
   if (added) await take(added, again, lang);
+  if (removed) remove(removed, lang);
+  if (samples.current.length === 0) return "";
   planner.set_now(Date.now());
   if (failed !== undefined) planner.set_failed(failed);
   if (task === "cure") return planner.cure(cure);

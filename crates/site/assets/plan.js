@@ -15,6 +15,8 @@ let isExample = false;
 let hasNewFiles = false;
 // The stores that are switched off, once the reader has changed that.
 let failed;
+// The position of the button that has removed a file. The one that takes its place gets the focus.
+let removedFrom;
 // Where it is said what came of the last click: beside its button, if there is a place.
 let said = status;
 
@@ -90,10 +92,17 @@ const answer = {
   html(text) {
     const focused = document.activeElement?.getAttribute("data-target");
     result.innerHTML = text;
-    result.querySelector(".report-input").append(fileControls);
+    // Without files there is no report, and the page is as it began.
+    if (text) result.querySelector(".report-input").append(fileControls);
+    else page.querySelector(".ask pre").after(fileControls);
     said = status;
-    page.classList.add("planned");
+    page.classList.toggle("planned", text !== "");
     status.textContent = "";
+    if (removedFrom !== undefined) {
+      const buttons = [...result.querySelectorAll("[data-do=remove]")];
+      (buttons[removedFrom] ?? buttons.at(-1) ?? fileControls.querySelector("input")).focus();
+      removedFrom = undefined;
+    }
     // Of the picture's two sizes, only the visible one takes the focus.
     for (const control of result.querySelectorAll(`[data-target="${focused}"]`)) control.focus();
     if (hasNewFiles) {
@@ -106,6 +115,7 @@ const answer = {
   cure: (text) => openRun(text, new URL("playground.html", location)),
   ticket: copy,
   error(error) {
+    removedFrom = undefined;
     said.textContent = String(error);
   },
 };
@@ -115,10 +125,22 @@ const add = (files, example = false) => {
   const again = example || isExample;
   isExample = example;
   hasNewFiles = true;
-  if (again) failed = undefined;
+  failed = undefined;
   said = status;
   said.textContent = page.dataset.working;
-  send("html", { added, again, failed: failed && [...failed].join() });
+  send("html", { added, again });
+};
+/**
+ * Removes the file, or the sample, that a button of the list of files names.
+ * @param {HTMLElement} button
+ * @returns {void}
+ */
+const remove = (button) => {
+  // The list is outdated until the answer comes.
+  if (removedFrom !== undefined) return;
+  removedFrom = [...result.querySelectorAll("[data-do=remove]")].indexOf(button);
+  failed = undefined;
+  send("html", { removed: { sample: button.dataset.sample, index: button.dataset.index } });
 };
 
 page.addEventListener("change", ({ target }) => {
@@ -163,6 +185,7 @@ page.addEventListener("click", ({ target }) => {
   said.textContent = "";
   said = button.parentElement.querySelector("output") ?? status;
   if (task === "live" || task === "ticket" || task === "cure") send(task, { cure });
+  if (task === "remove") remove(button);
   if (task === "copy") copy(button.parentElement.querySelector("pre").textContent);
   if (task === "example") showExample({ "example.txt": new URL("./plan-example.txt", import.meta.url) });
   if (task === "inside") {

@@ -187,3 +187,50 @@ fn folder_is_read_with_the_folders_in_it() -> Result<()> {
     browser.execute(drop, &[])?;
     wait_for(&browser, "Start store 4 or store 8")
 }
+
+/// Pastes a recording of `tests/recorded/in-motion` as a file.
+fn paste_recording(browser: &Browser, name: &str) -> Result<()> {
+    let path = tests::project::root().join(format!("tests/recorded/in-motion/{name}.tar.gz"));
+    let paste = "const pasted = new Event('paste');
+        const files = [new File([new Uint8Array(arguments[1])], arguments[0])];
+        pasted.clipboardData = { files, getData: () => '' };
+        dispatchEvent(pasted);";
+    browser.execute(paste, &[json!(name), json!(std::fs::read(path)?)])?;
+    let listed = "return document.querySelector('.file-list')?.textContent ?? ''";
+    browser.wait_until(name, || {
+        Ok(browser.execute(listed, &[])?.as_str().is_some_and(|files| files.contains(name)))
+    })
+}
+
+#[test]
+fn later_files_are_compared_with_the_earlier_ones_and_can_be_removed() -> Result<()> {
+    let browser = Browser::blank()?;
+    browser.visit(PAGE)?;
+    paste_recording(&browser, "stuck-scale-in-240s")?;
+    wait_for(&browser, "is being scaled in")?;
+    paste_recording(&browser, "stuck-scale-in-720s")?;
+    wait_for(&browser, "a scale-in is stuck")?;
+    Axe::load()?.look(&browser, "two samples")?;
+
+    browser.focus("[data-sample=earlier]")?;
+    browser.press(' ')?;
+    wait_for(&browser, "is being scaled in")?;
+    browser.find("[data-sample=current]:focus")?.click()?;
+    browser.find(".plan:not(.planned) .ask input:focus")?;
+    Ok(())
+}
+
+#[test]
+fn new_files_reset_the_switches() -> Result<()> {
+    let browser = Browser::blank()?;
+    browser.visit(PAGE)?;
+    paste_recording(&browser, "settled")?;
+    browser.focus(".for-desk [data-target='switch:3']")?;
+    browser.press(' ')?;
+    browser.find(".for-desk [data-target='switch:3'][aria-checked=false]")?;
+
+    paste_recording(&browser, "two-dead-700s")?;
+    wait_for(&browser, "Start store 1 or store 2")?;
+    browser.find(".for-desk [data-target='switch:3'][aria-checked=true]")?;
+    Ok(())
+}

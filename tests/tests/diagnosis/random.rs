@@ -197,6 +197,9 @@ fn given_up_stores_that_never_stopped_are_named_and_stopped() {
     let mut score = Score::default();
     for seed in seeds {
         let case = Case::with_returning_stores(seed);
+        if count == 1 {
+            println!("{}", case.script());
+        }
         let mut run = case.run();
         let running = truth::running_given_up_stores(cluster(&run));
         let (_, findings) = exam::diagnose(&mut run);

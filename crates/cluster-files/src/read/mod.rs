@@ -13,6 +13,7 @@
 mod syntax;
 mod origin;
 mod parsed_region;
+mod pd_answer;
 mod tool_errors;
 mod pd_ctl;
 mod tikv_ctl;
@@ -40,6 +41,7 @@ use merge::regions::Contradictions;
 use merge::stores::StoreMerger;
 use merge::{cross_checks, cut_peers, new_leader, partial_lists, regions};
 use parsed_region::{ParsedRegion, RegionDetailLevel, RegionRange};
+pub use pd_answer::PdAnswer;
 use pd_ctl::rules::RuleMerger;
 pub(crate) use pd_ctl::settings::ParsedSettings;
 use pd_ctl::settings::SettingsMerger;
@@ -73,6 +75,7 @@ pub struct Reader {
     file_names: Vec<String>,
     /// The reports that PD was still waiting for in an earlier sample.
     earlier_sample: Option<new_leader::EarlierSample>,
+    pd_answers: BTreeSet<PdAnswer>,
     /// The number of files that had usable content.
     used_files: usize,
     /// The names of the files without usable content, by the kind of content that they have.
@@ -88,14 +91,23 @@ impl Reader {
         archive::read(self, &to_printable(name), &mut input)
     }
 
-    /// A reader for a later sample (export) of the same cluster. A new PD leader needs time to hear
-    /// from every store and Region. One that has not reported in `earlier` either has had that
-    /// time, so this reader takes it for silent.
+    /// Makes this the reader of a later sample (export) of the same cluster. A new PD leader needs
+    /// time to hear from every store and Region. One that has not reported in `earlier` either has
+    /// had that time, so this reader takes it for silent.
+    pub fn follow(&mut self, earlier: &Snapshot) {
+        self.earlier_sample = new_leader::EarlierSample::from_snapshot(earlier);
+    }
+
+    /// A new reader that [follows](Reader::follow) an `earlier` sample.
     pub fn for_later_sample(earlier: &Snapshot) -> Reader {
-        Reader {
-            earlier_sample: new_leader::EarlierSample::from_snapshot(earlier),
-            ..Reader::default()
-        }
+        let mut reader = Reader::default();
+        reader.follow(earlier);
+        reader
+    }
+
+    /// The kinds of PD's answers that were read since the last call.
+    pub fn take_pd_answers(&mut self) -> BTreeSet<PdAnswer> {
+        std::mem::take(&mut self.pd_answers)
     }
 
     /// The number of files so far that had usable content, or damage that the snapshot names.

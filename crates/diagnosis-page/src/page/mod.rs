@@ -2,6 +2,7 @@
 //! the recovery plan and the findings. Start at `ReportPage::html`; each submodule renders one
 //! part.
 
+mod file_list;
 mod findings;
 mod losses;
 mod picture;
@@ -17,9 +18,10 @@ use diagnosis::report::plan_report::{self, PlanSection, SectionLine, advice};
 use diagnosis::{FailurePlan, RecoveryProgress, Report};
 use figure::page_parts::terms;
 use sim::health::Health;
-use text::{Lang, text};
+use text::{Lang, rough_duration, text};
 use yew::{Html, html};
 
+pub use file_list::SampleFiles;
 use rows::TableGrid;
 
 /// A report, with the rows of its picture.
@@ -30,6 +32,7 @@ pub struct ReportPage<'a> {
     rows: TableGrid,
     /// Whether all tables are in one schema: then the picture leaves its name out.
     has_one_schema: bool,
+    files: SampleFiles,
     lang: Lang,
 }
 
@@ -45,8 +48,15 @@ impl<'a> ReportPage<'a> {
             plan,
             rows: TableGrid::from_report(report),
             has_one_schema,
+            files: SampleFiles::default(),
             lang: *lang,
         }
+    }
+
+    /// The same page with a list of its `files`.
+    #[must_use]
+    pub fn with_files(self, files: SampleFiles) -> ReportPage<'a> {
+        ReportPage { files, ..self }
     }
 
     /// The whole page. The recovery plan appears only if Regions have lost their majority.
@@ -55,9 +65,9 @@ impl<'a> ReportPage<'a> {
         let has_losses = is_lost && !advice::recovery_always_fails(self.report);
         let has_plan = is_lost && !advice::is_only_what_if(self.report);
         let has_picture = !self.snapshot.stores.is_empty() || !self.snapshot.regions.is_empty();
-        // With incomplete files, their problems may hide a failure, so they come right after the
+        // With incomplete or damaged files, their problems may hide a failure, so they come right after the
         // verdict. Otherwise they come near the end.
-        let is_complete = self.snapshot.is_complete();
+        let is_complete = self.snapshot.is_complete() && self.report.health != Health::Unknown;
         html! {
             <>
                 { self.verdict() }
@@ -71,10 +81,14 @@ impl<'a> ReportPage<'a> {
                     { notices(vec![notice], self.lang) }
                 }
                 { self.recovery_progress() }
+                { self.sample_diff() }
                 { notices(advice::warnings(self.report), self.lang) }
                 if !is_complete { { notices(self.report.problem_texts(), self.lang) } }
                 // The page's script adds its controls for choosing files to this element.
-                <div class="report-input">{ self.input_summary() }</div>
+                <div class="report-input">
+                    { self.input_summary() }
+                    { self.files.html(self.lang) }
+                </div>
                 if has_picture {
                     { self.cluster_figure() }
                     if has_losses { { self.losses_table() } }
@@ -199,6 +213,22 @@ impl<'a> ReportPage<'a> {
                     { notices(lines, self.lang) }
                 </section>
             }
+        }
+    }
+
+    /// What has advanced since the earlier sample, if there is one.
+    fn sample_diff(&self) -> Html {
+        let Some(diff) = &self.report.sample_diff else { return Html::default() };
+        let mut changes: Vec<_> = diff.changes.iter().map(|change| change.text.clone()).collect();
+        if changes.is_empty() {
+            changes.push(self.lang.text("motion-nothing").to_owned());
+        }
+        let time = rough_duration(diff.elapsed_ms);
+        html! {
+            <section class="progress">
+                <h2>{ text!(self.lang, "motion-heading", time) }</h2>
+                { notices(changes, self.lang) }
+            </section>
         }
     }
 

@@ -282,6 +282,10 @@ plan-page-what-if = { $count ->
    *[other] { $count } Regions would lose their majority without { $stores }
 }
 plan-page-next-step = Next step
+plan-page-files = Files
+plan-page-earlier-files = Earlier sample
+plan-page-remove-file = Remove { $file }
+plan-page-remove-all = Remove all
 plan-page-see-steps = See the steps
 plan-page-findings = Findings
 plan-page-recovery-plan = Recovery plan

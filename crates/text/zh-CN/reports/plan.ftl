@@ -201,6 +201,10 @@ plan-page-what-if = { $count ->
    *[other] 假如没有 { $stores }，{ $count } 个 Region 将失去多数派
 }
 plan-page-next-step = 下一步
+plan-page-files = 文件
+plan-page-earlier-files = 上一次采样
+plan-page-remove-file = 移除 { $file }
+plan-page-remove-all = 全部移除
 plan-page-see-steps = 查看步骤
 plan-page-findings = 发现的问题
 plan-page-recovery-plan = 恢复计划

@@ -22,7 +22,7 @@ use crate::read::syntax::json::Value;
 use crate::read::syntax::log_line::LogLine;
 use crate::read::syntax::table::PrintedRow;
 use crate::read::syntax::units;
-use crate::read::{insert_max, tikv_ctl, to_printable, tool_errors};
+use crate::read::{PdAnswer, insert_max, tikv_ctl, to_printable, tool_errors};
 use crate::{PartialList, Problem, RecoveryStage};
 
 /// The contents of the current answer's elements so far.
@@ -119,6 +119,11 @@ impl FileParser<'_> {
                 self.reader.filtered_lists.insert(PartialList::PdMembers);
             }
         } else if value.is_complete() {
+            if members.iter().any(PdMemberEntry::has_health) {
+                self.reader.pd_answers.insert(PdAnswer::Health);
+            } else if !members.is_empty() {
+                self.reader.pd_answers.insert(PdAnswer::Members);
+            }
             self.reader.pd_members.add_answer(members);
         } else {
             // A cut list of members is a failed export. So is a file with an export's name that
@@ -142,7 +147,8 @@ impl FileParser<'_> {
             self.reader.filtered_lists.insert(PartialList::Rules);
         }
         let are_all_consumed = value.children().next().is_none();
-        if value.is_array() && are_all_consumed && !is_filtered {
+        if value.is_array() && are_all_consumed && !is_filtered && !rules.is_empty() {
+            self.reader.pd_answers.insert(PdAnswer::Rules);
             self.listed_rules.extend(rules);
         }
 
@@ -161,6 +167,7 @@ impl FileParser<'_> {
             self.logs.current().tool_messages.push(subject.message());
         }
         if let Some(parsed) = settings::parse_settings(value, &self.origin) {
+            self.reader.pd_answers.extend(parsed.answer_kind());
             self.reader.settings.add(parsed);
             return true;
         }
@@ -314,6 +321,8 @@ impl FileParser<'_> {
             self.current_list = Some(kind);
             if kind == ListKind::Stores {
                 self.check_store_list(list, count);
+            } else if name == "regions" && self.is_region_answer(value) {
+                self.reader.pd_answers.insert(PdAnswer::Regions);
             }
 
             let read = list.len();
@@ -366,6 +375,11 @@ impl FileParser<'_> {
             std::mem::take(&mut self.current_answer);
         // A list without an Up store was filtered by state, even if its command is not shown.
         let is_filtered = self.origin.filters_stores();
+        if has_store_in_service && !is_filtered {
+            self.reader.pd_answers.insert(PdAnswer::Stores);
+        } else if has_tombstone {
+            self.reader.pd_answers.insert(PdAnswer::Tombstones);
+        }
         self.reader.stores.has_complete_list |= has_store_up && is_complete && !is_filtered;
         self.reader.stores.has_filtered_list |= has_store_up && is_filtered;
         self.reader.stores.has_whole_answer |= has_store_in_service && is_complete && !is_filtered;
@@ -449,6 +463,7 @@ impl FileParser<'_> {
     fn handle_recovery_stage(&mut self, value: Value<'_>) -> bool {
         let Some(stage) = pd::parse_recovery_stage(value) else { return false };
         self.recovery.push(stage);
+        self.reader.pd_answers.insert(PdAnswer::Recovery);
         true
     }
 
@@ -510,7 +525,8 @@ impl FileParser<'_> {
         let snapshot = &mut self.reader.snapshot;
         match serde_json::from_value(metadata.to_json()) {
             Ok(MetadataLine::Format(FIRST_VERSIONED_FORMAT..=FORMAT_VERSION)) => {
-                self.masked_state = MaskedState::Open
+                self.masked_state = MaskedState::Open;
+                self.reader.pd_answers.extend([PdAnswer::Stores, PdAnswer::Regions]);
             }
             Ok(MetadataLine::Format(_)) => {
                 self.masked_state = MaskedState::NewerFormat;

@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 use sim::{RegionId, StoreId};
 
 use crate::errors::{KnownError, REJECT_LEADER};
+use crate::read::PdAnswer;
 use crate::read::origin::AnswerOrigin;
 use crate::read::origin::list_command::PdList;
 use crate::read::syntax::json::Value;
@@ -43,6 +44,20 @@ pub(crate) struct ParsedSettings {
 }
 
 impl ParsedSettings {
+    /// The kind of the answer that these settings are from. `None` for a part of the configuration,
+    /// which several commands print.
+    pub(crate) fn answer_kind(&self) -> Option<PdAnswer> {
+        if self.config.max_replicas.is_some() && self.config.replica_schedule_limit.is_some() {
+            Some(PdAnswer::Config)
+        } else if self.schedulers.is_some() {
+            Some(PdAnswer::Schedulers)
+        } else if self.paused.is_some() {
+            Some(PdAnswer::PausedSchedulers)
+        } else {
+            self.operators.as_ref().map(|_| PdAnswer::Operators)
+        }
+    }
+
     pub(crate) fn from_snapshot(snapshot: &Snapshot) -> ParsedSettings {
         let operator = |(RegionId(id), name): (&RegionId, &String)| (*id, name.clone());
         let numbers = |stores: &BTreeSet<StoreId>| stores.iter().map(|StoreId(id)| *id).collect();
