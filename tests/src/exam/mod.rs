@@ -24,7 +24,7 @@ use diagnosis::cure::deploy::DeployTask;
 use diagnosis::cure::drafts::CureKind;
 use diagnosis::cure::safeguards::Cure;
 use diagnosis::cure::traits::StepEffect;
-use diagnosis::findings::{Finding, Prognosis};
+use diagnosis::findings::{Cause, Finding, Prognosis};
 use diagnosis::{Report, ReportOptions};
 use scenario::Run;
 use sim::health::{Code, Health, Severity};
@@ -33,7 +33,7 @@ use sim::store::Engine;
 use view::Lang;
 
 use self::cases::Case;
-use self::truth::Service;
+use self::truth::{AnnouncedCost, Service};
 use crate::console::type_line;
 use crate::operator::{self, cluster};
 
@@ -163,9 +163,18 @@ pub fn treat_once(run: &mut Run, name: &str, score: &mut Score) -> Option<String
     let faults = settle(run);
 
     // Only a cure that changes something can be blamed for harm.
-    let announced = cures.iter().flat_map(|cure| &cure.gives_up).copied().collect();
-    let is_reset = steps().any(|step| matches!(step, PlannedCommand::RemoveTiflashReplicas { .. }));
-    if let Some(harm) = before.harm(cluster(run), &announced, is_reset)
+    let mut announced = AnnouncedCost {
+        stores: cures.iter().flat_map(|cure| &cure.gives_up).copied().collect(),
+        resets_tiflash: steps()
+            .any(|step| matches!(step, PlannedCommand::RemoveTiflashReplicas { .. })),
+        ..AnnouncedCost::default()
+    };
+    for cause in findings.iter().flat_map(|finding| &finding.causes) {
+        if let Cause::NeedGivenUpStores(regions) = cause {
+            announced.regions.extend(regions);
+        }
+    }
+    if let Some(harm) = before.harm(cluster(run), &announced)
         && first_change.is_some()
     {
         score.violations.push(format!("{name}: {harm} after {advice}"));
@@ -238,10 +247,13 @@ pub fn wait_out(case: &Case, mut run: Run, prng: &mut Prng, score: &mut Score) {
     });
 }
 
-/// The cure that an operator would choose who knows which disks are lost: the first that starts no
-/// store with a lost disk.
+/// The cure that an operator would choose who knows whose data is lost or damaged: the first that
+/// starts no such store.
 fn choose_cure<'a>(run: &Run, finding: &'a Finding) -> Option<&'a Cure> {
-    let is_lost = |id: &_| cluster(run).store(*id).is_none_or(|store| store.has_lost_disk());
+    let is_lost = |id: &_| {
+        cluster(run).store(*id).is_none_or(|store| store.has_lost_disk())
+            || truth::panics_at_each_start(cluster(run), *id)
+    };
     let starts_lost = |step: &PlannedCommand| {
         let Some(DeployTask::Start(stores)) = step.task() else { return false };
         stores.iter().any(is_lost)

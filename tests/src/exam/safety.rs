@@ -1,6 +1,6 @@
 //! Judges the answers of `diagnose --before` by running the command.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use diagnosis::before::{ProposedCommand, Safety, SafetyVerdict};
 use scenario::Run;
@@ -12,7 +12,7 @@ use view::Lang;
 
 use super::Score;
 use super::cases::Case;
-use super::truth::{self, Service};
+use super::truth::{self, AnnouncedCost, Service};
 use crate::console::type_line;
 use crate::operator::{self, cluster};
 
@@ -161,7 +161,9 @@ impl Goal {
                 cluster.tidb().table(table).is_some_and(|table| table.awaits_tiflash())
             }
         };
-        let harm = before.harm(cluster, &leaving.into_iter().collect::<BTreeSet<_>>(), false);
+        let announced =
+            AnnouncedCost { stores: leaving.into_iter().collect(), ..Default::default() };
+        let harm = before.harm(cluster, &announced);
         harm.or(is_missed.then(|| "it does not finish".to_owned()))
     }
 }

@@ -7,6 +7,7 @@ use commands::has_rows;
 use scenario::Run;
 use sim::clients::ReadFrom;
 use sim::disk::{DiskSpace, DiskUsage};
+use sim::event::{Event, EventKind};
 use sim::fault::Fault;
 use sim::monitor::AlertRule;
 use sim::raftstore::Store;
@@ -62,23 +63,23 @@ impl Service {
     /// Describes the first way in which the service has become worse since this snapshot. Giving up
     /// the `announced` stores does not count, nor do missing TiFlash replicas if they are `reset`,
     /// nor does an outage of the Regions that are [`broken_by_split_brain`].
-    pub fn harm(
-        &self,
-        cluster: &Cluster,
-        announced: &BTreeSet<StoreId>,
-        reset: bool,
-    ) -> Option<String> {
+    pub fn harm(&self, cluster: &Cluster, announced: &AnnouncedCost) -> Option<String> {
         let now = Service::from_cluster(cluster);
-        let unannounced = now.leaving.difference(&self.leaving).find(|id| !announced.contains(id));
-        let broken = broken_by_split_brain(cluster);
+        let unannounced =
+            now.leaving.difference(&self.leaving).find(|id| !announced.stores.contains(id));
+        let mut broken = broken_by_split_brain(cluster);
+        broken.extend(&announced.regions);
         let shrunk = self.tables.iter().find(|(name, rows)| match now.tables.get(*name) {
             Some(left) => left < *rows,
             None => !has_rows_in(cluster, name, &broken),
         });
         let is_stuck = stuck_regions(cluster).any(|id| !broken.contains(&id));
-        let unanswered =
-            if reset { None } else { self.on_tiflash.difference(&now.on_tiflash).next() };
-        let has_lost = now.lost_writes > self.lost_writes && announced.is_empty();
+        let unanswered = if announced.resets_tiflash {
+            None
+        } else {
+            self.on_tiflash.difference(&now.on_tiflash).next()
+        };
+        let has_lost = now.lost_writes > self.lost_writes && announced.stores.is_empty();
         let harms = [
             unannounced.map(|store| format!("store {store} is given up")),
             shrunk.map(|(table, _)| format!("{table} has lost rows or is unavailable")),
@@ -163,6 +164,26 @@ pub fn faults(cluster: &Cluster) -> Vec<String> {
         CUT_LINK.to_owned()
     });
     faults
+}
+
+/// The cost that a command or a report has announced, which does not count as harm.
+#[derive(Default)]
+pub struct AnnouncedCost {
+    /// The stores that it gives up.
+    pub stores: BTreeSet<StoreId>,
+    /// The Regions that may lose their majority.
+    pub regions: BTreeSet<RegionId>,
+    pub resets_tiflash: bool,
+}
+
+/// Whether a store has panicked again after a start, as it does if a split brain has left two
+/// different entries at one index of a Raft log.
+pub fn panics_at_each_start(cluster: &Cluster, id: StoreId) -> bool {
+    let is_panic = |event: &&Event| match event.kind {
+        EventKind::StorePanicked { store, .. } => store == id,
+        _ => false,
+    };
+    cluster.events().iter().filter(is_panic).count() > 1
 }
 
 /// The running stores that a recovery has given up. The Tombstone of a scale-in is none of them.

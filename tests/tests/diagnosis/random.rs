@@ -218,6 +218,17 @@ fn given_up_stores_that_never_stopped_are_named_and_stopped() {
     assert!(broken == count || score.percent(PROMISES[3]) == 100, "{score}");
 }
 
+/// Rare cases of a split brain: PD's lists look healthy, so that stopping a TiFlash store seems
+/// safe, and two survivors panic at each start, because the old majority overwrote their logs.
+#[test]
+fn a_split_brain_makes_no_command_safe_and_its_damage_is_cured() {
+    let mut score = Score::default();
+    for seed in [476, 896, 883] {
+        examine_case(&Case::with_returning_stores(seed), seed, &mut score);
+    }
+    assert!(score.violations.is_empty() && score.percent(PROMISES[3]) == 100, "{score}");
+}
+
 fn assert_no_violation(score: &Score, seed_count: u64) {
     assert!(score.violations.is_empty(), "{score}");
     // A single seed may give no case to judge.
