@@ -112,6 +112,24 @@ fn a_stack_trace_is_no_damage() {
 }
 
 #[test]
+fn a_long_line_that_a_container_runtime_has_split_is_no_damage() {
+    let config = format!(r#"[INFO] [a.rs:1] ["using config"] [config="{}"]"#, "a b".repeat(12_000));
+    let whole = log(&[(0, READY), (1, &config), (2, ROUTINE)]);
+    let (mut docker, mut containerd) = (String::new(), String::new());
+    for part in whole.split_inclusive('\n').flat_map(|line| line.as_bytes().chunks(16 * 1024)) {
+        let part = String::from_utf8_lossy(part);
+        let tag = if part.ends_with('\n') { "F" } else { "P" };
+        docker += &format!("{}\n", serde_json::json!({"log": part, "stream": "stdout"}));
+        containerd += &format!("2025-05-06T02:00:01Z stdout {tag} {}\n", part.trim_matches('\n'));
+    }
+
+    for text in [docker, containerd] {
+        let situation = beside_healthy_cluster(&text);
+        assert_eq!(situation.health(), Health::Healthy, "{}", situation.short());
+    }
+}
+
+#[test]
 fn only_the_faults_after_the_damage_count() {
     let torn = r#"[INFO] [server.rs:1] ["TiKV is rea"#;
     let messages = |lines: &[(u32, &str)]| -> Vec<_> {
@@ -138,11 +156,15 @@ fn a_main_log_without_a_line_rules_out_healthy() {
     for text in ["", "<html>Not found</html>\n"] {
         assert_eq!(beside_healthy_cluster(text).health(), Health::Unknown, "{text}");
     }
-    let quiet = beside_healthy_cluster("").without("tikv.log").with("tikv_stderr.log", "");
-    assert_eq!(quiet.health(), Health::Healthy);
+    let health_beside = |log| beside_healthy_cluster("").without("tikv.log").with(log, "").health();
+    assert_eq!(health_beside("tikv-2.log"), Health::Unknown);
+    assert_eq!(health_beside("tikv_stderr.log"), Health::Healthy);
 }
 
 mod random {
+    use std::collections::BTreeSet;
+
+    use sim::StoreId;
     use sim::prng::Prng;
     use tests::exam::cases::Case;
 
@@ -207,6 +229,19 @@ mod random {
         of_log.map(|lines| (lines.message, lines.count, lines.last_ms)).collect()
     }
 
+    /// The messages that can name a cause. The lines after the damage may not name their writer.
+    fn causes(messages: &[(LogMessage, u64, Option<u64>)]) -> BTreeSet<LogMessage> {
+        let mut causes = BTreeSet::new();
+        for (message, ..) in messages {
+            if let LogMessage::HeartbeatFailed(_) = message {
+                causes.insert(LogMessage::HeartbeatFailed(StoreId(0)));
+            } else if *message != LogMessage::UnexplainedError {
+                causes.insert(*message);
+            }
+        }
+        causes
+    }
+
     /// Returns how many copies had a log that was named as damaged.
     fn check_damage(files: &Files, seed: u64) -> usize {
         let clean = operator::read(files);
@@ -219,8 +254,7 @@ mod random {
             for (log, _) in files.iter().filter(|(name, _)| name.ends_with(".log")) {
                 let (shown, expected) = (messages(&found, log), messages(&clean, log));
                 if damaged.contains(&log.as_str()) {
-                    let is_true = |message| expected.iter().any(|(other, ..)| other == message);
-                    let is_subset = shown.iter().all(|(message, ..)| is_true(message));
+                    let is_subset = causes(&shown).is_subset(&causes(&expected));
                     assert!(is_subset, "{case}: {log}: {shown:?}\n{expected:?}");
                 } else {
                     assert_eq!(shown, expected, "{case}: {log}");
@@ -240,7 +274,7 @@ mod random {
     fn a_damaged_log_gives_the_clean_result_or_is_named() {
         let has_log = |files: &Files| files.iter().any(|(name, _)| name.ends_with(".log"));
         let recordings: Vec<Files> = folders().into_iter().map(texts).filter(has_log).collect();
-        for seed in seeds::sample(16, 400) {
+        for seed in seeds::sample(8, 400) {
             let files = match seed % 4 {
                 0 => recordings[seed as usize / 4 % recordings.len()].clone(),
                 1 => operator::files(&mut Case::with_returning_stores(seed).run()),

@@ -37,6 +37,8 @@ pub(crate) struct LogIntegrity {
     time_ms: Option<u64>,
     /// Whether a row of the log has come since the file's beginning, or since a command.
     has_begun: bool,
+    /// Whether the last row was [`RowShape::Continued`].
+    is_within_line: bool,
     unfinished: Option<UnfinishedLine>,
 }
 
@@ -49,6 +51,11 @@ struct UnfinishedLine {
 impl LogIntegrity {
     /// Takes the next row of the log, which has this `number` in its file.
     pub(crate) fn add_row(&mut self, mut shape: RowShape, line: &LogLine<'_>, number: u64) {
+        let continues_line = self.is_within_line && line.level.is_none();
+        self.is_within_line = shape == RowShape::Continued;
+        if continues_line {
+            return;
+        }
         if shape == RowShape::Whole && lacks_required_text(line) {
             shape = RowShape::LacksEnd;
         }

@@ -53,7 +53,7 @@ fn report_damage(piece: &SourceLog, problems: &mut Vec<Problem>) -> Option<u64> 
         let place = FileLine { file: piece.file.clone(), line };
         problems.push(Problem::DamagedLog { place, damage });
     }
-    // Damaged rows may have wrong times, so beside them the order is no news.
+    // Damaged rows may have wrong times, so disorder is reported only if no row is damaged.
     let disordered_until_ms = piece.copy.disordered_until_ms();
     if disordered_until_ms.is_some() && piece.integrity.damage.is_empty() {
         let file = piece.file.clone();

@@ -152,10 +152,8 @@ impl AnswerOrigin {
     pub(crate) fn is_named_like_export(&self) -> bool {
         const SUBJECTS: &str = "store region health member rule config schedul evict operator \
             replica recovery display tomb input";
-        // A node that has run has written these. Other logs may be empty, or in any format.
-        const MAIN_LOGS: [&str; 4] = ["tikv.log", "pd.log", "tidb.log", "tiflash.log"];
-        if self.file_name.ends_with(".log") {
-            return MAIN_LOGS.contains(&self.file_name.as_str());
+        if let Some(stem) = self.file_name.strip_suffix(".log") {
+            return is_main_log(stem);
         }
         SUBJECTS.split(' ').any(|word| self.file_name.contains(word))
     }
@@ -195,4 +193,11 @@ fn request_in(line: &str) -> String {
         }
     }
     kept.join(" ")
+}
+
+/// Whether a log's name is that of a role, perhaps with a number or an address, as in `tikv-2`. A
+/// node that has run has written that log. Others, such as `tikv_stderr`, may be empty.
+fn is_main_log(stem: &str) -> bool {
+    let role = stem.trim_matches(|c: char| !c.is_ascii_alphabetic());
+    ["tikv", "pd", "tidb", "tiflash"].contains(&role)
 }

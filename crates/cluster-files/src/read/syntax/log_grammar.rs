@@ -1,4 +1,4 @@
-//! Checks one row of text against the grammar of TiDB's log formats. A line of the unified format is
+//! Checks one row of text against the grammar of TiDB's log formats. The unified format is
 //!
 //! ```text
 //! line   = "[" time "] [" LEVEL "]" " [" source "]" " [" value "]" { " [" value "=" value "]" }
@@ -28,6 +28,8 @@ pub(crate) enum RowShape {
     LacksEnd,
     /// It has the last fields of a line, without their beginning.
     LacksBeginning,
+    /// A container runtime has split a long line here, and the next row goes on with it.
+    Continued,
     Damaged(LogDamage),
     /// It has no piece of a line in these formats.
     Other,
@@ -37,6 +39,9 @@ impl RowShape {
     /// The shape of a `row`, which was parsed into `line`.
     pub(crate) fn from_row(row: &str, line: &LogLine<'_>) -> RowShape {
         let row = split_pod_prefix(row).map_or(row, |(_, rest)| rest);
+        if is_split_by_runtime(row) {
+            return RowShape::Continued;
+        }
         if let Some(object) = json_line(row) {
             let shape = json_shape(object);
             // Kubernetes has a line of the unified format in its field `log`.
@@ -49,6 +54,14 @@ impl RowShape {
             None => unified_shape(&line.text, line.level_end),
         }
     }
+}
+
+/// Whether Docker or containerd has marked a row as a part of a line. They split lines at 16 KiB,
+/// which the configuration that TiKV logs at its start can exceed.
+fn is_split_by_runtime(row: &str) -> bool {
+    let is_of_docker = row.starts_with(r#"{"log""#) && !row.contains(r#"\n","stream""#);
+    let is_of_containerd = row.split(' ').nth(2) == Some("P");
+    row.len() > 16 * 1024 && (is_of_docker || is_of_containerd)
 }
 
 /// The row from its first brace on, if a line of the JSON format begins there.
@@ -89,7 +102,7 @@ fn unified_shape(text: &str, level_end: Option<usize>) -> RowShape {
         None if message_after_source(text).is_some() => items_shape(text),
         None if ends_in_header(text) => RowShape::LacksEnd,
         // A whole header without a level is within a string of another format.
-        None if has_field(text) && !has_header(text) => RowShape::LacksBeginning,
+        None if ends_like_line(text) && !has_header(text) => RowShape::LacksBeginning,
         None => RowShape::Other,
     }
 }
@@ -195,6 +208,16 @@ fn ends_in_header(text: &str) -> bool {
     endings.any(|end| (YEAR_LENGTH..=HEADER.len()).contains(&end.len()) && fits_header(end))
 }
 
+/// Whether a row ends with the message or the fields of a line, in either format.
+fn ends_like_line(text: &str) -> bool {
+    let text = text.trim_end();
+    if text.ends_with(']') {
+        return has_field(text) || text.contains("] [\"");
+    }
+    let has_key = [r#""message":"#, r#""time":"#].iter().any(|key| text.contains(key));
+    text.ends_with('}') && has_key && !text.contains("{\"")
+}
+
 /// Whether a row has `[name=` at its beginning, or after another item.
 fn has_field(text: &str) -> bool {
     let text = text.trim_start_matches([' ', '>']);
@@ -229,6 +252,8 @@ mod tests {
             ("> [2025/05/06 10:0", LacksEnd),
             (r#"{"level":"INFO","mess"#, LacksEnd),
             (r#"> t failed"] [err="x"]"#, LacksBeginning),
+            (r#"ver.rs:9] ["a b"]"#, LacksBeginning),
+            (r#"ler":"a.rs:1","message":"a"}"#, LacksBeginning),
             (r#"0 +08:00] [INFO] [a.rs:1] ["a b"]"#, LacksBeginning),
             ("HEAD [a.rs:1] [a] HEAD [a.rs:1] [b]", Damaged(LogDamage::Joined)),
             (r"HEAD [a.rs:1] [a]\nHEAD [a.rs:1] [b]", Damaged(LogDamage::Joined)),
@@ -240,6 +265,7 @@ mod tests {
             ("HEAD [main] started in 2 s", Other),
             ("[root@pd ~] [main]$ tail tikv.log", Other),
             ("goroutine 1 [running]:", Other),
+            ("insert into t values ('[a] [b=1]');", Other),
         ] {
             assert_eq!(shape(row), expected, "{row}");
         }
