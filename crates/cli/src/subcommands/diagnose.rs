@@ -100,10 +100,9 @@ pub(crate) fn diagnose(options: &Options) -> Result<ExitReason> {
     let releases = own_release_if_simulated(&snapshot, lang);
     let report_options = diagnosis::ReportOptions { failed: None, releases, unread, lang };
     let mut report = Report::new(&snapshot, &report_options);
+    report.note_age(input::now_ms());
     // PD's own answers are of this moment, whatever its clock says.
-    if !options.as_saved && options.connection.pd.is_none() {
-        report.note_age(input::now_ms());
-    }
+    report.judges_as_saved = options.as_saved || options.connection.pd.is_some();
     report.muted.clone_from(&options.mute);
     if let Some(earlier) = &earlier {
         report.compare_with_earlier(earlier);

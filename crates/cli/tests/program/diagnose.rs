@@ -147,8 +147,11 @@ fn a_healthy_cluster_needs_its_stores_and_regions_to_be_called_so() {
 #[test]
 fn a_script_can_ask_before_a_command() {
     let ask = |files: &str, command: &str, status| {
-        diagnose("restart-or-scale-in", &format!("{files} --before '{command}'"), status)
+        diagnose("restart-or-scale-in", &format!("{files} --as-saved --before '{command}'"), status)
     };
+    let old = diagnose("restart-or-scale-in", &format!("{BOTH} --before 'stop store 1'"), 2);
+    assert_eq!(old.json["before"]["answer"], "unknown");
+    old.says("--as-saved");
     let answer = ask(BOTH, "restart host 10.0.1.1", 1);
     assert_eq!(answer.json["before"]["answer"], "unsafe");
     assert_eq!(answer.json["before"]["reasons"][0]["regions"].as_array().map(Vec::len), Some(5));

@@ -47,9 +47,10 @@ fn old_files_and_samples_of_one_moment_get_a_notice() {
 
 #[test]
 fn a_flag_accepts_that_an_upgrade_pauses_tiflash() {
-    let flags = ["--before", "tiup cluster upgrade prod v8.5.8", "--accept-tiflash-pause"];
+    let upgrade = "tiup cluster upgrade prod v8.5.8";
+    let flags = ["--as-saved", "--before", upgrade, "--accept-tiflash-pause"];
     let status = |flags| diagnose("one-tiflash-replica", flags).0;
-    assert_eq!([&flags[..2], &flags, &flags[2..]].map(status), [Some(1), Some(0), Some(64)]);
+    assert_eq!([&flags[..3], &flags, &flags[3..]].map(status), [Some(1), Some(0), Some(64)]);
 }
 
 #[test]

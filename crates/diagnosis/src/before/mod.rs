@@ -221,8 +221,8 @@ impl SafetyCheck<'_> {
     /// Makes the answer unknown for each reason to distrust the files.
     fn add_doubts(&mut self, report: &Report<'_>) {
         let SafetyCheck { snapshot, lang, .. } = *self;
-        let only_stops = self.only_stopped_stores();
-        for doubt in report.doubts_against(GoodNews::Safe { only_stops: &only_stops }) {
+        let stopped_stores = self.only_stopped_stores();
+        for doubt in report.doubts_against(GoodNews::Safe { stopped_stores: &stopped_stores }) {
             let text = doubt.text(snapshot, lang);
             self.add_reason_about(Safety::Unknown, text, doubt.stores(), NO_REGIONS);
         }

@@ -1,5 +1,6 @@
 //! The one gate for good news. A report is `healthy`, and a command is *safe*, only if the files
-//! leave no [`Doubt`]. A fault or a danger that they show counts all the same.
+//! leave no [`Doubt`]. A fault or a danger that they show counts all the same. The one exception
+//! is the stop of a given-up store, which is the way out of the doubts that may concern it.
 
 use std::collections::BTreeSet;
 
@@ -24,7 +25,7 @@ pub(crate) enum Doubt {
     /// TiUP's list contradicts PD's own answers about these nodes.
     DisputedPdNodes(Vec<String>),
     /// A log ends in the failed heartbeats of a store that must not run.
-    NoLoggedStop,
+    RemovedStoreMayRun,
     /// These given-up stores run, so PD may list only one of a Region's two majorities.
     GivenUpStoresRun(Vec<StoreId>),
     /// They are older than [`MAX_AGE_MS`].
@@ -37,9 +38,9 @@ pub(crate) enum Doubt {
 #[derive(Clone, Copy)]
 pub(crate) enum GoodNews<'a> {
     Healthy,
-    /// That a command is safe. `only_stops` are its stores, if it does nothing but stop stores.
+    /// That a command is safe. `stopped_stores` is empty unless it does nothing but stop stores.
     Safe {
-        only_stops: &'a [StoreId],
+        stopped_stores: &'a [StoreId],
     },
 }
 
@@ -47,11 +48,12 @@ impl Report<'_> {
     /// The doubts that rule out the `news`. It may be given only if there is none.
     pub(crate) fn doubts_against(&self, news: GoodNews<'_>) -> Vec<Doubt> {
         let mut doubts = self.doubts_about_content();
-        let GoodNews::Safe { only_stops } = news else { return doubts };
+        let GoodNews::Safe { stopped_stores } = news else { return doubts };
 
         // Stopping a store that must not run is the way out of the doubts about it.
         let suspects = self.stores_that_must_stop();
-        if !only_stops.is_empty() && only_stops.iter().all(|store| suspects.contains(store)) {
+        if !stopped_stores.is_empty() && stopped_stores.iter().all(|store| suspects.contains(store))
+        {
             doubts.retain(|doubt| !doubt.may_concern_given_up_store());
         }
         // A verdict is about the time of the files, but a command runs now.
@@ -97,7 +99,7 @@ impl Report<'_> {
         }
 
         if !self.logs_without_stop.is_empty() {
-            doubts.push(Doubt::NoLoggedStop);
+            doubts.push(Doubt::RemovedStoreMayRun);
         }
         if !self.running_given_up_stores.is_empty() {
             doubts.push(Doubt::GivenUpStoresRun(self.running_given_up_stores.clone()));
@@ -107,7 +109,7 @@ impl Report<'_> {
 
     /// `None` if the files are fresh, or are judged as of their own time.
     fn doubt_about_age(&self) -> Option<Doubt> {
-        let now_ms = self.judged_at_ms?;
+        let now_ms = self.now_ms.filter(|_| !self.judges_as_saved)?;
         match self.snapshot.now_ms {
             Some(saved_ms) if now_ms.abs_diff(saved_ms) <= MAX_AGE_MS => None,
             Some(saved_ms) if saved_ms < now_ms => Some(Doubt::Old),
@@ -127,7 +129,7 @@ impl Report<'_> {
 impl Doubt {
     /// Whether it is about a store that must not run. A damaged log may be that store's.
     fn may_concern_given_up_store(&self) -> bool {
-        matches!(self, Doubt::DamagedLog | Doubt::NoLoggedStop | Doubt::GivenUpStoresRun(_))
+        matches!(self, Doubt::DamagedLog | Doubt::RemovedStoreMayRun | Doubt::GivenUpStoresRun(_))
     }
 
     pub(crate) fn stores(&self) -> &[StoreId] {
@@ -148,7 +150,7 @@ impl Doubt {
             Doubt::DisputedPdNodes(nodes) => {
                 text!(lang, "before-disputed-pd", nodes = short_list(lang, nodes))
             }
-            Doubt::NoLoggedStop => text!(lang, "before-no-logged-stop"),
+            Doubt::RemovedStoreMayRun => text!(lang, "before-no-logged-stop"),
             Doubt::GivenUpStoresRun(stores) => {
                 let stores = snapshot.describe_stores(stores, lang);
                 text!(lang, "before-given-up-stores-run", stores)

@@ -86,8 +86,10 @@ pub struct Report<'a> {
     pub problems: Vec<ReportProblem>,
     /// Whether a file could not be opened, or PD has failed to answer.
     has_unread_input: bool,
-    /// The current time, unless the files are judged as of their own: see [`Report::note_age`].
-    judged_at_ms: Option<u64>,
+    /// The current time: see [`Report::note_age`].
+    now_ms: Option<u64>,
+    /// Whether a command is judged as of the files' own time, however old they are.
+    pub judges_as_saved: bool,
     /// The consequences of the failed stores.
     pub plan: FailurePlan,
     /// The recovery, simulated on each release. Empty unless a majority is lost.
@@ -166,7 +168,8 @@ impl<'a> Report<'a> {
             missing_input,
             problems,
             has_unread_input: !options.unread.is_empty(),
-            judged_at_ms: None,
+            now_ms: None,
+            judges_as_saved: false,
             plan,
             forecasts,
             drafted_recovery,
@@ -206,18 +209,17 @@ impl<'a> Report<'a> {
         self.problems.iter().any(|problem| matches!(problem, ReportProblem::DisputedPdNodes(_)))
     }
 
-    /// Judges the files at `now_ms`, in milliseconds since the Unix epoch: the report then says if
-    /// they are old, and old files allow no command. Without this call, they are judged as of their
-    /// own time.
+    /// Gives the report the current time, in milliseconds since the Unix epoch. It then says if the
+    /// files are old, and old files allow no command.
     pub fn note_age(&mut self, now_ms: u64) {
-        self.judged_at_ms = Some(now_ms);
+        self.now_ms = Some(now_ms);
         if self.is_over_an_hour_old() {
             self.problems.push(ReportProblem::Old);
         }
     }
 
     fn age_ms(&self) -> Option<u64> {
-        Some(self.judged_at_ms?.saturating_sub(self.snapshot.now_ms?))
+        Some(self.now_ms?.saturating_sub(self.snapshot.now_ms?))
     }
 
     pub(crate) fn is_over_an_hour_old(&self) -> bool {
