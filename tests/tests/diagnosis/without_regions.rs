@@ -85,3 +85,33 @@ fn a_tombstones_node_is_named_but_pruned_only_with_the_regions() {
     assert!(text.contains("as Tombstone: 10.0.1.") && text.contains("Keep the data"), "{text}");
     assert!(text.contains("pd-ctl region") && !text.contains("cluster prune"), "{text}");
 }
+
+#[test]
+fn a_scale_in_names_the_only_target_if_that_is_low_on_space() {
+    let report = |command: &str, available: &str| {
+        let store = |id: u64, state: &str, available: &str, regions: u64| {
+            let address = format!("tikv-{id}:20160");
+            serde_json::json!({
+                "store": {"id": id, "address": address, "version": "5.4.3", "state_name": state},
+                "status": {"capacity": "200GiB", "available": available, "region_count": regions,
+                    "last_heartbeat_ts": "2025-03-11T08:00:00Z"},
+            })
+        };
+        let stores = [
+            store(1, "Up", "150GiB", 90),
+            store(2, "Up", "150GiB", 90),
+            store(3, "Up", available, 0),
+            store(4, "Offline", "150GiB", 90),
+        ];
+        let list = serde_json::json!({"count": 4, "stores": stores});
+        let mut situation = Situation::after(THREE, "wait 1s");
+        situation.files.clear();
+        situation.with("stores.txt", &format!("» {command}\n{list:#}\n")).printed()
+    };
+    let cause = "stuck for lack of space";
+
+    let low = report("store", "30GiB");
+    assert!(low.contains(cause), "{low}");
+    assert!(!report("store", "150GiB").contains(cause));
+    assert_eq!(report("stores show", "30GiB"), low, "both commands list all stores");
+}

@@ -65,8 +65,8 @@ impl<'a> ReportPage<'a> {
         let has_losses = is_lost && !advice::recovery_always_fails(self.report);
         let has_plan = is_lost && !advice::is_only_what_if(self.report);
         let has_picture = !self.snapshot.stores.is_empty() || !self.snapshot.regions.is_empty();
-        // With incomplete or damaged files, their problems may hide a failure, so they come right after the
-        // verdict. Otherwise they come near the end.
+        // With incomplete or damaged files, their problems may hide a failure, so they come right
+        // after the verdict. Otherwise they come near the end.
         let is_complete = self.snapshot.is_complete() && self.report.health != Health::Unknown;
         html! {
             <>

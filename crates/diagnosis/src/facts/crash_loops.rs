@@ -1,6 +1,6 @@
 //! A *crash loop* is a series of starts that end in the same fatal error. If PD refuses a store's
-//! labels, release or engine, or its own data is damaged, one start is enough to tell. A log does not name its node: a loop
-//! counts for every node of its role that has not been heard from since.
+//! labels, release or engine, or its own data is damaged, one start is enough to tell. A log does
+//! not name its node: a loop counts for every node of its role that has not been heard from since.
 
 use cluster_snapshot::{LogMatch, LogMessage, Snapshot};
 use sim::StoreId;

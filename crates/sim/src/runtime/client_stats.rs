@@ -1,6 +1,6 @@
 //! Counts the outcomes of clients' requests. A write is *lost* if a leader has acknowledged it, and
-//! it is not in the log that an unsafe recovery has left. That includes the writes that an old leader
-//! acknowledges after the recovery, in a split brain.
+//! it is not in the log that an unsafe recovery has left. That includes the writes that an old
+//! leader acknowledges after the recovery, in a split brain.
 
 use std::ops::RangeInclusive;
 

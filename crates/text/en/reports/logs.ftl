@@ -1,8 +1,8 @@
 ## How a log was saved, and what the log of a removed store shows
 
 input-wrapped-log = { $file } is not used, because its lines are wrapped. Copy the file itself, not its text from a terminal
-input-log-broken = { $place }: a line of a log is cut or wrapped, so a fault may be missed. Copy the file itself, not its text from a terminal or a mail. If it has this line too, delete the line in your copy
-input-log-joined = { $place }: several lines of a log are joined into one, so a fault may be missed. Copy the file itself. If it has this line too, delete the line in your copy
+input-log-broken = { $place }: a line of a log is cut or wrapped, so a fault may be missed. Copy the file itself, not its text from a terminal or a mail. If the original is damaged here too, read the line, then delete it from your copy
+input-log-joined = { $place }: several lines of a log are joined into one, so a fault may be missed. Copy the file itself. If the original is damaged here too, read the line, then delete it from your copy
 input-log-altered = { $place }: characters of a log were replaced or escaped, so a fault may be missed. Copy the file itself, not its text from another program
 input-log-packed = { $place }: a log is packed into JSON, and is not read. Give the log file itself, or the output of `journalctl -o cat`
 input-shuffled-log = The lines of { $file } are not in the order of their times, so a fault may be missed. If it joins the logs of several nodes, give each as a file of its own

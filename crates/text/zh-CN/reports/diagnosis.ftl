@@ -53,7 +53,7 @@ subject-disks = 磁盘空间
 subject-limits = 调度限制
 subject-schedulers = 调度器
 subject-logs = 地址解析与连接，只有 TiKV 日志能反映
-subject-old-logs = 更新的日志（{ $files } 比 PD 的输出早十分钟以上结束）
+subject-old-logs = 较新的日志（{ $files } 比 PD 的输出早十分钟以上结束）
 
 subject-pd-members = PD 自身的成员
 ## 依据
@@ -144,7 +144,7 @@ cause-few-stores = { $engine } store 不足：规则 { $rule } 要求 { $count }
 cause-constraints = 规则 { $rule } 要求 { $count } 个副本位于满足 { $constraints } 的 store 上，但满足这些约束的 store 不足
 cause-isolation = 规则 { $rule } 的 `isolation-level` 为 { $level }：它的 { $count } 个副本必须各自位于不同的 { $level }，而其他 { $level } 中已没有可用的 store
 cause-low-space = 能接收这些副本的 store 都已超过 `low-space-ratio`：{ $stores }
-cause-likely-low-space = 缩容很可能因空间不足而卡住。能接收副本的其他 store 太少，因为这些 store 已超过 `low-space-ratio`：{ $stores }
+cause-likely-low-space = 缩容可能因空间不足而卡住。它需要用到以下 store，而它们已超过 `low-space-ratio`，只能接收少量 Region：{ $stores }
 cause-no-room = 剩余的数据放不下。约 { $needed } GiB 只能放到这些 store 上：{ $stores }，而它们在 `low-space-ratio` 以内只剩 { $room } GiB，且 PD 仍在向其写入副本。新增的 store 必须放得下其余数据
 cause-checker = 有 store 满足规则 { $rule }，但此版本的 rule checker 不会使用它（{ $issues }）
 cause-store-not-chosen = 有 store 满足规则 { $rule }，但 PD 的 rule checker 不会为这些 Region 选择它
@@ -278,7 +278,7 @@ rebuild-starts-by-default = 按默认配置，PD 将在约 { $time } 后开始�
 rebuild-due = PD 现在应当重建这些副本，但这些文件未显示重建已经开始
 rebuild-under-way = PD 正在重建这些副本，还剩 { $count } 个 Region
 rebuild-done = PD 已无需重建：所有副本都在其他 store 上
-rebuild-voters-missing = 已没有 Region 在其上保留副本，但仍有 Region 缺少 voter：最差的应有 { $wanted } 个，现有 { $count } 个
+rebuild-voters-missing = 已没有 Region 在其上保留副本，但仍有 Region 缺少 voter：缺得最多的 Region 应有 { $wanted } 个，现有 { $count } 个
 rebuild-blocked = PD 无法自行重建这些副本
 rebuild-partly-blocked = PD 无法自行重建这 { $total } 个副本中的 { $count } 个
 rebuild-others-start = PD 将在约 { $time } 后开始重建其余副本

@@ -6,9 +6,7 @@ use std::collections::BTreeSet;
 
 use sim::health::log::{LogMatch, LogMessage};
 use sim::health::placement::Hindrance;
-use sim::health::{
-    Code, HealthFinding, LeaderState, RegionFacts, SpaceState, StoreFacts, StoreRecordState,
-};
+use sim::health::{Code, HealthFinding, LeaderState, RegionFacts, StoreFacts, StoreRecordState};
 use sim::ids::MINUTE;
 use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, StoreId};
@@ -217,9 +215,9 @@ fn likely_lack_of_space(context: ExplainContext<'_>, leaving: &[StoreId]) -> Opt
     if !facts.knows_stores || leaving.iter().all(|id| facts.engine(*id) != Some(Engine::TiKv)) {
         return None;
     }
-    let (low, roomy): (Vec<&StoreFacts<'_>>, Vec<_>) = facts
-        .up_stores(Engine::TiKv)
-        .partition(|store| matches!(store.space, Some(SpaceState::Low | SpaceState::Full)));
+    // PD exempts a store with few Regions from `low-space-ratio`, but not once it has taken more.
+    let (low, roomy): (Vec<&StoreFacts<'_>>, Vec<_>) =
+        facts.up_stores(Engine::TiKv).partition(|store| store.is_past_space_ratio);
     let replicas = facts.max_replicas.unwrap_or_else(|| snapshot.max_replicas());
     if low.is_empty() || roomy.len() as u64 >= replicas {
         return None;
