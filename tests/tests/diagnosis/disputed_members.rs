@@ -101,3 +101,29 @@ fn the_words_of_early_tiup_are_understood() {
     assert_eq!(health_with("Healthy"), Health::Healthy);
     assert_eq!(health_with("Unhealthy"), Health::Degraded);
 }
+
+#[test]
+fn members_that_answer_without_a_leader_are_an_outage() {
+    let report = |version: &str, health: [bool; 3]| {
+        let member = |n: usize| {
+            format!(r#"{{"client_urls": ["http://pd-{}:2379"], "health": {}}}"#, n + 1, health[n])
+        };
+        let rows: String = (1..=3).map(|member| pd_row(member, "Down")).collect();
+        let tidb = "tidb-1:4000 tidb tidb-1 4000/10080 Down - /tidb";
+        let display = format!("Cluster version: {version}\n{rows}{tidb}\nTotal nodes: 4\n");
+        let mut situation = Situation::after(FIVE, "wait 1s");
+        situation.files.clear();
+        let health = format!("[{}]", [0, 1, 2].map(member).join(","));
+        situation.with("health.json", &health).with("display.txt", &display).short()
+    };
+
+    for (health, code) in
+        [([false, true, false], "[pd-no-majority]"), ([true; 3], "[pd-unavailable]")]
+    {
+        let report = report("v8.5.5", health);
+        assert!(report.starts_with("Unavailable") && report.contains(code), "{report}");
+        assert!(report.contains("[node-down]") && !report.contains(DISAGREEMENT), "{report}");
+    }
+    // Before 8.5.5, only a PD with a leader reports its health.
+    assert!(report("v8.5.4", [true; 3]).contains(DISAGREEMENT));
+}

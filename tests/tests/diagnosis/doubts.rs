@@ -59,7 +59,7 @@ fn a_doubt_leaves_a_fault_and_a_danger_as_they_are() {
 
 #[test]
 fn while_a_given_up_store_may_run_only_its_stop_is_safe() {
-    let running = split_brain();
+    let running = split_brain().with_display("");
     let files = operator::read(&running.files);
     for command in [STOP, "stop store 1,5", "start store 3", "pd-ctl member leader resign"] {
         let answer = check_safety(&report(&files), command);
@@ -67,8 +67,9 @@ fn while_a_given_up_store_may_run_only_its_stop_is_safe() {
         assert_ne!(answer.safety, Safe, "{command}");
         assert!(answer.reasons.iter().any(|reason| names_stores(&reason.text)), "{answer:?}");
     }
-    running.answers("stop store 1,2", Safe, "must be stopped anyway");
-    running.answers("tiup cluster stop prod -N tikv-1:20160", Safe, "must be stopped anyway");
+    for command in ["stop store 1,2", "tiup cluster stop prod -N tikv-1:20160"] {
+        running.answers(command, Safe, "must be stopped anyway");
+    }
 
     let damaged = running.without_logs().with("tikv.log", &cut_log());
     damaged.answers("start store 3", Unknown, "A log is damaged").answers(
@@ -76,9 +77,14 @@ fn while_a_given_up_store_may_run_only_its_stop_is_safe() {
         Safe,
         "majority",
     );
-    // Without its logs, the cluster is one that was recovered in the ordinary way.
-    let unseen = damaged.without_logs();
-    assert_eq!(unseen.health(), Health::Healthy);
+}
+
+#[test]
+fn a_cluster_whose_given_up_stores_are_stopped_is_healthy() {
+    let recovery = "stop store 1,2; wait 1m; pd-ctl unsafe remove-failed-stores 1,2; wait 8m";
+    let recovered = Situation::after("store 1,2,3,4,5 tikv\ntable db.t regions 4", recovery);
+
+    assert_eq!(recovered.health(), Health::Healthy, "{}", recovered.short());
 }
 
 /// The verdict, and the answer about a command, so long after the files were saved.

@@ -191,3 +191,17 @@ fn a_process_that_hangs_is_restarted() {
     let restarted = started.then("tiup cluster restart prod -N tikv-4:20160; wait 10m");
     assert_eq!(restarted.health(), sim::health::Health::Healthy);
 }
+
+#[test]
+fn damaged_data_of_pd_is_named_by_the_line_before_the_last() {
+    let cause = "failed to recover v3 backend from snapshot";
+    let log = line(20, "INFO", "util.go", "Welcome to Placement Driver (PD)")
+        + &line(21, "PANIC", "server.go", cause)
+        + &line(21, "FATAL", "log.go", "invalid memory address");
+    let crashed = with_log("stop pd 3", &log);
+
+    let report = crashed.short();
+    assert!(report.contains(cause) && !report.contains("cluster start"), "{report}");
+    let note = first_step(&crashed.masked(), Code::PdMemberDown).note(Lang::En);
+    assert!(note.contains("is damaged, so it fails at every start"), "{note}");
+}

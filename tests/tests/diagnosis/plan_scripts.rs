@@ -136,14 +136,14 @@ impl Case {
         });
         // Nobody can confirm the stop of a node on a machine that is cut off.
         let is_cut_off = self.value("then").starts_with("heal");
-        let ending = if is_cut_off {
-            "could not confirm every result"
+        let (status, ending) = if is_cut_off {
+            (2, "could not confirm the result of every step")
         } else if ended.calls == 0 {
-            "changed nothing"
+            (0, "changed nothing")
         } else {
-            "All steps are done"
+            (0, "All steps are done")
         };
-        if ended.status != 0 || !ended.output.contains(ending) {
+        if ended.status != status || !ended.output.contains(ending) {
             return Err(ended.output);
         }
         type_lines(&mut run, self.value("then"));

@@ -107,6 +107,35 @@ fn a_leftover_learner_on_the_only_free_store_is_named() {
     assert!(report.contains("remove-peer REGION_ID STORE_ID`: Region 20 on store 4"), "{report}");
     assert!(!report.contains("Too few TiKV stores"), "{report}");
 
-    let repaired = blocked.then("pd-ctl operator add remove-peer 20 4; wait 2m").short();
-    assert!(repaired.contains("nothing left to rebuild"), "{repaired}");
+    // The removal is recommended, and the cure that adds a store keeps its number.
+    let leaving = blocked.then("pd-ctl store delete 2; wait 1m");
+    let finding = leaving.finding(Code::FewReplicas);
+    let removal = finding.cures[0].steps[0].command();
+    assert_eq!(removal, "pd-ctl operator add remove-peer 20 4");
+    assert_eq!([finding.cure_number(0), finding.cure_number(1)], [2, 1]);
+    let report = leaving.short();
+    assert!(
+        report.contains(&format!("    {removal}\n")) && !report.contains("scale-out"),
+        "{report}"
+    );
+
+    let repaired = leaving.then(&format!("{removal}; wait 2m"));
+    assert_eq!(repaired.health(), sim::health::Health::Healthy, "{}", repaired.short());
+}
+
+#[test]
+fn regions_that_lack_voters_are_not_called_rebuilt() {
+    let commands = "pd-ctl config set replica-schedule-limit 0; \
+        pd-ctl config set region-schedule-limit 0; stop store 2,3; wait 1m; stop store 1,4; \
+        tikv-ctl --data-dir /tikv/1/data unsafe-recover remove-fail-stores -s 2,3 --all-regions; \
+        start store 1,4; wait 3m";
+    let setup = "store 1,2,3,4 tikv\ntable 101 app.t\n\
+                 region 10 before app.t voters 1 2 3\n\
+                 region 15 table app.t index voters 1 2 3\n\
+                 region 20 table app.t rows .. voters 1 2 3\n\
+                 region 40 after app.t voters 1 2 3";
+    let report = Situation::after(setup, commands).short();
+
+    assert!(report.contains("still lack voters: one has only 1 of 3"), "{report}");
+    assert!(!report.contains("nothing left to rebuild"), "{report}");
 }

@@ -102,6 +102,20 @@ fn an_emptied_range_names_what_is_lost_even_in_a_masked_file() {
 }
 
 #[test]
+fn the_first_line_names_lost_rows_beside_any_verdict() {
+    let lost = after_creating(&range(Key::table_prefix(ORDERS), Key::table_prefix(ITEMS)));
+    let first_line = |files: &Situation| files.short().lines().next().map(str::to_owned);
+    let healthy = first_line(&lost);
+    let degraded = lost.edit(r#""state_name": "Up""#, r#""state_name": "Down""#);
+    let lines = [healthy, first_line(&degraded), first_line(&degraded.without("region.json"))];
+
+    assert_ne!(lines[0], lines[1]);
+    for line in lines.map(Option::unwrap_or_default) {
+        assert!(line.contains("An unsafe recovery has lost rows"), "{line}");
+    }
+}
+
+#[test]
 fn rows_come_from_a_backup_and_indexes_from_the_rows() {
     let secret = Key::record(ORDERS, 123_456);
     let rows = after_creating(&range(secret.clone(), Key::table_prefix(ITEMS)));

@@ -46,6 +46,7 @@ fn printed(lines: &[lines::Line]) -> String {
 #[test]
 fn where_pd_has_finished_the_report_points_to_tidb_and_tiflash() {
     let situation = Situation::after(FIVE, "wait 1s");
+    // Any TiDB server can report a full `PROGRESS`, even if the DDL owner does not reach TiFlash.
     for (progress_bp, first_step) in [(10_000, "ADMIN SHOW DDL JOBS"), (0, "status_address")] {
         let snapshot = unconfirmed(&situation, progress_bp);
         let report = compared_with_itself(&snapshot, 35);
@@ -55,6 +56,7 @@ fn where_pd_has_finished_the_report_points_to_tidb_and_tiflash() {
         assert_eq!(finding.prognosis, Prognosis::Stays);
         let steps = &finding.cures[0].steps;
         assert!(steps[0].note(Lang::En).contains(first_step), "{steps:?}");
+        assert!(steps.iter().any(|step| step.note(Lang::En).contains("status_address")));
         assert!(steps.iter().all(|step| step.command().is_empty()), "{steps:?}");
 
         let text = printed(&summary(&report)) + &printed(&lines::diagnosis(&report));

@@ -263,3 +263,17 @@ fn the_finding_comes_before_an_outage() {
     assert!(findings.iter().any(|finding| finding.code == Code::NoMajority));
     assert_eq!(findings[0].code, Code::GivenUpStoreRuns);
 }
+
+#[test]
+fn the_writes_that_a_given_up_majority_acknowledges_are_lost() {
+    let lost = |situation: &Situation| cluster(&situation.run).client_stats().lost();
+    let recovered = Situation::after(SETUP, &format!("load all 1/s; {GIVE_UP}"));
+    let before = lost(&recovered);
+
+    let split = recovered.then("wait 1m");
+    assert!(lost(&split) > before, "{before}");
+
+    let stopped = split.then("stop store 1,2; wait 30s");
+    let after_stop = lost(&stopped);
+    assert_eq!(lost(&stopped.then("wait 1m")), after_stop, "the survivors' writes are kept");
+}
