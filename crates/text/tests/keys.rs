@@ -106,7 +106,7 @@ fn keys_of_codes() -> Vec<String> {
 }
 
 /// Where text stands that is no sentence of ours.
-const NOT_OURS: [&str; 54] = [
+const NOT_OURS: [&str; 55] = [
     // What the real tools print and log.
     "tool-output/src/answer/",
     "tool-output/src/log",
@@ -132,6 +132,7 @@ const NOT_OURS: [&str; 54] = [
     "cluster-files/src/read/logs/log.rs",
     "cluster-files/src/read/logs/log_details.rs",
     "cluster-files/src/read/logs/log_errors.rs",
+    "cluster-files/src/read/logs/log_integrity.rs",
     "cluster-files/src/read/logs/log_tiflash.rs",
     "cluster-files/src/read/logs/log_unexplained.rs",
     "sim/src/cluster/tiup/steps.rs",
