@@ -92,9 +92,7 @@ fn is_claim_true(claim: &Claim, answer: &str, has_failed: bool, cluster: &Cluste
         Claim::Refused(text) => has_failed && contains_ignoring_layout(answer, text),
         Claim::Answer(text) => contains_ignoring_layout(answer, text),
         Claim::Log(file, text) => {
-            let behaviors = cluster.behaviors();
-            let lines = cluster.events().iter().flat_map(|event| log::lines(event, &behaviors));
-            let mut lines = lines.filter(|line| line.file == *file);
+            let mut lines = log::all_lines(cluster).filter(|line| line.file == *file);
             lines.any(|line| contains_ignoring_layout(&line.without_time(), text))
         }
     }

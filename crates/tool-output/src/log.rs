@@ -1,7 +1,7 @@
 //! The logs of TiKV, PD and TiDB: the lines that they print for each simulated event.
 //!
-//! Start at [`lines()`], which turns an event into [`LogLine`]s. [`FoldedLog`] groups repeated
-//! lines.
+//! Start at [`lines()`], which turns an event into [`LogLine`]s. [`all_lines`] adds those of
+//! the programs' starts, and [`FoldedLog`] groups repeated lines.
 //!
 //! Messages, fields and their order are the real ones as far as they are known. Line numbers are
 //! those of one release and differ in others. Events that the real program does not log have no
@@ -10,6 +10,7 @@
 mod folded;
 mod connections;
 mod lines;
+mod startup;
 
 use std::fmt::{self, Display};
 
@@ -95,6 +96,18 @@ impl fmt::Display for LogLine {
             self.without_time()
         )
     }
+}
+
+/// The lines of all log files of a cluster, oldest first, with those of the programs' starts.
+pub fn all_lines(cluster: &Cluster) -> impl DoubleEndedIterator<Item = LogLine> {
+    let behaviors = cluster.behaviors();
+    let startup::StartupLines { initial, before_event } =
+        startup::StartupLines::from_cluster(cluster);
+    let later = cluster.events().iter().enumerate().flat_map(move |(index, event)| {
+        let startup = before_event.get(&index).cloned().unwrap_or_default();
+        startup.into_iter().chain(lines(event, &behaviors))
+    });
+    initial.into_iter().chain(later)
 }
 
 /// The number of log lines of an event. For failed resolves, the most frequent event, this avoids

@@ -242,23 +242,19 @@ fn print_transcript(
     options: &Options,
 ) -> io::Result<()> {
     let cluster = &run.clusters()[0].cluster;
-    let behaviors = cluster.behaviors();
     let mut exchanges = exchanges.into_iter().peekable();
     let mut last_step = None;
-    let events = if options.wants_log() { cluster.events() } else { &[] };
-    for event in events {
-        // The commands up to the time of an event come before its log lines.
-        let Millis(event_ms) = event.at;
-        while let Some(exchange) = exchanges.next_if(|exchange| exchange.at_ms <= event_ms) {
-            exchange.print(out, run, &mut last_step)?;
-        }
-        for line in
-            log::lines(event, &behaviors).into_iter().filter(|line| options.wants_line(line))
-        {
+    if options.wants_log() {
+        for line in log::all_lines(cluster).filter(|line| options.wants_line(line)) {
+            // The commands up to the time of a line come before it.
+            let Millis(line_ms) = line.at;
+            while let Some(exchange) = exchanges.next_if(|exchange| exchange.at_ms <= line_ms) {
+                exchange.print(out, run, &mut last_step)?;
+            }
             print_log_line(out, &line.with_clock_skew(cluster))?;
         }
     }
-    // Then the commands after the last event, which are all of them if no log is wanted.
+    // Then the commands after the last line, which are all of them if no log is wanted.
     exchanges.try_for_each(|exchange| exchange.print(out, run, &mut last_step))
 }
 

@@ -289,6 +289,11 @@ impl Cluster {
         tiflash::query(table, &self.tidb, &self.pd, &self.stores, &self.ctx)
     }
 
+    /// The highest ID that the cluster had at the start of the run.
+    pub fn highest_initial_id(&self) -> u64 {
+        first_free_id(self.setup()) - 1
+    }
+
     /// The content that `echo` has written to a simulated file.
     pub fn file(&self, name: &str) -> Option<&FileContent> {
         self.files.get(name)

@@ -80,11 +80,9 @@ pub(super) fn read_log(
     last_lines: Option<usize>,
 ) -> Vec<String> {
     let files: Vec<LogFile> = logs(host, source).into_iter().map(|log| log.file).collect();
-    let behaviors = cluster.behaviors();
 
     // Read from the end, so that `tail` does not build the lines of a whole long run.
-    let events = cluster.events().iter().rev();
-    let newest_first = events.flat_map(|event| log::lines(event, &behaviors).into_iter().rev());
+    let newest_first = log::all_lines(cluster).rev();
     let mut lines: Vec<String> = newest_first
         .filter(|line| files.contains(&line.file))
         .take(last_lines.unwrap_or(usize::MAX))

@@ -22,7 +22,7 @@ use crate::proto::setting::ScheduleConfig;
 /// start and a random number. PD: `initOrGetClusterID`.
 pub const CLUSTER_ID: u64 = 1_746_496_800 << 32 | 0x2F35_11CA;
 /// The id that a PD with empty disks gives itself.
-const NEW_CLUSTER_ID: u64 = CLUSTER_ID + (3_600 << 32);
+pub const NEW_CLUSTER_ID: u64 = CLUSTER_ID + (3_600 << 32);
 
 /// Which cluster's metadata is on PD's disks.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -69,6 +69,11 @@ impl Pd {
     /// The cluster ID that PD read when it started. `pd-recover` changes only the one on disk.
     pub fn cluster_id(&self) -> u64 {
         self.cluster_id
+    }
+
+    /// Whether PD has lost its disks, and `pd-recover` has not run since.
+    pub fn has_empty_disks(&self) -> bool {
+        self.storage.identity == Identity::New
     }
 
     /// Why PD answers no request; `None` if it does.
