@@ -23,7 +23,7 @@ fn main() -> Result<()> {
                 here.join("../explore/first-act.txt"),
                 site::results::sides::first_act().to_string(),
             )?;
-            fs::write(here.join("sides.txt"), site::results::sides::generate_table())?;
+            fs::write(here.join("../explore/sides.txt"), site::results::sides::generate_table())?;
         }
         [flag] if flag == "--dials" => {
             let table = Path::new(env!("CARGO_MANIFEST_DIR")).join("dials.txt");

@@ -93,7 +93,7 @@ fn build_generator(workspace: &Workspace, on_progress: OnProgress) -> Result<Pat
     Ok(workspace.target().join("debug/site").with_extension(env::consts::EXE_EXTENSION))
 }
 
-/// Plays each incident in each release, and records the outcomes in `crates/site/sides.txt`.
+/// Plays each incident in each release, and records the outcomes in `crates/explore/sides.txt`.
 pub(crate) fn record_sides(workspace: &Workspace) -> Result<()> {
     let mut generator = workspace.command(build_generator(workspace, &|_| {})?);
     quiet::run(generator.arg("--sides"), "comparing the releases").map(drop)

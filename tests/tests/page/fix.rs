@@ -22,7 +22,7 @@ mod slow {
             );
 
             // The harms in which the story's own releases differ.
-            let comparison = sides::recorded(id).expect(sides::OUTDATED);
+            let comparison = explore::Comparison::for_incident(id).expect(sides::OUTDATED);
             let [faulty_facts, fixed_facts] = [fix.faulty, fix.fixed].map(|release| {
                 comparison.group(release).and_then(|group| group.outcome.facts()).expect("it plays")
             });

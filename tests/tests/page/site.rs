@@ -240,12 +240,12 @@ mod slow {
             ("live-store-tombstone", Release::V5_4_3, false),
         ] {
             let pair = library::load(id).and_then(|it| it.releases.pair()).expect("it has two");
-            let recorded = sides::recorded(id).expect(OUTDATED);
+            let recorded = explore::Comparison::for_incident(id).expect(OUTDATED);
             assert_eq!(sides::is_like_second(&recorded, pair, release), is_like_second, "{id}");
         }
         for (id, sample) in library::incident_ids().zip(Release::ALL.into_iter().cycle().step_by(7))
         {
-            let recorded = sides::recorded(id).expect(OUTDATED);
+            let recorded = explore::Comparison::for_incident(id).expect(OUTDATED);
             assert!(
                 Release::ALL.iter().all(|release| recorded.group(*release).is_some()),
                 "{id}: {OUTDATED}"

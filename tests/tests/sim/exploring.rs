@@ -17,7 +17,7 @@ use tests::golden;
 use view::Lang;
 
 fn recorded(id: &str) -> Comparison {
-    sides::recorded(id).expect(sides::OUTDATED)
+    Comparison::for_incident(id).expect(sides::OUTDATED)
 }
 
 /// The first act of the tour and each incident, with its comparison.

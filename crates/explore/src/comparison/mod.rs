@@ -75,6 +75,12 @@ impl Comparison {
         Comparison::parse(include_str!("../../first-act.txt")).expect("a test reads it")
     }
 
+    /// The comparison for the library's incident with this ID, as recorded by `site --sides`.
+    pub fn for_incident(id: &str) -> Option<Comparison> {
+        let (_, rest) = include_str!("../../sides.txt").split_once(&format!("\n# {id}\n"))?;
+        Comparison::parse(rest.split("\n\n").next()?)
+    }
+
     /// Plays the run in each release, finds the boundaries, and groups the releases by outcome.
     fn from_playable(run: &impl Playable, own_release: Release, host: &impl Host) -> Comparison {
         // Play every release with the run's own seed.

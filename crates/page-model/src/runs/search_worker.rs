@@ -11,9 +11,6 @@ use sim::sorted::StableSort;
 use sim::{Command, Release};
 use view::words::behavior::ReleaseBehavior;
 
-/// How each incident of the library ends in every release, and which behaviors decide that.
-const COMPARISONS: &str = include_str!("../../../site/sides.txt");
-
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SearchReport {
     /// The releases ended alike in a try.
@@ -162,16 +159,10 @@ fn found_report(finding: &SearchFinding, searched_id: &str) -> String {
     )
 }
 
-/// The recorded release comparison of the library's incident with this ID.
-fn recorded_comparison(incident: &str) -> Option<Comparison> {
-    let (_, rest) = COMPARISONS.split_once(&format!("\n# {incident}\n"))?;
-    Comparison::parse(rest.split("\n\n").next()?)
-}
-
 /// Whether an incident of the library has the same cause as a finding: the same behaviors decide
 /// about the same kind of harm, which the incident's faulty release has and its fixed one has not.
 fn has_same_cause(incident: &str, finding: &SearchFinding) -> bool {
-    let Some(comparison) = recorded_comparison(incident) else { return false };
+    let Some(comparison) = Comparison::for_incident(incident) else { return false };
     let Some(scenario) = library::load(incident) else { return false };
     let [faulty, fixed] = scenario.releases.comparison_pair();
 

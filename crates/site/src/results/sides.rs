@@ -3,7 +3,7 @@
 //!
 //! Version numbers cannot decide this: fixes are backported and reverted, and a release can be
 //! older than the bug. So the story is played in every release. That is too slow to repeat for the
-//! whole library in each build, so the results are cached in `sides.txt`.
+//! whole library in each build, so the results are cached in `crates/explore/sides.txt`.
 
 #![warn(clippy::wildcard_enum_match_arm, reason = "the results are saved")]
 
@@ -17,31 +17,22 @@ use sim::release::ReleaseMatch;
 use sim::{Release, Version};
 use text::{Lang, text};
 
-/// The comparison of each incident, after a line with its ID.
-const TABLE: &str = include_str!("../../sides.txt");
-
 /// The message of a test that finds an incident missing from `sides.txt`, or recorded wrongly.
 pub const OUTDATED: &str = "sides.txt is outdated: run `cargo xtask sides`";
-
-/// The comparison that `sides.txt` has for an incident of the library.
-pub fn recorded(id: &str) -> Option<Comparison> {
-    let (_, rest) = TABLE.split_once(&format!("\n# {id}\n"))?;
-    Comparison::parse(rest.split("\n\n").next()?)
-}
 
 /// The fix of an incident of the library. `None` for any other scenario, also for a changed copy.
 pub fn recorded_fix(scenario: &Scenario) -> Option<Fix> {
     if !library::contains(scenario) {
         return None;
     }
-    recorded(&scenario.id)?.fix(scenario)
+    Comparison::for_incident(&scenario.id)?.fix(scenario)
 }
 
 /// The version with which the fix of an incident of the library came, on the way from the story's
 /// first release to its second. `None` if no release has the fix yet, and for any other scenario.
 pub(crate) fn first_version_with_fix(scenario: &Scenario) -> Option<&'static str> {
     let Fix { faulty, fixed, .. } = recorded_fix(scenario)?;
-    let comparison = recorded(&scenario.id)?;
+    let comparison = Comparison::for_incident(&scenario.id)?;
     let question = comparison.question(scenario);
     let going_back = Release::ALL.into_iter().rev().skip_while(|release| *release > fixed);
     let first = going_back.take_while(|release| !question.answer(*release).is_affected()).last()?;
@@ -88,7 +79,7 @@ pub fn first_act() -> Comparison {
 /// A story's outcome in every release, from `sides.txt` if the story is the library's. Empty for a
 /// story that has only one release.
 pub(crate) fn comparison_for(scenario: &Scenario) -> Comparison {
-    if let Some(recorded) = recorded(&scenario.id)
+    if let Some(recorded) = Comparison::for_incident(&scenario.id)
         && library::contains(scenario)
     {
         return recorded;
