@@ -22,11 +22,15 @@ pub mod shown;
 pub mod update;
 pub mod messages;
 
+use std::rc::Rc;
+
+use scenario::{RunRecord, Scenario};
+
 use choices::Choices;
 use choices::state::State;
 use messages::Msg;
 use runs::Runs;
-use runs::session::Session;
+use runs::session::{AfterReplay, Session};
 use shown::Shown;
 
 /// The whole state of the page. The components draw nothing else.
@@ -44,15 +48,26 @@ pub struct Model {
 impl Model {
     /// A page that shows the beginning of a scenario in these releases.
     #[cfg(test)]
-    pub fn new(scenario: scenario::Scenario, releases: &[sim::Release]) -> Model {
+    pub fn new(scenario: Scenario, releases: &[sim::Release]) -> Model {
         let mut saved = scenario::SavedRun::at_start(scenario);
         saved.record.clusters =
             releases.iter().copied().map(scenario::ClusterConfig::from_release).collect();
         Model::from_session(Session::open(
-            std::rc::Rc::new(saved.scenario),
+            Rc::new(saved.scenario),
             saved.record,
-            runs::session::AfterReplay::default(),
+            AfterReplay::default(),
         ))
+    }
+
+    /// A page that has replayed a run to its end at once, for callers that have no frames.
+    pub fn replayed(scenario: Scenario, record: RunRecord) -> Model {
+        let session = Session::open(Rc::new(scenario), record, AfterReplay::default());
+        let mut model = Model::from_session(session);
+        while model.is_replaying() {
+            model.work_slice();
+        }
+        model.end_frame();
+        model
     }
 
     /// A page that shows the run of `session`, with every choice in its default state.

@@ -25,9 +25,11 @@ use std::rc::Rc;
 
 use figure::drawing::Drawing;
 use view::guide::{ActionBar, CureCache, Experiment};
+use view::narrator::Narration;
 use view::picture::Size;
 use view::picture::filter::Filter;
 use view::picture::heat::RowRange;
+use view::scene::Scene;
 use view::state::timeline::Frame;
 
 use crate::choices::filter::FilterAndZoom;
@@ -178,6 +180,16 @@ impl Shown {
     /// The note that says what Undo would take back. `None` if the narrator has no words for it.
     pub fn undo_note(&self, state: State<'_>) -> Option<String> {
         Narrator { state, focus: &self.focus }.undo_note()
+    }
+
+    /// The narrator's whole account of the shown moment, if the picture had panels for `clusters`
+    /// and showed `scene`. Tests hold it against the simulation, for many scenes of one moment.
+    pub fn narration_in(&self, state: State<'_>, clusters: &[usize], scene: Scene) -> Narration {
+        let mut focus = Focus::clone(&self.focus);
+        focus.panels = clusters.to_vec();
+        focus.chosen_region = scene.region();
+        focus.scene = scene;
+        Narrator { state, focus: &focus }.narration().1
     }
 
     pub fn regions(&self) -> &Rc<ListedRegions> {

@@ -358,7 +358,7 @@ fn causes_of_something_broken_end_with_what_has_fixed_it_in_a_copy() {
     let fix = model.runs.advice.fix().expect("it is shown");
     let found = fix.advice.as_ref().expect("it can be started");
     let lines: Vec<_> = found[0][0].steps.iter().map(ToString::to_string).collect();
-    assert_eq!(lines, ["start store 6", "wait until running 6"]);
+    assert_eq!(lines, ["start store 6"]);
     assert_eq!(ask(&mut model, 5), None, "nothing is wrong with it");
     assert!(!model.wants_frames(), "nobody waits for the other fix");
 }

@@ -57,17 +57,6 @@ done-remove = PD is asked to remove { $count } replicas
 done-remove-one = PD is asked to remove { $store }'s replica
 done-removed = the replica on { $store } is removed
 done-change = PD is adding a replica to Region { $region }
-done-delay = { $ms ->
-    [0] the messages of { $nodes } are no longer delayed
-   *[other] the messages of { $nodes } take { $ms } ms longer
-}
-done-share-some = some
-done-share-all = all
-done-messages-dropped = { $share } messages of { $nodes } get lost
-done-region-messages-dropped = the replica on { $nodes } loses all messages
-done-messages-duplicated = { $share } messages of { $nodes } arrive twice
-done-messages-reordered = { $share } messages of { $nodes } arrive out of order
-done-messages-pass = those messages of { $nodes } get through again
 done-apply-paused = { $store } stopped applying its logs
 done-apply-resumed = { $store } applies its logs again
 done-disk-slow = { $ms ->
@@ -156,14 +145,11 @@ compared-analytics-fail = writes go on, but analytics fail
 compared-degraded = writes go on, but the cluster is degraded ({ $reason })
 compared-region-works = Region { $region } takes writes, but other Regions do not
 compared-writes-fail = writes fail ({ $reason })
+compared-no-writes = writes fail
 compared-no-majority = { $count ->
     [one] Region { $region } has no majority
    *[other] { $count } Regions have no majority
 }
-compared-blacklisted = { $regions }, and { $from } has blacklisted { $to }
-compared-full-disks = too few voters have disk space, so writes fail
-compared-entries-dropped = log entries are dropped, so nothing commits
-compared-lacks-snapshot = { $store } still lacks its snapshot, so it cannot confirm a write
 compared-electing = { $count ->
     [one] Region { $region } is waiting for a new leader
    *[other] { $count } Regions are waiting for new leaders
@@ -172,7 +158,6 @@ compared-unreported = { $count ->
     [one] your app waits for Region { $region } to report to PD
    *[other] your app waits for { $count } Regions to report to PD
 }
-compared-rejected = PD rejects the reports of Region { $region }, so your app cannot find its leader
 compared-no-write-yet = { $count ->
     [one] no write to Region { $region } has succeeded yet
    *[other] in { $count } Regions, no write has succeeded yet
@@ -251,24 +236,9 @@ symptom-lagging = { $count ->
 
 ## Why a symptom stays
 
-obstacle-dead-learner = { $clause }, because PD still counts a dead learner on { $store }
-obstacle-dead-learner-up = { $clause }, because PD keeps a dead learner while its store, { $store }, is Up
-obstacle-old-learners = { $clause }, because old learners on { $store } block the new one
-obstacle-old-learners-dead = { $clause }, because old learners on { $store } block the new one. PD has given up on the new one
-obstacle-stuck-replica = { $clause }, because { $cause }
-obstacle-earlier-move = { $clause }, because PD first waits for a move to { $store }
-obstacle-blacklist = { $clause }. Only a restart clears a blacklist, and { $from } still blacklists { $to }
-obstacle-tombstone = { $clause }. A majority needs { $store }, which is a Tombstone and cannot start
-obstacle-no-majority = { $clause }, for lack of a majority
-obstacle-stored-region = { $clause }: it rejects the leader's reports in favor of its stored Region { $region }
-obstacle-retries = { $clause }, because a store retries until it restarts
-obstacle-stopped-reporter = { $clause }, because it waits for { $store }, which is stopped
-obstacle-awaited-learner = { $clause }, because a forced leader needs the dead learner on { $store }
-obstacle-silent-reporter = { $clause }, because { $store } has not reported
-obstacle-old-result = { $clause }, and PD keeps that result
-obstacle-no-spare-store = { $clause }, because no other store of its kind can take its replicas
-obstacle-canceled-snapshots = { $clause }, because the leader keeps canceling snapshots
-obstacle-stopped-store = { $clause }, because { $store } is stopped
+symptom-because = { $clause }, because { $cause }
+symptom-retries = { $clause }, because a store retries until it restarts
+symptom-old-result = { $clause }, and PD keeps that result
 
 ## Changes since the last action. Each needs its event
 
@@ -324,7 +294,8 @@ episode-works-but = Writes go on. Still unresolved: { $finding }.
 episode-nothing-to-repair = So the command has changed nothing.
 episode-matters-after-start = { $store } is stopped, so this has no effect until you start it.
 episode-raft-resends = Raft sends again what gets no answer, so such a fault costs time. It loses no committed write.
-episode-arrive-late = They arrive late, but none is lost. A write is slower only if its majority needs this store.
+episode-drops-each-attempt = Raft sends again what gets no answer, but each attempt is dropped too. Writes need only a majority of the voters.
+episode-arrive-late = They arrive late, but none is lost. Whatever needs one of them waits that much longer.
 episode-raft-sorts = Raft numbers the entries of its log, so each still takes effect once, and in order. Writes go on.
 episode-weights = When PD balances the stores, it gives more leaders or replicas to one with a higher weight.
 episode-rules-added = { $count ->
@@ -360,13 +331,7 @@ episode-and-writes-work = { $done }, and writes work
 ## Writes fail
 
 episode-writes-fail = { $done }. Writes fail
-episode-disks-full = { $count ->
-    [one] the disk of { $stores } is full, so writes stop
-   *[other] the disks of { $stores } are full, so writes stop
-}
 episode-too-few-have-room = { $done }: too few voters with room are left
-episode-leader-has-room = { $store } leads, but refuses new writes: they need a majority with room. It still sends its log to a full store, so that a repair can commit.
-episode-leader-cannot-commit = { $store } leads, but can commit no new write. That takes a majority of voters that both answer and have room on their disks.
 episode-writes-still-fail = { $done }. Writes still fail
 episode-writes-still-wait = { $done }, but your app cannot write yet
 episode-some-writes-still-wait = { $done }, but some writes still fail
@@ -385,16 +350,8 @@ episode-no-majority = { $count ->
     [one] { $done }, and Region { $region } lost its majority
    *[other] { $done }, and { $count } Regions lost their majority
 }
+episode-cannot-move = PD can move no replica of such a Region: a change of members has to commit like a write.
 episode-regions-fail = { $done }, and { $count } Regions take no writes
-episode-some-lost-majority = { $count ->
-    [one] One of them has no majority. { $sentence }
-   *[other] { $count } of them have no majority. { $sentence }
-}
-episode-no-majority-to-rebuild = PD would rebuild the lost replicas now. But a change of members needs a majority, just like a write.
-episode-new-store-needs-majority = Region { $region } can get no replica on { $stores }: a change of members needs a majority, just like a write.
-episode-new-store-uncommitted = PD wants a replica of Region { $region } on { $stores }. But that change has to commit like a write, and too few voters have room.
-episode-new-store-waits = Region { $region } has no replica on { $stores }. PD replaces the one on { $store } only when it has marked that store as Down.
-episode-new-store-unused = The room on { $stores } helps Region { $region } only once PD has put one of its replicas there, which it has not done yet.
 episode-leader-lost = { $count ->
     [one] { $done }, and Region { $region } lost its leader
    *[other] { $done }, and { $count } Regions lost their leaders
@@ -409,21 +366,15 @@ episode-election-goes-on = { $count ->
    *[other] { $done }. { $count } Regions are still waiting for new leaders
 }
 episode-election-takes-time = A majority is connected. An election starts when a voter's timer runs out, after 10 to 20 seconds.
-episode-leader-is-not-enough = A new leader will not be enough: a write needs a majority with room, and the disk of { $store } is full.
-episode-leader-not-applying = { $store } leads, but applies nothing, so no write completes. It still sends heartbeats, so nobody replaces it.
-episode-leads-but-stalled = { $store } leads, but applies nothing, so writes stop
-episode-voter-needs-snapshot = The majority needs { $store }. It is so far behind that it can confirm no write until it has got a snapshot.
+episode-election-may-not-help = An election and a write both need most of the voters to answer, and a write needs room on their disks.
 episode-recovery-goes-on = { $done }, and the recovery goes on
+episode-recovery-waits = unsafe recovery is waiting for { $store }
 episode-pd-silent = { $done }: your app can neither read nor write
-episode-pd-no-majority = With { $running } of its { $total } members, PD has no majority and no leader. Writes and most reads need a timestamp from that leader.
 episode-pd-still-silent = { $done }. Without PD, writes still fail
-episode-pd-new-identity = PD started with empty disks and made up a new cluster ID. The stores have the old one, so PD refuses them.
 episode-pd-foreign = PD runs, but no longer knows this cluster, so writes fail
-episode-needs-pd-to-start = A store serves nothing until it has registered with PD. Writes need PD too, so they still fail.
 episode-cannot-start = { $stores } cannot finish starting without PD
 episode-pd-starting = PD is back, and is electing its leader
 episode-pd-starting-empty = PD is starting with empty disks
-episode-pd-will-be-foreign = The cluster ID was on those disks. A PD that starts without it refuses the stores, until it is rebuilt.
 episode-pd-rebuilding = PD lost its records, and is starting afresh
 episode-restarted-to-register = the stores restarted, to register with the rebuilt PD
 episode-restart-costs-leaders = The restart cost the Regions their leaders. Writes fail until they have elected new ones.
@@ -451,9 +402,6 @@ episode-analytics-go-on = { $done }, but analytics and writes go on
 episode-other-tiflash = Analytics read the other copy, on { $store }. TiFlash replicas are learners: they have no vote.
 episode-analytics-fail = { $done }: analytics on { $tables } fail
 episode-analytics-still-fail = { $done }. Analytics still fail
-episode-no-tiflash = Analytics read from TiFlash, where no copy of these rows works. Writes go on: they need only the voters, on TiKV.
-episode-tiflash-cut = { $store } has to ask the leader before each read, and cannot reach it. Writes go on: they need only the voters, on TiKV.
-episode-tiflash-lags = { $store } applies no new writes. A query uses all TiFlash replicas, so it times out there once the table has changed.
 episode-rebuilding = { $store } is Down, and PD is rebuilding its replicas
 episode-not-rebuilt-yet = { $store } is Down, and its replicas have yet to be rebuilt
 episode-pd-queues = PD has not begun that yet. It runs one operator at a time in each Region, and limits how fast each store changes.
@@ -528,7 +476,6 @@ episode-evicts-first = TiUP first moves the leaders off a TiKV store, so that no
 episode-tiflash-has-no-leaders = A TiFlash store leads no Region, so TiUP has no leaders to move first.
 episode-waits-for-pd = { $store } started, and waits for PD
 episode-registers = A store registers with PD when it starts, and serves nothing before that.
-episode-registers-but-cut = A store serves nothing until it has registered with PD, and this one's link to PD is cut.
 episode-still-out-of-reach = { $store } runs, but is still out of reach
 
 ## Scale-out and scale-in
@@ -546,7 +493,7 @@ episode-adding-others-on = PD is adding the missing replicas on { $stores }, for
 episode-balanced-and-waits = PD evened out the stores, and still waits for { $store }
 episode-scale-in-finished = { $change }, so the scale-in has finished. PD marks a store that has left for good as Tombstone.
 episode-moving-others-to = PD is moving other Regions' replicas to { $stores }
-episode-only-balances = So far PD moves only a few replicas, to even out the stores. It replaces all those on { $store } once that store is Down.
+episode-only-balances = PD replaces the replicas on { $store } only once that store is Down. Until then, it moves a replica only to even out the stores.
 episode-ignores-zones = PD pays no attention to the new zone. It spreads a Region's voters over the zones only if location-labels is set, and here it is not.
 episode-takes-from-lost = The new room is for the replicas that were on { $store }. PD rebuilds them from the Regions' leaders.
 episode-takes-from-leaving = The new room is for the replicas of { $store }. That store is being scaled in (Offline), and serves until it is empty.
@@ -628,7 +575,6 @@ unchanged-no-fix = { $release } has no fix for that, and keeps asking too
 
 episode-recovery-pending = unsafe recovery waits for PD to notice the failure
 episode-recovery-needs-silence = PD gives up a store only after 20 seconds without a heartbeat, unless it is already being removed.
-episode-recovery-waits = unsafe recovery is waiting for { $store }
 episode-recovery-not-needed = No Region has lost its majority, so no leader has to be forced. Any failed store is still given up for good.
 episode-recovery-failed = unsafe recovery has failed
 episode-recovery-unfinished = It stopped before it had finished.
@@ -691,8 +637,7 @@ episode-tiflash-removing = { $count ->
    *[other] PD is removing { $count } TiFlash replicas of { $tables }
 }
 episode-tiflash-kept = PD keeps an extra TiFlash replica of { $tables } for now
-episode-kept-while-unhealthy = The replica on { $store } does not answer. Until it answers or is replaced, PD keeps one extra replica of that Region.
-episode-kept-while-short = That Region lacks a replica on TiKV. Until that is added, PD keeps one extra replica.
+episode-kept-while-unhealthy = PD keeps one extra replica of a Region until that Region has all its others, and they answer.
 episode-tiflash-surplus = { $count ->
     [0] No TiFlash replica is wanted any more, so PD takes the learners off its list.
     [one] Only one TiFlash replica is wanted, so PD takes the other learners off its list.
@@ -707,8 +652,6 @@ episode-tiflash-not-removed-yet = PD still lists an extra TiFlash replica of { $
 episode-learner-per-region = PD adds a learner on TiFlash to each Region with rows of the table. A Region of indexes gets none.
 episode-tiflash-copied = TiFlash has copied { $tables }, and is almost ready
 episode-progress-lags = Analytics start once TiDB, the SQL server, has noticed that. It asks for the progress only from time to time.
-episode-progress-unanswered = TiDB, the SQL server, asks every TiFlash store for the progress. It gives up while { $store } does not answer.
-episode-waits-for-down = PD still counts the learner on { $store }, and replaces it only when that store is Down.
 episode-tiflash-none = TiFlash no longer has a replica of { $tables }
 episode-tiflash-left = { $count ->
     [one] one TiFlash replica of { $tables } is left
@@ -748,8 +691,7 @@ episode-operator-canceled = PD canceled the change before it was done.
 episode-operator-replaced = A more urgent change of the same Region has replaced it.
 episode-needs-whole-log = The old leader hands over as soon as { $store } has its whole log.
 episode-cannot-lead = { $store } cannot take the lead of Region { $region }
-episode-successor-out-of-reach = The leader hands over only after { $store } has answered, and cannot reach it. PD tries for a while, then gives up.
-episode-successor-full = The disk of { $store } is full, so it refuses the role: it could not take writes. PD tries for a while, then gives up.
+episode-successor-unfit = A new leader has to answer, and needs room for writes. PD tries for a while, then gives up.
 episode-asks-for-votes = The old leader has told { $store } to ask for votes at once. No write succeeds until it has them.
 episode-handed-over = The old leader handed over directly. Writes paused only until the new one had its votes.
 episode-leads-over-slow-link = Across the slow link, the handover holds writes up for a few seconds. After that, each write still takes longer than before.
@@ -842,7 +784,7 @@ mechanism-member-change = PD only asks for a change of members: the Region's lea
 mechanism-rules = PD's placement rules say how many replicas each range of rows has, and on which stores. PD follows only these rules, so in a healthy Region it removes any replica that no rule asks for.
 mechanism-balance = A store gets data only when PD moves replicas to it. PD does that to replace missing replicas, to empty a store that is leaving, and to even out stores that differ clearly in size. With location-labels, it also spreads each Region over the zones.
 mechanism-scale-in = A scale-in must not leave a Region with fewer replicas, so PD first copies each replica to a store that has none of that Region. Without such a store, the scale-in waits for ever.
-mechanism-tiflash-learners = Analytics read from TiFlash, which keeps its own copies of a table, and they need one such copy that runs. These copies are learners: they receive each write but have no vote, so writes never wait for them.
+mechanism-tiflash-learners = Analytics read from TiFlash, which keeps its own copies of a table. A query is spread over the copies that run, so it fails if there is none, or if one of them has fallen behind. These copies are learners: they receive each write but have no vote, so writes never wait for them.
 mechanism-tiflash-replica = A table's number of TiFlash replicas is a rule for PD. PD adds or removes learners until each Region of the table has that many, each on a TiFlash store of its own.
 mechanism-dead-learner = PD decides from a Region's list of members whether a replica is missing. A learner that was destroyed but is still on that list counts as present, so PD adds no new one.
 mechanism-unsafe-recovery = A Region without a majority can do nothing, not even change its members. Unsafe recovery forces a survivor to lead and drops the failed voters, at the price of any write that the survivor lacks.

@@ -28,14 +28,15 @@ verdict-no-leader = { $count ->
     [one] { $count } Region has no working leader
    *[other] { $count } Regions have no working leader
 }
+verdict-stalled = { $count ->
+    [one] 1 Region completes no write
+   *[other] { $count } Regions complete no write
+}
 verdict-recovering = unsafe recovery is running
 verdict-pd-silent = PD does not respond
 verdict-dead-learners = dead learners block TiFlash for { $tables }
+verdict-queries-fail = analytics on { $tables } fail
 verdict-tiflash = TiFlash replica missing for { $tables }
-verdict-tiflash-few-stores = { $count ->
-    [one] only { $count } TiFlash store for { $wanted } replicas
-   *[other] only { $count } TiFlash stores for { $wanted } replicas
-}
 verdict-tiflash-no-store = no TiFlash store is in service
 verdict-tiflash-coming = TiFlash replica on its way for { $tables }
 verdict-tiflash-partial = TiFlash replicas incomplete for { $tables }
@@ -51,12 +52,8 @@ verdict-stopped-members = { $count ->
     [one] { $count } replica is on a stopped store
    *[other] { $count } replicas are on stopped stores
 }
-verdict-store = store { $store } is stopped
-verdict-unheard = PD has not heard from store { $store } lately
 verdict-offline-stuck = store { $store } stays Offline, because no other store can take its replicas
 verdict-offline = store { $store } is being scaled in (Offline)
-verdict-unregistered = PD has no record of store { $store }
-verdict-cut = a network link is cut
 verdict-behind = { $count ->
     [one] { $count } Region has a replica that is behind
    *[other] { $count } Regions have a replica that is behind
@@ -65,9 +62,8 @@ verdict-unreported = { $count ->
     [one] PD has no report of { $count } Region
    *[other] PD has no report of { $count } Regions
 }
-verdict-lookups = store { $from } cannot look up store { $to }
-verdict-blacklisted = store { $from } has blacklisted store { $to }
 verdict-tables = { $count } tables
+verdict-two-stores = stores { $first } and { $second }
 
 ## The reason for a verdict, where it has room for only 17 letters
 
@@ -134,25 +130,18 @@ state-recovery-failed = unsafe recovery has failed, and writes still stop
 state-pd-silent = without PD, your app can neither read nor write
 state-lookups = { $from } keeps asking for the address of { $to }
 state-dead-learners = writes work, but dead learners stay listed
+state-degraded = writes go on, but the cluster has a fault
 state-few-replicas = writes go on, with { $count } of { $wanted } replicas
 state-stopped-members = { $count ->
     [one] writes go on without one replica
    *[other] writes go on without { $count } replicas
 }
-state-cut = links are cut, but writes go on
-state-stopped = { $store } is stopped
-state-unheard = { $store } runs, but PD has not heard from it
-state-offline = { $store } is being scaled in
-state-unregistered = PD has no record of { $store }
-state-disk-full = the disk of { $store } is full
-state-low-space = PD counts { $store } as low on disk space
 state-merged = Region { $region } was merged into Region { $target }
 state-recreated = Region { $region } is lost, and an empty one took its place
 state-healthy = the cluster is healthy
 guide-store = store { $store }
 guide-table = table { $name }
 guide-pair = { $first } and { $second }
-guide-either = { $first } or { $second }
 guide-stores = { $count ->
     [one] { $count } store
    *[other] { $count } stores
@@ -165,18 +154,6 @@ now-healthy = A Region is a slice of a table. Its leader takes each write, and c
 now-vanished = That Region no longer exists, so the picture shows the whole cluster.
 now-hopeless = Unsafe recovery needs a survivor.
 now-no-majority = A write needs most of the voters.
-now-stopped-and-cut = Some voters are stopped and others are cut off, and a write needs most of them.
-now-partitioned = No side of the partition has most of the voters.
-now-voter-waits-for-pd = A write needs most of the voters. { $store } has started, but does not vote until it has reached PD.
-now-voters-silent = A write needs most of the voters, and too few of them answer.
-now-entries-dropped = Log entries or their replies are dropped, so nothing commits. Heartbeats still pass, so no new leader is elected.
-now-voters-lost = Too many voters are lost for good.
-now-recovery-failed = Regions still have no majority.
-now-report-missing = PD waits for a report from { $store }, which is stopped.
-now-report-blocked = Recovery needs a report from each store that it does not give up, and PD cannot reach { $store }.
-now-learners-out = { $store } is stopped. Its replicas are learners, which have no vote.
-now-learners-left = Recovery destroyed learners of { $tables } on { $store }, but left them on the list.
-now-learners-block = Dead learners of { $tables } are still listed on { $store }, so PD adds none.
 now-all-lost = { $count ->
     [one] { $sentence } Each release lost { $count } write.
    *[other] { $sentence } Each release lost { $count } writes.
@@ -199,7 +176,6 @@ now-elected = { $store } won the election in Region { $region }: a majority of t
 now-new-replica = Region { $region } has a new, empty replica on { $store }. The leader sends it a snapshot of the data.
 now-snapshot = A snapshot filled the replica of Region { $region } on { $store }. From here on, it follows the leader's log.
 now-started = { $store } started with an empty address cache. It asks PD for the address of each store that it needs.
-now-down = { $store } is Down. PD replaces each of its replicas if another store can take it.
 now-tombstone = { $store } is now a Tombstone: PD has removed it from the cluster for good.
 now-appended = The leader on { $store } added the row to its log as entry { $index }. It waits until a majority of the voters has it.
 now-committed = { $learners ->
@@ -208,10 +184,7 @@ now-committed = { $learners ->
 }
 now-election = No write succeeds without a leader. A follower asks for votes once it has heard from none for 10 to 20 seconds.
 now-first-write = The outage is over for your app only when one of its writes is confirmed. It keeps trying.
-now-no-leader = Region { $region } has no working leader. A follower that hears from no leader for long enough asks for votes.
-now-gap = No running store has a Region for some rows, so these cannot be read or written.
-now-pd-silent = Writes and most reads need a timestamp from PD, and only PD repairs Regions. Raft itself goes on in every Region.
-now-pd-silent-too = Writes and most reads need a timestamp from PD, and only PD repairs Regions.
+now-pd-silent = Writes and most reads need a timestamp from the leader of PD, which takes most of its members.
 now-collect = PD marks the failed stores as Tombstone, which does not stop them, and asks the others which replicas they have.
 now-collect-detected = PD asks the stores that it knows which replicas they have. Unknown and removed stores count as failed.
 now-destroy = Some learners on TiFlash stores have a newer log than any voter left. They cannot lead, so recovery destroys them.
@@ -219,34 +192,17 @@ now-force = In each Region without a majority, PD forces the survivor with the n
 now-demote = The forced leaders take the vote from the failed replicas. The survivors are then a majority again.
 now-create-empty = Some key ranges have no replica left. Recovery creates empty Regions for them: their data is lost.
 now-exit-force = The forced leaders step down, and the Regions hold regular elections.
-now-learners-removed = The destroyed learners are no longer listed. But { $table } wants more TiFlash replicas than there are TiFlash stores.
-now-tiflash-coming = TiFlash for { $table } needs a learner in each Region. Its progress lags, because TiDB asks for it only from time to time.
-now-tiflash-held = The change of the TiFlash replicas waits until { $table } passes its health check.
-now-store-out = { $store } is stopped. Every Region still has a majority of its voters, so writes go on.
-now-unheard = PD knows a store only from its heartbeats. It counts { $store } as Up again when the next one arrives.
-now-offline = { $store } is being scaled in. It becomes a Tombstone once PD has moved all its replicas to other stores.
-now-unregistered = { $store } runs, but PD has no record of it and cannot give out its address.
-now-replacing = Some Regions lack a replica or list a dead one. PD repairs them one by one, where its rules allow it.
-now-few-stores = Writes work, but too few TiKV stores are left: each replica of a Region needs a store of its own.
 now-cut = No message passes a cut link. Every leader still reaches a majority, so writes go on.
 now-behind = Some replicas are behind their leader. They need its log or a snapshot to catch up.
 now-unreported = PD knows a Region only from its leader's reports, and has accepted none for some Regions.
-now-no-address = { $from } has no address for { $to }, so it cannot send messages there.
-now-blacklisted = { $from } has blacklisted { $to }, and sends it no messages.
-now-voter-blacklisted = Too few voters hear each other: { $from } has blacklisted { $to }, and sends it nothing.
 now-lookup-loud = { $store } has no cached address for { $target }, and PD says “not found”. It asks every 5 s, and logs an error each time.
 now-lookup-quiet = { $store } has no cached address for { $target }, and PD says “not found”. It keeps asking, but warns only once a minute.
 now-lookup-orphaned = No Region needs { $target } any more, yet { $store } keeps asking PD for its address until it is restarted.
-now-lookup-ended = PD has no record of { $target }. { $store } puts it on its blacklist, and stops asking.
 advice-after = { $sentence } { $advice }
 advice-start = Start { $stores } again.
 advice-start-or-recover = Start { $stores } again. Unsafe recovery is the last resort: it can lose writes.
-advice-start-or-links = Start the stores, or restore the links.
-advice-report-needed = Start it: the recovery cannot finish without it.
 advice-links = Restore the links: no data is lost.
-advice-restart = A restart registers it again.
 advice-wait-for-removal = Wait for that before you set the replicas again.
-advice-restart-store = Restart { $store }.
 advice-recover-or-backup = Only unsafe recovery or a backup is left, and both can lose writes.
 advice-recover-again = Run unsafe recovery again with every failed store, or restore a backup.
 advice-backup = Only a backup helps now; here, you can also undo or start over.
@@ -257,6 +213,7 @@ choice-stop = Stop { $stores }
 choice-start = Start { $stores }
 choice-restart = Restart { $stores }
 choice-resume = Resume { $stores }
+choice-resume-apply = Resume applying on { $store }
 choice-fail-zone = Fail zone { $zone }
 choice-reconnect = Restore the cut links
 choice-restore-link = Restore the link
@@ -277,6 +234,7 @@ choice-add = { $count ->
 }
 choice-lose-records = Make PD lose its records
 choice-rebuild-pd = Rebuild PD with the old cluster ID
+choice-pd-from-survivor = Rebuild PD from its surviving member
 choice-remove-learners = Remove the dead learners
 choice-write = Write a row
 choice-isolate = Isolate from the network
@@ -320,6 +278,7 @@ bar-tiflash = TiFlash replicas
 bar-next = Suggested next:
 bar-watch = Watch what happens…
 bar-start-over = Start over
+bar-no-repair = No repair found: start over
 bar-no-failure = Every store is running. Unsafe recovery is for stores that have failed for good: stop some first.
 bar-nothing = No action is available here.
 bar-busy = The last action has not finished yet. Let the cluster run for a moment.
@@ -401,17 +360,15 @@ verdict-no-space = { $count ->
     [one] full disks stop the writes of 1 Region
    *[other] full disks stop the writes of { $count } Regions
 }
-verdict-disk-full = the disk of store { $store } is full
-verdict-low-space = PD counts store { $store } as low on disk space
 now-no-space = A write needs disk space on the leader, and on a majority of voters that it reaches. Without that, TiKV refuses writes.
 now-disk-full = { $store } cannot store new writes, so it falls behind. The other voters are a majority, and that is enough.
-now-low-space = The heartbeats of { $store } have reported little free space. Past low-space-ratio, PD places no new replica there.
 choice-fill-disk = Fill the disk
 choice-free-disk = Free the disk
 choice-free-disks-of = { $count ->
     [one] Free the disk of { $stores }
    *[other] Free the disks of { $stores }
 }
+choice-speed-up-disk = Make the disk of { $store } fast again
 choice-reload = Restart the stores one by one
 choice-reset-tiflash = Reset the TiFlash replicas
 choice-reset-tiflash-with-wait = Set 0 TiFlash replicas, wait, set them again

@@ -565,7 +565,6 @@ why-details = The chain of causes
 why-details-with-log = The chain of causes and the log
 why-state = { $state }.
 why-at = At { $time }: { $event }
-why-no-majority = With { $voters } working, there is no majority to elect a leader.
 why-was-left-listed = Unsafe recovery left the dead learner on store { $store } listed in Region { $region }
 why-was-down = The replica of Region { $region } on store { $store } was reported as down
 why-was-blocked = PD could not repair Region { $region }

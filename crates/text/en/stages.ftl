@@ -40,6 +40,10 @@ stage-held-by-frozen = { $count ->
     [one] { $stores } is frozen
    *[other] { $stores } are frozen
 }
+stage-held-by-not-applying = { $count ->
+    [one] { $stores } applies no log entries
+   *[other] { $stores } apply no log entries
+}
 stage-held-by-cut-from-pd = { $count ->
     [one] { $stores } is cut off from PD
    *[other] { $stores } are cut off from PD
@@ -68,6 +72,7 @@ stage-held-by-cut-off = { $count ->
     [one] { $stores } is cut off from TiKV
    *[other] { $stores } are cut off from TiKV
 }
+stage-held-by-dropped = the messages with the data for { $stores } are dropped
 stage-held-by-no-data = no learner has caught up for ten minutes
 stage-held-by-no-progress = nothing has advanced for ten minutes
 stage-held-by-ddl = `AVAILABLE` has stayed 0 for ten minutes, and an open transaction may block the DDL job that sets it
@@ -87,16 +92,10 @@ stuck-available = TiDB cannot confirm the replica of { $tables }: { $cause }
 ## The sentence below that headline
 
 stuck-rule-decides = TiDB writes a rule when a table's number of TiFlash replicas changes. PD follows only its rules, whatever the table asks for.
-stuck-needs-pd = PD orders each new TiFlash learner, and tells TiDB which Regions to count.
-stuck-recovery = While unsafe recovery runs, PD adds no TiFlash learner.
-stuck-needs-heartbeats = A TiFlash replica is a learner in each Region. PD places a new one only on a store that reports to it.
-stuck-needs-room = A TiFlash replica is a learner in each Region. PD places none on a store whose disk is past `low-space-ratio`.
-stuck-needs-labels = A TiFlash replica is a learner in each Region. PD places one only on a store whose labels fit the rule.
-stuck-needs-leader = Only a Region's leader can add a learner on TiFlash, and send it the data.
-stuck-one-operator = PD runs one operator at a time in each Region. This release empties an Offline store before it adds a TiFlash learner.
-stuck-needs-link = PD has added the learners. But a learner gets its data from the Region's leader, which is on TiKV.
-stuck-needs-snapshot = PD has added the learners. Each still needs a snapshot from its Region's leader, which is on TiKV.
-stuck-pd-waits = PD runs one operator at a time in each Region, and limits how fast each store changes.
+stuck-request-waits = The change of the TiFlash replicas waits until the table passes its health check.
+stuck-needs-store = A TiFlash replica is a learner in each Region. PD adds one through the Region's leader, on a store that reports to it and fits the rule.
+stuck-needs-data = A learner gets its data from the Region's leader, on TiKV. PD replaces it only when its store is Down or leaving.
+stuck-needs-count = TiDB, the SQL server, asks every TiFlash store for the progress. It uses the replica only once all have answered.
 
 ## The reasons against a change of TiFlash replicas, for `precheck`
 

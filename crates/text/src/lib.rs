@@ -36,6 +36,7 @@ macro_rules! common_files {
     ($folder:literal) => {
         concat!(
             include_str!(concat!("../", $folder, "/advice.ftl")),
+            include_str!(concat!("../", $folder, "/causes.ftl")),
             include_str!(concat!("../", $folder, "/classroom.ftl")),
             include_str!(concat!("../", $folder, "/cluster.ftl")),
             include_str!(concat!("../", $folder, "/console.ftl")),

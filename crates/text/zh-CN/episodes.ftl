@@ -52,17 +52,6 @@ done-remove = 已要求 PD 移除 { $count } 个副本
 done-remove-one = 已要求 PD 移除 { $store } 上的副本
 done-removed = { $store } 上的副本已移除
 done-change = PD 正在为 Region { $region } 添加副本
-done-delay = { $ms ->
-    [0] { $nodes } 的消息不再延迟
-   *[other] { $nodes } 的消息会延迟 { $ms } 毫秒
-}
-done-share-some = 部分
-done-share-all = 全部
-done-messages-dropped = { $nodes } 的{ $share }消息会丢失
-done-region-messages-dropped = { $nodes } 上的副本收发的消息全部丢失
-done-messages-duplicated = { $nodes } 的{ $share }消息会重复到达
-done-messages-reordered = { $nodes } 的{ $share }消息会乱序到达
-done-messages-pass = { $nodes } 的这些消息已恢复正常
 done-apply-paused = { $store } 已停止应用日志
 done-apply-resumed = { $store } 已恢复应用日志
 done-disk-slow = { $ms ->
@@ -146,14 +135,11 @@ compared-analytics-fail = 写入继续，但分析查询失败
 compared-degraded = 写入继续，但集群处于降级状态（{ $reason }）
 compared-region-works = Region { $region } 可以写入，但其他 Region 不能
 compared-writes-fail = 写入失败（{ $reason }）
+compared-no-writes = 写入失败
 compared-no-majority = { $count ->
     [one] Region { $region } 没有多数派
    *[other] { $count } 个 Region 没有多数派
 }
-compared-blacklisted = { $regions }，{ $from } 已将 { $to } 加入黑名单
-compared-full-disks = 有磁盘空间的 Voter 太少，写入失败
-compared-entries-dropped = 日志条目被丢弃，写入无法提交
-compared-lacks-snapshot = { $store } 还没有收到快照，无法确认写入
 compared-electing = { $count ->
     [one] Region { $region } 正在等待新的 Leader
    *[other] { $count } 个 Region 正在等待新的 Leader
@@ -162,7 +148,6 @@ compared-unreported = { $count ->
     [one] 应用在等待 Region { $region } 向 PD 上报
    *[other] 应用在等待 { $count } 个 Region 向 PD 上报
 }
-compared-rejected = PD 拒绝 Region { $region } 的上报，应用找不到它的 Leader
 compared-no-write-yet = { $count ->
     [one] Region { $region } 还没有写入成功
    *[other] { $count } 个 Region 还没有写入成功
@@ -224,24 +209,9 @@ symptom-lagging = { $count ->
 
 ## Why a symptom stays
 
-obstacle-dead-learner = { $clause }，因为 PD 仍把 { $store } 上残留的 Learner 算作副本
-obstacle-dead-learner-up = { $clause }，因为 { $store } 仍是 Up，PD 不会替换它上面残留的 Learner
-obstacle-old-learners = { $clause }，因为 { $store } 上的旧 Learner 挡住了新的 Learner
-obstacle-old-learners-dead = { $clause }，因为 { $store } 上的旧 Learner 挡住了新的。PD 已放弃这个新 Learner
-obstacle-stuck-replica = { $clause }，因为{ $cause }
-obstacle-earlier-move = { $clause }，因为 PD 要先等副本迁到 { $store }
-obstacle-blacklist = { $clause }。只有重启才能清空黑名单，而 { $to } 仍在 { $from } 的黑名单中
-obstacle-tombstone = { $clause }。多数派需要 { $store }，但它已是 Tombstone，无法启动
-obstacle-no-majority = { $clause }，因为缺少多数派
-obstacle-stored-region = { $clause }，因为 PD 仍以 Region { $region } 的旧记录为准，拒绝 Leader 的上报
-obstacle-retries = { $clause }，因为 store 会一直重试，直到重启
-obstacle-stopped-reporter = { $clause }，因为它在等待已停止的 { $store }
-obstacle-awaited-learner = { $clause }，因为强制 Leader 要等待 { $store } 上残留的 Learner
-obstacle-silent-reporter = { $clause }，因为 { $store } 还没有上报
-obstacle-old-result = { $clause }，PD 仍保留这个结果
-obstacle-no-spare-store = { $clause }，因为没有其他同类 store 能接收它的副本
-obstacle-canceled-snapshots = { $clause }，因为 Leader 不断取消快照
-obstacle-stopped-store = { $clause }，因为 { $store } 已停止
+symptom-because = { $clause }，因为{ $cause }
+symptom-retries = { $clause }，因为 store 会一直重试，直到重启
+symptom-old-result = { $clause }，PD 仍保留这个结果
 
 ## Changes since the last action. Each needs its event
 
@@ -296,7 +266,8 @@ episode-works-but = 写入仍可继续。尚待解决：{ $finding }。
 episode-nothing-to-repair = 所以这条命令没有改变任何东西。
 episode-matters-after-start = { $store } 已停止，所以在启动它之前，这不会产生任何影响。
 episode-raft-resends = 没有得到回应的消息，Raft 会重发，所以这类故障只会耗费时间，不会丢失已提交的写入。
-episode-arrive-late = 消息会晚到，但不会丢失。只有多数派需要这个 store 时，写入才会变慢。
+episode-drops-each-attempt = Raft 会重发没有得到应答的消息，但每次重发也会被丢弃。写入只需要多数 Voter。
+episode-arrive-late = 消息会晚到，但不会丢失。依赖这些消息的操作都要多等这么久。
 episode-raft-sorts = Raft 给每条日志编号，所以每条仍然只生效一次，顺序也不变。写入不受影响。
 episode-weights = PD 做均衡时，会把更多 Leader 或副本分给权重更高的 store。
 episode-rules-added = PD 按规则添加了 { $count } 个副本。
@@ -320,12 +291,7 @@ episode-and-writes-work = { $done }，写入正常
 ## Writes fail
 
 episode-writes-fail = { $done }，写入失败
-episode-disks-full = { $count ->
-   *[other] { $stores } 的磁盘已满，写入因此中断
-}
 episode-too-few-have-room = { $done }：有磁盘空间的 Voter 已不够
-episode-leader-has-room = { $store } 是 Leader，但拒绝新的写入：写入需要多数 Voter 有空间。它仍把日志发给磁盘已满的 store，否则连修复操作也无法提交。
-episode-leader-cannot-commit = { $store } 是 Leader，但无法提交新的写入：这需要多数 Voter 既能响应，磁盘又有空间。
 episode-writes-still-fail = { $done }，写入仍然失败
 episode-writes-still-wait = { $done }，但应用还无法写入
 episode-some-writes-still-wait = { $done }，但部分写入仍然失败
@@ -343,13 +309,8 @@ episode-no-majority = { $count ->
     [1] { $done }，Region { $region } 失去多数派
    *[other] { $done }，{ $count } 个 Region 失去多数派
 }
+episode-cannot-move = PD 无法迁移这种 Region 的副本：成员变更和写入一样需要提交。
 episode-regions-fail = { $done }，{ $count } 个 Region 无法写入
-episode-some-lost-majority = 其中 { $count } 个没有多数派。{ $sentence }
-episode-no-majority-to-rebuild = PD 此时本应重建丢失的副本。但成员变更和写入一样，也需要多数派。
-episode-new-store-needs-majority = Region { $region } 无法在 { $stores } 上添加副本：成员变更和写入一样，也需要多数派。
-episode-new-store-uncommitted = PD 想在 { $stores } 上添加 Region { $region } 的副本。但这个变更和写入一样需要提交，而有磁盘空间的 Voter 太少。
-episode-new-store-waits = Region { $region } 在 { $stores } 上没有副本。PD 要等 { $store } 被标记为 Down，才会替换它上面的副本。
-episode-new-store-unused = 只有 PD 把 Region { $region } 的副本放到 { $stores } 上，那里的空间才有用，而 PD 还没有这样做。
 episode-leader-lost = { $count ->
     [one] { $done }，Region { $region } 失去了 Leader
    *[other] { $done }，{ $count } 个 Region 失去了 Leader
@@ -364,21 +325,15 @@ episode-election-goes-on = { $count ->
    *[other] { $done }。{ $count } 个 Region 仍在等待新的 Leader
 }
 episode-election-takes-time = 能互相通信的 Voter 已经足够。但 Voter 要等计时器到期（10 到 20 秒）才会请求投票。
-episode-leader-is-not-enough = 选出新的 Leader 还不够：写入需要多数 Voter 都有空间，而 { $store } 的磁盘已满。
-episode-leader-not-applying = { $store } 是 Leader，但不应用日志，因此写入无法完成。它仍在发送心跳，所以不会被替换。
-episode-leads-but-stalled = { $store } 是 Leader，却不应用日志，写入中断
-episode-voter-needs-snapshot = 多数派离不开 { $store }。它落后太多，收到快照之前无法确认任何写入。
+episode-election-may-not-help = 选举和写入都需要多数 Voter 应答，写入还要求它们的磁盘有空间。
 episode-recovery-goes-on = { $done }，恢复仍在进行
+episode-recovery-waits = unsafe recovery 正在等待 { $store }
 episode-pd-silent = { $done }：应用无法读写
-episode-pd-no-majority = PD 的 { $total } 个成员只剩 { $running } 个，不构成多数派，选不出 Leader。而写入和大多数读取都需要 Leader 分配的时间戳。
 episode-pd-still-silent = { $done }。没有 PD，写入仍然失败
-episode-pd-new-identity = PD 用空磁盘启动，生成了新的集群 ID。各个 store 用的仍是旧 ID，所以被 PD 拒绝。
 episode-pd-foreign = PD 在运行，却不再认识这个集群，写入失败
-episode-needs-pd-to-start = store 向 PD 注册之后才能提供服务。写入同样需要 PD，因此仍会失败。
 episode-cannot-start = 没有 PD，{ $stores } 无法完成启动
 episode-pd-starting = PD 已恢复运行，正在选举 Leader
 episode-pd-starting-empty = PD 正在用空磁盘启动
-episode-pd-will-be-foreign = 集群 ID 就存在这些磁盘上。没有它就启动的 PD 会拒绝各个 store，直到被重建为止。
 episode-pd-rebuilding = PD 丢失了记录，正在重新启动
 episode-restarted-to-register = 各个 store 已重启，以便向重建的 PD 注册
 episode-restart-costs-leaders = 重启让各个 Region 失去了 Leader。选出新的 Leader 之前，写入都会失败。
@@ -406,9 +361,6 @@ episode-analytics-go-on = { $done }，但分析查询和写入仍可进行
 episode-other-tiflash = 分析查询改读 { $store } 上的另一份副本。TiFlash 副本是 Learner，不参与投票。
 episode-analytics-fail = { $done }：{ $tables } 的分析查询失败
 episode-analytics-still-fail = { $done }，分析查询仍然失败
-episode-no-tiflash = 分析查询从 TiFlash 读取，而这些数据在那里已没有可用的副本。写入只需要 TiKV 上的 Voter，所以不受影响。
-episode-tiflash-cut = { $store } 每次读取前都要询问 Leader，却联系不上它。写入只需要 TiKV 上的 Voter，所以不受影响。
-episode-tiflash-lags = { $store } 不再应用新的写入。查询会用到所有 TiFlash 副本，所以表一旦有变更，查询就会在那里超时。
 episode-rebuilding = { $store } 已变为 Down，PD 正在重建它的副本
 episode-not-rebuilt-yet = { $store } 已变为 Down，它的副本还有待重建
 episode-pd-queues = PD 还没有开始处理。它在每个 Region 上一次只执行一个 operator，并限制每个 store 的变更速度。
@@ -470,7 +422,6 @@ episode-evicts-first = TiUP 会先把 Leader 从 TiKV store 上迁走，这样 R
 episode-tiflash-has-no-leaders = TiFlash store 不担任 Leader，所以 TiUP 不需要先迁移 Leader。
 episode-waits-for-pd = { $store } 已启动，正在等待 PD
 episode-registers = store 启动时要先向 PD 注册，在此之前不提供服务。
-episode-registers-but-cut = store 向 PD 注册之前不提供任何服务，而它到 PD 的链路已被切断。
 episode-still-out-of-reach = { $store } 在运行，但仍然无法连通
 
 ## Scale-out and scale-in
@@ -487,7 +438,7 @@ episode-adding-others-on = PD 正在 { $stores } 上补齐其他 Region 缺少�
 episode-balanced-and-waits = PD 均衡了各个 store，仍在等待 { $store } 恢复
 episode-scale-in-finished = { $change }，缩容完成。PD 把永久下线的 store 标记为 Tombstone。
 episode-moving-others-to = PD 正在把其他 Region 的副本迁移到 { $stores }
-episode-only-balances = 目前 PD 只迁移少量副本来均衡各个 store。等 { $store } 变为 Down，它才会替换那里的全部副本。
+episode-only-balances = { $store } 变为 Down 之后，PD 才会替换那里的副本。在此之前，它只会为了均衡各个 store 而迁移副本。
 episode-ignores-zones = PD 并不考虑这个新可用区：只有设置了 location-labels，它才会把 Region 的 Voter 分散到各个可用区，而这里没有设置。
 episode-takes-from-lost = 新增的空间用来接收原先在 { $store } 上的副本，PD 从各个 Region 的 Leader 重建它们。
 episode-takes-from-leaving = 新增的空间用来接收 { $store } 的副本。它正在缩容（Offline），清空之前仍会提供服务。
@@ -546,7 +497,6 @@ unchanged-no-fix = { $release } 没有相应的修复，同样不断查询
 
 episode-recovery-pending = unsafe recovery 正在等待 PD 发现故障
 episode-recovery-needs-silence = 除非 store 正在下线，否则 PD 要连续 20 秒收不到它的心跳，才允许放弃它。
-episode-recovery-waits = unsafe recovery 正在等待 { $store }
 episode-recovery-not-needed = 没有 Region 失去多数派，因此不需要强制指定 Leader。故障的 store 仍会被永久放弃。
 episode-recovery-failed = unsafe recovery 失败
 episode-recovery-unfinished = 恢复没有完成。
@@ -586,8 +536,7 @@ episode-dead-learner-unwanted = 已不需要 TiFlash 副本，但 PD 还没有�
 episode-reset-without-wait = 设为 0 之后没有等待就设为 { $count }，PD 来不及移除 { $store } 上残留的 Learner，仍把它算作副本，所以不会添加新的。
 episode-tiflash-removing = PD 正在移除 { $tables } 的 { $count } 个 TiFlash 副本
 episode-tiflash-kept = PD 暂时保留 { $tables } 的一个多余的 TiFlash 副本
-episode-kept-while-unhealthy = { $store } 上的副本没有响应。在它恢复或被替换之前，PD 会为这个 Region 保留一个多余的副本。
-episode-kept-while-short = 这个 Region 还缺少 TiKV 副本。补齐之前，PD 会保留一个多余的副本。
+episode-kept-while-unhealthy = 在一个 Region 的其他副本全部齐备并能应答之前，PD 会多保留一个副本。
 episode-tiflash-surplus = { $count ->
     [0] 已不再需要 TiFlash 副本，所以 PD 把这些 Learner 移出列表。
    *[other] 只需要 { $count } 个 TiFlash 副本，所以 PD 把多余的 Learner 移出列表。
@@ -598,8 +547,6 @@ episode-tiflash-not-removed-yet = PD 仍然列有 { $tables } 多余的 TiFlash 
 episode-learner-per-region = PD 为表中每个存放数据行的 Region 在 TiFlash 上添加 Learner。只存放索引的 Region 不需要。
 episode-tiflash-copied = TiFlash 已复制完 { $tables }，即将就绪
 episode-progress-lags = TiDB（SQL 层）定期查询进度，得知复制完成后，分析查询才会使用该副本。
-episode-progress-unanswered = TiDB（SQL 层）会向每个 TiFlash store 查询进度。只要 { $store } 没有响应，查询就会失败。
-episode-waits-for-down = PD 仍把 { $store } 上的 Learner 算作副本，等这个 store 变为 Down 才会替换它。
 episode-tiflash-none = TiFlash 上已没有 { $tables } 的副本
 episode-tiflash-left = { $tables } 还剩 { $count } 个 TiFlash 副本
 episode-surplus-learner-gone = 你减少了副本数，所以 PD 移除了 { $removed } 个 Learner。PD 逐个 Region 选择，剩下的副本可能位于不同的 store。
@@ -630,8 +577,7 @@ episode-operator-canceled = PD 在变更完成之前取消了它。
 episode-operator-replaced = 同一个 Region 上更紧急的变更取代了它。
 episode-needs-whole-log = { $store } 拥有完整的日志之后，原 Leader 就会交接。
 episode-cannot-lead = { $store } 无法接任 Region { $region } 的 Leader
-episode-successor-out-of-reach = Leader 要等 { $store } 应答后才会交接，但现在无法连通它。PD 会重试一段时间，然后放弃。
-episode-successor-full = { $store } 的磁盘已满，当了 Leader 也无法接收写入，所以拒绝接任。PD 会重试一段时间，然后放弃。
+episode-successor-unfit = 新的 Leader 必须能应答，并且有空间写入。PD 会尝试一段时间，然后放弃。
 episode-asks-for-votes = 原 Leader 已通知 { $store } 立即请求投票。在它得到多数票之前，写入不会成功。
 episode-handed-over = 原 Leader 直接交接，写入只在新 Leader 得到多数票之前短暂停顿。
 episode-leads-over-slow-link = 交接要经过慢速链路，写入会被耽搁几秒。之后每次写入也仍然比原来慢。
@@ -706,7 +652,7 @@ mechanism-member-change = 成员变更由 PD 提出，再由 Region 的 Leader �
 mechanism-rules = PD 的放置规则规定了每段数据有多少个副本、放在哪些 store 上。PD 只按这些规则行事，所以只要 Region 健康，没有规则需要的副本都会被移除。
 mechanism-balance = 只有 PD 把副本迁过来，store 上才会有数据。PD 这样做是为了补齐缺少的副本、腾空正在下线的 store，或者平衡数据量相差明显的 store。设置了 location-labels 时，它还会把每个 Region 分散到各个可用区。
 mechanism-scale-in = 缩容不能让 Region 的副本变少，所以 PD 先把每个副本复制到还没有该 Region 副本的 store 上。如果没有这样的 store，缩容会一直等下去。
-mechanism-tiflash-learners = 分析查询从 TiFlash 读取，TiFlash 保存着表的独立副本，至少需要一份在运行。这些副本是 Learner：接收每次写入但不参与投票，所以写入从不等待它们。
+mechanism-tiflash-learners = 分析查询从 TiFlash 读取，TiFlash 保存着表的独立副本。查询会分摊到所有正在运行的副本上，所以没有这样的副本，或者其中一个落后，查询都会失败。这些副本是 Learner：接收每次写入但不参与投票，所以写入从不等待它们。
 mechanism-tiflash-replica = 表的 TiFlash 副本数是给 PD 的一条规则。PD 会添加或移除 Learner，直到表的每个 Region 都有这么多个，并且各在不同的 TiFlash store 上。
 mechanism-dead-learner = PD 根据 Region 的成员列表判断是否缺少副本。已被销毁却仍在列表中的 Learner 会被当作存在，所以 PD 不会补新的。
 mechanism-unsafe-recovery = 失去多数派的 Region 什么都做不了，连成员也无法变更。unsafe recovery 强制一个幸存副本担任 Leader，并去掉故障的 Voter，代价是丢失幸存副本没有的写入。

@@ -535,7 +535,6 @@ why-details = 因果链
 why-details-with-log = 因果链和日志
 why-state = { $state }。
 why-at = { $time } 时：{ $event }
-why-no-majority = { $voters }在工作，不构成多数派，无法选出 Leader。
 why-was-left-listed = Unsafe recovery 把 store { $store } 上的残留 Learner 留在了 Region { $region } 的成员列表中
 why-was-down = Region { $region } 在 store { $store } 上的副本被报告为 down
 why-was-blocked = PD 未能修复 Region { $region }

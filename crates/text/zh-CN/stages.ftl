@@ -35,6 +35,9 @@ stage-held-by-stopped = { $count ->
 stage-held-by-frozen = { $count ->
    *[other] { $stores } 已冻结
 }
+stage-held-by-not-applying = { $count ->
+   *[other] { $stores } 不再应用日志
+}
 stage-held-by-cut-from-pd = { $count ->
    *[other] { $stores } 与 PD 断开
 }
@@ -57,6 +60,7 @@ stage-held-by-dead = { $count ->
 stage-held-by-cut-off = { $count ->
    *[other] { $stores } 与 TiKV 断开
 }
+stage-held-by-dropped = 发往 { $stores } 的数据消息被丢弃
 stage-held-by-no-data = 十分钟内没有 Learner 追上进度
 stage-held-by-no-progress = 十分钟内没有任何进展
 stage-held-by-ddl = `AVAILABLE` 十分钟来一直是 0，设置它的 DDL 任务可能被未提交的事务阻塞
@@ -75,16 +79,10 @@ stuck-available = TiDB 无法确认 { $tables } 的副本：{ $cause }
 ## The sentence below that headline
 
 stuck-rule-decides = 表的 TiFlash 副本数改变时，TiDB 会写入一条规则。无论表要求多少副本，PD 都只按自己的规则行事。
-stuck-needs-pd = 每个新的 TiFlash Learner 都由 PD 安排，TiDB 也要向 PD 查询应统计哪些 Region。
-stuck-recovery = unsafe recovery 进行期间，PD 不会添加 TiFlash Learner。
-stuck-needs-heartbeats = TiFlash 副本就是每个 Region 中的一个 Learner。PD 只会把新的 Learner 放到正常上报的 store 上。
-stuck-needs-room = TiFlash 副本就是每个 Region 中的一个 Learner。磁盘用量超过 `low-space-ratio` 的 store 不会得到新的 Learner。
-stuck-needs-labels = TiFlash 副本就是每个 Region 中的一个 Learner。PD 只会把它放到标签符合规则的 store 上。
-stuck-needs-leader = 只有 Region 的 Leader 才能在 TiFlash 上添加 Learner，并向它发送数据。
-stuck-one-operator = PD 在每个 Region 上一次只执行一个 operator。这个版本会先腾空 Offline 的 store，再添加 TiFlash Learner。
-stuck-needs-link = PD 已添加 Learner。但 Learner 的数据来自 Region 的 Leader，而 Leader 在 TiKV 上。
-stuck-needs-snapshot = PD 已添加 Learner。每个 Learner 还需要 Region 的 Leader 从 TiKV 发来快照。
-stuck-pd-waits = PD 在每个 Region 上一次只执行一个 operator，并限制每个 store 的变更速度。
+stuck-request-waits = TiFlash 副本的变更要等到这张表通过健康检查。
+stuck-needs-store = 一个 TiFlash 副本就是每个 Region 各有一个 Learner。PD 通过 Region 的 Leader 添加它，而且只放在有心跳并符合规则的 store 上。
+stuck-needs-data = Learner 从 TiKV 上的 Region Leader 获取数据。只有它所在的 store 变为 Down 或正在下线，PD 才会替换它。
+stuck-needs-count = SQL 服务器 TiDB 会向每个 TiFlash store 询问进度。全部应答之后，它才会使用这个副本。
 
 ## The reasons against a change of TiFlash replicas, for `precheck`
 

@@ -23,7 +23,7 @@ use sim::{Event, EventId, EventKind};
 
 pub use path::{Cause, CausePath, CauseRole, DecidedBy};
 pub use question::Question;
-pub use scope::broken_scope;
+pub use scope::{broken_scope, harmed_scope};
 pub use summary::{WhySummary, past_event_clause};
 
 use crate::words::narration::{EventFailure, Importance, significance};

@@ -57,15 +57,30 @@ impl Advice {
 impl Advisor {
     /// Starts a search for advice on the issues within `scope` that the cluster has now.
     pub fn new(cluster: &Cluster, scope: HealthScope) -> Advisor {
+        Advisor::with_repairs(cluster, scope, Vec::new())
+    }
+
+    /// Like [`Advisor::new`], for a caller that knows the faults. Its `repairs` are tried first,
+    /// and the cures of the diagnosis only for what they leave broken.
+    pub fn with_repairs(
+        cluster: &Cluster,
+        scope: HealthScope,
+        repairs: Vec<PlayableCure>,
+    ) -> Advisor {
         let replay = Replay::from_cluster(cluster);
         // A stopped store may be lost or not, unless its disk is gone or it was replaced already.
         let is_loss_possible = cluster.stores().any(|store| {
             let is_replaced = cluster.replaced_stores().any(|id| id == store.id());
             !store.has_process() && !store.has_lost_disk() && !is_replaced
         });
-        let goal = CureGoal::new(cluster, scope);
-        let attempt =
-            goal.map(|goal| CureAttempt::new(replay.clone(), goal, StoppedStores::Return));
+        let mut goal = CureGoal::new(cluster, scope);
+        // The health check does not notice every fault, such as a slow link.
+        if goal.is_none() && !repairs.is_empty() {
+            goal = Some(CureGoal::Healthy(scope));
+        }
+        let attempt = goal.map(|goal| {
+            CureAttempt::new(replay.clone(), goal, StoppedStores::Return).starting_with(repairs)
+        });
         Advisor { replay, is_loss_possible, attempt, advice: Vec::new() }
     }
 

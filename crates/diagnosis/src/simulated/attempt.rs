@@ -83,6 +83,13 @@ impl CureAttempt {
         }
     }
 
+    /// Lets the attempt carry out these cures before its first diagnosis.
+    pub(super) fn starting_with(mut self, cures: Vec<PlayableCure>) -> CureAttempt {
+        self.pending_requests = cures.iter().flat_map(|cure| cure.requests.clone()).collect();
+        self.tried_cures = cures;
+        self
+    }
+
     /// Continues the attempt, and deducts the simulation events from `budget`. Returns whether the
     /// attempt is over.
     pub(super) fn work(&mut self, budget: &mut usize) -> bool {

@@ -31,6 +31,7 @@ use text::Lang;
 use crate::cure::commands::PlannedCommand;
 use crate::cure::drafts::CureKind;
 use crate::findings::tiflash::stages::from_files::JudgedFiles;
+use crate::findings::tiflash::stages::{ReplicaStage, StageCause};
 use crate::findings::{CodeTraits, ExplainContext, Finding, order_by_cause};
 use crate::recovery::give_up;
 use crate::recovery::plan::FailurePlan;
@@ -91,7 +92,11 @@ pub fn playable_cures(cluster: &Cluster, stopped: StoppedStores) -> Vec<Playable
 
     // Of each finding's cures, take the first that translates into commands of the simulation.
     let translator = requests::CureTranslator { cluster, snapshot: &snapshot, stopped };
-    for Finding { code, stores, regions, cures, .. } in findings_with_cures(&snapshot, &facts) {
+    let diagnosis = Diagnosis::from_facts(&facts);
+    playable_cures.extend(dropped_data_cure(&translator, &facts, &diagnosis));
+    for Finding { code, stores, regions, cures, .. } in
+        findings_with_cures(&snapshot, &facts, &diagnosis)
+    {
         for cure in cures {
             // A simulated disk can be enlarged at once, which is quicker than adding stores.
             if cure.kind == CureKind::AddStores && matches!(code, Code::DiskFull | Code::LowSpace) {
@@ -114,20 +119,23 @@ pub fn playable_cures(cluster: &Cluster, stopped: StoppedStores) -> Vec<Playable
     playable_cures
 }
 
-/// Diagnoses a simulated cluster, and returns its findings with their cures, causes before their
-/// effects. Findings of the lowest severity, `Note`, are left out.
-fn findings_with_cures(snapshot: &Snapshot, facts: &Facts<'_>) -> Vec<Finding> {
+/// The findings of a simulated cluster with their cures, causes before their effects. Findings of
+/// the lowest severity, `Note`, are left out.
+fn findings_with_cures(
+    snapshot: &Snapshot,
+    facts: &Facts<'_>,
+    diagnosis: &Diagnosis,
+) -> Vec<Finding> {
     // An unsafe recovery is among the cures for a lost majority, so work out its steps first.
     let plan = FailurePlan::new(snapshot, Some(&facts.failed_stores()));
     let recovery_steps = give_up::steps_until_recovered(snapshot, facts, &plan);
 
-    let diagnosis = Diagnosis::from_facts(facts);
-    let replica_stages = JudgedFiles { snapshot, facts, diagnosis: &diagnosis }.replica_stages();
+    let replica_stages = JudgedFiles { snapshot, facts, diagnosis }.replica_stages();
     // Only the cures' commands are used, so the language does not matter.
     let context = ExplainContext {
         snapshot,
         facts,
-        diagnosis: &diagnosis,
+        diagnosis,
         plan: &plan,
         recovery_steps: &recovery_steps,
         forecast: None,
@@ -168,17 +176,39 @@ fn resume_cure(facts: &Facts<'_>) -> Option<PlayableCure> {
     Some(PlayableCure::simulation_only(Code::StoreDown, vec![not_applying], command))
 }
 
+/// The cure that restores the links which drop the data for TiFlash learners. No health rule finds
+/// dropped snapshots, but the stages of the replica do.
+fn dropped_data_cure(
+    translator: &requests::CureTranslator<'_>,
+    facts: &Facts<'_>,
+    diagnosis: &Diagnosis,
+) -> Option<PlayableCure> {
+    awaited_replicas(translator.cluster, facts, diagnosis).iter().find_map(|stages| {
+        let Some(StageCause::MessagesDropped(stores)) = &stages.status(ReplicaStage::Data).cause
+        else {
+            return None;
+        };
+        let requests = translator.heal_requests(stores);
+        Some(PlayableCure::from_requests(Code::NetworkFault, stores.clone(), requests))
+    })
+}
+
 impl PlayableCure {
-    /// A cure of one command, which has no counterpart in a real cluster.
-    fn simulation_only(code: Code, stores: Vec<StoreId>, command: Command) -> PlayableCure {
+    /// A cure that ends an injected fault, and so has no counterpart in a real cluster.
+    pub fn from_requests(code: Code, stores: Vec<StoreId>, requests: Vec<Request>) -> PlayableCure {
         PlayableCure {
             code,
             stores,
             regions: Vec::new(),
             gives_up: Vec::new(),
             steps: Vec::new(),
-            requests: vec![Request::Command(command)],
+            requests,
         }
+    }
+
+    /// Such a cure of one command.
+    fn simulation_only(code: Code, stores: Vec<StoreId>, command: Command) -> PlayableCure {
+        PlayableCure::from_requests(code, stores, vec![Request::Command(command)])
     }
 
     /// Whether it only brings processes, links or disk space back. That may be all that it takes.

@@ -15,7 +15,7 @@ pub struct PastAction {
     pub requests: Vec<Request>,
     /// For each cluster, the event of the action's first command, if it has carried one out. Empty
     /// for a step.
-    pub(crate) first_events: Vec<Option<EventId>>,
+    pub first_events: Vec<Option<EventId>>,
     /// The index of the step, if the action is one.
     pub step: Option<usize>,
 }

@@ -9,9 +9,9 @@ use scenario::{ConsoleOutcome, IssuedRequest, Query, Request, Run};
 use sim::health::HealthScope;
 use sim::{Cluster, Millis};
 use tool_output::answer::{Advice, Advisor};
-use view::Projector;
 use view::state::cluster_view::ClusterView;
 use view::why::{self, Question};
+use view::{Projector, guide};
 
 /// The most scheduled items that a copy of the cluster simulates in one slice.
 const SLICE_ITEMS: usize = 150;
@@ -119,9 +119,11 @@ impl AdviceQueue {
     /// the simulation at the moment that was asked about.
     pub(crate) fn start_for_question(&mut self, fault: AskedFault, run: &Run) {
         let cluster = |index: usize| &run.clusters()[index].cluster;
-        let advisors =
-            fault.clusters.iter().map(|index| Advisor::new(cluster(*index), fault.scope)).collect();
-        let view = Rc::new(Projector::default().project(cluster(fault.asked.cluster)));
+        let project = |index: usize| Projector::default().project(cluster(index));
+        let advisor =
+            |index: &usize| guide::advisor(cluster(*index), &project(*index), fault.scope);
+        let advisors = fault.clusters.iter().map(advisor).collect();
+        let view = Rc::new(project(fault.asked.cluster));
         let fix = Some(Rc::new(SuggestedFix { view, advice: None }));
         self.question = Some(QuestionSearch { fault, advisors, fix });
     }

@@ -36,7 +36,7 @@ impl Runs {
     }
 
     /// The last action that has begun by the shown moment.
-    pub(crate) fn last_action(&self) -> Option<&PastAction> {
+    pub fn last_action(&self) -> Option<&PastAction> {
         self.on_screen().actions().last_action_at(self.shown_at())
     }
 
@@ -97,7 +97,7 @@ impl Runs {
     }
 
     /// The clusters just before an action.
-    pub(crate) fn frame_before(&self, action: &PastAction) -> Option<&Frame> {
+    pub fn frame_before(&self, action: &PastAction) -> Option<&Frame> {
         Some(self.on_screen().timeline().frame_at(Millis(action.at.0.checked_sub(1)?))?)
     }
 

@@ -108,7 +108,8 @@ fn suggestion(
     .or_experiment(&views, || experiments(state, focus, focus.panels[0]));
 
     // Before the first action there is nothing to start over from.
-    let is_pointless = suggestion == Suggestion::StartOver && runs.last_action().is_none();
+    let is_pointless = matches!(suggestion, Suggestion::StartOver | Suggestion::NoRepair)
+        && runs.last_action().is_none();
     (!is_pointless).then_some(suggestion)
 }
 

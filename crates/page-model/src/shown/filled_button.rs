@@ -66,6 +66,7 @@ impl Shown {
             (None, Some(Suggestion::Do(action))) => action_label(action, state),
             (None, Some(Suggestion::Watch)) => lang.text("bar-watch").to_owned(),
             (None, Some(Suggestion::StartOver)) => lang.text("bar-start-over").to_owned(),
+            (None, Some(Suggestion::NoRepair)) => lang.text("bar-no-repair").to_owned(),
             (None, None) => return None,
         };
         Some(SuggestedButton {

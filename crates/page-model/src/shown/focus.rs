@@ -31,7 +31,7 @@ use scene::{SceneChoice, choose_scene};
 pub use step::SceneStep;
 use step::{choose_landmark, choose_step};
 
-#[derive(Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Focus {
     /// The Region, store or table that the screen is about; `None` for the whole cluster.
     pub subject: Option<EntityRef>,

@@ -271,7 +271,7 @@ impl Narrator<'_> {
 
     /// Narrates the shown clusters. Returns the index of the cluster that the narration is about,
     /// and the narration.
-    fn narration(&self) -> (usize, Narration) {
+    pub(super) fn narration(&self) -> (usize, Narration) {
         let shown_clusters = &self.focus.panels;
         let names: Vec<String> =
             shown_clusters.iter().map(|cluster| release_name(self.state, *cluster)).collect();
@@ -335,7 +335,7 @@ impl Narrator<'_> {
         Some(Symptom::for_each_cluster(&scene, history))
     }
 
-    fn allows_advice(&self) -> bool {
+    pub(super) fn allows_advice(&self) -> bool {
         !self.state.activity().is_course() && !self.state.is_in_exercise()
     }
 
@@ -432,7 +432,7 @@ impl Narrator<'_> {
 }
 
 /// A cluster's name in a sentence. The name "proposed" alone could not be its subject.
-pub(super) fn release_name(state: State<'_>, cluster: usize) -> String {
+pub fn release_name(state: State<'_>, cluster: usize) -> String {
     let releases = state.runs.on_screen().releases();
     if releases[cluster] != Some(Release::Proposed) {
         return state.cluster_name(cluster);

@@ -260,7 +260,7 @@ impl Model {
                 };
                 return self.submit(click);
             }
-            Some(Suggestion::StartOver) => {
+            Some(Suggestion::StartOver | Suggestion::NoRepair) => {
                 self.reopen_embedded_run().unwrap_or_else(|| self.restart())
             }
             Some(Suggestion::Watch) => Update::redraw(),

@@ -56,7 +56,12 @@ impl Model {
     pub(super) fn offer_start_over(&mut self) {
         let can_restart = self.choices.mode == LayoutMode::Lab
             || (self.choices.mode == LayoutMode::Playground && self.state().can_undo());
-        if !can_restart || self.shown.action_bar().suggestion == Some(Suggestion::StartOver) {
+        if !can_restart
+            || matches!(
+                self.shown.action_bar().suggestion,
+                Some(Suggestion::StartOver | Suggestion::NoRepair)
+            )
+        {
             return;
         }
         if let Some(menu) = &mut self.choices.overlays.menu {

@@ -33,6 +33,11 @@ impl MessageLosses {
             || self.drops((member, leader), Some(MessageKind::MsgAppendResponse), region)
     }
 
+    /// Whether all snapshots of a Region from its `leader` to a `member` are dropped.
+    pub fn drops_snapshots(&self, region: RegionId, leader: StoreId, member: StoreId) -> bool {
+        self.drops((leader, member), Some(MessageKind::MsgSnapshot), region)
+    }
+
     /// Whether a link drops all of a Region's messages of one kind, or with `None` of every kind.
     pub(super) fn drops(
         &self,

@@ -10,7 +10,7 @@ use sim::store::{DISCONNECTED_AFTER, Engine, StoreStatus};
 use sim::{Cluster, EventKind, Millis, StoreId};
 use text::text;
 
-use crate::judgement::{Health, OutageCause, Verdict, usable_store_count};
+use crate::judgement::{Health, OutageKind, Verdict, usable_store_count};
 use crate::state::cluster_view::{StatusInPd, StoreView, TableView};
 use crate::state::flags::StoreFault;
 use crate::{ClusterView, Lang};
@@ -41,8 +41,8 @@ impl Awaited {
     /// state.
     pub fn all(cluster: &Cluster, view: &ClusterView, verdict: &Verdict) -> Vec<Awaited> {
         let mut awaited = Vec::new();
-        let mut causes = view.matrix.rows.iter().filter_map(|row| OutageCause::from_row(row, view));
-        if causes.any(|cause| cause == OutageCause::Election) {
+        let mut kinds = view.matrix.rows.iter().filter_map(|row| OutageKind::from_row(row, view));
+        if kinds.any(|kind| kind == OutageKind::Election) {
             awaited.push(Awaited::Election);
         }
         if let PdState::Electing(elected_at) = cluster.pd().state() {

@@ -13,6 +13,8 @@ use super::allowed::{ActionKind, AllowedActions};
 use super::quick_action::{
     self, QuickAction, command_request, matching_stores, tiflash_store_count,
 };
+use super::repairs::action_for_repair;
+use crate::judgement::Repair;
 use crate::state::cluster_view::{CellRole, StatusInPd, StoreView};
 use crate::state::links::LinkFault;
 use crate::{ClusterView, EntityRef, Lang};
@@ -128,7 +130,9 @@ fn pd_actions(view: &ClusterView, lang: Lang) -> Vec<QuickAction> {
     if has_failed_store && view.pd.is_serving && !view.is_recovering() {
         actions.extend(quick_action::unsafe_recovery(view, lang));
     }
-    actions.extend(quick_action::rebuild_pd(view, lang));
+    if view.pd.has_wrong_cluster_id() {
+        actions.extend(action_for_repair(&Repair::RebuildPd, view, lang));
+    }
     actions.push(quick_action::toggle_pd(view, lang));
     actions.extend(quick_action::stop_pd_member(view, lang));
     actions.extend(quick_action::lose_store_records(view, lang));

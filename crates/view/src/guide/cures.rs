@@ -8,6 +8,7 @@ use commands::Request;
 use diagnosis::cure::deploy::DeployTask;
 use diagnosis::simulated::{PlayableCure, StoppedStores, playable_cures};
 use sim::command::MachineCommand;
+use sim::fault::Links;
 use sim::file::{FileCommand, FileContent};
 use sim::health::Code;
 use sim::store::Engine;
@@ -18,6 +19,7 @@ use super::allowed::ActionKind;
 use super::quick_action::{self, QuickAction};
 use crate::state::cluster_view::{TableView, short_table_name};
 use crate::state::findings::Findings;
+use crate::state::links::LinkFault;
 use crate::words::names::zone_or_store_names;
 use crate::{ClusterView, Lang};
 
@@ -42,13 +44,6 @@ struct CureInputs {
 }
 
 impl CureCache {
-    /// Computes the cures once, for a caller that keeps no cache.
-    pub fn from_cluster(cluster: &Cluster, view: &ClusterView) -> CureCache {
-        let mut cures = CureCache::default();
-        cures.update(cluster, view);
-        cures
-    }
-
     /// Recomputes the cures if the findings, the tables or TiUP's activity have changed, or the
     /// cache is old.
     pub fn update(&mut self, cluster: &Cluster, view: &ClusterView) {
@@ -167,6 +162,23 @@ pub(super) fn upgrades_and_recovers(cure: &PlayableCure) -> bool {
         && cure.requests.iter().any(is_recovery)
 }
 
+/// The stores whose disks a cure frees. Its finding may name none, as one about a table does.
+fn freed_stores(cure: &PlayableCure) -> Vec<StoreId> {
+    let mut stores = Vec::new();
+    for request in &cure.requests {
+        if let Request::Command(Command::Machine(MachineCommand::FillDisk { store, .. })) = request
+        {
+            stores.push(*store);
+        }
+    }
+    stores
+}
+
+fn is_any_cut(links: &Links, view: &ClusterView) -> bool {
+    let is_cut = |from, to| view.matrix.link_fault(from, to) == Some(LinkFault::Cut);
+    links.from.iter().any(|from| links.to.iter().any(|to| is_cut(*from, *to)))
+}
+
 /// The button label and the action kind for a cure, chosen by its main command.
 #[expect(clippy::wildcard_enum_match_arm, reason = "rare cures share a label")]
 fn label_and_kind(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> (String, ActionKind) {
@@ -176,6 +188,9 @@ fn label_and_kind(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> (Strin
         return (text!(lang, "choice-reload"), ActionKind::Switch);
     }
 
+    if cure.requests.contains(&Request::Command(PdCommand::ForceNewPdCluster.into())) {
+        return (text!(lang, "choice-pd-from-survivor"), ActionKind::Pd);
+    }
     if upgrades_and_recovers(cure) {
         return (text!(lang, "choice-upgrade-and-recover"), ActionKind::Recovery);
     }
@@ -190,25 +205,38 @@ fn label_and_kind(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> (Strin
         Command::Machine(MachineCommand::Restart(ids)) => {
             (text!(lang, "choice-restart", stores = name(ids)), ActionKind::Switch)
         }
-        Command::Machine(MachineCommand::Resume(_) | MachineCommand::ResumeApply(_)) => {
-            (text!(lang, "choice-resume", stores = name(&cure.stores)), ActionKind::Fail)
+        Command::Pd(PdCommand::RebuildPd { .. }) => {
+            (text!(lang, "choice-rebuild-pd"), ActionKind::Pd)
+        }
+        Command::Machine(MachineCommand::Resume(ids)) => {
+            (text!(lang, "choice-resume", stores = name(ids)), ActionKind::Fail)
+        }
+        Command::Machine(MachineCommand::ResumeApply(id)) => {
+            (text!(lang, "choice-resume-apply", store = name(&[*id])), ActionKind::Fail)
         }
         Command::Machine(MachineCommand::MountDisks(_)) => {
             (text!(lang, "choice-mount-disk"), ActionKind::Fail)
         }
+        Command::Machine(MachineCommand::SlowDisk { store, .. }) => {
+            (text!(lang, "choice-speed-up-disk", store = name(&[*store])), ActionKind::Fail)
+        }
         Command::Machine(MachineCommand::FillDisk { .. }) => {
-            let freed = &cure.stores;
+            let freed = freed_stores(cure);
             let label =
-                text!(lang, "choice-free-disks-of", stores = name(freed), count = freed.len());
+                text!(lang, "choice-free-disks-of", stores = name(&freed), count = freed.len());
             (label, ActionKind::Fail)
+        }
+        Command::AddStores(stores) => {
+            let engine = stores[0].engine.name();
+            (text!(lang, "choice-add", count = stores.len(), engine), ActionKind::Scale)
         }
         Command::Pd(PdCommand::SetHaltScheduling(_)) => {
             (text!(lang, "choice-resume-scheduling"), ActionKind::Scale)
         }
-        Command::Heal(_) if !view.matrix.has_cut_link() => {
-            (text!(lang, "choice-restore-link"), ActionKind::Fail)
+        Command::Heal(links) if links.as_ref().is_some_and(|links| is_any_cut(links, view)) => {
+            (text!(lang, "choice-reconnect"), ActionKind::Fail)
         }
-        Command::Heal(_) => (text!(lang, "choice-reconnect"), ActionKind::Fail),
+        Command::Heal(_) => (text!(lang, "choice-restore-link"), ActionKind::Fail),
         // Setting 0 replicas with more to follow is a reset: the replicas are set again afterwards.
         Command::SetTiflashReplica { count: 0, .. } if cure.requests.len() > 1 => {
             (reset_label(cure, lang), ActionKind::Tiflash)

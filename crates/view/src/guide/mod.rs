@@ -12,6 +12,7 @@ mod bar;
 mod click_target;
 mod quick_action;
 mod cures;
+mod repairs;
 mod context_menu;
 mod experiment;
 mod suggestion;
@@ -27,4 +28,5 @@ pub use experiment::{Experiment, ExperimentKind, layer_for_experiment};
 pub use quick_action::{
     QuickAction, continues_action, restore_links, toggle_stores, written_region,
 };
+pub use repairs::advisor;
 pub use suggestion::Suggestion;

@@ -5,9 +5,8 @@
 
 use commands::{ClusterMeasure, Condition, Request, Wait};
 use sim::command::MachineCommand;
-use sim::fault::{Links, Node};
+use sim::fault::{Fault, Links, Node};
 use sim::ids::{MINUTE, SECOND};
-use sim::pd::membership::identity::CLUSTER_ID;
 use sim::pd::membership::leader::LEASE_MS;
 use sim::store::{Engine, StoreMeta, StoreStatus};
 use sim::{
@@ -19,15 +18,12 @@ use text::text;
 use super::allowed::ActionKind;
 use crate::judgement::{dead_learners, usable_store_count};
 use crate::state::cluster_view::{MemberRole, StatusInPd, StoreView, TableView};
-use crate::state::links::LinkFault;
+use crate::state::links::{LONG_DELAY_MS, LinkFault, group_links};
 use crate::words::names::zone_or_store_names;
 use crate::{ClusterView, Lang};
 
 /// The most tables that a label lists by name.
 const MAX_NAMED_TABLES: usize = 3;
-
-/// The `--alloc-id` for `pd-recover`, which has to be above every ID in the cluster.
-const SAFE_ALLOC_ID: u64 = 100_000_000;
 
 /// An action that takes one click.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -74,7 +70,7 @@ pub fn continues_action(before: &Request, next: &Request) -> bool {
     use Command::{ChangeTiflashReplicas, Machine, Pd, SetTiflashReplica, StartStores, Tiup};
     use Condition::{NoLearners, RecoveryFinished, Running, TiupFinished, Within};
     use MachineCommand::Restart;
-    use PdCommand::{RemoveFailedStores, StartPd};
+    use PdCommand::{ForceNewPdCluster, RecoverPd, RemoveFailedStores, StartPd};
 
     match (before, next) {
         (Request::Command(before), Request::Command(next)) => continues_commands(before, next),
@@ -101,8 +97,13 @@ pub fn continues_action(before: &Request, next: &Request) -> bool {
             matches!(condition, NoLearners(_))
         }
         // Fixed pauses around restarts.
-        (Request::Command(Pd(StartPd) | Machine(Restart(_))), Request::Wait(Wait::For(_)))
-        | (Request::Wait(Wait::For(_)), Request::Command(Machine(Restart(_)))) => true,
+        (
+            Request::Command(Pd(StartPd | ForceNewPdCluster) | Machine(Restart(_))),
+            Request::Wait(Wait::For(_)),
+        )
+        | (Request::Wait(Wait::For(_)), Request::Command(Machine(Restart(_)) | Pd(RecoverPd))) => {
+            true
+        }
         _ => false,
     }
 }
@@ -111,10 +112,10 @@ pub fn continues_action(before: &Request, next: &Request) -> bool {
 /// same command for several targets.
 fn continues_commands(before: &Command, next: &Command) -> bool {
     use Command::{Delay, Heal, LoseDisk, Machine, Pd, StartStores, StopStores};
-    use MachineCommand::{FillDisk, ResizeDisk};
+    use MachineCommand::{FillDisk, MountDisks, ResizeDisk};
     use PdCommand::{
-        CancelDeleteStore, DeleteStore, RebuildPd, RecoverPd, RemoveFailedStores, RemoveTombstone,
-        StartPd, StopMembers, StopPd,
+        CancelDeleteStore, DeleteStore, ForceNewPdCluster, RebuildPd, RecoverPd,
+        RemoveFailedStores, RemoveTombstone, StartPd, StopMembers, StopPd,
     };
     let removes_peer = |command: &Command| {
         matches!(command, Pd(PdCommand::AddOperator(AddOperator::RemovePeer { .. })))
@@ -132,7 +133,8 @@ fn continues_commands(before: &Command, next: &Command) -> bool {
             | (Pd(RecoverPd | RebuildPd { .. }), Pd(StopPd))
             | (Pd(StopPd), Pd(StartPd))
             | (Heal(_), Delay { .. })
-            | (Pd(RemoveTombstone), StartStores(_))
+            | (Pd(StopMembers(_)), Pd(ForceNewPdCluster))
+            | (Pd(RemoveTombstone) | Machine(MountDisks(_)), StartStores(_))
             | (Pd(CancelDeleteStore(_)), Pd(RemoveFailedStores { .. }))
     );
     let is_next_table = sets_table_replicas(before) && sets_table_replicas(next);
@@ -239,52 +241,40 @@ pub(super) fn fail_zone(view: &ClusterView, zone: &str, lang: Lang) -> Option<Qu
     Some(action.disabled_if(is_stopped, lang.text("disabled-zone-stopped")))
 }
 
-/// The action that restores all cut links, or `None` if none is cut. A slow link stays slow.
+/// The action that restores all cut links, or `None` if none is cut.
 pub(super) fn reconnect(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
     // The links of stopped stores are restored too, or they would still be cut when those return.
     let blocking = view.matrix.faulty_links.iter().filter(|link| link.fault.is_blocking());
-    let groups = group_links(blocking.map(|link| link.ends).collect());
+    let groups = group_links(blocking.map(|link| link.ends).collect(), true);
     if groups.is_empty() {
         return None;
     }
-    let mut requests: Vec<Request> =
-        groups.into_iter().map(|links| command_request(Command::Heal(Some(links)))).collect();
-
-    // `heal` ends every fault of a link, so the delays of those links have to be set again.
-    for (links, by_ms) in view.matrix.delays.iter() {
-        let is_healed = |from: &Node, to: &Node| {
-            view.matrix.link_fault(*from, *to).is_some_and(LinkFault::is_blocking)
-        };
-        if links.from.iter().any(|from| links.to.iter().any(|to| is_healed(from, to))) {
-            requests.push(command_request(Command::Delay { links: links.clone(), by_ms: *by_ms }));
-        }
-    }
+    let requests = heal_requests(view, groups);
     Some(QuickAction::new(text!(lang, "choice-reconnect"), ActionKind::Fail, requests))
 }
 
-/// Covers the links between these sorted pairs of nodes with few groups, since each group takes a
-/// command. The links of an isolated store become one group, and so do those between two zones.
-fn group_links(mut pairs: Vec<(Node, Node)>) -> Vec<Links> {
-    pairs.dedup();
-    let mut groups: Vec<Links> = Vec::new();
-    while let Some(&(first, second)) = pairs.first() {
-        let other_ends = |node: Node| -> Vec<Node> {
-            let links = pairs.iter().filter(|(a, b)| *a == node || *b == node);
-            links.map(|&(a, b)| if a == node { b } else { a }).collect()
-        };
-        // Of the first link's ends, take the store with more links. PD sorts last in a pair.
-        let is_second_busier =
-            second != Node::Pd && other_ends(second).len() > other_ends(first).len();
-        let from = if is_second_busier { second } else { first };
-        let to = other_ends(from);
+/// The commands that end the faults of some links. A short delay is no fault, and stays.
+pub(super) fn heal_requests(view: &ClusterView, groups: Vec<Links>) -> Vec<Request> {
+    let joins = |links: &Links, from: &Node, to: &Node| {
+        let leads = |from, to| links.from.contains(from) && links.to.contains(to);
+        leads(from, to) || (links.both_ways && leads(to, from))
+    };
+    let mut requests: Vec<Request> =
+        groups.iter().map(|links| command_request(Command::Heal(Some(links.clone())))).collect();
 
-        pairs.retain(|(a, b)| *a != from && *b != from);
-        match groups.iter_mut().find(|group| group.to == to) {
-            Some(group) => group.from.push(from),
-            None => groups.push(Links { from: vec![from], to, both_ways: true }),
+    // `heal` also ends the delay of a link, which therefore has to be set again. `faults` lists
+    // each link by itself.
+    for fault in view.matrix.faults.iter() {
+        if let Fault::Delay(links, by_ms @ ..LONG_DELAY_MS) = fault
+            && groups.iter().any(|group| {
+                let (from, to) = (&links.from[0], &links.to[0]);
+                joins(group, from, to) || (links.both_ways && joins(group, to, from))
+            })
+        {
+            requests.push(command_request(Command::Delay { links: links.clone(), by_ms: *by_ms }));
         }
     }
-    groups
+    requests
 }
 
 /// The action that stops PD if all its members are running, and starts it otherwise.
@@ -440,17 +430,6 @@ pub(super) fn lose_store_records(view: &ClusterView, lang: Lang) -> Option<Quick
     let requests = pd_recover_requests(view, PdCommand::RecoverPd, None)?;
     let action = QuickAction::new(text!(lang, "choice-lose-records"), ActionKind::Pd, requests);
     Some(action.disabled_if(!view.pd.is_serving, lang.text("disabled-pd-silent")))
-}
-
-/// The action that gives a PD that has started with empty disks the cluster's ID back. `None` for
-/// any other PD.
-pub(super) fn rebuild_pd(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
-    if !view.pd.has_wrong_cluster_id() {
-        return None;
-    }
-    let command = PdCommand::RebuildPd { cluster_id: CLUSTER_ID, alloc_id: SAFE_ALLOC_ID };
-    let requests = pd_recover_requests(view, command, None)?;
-    Some(QuickAction::new(text!(lang, "choice-rebuild-pd"), ActionKind::Pd, requests))
 }
 
 /// A command of `pd-recover`, and the restarts that have to follow it. The store `left_out` is

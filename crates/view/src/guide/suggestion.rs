@@ -1,18 +1,19 @@
-//! Picks the action that free play suggests next. A cluster with a fault gets one of its
-//! [`Repairs`], or a cure from the diagnosis. Only a healthy one gets an [`Experiment`].
+//! Picks the action that free play suggests next. A cluster with a fault gets a [`Repair`] of its
+//! explanations, or else a cure from the diagnosis. Only a healthy one gets an [`Experiment`].
 
 use commands::Request;
 use diagnosis::simulated::PlayableCure;
 use sim::health::Code;
-use sim::store::{Engine, StoreStatus};
+use sim::store::Engine;
 use sim::{Cluster, Command};
 
 use super::allowed::AllowedActions;
 use super::cures::{CureCache, upgrades_and_recovers};
 use super::experiment::Experiment;
 use super::quick_action::{self, QuickAction, matching_stores};
-use crate::judgement::{Health, Repairs, Setback, Verdict, usable_store_count};
-use crate::state::cluster_view::{StatusInPd, StoreView, TableView};
+use super::repairs::action_for_repair;
+use crate::judgement::{Explanation, Health, Repair, Setback, Subject, Verdict};
+use crate::state::cluster_view::StoreView;
 use crate::{ClusterView, Lang};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -22,10 +23,9 @@ pub enum Suggestion {
     Watch,
     /// Nothing is left to show, so the user may reset the cluster.
     StartOver,
+    /// Something stays broken, and no action is left that could repair it.
+    NoRepair,
 }
-
-/// Builds one action, or returns `None` if the action does not fit the cluster's state.
-type StepBuilder = fn(&ClusterView, &Repairs, Lang) -> Option<QuickAction>;
 
 impl Suggestion {
     /// The suggestion for clusters that receive the same commands. `clusters` and `cures` have an
@@ -47,31 +47,39 @@ impl Suggestion {
         if cures.iter().any(CureCache::is_tiup_busy) {
             return Suggestion::Watch;
         }
-        let repairs = views.iter().map(|view| Repairs::from_view(view)).collect();
+        let repairs =
+            views.iter().map(|view| Explanation::all_repairs(view, Subject::Cluster)).collect();
         let candidates =
             Candidates { views, repairs, clusters, cures, allowed, is_busy, setbacks, lang };
 
-        // Stores need PD to start, so PD and the other running nodes are restored first.
-        if let Some(action) = candidates.restoring_action() {
+        // Taking a fault back costs nothing, and comes before all else.
+        if let Some(action) = candidates.first_repair(Repair::is_undoing) {
             return Suggestion::Do(action);
         }
-        // No step can be taken during a recovery or without PD.
-        if views.iter().any(|view| view.is_recovering() || !view.pd.is_serving) {
-            return if is_busy { Suggestion::Watch } else { Suggestion::StartOver };
-        }
+
         // A recovery has not had its effect until clients can find the Regions again.
         let is_unreported = |code: &Code| *code == Code::RegionUnreported;
         if is_busy && views.iter().any(|view| view.matrix.outages.values().any(is_unreported)) {
             return Suggestion::Watch;
         }
+        if let Some(action) = candidates.first_cure(PlayableCure::restores) {
+            return Suggestion::Do(action);
+        }
 
-        // Starting stores that have their data comes before giving them up.
-        let urgent_action = candidates
-            .first_cure(|cure| cure.restores() && starts_stores(cure))
-            .or_else(|| candidates.first_step(&[start_stores_step, reconnect_step]))
-            // Where a bug makes the recovery fail, *What helps* upgrades first, and so does this.
-            .or_else(|| candidates.first_cure(upgrades_and_recovers))
-            .or_else(|| candidates.first_step(&[recovery_step, reset_tiflash_step]));
+        // No other step can be taken during a recovery or without PD.
+        if views.iter().any(|view| view.is_recovering() || !view.pd.is_serving) {
+            return if is_busy { Suggestion::Watch } else { Suggestion::NoRepair };
+        }
+
+        // Where a bug makes the recovery fail, *What helps* upgrades first, and so does this.
+        let mut urgent_action = candidates
+            .first_cure(upgrades_and_recovers)
+            .or_else(|| candidates.first_repair(|repair| *repair == Repair::Recover));
+        // The playground leads to tikv#18440. Its operator set the replicas again right after the
+        // recovery had given a TiFlash store up.
+        if urgent_action.is_none() && views.iter().any(|view| has_given_tiflash_up(view)) {
+            urgent_action = candidates.first_repair(Repair::gives_up);
+        }
         if let Some(action) = urgent_action {
             return Suggestion::Do(action);
         }
@@ -89,9 +97,11 @@ impl Suggestion {
         if are_all_healthy(views) {
             return Suggestion::StartOver;
         }
-        let action =
-            candidates.first_step(&[add_store_step]).or_else(|| candidates.first_cure(|_| true));
-        action.map_or(Suggestion::StartOver, Suggestion::Do)
+        let action = candidates
+            .first_repair(|repair| !repair.gives_up())
+            .or_else(|| candidates.first_cure(|_| true))
+            .or_else(|| candidates.first_repair(Repair::gives_up));
+        action.map_or(Suggestion::NoRepair, Suggestion::Do)
     }
 
     /// Suggests to take back what has failed since `before`, when the visitor began to act: to
@@ -152,7 +162,7 @@ fn are_all_healthy(views: &[&ClusterView]) -> bool {
 /// clusters and cures are in the same order.
 struct Candidates<'a> {
     views: &'a [&'a ClusterView],
-    repairs: Vec<Repairs>,
+    repairs: Vec<Vec<Repair>>,
     clusters: &'a [&'a Cluster],
     cures: &'a [CureCache],
     allowed: AllowedActions,
@@ -162,8 +172,7 @@ struct Candidates<'a> {
 }
 
 impl Candidates<'_> {
-    /// Whether the action is allowed, would be accepted by a cluster, and is neither needless nor
-    /// a repetition of a setback.
+    /// Whether the action is allowed, would be accepted by a cluster, and repeats no setback.
     fn is_possible(&self, action: &QuickAction, cluster_index: usize) -> bool {
         // Later commands depend on the effect of the first, so only that one can be checked.
         let is_accepted = match (self.clusters.get(cluster_index), action.requests.first()) {
@@ -174,7 +183,6 @@ impl Candidates<'_> {
         };
         self.allowed.contains(action.kind)
             && is_accepted
-            && !action.requests.iter().any(|request| self.is_needless(request, cluster_index))
             && !self.repeats_setback(action, cluster_index)
     }
 
@@ -194,49 +202,32 @@ impl Candidates<'_> {
                     .any(|store| !store.is_stopped() || store.has_lost_disk || store.waits_for_pd())
             }
             // Replicas behind a slow link catch up by themselves.
-            Request::Command(Command::Heal(_)) => {
-                self.is_busy && !self.repairs[cluster_index].can_restore_links
-            }
+            Request::Command(Command::Heal(_)) => self.is_busy,
             Request::Command(_) | Request::Query(_) | Request::Wait(_) => false,
         }
     }
 
-    /// The first action that brings PD, a process, links or disk space back, other than starting
-    /// stopped stores.
-    fn restoring_action(&self) -> Option<QuickAction> {
-        // Links and disk space are of no use to a Region whose voters are stopped, unless a running
-        // recovery waits for a store behind those links.
-        let mut clusters = self.views.iter().zip(&self.repairs);
-        let must_start_stores =
-            clusters.any(|(view, repairs)| repairs.needs_stopped_stores && !view.is_recovering());
-        let action = if must_start_stores {
-            self.first_cure(|cure| {
-                cure.restores() && !starts_stores(cure) && !repairs_links_or_disks(cure)
-            })
-        } else {
-            self.first_cure(|cure| cure.restores() && !starts_stores(cure))
-                .or_else(|| self.first_step(&[reconnect_step]))
-        };
-        action.or_else(|| self.first_step(&[|view, _, lang| quick_action::rebuild_pd(view, lang)]))
+    /// The first possible repair that satisfies `predicate`, in any cluster.
+    fn first_repair(&self, predicate: fn(&Repair) -> bool) -> Option<QuickAction> {
+        let mut actions_by_cluster = Vec::new();
+        for (view, repairs) in self.views.iter().zip(&self.repairs) {
+            let matching = repairs.iter().filter(|repair| predicate(repair));
+            let actions = matching.filter_map(|repair| action_for_repair(repair, view, self.lang));
+            actions_by_cluster.push(actions.collect());
+        }
+        self.first_possible(&actions_by_cluster)
     }
 
-    /// The first of the `steps` that applies to some cluster and is possible.
-    fn first_step(&self, steps: &[StepBuilder]) -> Option<QuickAction> {
-        steps.iter().find_map(|step| {
-            let in_each_cluster = self
-                .views
-                .iter()
-                .zip(&self.repairs)
-                .map(|(view, repairs)| step(view, repairs, self.lang).into_iter().collect());
-            self.first_possible(&in_each_cluster.collect::<Vec<_>>())
-        })
-    }
-
-    /// The first possible cure that satisfies `predicate`, in any cluster.
+    /// The first possible cure that satisfies `predicate` and is not needless, in any cluster.
     fn first_cure(&self, predicate: fn(&PlayableCure) -> bool) -> Option<QuickAction> {
-        let clusters = self.views.iter().zip(self.cures);
-        let actions_by_cluster: Vec<Vec<QuickAction>> =
-            clusters.map(|(view, cures)| cures.actions(view, predicate, self.lang)).collect();
+        let mut actions_by_cluster = Vec::new();
+        for (index, (view, cures)) in self.views.iter().zip(self.cures).enumerate() {
+            let mut actions = cures.actions(view, predicate, self.lang);
+            actions.retain(|action| {
+                !action.requests.iter().any(|request| self.is_needless(request, index))
+            });
+            actions_by_cluster.push(actions);
+        }
         self.first_possible(&actions_by_cluster)
     }
 
@@ -267,66 +258,7 @@ fn must_wait_to_remove_learners(view: &ClusterView) -> bool {
         || view.matrix.rows.iter().any(|row| row.dead_peers > 0 && row.pd_leader.is_none())
 }
 
-/// Whether a cure would bring stopped stores back.
-fn starts_stores(cure: &PlayableCure) -> bool {
-    matches!(cure.code, Code::NoMajority | Code::StoreDown) && !cure.steps.is_empty()
-}
-
-fn repairs_links_or_disks(cure: &PlayableCure) -> bool {
-    matches!(cure.code, Code::NetworkFault | Code::DiskFull | Code::LowSpace)
-}
-
-fn recovery_step(view: &ClusterView, repairs: &Repairs, lang: Lang) -> Option<QuickAction> {
-    if !repairs.can_recover {
-        return None;
-    }
-    quick_action::unsafe_recovery(view, lang)
-}
-
-/// Starts the stopped stores that can come back with their data. Unlike the diagnosis's cure, this
-/// needs only a view, so it also serves at an earlier moment.
-fn start_stores_step(view: &ClusterView, repairs: &Repairs, lang: Lang) -> Option<QuickAction> {
-    let stores = repairs.startable_stores.clone();
-    if stores.is_empty() {
-        return None;
-    }
-    Some(quick_action::start_stores(view, stores, lang))
-}
-
-/// Restores the cut links of started stores. The diagnosis's cure knows neither of links that drop
-/// messages, nor of those that keep a starting store from PD.
-fn reconnect_step(view: &ClusterView, repairs: &Repairs, lang: Lang) -> Option<QuickAction> {
-    if repairs.can_restore_links {
-        return quick_action::reconnect(view, lang);
-    }
-    quick_action::restore_links(view, repairs.leader_losing_entries?, lang)
-}
-
-/// Adds a store if a scale-in or a lost disk has left too few stores for the replicas. The
-/// diagnosis would rather cancel the scale-in, which is not what the user has set out to do.
-fn add_store_step(view: &ClusterView, _: &Repairs, lang: Lang) -> Option<QuickAction> {
-    let needs_successor = |store: &&StoreView| {
-        store.pd_status == StatusInPd::Known(StoreStatus::Offline)
-            || (store.has_lost_disk && !store.is_gone())
-    };
-    let needed_stores = |engine: Engine| match engine {
-        Engine::TiKv => view.matrix.max_replicas,
-        Engine::TiFlash => view.tables.iter().map(|table| table.replica_count).max().unwrap_or(0),
-    };
-    let mut engines = view.matrix.stores.iter().filter(needs_successor).map(|store| store.engine);
-    let engine =
-        engines.find(|engine| usable_store_count(view, *engine) < needed_stores(*engine))?;
-    Some(quick_action::add_stores(view, engine, 1, lang))
-}
-
-/// Resets the TiFlash replicas if a table wants more than the remaining TiFlash stores can hold.
-/// With this step the operator in tikv#18440 ran into the bug.
-fn reset_tiflash_step(view: &ClusterView, _: &Repairs, lang: Lang) -> Option<QuickAction> {
-    let remaining =
-        matching_stores(view, |store| store.engine == Engine::TiFlash && !store.is_gone())?;
-    let mut counts = view.tables.iter().map(TableView::wanted_replica_count);
-    if !counts.any(|count| count > remaining.len() as u64) {
-        return None;
-    }
-    quick_action::reset_tiflash(view, lang)
+fn has_given_tiflash_up(view: &ClusterView) -> bool {
+    let is_given_up = |store: &StoreView| store.is_replaced_by_recovery;
+    view.matrix.stores.iter().filter(|store| store.engine == Engine::TiFlash).any(is_given_up)
 }

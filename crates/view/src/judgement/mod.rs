@@ -1,22 +1,27 @@
 //! Judges a cluster from its view. The picture, the guide and the narrator all express these
 //! judgements, so they agree.
 //!
-//! [`Verdict`] judges the cluster's health. [`Situation`] decides what works, which [`Outage`]
-//! keeps the rest from working, and which [`Repairs`] can help. [`RegionHealth`] and
-//! [`ReplicaState`] judge a Region and a replica. Start reading at `situation.rs`.
+//! An [`Explanation`] says what is wrong, why, and what repairs it. [`Verdict`] is the gravest one
+//! in a few words. [`Situation`] decides what works, and what the cluster waits for.
+//! [`RegionHealth`] and [`ReplicaState`] judge a Region and a replica. Start reading at
+//! `explanation/mod.rs`.
 
-mod repairs;
+mod explanation;
+mod placement;
 mod replica_state;
 mod setback;
 mod situation;
 mod verdict;
 
-pub use repairs::Repairs;
+pub use explanation::{
+    Cause, Explanation, Harm, LinkTrouble, Repair, StoreTrouble, Subject, TiflashHarm,
+};
 pub use replica_state::{RegionHealth, ReplicaState, region_health};
 pub use setback::{Setback, has_same_faults};
-pub use situation::{FailingRegions, Outage, OutageCause, Situation, WaitReason};
+pub use situation::{FailingRegions, Outage, OutageKind, Situation, WaitReason};
 pub use verdict::{Health, Verdict, health_text, short_reason};
-pub(crate) use verdict::{
-    LeadingFinding, are_replicas_coming, dead_learners, is_offline_store_stuck, table_names,
-    usable_store_count,
+
+pub(crate) use explanation::{listed_causes, recovery_causes, stage_causes};
+pub(crate) use placement::{
+    are_replicas_coming, dead_learners, has_spare_store, usable_store_count,
 };

@@ -19,7 +19,11 @@ impl Setback<'_> {
     /// Whether the `next` action would only repeat the setback in the cluster at `index`.
     pub(crate) fn is_repeated_by(&self, next: &[Request], index: usize) -> bool {
         match self {
-            Setback::Refused(request) => next.contains(request),
+            // A command can be checked before it is suggested, unless it follows a wait. So only
+            // then does a refusal say more than the cluster's state does.
+            Setback::Refused(request) => {
+                matches!(next.first(), Some(Request::Wait(_))) && next.contains(request)
+            }
             Setback::Ineffective { cluster_index, requests } => {
                 let next: Vec<&Request> = next.iter().collect();
                 *cluster_index == index
@@ -64,6 +68,6 @@ pub fn has_same_faults(before: &ClusterView, after: &ClusterView) -> bool {
         && before.behaviors == after.behaviors
         && before.pd.repairs_off == after.pd.repairs_off
         && before.matrix.stores == after.matrix.stores
-        && before.matrix.faulty_links == after.matrix.faulty_links
+        && before.matrix.faults == after.matrix.faults
         && before.pd.members == after.pd.members
 }

@@ -1,28 +1,24 @@
-//! A cluster's situation as data: whether writes and queries work, what keeps them from working,
-//! what the cluster waits for, and which repairs can work. The narrator's sentences and the filled
-//! button express a [`Situation`], and do not judge these things themselves.
+//! A cluster's situation as data: whether writes and queries work, and what the cluster waits for.
+//! Why something fails is the matter of an [`Explanation`](super::Explanation).
 
+use sim::RegionId;
 use sim::health::{Code, Severity};
-use sim::{RegionId, StoreId};
 
-use super::repairs::Repairs;
 use crate::ClusterView;
 use crate::state::cluster_view::{RegionRow, RepairsOff};
 
 /// The situation of a *subject*: one Region, or the whole cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Situation {
-    /// Why the subject's writes fail. `None` if they work.
+    /// How the subject's writes fail. `None` if they work.
     pub outage: Option<Outage>,
     /// Whether queries can read the subject from TiFlash. `None` if it needs no TiFlash replica.
     pub can_query: Option<bool>,
     /// `None` if there is nothing to wait for: the cluster is at rest, or needs a repair.
     pub waits_for: Option<WaitReason>,
-    /// The repairs of the whole cluster, whatever the subject is.
-    pub repairs: Repairs,
 }
 
-/// The most important reason why writes fail.
+/// The gravest way in which writes fail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outage {
     /// TiDB gets no timestamps from PD, so all writes fail.
@@ -32,29 +28,26 @@ pub enum Outage {
     Other(Code),
 }
 
-/// The Regions of a subject that accept no writes for the same reason.
+/// The Regions of a subject that accept no writes in the same way.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct FailingRegions {
-    pub cause: OutageCause,
+    pub kind: OutageKind,
     pub first: RegionId,
     pub count: usize,
 }
 
-/// Why one Region accepts no writes, the most important first.
+/// The way in which one Region accepts no writes, the gravest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum OutageCause {
+pub enum OutageKind {
     NoMajority,
     /// Too few of its working voters have room, or its full leader has no working successor.
-    FullDisks,
-    /// The leader on this store applies nothing. It still sends heartbeats, so nobody replaces it.
-    StalledLeader(StoreId),
-    /// Its leader hears a majority, but its log entries do not arrive there.
-    EntriesDropped,
-    /// Its majority needs the voter on this store, which confirms nothing before its snapshot.
-    MissingSnapshot(StoreId),
+    NoSpace,
+    /// It has a leader, which hears a majority, and yet no write completes. Heartbeats still pass,
+    /// so no election ends that.
+    Stalled,
     /// It has a majority, which has yet to elect a leader.
     Election,
-    /// A finding for which the narrator has no explanation of its own.
+    /// Any other finding about the Region.
     Other(Code),
     /// It has a leader, but clients cannot find it until it has reported to PD.
     Unreported,
@@ -83,20 +76,18 @@ impl Situation {
         };
         let mut outage = Outage::among(&rows, view);
         if outage.is_none() && subject.is_none() {
-            let mut codes = view.findings.faults.iter().map(|finding| finding.code);
-            outage = codes.find(|code| code.severity() == Severity::Unavailable).map(Outage::Other);
+            outage = Outage::without_region(view);
         }
         Situation {
             outage,
             can_query: view.can_query_all(rows.into_iter()),
             waits_for: wait_reason(view, outage),
-            repairs: Repairs::from_view(view),
         }
     }
 }
 
 impl Outage {
-    /// The most important reason why writes to some of the `rows` fail.
+    /// The gravest way in which writes to some of the `rows` fail.
     pub(crate) fn among(rows: &[&RegionRow], view: &ClusterView) -> Option<Outage> {
         if !view.pd.gives_timestamps {
             return Some(Outage::NoTimestamps);
@@ -104,12 +95,18 @@ impl Outage {
         FailingRegions::among(rows, view).map(Outage::Regions)
     }
 
+    /// The outage of a cluster whose Regions all take writes, if it has one.
+    pub(super) fn without_region(view: &ClusterView) -> Option<Outage> {
+        let mut codes = view.findings.faults.iter().map(|finding| finding.code);
+        codes.find(|code| code.severity() == Severity::Unavailable).map(Outage::Other)
+    }
+
     /// Whether it lasts longer than an election, or than the reports after a recovery.
     pub fn is_lasting(self, view: &ClusterView) -> bool {
         match self {
             Outage::NoTimestamps => !is_pd_electing(view),
-            Outage::Regions(FailingRegions { cause, .. }) => {
-                !matches!(cause, OutageCause::Election | OutageCause::Unreported)
+            Outage::Regions(FailingRegions { kind, .. }) => {
+                !matches!(kind, OutageKind::Election | OutageKind::Unreported)
             }
             Outage::Other(_) => true,
         }
@@ -117,37 +114,34 @@ impl Outage {
 }
 
 impl FailingRegions {
-    /// Those of the `rows` that have the most important reason to accept no writes.
+    /// Those of the `rows` that accept no writes in the gravest way.
     pub(crate) fn among(rows: &[&RegionRow], view: &ClusterView) -> Option<FailingRegions> {
         let failing =
-            rows.iter().filter_map(|row| Some((OutageCause::from_row(row, view)?, row.region)));
-        let (cause, first) = failing.clone().min()?;
-        let count = failing.filter(|(other, _)| *other == cause).count();
-        Some(FailingRegions { cause, first, count })
+            rows.iter().filter_map(|row| Some((OutageKind::from_row(row, view)?, row.region)));
+        let (kind, first) = failing.clone().min()?;
+        let count = failing.filter(|(other, _)| *other == kind).count();
+        Some(FailingRegions { kind, first, count })
     }
 }
 
-impl OutageCause {
+impl OutageKind {
     /// `None` if nothing is known that stops the Region's writes.
-    pub(crate) fn from_row(row: &RegionRow, view: &ClusterView) -> Option<OutageCause> {
+    pub(crate) fn from_row(row: &RegionRow, view: &ClusterView) -> Option<OutageKind> {
         let Some(&code) = view.matrix.outages.get(&row.region) else {
-            if !view.awaiting_first_write.contains(&row.region) {
-                return None;
-            }
-            return row.voter_awaiting_snapshot().map(OutageCause::MissingSnapshot);
+            let waits_for_snapshot = view.awaiting_first_write.contains(&row.region)
+                && row.voter_awaiting_snapshot().is_some();
+            return waits_for_snapshot.then_some(OutageKind::Stalled);
         };
         Some(match code {
             Code::NoMajority | Code::NoLeader if row.is_blocked_by_dropped_entries() => {
-                OutageCause::EntriesDropped
+                OutageKind::Stalled
             }
-            Code::NoMajority => OutageCause::NoMajority,
-            Code::WritesRefused => OutageCause::FullDisks,
-            Code::NoLeader => match view.matrix.stalled_leader(row) {
-                Some(leader) => OutageCause::StalledLeader(leader.id),
-                None => OutageCause::Election,
-            },
-            Code::RegionUnreported => OutageCause::Unreported,
-            code => OutageCause::Other(code),
+            Code::NoMajority => OutageKind::NoMajority,
+            Code::WritesRefused => OutageKind::NoSpace,
+            Code::NoLeader if view.matrix.stalled_leader(row).is_some() => OutageKind::Stalled,
+            Code::NoLeader => OutageKind::Election,
+            Code::RegionUnreported => OutageKind::Unreported,
+            code => OutageKind::Other(code),
         })
     }
 }
@@ -164,10 +158,10 @@ fn wait_reason(view: &ClusterView, outage: Option<Outage>) -> Option<WaitReason>
     }
     match outage {
         Some(Outage::NoTimestamps) if is_pd_electing(view) => Some(WaitReason::PdElection),
-        Some(Outage::Regions(FailingRegions { cause: OutageCause::Election, .. })) => {
+        Some(Outage::Regions(FailingRegions { kind: OutageKind::Election, .. })) => {
             Some(WaitReason::Election)
         }
-        Some(Outage::Regions(FailingRegions { cause: OutageCause::Unreported, .. })) => {
+        Some(Outage::Regions(FailingRegions { kind: OutageKind::Unreported, .. })) => {
             Some(WaitReason::Reports)
         }
         // Any other outage lasts until the user repairs it.

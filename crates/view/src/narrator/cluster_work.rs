@@ -5,7 +5,7 @@ use sim::{EventKind, StoreId};
 use text::text;
 
 use crate::judgement::{Situation, WaitReason};
-use crate::picture::{drawn_blacklisting, overdue_reports};
+use crate::picture::drawn_blacklisting;
 use crate::scene::{Scene, SceneSubject};
 use crate::state::blacklists::Blacklisting;
 use crate::state::cluster_view::{LookupState, OperatorView, RegionRow};
@@ -37,7 +37,7 @@ impl ClusterWork {
         let open_row = scene.region().and_then(|region| view.matrix.row(region));
         let waits_for = Situation::new(view, open_row.map(|row| &**row)).waits_for;
         if waits_for == Some(WaitReason::Recovery) {
-            return Some(match overdue_reports(view).next() {
+            return Some(match view.overdue_reports().next() {
                 Some(store) => ClusterWork::RecoveryAwaits(store),
                 None => ClusterWork::Recovery(view.pd.recovery.stage),
             });

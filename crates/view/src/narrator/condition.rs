@@ -4,61 +4,123 @@ use sim::event::RecoveryStage;
 use sim::{Event, EventId, EventKind};
 use text::text;
 
-use super::sentence::{NarratorSentence, leaderless_region_to_name};
+use super::recent_event::{lookup_sentence, routine_sentence};
 use super::stage::{Writes, service};
 use super::stuck_replica::HeldUpReplicas;
-use super::{LastAction, Mechanism, NarratedCluster, Statement, Urgency};
-use crate::judgement::{Health, LeadingFinding};
-use crate::state::cluster_view::{LookupState, StatusInPd};
+use super::{LastAction, Mechanism, NarratedCluster, Statement, Urgency, explained};
+use crate::Lang;
+use crate::judgement::{Cause, Explanation, Harm, Outage, OutageKind, Subject, TiflashHarm};
+use crate::state::cluster_view::StatusInPd;
 use crate::why::Question;
 use crate::words::names::store_name;
-use crate::{ClusterView, Lang};
 
-/// States the most serious condition of a cluster.
-pub(super) fn worst_finding(cluster: &NarratedCluster<'_>, lang: Lang) -> Statement {
-    let NarratedCluster { view, verdict, events, open_region, .. } = *cluster;
-    let serious = serious_condition(cluster, lang);
-    if serious.is_none()
-        && let Some(statement) = first_write_pending(cluster, lang)
+/// States the gravest harm of a cluster, or that it has none.
+pub(super) fn gravest_harm(cluster: &NarratedCluster<'_>, lang: Lang) -> Statement {
+    let view = cluster.view;
+    let found = Explanation::gravest(view, Subject::Cluster);
+    if let Some(
+        found @ Explanation { harm: Harm::DataLost | Harm::Recovering | Harm::Outage(_), .. },
+    ) = &found
     {
+        return outage_statement(found, cluster, lang);
+    }
+    if let Some(statement) = first_write_pending(cluster, lang) {
         return statement;
     }
-    let lookups = endless_lookup_clause(view, lang);
-    if let Some(stuck) = leading_stuck_replicas(cluster, lookups.is_some()) {
-        return stuck.statement(lang);
-    }
-    let (urgency, clause) = serious
-        .or_else(|| Some((Urgency::Lookups, lookups?)))
-        .unwrap_or_else(|| mild_condition(cluster, lang));
-    let sentence = NarratorSentence::new(view, verdict, events, open_region, lang);
-    let mechanism = if urgency == Urgency::Lookups {
-        Some(Mechanism::AddressLookup)
-    } else {
-        sentence.mechanism.or(Mechanism::for_finding(&verdict.leading))
+    let Some(found) = found else {
+        return healthy_statement(cluster, lang);
     };
-    Statement {
-        advice: sentence.advice,
-        mechanism,
-        question: sentence.why,
-        urgency,
-        ..Statement::unexplained(clause, sentence.text)
+
+    // Replicas that were available before matter less than dead learners and endless lookups.
+    let lookups = endless_lookups(cluster, lang);
+    if let Harm::Tiflash(harm, _) = found.harm
+        && harm != TiflashHarm::QueriesFail
+    {
+        let only_new = harm == TiflashHarm::DeadLearners || lookups.is_some();
+        let stuck = HeldUpReplicas::find_stuck(view, &|table| {
+            if only_new { !table.available } else { !table.is_tiflash_ready() }
+        });
+        if let Some(stuck) = stuck {
+            return stuck.statement(lang);
+        }
     }
+    if let Some(lookups) = lookups {
+        return lookups;
+    }
+
+    let clause = match found.harm {
+        Harm::Tiflash(TiflashHarm::DeadLearners, _) => text!(lang, "state-dead-learners"),
+        Harm::FewVoters { count, wanted } => text!(lang, "state-few-replicas", count, wanted),
+        Harm::AbsentReplicas { count, are_dead: false } => {
+            text!(lang, "state-stopped-members", count)
+        }
+        Harm::Degraded(_) if !found.causes.is_empty() => text!(lang, "state-degraded"),
+        _ => found.harm.clause(lang),
+    };
+    explained::statement(clause, &found, cluster, lang)
 }
 
-/// The stuck TiFlash replicas, if they are what the leading finding is about. Replicas that were
-/// available before matter less than their dead learners, and than endless lookups.
-fn leading_stuck_replicas<'a>(
-    cluster: &NarratedCluster<'a>,
-    has_endless_lookups: bool,
-) -> Option<HeldUpReplicas<'a>> {
-    let only_new_replicas = match cluster.verdict.leading {
-        LeadingFinding::DeadLearners { .. } => true,
-        LeadingFinding::TiflashMissing { .. } => has_endless_lookups,
-        _ => return None,
+/// The statement on a harm that stops writes, or on a running recovery.
+fn outage_statement(found: &Explanation, cluster: &NarratedCluster<'_>, lang: Lang) -> Statement {
+    let view = cluster.view;
+    let clause = match found.harm {
+        Harm::Outage(Outage::NoTimestamps) => text!(lang, "state-pd-silent"),
+        Harm::Outage(Outage::Regions(failing)) => match failing.kind {
+            OutageKind::NoMajority if view.pd.recovery.stage == RecoveryStage::Failed => {
+                text!(lang, "state-recovery-failed")
+            }
+            OutageKind::NoMajority => text!(lang, "state-no-majority", count = failing.count),
+            // Beside an enlarged Region, no other one is named.
+            OutageKind::Election => match cluster.open_region.unwrap_or(failing.first) {
+                region if view.matrix.outages.contains_key(&region) => {
+                    text!(lang, "state-no-leader", count = failing.count, region)
+                }
+                _ => text!(lang, "state-no-leader-elsewhere", count = failing.count),
+            },
+            _ => found.harm.clause(lang),
+        },
+        _ => found.harm.clause(lang),
     };
-    HeldUpReplicas::find_stuck(cluster.view, &|table| {
-        if only_new_replicas { !table.available } else { !table.is_tiflash_ready() }
-    })
+
+    let mut statement = explained::statement(clause, found, cluster, lang);
+    match found.harm {
+        Harm::Recovering => statement.sentence = explained::recovery_sentence(view, lang),
+        Harm::DataLost => statement.advice = Some(text!(lang, "advice-backup")),
+        _ => {}
+    }
+    statement
+}
+
+fn healthy_statement(cluster: &NarratedCluster<'_>, lang: Lang) -> Statement {
+    let (sentence, question) = routine_sentence(cluster, lang).unwrap_or_else(|| {
+        // A healthy cluster from which stores were removed for good has been repaired.
+        let is_repaired = cluster.view.matrix.stores.iter().any(|store| store.is_gone());
+        (lang.text(if is_repaired { "now-repaired" } else { "now-healthy" }).to_owned(), None)
+    });
+    let clause = text!(lang, "state-healthy");
+    Statement { question, ..Statement::outcome(clause, sentence, Mechanism::Majority) }
+}
+
+/// Says that a store keeps asking PD for the address of a store that PD has no record of. `None`
+/// if no store does.
+pub(super) fn endless_lookups(cluster: &NarratedCluster<'_>, lang: Lang) -> Option<Statement> {
+    let view = cluster.view;
+    // Most clusters have no failing lookup, and need no search for causes.
+    view.matrix.main_failing_lookup()?;
+    let causes = Explanation::all_causes(view, Subject::Cluster);
+    let (from, to) = causes.iter().find_map(|cause| match *cause {
+        Cause::LookupFails { from, to } => Some((from, to)),
+        _ => None,
+    })?;
+    if view.matrix.store(to).is_some_and(|store| store.pd_status != StatusInPd::Unknown) {
+        return None;
+    }
+
+    let name = |store| store_name(view, store, lang);
+    let clause = text!(lang, "state-lookups", from = name(from), to = name(to));
+    let sentence = lookup_sentence(cluster, (from, to), lang)?;
+    let statement = Statement::outcome(clause, sentence, Mechanism::AddressLookup);
+    Some(statement.with_urgency(Urgency::Lookups).with_question(Question::Resolve(from, to)))
 }
 
 /// Says that an outage is over, but that no write has succeeded since. `None` if the enlarged
@@ -106,70 +168,4 @@ pub(super) fn vanished_region(cluster: &NarratedCluster<'_>, lang: Lang) -> Opti
     let statement = Statement::outcome(clause, text!(lang, "now-vanished"), mechanism);
     let question = Question::Event(EventId(index as u64));
     Some(statement.with_question(question).with_urgency(Urgency::Degraded))
-}
-
-/// The cluster's condition if its leading finding (the one that the screen reports) is an outage or
-/// a recovery. `None` for milder findings.
-fn serious_condition(cluster: &NarratedCluster<'_>, lang: Lang) -> Option<(Urgency, String)> {
-    let NarratedCluster { view, verdict, open_region, .. } = *cluster;
-    Some(match verdict.leading {
-        LeadingFinding::Hopeless => (Urgency::Hopeless, verdict.finding_text(lang)),
-        LeadingFinding::Recovering => (Urgency::Recovering, verdict.finding_text(lang)),
-        LeadingFinding::NoMajority { .. } if view.pd.recovery.stage == RecoveryStage::Failed => {
-            (Urgency::NoMajority, text!(lang, "state-recovery-failed"))
-        }
-        LeadingFinding::NoMajority { count, .. } => {
-            (Urgency::NoMajority, text!(lang, "state-no-majority", count))
-        }
-        LeadingFinding::NoLeader { count, region } => {
-            let clause = match leaderless_region_to_name(view, region, open_region) {
-                Some(region) => text!(lang, "state-no-leader", count, region),
-                None => text!(lang, "state-no-leader-elsewhere", count),
-            };
-            (Urgency::Electing, clause)
-        }
-        LeadingFinding::PdUnavailable => (Urgency::Outage, text!(lang, "state-pd-silent")),
-        LeadingFinding::Unregistered(store) => {
-            let store = store_name(view, store, lang);
-            (Urgency::Outage, text!(lang, "state-unregistered", store))
-        }
-        _ if verdict.health == Health::Unavailable => (Urgency::Outage, verdict.finding_text(lang)),
-        _ => return None,
-    })
-}
-
-/// Says that a store keeps asking PD for the address of a store that PD has no record of. `None`
-/// if no store does.
-pub(super) fn endless_lookup_clause(view: &ClusterView, lang: Lang) -> Option<String> {
-    let lookup = view.matrix.main_failing_lookup()?;
-    let target = view.matrix.store(lookup.to);
-    let is_target_unknown = target.is_none_or(|store| store.pd_status == StatusInPd::Unknown);
-    if lookup.state != LookupState::Retrying || !is_target_unknown {
-        return None;
-    }
-    let [from, to] = [lookup.from, lookup.to].map(|store| store_name(view, store, lang));
-    Some(text!(lang, "state-lookups", from, to))
-}
-
-/// The condition of a cluster that is healthy, or degraded but still serving.
-fn mild_condition(cluster: &NarratedCluster<'_>, lang: Lang) -> (Urgency, String) {
-    let name = |store| store_name(cluster.view, store, lang);
-    let clause = match cluster.verdict.leading {
-        LeadingFinding::None => return (Urgency::Healthy, text!(lang, "state-healthy")),
-        LeadingFinding::DeadLearners { .. } => {
-            return (Urgency::DeadLearners, text!(lang, "state-dead-learners"));
-        }
-        LeadingFinding::FewReplicas { count, wanted, .. } => {
-            text!(lang, "state-few-replicas", count, wanted)
-        }
-        LeadingFinding::StoppedMembers { count } => text!(lang, "state-stopped-members", count),
-        LeadingFinding::Cut => text!(lang, "state-cut"),
-        LeadingFinding::OutOfService(store) => text!(lang, "state-stopped", store = name(store)),
-        LeadingFinding::Unheard(store) => text!(lang, "state-unheard", store = name(store)),
-        LeadingFinding::Offline(store) => text!(lang, "state-offline", store = name(store)),
-        LeadingFinding::DiskFull(store) => text!(lang, "state-disk-full", store = name(store)),
-        LeadingFinding::LowSpace(store) => text!(lang, "state-low-space", store = name(store)),
-        _ => cluster.verdict.finding_text(lang),
-    };
-    (Urgency::Degraded, clause)
 }

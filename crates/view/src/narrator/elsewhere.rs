@@ -7,7 +7,7 @@ use text::text;
 use super::Account;
 use super::comparison::indexes_where;
 use super::wording::{Sentence, release_label};
-use crate::judgement::{FailingRegions, OutageCause, dead_learners};
+use crate::judgement::{FailingRegions, OutageKind, dead_learners};
 use crate::{ClusterView, Lang};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -37,8 +37,8 @@ impl TroubleElsewhere {
         }
 
         // Which Regions a stopped store has led differs by chance, so no release is named.
-        let cause = cause_elsewhere(&accounts[0]);
-        if cause.is_some() && accounts.iter().all(|other| cause_elsewhere(other) == cause) {
+        let kind = outage_elsewhere(&accounts[0]);
+        if kind.is_some() && accounts.iter().all(|other| outage_elsewhere(other) == kind) {
             trouble.text = text!(lang, "elsewhere-in-each-release");
         } else {
             trouble.text.insert_str(0, &release_label(&alike, accounts, lang));
@@ -60,14 +60,14 @@ impl TroubleElsewhere {
         }
 
         let rows: Vec<_> = view.matrix.rows.iter().map(|row| &**row).collect();
-        if let Some(FailingRegions { cause, first: region, count }) =
+        if let Some(FailingRegions { kind, first: region, count }) =
             FailingRegions::among(&rows, view)
         {
-            let text = match cause {
-                OutageCause::Election | OutageCause::StalledLeader(_) => {
+            let text = match kind {
+                OutageKind::Election => {
                     text!(lang, "elsewhere-no-leader", region, count)
                 }
-                OutageCause::NoMajority => text!(lang, "elsewhere-no-majority", region, count),
+                OutageKind::NoMajority => text!(lang, "elsewhere-no-majority", region, count),
                 _ => text!(lang, "elsewhere-no-writes", region, count),
             };
             return Some(TroubleElsewhere { text, region });
@@ -82,11 +82,11 @@ impl TroubleElsewhere {
     }
 }
 
-/// The most important reason why other Regions than the enlarged one take no writes.
-fn cause_elsewhere(account: &Account<'_>) -> Option<OutageCause> {
+/// The gravest way in which other Regions than the enlarged one take no writes.
+fn outage_elsewhere(account: &Account<'_>) -> Option<OutageKind> {
     let view = account.cluster.view;
     let rows = view.matrix.rows.iter().map(|row| &**row);
     let others: Vec<_> =
         rows.filter(|row| Some(row.region) != account.cluster.open_region).collect();
-    FailingRegions::among(&others, view).map(|failing| failing.cause)
+    FailingRegions::among(&others, view).map(|failing| failing.kind)
 }

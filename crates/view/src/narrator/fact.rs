@@ -6,11 +6,11 @@ use sim::health::Code;
 use text::text;
 
 use super::Account;
-use super::lost_majority::blacklisting_among_voters;
 use super::stage::Writes;
-use crate::judgement::{FailingRegions, Health, Outage, OutageCause, short_reason};
+use crate::judgement::{
+    Explanation, FailingRegions, Health, Outage, OutageKind, Subject, listed_causes, short_reason,
+};
 use crate::state::participation::VoterCount;
-use crate::words::names::store_name;
 use crate::{ClusterView, Lang};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -67,7 +67,9 @@ impl Fact {
             Fact::FewerVoters(voters) => {
                 stage.voters == Some(voters) && voters.working < voters.total
             }
-            Fact::Degraded(code) => cluster.view.findings.get(code).is_some(),
+            Fact::Degraded(code) => {
+                cluster.verdict.code == Some(code) || cluster.view.findings.get(code).is_some()
+            }
             Fact::Healthy => cluster.verdict.code.is_none(),
         }
     }
@@ -107,32 +109,23 @@ fn writes_clause(writes: Writes, view: &ClusterView, lang: Lang) -> String {
 }
 
 fn failing_regions_clause(view: &ClusterView, failing: FailingRegions, lang: Lang) -> String {
-    let name = |store| store_name(view, store, lang);
-    let FailingRegions { cause, first: region, count } = failing;
-    match cause {
-        OutageCause::NoMajority => {
-            let regions = text!(lang, "compared-no-majority", region, count);
-            match view.matrix.row(region).and_then(|row| blacklisting_among_voters(view, row)) {
-                Some(lookup) => {
-                    let [from, to] = [lookup.from, lookup.to].map(name);
-                    text!(lang, "compared-blacklisted", regions, from, to)
-                }
-                None => regions,
-            }
+    let FailingRegions { kind, first: region, count } = failing;
+    let harm = match kind {
+        OutageKind::Election => return text!(lang, "compared-electing", region, count),
+        OutageKind::Unreported => return text!(lang, "compared-unreported", region, count),
+        OutageKind::NoMajority => text!(lang, "compared-no-majority", region, count),
+        _ => text!(lang, "compared-no-writes"),
+    };
+    let causes = Explanation::gravest(view, Subject::Region(region)).map(|found| found.causes);
+    match causes.unwrap_or_default().get(..1) {
+        Some(gravest) => {
+            text!(
+                lang,
+                "symptom-because",
+                clause = harm,
+                cause = listed_causes(gravest, 1, view, lang)
+            )
         }
-        OutageCause::FullDisks => text!(lang, "compared-full-disks"),
-        OutageCause::StalledLeader(leader) => {
-            text!(lang, "episode-leads-but-stalled", store = name(leader))
-        }
-        OutageCause::EntriesDropped => text!(lang, "compared-entries-dropped"),
-        OutageCause::MissingSnapshot(voter) => {
-            text!(lang, "compared-lacks-snapshot", store = name(voter))
-        }
-        OutageCause::Election => text!(lang, "compared-electing", region, count),
-        OutageCause::Unreported => text!(lang, "compared-unreported", region, count),
-        OutageCause::Other(Code::RegionRefused) => text!(lang, "compared-rejected", region),
-        OutageCause::Other(code) => {
-            text!(lang, "compared-writes-fail", reason = short_reason(code, lang))
-        }
+        None => harm,
     }
 }

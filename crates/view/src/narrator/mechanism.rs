@@ -3,7 +3,7 @@
 use sim::health::Code;
 
 use crate::Lang;
-use crate::judgement::LeadingFinding;
+use crate::judgement::{Cause, Explanation, Harm, Outage, OutageKind, StoreTrouble, TiflashHarm};
 
 /// A mechanism that a newcomer has to know in order to understand a headline. The narrator names
 /// one only if the run shows it at work.
@@ -112,32 +112,52 @@ impl Mechanism {
         })
     }
 
-    /// The mechanism behind the finding that the screen reports. `None` if the finding alone does
-    /// not show one.
-    pub(super) fn for_finding(finding: &LeadingFinding) -> Option<Mechanism> {
-        use LeadingFinding as F;
-        Some(match finding {
-            F::Hopeless | F::Recovering => Mechanism::UnsafeRecovery,
-            F::NoMajority { .. } | F::Cut | F::None => Mechanism::Majority,
-            F::NoLeader { .. } => Mechanism::Election,
-            F::NoSpace { .. } | F::DiskFull(_) | F::LowSpace(_) => Mechanism::DiskSpace,
-            F::PdUnavailable => Mechanism::Timestamps,
-            F::Unregistered(_) => Mechanism::StoreRecords,
-            F::DeadLearners { .. } => Mechanism::DeadLearner,
-            F::TiflashMissing { .. } => Mechanism::TiflashReplica,
-            F::FewReplicas { .. } | F::DeadMembers { .. } => Mechanism::ReplicaCount,
-            F::StoppedMembers { .. } | F::OutOfService(_) => Mechanism::Replacement,
-            F::Offline(_) | F::OfflineStuck(_) => Mechanism::ScaleIn,
-            F::Behind { .. } => Mechanism::CatchUp,
-            F::FailingLookups { .. } => Mechanism::AddressLookup,
-            F::Blacklisted { .. } => Mechanism::Blacklist,
-            F::Unheard(_) | F::Unreported { .. } => Mechanism::Heartbeats,
-            F::Other(Code::PdNoMajority | Code::PdMemberDown) => Mechanism::Timestamps,
-            F::Other(Code::RuleUnmet) => Mechanism::Rules,
-            F::Other(Code::SchedulingHalted | Code::LimitZero | Code::EvictLeader) => {
+    /// The mechanism behind an explanation's gravest cause, or else behind its harm.
+    pub(super) fn for_explanation(found: &Explanation) -> Option<Mechanism> {
+        let of_cause = found.causes.first().and_then(Mechanism::for_cause);
+        Some(match &found.harm {
+            Harm::DataLost | Harm::Recovering => Mechanism::UnsafeRecovery,
+            Harm::Tiflash(TiflashHarm::QueriesFail, _) => Mechanism::TiflashLearners,
+            Harm::Outage(Outage::Regions(failing)) => match failing.kind {
+                OutageKind::NoMajority | OutageKind::Stalled => {
+                    of_cause.unwrap_or(Mechanism::Majority)
+                }
+                OutageKind::NoSpace => Mechanism::DiskSpace,
+                OutageKind::Election => Mechanism::Election,
+                OutageKind::Unreported => Mechanism::Heartbeats,
+                OutageKind::Other(_) => return None,
+            },
+            _ if of_cause.is_some() => return of_cause,
+            Harm::Outage(Outage::NoTimestamps) => Mechanism::Timestamps,
+            Harm::Tiflash(..) => Mechanism::TiflashReplica,
+            Harm::AbsentReplicas { are_dead: false, .. } => Mechanism::Replacement,
+            Harm::FewVoters { .. } | Harm::AbsentReplicas { .. } => Mechanism::ReplicaCount,
+            Harm::Behind(_) => Mechanism::CatchUp,
+            Harm::Unreported(_) | Harm::Degraded(Code::StoreDown) => Mechanism::Heartbeats,
+            Harm::ScaleIn { .. } => Mechanism::ScaleIn,
+            Harm::Degraded(Code::NetworkFault) => Mechanism::Majority,
+            Harm::Outage(Outage::Other(_)) | Harm::Degraded(_) => return None,
+        })
+    }
+
+    /// `None` for a cause that works through the mechanism of its harm, as a stopped store does.
+    pub(super) fn for_cause(cause: &Cause) -> Option<Mechanism> {
+        use StoreTrouble as T;
+        Some(match cause {
+            Cause::PdLostIdentity => Mechanism::ClusterId,
+            Cause::PdMembersLost(_) | Cause::PdMembersStopped(_) => Mechanism::Timestamps,
+            Cause::Store(T::DeadLearners, _) => Mechanism::DeadLearner,
+            Cause::Store(T::WaitsForPd, _) => Mechanism::Registration,
+            Cause::Store(T::ApplyPaused, _) => Mechanism::Apply,
+            Cause::Store(T::DiskFull | T::LowSpace, _) => Mechanism::DiskSpace,
+            Cause::Store(T::Unregistered, _) => Mechanism::StoreRecords,
+            Cause::Blacklisted { .. } => Mechanism::Blacklist,
+            Cause::LookupFails { .. } => Mechanism::AddressLookup,
+            Cause::Setting(_) | Cause::Finding(Code::LimitZero | Code::EvictLeader) => {
                 Mechanism::Scheduling
             }
-            F::RowsWithoutRegion | F::Other(_) => return None,
+            Cause::Finding(Code::RuleUnmet) => Mechanism::Rules,
+            _ => return None,
         })
     }
 }

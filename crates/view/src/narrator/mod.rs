@@ -2,7 +2,8 @@
 //!
 //! After an action of the user, the narrator tells that action's *episode*: what was done, what the
 //! cluster does about it, and how it ended (`episode`). Without an action, it states the cluster's
-//! worst finding (`condition` and `sentence`). It does so for each cluster on screen, which gives a
+//! gravest harm (`condition`). It decides no cause: wherever something is wrong, `explained` words
+//! the judgement's [`Explanation`](crate::judgement::Explanation). Each cluster on screen gets a
 //! `Statement` and a [`Stage`]. `comparison` then decides what the headline says about all of them,
 //! and `wording` words that. At an incident's end, it adds what has become of the [`Symptom`].
 //!
@@ -18,12 +19,12 @@ mod comparison;
 mod condition;
 mod elsewhere;
 mod episode;
+mod explained;
 mod fact;
 mod key_ranges;
-mod lost_majority;
 mod mechanism;
+mod recent_event;
 mod release_fix;
-mod sentence;
 mod stage;
 mod stage_lists;
 mod statement;
@@ -45,6 +46,7 @@ pub use comparison::{Advantage, HeadlineKind};
 pub use elsewhere::TroubleElsewhere;
 use episode::ActionSummary;
 pub use episode::running::{are_of_one_kind, running_clause};
+pub use explained::harms_with_causes;
 pub use mechanism::Mechanism;
 pub use release_fix::{ReleaseFix, explain_unchanged_lookup};
 pub use stage::{Progress, Stage, Writes};
@@ -177,11 +179,11 @@ impl Narration {
 }
 
 impl<'a> Account<'a> {
-    /// Tells the present stage of the last action's episode, or else the cluster's worst finding.
+    /// Tells the present stage of the last action's episode, or else the cluster's gravest harm.
     fn new(cluster: &'a NarratedCluster<'a>, lang: Lang) -> Account<'a> {
         let statement = condition::vanished_region(cluster, lang)
             .or_else(|| episode::stage(cluster, lang))
-            .unwrap_or_else(|| condition::worst_finding(cluster, lang));
+            .unwrap_or_else(|| condition::gravest_harm(cluster, lang));
         let action = episode::summary(cluster, lang);
         let stage = Stage::new(cluster, &statement, action.as_ref().and_then(|done| done.region));
         Account { cluster, action, statement, stage }
@@ -195,8 +197,8 @@ impl<'a> Account<'a> {
             // The headline reports a repair, which a doubt would contradict.
             (Trend::Unknown, _) if self.shows_repair() => false,
             (_, Writes::Paused(_) | Writes::Unconfirmed { .. }) => false,
-            // An action that meets an obstacle may never reach its outcome.
-            _ => self.stage.progress != Progress::UnderWay || symptom.has_obstacle(),
+            // While its cause lasts, an action may never reach its outcome.
+            _ => self.stage.progress != Progress::UnderWay || symptom.is_explained(),
         };
         (is_due && self.action.is_some()).then_some(symptom)
     }

@@ -2,18 +2,22 @@
 
 use diagnosis::findings::tiflash::stages::{ReplicaStage, ReplicaStages};
 pub use diagnosis::findings::tiflash::stages::{StageList, StageRow, StageState};
-use sim::TableId;
 use sim::sorted::StableSort;
 use sim::store::Engine;
+use sim::{StoreId, TableId};
 use text::short_list;
 
-use super::Mechanism;
+use super::{Mechanism, full_sentence};
+use crate::judgement::{listed_causes, stage_causes};
 use crate::why::Question;
 use crate::words::names::listed_stores;
 use crate::{ClusterView, Lang};
 
 /// The most lists that a panel shows for one cluster.
 const MAX_LISTS: usize = 3;
+
+/// The most causes that a list names for one stage.
+const MAX_CAUSES: usize = 3;
 
 /// The list for the answer to a `question`, if that is about a table which awaits a replica.
 /// `mechanism` is the one that the narrator names for it.
@@ -51,8 +55,19 @@ pub fn stage_lists(view: &ClusterView, inspected: Option<TableId>, lang: Lang) -
     groups.iter().take(MAX_LISTS).map(|group| worded(group, view, lang)).collect()
 }
 
+/// The diagnosis has the causes that files could show. Those of the explanation replace them.
 fn worded(stages: &ReplicaStages, view: &ClusterView, lang: Lang) -> StageList {
-    let tables = view.tables.iter().filter(|table| stages.tables.contains(&table.id));
-    let names: Vec<&str> = tables.map(|table| &*table.name).collect();
-    StageList::new(stages, &short_list(lang, &names), &|ids| listed_stores(view, ids, lang), lang)
+    let tables: Vec<_> =
+        view.tables.iter().filter(|table| stages.tables.contains(&table.id)).collect();
+    let names: Vec<&str> = tables.iter().map(|table| &*table.name).collect();
+    let store_names = |ids: &[StoreId]| listed_stores(view, ids, lang);
+    let mut list = StageList::new(stages, &short_list(lang, &names), &store_names, lang);
+
+    for (row, status) in list.rows.iter_mut().zip(&stages.statuses) {
+        if let (Some(cause), Some(table)) = (&mut row.cause, tables.first()) {
+            let listed = listed_causes(&stage_causes(view, table, status), MAX_CAUSES, view, lang);
+            *cause = full_sentence(&listed, view, lang);
+        }
+    }
+    list
 }

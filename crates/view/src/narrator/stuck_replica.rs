@@ -1,28 +1,25 @@
 //! Says at which stage a table's TiFlash replicas are held up, and why. The diagnosis has decided
-//! both, and the view keeps its answer in [`ClusterView::replica_stages`].
+//! the stage, which the view keeps in [`ClusterView::replica_stages`]. The causes are those of the
+//! table's explanation.
 
 use std::rc::Rc;
 
-use diagnosis::facts::repairs_off::RepairsOff;
-use diagnosis::findings::tiflash::stages::{
-    ReplicaStage, ReplicaStages, StageCause, StageState, StageStatus,
-};
-use sim::event::RecoveryStage;
-use sim::store::Engine;
+use diagnosis::findings::tiflash::stages::{ReplicaStage, ReplicaStages, StageState, StageStatus};
 use text::text;
 
-use super::{Mechanism, Statement, Urgency};
-use crate::judgement::{dead_learners, table_names};
+use super::{Mechanism, Statement, Urgency, explained};
+use crate::judgement::{Cause, StoreTrouble, dead_learners, listed_causes, stage_causes};
 use crate::state::cluster_view::TableView;
 use crate::why::Question;
-use crate::words::names::listed_stores;
+use crate::words::names::table_names;
 use crate::{ClusterView, Lang};
 
 /// A stage with a known cause, and the tables whose replicas are at it.
 pub(super) struct HeldUpReplicas<'a> {
     view: &'a ClusterView,
     status: &'a StageStatus,
-    cause: &'a StageCause,
+    /// There is at least one.
+    causes: Vec<Cause>,
     tables: Vec<&'a TableView>,
 }
 
@@ -44,8 +41,9 @@ impl<'a> HeldUpReplicas<'a> {
             current(table)
                 .is_some_and(|other| other.stage == status.stage && other.cause == status.cause)
         };
-        let tables = tables().filter(has_same_answer).collect();
-        Some(HeldUpReplicas { view, status, cause: status.cause.as_ref()?, tables })
+        let tables: Vec<&TableView> = tables().filter(has_same_answer).collect();
+        let causes = stage_causes(view, tables.first()?, status);
+        Some(HeldUpReplicas { view, status, causes, tables })
     }
 
     /// Like [`HeldUpReplicas::find`], but only if the replicas stay so until the user acts.
@@ -56,25 +54,37 @@ impl<'a> HeldUpReplicas<'a> {
         HeldUpReplicas::find(view, wanted).filter(|found| found.status.state == StageState::Stuck)
     }
 
-    /// The headline names the stage and its cause, and the sentence says why that matters.
+    /// The headline names the stage and its gravest cause. The sentence names any others, and says
+    /// why that matters.
     pub(super) fn statement(&self, lang: Lang) -> Statement {
-        let names: Vec<Rc<str>> = self.tables.iter().map(|table| table.name.clone()).collect();
-        let tables = table_names(&names, lang);
-        let (sentence, mechanism) = self.explain(&tables, lang);
+        let (gravest, others) = self.causes.split_at(1);
+        let (rule, mechanism) = match self.status.stage {
+            ReplicaStage::Request => ("stuck-request-waits", Mechanism::TiflashReplica),
+            ReplicaStage::Rule => ("stuck-rule-decides", Mechanism::Rules),
+            ReplicaStage::Learners => ("stuck-needs-store", Mechanism::TiflashReplica),
+            ReplicaStage::Data => ("stuck-needs-data", Mechanism::TiflashReplica),
+            ReplicaStage::Available => ("stuck-needs-count", Mechanism::Progress),
+        };
+        let consequence =
+            explained::effect(&gravest[0], lang).unwrap_or_else(|| lang.text(rule).to_owned());
+        let sentence = explained::after_causes(others, &consequence, self.view, lang);
+        let mechanism = Mechanism::for_cause(&gravest[0]).unwrap_or(mechanism);
+
         let is_stuck = self.status.state == StageState::Stuck;
-        Statement::outcome(self.clause(&tables, lang), sentence, mechanism)
+        Statement::outcome(self.clause(lang), sentence, mechanism)
             .with_urgency(if is_stuck { Urgency::Stuck } else { Urgency::UnderWay })
             .with_question(self.question())
     }
 
-    fn clause(&self, tables: &str, lang: Lang) -> String {
-        let cause = self.status.cause_clause(&|ids| listed_stores(self.view, ids, lang), lang);
-        let cause = cause.unwrap_or_default();
+    fn clause(&self, lang: Lang) -> String {
+        let names: Vec<Rc<str>> = self.tables.iter().map(|table| table.name.clone()).collect();
+        let tables = table_names(&names, lang);
+        let cause = listed_causes(&self.causes[..1], 1, self.view, lang);
         match self.status.stage {
             ReplicaStage::Request => text!(lang, "stuck-request", tables, cause),
             ReplicaStage::Rule => text!(lang, "stuck-rule", tables, cause),
             ReplicaStage::Learners => text!(lang, "stuck-learners", tables, cause),
-            ReplicaStage::Data if matches!(self.cause, StageCause::DeadLearners(_)) => {
+            ReplicaStage::Data if self.has_dead_learners() => {
                 text!(lang, "stuck-for-good", tables, cause, count = self.tables.len())
             }
             ReplicaStage::Data => text!(lang, "stuck-data", tables, cause),
@@ -82,64 +92,14 @@ impl<'a> HeldUpReplicas<'a> {
         }
     }
 
-    fn explain(&self, tables: &str, lang: Lang) -> (String, Mechanism) {
-        use {ReplicaStage as Stage, StageCause as Cause};
-        let names = |ids| listed_stores(self.view, ids, lang);
-        let general = |sentence| (sentence, Mechanism::TiflashReplica);
-        match (self.cause, self.status.stage) {
-            (Cause::ChangeHeld, _) => general(text!(lang, "now-tiflash-held", table = tables)),
-            (
-                Cause::RulesOff | Cause::NoRule | Cause::RuleOverridden | Cause::RuleAsksForFewer,
-                _,
-            ) => (text!(lang, "stuck-rule-decides"), Mechanism::Rules),
-            (Cause::PdSilent, _) => general(text!(lang, "stuck-needs-pd")),
-            (Cause::RecoveryRuns, _) => general(text!(lang, "stuck-recovery")),
-            (Cause::Setting(RepairsOff::Halted), _) => {
-                (text!(lang, "episode-scheduling-halted"), Mechanism::Scheduling)
-            }
-            (Cause::Setting(RepairsOff::LimitZero), _) => {
-                (text!(lang, "episode-replica-limit-zero"), Mechanism::Scheduling)
-            }
-            (Cause::StoresAbsent(_, ids), Stage::Available) => (
-                text!(lang, "episode-progress-unanswered", store = names(&ids[..1])),
-                Mechanism::Progress,
-            ),
-            (Cause::StoresAbsent(_, ids), Stage::Data) => (
-                text!(lang, "episode-waits-for-down", store = names(&ids[..1])),
-                Mechanism::Replacement,
-            ),
-            (Cause::StoresAbsent(..), _) => general(text!(lang, "stuck-needs-heartbeats")),
-            (Cause::TooFewStores(_), _) if self.has_recovery_removed_learners() => {
-                general(text!(lang, "now-learners-removed", table = tables))
-            }
-            (Cause::TooFewStores(_), _) => {
-                general(text!(lang, "episode-needs-own-store", engine = Engine::TiFlash.name()))
-            }
-            (Cause::LowSpace(_), _) => general(text!(lang, "stuck-needs-room")),
-            (Cause::LabelsDoNotFit, _) => (text!(lang, "stuck-needs-labels"), Mechanism::Rules),
-            (Cause::NoMajority, _) => (text!(lang, "stuck-needs-leader"), Mechanism::Majority),
-            (Cause::EarlierMove, _) => general(text!(lang, "stuck-one-operator")),
-            (Cause::DeadLearners(ids), _) => (
-                text!(lang, "now-learners-block", tables, store = names(ids)),
-                Mechanism::DeadLearner,
-            ),
-            (Cause::CutOff(_), _) => (text!(lang, "stuck-needs-link"), Mechanism::CatchUp),
-            (Cause::NoProgress, Stage::Data) => {
-                (text!(lang, "stuck-needs-snapshot"), Mechanism::CatchUp)
-            }
-            (Cause::NoProgress | Cause::DdlJobWaits, Stage::Available) => {
-                (text!(lang, "episode-progress-lags"), Mechanism::Progress)
-            }
-            (Cause::NoProgress | Cause::DdlJobWaits, _) => {
-                (text!(lang, "stuck-pd-waits"), Mechanism::Scheduling)
-            }
-        }
+    fn has_dead_learners(&self) -> bool {
+        matches!(self.causes[0], Cause::Store(StoreTrouble::DeadLearners, _))
     }
 
-    /// The chain of causes begins at a dead learner if that is the cause, and else at the table.
+    /// The chain of events begins at a dead learner if that is the cause, and else at the table.
     fn question(&self) -> Question {
         let table = self.tables[0].id;
-        if let StageCause::DeadLearners(_) = self.cause
+        if self.has_dead_learners()
             && let Some((row, store)) =
                 dead_learners(self.view).find(|(row, _)| row.table_id == Some(table))
         {
@@ -147,15 +107,4 @@ impl<'a> HeldUpReplicas<'a> {
         }
         Question::Table(table)
     }
-
-    fn has_recovery_removed_learners(&self) -> bool {
-        has_destroyed_learners(self.view) && dead_learners(self.view).next().is_none()
-    }
-}
-
-/// Whether an unsafe recovery has finished, and had a stage that destroys TiFlash learners.
-pub(super) fn has_destroyed_learners(view: &ClusterView) -> bool {
-    let recovery = &view.pd.recovery;
-    recovery.stage == RecoveryStage::Finished
-        && recovery.stages.contains(&RecoveryStage::TombstoneTiFlashLearner)
 }

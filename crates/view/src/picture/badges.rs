@@ -10,7 +10,6 @@ use sim::store::StoreStatus;
 use sim::{RegionId, StoreId};
 use text::{Lang, text};
 
-use super::overdue_reports;
 use crate::ClusterView;
 use crate::scene::{Grade, Layer, Scene, ZoomLevel};
 use crate::state::cluster_view::{ReplicaMatrix, SpaceState, StatusInPd, StoreView};
@@ -247,7 +246,7 @@ fn needs_status_badge(store: &StoreView, view: &ClusterView, scene: &Scene) -> b
     let is_up = store.pd_status == StatusInPd::Known(StoreStatus::Up);
     // The status of a stopped store is obvious, unless the scene is about that store, or a
     // recovery waits for it.
-    let is_awaited = || overdue_reports(view).any(|awaited| awaited == store.id);
+    let is_awaited = || view.overdue_reports().any(|awaited| awaited == store.id);
     let is_obvious = store.is_stopped() && !scene.stores.contains(&store.id) && !is_awaited();
     let is_in_entry =
         !store.is_stopped() && store.pd_status.is_silent() && is_listed(store, view, scene);

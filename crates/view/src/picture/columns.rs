@@ -15,11 +15,7 @@ use super::{CacheEntry, PdBelief};
 use crate::ClusterView;
 use crate::judgement::ReplicaState;
 use crate::scene::{Scene, SceneSubject};
-use crate::state::cluster_view::{PlanProgress, SpaceState, StatusInPd, StoreView};
-
-/// Unsafe recovery has waited unusually long for a report after this many milliseconds: stores
-/// report with their heartbeats, every ten seconds.
-const REPORT_OVERDUE_MS: u64 = 30_000;
+use crate::state::cluster_view::{SpaceState, StatusInPd, StoreView};
 
 /// The facts about a card that are the same in all panels, whatever state its stores are in.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -279,7 +275,7 @@ impl<'a> PanelStores<'a> {
             partition: common_value(indexes.iter().map(|&index| self.faults[index].partition))
                 .unwrap_or(0),
             pd_belief: indexes.iter().find_map(|&index| self.pd_beliefs[index]),
-            is_report_overdue: overdue_reports(view).any(|store| card.stores.contains(&store)),
+            is_report_overdue: view.overdue_reports().any(|store| card.stores.contains(&store)),
             cache: CacheEntry::for_stores(view, &card.stores),
             replicas: indexes.iter().map(|&index| self.counts[index].members).sum(),
             leaders: indexes.iter().map(|&index| self.counts[index].leaders).sum(),
@@ -320,16 +316,6 @@ impl<'a> PanelStores<'a> {
         });
         badges
     }
-}
-
-/// The stores for whose reports unsafe recovery has waited unusually long.
-pub(crate) fn overdue_reports(view: &ClusterView) -> impl Iterator<Item = StoreId> {
-    let recovery = &view.pd.recovery;
-    let is_late = view.is_recovering() && view.at.since(recovery.since) > REPORT_OVERDUE_MS;
-    let reports = recovery.stores.iter();
-    reports
-        .filter(move |report| is_late && report.progress != PlanProgress::Reported)
-        .map(|report| report.store)
 }
 
 /// The IDs of stores, as in "5,6,8", or their number if that is too long, as in "×4".

@@ -55,7 +55,6 @@ pub use badges::{FaultBadge, fault_badge};
 pub use beliefs::PdBelief;
 pub(crate) use caches::drawn_blacklisting;
 pub use caches::{CacheEntry, CacheState, LookupLogLine, ShownLookup};
-pub(crate) use columns::overdue_reports;
 pub use columns::{Column, Presence, ids_or_count};
 use columns::{PanelColumns, PanelStores};
 pub use components::Components;

@@ -5,7 +5,6 @@ use sim::StoreId;
 use sim::event::{BlockedReason, OperatorName, RecoveryStage};
 use sim::store::Engine;
 
-use super::columns::overdue_reports;
 use super::{PictureFocus, RegionDetail};
 use crate::ClusterView;
 use crate::judgement::ReplicaState;
@@ -70,7 +69,7 @@ impl PdActivity {
         }
         if view.is_recovering() {
             // In the whole cluster, PD's bar marks the store whose report is missing.
-            return Some(match overdue_reports(view).next() {
+            return Some(match view.overdue_reports().next() {
                 Some(store) if close_up.is_some() => PdActivity::AwaitsReport(store),
                 Some(_) | None => PdActivity::Recovery(pd.recovery.stage),
             });

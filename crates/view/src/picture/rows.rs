@@ -12,7 +12,7 @@ use super::arrangement::PlannedBlock;
 use super::columns::PanelColumns;
 use super::groups::RegionGroup;
 use super::{PictureFocus, RaftDetail, ReplicaLog};
-use crate::judgement::{OutageCause, RegionHealth, ReplicaState, region_health};
+use crate::judgement::{OutageKind, RegionHealth, ReplicaState, region_health};
 use crate::scene::Grade;
 use crate::state::cluster_view::{
     CellRole, PeerCondition, RegionRow, SpaceState, StoreView, TableView,
@@ -374,7 +374,7 @@ impl RowSource<'_> {
             let health = region_health(first, &self.view.matrix);
             for row in regions {
                 // The large value also counts a Region whose majority waits for a snapshot.
-                if health == RegionHealth::Broken || OutageCause::from_row(row, self.view).is_some()
+                if health == RegionHealth::Broken || OutageKind::from_row(row, self.view).is_some()
                 {
                     hidden.broken += 1;
                 } else if health == RegionHealth::AtRisk {

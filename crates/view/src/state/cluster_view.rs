@@ -18,7 +18,7 @@ use std::sync::Arc;
 
 use sim::decision::Decision;
 use sim::event::{BlockedReason, OperatorName, RecoveryStage};
-use sim::fault::Links;
+use sim::fault::Fault;
 use sim::health::Code;
 pub use sim::health::SpaceState;
 use sim::message::GetStoreError;
@@ -127,8 +127,8 @@ pub struct ReplicaMatrix {
     pub failed_lookups: Rc<[FailedLookups]>,
     /// The links that are cut, slow or lossy.
     pub faulty_links: Rc<[FaultyLink]>,
-    /// The delays of links in milliseconds, also of those that have a worse fault.
-    pub delays: Rc<[(Links, u64)]>,
+    /// The injected faults, as the command `faults` lists them.
+    pub faults: Rc<[Fault]>,
     /// The disk usage by store index. It is not part of `stores`, because any change there
     /// rebuilds every row.
     pub disk_percent: Rc<[u64]>,
@@ -176,6 +176,18 @@ impl ClusterView {
         let ends_within =
             |range: &Region| range.end.is_empty() || (!end.is_empty() && *end <= range.end);
         self.emptied_ranges.iter().any(|range| range.contains(start) && ends_within(range))
+    }
+
+    /// The stores for whose reports unsafe recovery has waited unusually long.
+    pub(crate) fn overdue_reports(&self) -> impl Iterator<Item = StoreId> {
+        /// Stores report with their heartbeats, every ten seconds.
+        const OVERDUE_MS: u64 = 30_000;
+        let recovery = &self.pd.recovery;
+        let is_late = self.is_recovering() && self.at.since(recovery.since) > OVERDUE_MS;
+        let reports = recovery.stores.iter();
+        reports
+            .filter(move |report| is_late && report.progress != PlanProgress::Reported)
+            .map(|report| report.store)
     }
 
     /// Whether unsafe recovery is under way.
@@ -473,6 +485,8 @@ pub struct PdView {
     pub gives_timestamps: bool,
     /// Whether enough of its members run to elect a leader.
     pub has_majority: bool,
+    /// Whether it has lost its disks, and `pd-recover` has not run since.
+    pub has_empty_disks: bool,
     /// The PD servers, by ascending ID.
     pub members: Rc<[PdMember]>,
     pub recovery: RecoveryView,
@@ -517,6 +531,8 @@ impl PdView {
 pub struct PdMember {
     pub id: PdMemberId,
     pub role: MemberRole,
+    /// Whether it is stopped, and still has its machine and its data.
+    pub can_start: bool,
     /// The zone that it fails with; empty if it is outside every zone.
     pub zone: Rc<str>,
 }

@@ -47,6 +47,24 @@ impl Findings {
         Findings { health: diagnosis.health, faults: summaries.collect(), routine_work }
     }
 
+    /// Adds the finding of a very slow link. The rules of health have none, because no file of a
+    /// real cluster shows one.
+    pub(crate) fn add_long_delay(&mut self) {
+        let code = Code::NetworkFault;
+        self.health = self.health.max(Health::Degraded);
+        if let Err(index) = self.faults.binary_search_by_key(&code, |finding| finding.code) {
+            let finding = FindingSummary {
+                code,
+                stores: Vec::new(),
+                first_region: None,
+                region_count: 0,
+                tables: Vec::new(),
+                voters: None,
+            };
+            self.faults.insert(index, finding);
+        }
+    }
+
     pub fn get(&self, code: Code) -> Option<&FindingSummary> {
         self.faults.iter().find(|finding| finding.code == code)
     }

@@ -2,11 +2,13 @@
 
 use sim::fault::{Fault, Links, MessageFault, MessageFaults, Node};
 use sim::sorted::StableSort;
-use sim::store::Engine;
 use sim::{RegionId, StoreId};
 
 use crate::state::cluster_view::{RegionRow, ReplicaMatrix};
 use crate::state::participation::Replica;
+
+/// A delay of this many milliseconds is a fault. A follower waits no longer for its leader.
+pub(crate) const LONG_DELAY_MS: u64 = 10_000;
 
 /// A link with a fault in at least one direction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -106,15 +108,31 @@ impl FaultyLink {
     }
 }
 
-/// The delays among these faults, in milliseconds.
-pub(crate) fn link_delays(faults: &[Fault]) -> Vec<(Links, u64)> {
-    let mut delays = Vec::new();
-    for fault in faults {
-        if let Fault::Delay(links, ms) = fault {
-            delays.push((links.clone(), *ms));
+/// Covers the links between these sorted pairs of nodes with few groups, since each group takes a
+/// command or a clause. The links of an isolated store become one group, and so do those between
+/// two zones. Unless the links go `both_ways`, the first node of a pair is the sender.
+pub(crate) fn group_links(mut pairs: Vec<(Node, Node)>, both_ways: bool) -> Vec<Links> {
+    pairs.dedup();
+    let mut groups: Vec<Links> = Vec::new();
+    while let Some(&(first, second)) = pairs.first() {
+        let begins_at = |node: Node, (a, b): (Node, Node)| a == node || (both_ways && b == node);
+        let other_ends = |node: Node| -> Vec<Node> {
+            let links = pairs.iter().filter(|pair| begins_at(node, **pair));
+            links.map(|&(a, b)| if a == node { b } else { a }).collect()
+        };
+        // Of the first link's ends, take the store with more links. PD sorts last in a pair.
+        let is_second_busier =
+            both_ways && second != Node::Pd && other_ends(second).len() > other_ends(first).len();
+        let from = if is_second_busier { second } else { first };
+        let to = other_ends(from);
+
+        pairs.retain(|pair| !begins_at(from, *pair));
+        match groups.iter_mut().find(|group| group.to == to) {
+            Some(group) => group.from.push(from),
+            None => groups.push(Links { from: vec![from], to, both_ways }),
         }
     }
-    delays
+    groups
 }
 
 fn sorted_ends(a: Node, b: Node) -> (Node, Node) {
@@ -136,17 +154,6 @@ impl ReplicaMatrix {
 
     pub fn is_cut_from_pd(&self, store: StoreId) -> bool {
         self.link_fault(store, Node::Pd) == Some(LinkFault::Cut)
-    }
-
-    /// A TiFlash store that PD has not given up, and that does not answer. While there is one,
-    /// TiDB's polls of the replicas' progress fail.
-    pub fn silent_tiflash_store(&self) -> Option<StoreId> {
-        let silent = self.stores.iter().find(|store| {
-            store.engine == Engine::TiFlash
-                && (store.is_stopped() || store.is_paused())
-                && !store.is_being_emptied()
-        })?;
-        Some(silent.id)
     }
 
     /// A running store from which PD gets no report, because it is frozen or cut off from PD.
@@ -175,17 +182,25 @@ impl ReplicaMatrix {
         self.live_links().any(|link| link.fault.is_blocking())
     }
 
-    /// The faulty links that matter: those of which neither end is a stopped store. A store that
-    /// waits for PD has been started, and a cut link may be the reason why it waits.
+    /// The faulty links that matter: those between two nodes that have been started.
     pub fn live_links(&self) -> impl Iterator<Item = &FaultyLink> {
-        let is_running = |node| match node {
-            Node::Store(store) => {
-                self.store(store).is_some_and(|store| !store.is_stopped() || store.waits_for_pd())
-            }
-            Node::Pd => true,
-        };
-        self.faulty_links
-            .iter()
-            .filter(move |&&FaultyLink { ends: (a, b), .. }| is_running(a) && is_running(b))
+        let links = self.faulty_links.iter();
+        links.filter(|link| self.is_started(link.ends.0) && self.is_started(link.ends.1))
+    }
+
+    /// Whether a node is no stopped store. A store that waits for PD has been started, and a cut
+    /// link may be the reason why it waits.
+    pub(crate) fn is_started(&self, node: impl Into<Node>) -> bool {
+        let Node::Store(id) = node.into() else { return true };
+        self.store(id).is_some_and(|store| !store.is_stopped() || store.waits_for_pd())
+    }
+
+    /// Whether messages between two started nodes take so long that this is a fault.
+    pub(crate) fn has_long_delay(&self) -> bool {
+        let has_started = |nodes: &[Node]| nodes.iter().any(|node| self.is_started(*node));
+        self.faults.iter().any(|fault| {
+            matches!(fault, Fault::Delay(links, ms)
+                if *ms >= LONG_DELAY_MS && has_started(&links.from) && has_started(&links.to))
+        })
     }
 }

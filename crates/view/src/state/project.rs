@@ -198,12 +198,13 @@ fn diagnose(
     }
 
     let replica_stages = awaited_replicas(cluster, &facts, &diagnosis);
+    let mut findings = Findings::from_diagnosis(diagnosis, facts.routine.work);
+    if matrix.has_long_delay() {
+        findings.add_long_delay();
+    }
     Diagnosed {
         matrix,
-        findings: reuse_if_equal(
-            previous.map(|view| &view.findings),
-            Findings::from_diagnosis(diagnosis, facts.routine.work),
-        ),
+        findings: reuse_if_equal(previous.map(|view| &view.findings), findings),
         replica_stages: reuse_slice_if_equal(
             previous.map(|view| &view.replica_stages),
             &replica_stages,

@@ -3,16 +3,43 @@
 
 use diagnosis::simulated::needs_repair;
 use sim::event::EventKind as E;
+use sim::fault::Node;
 use sim::health::HealthScope;
 use sim::{Cluster, Event, EventId};
 
 use super::Question as Q;
 use super::{Question, event_index};
+use crate::ClusterView;
+use crate::judgement::{Cause, Explanation, Harm, Outage, Subject};
 
 /// The part of the cluster that `question` is about, if that part is unhealthy now.
 pub fn broken_scope(question: Question, cluster: &Cluster) -> Option<HealthScope> {
     let scope = question_scope(question, cluster.events())?;
     needs_repair(cluster, scope).then_some(scope)
+}
+
+/// The part of the cluster that the gravest harm of a `subject` lies in. `None` if that harm has
+/// no cause, or none in a particular part.
+pub fn harmed_scope(subject: Subject, view: &ClusterView) -> Option<HealthScope> {
+    let Explanation { harm, causes, .. } = Explanation::gravest(view, subject)?;
+    match (harm, causes.first()?) {
+        (Harm::Outage(Outage::Regions(failing)), _) => Some(HealthScope::Region(failing.first)),
+        (Harm::Tiflash(_, names), _) => {
+            let table = view.tables.iter().find(|table| names.contains(&table.name))?;
+            Some(HealthScope::Table(table.id))
+        }
+        (_, Cause::Store(_, stores)) => Some(HealthScope::Store(stores[0])),
+        (_, Cause::Link(_, links)) => {
+            links.from.iter().chain(&links.to).find_map(|node| match node {
+                Node::Store(store) => Some(HealthScope::Store(*store)),
+                Node::Pd => None,
+            })
+        }
+        (Harm::Outage(Outage::NoTimestamps), _) => {
+            Some(HealthScope::Region(view.matrix.rows.first()?.region))
+        }
+        _ => None,
+    }
 }
 
 /// The part of the cluster that a question is about. `None` if the question implies nothing to fix.

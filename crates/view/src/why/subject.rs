@@ -4,6 +4,9 @@
 use sim::{Event, EventId};
 
 use super::{Question, event_index};
+use crate::judgement::{
+    Cause, Explanation, Harm, Outage, OutageKind, StoreTrouble, TiflashHarm, dead_learners,
+};
 use crate::scene::{Scene, SceneSubject};
 use crate::state::cluster_view::{LookupState, RegionRow};
 use crate::state::entity::event_subject;
@@ -25,6 +28,46 @@ impl Question {
             },
             EntityRef::Table(table) => Q::Table(table),
             EntityRef::Pd => Q::Pd,
+        }
+    }
+
+    /// The question whose chain of events leads to an explanation's gravest cause, or else to its
+    /// harm.
+    pub(crate) fn about_explanation(found: &Explanation, view: &ClusterView) -> Option<Question> {
+        use StoreTrouble::{DeadLearners, DiskLost, Paused, Stopped, Unmounted, WaitsForPd};
+        let about_cause = match found.causes.first() {
+            Some(Cause::Store(DeadLearners, _)) => {
+                let Harm::Tiflash(_, tables) = &found.harm else { return None };
+                let mut dead = dead_learners(view);
+                dead.find(|(row, _)| row.table.as_ref() == tables.first())
+                    .map(|(row, store)| Q::Member(row.region, store))
+            }
+            Some(Cause::Store(DiskLost | Unmounted | Stopped | WaitsForPd | Paused, stores)) => {
+                stores.last().map(|store| Q::Process(*store))
+            }
+            Some(Cause::Blacklisted { from, to } | Cause::LookupFails { from, to }) => {
+                Some(Q::Resolve(*from, *to))
+            }
+            Some(Cause::PdMembersLost(_) | Cause::PdMembersStopped(_)) => Some(Q::Pd),
+            _ => None,
+        };
+        match &found.harm {
+            Harm::Recovering => Some(Q::Recovery),
+            Harm::Outage(Outage::NoTimestamps) => Some(Q::Pd),
+            Harm::Outage(Outage::Regions(failing)) if failing.kind == OutageKind::Election => {
+                Some(Q::Leader(failing.first))
+            }
+            _ if about_cause.is_some() => about_cause,
+            Harm::Outage(Outage::Regions(failing)) if failing.kind == OutageKind::NoMajority => {
+                Some(Q::Leader(failing.first))
+            }
+            Harm::Tiflash(harm, names) if *harm != TiflashHarm::QueriesFail => {
+                let table = view.tables.iter().find(|table| names.contains(&table.name))?;
+                Some(Q::Table(table.id))
+            }
+            Harm::FewVoters { .. } | Harm::AbsentReplicas { .. } => Some(Q::FewStores),
+            Harm::ScaleIn { store, .. } => Some(Q::Record(*store)),
+            _ => None,
         }
     }
 

@@ -9,7 +9,6 @@ use sim::{Command, Event, EventKind as E, PdCommand, StoreId};
 use text::text;
 
 use super::{CausePath, Question, event_index};
-use crate::state::participation::VoterCount;
 use crate::words::clock::format_minutes;
 use crate::words::narration::{TableNames, describe, describe_blocked_reason};
 use crate::{ClusterView, Lang};
@@ -19,8 +18,6 @@ use crate::{ClusterView, Lang};
 pub struct WhySummary {
     /// The state or event that was asked about.
     pub state: String,
-    /// The reason why that state lasts, where the chain of causes does not tell it.
-    pub obstacle: Option<String>,
     /// The bug that the chain of causes leads through, or else the command or event at its end.
     pub root_cause: String,
     /// Whether the root cause is a bug of the release.
@@ -70,19 +67,10 @@ impl WhySummary {
         };
         WhySummary {
             state: text!(lang, "why-state", state),
-            obstacle: missing_majority(question, view, lang),
             root_cause: root,
             is_caused_by_bug: bug.is_some(),
         }
     }
-}
-
-/// Says that a Region cannot elect a leader, if that is so and `question` asks about its leader.
-fn missing_majority(question: Question, view: &ClusterView, lang: Lang) -> Option<String> {
-    let Question::Leader(region) = question else { return None };
-    let row = view.matrix.row(region).filter(|row| !view.matrix.can_elect(row))?;
-    let VoterCount { working, total } = row.voter_count();
-    Some(text!(lang, "why-no-majority", voters = text!(lang, "summary-voters", working, total)))
 }
 
 /// An event as a clause in plain words, which does not claim that its state still lasts.

@@ -1,8 +1,11 @@
-//! The names of stores in texts. A store is called what its card calls it, such as `TiKV 5`.
+//! The names of stores and tables in texts. A store is called what its card calls it, such as `TiKV 5`.
+
+use std::rc::Rc;
 
 use sim::StoreId;
 use text::text;
 
+use crate::state::cluster_view::short_table_name;
 use crate::{ClusterView, Lang};
 
 /// The name on a store's card. A store without a card is named by its ID.
@@ -40,5 +43,17 @@ pub(crate) fn listed_stores(view: &ClusterView, ids: &[StoreId], lang: Lang) -> 
             text!(lang, "guide-pair", first = store_name(view, first, lang), second)
         }
         _ => text!(lang, "guide-stores", count = ids.len()),
+    }
+}
+
+/// Names one table as `table stock`, and two as `orders and stock`. More tables are only counted.
+pub(crate) fn table_names(tables: &[Rc<str>], lang: Lang) -> String {
+    match tables {
+        [only] => text!(lang, "guide-table", name = short_table_name(only)),
+        [first, second] => {
+            let [first, second] = [first, second].map(|name| short_table_name(name));
+            text!(lang, "guide-pair", first, second)
+        }
+        _ => text!(lang, "verdict-tables", count = tables.len()),
     }
 }

@@ -99,6 +99,9 @@ impl Component for WhyPanel {
                 }
                 <div class="in-short" data-testid="why-summary" aria-live="polite">
                     { short_answer(props) }
+                    { for props.answer.harms.iter().map(|harm| html! {
+                        <p data-testid="why-harm">{ with_inline_code(harm) }</p>
+                    }) }
                 </div>
                 if let Some(list) = &props.answer.stages { { stage_list(list, Html::default()) } }
                 { release_fix(props) }
@@ -130,7 +133,6 @@ fn short_answer(props: &Props) -> Html {
         (None, Some(summary)) => html! {
             <>
                 { heading(props, &summary.state) }
-                if let Some(obstacle) = &summary.obstacle { <p>{ obstacle }</p> }
                 <p>{ with_inline_code(&summary.root_cause) }</p>
             </>
         },

@@ -5,8 +5,10 @@ use std::rc::Rc;
 
 use scenario::Run;
 use sim::RegionId;
-use view::narrator::{Mechanism, ReleaseFix, StageList, stage_list_for};
-use view::why::{CausePath, Question, WhySummary, broken_scope};
+use view::EntityRef;
+use view::judgement::Subject;
+use view::narrator::{Mechanism, ReleaseFix, StageList, harms_with_causes, stage_list_for};
+use view::why::{CausePath, Question, WhySummary, broken_scope, harmed_scope};
 
 use super::texts::{LogEntry, connection_log};
 use crate::choices::activity::Activity;
@@ -33,6 +35,8 @@ pub struct WhyAnswer {
     pub narrated: Option<(String, Mechanism)>,
     /// The state and its cause; `None` if no event answers the question.
     pub summary: Option<WhySummary>,
+    /// What is wrong with the question's subject now, and why: a sentence for each harm.
+    pub harms: Vec<String>,
     /// The stages of a TiFlash replica, if the question is about a table that awaits one.
     pub stages: Option<StageList>,
     /// The chain of events that led to it.
@@ -80,6 +84,8 @@ impl Explainer<'_> {
         let NarratorWhy { asked, mechanism } = self.focus_question()?;
         let (path, summary) = self.find_causes(asked).unzip();
         let stages = self.stages(asked, mechanism);
+        let subject = self.explained_subject(asked);
+        let harms = self.harms(asked.cluster, subject);
 
         let narrator = Narrator { state: self.state, focus: self.focus };
         let mut clusters = Vec::new();
@@ -93,8 +99,9 @@ impl Explainer<'_> {
                 let is_headline_shared = mechanism.is_none()
                     || (self.narration.is_shared
                         && narrator.is_headline_shared(asked.cluster, cluster));
-                let has_same_stages = self.stages(other, mechanism) == stages;
-                if other_summary == summary && is_headline_shared && has_same_stages {
+                let is_state_alike = self.stages(other, mechanism) == stages
+                    && self.harms(cluster, subject) == harms;
+                if other_summary == summary && is_headline_shared && is_state_alike {
                     clusters.push(cluster);
                 } else {
                     other_questions.push(other);
@@ -106,12 +113,13 @@ impl Explainer<'_> {
         Some(WhyAnswer {
             release_fix: path.as_ref().and_then(|path| ReleaseFix::from_path(path, events)),
             asked,
-            fault: self.fault_to_advise_on(asked, &clusters),
+            fault: self.fault_to_advise_on(asked, subject, &clusters),
             clusters,
             other_questions,
             subject_link: self.focus.link_to_subject(asked, self.state.runs),
             narrated: mechanism.map(|mechanism| (self.narration.why_heading.clone(), mechanism)),
             summary,
+            harms,
             stages,
             path,
             log: self.lookup_log(asked),
@@ -169,6 +177,33 @@ impl Explainer<'_> {
         Some(WhyQuestion { cluster, question })
     }
 
+    /// The part of the cluster whose explanation the answer has. `None` if the question is about
+    /// an earlier event, and wherever the causes would give a task away.
+    fn explained_subject(&self, asked: WhyQuestion) -> Option<Subject> {
+        if !(Narrator { state: self.state, focus: self.focus }).allows_advice() {
+            return None;
+        }
+        // The headline may tell of any harm, also of one outside the enlarged Region.
+        if self.narration.why.is_some_and(|why| why.asked == asked) && self.focus.landmark.is_none()
+        {
+            return Some(Subject::Cluster);
+        }
+        if asked.question.is_about_past(self.state.runs.cluster_view(asked.cluster)) {
+            return None;
+        }
+        Some(match asked.question.subject(self.state.runs.events_so_far(asked.cluster)) {
+            Some(EntityRef::Region(region) | EntityRef::Peer(region, _)) => Subject::Region(region),
+            Some(EntityRef::Table(table)) => Subject::Table(table),
+            Some(EntityRef::Store(store)) => Subject::Store(store),
+            Some(EntityRef::Pd) | None => Subject::Cluster,
+        })
+    }
+
+    fn harms(&self, cluster: usize, subject: Option<Subject>) -> Vec<String> {
+        let Some(subject) = subject else { return Vec::new() };
+        harms_with_causes(self.state.runs.cluster_view(cluster), subject, self.state.choices.lang)
+    }
+
     fn stages(&self, asked: WhyQuestion, mechanism: Option<Mechanism>) -> Option<StageList> {
         let view = self.state.runs.cluster_view(asked.cluster);
         stage_list_for(asked.question, mechanism, view, self.state.choices.lang)
@@ -203,17 +238,25 @@ impl Explainer<'_> {
         ))
     }
 
-    fn fault_to_advise_on(&self, asked: WhyQuestion, clusters: &[usize]) -> Option<AskedFault> {
+    fn fault_to_advise_on(
+        &self,
+        asked: WhyQuestion,
+        subject: Option<Subject>,
+        clusters: &[usize],
+    ) -> Option<AskedFault> {
         let runs = self.state.runs;
         let cluster = &run_to_advise_on(runs)?.clusters()[asked.cluster].cluster;
         // During a recovery, the advice would be out of date before it is found.
-        if runs.cluster_view(asked.cluster).is_recovering() {
+        let view = runs.cluster_view(asked.cluster);
+        if view.is_recovering() {
             return None;
         }
+        // The gravest harm comes first, as it does for the filled button.
+        let harmed = subject.and_then(|subject| harmed_scope(subject, view));
         Some(AskedFault {
             asked,
             clusters: clusters.to_vec(),
-            scope: broken_scope(asked.question, cluster)?,
+            scope: harmed.or_else(|| broken_scope(asked.question, cluster))?,
             session: runs.on_screen().serial,
             action_count: runs.on_screen().actions().list.len(),
             cursor: runs.playback.cursor,

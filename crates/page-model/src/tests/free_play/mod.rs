@@ -168,7 +168,7 @@ fn a_stop_beside_a_full_disk_is_blamed_for_the_failing_writes() {
         visitor.model.shown.narration().headline,
         "TiKV 5 stopped: too few voters with room are left."
     );
-    assert!(visitor.model.shown.narration().sentence.contains("can commit no new write"));
+    assert!(visitor.model.shown.narration().sentence.contains("disk of TiKV 2 is full"));
     let visitor = after(&["switch 5", "store 2 > Fill the disk"]);
     let headline = "The disk of TiKV 2 is full: too few voters with room are left.";
     assert_eq!(visitor.model.shown.narration().headline, headline);
@@ -183,7 +183,7 @@ fn the_headline_names_what_a_second_action_has_done_to_the_writes() {
         ),
         (
             ["store 2 > More > Pause applying", "replica 2 > Make it the leader"],
-            "TiKV 2 leads, but applies nothing, so writes stop.",
+            "TiKV 2 is asked to lead Region 60. Writes fail.",
         ),
         (["PD > Stop PD", "store 1 > Restart"], "TiKV 1 cannot finish starting without PD."),
     ] {
@@ -219,7 +219,7 @@ fn a_replica_is_not_almost_ready_while_a_tiflash_store_does_not_answer() {
     let narration = visitor.model.shown.narration();
     let headline = "TiDB cannot confirm the replica of table stock: TiFlash 502 is stopped.";
     assert_eq!(narration.headline, headline);
-    assert!(narration.sentence.contains("TiFlash 502 does not answer"), "{}", narration.sentence);
+    assert!(narration.sentence.contains("once all have answered"), "{}", narration.sentence);
 }
 
 #[test]

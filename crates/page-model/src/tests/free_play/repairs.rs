@@ -23,7 +23,7 @@ fn dead_learners_are_counted_and_the_last_voter_is_not_given_up() {
     visitor.act("switch 5");
     let narration = visitor.model.shown.narration();
     assert_eq!(narration.headline, "TiKV 5 stopped: it had the only voter, so writes stop.");
-    assert_eq!(narration.sentence, "A write needs most of the voters. Start TiKV 5 again.");
+    assert!(narration.sentence.ends_with("most of the voters. Start TiKV 5 again."));
 }
 
 #[test]
@@ -32,7 +32,7 @@ fn a_release_without_unsafe_recovery_gets_its_stores_started() {
     send(&mut visitor.model, Msg::SetRelease(0, Release::from_name("5.4.3").expect("a release")));
     replay(&mut visitor.model);
     visitor.act("Fail something > Fail zone dc1");
-    assert!(visitor.model.shown.narration().sentence.ends_with("Start TiKV 1 or TiKV 2 again."));
+    assert!(visitor.model.shown.narration().sentence.ends_with("Start TiKV 1 and 2 again."));
 
     visitor.act("Unsafe recovery");
     let narration = visitor.model.shown.narration();

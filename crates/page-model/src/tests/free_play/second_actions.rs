@@ -82,7 +82,7 @@ fn a_change_that_pd_or_tikv_holds_back_is_not_told_as_progress() {
         (&["switch 2", "replica 1 > Remove this"], "TiKV refuses to remove Region 60 from TiKV 1."),
         (
             &["store 503 > Isolate", "TiFlash replicas > Set TiFlash replicas of stock again"],
-            "Learners of table stock get no data: TiFlash 503 is cut off from TiKV.",
+            "Learners of table stock get no data: TiFlash 503 is cut off from 4 stores and PD.",
         ),
     ]);
 }
@@ -100,7 +100,7 @@ fn no_election_is_awaited_while_the_last_follower_loses_all_messages() {
     let mut visitor = after(&["replica 2 > More > Drop messages of this peer", "switch 1"]);
     let headline = "TiKV 1 stopped: no majority is left, so writes stop.";
     assert_eq!(visitor.model.shown.narration().headline, headline);
-    assert_eq!(button(&visitor), "Restore the cut links");
+    assert_eq!(button(&visitor), "Start TiKV 1");
     visitor.act("suggestion");
     assert!(visitor.model.runs.cluster_view(0).matrix.outages.is_empty());
 }
@@ -109,7 +109,7 @@ fn no_election_is_awaited_while_the_last_follower_loses_all_messages() {
 fn a_cut_off_learner_is_neither_the_cause_nor_the_cure_of_a_lost_majority() {
     let visitor = after(&["store 503 > Isolate", "switch 5", "switch 2"]);
     let sentence = &visitor.model.shown.narration().sentence;
-    assert!(sentence.starts_with("A write needs most of the voters."), "{sentence}");
+    assert!(sentence.starts_with("TiKV 2 and 5 are stopped. A write"), "{sentence}");
     assert_eq!(button(&visitor), "Start TiKV 2 and 5");
 }
 
@@ -187,7 +187,7 @@ fn a_store_out_of_reach_is_named_as_what_holds_an_action_up() {
     )]);
     let visitor = after(&["store 503 > Isolate", "store 1 > Lose the disk", "Unsafe recovery"]);
     let sentence = &visitor.model.shown.narration().sentence;
-    assert!(sentence.ends_with("PD cannot reach TiFlash 503."), "{sentence}");
+    assert!(sentence.starts_with("TiFlash 503 is cut off from"), "{sentence}");
     assert!(visitor.transcript.contains("Unsafe recovery is waiting for TiFlash 503."));
 }
 
@@ -242,7 +242,7 @@ fn a_cluster_is_not_called_healthy_while_a_replica_is_cut_off_or_gone() {
 fn no_election_promises_writes_that_it_will_not_bring_back() {
     let visitor = after(&["store 1 > Fill the disk", "store 2 > Lose the disk"]);
     assert!(
-        visitor.transcript.contains("A new leader will not be enough"),
+        visitor.transcript.contains("and a write needs room on their disks"),
         "{}",
         visitor.transcript
     );
@@ -335,7 +335,7 @@ fn only_the_stores_that_can_start_are_advised() {
         after(&["store 2 > Lose the disk", "switch 5"]).model.shown.narration().sentence.clone();
     assert!(sentence.contains("Start TiKV 5 again. Unsafe"), "{sentence}");
     let sentence = after(&["switch 2", "switch 5"]).model.shown.narration().sentence.clone();
-    assert!(sentence.contains("Start TiKV 2 or TiKV 5 again. Unsafe"), "{sentence}");
+    assert!(sentence.contains("Start TiKV 2 and 5 again. Unsafe"), "{sentence}");
 }
 
 #[test]
@@ -502,7 +502,7 @@ fn the_headline_counts_the_failing_regions_as_the_picture_does() {
     let count =
         visitor.model.runs.verdict(0).unavailable_region_count().expect("Regions are unavailable");
     assert_eq!(narration.headline, format!("TiKV 5 stopped, and {count} Regions take no writes."));
-    assert!(narration.sentence.contains("of them have no majority."), "{}", narration.sentence);
+    assert!(narration.sentence.starts_with("TiKV 2 and 5 are stopped."), "{}", narration.sentence);
 }
 
 #[test]

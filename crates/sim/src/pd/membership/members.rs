@@ -109,7 +109,7 @@ impl PdMembers {
     }
 
     /// The stopped members that still have their machines, and that TiUP has not destroyed.
-    pub(in crate::pd) fn startable(&self) -> impl Iterator<Item = PdMemberId> {
+    pub fn startable(&self) -> impl Iterator<Item = PdMemberId> {
         self.stopped().filter(|member| self.deployed.contains(member) && self.is_reachable(*member))
     }
 

@@ -13,11 +13,10 @@ use figure::page_parts::screen::Screen;
 use figure::page_parts::{screen, terms};
 use figure::story::staging;
 use figure::{PlayedStep, Story};
+use page_model::Model;
 use scenario::{FIRST_ELECTIONS, Run, SavedRun, Scenario, library};
 use text::Lang;
-use view::guide::{ActionBar, AllowedActions, CureCache, Experiment, Suggestion};
-use view::judgement::Verdict;
-use view::narrator::{NarratedCluster, Narration};
+use view::guide::{ActionBar, AllowedActions};
 use view::picture::{PanelInput, PictureFocus, RaftDetail, Size, compose};
 use view::scene::{Scene, SceneOverrides, ZoomLevel};
 use view::{ClusterView, Projector};
@@ -79,8 +78,8 @@ pub(crate) struct Poster {
 }
 
 /// The texts around a poster's scene.
-struct PosterTexts<'a> {
-    headline: &'a str,
+struct PosterTexts {
+    headline: String,
     sentence: String,
     /// The label of the suggested next action, if there is one.
     suggestion: Option<String>,
@@ -237,7 +236,7 @@ impl Poster {
         let scenario = self.run.scenario();
         let scene = self.first_scene();
 
-        let PosterTexts { headline, sentence, suggestion } = self.texts(&scene, lang);
+        let PosterTexts { headline, sentence, suggestion } = self.texts(lang);
         let sentence = if scenario.is_tour() {
             terms::with_tooltips(&sentence, lang)
         } else {
@@ -285,51 +284,17 @@ impl Poster {
         staging::scene_for_step(scenario, &scenario.steps[0]).unwrap_or_default()
     }
 
-    /// The tour's texts come from its scenario file. Other runs get the texts that the app
-    /// generates from the cluster's state.
-    fn texts(&self, scene: &Scene, lang: Lang) -> PosterTexts<'_> {
-        let scenario = self.run.scenario();
-        if scenario.is_tour() {
-            let first_step = &scenario.steps[0];
-            return PosterTexts {
-                headline: first_step.title.get(lang),
-                sentence: staging::step_sentence(first_step.scenes.iter(), lang),
-                suggestion: instruction_after(scenario, 0, lang),
-            };
+    /// The texts that the app will show in the poster's place.
+    fn texts(&self, lang: Lang) -> PosterTexts {
+        let mut model = Model::replayed(self.run.scenario().clone(), self.run.record().clone());
+        model.choices.lang = lang;
+        model.refresh();
+        let narration = model.shown.narration();
+        PosterTexts {
+            headline: narration.headline.clone(),
+            sentence: narration.sentence.clone(),
+            suggestion: model.shown.filled_button(model.state()).map(|button| button.label),
         }
-
-        let view = &self.view;
-        let cluster = &self.run.clusters()[0].cluster;
-        let narrated = NarratedCluster {
-            view,
-            verdict: &Verdict::from_view(view),
-            events: cluster.events(),
-            release: "",
-            open_region: scene.region(),
-            action: None,
-            view_before_action: None,
-            shown_tables: &[],
-            ranges_table: None,
-            symptom: None,
-            allows_advice: scenario.exercise.is_none(),
-            has_met_goals: false,
-        };
-        let sentence = Narration::new(&[narrated], lang).sentence;
-        if scenario.warm_up_end().is_none() {
-            // Only the app knows whether the next action is a step of the scenario.
-            return PosterTexts { headline: scenario.title.get(lang), sentence, suggestion: None };
-        }
-
-        let cures = [CureCache::from_cluster(cluster, view)];
-        let allowed = AllowedActions::ALL;
-        let experiments = || Experiment::all(view, scene.region(), &[], allowed, lang);
-        let suggestion = Suggestion::new(&[view], &[cluster], &cures, allowed, false, &[], lang)
-            .or_experiment(&[view], experiments);
-        let suggestion = match suggestion {
-            Suggestion::Do(action) => Some(action.label),
-            Suggestion::Watch | Suggestion::StartOver => None,
-        };
-        PosterTexts { headline: lang.text("guide-intro"), sentence, suggestion }
     }
 }
 

@@ -10,10 +10,9 @@ use text::text;
 
 use super::action::Action;
 use super::pd_work::WorkClauses;
-use super::replicas::{
-    affected_rows, has_member_on, has_spare_store, has_voter_on, is_being_changed,
-};
+use super::replicas::{affected_rows, has_member_on, has_voter_on, is_being_changed};
 use super::{Episode, Mechanism, Statement, analytics};
+use crate::judgement::has_spare_store;
 use crate::narrator::capitalized;
 use crate::narrator::change::ChangeKind;
 use crate::state::cluster_view::{RegionRow, StatusInPd, StoreView};

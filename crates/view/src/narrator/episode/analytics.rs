@@ -1,14 +1,11 @@
 //! Says whether analytics still have a TiFlash replica to read from, while writes go on.
 
-use std::rc::Rc;
-
-use sim::store::Engine;
 use text::text;
 
-use super::{Episode, Mechanism, Statement};
-use crate::judgement::table_names;
+use super::{Episode, Mechanism, Statement, Urgency};
+use crate::judgement::{Explanation, Harm, TiflashHarm};
 use crate::state::cluster_view::RegionRow;
-use crate::state::participation::Participation;
+use crate::words::names::table_names;
 
 /// The outcome in which a Region's TiFlash replicas have stopped answering since the action.
 pub(super) fn broken_stage(episode: &Episode<'_>) -> Option<Statement> {
@@ -28,16 +25,14 @@ pub(super) fn broken_stage(episode: &Episode<'_>) -> Option<Statement> {
 /// The outcome in which a Region's TiFlash replicas do not answer. `None` if the subject has no
 /// such Region.
 pub(super) fn failed_stage(episode: &Episode<'_>) -> Option<Statement> {
-    let Episode { view, lang, ref action_clause, .. } = *episode;
-    let unserved: Vec<_> = episode
-        .subject_rows()
-        .iter()
-        .filter(|row| view.matrix.is_tiflash_unresponsive(row))
-        .collect();
-    let first = unserved.first()?;
-    let mut names: Vec<Rc<str>> = unserved.iter().filter_map(|row| row.table.clone()).collect();
+    let Episode { view, lang, action_clause: ref done, .. } = *episode;
+    let rows = episode.subject_rows().iter();
+    let unserved: Vec<_> = rows.filter(|row| view.matrix.is_tiflash_unresponsive(row)).collect();
+    let mut names: Vec<_> = unserved.iter().filter_map(|row| row.table.clone()).collect();
     names.dedup();
-    let tables = table_names(&names, lang);
+    names.first()?;
+    let mut explanations = Explanation::all(view, episode.subject());
+    let found = explanations.find(|found| matches!(found.harm, Harm::Tiflash(..)))?;
 
     let has_failed_before = episode.cluster.view_before_action.is_some_and(|before| {
         let mut earlier =
@@ -45,21 +40,13 @@ pub(super) fn failed_stage(episode: &Episode<'_>) -> Option<Statement> {
         earlier.peek().is_some() && earlier.all(|row| before.can_query(row) == Some(false))
     });
     let clause = if has_failed_before {
-        text!(lang, "episode-analytics-still-fail", done = action_clause)
+        text!(lang, "episode-analytics-still-fail", done)
     } else {
-        text!(lang, "episode-analytics-fail", done = action_clause, tables)
+        text!(lang, "episode-analytics-fail", done, tables = table_names(&names, lang))
     };
-    let cut_off = view.matrix.members(first).find(|(cell, store)| {
-        store.engine == Engine::TiFlash && cell.participation == Participation::CutOff
-    });
-    let sentence = if let Some(store) = view.matrix.lagging_tiflash_store(first) {
-        text!(lang, "episode-tiflash-lags", store = episode.store_name(store.id))
-    } else if let Some((_, store)) = cut_off {
-        text!(lang, "episode-tiflash-cut", store = episode.store_name(store.id))
-    } else {
-        text!(lang, "episode-no-tiflash")
-    };
-    Some(Statement::stuck(clause, sentence, Mechanism::TiflashLearners))
+    // The failing queries are the news, even if TiDB also counts the replicas as incomplete.
+    let harm = Harm::Tiflash(TiflashHarm::QueriesFail, names);
+    Some(episode.explained(clause, &Explanation { harm, ..found }).with_urgency(Urgency::Stuck))
 }
 
 /// The outcome in which the `affected` Regions have another TiFlash replica that serves.

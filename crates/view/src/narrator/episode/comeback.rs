@@ -9,7 +9,9 @@ use super::action::Action;
 use super::replicas::{affected_rows, has_member_on, has_voter_on};
 use super::{Episode, Mechanism, Statement, Urgency, scaling};
 use crate::ClusterView;
+use crate::judgement::{Cause, Explanation, Subject};
 use crate::narrator::change::{ChangeKind, ObservedReturn};
+use crate::narrator::explained::after_causes;
 use crate::state::cluster_view::{ConnectionState, PeerCondition, RegionRow, TiupState};
 use crate::state::links::LinkFault;
 use crate::state::participation::{Replica, VoterCount};
@@ -24,11 +26,9 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
     let started = episode.stores(stores);
     if let Some(waiting) = started.iter().find(|store| store.waits_for_pd()) {
         let clause = text!(lang, "episode-waits-for-pd", store = episode.store_name(waiting.id));
-        let sentence = if view.matrix.is_cut_from_pd(waiting.id) {
-            text!(lang, "episode-registers-but-cut")
-        } else {
-            text!(lang, "episode-registers")
-        };
+        let mut causes = Explanation::all_causes(view, Subject::Store(waiting.id));
+        causes.retain(|cause| matches!(cause, Cause::Link(..)));
+        let sentence = after_causes(&causes, lang.text("episode-registers"), view, lang);
         return Some(Statement::stuck(clause, sentence, Mechanism::Registration));
     }
     if started.iter().any(|store| store.is_stopped()) {
@@ -75,7 +75,8 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
     if let Some((row, _, store)) = unreached {
         let clause =
             text!(lang, "episode-still-out-of-reach", store = episode.store_name(store.id));
-        let sentence = text!(lang, "episode-gets-no-messages");
+        let causes = Explanation::all_causes(view, Subject::Store(store.id));
+        let sentence = after_causes(&causes, lang.text("episode-gets-no-messages"), view, lang);
         let mechanism =
             if has_voter_on(row, stores) { Mechanism::Majority } else { Mechanism::CatchUp };
         return Some(Statement::stuck(clause, sentence, mechanism));

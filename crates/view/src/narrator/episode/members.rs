@@ -7,11 +7,9 @@ use sim::{EventKind, RegionId, StoreId, TableId};
 use text::text;
 
 use super::regions::abandoned_stage;
-use super::replicas::{
-    has_member_on, has_spare_store, is_being_changed, member_stores, wanted_replicas,
-};
+use super::replicas::{has_member_on, is_being_changed, member_stores, wanted_replicas};
 use super::{Episode, Mechanism, Statement, tiflash};
-use crate::judgement::{WaitReason, dead_learners};
+use crate::judgement::{WaitReason, dead_learners, has_spare_store};
 use crate::narrator::symptom::RepairSearch;
 use crate::state::cluster_view::RegionRow;
 use crate::why::Question;

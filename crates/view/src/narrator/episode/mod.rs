@@ -10,11 +10,9 @@ mod absence;
 mod action;
 mod analytics;
 mod blacklist;
-mod blame;
 mod comeback;
 mod disks;
 mod members;
-mod new_store_in_outage;
 mod no_effect;
 mod other_commands;
 mod outage;
@@ -40,8 +38,8 @@ use sim::{Command, Event, EventId, EventKind, Millis, PdCommand, RegionId, Store
 
 use super::change::RecentEvents;
 use super::key_ranges::is_in_shown_ranges;
-use super::{LastAction, Mechanism, NarratedCluster, Statement, Urgency};
-use crate::judgement::{OutageCause, Situation};
+use super::{LastAction, Mechanism, NarratedCluster, Statement, Urgency, explained};
+use crate::judgement::{Explanation, OutageKind, Situation, Subject};
 use crate::state::cluster_view::{RegionRow, StatusInPd, StoreView};
 use crate::words::names::{listed_stores, store_name};
 use crate::{ClusterView, Lang};
@@ -251,10 +249,9 @@ impl<'a> Episode<'a> {
         self.cluster.view_before_action?.matrix.row(region)
     }
 
-    /// The reason why a Region took no writes even before the action, if it is known to have had
-    /// one.
-    fn earlier_outage(&self, region: RegionId) -> Option<OutageCause> {
-        OutageCause::from_row(self.earlier_row(region)?, self.cluster.view_before_action?)
+    /// The way in which a Region took no writes even before the action, if that is known.
+    fn earlier_outage(&self, region: RegionId) -> Option<OutageKind> {
+        OutageKind::from_row(self.earlier_row(region)?, self.cluster.view_before_action?)
     }
 
     /// The finding of each Region of the subject that took no writes even before the action.
@@ -264,9 +261,23 @@ impl<'a> Episode<'a> {
         outages.filter(|(region, _)| self.is_about(**region)).map(|(_, code)| *code)
     }
 
-    /// The event of the action's first command.
-    fn first_event(&self) -> EventId {
-        EventId(self.earlier_events.len() as u64)
+    fn subject(&self) -> Subject {
+        Subject::from_open_region(self.open_row.map(|row| row.region))
+    }
+
+    /// The statement with this headline `clause`, and with the explanation below it.
+    fn explained(&self, clause: String, found: &Explanation) -> Statement {
+        explained::statement(clause, found, self.cluster, self.lang)
+    }
+
+    /// Whether an explanation has a cause that was not there before the action.
+    fn has_new_cause(&self, found: &Explanation) -> bool {
+        let before = self.cluster.view_before_action;
+        let mut earlier = Vec::new();
+        for subject in [self.subject(), Subject::Cluster] {
+            earlier.extend(before.iter().flat_map(|view| Explanation::all_causes(view, subject)));
+        }
+        found.causes.iter().any(|cause| !earlier.contains(cause))
     }
 
     /// The simulated time since the action.

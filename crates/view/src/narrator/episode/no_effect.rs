@@ -71,8 +71,7 @@ fn faulted_store(action: &Action) -> Option<StoreId> {
         | Action::Other(Command::Machine(
             MachineCommand::SlowDisk { store, .. }
             | MachineCommand::SkewClock { store, .. }
-            | MachineCommand::ResizeDisk { store, .. }
-            | MachineCommand::UnmountDisk(store),
+            | MachineCommand::ResizeDisk { store, .. },
         )) => Some(*store),
         Action::CutLinks(links)
         | Action::Other(Command::Delay { links, .. } | Command::SetMessageFaults { links, .. }) => {

@@ -3,26 +3,25 @@
 
 use commands::ConfigChange;
 use sim::command::{Halt, MachineCommand, Scheduler, TableCommand};
-use sim::fault::{Links, MessageFault, MessageFaults, Node};
+use sim::fault::Links;
 use sim::placement::{Rule, RuleChange};
 use sim::setting::SchedulerKind;
 use sim::{Command, PdCommand, StoreId};
 use text::text;
 
 use crate::state::cluster_view::{TableView, short_table_name};
+use crate::words::faults::{delay_clause, message_fault_clause, node_names};
 use crate::words::names::{listed_stores, store_name};
 use crate::{ClusterView, Lang};
 
 /// Says what a command has done, as a clause without a full stop.
 pub(super) fn clause(command: &Command, view: &ClusterView, lang: Lang) -> String {
+    let names = |ids: &[StoreId]| listed_stores(view, ids, lang);
     let clause = match command {
         Command::Machine(command) => machine_clause(command, view, lang),
-        Command::Delay { links, by_ms } => {
-            let nodes = nodes_name(&links.from, view, lang);
-            Some(text!(lang, "done-delay", nodes, ms = by_ms))
-        }
+        Command::Delay { links, by_ms } => Some(delay_clause(links, *by_ms, &names, lang)),
         Command::SetMessageFaults { links, message_faults, percent } => {
-            Some(message_fault_clause(links, *message_faults, *percent, view, lang))
+            Some(message_fault_clause(links, *message_faults, *percent, &names, lang))
         }
         Command::SetLoad { .. } | Command::SetReads { .. } | Command::SetQueries { .. } => {
             Some(commands::describe_command(command, lang))
@@ -53,25 +52,9 @@ pub(super) fn clause(command: &Command, view: &ClusterView, lang: Lang) -> Strin
 
 /// Says which nodes can no longer reach which.
 pub(super) fn cut_clause(links: &Links, view: &ClusterView, lang: Lang) -> String {
-    let [from, to] = [&links.from, &links.to].map(|nodes| nodes_name(nodes, view, lang));
+    let names = |ids: &[StoreId]| listed_stores(view, ids, lang);
+    let [from, to] = [&links.from, &links.to].map(|nodes| node_names(nodes, &names, lang));
     text!(lang, "done-cut", from, to)
-}
-
-fn nodes_name(nodes: &[Node], view: &ClusterView, lang: Lang) -> String {
-    let stores: Vec<StoreId> = nodes
-        .iter()
-        .filter_map(|node| match node {
-            Node::Store(store) => Some(*store),
-            Node::Pd => None,
-        })
-        .collect();
-    if stores.is_empty() {
-        "PD".to_owned()
-    } else if nodes.contains(&Node::Pd) {
-        text!(lang, "guide-pair", first = listed_stores(view, &stores, lang), second = "PD")
-    } else {
-        listed_stores(view, &stores, lang)
-    }
 }
 
 fn machine_clause(command: &MachineCommand, view: &ClusterView, lang: Lang) -> Option<String> {
@@ -96,41 +79,6 @@ fn machine_clause(command: &MachineCommand, view: &ClusterView, lang: Lang) -> O
         }
         _ => return None,
     })
-}
-
-/// Whether a fault drops every type of message, in both directions, between one node and several
-/// others. It may still be limited to one Region.
-pub(super) fn drops_all_messages(links: &Links, faults: MessageFaults, percent: u64) -> bool {
-    let is_around_one_node = links.both_ways && links.from.len() == 1 && links.to.len() > 1;
-    is_around_one_node
-        && faults.message_fault == MessageFault::Drop
-        && faults.kind.is_none()
-        && percent == 100
-}
-
-fn message_fault_clause(
-    links: &Links,
-    faults: MessageFaults,
-    percent: u64,
-    view: &ClusterView,
-    lang: Lang,
-) -> String {
-    let nodes = nodes_name(&links.from, view, lang);
-    if percent == 0 {
-        return text!(lang, "done-messages-pass", nodes);
-    }
-    if faults.region.is_some() && drops_all_messages(links, faults, percent) {
-        return text!(lang, "done-region-messages-dropped", nodes);
-    }
-
-    // A fault for one Region or one type of message hits only a part of the traffic.
-    let is_partial = percent < 100 || faults.region.is_some() || faults.kind.is_some();
-    let share = lang.text(if is_partial { "done-share-some" } else { "done-share-all" });
-    match faults.message_fault {
-        MessageFault::Drop => text!(lang, "done-messages-dropped", nodes, share),
-        MessageFault::Duplicate => text!(lang, "done-messages-duplicated", nodes, share),
-        MessageFault::Reorder => text!(lang, "done-messages-reordered", nodes, share),
-    }
 }
 
 fn pd_clause(command: &PdCommand, view: &ClusterView, lang: Lang) -> Option<String> {

@@ -1,16 +1,15 @@
 //! The episodes of PD's members and of its records, while PD serves.
 
 use sim::EventKind;
+use sim::health::Code;
 use sim::message::GetStoreError;
 use text::text;
 
 use super::action::Action;
-use super::{Episode, Mechanism, Statement, Urgency};
-use crate::judgement::LeadingFinding;
+use super::{Episode, Mechanism, Statement};
 use crate::narrator::capitalized;
 use crate::narrator::change::ChangeKind;
-use crate::narrator::condition::endless_lookup_clause;
-use crate::narrator::sentence::explain_lookup;
+use crate::narrator::condition::endless_lookups;
 use crate::state::cluster_view::{FailedLookups, LookupState, MemberRole, StatusInPd};
 use crate::why::Question;
 
@@ -30,7 +29,7 @@ pub(super) fn members_stage(episode: &Episode<'_>) -> Option<Statement> {
         }
         _ => text!(lang, "episode-and-writes-work", done = action_clause),
     };
-    let sentence = if matches!(episode.cluster.verdict.leading, LeadingFinding::Unreported { .. }) {
+    let sentence = if episode.cluster.verdict.code == Some(Code::RegionUnreported) {
         text!(lang, "episode-pd-awaits-reports", leader)
     } else {
         text!(lang, "episode-pd-serves", leader, running, total)
@@ -42,15 +41,14 @@ pub(super) fn members_stage(episode: &Episode<'_>) -> Option<Statement> {
 /// such a store, the other stores ask PD for its address in vain.
 pub(super) fn records_stage(episode: &Episode<'_>) -> Option<Statement> {
     let Episode { view, lang, .. } = *episode;
-    if let Some(clause) = endless_lookup_clause(view, lang) {
-        let lookup = view.matrix.main_failing_lookup()?;
-        let sentence = match episode.action {
-            Action::EraseTombstones => explain_lookup(view, episode.events, lang)?,
-            _ => text!(lang, "episode-not-registered-again", store = episode.store_name(lookup.to)),
-        };
-        let stage = Statement::stuck(clause, sentence, Mechanism::AddressLookup);
-        let question = Question::Resolve(lookup.from, lookup.to);
-        return Some(stage.with_urgency(Urgency::Lookups).with_question(question));
+    if let Some(mut stage) = endless_lookups(episode.cluster, lang) {
+        if let Some(Question::Resolve(_, target)) = stage.question
+            && !matches!(episode.action, Action::EraseTombstones)
+        {
+            let store = episode.store_name(target);
+            stage.sentence = text!(lang, "episode-not-registered-again", store);
+        }
+        return Some(stage);
     }
     if let Some(stage) = blacklisted_stage(episode) {
         return Some(stage);

@@ -9,10 +9,8 @@ use sim::{Command, EventKind, PdCommand};
 use text::text;
 
 use super::action::Action;
-use super::other_commands::drops_all_messages;
 use super::{Episode, Mechanism, Statement, Urgency, analytics, quiet_commands};
-use crate::judgement::{Verdict, usable_store_count};
-use crate::narrator::condition;
+use crate::judgement::{Explanation, Harm, Health, Subject, usable_store_count};
 use crate::state::cluster_view::{TableView, TiupState, short_table_name};
 
 /// The fallback stage. The subject's writes work here, because `outage.rs` tells of failing ones.
@@ -20,24 +18,31 @@ pub(super) fn stage(episode: &Episode<'_>) -> Statement {
     if let Some(stage) = analytics::broken_stage(episode) {
         return stage;
     }
-    let condition = condition::worst_finding(episode.cluster, episode.lang);
-    let (sentence, mechanism) = match explain_effect(episode) {
-        Some((sentence, mechanism)) => (sentence, Some(mechanism)),
-        None => explain_without_effect(episode, &condition),
-    };
-    let is_running = matches!(episode.action, Action::Tiup { state: TiupState::Running, .. });
-    let urgency = if is_running { Urgency::UnderWay } else { Urgency::Degraded };
+
     let clause = finished_split_clause(episode).unwrap_or_else(|| episode.action_clause.clone());
-    // The advice on the condition makes sense only after the sentence on it.
-    let advice = if sentence == condition.sentence { condition.advice } else { None };
+    // A setting or a scheduler degrades the cluster, and no Region in particular.
+    let found = Explanation::gravest(episode.view, episode.subject()).or_else(|| {
+        Explanation::gravest(episode.view, Subject::Cluster)
+            .filter(|found| matches!(found.harm, Harm::Degraded(_)))
+    });
+    let stage = match (explain_effect(episode), found) {
+        // Harm that the action has brought matters more than what such an action usually does.
+        (effect, Some(found))
+            if episode.has_new_cause(&found)
+                && (effect.is_none() || matches!(found.harm, Harm::Tiflash(..))) =>
+        {
+            episode.explained(clause, &found)
+        }
+        (Some((sentence, mechanism)), _) => Statement::outcome(clause, sentence, mechanism),
+        (None, _) => unaffected_statement(episode, clause),
+    };
+
+    let is_running = matches!(episode.action, Action::Tiup { state: TiupState::Running, .. });
     Statement {
-        advice,
-        mechanism,
-        urgency,
-        question: condition.question,
+        urgency: if is_running { Urgency::UnderWay } else { Urgency::Degraded },
         // The clause of a TiUP command also says how far it has come.
         repeats_action: !matches!(episode.action, Action::Tiup { .. }),
-        ..Statement::unexplained(clause, sentence)
+        ..stage
     }
 }
 
@@ -50,57 +55,30 @@ fn finished_split_clause(episode: &Episode<'_>) -> Option<String> {
     has_split.then(|| text!(episode.lang, "done-table-has-split", table = short_table_name(table)))
 }
 
-/// The sentence and the mechanism for an action that has no effect of its own to tell. In a healthy
-/// cluster, the sentence says what the command is for. Otherwise it tells the trouble, and only
-/// *Why?* is about the command, as the headline is.
-fn explain_without_effect(
-    episode: &Episode<'_>,
-    condition: &Statement,
-) -> (String, Option<Mechanism>) {
-    let quiet_command = match &episode.action {
-        Action::Other(command) => quiet_commands::explain(command, episode.lang),
-        _ => None,
+/// The statement for an action that has no effect of its own to tell. In a healthy cluster, the
+/// sentence says what the command is for. Otherwise it names the trouble, and only *Why?* is about
+/// the command, as the headline is.
+fn unaffected_statement(episode: &Episode<'_>, clause: String) -> Statement {
+    let Episode { cluster, lang, .. } = *episode;
+    let (purpose, mechanism) = match &episode.action {
+        Action::Other(command) => quiet_commands::explain(command, lang).unzip(),
+        _ => (None, None),
     };
-    let Some((sentence, mechanism)) = quiet_command else {
-        // The mechanism behind the cluster's condition explains only a sentence that tells it.
-        let sentence = explain_condition(episode, condition);
-        let mechanism = if sentence == condition.sentence { condition.mechanism } else { None };
-        return (sentence, mechanism);
-    };
-    if condition.urgency == Urgency::Healthy {
-        (sentence, Some(mechanism))
-    } else {
-        (explain_condition(episode, condition), Some(mechanism))
-    }
-}
-
-/// Describes the cluster's `condition`, as far as it concerns the subject.
-fn explain_condition(episode: &Episode<'_>, condition: &Statement) -> String {
-    let lang = episode.lang;
-    match episode.open_row {
-        Some(row) if row.leader.is_none() => {
+    let sentence = match (episode.open_row, cluster.verdict.health) {
+        (Some(row), _) if row.leader.is_none() => {
             text!(lang, "elsewhere-no-leader", region = row.region, count = 1)
         }
         // The outage is in another Region, which a separate line below the headline reports.
-        Some(row) if condition.urgency <= Urgency::Outage => {
+        (Some(row), Health::Unavailable) => {
             text!(lang, "episode-region-works", region = row.region)
         }
-        _ if condition.urgency == Urgency::Healthy => text!(lang, "episode-unharmed"),
-        // Older trouble is only named. Its explanation would read as that of the headline.
-        _ if is_condition_old(episode) => {
-            text!(lang, "episode-works-but", finding = episode.cluster.verdict.finding_text(lang))
-        }
-        _ => condition.sentence.clone(),
-    }
+        (_, Health::Healthy) => purpose.unwrap_or_else(|| text!(lang, "episode-unharmed")),
+        _ => text!(lang, "episode-works-but", finding = cluster.verdict.finding_text(lang)),
+    };
+    Statement { mechanism, ..Statement::unexplained(clause, sentence) }
 }
 
-/// Whether the cluster's leading finding was there before the action.
-fn is_condition_old(episode: &Episode<'_>) -> bool {
-    let earlier = episode.cluster.view_before_action.map(Verdict::from_view);
-    earlier.is_some_and(|earlier| earlier.has_same_kind_of_finding(episode.cluster.verdict))
-}
-
-/// Says what the action does to the cluster. `None` if the cluster's condition says that better.
+/// Says what the action does to the cluster. `None` if the cluster's explanation says that better.
 fn explain_effect(episode: &Episode<'_>) -> Option<(String, Mechanism)> {
     let lang = episode.lang;
     let command = match &episode.action {
@@ -122,10 +100,11 @@ fn explain_effect(episode: &Episode<'_>) -> Option<(String, Mechanism)> {
         Command::Machine(MachineCommand::SlowDisk { by_ms: 1.., .. }) => {
             (text!(lang, "episode-slow-disk"), Mechanism::Majority)
         }
-        Command::SetMessageFaults { links, message_faults, percent }
-            if drops_all_messages(links, *message_faults, *percent) =>
+        // Raft cannot make up for a link that drops every attempt.
+        Command::SetMessageFaults { message_faults, percent: 100, .. }
+            if message_faults.message_fault == MessageFault::Drop =>
         {
-            (text!(lang, "episode-gets-no-messages"), Mechanism::Majority)
+            (text!(lang, "episode-drops-each-attempt"), Mechanism::Majority)
         }
         Command::Delay { by_ms: 1.., .. } => {
             (text!(lang, "episode-arrive-late"), Mechanism::Majority)

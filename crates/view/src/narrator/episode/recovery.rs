@@ -9,12 +9,9 @@ use text::text;
 
 use super::{Episode, Mechanism, NarratedCluster, Statement, Urgency, events_since_action};
 use crate::Lang;
-use crate::judgement::{dead_learners, has_same_faults};
+use crate::judgement::{dead_learners, has_same_faults, recovery_causes};
 use crate::narrator::change::ChangeKind;
-use crate::narrator::sentence::{
-    describe_recovery_stage, failed_recovery_advice, running_recovery_advice,
-};
-use crate::state::cluster_view::StoreView;
+use crate::narrator::explained::{after_causes, recovery_sentence};
 use crate::state::links::LinkFault;
 use crate::state::participation::VoterCount;
 use crate::why::Question;
@@ -58,36 +55,26 @@ fn is_end_of_recovery(event: &Event) -> bool {
 
 pub(super) fn running_stage(episode: &Episode<'_>) -> Statement {
     let Episode { view, lang, .. } = *episode;
-    if let Some(store) = view.matrix.store_unreachable_for_pd() {
-        let store = episode.store_name(store);
-        let stage = Statement::under_way(
-            text!(lang, "episode-recovery-waits", store),
-            text!(lang, "now-report-blocked", store),
-            Mechanism::RecoveryReports,
-        );
-        return stage.with_urgency(Urgency::Recovering).with_question(Question::Recovery);
-    }
-    let is_first_stage = view.pd.recovery.stage == RecoveryStage::CollectReport;
     let has_forced_leader =
         episode.event_kinds().any(|kind| matches!(kind, EventKind::ForceLeaderEntered { .. }));
-    let has_majorities = view.matrix.has_majorities();
-    let waits_for_stopped_store =
-        view.pd.recovery.stores.iter().any(|participant| {
-            view.matrix.store(participant.store).is_some_and(StoreView::is_stopped)
-        });
+    let is_needless = view.pd.recovery.stage == RecoveryStage::CollectReport
+        && view.matrix.has_majorities()
+        && !has_forced_leader;
 
-    let is_needless = is_first_stage && has_majorities && !has_forced_leader;
-    let (sentence, mechanism) = if is_needless && !waits_for_stopped_store {
+    let (sentence, mechanism) = if !recovery_causes(view).is_empty() {
+        (recovery_sentence(view, lang), Mechanism::RecoveryReports)
+    } else if is_needless {
         (text!(lang, "episode-recovery-not-needed"), Mechanism::GiveUp)
     } else {
-        (describe_recovery_stage(view, lang), Mechanism::UnsafeRecovery)
+        (recovery_sentence(view, lang), Mechanism::UnsafeRecovery)
     };
-    Statement {
-        advice: running_recovery_advice(view, lang),
-        question: Some(Question::Recovery),
-        urgency: Urgency::Recovering,
-        ..Statement::under_way(text!(lang, "verdict-recovering"), sentence, mechanism)
-    }
+    let clause = match view.matrix.store_unreachable_for_pd() {
+        Some(store) => text!(lang, "episode-recovery-waits", store = episode.store_name(store)),
+        None => text!(lang, "verdict-recovering"),
+    };
+    Statement::under_way(clause, sentence, mechanism)
+        .with_urgency(Urgency::Recovering)
+        .with_question(Question::Recovery)
 }
 
 /// The stage of the recovery that the user has started. `outage` tells why writes fail, if they do.
@@ -111,11 +98,10 @@ fn ended_stage(episode: &Episode<'_>, outage: Option<Statement>) -> Statement {
             Some(_) => text!(lang, "state-recovery-failed"),
             None => text!(lang, "episode-recovery-failed"),
         };
-        let sentence = match episode.view.matrix.store_unreachable_for_pd() {
-            Some(store) => text!(lang, "now-report-blocked", store = episode.store_name(store)),
-            None => text!(lang, "episode-recovery-unfinished"),
-        };
-        let advice = failed_recovery_advice(&episode.situation.repairs, lang);
+        let causes = recovery_causes(episode.view);
+        let rule = if causes.is_empty() { "episode-recovery-unfinished" } else { "rule-recovery" };
+        let sentence = after_causes(&causes, lang.text(rule), episode.view, lang);
+        let advice = outage.and_then(|outage| outage.advice);
         let stage =
             Statement { advice, ..Statement::stuck(clause, sentence, Mechanism::RecoveryReports) };
         return stage.with_urgency(Urgency::NoMajority).with_question(Question::Recovery);

@@ -7,7 +7,8 @@ use text::text;
 
 use super::replicas::has_data;
 use super::{Episode, LastAction, Mechanism, Statement};
-use crate::judgement::WaitReason;
+use crate::judgement::{Explanation, Subject, WaitReason};
+use crate::narrator::explained::after_causes;
 use crate::narrator::write::WriteProgress;
 use crate::state::cluster_view::RegionRow;
 use crate::why::Question;
@@ -222,12 +223,11 @@ fn explain_unfit_successor(
     row: &RegionRow,
     target: StoreId,
 ) -> Option<String> {
-    let store = episode.store_name(target);
-    if row.replica_on(target)?.participation.is_out_of_reach() {
-        Some(text!(episode.lang, "episode-successor-out-of-reach", store))
-    } else if episode.view.matrix.is_disk_full(target) {
-        Some(text!(episode.lang, "episode-successor-full", store))
-    } else {
-        None
+    let Episode { view, lang, .. } = *episode;
+    if !row.replica_on(target)?.participation.is_out_of_reach() && !view.matrix.is_disk_full(target)
+    {
+        return None;
     }
+    let causes = Explanation::all_causes(view, Subject::Store(target));
+    Some(after_causes(&causes, lang.text("episode-successor-unfit"), view, lang))
 }

@@ -9,7 +9,7 @@ use sim::{EventKind, RegionId, StoreId, TableId};
 use super::Episode;
 use super::action::Action;
 use crate::ClusterView;
-use crate::state::cluster_view::{Cell, PeerOnDisk, RegionRow, SpaceState};
+use crate::state::cluster_view::{Cell, PeerOnDisk, RegionRow};
 
 /// Whether a member has received the Region's data. A new member first waits for a snapshot.
 pub(super) fn has_data(cell: &Cell) -> bool {
@@ -34,18 +34,6 @@ pub(super) fn affected_rows<'a>(episode: &Episode<'a>, stores: &[StoreId]) -> Ve
 pub(super) fn member_stores(row: &RegionRow, engine: Engine, view: &ClusterView) -> Vec<StoreId> {
     let members = view.matrix.members(row).filter(|(_, store)| store.engine == engine);
     members.map(|(_, store)| store.id).collect()
-}
-
-/// Whether PD has a store for one more replica of a Region. The store has to be in service, have
-/// room, and have no replica of the Region yet.
-pub(super) fn has_spare_store(row: &RegionRow, engine: Engine, view: &ClusterView) -> bool {
-    view.matrix.stores.iter().any(|store| {
-        store.engine == engine
-            && store.is_up()
-            && store.disk_space == SpaceState::Enough
-            && !view.matrix.is_cut_from_pd(store.id)
-            && !has_member_on(row, &[store.id], view)
-    })
 }
 
 /// Whether PD has an operator for a Region that does more than transfer its leader.

@@ -6,12 +6,10 @@ use sim::store::{Engine, StoreStatus};
 use text::text;
 
 use super::pd_work::{FIRST_MOVE_MS, WorkClauses, held_back_stage};
-use super::replicas::{
-    has_member_on, has_spare_store, is_being_changed, member_stores, wanted_replicas,
-};
+use super::replicas::{has_member_on, is_being_changed, member_stores, wanted_replicas};
 use super::{Episode, Mechanism, Statement};
 use crate::ClusterView;
-use crate::judgement::{Health, WaitReason};
+use crate::judgement::{Health, WaitReason, has_spare_store};
 use crate::state::cluster_view::{RegionRow, RepairsOff, StatusInPd, StoreView};
 use crate::why::Question;
 

@@ -12,11 +12,13 @@ use super::action::Action;
 use super::pd_work::WorkClauses;
 use super::replicas::{is_being_changed, member_stores};
 use super::{Episode, Mechanism, Statement, Urgency};
-use crate::judgement::{dead_learners, table_names};
+use crate::judgement::{Explanation, Subject, dead_learners};
+use crate::narrator::explained::after_causes;
 use crate::narrator::full_sentence;
 use crate::narrator::stuck_replica::HeldUpReplicas;
 use crate::state::cluster_view::{RegionRow, TableView};
 use crate::why::Question;
+use crate::words::names::table_names;
 
 /// The tables of an episode.
 struct ChangedTables<'a> {
@@ -194,17 +196,12 @@ fn explain_kept_learner(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> O
     let mut rows = changed.rows.iter();
     let row = rows.find(|row| is_blocked(row.region) && !is_being_changed(row.region, view))?;
 
-    let mut members = view.matrix.members(row);
-    let silent = members.find(|(cell, store)| store.pd_status.is_silent() || !cell.is_working());
-    if let Some((_, store)) = silent {
-        return Some(text!(
-            lang,
-            "episode-kept-while-unhealthy",
-            store = episode.store_name(store.id)
-        ));
+    let causes = Explanation::all_causes(view, Subject::Region(row.region));
+    let is_short = (row.voters().count() as u64) < view.matrix.max_replicas;
+    if causes.is_empty() && !is_short {
+        return None;
     }
-    let voters = row.voters().count() as u64;
-    (voters < view.matrix.max_replicas).then(|| text!(lang, "episode-kept-while-short"))
+    Some(after_causes(&causes, lang.text("episode-kept-while-unhealthy"), view, lang))
 }
 
 /// How many learners too many the tables have, in the Region that has the most. Only learners on

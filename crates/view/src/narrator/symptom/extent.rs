@@ -6,6 +6,7 @@ use sim::store::StoreStatus;
 use sim::{Event, EventKind, RegionId, StoreId, TableId};
 
 use crate::ClusterView;
+use crate::judgement::{Cause, Explanation, Harm, StoreTrouble, Subject, recovery_causes};
 use crate::scene::{
     Amount, ContrastMeasure, Grade, Measurement, Scene, is_unavailable, tiflash_tables,
 };
@@ -112,6 +113,45 @@ impl Extent {
             Extent::RecoveryRunning | Extent::RecoveryFailed | Extent::OfflineStore(_) => 1,
             Extent::RecoveryFinished | Extent::SilentStore(_) | Extent::SettledStore { .. } => 0,
         }
+    }
+
+    /// The gravest cause of the symptom in `view`. The story's own cause may be over, and the
+    /// user's actions may have brought another. Of several Regions that take no writes, the
+    /// enlarged `open_region` gives the cause.
+    pub(super) fn cause(&self, view: &ClusterView, open_region: Option<RegionId>) -> Option<Cause> {
+        let causes_of = |subject: Subject, is_symptom: &dyn Fn(&Harm) -> bool| {
+            let mut explanations = Explanation::all(view, subject);
+            explanations.find(|found| is_symptom(&found.harm)).map(|found| found.causes)
+        };
+        let causes_on = |store| Explanation::all_causes(view, Subject::Store(store));
+
+        let causes = match self {
+            _ if self.size() == 0 => return None,
+            Extent::Tiflash { tables, .. } => {
+                let is_held_up = |harm: &Harm| matches!(harm, Harm::Tiflash(..));
+                tables.iter().find_map(|table| causes_of(Subject::Table(*table), &is_held_up))?
+            }
+            Extent::UnavailableRegions(_) => {
+                let lasts =
+                    |harm: &Harm| matches!(harm, Harm::Outage(outage) if outage.is_lasting(view));
+                causes_of(Subject::from_open_region(open_region), &lasts)
+                    .or_else(|| causes_of(Subject::Cluster, &lasts))?
+            }
+            Extent::WrongRecords(_) => {
+                let mut causes = Explanation::all_causes(view, Subject::Cluster).into_iter();
+                return causes.find(|cause| matches!(cause, Cause::StoredRegion(_)));
+            }
+            Extent::Lookups { targets, .. } => causes_on(*targets.first()?),
+            Extent::RecoveryRunning | Extent::RecoveryFailed => recovery_causes(view),
+            Extent::OfflineStore(store) => {
+                let mut causes = causes_on(*store).into_iter();
+                return causes
+                    .find(|cause| matches!(cause, Cause::Store(StoreTrouble::NoSuccessor, _)));
+            }
+            Extent::LaggingReplicas(replicas) => causes_on(replicas[0].1),
+            _ => return None,
+        };
+        causes.into_iter().next()
     }
 
     /// The Regions that have this kind of symptom in `view`. Empty if it is not one of Regions.

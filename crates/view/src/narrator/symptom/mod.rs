@@ -2,11 +2,10 @@
 //! fault that its large value shows.
 //!
 //! Start at [`Symptom::for_each_cluster`], which compares that value before and after the action.
-//! `extent` says how much of the symptom a value shows, `obstacle` finds what keeps it from ending,
+//! `extent` says how much of the symptom a value shows, and which explanation has its cause.
 //! `repair` finds the event that has ended it, and `words` makes sentences of these.
 
 mod extent;
-mod obstacle;
 mod repair;
 mod words;
 
@@ -14,10 +13,9 @@ use sim::{Event, EventKind, RegionId};
 
 use super::change::{ObservedChange, RecentEvents};
 use crate::ClusterView;
-use crate::judgement::OutageCause;
+use crate::judgement::{Cause, OutageKind};
 use crate::scene::{FailedService, Measurement, Scene};
 use extent::Extent;
-use obstacle::Obstacle;
 pub(super) use repair::RepairSearch;
 
 /// The state of an incident's symptom in one cluster, after the user's last action.
@@ -26,7 +24,9 @@ pub struct Symptom {
     pub(super) trend: Trend,
     extent: Extent,
     /// `None` if the symptom is gone, or if the run shows no reason why it stays.
-    obstacle: Option<Obstacle>,
+    cause: Option<Cause>,
+    /// Whether every Region takes writes, and only the result of a failed recovery is left.
+    is_only_on_record: bool,
     cost: Option<RepairCost>,
     /// The number of Regions that still have the symptom.
     remaining_regions: usize,
@@ -130,11 +130,12 @@ impl Symptom {
                 regions: &repaired,
             };
             let trend = Trend::new(&original, earlier.as_ref(), &extent, &search)?;
-            let obstacle = Obstacle::find(&extent, now[cluster], scene.region());
             Some(Symptom {
                 trend,
+                cause: extent.cause(now[cluster], scene.region()),
+                is_only_on_record: extent == Extent::RecoveryFailed
+                    && now[cluster].can_write_everywhere(),
                 extent,
-                obstacle,
                 cost: RepairCost::find(at_end[cluster], now[cluster]),
                 remaining_regions: remaining.len(),
                 are_remaining_electing: matches!(original, Extent::UnavailableRegions(_))
@@ -147,13 +148,11 @@ impl Symptom {
 
     /// Whether it still does harm. The mere record of a failed recovery does none.
     pub(super) fn is_harmful(&self) -> bool {
-        self.trend != Trend::Unknown
-            && self.extent.size() > 0
-            && self.obstacle != Some(Obstacle::OldResult)
+        self.trend != Trend::Unknown && self.extent.size() > 0 && !self.is_only_on_record
     }
 
-    pub(super) fn has_obstacle(&self) -> bool {
-        self.obstacle.is_some()
+    pub(super) fn is_explained(&self) -> bool {
+        self.cause.is_some() || self.is_only_on_record
     }
 }
 
@@ -184,7 +183,7 @@ fn unrepaired_regions(
 fn are_electing(regions: &[RegionId], view: &ClusterView) -> bool {
     let mut rows = regions.iter().filter_map(|region| view.matrix.row(*region));
     !regions.is_empty()
-        && rows.all(|row| OutageCause::from_row(row, view) == Some(OutageCause::Election))
+        && rows.all(|row| OutageKind::from_row(row, view) == Some(OutageKind::Election))
 }
 
 impl Trend {

@@ -5,13 +5,11 @@ use sim::sorted::SortedSet;
 use text::text;
 
 use super::extent::Extent;
-use super::obstacle::Obstacle;
 use super::{RepairCost, Symptom, Trend};
-use crate::judgement::table_names;
+use crate::judgement::Cause;
 use crate::narrator::full_sentence;
 use crate::narrator::stage::Progress;
-use crate::state::cluster_view::StoreView;
-use crate::words::names::{listed_stores, store_name};
+use crate::words::names::{listed_stores, table_names};
 use crate::{ClusterView, Lang};
 
 impl Symptom {
@@ -77,8 +75,17 @@ impl Symptom {
         };
         let Some(mut clause) = details else { return answer };
         // There is room for one reason, and that of a repair is the news.
-        if let (Trend::Stays, Some(obstacle)) = (self.trend, self.obstacle) {
-            clause = with_obstacle(&clause, obstacle, view, lang);
+        if self.trend == Trend::Stays {
+            clause = match &self.cause {
+                _ if self.is_only_on_record => text!(lang, "symptom-old-result", clause),
+                // The lookup is the symptom itself.
+                Some(Cause::LookupFails { .. }) => text!(lang, "symptom-retries", clause),
+                Some(cause) => {
+                    let cause = cause.clause(&|ids| listed_stores(view, ids, lang), lang);
+                    text!(lang, "symptom-because", clause, cause)
+                }
+                None => clause,
+            };
         }
         text!(lang, "symptom-answer", answer, details = full_sentence(&clause, view, lang))
     }
@@ -119,53 +126,4 @@ fn extent_clause(extent: &Extent, view: &ClusterView, lang: Lang) -> Option<Stri
         }
         Extent::NoTiflashReplica | Extent::Other(_) => return None,
     })
-}
-
-fn with_obstacle(clause: &str, obstacle: Obstacle, view: &ClusterView, lang: Lang) -> String {
-    let name = |store| store_name(view, store, lang);
-    match obstacle {
-        Obstacle::DeadLearner(id) if view.matrix.store(id).is_some_and(StoreView::is_up) => {
-            text!(lang, "obstacle-dead-learner-up", clause, store = name(id))
-        }
-        Obstacle::DeadLearner(id) => text!(lang, "obstacle-dead-learner", clause, store = name(id)),
-        Obstacle::OldLearners { store, is_dead: false } => {
-            text!(lang, "obstacle-old-learners", clause, store = name(store))
-        }
-        Obstacle::OldLearners { store, is_dead: true } => {
-            text!(lang, "obstacle-old-learners-dead", clause, store = name(store))
-        }
-        Obstacle::EarlierMove(id) => text!(lang, "obstacle-earlier-move", clause, store = name(id)),
-        Obstacle::StuckReplica(table) => {
-            let stuck = view.replica_stages_of(table).and_then(|stages| stages.stuck());
-            let names = |ids: &[StoreId]| listed_stores(view, ids, lang);
-            match stuck.and_then(|status| status.cause_clause(&names, lang)) {
-                Some(cause) => text!(lang, "obstacle-stuck-replica", clause, cause),
-                None => clause.to_owned(),
-            }
-        }
-        Obstacle::Blacklist { from, to } => {
-            text!(lang, "obstacle-blacklist", clause, from = name(from), to = name(to))
-        }
-        Obstacle::VoterOnTombstone(id) => {
-            text!(lang, "obstacle-tombstone", clause, store = name(id))
-        }
-        Obstacle::NoMajority => text!(lang, "obstacle-no-majority", clause),
-        Obstacle::StoredRegion(region) => text!(lang, "obstacle-stored-region", clause, region),
-        Obstacle::EndlessRetries => text!(lang, "obstacle-retries", clause),
-        Obstacle::StoppedReporter(id) => {
-            text!(lang, "obstacle-stopped-reporter", clause, store = name(id))
-        }
-        Obstacle::AwaitedLearner(id) => {
-            text!(lang, "obstacle-awaited-learner", clause, store = name(id))
-        }
-        Obstacle::SilentReporter(id) => {
-            text!(lang, "obstacle-silent-reporter", clause, store = name(id))
-        }
-        Obstacle::OldResult => text!(lang, "obstacle-old-result", clause),
-        Obstacle::NoSpareStore => text!(lang, "obstacle-no-spare-store", clause),
-        Obstacle::CanceledSnapshots => text!(lang, "obstacle-canceled-snapshots", clause),
-        Obstacle::StoppedStore(id) => {
-            text!(lang, "obstacle-stopped-store", clause, store = name(id))
-        }
-    }
 }

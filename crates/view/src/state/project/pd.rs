@@ -60,6 +60,7 @@ pub(super) fn pd_view(
         repairs_off,
         ignores_zones,
         is_serving: pd.is_serving(),
+        has_empty_disks: pd.has_empty_disks(),
         has_majority: pd.members().has_majority(),
         gives_timestamps: pd.gives_timestamps(),
         members: reuse_slice_if_equal(previous.map(|view| &view.members), &members),
@@ -114,7 +115,8 @@ fn member_view(cluster: &Cluster, id: PdMemberId) -> PdMember {
         None => MemberRole::Leaderless,
     };
     let zone = cluster.setup().pd_zones.get(&id).map_or("", String::as_str);
-    PdMember { id, role, zone: zone.into() }
+    let can_start = cluster.pd().members().startable().any(|member| member == id);
+    PdMember { id, role, can_start, zone: zone.into() }
 }
 
 /// The stage of unsafe recovery and each store's progress in it. Unchanged lists are shared with

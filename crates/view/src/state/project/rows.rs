@@ -24,7 +24,7 @@ use crate::state::cluster_view::{
     RegionRow, ReplicaMatrix, SpaceState, StatusInPd, StoreView, TableView,
 };
 use crate::state::flags::{RegionFlag, RegionFlags, StoreFault};
-use crate::state::links::{FaultyLink, link_delays};
+use crate::state::links::FaultyLink;
 use crate::state::obstacles::MessageObstacles;
 use crate::state::participation::{Participation, judge_links};
 
@@ -46,7 +46,7 @@ pub(super) fn build_matrix(
         previous.map(|matrix| &matrix.faulty_links),
         &FaultyLink::from_faults(&faults),
     );
-    let delays = reuse_slice_if_equal(previous.map(|matrix| &matrix.delays), &link_delays(&faults));
+    let faults = reuse_slice_if_equal(previous.map(|matrix| &matrix.faults), &faults);
     let obstacles =
         MessageObstacles { links: faulty_links.clone(), losses: cluster.message_losses() };
     let rows = cache.rows(cluster, tables, &stores, &obstacles, counts);
@@ -66,7 +66,7 @@ pub(super) fn build_matrix(
         rows,
         failed_lookups,
         faulty_links,
-        delays,
+        faults,
         outages,
         max_replicas,
     };

@@ -96,6 +96,18 @@ impl<'a> StageJudge<'a> {
             return self.absent_stores(silent);
         }
 
+        let not_applying = stores_where(&|_, learner| {
+            self.facts.stores[&learner.store].process == Some(ProcessState::NotApplying)
+        });
+        if !not_applying.is_empty() {
+            return Some(StageCause::StoresAbsent(StoreAbsence::NotApplying, not_applying));
+        }
+
+        let dropped = stores_where(&|region, learner| self.is_data_dropped(region, learner));
+        if !dropped.is_empty() {
+            return Some(StageCause::MessagesDropped(dropped));
+        }
+
         // Files show a cut link only by the failed connections in a log.
         let cut_off = stores_where(&|region, learner| {
             let is_from_files = self.facts.stores[&learner.store].process.is_none();

@@ -233,16 +233,27 @@ impl<'a> StageJudge<'a> {
 
     /// Whether a listed learner has its Region's data, and gets the new writes.
     fn follows(self, region: &RegionFacts<'_>, learner: Peer) -> bool {
-        let is_frozen = self.facts.stores[&learner.store].process == Some(ProcessState::Paused);
-        self.facts.serves_tiflash(learner) && !is_frozen && !self.is_cut_off(region, learner)
+        let process = self.facts.stores[&learner.store].process;
+        self.facts.serves_tiflash(learner)
+            && !matches!(process, Some(ProcessState::Paused | ProcessState::NotApplying))
+            && !self.is_cut_off(region, learner)
+            && !self.is_data_dropped(region, learner)
+    }
+
+    /// Whether a link drops all log entries for a learner, or the snapshot that it waits for.
+    pub(super) fn is_data_dropped(self, region: &RegionFacts<'_>, learner: Peer) -> bool {
+        let LeaderState::Elected(leader) = region.leader else { return false };
+        let losses = &self.facts.message_losses;
+        let id = region.region.id;
+        losses.drops_entries(id, leader, learner.store)
+            || (!self.facts.serves_tiflash(learner)
+                && losses.drops_snapshots(id, leader, learner.store))
     }
 
     /// Whether the link between a learner and its leader is known to be cut.
     pub(super) fn is_cut_off(self, region: &RegionFacts<'_>, learner: Peer) -> bool {
         let LeaderState::Elected(leader) = region.leader else { return false };
-        let id = region.region.id;
-        self.facts.is_cut(id, leader, learner.store)
-            || self.facts.message_losses.drops_entries(id, leader, learner.store)
+        self.facts.is_cut(region.region.id, leader, learner.store)
     }
 }
 

@@ -102,6 +102,9 @@ pub enum StageCause {
     DeadLearners(Vec<StoreId>),
     /// The leaders' messages do not reach these stores.
     CutOff(Vec<StoreId>),
+    /// The links to these stores are not cut, but drop the log entries or the snapshots. Only the
+    /// simulation knows of this.
+    MessagesDropped(Vec<StoreId>),
     /// No cause is known, and nothing has advanced for ten minutes.
     NoProgress,
     /// `PROGRESS` is 1, and the DDL job that sets `AVAILABLE` has not finished for ten minutes.
@@ -114,6 +117,8 @@ pub enum StageCause {
 pub enum StoreAbsence {
     Stopped,
     Frozen,
+    /// It applies no log entries. Only the simulation knows of this.
+    NotApplying,
     CutFromPd,
     /// It does not report to PD. Files show no more than that.
     Silent,

@@ -128,6 +128,9 @@ impl StageStatus {
             StageCause::CutOff(ids) => {
                 text!(lang, "stage-held-by-cut-off", stores = names(ids), count = ids.len())
             }
+            StageCause::MessagesDropped(ids) => {
+                text!(lang, "stage-held-by-dropped", stores = names(ids))
+            }
             StageCause::NoProgress if self.stage == ReplicaStage::Data => {
                 text!(lang, "stage-held-by-no-data")
             }
@@ -142,6 +145,7 @@ impl StoreAbsence {
         match self {
             StoreAbsence::Stopped => text!(lang, "stage-held-by-stopped", stores, count),
             StoreAbsence::Frozen => text!(lang, "stage-held-by-frozen", stores, count),
+            StoreAbsence::NotApplying => text!(lang, "stage-held-by-not-applying", stores, count),
             StoreAbsence::CutFromPd => text!(lang, "stage-held-by-cut-from-pd", stores, count),
             StoreAbsence::Silent => text!(lang, "stage-held-by-silent", stores, count),
         }

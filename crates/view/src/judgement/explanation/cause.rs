@@ -1,0 +1,142 @@
+//! The causes of harm, as data. The simulation knows the truth, so each is named as what it is: a
+//! paused apply is no silent store, and dropped messages are no cut link.
+
+use diagnosis::findings::tiflash::stages::StageStatus;
+use sim::fault::{Links, MessageFaults, Node};
+use sim::health::Code;
+use sim::store::Engine;
+use sim::{PdMemberId, RegionId, StoreId};
+
+use crate::state::cluster_view::RepairsOff;
+
+/// A fault that is in effect, or a state that the rules of health have found.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Cause {
+    /// PD has lost the cluster's ID, or was given another one.
+    PdLostIdentity,
+    /// These members of PD cannot be started again.
+    PdMembersLost(Vec<PdMemberId>),
+    PdMembersStopped(Vec<PdMemberId>),
+    Store(StoreTrouble, Vec<StoreId>),
+    Link(LinkTrouble, Links),
+    /// A store sends nothing to a running one, because it takes that one for a Tombstone.
+    Blacklisted {
+        from: StoreId,
+        to: StoreId,
+    },
+    /// A store keeps asking PD for the address of a store that PD does not have.
+    LookupFails {
+        from: StoreId,
+        to: StoreId,
+    },
+    /// PD rejects a leader's reports in favor of this Region from its storage.
+    StoredRegion(RegionId),
+    Setting(RepairsOff),
+    /// Only `count` stores run or can be started, and each of `wanted` replicas needs its own.
+    TooFewStores {
+        engine: Engine,
+        count: u64,
+        wanted: u64,
+    },
+    /// PD has no `location-labels`, and so has put too many of a Region's voters into this zone.
+    NoLocationLabels {
+        zone: String,
+    },
+    /// A stage of a TiFlash replica is held up by PD or TiDB, as by a missing placement rule.
+    Stage(StageStatus),
+    /// A finding whose name says all, such as an eviction of leaders.
+    Finding(Code),
+}
+
+/// What is wrong with a store or with its replicas, the gravest first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum StoreTrouble {
+    /// It keeps learners of lost Regions, which overlap the Region that has replaced them.
+    OldLearners,
+    /// It has destroyed TiFlash learners that their Regions still list.
+    DeadLearners,
+    DiskLost,
+    /// It has left the cluster for good, and Regions still list members on it.
+    Removed,
+    /// It runs without TiKV replicas that their Regions still list.
+    DeadReplicas,
+    Unmounted,
+    Stopped,
+    WaitsForPd,
+    Paused,
+    ApplyPaused,
+    DiskFull,
+    /// It runs, and PD has no record of it.
+    Unregistered,
+    /// A force leader commits nothing without the dead learner on this store.
+    AwaitedLearner,
+    SnapshotsCanceled,
+    /// A majority needs its voter, which confirms nothing before its snapshot.
+    SnapshotMissing,
+    SlowDisk,
+    LowSpace,
+    /// It is being scaled in, and no other store can take its replicas.
+    NoSuccessor,
+    /// Unsafe recovery has waited unusually long for its report, and nothing explains that.
+    ReportOverdue,
+    /// It runs and can reach PD, which has had no heartbeat of it lately.
+    Unheard,
+}
+
+/// What is wrong with some links, the gravest first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum LinkTrouble {
+    Cut,
+    /// This percentage of the selected messages is dropped.
+    Dropped(MessageFaults, u64),
+    /// Messages take this many milliseconds longer.
+    Delayed(u64),
+}
+
+impl Cause {
+    /// Whether it is about a store, or about a link of that store.
+    pub fn concerns(&self, store: StoreId) -> bool {
+        match self {
+            Cause::Store(_, stores) => stores.contains(&store),
+            Cause::Link(_, links) => {
+                links.from.iter().chain(&links.to).any(|node| *node == Node::Store(store))
+            }
+            Cause::Blacklisted { from, to } | Cause::LookupFails { from, to } => {
+                *from == store || *to == store
+            }
+            _ => false,
+        }
+    }
+
+    /// The finding whose name says this cause in two or three words.
+    pub(crate) fn code(&self) -> Code {
+        use StoreTrouble as T;
+        match self {
+            Cause::PdLostIdentity => Code::PdNotBootstrapped,
+            Cause::PdMembersLost(_) | Cause::PdMembersStopped(_) => Code::PdMemberDown,
+            Cause::Store(trouble, _) => match trouble {
+                T::OldLearners | T::DeadLearners | T::AwaitedLearner => Code::DeadLearner,
+                T::Removed | T::DeadReplicas => Code::DeadPeer,
+                T::DiskLost | T::Unmounted | T::Stopped | T::WaitsForPd => Code::StoreDown,
+                T::Paused | T::ReportOverdue | T::Unheard => Code::StoreDown,
+                T::ApplyPaused | T::SnapshotMissing => Code::PendingPeer,
+                T::DiskFull => Code::DiskFull,
+                T::Unregistered => Code::StoreUnregistered,
+                T::SnapshotsCanceled => Code::SnapshotCanceled,
+                T::SlowDisk => Code::StoreSlow,
+                T::LowSpace => Code::LowSpace,
+                T::NoSuccessor => Code::StoreOffline,
+            },
+            Cause::Link(..) => Code::NetworkFault,
+            Cause::Blacklisted { .. } => Code::StoreBlacklisted,
+            Cause::LookupFails { .. } => Code::AddressLookup,
+            Cause::StoredRegion(_) => Code::RegionRefused,
+            Cause::Setting(RepairsOff::Halted) => Code::SchedulingHalted,
+            Cause::Setting(RepairsOff::LimitZero) => Code::LimitZero,
+            Cause::TooFewStores { engine: Engine::TiKv, .. } => Code::FewReplicas,
+            Cause::TooFewStores { .. } | Cause::Stage(_) => Code::TiflashMissing,
+            Cause::NoLocationLabels { .. } => Code::RuleUnmet,
+            Cause::Finding(code) => *code,
+        }
+    }
+}

@@ -1,0 +1,175 @@
+//! What is wrong with a cluster, a table, a Region or a store, why, and what repairs it? The
+//! verdict, the narrator, *Why?*, the stages' causes, "What helps" and the filled button all word
+//! this one answer, so they cannot disagree.
+//!
+//! An [`Explanation`] depends only on the cluster's state, and not on the last command. Start
+//! reading at [`Explanation::all`]. `harm` finds what does not work, `causes` and `tiflash` find the
+//! [`Cause`]s by a `search` of the `stores` and `links`, `repair` decides what ends them, and
+//! `words` has the texts.
+
+mod cause;
+mod causes;
+mod harm;
+mod links;
+mod repair;
+mod search;
+mod stores;
+mod tiflash;
+mod words;
+
+use sim::health::HealthScope;
+use sim::{RegionId, StoreId, TableId};
+
+use super::situation::{FailingRegions, Outage, OutageKind};
+use crate::ClusterView;
+use crate::state::cluster_view::RegionRow;
+pub use cause::{Cause, LinkTrouble, StoreTrouble};
+pub(crate) use causes::recovery_causes;
+pub(super) use harm::most_important_finding;
+pub use harm::{Harm, TiflashHarm};
+pub use repair::Repair;
+pub(crate) use tiflash::stage_causes;
+pub(crate) use words::listed_causes;
+
+/// The part of a cluster that an explanation is about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Subject {
+    Cluster,
+    Table(TableId),
+    Region(RegionId),
+    /// The harm that this store has a part in, with only the causes that concern it.
+    Store(StoreId),
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Explanation {
+    pub harm: Harm,
+    /// The gravest first. Empty if the harm only has yet to pass, as an election after a restart.
+    pub causes: Vec<Cause>,
+    /// In the order in which to try them: those that give up data or replicas come last. Whatever
+    /// they leave, such as a dead learner, takes a cure of the diagnosis.
+    pub repairs: Vec<Repair>,
+}
+
+/// A harm with its causes.
+type Found = Option<(Harm, Vec<Cause>)>;
+
+impl Explanation {
+    /// The explanation of the subject's gravest harm. `None` if it has none.
+    pub fn gravest(view: &ClusterView, subject: Subject) -> Option<Explanation> {
+        Explanation::all(view, subject).next()
+    }
+
+    /// An explanation for each harm of the subject, the gravest first. Each search visits the
+    /// subject's Regions, so it runs only when its result is asked for.
+    pub fn all(view: &ClusterView, subject: Subject) -> impl Iterator<Item = Explanation> {
+        let searches: [fn(&ClusterView, Subject) -> Found; 6] =
+            [lost_data, pd_outage, running_recovery, failing_writes, tiflash_harm, degradation];
+        searches.into_iter().filter_map(move |search| {
+            let (harm, mut causes) = search(view, subject)?;
+            if let Subject::Store(store) = subject {
+                causes.retain(|cause| cause.concerns(store));
+                causes.first()?;
+            }
+            let repairs = Repair::all(&harm, &causes, view);
+            Some(Explanation { harm, causes, repairs })
+        })
+    }
+
+    /// The causes of all the subject's harms, each once.
+    pub fn all_causes(view: &ClusterView, subject: Subject) -> Vec<Cause> {
+        without_repeats(Explanation::all(view, subject).flat_map(|found| found.causes))
+    }
+
+    /// The repairs of all the subject's harms, each once.
+    pub fn all_repairs(view: &ClusterView, subject: Subject) -> Vec<Repair> {
+        let explanations = Explanation::all(view, subject);
+        // Without PD, or during a recovery, nothing else can be repaired.
+        let count = if view.is_recovering() || !view.pd.is_serving { 1 } else { usize::MAX };
+        without_repeats(explanations.take(count).flat_map(|found| found.repairs))
+    }
+}
+
+impl Subject {
+    /// The Region that is shown enlarged, or else the whole cluster.
+    pub fn from_open_region(region: Option<RegionId>) -> Subject {
+        region.map_or(Subject::Cluster, Subject::Region)
+    }
+
+    fn rows(self, view: &ClusterView) -> Vec<&RegionRow> {
+        let rows = view.matrix.rows.iter().map(|row| &**row);
+        match self {
+            Subject::Cluster | Subject::Store(_) => rows.collect(),
+            Subject::Table(table) => rows.filter(|row| row.table_id == Some(table)).collect(),
+            Subject::Region(region) => rows.filter(|row| row.region == region).collect(),
+        }
+    }
+
+    fn has_all_rows(self) -> bool {
+        matches!(self, Subject::Cluster | Subject::Store(_))
+    }
+}
+
+impl From<HealthScope> for Subject {
+    fn from(scope: HealthScope) -> Subject {
+        match scope {
+            HealthScope::Table(table) => Subject::Table(table),
+            HealthScope::Region(region) => Subject::Region(region),
+            HealthScope::Store(store) => Subject::Store(store),
+        }
+    }
+}
+
+fn lost_data(view: &ClusterView, _: Subject) -> Found {
+    harm::is_data_lost(view).then(|| (Harm::DataLost, causes::absent_tikv_causes(view)))
+}
+
+fn pd_outage(view: &ClusterView, _: Subject) -> Found {
+    (!view.pd.gives_timestamps)
+        .then(|| (Harm::Outage(Outage::NoTimestamps), causes::pd_causes(view)))
+}
+
+fn running_recovery(view: &ClusterView, _: Subject) -> Found {
+    // PD drives a recovery, so none goes on while PD does not answer.
+    (view.is_recovering() && view.pd.is_serving).then(|| (Harm::Recovering, recovery_causes(view)))
+}
+
+fn failing_writes(view: &ClusterView, subject: Subject) -> Found {
+    let mut rows = subject.rows(view);
+    if let Some(failing) = FailingRegions::among(&rows, view) {
+        rows.retain(|row| OutageKind::from_row(row, view) == Some(failing.kind));
+        return Some((Harm::Outage(Outage::Regions(failing)), causes::write_causes(view, &rows)));
+    }
+
+    // Rows that belong to no Region fail too.
+    if !subject.has_all_rows() || !view.pd.gives_timestamps {
+        return None;
+    }
+    let outage = Outage::without_region(view)?;
+    Some((Harm::Outage(outage), causes::absent_tikv_causes(view)))
+}
+
+fn tiflash_harm(view: &ClusterView, subject: Subject) -> Found {
+    let rows = subject.rows(view);
+    let (harm, tables) = harm::find_tiflash_harm(view, &rows)?;
+    let causes = tiflash::tiflash_causes(view, &tables, subject);
+    let tables = tables.iter().map(|table| table.name.clone()).collect();
+    Some((Harm::Tiflash(harm, tables), causes))
+}
+
+fn degradation(view: &ClusterView, subject: Subject) -> Found {
+    let harm = harm::find_degradation(view)?;
+    let causes = causes::all_causes(view, subject);
+    // The findings are about the whole cluster. A part shares them only if it shares a cause.
+    (subject.has_all_rows() || !causes.is_empty()).then_some((harm, causes))
+}
+
+fn without_repeats<T: PartialEq>(items: impl IntoIterator<Item = T>) -> Vec<T> {
+    let mut distinct = Vec::new();
+    for item in items {
+        if !distinct.contains(&item) {
+            distinct.push(item);
+        }
+    }
+    distinct
+}

@@ -1,0 +1,142 @@
+//! Finds what is wrong with one store, and with one replica on it.
+
+use sim::decision::{Choice, Decision, DecisionSubject};
+use sim::fault::Node;
+use sim::health::Code;
+use sim::store::Engine;
+
+use super::cause::StoreTrouble as T;
+use crate::ClusterView;
+use crate::judgement::placement::{dead_learners, is_offline, is_offline_store_stuck};
+use crate::state::cluster_view::{
+    Cell, PeerCondition, PeerOnDisk, RegionRow, SpaceState, StatusInPd, StoreView,
+};
+use crate::state::flags::StoreFault;
+
+/// The troubles of a store's machine, and of its record in PD.
+pub(super) fn store_troubles(store: &StoreView, view: &ClusterView) -> Vec<T> {
+    let mut troubles = Vec::new();
+    if is_offline(store) && is_offline_store_stuck(view, store.id) {
+        troubles.push(T::NoSuccessor);
+    }
+    if let Some(absence) = absence(store, view) {
+        troubles.push(absence);
+        if absence == T::Stopped && store.faults.contains(&StoreFault::Unmounted) {
+            troubles.push(T::Unmounted);
+        }
+        return troubles;
+    }
+
+    if store.is_paused() {
+        troubles.push(T::Paused);
+    }
+    if store.faults.contains(&StoreFault::HeldApplier) {
+        troubles.push(T::ApplyPaused);
+    }
+    let is_named_by =
+        |code| view.findings.get(code).is_some_and(|finding| finding.stores.contains(&store.id));
+    if store.disk_space == SpaceState::Full {
+        troubles.push(T::DiskFull);
+    } else if is_named_by(Code::LowSpace) {
+        troubles.push(T::LowSpace);
+    }
+    if is_named_by(Code::StoreSlow) {
+        troubles.push(T::SlowDisk);
+    }
+
+    let can_report = !store.is_paused() && view.matrix.link_fault(store.id, Node::Pd).is_none();
+    if store.pd_status == StatusInPd::Unknown {
+        troubles.push(T::Unregistered);
+    } else if store.pd_status.is_silent() && can_report {
+        troubles.push(T::Unheard);
+    }
+    troubles
+}
+
+/// The reason why a store takes no part in the cluster. `None` if it runs, and is no Tombstone.
+pub(super) fn absence(store: &StoreView, view: &ClusterView) -> Option<T> {
+    let is_unknown = store.pd_status == StatusInPd::Unknown;
+    if store.is_gone() && !is_unknown {
+        return Some(T::Removed);
+    }
+    if !store.is_stopped() {
+        return None;
+    }
+
+    // A store of which PD has lost the record registers again when it starts. Without members, it
+    // is more likely one whose record was erased on purpose.
+    let is_erased =
+        is_unknown && view.matrix.rows.iter().all(|row| row.replica_on(store.id).is_none());
+    Some(if store.waits_for_pd() {
+        T::WaitsForPd
+    } else if store.is_replaced_by_recovery || store.is_destroyed || is_erased {
+        T::Removed
+    } else if store.has_lost_disk {
+        T::DiskLost
+    } else {
+        T::Stopped
+    })
+}
+
+/// The trouble of a Region's member on a running `store`, apart from those of the store itself.
+pub(super) fn replica_trouble(
+    row: &RegionRow,
+    cell: &Cell,
+    store: &StoreView,
+    view: &ClusterView,
+) -> Option<T> {
+    if store.is_stopped() {
+        return None;
+    }
+    if !matches!(cell.disk, PeerOnDisk::Peer(_)) && has_old_learners(row, store, view) {
+        return Some(T::OldLearners);
+    }
+    if cell.is_destroyed() && store.engine == Engine::TiFlash {
+        return Some(T::DeadLearners);
+    }
+    if cell.is_destroyed() || cell.condition == PeerCondition::Missing {
+        return Some(T::DeadReplicas);
+    }
+    if !cell.needs_snapshot || !cell.is_working() {
+        return None;
+    }
+
+    // Only new writes make a leader cancel a snapshot.
+    let leader = Node::Store(row.leader?);
+    let is_canceled = view.is_written(row.region)
+        && decisions_in_force(view).any(|decision| {
+            decision.actor == leader && decision.choice == Choice::CanceledSnapshot(store.id)
+        });
+    if row.voter_awaiting_snapshot() == Some(store.id) {
+        Some(T::SnapshotMissing)
+    } else {
+        is_canceled.then_some(T::SnapshotsCanceled)
+    }
+}
+
+/// Whether a recovery has created the Region empty, without asking this TiFlash store to destroy
+/// its learners of the lost one.
+fn has_old_learners(row: &RegionRow, store: &StoreView, view: &ClusterView) -> bool {
+    let was_skipped = |decision: &Decision| {
+        decision.choice == Choice::SkippedTiflash
+            && decision.subject == DecisionSubject::Store(store.id)
+    };
+    view.is_emptied(row) && store.is_up() && view.decisions.iter().any(was_skipped)
+}
+
+/// A force leader that has waited for a dead learner which its Region still lists, and the store of
+/// that learner.
+pub(super) fn awaited_learner(view: &ClusterView) -> Option<(Node, sim::StoreId)> {
+    decisions_in_force(view).find_map(|decision| {
+        let Choice::WaitedForLearner(learner) = decision.choice else { return None };
+        let is_listed = dead_learners(view).any(|(row, store)| {
+            decision.subject == DecisionSubject::Region(row.region) && store == learner
+        });
+        is_listed.then_some((decision.actor, learner))
+    })
+}
+
+/// The decisions that the cluster's release would still make. It may have been upgraded.
+fn decisions_in_force(view: &ClusterView) -> impl Iterator<Item = &Decision> {
+    view.decisions.iter().filter(|decision| !decision.differs_in(&view.behaviors))
+}
