@@ -17,17 +17,22 @@ const REFUSED: &str = "refused: ";
 /// If a line cannot be parsed, is refused without that mark, or is accepted despite it.
 #[track_caller]
 pub fn enter(run: &mut Run, lines: &str) {
+    enter_with(lines, |request| issue_unchecked(run, [request], ClusterTarget::All));
+}
+
+/// Like [`enter`], with a function that issues a request and returns its refusals.
+#[track_caller]
+pub(crate) fn enter_with(lines: &str, mut issue: impl FnMut(Request) -> Vec<String>) {
     for line in lines.split(';').map(str::trim).filter(|line| !line.is_empty()) {
         let marked = line.strip_prefix(REFUSED);
-        let request = match parse(marked.unwrap_or(line)) {
-            Ok(request) => request,
+        let refusals = match parse(marked.unwrap_or(line)) {
+            Ok(request) => issue(request),
             Err(error) => panic!("{line}: {error}"),
         };
         if marked.is_some() {
-            let refusals = issue_unchecked(run, [request], ClusterTarget::All);
             assert!(!refusals.is_empty(), "{line}: it was accepted");
         } else {
-            issue(run, [request]);
+            assert!(refusals.is_empty(), "refused: {}", refusals.join("\n"));
         }
     }
 }
@@ -60,7 +65,11 @@ pub fn issue_unchecked(
         run.issue(request, target);
         run.finish_script();
     }
+    refusals_since(run, first_new)
+}
 
+/// The refusals of the typed requests from the index `first_new` on, each with its line.
+pub(crate) fn refusals_since(run: &Run, first_new: usize) -> Vec<String> {
     // A step that was under way may have had lines refused too, as part of its story.
     let new = run.issued()[first_new..].iter();
     let mut refusals = Vec::new();

@@ -21,6 +21,7 @@ pub mod page;
 pub mod playground;
 pub mod project;
 pub mod rig;
+pub mod screen;
 pub mod script;
 pub mod site;
 pub mod source;

@@ -4,8 +4,9 @@ use diagnosis::simulated::Advice;
 use figure::drawing::Drawing;
 use sim::StoreId;
 use sim::health::HealthScope;
+use tests::screen::Screen;
 use view::Lang;
-use view::guide::{AllowedActions, CureCache, Remedy, Suggestion};
+use view::guide::{Remedy, Suggestion};
 use view::picture::Size;
 use view::scene::{Layer, Scene};
 
@@ -37,26 +38,18 @@ fn a_cache_counts_its_hidden_rows_also_in_an_authored_scene() {
 
 #[test]
 fn a_stopped_store_that_pd_has_forgotten_only_has_to_start() {
-    let mut play = Play::after("stop store 2");
+    let mut play = Screen::playground();
+    play.enter("stop store 2");
     play.enter(&scenario::Request::Command(sim::PdCommand::RecoverPd.into()).to_string());
     play.enter("stop pd; start pd; wait 10s; restart store 1,5,502,503; wait 1m");
 
-    let advice = Advice::all(play.cluster(), HealthScope::Store(StoreId(2)));
+    let advice = Advice::all(play.cluster(0), HealthScope::Store(StoreId(2)));
 
-    let remedies = Remedy::all(&[advice], &["8.5.2".to_owned()], &play.view, Lang::En);
+    let remedies = Remedy::all(&[advice], &["8.5.2".to_owned()], play.view(0), Lang::En);
     assert_eq!(remedies[0].title, "Start TiKV 2");
     assert!(remedies[0].results[0].is_good, "{remedies:?}");
 
-    let cures = [CureCache::from_cluster(play.cluster(), &play.view)];
-    let filled_button = Suggestion::new(
-        &[&play.view],
-        &[play.cluster()],
-        &cures,
-        AllowedActions::ALL,
-        false,
-        &[],
-        Lang::En,
-    );
-    let Suggestion::Do(action) = filled_button else { panic!("{filled_button:?}") };
+    let filled_button = play.suggestion();
+    let Some(Suggestion::Do(action)) = filled_button else { panic!("{filled_button:?}") };
     assert_eq!(action.label, remedies[0].title);
 }

@@ -4,9 +4,8 @@
 use scenario::{ConsoleOutcome, Run, Scenario};
 use sim::{Cluster, EventKind, Release, StoreId};
 use tests::console::ask;
+use tests::screen::Screen;
 use view::guide::{AllowedActions, Suggestion};
-use view::judgement::Verdict;
-use view::narrator::{NarratedCluster, Narration};
 use view::why::refused::refusal_hint;
 use view::words::narration::{TableNames, describe};
 use view::{ClusterView, Lang, Projector};
@@ -61,22 +60,7 @@ fn hint_after(commands: &str) -> String {
 }
 
 fn narrated_sentence(run: &Run) -> String {
-    let view = &project(run);
-    let narrated = NarratedCluster {
-        view,
-        verdict: &Verdict::from_view(view),
-        events: cluster(run).events(),
-        release: "8.5.2",
-        open_region: None,
-        action: None,
-        view_before_action: None,
-        shown_tables: &[],
-        ranges_table: None,
-        symptom: None,
-        allows_advice: true,
-        has_met_goals: false,
-    };
-    Narration::new(&[narrated], Lang::En).sentence
+    Screen::showing(run).narrate(&[0], None).sentence
 }
 
 #[test]

@@ -15,6 +15,7 @@ mod differences;
 mod drawings;
 mod evidence;
 mod exports;
+mod faults;
 mod figure;
 mod first_view;
 mod fix;

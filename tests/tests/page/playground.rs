@@ -2,7 +2,7 @@
 //! picture, the verdict and the narrator agree with the simulation.
 
 use figure::drawing::{Color, Drawing};
-use scenario::{ClusterTarget, Request, Run, SavedRun, Scenario, library, parse};
+use scenario::{Request, Scenario, library, parse};
 use sim::disk::DiskUsage;
 use sim::event::BlockedReason;
 use sim::fault::{Fault, Node};
@@ -13,13 +13,13 @@ use sim::raftstore::ProgressState;
 use sim::region::{Peer, PeerRole};
 use sim::store::StoreStatus;
 use sim::{Cluster, Command, DeadReason, EventId, EventKind, RegionId, StoreId};
-use tests::console;
+use tests::screen::Screen;
 use view::guide::{
-    ActionBar, ActionKind, AllowedActions, Awaited, BarButton, CureCache, Experiment, QuickAction,
-    Suggestion, continues_action, top_actions,
+    ActionBar, ActionKind, AllowedActions, BarButton, Experiment, QuickAction, Suggestion,
+    continues_action, top_actions,
 };
-use view::judgement::{Health, RegionHealth, ReplicaState, Situation, Verdict};
-use view::narrator::{LastAction, NarratedCluster, Narration};
+use view::judgement::{Explanation, Health, RegionHealth, Repair, ReplicaState, Subject, Verdict};
+use view::narrator::Narration;
 use view::picture::{
     Column, FaultBadge, Panel, PanelInput, PdActivity, Picture, PictureFocus, RaftDetail, Size,
     compose, recompose,
@@ -27,16 +27,11 @@ use view::picture::{
 use view::scene::{Layer, Scene, ZoomLevel, worst_region};
 use view::state::cluster_view::{SpaceState, StatusInPd};
 use view::why::{Question, WhyGraph};
-use view::{ClusterView, EntityRef, Lang, Projector};
+use view::{ClusterView, EntityRef, Lang};
 
-/// A run with the views that the screen would show.
+/// Free play in all releases of a scenario.
 struct Visit {
-    run: Run,
-    projectors: Vec<Projector>,
-    views: Vec<ClusterView>,
-    /// For each cluster, the last action if it has gone there.
-    actions: Vec<Option<LastAction>>,
-    views_before_action: Vec<ClusterView>,
+    screen: Screen,
 }
 
 impl Visit {
@@ -45,36 +40,27 @@ impl Visit {
     }
 
     fn opening(scenario: Scenario) -> Visit {
-        let saved = SavedRun::at_start(scenario);
-        let run = Run::replay(saved.scenario, &saved.record).expect("it can be run");
-        let projectors = vec![Projector::default(); 2];
-        let mut visit = Visit {
-            run,
-            projectors,
-            views: Vec::new(),
-            actions: vec![None; 2],
-            views_before_action: Vec::new(),
-        };
-        visit.wait(0);
-        visit
+        let releases = scenario.releases;
+        Visit { screen: Screen::opening(scenario, &releases) }
+    }
+
+    fn views(&self) -> &[ClusterView] {
+        self.screen.views()
     }
 
     fn wait(&mut self, ms: u64) {
-        self.run.advance(self.run.now().after(ms));
-        let members = self.projectors.iter_mut().zip(self.run.clusters());
-        self.views =
-            members.map(|(projector, member)| projector.project(&member.cluster)).collect();
+        self.screen.wait(ms);
     }
 
     /// After a split or a transfer, the view shows a leader just before it has won. Checks that it
     /// does win within a second.
     fn wait_for_incoming_leaders(&mut self) {
-        for at in 0..self.views.len() {
-            let rows = self.views[at].matrix.rows.clone();
+        for at in 0..self.views().len() {
+            let rows = self.views()[at].matrix.rows.clone();
             for row in rows.iter().filter(|row| row.leader.is_some()) {
-                let deadline = self.run.now().after(SECOND);
+                let deadline = self.screen.run().now().after(SECOND);
                 while self.cluster(at).leader_of(row.region).is_none() {
-                    assert!(self.run.now() < deadline, "{}: {}", row.region, self.lines());
+                    assert!(self.screen.run().now() < deadline, "{}: {}", row.region, self.lines());
                     self.wait(5);
                 }
             }
@@ -82,11 +68,11 @@ impl Visit {
     }
 
     fn cluster(&self, at: usize) -> &Cluster {
-        &self.run.clusters()[at].cluster
+        self.screen.cluster(at)
     }
 
     fn enter(&mut self, line: &str) {
-        self.act(|run| console::enter(run, line));
+        self.screen.enter(line);
     }
 
     /// Returns whether every command was accepted.
@@ -96,80 +82,34 @@ impl Visit {
         }
         assert!(choice.requests.is_sorted_by(continues_action), "{}: not one undo", choice.label);
 
-        let target = choice.only_cluster.map_or(ClusterTarget::All, ClusterTarget::One);
-        self.act(|run| console::issue_unchecked(run, choice.requests.clone(), target).is_empty())
+        self.screen.choose(choice).is_empty()
     }
 
-    /// Counts all that `action` issues as one action of the visitor, and returns its result.
-    fn act<T>(&mut self, action: impl FnOnce(&mut Run) -> T) -> T {
-        let views_before = self.views.clone();
-        let events: Vec<_> = self.views.iter().map(|view| view.event_count).collect();
-        let result = action(&mut self.run);
-        self.wait(0);
-
-        let first_command = |(at, before): (usize, &usize)| {
-            let mut new_events = self.cluster(at).events()[*before..].iter();
-            let offset = new_events.position(|it| matches!(it.kind, EventKind::Commanded(_)))?;
-            Some(LastAction::Issued(EventId((before + offset) as u64)))
-        };
-        let actions: Vec<_> = events.iter().enumerate().map(first_command).collect();
-        if actions.iter().any(Option::is_some) {
-            self.actions = actions;
-            self.views_before_action = views_before;
-        }
-        result
-    }
-
-    fn suggested(&self, is_busy: bool, refused: &[&Request]) -> Suggestion {
-        let views: Vec<_> = self.views.iter().collect();
-        let cures = views
-            .iter()
-            .enumerate()
-            .map(|(at, view)| CureCache::from_cluster(self.cluster(at), view));
-        Suggestion::new(
-            &views,
-            &(0..views.len()).map(|at| self.cluster(at)).collect::<Vec<_>>(),
-            &cures.collect::<Vec<_>>(),
-            AllowedActions::ALL,
-            is_busy,
-            &refused.iter().copied().map(view::judgement::Setback::Refused).collect::<Vec<_>>(),
-            Lang::En,
-        )
-        .or_experiment(&views, || self.experiment_towards_bug())
-    }
-
-    /// Only the last experiment, the loss of a majority, and only until stores are given up.
-    fn experiment_towards_bug(&self) -> Vec<Experiment> {
-        let view = &self.views[0];
-        if view.matrix.stores.iter().any(|store| store.is_gone()) {
-            return Vec::new();
-        }
-        Experiment::all(view, None, &[], AllowedActions::ALL, Lang::En).pop().into_iter().collect()
-    }
-
-    /// Waits for the next suggestion. `None` when nothing is left.
+    /// Waits until the filled button offers a repair or an experiment. `None` when nothing is left.
     fn suggestion(&mut self) -> Option<QuickAction> {
         for _ in 0..300 {
-            let awaited = self.views.iter().enumerate();
-            let mut awaited = awaited
-                .flat_map(|(at, it)| Awaited::all(self.cluster(at), it, &Verdict::from_view(it)));
-            let is_busy = awaited.any(|awaited| !awaited.is_long());
-            match self.suggested(is_busy, &[]) {
-                Suggestion::Do(choice) => return Some(choice),
-                Suggestion::StartOver => return None,
-                Suggestion::Watch => self.wait(SECOND),
+            match self.screen.suggestion() {
+                Some(Suggestion::Do(choice)) => return Some(choice),
+                Some(Suggestion::Watch) => self.wait(SECOND),
+                Some(Suggestion::StartOver | Suggestion::NoRepair) | None => return None,
             }
         }
         panic!("nothing is suggested: {:?}\n{}", self.verdicts(), self.lines());
     }
 
-    /// Follows the suggestion, but takes the way to the bug: where unsafe recovery can work, it
-    /// gives up the stopped stores instead of starting them.
+    /// Follows the suggestion, but takes the way to the bug. The only experiment is the last one,
+    /// the loss of a majority, and where unsafe recovery can work, it gives up the stopped stores.
     fn follow(&mut self) -> Option<String> {
         let mut choice = self.suggestion()?;
-        if Situation::new(&self.views[0], None).repairs.can_recover {
-            let recovery =
-                BarButton::Recovery.actions(&self.views[0], None, AllowedActions::ALL, Lang::En);
+        let view = &self.views()[0];
+        let mut experiments = Experiment::all(view, None, &[], AllowedActions::ALL, Lang::En);
+        if self.views().iter().all(|view| view.findings.health == Health::Healthy) {
+            if view.matrix.stores.iter().any(|store| store.is_gone()) {
+                return None;
+            }
+            choice = experiments.pop()?.action;
+        } else if Explanation::all_repairs(view, Subject::Cluster).contains(&Repair::Recover) {
+            let recovery = BarButton::Recovery.actions(view, None, AllowedActions::ALL, Lang::En);
             choice = recovery.expect("stores are stopped").remove(0);
         }
         assert!(self.choose(&choice), "refused: {}\n{}", choice.label, self.lines());
@@ -177,57 +117,37 @@ impl Visit {
     }
 
     fn verdicts(&self) -> Vec<String> {
-        let verdicts = self.views.iter().map(Verdict::from_view);
+        let verdicts = self.views().iter().map(Verdict::from_view);
         verdicts.map(|it| format!("{}: {}", it.health.name(), it.finding_text(Lang::En))).collect()
     }
 
-    /// The narrator's words on one cluster, after the last action or without regard to it.
-    fn narrate(
-        &self,
-        at: usize,
-        open_region: Option<RegionId>,
-        action: Option<LastAction>,
-    ) -> Narration {
-        let (view, events) = (&self.views[at], self.cluster(at).events());
-        let verdict = &Verdict::from_view(view);
-        let cluster = NarratedCluster {
-            view,
-            verdict,
-            events,
-            release: "it",
-            open_region,
-            action,
-            shown_tables: &[],
-            ranges_table: None,
-            symptom: None,
-            allows_advice: true,
-            has_met_goals: false,
-            view_before_action: self.views_before_action.get(at),
-        };
-        let narration = Narration::new(&[cluster], Lang::En);
+    /// The narrator's words on one cluster.
+    fn narrate(&self, at: usize, open_region: Option<RegionId>) -> Narration {
+        let events = self.cluster(at).events();
+        let narration = self.screen.narrate(&[at], open_region);
         let is_answered = narration.question.is_none_or(|why| why.answer(events).is_some());
         assert!(is_answered, "no answer to {:?} after {}", narration.question, self.lines());
         narration
     }
 
-    /// The sentence on a cluster's condition.
+    /// The sentence on a whole cluster.
     fn sentence(&self, at: usize) -> String {
-        self.narrate(at, None, None).sentence
+        self.narrate(at, None).sentence
     }
 
     /// The headline of the last action's episode in the whole cluster.
     fn headline(&self) -> String {
-        self.narrate(0, None, self.actions[0]).headline
+        self.narrate(0, None).headline
     }
 
     /// The picture of some clusters.
     fn picture(&self, drawn: &[usize], scene: &Scene, size: Size) -> Picture {
         let detail =
-            |at: &usize| RaftDetail::from_cluster(self.cluster(*at), &self.views[*at], scene);
+            |at: &usize| RaftDetail::from_cluster(self.cluster(*at), &self.views()[*at], scene);
         let details: Vec<_> = drawn.iter().map(detail).collect();
         let side = |(&cluster, detail)| PanelInput {
             cluster,
-            view: &self.views[cluster],
+            view: &self.views()[cluster],
             detail,
             heading: None,
         };
@@ -240,7 +160,8 @@ impl Visit {
     }
 
     fn lines(&self) -> String {
-        let lines = self.run.issued().iter().map(|it| format!("{} {}", it.at.0, it.request));
+        let lines =
+            self.screen.run().issued().iter().map(|it| format!("{} {}", it.at.0, it.request));
         lines.collect::<Vec<_>>().join("; ")
     }
 }
@@ -300,7 +221,7 @@ fn at_the_bug() -> Visit {
 #[test]
 fn further_suggestions_cure_the_bug_and_the_lookup_loop() {
     let mut visit = at_the_bug();
-    let menu = top_actions(&visit.views[0], Some(EntityRef::Pd), AllowedActions::ALL, Lang::En);
+    let menu = top_actions(&visit.views()[0], Some(EntityRef::Pd), AllowedActions::ALL, Lang::En);
     assert!(visit.choose(menu.last().expect("PD can lose its records")));
     visit.wait(MINUTE);
     let followed: Vec<_> = std::iter::from_fn(|| visit.follow()).take(9).collect();
@@ -340,7 +261,7 @@ fn a_region_without_its_first_leader_offers_no_empty_why() {
         visit.wait(100);
         // This fails if the sentence has a question without an answer.
         visit.sentence(0);
-        moments += usize::from(Verdict::from_view(&visit.views[0]).health == Health::Unavailable);
+        moments += usize::from(Verdict::from_view(&visit.views()[0]).health == Health::Unavailable);
     }
     assert!(moments > 0, "the new Region never lacked a leader");
 }
@@ -359,15 +280,14 @@ fn a_recovery_without_any_store_is_called_hopeless() {
 }
 
 #[test]
-fn a_refused_suggestion_gives_way_to_another() {
+fn a_start_that_the_cluster_refuses_gives_way_to_a_recovery() {
     let mut visit = Visit::of(library::PLAYGROUND);
     visit.enter("stop store 1,2");
-    let start = visit.suggestion().expect("Regions have no majority");
-    assert_eq!(start.label, "Start TiKV 1 and 2");
+    assert_eq!(visit.suggestion().expect("a majority is lost").label, "Start TiKV 1 and 2");
 
-    let refused: Vec<_> = start.requests.iter().collect();
-    let next = visit.suggested(false, &refused);
-    assert!(matches!(&next, Suggestion::Do(it) if it.label == "Run unsafe recovery"), "{next:?}");
+    visit.enter("pd-ctl config set strictly-match-label true; refused: start store 1,2");
+
+    assert_eq!(visit.suggestion().expect("a majority is lost").label, "Run unsafe recovery");
 }
 
 #[test]
@@ -377,9 +297,9 @@ fn a_repair_that_the_cluster_would_refuse_is_not_suggested() {
     assert_eq!(visit.suggestion().expect("a store is stopped").label, "Start TiFlash 502");
 
     visit.enter("pd-ctl config set strictly-match-label true");
-    let next = visit.suggested(false, &[]);
+    let next = visit.screen.suggestion();
     assert!(
-        !matches!(&next, Suggestion::Do(action) if action.label.starts_with("Start")),
+        !matches!(&next, Some(Suggestion::Do(action)) if action.label.starts_with("Start")),
         "{next:?}"
     );
 }
@@ -387,12 +307,12 @@ fn a_repair_that_the_cluster_would_refuse_is_not_suggested() {
 #[test]
 fn both_releases_look_up_a_listed_member_and_one_logs_less() {
     let mut visit = at_the_bug();
-    let menu = top_actions(&visit.views[0], Some(EntityRef::Pd), AllowedActions::ALL, Lang::En);
+    let menu = top_actions(&visit.views()[0], Some(EntityRef::Pd), AllowedActions::ALL, Lang::En);
     assert!(visit.choose(menu.last().expect("PD can lose its records")));
     visit.wait(5 * MINUTE);
     assert!(visit.sentence(1).contains("warns only once a minute"), "{}", visit.sentence(1));
     let logged =
-        |at: usize| visit.views[at].matrix.failed_lookups.iter().map(|it| it.logged).sum::<u64>();
+        |at: usize| visit.views()[at].matrix.failed_lookups.iter().map(|it| it.logged).sum::<u64>();
     assert!(5 * logged(1) < logged(0), "{} and {}", logged(0), logged(1));
 }
 
@@ -431,7 +351,7 @@ fn stopped_tiflash_stores_are_neither_fine_nor_dead() {
 fn a_close_view_and_the_narrator_speak_of_the_same_election() {
     let mut visit = Visit::of(library::PLAYGROUND);
     visit.enter("stop store 1");
-    let said = |shown| visit.narrate(0, shown, None).sentence;
+    let said = |shown| visit.narrate(0, shown).sentence;
     assert!(said(None).starts_with("Region 30 has no"), "{}", said(None));
     assert!(said(Some(RegionId(60))).starts_with("Region 60 has no"));
     assert!(said(Some(RegionId(70))).starts_with("No write succeeds"), "Region 70 has its leader");
@@ -455,7 +375,7 @@ fn a_remark_ends_with_its_reason() {
         let mut is_kept = false;
         for _ in 0..90 {
             visit.wait(SECOND);
-            is_kept |= visit.views[0].pd.blocked_repairs.iter().any(|it| it.reason == reason);
+            is_kept |= visit.views()[0].pd.blocked_repairs.iter().any(|it| it.reason == reason);
             let picture = visit.picture(&[0], &Scene::default(), Size::new(1_200, 700));
             let activity = picture.panels[0].pd_activity;
             if let Some(PdActivity::Blocked(shown, _)) = activity {
@@ -470,13 +390,13 @@ fn a_remark_ends_with_its_reason() {
 fn menus_begin_with_the_actions_that_the_cures_name() {
     let visit = at_the_bug();
     let lines = |entity| {
-        let menu = top_actions(&visit.views[0], Some(entity), AllowedActions::ALL, Lang::En);
+        let menu = top_actions(&visit.views()[0], Some(entity), AllowedActions::ALL, Lang::En);
         menu.iter().map(|choice| choice.requests[0].to_string()).collect::<Vec<_>>()
     };
     assert_eq!(lines(EntityRef::Store(StoreId(5)))[..2], ["stop store 5", "restart store 5"]);
     let cross = EntityRef::Peer(RegionId(70), StoreId(503));
     assert_eq!(lines(cross)[0], "pd-ctl operator add remove-peer 70 503");
-    let limited = offers(&visit.views[0], AllowedActions::parse("write, nonsense")).concat();
+    let limited = offers(&visit.views()[0], AllowedActions::parse("write, nonsense")).concat();
     assert!(!limited.is_empty() && limited.iter().all(|choice| choice.kind == ActionKind::Write));
 }
 
@@ -503,8 +423,8 @@ pub(super) fn offers(view: &ClusterView, allowed: AllowedActions) -> Vec<Vec<Qui
 /// The episode of the last action can be explained, is told in short sentences, and calls no
 /// running store stopped. Returns its headline.
 fn check_episode(visit: &Visit, at: usize, shown: Option<RegionId>, context: &str) -> String {
-    let action = visit.actions[at];
-    let Narration { headline, sentence, question, .. } = visit.narrate(at, shown, action);
+    let action = visit.screen.model.runs.last_action().and_then(|action| action.first_events[at]);
+    let Narration { headline, sentence, question, .. } = visit.narrate(at, shown);
     let context = format!("“{headline} {sentence}” after {context}");
     assert!(action.is_none() || question.is_some(), "no Why?: {context}");
     assert!(headline.chars().count() <= 90 && !context.contains("{ $"), "{context}");
@@ -519,7 +439,7 @@ fn check_episode(visit: &Visit, at: usize, shown: Option<RegionId>, context: &st
     // A claim that writes work is about the Region that is shown, or else about all.
     if ["writes go on", "writes work"].iter().any(|it| headline.to_lowercase().contains(it)) {
         let cluster = visit.cluster(at);
-        let exists = |id: &RegionId| visit.views[at].matrix.row(*id).is_some();
+        let exists = |id: &RegionId| visit.views()[at].matrix.row(*id).is_some();
         let mut regions = cluster.region_ids().filter(exists);
         let is_subject = |id| action.is_none() || shown.filter(exists).is_none_or(|it| it == id);
         assert!(regions.all(|id| !is_subject(id) || can_commit(cluster, id)), "{context}");
@@ -529,10 +449,10 @@ fn check_episode(visit: &Visit, at: usize, shown: Option<RegionId>, context: &st
 
 /// Only a healthy cluster is offered a new failure, and only a stopped store is offered a start.
 fn check_suggestion(visit: &Visit, context: &str) {
-    let Suggestion::Do(action) = visit.suggested(false, &[]) else { return };
+    let Some(Suggestion::Do(action)) = visit.screen.suggestion() else { return };
     for request in &action.requests {
         if let Request::Command(Command::StopStores(_)) = request {
-            let mut healths = visit.views.iter().map(|view| view.findings.health);
+            let mut healths = visit.views().iter().map(|view| view.findings.health);
             assert!(healths.all(|it| it == Health::Healthy), "{}: {context}", action.label);
         }
         if let Request::Command(Command::StartStores(ids)) = request {
@@ -548,7 +468,7 @@ fn check_suggestion(visit: &Visit, context: &str) {
 /// A scene of free play at a random distance and size can be read, and shows every fault.
 fn check_any_scene(visit: &Visit, random: &mut Prng, context: &str) {
     let drawn: &[usize] = if random.once_in(2) { &[0] } else { &[0, 1] };
-    let views: Vec<_> = drawn.iter().map(|at| &visit.views[*at]).collect();
+    let views: Vec<_> = drawn.iter().map(|at| &visit.views()[*at]).collect();
     let close = worst_region(&views).map_or(ZoomLevel::Cluster, ZoomLevel::Region);
     let zoom = random.one_of(&[close, ZoomLevel::Region(RegionId(60)), ZoomLevel::Cluster]);
     let mut scene = Scene::for_free_play(&views, zoom);
@@ -578,7 +498,7 @@ fn check_any_scene(visit: &Visit, random: &mut Prng, context: &str) {
 fn check_named_region(visit: &Visit, drawn: &[usize], shown: Option<RegionId>, context: &str) {
     let Some(region) = shown else { return };
     for at in drawn {
-        let Narration { headline, sentence, .. } = visit.narrate(*at, shown, None);
+        let Narration { headline, sentence, .. } = visit.narrate(*at, shown);
         let said = format!("{headline} {sentence}");
         for rest in said.split("Region ").skip(1) {
             let number: String = rest.chars().take_while(char::is_ascii_digit).collect();
@@ -919,9 +839,9 @@ mod slow {
                 "{}",
                 visit.sentence(0)
             );
-            assert!(visit.views[1].tables.iter().all(|table| table.is_tiflash_ready()));
+            assert!(visit.views()[1].tables.iter().all(|table| table.is_tiflash_ready()));
             assert!(visit.sentence(1).contains("too few TiKV stores"), "{}", visit.sentence(1));
-            let lost = |at: usize| Verdict::from_view(&visit.views[at]).lost_writes;
+            let lost = |at: usize| Verdict::from_view(&visit.views()[at]).lost_writes;
             assert!(lost(0) > 0 && lost(0) == lost(1), "pause {pause}");
         }
     }
@@ -943,12 +863,10 @@ mod random {
                 (size, visit.picture(&[0, 1], &Scene::default(), size).arrangement)
             });
             for _ in 0..12 {
-                let views: Vec<_> = visit.views.iter().collect();
-                let offered = match visit.suggested(false, &[]) {
-                    Suggestion::Do(choice) if random.once_in(2) => vec![choice],
-                    Suggestion::Do(_) | Suggestion::Watch | Suggestion::StartOver => {
-                        random.one_of(&offers(views[0], AllowedActions::ALL))
-                    }
+                let views: Vec<_> = visit.views().iter().collect();
+                let offered = match visit.screen.suggestion() {
+                    Some(Suggestion::Do(choice)) if random.once_in(2) => vec![choice],
+                    Some(_) | None => random.one_of(&offers(views[0], AllowedActions::ALL)),
                 };
                 if !offered.is_empty() {
                     visit.choose(&random.one_of(&offered));
@@ -962,7 +880,7 @@ mod random {
                     let detail = RaftDetail::default();
                     let sides = [0, 1].map(|at| PanelInput {
                         cluster: at,
-                        view: &visit.views[at],
+                        view: &visit.views()[at],
                         detail: &detail,
                         heading: None,
                     });
@@ -970,7 +888,7 @@ mod random {
                         recompose(arrangement.as_deref(), &sides, &Scene::default(), &focus, *size);
                     *arrangement = picture.arrangement;
                     for (at, panel) in picture.panels.iter().enumerate() {
-                        let verdict = Verdict::from_view(&visit.views[at]);
+                        let verdict = Verdict::from_view(&visit.views()[at]);
                         check_picture(panel, visit.cluster(at), &context);
                         check_verdict(&verdict, visit.cluster(at), &context);
                         visit.sentence(at);

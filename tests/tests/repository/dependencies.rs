@@ -24,7 +24,17 @@ const MAY_KNOW: [(&str, &[&str]); 26] = [
     ("explore", &["commands", "scenario", "seeds", "sim", "text", "view"]),
     (
         "site",
-        &["explore", "figure", "page-template", "scenario", "sim", "text", "tool-output", "view"],
+        &[
+            "explore",
+            "figure",
+            "page-model",
+            "page-template",
+            "scenario",
+            "sim",
+            "text",
+            "tool-output",
+            "view",
+        ],
     ),
     ("figure", &["scenario", "sim", "text", "tool-output", "view"]),
     ("cluster-snapshot", &["sim", "text"]),
@@ -78,6 +88,7 @@ const MAY_KNOW: [(&str, &[&str]); 26] = [
         "tests",
         &[
             "commands",
+            "page-model",
             "course",
             "diagnosis-page",
             "explore",

@@ -6,134 +6,78 @@ mod oracle;
 mod releases;
 mod stuck_replicas;
 
-use std::slice;
-
 use scenario::{ClusterTarget, Request, Run, library};
 use sim::ids::SECOND;
-use sim::{Cluster, EventId, EventKind, RegionId};
-use tests::console;
-use view::judgement::Verdict;
-use view::narrator::{LastAction, Mechanism, NarratedCluster, Narration, Symptom, SymptomHistory};
+use sim::{Cluster, EventKind, RegionId};
+use tests::screen::Screen;
+use view::narrator::{Mechanism, Narration};
 use view::scene::Scene;
 use view::why::{CausePath, CauseRole, Question};
 use view::words::narration::TableNames;
-use view::{ClusterView, Lang, Projector};
+use view::{ClusterView, Lang};
 
 /// One release of a scenario, in which a visitor acts after the last step.
 struct Play {
-    run: Run,
-    projector: Projector,
-    view: ClusterView,
-    /// The cluster before the last action that it has carried out.
-    view_before_action: Option<ClusterView>,
+    screen: Screen,
+}
+
+/// A page that has played all steps of a scenario in the releases with these indices.
+fn screen_at_end_of(id: &str, release_indices: &[usize]) -> Screen {
+    let scenario = library::load(id).expect("it is in the library");
+    let releases: Vec<_> = release_indices.iter().map(|index| scenario.releases[*index]).collect();
+    let mut run = Run::from_releases(scenario, &releases, None).expect("it can be run");
+    while run.start_next_step().is_some() {
+        run.finish_script();
+    }
+    Screen::showing(&run)
+}
+
+/// The scene of the story's last step.
+fn last_scene(screen: &Screen) -> Scene {
+    let scenario = screen.run().scenario();
+    let step = scenario.steps.iter().rfind(|step| !step.optional).expect("it has steps");
+    figure::story::staging::scene_for_step(scenario, step).expect("the last step has a look")
+}
+
+/// The index of the last action's first event in the first cluster.
+fn action_start(screen: &Screen) -> Option<usize> {
+    Some(screen.model.runs.last_action()?.first_events[0]?.0 as usize)
 }
 
 impl Play {
-    /// Plays all steps of a scenario in the release with this index.
     fn at_end_of(id: &str, release_index: usize) -> Play {
-        let scenario = library::load(id).expect("it is in the library");
-        let release = scenario.releases[release_index];
-        let mut run = Run::from_releases(scenario, &[release], None).expect("it can be run");
-        while run.start_next_step().is_some() {
-            run.finish_script();
-        }
-        let mut projector = Projector::default();
-        let view = projector.project(&run.clusters()[0].cluster);
-        Play { run, projector, view, view_before_action: None }
+        Play { screen: screen_at_end_of(id, &[release_index]) }
     }
 
     fn cluster(&self) -> &Cluster {
-        &self.run.clusters()[0].cluster
+        self.screen.cluster(0)
     }
 
-    /// Counts all that `action` issues as one action of the visitor.
-    fn act(&mut self, action: impl FnOnce(&mut Run)) {
-        let before = self.view.clone();
-        action(&mut self.run);
-        if self.first_command_after(&before).is_some() {
-            self.view_before_action = Some(before);
-        }
-        self.wait(0);
+    fn view(&self) -> &ClusterView {
+        self.screen.view(0)
     }
 
-    /// Issues lines that are separated by semicolons as one action, and lets `seconds` pass.
+    /// Types lines that are separated by semicolons, and lets `seconds` pass.
     fn enter(&mut self, lines: &str, seconds: u64) {
-        self.act(|run| console::enter(run, lines));
+        self.screen.enter(lines);
         self.wait(seconds * SECOND);
     }
 
-    /// Issues the requests of a random action, which may be refused.
-    fn try_action(&mut self, requests: Vec<Request>) {
-        self.act(|run| drop(console::issue_unchecked(run, requests, ClusterTarget::All)));
-    }
-
     fn wait(&mut self, ms: u64) {
-        self.run.advance(self.run.now().after(ms));
-        self.view = self.projector.project(&self.run.clusters()[0].cluster);
+        self.screen.wait(ms);
     }
 
-    fn first_command_after(&self, view: &ClusterView) -> Option<usize> {
-        let events = self.cluster().events();
-        (view.event_count..events.len())
-            .find(|index| matches!(events[*index].kind, EventKind::Commanded(_)))
-    }
-
-    /// The index of the last action's first event.
     fn action_start(&self) -> Option<usize> {
-        self.first_command_after(self.view_before_action.as_ref()?)
+        action_start(&self.screen)
     }
 
     fn narrate(&self, open_region: Option<RegionId>) -> Narration {
-        let verdict = Verdict::from_view(&self.view);
-        Narration::new(&[self.narrated("it", &verdict, open_region)], Lang::En)
+        self.screen.narrate(&[0], open_region)
     }
 
-    /// The scene of the story's last step.
-    fn last_scene(&self) -> Scene {
-        let scenario = self.run.scenario();
-        let step = scenario.steps.iter().rfind(|step| !step.optional).expect("it has steps");
-        figure::story::staging::scene_for_step(scenario, step).expect("the last step has a look")
-    }
-
-    /// The narration in that scene, which also tells the incident's symptom.
-    fn narrate_with_symptom(&self, at_story_end: &ClusterView) -> Narration {
-        let scene = self.last_scene();
-        let history = SymptomHistory {
-            at_story_end: slice::from_ref(at_story_end),
-            before_action: slice::from_ref(self.view_before_action.as_ref().unwrap_or(&self.view)),
-            now: slice::from_ref(&self.view),
-            events: &[self.cluster().events()],
-        };
-        let symptoms = Symptom::for_each_cluster(&scene, history);
-        let verdict = Verdict::from_view(&self.view);
-        let cluster = NarratedCluster {
-            symptom: symptoms[0].as_ref(),
-            shown_tables: scene.tables(),
-            ..self.narrated("it", &verdict, scene.region())
-        };
-        Narration::new(&[cluster], Lang::En)
-    }
-
-    fn narrated<'a>(
-        &'a self,
-        release: &'a str,
-        verdict: &'a Verdict,
-        open_region: Option<RegionId>,
-    ) -> NarratedCluster<'a> {
-        NarratedCluster {
-            view: &self.view,
-            verdict,
-            events: self.cluster().events(),
-            release,
-            open_region,
-            action: self.action_start().map(|index| LastAction::Issued(EventId(index as u64))),
-            view_before_action: self.view_before_action.as_ref(),
-            shown_tables: &[],
-            ranges_table: None,
-            symptom: None,
-            allows_advice: true,
-            has_met_goals: false,
-        }
+    /// The narration in the story's last scene, which also tells the incident's symptom.
+    fn narrate_with_symptom(&self) -> Narration {
+        self.screen.narrate_in(&[0], last_scene(&self.screen))
     }
 
     fn chain(&self, question: Question) -> CausePath {
@@ -254,7 +198,7 @@ fn a_stranded_leader_that_has_not_stepped_down_is_explained_by_its_hibernation()
 #[test]
 fn no_recovery_is_said_to_go_on_while_pd_is_stopped() {
     let mut play = Play::at_end_of("pd-6107", 0);
-    assert!(play.view.is_recovering());
+    assert!(play.view().is_recovering());
 
     play.enter("stop pd", 1);
 
@@ -354,23 +298,23 @@ mod random {
         let release_index = usize::from(random.once_in(4));
         let mut play = Play::at_end_of(id, release_index);
         let mut lines = vec![format!("{id} in release {release_index}")];
-        let at_story_end = play.view.clone();
         let mut cases = BTreeMap::new();
 
         for _ in 0..ACTIONS {
-            let requests = random_action(&play.view, random);
+            let requests = random_action(play.view(), random);
             lines.extend(requests.iter().map(ToString::to_string));
-            play.try_action(requests);
+            play.screen.issue(requests, ClusterTarget::All);
             for wait_ms in WAITS_MS {
                 play.wait(wait_ms);
-                let region = random_region(&play.view, random);
+                let region = random_region(play.view(), random);
                 // The page zooms out if neither PD nor a running store knows the story's Region.
-                let of_story =
-                    play.last_scene().region().filter(|id| play.view.matrix.row(*id).is_some());
+                let of_story = last_scene(&play.screen)
+                    .region()
+                    .filter(|id| play.view().matrix.row(*id).is_some());
                 for (shown, narration) in [
                     (None, play.narrate(None)),
                     (region, play.narrate(region)),
-                    (of_story, play.narrate_with_symptom(&at_story_end)),
+                    (of_story, play.narrate_with_symptom()),
                 ] {
                     named.extend(narration.mechanism);
                     let mut objections = oracle::objections(&play, &narration, shown);

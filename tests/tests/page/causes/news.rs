@@ -83,24 +83,14 @@ fn the_repair_of_one_region_counts_the_others_of_the_shown_table() {
     let mut play = Play::at_end_of("tikv-18440", 0);
     play.enter("pd-ctl operator add remove-peer 52973 503", 90);
 
-    let verdict = Verdict::from_view(&play.view);
-    let cluster = NarratedCluster {
-        shown_tables: &["tpcc.stock".to_owned()],
-        ranges_table: None,
-        ..play.narrated("it", &verdict, Some(RegionId(52973)))
-    };
-
-    assert_eq!(
-        Narration::new(&[cluster], Lang::En).headline,
-        "Region 52973 is repaired; 4 remain."
-    );
+    assert_eq!(play.narrate_with_symptom().headline, "Region 52973 is repaired; 4 remain.");
 }
 
 #[test]
 fn a_store_that_stops_during_a_move_is_not_told_as_a_spare_voter() {
     let mut play = Play::at_end_of("cache-masks-the-change", 0);
     play.enter("start store 4", 0);
-    while play.view.matrix.rows.iter().all(|row| row.replica_on(sim::StoreId(4)).is_none()) {
+    while play.view().matrix.rows.iter().all(|row| row.replica_on(sim::StoreId(4)).is_none()) {
         play.wait(100);
     }
 
@@ -183,23 +173,22 @@ fn the_decision_passes_from_a_restarted_store_to_one_that_still_has_its_blacklis
 fn a_refused_start_ends_with_the_record_of_its_tombstone() {
     let mut play = Play::at_end_of("live-store-tombstone", 0);
     play.enter("refused: start store 6", 5);
-    assert_eq!(play.view.refused_starts.len(), 1);
+    assert_eq!(play.view().refused_starts.len(), 1);
 
     play.enter("pd-ctl store remove-tombstone", 5);
 
-    assert_eq!(play.view.refused_starts.len(), 0);
+    assert_eq!(play.view().refused_starts.len(), 0);
 }
 
 #[test]
 fn regions_that_elect_leaders_after_the_whole_repair_are_not_called_broken() {
     let mut play = Play::at_end_of("tikv-19980", 0);
-    let at_story_end = play.view.clone();
     play.enter("tiup cluster restart prod -R tikv", 0);
 
     let mut told = String::new();
     for _ in 0..60 {
         play.wait(500);
-        told += &play.narrate_with_symptom(&at_story_end).sentence;
+        told += &play.narrate_with_symptom().sentence;
     }
 
     assert!(told.contains("because restarts cleared the blacklists. The remaining "), "{told}");
@@ -222,7 +211,7 @@ fn a_move_off_a_store_that_has_only_just_stopped_is_no_repair() {
         let mut play = Play::at_end_of("pd-10350", 1);
         play.enter("add store 9 tikv", seconds);
         play.enter("stop store 1", 40);
-        let mut regions: Vec<_> = play.view.matrix.rows.iter().map(|row| row.region).collect();
+        let mut regions: Vec<_> = play.view().matrix.rows.iter().map(|row| row.region).collect();
         regions.retain(|region| play.narrate(Some(*region)).headline == MOVED);
 
         // Once TiKV 1 is Down, PD rebuilds the other Regions' replicas.

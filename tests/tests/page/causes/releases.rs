@@ -1,10 +1,11 @@
 //! One action after an incident's end, in the release with the bug and in that with the fix. The
 //! narrator and the large value have to be true of each.
 
+use page_model::shown::narration::release_name;
 use sim::StoreId;
 use sim::pd::operators::steps::OpStep;
 use view::judgement::Situation;
-use view::narrator::{Advantage, HeadlineKind, Symptom, SymptomHistory, Writes};
+use view::narrator::{Advantage, HeadlineKind, Writes};
 use view::picture::{PanelInput, PictureFocus, RaftDetail, Size, compose};
 use view::scene::{Amount, ContrastMeasure, FailedService, Grade, Measurement, Scene, ZoomLevel};
 
@@ -14,75 +15,58 @@ const NAMES: [&str; 2] = ["Bug", "Fix"];
 
 /// Both releases of an incident, which get the same actions.
 pub(super) struct Pair {
-    plays: [Play; 2],
+    screen: Screen,
     /// The clusters at the end of the story.
     at_end: [ClusterView; 2],
 }
 
 impl Pair {
     pub(super) fn at_end_of(id: &str) -> Pair {
-        let plays = [0, 1].map(|release| Play::at_end_of(id, release));
-        Pair { at_end: plays.each_ref().map(|play| play.view.clone()), plays }
+        let screen = screen_at_end_of(id, &[0, 1]);
+        Pair { at_end: [0, 1].map(|index| screen.view(index).clone()), screen }
     }
 
     pub(super) fn enter(&mut self, lines: &str, seconds: u64) {
-        for play in &mut self.plays {
-            play.enter(lines, 0);
-            // The view follows each Region from its outage to its first write.
-            for _ in 0..seconds {
-                play.wait(SECOND);
-            }
-        }
+        self.screen.enter(lines);
+        self.wait(seconds * SECOND);
     }
 
     pub(super) fn wait(&mut self, ms: u64) {
-        for play in &mut self.plays {
-            play.wait(ms);
-        }
+        self.screen.wait(ms);
     }
 
     pub(super) fn views(&self) -> [&ClusterView; 2] {
-        self.plays.each_ref().map(|play| &play.view)
+        [0, 1].map(|index| self.screen.view(index))
     }
 
     pub(super) fn cluster(&self, index: usize) -> &Cluster {
-        self.plays[index].cluster()
+        self.screen.cluster(index)
     }
 
     fn narrate(&self, open_region: Option<RegionId>) -> Narration {
-        let verdicts = self.views().map(Verdict::from_view);
-        let clusters = [0, 1]
-            .map(|index| self.plays[index].narrated(NAMES[index], &verdicts[index], open_region));
-        Narration::new(&clusters, Lang::En)
+        self.with_neutral_names(self.screen.narrate(&[0, 1], open_region))
     }
 
     pub(super) fn last_scene(&self) -> Scene {
-        self.plays[0].last_scene()
-    }
-
-    fn views_before_action(&self) -> [ClusterView; 2] {
-        self.plays
-            .each_ref()
-            .map(|play| play.view_before_action.as_ref().unwrap_or(&play.view).clone())
+        last_scene(&self.screen)
     }
 
     /// The narration in that scene, which also tells the incident's symptom.
     pub(super) fn narrate_with_symptom(&self) -> Narration {
-        let scene = self.last_scene();
-        let history = SymptomHistory {
-            at_story_end: &self.at_end,
-            before_action: &self.views_before_action(),
-            now: &self.views().map(Clone::clone),
-            events: &self.plays.each_ref().map(|play| play.cluster().events()),
-        };
-        let symptoms = Symptom::for_each_cluster(&scene, history);
-        let verdicts = self.views().map(Verdict::from_view);
-        let clusters = [0, 1].map(|index| NarratedCluster {
-            symptom: symptoms[index].as_ref(),
-            shown_tables: scene.tables(),
-            ..self.plays[index].narrated(NAMES[index], &verdicts[index], scene.region())
-        });
-        Narration::new(&clusters, Lang::En)
+        self.with_neutral_names(self.screen.narrate_in(&[0, 1], self.last_scene()))
+    }
+
+    /// Replaces the names of the releases, which differ between incidents, with [`NAMES`].
+    fn with_neutral_names(&self, mut narration: Narration) -> Narration {
+        for (index, neutral) in NAMES.iter().enumerate() {
+            let name = release_name(self.screen.model.state(), index);
+            for text in [&mut narration.headline, &mut narration.sentence] {
+                while let Some(start) = text.to_ascii_lowercase().find(&name.to_ascii_lowercase()) {
+                    text.replace_range(start..start + name.len(), neutral);
+                }
+            }
+        }
+        narration
     }
 
     /// The large values, where the incident's own one has this `measure`.
@@ -159,20 +143,18 @@ fn giving_up_the_tiflash_replica_leaves_the_symptom_open() {
 
 #[test]
 fn releases_that_agree_share_a_clause() {
-    let pair = with_follower_stopped();
-    let verdicts = pair.views().map(Verdict::from_view);
+    let mut screen = screen_at_end_of("tikv-18872", &[1, 0, 1]);
+    screen.enter("stop store 1; wait 1s");
 
-    let clusters = [("A", 1), ("B", 0), ("C", 1)].map(|(name, index)| {
-        pair.plays[index].narrated(name, &verdicts[index], Some(RegionId(30)))
-    });
-    let narration = Narration::new(&clusters, Lang::En);
+    let narration = screen.narrate(&[0, 1, 2], Some(RegionId(30)));
 
+    let [a, b, c] = [0, 1, 2].map(|index| release_name(screen.model.state(), index));
     assert_eq!(
         narration.headline,
-        "TiKV 1 stopped, and only A and C can still write to this Region."
+        format!("TiKV 1 stopped, and only {a} and {c} can still write to this Region.")
     );
     let labels = narration.release_labels.iter().map(|label| &narration.sentence[label.clone()]);
-    assert_eq!(labels.collect::<Vec<_>>(), ["A and C: ", "B: "]);
+    assert_eq!(labels.collect::<Vec<_>>(), [format!("{a} and {c}: "), format!("{b}: ")]);
 }
 
 #[test]
@@ -205,7 +187,7 @@ fn a_region_whose_last_running_replica_stops_keeps_its_row_and_still_counts() {
 
     pair.enter("stop store 3", 30);
 
-    assert_eq!(pair.plays[0].view.matrix.rows.len(), pair.at_end[0].matrix.rows.len());
+    assert_eq!(pair.views()[0].matrix.rows.len(), pair.at_end[0].matrix.rows.len());
     assert_eq!(pair.amounts(ContrastMeasure::Unavailable, None)[0], amount);
 }
 
@@ -275,8 +257,8 @@ fn hidden_regions_that_the_large_value_counts_are_called_broken() {
     pair.enter("cut 2 1,3", 0);
     for _ in 0..30 {
         pair.enter("wait 1s", 0);
-        let view = &pair.plays[0].view;
-        let detail = RaftDetail::from_cluster(pair.plays[0].cluster(), view, &scene);
+        let view = pair.views()[0];
+        let detail = RaftDetail::from_cluster(pair.cluster(0), view, &scene);
         let input = PanelInput { cluster: 0, view, detail: &detail, heading: None };
         let picture = compose(&[input], &scene, &PictureFocus::default(), Size::new(1_345, 579));
 
@@ -322,8 +304,7 @@ mod random {
     }
 
     /// Whether the simulation itself knows a reason why writes to the subject fail.
-    fn has_outage(play: &Play, open_region: Option<RegionId>) -> bool {
-        let cluster = play.cluster();
+    fn has_outage(cluster: &Cluster, open_region: Option<RegionId>) -> bool {
         let is_subject = |region: &RegionId| open_region.is_none_or(|open| open == *region);
         !cluster.pd().gives_timestamps() || cluster.outages().keys().any(is_subject)
     }
@@ -346,7 +327,7 @@ mod random {
     /// Holds the words about both releases against what the narrator says about each alone.
     fn check_narration(pair: &Pair, shown: Option<RegionId>) -> Result<HeadlineKind, String> {
         let narration = pair.narrate(shown);
-        let alone = pair.plays.each_ref().map(|play| play.narrate(shown));
+        let alone = [0, 1].map(|index| pair.screen.narrate(&[index], shown));
         let require = |holds: bool, what: &str| {
             let Narration { headline, sentence, .. } = &narration;
             if holds { Ok(()) } else { Err(format!("{what} in “{headline} {sentence}”")) }
@@ -363,7 +344,7 @@ mod random {
             }
             HeadlineKind::BetterOff(advantage, better) => {
                 let (better, worse) = (better[0], 1 - better[0]);
-                require(!has_outage(&pair.plays[better], shown), "the better release is down")?;
+                require(!has_outage(pair.cluster(better), shown), "the better release is down")?;
                 let [better, worse] = [better, worse].map(|index| &alone[index].stages[0]);
                 let differs = match advantage {
                     Advantage::Writes => matches!(worse.writes, Writes::Fail(_)),
@@ -396,8 +377,9 @@ mod random {
             require(is_shared, "an unnamed sentence is true of only one release")?;
         }
 
-        for (play, stage) in pair.plays.iter().zip(&narration.stages) {
-            let has_work = |store: &StoreId| has_work_on(play.cluster(), &play.view, *store);
+        for (index, stage) in narration.stages.iter().enumerate() {
+            let has_work =
+                |store: &StoreId| has_work_on(pair.cluster(index), pair.views()[index], *store);
             require(stage.changed_stores.iter().all(has_work), "PD has no such work")?;
         }
         check_named_facts(pair, &narration, shown)?;
@@ -421,14 +403,14 @@ mod random {
         if words_of(narration, 0).is_empty() != words_of(narration, 1).is_empty() {
             return Err(format!("only one release is named in “{}”", narration.sentence));
         }
-        for (index, other) in pair.plays.iter().rev().enumerate() {
+        for (index, other) in [(0, 1), (1, 0)] {
             let words = words_of(narration, index);
-            let alone = other.narrate(shown);
+            let alone = pair.screen.narrate(&[other], shown);
             let stage = &alone.stages[0];
 
             let mut facts = Vec::new();
-            for fault in &other.view.findings.faults {
-                let is_shared = pair.plays[index].view.findings.get(fault.code).is_some();
+            for fault in &pair.views()[other].findings.faults {
+                let is_shared = pair.views()[index].findings.get(fault.code).is_some();
                 if is_shared {
                     facts.push(format!("degraded ({})", short_reason(fault.code, Lang::En)));
                 }
@@ -458,8 +440,11 @@ mod random {
         let narration = pair.narrate_with_symptom();
         check_named_facts(pair, &narration, scene.region())?;
         let measure = scene.measure.expect("an incident has a large value");
-        let earlier_views = pair.views_before_action();
-        let [before, now] = [earlier_views.each_ref(), pair.views()]
+        let runs = &pair.screen.model.runs;
+        let before_action = runs.last_action().and_then(|action| runs.frame_before(action));
+        let earlier_views =
+            [0, 1].map(|index| &before_action.unwrap_or(&runs.frame).clusters[index]);
+        let [before, now] = [earlier_views, pair.views()]
             .map(|views| Measurement::for_each_cluster(measure, &views, &scene)[0]);
         let is_replaced =
             FailedService::find(&pair.at_end.each_ref(), &pair.views(), &scene, None).is_some();
@@ -488,7 +473,7 @@ mod random {
             }
             (Some(Trend::Smaller), Amount::Percent(old), Amount::Percent(new)) => {
                 // The value is that of the worst table, and lags behind a Region's new learner.
-                let [served_before, served] = [&earlier_views[0], pair.views()[0]].map(|view| {
+                let [served_before, served] = [earlier_views[0], pair.views()[0]].map(|view| {
                     let rows = view.matrix.rows.iter();
                     rows.filter_map(|row| view.matrix.serving_tiflash_stores(row).next()).count()
                 });
@@ -500,7 +485,7 @@ mod random {
                 let stage = &narration.stages[0];
                 let is_settled = stage.progress != Progress::UnderWay
                     && matches!(stage.writes, Writes::Work | Writes::Fail(_));
-                let has_acted = pair.plays[0].action_start().is_some();
+                let has_acted = action_start(&pair.screen).is_some();
                 let asks_for_other_store = is_total
                     && pair.views()[0].matrix.failing_lookups().any(|lookup| {
                         pair.at_end[0].matrix.failing_lookups().all(|old| old.to != lookup.to)
@@ -522,15 +507,16 @@ mod random {
     fn check_values(pair: &Pair, shown: Option<RegionId>) -> Result<(), String> {
         use ContrastMeasure::{Tiflash, Unavailable, Verdict, Voters};
         for measure in [Unavailable, Tiflash, Voters, Verdict] {
-            for (play, value) in pair.plays.iter().zip(pair.values(measure, shown)) {
-                let rows = play.view.matrix.rows.iter().map(|row| &**row);
+            for (index, value) in pair.values(measure, shown).into_iter().enumerate() {
+                let (cluster, view) = (pair.cluster(index), pair.views()[index]);
+                let rows = view.matrix.rows.iter().map(|row| &**row);
                 let mut subject = rows.filter(|row| shown.is_none_or(|open| open == row.region));
                 let fails = if let Amount::Writes(region, _) = value.amount {
-                    has_outage(play, Some(region))
+                    has_outage(cluster, Some(region))
                 } else if value.measure == Tiflash {
-                    subject.any(|row| play.view.can_query(row) == Some(false))
+                    subject.any(|row| view.can_query(row) == Some(false))
                 } else {
-                    has_outage(play, None)
+                    has_outage(cluster, None)
                 };
                 if fails && (value.grade == Grade::Good || value.amount == Amount::Percent(100)) {
                     return Err(format!("{value:?} stands where its subject fails"));
@@ -552,19 +538,15 @@ mod random {
         let mut lines = vec![id.to_owned()];
 
         for _ in 0..ACTIONS {
-            let requests = random_action(&pair.plays[random.below(2)].view, random);
+            let requests = random_action(pair.views()[random.below(2)], random);
             lines.extend(requests.iter().map(ToString::to_string));
-            for play in &mut pair.plays {
-                play.try_action(requests.clone());
-            }
+            pair.screen.issue(requests, ClusterTarget::All);
             for wait_ms in WAITS_MS {
-                for play in &mut pair.plays {
-                    play.wait(wait_ms);
-                }
+                pair.wait(wait_ms);
                 let with_lines = |fault| format!("{fault} after {}", lines.join("; "));
                 trends.extend(check_symptom(&pair).map_err(with_lines)?);
-                let region = random_region(&pair.plays[0].view, random);
-                let in_both = region.filter(|id| pair.plays[1].view.matrix.row(*id).is_some());
+                let region = random_region(pair.views()[0], random);
+                let in_both = region.filter(|id| pair.views()[1].matrix.row(*id).is_some());
                 for shown in [None, in_both] {
                     let kind =
                         check_values(&pair, shown).and_then(|()| check_narration(&pair, shown));

@@ -7,7 +7,7 @@ use diagnosis::simulated::Advice;
 use sim::health::HealthScope;
 use sim::{Release, TableId};
 use tests::script::cluster_of;
-use tests::{exam, operator};
+use tests::{console, exam, operator};
 use tool_output::answer::Precheck;
 use view::narrator::{stage_list_for, stage_lists};
 use view::why::{CausePath, Question, WhySummary};
@@ -25,11 +25,8 @@ const ASK: &str = "ALTER TABLE shop.orders SET TIFLASH REPLICA 1";
 
 /// Types each line as an action of its own, as a visitor does.
 fn play(lines: &[&str]) -> Play {
-    let run = Run::from_releases(cluster_of("stuck", CLUSTER), &[Release::V8_5_2], None);
-    let run = run.expect("the cluster is whole");
-    let mut projector = Projector::default();
-    let view = projector.project(&run.clusters()[0].cluster);
-    let mut play = Play { run, projector, view, view_before_action: None };
+    let screen = Screen::opening(cluster_of("stuck", CLUSTER), &[Release::V8_5_2]);
+    let mut play = Play { screen };
     play.wait(15 * SECOND);
     for line in lines {
         play.enter(line, 0);
@@ -37,11 +34,17 @@ fn play(lines: &[&str]) -> Play {
     play
 }
 
+/// The same run outside the page, for an operator's queries.
+fn copy_of_run(play: &Play) -> Run {
+    let run = play.screen.run();
+    Run::replay(run.scenario().clone(), run.record()).expect("it has just run")
+}
+
 /// The state of each stage in the list that *Why?* shows for the headline.
 fn states_in_why(play: &Play) -> Vec<StageState> {
     let Narration { question, mechanism, .. } = play.narrate(None);
     let question = question.expect("Why? has a question");
-    let list = stage_list_for(question, mechanism, &play.view, Lang::En).expect("it has the list");
+    let list = stage_list_for(question, mechanism, play.view(), Lang::En).expect("it has the list");
     list.rows.iter().map(|row| row.state).collect()
 }
 
@@ -51,7 +54,7 @@ fn states_in_why(play: &Play) -> Vec<StageState> {
 fn assert_stuck(lines: &[&str], stage: ReplicaStage, headline: &str) {
     let mut play = play(lines);
     play.wait(60 * SECOND);
-    let earlier = operator::read(&operator::files(&mut play.run));
+    let earlier = operator::read(&operator::files(&mut copy_of_run(&play)));
     play.wait(11 * 60 * SECOND);
 
     assert_eq!(play.narrate(None).headline, headline);
@@ -62,10 +65,10 @@ fn assert_stuck(lines: &[&str], stage: ReplicaStage, headline: &str) {
     let precheck = Precheck::new(play.cluster(), "shop.orders", Lang::En).expect("it exists");
     assert!(!precheck.healthy);
     assert_eq!(precheck.findings[0].stage, Some(stage.name()));
-    let in_console = console::ask(&mut play.run, "precheck shop.orders");
+    let in_console = console::ask(&mut copy_of_run(&play), "precheck shop.orders");
     assert!(in_console.contains(stage.title(Lang::En)), "{in_console}");
 
-    let later = operator::read(&operator::files(&mut play.run));
+    let later = operator::read(&operator::files(&mut copy_of_run(&play)));
     let mut report = exam::report(&later);
     report.compare_with_earlier(&earlier);
     let output = json::diagnosis(&report);
@@ -181,16 +184,16 @@ fn a_stage_without_a_cause_is_stuck_only_after_ten_minutes_and_until_a_cure() {
     play.enter("pd-ctl config set leader-schedule-limit 8", 5);
     assert_eq!(states_in_why(&play), [Done, Done, Done, Stuck, Waiting]);
     play.enter("heal", 0);
-    assert_eq!(play.view.replica_stages[0].stuck(), None);
+    assert_eq!(play.view().replica_stages[0].stuck(), None);
     play.wait(5 * 60 * SECOND);
-    assert_eq!(*play.view.replica_stages, []);
+    assert_eq!(*play.view().replica_stages, []);
 }
 
 #[test]
 fn an_action_with_an_outcome_of_its_own_is_told_first() {
     let mut play = play(&LOW_SPACE);
     play.enter("stop store 1", 2);
-    assert!(play.view.replica_stages[0].stuck().is_some());
+    assert!(play.view().replica_stages[0].stuck().is_some());
     let headline = play.narrate(None).headline;
     assert!(headline.starts_with("TiKV 1 stopped"), "{headline}");
 
@@ -202,7 +205,7 @@ fn an_action_with_an_outcome_of_its_own_is_told_first() {
 fn tables_with_the_same_answer_share_a_list_and_a_headline() {
     let mut play = play(&LIMIT_ZERO);
     play.enter("ALTER TABLE shop.items SET TIFLASH REPLICA 1", 5);
-    let lists = stage_lists(&play.view, None, Lang::En);
+    let lists = stage_lists(play.view(), None, Lang::En);
     assert_eq!(lists.len(), 1);
     assert_eq!(lists[0].title, "TiFlash replicas of shop.orders, shop.items");
     assert_eq!(lists[0].rows[2].count.as_deref(), Some("0 of 8 Regions"));
@@ -221,9 +224,9 @@ fn the_advice_for_a_healthy_table_gets_its_replica_going() {
 
         let advice = Advice::all(play.cluster(), HealthScope::Table(ORDERS));
         let steps = advice.first().unwrap_or_else(|| panic!("{lines:?}")).steps.clone();
-        play.act(|run| console::issue(run, steps));
+        assert_eq!(play.screen.issue(steps, ClusterTarget::All), [""; 0]);
         play.wait(2 * 60 * SECOND);
-        assert!(play.view.tables[0].is_tiflash_ready(), "{lines:?}");
+        assert!(play.view().tables[0].is_tiflash_ready(), "{lines:?}");
     }
 }
 
@@ -235,9 +238,9 @@ fn why_has_the_progress_that_tidb_shows_now() {
     let question = Question::Table(ORDERS);
     let events = play.cluster().events();
     let answer = question.answer(events).expect("TiDB has counted");
-    let names = TableNames::from_view(&play.view);
-    let path = CausePath::new(events, answer, &play.view.behaviors, &names, Lang::En);
-    let summary = WhySummary::new(question, &path, events, &play.view, Lang::En);
+    let names = TableNames::from_view(play.view());
+    let path = CausePath::new(events, answer, &play.view().behaviors, &names, Lang::En);
+    let summary = WhySummary::new(question, &path, events, play.view(), Lang::En);
     assert_eq!(summary.state, "TiDB counts the TiFlash replicas of shop.orders as 50% complete.");
 }
 

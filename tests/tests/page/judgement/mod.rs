@@ -14,7 +14,7 @@ use sim::{Cluster, Release};
 use tests::console::{enter, issue_unchecked};
 use view::control::actions::actions;
 use view::guide::{AllowedActions, CureCache, Suggestion, top_actions};
-use view::judgement::{Health, Outage, OutageCause, Situation, WaitReason};
+use view::judgement::{Health, Outage, OutageKind, Situation, WaitReason};
 use view::scene::{Amount, ContrastMeasure, Grade, Measurement, Scene};
 use view::state::cluster_view::RegionRow;
 use view::{ClusterView, EntityRef, Lang, Projector};
@@ -141,7 +141,7 @@ fn check_cluster(view: &ClusterView, cluster: &Cluster, coverage: &mut Coverage)
         {
             let is_minority = 2 * voters.working <= voters.total;
             ensure!(
-                is_minority == (failing.cause == OutageCause::NoMajority),
+                is_minority == (failing.kind == OutageKind::NoMajority),
                 "{voters:?} beside {failing:?}"
             );
         }
@@ -210,10 +210,10 @@ fn check_writable(view: &ClusterView, cluster: &Cluster, trial: &WriteTrial) -> 
 
 fn suggestion(run: &Run) -> Suggestion {
     let views = views(run);
-    let cures: Vec<_> = clusters(run)
-        .zip(&views)
-        .map(|(cluster, view)| CureCache::from_cluster(cluster, view))
-        .collect();
+    let mut cures: Vec<_> = views.iter().map(|_| CureCache::default()).collect();
+    for ((cache, cluster), view) in cures.iter_mut().zip(clusters(run)).zip(&views) {
+        cache.update(cluster, view);
+    }
     let is_busy = false;
     Suggestion::new(
         &views.iter().collect::<Vec<_>>(),
@@ -240,7 +240,7 @@ fn follow_repairs(run: &mut Run, coverage: &mut Coverage) -> Result<()> {
                 );
             }
             Suggestion::Watch => {}
-            Suggestion::StartOver => return Ok(()),
+            Suggestion::StartOver | Suggestion::NoRepair => return Ok(()),
         }
         if !had_outage {
             return Ok(());
@@ -256,7 +256,7 @@ fn follow_repairs(run: &mut Run, coverage: &mut Coverage) -> Result<()> {
             return Ok(());
         }
     }
-    if suggestion(run) == Suggestion::StartOver {
+    if matches!(suggestion(run), Suggestion::StartOver | Suggestion::NoRepair) {
         return Ok(());
     }
     bail!("writes still fail after {MAX_REPAIRS} repairs")

@@ -4,11 +4,12 @@ use std::fmt;
 
 use diagnosis::simulated::Advisor;
 use figure::drawing::{self, Drawing, svg_file};
+use page_model::messages::Msg;
 use scenario::{ClusterTarget, Request, Run, parse};
 use sim::health::HealthScope;
 use sim::prng::Prng;
 use sim::{Cluster, EventId, Millis, Release};
-use tool_output::log::FoldedLog;
+use tests::screen::Screen;
 use tool_output::{Answer, AnswerStatus};
 use view::control::actions;
 use view::export::summary::ClusterSummary;
@@ -19,7 +20,7 @@ use view::scene::{Scene, ZoomLevel};
 use view::state::replicas::ReplicasByTable;
 use view::why::{self, Question};
 use view::words::narration::{TableNames, describe};
-use view::{ClusterView, EntityRef, Lang, Projector};
+use view::{ClusterView, EntityRef, Lang};
 
 /// The beginning of a session. It prints as the head of a scenario file.
 pub(super) struct Start {
@@ -35,10 +36,8 @@ impl fmt::Display for Start {
 }
 
 pub(super) struct Session {
-    run: Run,
+    screen: Screen,
     lang: Lang,
-    projector: Projector,
-    log: FoldedLog,
     /// How many events have been put into words.
     described: usize,
 }
@@ -47,17 +46,14 @@ impl Session {
     pub(super) fn new(start: &Start) -> Session {
         let scenario = tests::script::cluster_of("session", &start.cluster);
         let run = Run::from_releases(scenario, &[start.release], Some(start.seed));
-        Session {
-            run: run.expect("the reader has checked the cluster"),
-            lang: Prng::new(start.seed).one_of(&Lang::ALL),
-            projector: Projector::default(),
-            log: FoldedLog::default(),
-            described: 0,
-        }
+        let mut screen = Screen::showing(&run.expect("the reader has checked the cluster"));
+        let lang = Prng::new(start.seed).one_of(&Lang::ALL);
+        screen.model.choices.lang = lang;
+        Session { screen, lang, described: 0 }
     }
 
     pub(super) fn cluster(&self) -> &Cluster {
-        &self.run.clusters()[0].cluster
+        self.screen.cluster(0)
     }
 
     /// Returns whether the line was accepted. Lines with `#` stand for clicks in the lab.
@@ -69,11 +65,9 @@ impl Session {
             ["#", "release", name] => {
                 let release = Release::from_name(name);
                 let behaviors = release.expect("it is drawn from the list").behaviors();
-                self.run.perform(scenario::RunInput::SetBehaviors {
-                    cluster_index: 0,
-                    release,
-                    behaviors,
-                });
+                let input =
+                    scenario::RunInput::SetBehaviors { cluster_index: 0, release, behaviors };
+                self.screen.send(Msg::PerformSaved(input));
             }
             _ => return parse(line).is_ok_and(|request| self.issue(request)),
         }
@@ -83,9 +77,9 @@ impl Session {
     fn issue(&mut self, request: Request) -> bool {
         // A run is saved as the text of its commands.
         assert_eq!(parse(&request.to_string()).as_ref(), Ok(&request));
-        self.run.issue(request.clone(), ClusterTarget::All);
-        self.run.finish_script();
-        let (cluster, issued) = (self.cluster(), self.run.issued().last().expect("it was issued"));
+        self.screen.issue([request.clone()], ClusterTarget::All);
+        let (cluster, issued) =
+            (self.cluster(), self.screen.run().issued().last().expect("it was issued"));
         let outcome = issued.outcomes[0].as_ref();
         match outcome
             .and_then(|outcome| Answer::from_outcome(cluster, &request, outcome, self.lang))
@@ -113,59 +107,22 @@ impl Session {
         why::CausePath::new(cluster.events(), event, &cluster.behaviors(), &names, self.lang);
     }
 
-    fn project(&mut self) -> ClusterView {
-        self.projector.project(&self.run.clusters()[0].cluster)
-    }
-
     fn look(&mut self) {
-        let view = self.project();
-        let (cluster, lang, matrix) = (&self.run.clusters()[0].cluster, self.lang, &view.matrix);
+        let view = self.screen.view(0).clone();
+        let (cluster, lang, matrix) = (self.screen.cluster(0), self.lang, &view.matrix);
         let (events, names) = (cluster.events(), TableNames::from_cluster(cluster));
         for event in &events[self.described..] {
             describe(event, &names, lang);
             tool_output::log::lines(event, &cluster.behaviors());
         }
         self.described = events.len();
-        self.log.read(events, &cluster.behaviors());
-        self.log.newest_entries(events.len(), 20, |_| true);
+        self.screen.model.runs.current.log(0).newest_entries(events.len(), 20, |_| true);
 
-        let verdict = &view::judgement::Verdict::from_view(&view);
-        let narrated = view::narrator::NarratedCluster {
-            view: &view,
-            verdict,
-            events,
-            release: "it",
-            open_region: None,
-            action: None,
-            shown_tables: &[],
-            ranges_table: None,
-            symptom: None,
-            allows_advice: true,
-            has_met_goals: false,
-            view_before_action: None,
-        };
-        view::narrator::Narration::new(&[narrated], lang);
-        // Any command can be the last action of a visitor.
-        let is_command = |event: &sim::Event| matches!(event.kind, sim::EventKind::Commanded(_));
-        if let Some(index) = events.iter().rposition(is_command) {
-            let action = Some(view::narrator::LastAction::Issued(sim::EventId(index as u64)));
-            let first_region = view.matrix.rows.first().map(|row| row.region);
-            for open_region in [None, first_region] {
-                let narrated = view::narrator::NarratedCluster { action, open_region, ..narrated };
-                view::narrator::Narration::new(&[narrated], lang);
-            }
+        // The page's model derives the headline and the action bar by itself.
+        let first_region = view.matrix.rows.first().map(|row| row.region);
+        for open_region in [None, first_region] {
+            self.screen.narrate(&[0], open_region);
         }
-        view::guide::ActionBar::new(&[&view], view::guide::AllowedActions::ALL);
-        let cures = [view::guide::CureCache::from_cluster(cluster, &view)];
-        view::guide::Suggestion::new(
-            &[&view],
-            &[cluster],
-            &cures,
-            view::guide::AllowedActions::ALL,
-            true,
-            &[],
-            lang,
-        );
         ReplicasByTable::from_view(&view);
         heat::cells(&matrix.rows, &Default::default());
         for form in view::control::forms::FORMS {
@@ -177,7 +134,7 @@ impl Session {
     /// Opens the menus and the inspectors of a Region, a store and a table.
     fn select(&self, view: &ClusterView) {
         let (cluster, lang) = (self.cluster(), self.lang);
-        let nth = self.run.seed() as usize % 60;
+        let nth = self.screen.run().seed() as usize % 60;
         let tables: Vec<_> = cluster.tidb().tables().map(|table| table.id).collect();
         let focus = InspectorFocus {
             region: view.matrix.rows.iter().cycle().nth(nth).map(|row| row.region),
@@ -213,8 +170,8 @@ impl Session {
         }
     }
 
-    fn export(&mut self) {
-        let view = self.project();
+    fn export(&self) {
+        let view = self.screen.view(0).clone();
         let (cluster, names) = (self.cluster(), TableNames::from_cluster(self.cluster()));
         drawing::export(&view, "session", self.lang);
         itf("session", [&view].into_iter());

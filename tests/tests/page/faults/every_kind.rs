@@ -1,0 +1,245 @@
+//! Plays every fault of the simulator in the playground, alone and in pairs. Wherever one does harm,
+//! the screen names it, and the filled button ends the harm or says that nothing can.
+
+use anyhow::{Result, bail, ensure};
+use commands::CommandTool;
+use scenario::ClusterTarget;
+use sim::ids::MINUTE;
+use view::judgement::Health;
+
+use super::*;
+
+/// TiKV 1 leads the Region that clients write to, and TiKV 2 follows.
+const STORES: &[&str] = &["1", "2", "503"];
+const STORES_AND_PD: &[&str] = &["1", "2", "503", "pd"];
+const ONCE: &[&str] = &[""];
+
+/// A command of the simulator that can do harm.
+struct FaultKind {
+    /// The command's fixed words in the grammar.
+    words: &'static str,
+    /// The lines to type. `TARGET` stands for one of `targets`, and `OTHERS` for all other stores.
+    lines: &'static str,
+    targets: &'static [&'static str],
+    /// The screen names the fault if it has one of these phrases.
+    phrases: &'static [&'static str],
+}
+
+const fn kind(
+    words: &'static str,
+    lines: &'static str,
+    targets: &'static [&'static str],
+    phrases: &'static [&'static str],
+) -> FaultKind {
+    FaultKind { words, lines, targets, phrases }
+}
+
+const FAULT_KINDS: &[FaultKind] = &[
+    kind("stop store", "stop store TARGET", STORES, &["stopped"]),
+    kind("restart store", "restart store TARGET", STORES, &["restart"]),
+    kind(
+        "lose disk of",
+        "stop store TARGET; lose disk of TARGET",
+        STORES,
+        &["lost its disk", "lost their disks"],
+    ),
+    kind("unmount disk of", "stop store TARGET; unmount disk of TARGET", STORES, &["mounted"]),
+    kind("fill disk of", "fill disk of TARGET", STORES, &["full", "low on"]),
+    kind("resize disk of", "resize disk of TARGET to 1GiB", STORES, &["full", "low on"]),
+    kind("pause store", "pause store TARGET", STORES, &["paused", "frozen"]),
+    kind("pause apply of", "pause apply of TARGET", STORES, &["appl"]),
+    kind("slow disk of", "slow disk of TARGET by 30s", STORES, &["slow"]),
+    kind("skew clock of", "skew clock of TARGET by 1m", STORES, &["clock"]),
+    kind("cut", "cut OTHERS TARGET", STORES_AND_PD, &["cut off", "cannot reach"]),
+    kind("cut", "cut OTHERS -> TARGET", STORES, &["cut off", "cannot reach"]),
+    kind("delay", "delay OTHERS TARGET 60s", STORES, &["longer"]),
+    kind("drop", "drop OTHERS TARGET", STORES, &["dropped"]),
+    kind("drop", "drop MsgAppend OTHERS TARGET", STORES, &["dropped"]),
+    kind("drop", "drop 50% TARGET OTHERS", STORES, &["dropped"]),
+    kind("duplicate", "duplicate OTHERS TARGET", STORES, &["twice"]),
+    kind("reorder", "reorder OTHERS TARGET", STORES, &["out of order"]),
+    kind("stop pd", "stop pd TARGET", &["", "1", "1,2"], &["stopped"]),
+    kind("lose pd leader", "lose pd leader", ONCE, &["leader"]),
+    kind("lose pd machine", "lose pd machine TARGET", &["1", "1,2"], &["for good"]),
+    kind("lose pd disks", "stop pd; lose pd disks; start pd", ONCE, &["cluster's ID"]),
+];
+
+/// The first words of the simulator's other commands: repairs, clients, queries and test hooks.
+const NO_FAULTS: [&str; 15] = [
+    "start",
+    "add",
+    "mount",
+    "resume",
+    "heal",
+    "load",
+    "read",
+    "query",
+    "wait",
+    "faults",
+    "precheck",
+    "alerts",
+    "metrics",
+    "help",
+    "tikv-test",
+];
+
+/// One kind of fault at one of its targets.
+#[derive(Clone, Copy)]
+struct Fault {
+    kind: &'static FaultKind,
+    target: &'static str,
+}
+
+impl Fault {
+    fn all() -> Vec<Fault> {
+        let of_kind = |kind: &'static FaultKind| {
+            kind.targets.iter().map(move |target| Fault { kind, target })
+        };
+        FAULT_KINDS.iter().flat_map(of_kind).collect()
+    }
+
+    fn lines(self) -> String {
+        let mut others = vec!["1", "2", "5", "502", "503"];
+        others.retain(|store| *store != self.target);
+        self.kind.lines.replace("TARGET", self.target).replace("OTHERS", &others.join(","))
+    }
+
+    fn is_named_in(self, words: &str) -> bool {
+        self.kind.phrases.iter().any(|phrase| words.contains(phrase))
+    }
+}
+
+fn is_harmed(screen: &Screen) -> bool {
+    Verdict::from_view(screen.view(0)).health != Health::Healthy
+}
+
+/// Rejects a text that was filled with an empty list or with a count of 0.
+fn check_wording(text: &str) -> Result<()> {
+    let has_gap = ["  ", " .", " ,", " :", "{"].iter().any(|gap| text.contains(gap));
+    ensure!(!has_gap && text.trim() == text, "something is missing in “{text}”");
+    ensure!(!text.contains(" 0 ") || text.contains(" 0 of "), "a count of 0 in “{text}”");
+    Ok(())
+}
+
+/// Checks that the narrator names one of the `faults`, and that *Why?* names all the `harmful` ones.
+fn check_explanation(screen: &mut Screen, faults: &[Fault], harmful: &[Fault]) -> Result<()> {
+    let (words, why) = (screen.words(), screen.ask_why());
+    ensure!(faults.iter().any(|fault| fault.is_named_in(&words)), "no fault is in “{words}”");
+    for fault in harmful {
+        ensure!(fault.is_named_in(&why), "Why? lacks `{}`: “{why}”", fault.lines());
+    }
+    [words, why, verdict(screen)].iter().try_for_each(|text| check_wording(text))
+}
+
+/// Follows the filled button until the harm has ended, or the button says that nothing ends it.
+fn check_repair(screen: &mut Screen) -> Result<()> {
+    let mut followed = Vec::new();
+    for _ in 0..90 {
+        if !is_harmed(screen) {
+            return Ok(());
+        }
+        match screen.suggestion() {
+            Some(Suggestion::Do(action)) => {
+                check_wording(&action.label)?;
+                let refusals = screen.choose(&action);
+                ensure!(refusals.is_empty(), "“{}” is refused: {refusals:?}", action.label);
+                followed.push(action.label);
+                ensure!(followed.len() < 8, "the filled button goes round: {followed:?}");
+            }
+            Some(Suggestion::Watch) => {}
+            Some(Suggestion::NoRepair) => {
+                let has_lost = screen
+                    .run()
+                    .issued()
+                    .iter()
+                    .any(|issued| issued.request.to_string().starts_with("lose "));
+                ensure!(has_lost, "no repair after {followed:?}: {}", screen.words());
+                return Ok(());
+            }
+            Some(Suggestion::StartOver) | None => break,
+        }
+        screen.wait(MINUTE);
+    }
+    bail!("{} after {followed:?}: {}", verdict(screen), screen.words())
+}
+
+/// Plays the faults together, and looks after `minutes`. Returns whether they have done harm.
+fn play(faults: &[Fault], harmful: &[Fault], minutes: u64) -> Result<bool> {
+    let mut screen = Screen::playground();
+    screen.enter(&faults[0].lines());
+    // A fault can rule the next one out, as a stopped PD does the loss of its leader.
+    for fault in &faults[1..] {
+        let lines = fault.lines();
+        let requests = lines.split("; ").map(|line| scenario::parse(line).expect("it is valid"));
+        if !screen.issue(requests, ClusterTarget::All).is_empty() {
+            return Ok(false);
+        }
+    }
+    screen.wait(minutes * MINUTE);
+    if !is_harmed(&screen) {
+        return Ok(false);
+    }
+    check_explanation(&mut screen, faults, harmful)?;
+    check_repair(&mut screen)?;
+    Ok(true)
+}
+
+#[test]
+fn the_list_has_every_fault_of_the_grammar() {
+    let simulated = commands::all_syntaxes().filter(|it| it.tool() == CommandTool::Simulator);
+    let mut missing: Vec<_> = simulated.map(|syntax| syntax.words).collect();
+    missing.retain(|words| FAULT_KINDS.iter().all(|kind| kind.words != *words));
+    missing.retain(|words| !NO_FAULTS.iter().any(|first| words.split(' ').next() == Some(first)));
+
+    assert_eq!(missing, [""; 0], "add these to FAULT_KINDS or to NO_FAULTS");
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn each_fault_that_does_harm_is_named_and_repaired() {
+        let mut failures = Vec::new();
+        let mut harm_count = 0;
+        for fault in Fault::all() {
+            for minutes in [2, 15] {
+                match play(&[fault], &[fault], minutes) {
+                    Ok(has_harmed) => harm_count += usize::from(has_harmed),
+                    Err(error) => failures.push(format!("{}, {minutes}m: {error}", fault.lines())),
+                }
+            }
+        }
+        assert!(failures.is_empty(), "{}", failures.join("\n"));
+        assert!(harm_count > Fault::all().len(), "only {harm_count} looks have met harm");
+    }
+}
+
+mod random {
+    use sim::prng::Prng;
+
+    use super::*;
+
+    #[test]
+    fn two_faults_together_are_named_and_repaired() {
+        let mut failures = Vec::new();
+        for seed in seeds::range(40) {
+            let mut random = Prng::new(seed);
+            let mut faults = Fault::all();
+            let first = random.one_of(&faults);
+            // A second fault of the same store or of PD could hide the first.
+            let is_of_pd = |fault: &Fault| fault.lines().contains("pd");
+            faults.retain(|it| it.target != first.target && !(is_of_pd(it) && is_of_pd(&first)));
+            let pair = [first, random.one_of(&faults)];
+            let minutes = random.one_of(&[2, 15]);
+            let mut harmful = pair.to_vec();
+            harmful
+                .retain(|fault| is_harmed(&after(&format!("{}; wait {minutes}m", fault.lines()))));
+
+            if let Err(error) = play(&pair, &harmful, minutes) {
+                let lines = pair.map(Fault::lines).join("; ");
+                failures.push(format!("seed {seed}: {lines}, {minutes}m: {error}"));
+            }
+        }
+        assert!(failures.is_empty(), "{}", failures.join("\n"));
+    }
+}

@@ -1,0 +1,158 @@
+//! Each fault has one explanation, which all parts of the screen tell. `every_kind` plays all faults
+//! that the simulator has. The tests here have the exact words for some that are easily confused.
+
+mod every_kind;
+
+use sim::Release;
+use sim::ids::SECOND;
+use tests::screen::Screen;
+use tests::script::cluster_of;
+use view::Lang;
+use view::guide::Suggestion;
+use view::judgement::{Cause, Explanation, Subject, Verdict};
+use view::narrator::stage_lists;
+
+/// The playground, in which TiKV 1 leads Region 60 of `shop.stock`, after these lines.
+#[track_caller]
+fn after(lines: &str) -> Screen {
+    let mut screen = Screen::playground();
+    screen.enter(lines);
+    screen
+}
+
+/// The label of the filled button, once it no longer waits for the cluster.
+fn filled_button(screen: &mut Screen) -> Option<String> {
+    for _ in 0..120 {
+        match screen.suggestion()? {
+            Suggestion::Do(action) => return Some(action.label),
+            Suggestion::Watch => screen.wait(5 * SECOND),
+            Suggestion::StartOver | Suggestion::NoRepair => return None,
+        }
+    }
+    panic!("the filled button waits for ever: {}", screen.words());
+}
+
+fn verdict(screen: &Screen) -> String {
+    let verdict = Verdict::from_view(screen.view(0));
+    format!("{}: {}", verdict.health.name(), verdict.finding_text(Lang::En))
+}
+
+/// All words in the lists of the TiFlash replicas' stages.
+fn stages(screen: &Screen) -> String {
+    format!("{:?}", stage_lists(screen.view(0), None, Lang::En))
+}
+
+/// Checks that the narrator and *Why?* name the `cause`, and that the filled button and "What helps"
+/// offer the `repair`.
+#[track_caller]
+fn assert_explained(screen: &mut Screen, cause: &str, repair: &str) {
+    assert_eq!(filled_button(screen).as_deref(), Some(repair), "{}", screen.words());
+    for words in [screen.words(), screen.ask_why()] {
+        assert!(words.to_lowercase().contains(&cause.to_lowercase()), "{words}");
+    }
+    assert_eq!(screen.what_helps().first().map(String::as_str), Some(repair));
+}
+
+/// Lines that build the TiFlash replicas of `shop.stock` anew while a `fault` is in effect.
+fn new_replicas_with(fault: &str) -> String {
+    let set = "ALTER TABLE shop.stock SET TIFLASH REPLICA";
+    format!("{set} 0; wait 60s; {fault}; wait 30s; {set} 2; wait 13m")
+}
+
+#[test]
+fn a_full_tiflash_disk_is_freed_by_name() {
+    let mut screen = after(&new_replicas_with("fill disk of 503"));
+
+    assert_explained(&mut screen, "TiFlash 503", "Free the disk of TiFlash 503");
+}
+
+#[test]
+fn dropped_snapshots_are_the_cause_of_a_replica_without_data() {
+    let mut screen = after(&new_replicas_with("drop MsgSnapshot 1,2,5 502,503"));
+
+    assert_explained(&mut screen, "MsgSnapshot messages", "Restore the link");
+    assert!(stages(&screen).contains("are dropped"), "{}", stages(&screen));
+}
+
+#[test]
+fn an_unmounted_disk_is_mounted_before_its_store_starts() {
+    let mut screen = after("stop store 503; unmount disk of 503; wait 40s");
+
+    screen.enter("refused: start store 503");
+    assert_explained(&mut screen, "is not mounted", "Mount the disk and start");
+
+    screen.enter("mount disk of 503");
+    assert_eq!(filled_button(&mut screen).as_deref(), Some("Start TiFlash 503"));
+}
+
+#[test]
+fn a_paused_apply_is_no_silent_store() {
+    let screen = after("pause apply of 503; wait 2m");
+
+    assert!(!verdict(&screen).contains("heard"), "{}", verdict(&screen));
+    assert!(screen.words().contains("TiFlash 503"), "{}", screen.words());
+}
+
+#[test]
+fn lost_disks_are_no_stopped_stores() {
+    let lose_both = "stop store 502,503; lose disk of 502; lose disk of 503; wait 1m";
+    let mut screen = after(&format!("{lose_both}; add store 504 tiflash zone dc2; wait 2m"));
+
+    for words in [screen.words(), screen.ask_why(), stages(&screen)] {
+        assert!(words.contains("have lost their disks"), "{words}");
+    }
+    assert!(!screen.what_helps().is_empty());
+}
+
+#[test]
+fn dropped_entries_are_no_cut_link() {
+    let mut screen = after("drop MsgAppend 1,2,5 503; wait 2m");
+
+    assert_explained(&mut screen, "to TiFlash 503 are dropped", "Restore the link");
+    for words in [screen.words(), verdict(&screen), stages(&screen)] {
+        assert!(!words.contains("cut"), "{words}");
+    }
+}
+
+#[test]
+fn a_long_delay_is_not_healthy() {
+    let mut screen = after("delay 1,2,5 502,503 60s; wait 2m");
+
+    assert!(verdict(&screen).starts_with("degraded"), "{}", verdict(&screen));
+    assert_explained(&mut screen, "longer", "Restore the link");
+}
+
+#[test]
+fn a_stopped_store_that_pd_has_forgotten_is_started_and_no_replica_is_reset() {
+    let mut screen = after("stop store 503; wait 30s");
+    screen.enter(&scenario::Request::Command(sim::PdCommand::RecoverPd.into()).to_string());
+    screen.enter("stop pd; start pd; wait 10s; restart store 1,2,5,502; wait 2m");
+
+    assert_eq!(filled_button(&mut screen).as_deref(), Some("Start TiFlash 503"));
+}
+
+#[test]
+fn missing_location_labels_are_a_cause_only_if_labels_would_have_kept_the_majority() {
+    for (third_zone, labels, is_cause) in [("c", "", true), ("b", "", false), ("c", "zone", false)]
+    {
+        let cluster = format!(
+            "store 1,2 tikv zone a\nstore 3 tikv zone b\nstore 4 tikv zone {third_zone}\n\
+             table 100 shop.orders\n\
+             region 10 before shop.orders leader 3 voters 1 3 4\n\
+             region 20 table shop.orders index leader 3 voters 1 3 4\n\
+             region 30 table shop.orders rows .. leader 1 voters 1 2 3\n\
+             region 40 after shop.orders leader 3 voters 2 3 4"
+        );
+        let mut screen = Screen::opening(cluster_of("zones", &cluster), &[Release::V8_5_8]);
+        if !labels.is_empty() {
+            screen.enter(&format!("pd-ctl config set location-labels {labels}"));
+        }
+
+        screen.enter("stop store 1,2; wait 1m");
+
+        let causes = Explanation::all_causes(screen.view(0), Subject::Cluster);
+        let missing_labels = Cause::NoLocationLabels { zone: "a".to_owned() };
+        assert_eq!(causes.contains(&missing_labels), is_cause, "{third_zone} {labels}: {causes:?}");
+        assert_eq!(screen.ask_why().contains("`location-labels`"), is_cause);
+    }
+}
