@@ -28,7 +28,7 @@ cause-disk-full = { $count ->
    *[other] the disks of { $stores } are full
 }
 cause-unregistered = PD has no record of { $stores }
-cause-awaited-learner = a forced leader needs the dead learner on { $stores }
+cause-awaited-learner = a force leader needs the dead learner on { $stores }
 cause-snapshots-canceled = the snapshots for { $stores } keep being canceled
 cause-snapshot-missing = { $count ->
     [one] { $stores } still lacks its snapshot
@@ -38,7 +38,10 @@ cause-slow-disk = { $count ->
     [one] the disk of { $stores } is slow
    *[other] the disks of { $stores } are slow
 }
-cause-low-space = PD counts { $stores } as low on disk space
+cause-low-on-space = { $count ->
+    [one] { $stores } is low on space
+   *[other] { $stores } are low on space
+}
 cause-no-successor = no other store can take the replicas of { $stores }
 cause-report-overdue = { $count ->
     [one] { $stores } has not reported
@@ -52,8 +55,8 @@ cause-cut-off = { $count ->
 }
 cause-blacklisted = { $from } has blacklisted { $to }
 cause-lookup = { $from } cannot look up { $to }
-cause-stored-region = PD rejects the leader's reports in favor of its stored Region { $region }
-cause-few-stores = { $count ->
+cause-stored-region = PD rejects the leader's reports in favor of Region { $region } from its own storage
+cause-store-shortage = { $count ->
     [one] only { $count } { $engine } store for { $wanted } replicas
    *[other] only { $count } { $engine } stores for { $wanted } replicas
 }
@@ -72,19 +75,19 @@ fault-duplicated = { $messages } { $route } arrive twice
 fault-reordered = { $messages } { $route } arrive out of order
 cause-also = also, { $listed }
 effect-pd-identity = PD and the stores refuse each other until PD is rebuilt with the old ID.
-effect-dead-learners = PD counts a dead learner as a replica for as long as its Region lists it, and so adds no new one.
+effect-dead-learners = While its store is in service, PD counts a dead learner as a replica, and so adds no new one.
 effect-unmounted = A store cannot start without the disk that has its data.
 effect-unregistered = PD cannot give out the address of such a store. A restart registers it again.
 effect-low-space = PD places no new replica on a store whose disk is past `low-space-ratio`.
 effect-unheard = PD knows a store only from its heartbeats, and counts it as Up again when the next one arrives.
-effect-blacklisted = A store sends nothing to one on its blacklist, until it restarts.
+effect-blacklisted = A store sends nothing to one on its blacklist, until the sender restarts.
 effect-lookup = PD has no address to give, and the store keeps asking.
 effect-halted = Until you resume it, PD adds, moves and removes no replica of its own accord.
 effect-limit-zero = Until you raise `replica-schedule-limit`, PD adds no missing replica and removes no surplus one.
 effect-few-stores = Each replica of a Region needs a store of its own.
 rule-recovery = Recovery needs a report from each store that it does not give up.
 rule-stalled = No write completes. Heartbeats still pass, so no new leader is elected.
-rule-queries = A query fails if no TiFlash replica answers, or if one lags. Writes need only TiKV.
-rule-tiflash-replica = A TiFlash replica is a learner in each Region of its table. TiDB counts them only from time to time.
+rule-queries = A query on TiFlash fails if no replica answers, or if one lags for too long. Writes need only TiKV.
+rule-tiflash-replica = A TiFlash replica is a learner in each Region of its table, and serves only once TiDB has counted them all.
 rule-scale-in = A store that is being scaled in becomes a Tombstone once PD has moved all its replicas.
 rule-writes-go-on = A write needs only a majority of the voters.

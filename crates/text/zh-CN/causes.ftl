@@ -14,7 +14,7 @@ cause-disk-lost = { $count ->
 cause-removed = { $count ->
    *[other] { $stores } 已被永久移除
 }
-cause-dead-replicas = 列在 { $stores } 上的副本实际并不存在
+cause-dead-replicas = 成员列表中位于 { $stores } 的副本实际并不存在
 cause-unmounted = { $count ->
    *[other] { $stores } 的磁盘未挂载
 }
@@ -30,7 +30,9 @@ cause-snapshot-missing = { $count ->
 cause-slow-disk = { $count ->
    *[other] { $stores } 的磁盘很慢
 }
-cause-low-space = PD 认为 { $stores } 磁盘空间不足
+cause-low-on-space = { $count ->
+   *[other] { $stores } 磁盘空间不足
+}
 cause-no-successor = 没有其他 store 能接收 { $stores } 的副本
 cause-report-overdue = { $count ->
    *[other] { $stores } 还没有上报
@@ -42,8 +44,8 @@ cause-cut-off = { $count ->
 }
 cause-blacklisted = { $from } 已将 { $to } 加入黑名单
 cause-lookup = { $from } 无法解析 { $to } 的地址
-cause-stored-region = PD 仍以 Region { $region } 的旧记录为准，拒绝 Leader 的上报
-cause-few-stores = { $count ->
+cause-stored-region = PD 以自己存储的 Region { $region } 为准，拒绝了 Leader 的上报
+cause-store-shortage = { $count ->
    *[other] { $count } 个 { $engine } store 放不下 { $wanted } 个副本
 }
 cause-no-labels = PD 没有设置 `location-labels`，因此把过多的 Voter 放在了 { $zone }
@@ -61,19 +63,19 @@ fault-duplicated = { $route }{ $messages }重复到达
 fault-reordered = { $route }{ $messages }乱序到达
 cause-also = 此外，{ $listed }
 effect-pd-identity = 在用原来的 ID 重建 PD 之前，PD 和各个 store 会互相拒绝。
-effect-dead-learners = 只要 Region 还列着残留的 Learner，PD 就把它算作副本，因此不会添加新的。
+effect-dead-learners = 只要所在的 store 仍在服务，PD 就会把残留的 Learner 算作副本，因此不会添加新副本。
 effect-unmounted = 没有存放数据的磁盘，store 无法启动。
 effect-unregistered = PD 无法提供这种 store 的地址。重启后它会重新注册。
 effect-low-space = 磁盘用量超过 `low-space-ratio` 后，PD 不会在该 store 上放置新副本。
-effect-unheard = PD 只通过心跳了解 store。收到下一次心跳后，它会重新变为 Up。
-effect-blacklisted = store 不会向黑名单中的 store 发送任何消息，直到它重启。
+effect-unheard = PD 只通过心跳了解 store，收到下一次心跳后，会重新将该 store 视为 Up。
+effect-blacklisted = store 不会向其黑名单中的 store 发送任何消息，直到发送方重启。
 effect-lookup = PD 给不出地址，而该 store 会一直询问。
 effect-halted = 在你恢复调度之前，PD 不会主动添加、迁移或移除任何副本。
 effect-limit-zero = 在你调高 `replica-schedule-limit` 之前，PD 不会补充缺少的副本，也不会移除多余的副本。
 effect-few-stores = 一个 Region 的每个副本都需要单独的 store。
 rule-recovery = 恢复需要每个未被放弃的 store 都上报。
 rule-stalled = 写入无法完成。心跳仍然畅通，所以也不会选出新的 Leader。
-rule-queries = 没有 TiFlash 副本应答，或有副本落后时，查询就会失败。写入只需要 TiKV。
-rule-tiflash-replica = 一个 TiFlash 副本就是表的每个 Region 各有一个 Learner。TiDB 只是定期统计它们。
+rule-queries = 没有 TiFlash 副本应答，或有副本落后太久时，TiFlash 上的查询就会失败。写入只需要 TiKV。
+rule-tiflash-replica = 表的一个 TiFlash 副本，由该表每个 Region 的一个 Learner 组成，TiDB 确认全部就绪后才能使用。
 rule-scale-in = 正在缩容的 store 要等 PD 迁走全部副本后，才会变为 Tombstone。
 rule-writes-go-on = 写入只需要多数 Voter。

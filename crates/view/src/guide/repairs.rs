@@ -24,12 +24,8 @@ const SAFE_ALLOC_ID: u64 = 100_000_000;
 pub fn advisor(cluster: &Cluster, view: &ClusterView, scope: HealthScope) -> Advisor {
     let repairs = Explanation::all_repairs(view, scope.into());
     // The advisor tries by itself what giving stores up would cost.
-    let harmless = repairs.iter().filter(|repair| !repair.gives_up());
-    Advisor::with_repairs(
-        cluster,
-        scope,
-        harmless.filter_map(|repair| cure(repair, view)).collect(),
-    )
+    let others = repairs.iter().filter(|repair| !repair.gives_up());
+    Advisor::with_repairs(cluster, scope, others.filter_map(|repair| cure(repair, view)).collect())
 }
 
 /// The one-click action that carries out a repair.

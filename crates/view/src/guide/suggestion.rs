@@ -52,8 +52,7 @@ impl Suggestion {
         let candidates =
             Candidates { views, repairs, clusters, cures, allowed, is_busy, setbacks, lang };
 
-        // Taking a fault back costs nothing, and comes before all else.
-        if let Some(action) = candidates.first_repair(Repair::is_undoing) {
+        if let Some(action) = candidates.first_repair(Repair::comes_first) {
             return Suggestion::Do(action);
         }
 

@@ -34,6 +34,7 @@ pub(super) fn statement(
     let causes = if is_outage && !cluster.allows_advice { &[][..] } else { &found.causes };
     let consequence = causes
         .first()
+        .filter(|_| causes.len() == 1 || !is_outage)
         .and_then(|cause| effect(cause, lang))
         .unwrap_or_else(|| rule(&found.harm, lang).to_owned());
 

@@ -8,9 +8,11 @@ use text::text;
 use super::Account;
 use super::stage::Writes;
 use crate::judgement::{
-    Explanation, FailingRegions, Health, Outage, OutageKind, Subject, listed_causes, short_reason,
+    Cause, Explanation, FailingRegions, Health, Outage, OutageKind, StoreTrouble, Subject,
+    short_reason,
 };
 use crate::state::participation::VoterCount;
+use crate::words::names::listed_stores;
 use crate::{ClusterView, Lang};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -116,16 +118,11 @@ fn failing_regions_clause(view: &ClusterView, failing: FailingRegions, lang: Lan
         OutageKind::NoMajority => text!(lang, "compared-no-majority", region, count),
         _ => text!(lang, "compared-no-writes"),
     };
-    let causes = Explanation::gravest(view, Subject::Region(region)).map(|found| found.causes);
-    match causes.unwrap_or_default().get(..1) {
-        Some(gravest) => {
-            text!(
-                lang,
-                "symptom-because",
-                clause = harm,
-                cause = listed_causes(gravest, 1, view, lang)
-            )
-        }
-        None => harm,
-    }
+    let found = Explanation::gravest(view, Subject::Region(region));
+    let causes = found.map(|found| found.causes).unwrap_or_default();
+    // A stopped store is stopped in each release, and so does not set this one apart.
+    let is_stop = |cause: &&Cause| matches!(cause, Cause::Store(StoreTrouble::Stopped, _));
+    let Some(cause) = causes.iter().min_by_key(is_stop) else { return harm };
+    let cause = cause.clause(&|ids| listed_stores(view, ids, lang), lang);
+    text!(lang, "symptom-because", clause = harm, cause)
 }

@@ -1,4 +1,4 @@
-//! The names of stores and tables in texts. A store is called what its card calls it, such as `TiKV 5`.
+//! The names of stores and tables in texts. A store has the name on its card, such as `TiKV 5`.
 
 use std::rc::Rc;
 

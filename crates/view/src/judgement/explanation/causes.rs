@@ -29,7 +29,7 @@ const SELF_EXPLANATORY: [Code; 9] = [
 ];
 
 /// Why PD gives no timestamps, or lacks members.
-pub(super) fn pd_causes(view: &ClusterView) -> Vec<Cause> {
+pub(crate) fn pd_causes(view: &ClusterView) -> Vec<Cause> {
     let stopped_members = |can_start: bool| -> Vec<_> {
         let stopped = view.pd.members.iter().filter(|member| member.role == MemberRole::Stopped);
         stopped.filter(|member| member.can_start == can_start).map(|member| member.id).collect()
@@ -128,7 +128,7 @@ fn needlessly_fatal_zone(row: &RegionRow, view: &ClusterView) -> Option<String> 
 }
 
 /// All that is wrong with the subject's stores, with their links, and with PD.
-pub(super) fn all_causes(view: &ClusterView, subject: Subject) -> Vec<Cause> {
+pub(super) fn degradation_causes(view: &ClusterView, subject: Subject) -> Vec<Cause> {
     let matrix = &view.matrix;
     let rows = subject.rows(view);
     let mut search = Search::new(view);

@@ -3,8 +3,8 @@
 //! this one answer, so they cannot disagree.
 //!
 //! An [`Explanation`] depends only on the cluster's state, and not on the last command. Start
-//! reading at [`Explanation::all`]. `harm` finds what does not work, `causes` and `tiflash` find the
-//! [`Cause`]s by a `search` of the `stores` and `links`, `repair` decides what ends them, and
+//! reading at [`Explanation::all`]. `harm` finds what does not work, `causes` and `tiflash` find
+//! the [`Cause`]s by a `search` of the `stores` and `links`, `repair` decides what ends them, and
 //! `words` has the texts.
 
 mod cause;
@@ -24,7 +24,7 @@ use super::situation::{FailingRegions, Outage, OutageKind};
 use crate::ClusterView;
 use crate::state::cluster_view::RegionRow;
 pub use cause::{Cause, LinkTrouble, StoreTrouble};
-pub(crate) use causes::recovery_causes;
+pub(crate) use causes::{pd_causes, recovery_causes};
 pub(super) use harm::most_important_finding;
 pub use harm::{Harm, TiflashHarm};
 pub use repair::Repair;
@@ -44,7 +44,8 @@ pub enum Subject {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Explanation {
     pub harm: Harm,
-    /// The gravest first. Empty if the harm only has yet to pass, as an election after a restart.
+    /// Those of stores, the gravest first, and then the others. Empty if the harm only has yet to
+    /// pass, as an election after a restart.
     pub causes: Vec<Cause>,
     /// In the order in which to try them: those that give up data or replicas come last. Whatever
     /// they leave, such as a dead learner, takes a cure of the diagnosis.
@@ -67,9 +68,14 @@ impl Explanation {
             [lost_data, pd_outage, running_recovery, failing_writes, tiflash_harm, degradation];
         searches.into_iter().filter_map(move |search| {
             let (harm, mut causes) = search(view, subject)?;
-            if let Subject::Store(store) = subject {
+            // An outage of PD counts for every store.
+            if let Subject::Store(store) = subject
+                && harm != Harm::Outage(Outage::NoTimestamps)
+            {
                 causes.retain(|cause| cause.concerns(store));
-                causes.first()?;
+                if causes.is_empty() {
+                    return None;
+                }
             }
             let repairs = Repair::all(&harm, &causes, view);
             Some(Explanation { harm, causes, repairs })
@@ -141,7 +147,7 @@ fn failing_writes(view: &ClusterView, subject: Subject) -> Found {
         return Some((Harm::Outage(Outage::Regions(failing)), causes::write_causes(view, &rows)));
     }
 
-    // Rows that belong to no Region fail too.
+    // Writes also fail in a key range that no Region covers.
     if !subject.has_all_rows() || !view.pd.gives_timestamps {
         return None;
     }
@@ -159,8 +165,8 @@ fn tiflash_harm(view: &ClusterView, subject: Subject) -> Found {
 
 fn degradation(view: &ClusterView, subject: Subject) -> Found {
     let harm = harm::find_degradation(view)?;
-    let causes = causes::all_causes(view, subject);
-    // The findings are about the whole cluster. A part shares them only if it shares a cause.
+    let causes = causes::degradation_causes(view, subject);
+    // The findings are about the whole cluster. A part counts only if it has a fault itself.
     (subject.has_all_rows() || !causes.is_empty()).then_some((harm, causes))
 }
 

@@ -37,12 +37,13 @@ pub enum Repair {
 }
 
 impl Repair {
-    /// Whether it only takes a fault back, and so can be carried out at once and at no cost.
-    pub fn is_undoing(&self) -> bool {
+    /// Whether it comes before any cure: it takes a fault back, or it brings PD back, without which
+    /// nothing else can be repaired.
+    pub fn comes_first(&self) -> bool {
         !matches!(self, Repair::AddStores(..)) && !self.gives_up()
     }
 
-    /// Whether it can cost data or replicas.
+    /// Whether it gives up stores or replicas.
     pub fn gives_up(&self) -> bool {
         matches!(self, Repair::Recover | Repair::LowerTiflashReplicas)
     }
@@ -74,7 +75,7 @@ impl Repair {
     /// `None` if the cause takes a cure of the diagnosis, passes by itself, or is final.
     fn for_cause(cause: &Cause, view: &ClusterView) -> Option<Repair> {
         Some(match cause {
-            // `pd-recover` needs a PD that runs.
+            // `pd-recover` has to wait until the new PD has a leader.
             Cause::PdLostIdentity if view.pd.has_wrong_cluster_id() => Repair::RebuildPd,
             Cause::PdMembersStopped(_) => Repair::StartPd,
             Cause::PdMembersLost(lost) => {
@@ -89,6 +90,7 @@ impl Repair {
             }
             Cause::Store(StoreTrouble::Stopped, stores) => Repair::Start(stores.clone()),
             Cause::Store(StoreTrouble::Paused, stores) => Repair::Resume(stores.clone()),
+            // These commands take one store. The next is repaired once this one is.
             Cause::Store(StoreTrouble::ApplyPaused, stores) => Repair::ResumeApply(stores[0]),
             Cause::Store(StoreTrouble::SlowDisk, stores) => Repair::SpeedUpDisk(stores[0]),
             Cause::Store(StoreTrouble::DiskFull | StoreTrouble::LowSpace, stores) => {
@@ -109,8 +111,8 @@ impl Repair {
     }
 }
 
-/// Whether a Region needs unsafe recovery of the stopped stores, PD would accept that, and would get
-/// the reports that it needs: those of all other stores, of which at least one has to be TiKV.
+/// Whether a Region needs unsafe recovery of the stopped stores, PD would accept that, and would
+/// get the reports that it needs: those of all other stores, of which at least one has to be TiKV.
 fn can_recover(view: &ClusterView) -> bool {
     let matrix = &view.matrix;
     let mut without_majority = matrix.rows.iter().filter(|row| !matrix.can_elect(row));

@@ -38,7 +38,7 @@ impl Need {
             }
             T::OldLearners | T::DeadLearners | T::DeadReplicas => self != Need::Reports,
             T::SnapshotsCanceled | T::SnapshotMissing => self != Need::Reports,
-            // TiFlash goes on writing to a full disk.
+            // Only TiKV refuses writes before its disk is entirely full.
             T::DiskFull => self == Need::Votes,
             // A voter that applies nothing still confirms entries. `add_members` adds the leaders.
             T::ApplyPaused => self == Need::Learners,
@@ -146,7 +146,7 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Adds the Region from PD's storage in whose favor PD rejects the reports of one of the `rows`.
+    /// Adds the Region from PD's storage in whose favor PD rejects a report of the `rows`.
     pub(super) fn add_stored_region(&mut self, rows: &[&RegionRow]) {
         let stored = rows.iter().find_map(|row| match self.view.missing_record(row)? {
             MissingRecord::RejectedFor(region) => Some(region),

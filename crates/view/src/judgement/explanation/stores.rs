@@ -44,7 +44,7 @@ pub(super) fn store_troubles(store: &StoreView, view: &ClusterView) -> Vec<T> {
         troubles.push(T::SlowDisk);
     }
 
-    let can_report = !store.is_paused() && view.matrix.link_fault(store.id, Node::Pd).is_none();
+    let can_report = !store.is_paused() && !view.matrix.is_cut_from_pd(store.id);
     if store.pd_status == StatusInPd::Unknown {
         troubles.push(T::Unregistered);
     } else if store.pd_status.is_silent() && can_report {
@@ -94,7 +94,9 @@ pub(super) fn replica_trouble(
     if cell.is_destroyed() && store.engine == Engine::TiFlash {
         return Some(T::DeadLearners);
     }
-    if cell.is_destroyed() || cell.condition == PeerCondition::Missing {
+    // A store creates a new learner only when the leader's first message arrives.
+    let is_voter = cell.replica().is_some_and(|replica| replica.is_voter);
+    if cell.is_destroyed() || (is_voter && cell.condition == PeerCondition::Missing) {
         return Some(T::DeadReplicas);
     }
     if !cell.needs_snapshot || !cell.is_working() {

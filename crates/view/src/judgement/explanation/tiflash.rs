@@ -69,7 +69,7 @@ fn is_stall(cause: &Cause) -> bool {
     matches!(cause, Cause::Stage(status) if status.cause == Some(StageCause::NoProgress))
 }
 
-/// Adds the truth behind the cause that the diagnosis gives for a stage. That has to do with
+/// Adds the truth behind the cause that the diagnosis gives for a stage. The diagnosis knows only
 /// what files show: it calls a store stopped, and does not know that its disk is lost.
 fn add_stage(search: &mut Search<'_>, view: &ClusterView, table: &TableView, status: &StageStatus) {
     match &status.cause {

@@ -114,7 +114,7 @@ impl Cause {
                 text!(lang, "verdict-tiflash-no-store")
             }
             Cause::TooFewStores { engine, count, wanted } => {
-                text!(lang, "cause-few-stores", engine = engine.name(), count, wanted)
+                text!(lang, "cause-store-shortage", engine = engine.name(), count, wanted)
             }
             Cause::NoLocationLabels { zone } => text!(lang, "cause-no-labels", zone),
             Cause::Stage(status) => status.cause_clause(names, lang).unwrap_or_default(),
@@ -143,7 +143,7 @@ impl StoreTrouble {
             StoreTrouble::SnapshotsCanceled => "cause-snapshots-canceled",
             StoreTrouble::SnapshotMissing => "cause-snapshot-missing",
             StoreTrouble::SlowDisk => "cause-slow-disk",
-            StoreTrouble::LowSpace => "cause-low-space",
+            StoreTrouble::LowSpace => "cause-low-on-space",
             StoreTrouble::NoSuccessor => "cause-no-successor",
             StoreTrouble::ReportOverdue => "cause-report-overdue",
             StoreTrouble::Unheard => "cause-unheard",

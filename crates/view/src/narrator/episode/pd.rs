@@ -7,9 +7,11 @@ use text::text;
 
 use super::action::Action;
 use super::{Episode, Mechanism, Statement};
+use crate::judgement::pd_causes;
 use crate::narrator::capitalized;
 use crate::narrator::change::ChangeKind;
 use crate::narrator::condition::endless_lookups;
+use crate::narrator::explained::after_causes;
 use crate::state::cluster_view::{FailedLookups, LookupState, MemberRole, StatusInPd};
 use crate::why::Question;
 
@@ -20,8 +22,11 @@ pub(super) fn members_stage(episode: &Episode<'_>) -> Option<Statement> {
     let running = view.pd.running_members().count();
     let total = view.pd.members.len();
 
+    let mut causes = Vec::new();
     let clause = match (&episode.action, episode.recent.pd_election(view)) {
         (Action::PdMembers { are_started: false, .. }, Some(election)) => {
+            // This headline does not say which members have failed.
+            causes = pd_causes(view);
             text!(lang, "episode-and-writes-go-on", change = election.clause(view, lang))
         }
         (Action::PdMembers { are_started: false, .. }, None) => {
@@ -34,6 +39,7 @@ pub(super) fn members_stage(episode: &Episode<'_>) -> Option<Statement> {
     } else {
         text!(lang, "episode-pd-serves", leader, running, total)
     };
+    let sentence = after_causes(&causes, &sentence, view, lang);
     Some(Statement::outcome(clause, sentence, Mechanism::Timestamps).with_question(Question::Pd))
 }
 

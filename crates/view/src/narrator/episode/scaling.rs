@@ -9,7 +9,10 @@ use super::pd_work::{FIRST_MOVE_MS, WorkClauses, held_back_stage};
 use super::replicas::{has_member_on, is_being_changed, member_stores, wanted_replicas};
 use super::{Episode, Mechanism, Statement};
 use crate::ClusterView;
-use crate::judgement::{Health, WaitReason, has_spare_store};
+use crate::judgement::{
+    Cause, Explanation, Health, StoreTrouble, Subject, WaitReason, has_spare_store,
+};
+use crate::narrator::explained::after_causes;
 use crate::state::cluster_view::{RegionRow, RepairsOff, StatusInPd, StoreView};
 use crate::why::Question;
 
@@ -156,7 +159,12 @@ fn explain_source(episode: &Episode<'_>, engine: Engine) -> Option<String> {
     Some(match source.pd_status {
         StatusInPd::Known(StoreStatus::Offline) => text!(lang, "episode-takes-from-leaving", store),
         _ if source.is_being_emptied() => text!(lang, "episode-takes-from-lost", store),
-        _ => text!(lang, "episode-only-balances", store),
+        _ => {
+            // The picture shows a stop, but not all that can be behind it.
+            let mut causes = Explanation::all_causes(view, Subject::Store(source.id));
+            causes.retain(|cause| matches!(cause, Cause::Store(StoreTrouble::DiskLost, _)));
+            after_causes(&causes, &text!(lang, "episode-only-balances", store), view, lang)
+        }
     })
 }
 
