@@ -7,7 +7,7 @@ use sim::message::GetStoreError;
 use sim::{Cluster, RegionId, StoreId};
 use tests::console;
 use view::guide::{AllowedActions, BarButton, QuickAction, top_actions};
-use view::judgement::{ReplicaState, Verdict};
+use view::judgement::ReplicaState;
 use view::picture::{
     ClickTarget, FaultBadge, PanelInput, Picture, PictureFocus, RaftDetail, Row, Size, compose,
 };
@@ -678,7 +678,7 @@ fn a_split_of_a_table_hides_no_region() {
 #[test]
 fn without_pd_the_whole_cluster_is_unavailable_and_not_one_region() {
     let play = Play::after("stop pd; stop store 1; wait 1s; start pd; wait 100ms");
-    assert_eq!(Verdict::from_view(&play.view).unavailable_region_count(), Some(2));
+    assert_eq!(play.view.matrix.outages.len(), 2);
     let texts = play.texts(ZoomLevel::Cluster);
     assert!(texts.contains("Cluster | ✕ Unavailable"), "{texts}");
 }

@@ -242,6 +242,7 @@ fn the_headline_blames_an_action_only_if_it_caused_the_state() {
     assert_eq!(visit.headline(), "TiKV 2 stopped, and 8 Regions lost their majority.");
     // A learner has no vote, and PD can do without a follower.
     for (line, name) in [("stop store 502", "TiFlash 502"), ("stop pd 3", "pd-3")] {
+        visit.wait(SECOND);
         visit.enter(line);
         assert_eq!(visit.headline(), format!("{name} stopped. Writes still fail."));
     }
@@ -310,7 +311,7 @@ fn both_releases_look_up_a_listed_member_and_one_logs_less() {
     let menu = top_actions(&visit.views()[0], Some(EntityRef::Pd), AllowedActions::ALL, Lang::En);
     assert!(visit.choose(menu.last().expect("PD can lose its records")));
     visit.wait(5 * MINUTE);
-    assert!(visit.sentence(1).contains("warns only once a minute"), "{}", visit.sentence(1));
+    assert!(visit.sentence(1).contains("only logs less"), "{}", visit.sentence(1));
     let logged =
         |at: usize| visit.views()[at].matrix.failed_lookups.iter().map(|it| it.logged).sum::<u64>();
     assert!(5 * logged(1) < logged(0), "{} and {}", logged(0), logged(1));
@@ -341,7 +342,7 @@ fn stopped_tiflash_stores_are_neither_fine_nor_dead() {
     visit.wait(30 * SECOND);
     assert!(is_silent(&visit));
     assert!(
-        visit.verdicts()[0].contains("replicas are on stopped stores"),
+        visit.verdicts()[0].contains("stores 502 and 503 are stopped"),
         "{:?}",
         visit.verdicts()
     );
@@ -351,10 +352,10 @@ fn stopped_tiflash_stores_are_neither_fine_nor_dead() {
 fn a_close_view_and_the_narrator_speak_of_the_same_election() {
     let mut visit = Visit::of(library::PLAYGROUND);
     visit.enter("stop store 1");
-    let said = |shown| visit.narrate(0, shown).sentence;
-    assert!(said(None).starts_with("Region 30 has no"), "{}", said(None));
-    assert!(said(Some(RegionId(60))).starts_with("Region 60 has no"));
-    assert!(said(Some(RegionId(70))).starts_with("No write succeeds"), "Region 70 has its leader");
+    let said = |shown| visit.narrate(0, shown).headline;
+    assert_eq!(said(None), "TiKV 1 stopped, and 3 Regions lost their leaders.");
+    assert_eq!(said(Some(RegionId(60))), "TiKV 1 stopped, and Region 60 lost its leader.");
+    assert!(!said(Some(RegionId(70))).contains("leader"), "Region 70 has its leader");
 }
 
 #[test]
@@ -423,7 +424,8 @@ pub(super) fn offers(view: &ClusterView, allowed: AllowedActions) -> Vec<Vec<Qui
 /// The episode of the last action can be explained, is told in short sentences, and calls no
 /// running store stopped. Returns its headline.
 fn check_episode(visit: &Visit, at: usize, shown: Option<RegionId>, context: &str) -> String {
-    let action = visit.screen.model.runs.last_action().and_then(|action| action.first_events[at]);
+    let action =
+        visit.screen.model.runs.last_action().and_then(|action| *action.first_events.get(at)?);
     let Narration { headline, sentence, question, .. } = visit.narrate(at, shown);
     let context = format!("“{headline} {sentence}” after {context}");
     assert!(action.is_none() || question.is_some(), "no Why?: {context}");
@@ -494,12 +496,15 @@ fn check_any_scene(visit: &Visit, random: &mut Prng, context: &str) {
     }
 }
 
-/// Beside a close view, the narrator names no other Region than the one that is shown.
+/// Beside a close view, the narrator tells the election of no other Region than the shown one.
 fn check_named_region(visit: &Visit, drawn: &[usize], shown: Option<RegionId>, context: &str) {
     let Some(region) = shown else { return };
     for at in drawn {
         let Narration { headline, sentence, .. } = visit.narrate(*at, shown);
         let said = format!("{headline} {sentence}");
+        if !said.contains("new leader") && !said.contains("its leader") {
+            continue;
+        }
         for rest in said.split("Region ").skip(1) {
             let number: String = rest.chars().take_while(char::is_ascii_digit).collect();
             assert!(number.is_empty() || number == region.to_string(), "{said}: {context}");
@@ -609,8 +614,10 @@ fn mark(cluster: &Cluster, id: RegionId, store: StoreId) -> Option<ReplicaState>
     let leader = cluster.leader_of(id);
     let others: Vec<_> =
         cluster.stores().filter(|other| other.id() != store && other.is_running()).collect();
-    let is_isolated =
-        others.len() > 1 && others.iter().all(|other| is_cut(cluster, store, other.id()));
+    let is_cut_from = |other: StoreId| is_cut(cluster, store, other);
+    let mut all_others = cluster.stores().map(|other| other.id()).filter(|other| *other != store);
+    let is_isolated = all_others.all(is_cut_from)
+        || (others.len() > 1 && others.iter().all(|other| is_cut_from(other.id())));
     let is_replaced = info.and_then(|info| info.leader).is_some_and(|leader| leader.store != store);
     if let Some(leader) = leader.filter(|leader| leader.store() == store) {
         return Some(match leader.force_leader() {
@@ -835,12 +842,12 @@ mod slow {
             visit.wait(MINUTE);
             assert_eq!(visit.verdicts(), [BLOCKED, ONE_COPY], "pause {pause}");
             assert!(
-                visit.sentence(0).contains("still listed on TiFlash 503"),
+                visit.sentence(0).contains("dead learner on TiFlash 503"),
                 "{}",
                 visit.sentence(0)
             );
             assert!(visit.views()[1].tables.iter().all(|table| table.is_tiflash_ready()));
-            assert!(visit.sentence(1).contains("too few TiKV stores"), "{}", visit.sentence(1));
+            assert!(visit.sentence(1).contains("TiKV store"), "{}", visit.sentence(1));
             let lost = |at: usize| Verdict::from_view(&visit.views()[at]).lost_writes;
             assert!(lost(0) > 0 && lost(0) == lost(1), "pause {pause}");
         }

@@ -41,7 +41,8 @@ fn last_scene(screen: &Screen) -> Scene {
 
 /// The index of the last action's first event in the first cluster.
 fn action_start(screen: &Screen) -> Option<usize> {
-    Some(screen.model.runs.last_action()?.first_events[0]?.0 as usize)
+    let first_event = screen.model.runs.last_action()?.first_events.first().copied()??;
+    Some(first_event.0 as usize)
 }
 
 impl Play {
@@ -149,8 +150,8 @@ fn a_store_catches_up_only_if_it_has_missed_writes() {
 #[test]
 fn a_new_store_that_does_not_end_an_outage_is_told_with_the_reason() {
     for (faults, reason) in [
-        ("fill disk of 2 to 100%; stop store 5", "has to commit like a write"),
-        ("stop store 2,5", "a change of members needs a majority"),
+        ("fill disk of 2 to 100%; stop store 5", "the disk of TiKV 2 is full"),
+        ("stop store 2,5", "TiKV 2 and 5 are stopped"),
     ] {
         let mut play = Play::at_end_of(library::PLAYGROUND, 0);
         play.enter(faults, 60);

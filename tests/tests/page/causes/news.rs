@@ -28,7 +28,7 @@ fn an_only_voter_that_is_cut_off_costs_analytics_and_wins_no_election() {
     let narration = after("pd-5044", "cut 5 1,2,3,4,pd", 30).narrate_with_symptom();
 
     assert_eq!(narration.headline, "TiKV 5 is cut off, and analytics fail in Fix too.");
-    assert!(narration.sentence.contains("TiFlash 4 has to ask the leader"), "{narration:?}");
+    assert!(narration.sentence.contains("TiKV 5 is cut off from"), "{narration:?}");
 }
 
 #[test]
@@ -79,11 +79,11 @@ fn a_repair_names_the_event_that_has_ended_the_fault() {
 }
 
 #[test]
-fn the_repair_of_one_region_counts_the_others_of_the_shown_table() {
+fn the_repair_of_one_region_counts_the_others_of_the_shown_tables() {
     let mut play = Play::at_end_of("tikv-18440", 0);
     play.enter("pd-ctl operator add remove-peer 52973 503", 90);
 
-    assert_eq!(play.narrate_with_symptom().headline, "Region 52973 is repaired; 4 remain.");
+    assert_eq!(play.narrate_with_symptom().headline, "Region 52973 is repaired; 8 remain.");
 }
 
 #[test]
@@ -182,8 +182,7 @@ fn a_refused_start_ends_with_the_record_of_its_tombstone() {
 
 #[test]
 fn regions_that_elect_leaders_after_the_whole_repair_are_not_called_broken() {
-    let mut play = Play::at_end_of("tikv-19980", 0);
-    play.enter("tiup cluster restart prod -R tikv", 0);
+    let mut play = after("tikv-19980", "tiup cluster restart prod -R tikv", 0);
 
     let mut told = String::new();
     for _ in 0..60 {

@@ -101,7 +101,7 @@ fn one_failure_with_two_outcomes_has_a_clause_for_each_release() {
     assert_eq!(narration.headline, "TiKV 1 stopped, and only Fix can still write to this Region.");
     assert_eq!(
         narration.sentence,
-        "Bug: TiKV 3 still lacks its snapshot, so it cannot confirm a write. \
+        "Bug: Writes fail, because TiKV 3 still lacks its snapshot. \
          Fix: Region 30 takes writes, but other Regions do not."
     );
     assert_eq!(
@@ -239,7 +239,7 @@ fn a_restart_of_pd_harms_both_releases_and_hides_no_blacklist() {
 
     pair.enter("stop pd", 30);
     let sentence = pair.narrate_with_symptom().sentence;
-    assert!(sentence.starts_with("Writes and most reads need a timestamp"), "{sentence}");
+    assert!(sentence.starts_with("pd-1 is stopped. Writes and most reads need"), "{sentence}");
 
     pair.enter("start pd", 0);
     for _ in 0..20 {

@@ -159,7 +159,8 @@ fn learners_whose_snapshots_are_dropped_get_no_data() {
     assert_stuck(
         &SNAPSHOTS_DROPPED,
         ReplicaStage::Data,
-        "Learners of table orders get no data: no learner has caught up for ten minutes.",
+        "Learners of table orders get no data: \
+         MsgSnapshot messages from 3 stores to TiFlash 52 and 53 are dropped.",
     );
 }
 
@@ -175,7 +176,8 @@ fn a_stopped_store_without_learners_keeps_tidb_from_counting() {
 #[test]
 fn a_stage_without_a_cause_is_stuck_only_after_ten_minutes_and_until_a_cure() {
     use StageState::{Done, Stuck, UnderWay, Waiting};
-    let mut play = play(&SNAPSHOTS_DROPPED);
+    // The stages do not count a delay as a cause, because the data may still arrive.
+    let mut play = play(&["delay 1,2,3 52,53 10m", ASK]);
     play.wait(9 * 60 * SECOND);
     assert_eq!(states_in_why(&play), [Done, Done, Done, UnderWay, Waiting]);
     play.wait(3 * 60 * SECOND);
@@ -185,7 +187,8 @@ fn a_stage_without_a_cause_is_stuck_only_after_ten_minutes_and_until_a_cure() {
     assert_eq!(states_in_why(&play), [Done, Done, Done, Stuck, Waiting]);
     play.enter("heal", 0);
     assert_eq!(play.view().replica_stages[0].stuck(), None);
-    play.wait(5 * 60 * SECOND);
+    // The messages that are on their way stay late.
+    play.wait(35 * 60 * SECOND);
     assert_eq!(*play.view().replica_stages, []);
 }
 

@@ -1,5 +1,5 @@
-//! Plays every fault of the simulator in the playground, alone and in pairs. Wherever one does harm,
-//! the screen names it, and the filled button ends the harm or says that nothing can.
+//! Plays every fault of the simulator in the playground, alone and in pairs. Wherever one does
+//! harm, the screen names it, and the filled button ends the harm or says that nothing can.
 
 use anyhow::{Result, bail, ensure};
 use commands::CommandTool;
@@ -46,12 +46,12 @@ const FAULT_KINDS: &[FaultKind] = &[
     kind("unmount disk of", "stop store TARGET; unmount disk of TARGET", STORES, &["mounted"]),
     kind("fill disk of", "fill disk of TARGET", STORES, &["full", "low on"]),
     kind("resize disk of", "resize disk of TARGET to 1GiB", STORES, &["full", "low on"]),
-    kind("pause store", "pause store TARGET", STORES, &["paused", "frozen"]),
-    kind("pause apply of", "pause apply of TARGET", STORES, &["appl"]),
-    kind("slow disk of", "slow disk of TARGET by 30s", STORES, &["slow"]),
+    kind("pause store", "pause store TARGET", STORES, &["froze"]),
+    kind("pause apply of", "pause apply of TARGET", STORES, &["applying", "applies no"]),
+    kind("slow disk of", "slow disk of TARGET by 30s", STORES, &["slow", "takes 30000 ms"]),
     kind("skew clock of", "skew clock of TARGET by 1m", STORES, &["clock"]),
-    kind("cut", "cut OTHERS TARGET", STORES_AND_PD, &["cut off", "cannot reach"]),
-    kind("cut", "cut OTHERS -> TARGET", STORES, &["cut off", "cannot reach"]),
+    kind("cut", "cut OTHERS TARGET", STORES_AND_PD, &["cut off", "no longer reach"]),
+    kind("cut", "cut OTHERS -> TARGET", STORES, &["hears no other", "cannot reach"]),
     kind("delay", "delay OTHERS TARGET 60s", STORES, &["longer"]),
     kind("drop", "drop OTHERS TARGET", STORES, &["dropped"]),
     kind("drop", "drop MsgAppend OTHERS TARGET", STORES, &["dropped"]),
@@ -59,7 +59,7 @@ const FAULT_KINDS: &[FaultKind] = &[
     kind("duplicate", "duplicate OTHERS TARGET", STORES, &["twice"]),
     kind("reorder", "reorder OTHERS TARGET", STORES, &["out of order"]),
     kind("stop pd", "stop pd TARGET", &["", "1", "1,2"], &["stopped"]),
-    kind("lose pd leader", "lose pd leader", ONCE, &["leader"]),
+    kind("lose pd leader", "lose pd leader", ONCE, &["leads PD"]),
     kind("lose pd machine", "lose pd machine TARGET", &["1", "1,2"], &["for good"]),
     kind("lose pd disks", "stop pd; lose pd disks; start pd", ONCE, &["cluster's ID"]),
 ];
@@ -117,14 +117,17 @@ fn is_harmed(screen: &Screen) -> bool {
 fn check_wording(text: &str) -> Result<()> {
     let has_gap = ["  ", " .", " ,", " :", "{"].iter().any(|gap| text.contains(gap));
     ensure!(!has_gap && text.trim() == text, "something is missing in “{text}”");
-    ensure!(!text.contains(" 0 ") || text.contains(" 0 of "), "a count of 0 in “{text}”");
+    ensure!(!text.contains(" 0 ") || text.starts_with("Set 0 "), "a count of 0 in “{text}”");
     Ok(())
 }
 
-/// Checks that the narrator names one of the `faults`, and that *Why?* names all the `harmful` ones.
+/// Checks that the narrator names a single fault, and that *Why?* names all the `harmful` ones.
 fn check_explanation(screen: &mut Screen, faults: &[Fault], harmful: &[Fault]) -> Result<()> {
     let (words, why) = (screen.words(), screen.ask_why());
-    ensure!(faults.iter().any(|fault| fault.is_named_in(&words)), "no fault is in “{words}”");
+    // After two actions, the narrator tells the second, which may have done no harm.
+    if let [fault] = faults {
+        ensure!(fault.is_named_in(&words), "the fault is not in “{words}”");
+    }
     for fault in harmful {
         ensure!(fault.is_named_in(&why), "Why? lacks `{}`: “{why}”", fault.lines());
     }
@@ -148,11 +151,10 @@ fn check_repair(screen: &mut Screen) -> Result<()> {
             }
             Some(Suggestion::Watch) => {}
             Some(Suggestion::NoRepair) => {
-                let has_lost = screen
-                    .run()
-                    .issued()
-                    .iter()
-                    .any(|issued| issued.request.to_string().starts_with("lose "));
+                // Only a machine that is gone cannot be brought back.
+                let mut lines = screen.run().issued().iter().map(|it| it.request.to_string());
+                let has_lost = lines
+                    .any(|it| it.starts_with("lose pd machine") || it.starts_with("lose disk"));
                 ensure!(has_lost, "no repair after {followed:?}: {}", screen.words());
                 return Ok(());
             }

@@ -1,5 +1,5 @@
-//! Each fault has one explanation, which all parts of the screen tell. `every_kind` plays all faults
-//! that the simulator has. The tests here have the exact words for some that are easily confused.
+//! Each fault has one explanation, which all parts of the screen tell. `every_kind` plays all
+//! faults of the simulator. The tests here have the exact words for some that are easily confused.
 
 mod every_kind;
 
@@ -42,8 +42,8 @@ fn stages(screen: &Screen) -> String {
     format!("{:?}", stage_lists(screen.view(0), None, Lang::En))
 }
 
-/// Checks that the narrator and *Why?* name the `cause`, and that the filled button and "What helps"
-/// offer the `repair`.
+/// Checks that the narrator and *Why?* name the `cause`, and that the filled button and
+/// "What helps" offer the `repair`.
 #[track_caller]
 fn assert_explained(screen: &mut Screen, cause: &str, repair: &str) {
     assert_eq!(filled_button(screen).as_deref(), Some(repair), "{}", screen.words());
