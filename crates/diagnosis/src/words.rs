@@ -83,6 +83,11 @@ fn with_full_stop(text: &str, lang: Lang) -> String {
     text!(lang, "sentence-ended", text)
 }
 
+/// What a group of a location label is called: `zone` is translated, and any other label is not.
+pub fn label_name(label: &str, lang: Lang) -> String {
+    if label == "zone" { text!(lang, "label-zone") } else { text!(lang, "label-other", label) }
+}
+
 /// Makes a clause the start of a sentence. In Chinese, the English terms keep their case.
 pub(crate) fn capitalize(clause: &str, lang: Lang) -> String {
     let mut text = clause.to_owned();

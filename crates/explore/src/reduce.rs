@@ -71,7 +71,8 @@ pub(crate) fn reduce(setup: &Setup) -> (Setup, usize) {
         regions: layout.regions,
         tables,
         capacities_mib: setup.capacities_mib.clone(),
-        pd_zones: setup.pd_zones.clone(),
+        location_labels: setup.location_labels.clone(),
+        pd_places: setup.pd_places.clone(),
         ..*setup
     };
     (reduced, kinds.len())

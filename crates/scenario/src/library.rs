@@ -20,6 +20,10 @@ use crate::incidents::{INCIDENTS, Incident};
 /// The ID of the cluster on the front page.
 pub const PLAYGROUND: &str = "playground";
 
+/// The ID of a scenario that was made from a user's topology. It opens for free play, as the
+/// playground does, and its optional step is the failure to try first.
+pub const TOPOLOGY: &str = "my-topology";
+
 /// A scenario's file: its name without `.scn`, and its text.
 pub type LibraryFile = (&'static str, &'static str);
 
@@ -85,12 +89,14 @@ impl Scenario {
         tour_ids().any(|id| id == self.id)
     }
 
-    /// The end of the warm-up of the playground or of a tour file; `None` for other scenarios.
-    /// The warm-up is the first step, and is played before the cluster is shown.
+    /// The end of the warm-up of the playground, a [`TOPOLOGY`] or a tour file; `None` for other
+    /// scenarios. The warm-up is the first step, and is played before the cluster is shown.
     pub fn warm_up_end(&self) -> Option<Millis> {
-        // With more steps, the playground has been extended into a story of its own.
+        // With more steps, either of these has been extended into a story of its own.
         let is_playground = self.id == PLAYGROUND && self.steps.len() == 1;
-        if !is_playground && !self.is_tour() {
+        let is_topology =
+            self.id == TOPOLOGY && self.steps.iter().skip(1).all(|step| step.optional);
+        if !is_playground && !is_topology && !self.is_tour() {
             return None;
         }
 

@@ -147,7 +147,7 @@ pub mod tidb;
 pub mod health;
 mod cluster;
 
-pub use base::{calendar, disk, ids, limits, prng, region, release, sorted, store};
+pub use base::{calendar, disk, ids, limits, location, prng, region, release, sorted, store};
 pub use cluster::{invariants, monitor};
 pub use proto::{
     command, config_error, decision, event, fault, file, host, message, placement, policy, refusal,
@@ -160,7 +160,7 @@ pub use base::behavior_reader::{BehaviorReader, EquivalentBehaviors};
 pub use base::ids::{EventId, Millis, PdMemberId, PeerId, RegionId, StoreId, TableId};
 pub use base::release::{Release, ReleaseBehaviors};
 pub use base::version::Version;
-pub use cluster::{Cluster, DeadReason, Host, NodeLog, Replay, Tiup, TiupJob};
+pub use cluster::{Cluster, DeadReason, Host, NodeLog, Places, Replay, Tiup, TiupJob};
 pub use proto::command::{
     AddOperator, Command, Halt, PdCommand, RecoveryOptions, Scheduler, SplitPoints, TableCommand,
 };

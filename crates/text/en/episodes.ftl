@@ -5,7 +5,7 @@
 
 done-stopped = { $stores } stopped
 done-down = PD has marked { $stores } as Down
-done-zone-failed = zone { $zone } failed
+done-zone-failed = { $kind } { $zone } failed
 done-lost-disk = { $store } lost its disk
 done-isolated = { $store } is cut off
 done-muted = no store hears { $store } any more

@@ -26,7 +26,6 @@ lab-open = Open the lab
 lab-tools = Tools
 lab-compare = Compare
 lab-first-difference = Go to the first difference
-lab-tool-build = Build a cluster, find a command
 lab-tool-behaviors = Clusters and their behaviors
 lab-tool-filter = Filter, heatmap and table
 lab-tool-time = Speed, branches and bookmarks
@@ -502,6 +501,7 @@ heat-keys = Regions by their most severe state. Use the arrow keys to select, En
 
 share = Share
 share-intro = Nothing is uploaded.
+share-has-names = The link, the picture and the files contain the names of your hosts, labels and tables.
 share-destination = The link opens
 share-moment = This moment
 share-moment-hint = They see what you see, and go on from there.

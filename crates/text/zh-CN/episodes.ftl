@@ -5,7 +5,7 @@
 
 done-stopped = { $stores } 已停止
 done-down = PD 已把 { $stores } 标记为 Down
-done-zone-failed = 可用区 { $zone } 发生故障
+done-zone-failed = { $kind } { $zone } 发生故障
 done-lost-disk = { $store } 的磁盘已丢失
 done-isolated = { $store } 已被隔离
 done-muted = 其他 store 都收不到 { $store } 的消息了

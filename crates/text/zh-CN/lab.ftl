@@ -26,7 +26,6 @@ lab-open = 打开实验室
 lab-tools = 工具
 lab-compare = 比较
 lab-first-difference = 跳到第一处差异
-lab-tool-build = 搭建集群、查找命令
 lab-tool-behaviors = 集群及其行为差异
 lab-tool-filter = 筛选、热力图和表格
 lab-tool-time = 速度、分支和书签
@@ -475,6 +474,7 @@ heat-keys = 按最严重状态着色的 Region。方向键选择，Enter 放大�
 
 share = 分享
 share-intro = 不会上传任何内容。
+share-has-names = 链接、图片和文件中包含你的主机名、标签和表名。
 share-destination = 链接打开的位置
 share-moment = 此刻
 share-moment-hint = 对方看到你所看到的，并从这里继续。

@@ -177,10 +177,15 @@ fn comma_list<T: ToString>(items: impl IntoIterator<Item = T>) -> String {
     if items.is_empty() { "–".to_owned() } else { items.join(", ") }
 }
 
-/// A store's name, such as `TiKV 5`. An ID that no machine has is only a `store`.
+/// A store's name, such as `TiKV 5` or `kv-a1 (5)`. An ID that no machine has is only a `store`.
 fn store_label(cluster: &Cluster, id: StoreId) -> String {
-    let kind = cluster.store(id).map_or("store", |store| store.meta().engine.name());
-    format!("{kind} {id}")
+    let Some(meta) = cluster.store(id).map(|store| store.meta()) else {
+        return format!("store {id}");
+    };
+    match cluster.places().store_name(&meta.address) {
+        Some(name) => format!("{name} ({id})"),
+        None => format!("{} {id}", meta.engine.name()),
+    }
 }
 
 /// A duration in whole seconds, such as `12 s`.

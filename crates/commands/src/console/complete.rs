@@ -184,7 +184,7 @@ fn slot_values(slot: Slot, names: &CompletionNames, typed: &str) -> Vec<String> 
         Slot::Number => owned(&["1", "10", "100"]),
         // 0 disables merging. PD's default is 20, and 54 since 8.4.
         Slot::Mebibytes => owned(&["0", "20", "54"]),
-        Slot::Member => sim::PdMemberId::ALL.iter().map(ToString::to_string).collect(),
+        Slot::Member => sim::PdMemberId::USUAL.iter().map(ToString::to_string).collect(),
         Slot::Role => owned(&sim::tiup::TiupRole::ALL.map(sim::tiup::TiupRole::name)),
         Slot::Scheduler => owned(&SchedulerKind::ALL.map(SchedulerKind::name)),
         Slot::Ratio => owned(&["0.7", "0.8", "0.9"]),

@@ -18,9 +18,7 @@ use sim::command::MachineCommand;
 use sim::fault::{Links, MessageFault, MessageFaults, MessageKind, Node};
 use sim::ids::{MINUTE, SECOND};
 use sim::store::{Engine, StoreMeta};
-use sim::{
-    AddOperator, Command, PdCommand, PdMemberId, RecoveryOptions, RegionId, Release, Setup, StoreId,
-};
+use sim::{AddOperator, Command, PdCommand, RecoveryOptions, RegionId, Release, Setup, StoreId};
 
 pub use action::ScriptAction;
 pub(crate) use ordinary::count_failures;
@@ -230,8 +228,8 @@ impl<'a> ScriptGenerator<'a> {
             return self.push_command(Command::Pd(PdCommand::StartPd));
         }
 
-        let count = prng.between(1, 3);
-        let members = prng.some_of(&PdMemberId::ALL, count as usize);
+        let count = prng.between(1, self.setup.pd_member_count());
+        let members = prng.some_of(&self.setup.pd_member_ids(), count as usize);
         for member in &members {
             self.push_command(Command::Pd(PdCommand::StopMembers(vec![*member])));
             self.actions.push(ScriptAction::Wait(away_ms / count));

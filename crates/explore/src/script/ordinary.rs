@@ -70,10 +70,10 @@ impl<'a> ScriptGenerator<'a> {
             1..=4 => self.retire_store(),
             5 | 6 => self.rebuild_pd(),
             7 => {
-                // Stop one or two of PD's three members.
-                let count = self.prng.between(1, 2) as usize;
-                let members: SortedSet<_> =
-                    self.prng.some_of(&PdMemberId::ALL, count).into_iter().collect();
+                // Stop one or two of PD's members.
+                let all = self.setup.pd_member_ids();
+                let count = (self.prng.between(1, 2) as usize).min(all.len());
+                let members: SortedSet<_> = self.prng.some_of(&all, count).into_iter().collect();
                 self.push_command(PdCommand::StopMembers(members.into_iter().collect()).into());
                 self.wait_one_of(&LONG_WAITS_MS);
             }
@@ -350,7 +350,7 @@ pub(crate) fn count_failures(actions: &[ScriptAction]) -> usize {
         } else if let Command::Cut(links) | Command::Delay { links, .. } = command {
             links.from.len().min(links.to.len())
         } else if *command == PdCommand::StopPd.into() {
-            PdMemberId::ALL.len()
+            PdMemberId::USUAL.len()
         } else if let Command::Pd(PdCommand::StopMembers(members)) = command {
             members.len()
         } else if let Command::Machine(MachineCommand::SlowDisk { .. }) = command {

@@ -91,7 +91,7 @@ fn describe_part(part: Part, panel: &Panel, lang: Lang) -> Option<String> {
         Part::Replica { row, column } => {
             let row = panel.rows().nth(row)?;
             let member = row.members.iter().find(|member| member.column == column)?;
-            replica_labels::describe_member(row, member, lang)
+            replica_labels::describe_member(row, member, &panel.columns, lang)
         }
         Part::Table(index) => {
             let block = &panel.blocks[index];
@@ -117,7 +117,7 @@ fn describe_part(part: Part, panel: &Panel, lang: Lang) -> Option<String> {
                 None => ("PD".to_owned(), &ranges.pd_bars),
             };
             let bar = bars.iter().find(|bar| bar.parts.start == start)?;
-            named(&holder, &key_ranges::describe_bar(ranges, bar, lang))
+            named(&holder, &key_ranges::describe_bar(ranges, bar, &panel.columns, lang))
         }
         Part::CacheEntry { column, target } => {
             let column = &panel.columns[column];
@@ -146,7 +146,7 @@ fn describe_contents(panel: &Panel, lang: Lang) -> Vec<String> {
         parts.extend(components::describe(components, lang));
     }
     if let Some(detail) = &panel.region_detail {
-        parts.push(replica_labels::describe_row(&detail.row, lang));
+        parts.push(replica_labels::describe_row(&detail.row, &panel.columns, lang));
         for member in &detail.row.members {
             if let Some(delivery) = FailedDelivery::for_store(detail, member.store) {
                 let card = panel.columns[member.column].name();

@@ -166,8 +166,9 @@ pub fn panel_heading(
     lang: Lang,
 ) -> Heading {
     // Not every pair of releases is a bug and its fix. It is one if the scenario has `expect` lines
-    // for them, or if it is the playground or a tour. Only those two have a warm-up.
-    let is_playground_or_tour = scenario.warm_up_end().is_some();
+    // for them, or if it is the playground or a tour.
+    let is_playground_or_tour =
+        scenario.warm_up_end().is_some() && scenario.id != scenario::library::TOPOLOGY;
     // A search can find a harm that only the newer release has. The older one is not "fixed".
     let is_found_in_newer =
         scenario.id.starts_with(scenario::FINDING_ID_PREFIX) && !scenario.releases.is_sorted();

@@ -2,7 +2,10 @@
 //!
 //! ```text
 //! cores COUNT
-//! pd MEMBER,… zone Z
+//! location-labels KEY,…
+//! names hosts
+//! pd-members COUNT
+//! pd MEMBER,… [zone Z] [label KEY VALUE]… [address HOST:PORT]
 //! store ID,… tikv|tiflash [zone Z] [address HOST:PORT] [heartbeat SPAN] [label KEY VALUE]…
 //!     [capacity SIZE] [offline|tombstone] [stopped]
 //! table [ID] DB.NAME,… [tiflash COUNT] [available] [regions COUNT] [size MIB]
@@ -24,9 +27,10 @@
 
 use sim::sorted::SortedMap;
 
-use sim::limits::{Limit, MAX_WRITES_AHEAD};
+use sim::limits::{Limit, MAX_PD_MEMBERS, MAX_WRITES_AHEAD};
+use sim::location::{Labels, is_label_key};
 use sim::region::{Key, Peer, PeerRole, Region};
-use sim::setup::{RegionSetup, StoreSetup, TableSetup};
+use sim::setup::{PdPlace, RegionSetup, StoreSetup, TableSetup};
 use sim::store::{Engine, StoreMeta, StoreState};
 use sim::{PeerId, RegionId, Setup, SetupError, StoreId, TableId};
 
@@ -113,21 +117,96 @@ impl SetupParser {
         Ok(())
     }
 
-    /// Parses the rest of `pd MEMBER,… zone Z`.
+    /// Parses the rest of `location-labels KEY,…`.
+    pub(super) fn parse_location_labels(
+        &mut self,
+        keyword: Word<'_>,
+        mut words: Words<'_>,
+    ) -> Result<(), ParseError> {
+        if !self.setup.location_labels.is_empty() {
+            return Err(duplicate_error(keyword));
+        }
+        let expected = "expect-location-labels";
+        let list = parse_name(&mut words, expected)?;
+        for key in list.text.split(',') {
+            if !is_label_key(key) {
+                return Err(list.expected(expected));
+            }
+            if self.setup.location_labels.iter().any(|earlier| earlier == key) {
+                return Err(list.error(Problem::Twice(key.to_owned())));
+            }
+            self.setup.location_labels.push(key.to_owned());
+        }
+        words.expect_end()
+    }
+
+    /// Parses the rest of `names hosts`.
+    pub(super) fn parse_names(
+        &mut self,
+        keyword: Word<'_>,
+        mut words: Words<'_>,
+    ) -> Result<(), ParseError> {
+        if self.setup.names_hosts {
+            return Err(duplicate_error(keyword));
+        }
+        words.expect_keywords("hosts", "names hosts")?;
+        self.setup.names_hosts = true;
+        words.expect_end()
+    }
+
+    /// Parses the rest of `pd-members COUNT`.
+    pub(super) fn parse_pd_members(
+        &mut self,
+        keyword: Word<'_>,
+        mut words: Words<'_>,
+    ) -> Result<(), ParseError> {
+        let expected = "expect-pd-member-count";
+        let word = words.next_word(expected)?;
+        let count = number(word, word.text, expected)?;
+        if !(1..=MAX_PD_MEMBERS).contains(&count) {
+            return Err(word.expected(expected));
+        }
+        if self.setup.pd_members.replace(count).is_some() {
+            return Err(duplicate_error(keyword));
+        }
+        words.expect_end()
+    }
+
+    /// Parses the rest of `pd MEMBER,… PROPERTY…`.
     pub(super) fn parse_pd(
         &mut self,
         keyword: Word<'_>,
         mut words: Words<'_>,
     ) -> Result<(), ParseError> {
+        let expected = "expect-pd-parts";
         let members = words.pd_members()?;
-        words.expect_keywords("zone", "pd 1 zone z1")?;
-        let zone = parse_name(&mut words, "expect-zone")?;
+        if words.is_empty() {
+            return Err(words.expected(expected));
+        }
+        let mut place = PdPlace::default();
+        while let Some(word) = words.next() {
+            match word.text {
+                "zone" | "label" => parse_label(&mut place.labels, word, &mut words)?,
+                "address" => {
+                    let address = parse_name(&mut words, "expect-file-address")?;
+                    place.address = Some(address.text.to_owned());
+                }
+                _ => return Err(word.expected(expected)),
+            }
+        }
+
         for member in members {
-            if self.setup.pd_zones.insert(member, zone.text.to_owned()).is_some() {
+            let mut others = self.setup.pd_places.values();
+            if let Some(address) = &place.address
+                && others.any(|other| other.address == place.address)
+            {
+                return Err(keyword.error(Problem::Twice(address.clone())));
+            }
+            if self.setup.pd_places.insert(member, place.clone()).is_some() {
                 return Err(keyword.error(Problem::Twice(format!("pd {member}"))));
             }
         }
-        words.expect_end()
+        Ok(())
     }
 
     /// Parses the rest of `store ID,… tikv|tiflash [PROPERTY]…`, and adds one store for each ID.
@@ -434,15 +513,7 @@ fn parse_store_property(
     words: &mut Words<'_>,
 ) -> Result<(), ParseError> {
     match word.text {
-        "zone" => {
-            let zone = parse_name(words, "expect-zone")?;
-            store.meta.labels.insert("zone".to_owned(), zone.text.to_owned());
-        }
-        "label" => {
-            let key = parse_name(words, "expect-label-pair")?;
-            let value = parse_name(words, "expect-label-value")?;
-            store.meta.labels.insert(key.text.to_owned(), value.text.to_owned());
-        }
+        "zone" | "label" => parse_label(&mut store.meta.labels, word, words)?,
         "address" => {
             parse_name(words, "expect-file-address")?.text.clone_into(&mut store.meta.address);
         }
@@ -452,6 +523,21 @@ fn parse_store_property(
         "stopped" => store.running = false,
         _ => return Err(word.expected("expect-store-parts")),
     }
+    Ok(())
+}
+
+/// Parses the rest of `zone Z` or of `label KEY VALUE`, whichever `keyword` begins, into `labels`.
+fn parse_label(
+    labels: &mut Labels,
+    keyword: Word<'_>,
+    words: &mut Words<'_>,
+) -> Result<(), ParseError> {
+    let (key, value) = if keyword.text == "zone" {
+        (keyword, parse_name(words, "expect-zone")?)
+    } else {
+        (parse_name(words, "expect-label-pair")?, parse_name(words, "expect-label-value")?)
+    };
+    labels.insert(key.text.to_owned(), value.text.to_owned());
     Ok(())
 }
 

@@ -200,7 +200,7 @@ impl GoalName<'_> {
                 setup.stores.iter().any(|store| store.meta.id == id)
                     || story_commands(scenario).any(adds_it)
             }
-            ClusterPart::PdMember(id) => PdMemberId::ALL.contains(&id),
+            ClusterPart::PdMember(id) => setup.pd_member_ids().contains(&id),
         }
     }
 

@@ -1,15 +1,16 @@
 //! Generates the Regions of a scenario file that lists none, placed roughly as PD would.
 //!
 //! Each table gets the number of Regions that its line asks for, of a thousand rows each. The gaps
-//! between tables get Regions of their own. Replicas and leaders are spread over the zones first,
-//! then over the stores.
+//! between tables get Regions of their own. With `location-labels`, the Regions are settled, and
+//! spread evenly. Without, replicas and leaders take turns over the zones, then over the stores.
 
 use sim::sorted::{SortedMap, SortedSet};
 
 use sim::limits::{Limit, MAX_ID, RegionTotals};
+use sim::pd::checkers::settled::EvenLayout;
 use sim::region::{Key, Peer, PeerRole, Region, RegionEpoch};
-use sim::setup::{RegionSetup, StoreSetup, TableSetup};
-use sim::store::{Engine, StoreState};
+use sim::setup::{RegionSetup, TableSetup};
+use sim::store::Engine;
 use sim::{PeerId, RegionId, Setup, StoreId, TableId};
 
 const ROWS_PER_REGION: u64 = 1_000;
@@ -56,10 +57,18 @@ pub(super) fn generate_regions(
     )
     .check()?;
 
+    let has_location_labels = !setup.location_labels.is_empty();
+    let mut even_layout =
+        has_location_labels.then(|| EvenLayout::new(setup, &setup.default_rule()));
     let mut next_id = first_region_id(setup);
     for (index, (start, end)) in starts.zip(ends).enumerate() {
-        let voters = spread_over_zones(&tikv_stores, index, voter_count);
-        let learners = spread_over_zones(&tiflash_stores, index, learner_count(&start));
+        let (voters, learners) = match &mut even_layout {
+            Some(layout) => (layout.next_voters(), layout.next_learners(learner_count(&start))),
+            None => (
+                spread_over_zones(&tikv_stores, index, voter_count),
+                spread_over_zones(&tiflash_stores, index, learner_count(&start)),
+            ),
+        };
         let id = RegionId(next_id);
         let peers = numbered_peers(next_id + 1, &voters, &learners);
         next_id += 1 + peers.len() as u64;
@@ -141,11 +150,8 @@ fn holds_rows(table: &TableSetup, start: &Key) -> bool {
 
 /// The stores of an engine that can take replicas, with their zones.
 fn usable_stores(setup: &Setup, engine: Engine) -> Vec<(StoreId, Option<String>)> {
-    let is_usable = |store: &&StoreSetup| {
-        store.meta.engine == engine && store.running && store.state == StoreState::Up
-    };
-    let stores = setup.stores.iter().filter(is_usable);
-    stores.map(|store| (store.meta.id, store.meta.labels.get("zone").cloned())).collect()
+    let stores = setup.usable_stores(engine).into_iter();
+    stores.map(|store| (store.id, store.labels.get("zone").cloned())).collect()
 }
 
 /// Chooses up to `count` of the stores, each from the zone with the fewest chosen so far. The

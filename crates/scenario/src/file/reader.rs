@@ -325,6 +325,9 @@ impl ScenarioParser {
             "raft-log-gc-count-limit" => {
                 return self.cluster.parse_raft_log_gc_count_limit(keyword, words);
             }
+            "location-labels" => return self.cluster.parse_location_labels(keyword, words),
+            "names" => return self.cluster.parse_names(keyword, words),
+            "pd-members" => return self.cluster.parse_pd_members(keyword, words),
             "pd" => return self.cluster.parse_pd(keyword, words),
             "store" => return self.cluster.parse_store(words),
             "table" => return self.cluster.parse_table(words),

@@ -3,6 +3,7 @@
 
 use std::fmt;
 
+use sim::location::Labels;
 use sim::region::{Key, Peer, PeerRole};
 use sim::setup::{RegionSetup, StoreSetup, TableSetup};
 use sim::store::{Engine, StoreState};
@@ -120,8 +121,22 @@ fn write_setup(f: &mut fmt::Formatter<'_>, setup: &Setup) -> fmt::Result {
     if let Some(limit) = setup.raft_log_gc_count_limit {
         writeln!(f, "raft-log-gc-count-limit {limit}")?;
     }
-    for (member, zone) in &setup.pd_zones {
-        writeln!(f, "pd {member} zone {zone}")?;
+    if !setup.location_labels.is_empty() {
+        writeln!(f, "location-labels {}", List(&setup.location_labels))?;
+    }
+    if setup.names_hosts {
+        writeln!(f, "names hosts")?;
+    }
+    if let Some(count) = setup.pd_members {
+        writeln!(f, "pd-members {count}")?;
+    }
+    for (member, place) in &setup.pd_places {
+        write!(f, "pd {member}")?;
+        write_labels(f, &place.labels)?;
+        if let Some(address) = &place.address {
+            write!(f, " address {address}")?;
+        }
+        writeln!(f)?;
     }
     setup.stores.iter().try_for_each(|store| write_store(f, setup, store))?;
     setup.tables.iter().try_for_each(|table| write_table(f, table))?;
@@ -135,12 +150,7 @@ fn write_store(f: &mut fmt::Formatter<'_>, setup: &Setup, store: &StoreSetup) ->
         Engine::TiFlash => "tiflash",
     };
     write!(f, "store {} {engine}", store.meta.id)?;
-    for (key, value) in &store.meta.labels {
-        match key.as_str() {
-            "zone" => write!(f, " zone {value}")?,
-            key => write!(f, " label {key} {value}")?,
-        }
-    }
+    write_labels(f, &store.meta.labels)?;
     write!(f, " address {}", store.meta.address)?;
     if let Some(phase) = store.heartbeat_phase_ms {
         write!(f, " heartbeat {}", Span(phase))?;
@@ -154,6 +164,16 @@ fn write_store(f: &mut fmt::Formatter<'_>, setup: &Setup, store: &StoreSetup) ->
         StoreState::Tombstone => f.write_str(" tombstone")?,
     }
     writeln!(f, "{}", if store.running { "" } else { " stopped" })
+}
+
+fn write_labels(f: &mut fmt::Formatter<'_>, labels: &Labels) -> fmt::Result {
+    for (key, value) in labels {
+        match key.as_str() {
+            "zone" => write!(f, " zone {value}")?,
+            key => write!(f, " label {key} {value}")?,
+        }
+    }
+    Ok(())
 }
 
 fn write_table(f: &mut fmt::Formatter<'_>, table: &TableSetup) -> fmt::Result {

@@ -42,13 +42,13 @@ id! {
 }
 
 impl PdMemberId {
-    /// The members with which every simulated PD begins.
-    pub const ALL: [PdMemberId; 3] = [PdMemberId(1), PdMemberId(2), PdMemberId(3)];
+    /// The members with which a simulated PD begins, unless its setup gives another number.
+    pub const USUAL: [PdMemberId; 3] = [PdMemberId(1), PdMemberId(2), PdMemberId(3)];
 
-    /// Every member that a simulated PD can have, in the order in which new members get their
-    /// names. The last two only take the places of lost machines.
+    /// Every member that some simulated PD can have: seven at the start, three more, and two that
+    /// take the places of lost machines.
     pub fn possible() -> impl Iterator<Item = PdMemberId> {
-        [4, 5, 6, 1, 2, 3, 7, 8].map(PdMemberId).into_iter()
+        (1..=12).map(PdMemberId)
     }
 
     /// The member with this name, which is also that of its host.

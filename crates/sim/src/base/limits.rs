@@ -7,6 +7,8 @@ use super::ids::DAY;
 
 /// Stores in a cluster, including stopped and removed ones.
 pub const MAX_STORES: u64 = 1_000;
+/// Members of PD at the start.
+pub const MAX_PD_MEMBERS: u64 = 7;
 /// Tables in a cluster.
 pub const MAX_TABLES: u64 = 10_000;
 /// Regions in a cluster.

@@ -7,6 +7,7 @@ pub mod calendar;
 pub mod limits;
 pub mod region;
 pub mod store;
+pub mod location;
 pub mod disk;
 pub mod release;
 pub(crate) mod version;

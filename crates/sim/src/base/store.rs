@@ -82,9 +82,7 @@ impl StoreMeta {
         if self.engine == Engine::TiFlash && key == "engine" {
             return "tiflash";
         }
-        let mut labels = self.labels.iter();
-        let matching = labels.find(|(label, _)| label.eq_ignore_ascii_case(key));
-        matching.map_or("", |(_, value)| value)
+        super::location::label_value(&self.labels, key)
     }
 
     /// Whether the rule checker and the balancers give the store nothing new, whatever the

@@ -8,6 +8,7 @@ use crate::proto::command::{Command, MachineCommand};
 use crate::proto::event::LogFile;
 use crate::proto::host::{HostAction, HostError, HostSelector, ServiceVerb, data_dir};
 use crate::proto::refusal::{Refusal, StartError};
+use crate::proto::setup::PdPlace;
 use crate::proto::tiup::{NodeSelector, TIDB_ID, TiupAction, TiupRole, host_and_port, node_id};
 use crate::tikv::raftstore::Store;
 
@@ -22,7 +23,7 @@ pub struct Host<'a> {
 /// A node as systemd runs it.
 #[derive(Clone, Debug)]
 struct Service<'a> {
-    /// TiUP's ID of the node.
+    /// TiUP's ID of the node. For a member of PD, this is its address if the setup gives it one.
     id: String,
     role: TiupRole,
     is_running: bool,
@@ -98,10 +99,10 @@ impl Cluster {
         let is_gone = |node| !members.is_reachable(node) || members.lost().any(|lost| lost == node);
         let (names, _roles) = selector.filters();
         for name in names {
-            if PdMemberId::from_name(host_of(name)).is_some_and(is_gone) {
+            if self.pd_member_on(host_of(name)).is_some_and(is_gone) {
                 return Err(HostError::Unreachable(name.clone()).into());
             }
-            if hosts.iter().all(|host| host.name != host_of(name)) {
+            if hosts.iter().all(|host| host.name != self.machine_of(name)) {
                 return Err(HostError::Unknown(name.clone()).into());
             }
         }
@@ -109,12 +110,12 @@ impl Cluster {
         // A host is selected if any of its nodes matches the selector's names and roles.
         hosts.retain(|host| {
             let mut roles = host.services.iter().map(|service| service.role);
-            roles.any(|role| selector.includes(role, |name| host_of(name) == host.name))
+            roles.any(|role| selector.includes(role, |name| self.machine_of(name) == host.name))
         });
 
         // Every selected host has to be reachable. `ssh` and TiUP word that error differently.
         for host in &hosts {
-            members.check_tiup_reaches(PdMemberId::from_name(&host.name))?;
+            members.check_tiup_reaches(self.pd_member_on(&host.name))?;
             let stores: Vec<StoreId> = host.disks().map(|(_, store)| store.id()).collect();
             if let Err(tiup_error) = self.check_ssh_reachable(&stores) {
                 if matches!(selected, HostSelector::Ssh(_)) {
@@ -124,6 +125,19 @@ impl Cluster {
             }
         }
         Ok(hosts)
+    }
+
+    /// The machine that a host or a node ID names. `pd-N` stands for the machine of that member.
+    fn machine_of<'a>(&'a self, name: &'a str) -> &'a str {
+        let host = host_of(name);
+        let place = self.pd_member_on(host).and_then(|id| self.setup().pd_places.get(&id));
+        place.and_then(PdPlace::host).unwrap_or(host)
+    }
+
+    /// The member of PD that the setup puts on a host, or else the one of that name.
+    fn pd_member_on(&self, host: &str) -> Option<PdMemberId> {
+        let placed = self.setup().pd_places.iter().find(|(_, place)| place.host() == Some(host));
+        placed.map(|(member, _)| *member).or_else(|| PdMemberId::from_name(host))
     }
 
     /// All nodes of the topology, grouped by their host.
@@ -153,8 +167,10 @@ impl Cluster {
         }
         for member in self.pd.members().deployed() {
             let is_running = self.pd.members().is_running(member);
+            let place = self.setup().pd_places.get(&member);
+            let address = place.and_then(|place| place.address.clone());
             services.push(Service {
-                id: member.address(),
+                id: address.unwrap_or_else(|| member.address()),
                 role: TiupRole::Pd,
                 is_running,
                 store: None,
@@ -283,7 +299,7 @@ impl Cluster {
             services.iter().filter_map(|service| service.store).map(Store::id).collect();
         let is_for_pd_or_tidb = store_ids.is_empty();
         if is_for_pd_or_tidb {
-            let node_ids = services.into_iter().map(|service| service.id).collect();
+            let node_ids = services.iter().map(|node| self.resolve_pd_address(&node.id)).collect();
             return Ok(equivalent_tiup_action(verb).on(NodeSelector::At(node_ids)));
         }
         let is_running = services.iter().any(|service| service.is_running);

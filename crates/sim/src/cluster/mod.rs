@@ -21,6 +21,7 @@ pub mod invariants;
 mod leaderless;
 pub mod monitor;
 mod names;
+mod places;
 mod facts;
 mod replay;
 mod split_brain;
@@ -32,6 +33,7 @@ mod tiup;
 mod writes;
 
 pub use hosts::{Host, NodeLog};
+pub use places::Places;
 pub use replay::Replay;
 pub use tiup::{Tiup, TiupJob};
 
@@ -75,6 +77,7 @@ const GET_STORE_TRIES: u64 = 10;
 /// A whole simulated cluster.
 pub struct Cluster {
     origin: Origin,
+    places: Places,
     /// The release behaviors at the start. Those after an upgrade do not depend on them.
     initial_behaviors: BehaviorReader,
     pub(crate) ctx: Context,
@@ -125,6 +128,7 @@ impl Cluster {
         let reader = BehaviorReader::new(behaviors);
         let mut cluster = Cluster {
             origin: Origin { setup: Arc::new(setup.clone()), behaviors, seed, name: None },
+            places: Places::from_setup(setup),
             ctx: Context::new(reader.clone(), setup, seed),
             stores: SortedMap::new(),
             pd: Pd::new(setup, reader.clone(), first_free_id(setup)),
@@ -230,6 +234,10 @@ impl Cluster {
 
     pub fn setup(&self) -> &Setup {
         &self.origin.setup
+    }
+
+    pub fn places(&self) -> &Places {
+        &self.places
     }
 
     pub fn now(&self) -> Millis {

@@ -23,6 +23,12 @@ impl Cluster {
         if let Command::Machine(MachineCommand::OnHost(hosts, action)) = command {
             return self.resolve_on_hosts(hosts, action).map(Cow::Owned);
         }
+        if let Command::Tiup(tiup) = command {
+            let nodes = tiup.nodes.with_ids(|id| self.resolve_pd_address(id));
+            if nodes != tiup.nodes {
+                return Ok(Cow::Owned(tiup.action.clone().on(nodes)));
+            }
+        }
 
         if let Some(mut change) = command.tiflash_change() {
             if let TableScope::Table(table) = &mut change.scope {
@@ -46,5 +52,14 @@ impl Cluster {
             *table = self.tidb.qualified_name(table)?;
         }
         Ok(Cow::Owned(command))
+    }
+
+    /// The node ID `pd-N:2379` of the member of PD at an address. Any other address is unchanged.
+    pub(super) fn resolve_pd_address(&self, address: &str) -> String {
+        let mut places = self.setup().pd_places.iter();
+        match places.find(|(_, place)| place.address.as_deref() == Some(address)) {
+            Some((member, _)) => member.address(),
+            None => address.to_owned(),
+        }
     }
 }

@@ -139,7 +139,7 @@ impl Pd {
         let with_tiflash = setup.tables.iter().filter(|table| table.tiflash_replicas > 0);
         let tiflash =
             with_tiflash.map(|table| Rule::tiflash(table.id, table.tiflash_replicas, None));
-        let rules = std::iter::once(Rule::pd_default(setup.max_replicas)).chain(tiflash);
+        let rules = std::iter::once(setup.default_rule()).chain(tiflash);
         let rules = RuleSet::new(rules.collect());
 
         let mut regions = RegionTree::default();
@@ -163,7 +163,7 @@ impl Pd {
             behaviors: behaviors.clone(),
             config: ScheduleConfig::default(),
             state: PdState::Serving,
-            members: PdMembers::default(),
+            members: PdMembers::new(setup.pd_member_count()),
             cluster_id: membership::identity::CLUSTER_ID,
             storage,
             is_synced: false,

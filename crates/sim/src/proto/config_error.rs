@@ -163,7 +163,7 @@ impl fmt::Display for ConfigError {
             Self::NotInRelease { what, since } => write!(f, "`{what}` needs v{since} or later"),
             Self::NotSimulated(unsupported) => {
                 let change = match unsupported {
-                    Unsupported::PdMember => "more than six members of PD",
+                    Unsupported::PdMember => "more than three added members of PD",
                     Unsupported::TidbProcess => "stopping or starting TiDB",
                     Unsupported::TiflashVoters => "voters on TiFlash stores",
                     Unsupported::EngineLabel => "a change of the label engine",

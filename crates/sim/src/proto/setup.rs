@@ -5,8 +5,10 @@ use crate::base::sorted::{SortedMap, SortedSet, StableSort};
 
 use crate::base::disk::TIB;
 use crate::base::ids::{PdMemberId, PeerId, RegionId, StoreId, TableId};
+use crate::base::location::{Labels, host_and_port};
 use crate::base::region::{PeerRole, Region};
 use crate::base::store::{Engine, StoreMeta, StoreState};
+use crate::proto::placement::Rule;
 
 /// The interval of store heartbeats, which a heartbeat phase must stay below.
 const HEARTBEAT_PHASE_LIMIT_MS: u64 = 10_000;
@@ -26,8 +28,29 @@ pub struct Setup {
     pub raft_log_gc_count_limit: Option<u64>,
     /// The capacities of disks. Other stores have [`Setup::default_capacity_mib`].
     pub capacities_mib: SortedMap<StoreId, u64>,
-    /// The members of PD that are in a zone, and fail with it. The others are outside every zone.
-    pub pd_zones: SortedMap<PdMemberId, String>,
+    /// PD's `location-labels`, the widest first.
+    pub location_labels: Vec<String>,
+    /// How many members PD has, if it is specified. See [`Setup::pd_member_count`].
+    pub pd_members: Option<u64>,
+    /// Where members of PD are. The others fail with no store.
+    pub pd_places: SortedMap<PdMemberId, PdPlace>,
+    /// Whether the screen calls the stores and the members of PD by their hosts.
+    pub names_hosts: bool,
+}
+
+/// Where a member of PD is. The tools' output still calls it `pd-N`.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct PdPlace {
+    /// The `host:port` that commands may use in place of `pd-N:2379`.
+    pub address: Option<String>,
+    pub labels: Labels,
+}
+
+impl PdPlace {
+    pub fn host(&self) -> Option<&str> {
+        let (host, _port) = host_and_port(self.address.as_ref()?);
+        Some(host)
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -118,6 +141,30 @@ impl RegionSetup {
 }
 
 impl Setup {
+    /// How many members PD has at the start.
+    pub fn pd_member_count(&self) -> u64 {
+        self.pd_members.unwrap_or(PdMemberId::USUAL.len() as u64)
+    }
+
+    /// The members of PD at the start.
+    pub fn pd_member_ids(&self) -> Vec<PdMemberId> {
+        (1..=self.pd_member_count()).map(PdMemberId).collect()
+    }
+
+    /// The stores of an engine that can take replicas at the start.
+    pub fn usable_stores(&self, engine: Engine) -> Vec<&StoreMeta> {
+        let is_usable = |store: &&StoreSetup| {
+            store.meta.engine == engine && store.running && store.state == StoreState::Up
+        };
+        self.stores.iter().filter(is_usable).map(|store| &store.meta).collect()
+    }
+
+    /// The placement rule `pd/default` at the start.
+    pub fn default_rule(&self) -> Rule {
+        let location_labels = self.location_labels.clone();
+        Rule { location_labels, ..Rule::pd_default(self.max_replicas) }
+    }
+
     /// 1 TiB, doubled until a replica of every Region would take at most half of it. A cluster
     /// that says nothing about disks never runs short of space.
     pub fn default_capacity_mib(&self) -> u64 {

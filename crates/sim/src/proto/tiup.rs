@@ -3,6 +3,7 @@
 use std::fmt;
 
 use crate::base::ids::PdMemberId;
+pub use crate::base::location::host_and_port;
 use crate::base::release::Release;
 use crate::base::sorted::SortedMap;
 use crate::base::store::{Engine, TIFLASH_PORT};
@@ -227,6 +228,17 @@ impl NodeSelector {
         }
     }
 
+    /// The same selection, with each node ID replaced by what `translate` makes of it.
+    pub(crate) fn with_ids(&self, translate: impl Fn(&str) -> String) -> NodeSelector {
+        let mut translated = self.clone();
+        if let NodeSelector::At(ids) | NodeSelector::Both(ids, _) = &mut translated {
+            for id in ids {
+                *id = translate(id);
+            }
+        }
+        translated
+    }
+
     /// Whether a node of this role is selected, where `has_id` recognizes its ID.
     pub fn includes(&self, role: TiupRole, has_id: impl Fn(&str) -> bool) -> bool {
         let (ids, roles) = self.filters();
@@ -262,11 +274,6 @@ pub fn is_pd_node_id(id: &str) -> bool {
 /// Whether a node ID stands for all members of the simulated PD. Saved runs name PD by any host.
 pub fn is_whole_pd(id: &str) -> bool {
     is_pd_node_id(id) && !id.starts_with("pd-")
-}
-
-/// Splits `host:port`. The port is empty if the address has none.
-pub fn host_and_port(address: &str) -> (&str, &str) {
-    address.rsplit_once(':').unwrap_or((address, ""))
 }
 
 /// TiUP's ID of the store at an address. TiFlash is named by its `tcp_port`, which PD does not

@@ -76,12 +76,17 @@ pub fn merged_actions(
 /// The name of `entity`, such as `store 5` or `Region 52894 · store 5`. `None` is the whole
 /// cluster.
 pub fn entity_name(view: &ClusterView, entity: Option<EntityRef>, lang: Lang) -> String {
+    // The ID stays beside a host's name, because commands need it.
+    let store_name = |id| match view.matrix.store(id).and_then(|store| store.host_name.as_ref()) {
+        Some(name) => format!("{name} (store {id})"),
+        None => format!("store {id}"),
+    };
     match entity {
         None => lang.text("menu-cluster").to_owned(),
         Some(EntityRef::Pd) => "PD".to_owned(),
-        Some(EntityRef::Store(store)) => format!("store {store}"),
+        Some(EntityRef::Store(store)) => store_name(store),
         Some(EntityRef::Region(region)) => format!("Region {region}"),
-        Some(EntityRef::Peer(region, store)) => format!("Region {region} · store {store}"),
+        Some(EntityRef::Peer(region, store)) => format!("Region {region} · {}", store_name(store)),
         Some(EntityRef::Table(id)) => match view.tables.iter().find(|table| table.id == id) {
             Some(table) => table.name.to_string(),
             None => format!("table {id}"),

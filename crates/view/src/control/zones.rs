@@ -8,10 +8,11 @@ use sim::{Command, PdCommand, TableCommand};
 use text::text;
 
 use crate::guide::{ActionKind, QuickAction};
+use crate::words::names::frame_name;
 use crate::{ClusterView, Lang};
 
 pub fn names_zone(request: &Request) -> bool {
-    with_zone(request, "").is_some()
+    with_zone(request, "zone", "").is_some()
 }
 
 /// A copy of `request` for each zone of the cluster, and one for a new zone. `None` if the request
@@ -26,7 +27,7 @@ pub fn actions_by_zone(
         Some(QuickAction {
             label,
             kind,
-            requests: vec![with_zone(request, zone)?],
+            requests: vec![with_zone(request, &view.matrix.zone_label, zone)?],
             only_cluster: None,
             disabled_reason: None,
         })
@@ -37,7 +38,7 @@ pub fn actions_by_zone(
 
     let mut actions = Vec::new();
     for zone in &zones {
-        actions.push(action_for(zone, text!(lang, "zone-known", zone))?);
+        actions.push(action_for(zone, frame_name(&view.matrix.zone_label, zone, lang))?);
     }
     let unused_name = unused_zone_name(&zones);
     actions.push(action_for(&unused_name, text!(lang, "zone-new", zone = unused_name))?);
@@ -55,25 +56,27 @@ fn unused_zone_name(zones: &[&str]) -> String {
     names.find(|name| !zones.contains(&name.as_str())).expect("there are more numbers than zones")
 }
 
-/// A copy of `request` with its zone replaced by `zone`. `None` if the request names no zone.
-fn with_zone(request: &Request, zone: &str) -> Option<Request> {
+/// A copy of `request` with its example zone replaced by `zone`, a value of `label`. `None` if the
+/// request names no zone.
+fn with_zone(request: &Request, label: &str, zone: &str) -> Option<Request> {
     let Request::Command(mut command) = request.clone() else { return None };
     match &mut command {
         Command::AddStores(stores) => {
             for store in stores {
-                *store.labels.get_mut("zone")? = zone.to_owned();
+                store.labels.remove("zone")?;
+                store.labels.insert(label.to_owned(), zone.to_owned());
             }
         }
         Command::Pd(PdCommand::SetStoreLabels { change: LabelChange::Merge(labels), .. }) => {
-            let (_, value) = labels.iter_mut().find(|(key, _)| key == "zone")?;
-            *value = zone.to_owned();
+            let example = labels.iter_mut().find(|(key, _)| key == "zone")?;
+            *example = (label.to_owned(), zone.to_owned());
         }
         Command::Table(
             TableCommand::CreatePolicy { policy, .. } | TableCommand::AlterPolicy { policy, .. },
         ) => {
             let mut options = policy.options.iter_mut();
             let (_, value) = options.find(|(option, _)| *option == PolicyOption::Constraints)?;
-            *value = format!("[+zone={zone}]");
+            *value = format!("[+{label}={zone}]");
         }
         _ => return None,
     }

@@ -10,6 +10,7 @@ use sim::{AddOperator, Command, PdCommand, RegionId, StoreId, TableId};
 use text::text;
 
 use super::allowed::{ActionKind, AllowedActions};
+use super::groups::{fail_group, fail_groups_of, start_group};
 use super::quick_action::{
     self, QuickAction, command_request, matching_stores, tiflash_store_count,
 };
@@ -90,15 +91,22 @@ pub fn store_group_actions(
     if !allowed.contains(ActionKind::Switch) && !allowed.contains(ActionKind::Fail) {
         return actions;
     }
+    let whole_group = view.matrix.group_of_exactly(ids);
     if let Some(running) =
         matching_stores(view, |store| ids.contains(&store.id) && !store.is_stopped())
     {
-        actions.push(quick_action::stop_stores(view, running, lang));
+        actions.push(match whole_group {
+            Some(group) => fail_group(view, group, lang),
+            None => quick_action::stop_stores(view, running, lang),
+        });
     }
     if let Some(stopped) =
         matching_stores(view, |store| ids.contains(&store.id) && store.can_return())
     {
-        actions.push(quick_action::start_stores(view, stopped, lang));
+        actions.push(match whole_group {
+            Some(group) => start_group(view, group, stopped, lang),
+            None => quick_action::start_stores(view, stopped, lang),
+        });
     }
     if allowed.contains(ActionKind::Fail) {
         if ids.iter().any(|id| view.matrix.link_faults_of(*id).any(LinkFault::is_blocking)) {
@@ -148,6 +156,7 @@ fn store_actions(view: &ClusterView, id: StoreId, lang: Lang) -> Vec<QuickAction
     let mut actions = Vec::new();
     actions.extend(quick_action::toggle_stores(view, &[id], lang).map(unless_gone));
     actions.push(if_running(quick_action::restart_store(view, id, lang)));
+    actions.extend(fail_groups_of(view, store, lang));
     if view.matrix.link_faults_of(id).any(LinkFault::is_blocking) {
         actions.extend(quick_action::reconnect(view, lang));
     }

@@ -10,6 +10,7 @@ mod allowed;
 mod awaited;
 mod bar;
 mod click_target;
+mod groups;
 mod quick_action;
 mod cures;
 mod context_menu;

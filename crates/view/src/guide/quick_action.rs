@@ -17,6 +17,7 @@ use sim::{
 use text::text;
 
 use super::allowed::ActionKind;
+use super::groups::{fail_group, start_group};
 use crate::judgement::{dead_learners, usable_store_count};
 use crate::state::cluster_view::{MemberRole, StatusInPd, StoreView, TableView};
 use crate::state::links::LinkFault;
@@ -114,7 +115,7 @@ fn continues_commands(before: &Command, next: &Command) -> bool {
     use MachineCommand::{FillDisk, ResizeDisk};
     use PdCommand::{
         CancelDeleteStore, DeleteStore, RebuildPd, RecoverPd, RemoveFailedStores, RemoveTombstone,
-        StartPd, StopMembers, StopPd,
+        StartMembers, StartPd, StopMembers, StopPd,
     };
     let removes_peer = |command: &Command| {
         matches!(command, Pd(PdCommand::AddOperator(AddOperator::RemovePeer { .. })))
@@ -130,6 +131,7 @@ fn continues_commands(before: &Command, next: &Command) -> bool {
         (before, next),
         (StopStores(_), LoseDisk(_) | Pd(StopMembers(_) | RecoverPd))
             | (Pd(RecoverPd | RebuildPd { .. }), Pd(StopPd))
+            | (StartStores(_), Pd(StartMembers(_)))
             | (Pd(StopPd), Pd(StartPd))
             | (Heal(_), Delay { .. })
             | (Pd(RemoveTombstone), StartStores(_))
@@ -180,12 +182,18 @@ pub(super) fn start_stores(view: &ClusterView, ids: Vec<StoreId>, lang: Lang) ->
 }
 
 /// The action of the on/off switch on a store card: starts the stores if they are stopped, and
-/// stops them otherwise. The stores of one card are all in the same state.
+/// stops them otherwise. The stores of one card are all in the same state. The card of a whole zone
+/// also stands for its members of PD.
 pub fn toggle_stores(view: &ClusterView, ids: &[StoreId], lang: Lang) -> Option<QuickAction> {
     let first = view.matrix.store(*ids.first()?)?;
-    let build_action =
-        if first.is_stopped() && !first.waits_for_pd() { start_stores } else { stop_stores };
-    Some(build_action(view, ids.to_vec(), lang))
+    let is_off = first.is_stopped() && !first.waits_for_pd();
+    let group = if ids.len() > 1 { view.matrix.group_of_exactly(ids) } else { None };
+    Some(match group {
+        Some(group) if is_off => start_group(view, group, ids.to_vec(), lang),
+        Some(group) if !first.waits_for_pd() => fail_group(view, group, lang),
+        None if is_off => start_stores(view, ids.to_vec(), lang),
+        Some(_) | None => stop_stores(view, ids.to_vec(), lang),
+    })
 }
 
 /// The action that ends the delays and message faults on a store's links. Cut links stay cut.
@@ -221,22 +229,7 @@ pub(super) fn restart_store(view: &ClusterView, id: StoreId, lang: Lang) -> Quic
 /// The action that stops the running stores and PD members of a zone.
 pub(super) fn fail_zone(view: &ClusterView, zone: &str, lang: Lang) -> Option<QuickAction> {
     // Stores without a zone label have the empty zone, which is no zone to fail.
-    if zone.is_empty() {
-        return None;
-    }
-    let running_stores = matching_stores(view, |store| store.zone == zone && !store.is_stopped())
-        .unwrap_or_default();
-    let is_stopped = running_stores.is_empty();
-    let mut requests = vec![command_request(Command::StopStores(running_stores))];
-
-    let pd_members = view.pd.running_members().filter(|member| *member.zone == *zone);
-    let member_ids: Vec<_> = pd_members.map(|member| member.id).collect();
-    if !member_ids.is_empty() {
-        requests.push(command_request(PdCommand::StopMembers(member_ids)));
-    }
-    let action =
-        QuickAction::new(text!(lang, "choice-fail-zone", zone), ActionKind::Fail, requests);
-    Some(action.disabled_if(is_stopped, lang.text("disabled-zone-stopped")))
+    (!zone.is_empty()).then(|| fail_group(view, &view.matrix.zone_group(zone), lang))
 }
 
 /// The action that restores all cut links, or `None` if none is cut. A slow link stays slow.
@@ -301,7 +294,7 @@ pub(super) fn start_pd_label(view: &ClusterView, lang: Lang) -> String {
     let members = view.pd.members.iter();
     let stopped: Vec<_> = members.filter(|member| member.role == MemberRole::Stopped).collect();
     match stopped[..] {
-        [only] if view.pd.members.len() > 1 => text!(lang, "choice-start", stores = only.id.name()),
+        [only] if view.pd.members.len() > 1 => text!(lang, "choice-start", stores = only.name),
         _ => text!(lang, "choice-start-pd"),
     }
 }
@@ -310,9 +303,9 @@ pub(super) fn start_pd_label(view: &ClusterView, lang: Lang) -> String {
 pub(super) fn stop_pd_member(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
     // `false` sorts first, so the leader is the minimum if there is one.
     let member =
-        view.pd.running_members().min_by_key(|member| member.role != MemberRole::Leader)?.id;
-    let label = text!(lang, "choice-stop-pd-member", member = member.name());
-    Some(QuickAction::from_command(label, ActionKind::Pd, PdCommand::StopMembers(vec![member])))
+        view.pd.running_members().min_by_key(|member| member.role != MemberRole::Leader)?;
+    let label = text!(lang, "choice-stop-pd-member", member = member.name);
+    Some(QuickAction::from_command(label, ActionKind::Pd, PdCommand::StopMembers(vec![member.id])))
 }
 
 /// The action that runs unsafe recovery to remove the stopped stores. `None` if none is stopped.
@@ -417,6 +410,7 @@ pub(super) fn add_stores(
     lang: Lang,
 ) -> QuickAction {
     let stores = &view.matrix.stores;
+    let zone_label = &view.matrix.zone_label;
     let neighbor = stores.iter().rfind(|store| !store.is_stopped() && !store.zone.is_empty());
 
     // The new IDs follow the engine's highest ID, skipping those that the other engine uses.
@@ -427,7 +421,7 @@ pub(super) fn add_stores(
         id,
         engine,
         address: StoreMeta::default_address(id, engine),
-        labels: neighbor.iter().map(|store| ("zone".to_owned(), store.zone.clone())).collect(),
+        labels: neighbor.iter().map(|store| (zone_label.clone(), store.zone.clone())).collect(),
     });
 
     let label = text!(lang, "choice-add", count, engine = engine.name());

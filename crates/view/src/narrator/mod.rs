@@ -253,11 +253,11 @@ fn full_sentence(clause: &str, view: &ClusterView, lang: Lang) -> String {
     text!(lang, "sentence-ended", text = capitalized(clause, view, lang))
 }
 
-/// Capitalizes an English clause to begin a sentence, unless its first word names a member of PD. A
+/// Capitalizes an English clause to begin a sentence, unless its first word names a node. A
 /// Chinese clause may begin with a table's name, which has to stay as it is.
 fn capitalized(clause: &str, view: &ClusterView, lang: Lang) -> String {
     let first_word = clause.split([' ', ',']).next().unwrap_or_default();
-    let is_name = view.pd.members.iter().any(|member| member.id.name() == first_word);
+    let is_name = crate::words::names::is_node_name(view, first_word);
 
     let mut letters = clause.chars();
     match letters.next() {

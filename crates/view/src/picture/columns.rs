@@ -22,7 +22,7 @@ use crate::state::cluster_view::{PlanProgress, SpaceState, StatusInPd, StoreView
 const REPORT_OVERDUE_MS: u64 = 30_000;
 
 /// The facts about a card that are the same in all panels, whatever state its stores are in.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Card {
     pub(super) stores: Vec<StoreId>,
     /// Their engine, if they have the same.
@@ -31,6 +31,9 @@ pub(super) struct Card {
     pub(super) zone: String,
     /// The host of its only store, if the picture names stores by their hosts.
     pub(super) host: Option<String>,
+    /// See [`Column::own_label`].
+    pub(super) own_label: Option<String>,
+    pub(super) zone_label: String,
     pub(super) is_lost_zone: bool,
 }
 
@@ -43,6 +46,11 @@ pub struct Column {
     pub engine: Option<Engine>,
     /// The host of its only store, if the picture names stores by their hosts.
     pub host: Option<String>,
+    /// What stands in place of IDs if the scenario calls its stores by their hosts: the name of the
+    /// card's only store, or the number of several.
+    pub own_label: Option<String>,
+    /// The label of which `zone` is a value.
+    pub zone_label: String,
     /// Their zone; empty if they have none, or several.
     pub zone: String,
     pub presence: Presence,
@@ -93,6 +101,8 @@ impl Column {
             stores: card.stores.clone(),
             engine: card.engine,
             host: card.host.clone(),
+            own_label: card.own_label.clone(),
+            zone_label: card.zone_label.clone(),
             zone: card.zone.clone(),
             presence: Presence::Absent,
             is_running: false,
@@ -124,6 +134,7 @@ impl Column {
     pub fn name(&self) -> String {
         let id = self.id_label();
         match &self.host {
+            _ if self.has_own_name() => id,
             None => self.engine_and_id(),
             Some(host) if !self.host_names_engine() => {
                 format!("{} ({host})", self.engine_and_id())
@@ -131,6 +142,11 @@ impl Column {
             Some(host) if host.ends_with(&format!("-{id}")) => host.clone(),
             Some(host) => format!("{host} ({id})"),
         }
+    }
+
+    /// Whether it is a single store that the scenario calls by its host.
+    pub fn has_own_name(&self) -> bool {
+        self.own_label.is_some() && self.stores.len() == 1
     }
 
     /// The name without a host: `TiKV 5`.
@@ -150,7 +166,7 @@ impl Column {
     /// The IDs of its stores if they are short. Otherwise their count, which is easily misread as
     /// an ID.
     pub fn id_label(&self) -> String {
-        ids_or_count(&self.stores)
+        self.own_label.clone().unwrap_or_else(|| ids_or_count(&self.stores))
     }
 
     /// Whether a network partition separates this card from its neighbor.
@@ -165,7 +181,7 @@ impl Column {
             // This card has to hold the entries of an address cache.
             SceneSubject::Lookups if !self.is_dimmed => 4.2,
             // This card has to hold half of a host's name, such as "tiflash-".
-            _ if self.host.is_some() => 3.1,
+            _ if self.host.is_some() || self.has_own_name() => 3.1,
             SceneSubject::Tables(_)
             | SceneSubject::States
             | SceneSubject::Routes

@@ -116,6 +116,8 @@ fn card_column(card: &FileStores) -> Column {
     let is_up_in_pd = card.pd_status == Some(StatusInPd::Known(StoreStatus::Up));
     Column {
         host: None,
+        own_label: None,
+        zone_label: "zone".to_owned(),
         stores: card.stores.clone(),
         engine: card.engine,
         zone: card.zone.clone(),

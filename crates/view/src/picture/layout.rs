@@ -534,7 +534,8 @@ fn name_layout(columns: &[Column], cards: &[Span], em: f64, is_low: bool) -> Nam
             spare = spare.min(card.width / em - 0.5 * column.name().len() as f64);
         }
         // A name with a host has no shorter form, so it gets two lines even in a low panel.
-        if column.host.is_some() && card.width / em < 0.45 * column.name().len() as f64 {
+        let has_host = column.host.is_some() || column.has_own_name();
+        if has_host && card.width / em < 0.45 * column.name().len() as f64 {
             return NameLayout::Stacked;
         }
     }

@@ -34,6 +34,7 @@ use crate::state::findings::Findings;
 use crate::state::write_counts::WriteCounts;
 
 use crate::state::flags::{RegionFlags, StoreFault};
+use crate::state::groups::Group;
 use crate::state::held_ranges::HeldRange;
 use crate::state::links::FaultyLink;
 use crate::state::participation::Participation;
@@ -136,6 +137,8 @@ pub struct ReplicaMatrix {
     pub outages: Rc<SortedMap<RegionId, Code>>,
     /// The number of TiKV replicas that each Region should have.
     pub max_replicas: u64,
+    /// The widest location label, usually `zone`. Whatever it is, the code calls its groups zones.
+    pub zone_label: String,
 }
 
 /// The state of one store.
@@ -143,8 +146,12 @@ pub struct ReplicaMatrix {
 pub struct StoreView {
     pub id: StoreId,
     pub engine: Engine,
-    /// Its label `zone`, as PD has it; empty without one.
+    /// Its value of [`ReplicaMatrix::zone_label`], as PD has it; empty without one.
     pub zone: String,
+    /// The groups that it fails with, the widest first.
+    pub groups: Vec<Group>,
+    /// Its name, if the scenario calls the stores by their hosts.
+    pub host_name: Option<Rc<str>>,
     pub address: String,
     pub process: ProcessState,
     pub has_lost_disk: bool,
@@ -519,6 +526,10 @@ pub struct PdMember {
     pub role: MemberRole,
     /// The zone that it fails with; empty if it is outside every zone.
     pub zone: Rc<str>,
+    /// All groups that it fails with, the widest first.
+    pub groups: Vec<Group>,
+    /// `pd-N`, or its host if the scenario calls the nodes by their hosts.
+    pub name: String,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

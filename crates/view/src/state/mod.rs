@@ -18,6 +18,7 @@ pub mod replicas;
 pub mod timeline;
 pub mod write_bars;
 pub mod flags;
+pub mod groups;
 pub mod held_ranges;
 pub mod links;
 pub mod missing_record;

@@ -1,15 +1,60 @@
-//! The names of stores in texts. A store is called what its card calls it, such as `TiKV 5`.
+//! The names of stores in texts. A store is called what its card calls it, such as `TiKV 5`, or
+//! `kv-a1` in a cluster that is named by its hosts.
 
 use sim::StoreId;
 use text::text;
 
+use crate::state::cluster_view::StoreView;
+use crate::state::groups::Group;
 use crate::{ClusterView, Lang};
 
 /// The name on a store's card. A store without a card is named by its ID.
 pub(crate) fn store_name(view: &ClusterView, id: StoreId, lang: Lang) -> String {
     match view.matrix.store(id) {
+        Some(StoreView { host_name: Some(name), .. }) => name.to_string(),
         Some(store) => format!("{} {id}", store.engine.name()),
         None => text!(lang, "guide-store", store = id),
+    }
+}
+
+/// A store's name in a list, after `previous`. The engine is not repeated: `TiKV 1 and 2`.
+pub(crate) fn store_name_after(
+    view: &ClusterView,
+    previous: Option<StoreId>,
+    id: StoreId,
+    lang: Lang,
+) -> String {
+    let previous = previous.and_then(|previous| view.matrix.store(previous));
+    match (previous, view.matrix.store(id)) {
+        (Some(previous), Some(store))
+            if previous.engine == store.engine && store.host_name.is_none() =>
+        {
+            id.to_string()
+        }
+        _ => store_name(view, id, lang),
+    }
+}
+
+/// Whether a word is the name of a node, which must keep its spelling at the start of a sentence.
+pub(crate) fn is_node_name(view: &ClusterView, word: &str) -> bool {
+    let word = word.strip_suffix("'s").unwrap_or(word);
+    view.pd.members.iter().any(|member| member.name == word)
+        || view.matrix.stores.iter().any(|store| store.host_name.as_deref() == Some(word))
+}
+
+/// What kind of group this is: "machine", "zone", or another label's key.
+pub(crate) fn group_kind(group: &Group, lang: Lang) -> String {
+    match &group.label {
+        Some(label) => diagnosis::words::label_name(label, lang),
+        None => text!(lang, "label-machine"),
+    }
+}
+
+/// The name of a frame around cards, such as "Zone b" or "dc bja".
+pub fn frame_name(label: &str, name: &str, lang: Lang) -> String {
+    match label {
+        "zone" => text!(lang, "picture-zone", name),
+        kind => text!(lang, "group-name", kind, name),
     }
 }
 
@@ -28,15 +73,10 @@ pub fn zone_or_store_names(view: &ClusterView, ids: &[StoreId], lang: Lang) -> S
 
 /// Names one or two stores, as in `TiKV 1 and 2`. More stores are only counted.
 pub(crate) fn listed_stores(view: &ClusterView, ids: &[StoreId], lang: Lang) -> String {
-    let engine = |id| view.matrix.store(id).map(|store| store.engine);
     match *ids {
         [only] => store_name(view, only, lang),
         [first, second] => {
-            let second = if engine(first) == engine(second) {
-                second.to_string()
-            } else {
-                store_name(view, second, lang)
-            };
+            let second = store_name_after(view, Some(first), second, lang);
             text!(lang, "guide-pair", first = store_name(view, first, lang), second)
         }
         _ => text!(lang, "guide-stores", count = ids.len()),

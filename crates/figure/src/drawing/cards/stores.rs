@@ -16,6 +16,7 @@ use view::picture::{
 use view::scene::Layer;
 use view::state::cluster_view::SpaceState;
 use view::state::flags::StoreFault;
+use view::words::names::frame_name;
 
 use super::store_labels;
 use crate::drawing::canvas::item::{
@@ -102,7 +103,7 @@ fn draw_zone(pen: &mut Pen<'_>, first: usize, last: usize) -> bool {
     pen.draw_rect(("zone", zone_id, 0), Depth::Zone, area, 0.9, background);
 
     let name = &columns[0].zone;
-    let full_name = full_zone_name(pen, name);
+    let full_name = full_zone_name(pen, &columns[0]);
 
     // If the full name is too wide, the bare name is shown, cut short if necessary.
     let font = Font::small(text_color).bold().align_left();
@@ -126,9 +127,11 @@ fn draw_zone(pen: &mut Pen<'_>, first: usize, last: usize) -> bool {
 
 /// A zone's name with the word "Zone" before it, unless a real cluster's zone already begins with
 /// that word: "zone-a" does not become "Zone zone-a".
-fn full_zone_name(pen: &Pen<'_>, name: &str) -> String {
-    let has_prefix = pen.picture.is_from_files && name.to_lowercase().starts_with("zone");
-    if has_prefix { name.to_owned() } else { text!(pen.lang, "picture-zone", name) }
+fn full_zone_name(pen: &Pen<'_>, column: &Column) -> String {
+    let Column { zone, zone_label, .. } = column;
+    let is_real = pen.picture.is_from_files || column.own_label.is_some();
+    let has_prefix = is_real && zone.to_lowercase().starts_with(zone_label);
+    if has_prefix { zone.clone() } else { frame_name(zone_label, zone, pen.lang) }
 }
 
 fn draw_card(pen: &mut Pen<'_>, column: &Column, card: Span, is_in_stopped_zone: bool) {
@@ -362,6 +365,16 @@ fn stacked_name(pen: &Pen<'_>, column: &Column, number: String, width: f64) -> [
     let font = Font::small(Color::Ink);
     let engine = column.engine.map_or(pen.lang.text("picture-stores-unit"), |engine| engine.name());
 
+    // A long name breaks near its middle, as `10.0.` above `1.17`. Its end tells it from others.
+    let name = column.id_label();
+    if column.has_own_name() && number != name {
+        let breaks = name.match_indices(['-', '.', ':']).map(|(index, _)| index + 1);
+        if let Some(index) = breaks.min_by_key(|index| index.abs_diff(name.len() / 2)) {
+            let (upper, lower) = name.split_at(index);
+            return [pen.ellipsized(upper, font, width), pen.ellipsized(lower, font.bold(), width)];
+        }
+    }
+
     if let Some(host) = &column.host {
         // For store 4 on `tikv-4`, show `tikv-` above `4`.
         let prefix = host.strip_suffix(&number).filter(|prefix| prefix.ends_with('-'));
@@ -460,7 +473,7 @@ pub(crate) fn draw_switch(pen: &mut Pen<'_>, column: &Column, (x, y): Point, cli
     );
 
     let label = if column.is_lost_zone {
-        text!(pen.lang, "picture-zone", name = column.zone)
+        frame_name(&column.zone_label, &column.zone, pen.lang)
     } else {
         column.name()
     };

@@ -216,7 +216,7 @@ fn draw_replica(
     }
 
     let target = ClickTarget::Entity(EntityRef::Peer(region, store));
-    let label = replica_labels::describe_member(&detail.row, member, pen.lang);
+    let label = replica_labels::describe_member(&detail.row, member, &pen.panel.columns, pen.lang);
     pen.add_control(
         ControlRole::Replica(member.state),
         target,

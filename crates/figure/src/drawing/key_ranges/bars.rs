@@ -122,6 +122,11 @@ fn add_control(pen: &mut Pen<'_>, ranges: &KeyRanges, bar: &RangeBar, area: Area
     let target = ClickTarget::Entity(entity);
     // The large value's label may lead to the same Region.
     if !pen.has_control(&target) {
-        pen.add_control(role, target, words::describe_bar(ranges, bar, pen.lang), area);
+        pen.add_control(
+            role,
+            target,
+            words::describe_bar(ranges, bar, &pen.panel.columns, pen.lang),
+            area,
+        );
     }
 }

@@ -147,7 +147,7 @@ fn draw_zone(pen: &mut Pen<'_>, ranges: &KeyRanges, first: usize, last: usize) {
     // A lane that all stores of the zone share has the same button.
     let stores = &ranges.lanes[first].zone_stores;
     if stores.len() == 1 || stores.len() > column.stores.len() {
-        let label = text!(lang, "picture-zone", name = column.zone);
+        let label = view::words::names::frame_name(&column.zone_label, &column.zone, lang);
         let target = ClickTarget::Stores(stores.clone());
         pen.add_control(ControlRole::Button, target, label, Area::new(span, band));
     }

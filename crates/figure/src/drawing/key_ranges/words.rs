@@ -108,7 +108,12 @@ pub(super) fn bar_notes(bar: &RangeBar, lang: Lang) -> Vec<String> {
 }
 
 /// A bar in full: "Region 20 · version 50: rows from first on, before the split".
-pub(crate) fn describe_bar(ranges: &KeyRanges, bar: &RangeBar, lang: Lang) -> String {
+pub(crate) fn describe_bar(
+    ranges: &KeyRanges,
+    bar: &RangeBar,
+    cards: &[Column],
+    lang: Lang,
+) -> String {
     let [from, to] = [bar.parts.start, bar.parts.end]
         .map(|index| cut(ranges.cuts[index], lang).unwrap_or_else(|| "…".to_owned()));
     let rows = if ranges.cuts[bar.parts.end] == CutLabel::LastRow {
@@ -118,7 +123,7 @@ pub(crate) fn describe_bar(ranges: &KeyRanges, bar: &RangeBar, lang: Lang) -> St
     };
     let mut facts = vec![rows];
     if let Some(member) = &bar.member {
-        facts.push(replica_labels::role_on_store(member, lang));
+        facts.push(replica_labels::role_on_store(member, cards, lang));
     }
     if bar.note.is_some() || bar.member.is_none() {
         facts.extend(bar_notes(bar, lang).into_iter().next());
@@ -133,7 +138,9 @@ pub(crate) fn describe(panel: &Panel, ranges: &KeyRanges, lang: Lang) -> Vec<Str
     let mut parts = vec![text!(lang, "ranges-rows-of", table)];
     if !panel.pd_activity.is_some_and(|activity| activity.is_outage()) {
         parts.push(text!(lang, "ranges-pd-lists"));
-        parts.extend(ranges.pd_bars.iter().map(|bar| describe_bar(ranges, bar, lang)));
+        parts.extend(
+            ranges.pd_bars.iter().map(|bar| describe_bar(ranges, bar, &panel.columns, lang)),
+        );
     }
     for (column, lane) in panel.columns.iter().zip(&ranges.lanes) {
         parts.push(store_labels::describe_store(column, lang));
@@ -142,7 +149,7 @@ pub(crate) fn describe(panel: &Panel, ranges: &KeyRanges, lang: Lang) -> Vec<Str
             parts.push(if is_plain {
                 bar_names(bar, lang).swap_remove(0)
             } else {
-                describe_bar(ranges, bar, lang)
+                describe_bar(ranges, bar, &panel.columns, lang)
             });
         }
     }

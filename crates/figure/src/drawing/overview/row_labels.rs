@@ -103,7 +103,7 @@ impl RowLabels {
         pen.add_control(
             ControlRole::Button,
             target,
-            replica_labels::describe_row(row, pen.lang),
+            replica_labels::describe_row(row, &pen.panel.columns, pen.lang),
             area,
         );
     }

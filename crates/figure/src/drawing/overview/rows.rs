@@ -416,7 +416,7 @@ fn add_replica_button(
     let click_width = slot_width.min(3.0 * radius).max(slot_width.min(MIN_CONTROL_PX));
     let area = Area::centered_at(center, click_width, band.height);
     let target = ClickTarget::Entity(EntityRef::Peer(row.regions[0], member.store));
-    let label = replica_labels::describe_member(row, member, pen.lang);
+    let label = replica_labels::describe_member(row, member, &pen.panel.columns, pen.lang);
     pen.add_control(ControlRole::Replica(member.state), target, label, area);
 }
 

@@ -142,7 +142,8 @@ fn draw_member(pen: &mut Pen<'_>, member: &PdMember, area: Area) {
     if !member.zone.is_empty() {
         notes.insert(0, format!("{role} · {}", member.zone));
     }
-    draw_label(pen, ("pd-member", id), area, &member.id.name(), &notes, text_colors);
+    let name = pen.ellipsized(&member.name, Font::small(Color::Ink).bold(), area.span.width);
+    draw_label(pen, ("pd-member", id), area, &name, &notes, text_colors);
 }
 
 /// Draws a box's name with the first of `notes` that fits: below it or, in a short box, beside it.
@@ -185,7 +186,7 @@ fn role(role: MemberRole, lang: Lang) -> &'static str {
 
 /// Describes TiDB and each PD member, for screen readers.
 pub(crate) fn describe(components: &Components, lang: Lang) -> Vec<String> {
-    let member = |member: &PdMember| format!("{}: {}", member.id.name(), role(member.role, lang));
+    let member = |member: &PdMember| format!("{}: {}", member.name, role(member.role, lang));
     let tidb = components.error.map_or("TiDB".to_owned(), |error| format!("TiDB: {error}"));
     [tidb].into_iter().chain(components.members.iter().map(member)).collect()
 }

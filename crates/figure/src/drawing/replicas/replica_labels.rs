@@ -4,7 +4,7 @@
 use text::text;
 use view::Lang;
 use view::judgement::ReplicaState;
-use view::picture::{Row, RowMember};
+use view::picture::{Column, Row, RowMember};
 use view::state::participation::Participation;
 use view::words::faults::texts;
 
@@ -52,13 +52,23 @@ pub(crate) fn region_name(row: &Row, lang: Lang) -> String {
     }
 }
 
-pub(crate) fn role_on_store(member: &RowMember, lang: Lang) -> String {
-    let store = format!("{} {}", member.engine.name(), member.store);
+/// A replica's role and its store. `cards` have the stores' own names, if there are any.
+pub(crate) fn role_on_store(member: &RowMember, cards: &[Column], lang: Lang) -> String {
+    let named_card = cards.iter().find(|card| card.has_own_name() && card.stores == [member.store]);
+    let store = match named_card {
+        Some(card) => card.name(),
+        None => format!("{} {}", member.engine.name(), member.store),
+    };
     text!(lang, "picture-member", role = role(member, false, lang)[0], store)
 }
 
-pub(crate) fn describe_member(row: &Row, member: &RowMember, lang: Lang) -> String {
-    let mut parts = vec![role_on_store(member, lang)];
+pub(crate) fn describe_member(
+    row: &Row,
+    member: &RowMember,
+    cards: &[Column],
+    lang: Lang,
+) -> String {
+    let mut parts = vec![role_on_store(member, cards, lang)];
     if only_thinks_it_leads(member) {
         parts.push(text!(lang, "picture-thinks-it-leads"));
     }
@@ -68,9 +78,9 @@ pub(crate) fn describe_member(row: &Row, member: &RowMember, lang: Lang) -> Stri
     format!("{}: {}", region_name(row, lang), lang.list(&parts))
 }
 
-pub(crate) fn describe_row(row: &Row, lang: Lang) -> String {
+pub(crate) fn describe_row(row: &Row, cards: &[Column], lang: Lang) -> String {
     let members: Vec<String> =
-        row.members.iter().map(|member| role_on_store(member, lang)).collect();
+        row.members.iter().map(|member| role_on_store(member, cards, lang)).collect();
     format!("{}: {}", region_name(row, lang), lang.list(&members))
 }
 

@@ -6,7 +6,7 @@ use super::*;
 use crate::choices::viewing::ViewMsg;
 
 const ISOLATE: &str = "store 5 > Isolate";
-const FAIL_ZONE: &str = "stores 1,2,502 > Stop dc1";
+const FAIL_ZONE: &str = "stores 1,2,502 > Fail zone dc1";
 const RECONNECT: &str = "store 5 > Restore the cut links";
 
 fn after_in(view: &str, lines: &[&str]) -> Visitor {

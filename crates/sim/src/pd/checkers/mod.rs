@@ -9,4 +9,5 @@ pub(crate) mod forecast;
 pub(super) mod merge_checker;
 pub(super) mod patrol;
 pub(super) mod repairs;
+pub mod settled;
 pub(super) mod strategy;

@@ -1,4 +1,4 @@
-//! PD's members, three at first. They keep PD's metadata in an embedded etcd, which is a Raft group
+//! PD's members, usually three. They keep PD's metadata in an embedded etcd, which is a Raft group
 //! of its own, so PD has a leader only while most of them run. PD: `pkg/member`.
 //!
 //! That Raft group is not simulated: a member runs or it does not, and all have the same disk.
@@ -13,11 +13,16 @@ use crate::proto::host::HostError;
 use crate::proto::refusal::{PdError, Refusal};
 use crate::proto::tiup::TiupError;
 
-/// The most members that a simulated PD has at one time.
-const MAX_MEMBERS: usize = 6;
+/// How many members a simulated PD can have beyond its initial number.
+const MAX_ADDED_MEMBERS: u64 = 3;
+
+/// How many further names there are, for members that take the places of lost machines.
+const SPARE_NAMES: u64 = 2;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PdMembers {
+    /// How many there were at the start.
+    initial_count: u64,
     /// Those that count for the majority, ascending.
     all: Vec<PdMemberId>,
     /// Those that TiUP operates, ascending. PD and TiUP can each lose a member without the other.
@@ -32,10 +37,11 @@ pub struct PdMembers {
     candidate: PdMemberId,
 }
 
-impl Default for PdMembers {
-    fn default() -> PdMembers {
-        let all = Vec::from(PdMemberId::ALL);
+impl PdMembers {
+    pub(in crate::pd) fn new(initial_count: u64) -> PdMembers {
+        let all: Vec<PdMemberId> = (1..=initial_count).map(PdMemberId).collect();
         PdMembers {
+            initial_count,
             deployed: all.clone(),
             all,
             lost: Vec::new(),
@@ -44,9 +50,7 @@ impl Default for PdMembers {
             candidate: PdMemberId(1),
         }
     }
-}
 
-impl PdMembers {
     /// Every member, by ascending ID.
     pub fn all(&self) -> impl Iterator<Item = PdMemberId> {
         self.all.iter().copied()
@@ -89,9 +93,13 @@ impl PdMembers {
         !self.unreachable.contains(&member)
     }
 
-    /// The names that members can have now. That of a lost machine is never used again.
+    /// The names that members can have now, in the order in which new members get them. After three
+    /// initial members, that is 4, 5, 6, then 1, 2, 3. A lost machine's name is never used again.
     pub(crate) fn usable_names(&self) -> impl Iterator<Item = PdMemberId> {
-        PdMemberId::possible().filter(|member| self.is_reachable(*member)).take(MAX_MEMBERS)
+        let initial = self.initial_count;
+        let most = initial + MAX_ADDED_MEMBERS;
+        let numbers = (initial + 1..=most).chain(1..=initial).chain(most + 1..=most + SPARE_NAMES);
+        numbers.map(PdMemberId).filter(|member| self.is_reachable(*member)).take(most as usize)
     }
 
     /// Checks that TiUP reaches the machines of `nodes`.
@@ -180,14 +188,16 @@ impl PdMembers {
 
     /// Resets to a newly deployed PD: it has all members and machines again, and none runs yet.
     pub(in crate::pd) fn deploy(&mut self) {
-        *self = PdMembers { stopped: PdMemberId::ALL.into(), ..PdMembers::default() };
+        *self = PdMembers::new(self.initial_count);
+        self.stopped = self.all.clone();
     }
 
     /// Feeds the members into the run's fingerprint, as far as PD's state does not imply them:
     /// unusual member lists, the stopped members while others run, and the lost machines.
     pub(in crate::pd) fn digest(&self, fold: &mut impl FnMut(u64)) {
-        // The usual lists are the initial three members, and one after `force-new-cluster`.
-        let is_usual = self.all == PdMemberId::ALL || self.all.len() == 1;
+        // The usual lists are the initial members, and one after `force-new-cluster`.
+        let is_initial = self.all().eq((1..=self.initial_count).map(PdMemberId));
+        let is_usual = is_initial || self.all.len() == 1;
         if !is_usual || self.deployed != self.all {
             self.all().for_each(|member| fold(member.0 << 8));
             self.deployed().for_each(|member| fold(member.0 << 16));

@@ -2,6 +2,7 @@
 //! PD: `server/cluster/cluster.go:{UpdateStoreLabels, DeleteStoreLabel, putStoreImpl}`.
 
 use crate::base::ids::{EventId, Millis, StoreId};
+use crate::base::location::{is_label_key, is_label_value};
 use crate::base::release::{EngineLabel, PdCommands, RestartLabels};
 use crate::base::sorted::SortedMap;
 use crate::base::store::{Engine, StoreMeta};
@@ -116,16 +117,8 @@ fn merge_label(labels: &mut Labels, key: &str, value: &str) {
 
 /// Checks the characters of a label's key and value. PD: `ValidateLabels`.
 fn check_label(key: &str, value: &str) -> Result<(), ConfigError> {
-    let is_alphanumeric = |c: char| c.is_ascii_alphanumeric();
-    let has_valid_chars =
-        |text: &str| text.chars().all(|c| is_alphanumeric(c) || "-_./".contains(c));
-    // A key may begin with `$`. The rest must begin and end with a letter or digit.
-    let name = key.strip_prefix('$').unwrap_or(key);
-    let is_valid_key = has_valid_chars(name)
-        && name.starts_with(is_alphanumeric)
-        && name.ends_with(is_alphanumeric);
-    if !is_valid_key {
+    if !is_label_key(key) {
         return Err(ConfigError::LabelKey(key.to_owned()));
     }
-    if has_valid_chars(value) { Ok(()) } else { Err(ConfigError::LabelValue(value.to_owned())) }
+    if is_label_value(value) { Ok(()) } else { Err(ConfigError::LabelValue(value.to_owned())) }
 }

@@ -246,7 +246,10 @@ impl Action {
         let names = |ids: &[StoreId]| listed_stores(view, ids, lang);
         match self {
             Action::Stop(ids) => match failed_zone(ids, view) {
-                Some(zone) => text!(lang, "done-zone-failed", zone),
+                Some(zone) => {
+                    let kind = diagnosis::words::label_name(&view.matrix.zone_label, lang);
+                    text!(lang, "done-zone-failed", kind, zone)
+                }
                 None => text!(lang, "done-stopped", stores = names(ids)),
             },
             Action::LoseDisk(id) => text!(lang, "done-lost-disk", store = name(id)),

@@ -17,7 +17,7 @@ use crate::why::Question;
 /// The outcome after members of PD were stopped or started. `None` if PD has no leader.
 pub(super) fn members_stage(episode: &Episode<'_>) -> Option<Statement> {
     let Episode { view, lang, ref action_clause, .. } = *episode;
-    let leader = view.pd.members.iter().find(|member| member.role == MemberRole::Leader)?.id.name();
+    let leader = &view.pd.members.iter().find(|member| member.role == MemberRole::Leader)?.name;
     let running = view.pd.running_members().count();
     let total = view.pd.members.len();
 

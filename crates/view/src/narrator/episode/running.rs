@@ -6,7 +6,6 @@
 use std::mem::discriminant;
 
 use sim::command::MachineCommand;
-use sim::store::Engine;
 use sim::tiup::{NodeSelector, TiupCommand};
 use sim::{Command, PdCommand, StoreId};
 use text::text;
@@ -113,17 +112,11 @@ fn store_names(ids: &[StoreId], view: &ClusterView, lang: Lang) -> String {
     if ids.len() > MAX_NAMES {
         return text!(lang, "guide-stores", count = ids.len());
     }
-    let engine_of = |id: StoreId| view.matrix.store(id).map(|store| store.engine);
     let mut names = Vec::new();
-    let mut previous_engine: Option<Engine> = None;
+    let mut previous = None;
     for &id in ids {
-        let engine = engine_of(id);
-        names.push(match engine {
-            None => text!(lang, "guide-store", store = id),
-            Some(_) if engine == previous_engine => id.to_string(),
-            Some(engine) => format!("{} {id}", engine.name()),
-        });
-        previous_engine = engine;
+        names.push(crate::words::names::store_name_after(view, previous, id, lang));
+        previous = Some(id);
     }
     list_with_and(&names, lang)
 }

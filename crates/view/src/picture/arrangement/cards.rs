@@ -165,14 +165,23 @@ impl Card {
         names_hosts: bool,
     ) -> Card {
         let states = || stores.iter().flat_map(|id| sharing.states_of(*id));
+        let own_label = match states().next().and_then(|store| store.host_name.as_deref()) {
+            Some(name) if stores.len() == 1 => Some(name.to_owned()),
+            Some(_) => Some(format!("×{}", stores.len())),
+            None => None,
+        };
         let host = match states().next() {
-            Some(store) if names_hosts && stores.len() == 1 => Some(store.host().to_owned()),
+            Some(store) if names_hosts && stores.len() == 1 && own_label.is_none() => {
+                Some(store.host().to_owned())
+            }
             Some(_) | None => None,
         };
         Card {
             engine: common_value(states().map(|store| store.engine)),
             zone: common_value(states().map(|store| &store.zone)).cloned().unwrap_or_default(),
             host,
+            own_label,
+            zone_label: sharing.panels[0].view.matrix.zone_label.clone(),
             is_lost_zone: stores.len() > 1 && sharing.folded_zone(stores[0], level).is_some(),
             stores,
         }

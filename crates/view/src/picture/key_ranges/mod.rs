@@ -267,8 +267,7 @@ fn cards_for_lanes(lanes: &[Vec<StoreId>], inputs: &RangeInputs<'_>) -> Vec<Card
     others.retain(|id| lanes.iter().all(|lane| !lane.contains(id)));
     let mut cards: Vec<Card> =
         lanes.iter().map(|lane| inputs.cards.card_for(lane.clone(), inputs.sharing)).collect();
-    let zone = String::new();
-    cards.push(Card { stores: others, engine: None, zone, host: None, is_lost_zone: false });
+    cards.push(Card { stores: others, ..Card::default() });
     cards
 }
 

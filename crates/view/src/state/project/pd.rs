@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use sim::command::Halt;
+use sim::location::label_value;
 use sim::pd::operators::steps::OpStep;
 use sim::pd::unsafe_recovery::RecoveryError;
 use sim::region::PeerRole;
@@ -14,6 +15,7 @@ use crate::state::cluster_view::{
     BlockedRepair, MemberRole, OperatorView, PdMember, PdView, RecoveryView, RepairsOff,
     StoreProgress,
 };
+use crate::state::groups::Group;
 
 /// PD's current view, which shares its unchanged parts with `previous`.
 pub(super) fn pd_view(
@@ -105,7 +107,7 @@ fn blocked_repair(
     Some(BlockedRepair { region, peer, reason, has_new_store })
 }
 
-/// The role and the zone of one PD server. Its zone is empty if the setup gives it none.
+/// The role and the place of one PD server. It is in no group unless the setup says so.
 fn member_view(cluster: &Cluster, id: PdMemberId) -> PdMember {
     let role = match cluster.pd().leader() {
         _ if !cluster.pd().members().is_running(id) => MemberRole::Stopped,
@@ -113,8 +115,17 @@ fn member_view(cluster: &Cluster, id: PdMemberId) -> PdMember {
         Some(_) => MemberRole::Follower,
         None => MemberRole::Leaderless,
     };
-    let zone = cluster.setup().pd_zones.get(&id).map_or("", String::as_str);
-    PdMember { id, role, zone: zone.into() }
+    let places = cluster.places();
+    let place = places.of_pd_member(id).cloned().unwrap_or_default();
+    let address = place.address.as_deref();
+    let host_name = address.and_then(|address| places.machine_name(address));
+    PdMember {
+        id,
+        role,
+        zone: label_value(&place.labels, places.widest_label()).into(),
+        groups: Group::all_of_node(places, &place.labels, address),
+        name: host_name.map_or_else(|| id.name(), str::to_owned),
+    }
 }
 
 /// The stage of unsafe recovery and each store's progress in it. Unchanged lists are shared with

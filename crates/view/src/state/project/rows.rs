@@ -24,6 +24,7 @@ use crate::state::cluster_view::{
     RegionRow, ReplicaMatrix, SpaceState, StatusInPd, StoreView, TableView,
 };
 use crate::state::flags::{RegionFlag, RegionFlags, StoreFault};
+use crate::state::groups::Group;
 use crate::state::links::{FaultyLink, link_delays};
 use crate::state::obstacles::MessageObstacles;
 use crate::state::participation::{Participation, judge_links};
@@ -69,6 +70,7 @@ pub(super) fn build_matrix(
         delays,
         outages,
         max_replicas,
+        zone_label: cluster.places().widest_label().to_owned(),
     };
     reuse_if_equal(previous, matrix)
 }
@@ -105,6 +107,9 @@ fn store_view(cluster: &Cluster, store: &Store, faults: &[Fault]) -> StoreView {
     }
 
     let disk_space = cluster.space(store);
+    let places = cluster.places();
+    let meta_in_pd = cluster.store_meta(store);
+    let address = &store.meta().address;
     StoreView {
         disk_space,
         is_low_space_outdated: disk_space == SpaceState::Low && has_enough_room(cluster, store),
@@ -113,8 +118,10 @@ fn store_view(cluster: &Cluster, store: &Store, faults: &[Fault]) -> StoreView {
             .any(|fault| matches!(fault, Fault::FilledDisk(id, ..) if *id == store.id())),
         id: store.id(),
         engine: store.meta().engine,
-        zone: cluster.store_meta(store).label("zone").to_owned(),
-        address: store.meta().address.clone(),
+        zone: meta_in_pd.label(places.widest_label()).to_owned(),
+        groups: Group::all_of_node(places, &meta_in_pd.labels, Some(address)),
+        host_name: places.store_name(address).map(Rc::from),
+        address: address.clone(),
         process: if store.is_running() { ProcessState::Running } else { ProcessState::Stopped },
         has_lost_disk: store.has_lost_disk(),
         is_destroyed: cluster.tiup().has_removed(store.id()) && !store.is_running(),

@@ -1,0 +1,94 @@
+//! Where the nodes of a cluster are, as far as its setup says. The simulation itself does not use
+//! this. The screen names the nodes by it, and offers to fail them together.
+
+use crate::base::ids::PdMemberId;
+use crate::base::location::{self, HOST_LABEL, HostNames, Labels, host_and_port};
+use crate::base::sorted::{SortedMap, SortedSet};
+use crate::base::store::StoreMeta;
+use crate::proto::setup::{PdPlace, Setup};
+
+/// The groups and names of a cluster's nodes. They follow from its setup, so they do not change
+/// while stores come and go.
+#[derive(Clone, Debug)]
+pub struct Places {
+    /// Never empty.
+    labels: Vec<String>,
+    /// The places of PD's members, with the labels that follow from the stores.
+    pd: SortedMap<PdMemberId, PdPlace>,
+    /// `None` unless the nodes are called by their hosts.
+    host_names: Option<HostNames>,
+    /// The hosts that have several stores.
+    shared_hosts: SortedSet<String>,
+}
+
+impl Places {
+    pub(super) fn from_setup(setup: &Setup) -> Places {
+        let stores: Vec<&StoreMeta> = setup.stores.iter().map(|store| &store.meta).collect();
+        let mut hosts = Vec::new();
+        let mut shared_hosts = SortedSet::new();
+        for store in &stores {
+            let (host, _port) = host_and_port(&store.address);
+            if hosts.contains(&host) {
+                shared_hosts.insert(host.to_owned());
+            }
+            hosts.push(host);
+        }
+        hosts.extend(setup.pd_places.values().filter_map(PdPlace::host));
+
+        // A setup that says nothing of locations has only zones.
+        let mut labels = Vec::new();
+        if setup.names_hosts || !setup.location_labels.is_empty() {
+            labels = location::dividing_labels(&setup.location_labels, &stores);
+        }
+        if labels.is_empty() {
+            let groups_by_host = !shared_hosts.is_empty()
+                && setup.location_labels.iter().any(|label| label == HOST_LABEL);
+            labels.push(if groups_by_host { HOST_LABEL } else { "zone" }.to_owned());
+        }
+
+        let locate = |(member, place): (&PdMemberId, &PdPlace)| {
+            let host = place.host().unwrap_or_default();
+            let labels = location::locate(host, &place.labels, &labels, &stores);
+            (*member, PdPlace { labels, address: place.address.clone() })
+        };
+        Places {
+            pd: setup.pd_places.iter().map(locate).collect(),
+            labels,
+            host_names: setup.names_hosts.then(|| HostNames::new(&hosts)),
+            shared_hosts,
+        }
+    }
+
+    /// The widest label that divides the stores. Its groups are drawn as frames.
+    pub fn widest_label(&self) -> &str {
+        &self.labels[0]
+    }
+
+    /// The groups of a node with these labels, the widest first: each as its label and its name.
+    pub fn groups(&self, labels: &Labels) -> Vec<(&str, String)> {
+        let group_at = |depth: usize| {
+            let name = location::group_name(labels, &self.labels[..=depth])?;
+            Some((self.labels[depth].as_str(), name))
+        };
+        (0..self.labels.len()).filter_map(group_at).collect()
+    }
+
+    pub fn of_pd_member(&self, member: PdMemberId) -> Option<&PdPlace> {
+        self.pd.get(&member)
+    }
+
+    /// The short name of the machine at an address, if the nodes are called by their hosts.
+    pub fn machine_name<'a>(&self, address: &'a str) -> Option<&'a str> {
+        let (host, _port) = host_and_port(address);
+        Some(self.host_names.as_ref()?.shorten(host))
+    }
+
+    /// The name of the store at an address, if the nodes are called by their hosts. On a machine
+    /// with several stores, the port tells them apart.
+    pub fn store_name(&self, address: &str) -> Option<String> {
+        let machine = self.machine_name(address)?;
+        let (host, port) = host_and_port(address);
+        let is_shared = self.shared_hosts.iter().any(|shared| shared == host);
+        Some(if is_shared { format!("{machine}:{port}") } else { machine.to_owned() })
+    }
+}
