@@ -12,6 +12,7 @@ pub mod keys;
 mod names;
 mod stores;
 pub mod topology;
+pub mod topology_files;
 pub mod problem;
 mod partial_list;
 mod content_kind;

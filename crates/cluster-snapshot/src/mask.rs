@@ -12,6 +12,7 @@ use sim::{StoreId, TableId};
 
 use crate::created_regions::CreatedRegion;
 use crate::keys::{in_keyspace, keyspace_and_table};
+use crate::topology_files::TopologyFiles;
 use crate::{LogMessage, Placeholder, Problem, Snapshot, Store};
 
 /// The words that PD and TiDB use in the IDs of rules and groups. Any other word is a user's.
@@ -93,6 +94,7 @@ impl Snapshot {
     #[must_use]
     pub fn masked(mut self) -> Snapshot {
         self.cluster_name = None;
+        self.topology_files = TopologyFiles::default();
         // The first two steps need the stores' real addresses.
         self.mask_recovery();
         self.mask_nodes();
@@ -103,6 +105,13 @@ impl Snapshot {
         self.mask_schedulers();
         self.mask_rule_names();
         self.mask_file_names();
+        self
+    }
+
+    /// Masks only the keys, which can contain the values of rows. All names stay.
+    #[must_use]
+    pub fn with_masked_keys(mut self) -> Snapshot {
+        self.mask_keys();
         self
     }
 

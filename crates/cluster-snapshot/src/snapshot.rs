@@ -11,6 +11,7 @@ use sim::store::{Engine, StoreMeta, StoreStatus};
 use sim::{PeerId, RegionId, StoreId, TableId};
 
 use crate::topology::Topology;
+use crate::topology_files::TopologyFiles;
 use crate::{LogMatch, PartialList, Problem};
 
 /// PD's default, used if there is neither a rule nor a Region to go by.
@@ -49,6 +50,8 @@ pub struct Snapshot {
     /// The releases that PD's members run, from `pd-ctl member`.
     pub pd_versions: BTreeSet<String>,
     pub topology: Topology,
+    /// TiUP's topology files. Masking removes them.
+    pub topology_files: TopologyFiles,
     /// The nodes that TiUP does not show as Up, by their IDs, unless PD's list of stores was given.
     pub nodes: BTreeMap<String, StoreStatus>,
     /// The nodes that TiUP lists as Tombstone. Its commands still connect to their machines.

@@ -100,7 +100,7 @@ impl Reader {
 
     /// The number of files so far that had usable content.
     pub fn used_file_count(&self) -> usize {
-        self.used_files
+        self.used_files + self.snapshot.topology_files.files.len()
     }
 
     /// Merges everything that was read into a snapshot, whose `problems` say what is missing.
@@ -115,6 +115,9 @@ impl Reader {
         self.add_log_positions();
 
         let Reader { mut snapshot, recoveries, .. } = self;
+        snapshot.topology_files.are_only_input = self.used_files == 0
+            && snapshot.problems.is_empty()
+            && !snapshot.topology_files.files.is_empty();
         self.rules.finish(&mut snapshot);
         self.settings.finish(&mut snapshot);
         snapshot.recovery = join_recovery_stages(recoveries);

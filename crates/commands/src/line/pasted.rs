@@ -76,9 +76,12 @@ fn join_continued_lines(
                 let body = lines.by_ref().map(|line| {
                     line.as_ref().trim_start_matches(indentation).trim_end().to_owned()
                 });
-                // `echo` would take the marker that begins a YAML document for a flag.
-                let body = body.skip_while(|line| line == "---");
-                let body: Vec<String> = body.take_while(|line| line.trim() != end).collect();
+                let mut body: Vec<String> = body.take_while(|line| line.trim() != end).collect();
+                // `echo` would take the marker that begins a YAML document for a flag. Its line
+                // stays, so that errors have the right line numbers.
+                if body.first().is_some_and(|line| line == "---") {
+                    body[0].clear();
+                }
                 return Some(format!("echo -e {} > {file}", shell::quoted(&body.join("\\n"))));
             }
             if line.is_empty() {
@@ -241,7 +244,7 @@ mod tests {
     fn a_here_document_can_begin_with_the_marker_of_yaml() {
         let text = "cat > f <<EOF\n---\npd_servers: [{host: a}]\nEOF";
         let commands: Vec<String> = split_pasted(text.lines()).collect();
-        assert_eq!(commands, ["echo -e 'pd_servers: [{host: a}]' > f"]);
+        assert_eq!(commands, ["echo -e '\\npd_servers: [{host: a}]' > f"]);
     }
 
     #[test]

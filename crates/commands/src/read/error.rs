@@ -9,6 +9,7 @@ use sim::fault::MessageKind;
 use sim::limits::Limit;
 use sim::{Millis, SetupError};
 use text::{Lang, text};
+use tiup_topology::yaml::YamlError;
 
 /// A line that could not be read. Nothing was done.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -68,6 +69,8 @@ pub enum Problem {
     },
     /// Malformed JSON, and what is wrong with it.
     Json(String),
+    /// Malformed YAML in a simulated file.
+    Yaml(Box<YamlError>),
     /// TiDB's ERROR 1054: the table has no such column.
     UnknownColumn {
         column: String,
@@ -241,6 +244,9 @@ impl Problem {
                  {column} near \"{near}\""
             ),
             Self::Json(error) => text!(lang, "invalid-json", error),
+            Self::Yaml(error) => {
+                text!(lang, "problem-yaml", line = error.line, cause = error.cause.text(lang))
+            }
             Self::UnreadSql { word, nearest } => text!(lang, "problem-unread-sql", word, nearest),
             Self::UnknownColumn { column, clause } => {
                 format!("ERROR 1054 (42S22): Unknown column '{column}' in '{clause}'")

@@ -105,7 +105,10 @@ impl<'a> Words<'a> {
     pub fn check_line(line: usize, text: &str) -> Result<(), ParseError> {
         for (index, c) in text.chars().enumerate() {
             let problem = if index >= LONGEST_LINE {
-                Problem::Limit { what: "limit-line", most: LONGEST_LINE }
+                // A pasted file has become one `echo`, although its own lines may be short.
+                let what =
+                    if text.starts_with("echo ") { "limit-simulated-file" } else { "limit-line" };
+                Problem::Limit { what, most: LONGEST_LINE }
             } else if is_invisible(c) && c != '\t' && c != '\r' {
                 Problem::Invisible(c)
             } else {

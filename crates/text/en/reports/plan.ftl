@@ -125,11 +125,9 @@ report-not-simulated = Not simulated on TiKV { $release }: { $count ->
     [one] one Region
    *[other] { $count } Regions
 } with unusual peers, such as a voter on TiFlash: { $regions }
-report-tolerance = If more stores fail
-report-down-voters = These Regions have a voter that is down although its store is alive: { $regions }. The figures below count that voter as dead
-report-pending-voters = These Regions have a pending voter: { $regions }. The figures below count that voter as alive. But if another voter fails, writes may have to wait until the pending voter has caught up
+report-down-voters = These Regions have a voter that is down although its store is alive: { $regions }. The table counts that voter as dead
+report-pending-voters = These Regions have a pending voter: { $regions }. The table counts that voter as alive. But if another voter fails, writes may have to wait until the pending voter has caught up
 report-one-store = store
-report-machine = machine
 report-any-one = If any one { $label } of { $count } fails, every Region keeps its majority
 report-would-lose = Without { $label } { $groups }, { $regions ->
     [one] one Region would lose its majority
@@ -139,10 +137,6 @@ report-would-lose-copy = Without { $label } { $groups }, { $regions ->
     [one] one Region would lose its only copy
    *[other] { $regions } Regions would lose their only copy
 }{ $tables }
-report-worst-two = Two failures at once: { $pairs ->
-    [one] one pair would take the majority
-   *[other] { $pairs } pairs would take the majority
-} from Regions that survive either failure alone. The worst pair: { $worst }
 report-labels = Labels
 report-label-missing = These stores lack the label `{ $label }`, which other stores have: { $stores }
 report-one-machine = Stores { $stores } run on { $machine }, but have different values of the label `{ $label }`. PD may put several replicas of a Region on this machine

@@ -97,7 +97,7 @@ impl Unpacker<'_> {
             [0x1F, 0x8B, ..] => Self::read_gzip,
             [b'P', b'K', 3, 4, ..] => Self::read_zip,
             _ if is_tar => Self::read_tar,
-            _ => return file::read(self.reader, name, &head, input),
+            _ => return file::topology_file::read(self.reader, name, &head, input),
         };
         if layers == MAX_LAYERS {
             return Err(self.budget.fail(ArchiveFault::TooDeep));

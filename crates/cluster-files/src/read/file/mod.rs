@@ -9,6 +9,7 @@ pub(super) mod archive;
 mod json_values;
 pub(super) mod tidb_rows;
 mod tiup_nodes;
+mod topology_file;
 
 use std::collections::BTreeMap;
 use std::io::{self, Read};

@@ -92,7 +92,7 @@ fn parse_document(file: Word<'_>) -> Result<FileContent, ParseError> {
         file.text.trim_start().starts_with(['[', '{']) && !file.text.contains("_servers:");
     let value = &match json::parse(file) {
         Err(_) if !is_json => {
-            let value = yaml::parse(file.text).ok_or_else(|| file.expected("expect-yaml"))?;
+            let value = yaml::parse(file)?;
             if !value.is_object() {
                 return Err(file.expected("expect-topology"));
             }

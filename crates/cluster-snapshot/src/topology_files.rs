@@ -1,0 +1,32 @@
+//! The topology files among the input. They hold the plan of a cluster, and nothing of its state.
+
+use tiup_topology::{ErrorCause, Topology, TopologyFile};
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct TopologyFiles {
+    /// In the order in which they were read.
+    pub files: Vec<TopologyFile>,
+    /// Whether no other file says anything about the cluster.
+    pub are_only_input: bool,
+}
+
+impl TopologyFiles {
+    /// The file that counts: the last one. A file for `scale-out` counts only if there is no other.
+    pub fn chosen(&self) -> Option<&TopologyFile> {
+        let is_for_scale_out = |file: &TopologyFile| match &file.content {
+            Err(error) => matches!(error.cause, ErrorCause::NoCluster(_)),
+            Ok(_) => false,
+        };
+        self.files.iter().rfind(|file| !is_for_scale_out(file)).or(self.files.last())
+    }
+
+    /// The chosen file, if the input has nothing of a running cluster.
+    pub fn alone(&self) -> Option<&TopologyFile> {
+        if self.are_only_input { self.chosen() } else { None }
+    }
+
+    /// The topology in the chosen file, if it could be read.
+    pub fn topology(&self) -> Option<&Topology> {
+        self.chosen()?.content.as_ref().ok()
+    }
+}

@@ -1,0 +1,131 @@
+## The table "What does it survive?"
+
+survival-heading = What does it survive?
+survival-if = If this fails
+survival-regions = Regions
+survival-any-one = Any one { $kind }
+survival-any-two = Two { $kind }s, at worst
+survival-regions-keep = Keep their majority
+survival-all-lose = All lose it: { $groups }
+survival-some-lose = Some lose it: { $groups }
+survival-count-lose = { $count ->
+    [one] One loses it
+   *[other] { $count } lose it
+}: { $groups }
+survival-pd-keeps = Keeps its majority
+survival-pd-loses = Loses it: { $groups }
+survival-copy-left = A copy is left
+survival-no-copy = Can lose all copies: { $groups }
+survival-count-no-copy = { $count ->
+    [one] One Region loses
+   *[other] { $count } Regions lose
+} all copies: { $groups }
+survival-only = only { $group }
+survival-unknown = Not known
+survival-try = Try it
+survival-headline = It survives the loss of any one { $kind }.
+survival-headline-regions = Its Regions survive the loss of any one { $kind }.
+survival-headline-machine = Losing one machine can stop writes: { $machine }.
+survival-headline-tidb = Losing one machine leaves no TiDB server: { $machine }.
+survival-headline-unknown = It is not known whether it survives the loss of one machine.
+survival-limit = Losing { $failure } can stop writes.
+survival-no-tidb = Without { $failure }, no TiDB server is left. The playground does not show that
+survival-no-members = The files do not list all members of PD. Add the output of `pd-ctl health`
+survival-place-pd = It is not known in which { $kind } each member of PD is. A topology says so with `labels` in the member's `config`
+survival-pd-assumed = No file says whether the members of PD run. The table assumes that they do
+survival-place-tidb = It is not known in which { $kind } each TiDB server is, so one { $kind } may have them all
+survival-place-tiflash = A TiFlash store lacks a location label, or a Region has no working TiFlash replica now
+
+## A topology
+
+topology-ask = What happens if a zone fails?
+topology-ask-how = Give this page the `topology.yaml` from which TiUP deploys your cluster, or describe the cluster in a small form.
+topology-choose = Choose a topology…
+topology-describe = Describe a cluster
+topology-change = Change the tables, the release or PD's places…
+topology-unreadable = This topology cannot be used.
+topology-is-plan = This judges the plan, not a running cluster.
+topology-replicas-apart = { $count ->
+    [one] 1 replica
+   *[other] { $count } replicas
+}, kept apart by { $labels }
+topology-replicas-anywhere = { $count ->
+    [one] 1 replica
+   *[other] { $count } replicas
+}, no location-labels
+topology-few-voters = PD can place only { $count } of the { $wanted } replicas of a Region: there are too few stores, or too few groups for `isolation-level`
+topology-labels-unused = PD ignores the stores' labels, because `replication.location-labels` is not set. It may put several replicas of a Region into one { $kind }
+topology-tiflash-tables = The column TiFlash is about a table with { $count ->
+    [one] one TiFlash replica
+   *[other] { $count } TiFlash replicas
+} and no `LOCATION LABELS`, which PD may put on any TiFlash stores
+topology-other-release = The file's release { $version } is simulated as { $release }
+topology-unplaced = Place not known
+topology-more-stores = { $count } more
+topology-place-members = Place them…
+topology-break = Break it in the playground →
+topology-keep-names = Keep my names
+topology-unsimulated = These settings can move replicas or leaders, and are not simulated:
+topology-unsimulated-count = { $count ->
+    [one] One setting of this file is
+   *[other] { $count } settings of this file are
+} not simulated
+topology-setting = `{ $name }` (line { $line })
+topology-try-console = To break this cluster: regionscope console { $file }
+topology-no-state = { $file } is a topology, which describes no state of a cluster. To see which failures it survives: regionscope plan { $file }
+
+## Its scenario
+
+topology-opening = All your stores, with a few Regions. Fail a zone or a machine, and see what happens.
+topology-clients-write = Clients write
+topology-fail = Fail { $failure }
+topology-fail-one = Fail that { $kind }
+topology-fail-two = Fail those two { $kind }s
+
+## TiUP's check of the labels
+
+topology-refused = TiUP would not deploy this without `--no-labels`:
+topology-refuses-member = A member of PD has `replication.location-labels` in its own `config`. Move it to `server_configs`
+topology-refuses-number = A value of the label `{ $label }` is not a string. Put it in quotation marks
+topology-refuses-label = Stores have the label `{ $label }`, and `replication.location-labels` lacks it
+topology-refuses-unlabeled = TiKV stores without labels share a machine: { $hosts }
+
+## Mistakes in a topology
+
+topology-error = { $file }: { $cause }
+topology-error-in-line = { $file }, line { $line }: { $cause }
+topology-not-map = `{ $key }` has to be a map of keys and values
+topology-not-list = `{ $key }` has to be a list
+topology-bad-host = each entry of `{ $section }` needs a `host`: a name or an IP address, without a port
+topology-bad-port = `{ $key }` has to be a number up to 65535
+topology-bad-label = PD would refuse the label `{ $key }`. Keys and values may have only ASCII letters, digits and `-_./`
+topology-bad-replicas = `replication.max-replicas` has to be a number from 1 to { $most }
+topology-bad-isolation = `replication.isolation-level` has to be one of the `replication.location-labels`, or PD does not start
+topology-same-address = a second node has the address { $address }
+topology-no-cluster = it has no `{ $section }`, so it is a file for `tiup cluster scale-out` and not a whole cluster. `tiup cluster show-config NAME` prints the whole topology
+topology-no-usable-store = every TiKV store has a label that keeps ordinary Regions away, such as `specialUse`
+topology-many-stores = RegionScope takes at most { $most } stores, and this cluster has { $count }
+topology-many-members = RegionScope takes at most { $most } members of PD, and this cluster has { $count }
+
+## The form
+
+form-zone = Zone
+form-add-zone = Add a zone
+form-table = Table
+form-tiflash-replicas = TiFlash replicas
+form-add-table = Add a table
+form-remove-row = Remove this row
+form-replicas = Replicas
+form-keeps-apart = PD keeps replicas in different zones
+form-release = Release
+form-place = Place
+form-place-of = Place of { $name }
+form-as-in-file = { $place }, as in the file
+form-bad-zone = The name of a zone may have only ASCII letters, digits, `-` and `_`: `{ $name }`
+form-bad-table = Write a table with its database, such as `shop.orders`: `{ $name }`
+form-bad-number = `{ $typed }` is not a whole number from 0 to { $most }
+form-twice = `{ $name }` is listed twice
+form-no-replicas = A Region needs at least one replica
+form-no-nodes = A cluster needs at least one TiKV store and one member of PD
+form-few-tiflash = `{ $name }` cannot have { $wanted } TiFlash replicas. Each needs a TiFlash store of its own, and the cluster has { $count }
+form-table-count = Name from 1 to { $most } tables
