@@ -1,5 +1,5 @@
-//! Time and memory of the report on a million Regions, for `cargo xtask bench`: one line a
-//! row, the row's name and what was measured, with a tab between.
+//! Time and memory of the report on a million Regions, and the time for a topology, for
+//! `cargo xtask bench`: one line a row, the row's name and what was measured, with a tab between.
 
 #![expect(clippy::print_stdout, reason = "a bench prints what it measured")]
 #![expect(clippy::disallowed_types, reason = "a bench measures time")]
@@ -9,6 +9,8 @@ use std::io::{self, BufReader, BufWriter, Write};
 use std::time::Instant;
 
 use cluster_files::Reader;
+use diagnosis::report::survival::topology_lines;
+use diagnosis::survival::TopologyCheck;
 use diagnosis::{Report, ReportOptions};
 use serde_json::{Value, json};
 use sim::TableId;
@@ -24,7 +26,32 @@ fn main() -> io::Result<()> {
     println!("plan\t{time:.1} s, {lost} Regions without a majority");
     println!("plan-memory\t{} MB", peak_kib() / 1024);
     println!("plan-growth\t{:.1} x", time / tenth);
+    for stores in [30, 300] {
+        println!("topology-{stores}\t{:.2} s", check_topology(stores)?);
+    }
     Ok(())
+}
+
+/// The seconds from a topology's file to its table. Each machine has two of the stores.
+fn check_topology(stores: usize) -> io::Result<f64> {
+    let mut file = "server_configs: { pd: { replication.location-labels: [zone, rack, host] } }
+pd_servers: [{ host: n0 }, { host: n1 }, { host: n2 }]
+tikv_servers:\n"
+        .to_owned();
+    for store in 0..stores {
+        let (machine, port) = (store / 2, 20_160 + store % 2);
+        let labels = format!("zone: z{}, rack: r{}, host: n{machine}", machine % 3, machine % 5);
+        file += &format!("  - host: n{machine}\n    port: {port}\n");
+        file += &format!("    config: {{ server.labels: {{ {labels} }} }}\n");
+    }
+
+    let begin = Instant::now();
+    let mut reader = Reader::default();
+    reader.read("topology.yaml", file.as_bytes())?;
+    let topology = reader.finish().topology_files.topology().cloned();
+    let check = TopologyCheck::from_file(topology.ok_or(io::ErrorKind::InvalidData)?);
+    std::hint::black_box(topology_lines(&check, "topology.yaml", text::Lang::En));
+    Ok(begin.elapsed().as_secs_f64())
 }
 
 /// The seconds from the files to the JSON, and the number of Regions without a majority.

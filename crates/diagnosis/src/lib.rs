@@ -6,6 +6,7 @@
 //! 1. [`facts`] hands the snapshot to the rules of [`sim::health`], and has the shared judgements.
 //! 2. [`cure`] has the commands, waits and gates that cures consist of, and their last check.
 //! 3. [`recovery`] predicts the effect of `unsafe remove-failed-stores`, and gives stores up.
+//!    [`survival`] says what failures a running cluster, or the plan of one, would survive.
 //! 4. [`findings`] gives each result of the rules its evidence, its causes and its cures.
 //! 5. [`report`] holds it all, and prints it as text, JSON or a script.
 //! 6. [`before`] says whether a command is safe, and [`simulated`] gives a simulated cluster the
@@ -17,6 +18,7 @@ pub mod setup;
 pub mod facts;
 pub mod cure;
 pub mod recovery;
+pub mod survival;
 pub mod findings;
 pub mod report;
 pub mod before;

@@ -7,7 +7,7 @@ use serde_json::Value;
 use tests::project::{cargo, metadata};
 
 /// Our crates and which of ours each may know. What is absent here is the architecture.
-const MAY_KNOW: [(&str, &[&str]); 26] = [
+const MAY_KNOW: [(&str, &[&str]); 27] = [
     ("server", &[]),
     ("page-template", &[]),
     ("wasm", &["diagnosis-page", "jq", "scenario", "sim-checks", "web"]),
@@ -15,11 +15,12 @@ const MAY_KNOW: [(&str, &[&str]); 26] = [
     ("seeds", &[]),
     ("text", &[]),
     ("sim", &[]),
-    ("commands", &["sim", "text"]),
+    ("tiup-topology", &["sim", "text"]),
+    ("commands", &["sim", "text", "tiup-topology"]),
     ("scenario", &["commands", "sim", "text"]),
     ("tool-output", &["commands", "diagnosis", "sim", "text"]),
     ("view", &["commands", "diagnosis", "sim", "text", "tool-output"]),
-    ("real-cluster", &["cluster-snapshot", "diagnosis", "scenario", "sim", "text"]),
+    ("real-cluster", &["cluster-snapshot", "commands", "diagnosis", "scenario", "sim", "text"]),
     ("course", &["commands", "scenario", "sim", "text", "view"]),
     ("explore", &["commands", "scenario", "seeds", "sim", "text", "view"]),
     (
@@ -27,9 +28,12 @@ const MAY_KNOW: [(&str, &[&str]); 26] = [
         &["explore", "figure", "page-template", "scenario", "sim", "text", "tool-output", "view"],
     ),
     ("figure", &["scenario", "sim", "text", "tool-output", "view"]),
-    ("cluster-snapshot", &["sim", "text"]),
-    ("cluster-files", &["cluster-snapshot", "sim", "text"]),
-    ("diagnosis", &["cluster-files", "cluster-snapshot", "commands", "seeds", "sim", "text"]),
+    ("cluster-snapshot", &["sim", "text", "tiup-topology"]),
+    ("cluster-files", &["cluster-snapshot", "sim", "text", "tiup-topology"]),
+    (
+        "diagnosis",
+        &["cluster-files", "cluster-snapshot", "commands", "seeds", "sim", "text", "tiup-topology"],
+    ),
     ("sim-checks", &["explore", "scenario", "seeds", "sim"]),
     (
         "regionscope",
@@ -47,13 +51,24 @@ const MAY_KNOW: [(&str, &[&str]); 26] = [
             "sim-checks",
             "real-cluster",
             "site",
+            "tiup-topology",
             "tool-output",
             "view",
         ],
     ),
     (
         "diagnosis-page",
-        &["real-cluster", "figure", "cluster-files", "diagnosis", "sim", "text", "view"],
+        &[
+            "real-cluster",
+            "figure",
+            "cluster-files",
+            "commands",
+            "diagnosis",
+            "sim",
+            "text",
+            "tiup-topology",
+            "view",
+        ],
     ),
     (
         "page-model",
@@ -92,6 +107,7 @@ const MAY_KNOW: [(&str, &[&str]); 26] = [
             "sim-checks",
             "real-cluster",
             "site",
+            "tiup-topology",
             "tool-output",
             "view",
         ],

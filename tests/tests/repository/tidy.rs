@@ -83,15 +83,19 @@ const COMMAND_LAYERS: [(&str, &[&str]); 7] = [
 
 /// The modules of the diagnosis in their order. Each may import only earlier ones, and the last two
 /// not each other. A re-export such as `crate::Report` is in no row, so no layer may import it.
-const DIAGNOSIS_LAYERS: [(&str, &[&str]); 10] = [
+const DIAGNOSIS_LAYERS: [(&str, &[&str]); 11] = [
     ("words", &[]),
     ("releases", &[]),
     ("setup", &[]),
     ("facts", &["words", "releases", "setup"]),
     ("cure", &["words", "releases", "setup", "facts"]),
     ("recovery", &["words", "releases", "setup", "facts", "cure"]),
+    ("survival", &["words", "recovery"]),
     ("findings", &["words", "releases", "setup", "facts", "cure", "recovery"]),
-    ("report", &["words", "releases", "setup", "facts", "cure", "recovery", "findings"]),
+    (
+        "report",
+        &["words", "releases", "setup", "facts", "cure", "recovery", "survival", "findings"],
+    ),
     ("before", &BELOW_LAST_DIAGNOSIS_LAYERS),
     ("simulated", &BELOW_LAST_DIAGNOSIS_LAYERS),
 ];

@@ -115,7 +115,7 @@ fn tiflash_is_reset_where_the_release_is_unknown() {
 fn only_tables_with_dead_tiflash_replicas_are_named() {
     let files = "store.json region.json tiflash_replica.txt show.json";
     let healthy = Case::new("healthy-tiflash").plan(files, 0);
-    healthy.omits("lack TiFlash").says("If any one store of 3 fails");
+    healthy.omits("lack TiFlash").says("✓ Keep their majority");
     assert_eq!(healthy.json["tiflash_missing"], json!([]));
     assert_eq!(healthy.json["verdict"], "no-majority-lost");
     let dead = Case::new("dead-tiflash").plan(files, 0);
@@ -170,7 +170,9 @@ fn silent_offline_stores_count_as_failed() {
 fn offline_stores_get_an_all_clear_only_with_recent_heartbeats() {
     let case = Case::new("dead-offline-stores");
     let plan = case.plan("stores-jq.json region.json", 2);
-    plan.says("If they are dead, 4 Regions are without").omits("If any one").omits("tolerance");
+    plan.says("If they are dead, 4 Regions are without")
+        .omits("WHAT DOES IT SURVIVE")
+        .omits("tolerance");
     let case = case.edit("sql_store.txt", "10:01:0", "10:42:0");
     case.plan("sql_store.txt region.json", 0);
     case.edit("sql_store.txt", "10:42:02", "10:42").plan("sql_store.txt region.json", 2);
@@ -196,7 +198,7 @@ fn a_recovery_names_a_dead_offline_store_or_is_withheld() {
 fn a_down_voter_counts_when_more_fails() {
     let case = Case::new("down-peer");
     let plan = case.plan(BOTH, 0);
-    plan.omits("If any one").says("its store is alive: 1012");
+    plan.omits("Keep their majority").says("its store is alive: 1012");
     plan.says("store 1, one Region would lose").says("store 2, one Region would lose");
     assert_eq!(plan.json["tolerance"][0]["one"].as_array().map(Vec::len), Some(2));
     assert_eq!(plan.json["with_down_voter"], json!([1012]));
@@ -207,13 +209,13 @@ fn a_down_voter_counts_when_more_fails() {
 #[test]
 fn an_unreadable_down_peer_is_not_taken_for_healthy() {
     let case = Case::new("down-peer").edit("region.json", r#""peer":"#, r#""pe er":"#);
-    case.plan(BOTH, 2).says("cut off or damaged").omits("If any one");
+    case.plan(BOTH, 2).says("cut off or damaged").omits("WHAT DOES IT SURVIVE");
 }
 
 #[test]
 fn regions_without_a_leader_get_no_all_clear() {
     let plan = Case::new("no-leaders").plan(BOTH, 2);
-    plan.says("no leader for 8 Regions").omits("EVERY REGION").omits("If any one");
+    plan.says("no leader for 8 Regions").omits("EVERY REGION").omits("WHAT DOES IT SURVIVE");
     assert_eq!(plan.json["without_leader"].as_array().map(Vec::len), Some(8));
     assert_eq!(plan.json["verdict"], "not-enough-data");
 }

@@ -416,16 +416,20 @@ impl FailurePlan {
             && self.has_full_evidence(snapshot)
     }
 
-    /// The cost of further failures; empty unless every Region is known to have its majority, and
-    /// the other stores are known to be alive.
+    /// Whether the cost of further failures can be told: every Region is known to have its
+    /// majority, and the other stores are known to be alive.
+    pub(crate) fn knows_tolerance(&self, snapshot: &Snapshot) -> bool {
+        self.regions.lost() == 0
+            && self.possibly_dead.is_empty()
+            && self.has_full_evidence(snapshot)
+    }
+
+    /// The cost of further failures; empty if it cannot be told.
     pub fn tolerance(&self, snapshot: &Snapshot) -> Vec<FailureLevel> {
-        if self.regions.lost() > 0
-            || !self.possibly_dead.is_empty()
-            || !self.has_full_evidence(snapshot)
-        {
+        if !self.knows_tolerance(snapshot) {
             return Vec::new();
         }
-        tolerance::failure_levels(snapshot, &self.recovery)
+        tolerance::failure_levels(snapshot, &|store| self.recovery.is_alive(store))
     }
 
     /// The IDs of the affected tables or partitions without a known name, for which no SQL can be

@@ -7,20 +7,20 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim::health::quorum;
-use sim::health::recovery::RecoveryAssessment;
+use sim::location::{USUAL_LABELS, group_name};
 use sim::region::{Peer, PeerRole, Region};
 use sim::sorted::StableSort;
 use sim::store::{Engine, StoreStatus};
 use sim::{StoreId, TableId};
+use text::{Lang, short_list, text};
 
 use cluster_snapshot::{Snapshot, Store};
 
-/// The labels that tell where a store is, where no placement rule names them: those of TiDB's
-/// documentation, the widest first.
-const LOCATION_LABELS: [&str; 6] = ["region", "zone", "dc", "idc", "rack", "host"];
-
 /// The [`FailureLevel::label`] of stores that are grouped by the host in their address.
 pub const MACHINE: &str = "machine";
+
+/// Tells whether a store has not failed already.
+pub(crate) type IsAlive<'a> = &'a dyn Fn(StoreId) -> bool;
 
 /// One way to group stores that can fail together, and the cost of losing one or two groups.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -67,7 +67,7 @@ pub enum Mislabeled {
 }
 
 /// All Regions that have the same voters: on the same stores, in the same roles, and down alike.
-struct VoterPattern<'a> {
+pub(crate) struct VoterPattern<'a> {
     /// One of those Regions.
     region: &'a Region,
     /// The stores whose voter is down.
@@ -84,12 +84,12 @@ impl VoterPattern<'_> {
         &self,
         lost: &[&String],
         groups: &BTreeMap<StoreId, String>,
-        recovery: &RecoveryAssessment,
+        is_alive: IsAlive<'_>,
     ) -> bool {
         let has_failed = |store: StoreId| match groups.get(&store) {
             Some(group) => lost.contains(&group),
             // A store outside all groups is dead only if it has failed already.
-            None => !recovery.is_alive(store),
+            None => !is_alive(store),
         };
         let is_dead = |store| self.down.contains(&store) || has_failed(store);
         let (_, shortages) = quorum::quorum_state(self.region, is_dead);
@@ -97,9 +97,9 @@ impl VoterPattern<'_> {
     }
 }
 
-/// The cost of further failures, on top of the stores that the `recovery` counts as failed. The
-/// widest level comes first, and single stores last.
-pub fn failure_levels(snapshot: &Snapshot, recovery: &RecoveryAssessment) -> Vec<FailureLevel> {
+/// The cost of further failures, on top of the stores that have failed already. The widest level
+/// comes first, and single stores last.
+pub(crate) fn failure_levels(snapshot: &Snapshot, is_alive: IsAlive<'_>) -> Vec<FailureLevel> {
     let patterns = voter_patterns(snapshot);
 
     // Each grouping is a label's name and the group of each store. First, one for each location
@@ -107,11 +107,11 @@ pub fn failure_levels(snapshot: &Snapshot, recovery: &RecoveryAssessment) -> Vec
     let labels = location_labels(snapshot);
     let paths = (1..=labels.len()).map(|count| &labels[..count]);
     let mut groupings: Vec<(Option<String>, BTreeMap<StoreId, String>)> =
-        paths.map(|path| (path.last().cloned(), group_stores(snapshot, recovery, path))).collect();
+        paths.map(|path| (path.last().cloned(), group_stores(snapshot, is_alive, path))).collect();
 
     // Then one by machine, unless a label gives the same groups. The last has no label, and makes
     // each store its own group.
-    let singles = group_stores(snapshot, recovery, &[]);
+    let singles = group_stores(snapshot, is_alive, &[]);
     let machine = |id: &StoreId| Some((*id, host_of(&snapshot.stores[id])?.to_owned()));
     let machines: BTreeMap<StoreId, String> = singles.keys().filter_map(machine).collect();
     if groupings.iter().all(|(_, groups)| partition(groups) != partition(&machines)) {
@@ -124,14 +124,14 @@ pub fn failure_levels(snapshot: &Snapshot, recovery: &RecoveryAssessment) -> Vec
         let group_count = partition(&group_by_store).len();
         // A label that differs on every store would only repeat the level of single stores.
         if label.is_none() || group_count < group_by_store.len() {
-            levels.push(evaluate_level(label, group_count, &group_by_store, recovery, &patterns));
+            levels.push(evaluate_level(label, group_count, &group_by_store, is_alive, &patterns));
         }
     }
     levels
 }
 
 /// Groups the Regions by their voters, so that each combination is examined only once.
-fn voter_patterns(snapshot: &Snapshot) -> Vec<VoterPattern<'_>> {
+pub(crate) fn voter_patterns(snapshot: &Snapshot) -> Vec<VoterPattern<'_>> {
     // A peer on a silent store does not count as down here: either the store is among the failed
     // ones anyway, or it is assumed to return and to bring the peer back.
     let unheard = snapshot.silent_stores();
@@ -176,24 +176,19 @@ fn partition(groups: &BTreeMap<StoreId, String>) -> BTreeSet<Vec<StoreId>> {
 /// each store is its own group. PD: `CompareLocation`.
 fn group_stores(
     snapshot: &Snapshot,
-    recovery: &RecoveryAssessment,
+    is_alive: IsAlive<'_>,
     path: &[String],
 ) -> BTreeMap<StoreId, String> {
     let mut groups = BTreeMap::new();
     for (&id, store) in &snapshot.stores {
         let is_tombstone = store.status == Some(StoreStatus::Tombstone);
-        if store.meta.engine != Engine::TiKv || is_tombstone || !recovery.is_alive(id) {
+        if store.meta.engine != Engine::TiKv || is_tombstone || !is_alive(id) {
             continue;
         }
-        let Some(narrowest) = path.last() else {
+        if path.is_empty() {
             groups.insert(id, id.to_string());
-            continue;
-        };
-        // A store without the narrowest label belongs to no group of this level.
-        if !store.meta.label(narrowest).is_empty() {
-            let values = path.iter().map(|label| store.meta.label(label));
-            let values: Vec<&str> = values.filter(|value| !value.is_empty()).collect();
-            groups.insert(id, values.join("/"));
+        } else if let Some(group) = group_name(&store.meta.labels, path) {
+            groups.insert(id, group);
         }
     }
     groups
@@ -201,63 +196,93 @@ fn group_stores(
 
 /// Finds the Regions that lose their majority with each group, and with each pair of groups.
 /// `groups` has the group of each store.
-fn evaluate_level(
+pub(crate) fn evaluate_level(
     label: Option<String>,
     group_count: usize,
     groups: &BTreeMap<StoreId, String>,
-    recovery: &RecoveryAssessment,
+    is_alive: IsAlive<'_>,
     patterns: &[VoterPattern<'_>],
 ) -> FailureLevel {
-    let mut single_losses = BTreeMap::new();
-    let mut pair_losses = BTreeMap::new();
+    let mut tally = LossTally::default();
     for pattern in patterns {
-        let loses_majority = |lost: &[&String]| pattern.loses_majority(lost, groups, recovery);
-        // Regions without a majority have nothing more to lose.
-        if loses_majority(&[]) {
-            continue;
-        }
-
         // Only the groups in which these Regions have a peer can matter to them.
         let peers = pattern.region.peers.iter();
-        let mut region_groups: Vec<&String> =
-            peers.filter_map(|peer| groups.get(&peer.store)).collect();
-        // Shorter names first, so that store IDs are in numeric order.
-        region_groups.stable_sort_by_key(|group| (group.len(), *group));
-        region_groups.dedup();
+        let region_groups = peers.filter_map(|peer| groups.get(&peer.store)).collect();
+        tally.add(region_groups, pattern.regions, &pattern.tables, &|lost| {
+            pattern.loses_majority(lost, groups, is_alive)
+        });
+    }
+    tally.into_level(label, group_count)
+}
 
+/// How many Regions have no majority if the groups `lost` fail together.
+pub(crate) fn count_lost_regions(
+    lost: &[&String],
+    groups: &BTreeMap<StoreId, String>,
+    is_alive: IsAlive<'_>,
+    patterns: &[VoterPattern<'_>],
+) -> usize {
+    let hit = patterns.iter().filter(|pattern| pattern.loses_majority(lost, groups, is_alive));
+    hit.map(|pattern| pattern.regions).sum()
+}
+
+/// Adds up what the loss of each group, and of each pair of groups, would cost.
+#[derive(Default)]
+pub(crate) struct LossTally<'a> {
+    single_losses: BTreeMap<Vec<&'a String>, GroupLoss>,
+    pair_losses: BTreeMap<Vec<&'a String>, GroupLoss>,
+}
+
+impl<'a> LossTally<'a> {
+    /// Counts `regions` Regions that have their members in `groups`. `is_fatal` tells whether the
+    /// loss of some of these groups is too much for them.
+    pub(crate) fn add(
+        &mut self,
+        mut groups: Vec<&'a String>,
+        regions: usize,
+        tables: &BTreeSet<TableId>,
+        is_fatal: &dyn Fn(&[&String]) -> bool,
+    ) {
+        // Regions that have failed already have nothing more to lose.
+        if is_fatal(&[]) {
+            return;
+        }
+        // Shorter names first, so that store IDs are in numeric order.
+        groups.stable_sort_by_key(|group| (group.len(), *group));
+        groups.dedup();
+
+        let add_loss = |losses: &mut BTreeMap<Vec<&'a String>, GroupLoss>, lost| {
+            let loss = losses.entry(lost).or_insert_with_key(|lost| GroupLoss {
+                groups: lost.iter().map(|group| (*group).clone()).collect(),
+                regions: 0,
+                tables: Vec::new(),
+            });
+            loss.regions += regions;
+            loss.tables.extend(tables);
+        };
         // A pair is only of interest if neither of its groups is fatal alone.
         let (fatal, others): (Vec<&String>, Vec<&String>) =
-            region_groups.into_iter().partition(|group| loses_majority(&[group]));
+            groups.into_iter().partition(|group| is_fatal(&[group]));
         for group in fatal {
-            add_loss(&mut single_losses, vec![group], pattern);
+            add_loss(&mut self.single_losses, vec![group]);
         }
         for (index, first) in others.iter().enumerate() {
             for second in &others[index + 1..] {
-                if loses_majority(&[first, second]) {
-                    add_loss(&mut pair_losses, vec![first, second], pattern);
+                if is_fatal(&[first, second]) {
+                    add_loss(&mut self.pair_losses, vec![first, second]);
                 }
             }
         }
     }
-    FailureLevel {
-        label,
-        groups: group_count,
-        single_losses: worst_first(single_losses),
-        pair_losses: worst_first(pair_losses),
-    }
-}
 
-/// Adds the Regions of a `pattern` to the cost of losing the groups `lost`.
-fn add_loss<'a>(
-    losses: &mut BTreeMap<Vec<&'a String>, GroupLoss>,
-    lost: Vec<&'a String>,
-    pattern: &VoterPattern<'_>,
-) {
-    let groups = lost.iter().map(|group| (*group).clone()).collect();
-    let new = GroupLoss { groups, regions: 0, tables: Vec::new() };
-    let loss = losses.entry(lost).or_insert(new);
-    loss.regions += pattern.regions;
-    loss.tables.extend(&pattern.tables);
+    pub(crate) fn into_level(self, label: Option<String>, groups: usize) -> FailureLevel {
+        FailureLevel {
+            label,
+            groups,
+            single_losses: worst_first(self.single_losses),
+            pair_losses: worst_first(self.pair_losses),
+        }
+    }
 }
 
 /// Sorts the losses by their number of Regions, descending, and lists each of their tables once.
@@ -273,7 +298,7 @@ fn worst_first(losses: BTreeMap<Vec<&String>, GroupLoss>) -> Vec<GroupLoss> {
 
 /// The location labels that some store has, the widest first. They are taken from the placement
 /// rules, or else from the usual names.
-fn location_labels(snapshot: &Snapshot) -> Vec<String> {
+pub(crate) fn location_labels(snapshot: &Snapshot) -> Vec<String> {
     let mut labels: Vec<String> = Vec::new();
     for label in snapshot.rules.iter().flat_map(|rule| &rule.location_labels) {
         if !labels.contains(label) {
@@ -281,7 +306,7 @@ fn location_labels(snapshot: &Snapshot) -> Vec<String> {
         }
     }
     if labels.is_empty() {
-        labels = LOCATION_LABELS.map(str::to_owned).into();
+        labels = USUAL_LABELS.map(str::to_owned).into();
     }
     let is_used =
         |label: &String| snapshot.stores.values().any(|store| !store.meta.label(label).is_empty());
@@ -324,4 +349,22 @@ pub fn find_mislabeled_stores(snapshot: &Snapshot) -> Vec<Mislabeled> {
         }
     }
     mistakes
+}
+
+impl Mislabeled {
+    /// The sentence that the operator reads.
+    pub fn text(&self, lang: Lang) -> String {
+        let (Mislabeled::Missing { stores, .. } | Mislabeled::OneMachine { stores, .. }) = self;
+        self.text_with_names(&short_list(lang, stores), lang)
+    }
+
+    /// The same sentence, with another list in place of the stores' IDs.
+    pub(crate) fn text_with_names(&self, stores: &str, lang: Lang) -> String {
+        match self {
+            Mislabeled::Missing { label, .. } => text!(lang, "report-label-missing", label, stores),
+            Mislabeled::OneMachine { label, machine, .. } => {
+                text!(lang, "report-one-machine", label, machine, stores)
+            }
+        }
+    }
 }

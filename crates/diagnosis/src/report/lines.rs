@@ -19,7 +19,7 @@ use crate::report::next_step::{
     NextStep, cure_purpose, is_preparation, saves_output, starts_unknown_store, with_cost,
 };
 use crate::report::plan_report::{PlanReport, PlanSection, advice};
-use crate::report::{Report, plan_report, replica_stages};
+use crate::report::{Report, plan_report, replica_stages, survival};
 use crate::words::{Wording, sentence};
 
 /// The most steps of a cure that are printed. A longer one is left to `--script`: a part of it
@@ -434,6 +434,10 @@ pub fn plan(report: &Report<'_>) -> Vec<Line> {
             let indent = if entry.text.is_empty() { NO_INDENT } else { BODY_INDENT };
             lines.add(indent, LineStyle::Prose, entry.folded(lang));
         }
+    }
+
+    if let Some((table, notes)) = report.survival() {
+        survival::add_table(&mut lines, &table, &notes, lang);
     }
 
     add_plan_commands(&mut lines, plan_report.commands_heading, plan_report.commands, report);

@@ -5,6 +5,7 @@
 //!
 //! `Report::allows_all_clear` decides whether a damaged file rules out "healthy" and "safe".
 
+mod columns;
 mod description;
 mod evidence_text;
 pub mod json;
@@ -14,6 +15,7 @@ pub mod next_step;
 mod problems;
 mod replica_stages;
 pub mod summary;
+pub mod survival;
 pub mod plan_json;
 pub mod script;
 mod script_results;

@@ -17,7 +17,7 @@ use crate::recovery::warning::PlanWarning;
 use crate::report::{Report, json};
 
 /// The version of the JSON format.
-const FORMAT: u32 = 1;
+pub(super) const FORMAT: u32 = 1;
 
 /// The whole output.
 #[derive(Serialize)]
@@ -154,7 +154,7 @@ struct CommandJson {
 }
 
 #[derive(Serialize)]
-struct ToleranceJson {
+pub(super) struct ToleranceJson {
     /// The label whose values make the groups; `null` where each store is one.
     label: Option<String>,
     groups: usize,
@@ -296,7 +296,7 @@ impl ForecastJson {
 }
 
 impl ToleranceJson {
-    fn from_level(level: FailureLevel) -> ToleranceJson {
+    pub(super) fn from_level(level: FailureLevel) -> ToleranceJson {
         let cost = |GroupLoss { groups, regions, tables }| GroupLossJson {
             groups,
             majority_lost: regions,

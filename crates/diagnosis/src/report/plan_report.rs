@@ -13,8 +13,8 @@ use sim::sorted::StableSort;
 use sim::store::Engine;
 use sim::{StoreId, TableId, Version};
 use text::{Lang, short_list, text};
-use unicode_width::UnicodeWidthStr;
 
+use super::columns::aligned;
 use super::{Report, ReportProblem};
 use crate::cure::commands::PlannedCommand;
 use crate::cure::listing::{ListedCommand, list_commands};
@@ -31,14 +31,11 @@ use crate::recovery::steps::{is_retry, retry_step};
 use crate::recovery::tables::TableLoss;
 use crate::recovery::tiflash::TiflashResets;
 use crate::recovery::tolerance;
-use crate::recovery::tolerance::{FailureLevel, GroupLoss, Mislabeled};
+use crate::recovery::tolerance::{FailureLevel, GroupLoss};
 use crate::recovery::warning::PlanWarning;
 
 /// How many rows of a list are shown at once.
 const MAX_ROWS: usize = 20;
-
-/// How many possible failures are listed at each level.
-const MAX_LOSSES_PER_LEVEL: usize = 5;
 
 /// The whole text of `regionscope plan`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -214,18 +211,18 @@ pub fn tolerance_summary(report: &Report<'_>) -> Vec<String> {
         if level.label.is_none() && level.single_losses.is_empty() {
             return text!(report.lang, "summary-any-store");
         }
-        builder.level_lines(level).swap_remove(0).text
+        builder.level_summary(level)
     };
     report.plan.tolerance(report.snapshot).iter().map(worst).collect()
 }
 
 /// The sections that the HTML page shows beside a recovery's losses: the remarks on TiFlash
-/// replicas or, if no Region has lost its majority, the cost of further failures.
+/// replicas or, if no Region has lost its majority, the mistakes in the labels.
 pub fn remarks(report: &Report<'_>) -> Vec<PlanSection> {
     let builder = SectionBuilder::new(report);
     let mut sections: Vec<_> = what_if_section(report).into_iter().collect();
     if report.plan.regions.lost() == 0 {
-        sections.extend(builder.tolerance_sections());
+        sections.extend(builder.labels_section());
     } else if !advice::is_only_what_if(report) {
         let no_repair_notes = Vec::new();
         sections.extend(builder.tiflash_section(no_repair_notes));
@@ -734,7 +731,7 @@ impl SectionBuilder<'_> {
         }
         let no_repair_notes = Vec::new();
         sections.extend(self.tiflash_section(no_repair_notes).map(PlanSection::in_capitals));
-        sections.extend(self.tolerance_sections().into_iter().map(PlanSection::in_capitals));
+        sections.extend(self.labels_section().map(PlanSection::in_capitals));
         sections
     }
 
@@ -761,66 +758,36 @@ impl SectionBuilder<'_> {
         }
     }
 
-    /// The sections on the cost of further failures, and on mistakes in the location labels.
-    fn tolerance_sections(&self) -> Vec<PlanSection> {
-        let SectionBuilder { snapshot, plan, lang, .. } = *self;
-        let mut sections = Vec::new();
-        let levels = plan.tolerance(snapshot);
-        if !levels.is_empty() {
-            let mut lines: Vec<SectionLine> = Vec::new();
-            if !plan.with_down_voter.is_empty() {
-                let regions = short_list(lang, &plan.with_down_voter);
-                lines.push(text!(lang, "report-down-voters", regions).into());
-            }
-            if !plan.with_pending_voter.is_empty() {
-                let regions = short_list(lang, &plan.with_pending_voter);
-                lines.push(text!(lang, "report-pending-voters", regions).into());
-            }
-            lines.extend(levels.iter().flat_map(|level| self.level_lines(level)));
-            sections.push(PlanSection { heading: lang.text("report-tolerance").to_owned(), lines });
-        }
-
-        let labels = tolerance::find_mislabeled_stores(snapshot);
-        if !labels.is_empty() {
-            let lines = labels.iter().map(|label| label.text(lang)).collect();
-            sections.push(self.section("report-labels", lines));
-        }
-        sections
+    /// The section on mistakes in the location labels, if there are any.
+    fn labels_section(&self) -> Option<PlanSection> {
+        let mistakes = tolerance::find_mislabeled_stores(self.snapshot);
+        let lines: Vec<String> = mistakes.iter().map(|mistake| mistake.text(self.lang)).collect();
+        (!lines.is_empty()).then(|| self.section("report-labels", lines))
     }
 
-    /// The lines for one level, such as zones: the costliest single failures, and the worst pair.
-    fn level_lines(&self, level: &FailureLevel) -> Vec<SectionLine> {
+    /// The line for one level, such as zones: its costliest single failure, or that it has none.
+    fn level_summary(&self, level: &FailureLevel) -> String {
         let lang = self.lang;
         let label = match level.label.as_deref() {
             None => lang.text("report-one-store"),
-            Some(tolerance::MACHINE) => lang.text("report-machine"),
+            Some(tolerance::MACHINE) => lang.text("label-machine"),
             Some(label) => label,
         };
-        let has_single_copies = self.snapshot.regions.iter().all(|region| region.peers.len() == 1);
-        let loss = |GroupLoss { groups, regions, tables }: &GroupLoss| {
-            let tables = if tables.is_empty() {
-                String::new()
-            } else {
-                format!(" ({})", self.table_names(tables))
-            };
-            let groups = groups.join(" + ");
-            if has_single_copies {
-                text!(lang, "report-would-lose-copy", label, groups, regions, tables)
-            } else {
-                text!(lang, "report-would-lose", label, groups, regions, tables)
-            }
+        let Some(GroupLoss { groups, regions, tables }) = level.single_losses.first() else {
+            return text!(lang, "report-any-one", label, count = level.groups);
         };
 
-        let mut lines =
-            self.fold_after(MAX_LOSSES_PER_LEVEL, level.single_losses.iter().map(loss).collect());
-        if lines.is_empty() {
-            lines.push(text!(lang, "report-any-one", label, count = level.groups).into());
+        let tables = if tables.is_empty() {
+            String::new()
+        } else {
+            format!(" ({})", self.table_names(tables))
+        };
+        let groups = groups.join(" + ");
+        if self.snapshot.regions.iter().all(|region| region.peers.len() == 1) {
+            text!(lang, "report-would-lose-copy", label, groups, regions, tables)
+        } else {
+            text!(lang, "report-would-lose", label, groups, regions, tables)
         }
-        if let Some(worst) = level.pair_losses.first() {
-            let pairs = level.pair_losses.len();
-            lines.push(text!(lang, "report-worst-two", pairs, worst = loss(worst)).into());
-        }
-        lines
     }
 
     /// Keeps the first `count` lines, and folds the rest into one more.
@@ -836,28 +803,6 @@ impl SectionBuilder<'_> {
 
     /// Pads the cells so that the columns line up, and folds the rows beyond the limit.
     fn align_rows(&self, rows: Vec<Vec<String>>) -> Vec<SectionLine> {
-        let widest = |column: usize| rows.iter().map(|row| row[column].width()).max().unwrap_or(0);
-        let widths: Vec<usize> = (0..rows.first().map_or(0, Vec::len)).map(widest).collect();
-        let line = |row: &Vec<String>| {
-            let cells = row.iter().zip(&widths);
-            let cells =
-                cells.map(|(cell, widest)| format!("{cell}{}", " ".repeat(widest - cell.width())));
-            cells.collect::<Vec<_>>().join("   ").trim_end().to_owned()
-        };
-        self.fold_after(MAX_ROWS, rows.iter().map(line).collect())
-    }
-}
-
-impl Mislabeled {
-    /// The sentence that the operator reads.
-    pub fn text(&self, lang: Lang) -> String {
-        match self {
-            Mislabeled::Missing { label, stores } => {
-                text!(lang, "report-label-missing", label, stores = short_list(lang, stores))
-            }
-            Mislabeled::OneMachine { label, machine, stores } => {
-                text!(lang, "report-one-machine", label, machine, stores = short_list(lang, stores))
-            }
-        }
+        self.fold_after(MAX_ROWS, aligned(&rows))
     }
 }

@@ -1,0 +1,126 @@
+//! Makes up Regions for a topology, which has none: for each group and each pair of groups, the
+//! settled Region with the most replicas in them. If that one survives their loss, every Region of
+//! a real cluster does. If it does not, a large cluster has such a Region.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use cluster_snapshot::{Snapshot, Store};
+use sim::pd::checkers::settled::SettledPlacer;
+use sim::region::{Key, Peer, PeerRole, Region, RegionEpoch};
+use sim::sorted::StableSort;
+use sim::store::{Engine, StoreStatus};
+use sim::{PeerId, RegionId, StoreId};
+use tiup_topology::Topology;
+
+use super::nodes::{Node, Nodes};
+
+/// A snapshot of the topology's stores, with the example Regions. `tiflash_replicas` is the count
+/// of the table that has the fewest; 0 if no table has any.
+pub(super) fn example_snapshot(
+    topology: &Topology,
+    nodes: &Nodes,
+    tiflash_replicas: usize,
+) -> Snapshot {
+    let rule = topology.default_rule();
+    let placer = SettledPlacer::new(&rule, &topology.stores_of(Engine::TiKv));
+    let any_voters = placer.place(&vec![0; placer.stores().len()]);
+
+    let mut voter_sets = BTreeSet::from([sorted(any_voters.clone())]);
+    for_each_failure(nodes, &nodes.tikv, |failed| {
+        voter_sets.extend(voter_examples(&placer, failed, any_voters.len()));
+    });
+
+    // TiDB's rule for a table has no location labels, so any TiFlash stores may get its replicas.
+    let mut learner_sets = BTreeSet::new();
+    if tiflash_replicas > 0 {
+        learner_sets.insert(nodes.tiflash.keys().copied().take(tiflash_replicas).collect());
+        for_each_failure(nodes, &nodes.tiflash, |failed| {
+            if failed.len() >= tiflash_replicas {
+                learner_sets.insert(sorted(failed[..tiflash_replicas].to_vec()));
+            }
+        });
+    }
+
+    let without_learners = voter_sets.iter().map(|voters| example_region(voters, &[]));
+    let with_learners =
+        learner_sets.iter().map(|learners: &Vec<StoreId>| example_region(&any_voters, learners));
+    let store = |meta| Store { status: Some(StoreStatus::Up), ..Store::new(meta) };
+    Snapshot {
+        stores: topology.stores.iter().map(|meta| (meta.id, store(meta.clone()))).collect(),
+        regions: without_learners.chain(with_learners).collect(),
+        rules: vec![rule],
+        ..Snapshot::default()
+    }
+}
+
+/// The voters of the worst Region for a failure, if it loses its majority. The best Region then
+/// goes with it, to tell "some Regions" from "all".
+fn voter_examples(
+    placer: &SettledPlacer,
+    failed: &[StoreId],
+    voter_count: usize,
+) -> Vec<Vec<StoreId>> {
+    // Few stores cannot hold half of the voters, wherever PD puts them.
+    if 2 * failed.len() < voter_count {
+        return Vec::new();
+    }
+    let place = |preference_for_failed| {
+        let mut preferences = vec![0; placer.stores().len()];
+        for store in failed {
+            if let Ok(index) = placer.stores().binary_search(store) {
+                preferences[index] = preference_for_failed;
+            }
+        }
+        sorted(placer.place(&preferences))
+    };
+
+    let worst = place(1);
+    let lost = worst.iter().filter(|voter| failed.contains(voter)).count();
+    if 2 * lost < worst.len() { Vec::new() } else { vec![worst, place(-1)] }
+}
+
+/// Calls `visit` with those of the `stores` that are in each group, and in each pair of groups, of
+/// every level. Each single store counts as a group too.
+fn for_each_failure(
+    nodes: &Nodes,
+    stores: &BTreeMap<StoreId, Node>,
+    mut visit: impl FnMut(&[StoreId]),
+) {
+    let single_stores: Vec<Vec<StoreId>> = stores.keys().map(|store| vec![*store]).collect();
+    let mut partitions = BTreeSet::from([single_stores]);
+    for level in nodes.levels() {
+        let mut members: BTreeMap<String, Vec<StoreId>> = BTreeMap::new();
+        for (store, group) in nodes.groups_by_store(stores, &level) {
+            members.entry(group).or_default().push(store);
+        }
+        partitions.insert(sorted(members.into_values().collect()));
+    }
+
+    for groups in partitions {
+        for (index, first) in groups.iter().enumerate() {
+            visit(first);
+            for second in &groups[index + 1..] {
+                visit(&[&first[..], second].concat());
+            }
+        }
+    }
+}
+
+/// A Region of which only the stores and roles of its peers mean anything.
+fn example_region(voters: &[StoreId], learners: &[StoreId]) -> Region {
+    let peer = |store: &StoreId, role| Peer { id: PeerId(store.0), store: *store, role };
+    let voters = voters.iter().map(|store| peer(store, PeerRole::Voter));
+    let learners = learners.iter().map(|store| peer(store, PeerRole::Learner));
+    Region {
+        id: RegionId(0),
+        start: Key::default(),
+        end: Key::default(),
+        epoch: RegionEpoch { version: 1, conf_ver: 1 },
+        peers: voters.chain(learners).collect(),
+    }
+}
+
+fn sorted<T: Ord>(mut items: Vec<T>) -> Vec<T> {
+    items.stable_sort();
+    items
+}
