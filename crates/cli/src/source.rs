@@ -10,7 +10,9 @@ use std::path::Path;
 use anyhow::{Context, Result, anyhow, bail, ensure};
 use clap::{Args, ValueEnum};
 use clap_complete::engine::ArgValueCompleter;
+use cluster_files::to_printable;
 use course::FileKind;
+use diagnosis::survival::TopologyCheck;
 use scenario::withdrawn::{Withdrawal, Withdrawals};
 use scenario::{
     ClusterConfig, ConsoleOutcome, FileError, OpenedRun, RecordedInput, RecordedOutcome, Replay,
@@ -18,6 +20,7 @@ use scenario::{
 };
 use sim::ids::SECOND;
 use sim::{Millis, Release};
+use tiup_topology::{Topology, is_topology};
 use view::Lang;
 
 use crate::progress::ProgressLine;
@@ -30,7 +33,8 @@ const MAX_QUOTED_LINE_BYTES: usize = 200;
 #[derive(Args)]
 pub(crate) struct ScenarioSource {
     /// The scenario to run: the ID or number of an incident (see `regionscope list`), the URL of
-    /// its issue, a scenario or run file, a link from the lab, or `-` for standard input
+    /// its issue, a scenario or run file, a TiUP topology, a link from the lab, or `-` for standard
+    /// input
     #[arg(add = ArgValueCompleter::new(help::complete_scenario))]
     pub(crate) scenario: String,
     /// The seed of the simulation [default: the seed of the scenario]
@@ -273,7 +277,10 @@ pub(crate) fn open_without_notices(name: &str) -> Result<OpenedRun> {
          `regionscope diagnose FOLDER`"
     );
     // A name that looks like a path gets the error of the missing file, not the list of incidents.
-    if exists || name.ends_with(".scn") || name.contains(['/', '\\']) {
+    if exists
+        || [".scn", ".yaml", ".yml"].iter().any(|ending| name.ends_with(ending))
+        || name.contains(['/', '\\'])
+    {
         return parse_file(name, &read_file_text(name)?);
     }
 
@@ -300,8 +307,20 @@ pub(crate) fn parse_file(name: &str, text: &str) -> Result<OpenedRun> {
         FileKind::Link(opened) => {
             opened.map_err(|error| anyhow!("the link cannot be opened: {}", error.en))
         }
+        _ if is_topology(text) => open_topology(name, text),
         other => bail!("{name}: {}", other.explanation().en),
     })
+}
+
+/// Opens a topology of TiUP as a scenario. Prints what the simulation leaves out of it.
+fn open_topology(name: &str, text: &str) -> Result<OpenedRun> {
+    let topology = Topology::parse(text).map_err(|error| anyhow!(error.text(name, Lang::En)))?;
+    let check = TopologyCheck::from_file(topology);
+    let unsimulated = check.unsimulated_texts(Lang::En);
+    if !unsimulated.is_empty() {
+        terminal::print_note(&to_printable(&format!("Not simulated: {}", unsimulated.join(", "))));
+    }
+    Ok(OpenedRun::from_file(name, &real_cluster::topology_scenario(&check, None))?)
 }
 
 /// The line with a caret below the column, as compilers show it. Empty for a blank or long line.

@@ -7,6 +7,9 @@
 #![allow(clippy::wildcard_enum_match_arm, reason = "it only decides how a report is shown")]
 
 pub mod page;
+mod survival;
+mod survival_table;
+mod topology;
 
 use std::collections::BTreeSet;
 
@@ -29,6 +32,7 @@ pub struct Planner {
     /// The stores that the user has marked as failed. `None` leaves that to the files.
     failed: Option<BTreeSet<StoreId>>,
     now_ms: u64,
+    choices: survival::SurvivalChoices,
 }
 
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen)]
@@ -67,13 +71,17 @@ impl Planner {
 
     /// The report as HTML.
     pub async fn html(&self) -> String {
-        let page = ReportPage::new(&self.report(&self.snapshot)).html();
+        let page = self
+            .topology_page()
+            .unwrap_or_else(|| ReportPage::new(&self.report(&self.snapshot)).html());
         figure::render(page).await
     }
 
-    /// A run file with this cluster, masked. Empty if the simulator cannot show the cluster.
+    /// A run file with this cluster, masked unless the user keeps the names. Empty if the simulator
+    /// cannot show the cluster.
     pub fn live(&self) -> String {
-        real_cluster::lab_run_file(&self.report(&self.masked())).unwrap_or_default()
+        let (snapshot, names) = self.snapshot_for_run();
+        real_cluster::lab_run_file(&self.report(&snapshot), &names).unwrap_or_default()
     }
 
     /// A run file with this cluster and the cure that a button names in `data-cure`; empty if it

@@ -12,11 +12,10 @@ use diagnosis::findings::CodeTraits;
 use diagnosis::report::plan_report::advice;
 use scenario::Request;
 use sim::health::Code;
-use sim::store::StoreMeta;
 use sim::tiup::node_id;
 use sim::{StoreId, TableId};
 
-use super::state::table_name;
+use crate::names::KeptNames;
 
 /// Identifies a cure in a report. The ID is the same for a snapshot and its masked copy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -91,20 +90,24 @@ pub(super) fn is_fault_reproduced(report: &Report<'_>, id: CureId, cure: &Cure) 
 
 /// The commands of a cure, with each wait as its `wait until`. `None` if a step cannot be
 /// simulated, or if the cure only waits.
-pub(super) fn scenario_lines(report: &Report<'_>, cure: &Cure) -> Option<Vec<String>> {
+pub(super) fn scenario_lines(
+    report: &Report<'_>,
+    cure: &Cure,
+    names: &KeptNames,
+) -> Option<Vec<String>> {
     if !cure.steps.iter().all(|step| is_step_reproducible(report, step)) {
         return None;
     }
 
-    // A run has only the tables of the recovery plan, under generated names.
+    // A run has only the tables of the recovery plan.
     let table = |id: TableId| {
         let is_in_run = report.plan.tables.binary_search_by_key(&id, |table| table.id).is_ok();
-        is_in_run.then(|| table_name(id))
+        is_in_run.then(|| names.table(id))
     };
-    // Its stores have default addresses, and it has no compute nodes.
+    // It has no compute nodes.
     let node = |id: StoreId| {
         let engine = report.snapshot.stores.get(&id).filter(|store| !store.is_compute)?.meta.engine;
-        Some(node_id(engine, &StoreMeta::default_address(id, engine)))
+        Some(node_id(engine, &names.address(id, engine)))
     };
     let translator = StepTranslator {
         snapshot: report.snapshot,

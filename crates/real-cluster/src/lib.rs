@@ -1,14 +1,18 @@
 //! Recreates a real cluster in the simulation, from the [`Report`] on its pd-ctl output files.
 //!
-//! There are three entry points: [`initial_state`] gives the initial state for a search,
-//! [`lab_run_file`] a run file for the lab, and [`cure_run_file`] a run file that plays one cure (a
-//! recommended repair) in the playground. A run file is a scenario followed by the record of how
-//! far to play it.
+//! [`initial_state`] gives the initial state for a search, [`lab_run_file`] a run file for the lab,
+//! [`cure_run_file`] one that plays a cure (a recommended repair) in the playground, and
+//! [`failure_run_file`] one that offers a failure there. A run file is a scenario followed by the
+//! record of how far to play it. [`topology_scenario`] makes a scenario of a topology instead.
 //!
-//! Run files should be made from the reports of masked snapshots, since a link can share a run.
+//! A link can share a run. So run files should be made from the reports of masked snapshots, unless
+//! the user asks for [`KeptNames`].
 
 mod cures;
+mod failure;
+mod names;
 mod state;
+mod topology;
 
 use diagnosis::Report;
 use diagnosis::report::plan_report::advice;
@@ -19,13 +23,19 @@ use sim::{Command, Release, Setup, StoreId};
 use text::{Lang, text};
 
 pub use cures::CureId;
+pub use failure::failure_run_file;
+pub use names::KeptNames;
+pub use topology::topology_scenario;
+
+/// The ID of a scenario that tells the story of a real cluster.
+const LAB_ID: &str = "my-cluster";
 
 /// The limit on Regions in a run. For a larger cluster, the lab gets only the affected ones.
 const MAX_REGIONS: usize = 20_000;
 
 /// The run file that compares the cluster in its own release and the latest. Optional steps bring
 /// back stores or run the unsafe recovery. `None` if the lab cannot show the cluster.
-pub fn lab_run_file(report: &Report<'_>) -> Option<String> {
+pub fn lab_run_file(report: &Report<'_>, names: &KeptNames) -> Option<String> {
     let Report { snapshot: input, plan, lang, .. } = report;
     let regions = regions_for_lab(report);
     // The lab always compares two releases, even if the cluster's own is the latest or unknown.
@@ -34,7 +44,7 @@ pub fn lab_run_file(report: &Report<'_>) -> Option<String> {
         [only] => [Release::V8_5_2, only],
         [] => [Release::V8_5_2, Release::latest()],
     };
-    let mut steps = first_step(report, &plan.failed);
+    let mut steps = first_step(report, &plan.failed, names);
 
     // One step for each set of failed stores that is worth starting again.
     let store_sets = diagnosis::bring_back_sets(input, plan).iter();
@@ -47,12 +57,12 @@ pub fn lab_run_file(report: &Report<'_>) -> Option<String> {
 
     if let Some(recovery) = advice::recovery_cure(report)
         && !recovery.gives_up.is_empty()
-        && let Some(lines) = cures::scenario_lines(report, &recovery)
+        && let Some(lines) = cures::scenario_lines(report, &recovery, names)
     {
         steps += &step_header("optional step", lang.text("live-recover"), "", *lang);
         steps.extend(lines.into_iter().map(indented));
     }
-    run_file(report, &regions, &releases, &steps)
+    run_file(report, LAB_ID, state::setup(report, &regions, names), &releases, &steps)
 }
 
 /// All Regions, if they fit into a run. Otherwise, as many as fit of the worst affected: those that
@@ -84,7 +94,8 @@ pub fn initial_state(report: &Report<'_>) -> Option<(Setup, Vec<Command>)> {
     if !input.is_complete() || input.rangeless_region_count != 0 || input.has_keyspaces {
         return None;
     }
-    let mut setup = state::setup(report, &input.regions_with_ranges().iter().collect::<Vec<_>>());
+    let regions: Vec<&Region> = input.regions_with_ranges().iter().collect();
+    let mut setup = state::setup(report, &regions, &KeptNames::default());
     for store in &mut setup.stores {
         store.running &= !report.plan.failed.contains(&store.meta.id);
     }
@@ -108,14 +119,16 @@ pub fn cure_run_file(report: &Report<'_>, id: &str) -> Option<String> {
     }
 
     let stopped = [&plan.failed[..], &plan.assumed_to_return].concat();
-    let mut steps = first_step(report, &stopped);
+    let names = &KeptNames::default();
+    let mut steps = first_step(report, &stopped, names);
     steps += &step_header("step", lang.text("live-cure"), lang.text("live-cure-text"), *lang);
-    steps.extend(cures::scenario_lines(report, &cure)?.into_iter().map(indented));
+    steps.extend(cures::scenario_lines(report, &cure, names)?.into_iter().map(indented));
     // PD and the leaders need some heartbeats to see what a command has changed.
     steps += &indented("wait 2m".to_owned());
 
     let regions: Vec<&Region> = input.regions_with_ranges().iter().collect();
-    run_file(report, &regions, &diagnosis::releases_to_simulate(input)[..1], &steps)
+    let setup = state::setup(report, &regions, names);
+    run_file(report, LAB_ID, setup, &diagnosis::releases_to_simulate(input)[..1], &steps)
 }
 
 /// Whether the simulation can reproduce the whole cluster, the fault that this cure repairs, and
@@ -126,27 +139,28 @@ pub fn can_play(report: &Report<'_>, id: CureId) -> bool {
         && state::is_reproducible(report)
         && id.cure(report).is_some_and(|cure| {
             cures::is_fault_reproduced(report, id, &cure)
-                && cures::scenario_lines(report, &cure).is_some()
+                && cures::scenario_lines(report, &cure, &KeptNames::default()).is_some()
         })
 }
 
-/// Assembles the run file from a scenario header, the cluster with `regions`, and `steps` in
+/// Assembles the run file from a scenario header, the cluster of `setup`, and `steps` in
 /// scenario syntax. The run opens after the first step. `None` if the result does not parse.
 fn run_file(
     report: &Report<'_>,
-    regions: &[&Region],
+    id: &str,
+    setup: Setup,
     releases: &[Release],
     steps: &str,
 ) -> Option<String> {
     let lang = report.lang;
     let tag = language_tag(lang);
-    let shown = regions.len();
+    let shown = setup.regions.len();
     let count = report.snapshot.regions.len();
     let is_partial = shown < report.snapshot.regions_with_ranges().len();
     let names: Vec<&str> = releases.iter().map(|release| release.name()).collect();
 
     let head = [
-        "scenario my-cluster".to_owned(),
+        format!("scenario {id}"),
         format!(
             "title {tag} {}",
             lang.text(if is_partial { "live-title-part" } else { "live-title" })
@@ -157,20 +171,20 @@ fn run_file(
         // A placeholder that lets the header parse. The real setup replaces it below.
         "store 1 tikv".to_owned(),
     ];
-    let mut scenario = Scenario::parse("my-cluster", &(head.join("\n") + "\n" + steps)).ok()?;
-    scenario.setup = state::setup(report, regions);
+    let mut scenario = Scenario::parse(id, &(head.join("\n") + "\n" + steps)).ok()?;
+    scenario.setup = setup;
 
     let clusters = names.iter().map(|name| format!("cluster {name}"));
     let record = clusters.chain(["at 0s step 1".to_owned(), "until 1m".to_owned()]);
     let file = format!("{scenario}\nrun\n{}", record.map(indented).collect::<String>());
     // Check that the lab will be able to open the file.
-    SavedRun::from_file("my-cluster", &file).ok()?;
+    SavedRun::from_file(id, &file).ok()?;
     Some(file)
 }
 
 /// The step that recreates the state in the files. The `stopped` stores begin alive and are stopped
 /// here, so that PD has heard of each Region.
-fn first_step(report: &Report<'_>, stopped: &[StoreId]) -> String {
+fn first_step(report: &Report<'_>, stopped: &[StoreId], names: &KeptNames) -> String {
     let lang = report.lang;
     let has_record = |store: &StoreId| report.snapshot.stores.contains_key(store);
     let stopped: Vec<StoreId> = stopped.iter().copied().filter(has_record).collect();
@@ -186,12 +200,12 @@ fn first_step(report: &Report<'_>, stopped: &[StoreId]) -> String {
     }
     lines.push("wait 1m".to_owned());
     let lines: String = lines.into_iter().map(indented).collect();
-    step_header("step", &title, &first_step_text(report), lang) + lines.as_str()
+    step_header("step", &title, &first_step_text(report, names), lang) + lines.as_str()
 }
 
 /// The text of the first step: the damage that the reader sees, and how the run differs from the
 /// real cluster.
-fn first_step_text(report: &Report<'_>) -> String {
+fn first_step_text(report: &Report<'_>, names: &KeptNames) -> String {
     let Report { snapshot: input, plan, lang, .. } = report;
     let regions = input.regions_with_ranges();
     let has_no_live_peer =
@@ -214,7 +228,9 @@ fn first_step_text(report: &Report<'_>) -> String {
     if regions.iter().any(|region| region.peers.iter().any(is_in_joint_state)) {
         sentences.push(text!(*lang, "live-changes"));
     }
-    sentences.push(text!(*lang, "live-masked"));
+    if !names.is_wanted() {
+        sentences.push(text!(*lang, "live-masked"));
+    }
     sentences.join(" ")
 }
 

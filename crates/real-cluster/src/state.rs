@@ -17,7 +17,9 @@ use sim::region::{Peer, PeerRole, Region};
 use sim::setup::{RegionSetup, TableSetup};
 use sim::sorted::{SortedMap, SortedSet};
 use sim::store::{Engine, StoreStatus};
-use sim::{Command, Halt, PdCommand, Setting, Setup, StoreId, TableId};
+use sim::{Command, Halt, PdCommand, Setting, Setup, StoreId};
+
+use crate::names::KeptNames;
 
 /// The size given to every Region. Real sizes are not read from the files.
 const REGION_MIB: u64 = 96;
@@ -37,14 +39,26 @@ pub(super) fn is_reproducible(report: &Report<'_>) -> bool {
 }
 
 /// A setup with the cluster's stores and tables, and the given Regions.
-pub(super) fn setup(report: &Report<'_>, regions: &[&Region]) -> Setup {
+pub(super) fn setup(report: &Report<'_>, regions: &[&Region], names: &KeptNames) -> Setup {
     let input = report.snapshot;
     let default_rule = non_tiflash_rules(input).into_iter().find(Rule::is_default);
-    let stores = input.stores.values().filter(|store| !store.is_compute);
+    let mut stores = Vec::new();
+    for store in input.stores.values().filter(|store| !store.is_compute) {
+        let mut store = store_setup(store, OfflinePolicy::KeepOffline);
+        store.meta.address = names.address(store.meta.id, store.meta.engine);
+        stores.push(store);
+    }
+    // `commands` installs the rules. With the real names, the frames follow the real labels too.
+    let location_labels = match &default_rule {
+        Some(rule) if names.is_wanted() => rule.location_labels.clone(),
+        Some(_) | None => Vec::new(),
+    };
     Setup {
-        stores: stores.map(|store| store_setup(store, OfflinePolicy::KeepOffline)).collect(),
+        stores,
+        location_labels,
+        names_hosts: names.is_wanted(),
         regions: regions.iter().map(|real_region| region_setup(report, real_region)).collect(),
-        tables: table_setups(report),
+        tables: table_setups(report, names),
         max_replicas: default_rule
             .map_or(input.config.max_replicas.unwrap_or(3), |rule| rule.count),
         capacities_mib: full_disks(report).map(|(id, disk)| (id, disk.capacity_mib)).collect(),
@@ -83,11 +97,6 @@ pub(super) fn commands(report: &Report<'_>) -> Vec<String> {
         format!("fill disk of {id} to {percent}%")
     }));
     lines
-}
-
-/// The name of a table or partition in a run.
-pub(super) fn table_name(id: TableId) -> String {
-    format!("db.table_{id}")
 }
 
 /// The cluster's placement rules, except those for TiFlash, which the simulated TiDB creates.
@@ -157,7 +166,7 @@ fn region_setup(report: &Report<'_>, region: &Region) -> RegionSetup {
 }
 
 /// The tables of the recovery plan, with the count and availability of their TiFlash replicas.
-fn table_setups(report: &Report<'_>) -> Vec<TableSetup> {
+fn table_setups(report: &Report<'_>, names: &KeptNames) -> Vec<TableSetup> {
     let input = report.snapshot;
     // If the files do not give the TiFlash replica counts, infer them from the Regions' TiFlash
     // peers. With a count of 0, the simulated PD would remove those peers at once.
@@ -181,7 +190,7 @@ fn table_setups(report: &Report<'_>) -> Vec<TableSetup> {
         let progress = input.tiflash_progress.get(&table.id);
         TableSetup {
             id: table.id,
-            name: table_name(table.id),
+            name: names.table(table.id),
             tiflash_replicas,
             available: tiflash_replicas > 0
                 && progress.is_none_or(|progress| progress.is_available),

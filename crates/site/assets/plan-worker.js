@@ -28,9 +28,15 @@ const take = async (added, again, lang) => {
   [planner, files] = [next, kept];
 };
 
-const carryOut = async ({ task, lang, added, again, failed, cure }) => {
+const carryOut = async ({ task, lang, added, again, failed, cure, describes, form, failure, keepsNames }) => {
   await loaded;
   if (added) await take(added, again, lang);
+  planner ??= new Planner(lang);
+  if (describes) planner.describe_cluster();
+  if (form !== undefined) planner.set_form(form);
+  planner.set_keeps_names(Boolean(keepsNames));
+  if (task === "form") return planner.html();
+  if (task === "failure") return planner.failure_run(failure);
   planner.set_now(Date.now());
   if (failed !== undefined) planner.set_failed(failed);
   if (task === "cure") return planner.cure(cure);

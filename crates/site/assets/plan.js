@@ -1,6 +1,7 @@
 // The page "Check your cluster": takes files, and shows what the worker makes of them.
 import { download } from "./download.js";
 import { keepOffline } from "./offline.js";
+import { connectTopology, restoreChoices, shouldKeepNames, showFormAnswer } from "./plan-topology.js";
 
 const page = document.querySelector(".plan");
 const [status, result, fileControls] = ["[role=status]", ".result", ".drop"].map((one) => page.querySelector(one));
@@ -40,8 +41,17 @@ const send = (task, more = {}) => {
   if (!worker) return;
   sent += 1;
   if (task === "html") planned = sent;
-  worker.postMessage({ id: sent, task, lang, ...more });
+  worker.postMessage({ id: sent, task, lang, keepsNames: shouldKeepNames(), ...more });
 };
+/** @type {import("./plan-topology.js").Page} */
+const topologyPage = {
+  result,
+  send(task, details, answerAt) {
+    said = answerAt ?? status;
+    send(task, details);
+  },
+};
+connectTopology(topologyPage);
 const copy = async (text) => {
   try {
     // Over plain HTTP there is no clipboard.
@@ -91,6 +101,7 @@ const answer = {
     const focused = document.activeElement?.getAttribute("data-target");
     result.innerHTML = text;
     result.querySelector(".report-input").append(fileControls);
+    restoreChoices(topologyPage);
     said = status;
     page.classList.add("planned");
     status.textContent = "";
@@ -104,6 +115,8 @@ const answer = {
   },
   live: (text) => openRun(text, new URL("lab/", root)),
   cure: (text) => openRun(text, new URL("playground.html", location)),
+  failure: (text) => openRun(text, new URL("playground.html", location)),
+  form: (text) => showFormAnswer(topologyPage, text),
   ticket: copy,
   error(error) {
     said.textContent = String(error);
@@ -163,6 +176,10 @@ page.addEventListener("click", ({ target }) => {
   said.textContent = "";
   said = button.parentElement.querySelector("output") ?? status;
   if (task === "live" || task === "ticket" || task === "cure") send(task, { cure });
+  if (task === "describe") {
+    hasNewFiles = true;
+    send("html", { describes: true });
+  }
   if (task === "copy") copy(button.parentElement.querySelector("pre").textContent);
   if (task === "example") showExample({ "example.txt": new URL("./plan-example.txt", import.meta.url) });
   if (task === "inside") {
@@ -187,7 +204,9 @@ addEventListener("drop", (event) => {
   const entries = [...event.dataTransfer.items].map((item) => item.webkitGetAsEntry()).filter(Boolean);
   Promise.all(entries.map(filesIn)).then((files) => add(files.flat()), answer.error);
 });
-addEventListener("paste", ({ clipboardData }) => {
+addEventListener("paste", ({ clipboardData, target }) => {
+  // What is pasted into a field of the form is no file.
+  if (target.closest?.(".describe input")) return;
   const text = clipboardData.getData("text");
   add(clipboardData.files.length ? clipboardData.files : text ? [new File([text], "paste")] : []);
 });

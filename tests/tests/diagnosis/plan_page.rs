@@ -8,6 +8,7 @@ use diagnosis::{FailurePlan, Report, ReportOptions};
 use diagnosis_page::Planner;
 use diagnosis_page::page::ReportPage;
 use real_cluster::CureId;
+use real_cluster::KeptNames;
 use scenario::{ConsoleOutcome, Run, SavedRun};
 use sim::health::{Code, Diagnosis};
 use sim::region::{Key, Region};
@@ -229,17 +230,6 @@ fn store_that_would_help_comes_with_the_command_that_starts_it() {
 }
 
 #[test]
-fn long_list_can_be_unfolded() {
-    let text = html(&cluster("06-8.5.7"), Some(&BTreeSet::from([StoreId(1)])));
-    let (_, text) = text.split_once("If more stores fail").expect("no majority is lost");
-    let (_, rest) = text.split_once("<summary>… and ").expect("more stores could fail");
-    let (count, rest) = rest.split_once(" more</summary>").expect("it says how many");
-    let (rest, _) = rest.split_once("</details>").expect("they follow");
-    assert_eq!(Ok(rest.matches("<p>").count()), count.parse(), "{rest}");
-    assert!(!text.contains("--json"), "a page has no options");
-}
-
-#[test]
 fn tables_of_a_large_cluster_are_folded() {
     let mut snapshot = cluster("01-8.5.7");
     let lost = FailurePlan::new(&snapshot, None).majority_lost[0];
@@ -307,7 +297,10 @@ fn lab_loses_the_regions_that_the_plan_names() {
     for name in ["01-8.5.7", "02-8.5.7", "04-8.5.7", "14-8.5.2"] {
         let snapshot = cluster(name);
         let plan = FailurePlan::new(&snapshot, None);
-        let file = real_cluster::lab_run_file(&report(&snapshot.clone().masked(), None));
+        let file = real_cluster::lab_run_file(
+            &report(&snapshot.clone().masked(), None),
+            &KeptNames::default(),
+        );
         let saved = SavedRun::from_file(name, &file.expect("the lab can show it"));
         let scenario = saved.expect("it is a run").scenario;
         let run = Run::from_releases(scenario, &[Release::V8_5_8], None);
@@ -345,8 +338,10 @@ fn lab_can_open_each_cluster_before_its_recovery_and_a_healthy_one() {
     for name in ["01-8.5.7", "06-8.5.7", "09-6.5.12", "14-8.5.2"] {
         let snapshot = cluster(name);
         for failed in [None, Some(BTreeSet::new())] {
-            let file =
-                real_cluster::lab_run_file(&report(&snapshot.clone().masked(), failed.as_ref()));
+            let file = real_cluster::lab_run_file(
+                &report(&snapshot.clone().masked(), failed.as_ref()),
+                &KeptNames::default(),
+            );
             let file = file.expect("the lab can show it");
             let saved = SavedRun::from_file(name, &file).expect("it is a run");
             assert_eq!(saved.scenario.setup.regions.len(), snapshot.regions.len(), "{name}");
@@ -373,7 +368,8 @@ fn tiflash_replicas_stay_in_the_lab() {
     }
     let snapshot = reader.finish();
     let report = Report::new(&snapshot, &ReportOptions::default());
-    let file = real_cluster::lab_run_file(&report).expect("the lab can show it");
+    let file =
+        real_cluster::lab_run_file(&report, &KeptNames::default()).expect("the lab can show it");
     assert!(file.contains("table 45 db.table_45 tiflash 1 available"), "{file}");
 }
 

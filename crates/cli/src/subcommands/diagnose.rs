@@ -89,8 +89,9 @@ pub(crate) fn diagnose(options: &Options) -> Result<ExitReason> {
     // `unread` has a message for each input that could not be read.
     let earlier = earlier_sample(options)?;
     let reader = earlier.as_ref().map_or_else(Reader::default, Reader::for_later_sample);
-    let (snapshot, unread) =
+    let (snapshot, mut unread) =
         input::read_cluster(reader, &options.files, Some(&options.connection))?;
+    unread.extend(snapshot.topology_files.alone().map(|file| file.lack_of_state(lang)));
 
     // `failed: None` leaves it to the diagnosis to decide which stores have failed.
     let releases = own_release_if_simulated(&snapshot, lang);

@@ -1,15 +1,19 @@
-//! `regionscope plan`: predicts what `unsafe remove-failed-stores` would do to a real cluster.
+//! `regionscope plan`: predicts what `unsafe remove-failed-stores` would do to a real cluster, or
+//! what the cluster of a topology would survive.
 
 use std::io::{self, Write};
 use std::path::PathBuf;
 
-use anyhow::Result;
+use anyhow::{Result, anyhow, ensure};
 use clap::{ArgGroup, Args};
-use cluster_files::{Reader, Snapshot};
+use cluster_files::{Reader, Snapshot, to_printable};
 use diagnosis::report::lines::{self, PrintedCures};
 use diagnosis::report::plan_json::PlanJson;
+use diagnosis::report::survival::{TopologyJson, topology_lines};
+use diagnosis::survival::TopologyCheck;
 use diagnosis::{MajorityVerdict, Report};
 use sim::{Release, StoreId};
+use tiup_topology::TopologyFile;
 use view::Lang;
 
 use crate::diagnosis_output::print_lines;
@@ -22,7 +26,8 @@ use crate::{ExitReason, input, output, terminal};
 #[command(group(ArgGroup::new("cluster").required(true).multiple(true).args(["files", "pd"])))]
 pub(crate) struct Options {
     /// Files with the output of `pd-ctl store` and `pd-ctl region`, and any other files that
-    /// `diagnose` reads, in any order. Folders work too, and `-` reads standard input
+    /// `diagnose` reads, in any order. Folders work too, and `-` reads standard input. For a
+    /// TiUP topology alone, the plan says which failures that cluster would survive
     #[arg(value_name = "FILE")]
     files: Vec<PathBuf>,
     #[command(flatten)]
@@ -59,6 +64,11 @@ pub(crate) fn plan(options: &Options) -> Result<ExitReason> {
     // `unread` has a message for each input that could not be read.
     let (snapshot, unread) =
         input::read_cluster(Reader::default(), &options.files, Some(&options.connection))?;
+    if let Some(file) = snapshot.topology_files.alone()
+        && unread.is_empty()
+    {
+        return plan_topology(file, options);
+    }
     if let Some(path) = &options.save_masked {
         output::create(path, |file| write_masked(&snapshot, file, lang))?;
     }
@@ -90,6 +100,30 @@ pub(crate) fn plan(options: &Options) -> Result<ExitReason> {
         MajorityVerdict::NotEnoughData => ExitReason::NotEnoughData,
         MajorityVerdict::MajorityLost => ExitReason::NotAsExpected,
     })
+}
+
+/// Prints what the cluster of a topology would survive. That is no verdict on a running cluster, so
+/// the exit code is 0 whatever the table says.
+fn plan_topology(file: &TopologyFile, options: &Options) -> Result<ExitReason> {
+    ensure!(
+        options.failed.is_none() && options.save_masked.is_none() && options.tikv.is_empty(),
+        "--failed, --tikv and --save-masked need the files of a running cluster, not a topology"
+    );
+    let lang = options.lang.lang();
+    let topology = file.content.clone();
+    let topology =
+        topology.map_err(|error| anyhow!(to_printable(&error.text(&file.name, lang))))?;
+    let check = TopologyCheck::from_file(topology);
+
+    let mut out = terminal::stdout();
+    if options.json {
+        serde_json::to_writer(&mut out, &TopologyJson::from_check(&check, lang))?;
+        writeln!(out)?;
+    } else {
+        print_lines(&mut out, &topology_lines(&check, &file.name, lang))?;
+    }
+    out.flush()?;
+    Ok(ExitReason::AsExpected)
 }
 
 /// Writes the snapshot with its addresses, keys and names masked, for a support ticket. The first

@@ -33,6 +33,7 @@ mod scenarios;
 mod shell;
 mod site;
 mod snapshot;
+mod topology;
 
 use std::fs::File;
 use std::path::Path;

@@ -82,6 +82,9 @@ impl<'a> ReportPage<'a> {
                 { self.action_buttons(has_picture) }
                 if has_plan { { self.recovery_plan() } }
                 { self.findings() }
+                if let Some((survival, notes)) = self.report.survival() {
+                    { crate::survival_table::survival_table(&survival, &notes, self.lang) }
+                }
                 if !has_plan { { self.good_to_know_section() } }
                 if is_complete && !self.report.problems.is_empty() {
                     <section class="part">
@@ -211,6 +214,12 @@ impl<'a> ReportPage<'a> {
         html! {
             <p class="actions">
                 if has_picture { { button("live", self.lang.text("plan-page-live")) } }
+                if has_picture {
+                    <label class="tick">
+                        <input type="checkbox" id="keep-names" />
+                        { self.lang.text("topology-keep-names") }
+                    </label>
+                }
                 { button("ticket", self.lang.text("plan-page-ticket")) }
                 <output></output>
             </p>

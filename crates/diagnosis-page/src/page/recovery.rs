@@ -35,7 +35,7 @@ impl ReportPage<'_> {
     }
 
     /// The section shown in place of a recovery plan: the checks after a finished recovery, and
-    /// what further failures would cost.
+    /// mistakes in the labels.
     pub(super) fn good_to_know_section(&self) -> Html {
         let ReportPage { report, lang, .. } = *self;
         let mut remarks = plan_report::remarks(report);

@@ -41,7 +41,12 @@ pub(crate) fn figure_css() -> String {
 
 /// The further styles of "Check your cluster".
 fn plan_css() -> String {
-    [include_str!("../../assets/plan.css"), figure::page_parts::stage_list::STAGE_LIST_CSS].concat()
+    [
+        include_str!("../../assets/plan.css"),
+        include_str!("../../assets/plan-topology.css"),
+        figure::page_parts::stage_list::STAGE_LIST_CSS,
+    ]
+    .concat()
 }
 
 /// The script of the static pages.
@@ -79,6 +84,7 @@ const STATIC_ASSETS: &[(&str, &str)] = &[
     ("packed-picture.js", include_str!("../../assets/packed-picture.js")),
     ("picture-keys.js", include_str!("../../assets/picture-keys.js")),
     ("plan.js", include_str!("../../assets/plan.js")),
+    ("plan-topology.js", include_str!("../../assets/plan-topology.js")),
     ("plan-worker.js", include_str!("../../assets/plan-worker.js")),
     ("poster.js", include_str!("../../assets/poster.js")),
     ("unpack-lab.js", include_str!("../../assets/unpack-lab.js")),

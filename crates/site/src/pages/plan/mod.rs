@@ -46,6 +46,19 @@ pub(crate) fn initial_content(place: PageContext<'_>) -> Html {
                         </button>
                     </div>
                     <p>{ terms::with_code(lang.text("plan-page-more-files")) }</p>
+                    <div class="own-plan">
+                        <p>
+                            <b>{ lang.text("topology-ask") }</b>{ " " }
+                            { terms::with_code(lang.text("topology-ask-how")) }
+                        </p>
+                        <label class="go">
+                            { lang.text("topology-choose") }
+                            <input type="file" class="unseen" />
+                        </label>
+                        <button type="button" class="second-choice" data-do="describe">
+                            { lang.text("topology-describe") }
+                        </button>
+                    </div>
                     <p>{ lang.text("plan-page-private") }</p>
                 </section>
                 <p role="status"></p>
