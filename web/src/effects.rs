@@ -286,6 +286,15 @@ pub(crate) fn target_value(event: &Event) -> String {
     }
 }
 
+/// Selects the option with this value in the `<select>` that fired `event`.
+pub(crate) fn select_option(event: &Event, value: &str) {
+    if let Some(select) =
+        event.target().and_then(|target| target.dyn_into::<HtmlSelectElement>().ok())
+    {
+        select.set_value(value);
+    }
+}
+
 /// Whether the `<details>` element that fired this toggle event is now open.
 pub(crate) fn is_details_open(event: &Event) -> bool {
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());

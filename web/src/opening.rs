@@ -223,6 +223,10 @@ fn open_with_storage(mut model: Model) -> StartedPage {
     // Another page of the site may have left a cluster file in storage for this page to open.
     if let Some(text) = storage::take_passed_file() {
         opened.send(Msg::Share(ShareMsg::FileChosen("my-cluster.scn".into(), Ok(text))));
+        // A cluster that is there to be broken runs at once, as the playground does.
+        if opened.model.runs.run().scenario().id == library::TOPOLOGY {
+            opened.send(Msg::Guide(page_model::messages::GuideMsg::Start));
+        }
     }
     if previous_exit == PreviousExit::Left {
         // Some of this tab's runs may be unsaved: try again, and warn again.

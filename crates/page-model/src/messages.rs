@@ -60,6 +60,8 @@ pub enum Msg {
     Exercise(ExerciseMsg),
     /// Open the library's scenario with this ID.
     OpenScenario(String),
+    /// Open the page "Check your cluster".
+    CheckOwnCluster,
     /// Give the cluster at this index another release.
     SetRelease(usize, Release),
     /// In the cluster at this index, set a behavior to its value at that index.

@@ -435,5 +435,6 @@ mod suspended;
 mod tab;
 mod time;
 mod tour;
+mod topology;
 mod withdrawn;
 mod zones;

@@ -99,6 +99,7 @@ impl Model {
             Msg::Restart => self.restart(),
             Msg::Exercise(msg) => self.handle_exercise(msg),
             Msg::OpenScenario(id) => self.open_scenario(&id),
+            Msg::CheckOwnCluster => self.check_own_cluster(),
             Msg::SetRelease(cluster, release) => self.set_release(cluster, release),
             Msg::SetBehavior(cluster, behavior, value) => {
                 self.set_behavior(cluster, behavior, value)

@@ -351,8 +351,6 @@ fn tab_reaches_every_part_of_the_page_in_its_order_and_leaves_it() -> Result<()>
         "inspect-steps",
         "inspector",
         "play-all",
-        "open-build",
-        "palette-open",
         "filter",
         "form-picture",
     ];

@@ -22,6 +22,7 @@ fn cluster_is_built_by_forms_that_come_to_commands() -> Result<()> {
     let browser = Browser::open()?;
     open_incident(&browser, "own-cluster")?;
     browser.wait_for_count(STORES, 4)?;
+    browser.test_id("tools")?.click()?;
     browser.test_id("open-build")?.click()?;
     browser.type_all("store-zone", "z9")?;
     let line = "return document.querySelector('[data-testid=build-store] code').textContent";
@@ -42,6 +43,7 @@ const REGIONS_OF: &str = "return [...document.querySelectorAll('[data-testid=wor
 
 /// Opens the forms, gives what is to be given, and submits the form of this name by keyboard.
 fn submit(browser: &Browser, form: &str, given: &[(&str, &str)]) -> Result<()> {
+    browser.test_id("tools")?.click()?;
     browser.test_id("open-build")?.click()?;
     browser.test_id(&format!("build-{form}"))?;
     for (field, value) in given {

@@ -85,7 +85,7 @@ fn the_focus_stays_where_it_was_moved_during_a_redraw() -> Result<()> {
 #[test]
 fn palette_finds_a_command_asks_for_its_parameter_and_runs_it() -> Result<()> {
     let browser = Browser::open()?;
-    browser.test_id("palette-open")?;
+    browser.test_id("tools")?;
     let taken = browser.execute(PALETTE_KEY, &[])?;
     ensure!(taken == true, "Ctrl+K is left to the browser");
     browser.test_id("palette-input")?;

@@ -267,9 +267,7 @@ fn focused(browser: &Browser) -> Result<String> {
 }
 
 /// The button that opens something, and what is then there.
-const OPENERS: [(&str, &str); 7] = [
-    ("palette-open", "[data-testid=palette]"),
-    ("open-build", "#keys-sheet[open]"),
+const OPENERS: [(&str, &str); 5] = [
     ("open-share", "#share[open]"),
     ("open-settings", "#settings:popover-open"),
     ("open-glossary", "#glossary:popover-open"),

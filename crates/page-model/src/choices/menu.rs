@@ -38,7 +38,7 @@ pub enum MenuMsg {
     Explain(WhyQuestion),
 }
 
-/// The request to the rest of the page after a menu's message. The last six close the menu.
+/// The request to the rest of the page after a menu's message. The last seven close the menu.
 pub enum MenuRequest {
     /// The message has changed nothing.
     Ignore,
@@ -51,6 +51,7 @@ pub enum MenuRequest {
     /// Submit an action like a typed line. If it needs a value first, open its form in the palette.
     Prepare(MenuAction),
     StartOver,
+    CheckOwnCluster,
 }
 
 /// Where the visitor clicked, and so where a menu or a note opens.
@@ -129,6 +130,8 @@ pub enum MenuItem {
     /// Opens the menu of a related entity.
     Related(Option<EntityRef>, String),
     StartOver(&'static str),
+    /// Leads to the page "Check your cluster".
+    CheckOwnCluster(&'static str),
 }
 
 impl MenuItem {
@@ -141,6 +144,7 @@ impl MenuItem {
             | MenuItem::OpenRegion(_, label)
             | MenuItem::More(label)
             | MenuItem::StartOver(label)
+            | MenuItem::CheckOwnCluster(label)
             | MenuItem::Edit(_, label) => label,
             MenuItem::Related(_, name) => name,
         }
@@ -157,6 +161,7 @@ impl MenuItem {
             | MenuItem::OpenRegion(..)
             | MenuItem::More(_)
             | MenuItem::StartOver(_)
+            | MenuItem::CheckOwnCluster(_)
             | MenuItem::Related(..) => None,
         }
     }
@@ -175,6 +180,7 @@ impl MenuItem {
             | MenuItem::OpenRegion(..)
             | MenuItem::More(_)
             | MenuItem::StartOver(_)
+            | MenuItem::CheckOwnCluster(_)
             | MenuItem::Related(..) => return None,
         };
         zones::names_zone(request).then_some(request)
@@ -402,6 +408,7 @@ impl Overlays {
             }
             MenuItem::OpenRegion(region, _) => MenuRequest::OpenRegion(region),
             MenuItem::StartOver(_) => MenuRequest::StartOver,
+            MenuItem::CheckOwnCluster(_) => MenuRequest::CheckOwnCluster,
             MenuItem::More(_) => {
                 self.show_menu(entity, title, all_items(entity, context), place, context.lang);
                 MenuRequest::Redraw

@@ -38,8 +38,6 @@ pub enum SidePanelMsg {
 /// An entry of the lab's menu of tools. A tool takes room only while it is open.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Tool {
-    /// The forms that build a cluster, and the palette.
-    Build,
     Behaviors,
     /// The filter, the heatmap and the table.
     Filter,

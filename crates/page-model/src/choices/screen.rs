@@ -3,6 +3,7 @@
 //! inspectors and other tools. An *embed* is the app in a frame of another page, and a *story page*
 //! is such a page with steps.
 
+use figure::page_parts::header::SiteSection;
 use figure::story::staging::ShownPanels;
 use figure::story::step_play::StepPlay;
 use scenario::library::PLAYGROUND;
@@ -120,6 +121,15 @@ impl State<'_> {
     pub fn is_playground(self) -> bool {
         self.runs.current.scenario.id == PLAYGROUND && self.custom_title().is_none()
             || self.runs.is_tour_scenario()
+    }
+
+    /// The address of "Check your cluster", in the playground and the lab of a whole site.
+    pub fn own_cluster_page(self) -> Option<String> {
+        if !matches!(self.choices.mode, LayoutMode::Playground | LayoutMode::Lab) {
+            return None;
+        }
+        let root = self.choices.screen.site_root.as_ref()?;
+        Some(format!("{root}{}", SiteSection::Plan.path(self.choices.lang)))
     }
 
     /// How the Regions are shown. The table and the heatmap are instruments.

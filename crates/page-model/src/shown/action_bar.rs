@@ -1,10 +1,14 @@
 //! The action bar below the picture: its buttons, and the action that it suggests. A *cure* is a
 //! repair that the diagnosis proposes. Start at [`build_action_bar`].
 
+use scenario::library::TOPOLOGY;
 use scenario::{ClusterTarget, ConsoleOutcome};
 use sim::Millis;
 use view::Lang;
-use view::guide::{ActionBar, AllowedActions, CureCache, Experiment, ExperimentKind, Suggestion};
+use view::guide::{
+    ActionBar, ActionKind, AllowedActions, CureCache, Experiment, ExperimentKind, QuickAction,
+    Suggestion,
+};
 
 use super::focus::Focus;
 use super::inputs::FocusInputs;
@@ -72,6 +76,10 @@ fn suggestion(
         return Some(Suggestion::Watch);
     }
 
+    if let Some(action) = failure_to_try(state) {
+        return Some(Suggestion::Do(action));
+    }
+
     // With "Run in" after a story, only the chosen cluster counts. Commands go there by themselves.
     let targeted = match inputs.target {
         ClusterTarget::One(cluster) if runs.has_steps() => cluster..cluster + 1,
@@ -110,6 +118,26 @@ fn suggestion(
     // Before the first action there is nothing to start over from.
     let is_pointless = suggestion == Suggestion::StartOver && runs.last_action().is_none();
     (!is_pointless).then_some(suggestion)
+}
+
+/// The failure that the visitor has chosen in "What does it survive?", until the first action.
+fn failure_to_try(state: State<'_>) -> Option<QuickAction> {
+    let scenario = state.runs.run().scenario();
+    let is_untouched = state.runs.last_action().is_none();
+    if scenario.id != TOPOLOGY
+        || !is_untouched
+        || !state.choices.allowed_actions.contains(ActionKind::Fail)
+    {
+        return None;
+    }
+    let step = scenario.steps.iter().find(|step| step.optional)?;
+    Some(QuickAction {
+        label: step.title.get(state.choices.lang).to_owned(),
+        kind: ActionKind::Fail,
+        requests: step.lines.iter().map(|line| line.request.clone()).collect(),
+        only_cluster: None,
+        disabled_reason: None,
+    })
 }
 
 /// Whether the action bar suggests an action. A story offers its next step instead, and at its end

@@ -129,7 +129,8 @@ impl Narrator<'_> {
         {
             // Before the first action, the headline introduces the scenario.
             let scenario = self.state.runs.on_screen().run().scenario();
-            let is_playground = scenario.warm_up_end().is_some();
+            let is_playground =
+                scenario.warm_up_end().is_some() && scenario.id != scenario::library::TOPOLOGY;
             let intro =
                 if is_playground { lang.text("guide-intro") } else { scenario.title.get(lang) };
             headline = intro.into();

@@ -61,6 +61,7 @@ impl Msg {
             | Msg::PlayStep(_)
             | Msg::PlayAll
             | Msg::Restart
+            | Msg::CheckOwnCluster
             | Msg::Exercise(_)
             | Msg::SetRelease(..)
             | Msg::SetBehavior(..)

@@ -65,6 +65,22 @@ impl Model {
         }
     }
 
+    /// Adds the way to the visitor's own cluster to the open menu.
+    pub(super) fn offer_own_cluster(&mut self) {
+        if self.state().own_cluster_page().is_some()
+            && let Some(menu) = &mut self.choices.overlays.menu
+        {
+            let item = MenuItem::CheckOwnCluster(self.choices.lang.text("choice-own-cluster"));
+            menu.items = menu.items.iter().cloned().chain([item]).collect();
+        }
+    }
+
+    /// Opens "Check your cluster" in another tab, so that the run stays.
+    pub(super) fn check_own_cluster(&self) -> Update {
+        let open_tab = self.state().own_cluster_page().map(crate::messages::Effect::OpenTab);
+        Update { redraw: true, effects: open_tab.into_iter().collect() }
+    }
+
     /// Does what the context menu has asked for after a message.
     fn handle_menu_request(&mut self, request: MenuRequest) -> Update {
         match request {
@@ -92,6 +108,10 @@ impl Model {
             MenuRequest::OpenRegion(region) => {
                 self.close_menu();
                 self.open_region(region);
+            }
+            MenuRequest::CheckOwnCluster => {
+                self.close_menu();
+                return self.check_own_cluster();
             }
             MenuRequest::StartOver => {
                 self.close_menu();

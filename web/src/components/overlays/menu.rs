@@ -216,7 +216,10 @@ fn item_detail(item: &MenuItem, tiup_name: Option<&str>, lang: Lang) -> Html {
         MenuItem::Quick(action) | MenuItem::InZone(action) => {
             command_lines(&action.requests, tiup_name)
         }
-        MenuItem::OpenRegion(..) | MenuItem::Edit(..) | MenuItem::StartOver(_) => Html::default(),
+        MenuItem::OpenRegion(..)
+        | MenuItem::Edit(..)
+        | MenuItem::StartOver(_)
+        | MenuItem::CheckOwnCluster(_) => Html::default(),
         MenuItem::More(_) | MenuItem::OtherFailures(..) | MenuItem::Related(..) => {
             html! { <b aria-hidden="true">{ "›" }</b> }
         }

@@ -52,6 +52,9 @@ fn dialog_content(model: &Model, send: &Callback<Msg>) -> Html {
             <div class="share-preview"><SceneView drawing={share.preview.clone()} /></div>
             if model.state().can_share_start() { { destination_choice(model, send) } }
             { main_buttons(model, send) }
+            if model.runs.run().scenario().setup.names_hosts {
+                <p class="share-hint" data-testid="has-names">{ lang.text("share-has-names") }</p>
+            }
             { link_status(model, share) }
             <details class="share-more" open={model.choices.mode == LayoutMode::Lab}>
                 <summary data-testid="share-more">{ lang.text("share-more") }</summary>

@@ -41,12 +41,6 @@ pub(super) fn open_tools(model: &Model, send: &Callback<Msg>) -> Html {
         || model.state().region_display() != RegionDisplay::Picture;
     html! {
         <div class="setup">
-            if model.choices.panel.shows(Tool::Build) {
-                <div class="setup-row">
-                    { build_button(model, send) }
-                    { palette_button(model.choices.lang, send) }
-                </div>
-            }
             if model.choices.panel.shows(Tool::Behaviors) {
                 <div class="cluster-tools">
                     { for (0..model.runs.frame.clusters.len()).map(|index| {
@@ -110,7 +104,6 @@ fn draw_tool_menu(props: &ToolMenuProps) -> Html {
         <details class="layers tool-menu">
             <summary id="tools" data-testid="tools">{ lang.text("lab-tools") }</summary>
             <div>
-                { item(Tool::Build, "lab-tool-build") }
                 { item(Tool::Behaviors, "lab-tool-behaviors") }
                 { item(Tool::Filter, "lab-tool-filter") }
                 { item(Tool::Time, "lab-tool-time") }
@@ -122,6 +115,11 @@ fn draw_tool_menu(props: &ToolMenuProps) -> Html {
                 </label>
                 if props.cluster_names.len() > 1 { { target_picker(props) } }
                 <hr />
+                <button type="button" aria-haspopup="dialog" data-testid="open-build"
+                    onclick={send_from_dropdown(send, Msg::Sheet(Some(SheetKind::Build)))}>
+                    { lang.text("build") }
+                </button>
+                { palette_button(lang, send) }
                 <button type="button" data-testid="held-menu" aria-haspopup="menu"
                     onclick={send_from_dropdown(send, MenuMsg::OpenForSelection.into())}>
                     { format!("{}: {}", lang.text("actions"), props.selection_name) }
@@ -170,7 +168,10 @@ fn scenario_picker(model: &Model, send: &Callback<Msg>) -> Html {
     let label = lang.text(if model.runs.has_steps() { "incident" } else { "cluster" });
     let incidents = model.choices.incidents.clone();
     let send = send.clone();
-    memo(scenario_dropdown, ScenariosProps { lang, label, incidents, open_id, custom_title, send })
+    let leads_to_own = model.state().own_cluster_page().is_some();
+    let props =
+        ScenariosProps { lang, label, incidents, open_id, custom_title, leads_to_own, send };
+    memo(scenario_dropdown, props)
 }
 
 #[derive(PartialEq)]
@@ -182,14 +183,26 @@ struct ScenariosProps {
     open_id: String,
     /// The title of that scenario, if it is the user's own and therefore not among `incidents`.
     custom_title: Option<String>,
+    /// Whether the last option leads to "Check your cluster".
+    leads_to_own: bool,
     send: Callback<Msg>,
 }
 
 /// A dropdown of the library's scenarios. A user's own scenario is an extra option at the top.
 fn scenario_dropdown(props: &ScenariosProps) -> Html {
-    let ScenariosProps { lang, label, ref incidents, ref open_id, ref custom_title, ref send } =
-        *props;
-    let onchange = send.reform(|event: Event| Msg::OpenScenario(effects::target_value(&event)));
+    const OWN_CLUSTER: &str = "check-own-cluster";
+    let ScenariosProps {
+        lang, label, ref incidents, ref open_id, ref custom_title, ref send, ..
+    } = *props;
+    let shown_value = if custom_title.is_some() { String::new() } else { open_id.clone() };
+    let onchange = send.reform(move |event: Event| match effects::target_value(&event) {
+        id if id == OWN_CLUSTER => {
+            // The scenario stays on the screen, so it stays selected.
+            effects::select_option(&event, &shown_value);
+            Msg::CheckOwnCluster
+        }
+        id => Msg::OpenScenario(id),
+    });
     html! {
         <select {onchange} aria-label={label} data-testid="incident">
             if let Some(title) = custom_title {
@@ -206,6 +219,9 @@ fn scenario_dropdown(props: &ScenariosProps) -> Html {
                     </option>
                 }
             }) }
+            if props.leads_to_own {
+                <option value={OWN_CLUSTER}>{ lang.text("choice-own-cluster") }</option>
+            }
         </select>
     }
 }
@@ -274,25 +290,10 @@ fn view_switch(model: &Model, send: &Callback<Msg>) -> Html {
 fn palette_button(lang: Lang, send: &Callback<Msg>) -> Html {
     let keys = if effects::has_command_key() { "⌘K" } else { "Ctrl K" };
     html! {
-        <button type="button" class="palette-open" data-testid="palette-open"
-            aria-haspopup="dialog" aria-keyshortcuts="Control+K Meta+K"
-            title={lang.text("palette-hint")}
-            onclick={send_on_event(send, PaletteMsg::Toggle.into())}>
-            <span class="unseen">{ lang.text("palette") }</span>
-            <svg width="13" height="13" viewBox="0 0 13 13" aria-hidden="true">
-                <path fill="none" stroke="currentcolor" stroke-width="1.6"
-                    d="M1.5 5.2a3.7 3.7 0 1 0 7.4 0a3.7 3.7 0 1 0-7.4 0M8 8l4 4" />
-            </svg>
-            <small aria-hidden="true">{ keys }</small>
-        </button>
-    }
-}
-
-fn build_button(model: &Model, send: &Callback<Msg>) -> Html {
-    html! {
-        <button type="button" aria-haspopup="dialog" data-testid="open-build"
-            onclick={send_on_event(send, Msg::Sheet(Some(SheetKind::Build)))}>
-            { model.choices.lang.text("build") }
+        <button type="button" data-testid="palette-open" aria-haspopup="dialog"
+            aria-keyshortcuts="Control+K Meta+K" title={lang.text("palette-hint")}
+            onclick={send_from_dropdown(send, PaletteMsg::Toggle.into())}>
+            { lang.text("palette") }{ " " }<small aria-hidden="true">{ keys }</small>
         </button>
     }
 }

@@ -1,0 +1,105 @@
+//! A cluster that is named by its hosts, and whose widest label is not `zone`.
+
+use sim::{PdMemberId, StoreId};
+use view::picture::ClickTarget;
+
+use super::*;
+use crate::choices::menu::{MenuItem, MenuMsg};
+
+const FILE: &str = "scenario my-topology
+title en Your cluster
+releases 8.5.8
+location-labels dc,rack
+names hosts
+pd 1 address kv-a1.pay.example:2379
+pd 2 address kv-b1.pay.example:2379
+pd 3 label dc c address pd-c1.pay.example:2379
+store 1 tikv label dc a label rack r1 address kv-a1.pay.example:20160
+store 2 tikv label dc b label rack r1 address kv-b1.pay.example:20160
+store 3 tikv label dc b label rack r1 address kv-b2.pay.example:20160
+store 4 tikv label dc b label rack r2 address kv-b3.pay.example:20160
+store 5 tikv label dc c label rack r1 address kv-c1.pay.example:20160
+table shop.orders regions 3
+step
+    load all 1/s
+    wait 15s
+optional step
+title en Fail dc a
+    stop store 1
+    stop pd 1
+";
+
+fn playground() -> Model {
+    let scenario = scenario::Scenario::parse("my-topology", FILE).expect("it is valid");
+    let mut model = Model::new(scenario, &[Release::V8_5_8]);
+    model.choices.mode = LayoutMode::Playground;
+    replay(&mut model);
+    frame(&mut model);
+    model
+}
+
+fn labels(model: &Model) -> Vec<String> {
+    let menu = model.choices.overlays.menu.as_ref().expect("a menu is open");
+    menu.items.iter().map(MenuItem::label).map(str::to_owned).collect()
+}
+
+fn choose(model: &mut Model, label: &str) {
+    let index = labels(model).iter().position(|other| other == label);
+    assert!(index.is_some(), "{label} is not among {:?}", labels(model));
+    send(model, MenuMsg::Choose(index).into());
+    frame(model);
+}
+
+/// The numbers of the stopped stores, and of the stopped members of PD.
+fn stopped(model: &Model) -> (Vec<u64>, Vec<u64>) {
+    let cluster = &model.runs.run().clusters()[0].cluster;
+    let stores = cluster.stores().filter(|store| !store.is_running()).map(|store| store.id().0);
+    (stores.collect(), cluster.pd().members().stopped().map(|PdMemberId(id)| id).collect())
+}
+
+#[test]
+fn the_failure_to_try_is_the_filled_button() {
+    let mut model = playground();
+    let button = model.shown.filled_button(model.state()).expect("there is one");
+    assert_eq!(button.label, "Fail dc a");
+
+    send(&mut model, Msg::Guide(GuideMsg::ClickFilledButton(button.label)));
+    frame(&mut model);
+    assert_eq!(stopped(&model), (vec![1], vec![1]));
+    let headline = &model.shown.narration().headline;
+    assert!(headline.contains("kv-a1"), "{headline}");
+}
+
+#[test]
+fn a_frame_fails_and_starts_its_group_with_its_members_of_pd() {
+    let mut model = playground();
+    let frame_b = ClickTarget::Stores([2, 3, 4].map(StoreId).into());
+    model.click_picture(frame_b.clone(), 0, None);
+    assert_eq!(labels(&model)[2..], ["kv-b1", "kv-b2", "kv-b3"]);
+    choose(&mut model, "Fail dc b");
+    assert_eq!(stopped(&model), (vec![2, 3, 4], vec![2]));
+
+    model.click_picture(frame_b, 0, None);
+    choose(&mut model, "Start b");
+    assert_eq!(stopped(&model), (vec![], vec![]));
+}
+
+#[test]
+fn a_stores_menu_fails_its_groups_of_every_level() {
+    for (label, stores) in [("Fail machine kv-b1", vec![2]), ("Fail rack b/r1", vec![2, 3])] {
+        let mut model = playground();
+        send(&mut model, MenuMsg::Open(Some(EntityRef::Store(StoreId(2))), None).into());
+        choose(&mut model, label);
+        assert_eq!(stopped(&model), (stores, vec![2]));
+    }
+}
+
+#[test]
+fn more_leads_to_the_visitors_own_cluster() {
+    let mut model = playground();
+    model.choices.screen.site_root = Some("../".into());
+    send(&mut model, Msg::Guide(GuideMsg::ClickButton("action:more".into(), None)));
+    let index = labels(&model).iter().position(|label| label == "Break your own cluster…");
+    let effects = model.update(MenuMsg::Choose(index).into()).effects;
+    assert!(effects.contains(&Effect::OpenTab("../plan.html".to_owned())), "{effects:?}");
+}
