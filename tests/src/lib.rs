@@ -27,4 +27,5 @@ pub mod source;
 #[cfg(unix)]
 pub mod terminal;
 pub mod tikv;
+pub mod topologies;
 pub mod webdriver;

@@ -7,3 +7,4 @@ mod page;
 mod repository;
 mod saved;
 mod sim;
+mod topology;

@@ -28,7 +28,7 @@ const OTHER_DISTANCE: &str = "[data-touch^=distance]:not([data-touch$=ranges])[a
 type Measurement = fn(&Browser) -> Result<()>;
 
 /// Each part starts in a new browser, so that its figures do not depend on the parts before it.
-const PARTS: [(&str, Measurement); 11] = [
+const PARTS: [(&str, Measurement); 12] = [
     ("tour-clicks", tour_on_slow_network),
     ("idle", idle),
     ("frame", frames_in_playground),
@@ -40,6 +40,7 @@ const PARTS: [(&str, Measurement); 11] = [
     ("scrub", looking_back_in_incident),
     ("large-page", large),
     ("figures", figures),
+    ("topology", topology),
 ];
 
 fn main() -> Result<()> {
@@ -105,6 +106,30 @@ fn frames_in_playground(browser: &Browser) -> Result<()> {
     browser.test_id("inspect-region")?.click()?;
     let with_panel = frames(browser, MESSAGES_FLY)?;
     println!("frame-panel\t{:.1} x: {with_panel}", with_panel.p95_ms / without_panel.p95_ms);
+    Ok(())
+}
+
+/// The time from a pasted topology until its table is in the page, and the frames of its cluster.
+fn topology(browser: &Browser) -> Result<()> {
+    let paste = "const clipboardData = new DataTransfer(), begun = performance.now();
+        clipboardData.setData('text', arguments[0]);
+        dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
+        return new Promise(done => new MutationObserver(() => done(performance.now() - begun))
+            .observe(document.querySelector('.result'), { childList: true }));";
+    for stores in [300, 30] {
+        browser.visit("../plan.html")?;
+        wait_for_offline_copy(browser)?;
+        let file = tests::topologies::three_zones(stores / 3);
+        let ms = number(&browser.execute(paste, &[json!(file)])?)?;
+        println!("topology-page-{stores}\t{:.2} s", ms / 1_000.0);
+    }
+
+    // Without a second tab, the page opens the playground in its own.
+    browser.execute("window.open = () => null", &[])?;
+    browser.find("[data-try='']")?.click()?;
+    browser.test_id("elapsed")?;
+    wait_for_offline_copy(browser)?;
+    println!("frame-topology\t{}", frames(browser, MESSAGES_FLY)?);
     Ok(())
 }
 

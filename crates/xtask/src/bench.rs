@@ -33,7 +33,7 @@ struct Budget {
 /// How often each measurement is taken. The table shows the median.
 const RUNS: usize = 3;
 
-const BUDGETS: [Budget; 31] = [
+const BUDGETS: [Budget; 36] = [
     Budget { row: sizes::FRONT, description: "until the first picture, brotli", limit: "100 KB" },
     Budget { row: "live", description: "until the cluster is live, brotli", limit: "1600 KB" },
     Budget {
@@ -112,6 +112,23 @@ const BUDGETS: [Budget; 31] = [
         row: "plan-growth",
         description: "the same against 100,000 Regions",
         limit: "about 10 x",
+    },
+    Budget {
+        row: "topology-30",
+        description: "the table for a topology of 30 stores",
+        limit: "0.5 s",
+    },
+    Budget { row: "topology-300", description: "the same for 300 stores", limit: "3 s" },
+    Budget {
+        row: "topology-page-30",
+        description: "the table in the page, 30 stores",
+        limit: "0.5 s",
+    },
+    Budget { row: "topology-page-300", description: "the same for 300 stores", limit: "3 s" },
+    Budget {
+        row: "frame-topology",
+        description: "a frame of a topology with 30 stores, p95",
+        limit: "16 ms",
     },
 ];
 

@@ -43,5 +43,6 @@ mod small_frame;
 mod story;
 mod talk;
 mod time;
+mod topology;
 mod touch;
 mod whole_talk;

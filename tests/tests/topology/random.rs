@@ -1,0 +1,185 @@
+//! Random topologies: the table against all placements, and against the simulation.
+
+use diagnosis::survival::{Failure, Outcome, SurvivalRow, TopologyCheck};
+use sim::prng::Prng;
+use sim::store::{Engine, StoreMeta};
+use sim::{Cluster, StoreId};
+
+use super::{check, perform, play, scenario};
+
+/// Up to twelve TiKV stores in uneven zones and racks, on machines that they may share with each
+/// other, with TiFlash and with PD.
+fn random_topology(prng: &mut Prng) -> String {
+    let mut hosts = Vec::new();
+    let mut tikv = String::new();
+    for number in 0..prng.between(3, 6) {
+        let labels = format!("zone: z{}, rack: r{}, host: n{number}", prng.below(4), prng.below(2));
+        for port in 20_160..20_160 + prng.one_of(&[1, 1, 2]) {
+            tikv += &format!("  - host: n{number}\n    port: {port}\n");
+            tikv += &format!("    config: {{ server.labels: {{ {labels} }} }}\n");
+        }
+        hosts.push(format!("n{number}"));
+    }
+    let mut servers = |counts: &[usize]| {
+        let count = prng.one_of(counts);
+        let entries =
+            prng.some_of(&hosts, count).into_iter().map(|host| format!("{{ host: {host} }}"));
+        entries.collect::<Vec<_>>().join(", ")
+    };
+    let (pd, tiflash) = (servers(&[1, 3, 3, 4, 5]), servers(&[0, 1, 2, 3]));
+
+    let labels = prng.one_of(&["", "zone", "zone, host", "zone, rack, host"]);
+    let level = if labels.is_empty() { "" } else { prng.one_of(&["", "", "zone"]) };
+    let replicas = prng.one_of(&[1, 2, 3, 3, 3, 4, 5, 5]);
+    format!(
+        "server_configs:\n  pd:\n    replication:\n      location-labels: [{labels}]\n      \
+         isolation-level: '{level}'\n      max-replicas: {replicas}\n\
+         pd_servers: [{pd}]\ntiflash_servers: [{tiflash}]\ntikv_servers:\n{tikv}"
+    )
+}
+
+/// Every failure that a row stands for.
+fn failures_of(check: &TopologyCheck, row: &SurvivalRow) -> Vec<Failure> {
+    let nodes = &check.survival.nodes;
+    let groups: Vec<String> = nodes.groups(&row.level).into_iter().map(|(name, _)| name).collect();
+    let mut failures = Vec::new();
+    for (index, first) in groups.iter().enumerate() {
+        if !row.is_pair {
+            failures.push(nodes.failure(&row.level, vec![first.clone()]));
+            continue;
+        }
+        for second in &groups[index + 1..] {
+            failures.push(nodes.failure(&row.level, vec![first.clone(), second.clone()]));
+        }
+    }
+    failures
+}
+
+/// Tries all sets of stores, and returns those that PD scores highest: first by their number of
+/// replicas, then by `isolationScore`.
+fn best_placements(check: &TopologyCheck) -> Vec<Vec<StoreId>> {
+    let topology = &check.topology;
+    let stores = topology.stores_of(Engine::TiKv);
+    let mut scored = Vec::new();
+    for set in 1..1_u32 << stores.len() {
+        let chosen: Vec<&StoreMeta> = (0..stores.len())
+            .filter(|index| set >> index & 1 == 1)
+            .map(|index| stores[index])
+            .collect();
+        let pairs = || {
+            chosen
+                .iter()
+                .flat_map(|a| chosen.iter().map(move |b| (a, b)))
+                .filter(|(a, b)| a.id < b.id)
+        };
+        let is_isolated = topology.isolation_level.is_empty()
+            || pairs().all(|(a, b)| a.label("zone") != b.label("zone"));
+        if chosen.len() as u64 <= topology.max_replicas && is_isolated {
+            let distance: u64 =
+                pairs().map(|(a, b)| a.distance(b, &topology.location_labels)).sum();
+            scored.push(((chosen.len(), distance), chosen.iter().map(|store| store.id).collect()));
+        }
+    }
+    let best = scored.iter().map(|(score, _)| *score).max();
+    scored.into_iter().filter(|(score, _)| Some(*score) == best).map(|(_, ids)| ids).collect()
+}
+
+#[test]
+fn the_regions_cell_holds_for_every_placement() {
+    for seed in seeds::range(150) {
+        let file = random_topology(&mut Prng::new(seed));
+        let check = check(&file);
+        let placements = best_placements(&check);
+        let count_lost = |failure: &Failure| {
+            let is_lost = |voters: &&Vec<StoreId>| {
+                2 * voters.iter().filter(|store| failure.stores.contains(store)).count()
+                    >= voters.len()
+            };
+            placements.iter().filter(is_lost).count()
+        };
+        for row in &check.survival.rows {
+            let fatal =
+                failures_of(&check, row).iter().filter(|failure| count_lost(failure) > 0).count();
+            let holds = match &row.regions {
+                Outcome::Survives => fatal == 0,
+                Outcome::Unknown => false,
+                Outcome::Lost(loss) => {
+                    let lost = count_lost(&loss.failure);
+                    lost > 0
+                        && loss.is_total == (lost == placements.len())
+                        && loss.is_only_group == (fatal == 1 && !row.is_pair)
+                }
+            };
+            assert!(holds, "seed {seed}: {row:?}\n{file}");
+        }
+    }
+}
+
+/// What a failure has cost in the simulation, in the order of the table's cells: the Regions
+/// without a leader, PD, and the Regions without a running TiFlash replica.
+fn losses(cluster: &Cluster) -> [usize; 3] {
+    let is_running = |id: StoreId| cluster.store(id).is_some_and(|store| store.is_running());
+    let is_tiflash = |id: &StoreId| {
+        cluster.store(*id).is_some_and(|store| store.meta().engine == Engine::TiFlash)
+    };
+    let mut losses = [0, usize::from(cluster.pd().leader().is_none()), 0];
+    for setup in &cluster.setup().regions {
+        losses[0] += usize::from(cluster.leader_of(setup.region.id).is_none());
+        let stores = setup.region.peers.iter().map(|peer| peer.store);
+        let copies: Vec<StoreId> = stores.filter(is_tiflash).collect();
+        losses[2] += usize::from(!copies.is_empty() && !copies.into_iter().any(is_running));
+    }
+    losses
+}
+
+#[test]
+fn no_green_cell_is_contradicted_and_each_red_one_happens() {
+    for seed in seeds::range(8) {
+        let mut prng = Prng::new(seed);
+        let file = random_topology(&mut prng);
+        let check = check(&file);
+        for row in &check.survival.rows {
+            let worst_cases = row.cells().into_iter().filter_map(Outcome::loss);
+            let mut failures: Vec<Failure> = worst_cases.map(|loss| loss.failure.clone()).collect();
+            failures.push(row.example.clone());
+            failures.extend(prng.some_of(&failures_of(&check, row), 1));
+            failures.dedup();
+
+            for failure in &failures {
+                let mut cluster = play(&scenario(&check, Some(failure)));
+                // A hibernated Region takes up to ten minutes to notice that its majority is gone.
+                perform(&mut cluster, "wait 12m");
+                let region_count = cluster.setup().regions.len();
+                for (column, (cell, lost)) in
+                    row.cells().into_iter().zip(losses(&cluster)).enumerate()
+                {
+                    let holds = match cell {
+                        Outcome::Survives => lost == 0,
+                        Outcome::Lost(loss) if loss.failure == *failure => {
+                            lost > 0 && (column > 0 || loss.is_total == (lost == region_count))
+                        }
+                        Outcome::Lost(_) | Outcome::Unknown => true,
+                    };
+                    assert!(
+                        holds,
+                        "seed {seed}, column {column}: {lost} lost by {failure:?}\n{row:?}\n{file}"
+                    );
+                }
+            }
+        }
+    }
+}
+
+/// Otherwise the worst case could be gone by the time that the visitor tries it.
+#[test]
+fn pd_moves_no_replica_of_the_scenario() {
+    for seed in seeds::range(30) {
+        let file = random_topology(&mut Prng::new(seed));
+        let mut cluster = play(&scenario(&check(&file), None));
+        perform(&mut cluster, "wait 3m");
+        for setup in &cluster.setup().regions {
+            let now = cluster.newest_region(setup.region.id).map(|region| &region.peers);
+            assert_eq!(now, Some(&setup.region.peers), "seed {seed}\n{file}");
+        }
+    }
+}
