@@ -143,19 +143,12 @@ fn place_regions(
     let (with_rows, others): (Vec<_>, Vec<_>) =
         regions.iter_mut().partition(|region| table_with_rows(region).is_some());
 
-    let mut worst_cases = failures.iter();
-    let mut best_case = to_try;
+    let mut prepared = prepared_voters(&mut layout, failures, to_try).into_iter();
     let mut position_in_table = 0;
     let mut previous_table = None;
     let mut next_id = FIRST_REGION_ID;
     for region in with_rows.into_iter().chain(others) {
-        let voters = if let Some(failure) = worst_cases.next() {
-            layout.next_voters_preferring(&|store| failure.stores.contains(&store))
-        } else if let Some(failure) = best_case.take() {
-            layout.next_voters_preferring(&|store| !failure.stores.contains(&store))
-        } else {
-            layout.next_voters()
-        };
+        let voters = prepared.next().unwrap_or_else(|| layout.next_voters());
 
         // Each table has its own number of TiFlash replicas, so each gets the worst cases.
         let table = table_with_rows(region);
@@ -168,6 +161,29 @@ fn place_regions(
         set_peers(region, &mut next_id, &voters, &learners);
     }
     setup.regions = regions;
+}
+
+/// The voters of the worst Region for each failure, and of the best one for the failure to try.
+fn prepared_voters(
+    layout: &mut EvenLayout,
+    failures: &[Failure],
+    to_try: Option<&Failure>,
+) -> Vec<Vec<StoreId>> {
+    let mut prepared: Vec<Vec<StoreId>> = Vec::new();
+    for failure in failures {
+        // One lost Region is enough. More would crowd its stores, and PD would move them away.
+        let is_failed = |store: StoreId| failure.stores.contains(&store);
+        let loses_majority = |voters: &Vec<StoreId>| {
+            2 * voters.iter().filter(|voter| is_failed(**voter)).count() >= voters.len()
+        };
+        if !prepared.iter().any(loses_majority) {
+            prepared.push(layout.next_voters_preferring(&is_failed));
+        }
+    }
+    if let Some(failure) = to_try {
+        prepared.push(layout.next_voters_preferring(&|store| !failure.stores.contains(&store)));
+    }
+    prepared
 }
 
 /// Gives a Region its ID and its peers, with IDs from `next_id` on. The first voter leads.

@@ -3,7 +3,7 @@
 use diagnosis::survival::{Failure, Outcome, SurvivalRow, TopologyCheck};
 use sim::prng::Prng;
 use sim::store::{Engine, StoreMeta};
-use sim::{Cluster, StoreId};
+use sim::{ClientRequest, Cluster, Command, StoreId, TikvTest};
 
 use super::{check, perform, play, scenario};
 
@@ -134,7 +134,7 @@ fn losses(cluster: &Cluster) -> [usize; 3] {
 
 #[test]
 fn no_green_cell_is_contradicted_and_each_red_one_happens() {
-    for seed in seeds::range(8) {
+    for seed in seeds::range(20) {
         let mut prng = Prng::new(seed);
         let file = random_topology(&mut prng);
         let check = check(&file);
@@ -147,8 +147,15 @@ fn no_green_cell_is_contradicted_and_each_red_one_happens() {
 
             for failure in &failures {
                 let mut cluster = play(&scenario(&check, Some(failure)));
-                // A hibernated Region takes up to ten minutes to notice that its majority is gone.
+                // A hibernated Region can take minutes to notice that its leader is gone. A leader
+                // notices the loss of the majority only when it has a write to replicate.
                 perform(&mut cluster, "wait 12m");
+                for region in cluster.region_ids().collect::<Vec<_>>() {
+                    let write = TikvTest::Request { region, request: ClientRequest::Put };
+                    // A Region without a leader may refuse it.
+                    let _ = cluster.apply(&Command::TikvTest(write));
+                }
+                perform(&mut cluster, "wait 1m");
                 let region_count = cluster.setup().regions.len();
                 for (column, (cell, lost)) in
                     row.cells().into_iter().zip(losses(&cluster)).enumerate()

@@ -33,6 +33,9 @@ use crate::transcript::{Transcript, prompt};
 use crate::{ExitReason, help, limited, report};
 use editor::{Editor, PromptInput};
 
+/// A longer command, such as a pasted file, is cut short when it is printed back.
+const MAX_ECHOED_CHARS: usize = 1_000;
+
 /// The cluster, and its moment.
 #[derive(Args)]
 pub(crate) struct Options {
@@ -212,7 +215,10 @@ impl Console {
         let mut out = terminal::stdout();
         let prompt = prompt(self.run.now());
         if should_echo {
-            writeln!(out, "{prompt}{BOLD}{line}{BOLD:#}")?;
+            match line.char_indices().nth(MAX_ECHOED_CHARS) {
+                Some((end, _)) => writeln!(out, "{prompt}{BOLD}{}…{BOLD:#}", &line[..end])?,
+                None => writeln!(out, "{prompt}{BOLD}{line}{BOLD:#}")?,
+            }
             out.flush()?;
         }
 
@@ -238,7 +244,8 @@ impl Console {
                 Ok(request) => self.issue_request(&mut out, request)?,
                 Err(error) => {
                     // Point a caret at the error's column in the line above, and add a hint.
-                    let padding = " ".repeat(prompt.len() + error.column - 1);
+                    let padding =
+                        " ".repeat(prompt.len() + (error.column - 1).min(MAX_ECHOED_CHARS));
                     self.print_failure(&mut out, &format!("{padding}^\n{error}"))?;
                     if let Some(hint) =
                         full_width_hint(line).or(error.problem.hint_key().map(command_hint))

@@ -152,6 +152,14 @@ fn setting_command(setting: &Setting) -> Option<String> {
         return None;
     }
     let line = format!("pd-ctl config set {option} {value}");
-    let request = commands::parse(&line).ok()?;
-    matches!(request, Request::Command(Command::Pd(PdCommand::Set(_)))).then_some(line)
+    let Ok(Request::Command(Command::Pd(PdCommand::Set(parsed)))) = commands::parse(&line) else {
+        return None;
+    };
+    let is_only_stored = matches!(
+        parsed,
+        sim::Setting::HotRegionScheduleLimit(_)
+            | sim::Setting::MaxPendingPeerCount(_)
+            | sim::Setting::MaxSnapshotCount(_)
+    );
+    (!is_only_stored).then_some(line)
 }
