@@ -998,6 +998,7 @@ invalid-json = invalid JSON: { $error }
 problem-yaml = line { $line } of the file: { $cause }
 yaml-syntax = this is not valid YAML: { $message }
 yaml-tab = it is indented with a tab. YAML allows only spaces there
+yaml-no-break-space = it has a no-break space (U+00A0). Replace that with an ordinary space
 yaml-duplicate-key = the key `{ $key }` is given twice
 yaml-bad-key = a key has to be a name, and `<<` has to be followed by a map
 yaml-too-large = the document is nested too deeply, or its aliases make it too large

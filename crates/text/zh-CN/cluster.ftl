@@ -977,6 +977,7 @@ invalid-json = JSON 无效：{ $error }
 problem-yaml = 文件第 { $line } 行：{ $cause }
 yaml-syntax = 不是有效的 YAML：{ $message }
 yaml-tab = 该行用制表符缩进，而 YAML 只允许用空格缩进
+yaml-no-break-space = 该行含有不换行空格（U+00A0），请替换为普通空格
 yaml-duplicate-key = 键 `{ $key }` 出现了两次
 yaml-bad-key = 键必须是名称，`<<` 之后必须是映射
 yaml-too-large = 文档嵌套过深，或其别名展开后过大

@@ -91,7 +91,7 @@ struct Instance<'a> {
 /// Whether a text is meant as a topology: a line begins with the section of TiKV, TiFlash or PD.
 pub fn is_topology(text: &str) -> bool {
     let is_section = |key: &str| [TIKV.name, TIFLASH.name, PD.name].contains(&key);
-    let mut keys = text.lines().filter_map(|line| line.split_once(':'));
+    let mut keys = text.split(['\n', '\r']).filter_map(|line| line.split_once(':'));
     keys.any(|(key, _)| is_section(key.trim().trim_matches(['"', '\''])))
 }
 

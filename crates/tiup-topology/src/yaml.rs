@@ -46,6 +46,8 @@ pub enum YamlCause {
     /// The library's own message.
     Syntax(String),
     Tab,
+    /// U+00A0, as copied from a web page or a chat.
+    NoBreakSpace,
     DuplicateKey(String),
     /// A key is a list or a map, or a merge key names something other than maps.
     BadKey,
@@ -57,6 +59,7 @@ impl YamlCause {
         match self {
             YamlCause::Syntax(message) => text!(lang, "yaml-syntax", message),
             YamlCause::Tab => text!(lang, "yaml-tab"),
+            YamlCause::NoBreakSpace => text!(lang, "yaml-no-break-space"),
             YamlCause::DuplicateKey(key) => text!(lang, "yaml-duplicate-key", key),
             YamlCause::BadKey => text!(lang, "yaml-bad-key"),
             YamlCause::TooLarge => text!(lang, "yaml-too-large"),
@@ -241,6 +244,12 @@ fn syntax_error(error: &ScanError, text: &str) -> YamlError {
             text.lines().skip(line.saturating_sub(1)).position(is_indented_with_tab)
     {
         return YamlError { line: line + offset, cause: YamlCause::Tab };
+    }
+    // YAML takes such a space for a letter, and fails only at a later line.
+    let has_no_break_space =
+        |line: &str| line.split('#').next().is_some_and(|code| code.contains('\u{a0}'));
+    if let Some(index) = text.lines().take(line).position(has_no_break_space) {
+        return YamlError { line: index + 1, cause: YamlCause::NoBreakSpace };
     }
     YamlError { line, cause: YamlCause::Syntax(error.info().to_owned()) }
 }

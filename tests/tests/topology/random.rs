@@ -163,7 +163,8 @@ fn no_green_cell_is_contradicted_and_each_red_one_happens() {
                     let holds = match cell {
                         Outcome::Survives => lost == 0,
                         Outcome::Lost(loss) if loss.failure == *failure => {
-                            lost > 0 && (column > 0 || loss.is_total == (lost == region_count))
+                            // Under "some", PD's balancer may move away the Region that survives.
+                            lost > 0 && (column > 0 || !loss.is_total || lost == region_count)
                         }
                         Outcome::Lost(_) | Outcome::Unknown => true,
                     };

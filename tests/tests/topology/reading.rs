@@ -46,7 +46,8 @@ fn files_as_people_save_them_give_the_same_topology() {
     let utf16 = format!("\u{feff}{file}").encode_utf16().flat_map(u16::to_le_bytes).collect();
     let shown = "[tidb@ops ~]$ tiup cluster show-config prod\n\
                  Starting component `cluster`: /home/tidb/tiup-cluster show-config prod\n";
-    let forms: [Vec<u8>; 6] = [
+    let forms: [Vec<u8>; 7] = [
+        file.replace('\n', "\r").into(),
         file.replace('\n', "\r\n").into(),
         format!("\u{feff}{file}").into(),
         utf16,
@@ -73,6 +74,7 @@ fn an_error_names_its_line_and_its_cause() {
     let kv = "tikv_servers:\n  - host: kv\n";
     for (rest, expected) in [
         (format!("{kv}\tport: 1"), "line 5: it is indented with a tab"),
+        (format!("{kv}    port:\u{a0}1\n    a: b"), "line 5: it has a no-break space"),
         (format!("{kv}    host: kv2"), "line 5: the key `host` is given twice"),
         (format!("{kv}   port: 1"), "line 5: this is not valid YAML"),
         (format!("{kv}    port: http"), "line 5: `port` has to be a number"),

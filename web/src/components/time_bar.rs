@@ -117,12 +117,17 @@ fn pace_status(model: &Model, send: &Callback<Msg>) -> Html {
         (lang.text("lesson-clock-stands").into(), None)
     } else if model.state().is_lesson_step_playing() {
         // Say what the cluster is waiting for. The lesson's panel has its own link to skip.
-        (pace.awaited.map(|awaited| awaited.text(now, lang)).unwrap_or_default(), None)
+        (
+            pace.awaited
+                .map(|awaited| awaited.text(model.runs.cluster_view(0), now, lang))
+                .unwrap_or_default(),
+            None,
+        )
     } else if let Some(awaited) = pace.awaited
         && !model.runs.is_paused_at_start()
     {
         // The cluster is waiting for something, such as an election, which the visitor may skip.
-        (awaited.text(now, lang), skip_button("pace-skip"))
+        (awaited.text(model.runs.cluster_view(0), now, lang), skip_button("pace-skip"))
     } else if model.state().is_in_exercise() {
         (String::new(), skip_button("pace-skip-minute"))
     } else if pace.is_idle_paused {

@@ -2,6 +2,7 @@
 
 use cluster_snapshot::Snapshot;
 use commands::Request;
+use sim::location::has_gaps_in_labels;
 use sim::region::PeerRole;
 use sim::store::Engine;
 use sim::{Command, PdCommand, Release};
@@ -66,7 +67,8 @@ impl TopologyCheck {
 
         let survival = Survival { rows, nodes, is_of_examples: true };
         let mut check = TopologyCheck { topology, tables, release, survival, examples };
-        if check.has_gaps_in_labels() {
+        let Topology { location_labels, .. } = &check.topology;
+        if has_gaps_in_labels(location_labels, &check.topology.stores_of(Engine::TiKv)) {
             check.withdraw_unproven_answers();
         }
         check
@@ -105,15 +107,6 @@ impl TopologyCheck {
     pub fn unsimulated_settings(&self) -> Vec<&Setting> {
         let settings = self.topology.settings.iter();
         settings.filter(|setting| setting_command(setting).is_none()).collect()
-    }
-
-    /// Whether some TiKV stores lack one of PD's location labels that others have.
-    fn has_gaps_in_labels(&self) -> bool {
-        let stores = self.topology.stores_of(Engine::TiKv);
-        self.topology.location_labels.iter().any(|label| {
-            let labeled = stores.iter().filter(|store| !store.label(label).is_empty()).count();
-            (1..stores.len()).contains(&labeled)
-        })
     }
 
     /// With gaps in the labels, the examples are placements on which PD can settle, but there may

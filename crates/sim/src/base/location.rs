@@ -83,6 +83,14 @@ pub fn dividing_labels(location_labels: &[String], stores: &[&StoreMeta]) -> Vec
     path
 }
 
+/// Whether some of the stores lack one of these labels that others have.
+pub fn has_gaps_in_labels(labels: &[String], stores: &[&StoreMeta]) -> bool {
+    labels.iter().any(|label| {
+        let labeled = stores.iter().filter(|store| !store.label(label).is_empty()).count();
+        (1..stores.len()).contains(&labeled)
+    })
+}
+
 /// The labels of `path` for a node that need not have them all, such as a member of PD. A label
 /// that it lacks is that of the stores on its `host`. A wider label also follows from a narrower
 /// one: a node in the data center `bja` is in the zone that the stores of `bja` are in.

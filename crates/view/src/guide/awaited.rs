@@ -98,22 +98,25 @@ impl Awaited {
     }
 
     /// A short description, with a countdown from `now` if a timer determines the change.
-    pub fn text(self, now: Millis, lang: Lang) -> String {
+    pub fn text(self, view: &ClusterView, now: Millis, lang: Lang) -> String {
         // Round up, so that the countdown shows 00:00 only when the change has come.
         let time_until = |due: Millis| {
             let seconds = due.0.saturating_sub(now.0).div_ceil(SECOND);
             crate::words::clock::format_minutes(seconds * SECOND)
         };
+        let name = |store| crate::words::names::host_name_or_id(view, store);
         match self {
             Awaited::PdLeader(due) => text!(lang, "awaited-pd", time = time_until(due)),
             Awaited::Recovery => text!(lang, "awaited-recovery"),
             Awaited::Election => text!(lang, "awaited-election"),
             Awaited::Disconnected(due, store) => {
-                text!(lang, "awaited-disconnected", store, time = time_until(due))
+                text!(lang, "awaited-disconnected", store = name(store), time = time_until(due))
             }
             Awaited::Replicas => text!(lang, "awaited-replicas"),
             Awaited::Reports => text!(lang, "awaited-reports"),
-            Awaited::Down(due, store) => text!(lang, "awaited-down", store, time = time_until(due)),
+            Awaited::Down(due, store) => {
+                text!(lang, "awaited-down", store = name(store), time = time_until(due))
+            }
         }
     }
 }

@@ -17,6 +17,12 @@ pub(crate) fn store_name(view: &ClusterView, id: StoreId, lang: Lang) -> String 
     }
 }
 
+/// What follows the word "store" in a sentence: `5`, or `kv-a1` if the card shows no ID.
+pub(crate) fn host_name_or_id(view: &ClusterView, id: StoreId) -> String {
+    let host_name = view.matrix.store(id).and_then(|store| store.host_name.as_deref());
+    host_name.map_or_else(|| id.to_string(), str::to_owned)
+}
+
 /// A store's name in a list, after `previous`. The engine is not repeated: `TiKV 1 and 2`.
 pub(crate) fn store_name_after(
     view: &ClusterView,

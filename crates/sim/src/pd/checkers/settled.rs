@@ -14,6 +14,7 @@ use std::cmp::Reverse;
 
 use super::strategy::is_isolated;
 use crate::base::ids::StoreId;
+use crate::base::location::has_gaps_in_labels;
 use crate::base::sorted::{SortedMap, StableSort};
 use crate::base::store::{Engine, StoreMeta};
 use crate::proto::placement::Rule;
@@ -25,6 +26,7 @@ pub struct SettledPlacer {
     /// The distance between each two stores; `None` if they cannot both have a replica of a Region.
     distances: Vec<Vec<Option<u64>>>,
     replica_count: usize,
+    has_gaps_in_labels: bool,
 }
 
 impl SettledPlacer {
@@ -41,6 +43,7 @@ impl SettledPlacer {
             distances: stores.iter().map(row).collect(),
             stores: stores.iter().map(|store| store.id).collect(),
             replica_count: rule.count as usize,
+            has_gaps_in_labels: has_gaps_in_labels(&rule.location_labels, &stores),
         }
     }
 
@@ -60,7 +63,7 @@ impl SettledPlacer {
             chosen.push(store);
         }
         // Only stores that lack a label can leave room for an improvement.
-        while self.improve(&mut chosen, preferences) {}
+        while self.has_gaps_in_labels && self.improve(&mut chosen, preferences) {}
         chosen.into_iter().map(|store| self.stores[store]).collect()
     }
 
@@ -101,6 +104,7 @@ pub struct EvenLayout {
     tiflash_stores: Vec<StoreId>,
     replicas: SortedMap<StoreId, i64>,
     leaders: SortedMap<StoreId, i64>,
+    region_count: usize,
 }
 
 impl EvenLayout {
@@ -113,6 +117,7 @@ impl EvenLayout {
             tiflash_stores: tiflash_stores.iter().map(|store| store.id).collect(),
             replicas: zeros(),
             leaders: zeros(),
+            region_count: 0,
         }
     }
 
@@ -135,6 +140,11 @@ impl EvenLayout {
         let mut voters = self.placer.place(&preferences);
         self.count_replicas(&voters);
 
+        // Of the voters with the fewest leaders, the first leads. Without the rotation, a large
+        // cluster would have nearly all its leaders in the first zones.
+        let rotation = self.region_count % voters.len().max(1);
+        voters.rotate_left(rotation);
+        self.region_count += 1;
         voters.stable_sort_by_key(|store| self.leaders[store]);
         if let Some(count) = voters.first().and_then(|leader| self.leaders.get_mut(leader)) {
             *count += 1;
