@@ -28,4 +28,5 @@ pub mod source;
 #[cfg(unix)]
 pub mod terminal;
 pub mod tikv;
+pub mod topologies;
 pub mod webdriver;

@@ -59,11 +59,17 @@ const remove = ({ sample, index }, lang) => {
   usePlanner(readAll(new Planner(lang), current), current, earlier, lang);
 };
 
-const carryOut = async ({ task, lang, added, again, removed, failed, cure }) => {
+const carryOut = async ({ task, lang, added, again, removed, failed, cure, describes, form, failure, keepsNames }) => {
   await loaded;
   if (added) await take(added, again, lang);
   if (removed) remove(removed, lang);
-  if (samples.current.length === 0) return "";
+  if (removed && samples.current.length === 0) return "";
+  planner ??= new Planner(lang);
+  if (describes) planner.describe_cluster();
+  if (form !== undefined) planner.set_form(form);
+  planner.set_keeps_names(Boolean(keepsNames));
+  if (task === "form") return planner.html();
+  if (task === "failure") return planner.failure_run(failure);
   planner.set_now(Date.now());
   if (failed !== undefined) planner.set_failed(failed);
   if (task === "cure") return planner.cure(cure);

@@ -6,6 +6,7 @@
 //! `all_clear` decides whether the files are good enough for "healthy" and "safe".
 
 pub(crate) mod all_clear;
+mod columns;
 mod description;
 mod evidence_text;
 pub mod json;
@@ -15,6 +16,7 @@ pub mod next_step;
 mod problems;
 mod replica_stages;
 pub mod summary;
+pub mod survival;
 pub mod plan_json;
 pub mod script;
 mod script_results;
