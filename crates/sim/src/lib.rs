@@ -150,8 +150,8 @@ mod cluster;
 pub use base::{calendar, disk, ids, limits, prng, region, release, sorted, store};
 pub use cluster::{invariants, monitor};
 pub use proto::{
-    command, config_error, decision, event, fault, file, host, message, placement, policy, refusal,
-    replication, setting, setup, tiup,
+    command, config_error, decision, event, fault, file, host, message, placement, policy,
+    recorded, refusal, replication, setting, setup, tiup,
 };
 pub use tidb::clients;
 pub use tikv::{raft_client, raftstore};
@@ -160,7 +160,7 @@ pub use base::behavior_reader::{BehaviorReader, EquivalentBehaviors};
 pub use base::ids::{EventId, Millis, PdMemberId, PeerId, RegionId, StoreId, TableId};
 pub use base::release::{Release, ReleaseBehaviors};
 pub use base::version::Version;
-pub use cluster::{Cluster, DeadReason, Host, NodeLog, Replay, Tiup, TiupJob};
+pub use cluster::{Cluster, DeadReason, Host, MessageReplay, NodeLog, Replay, Tiup, TiupJob};
 pub use proto::command::{
     AddOperator, Command, Halt, PdCommand, RecoveryOptions, Scheduler, SplitPoints, TableCommand,
 };
@@ -170,5 +170,6 @@ pub use proto::refusal::Refusal;
 pub use proto::setting::{ScheduleConfig, Setting};
 pub use proto::setup::{Setup, SetupError};
 pub use runtime::client_stats::{ClientStats, DiscardedWrites};
+pub use runtime::recorder::{MAX_RECORDED_MESSAGES, Recording};
 pub use runtime::traffic;
 pub use tidb::clients::Clients;

@@ -9,6 +9,7 @@ use crate::base::ids::{EventId, Millis, StoreId};
 use crate::proto::command::MachineCommand;
 use crate::proto::event::EventKind;
 use crate::proto::fault::{Fault, FaultError, Links, Node};
+use crate::proto::recorded::DropReason;
 use crate::proto::refusal::Refusal;
 use crate::runtime::event_queue::Scheduled;
 use crate::runtime::network::KEEPALIVE_MS;
@@ -262,7 +263,11 @@ impl Cluster {
 
     /// Clears the faults that end with a store's process: a stall, and paused applying.
     pub(super) fn end_process_faults(&mut self, id: StoreId) {
-        self.ctx.machines.end_stall(id);
+        if let Some((_, held_items)) = self.ctx.machines.end_stall(id) {
+            for item in held_items {
+                self.ctx.record_loss(item.recorded_as(), DropReason::StoreStopped);
+            }
+        }
         self.ctx.machines.set_apply_paused(id, false);
     }
 }

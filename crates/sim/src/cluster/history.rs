@@ -51,6 +51,7 @@ impl Cluster {
 fn message_bytes(item: &Scheduled) -> u64 {
     match item {
         Scheduled::Raft(envelope) => envelope_bytes(envelope),
+        Scheduled::Recorded(_, item) => message_bytes(item),
         Scheduled::Written(_, envelopes) => {
             envelopes.iter().map(|envelope| envelope_bytes(envelope)).sum()
         }

@@ -19,6 +19,7 @@ mod history;
 mod hosts;
 pub mod invariants;
 mod leaderless;
+mod message_replay;
 pub mod monitor;
 mod names;
 mod facts;
@@ -32,6 +33,7 @@ mod tiup;
 mod writes;
 
 pub use hosts::{Host, NodeLog};
+pub use message_replay::MessageReplay;
 pub use replay::Replay;
 pub use tiup::{Tiup, TiupJob};
 
@@ -56,6 +58,7 @@ use crate::proto::decision::Decision;
 use crate::proto::event::{Event, EventKind, EventSubject, StopKind};
 use crate::proto::file::FileContent;
 use crate::proto::invariant::Violation;
+use crate::proto::recorded::DropReason;
 use crate::proto::refusal::Refusal;
 use crate::proto::request::SqlError;
 use crate::proto::setup::{Setup, SetupError};
@@ -63,6 +66,7 @@ use crate::runtime::client_stats::ClientStats;
 use crate::runtime::context::Context;
 use crate::runtime::event_queue::{ConnectionTimer, Incarnation, Scheduled};
 use crate::runtime::network::{Envelope, MessageBody};
+use crate::runtime::recorder::Recorder;
 use crate::tidb::clients::{Clients, tiflash};
 use crate::tidb::{POLL_MS, Tidb};
 use crate::tikv::raftstore::{INIT_LOG_INDEX, INIT_LOG_TERM, PeerFsm, STORE_HEARTBEAT_MS, Store};
@@ -94,6 +98,8 @@ pub struct Cluster {
     given_up: given_up::GiveUpHistory,
     /// Events that only log a refused start or heartbeat. The fingerprint leaves them out.
     logged_refusals: usize,
+    /// The indices of the events that refused commands have logged.
+    refused_start_events: Vec<usize>,
     sizes: RegionSizes,
     history: HistoryMeter,
     monitor: Monitor,
@@ -121,11 +127,21 @@ impl Cluster {
         behaviors: ReleaseBehaviors,
         seed: u64,
     ) -> Result<Cluster, SetupError> {
+        Cluster::with_recorder(setup, behaviors, seed, Recorder::default())
+    }
+
+    /// The recorder has to be there from the start, because the first elections begin here.
+    fn with_recorder(
+        setup: &Setup,
+        behaviors: ReleaseBehaviors,
+        seed: u64,
+        recorder: Recorder,
+    ) -> Result<Cluster, SetupError> {
         setup.check()?;
         let reader = BehaviorReader::new(behaviors);
         let mut cluster = Cluster {
             origin: Origin { setup: Arc::new(setup.clone()), behaviors, seed, name: None },
-            ctx: Context::new(reader.clone(), setup, seed),
+            ctx: Context { recorder, ..Context::new(reader.clone(), setup, seed) },
             stores: SortedMap::new(),
             pd: Pd::new(setup, reader.clone(), first_free_id(setup)),
             initial_behaviors: reader,
@@ -138,6 +154,7 @@ impl Cluster {
             checked_events: 0,
             given_up: given_up::GiveUpHistory::default(),
             logged_refusals: 0,
+            refused_start_events: Vec::new(),
             sizes: RegionSizes::from_setup(setup),
             history: HistoryMeter::default(),
             monitor: Monitor::default(),
@@ -530,6 +547,10 @@ impl Cluster {
         let Some(item) = self.ctx.machines.hold_if_stalled(item) else { return };
         match item {
             Scheduled::Raft(envelope) => self.deliver_message(envelope),
+            Scheduled::Recorded(id, item) => {
+                self.ctx.recorder.begin_handling(id, self.ctx.now);
+                return self.dispatch(*item);
+            }
             // Raft measures its timeouts in these ticks. TiKV: `fsm/peer.rs:on_raft_base_tick`.
             Scheduled::PeerTick(timer) => {
                 self.with_running_store(timer.store, |store, ctx| store.on_peer_tick(timer, ctx));
@@ -577,7 +598,7 @@ impl Cluster {
                     store.on_store_list(stores.into_vec(), ctx);
                 })
             }
-            Scheduled::AskMember(question) => self.handle_member_question(&question),
+            Scheduled::AskMember(question, _) => self.handle_member_question(&question),
             Scheduled::Written(timer, written) => {
                 self.with_running_store(timer.store, |store, ctx| {
                     store.on_written(timer, written, ctx)
@@ -652,6 +673,8 @@ impl Cluster {
     /// Does the follow-up work that the handler of an item has requested through the context. A
     /// handler borrows only one store, and this work needs the clients or the whole cluster.
     fn finish_item(&mut self) {
+        self.ctx.recorder.end_handling();
+
         // Clients write to whole tables, so they follow the splits and merges of regions.
         for region in std::mem::take(&mut self.ctx.split_off) {
             self.clients.add_region(&region, &mut self.ctx);
@@ -690,6 +713,8 @@ impl Cluster {
     fn with_running_store(&mut self, store: StoreId, f: impl FnOnce(&mut Store, &mut Context)) {
         if let Some(store) = self.stores.get_mut(&store).filter(|store| store.is_running()) {
             f(store, &mut self.ctx);
+        } else {
+            self.ctx.record_discard(DropReason::StoreStopped);
         }
     }
 
@@ -702,6 +727,8 @@ impl Cluster {
         self.with_running_store(incarnation.store, |store, ctx| {
             if store.incarnation() == incarnation {
                 f(store, ctx);
+            } else {
+                ctx.record_discard(DropReason::StoreStopped);
             }
         });
     }
@@ -716,8 +743,15 @@ impl Cluster {
         let has_sender_ended = envelope.sender_incarnation.is_some_and(|incarnation| {
             network.incarnation(from) != incarnation || !network.is_running(from)
         });
-        if !network.is_open(from, to) || has_sender_ended {
-            return;
+        if !network.is_open(from, to) {
+            return self.ctx.record_loss(envelope.recorded_as, DropReason::LinkCut);
+        }
+        if has_sender_ended {
+            return self.ctx.record_loss(envelope.recorded_as, DropReason::SenderStopped);
+        }
+
+        if let Some(id) = envelope.recorded_as {
+            self.ctx.recorder.begin_handling(id, self.ctx.now);
         }
 
         self.delivered_messages += 1;

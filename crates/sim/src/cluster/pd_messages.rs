@@ -13,6 +13,7 @@ use crate::proto::event::{EventKind, EventSubject};
 use crate::proto::message::{
     AskSplit, GetStoreError, MemberQuestion, RegionHeartbeat, ScheduleRequest, StoreHeartbeat,
 };
+use crate::proto::recorded::DropReason;
 use crate::runtime::event_queue::{ConnectionTimer, Incarnation, Scheduled};
 use crate::tikv::raft_client::PD_TIMEOUT_MS;
 
@@ -40,9 +41,17 @@ impl Cluster {
         heartbeat: StoreHeartbeat,
         incarnation: Incarnation,
     ) {
+        let record = self.pd.stores().get(&heartbeat.store);
+        if !self.pd.is_serving() {
+            self.ctx.record_discard(DropReason::PdUnavailable);
+        } else if record.is_none_or(|record| record.state == StoreState::Tombstone) {
+            self.ctx.record_discard(DropReason::StoreUnknownToPd);
+        }
+
         let response = self.pd.on_store_heartbeat(self.ctx.now, heartbeat, &mut self.ctx.events);
-        if let Some(latency) = self.ctx.network.latency_from_pd(incarnation.store) {
-            self.ctx.schedule(latency, Scheduled::StoreResponse(Box::new(response), incarnation));
+        let latency = self.ctx.network.latency_from_pd(incarnation.store);
+        self.ctx.send(latency, Scheduled::StoreResponse(Box::new(response), incarnation));
+        if latency.is_some() {
             self.log_refused_heartbeat(incarnation.store);
         }
         self.schedule_pd_timer();
@@ -67,28 +76,48 @@ impl Cluster {
     /// Passes a Region heartbeat to PD, which may respond with the next step of an operator.
     pub(super) fn handle_region_heartbeat(&mut self, heartbeat: RegionHeartbeat) {
         let now = self.ctx.now;
+        let recorded = self.ctx.recorder.handling().map(|_| heartbeat.clone());
         let step = self.pd.on_region_heartbeat(now, heartbeat, &mut self.ctx.events);
+        if let Some(reason) = recorded.and_then(|heartbeat| self.refusal_of(&heartbeat)) {
+            self.ctx.record_discard(reason);
+        }
         self.send_operator_steps(step);
         self.schedule_pd_timer();
+    }
+
+    /// Why PD has not taken over a Region heartbeat that it has just handled; `None` if it has.
+    fn refusal_of(&self, heartbeat: &RegionHeartbeat) -> Option<DropReason> {
+        if !self.pd.is_serving() {
+            return Some(DropReason::PdUnavailable);
+        }
+        let Some(record) = self.pd.stores().get(&heartbeat.leader.store) else {
+            return Some(DropReason::StoreUnknownToPd);
+        };
+        let is_taken_over = self.pd.region(heartbeat.region.id).is_some_and(|known| {
+            known.region.epoch == heartbeat.region.epoch && known.leader == Some(heartbeat.leader)
+        });
+        if is_taken_over {
+            None
+        } else if record.state == StoreState::Tombstone {
+            Some(DropReason::StoreUnknownToPd)
+        } else {
+            Some(DropReason::StaleHeartbeat)
+        }
     }
 
     /// Asks PD for the IDs of a split, and sends the response to the leader's process.
     pub(super) fn handle_ask_split(&mut self, request: Box<AskSplit>, incarnation: Incarnation) {
         let ids = self.pd.ask_split(self.ctx.now, &request);
-        if let Some(latency) = self.ctx.network.latency_from_pd(incarnation.store) {
-            self.ctx.schedule(latency, Scheduled::SplitAnswer(request, ids, incarnation));
-        }
+        self.ctx.send_from_pd(incarnation.store, Scheduled::SplitAnswer(request, ids, incarnation));
     }
 
     /// Sends PD's list of stores and addresses to the process that asked for it.
     pub(super) fn handle_ask_stores(&mut self, incarnation: Incarnation) {
         if !self.pd.is_serving() {
-            return;
+            return self.ctx.record_discard(DropReason::PdUnavailable);
         }
-        if let Some(latency) = self.ctx.network.latency_from_pd(incarnation.store) {
-            let stores = self.pd.addresses().into();
-            self.ctx.schedule(latency, Scheduled::StoreList(incarnation, stores));
-        }
+        let stores = self.pd.addresses().into();
+        self.ctx.send_from_pd(incarnation.store, Scheduled::StoreList(incarnation, stores));
     }
 
     pub(super) fn handle_member_question(&mut self, question: &MemberQuestion) {
@@ -100,25 +129,34 @@ impl Cluster {
     /// client retries each second, ten times. TiKV: `pd_client/src/util.rs:sync_request`.
     pub(super) fn handle_get_store(&mut self, timer: ConnectionTimer, asked_at: Millis) {
         let waited_ms = self.ctx.now.since(asked_at);
-        if !self.pd.is_serving() && waited_ms < GET_STORE_TRIES * PD_RETRY_MS {
-            return self.ctx.schedule(PD_RETRY_MS, Scheduled::GetStore { timer, asked_at });
+        if !self.pd.is_serving() {
+            self.ctx.record_discard(DropReason::PdUnavailable);
+            if waited_ms < GET_STORE_TRIES * PD_RETRY_MS {
+                let retry = Scheduled::GetStore { timer, asked_at };
+                let retry_at = self.ctx.now.after(PD_RETRY_MS);
+                let retry = self.ctx.recorder.track(retry_at, retry, &self.ctx.events);
+                return self.ctx.schedule(PD_RETRY_MS, retry);
+            }
         }
 
         let answer = self.pd.get_store(timer.target).map(Cow::into_owned);
-        let (delay_ms, answer) = match self.ctx.network.latency_from_pd(timer.store) {
-            Some(latency) => (latency, answer),
-            // PD's response is lost, so the store runs into its timeout.
-            None => (PD_TIMEOUT_MS, Err(GetStoreError::Unreachable)),
-        };
-        self.ctx.schedule(delay_ms, Scheduled::StoreAnswer(timer, Box::new(answer)));
+        let latency = self.ctx.network.latency_from_pd(timer.store);
+        if answer != Err(GetStoreError::Unreachable) {
+            self.ctx.send(latency, Scheduled::StoreAnswer(timer, Box::new(answer)));
+            if latency.is_some() {
+                return;
+            }
+        }
+
+        // No response arrives: the store has used up its tries, or runs into its timeout.
+        let failure = Scheduled::StoreAnswer(timer, Box::new(Err(GetStoreError::Unreachable)));
+        self.ctx.schedule(latency.unwrap_or(PD_TIMEOUT_MS), failure);
     }
 
     /// Sends the steps of PD's operators to the Region leaders that they are for.
     pub(super) fn send_operator_steps(&mut self, steps: impl IntoIterator<Item = ScheduleRequest>) {
         for step in steps {
-            if let Some(latency) = self.ctx.network.latency_from_pd(step.target.store) {
-                self.ctx.schedule(latency, Scheduled::OperatorStep(Box::new(step)));
-            }
+            self.ctx.send_from_pd(step.target.store, Scheduled::OperatorStep(Box::new(step)));
         }
     }
 

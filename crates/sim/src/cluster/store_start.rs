@@ -101,6 +101,7 @@ impl Cluster {
             // Only PD's refusals are logged. Their cause is the last change of that part of PD.
             let Some(pd_state) = refusal_subject(&error) else { continue };
             let cause = self.ctx.events.latest(pd_state);
+            self.refused_start_events.push(self.events().len());
             self.ctx.emit(EventKind::StoreStartFailed { store, error: Box::new(error) }, cause);
             // Count the event, so that the hash that compares runs can ignore it: it is only a log
             // line, and does not affect the run.

@@ -96,6 +96,6 @@ impl Cluster {
         };
         let epoch = leader.region().epoch;
         let request = ScheduleRequest { region, epoch, target: leader.as_member(), step, cause };
-        self.ctx.schedule(LATENCY_TO_PD, Scheduled::OperatorStep(Box::new(request)));
+        self.ctx.send(Some(LATENCY_TO_PD), Scheduled::OperatorStep(Box::new(request)));
     }
 }

@@ -51,7 +51,7 @@ impl Links {
     }
 
     /// Every (sender, receiver) pair that the links cover.
-    pub(crate) fn directed_pairs(&self) -> impl Iterator<Item = (Node, Node)> {
+    pub fn directed_pairs(&self) -> impl Iterator<Item = (Node, Node)> {
         let pairs = self.from.iter().flat_map(|from| self.to.iter().map(move |to| (*from, *to)));
         pairs.flat_map(|(from, to)| {
             let reverse = self.both_ways.then_some((to, from));

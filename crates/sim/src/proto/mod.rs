@@ -7,6 +7,7 @@ pub mod refusal;
 pub mod event;
 pub mod decision;
 pub mod message;
+pub mod recorded;
 pub mod fault;
 pub mod placement;
 pub mod policy;

@@ -12,6 +12,7 @@ use crate::base::region::Region;
 use crate::base::release::BehaviorValue;
 use crate::proto::decision::{Choice, DecisionSubject};
 use crate::proto::event::{EventKind, EventLog};
+use crate::proto::recorded::{DropReason, Fate, MessageId};
 use crate::proto::setup::Setup;
 use crate::runtime::checker::InvariantChecker;
 use crate::runtime::client_stats::ClientStats;
@@ -20,6 +21,7 @@ use crate::runtime::event_queue::{EventQueue, Scheduled};
 use crate::runtime::machines::Machines;
 use crate::runtime::meters::Meters;
 use crate::runtime::network::Network;
+use crate::runtime::recorder::Recorder;
 use crate::runtime::traffic::TrafficLog;
 
 /// The default of `raft-log-gc-count-limit`, for regions of 256 MiB.
@@ -37,6 +39,7 @@ pub(crate) struct Context {
     pub(crate) queue: EventQueue,
     pub(crate) network: Network,
     pub(crate) traffic: TrafficLog,
+    pub(crate) recorder: Recorder,
     /// The labels of all present and former stores. A real TiKV learns them with a store's address;
     /// here they are known at once.
     pub(crate) labels: SortedMap<StoreId, SortedMap<String, String>>,
@@ -68,6 +71,7 @@ impl Context {
             queue: EventQueue::default(),
             network: Network::default(),
             traffic: TrafficLog::default(),
+            recorder: Recorder::default(),
             labels: SortedMap::new(),
             machines: Machines::default(),
             disks: Disks::from_setup(setup),
@@ -106,6 +110,37 @@ impl Context {
         let at = self.now.after(ms);
         self.traffic.record_pd_message(self.now, at, &item);
         self.queue.push(at, item);
+    }
+
+    /// Sends a store's message to PD, unless the link is cut.
+    pub(crate) fn send_to_pd(&mut self, store: StoreId, item: Scheduled) {
+        self.send(self.network.latency_to_pd(store), item);
+    }
+
+    /// Sends PD's message to a store, unless the link is cut.
+    pub(crate) fn send_from_pd(&mut self, store: StoreId, item: Scheduled) {
+        self.send(self.network.latency_from_pd(store), item);
+    }
+
+    /// Sends a message to or from PD that takes `latency` milliseconds; `None` is a cut link.
+    pub(crate) fn send(&mut self, latency: Option<u64>, item: Scheduled) {
+        match latency {
+            Some(ms) => {
+                let item = self.recorder.track(self.now, item, &self.events);
+                self.schedule(ms, item);
+            }
+            None => self.recorder.track_lost(self.now, item, &self.events),
+        }
+    }
+
+    /// Records that a message will never arrive, if it is a recorded one.
+    pub(crate) fn record_loss(&mut self, id: Option<MessageId>, reason: DropReason) {
+        self.recorder.set_fate(id, Fate::Lost(self.now, reason));
+    }
+
+    /// Records that the message whose handler is running has no effect, if it is a recorded one.
+    pub(crate) fn record_discard(&mut self, reason: DropReason) {
+        self.recorder.set_fate(self.recorder.handling(), Fate::Discarded(self.now, reason));
     }
 
     /// Whether store `from` can connect to this address: a process listens there, is not stalled,

@@ -7,6 +7,7 @@ use crate::proto::message::{
     AskSplit, GetStoreError, MemberQuestion, RegionHeartbeat, ScheduleRequest, SplitId,
     StoreHeartbeat, StoreHeartbeatResponse,
 };
+use crate::proto::recorded::MessageId;
 use crate::proto::request::RequestKind;
 use crate::runtime::network::{Envelope, Envelopes, MessageBody};
 use crate::runtime::time_queue::TimeQueue;
@@ -15,6 +16,8 @@ use crate::runtime::time_queue::TimeQueue;
 pub(crate) enum Scheduled {
     /// A message from another store arrives.
     Raft(Box<Envelope>),
+    /// A message to or from PD, with its ID in the recording of a Region's messages.
+    Recorded(MessageId, Box<Scheduled>),
     /// A peer's raft-base-tick.
     PeerTick(PeerTimer),
     /// A peer's pd-heartbeat-tick.
@@ -44,7 +47,7 @@ pub(crate) enum Scheduled {
     /// PD's answer: each store that is not a Tombstone, and its address.
     StoreList(Incarnation, Box<[(StoreId, String)]>),
     /// A leader's question whether a member's store is gone arrives at PD.
-    AskMember(Box<MemberQuestion>),
+    AskMember(Box<MemberQuestion>, StoreId),
     /// The snapshot worker has finished sending.
     SnapshotSent { incarnation: Incarnation, region: RegionId, to: Peer },
     /// A store heartbeat arrives at PD.
@@ -82,6 +85,7 @@ impl Scheduled {
     pub(crate) fn store(&self) -> Option<StoreId> {
         match self {
             Scheduled::Raft(envelope) => Some(envelope.to.store),
+            Scheduled::Recorded(_, item) => item.store(),
             Scheduled::PeerTick(timer)
             | Scheduled::PdHeartbeatTick(timer)
             | Scheduled::MergeCheck(timer)
@@ -100,7 +104,7 @@ impl Scheduled {
             Scheduled::OperatorStep(request) => Some(request.target.store),
             Scheduled::GetStore { .. }
             | Scheduled::AskStores(_)
-            | Scheduled::AskMember(_)
+            | Scheduled::AskMember(..)
             | Scheduled::AskSplit(..)
             | Scheduled::PdReconnected
             | Scheduled::StoreHeartbeat(..)
@@ -112,6 +116,16 @@ impl Scheduled {
             | Scheduled::TiupDue(_)
             | Scheduled::Request(..)
             | Scheduled::Query(_) => None,
+        }
+    }
+
+    /// The ID of the item's message, if that is recorded.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "no other item carries an ID")]
+    pub(crate) fn recorded_as(&self) -> Option<MessageId> {
+        match self {
+            Scheduled::Raft(envelope) => envelope.recorded_as,
+            Scheduled::Recorded(id, _) => Some(*id),
+            _ => None,
         }
     }
 }
@@ -156,7 +170,8 @@ impl EventQueue {
     }
 
     /// Removes a snapshot that is on its way to the peer `to`, and the report of its completion.
-    pub(crate) fn cancel_snapshot(&mut self, region: RegionId, to: PeerId) {
+    /// Returns the IDs of the removed messages that are recorded.
+    pub(crate) fn cancel_snapshot(&mut self, region: RegionId, to: PeerId) -> Vec<MessageId> {
         let is_snapshot = |item: &Scheduled| {
             if let Scheduled::Raft(envelope) = item {
                 return matches!(envelope.body, MessageBody::Snapshot(..))
@@ -168,7 +183,10 @@ impl EventQueue {
             }
             false
         };
+        let snapshots = self.items().filter(|item| is_snapshot(item));
+        let recorded = snapshots.filter_map(Scheduled::recorded_as).collect();
         self.scheduled.retain(|item| !is_snapshot(item));
+        recorded
     }
 
     pub(crate) fn next_due_time(&self) -> Option<Millis> {

@@ -11,4 +11,5 @@ pub(crate) mod checker;
 pub(crate) mod client_stats;
 pub(crate) mod meters;
 pub mod traffic;
+pub(crate) mod recorder;
 pub(crate) mod disks;

@@ -13,6 +13,7 @@ use crate::base::ids::{EventId, Millis, RegionId, StoreId};
 use crate::base::prng::Prng;
 use crate::base::region::{Peer, Region, RegionEpoch};
 use crate::proto::fault::{Fault, Links, MessageFault, MessageFaults, MessageKind, Node};
+use crate::proto::recorded::MessageId;
 
 /// One way within a zone, in milliseconds.
 pub(crate) const LATENCY_IN_ZONE: u64 = 1;
@@ -47,6 +48,8 @@ pub(crate) struct Envelope {
     pub(crate) cause: Option<EventId>,
     /// The incarnation of the sending process, if the message was held back at the sender.
     pub(crate) sender_incarnation: Option<u64>,
+    /// Its ID in the recording of its Region's messages, if there is one.
+    pub(crate) recorded_as: Option<MessageId>,
 }
 
 #[derive(Clone, Debug)]
@@ -465,6 +468,7 @@ mod tests {
             body,
             cause: None,
             sender_incarnation: None,
+            recorded_as: None,
         };
         let mut network = Network::default();
         let kind = Some(MessageKind::MsgHibernateRequest);

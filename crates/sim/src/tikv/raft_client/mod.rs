@@ -27,6 +27,7 @@ use crate::base::release::{NotFound, RaftQueue, TombstoneAnswer};
 use crate::proto::decision::{Choice, DecisionSubject};
 use crate::proto::event::{EventKind, EventSubject, ResolveVerdict};
 use crate::proto::message::GetStoreError;
+use crate::proto::recorded::DropReason;
 use crate::runtime::context::Context;
 use crate::runtime::event_queue::{ConnectionTimer, Incarnation, Scheduled};
 use crate::runtime::network::{Envelope, MessageBody, SNAPSHOT_MS_PER_MIB};
@@ -139,7 +140,7 @@ impl RaftClient {
         let target = envelope.to.store;
         // DR Auto-Sync does not list the target as available.
         if self.is_paused(target) {
-            return out.push(undelivered(&envelope));
+            return out.push(undelivered(&envelope, DropReason::ReplicationPaused, ctx));
         }
 
         // A store may have several connections to the target. Each region always uses the same.
@@ -160,11 +161,13 @@ impl RaftClient {
             }
             Some(_) => {
                 self.metrics.count_failures(FailureType::Full, target, 1);
-                out.push(undelivered(&envelope));
+                out.push(undelivered(&envelope, DropReason::QueueFull, ctx));
             }
             // No task is started for a store that PD has called a tombstone, until the process
             // restarts.
-            None if self.blacklist.contains(&target) => out.push(undelivered(&envelope)),
+            None if self.blacklist.contains(&target) => {
+                out.push(undelivered(&envelope, DropReason::Blacklisted, ctx));
+            }
             // The first message to a store starts the task that connects to it, and waits in its
             // queue.
             None => {
@@ -229,12 +232,14 @@ impl RaftClient {
         let to_pd = ctx.network.latency_to_pd(self.store);
         let from_pd = ctx.network.latency_from_pd(self.store);
         // An answer arrives only if the link is open in both directions.
+        let question = Scheduled::GetStore { timer: asker, asked_at };
         match to_pd.zip(from_pd) {
             Some((latency, _)) => {
-                let question = Scheduled::GetStore { timer: asker, asked_at };
+                let question = ctx.recorder.track(asked_at, question, &ctx.events);
                 ctx.queue.push(asked_at.after(latency), question);
             }
             None => {
+                ctx.recorder.track_lost(asked_at, question, &ctx.events);
                 let answer = Box::new(Err(GetStoreError::Unreachable));
                 ctx.queue
                     .push(asked_at.after(PD_TIMEOUT_MS), Scheduled::StoreAnswer(asker, answer));
@@ -304,7 +309,7 @@ impl RaftClient {
         let target = id.target;
         let verdict = self.resolve_verdict(target, error, ctx);
         self.record_reaction(target, error, ctx);
-        self.drop_queue(id, FailureType::Resolve, out);
+        self.drop_queue(id, FailureType::Resolve, ctx, out);
         let cause = self.record_failed_resolve(id, error, verdict, ctx);
 
         // A blacklisted target is never dialed again before this process restarts. That is right
@@ -351,7 +356,13 @@ impl RaftClient {
     }
 
     /// Fails every message that waits. TiKV: `raft_client.rs:clear_pending_message`.
-    fn drop_queue(&mut self, id: ConnectionId, why: FailureType, out: &mut Vec<ClientEvent>) {
+    fn drop_queue(
+        &mut self,
+        id: ConnectionId,
+        why: FailureType,
+        ctx: &mut Context,
+        out: &mut Vec<ClientEvent>,
+    ) {
         let dropped = std::mem::take(&mut self.connection(id).queue);
         let snapshots = dropped
             .iter()
@@ -359,7 +370,23 @@ impl RaftClient {
             .count() as u64;
         self.metrics.count_failures(why, id.target, dropped.len() as u64);
         self.metrics.count_failures(FailureType::Snapshot, id.target, snapshots);
-        out.extend(dropped.iter().map(|envelope| undelivered(envelope)));
+        let reason = if why == FailureType::Resolve {
+            DropReason::NoAddress
+        } else if !ctx.network.is_running(id.target) {
+            DropReason::StoreStopped
+        } else if !ctx.network.is_open_both_ways(self.store, id.target) {
+            DropReason::LinkCut
+        } else {
+            DropReason::NoConnection
+        };
+        out.extend(dropped.iter().map(|envelope| undelivered(envelope, reason, ctx)));
+    }
+
+    /// Records that the messages which wait for a connection end with the process.
+    pub(crate) fn record_abandoned_queues(&self, ctx: &mut Context) {
+        for envelope in self.connections.values().flat_map(|connection| &connection.queue) {
+            ctx.record_loss(envelope.recorded_as, DropReason::SenderStopped);
+        }
     }
 
     /// How this release reacts to a failed resolve: it blacklists the target, or retries and logs
@@ -429,11 +456,16 @@ impl RaftClient {
     }
 
     /// Ends the connection tasks to `target`, on which no region here has a member any more.
-    pub(crate) fn close_connections(&mut self, target: StoreId, out: &mut Vec<ClientEvent>) {
+    pub(crate) fn close_connections(
+        &mut self,
+        target: StoreId,
+        ctx: &mut Context,
+        out: &mut Vec<ClientEvent>,
+    ) {
         let ids: Vec<ConnectionId> =
             self.connections.keys().copied().filter(|id| id.target == target).collect();
         for id in ids {
-            self.drop_queue(id, FailureType::Resolve, out);
+            self.drop_queue(id, FailureType::Resolve, ctx, out);
             self.connections.remove(&id);
         }
         self.last_warning.remove(&target);
@@ -510,7 +542,7 @@ impl RaftClient {
         out: &mut Vec<ClientEvent>,
     ) {
         let (store, target) = (self.store, id.target);
-        self.drop_queue(id, FailureType::Unreachable, out);
+        self.drop_queue(id, FailureType::Unreachable, ctx, out);
         let process = ctx.events.latest(EventSubject::Process(target));
         let causes: Vec<EventId> = process.into_iter().chain(self.connections[&id].cause).collect();
         let cause = ctx.emit(EventKind::ConnectTimedOut { store, target, address }, causes);
@@ -588,7 +620,9 @@ pub(crate) fn record_unknown_store(
     });
 }
 
-fn undelivered(envelope: &Envelope) -> ClientEvent {
+/// Records the loss of a message, and returns the report for its peer.
+fn undelivered(envelope: &Envelope, reason: DropReason, ctx: &mut Context) -> ClientEvent {
+    ctx.record_loss(envelope.recorded_as, reason);
     let snapshot = matches!(envelope.body, MessageBody::Snapshot(..));
     ClientEvent::Undelivered { region: envelope.region, to: envelope.to.id, snapshot }
 }
@@ -604,12 +638,12 @@ fn transmit(
     let target = envelope.to.store;
     // A cut link swallows the message, and the sender does not notice.
     if !ctx.network.is_open(store, target) {
-        return;
+        return ctx.record_loss(envelope.recorded_as, DropReason::LinkCut);
     }
     // An injected fault that drops the message is reported to the sending peer.
     let delivery = ctx.network.draw_delivery(&envelope, &mut ctx.prng);
     if delivery.is_dropped {
-        return out.push(undelivered(&envelope));
+        return out.push(undelivered(&envelope, DropReason::InjectedFault, ctx));
     }
 
     let incarnation = ctx.network.incarnation(store);
@@ -637,7 +671,9 @@ fn transmit(
     let arrival = arrival.after(delivery.reorder_delay_ms);
     ctx.traffic.record_raft_message(ctx.now, arrival, &envelope);
     if delivery.is_duplicated {
-        ctx.queue.push(arrival, Scheduled::Raft(envelope.clone()));
+        let mut copy = envelope.clone();
+        copy.recorded_as = ctx.recorder.duplicate(envelope.recorded_as);
+        ctx.queue.push(arrival, Scheduled::Raft(copy));
     }
     ctx.queue.push(arrival, Scheduled::Raft(envelope));
 }

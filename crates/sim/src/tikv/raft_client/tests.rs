@@ -24,6 +24,7 @@ fn message(region: u64, to: StoreId) -> Box<Envelope> {
         body: MessageBody::HibernateRequest,
         cause: None,
         sender_incarnation: None,
+        recorded_as: None,
     })
 }
 
@@ -126,7 +127,7 @@ fn a_task_that_nobody_needs_can_be_ended() {
     let asks =
         |signal: &ClientEvent| matches!(signal, ClientEvent::StoreUnknown { target: GONE, .. });
     assert!(signals.iter().any(asks), "the store is to ask PD for more");
-    client.close_connections(GONE, &mut out);
+    client.close_connections(GONE, &mut ctx, &mut out);
     run(&mut client, &mut ctx, MINUTE, &Err(GetStoreError::NotFound));
     assert_eq!(client.metrics().resolves.failed, 1);
     assert_eq!(client.connections().count(), 0);

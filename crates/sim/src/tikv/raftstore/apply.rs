@@ -21,6 +21,7 @@ use crate::base::release::VoterChangeCheck;
 use crate::base::sorted::StableSort;
 use crate::proto::event::{DestroyReason, EventKind};
 use crate::proto::message::{PeerChange, ScheduleRequest, ScheduleStep};
+use crate::proto::recorded::DropReason;
 use crate::runtime::context::Context;
 use crate::runtime::event_queue::Scheduled;
 use crate::runtime::meters::DurationMetric;
@@ -297,7 +298,7 @@ impl PeerFsm {
         // PD decided by the epoch of the last heartbeat. If the region has changed since, TiKV
         // refuses the request with EpochNotMatch, and PD decides again.
         if !self.is_leader() || schedule.epoch != self.region().epoch {
-            return;
+            return ctx.record_discard(DropReason::OutdatedOrder);
         }
 
         let cause = Some(schedule.cause);

@@ -14,6 +14,7 @@ use super::{MAX_EARLY_VOTES, Store};
 use crate::base::ids::{MINUTE, RegionId, StoreId};
 use crate::base::region::{Region, RegionEpoch};
 use crate::proto::event::{DestroyReason, EventKind, EventSubject};
+use crate::proto::recorded::{DropReason, Fate};
 use crate::runtime::context::Context;
 use crate::runtime::network::{Envelope, MessageBody};
 
@@ -29,7 +30,7 @@ impl Store {
         // Answers of that kind are not answered again. TiKV: `fsm/store.rs:check_msg`.
         let is_answer = matches!(envelope.body, MessageBody::Gc | MessageBody::MergedInto(_));
         if !is_answer && self.answer_for_merged(&envelope, ctx) {
-            return;
+            return record_discard(&envelope, DropReason::PeerDestroyed, ctx);
         }
 
         // Messages about membership are handled by the store, and never reach a peer.
@@ -49,11 +50,12 @@ impl Store {
             // The sender has missed its own removal, and no leader sends it the log that says so.
             // Tell it to destroy itself when it campaigns. TiKV: `fsm/store.rs:handle_stale_msg`.
             if peer.region().has_removed(envelope.from.store, envelope.epoch) {
+                record_discard(&envelope, DropReason::SenderRemoved, ctx);
                 return self.send_gc_if_vote(&envelope, ctx);
             }
             // Peer ids only grow, so a lower id means an earlier peer of the region on this store.
             if envelope.to.id < peer.id() {
-                return;
+                return record_discard(&envelope, DropReason::PeerDestroyed, ctx);
             }
             if envelope.to.id == peer.id() {
                 return self.deliver_to_peer(envelope, ctx);
@@ -66,12 +68,14 @@ impl Store {
         // the store creates the peer for it: without data, until a snapshot comes. TiKV:
         // `fsm/store.rs:maybe_create_peer`.
         if !self.may_create(&envelope, ctx) {
-            return;
+            let is_destroyed = self.tombstone_of(region).is_some_and(|id| envelope.to.id <= id);
+            let reason = if is_destroyed { DropReason::PeerDestroyed } else { DropReason::NoPeer };
+            return record_discard(&envelope, reason, ctx);
         }
         // Another peer here still has these keys: it has not applied the split that makes the
         // region. The split will create the peer, with its data.
         if envelope.range.as_ref().is_some_and(|range| self.overlaps_other_region(range)) {
-            return self.keep_early_vote(envelope);
+            return self.keep_early_vote(envelope, ctx);
         }
         self.create_peer(&envelope, ctx);
         self.deliver_to_peer(envelope, ctx);
@@ -86,7 +90,7 @@ impl Store {
         if let MessageBody::Snapshot(_, range, _) = &envelope.body
             && self.overlaps_other_region(range)
         {
-            return;
+            return record_discard(&envelope, DropReason::RangeOverlaps, ctx);
         }
 
         let snapshot = match &envelope.body {
@@ -149,12 +153,14 @@ impl Store {
 
     /// Keeps a vote request for a peer that a split has yet to create here, and drops any other
     /// message. TiKV: `StoreMeta::pending_msgs`.
-    fn keep_early_vote(&mut self, envelope: Box<Envelope>) {
+    fn keep_early_vote(&mut self, envelope: Box<Envelope>, ctx: &mut Context) {
         if asks_for_vote(&envelope.body) {
             if self.early_votes.len() == MAX_EARLY_VOTES {
                 self.early_votes.pop_front();
             }
             self.early_votes.push_back(envelope);
+        } else {
+            record_discard(&envelope, DropReason::RangeOverlaps, ctx);
         }
     }
 
@@ -217,6 +223,7 @@ impl Store {
             body: MessageBody::Gc,
             cause: ctx.events.latest(EventSubject::Members(envelope.region)),
             sender_incarnation: None,
+            recorded_as: None,
         }));
         self.flush_outbox(out, ctx);
     }
@@ -275,6 +282,12 @@ impl PeerFsm {
             self.send(*other, MessageBody::CheckStalePeer, out);
         }
     }
+}
+
+/// Records that the store drops a message. An early vote is handled during another message, so this
+/// takes the ID from the envelope.
+fn record_discard(envelope: &Envelope, reason: DropReason, ctx: &mut Context) {
+    ctx.recorder.set_fate(envelope.recorded_as, Fate::Discarded(ctx.now, reason));
 }
 
 fn asks_for_vote(body: &MessageBody) -> bool {

@@ -11,6 +11,7 @@ use crate::base::region::Peer;
 use crate::base::release::SnapshotCancel;
 use crate::proto::decision::{Choice, DecisionSubject};
 use crate::proto::event::EventKind;
+use crate::proto::recorded::DropReason;
 use crate::runtime::context::Context;
 use crate::runtime::network::SNAPSHOT_MS_PER_MIB;
 
@@ -136,7 +137,9 @@ impl PeerFsm {
 
     fn cancel_snapshot(&mut self, to: Peer, ctx: &mut Context) {
         let (region, store) = (self.region_id(), self.store);
-        ctx.queue.cancel_snapshot(region, to.id);
+        for id in ctx.queue.cancel_snapshot(region, to.id) {
+            ctx.record_loss(Some(id), DropReason::Canceled);
+        }
         ctx.emit(EventKind::SnapshotCanceled { region, store, to: to.store }, self.cause);
         self.with_raft(ctx, |node| node.report_snapshot(to.id.0, raft::SnapshotStatus::Failure));
     }

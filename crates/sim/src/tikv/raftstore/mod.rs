@@ -22,6 +22,7 @@ mod peer;
 mod proposal;
 mod ranges;
 mod accessors;
+mod recorded;
 mod recovery;
 mod refresh;
 mod replication;
@@ -56,6 +57,7 @@ use crate::base::region::{Key, Peer, PeerRole, Region};
 use crate::base::store::StoreMeta;
 use crate::proto::event::{DestroyReason, EventKind};
 use crate::proto::message::{GetStoreError, ScheduleRequest, ScheduleStep};
+use crate::proto::recorded::DropReason;
 use crate::proto::replication::DrStatus;
 use crate::proto::request::RequestOutcome;
 use crate::runtime::context::Context;
@@ -311,6 +313,7 @@ impl Store {
         self.running = false;
         self.cached_used_mib = None;
         self.failed_resolves_before += self.client.metrics().resolves.failed;
+        self.client.record_abandoned_queues(ctx);
         self.client = RaftClient::new(self.id());
         self.plan = None;
         self.replication = None;
@@ -463,7 +466,10 @@ impl Store {
         {
             // "target region not matched, skip proposing": PD will ask again, or give up. TiKV:
             // `fsm/peer.rs:check_merge_proposal`.
-            return;
+            return ctx.record_discard(DropReason::OutdatedOrder);
+        }
+        if self.peer(schedule.region).is_none() {
+            return ctx.record_discard(DropReason::NoPeer);
         }
         self.with_peer(schedule.region, ctx, |peer, ctx, out| {
             peer.on_schedule(schedule, ctx, out);
@@ -578,13 +584,13 @@ impl Store {
     /// merges.
     fn flush_outbox(&mut self, out: Outbox, ctx: &mut Context) {
         for heartbeat in out.heartbeats {
-            if let Some(latency) = ctx.network.latency_to_pd(self.id()) {
-                ctx.schedule(latency, Scheduled::RegionHeartbeat(Box::new(heartbeat)));
-            }
+            ctx.send_to_pd(self.id(), Scheduled::RegionHeartbeat(Box::new(heartbeat)));
         }
 
         let mut events = Vec::new();
-        for envelope in out.messages {
+        for mut envelope in out.messages {
+            recorded::record_envelope(&mut envelope, ctx);
+
             // The client may drop a message at once, and reports that in `events`. The peers learn
             // of it only at the end of this function, when the whole outbox is processed.
             self.client.send(envelope, ctx, &mut events);
@@ -595,9 +601,7 @@ impl Store {
         }
         for request in out.split_requests {
             let incarnation = self.incarnation();
-            if let Some(latency) = ctx.network.latency_to_pd(self.id()) {
-                ctx.schedule(latency, Scheduled::AskSplit(Box::new(request), incarnation));
-            }
+            ctx.send_to_pd(self.id(), Scheduled::AskSplit(Box::new(request), incarnation));
         }
         for split in out.splits {
             self.cached_used_mib = None;

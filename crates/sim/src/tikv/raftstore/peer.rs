@@ -646,6 +646,7 @@ impl PeerFsm {
             body,
             cause: self.cause,
             sender_incarnation: None,
+            recorded_as: None,
         }));
     }
 

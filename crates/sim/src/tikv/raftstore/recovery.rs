@@ -20,6 +20,7 @@ use crate::proto::event::{EventKind, EventSubject};
 use crate::proto::message::{
     PeerChange, PeerReport, RecoveryPlan, StoreHeartbeat, StoreHeartbeatResponse, StoreReport,
 };
+use crate::proto::recorded::DropReason;
 use crate::runtime::context::Context;
 use crate::runtime::event_queue::Scheduled;
 
@@ -73,7 +74,7 @@ impl Store {
         let blocks =
             |old: &PlanExecution| !old.aborted && !matches!(old.phase, PlanPhase::EnterForceLeader);
         if self.plan.as_ref().is_some_and(blocks) {
-            return;
+            return ctx.record_discard(DropReason::BusyWithPlan);
         }
         // Drop the tasks that the replaced plan has left unfinished.
         for peer in self.peers.values_mut().filter(|peer| peer.is_busy_with_plan()) {
@@ -276,9 +277,7 @@ impl Store {
         let space = self.check_disk(None, ctx);
         let heartbeat = StoreHeartbeat { store, region_count, space, report, replication };
         let incarnation = self.incarnation();
-        if let Some(latency) = ctx.network.latency_to_pd(self.id()) {
-            ctx.schedule(latency, Scheduled::StoreHeartbeat(Box::new(heartbeat), incarnation));
-        }
+        ctx.send_to_pd(store, Scheduled::StoreHeartbeat(Box::new(heartbeat), incarnation));
     }
 }
 

@@ -24,18 +24,19 @@ impl Store {
     ) {
         if !self.has_member_on(target) {
             record_unknown_store(self.id(), target, Choice::DroppedUnknownStore, ctx);
-            return self.with_client(ctx, |client, _, out| client.close_connections(target, out));
+            return self
+                .with_client(ctx, |client, ctx, out| client.close_connections(target, ctx, out));
         }
 
         let Some(latency) = ctx.network.latency_to_pd(self.id()) else { return };
         record_unknown_store(self.id(), target, Choice::CheckedUnknownStore, ctx);
-        ctx.schedule(latency, Scheduled::AskStores(self.incarnation()));
+        ctx.send(Some(latency), Scheduled::AskStores(self.incarnation()));
         for peer in self.peers().filter(|peer| peer.is_leader()) {
             let region = peer.region();
             if let Some(member) = region.peer_on(target) {
                 let (region, epoch) = (region.id, region.epoch);
                 let question = MemberQuestion { region, epoch, member, cause };
-                ctx.schedule(latency, Scheduled::AskMember(Box::new(question)));
+                ctx.send(Some(latency), Scheduled::AskMember(Box::new(question), self.id()));
             }
         }
     }

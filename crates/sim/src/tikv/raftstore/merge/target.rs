@@ -267,6 +267,7 @@ impl Store {
             body,
             cause: ctx.events.latest(EventSubject::Members(region)),
             sender_incarnation: None,
+            recorded_as: None,
         }));
         self.flush_outbox(out, ctx);
         true
