@@ -11,7 +11,7 @@
   const { src } = /** @type {HTMLScriptElement} */ (document.currentScript);
   if (src.startsWith("http")) dataset.root = new URL("..", src).pathname;
   if (query.get("embed") === "1") dataset.mode = "embed";
-  for (const name of ["actions", "touch", "open", "side", "stage"]) {
+  for (const name of ["actions", "touch", "open", "sequence", "side", "stage"]) {
     const value = query.get(name);
     if (value !== null) dataset[name] = value;
   }
@@ -27,7 +27,7 @@
     ["a", "at", "seed"].some((name) => query.has(name));
   if (isOtherRun) dataset.asked = "";
   // Nor must it stand in for another view of its own run.
-  else if (/^(\d+|ranges)$/.test(dataset.open ?? "")) dataset.asked ??= "view";
+  else if (/^(\d+|ranges)$/.test(dataset.sequence ?? dataset.open ?? "")) dataset.asked ??= "view";
 
   // A page that was made from a scenario file has its run in itself, and a poster of that run.
   if (dataset.run && !isOtherRun) {
@@ -37,7 +37,7 @@
 
   dataset.query = address.search;
   // An embed keeps its parameters: after a reload it must still be the same embed.
-  const used = dataset.mode === "embed" ? ["touch"] : ["touch", "open", "side", "theme", "lang", "still"];
+  const used = dataset.mode === "embed" ? ["touch"] : ["touch", "open", "sequence", "side", "theme", "lang", "still"];
   if (used.some((name) => query.has(name))) {
     for (const name of used) query.delete(name);
     history.replaceState(null, "", address);

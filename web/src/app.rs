@@ -479,6 +479,9 @@ impl App {
                 Effect::FocusMoreRanges { table, cluster } => {
                     effects::defer(0, move || screen::focus_more_ranges(table, cluster));
                 }
+                Effect::FocusMessage { cluster, row } => {
+                    effects::defer(0, move || screen::focus_message(cluster, row));
+                }
                 Effect::ScrollToPicture => screen::scroll_to_top(),
                 Effect::ScrollTo(id) => screen::scroll_to(id),
                 Effect::Reveal(id) => effects::scroll_into_view(id),

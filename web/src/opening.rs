@@ -138,6 +138,7 @@ fn configure_and_open(mut model: Model, mode: LayoutMode, lang: Lang) -> Started
     let cluster = root_attribute("data-side").and_then(|side| side.parse().ok()).unwrap_or(0);
     let open = root_attribute("data-open").unwrap_or_default();
     opened.model.apply_embedding_choices(cluster, &open);
+    opened.model.apply_sequence_parameter(&root_attribute("data-sequence").unwrap_or_default());
 
     // Messages that need the scenario library are queued until it has been downloaded.
     if !effects::library::is_loaded() {

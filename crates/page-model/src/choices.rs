@@ -23,6 +23,7 @@ pub mod palette_match;
 pub mod panel;
 pub mod release_comparison;
 pub mod screen;
+pub mod sequence;
 pub mod settings;
 pub mod share;
 pub mod sheet;

@@ -22,6 +22,7 @@ pub mod names;
 pub mod pace;
 pub mod past;
 pub mod playback;
+pub(crate) mod recording;
 mod repair;
 pub mod search_worker;
 pub mod session;
@@ -43,6 +44,7 @@ use journal::JournalSection;
 use pace::Pace;
 use past::PastReplay;
 use playback::Playback;
+use recording::MessageRecording;
 use session::{AfterReplay, Session, is_begun};
 
 /// How many runs that were only viewed are kept; the oldest goes first. Own runs all stay.
@@ -77,6 +79,8 @@ pub struct Runs {
     /// The health of each cluster in `frame`.
     verdicts: Vec<Verdict>,
     pub(crate) past_replay: PastReplay,
+    /// `None` unless the view Messages is open.
+    pub(crate) recording: Option<MessageRecording>,
     pub advice: AdviceQueue,
 }
 
@@ -167,6 +171,7 @@ impl Runs {
             frame,
             frame_played_ms: 0.0,
             past_replay: PastReplay::default(),
+            recording: None,
             advice: AdviceQueue::default(),
             current: shown,
             previous: None,

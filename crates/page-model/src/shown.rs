@@ -2,7 +2,8 @@
 //! [`Memory`] of what must not flicker. It knows nothing of messages and effects.
 //!
 //! [`Shown::derive`] computes the parts in their order: the listed Regions, the focus, the
-//! narration, the action bar, the timeline's track and the panel. [`Shown::draw`] adds the picture
+//! narration, the action bar, the timeline's track, the messages and the panel.
+//! [`Shown::draw`] adds the picture
 //! for each animation frame. Each part is cached by comparing its inputs, so no handler has to say
 //! what it has changed. If a part reads something new, add that to its inputs, and add a message
 //! that changes it to `random_choice` in `tests/focus/recomputing.rs`.
@@ -19,6 +20,7 @@ pub mod narration;
 pub mod panel;
 pub mod picture;
 pub mod regions;
+pub mod sequence;
 pub mod track;
 
 use std::rc::Rc;
@@ -40,6 +42,7 @@ use narration::{NarrationInputs, Narrator, Reading, ShownNarration};
 use panel::{Panel, PanelCaches, PanelMemory, PanelSources};
 use picture::{Composer, KeptArrangement, SceneFrame, ShownPicture};
 use regions::ListedRegions;
+use sequence::{SequenceInputs, ShownSequence};
 use track::{TimelineTrack, TrackInputs};
 
 /// The fields are private, so that only deriving can change them.
@@ -50,6 +53,7 @@ pub struct Shown {
     regions: Rc<ListedRegions>,
     focus: Rc<Focus>,
     track: Rc<TimelineTrack>,
+    sequence: Rc<ShownSequence>,
     picture: ShownPicture,
     memory: Memory,
     caches: Caches,
@@ -80,6 +84,7 @@ struct Caches {
     narration: Cached<NarrationInputs, ShownNarration>,
     action_bar: Cached<ActionBarInputs, ActionBar>,
     track: Cached<TrackInputs, TimelineTrack>,
+    sequence: Cached<Option<SequenceInputs>, ShownSequence>,
     panel: PanelCaches,
 }
 
@@ -91,6 +96,7 @@ pub struct DrawnParts {
     narration: Rc<ShownNarration>,
     action_bar: Rc<ActionBar>,
     panel: Panel,
+    message_card: Option<Rc<sequence::ShownCard>>,
 }
 
 impl Shown {
@@ -146,6 +152,10 @@ impl Shown {
         self.track = caches
             .track
             .get(TrackInputs::new(state, focus), || TimelineTrack::derive(state, focus));
+        let inputs = SequenceInputs::new(state);
+        self.sequence =
+            caches.sequence.get(inputs.clone(), || ShownSequence::derive(state, inputs.as_ref()));
+
         let sources = PanelSources { state, focus, focus_inputs: &focus_inputs, narration };
         memory.panel.update(&sources, &mut caches.panel);
     }
@@ -153,8 +163,9 @@ impl Shown {
     /// Advances the picture by `wall_ms`, and returns what to draw. Without `has_motion`, one still
     /// picture follows another.
     pub fn draw(&mut self, state: State<'_>, wall_ms: f64, has_motion: bool) -> SceneFrame {
-        let Shown { focus, regions, memory, picture, .. } = self;
-        let composer = Composer { state, focus, regions, narration: &memory.reading.narration };
+        let Shown { focus, regions, sequence, memory, picture, .. } = self;
+        let composer =
+            Composer { state, focus, regions, sequence, narration: &memory.reading.narration };
         picture.draw(&composer, &mut memory.arrangement, wall_ms, has_motion)
     }
 
@@ -166,8 +177,9 @@ impl Shown {
 
     /// The current scene in another size, for a file.
     pub(crate) fn still_drawing(&self, state: State<'_>, size: Size) -> Drawing {
-        let Shown { focus, regions, .. } = self;
-        Composer { state, focus, regions, narration: self.narration() }.still_drawing(size)
+        let Shown { focus, regions, sequence, .. } = self;
+        Composer { state, focus, regions, sequence, narration: self.narration() }
+            .still_drawing(size)
     }
 
     /// The experiments that the menu of failures offers for a cluster.
@@ -200,6 +212,10 @@ impl Shown {
         &self.track
     }
 
+    pub fn sequence(&self) -> &ShownSequence {
+        &self.sequence
+    }
+
     pub fn panel(&self) -> &Panel {
         &self.memory.panel.panel
     }
@@ -215,6 +231,7 @@ impl Shown {
             narration: self.narration().clone(),
             action_bar: self.action_bar().clone(),
             panel: self.panel().clone(),
+            message_card: self.sequence.card.clone(),
         }
     }
 

@@ -28,6 +28,7 @@ mod release_comparison;
 mod runs;
 mod saving;
 mod screen;
+mod sequence;
 mod sharing;
 mod sheets;
 mod story_frame;

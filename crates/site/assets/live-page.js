@@ -4,7 +4,7 @@ import { unpackPicture } from "./packed-picture.js";
 const { dataset, lang } = document.documentElement;
 const query = new URLSearchParams(dataset.query);
 const problems = /** @type {HTMLElement} */ (document.querySelector(`.parameter-problems[lang="${lang}"]`));
-const { message = "", region = "", poster = "", actions = "", scenarios = "" } = problems.dataset;
+const { message = "", region = "", sequence = "", poster = "", actions = "", scenarios = "" } = problems.dataset;
 
 /**
  * @param {string} given The parameter with its value.
@@ -34,6 +34,7 @@ check("lang", ["en", "zh"]);
 check("side", ["0", "1"]);
 check("theme", ["light", "dark"]);
 if (!/^(\d+|ranges)$/.test(query.get("open") ?? "0")) report(`open=${query.get("open")}`, region);
+if (!/^\d+$/.test(query.get("sequence") ?? "0")) report(`sequence=${query.get("sequence")}`, sequence);
 
 if (allowed) {
   // Only the simulation knows what to suggest among fewer actions. Until then, the button starts it.

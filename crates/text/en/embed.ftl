@@ -31,6 +31,7 @@ poster-start = Start the simulation
 poster-no-script = The simulation needs JavaScript. You can read the incidents without it.
 parameter-invalid = Invalid parameter { $given }. Expected: { $expected }
 parameter-region = the ID of a Region, or ranges
+parameter-sequence = the ID of a Region
 parameter-poster = the complete code from the embed dialog
 
 ## The embed dialog

@@ -524,6 +524,7 @@ share-exports = Export
 share-save-svg = SVG image
 share-save-png = Save picture
 share-save-mermaid = Mermaid sequence diagram
+share-traces = Traces for other tools
 share-save-itf = ITF trace (JSON)
 share-save-shiviz = ShiViz log
 share-cluster = Cluster

@@ -51,6 +51,7 @@ macro_rules! common_files {
             include_str!(concat!("../", $folder, "/monitoring.ftl")),
             include_str!(concat!("../", $folder, "/picture.ftl")),
             include_str!(concat!("../", $folder, "/search.ftl")),
+            include_str!(concat!("../", $folder, "/sequence.ftl")),
             include_str!(concat!("../", $folder, "/site.ftl")),
             include_str!(concat!("../", $folder, "/stages.ftl")),
         )

@@ -31,6 +31,7 @@ poster-start = 启动模拟集群
 poster-no-script = 模拟需要 JavaScript。未启用时仍可阅读故障案例。
 parameter-invalid = 参数 { $given } 无效，应为：{ $expected }
 parameter-region = Region 的 ID，或 ranges
+parameter-sequence = Region 的 ID
 parameter-poster = 嵌入对话框生成的完整代码
 
 ## The embed dialog

@@ -497,6 +497,7 @@ share-exports = 导出
 share-save-svg = SVG 图片
 share-save-png = 保存图片
 share-save-mermaid = Mermaid 时序图
+share-traces = 供其他工具使用的 trace
 share-save-itf = ITF trace（JSON）
 share-save-shiviz = ShiViz 日志
 share-cluster = 集群

@@ -5,7 +5,8 @@
 //! 1. [`state`] has a cluster at one moment, as a [`ClusterView`]. Start reading there.
 //! 2. [`words`] names states and events, and [`releases`] has the chart of all releases.
 //! 3. [`judgement`] decides how healthy the cluster is, what fails, and what can repair it.
-//! 4. [`scene`] selects what a picture shows, and [`picture`] lays that out.
+//! 4. [`scene`] selects what a picture shows, [`sequence`] folds a Region's messages into rows,
+//!    and [`picture`] lays both out.
 //! 5. [`why`] traces an event back to its cause.
 //! 6. [`guide`] offers the quick actions of free play, and [`control`] the full menus and forms.
 //! 7. [`narrator`] tells what has happened since the user's last action.
@@ -20,6 +21,7 @@ pub mod words;
 pub mod releases;
 pub mod judgement;
 pub mod scene;
+pub mod sequence;
 pub mod picture;
 pub mod why;
 pub mod guide;

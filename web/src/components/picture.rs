@@ -4,6 +4,7 @@
 mod heatmap;
 mod heatmap_symbols;
 pub(crate) mod live_picture;
+mod message_card;
 mod messages;
 mod region_table;
 
@@ -19,6 +20,7 @@ use yew::{Callback, Html, html};
 
 use self::heatmap::Heatmap;
 use self::live_picture::{LivePicture, SceneFeed};
+use self::message_card::message_card;
 use self::region_table::RegionTable;
 use super::drawer::monitoring::monitoring;
 use super::wrappers::memo::memo;
@@ -43,7 +45,12 @@ pub(crate) fn cluster_display(model: &Model, feed: &Rc<SceneFeed>, send: &Callba
         return monitoring(model);
     }
     if model.state().region_display() == RegionDisplay::Picture {
-        return html! { <LivePicture feed={feed.clone()} send={send.clone()} /> };
+        return html! {
+            <>
+                <LivePicture feed={feed.clone()} send={send.clone()} />
+                { message_card(model, send) }
+            </>
+        };
     }
 
     // Heatmaps or tables: one section for each shown cluster, side by side.
@@ -154,8 +161,7 @@ fn draw_view_choices(props: &ViewProps) -> Html {
 fn layer_menu(props: &ViewProps) -> Html {
     let ViewProps { layers, wants_both, lang, ref send, .. } = *props;
     let checkbox = |test_id: &'static str, label_key, is_on: bool, msg: ViewMsg| {
-        // Key ranges have no layers.
-        let disabled = props.zoom.is_key_ranges() && msg != ViewMsg::ToggleBoth;
+        let disabled = !props.zoom.has_layers() && msg != ViewMsg::ToggleBoth;
         html! {
             <label>
                 <input type="checkbox" checked={is_on} {disabled} data-testid={test_id}

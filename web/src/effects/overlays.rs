@@ -192,7 +192,10 @@ fn entity_at((x, y): (i32, i32)) -> Option<EntityRef> {
         ClickTarget::Switch(_)
         | ClickTarget::Stores(_)
         | ClickTarget::MoreRegions
-        | ClickTarget::KeyRanges(..) => None,
+        | ClickTarget::KeyRanges(..)
+        | ClickTarget::Message { .. }
+        | ClickTarget::Sequence(_)
+        | ClickTarget::Decision(_) => None,
     }
 }
 

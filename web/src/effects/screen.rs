@@ -215,6 +215,14 @@ pub(crate) fn focus_more_ranges(table: TableId, cluster: usize) {
     }
 }
 
+/// Focuses the arrow in a row of a cluster's messages.
+pub(crate) fn focus_message(cluster: usize, row: usize) {
+    let selector = format!(".picture-box [data-world='{cluster}'] [data-target^='message:{row}:']");
+    if let Some(arrow) = query_selector(&selector) {
+        focus_element(&arrow);
+    }
+}
+
 /// Scrolls this document, and not one that embeds it.
 pub(crate) fn scroll_to_top() {
     if let Some(root) = document().and_then(|document| document.document_element()) {

@@ -10,10 +10,10 @@ use sim::fault::Node;
 use sim::release::{BehaviorValue, StoreDeleteCheck};
 use text::text;
 use view::Lang;
-use view::picture::{Band, DecisionLine, Panel, PanelLayout, Picture};
+use view::picture::{Band, ClickTarget, DecisionLine, Panel, PanelLayout, Picture};
 use view::scene::Grade;
 
-use crate::drawing::canvas::item::{Color, Shape};
+use crate::drawing::canvas::item::{Area, Color, ControlRole, Shape};
 use crate::drawing::canvas::pen::{Font, Pen};
 
 /// The least and the greatest height of a line, in ems.
@@ -84,7 +84,46 @@ pub(crate) fn draw(pen: &mut Pen<'_>) {
         if let (Shape::Text(text), Some(color)) = (&mut item.shape, line.color) {
             text.emphasis = choice.into_iter().map(|range| (range, color)).collect();
         }
+
+        let words_right = words_left + pen.text_width(&line.wordings[length], font) - 0.5 * em;
+        link_to_messages(
+            pen,
+            index as usize,
+            Band { top: y - line_height / 2.0, height: line_height },
+            words_right,
+        );
     }
+}
+
+/// Makes the panel's own line at `index` a button that shows the messages around its decision.
+fn link_to_messages(pen: &mut Pen<'_>, index: usize, band: Band, words_right: f64) {
+    let Pen { layout, picture, panel, lang, .. } = *pen;
+    // A cropped picture has the lines of other panels too.
+    if !picture.links_decisions || picture.grid.only_panel.is_some() {
+        return;
+    }
+    let line = panel.decisions[index];
+    if !line.shows_in_messages() {
+        return;
+    }
+
+    let wordings = [format!("{} →", lang.text("sequence-link")), "→".to_owned()];
+    let font = Font::small(Color::Kv).bold().align_right();
+    let right = layout.content.right();
+    pen.draw_first_fitting(
+        ("decision-link", index as u64, 0),
+        &wordings,
+        (right, band.middle()),
+        font,
+        right - words_right,
+    );
+    let label = format!("{}. {}", describe(line, lang), lang.text("sequence-of-decision"));
+    pen.add_control(
+        ControlRole::Button,
+        ClickTarget::Decision(index),
+        label,
+        Area::new(layout.content, band),
+    );
 }
 
 /// The room of the lines. It reaches up into the panel if there are more lines than were foreseen.

@@ -23,6 +23,7 @@ mod pd_bar;
 mod overview;
 mod annotations;
 mod key_ranges;
+mod sequence;
 mod motion;
 mod summary;
 mod file;
@@ -101,6 +102,10 @@ impl Drawing {
         };
         for panel_index in drawn_panels {
             let mut pen = Pen::new(&mut drawing, picture, panel_index, lang);
+            if let Some(panel) = &pen.panel.sequence {
+                sequence::draw(&mut pen, panel);
+                continue;
+            }
             margins::draw_head(&mut pen);
             match &pen.panel.key_ranges {
                 Some(ranges) => key_ranges::draw(&mut pen, ranges),

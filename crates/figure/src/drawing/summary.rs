@@ -8,7 +8,7 @@ use super::cards::{cache_labels, store_labels};
 use super::close_view::mechanisms::FailedDelivery;
 use super::pd_bar::{components, pd_labels};
 use super::replicas::replica_labels;
-use super::{decisions, key_ranges, table_labels};
+use super::{decisions, key_ranges, sequence, table_labels};
 
 /// The most differences that are told for one side, before the whole picture is described.
 const MAX_DIFFERENCES: usize = 8;
@@ -22,6 +22,11 @@ pub(super) fn describe(picture: &Picture, lang: Lang) -> String {
         sentences.push(text!(lang, "picture-in-full"));
     }
     for panel in &picture.panels {
+        if let Some(messages) = &panel.sequence {
+            sentences.extend(panel.heading.as_ref().map(|heading| heading.release.clone()));
+            sentences.extend(sequence::describe(messages, lang));
+            continue;
+        }
         if shows_differences {
             sentences.extend(panel.heading.as_ref().map(|heading| heading.release.clone()));
         } else {

@@ -15,8 +15,9 @@ pub const SUGGESTION_BUTTON: &str = "suggestion";
 /// The name of the button that unfolds the other actions, which are hidden during the tour.
 pub const OTHER_ACTIONS_BUTTON: &str = "action:others";
 
-/// The names of the zoom buttons: for one Region, for key ranges, and for the whole cluster.
-pub const ZOOM_BUTTONS: [&str; 3] = ["distance:region", "distance:ranges", "distance:cluster"];
+/// The names of the zoom buttons: for one Region, key ranges, the whole cluster and messages.
+pub const ZOOM_BUTTONS: [&str; 4] =
+    ["distance:region", "distance:ranges", "distance:cluster", "distance:messages"];
 
 /// The filled button, which offers the suggested next action.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -63,9 +64,10 @@ pub fn action_bar(
     }
 }
 
-/// Renders the switch that zooms between one Region, key ranges and the whole cluster.
+/// Renders the switch between one Region, key ranges, the whole cluster and a Region's messages.
 pub fn zoom_switch(zoom: ZoomLevel, lang: Lang, on_press: Option<&Callback<String>>) -> Html {
-    let [region_name, ranges_name, cluster_name] = ZOOM_BUTTONS;
+    let [region_name, ranges_name, cluster_name, messages_name] = ZOOM_BUTTONS;
+    let is_messages = zoom.messages_region().is_some();
     let is_cluster = zoom == ZoomLevel::Cluster;
     let button = |name: &'static str, [key, short_key]: [&'static str; 2], is_on: bool| {
         let onclick = on_press.map(|callback| callback.reform(move |_| name.to_owned()));
@@ -81,6 +83,7 @@ pub fn zoom_switch(zoom: ZoomLevel, lang: Lang, on_press: Option<&Callback<Strin
             { button(region_name, ["view-one-region", "view-region"], zoom.is_close_up()) }
             { button(ranges_name, ["view-key-ranges", "view-ranges"], zoom.is_key_ranges()) }
             { button(cluster_name, ["view-whole-cluster", "view-cluster"], is_cluster) }
+            { button(messages_name, ["view-messages", "view-messages"], is_messages) }
         </div>
     }
 }

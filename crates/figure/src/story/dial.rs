@@ -225,7 +225,9 @@ impl FinishedStep {
         let mut scene = Scene { shows_decisions: false, has_switches: false, ..scene };
         // A dial's box has room for one Region or the whole cluster. At any other distance, it
         // keeps the Region that the story has last shown.
-        if scene.region().is_none() && scene.zoom != ZoomLevel::Cluster {
+        if let ZoomLevel::Messages(region) = scene.zoom {
+            scene.zoom = ZoomLevel::Region(region);
+        } else if scene.region().is_none() && scene.zoom != ZoomLevel::Cluster {
             let looks = scenario.steps[..step_index].iter().flat_map(|step| &step.scenes);
             let last_region = looks.rev().find_map(|look| look.open_region);
             scene.zoom = last_region.map_or(ZoomLevel::Cluster, ZoomLevel::Region);

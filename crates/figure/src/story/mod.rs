@@ -8,12 +8,14 @@
 //! Start at [`Story::from_scenario`], which records a [`PlayedStep`] for each step. [`staging`]
 //! decides what the step shows, and [`procedure`] has its commands, waits and answers. [`phases`]
 //! and [`step_play`] say what is running while it plays. [`step_view`] renders it as HTML, and
-//! [`slides`] as a slide. [`dial`] draws the story at other values of its dial.
+//! [`slides`] as a slide. [`dial`] draws the story at other values of its dial. [`messages`]
+//! records the messages that a picture shows.
 
 pub mod dial;
 mod earlier_step;
 pub(crate) mod frame_heights;
 pub(crate) mod large_values;
+pub mod messages;
 pub mod phases;
 pub mod procedure;
 pub mod slides;
@@ -35,6 +37,7 @@ use text::{Lang, text};
 use view::judgement::{Health, Verdict};
 use view::picture::{Heading, PanelInput, Picture, PictureFocus, RaftDetail, Size, recompose};
 use view::scene::Scene;
+use view::sequence::Sequence;
 use view::state::replicas::{ReplicaStatus, ReplicasByTable, StoreSummary};
 use view::why::{CausePath, Question};
 use view::words::narration::TableNames;
@@ -110,6 +113,8 @@ pub struct PlayedStep {
     pub is_shared: bool,
     /// Whether the clusters are in the state that the step claims; `None` if it claims nothing.
     pub is_as_expected: Option<bool>,
+    /// The rows of the panels, if the scene shows a Region's messages.
+    pub messages: Option<Rc<Sequence>>,
     /// The story's previous step, whose cards and rows keep their places in this one.
     pub(crate) earlier: Option<Rc<EarlierStep>>,
 }
@@ -365,6 +370,7 @@ impl PlayedStep {
             title: title.clone(),
             explanation: step.text.clone(),
             procedure: Procedure::from_step(step, run.scenario(), answers, views[0], &scene),
+            messages: messages::for_scene(run, &scene, &panels),
             scene,
             panels,
             is_shared: shown_panels == ShownPanels::Shared,
@@ -382,8 +388,9 @@ impl PlayedStep {
             let view = Projector::default().project(&run.clusters()[index].cluster);
             ReleasePanel::new(&run, index, &view, None, &scene)
         };
-        let panels = self.panels.iter().map(panel).collect();
-        PlayedStep { at: run.now(), scene, panels, ..self.clone() }
+        let panels: Vec<ReleasePanel> = self.panels.iter().map(panel).collect();
+        let messages = messages::for_scene(&run, &scene, &panels);
+        PlayedStep { at: run.now(), scene, panels, messages, ..self.clone() }
     }
 
     /// The clusters that have a panel.
@@ -417,6 +424,7 @@ impl PlayedStep {
         }
         let focus = PictureFocus {
             look: self.scene.is_authored.then(|| self.scene.clone()),
+            sequence: self.messages.clone(),
             ..PictureFocus::default()
         };
         let previous = self.earlier.as_ref().and_then(|step| step.arrangement(size));

@@ -55,6 +55,7 @@ pub fn spec_for_release(step: &Step, release: Option<Release>) -> Option<&SceneS
 pub fn scene_from_looks(specs: &[SceneSpec]) -> Option<Scene> {
     let first = specs.first()?;
     let mut scene = Scene::with_zoom(match specs.iter().find_map(|spec| spec.open_region) {
+        Some(region) if specs.iter().any(|spec| spec.shows_sequence) => ZoomLevel::Messages(region),
         Some(region) => ZoomLevel::Region(region),
         None if specs.iter().any(|spec| spec.opens_ranges) => ZoomLevel::KEY_RANGES,
         None => ZoomLevel::Cluster,

@@ -7,6 +7,7 @@ use figure::story::staging::ShownPanels;
 use figure::story::step_play::StepPlay;
 use scenario::library::PLAYGROUND;
 use sim::RegionId;
+use sim::recorded::MessageId;
 use view::picture::{ClickTarget, Size};
 
 use super::settings::RegionDisplay;
@@ -44,6 +45,8 @@ pub enum ScreenMsg {
     /// A click, a tap or Enter on a part of the picture: the part, the index of its cluster, and
     /// the point in the window.
     ClickPicture(ClickTarget, usize, Option<(i32, i32)>),
+    /// Select this message of the selected arrow, or close its card.
+    SelectMessage(Option<MessageId>),
     /// The first run is drawn. Holds the early clicks as `data-touch` names, separated by spaces.
     Ready(String),
     /// One early click: `NAME` or `NAME@CLUSTER`.

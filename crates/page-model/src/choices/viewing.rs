@@ -7,6 +7,7 @@ use view::scene::{Layer, Scene, SceneOverrides, ZoomLevel};
 use view::state::cluster_view::RegionRow;
 
 use super::classroom::lesson::{LessonStage, lesson_steps};
+use super::sequence::SequenceChoices;
 use super::state::State;
 use crate::runs::advice::WhyQuestion;
 
@@ -17,6 +18,8 @@ pub enum ViewMsg {
     /// Show the key ranges of the table that matters most.
     KeyRanges,
     WholeCluster,
+    /// Show the messages about the Region that matters most.
+    Messages,
     /// Return to the key ranges in which the Region was opened, or else to the whole cluster.
     LeaveCloseUp,
     ToggleLayer(Layer),
@@ -46,6 +49,7 @@ pub struct ViewChoices {
     pub(crate) single_cluster: usize,
     pub(crate) shows_all_regions: bool,
     pub(crate) why_topic: WhyTopic,
+    pub(crate) sequence: SequenceChoices,
     /// The key ranges from which the visitor has come to the close-up, if any.
     ranges_before_close_up: Option<ZoomLevel>,
 }
@@ -62,7 +66,11 @@ impl ViewChoices {
         // A visitor who chooses a zoom level wants to see the picture, which the monitoring covers.
         let is_zoom = matches!(
             msg,
-            ViewMsg::OneRegion | ViewMsg::KeyRanges | ViewMsg::WholeCluster | ViewMsg::LeaveCloseUp
+            ViewMsg::OneRegion
+                | ViewMsg::KeyRanges
+                | ViewMsg::WholeCluster
+                | ViewMsg::Messages
+                | ViewMsg::LeaveCloseUp
         );
         if is_zoom && scene.layers.has(Layer::Monitoring) {
             self.overrides.set_layer(Layer::Monitoring, false);
@@ -70,7 +78,7 @@ impl ViewChoices {
 
         match msg {
             ViewMsg::OneRegion => match close_up() {
-                Some(row) => self.enlarge(row.region, scene),
+                Some(row) => self.show_close_up(row.region, scene),
                 None => self.reset_zoom(),
             },
             ViewMsg::KeyRanges if scene.zoom.is_key_ranges() => {}
@@ -79,6 +87,11 @@ impl ViewChoices {
                 self.overrides.zoom = Some(zoom);
             }
             ViewMsg::WholeCluster => self.overrides.zoom = Some(ZoomLevel::Cluster),
+            ViewMsg::Messages => {
+                if let Some(row) = close_up() {
+                    self.overrides.zoom = Some(ZoomLevel::Messages(row.region));
+                }
+            }
             ViewMsg::LeaveCloseUp => {
                 self.overrides.zoom = self.ranges_before_close_up.or(Some(ZoomLevel::Cluster));
             }
@@ -90,11 +103,20 @@ impl ViewChoices {
         }
     }
 
-    /// Shows a Region enlarged, in place of the `scene` on the screen.
+    /// Turns to a Region: to its messages if the `scene` on the screen shows those of another, and
+    /// otherwise to its close-up.
     pub(crate) fn enlarge(&mut self, region: RegionId, scene: &Scene) {
+        if scene.zoom.messages_region().is_some() {
+            self.overrides.zoom = Some(ZoomLevel::Messages(region));
+        } else {
+            self.show_close_up(region, scene);
+        }
+    }
+
+    fn show_close_up(&mut self, region: RegionId, scene: &Scene) {
         match scene.zoom {
             ZoomLevel::KeyRanges { .. } => self.ranges_before_close_up = Some(scene.zoom),
-            ZoomLevel::Cluster => self.ranges_before_close_up = None,
+            ZoomLevel::Cluster | ZoomLevel::Messages(_) => self.ranges_before_close_up = None,
             ZoomLevel::Region(_) => {}
         }
         self.overrides.zoom = Some(ZoomLevel::Region(region));
@@ -111,6 +133,7 @@ impl ViewChoices {
         self.reset_zoom();
         self.overrides = SceneOverrides::default();
         self.shows_all_regions = false;
+        self.sequence = SequenceChoices::default();
     }
 
     /// Shows or hides the Regions that the picture of the whole cluster leaves out. Does nothing in
@@ -143,7 +166,7 @@ impl ViewChoices {
 impl State<'_> {
     pub(crate) fn enlarged_by_visitor(self) -> Option<RegionId> {
         match self.choices.viewing.overrides.zoom? {
-            ZoomLevel::Region(region) => Some(region),
+            ZoomLevel::Region(region) | ZoomLevel::Messages(region) => Some(region),
             ZoomLevel::Cluster | ZoomLevel::KeyRanges { .. } => None,
         }
     }

@@ -53,6 +53,11 @@ pub enum Effect {
         table: TableId,
         cluster: usize,
     },
+    /// Focus the arrow in this row of a cluster's messages.
+    FocusMessage {
+        cluster: usize,
+        row: usize,
+    },
     /// Scroll to the picture, which is at the top of a lesson's page.
     ScrollToPicture,
     /// Scroll to the element of this ID, and give it the focus.

@@ -18,6 +18,7 @@ use sim::sorted::SortedSet;
 use sim::{Millis, RegionId, TableId};
 use view::EntityRef;
 use view::inspect::InspectorFocus;
+use view::picture::Size;
 use view::scene::{Scene, ZoomLevel};
 use view::state::cluster_view::ClusterView;
 
@@ -78,10 +79,15 @@ impl Focus {
             choose_scene(state, step, memory);
 
         let count = runs.frame.clusters.len();
+        // Two stacked lists of messages would have only a few rows each.
+        let fits_in = |size: Size| {
+            size.fits_panels(count)
+                && !(scene.zoom.messages_region().is_some() && size.stacks_pair())
+        };
         // A story page shows all its panels at any size, or has its own switch between them.
         let fits_all = choices.screen.is_driven_by_story()
             || choices.screen.cropped_panel(count).is_some()
-            || choices.screen.scene_size().is_none_or(|size| size.fits_panels(count));
+            || choices.screen.scene_size().is_none_or(fits_in);
         let (clusters, panels) = match sides {
             ShownPanels::Shared => (0..count, vec![0]),
             ShownPanels::One(cluster) => (cluster..cluster + 1, vec![cluster]),
@@ -118,7 +124,7 @@ impl Focus {
     pub(crate) fn ranges_table(&self) -> Option<TableId> {
         match self.scene.zoom {
             ZoomLevel::KeyRanges { table, .. } => table,
-            ZoomLevel::Region(_) | ZoomLevel::Cluster => None,
+            ZoomLevel::Region(_) | ZoomLevel::Cluster | ZoomLevel::Messages(_) => None,
         }
     }
 

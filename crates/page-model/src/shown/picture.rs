@@ -53,7 +53,6 @@ struct PictureInputs {
 
 impl ShownPicture {
     /// The picture that the screen shows or is moving to.
-    #[cfg(test)]
     pub fn picture(&self) -> Option<&Picture> {
         self.composed.as_ref().map(|(_, picture)| picture)
     }
@@ -217,7 +216,7 @@ impl ShownPicture {
     }
 }
 
-fn shows_picture(state: State<'_>) -> bool {
+pub(crate) fn shows_picture(state: State<'_>) -> bool {
     let activity = state.activity();
     state.region_display() == RegionDisplay::Picture
         && activity.shows_run()

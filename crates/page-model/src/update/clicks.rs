@@ -30,6 +30,8 @@ impl Model {
         point: Option<(i32, i32)>,
     ) -> Update {
         self.note_user_activity();
+        // An arrow is one of the recorded cluster, whichever the commands go to.
+        let drawn_cluster = cluster;
         // If one picture stands for all clusters, the click counts for the targeted one.
         let cluster = match self.state().target_clusters() {
             ClusterTarget::One(targeted) if self.shown.focus().sides == ShownPanels::Shared => {
@@ -57,6 +59,9 @@ impl Model {
                 self.handle_view(ViewMsg::WholeCluster)
             }
             ClickTarget::KeyRanges(table, from_row) => self.show_ranges(table, from_row, cluster),
+            ClickTarget::Message { row, id } => self.click_message(drawn_cluster, row, id),
+            ClickTarget::Sequence(button) => self.click_sequence_button(button),
+            ClickTarget::Decision(line) => self.show_decision(cluster, line),
             ClickTarget::Link(store) => self.explain_link(store, place),
             ClickTarget::Entity(entity) => self.open_menu(entity, place),
             ClickTarget::Stores(stores) => self.open_group_menu(&stores, place),
@@ -174,13 +179,14 @@ impl Model {
         self.note_user_activity();
         let context = self.overlay_context();
         let place = MenuAnchor { point, button: Some(name.to_owned()), cluster: context.cluster() };
-        let [one_region, key_ranges, whole_cluster] = ZOOM_BUTTONS;
+        let [one_region, key_ranges, whole_cluster, messages] = ZOOM_BUTTONS;
         match name {
             SUGGESTION_BUTTON => return self.follow_suggestion(place),
             OTHER_ACTIONS_BUTTON => return self.unfold_actions(),
             _ if name == one_region => return self.handle_view(ViewMsg::OneRegion),
             _ if name == key_ranges => return self.handle_view(ViewMsg::KeyRanges),
             _ if name == whole_cluster => return self.handle_view(ViewMsg::WholeCluster),
+            _ if name == messages => return self.handle_view(ViewMsg::Messages),
             _ => {}
         }
 

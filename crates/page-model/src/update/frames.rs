@@ -64,7 +64,10 @@ impl Model {
     }
 
     fn has_unfinished_work(&self) -> bool {
-        self.is_replaying() || self.runs.advice.is_searching() || self.runs.playback.is_scrubbing()
+        self.is_replaying()
+            || self.runs.is_recording_behind()
+            || self.runs.advice.is_searching()
+            || self.runs.playback.is_scrubbing()
     }
 
     /// Begins a frame, `elapsed_ms` after the last: sets the moment up to which it simulates.
@@ -170,11 +173,19 @@ impl Model {
             self.echo_lesson_steps();
             return self.replay_slice();
         }
+        // Time waits for the recording of the messages, which would otherwise never catch up.
+        if self.runs.is_recording_behind() {
+            self.runs.record_slice();
+            return true;
+        }
         if self.is_replaying_past() {
             // While the visitor drags the timeline, the next move would throw the replay away.
             return !self.runs.playback.is_scrubbing() && self.work_on_past_replay();
         }
-        self.simulate_slice()
+        let has_more = self.simulate_slice();
+        // The frame may end here, and its messages have to be recorded by then.
+        self.runs.record_slice();
+        has_more
     }
 
     /// Simulates a slice towards the frame's goal. Returns whether the frame has more to do.

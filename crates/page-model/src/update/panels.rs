@@ -12,7 +12,7 @@ use crate::messages::{Effect, Update};
 use crate::runs::advice::WhyQuestion;
 
 /// The ID of the picture's element.
-const PICTURE_ID: &str = "worlds";
+pub(super) const PICTURE_ID: &str = "worlds";
 
 impl Model {
     /// Handles the side panel's tabs and buttons, and the questions of *Why?*.

@@ -18,6 +18,7 @@ impl Model {
         let old_parts = self.shown.drawn_parts();
         self.shown.derive_focus(State { runs: &self.runs, choices: &self.choices });
         self.update_past_replay();
+        self.update_recording();
         self.shown.derive(State { runs: &self.runs, choices: &self.choices });
 
         self.update_advice();

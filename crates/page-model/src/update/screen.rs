@@ -29,6 +29,7 @@ impl Model {
             ScreenMsg::ClickPicture(target, cluster, point) => {
                 return self.click_picture(target, cluster, point);
             }
+            ScreenMsg::SelectMessage(id) => return self.select_message(id),
             ScreenMsg::Ready(clicks) => effects = self.take_over_static_picture(&clicks),
             // The button at the end of a story page opens a frame just for this search.
             ScreenMsg::EarlyClick(name) if name == "search" => {
@@ -101,11 +102,15 @@ impl Model {
         effects
     }
 
-    /// Handles Escape. It closes the *Why?* panel first, then the selection and an enlarged Region.
+    /// Handles Escape. It closes the *Why?* panel first, then a message's card, then the selection
+    /// and an enlarged Region.
     /// With neither that panel nor such a Region open, it leaves an embedded cluster.
     fn handle_escape(&mut self) -> Option<Effect> {
         if self.choices.panel.shows_why() {
             return self.choices.panel.close_why();
+        }
+        if self.choices.viewing.sequence.selection().is_some() {
+            return self.select_message(None).effects.pop();
         }
 
         // Escape closes an enlarged Region only if the visitor has opened it, and not if the

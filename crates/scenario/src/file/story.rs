@@ -66,6 +66,8 @@ pub struct SceneSpec {
     pub stores: Vec<StoreId>,
     /// The Region that is shown enlarged.
     pub open_region: Option<RegionId>,
+    /// Whether that Region's messages are shown in place of its replicas.
+    pub shows_sequence: bool,
     /// Whether the key ranges of the scene's first table are shown.
     pub opens_ranges: bool,
     /// Layers to show in addition to the zoom level's defaults.
@@ -97,7 +99,7 @@ pub struct IncidentCause {
 }
 
 impl SceneSpec {
-    /// Parses the rest of `look [[only] RELEASE] TABLES on STORES [open REGION|ranges]
+    /// Parses the rest of `look [[only] RELEASE] TABLES on STORES [open REGION [sequence]|ranges]
     /// [with LAYERS] [without LAYERS] [by MEASURE]`. Another [`SceneSubject`] may replace the
     /// tables.
     pub(super) fn parse(mut words: Words<'_>) -> Result<SceneSpec, ParseError> {
@@ -122,6 +124,7 @@ impl SceneSpec {
             if !scene.opens_ranges {
                 let error = words.expected("expect-opened");
                 scene.open_region = Some(words.region().map_err(|_| error)?);
+                scene.shows_sequence = words.skip("sequence");
             }
         }
         if words.skip("with") {
@@ -237,6 +240,9 @@ impl fmt::Display for SceneSpec {
 
         if let Some(region) = self.open_region {
             write!(f, " open {region}")?;
+            if self.shows_sequence {
+                f.write_str(" sequence")?;
+            }
         } else if self.opens_ranges {
             f.write_str(" open ranges")?;
         }

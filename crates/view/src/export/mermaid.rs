@@ -12,7 +12,7 @@ use crate::words::clock::Elapsed;
 use crate::words::narration::{Importance, TableNames, describe, significance};
 
 /// The most events in a diagram. Mermaid cannot draw many more.
-const MAX_EVENTS: usize = 150;
+pub(super) const MAX_EVENTS: usize = 150;
 
 /// The Mermaid source of a diagram of the notable events between the times `from` and `to`.
 pub fn mermaid(
@@ -117,7 +117,7 @@ fn participant_id(participant: Participant) -> String {
 
 /// Puts `text` on one line, and writes the characters that are special to Mermaid or to HTML as
 /// Mermaid's entity codes, such as `#35;`.
-fn escaped(text: &str) -> String {
+pub(super) fn escaped(text: &str) -> String {
     let mut out = String::new();
     for c in sanitize_sentence(text).chars() {
         match c {

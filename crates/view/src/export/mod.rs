@@ -11,6 +11,7 @@ pub mod summary;
 pub mod itf;
 pub mod mermaid;
 pub mod participants;
+pub mod sequence;
 pub mod shiviz;
 
 /// The most characters of a name that are exported.

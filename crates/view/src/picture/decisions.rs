@@ -36,6 +36,14 @@ impl DecisionLine {
         }
     }
 
+    /// Whether a Region's messages can show the decision.
+    pub fn shows_in_messages(self) -> bool {
+        match self {
+            DecisionLine::Recorded(decision) => crate::sequence::shows_in_messages(decision.choice),
+            DecisionLine::AddedNoLearner(_) | DecisionLine::AddedLearner(_) => true,
+        }
+    }
+
     /// The store that was decided about, if there is one.
     pub fn store(self) -> Option<StoreId> {
         let decision = match self {

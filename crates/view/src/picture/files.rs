@@ -97,6 +97,7 @@ pub fn compose_from_files(
             .map(|(index, tables)| table_block(index, tables, cards))
             .collect(),
         key_ranges: None,
+        sequence: None,
         hidden_regions: None,
         shown_messages: super::ShownMessages::for_scene(&scene, None),
         messages: Vec::new(),
@@ -108,6 +109,7 @@ pub fn compose_from_files(
         selected: None,
         arrangement: None,
         is_from_files: true,
+        links_decisions: false,
     }
 }
 

@@ -28,6 +28,13 @@ impl Size {
         Size { height: 2 * self.height + MIN_GAP_PX, ..self }
     }
 
+    /// Whether two panels would stand above each other, and not side by side.
+    pub fn stacks_pair(self) -> bool {
+        let wanted_ems = 0.0;
+        let (left, _) = Grid::new(self, 2, wanted_ems).corners[1];
+        left == 0.0
+    }
+
     /// Whether this many panels fit without text below the size's font.
     pub fn fits_panels(self, panels: usize) -> bool {
         // The grid grows beyond the box if it must. One pixel allows for rounding.

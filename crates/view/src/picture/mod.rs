@@ -5,6 +5,7 @@
 //! columns, drawn as *cards*, and Regions are rows. A *close-up* shows a single Region. If space is
 //! short, several stores share a card and Regions are hidden, but their faults are still counted.
 //! At the distance *Key ranges*, the columns are *lanes* instead: see `key_ranges`.
+//! The view *Messages* has lanes too, and arrows in place of rows: see `sequence`.
 //! The next picture of the same clusters comes from [`recompose`], which keeps the [`Arrangement`].
 //!
 //! Lengths in *ems* are multiples of the font size. A *scene* says what to show: its subject, zoom
@@ -29,6 +30,7 @@ mod range_grade;
 mod region_detail;
 mod pd;
 mod rows;
+mod sequence;
 mod badges;
 mod target;
 #[cfg(test)]
@@ -46,6 +48,7 @@ use crate::scene::{
     ContrastMeasure, Grade, Layer, Measurement, Scene, SceneSubject, ValueSubject, ZoomLevel,
     differing_measure, grade_worse_and_better, panel_grade,
 };
+use crate::sequence::Sequence;
 use crate::state::cluster_view::RepairsOff;
 use crate::{ClusterView, EntityRef};
 pub use arrangement::Arrangement;
@@ -70,7 +73,8 @@ pub use pd::PdActivity;
 pub use range_axis::{CutLabel, HiddenParts};
 pub use region_detail::{OldLearner, PdEntry, PdEntryStatus, RegionDetail, ReplicaLog};
 pub use rows::{Caption, HiddenRegions, Row, RowMember, TableBlock};
-pub use target::ClickTarget;
+pub use sequence::{Lane, SequencePage, SequencePanel};
+pub use target::{ClickTarget, SequenceButton};
 pub use traffic::{Dot, DotMotion, DotRoute, ShownMessages, Traffic};
 
 /// How many of a replica's newest log entries may be hidden until their messages' dots arrive.
@@ -98,6 +102,8 @@ pub struct Picture {
     pub arrangement: Option<Rc<Arrangement>>,
     /// Whether it shows the files of a real cluster. It then has no leaders or single Regions.
     pub is_from_files: bool,
+    /// Whether a decision line leads to the messages around its decision.
+    pub links_decisions: bool,
 }
 
 /// The part of a picture that shows one cluster.
@@ -136,6 +142,8 @@ pub struct Panel {
     pub blocks: Vec<TableBlock>,
     /// The lanes and bars, at the distance Key ranges.
     pub key_ranges: Option<KeyRanges>,
+    /// The lanes and arrows, in the view Messages.
+    pub sequence: Option<SequencePanel>,
     /// The count of the Regions that have no row.
     pub hidden_regions: Option<HiddenRegions>,
     /// The kinds of messages that get a dot.
@@ -191,6 +199,10 @@ pub struct PictureFocus {
     pub action_at: Option<Millis>,
     /// Whether the clusters have yet to reach the end of the step, or have run on since.
     pub is_in_motion: bool,
+    /// The rows of the view Messages; `None` while they are being recorded.
+    pub sequence: Option<Rc<Sequence>>,
+    /// See [`Picture::links_decisions`]. Only a live picture can record messages.
+    pub links_decisions: bool,
 }
 
 impl PictureFocus {
@@ -324,6 +336,16 @@ pub fn recompose(
     focus: &PictureFocus,
     size: Size,
 ) -> Picture {
+    // The messages take their panels from the close-up, whose cards so keep their places meanwhile.
+    if let ZoomLevel::Messages(region) = scene.zoom {
+        let close_up = Scene { zoom: ZoomLevel::Region(region), ..scene.clone() };
+        let mut picture = recompose(previous, inputs, &close_up, focus, size);
+        picture.scene.zoom = scene.zoom;
+        picture.scene.close_layers();
+        sequence::replace_panels(&mut picture, region, focus.sequence.as_ref(), size);
+        return picture;
+    }
+
     let views: Vec<&ClusterView> = inputs.iter().map(|input| input.view).collect();
     let compose = |previous: Option<&_>| {
         compose_fitting(previous, inputs, adapt_scene(scene, &views), focus, size)
@@ -465,6 +487,7 @@ fn compose_fitting(
             lookup,
             blocks: plan.blocks.iter().map(|block| source.block(block)).collect(),
             key_ranges: None,
+            sequence: None,
             hidden_regions: if scene.is_tour { None } else { source.count_hidden(&plan.hidden) },
             shown_messages: ShownMessages::for_scene(&scene, region_detail.as_ref()),
             region_detail,
@@ -501,6 +524,7 @@ fn compose_fitting(
             decision_lines: bands.decision_lines,
         })),
         is_from_files: false,
+        links_decisions: focus.links_decisions,
     }
 }
 
@@ -528,7 +552,7 @@ fn shows_all_details_in(height: f64, scene: &Scene, rows: &RowArrangement) -> bo
         ZoomLevel::Region(_) if scene.layers.has(Layer::Logs) => {
             height >= REPLICA_HEIGHT + LOG_HEIGHT
         }
-        ZoomLevel::Region(_) => height >= REPLICA_HEIGHT,
+        ZoomLevel::Region(_) | ZoomLevel::Messages(_) => height >= REPLICA_HEIGHT,
         ZoomLevel::Cluster | ZoomLevel::KeyRanges { .. } => rows.fits_in_full(height),
     }
 }

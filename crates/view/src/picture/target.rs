@@ -3,6 +3,7 @@
 use std::fmt;
 
 use commands::words::List;
+use sim::recorded::MessageId;
 use sim::{RegionId, StoreId, TableId};
 
 use crate::EntityRef;
@@ -23,6 +24,23 @@ pub enum ClickTarget {
     MoreRegions,
     /// The key ranges of a table, from this row on or else from its first.
     KeyRanges(TableId, Option<i64>),
+    /// The arrow in this row from the top, with its first message.
+    Message {
+        row: usize,
+        id: MessageId,
+    },
+    Sequence(SequenceButton),
+    /// The decision line at this index below a panel.
+    Decision(usize),
+}
+
+/// The buttons above and below the arrows of the view Messages.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SequenceButton {
+    Earlier,
+    Later,
+    /// Unfolds the routine messages, or folds them again.
+    Routine,
 }
 
 impl ClickTarget {
@@ -40,6 +58,13 @@ impl ClickTarget {
             ["ranges", id] => ClickTarget::KeyRanges(table(id)?, None),
             ["ranges", id, row] => ClickTarget::KeyRanges(table(id)?, Some(row.parse().ok()?)),
             ["cache", id, other] => ClickTarget::Cache(store(id)?, store(other)?),
+            ["message", row, id] => {
+                ClickTarget::Message { row: row.parse().ok()?, id: MessageId(id.parse().ok()?) }
+            }
+            ["messages", "earlier"] => ClickTarget::Sequence(SequenceButton::Earlier),
+            ["messages", "later"] => ClickTarget::Sequence(SequenceButton::Later),
+            ["messages", "routine"] => ClickTarget::Sequence(SequenceButton::Routine),
+            ["decision", line] => ClickTarget::Decision(line.parse().ok()?),
             ["pd"] => ClickTarget::Entity(EntityRef::Pd),
             ["store", id] => ClickTarget::Entity(EntityRef::Store(store(id)?)),
             ["table", id] => ClickTarget::Entity(EntityRef::Table(table(id)?)),
@@ -60,6 +85,11 @@ impl fmt::Display for ClickTarget {
             ClickTarget::KeyRanges(table, None) => write!(f, "ranges:{table}"),
             ClickTarget::KeyRanges(table, Some(row)) => write!(f, "ranges:{table}:{row}"),
             ClickTarget::Cache(store, other) => write!(f, "cache:{store}:{other}"),
+            ClickTarget::Message { row, id } => write!(f, "message:{row}:{}", id.0),
+            ClickTarget::Sequence(SequenceButton::Earlier) => f.write_str("messages:earlier"),
+            ClickTarget::Sequence(SequenceButton::Later) => f.write_str("messages:later"),
+            ClickTarget::Sequence(SequenceButton::Routine) => f.write_str("messages:routine"),
+            ClickTarget::Decision(line) => write!(f, "decision:{line}"),
             ClickTarget::Entity(EntityRef::Pd) => f.write_str("pd"),
             ClickTarget::Entity(EntityRef::Store(store)) => write!(f, "store:{store}"),
             ClickTarget::Entity(EntityRef::Table(table)) => write!(f, "table:{table}"),

@@ -80,7 +80,8 @@ pub struct Scene {
     pub command_words: Vec<String>,
 }
 
-/// Whether a picture shows one Region, the key ranges of one table, or the whole cluster.
+/// Whether a picture shows one Region, the key ranges of one table, the whole cluster, or the
+/// messages about one Region.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ZoomLevel {
     /// One Region fills the stores' cards, and PD lists its members.
@@ -94,6 +95,8 @@ pub enum ZoomLevel {
         /// The row at which the picture begins if the table does not fit; by default the first.
         from_row: Option<i64>,
     },
+    /// PD and the stores are lanes, between which the messages about one Region are arrows.
+    Messages(RegionId),
 }
 
 impl ZoomLevel {
@@ -108,6 +111,19 @@ impl ZoomLevel {
 
     pub fn is_key_ranges(self) -> bool {
         matches!(self, ZoomLevel::KeyRanges { .. })
+    }
+
+    /// The Region whose messages are shown, in that view.
+    pub fn messages_region(self) -> Option<RegionId> {
+        match self {
+            ZoomLevel::Messages(region) => Some(region),
+            ZoomLevel::Region(_) | ZoomLevel::Cluster | ZoomLevel::KeyRanges { .. } => None,
+        }
+    }
+
+    /// Whether the picture can have layers, such as the disks.
+    pub fn has_layers(self) -> bool {
+        matches!(self, ZoomLevel::Region(_) | ZoomLevel::Cluster)
     }
 
     pub fn is_close_up(self) -> bool {
@@ -218,10 +234,10 @@ impl Scene {
         panel_count > 1 || self.has_lone_value
     }
 
-    /// The Region of a close-up.
+    /// The Region of a close-up, or that whose messages are shown.
     pub fn region(&self) -> Option<RegionId> {
         match self.zoom {
-            ZoomLevel::Region(region) => Some(region),
+            ZoomLevel::Region(region) | ZoomLevel::Messages(region) => Some(region),
             ZoomLevel::Cluster | ZoomLevel::KeyRanges { .. } => None,
         }
     }
@@ -252,6 +268,11 @@ impl Scene {
             return;
         };
         self.zoom = ZoomLevel::KeyRanges { table: Some(table.id), from_row };
+        self.close_layers();
+    }
+
+    /// Closes all layers but the monitoring, which takes the place of the picture.
+    pub fn close_layers(&mut self) {
         self.layers = Layers::default().with(Layer::Monitoring, self.layers.has(Layer::Monitoring));
     }
 
@@ -263,7 +284,7 @@ impl Scene {
     /// Whether the scene includes a Region: that of a close-up, or else one of the scene's tables.
     pub fn is_about(&self, row: &RegionRow) -> bool {
         match self.zoom {
-            ZoomLevel::Region(region) => row.region == region,
+            ZoomLevel::Region(region) | ZoomLevel::Messages(region) => row.region == region,
             ZoomLevel::KeyRanges { table: Some(table), .. } => {
                 // A Region that was created empty can begin before the table.
                 let (start, end) = Key::row_range(table);
@@ -319,7 +340,7 @@ impl SceneOverrides {
             scene.zoom = zoom;
             // Raft logs are shown by default in a close-up only.
             scene.layers = scene.layers.with(Layer::Logs, zoom.is_close_up());
-            if !zoom.is_close_up() && !is_same_distance {
+            if scene.region().is_none() && !is_same_distance {
                 // Zooming out also shows the tables and stores that the author left out.
                 scene.subject = SceneSubject::default();
                 scene.stores = Vec::new();

@@ -222,12 +222,18 @@ fn file_section(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// A switch that chooses the cluster to export, and a button for each export format.
+/// A switch that chooses the cluster to export, and a button for each export format. Those for
+/// other tools are behind a fold. The PNG has its button among the main ones.
 fn export_section(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.choices.lang;
     let cluster_count = model.runs.frame.clusters.len();
-    // The picture has its button above the fold.
-    let formats = ExportFormat::ALL.into_iter().filter(|format| *format != ExportFormat::Png);
+    let buttons = |are_traces: bool| -> Html {
+        let formats = ExportFormat::ALL
+            .into_iter()
+            .filter(|format| *format != ExportFormat::Png && format.is_trace() == are_traces);
+        formats.map(|format| export_button(format, model, send)).collect()
+    };
+    let (pictures, traces) = (buttons(false), buttons(true));
     html! {
         <section>
             <h3>{ lang.text("share-exports") }</h3>
@@ -249,8 +255,12 @@ fn export_section(model: &Model, send: &Callback<Msg>) -> Html {
                         }
                     }) }
                 </div>
-                { for formats.map(|format| export_button(format, model, send)) }
+                { pictures }
             </div>
+            <details>
+                <summary data-testid="share-traces">{ lang.text("share-traces") }</summary>
+                <div class="share-row">{ traces }</div>
+            </details>
         </section>
     }
 }

@@ -45,7 +45,7 @@ pub(crate) fn draw_notes(pen: &mut Pen<'_>) {
     }
 }
 
-fn draw_background(pen: &mut Pen<'_>, grade: Grade) {
+pub(crate) fn draw_background(pen: &mut Pen<'_>, grade: Grade) {
     let tint = match grade {
         Grade::Neutral => Color::Sunk,
         Grade::AtRisk => Color::WarnGround,

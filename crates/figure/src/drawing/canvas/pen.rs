@@ -366,13 +366,13 @@ impl<'a> Pen<'a> {
         target: ClickTarget,
         label: String,
         area: Area,
-    ) {
+    ) -> &mut Control {
         let is_selected = self.picture.selected.map(ClickTarget::Entity).as_ref() == Some(&target);
         let cluster = self.panel.cluster;
         let area = area.moved(self.corner);
         let control =
             Control { cluster, target, role, label, area, is_selected, is_pointed_at: false };
-        Rc::make_mut(&mut self.drawing.controls).push(control);
+        Rc::make_mut(&mut self.drawing.controls).push_mut(control)
     }
 }
 

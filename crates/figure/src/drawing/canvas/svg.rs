@@ -5,6 +5,7 @@ use std::f64::consts::TAU;
 use std::rc::Rc;
 
 use sim::sorted::SortedSet;
+use view::picture::ClickTarget;
 use yew::virtual_dom::{AttributeOrProperty, Attributes, VNode, VTag};
 use yew::{AttrValue, Component, Context, Html, Properties, classes, html};
 
@@ -132,9 +133,14 @@ fn control_element(control: &Control, is_tab_stop: bool) -> Html {
         ControlRole::Switch(is_on) => ("switch", Some(is_on.to_string()), None),
     };
     let target = control.target.to_string();
+    // A row's message changes with each write, and its control must keep the focus.
+    let key = match control.target {
+        ClickTarget::Message { row, .. } => format!("message:{row}"),
+        _ => target.clone(),
+    };
     let Area { span, band } = control.area;
     html! {
-        <g key={target.clone()} data-target={target.clone()} {role} aria-checked={checked}
+        <g {key} data-target={target} {role} aria-checked={checked}
             data-mark={replica_state} tabindex={if is_tab_stop { "0" } else { "-1" }}>
             <title>{ control.label.clone() }</title>
             <rect class={classes!("p-hit", control.is_selected.then_some("p-selected"))} rx="6"

@@ -36,6 +36,11 @@ impl ExportFormat {
         ExportFormat::Shiviz,
     ];
 
+    /// Whether only a special tool reads it.
+    pub fn is_trace(self) -> bool {
+        matches!(self, ExportFormat::Itf | ExportFormat::Shiviz)
+    }
+
     /// The suffix of its file names.
     pub(crate) fn file_suffix(self) -> &'static str {
         match self {

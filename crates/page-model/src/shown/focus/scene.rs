@@ -126,6 +126,10 @@ pub(super) fn choose_scene(
     let mut scene = overrides.apply_to(scene);
     scene.resolve_ranges_table(&runs.frame.clusters.iter().collect::<Vec<_>>());
 
+    if !scene.zoom.has_layers() {
+        scene.close_layers();
+    }
+
     let playing_panels = choices.screen.playing_panels();
     scene.awaits_result = playing_panels.is_some();
     let sides = adjust_sides(state, playing_panels.unwrap_or(suggested_sides));

@@ -20,6 +20,7 @@ use crate::runs::names::cluster_suffix;
 use crate::shown::focus::{Focus, SceneStep};
 use crate::shown::narration::ShownNarration;
 use crate::shown::regions::ListedRegions;
+use crate::shown::sequence::ShownSequence;
 
 /// The picture's inputs whose change takes effect at once, even during a movement.
 #[derive(PartialEq)]
@@ -49,6 +50,7 @@ pub(crate) struct Composer<'a> {
     pub focus: &'a Focus,
     pub narration: &'a ShownNarration,
     pub regions: &'a ListedRegions,
+    pub sequence: &'a ShownSequence,
 }
 
 impl Composer<'_> {
@@ -158,6 +160,7 @@ impl Composer<'_> {
         let focus = PictureFocus {
             action_at: self.action_at(),
             is_in_motion: self.is_in_motion(),
+            sequence: self.sequence.sequence.clone(),
             ..PictureFocus::default()
         };
         let picture = self.compose(None, &clusters, &focus, size, run, no_entries_in_flight);
@@ -188,6 +191,9 @@ impl Composer<'_> {
         marks.shows_all_regions = self.state.choices.viewing.shows_all_regions;
         marks.action_at = self.action_at();
         marks.is_in_motion = self.is_in_motion();
+        marks.sequence = self.sequence.sequence.clone();
+        // A frame that a story drives has to look like the static picture below it.
+        marks.links_decisions = !self.state.choices.screen.is_driven_by_story();
         marks
     }
 

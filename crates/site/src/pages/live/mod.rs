@@ -131,6 +131,7 @@ fn parameter_problems(lang: Lang) -> Html {
         <div class="parameter-problems" role="alert" lang={lang.tag()} hidden=true
             data-message={text!(lang, "parameter-invalid", given = "%1", expected = "%2")}
             data-region={lang.text("parameter-region")} data-poster={lang.text("parameter-poster")}
+            data-sequence={lang.text("parameter-sequence")}
             data-actions={embedding::action_names()} data-scenarios={scenarios.join(",")}>
             <button type="button">{ lang.text("close") }</button>
         </div>

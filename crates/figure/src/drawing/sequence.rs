@@ -1,0 +1,367 @@
+//! Draws the view *Messages*: a lane for PD and for each store, and an arrow in each row. A narrow
+//! panel has a list instead. Where two releases differ, their equal arrows are pale.
+//!
+//! Lengths are multiples of `em`, the text size. A row's shapes are named after its place, so that
+//! a new message changes the words where they stand, and nothing flies about.
+
+use text::text;
+use view::Lang;
+use view::picture::{Band, ClickTarget, Lane, SequenceButton, SequencePage, SequencePanel, Span};
+use view::scene::Grade;
+use view::sequence::{Arrow, words};
+use view::words::clock::format_minutes;
+
+use super::annotations::margins;
+use super::canvas::item::{Area, Color, ControlRole, Depth, Glyph, Paint, Stroke};
+use super::canvas::pen::{Font, Pen};
+
+/// How far before its receiver's lane an arrow ends: in a cross, and in the air.
+const CROSS_GAP: f64 = 0.75;
+const AIR_GAP: f64 = 1.7;
+/// The length of the strokes of an arrow's head, and of its cross.
+const TIP_SIZE: f64 = 0.26;
+
+/// The look of one arrow.
+#[derive(Clone, Copy)]
+struct ArrowStyle {
+    font: Font,
+    color: Color,
+    stroke: Stroke,
+}
+
+pub(super) fn draw(pen: &mut Pen<'_>, panel: &SequencePanel) {
+    if let Some(tint) = pen.panel.tint {
+        margins::draw_background(pen, tint);
+    }
+    draw_head(pen, panel);
+    let Some(page) = &panel.page else {
+        return draw_note(pen, pen.lang.text("sequence-recording"));
+    };
+
+    for (index, lane) in (0..).zip(&page.lanes) {
+        draw_lane(pen, page, lane, index);
+    }
+    draw_earlier(pen, page);
+    let arrows = page.arrows();
+    for &(place, band, arrow) in &arrows {
+        draw_row(pen, page, arrow, place, band);
+    }
+    if page.sequence.rows.is_empty() && page.sequence.sides[page.side].routine == 0 {
+        draw_note(
+            pen,
+            &text!(pen.lang, "sequence-none", time = format_minutes(page.sequence.since.0)),
+        );
+    }
+    draw_footer(pen, page);
+}
+
+/// A panel's rows as sentences, for screen readers.
+pub(super) fn describe(panel: &SequencePanel, lang: Lang) -> Vec<String> {
+    let mut sentences = vec![text!(lang, "sequence-subject", region = panel.region)];
+    let Some(page) = &panel.page else { return sentences };
+    for (_, _, arrow) in page.arrows() {
+        sentences.push(words::spoken(arrow, &page.sequence, lang));
+    }
+    let side = &page.sequence.sides[page.side];
+    if side.routine > 0 {
+        let [with_topics, _] = words::routine(side, lang);
+        sentences.push(with_topics);
+    }
+    sentences
+}
+
+/// Draws the release and the Region. A panel without a release begins with the Region.
+fn draw_head(pen: &mut Pen<'_>, panel: &SequencePanel) {
+    let Pen { em, layout, lang, .. } = *pen;
+    let content = layout.content;
+    let y = layout.head.top + 0.7 * em;
+    let region = panel.region;
+    let subject =
+        [text!(lang, "sequence-subject", region), text!(lang, "sequence-subject-short", region)];
+    let title_font = Font::normal(Color::Ink).bold().align_left().sized(1.1);
+
+    let Some(heading) = &pen.panel.heading else {
+        pen.draw_first_fitting(
+            ("sequence-subject", 0, 0),
+            &subject,
+            (content.left, y),
+            title_font,
+            content.width,
+        );
+        return;
+    };
+    let release = pen.ellipsized(&heading.release, title_font, 0.65 * content.width);
+    pen.draw_text(("release", 0, 0), &release, (content.left, y), title_font);
+    let mut left = content.left + pen.text_width(&release, title_font) + 0.6 * em;
+
+    // The role, such as "with the bug", takes only the room that the Region's name leaves.
+    let subject_font = Font::small(Color::Soft).align_right();
+    let role_font = Font::small(side_color(pen)).bold().align_left();
+    let role_room = content.right() - left - pen.text_width(&subject[1], subject_font) - em;
+    if !heading.role.is_empty()
+        && pen.draw_first_fitting(("role", 0, 0), &[&heading.role], (left, y), role_font, role_room)
+    {
+        left += pen.text_width(&heading.role, role_font) + em;
+    }
+    pen.draw_first_fitting(
+        ("sequence-subject", 0, 0),
+        &subject,
+        (content.right(), y),
+        subject_font,
+        content.right() - left,
+    );
+}
+
+fn draw_note(pen: &mut Pen<'_>, note: &str) {
+    let position = (pen.layout.content.middle(), pen.layout.body.middle());
+    pen.draw_pill(("sequence-note", 0, 0), note, position, Font::small(Color::Soft));
+}
+
+fn draw_lane(pen: &mut Pen<'_>, page: &SequencePage, lane: &Lane, index: u64) {
+    let em = pen.em;
+    let color = match lane.engine {
+        _ if lane.is_stopped => Color::OnDark,
+        Some(sim::store::Engine::TiKv) => Color::Kv,
+        Some(sim::store::Engine::TiFlash) => Color::Flash,
+        None => Color::Ink,
+    };
+    let font = Font::small(color).bold();
+    let name = pen.fitting_or_ellipsized(&lane.names, font, lane.span.width - 0.6 * em);
+    let width = (pen.text_width(&name, font) + 1.4 * em).min(lane.span.width - 0.2 * em);
+    let x = lane.span.middle();
+    let area = Area::centered_at((x, page.names.middle()), width, 1.5 * em);
+    let paint = if lane.is_stopped {
+        Paint::stopped()
+    } else {
+        Paint::outline(Color::Line, Stroke::Thin).with_fill(Color::Card)
+    };
+    pen.draw_rect(("lane", index, 0), Depth::Card, area, 0.45, paint);
+    pen.draw_text(("lane", index, 1), &name, area.center(), font);
+
+    let line = Paint::outline(Color::Dim, Stroke::Thin);
+    pen.draw_line(("lane", index, 2), (x, area.band.bottom()), (x, page.footer.top), line)
+        .opacity = 0.35;
+}
+
+fn draw_earlier(pen: &mut Pen<'_>, page: &SequencePage) {
+    let Pen { layout, lang, .. } = *pen;
+    let count = page.earlier_count();
+    // Once the rows reach back to the start of the recording, a click would change nothing.
+    let can_go_back = page.rows.start > 0 || page.sequence.sides[page.side].earlier > 0;
+    if can_go_back {
+        let label = format!("▴ {}", text!(lang, "sequence-earlier", count));
+        draw_button(
+            pen,
+            SequenceButton::Earlier,
+            &[label],
+            Area::new(layout.content, page.earlier),
+        );
+    } else if page.sequence.sides[page.side].has_forgotten {
+        let font = Font::small(Color::Soft).align_left();
+        let note = pen.ellipsized(lang.text("sequence-forgotten"), font, layout.content.width);
+        pen.draw_text(
+            ("sequence-forgotten", 0, 0),
+            &note,
+            (layout.content.left, page.earlier.middle()),
+            font,
+        );
+    }
+}
+
+/// Draws the row of the routine messages, and on its right the way to the later ones.
+fn draw_footer(pen: &mut Pen<'_>, page: &SequencePage) {
+    let Pen { em, layout, lang, .. } = *pen;
+    let mut room = layout.content;
+    if page.rows.end < page.sequence.rows.len() {
+        let count = page.later_count();
+        let wordings =
+            [format!("▾ {}", text!(lang, "sequence-later", count)), format!("▾ {count}")];
+        let width = (pen.text_width(&wordings[0], button_font()) + em).min(0.4 * room.width);
+        room.width -= width;
+        let span = Span { left: room.right(), width };
+        draw_button(pen, SequenceButton::Later, &wordings, Area::new(span, page.footer));
+    }
+
+    let side = &page.sequence.sides[page.side];
+    let wordings = if page.sequence.reading.is_unfolded {
+        vec![format!("▿ {}", lang.text("sequence-fold"))]
+    } else if side.routine > 0 {
+        words::routine(side, lang).map(|wording| format!("▸ {wording}")).into()
+    } else {
+        return;
+    };
+    draw_button(pen, SequenceButton::Routine, &wordings, Area::new(room, page.footer));
+}
+
+fn button_font() -> Font {
+    Font::small(Color::Soft).align_left()
+}
+
+/// Draws the first of `wordings` that fits, on a pill at the left of `room`.
+fn draw_button(pen: &mut Pen<'_>, button: SequenceButton, wordings: &[String], room: Area) {
+    let em = pen.em;
+    let label = pen.fitting_or_ellipsized(wordings, button_font(), room.span.width - 0.9 * em);
+    let span = Span { width: pen.text_width(&label, button_font()) + 0.9 * em, ..room.span };
+    let pill = Area::centered_at((span.middle(), room.band.middle()), span.width, 1.35 * em);
+    let paint = Paint::outline(Color::Line, Stroke::Thin).with_fill(Color::Card);
+    pen.draw_rect(("sequence-button", button as u64, 0), Depth::Mark, pill, 1.0, paint);
+    pen.draw_text(
+        ("sequence-button", button as u64, 1),
+        &label,
+        (span.left + 0.5 * em, room.band.middle()),
+        button_font(),
+    );
+
+    // A screen reader needs the words without the triangle.
+    let name = wordings[0].chars().skip(2).collect();
+    pen.add_control(
+        ControlRole::Button,
+        ClickTarget::Sequence(button),
+        name,
+        Area::new(span, room.band),
+    );
+}
+
+fn draw_row(pen: &mut Pen<'_>, page: &SequencePage, arrow: &Arrow, place: usize, band: Band) {
+    let style = arrow_style(pen, page, arrow);
+    if page.lanes.is_empty() {
+        draw_list_item(pen, page, arrow, style, place as u64, band);
+    } else {
+        draw_between_lanes(pen, page, arrow, style, place as u64, band);
+    }
+
+    let selected =
+        page.sequence.reading.selected.filter(|selected| selected.cluster == pen.panel.cluster);
+    let target = ClickTarget::Message { row: place, id: arrow.messages[0] };
+    let label = words::spoken(arrow, &page.sequence, pen.lang);
+    let content = pen.layout.content;
+    let span = Span { left: content.left - 0.25 * pen.em, width: content.width + 0.5 * pen.em };
+    pen.add_control(ControlRole::Button, target, label, Area::new(span, band)).is_selected =
+        selected.is_some_and(|selected| arrow.messages.contains(&selected.id));
+}
+
+fn arrow_style(pen: &Pen<'_>, page: &SequencePage, arrow: &Arrow) -> ArrowStyle {
+    let (text_color, color, stroke) = if arrow.differs {
+        (side_color(pen), side_color(pen), Stroke::Thick)
+    } else if page.shows_differences() {
+        (Color::Soft, Color::Dim, Stroke::Thin)
+    } else if arrow.drop_reason.is_some() {
+        (Color::Broken, Color::Broken, Stroke::Thin)
+    } else {
+        (Color::Ink, Color::Soft, Stroke::Thin)
+    };
+    let font = Font::normal(text_color);
+    ArrowStyle { font: if arrow.differs { font.bold() } else { font }, color, stroke }
+}
+
+fn side_color(pen: &Pen<'_>) -> Color {
+    match pen.panel.tint {
+        Some(Grade::Neutral) | None => Color::Ink,
+        Some(grade) => grade.into(),
+    }
+}
+
+fn draw_list_item(
+    pen: &mut Pen<'_>,
+    page: &SequencePage,
+    arrow: &Arrow,
+    style: ArrowStyle,
+    place: u64,
+    band: Band,
+) {
+    let Pen { em, layout, lang, .. } = *pen;
+    let Span { left, width } = layout.content;
+    let [from, to] = words::ends(arrow, &page.sequence, lang);
+    let time = format_minutes(arrow.at.0);
+
+    // The fate stands on the first line if it can, and leaves the second to the label.
+    let font = Font::small(Color::Soft).align_left();
+    let route = format!("{time} · {from} → {to}");
+    let short_route = route.replace("TiKV ", "").replace("TiFlash ", "");
+    let mut routes = vec![route, short_route];
+    if let Some(fate) = words::fate(arrow, lang) {
+        let sign = if arrow.drop_reason.is_some() { '✕' } else { '…' };
+        routes.iter_mut().for_each(|route| *route += &format!(" {sign} {fate}"));
+    }
+    let route = pen.fitting_or_ellipsized(&routes, font, width);
+    pen.draw_text(("arrow-time", place, 0), &route, (left, band.middle() - 0.52 * em), font);
+
+    let (label, font) = fitted(pen, &words::label(arrow, lang), style.font, width);
+    pen.draw_text(
+        ("arrow-label", place, 0),
+        &label,
+        (left, band.middle() + 0.52 * em),
+        font.align_left(),
+    );
+}
+
+fn draw_between_lanes(
+    pen: &mut Pen<'_>,
+    page: &SequencePage,
+    arrow: &Arrow,
+    style: ArrowStyle,
+    place: u64,
+    band: Band,
+) {
+    let Pen { em, layout, lang, .. } = *pen;
+    let y = band.middle() + 0.52 * em;
+    let time = format_minutes(arrow.at.0);
+    let time_font = Font::small(Color::Soft).align_left();
+    pen.draw_text(("arrow-time", place, 0), &time, (layout.content.left, y - 0.3 * em), time_font);
+
+    // All legs lie on one line, with a dot at each sender and a tip before each receiver.
+    let paint = Paint::outline(style.color, style.stroke);
+    let (mut left, mut right) = (f64::MAX, f64::MIN);
+    for (index, leg) in (0..).zip(&arrow.legs) {
+        let (start, lane) = (page.lane_x(leg.from), page.lane_x(leg.to));
+        let direction = (lane - start).signum();
+        let gap = if leg.is_underway {
+            AIR_GAP
+        } else if arrow.drop_reason.is_some() {
+            CROSS_GAP
+        } else {
+            0.0
+        };
+        let end = lane - direction * gap * em;
+        pen.draw_glyph(
+            ("arrow-start", place, index),
+            Glyph::Circle,
+            (start, y),
+            0.16 * em,
+            Paint::fill(style.color),
+        );
+        for (part, down) in
+            [("arrow-tip-above", -TIP_SIZE * em), ("arrow-tip-below", TIP_SIZE * em)]
+        {
+            let (from, to) = if arrow.drop_reason.is_some() {
+                ((end - TIP_SIZE * em, y + down), (end + TIP_SIZE * em, y - down))
+            } else {
+                ((end - direction * 1.7 * TIP_SIZE * em, y + down), (end, y))
+            };
+            pen.draw_line((part, place, index), from, to, paint);
+        }
+        left = left.min(start).min(end);
+        right = right.max(start).max(end);
+    }
+    let line = if arrow.drop_reason.is_some() {
+        Paint::outline(style.color, Stroke::Dashed)
+    } else {
+        paint
+    };
+    pen.draw_line(("arrow", place, 0), (left, y), (right, y), line);
+
+    // The label stands above the line's middle, and may reach beyond its ends.
+    let room_left = layout.content.left + pen.text_width(&time, time_font) + 0.5 * em;
+    let room = layout.content.right() - room_left;
+    let (label, font) = fitted(pen, &words::label_with_fate(arrow, lang), style.font, room);
+    let half = pen.text_width(&label, font) / 2.0;
+    let x = ((left + right) / 2.0).min(layout.content.right() - half).max(room_left + half);
+    pen.draw_text(("arrow-label", place, 0), &label, (x, y - 0.8 * em), font);
+}
+
+/// A label in `font` if it fits into `width`, and otherwise in small text, cut short if need be.
+fn fitted(pen: &Pen<'_>, label: &str, font: Font, width: f64) -> (String, Font) {
+    let is_too_wide = pen.text_width(label, font) > width;
+    let font = if is_too_wide { font.sized(view::picture::Grid::SMALL_TEXT) } else { font };
+    (pen.ellipsized(label, font, width), font)
+}

@@ -1,0 +1,149 @@
+# The view Messages. A label is what the sender says, in a few words.
+
+## Between peers
+message-pre-vote-request = Would you vote for me in term { $term }?
+message-pre-vote-granted = I would
+message-pre-vote-refused = I would not
+message-vote-request = Vote for me in term { $term }
+message-vote-granted = You have my vote
+message-vote-refused = Vote refused
+message-first-entry = First entry of term { $term }
+message-write = A write, as entry { $index }
+message-entries = Entries { $first } to { $last }
+message-commit = No entries, committed up to { $index }
+message-change-entry = Entry: { $changes }
+message-split-entry = Entry: split off Region { $regions }
+message-prepare-merge = Entry: prepare to merge into { $region }
+message-commit-merge = Entry: take over Region { $region }
+message-rollback-merge = Entry: cancel the merge
+message-compact-log = Entry: compact the log
+message-appended = I have the log up to { $index }
+message-append-refused = I lack the entries before those
+message-newer-term = I am in term { $term }
+message-heartbeat = Heartbeat
+message-heartbeat-answer = Answer to the heartbeat
+message-snapshot = Snapshot up to entry { $index }
+message-timeout-now = Take over: campaign now
+message-hibernate-request = May we hibernate?
+message-hibernate-answer = We may hibernate
+message-want-rollback = Cancel the merge
+message-check-stale = Am I still a member?
+message-merged-into = Merged into Region { $region }
+message-tombstone = You are no longer a member
+message-other = Raft message
+
+## Changes of members
+message-change-voter = { $stores } as voter
+message-change-learner = { $stores } as learner
+message-change-remove = remove { $stores }
+message-change-leave-joint = leave the joint state
+
+## Between a leader and PD
+message-leads = I lead in term { $term }
+message-voters = Voters { $voters }
+message-voters-and-learners = Voters { $voters }; learners { $learners }
+message-joint = Joint state, towards voters { $voters }
+message-new-range = New range, version { $version }
+message-down-peers = Members down: { $stores }
+message-region-heartbeat = Region heartbeat, version { $version }
+message-add-learner = Add a learner on { $store }
+message-change-order = Order: { $changes }
+message-transfer-order = Hand over to { $store }
+message-split-order = Split the Region
+message-merge-order = Merge into Region { $region }
+message-ask-split = IDs for a split?
+message-split-ids = New Region: { $regions }
+message-split-refused = No IDs now
+
+## Unsafe recovery
+message-report = Report: my log ends at { $index }
+message-forced-report = Report: forced leader, log ends at { $index }
+message-no-replica = Report: I have no replica
+message-plan-report = Plan: just report
+message-plan-force = Plan: lead without a majority
+message-plan-exit = Plan: stop forcing, and report
+message-plan-destroy = Plan: destroy your replica
+message-plan-demote = Plan: the failed members are { $stores }
+message-plan-demote-none = Plan: demote, with no failed member
+message-plan-create = Plan: create the Region, empty
+
+## Lookups of addresses
+message-lookup = Address of { $stores }?
+message-address = The address of { $stores }
+message-not-found = Not found: { $stores }
+message-is-tombstone = Tombstone: { $stores }
+message-ask-stores = Which stores are there?
+message-all-stores = The list of all stores
+message-ask-member = Is my member on { $store } gone?
+
+## Arrows with several messages
+message-topic-heartbeats = heartbeats
+message-topic-entries = log entries
+message-topic-votes = votes
+message-topic-snapshots = snapshots
+message-topic-lookups = lookups
+message-topic-recovery = reports
+message-topic-others = others
+message-count = { $label } ×{ $count }
+message-count-ongoing = { $label } ×{ $count }, and going on
+
+## Why a message had no effect
+message-drop-link-cut = link cut
+message-drop-fault = dropped by a fault
+message-drop-stopped = store stopped
+message-drop-sender-stopped = sender stopped
+message-drop-no-connection = no connection
+message-drop-no-address = no address
+message-drop-blacklisted = store blacklisted
+message-drop-queue-full = queue full
+message-drop-paused = paused by DR Auto-Sync
+message-drop-canceled = canceled by the leader
+message-drop-destroyed = replica destroyed
+message-drop-no-peer = no replica there
+message-drop-sender-removed = sender is no member
+message-drop-overlap = another Region has the keys
+message-drop-outdated = order outdated
+message-drop-busy = busy with an earlier plan
+message-drop-pd-unavailable = PD unavailable
+message-drop-unknown-store = PD refuses this store
+message-drop-stale = PD rejects it as stale
+message-underway = on its way
+
+## The picture
+sequence-subject = Messages about Region { $region }
+sequence-subject-short = Region { $region }
+sequence-recording = Recording the messages…
+sequence-none = No messages since { $time }
+sequence-earlier = { $count ->
+    [one] { $count } earlier message
+   *[other] { $count } earlier messages
+}
+sequence-later = { $count ->
+    [one] { $count } later message
+   *[other] { $count } later messages
+}
+sequence-forgotten = For earlier messages, go back in time
+sequence-routine = { $count ->
+    [one] { $count } routine message
+   *[other] { $count } routine messages
+}
+sequence-routine-with-topics = { $messages }: { $topics }
+sequence-fold = Fold the routine messages
+sequence-spoken = { $time }, { $from } to { $to }: { $label }
+sequence-spoken-differs = { $message }, only in this release
+sequence-with-fate = { $label } ({ $fate })
+sequence-of-decision = Show the messages around this decision
+sequence-link = Messages
+sequence-fix-caption = What PD and the stores sent each other about Region { $region }, around that decision. What differs is bold.
+
+## A selected message
+sequence-selected = Selected message
+sequence-arrived = sent at { $time }, arrived { $ms } ms later
+sequence-discarded = sent at { $time }, dropped on arrival: { $reason }
+sequence-lost = sent at { $time }, never arrived: { $reason }
+sequence-not-arrived = sent at { $time }, still on its way
+sequence-trigger = sent on receiving { $name } from { $sender }
+sequence-proposed = Our proposal, in no release
+sequence-position = { $number } of { $count }
+sequence-previous = Previous message of this arrow
+sequence-next = Next message of this arrow

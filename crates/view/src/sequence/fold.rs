@@ -1,0 +1,240 @@
+//! Folds one cluster's messages into *arrows*, each of which takes a row. A message joins an
+//! earlier arrow in three cases:
+//!
+//! - It is dropped on its way between peers, like earlier ones of its sender and for that reason.
+//! - It repeats the last message of its kind on its link.
+//! - It says the same as the one just before, to another receiver or from another sender.
+//!
+//! An arrow stays where its first message put it, so time only adds rows at the end.
+
+use sim::Millis;
+use sim::fault::Node;
+use sim::ids::SECOND;
+use sim::recorded::{DropReason, Fate, MessageContent, MessageId};
+
+use super::classify::Classified;
+use super::gist::{Gist, Topic, insert_sorted};
+
+/// Equal messages within this many milliseconds are one broadcast, or the answers to one.
+const BROADCAST_MS: u64 = 100;
+/// Links that begin to lose messages within this time share an arrow. A leader sends a heartbeat
+/// every two seconds.
+const LOSS_ONSET_MS: u64 = 5 * SECOND;
+/// A lookup goes on if it was repeated within this time. Its longest pause is PD's timeout of 20 s.
+const ONGOING_MS: u64 = 30 * SECOND;
+
+/// One or more messages in a row. They have one sender or one receiver.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Arrow {
+    pub gist: Gist,
+    /// When its first message was sent.
+    pub at: Millis,
+    last_at: Millis,
+    pub legs: Vec<Leg>,
+    pub drop_reason: Option<DropReason>,
+    /// In the order of time.
+    pub messages: Vec<MessageId>,
+    /// Whether it is a lookup that is still being repeated.
+    pub is_ongoing: bool,
+    /// Whether another cluster has no such arrow.
+    pub differs: bool,
+}
+
+/// The messages of an arrow from one sender to one receiver.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Leg {
+    pub from: Node,
+    pub to: Node,
+    pub count: usize,
+    /// Whether none of them has arrived or been dropped yet.
+    pub is_underway: bool,
+}
+
+type Link = (Node, Node);
+
+#[derive(Default)]
+struct Folder {
+    arrows: Vec<Arrow>,
+    /// For each link and kind of message, the index of the arrow that a repetition would join.
+    latest: Vec<(Link, usize)>,
+    /// For each link between peers and each reason, the index of the arrow of its dropped messages.
+    losses: Vec<(Link, usize)>,
+}
+
+/// The arrows for `messages`, as of `until`. Routine ones get an arrow only if `is_unfolded`.
+pub(super) fn fold(messages: &[Classified<'_>], until: Millis, is_unfolded: bool) -> Vec<Arrow> {
+    let mut folder = Folder::default();
+    for message in messages {
+        folder.add(message, is_unfolded);
+    }
+    for arrow in &mut folder.arrows {
+        arrow.is_ongoing = arrow.gist.topic() == Topic::Lookups
+            && arrow.last_at > arrow.at.after(BROADCAST_MS)
+            && until <= arrow.last_at.after(ONGOING_MS);
+    }
+    folder.arrows
+}
+
+impl Folder {
+    fn add(&mut self, new: &Classified<'_>, is_unfolded: bool) {
+        if matches!(new.message.content, MessageContent::Peer { .. }) {
+            if let Some(reason) = new.fate.drop_reason() {
+                return self.add_dropped(new, reason);
+            }
+            let is_blocked = |(link, index): &(Link, usize)| {
+                *link == new.link() && self.arrows[*index].drop_reason.is_some_and(blocks_link)
+            };
+            if new.fate != Fate::Underway {
+                self.losses.retain(|loss| !is_blocked(loss));
+            } else if let Some(&(_, index)) = self.losses.iter().rfind(|loss| is_blocked(loss)) {
+                // It waits for a connection that keeps failing. A row of its own would come and go
+                // every five seconds. It is counted once it has been dropped.
+                return self.arrows[index].messages.push(new.message.id);
+            }
+        }
+
+        if !new.is_routine {
+            self.add_notable(new);
+        } else if is_unfolded {
+            self.add_to_broadcast(new);
+        }
+    }
+
+    fn add_dropped(&mut self, new: &Classified<'_>, reason: DropReason) {
+        let has_reason = |index: usize| self.arrows[index].drop_reason == Some(reason);
+        let of_link =
+            self.losses.iter().find(|(link, index)| *link == new.link() && has_reason(*index));
+        if let Some(&(_, index)) = of_link {
+            return self.arrows[index].add(new);
+        }
+
+        let of_sender = self.losses.iter().rfind(|((from, _), index)| {
+            *from == new.message.from
+                && has_reason(*index)
+                && new.message.sent_at <= self.arrows[*index].at.after(LOSS_ONSET_MS)
+        });
+        let index = self.join_or_begin(of_sender.map(|(_, index)| *index), new);
+        self.losses.push((new.link(), index));
+    }
+
+    fn add_notable(&mut self, new: &Classified<'_>) {
+        let slot = self.latest.iter().position(|(link, index)| {
+            *link == new.link() && self.arrows[*index].gist.is_same_kind(&new.gist)
+        });
+        if let Some(slot) = slot {
+            let (_, index) = self.latest[slot];
+            let arrow = &mut self.arrows[index];
+            // A store's lookups of several addresses share an arrow.
+            let says_the_same = arrow.gist == new.gist || new.gist.topic() == Topic::Lookups;
+            if says_the_same && arrow.drop_reason == new.fate.drop_reason() {
+                return arrow.add(new);
+            }
+            self.latest.swap_remove(slot);
+        }
+        let index = self.add_to_broadcast(new);
+        self.latest.push((new.link(), index));
+    }
+
+    /// Adds a leg to an arrow that says the same, or else begins an arrow. Returns its index.
+    fn add_to_broadcast(&mut self, new: &Classified<'_>) -> usize {
+        let (from, to) = new.link();
+        let fits = |arrow: &Arrow| {
+            let shares_an_end = arrow.legs.iter().all(|leg| leg.from == from && leg.to != to)
+                || arrow.legs.iter().all(|leg| leg.to == to && leg.from != from);
+            shares_an_end && arrow.gist == new.gist && arrow.drop_reason == new.fate.drop_reason()
+        };
+        // The last arrow may be of any age, since joining it keeps the order of the rows true.
+        let is_recent = |index: &usize| {
+            index + 1 == self.arrows.len()
+                || new.message.sent_at <= self.arrows[*index].at.after(BROADCAST_MS)
+        };
+        let mut recent = (0..self.arrows.len()).rev().take_while(is_recent);
+        let index = recent.find(|index| fits(&self.arrows[*index]));
+        self.join_or_begin(index, new)
+    }
+
+    fn join_or_begin(&mut self, index: Option<usize>, new: &Classified<'_>) -> usize {
+        let index = index.unwrap_or_else(|| {
+            self.arrows.push(Arrow::empty_like(new));
+            self.arrows.len() - 1
+        });
+        self.arrows[index].add(new);
+        index
+    }
+}
+
+/// Whether a link that drops one message for this reason drops all, until one arrives again.
+fn blocks_link(reason: DropReason) -> bool {
+    !matches!(reason, DropReason::InjectedFault | DropReason::Canceled | DropReason::RangeOverlaps)
+}
+
+impl Classified<'_> {
+    fn link(&self) -> Link {
+        (self.message.from, self.message.to)
+    }
+}
+
+impl Arrow {
+    fn empty_like(first: &Classified<'_>) -> Arrow {
+        Arrow {
+            gist: first.gist.clone(),
+            at: first.message.sent_at,
+            last_at: first.message.sent_at,
+            legs: Vec::new(),
+            drop_reason: first.fate.drop_reason(),
+            messages: Vec::new(),
+            is_ongoing: false,
+            differs: false,
+        }
+    }
+
+    fn add(&mut self, new: &Classified<'_>) {
+        self.messages.push(new.message.id);
+        self.last_at = new.message.sent_at;
+
+        let (from, to) = new.link();
+        let is_underway = new.fate == Fate::Underway;
+        match self.legs.binary_search_by_key(&(from, to), |leg| (leg.from, leg.to)) {
+            Ok(index) => {
+                self.legs[index].count += 1;
+                self.legs[index].is_underway &= is_underway;
+            }
+            Err(index) => self.legs.insert(index, Leg { from, to, count: 1, is_underway }),
+        }
+
+        // The gist has to stay true of all the messages.
+        match (&mut self.gist, &new.gist) {
+            (Gist::Lookup(stores), Gist::Lookup(more))
+            | (Gist::Address(stores, _), Gist::Address(more, _)) => {
+                more.iter().for_each(|store| insert_sorted(stores, *store));
+            }
+            (Gist::Several(topics), gist) => insert_sorted(topics, gist.topic()),
+            (own, gist) if *own != *gist => {
+                let mut topics = vec![own.topic()];
+                insert_sorted(&mut topics, gist.topic());
+                *own = Gist::Several(topics);
+            }
+            _ => {}
+        }
+    }
+
+    /// The most messages that it has on one link.
+    pub fn count(&self) -> usize {
+        self.legs.iter().map(|leg| leg.count).max().unwrap_or(0)
+    }
+
+    /// Whether another cluster's arrow is the same, apart from times, IDs and counts.
+    pub(super) fn is_alike(&self, other: &Arrow) -> bool {
+        let links = self.legs.iter().map(|leg| (leg.from, leg.to));
+        // Which messages a dead link happens to swallow says nothing about a release.
+        let are_losses = self.is_loss_between_peers() && other.is_loss_between_peers();
+        links.eq(other.legs.iter().map(|leg| (leg.from, leg.to)))
+            && self.drop_reason == other.drop_reason
+            && self.is_ongoing == other.is_ongoing
+            && (are_losses || self.gist.is_alike(&other.gist))
+    }
+
+    fn is_loss_between_peers(&self) -> bool {
+        self.drop_reason.is_some() && self.legs[0].from != Node::Pd && self.legs[0].to != Node::Pd
+    }
+}
