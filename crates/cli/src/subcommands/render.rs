@@ -3,6 +3,7 @@
 
 mod animation;
 mod checksum;
+mod messages;
 mod raster;
 
 use std::fs;
@@ -15,7 +16,7 @@ use figure::Story;
 use figure::drawing::{export, export_slide};
 use figure::story::{slides, step_view};
 use scenario::{Releases, SavedRun};
-use sim::{Millis, Release};
+use sim::{Millis, RegionId, Release};
 use view::export::itf::itf;
 use view::export::mermaid::{last_drawn_time, mermaid};
 use view::export::shiviz::shiviz;
@@ -55,9 +56,12 @@ pub(crate) struct Options {
     #[arg(long, value_name = "TIME", value_parser = parse_time_or_ms)]
     at: Option<Millis>,
     /// With mermaid: the simulated time at which the diagram begins [default: two minutes before
-    /// the diagram's last event]
+    /// the diagram's last event; with --region, the last step or command]
     #[arg(long, value_name = "TIME", value_parser = parse_time_or_ms)]
     from: Option<Millis>,
+    /// With mermaid: draw the messages about this Region in place of the events
+    #[arg(long, value_name = "ID")]
+    region: Option<u64>,
     /// The release of TiKV and PD to show [default: the scenario's first release; the steps of a
     /// story show both of its releases]
     #[arg(long, value_name = "RELEASE", value_parser = source::parse_release)]
@@ -125,6 +129,10 @@ fn validate_options(options: &Options, is_image: bool) -> Result<()> {
     ensure!(!is_image || !is_for_terminal, "a terminal cannot show an image: add `--out FILE`");
     let has_steps = matches!(options.format, Format::Png | Format::Svg);
     ensure!(options.step.is_none() || has_steps, "--step is only for png and svg");
+    ensure!(
+        options.region.is_none() || options.format == Format::Mermaid,
+        "--region is only for mermaid"
+    );
 
     // Reject a file name that has the extension of another format.
     let Some(out) = &options.out else { return Ok(()) };
@@ -322,6 +330,9 @@ fn render_moment(saved: SavedRun, options: &Options) -> Result<ExitReason> {
         Format::Png | Format::Gif => {
             let pixels = Painter::new(lang)?.paint(&export_slide(view, &title, lang), PNG_WIDTH)?;
             raster::encode_png(&pixels)?
+        }
+        Format::Mermaid if let Some(region) = options.region => {
+            messages::diagram(&run, view, RegionId(region), options.from, lang)?.into_bytes()
         }
         Format::Mermaid => {
             // By default, the diagram covers the two minutes before the last event that it draws.
