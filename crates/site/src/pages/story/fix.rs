@@ -1,19 +1,31 @@
 //! The section "What the fix changes", which only a story of the library has.
 
+use std::rc::Rc;
+
 use explore::{Fix, FixChange};
-use figure::Story;
+use figure::drawing::SceneView;
 use figure::page_parts::release_chart::pull_request_address;
+use figure::{PlayedStep, Story};
 use scenario::Scenario;
 use sim::Release;
 use text::{Lang, text};
+use view::picture::Size;
 use yew::{Html, html};
 
 use crate::layout::context::PageContext;
 use crate::results::sides;
 
-/// Each behavior that decides the story, and a link that tries them in the lab. Empty for a story
-/// that is not the library's.
-pub(super) fn fix_section(story: &Story, place: PageContext<'_>) -> Html {
+/// The sizes of the picture of the messages: side by side, and as two lists above each other.
+const WIDE_MESSAGES: Size = Size::new(1100, 500);
+const NARROW_MESSAGES: Size = Size::new(340, 960);
+
+/// Each behavior that decides the story, the `messages` around that decision, and a link that tries
+/// the fix in the lab. Empty for a story that is not the library's.
+pub(super) fn fix_section(
+    story: &Story,
+    messages: Option<&PlayedStep>,
+    place: PageContext<'_>,
+) -> Html {
     let Some(fix) = sides::recorded_fix(&story.scenario) else { return Html::default() };
     let lang = place.lang;
     let changes = fix.changes(lang);
@@ -25,6 +37,7 @@ pub(super) fn fix_section(story: &Story, place: PageContext<'_>) -> Html {
             <h2>{ lang.text("site-fix") }</h2>
             <p class="fix-status">{ fix_status(&story.scenario, &fix, lang) }</p>
             { for changes.iter().map(|change| change_html(&fix, change, lang)) }
+            { for messages.and_then(|messages| messages_figure(messages, lang)) }
             <p class="fix-row fix-trial">
                 <span>{ text!(lang, "site-fix-simulated", count) }</span>
                 <a href={place.lab_link(&address)}>
@@ -33,6 +46,18 @@ pub(super) fn fix_section(story: &Story, place: PageContext<'_>) -> Html {
             </p>
         </section>
     }
+}
+
+fn messages_figure(messages: &PlayedStep, lang: Lang) -> Option<Html> {
+    let region = messages.scene.region()?;
+    let picture = |size| html! { <SceneView drawing={Rc::new(messages.drawing(size, lang))} /> };
+    Some(html! {
+        <figure class="fix-messages">
+            <figcaption>{ text!(lang, "sequence-fix-caption", region) }</figcaption>
+            <div class="fix-lanes">{ picture(WIDE_MESSAGES) }</div>
+            <div class="fix-lists">{ picture(NARROW_MESSAGES) }</div>
+        </figure>
+    })
 }
 
 /// Says which release first had the fix, as the list of incidents does. A story can show a later

@@ -27,9 +27,9 @@ use crate::layout::glossary;
 use crate::results::sides;
 use ending::ending;
 pub(crate) use ending::{cure_result, cures_heading};
-use figure::Story;
 use figure::page_parts::release_chart::{ReleaseChart, ReleaseClick};
 use figure::page_parts::terms;
+use figure::{PlayedStep, Story};
 use fix::fix_section;
 pub(crate) use steps::render_steps;
 use steps::steps;
@@ -40,11 +40,15 @@ pub(crate) struct StoryResults {
     pub(crate) comparison: Comparison,
     /// The marks of its dial, if it has one.
     marks: Option<DialMarks>,
+    /// The messages around the decision that its fix changes, if they show it.
+    fix_messages: Option<PlayedStep>,
 }
 
 impl StoryResults {
     pub(crate) fn new(story: &Story, marks: Option<DialMarks>) -> StoryResults {
-        StoryResults { marks, comparison: sides::comparison_for(&story.scenario) }
+        let fix = sides::recorded_fix(&story.scenario);
+        let fix_messages = fix.and_then(|fix| story.messages_of_fix(&fix.behaviors));
+        StoryResults { marks, fix_messages, comparison: sides::comparison_for(&story.scenario) }
     }
 }
 
@@ -52,14 +56,14 @@ impl StoryResults {
 pub(crate) fn full_content(
     story: &Story,
     sections: &[Html],
-    StoryResults { comparison, marks }: &StoryResults,
+    StoryResults { comparison, marks, fix_messages }: &StoryResults,
     place: PageContext<'_>,
 ) -> Html {
     html! {
         <main>
             { steps(story, sections, comparison, place) }
             { dial::section(story, marks.as_ref(), place) }
-            { fix_section(story, place) }
+            { fix_section(story, fix_messages.as_ref(), place) }
             { ending(story, place) }
             { real_cluster::section(story, place) }
             { release_chart_section(story, comparison, place) }
@@ -73,7 +77,7 @@ pub(crate) fn full_content(
 pub(crate) fn standalone_content(
     story: &Story,
     sections: &[Html],
-    StoryResults { comparison, marks }: &StoryResults,
+    StoryResults { comparison, marks, fix_messages }: &StoryResults,
     place: PageContext<'_>,
 ) -> Html {
     let glossary_entries = terms::linked_terms().map(|(entry, _)| entry).collect();
@@ -81,7 +85,7 @@ pub(crate) fn standalone_content(
         <main>
             { steps(story, sections, comparison, place) }
             { dial::section(story, marks.as_ref(), place) }
-            if !place.is_embedded { { fix_section(story, place) } }
+            if !place.is_embedded { { fix_section(story, fix_messages.as_ref(), place) } }
             { ending(story, place) }
             if !place.is_embedded { { real_cluster::section(story, place) } }
             if !place.has_site {
