@@ -42,7 +42,7 @@ message-change-leave-joint = leave the joint state
 message-leads = I lead in term { $term }
 message-voters = Voters { $voters }
 message-voters-and-learners = Voters { $voters }; learners { $learners }
-message-joint = Joint state, towards voters { $voters }
+message-joint = Joint state; new voters { $voters }
 message-new-range = New range, version { $version }
 message-down-peers = Members down: { $stores }
 message-region-heartbeat = Region heartbeat, version { $version }
@@ -63,15 +63,27 @@ message-plan-report = Plan: just report
 message-plan-force = Plan: lead without a majority
 message-plan-exit = Plan: stop forcing, and report
 message-plan-destroy = Plan: destroy your replica
-message-plan-demote = Plan: the failed members are { $stores }
+message-plan-demote = Plan: failed members on { $stores }
 message-plan-demote-none = Plan: demote, with no failed member
 message-plan-create = Plan: create the Region, empty
 
 ## Lookups of addresses
-message-lookup = Address of { $stores }?
-message-address = The address of { $stores }
-message-not-found = Not found: { $stores }
-message-is-tombstone = Tombstone: { $stores }
+message-lookup = { $count ->
+    [one] Address of store { $stores }?
+   *[other] Addresses of { $stores }?
+}
+message-address = { $count ->
+    [one] The address of store { $stores }
+   *[other] The addresses of { $stores }
+}
+message-not-found = { $count ->
+    [one] Store { $stores } not found
+   *[other] Stores { $stores } not found
+}
+message-is-tombstone = { $count ->
+    [one] Store { $stores } is a Tombstone
+   *[other] Stores { $stores } are Tombstones
+}
 message-ask-stores = Which stores are there?
 message-all-stores = The list of all stores
 message-ask-member = Is my member on { $store } gone?
@@ -84,8 +96,8 @@ message-topic-snapshots = snapshots
 message-topic-lookups = lookups
 message-topic-recovery = reports
 message-topic-others = others
-message-count = { $label } ×{ $count }
-message-count-ongoing = { $label } ×{ $count }, and going on
+message-count = { $label } · { $count } times
+message-count-ongoing = { $label } · { $count } times so far
 
 ## Why a message had no effect
 message-drop-link-cut = link cut
@@ -134,7 +146,9 @@ sequence-spoken-differs = { $message }, only in this release
 sequence-with-fate = { $label } ({ $fate })
 sequence-of-decision = Show the messages around this decision
 sequence-link = Messages
-sequence-fix-caption = What PD and the stores sent each other about Region { $region }, around that decision. What differs is bold.
+sequence-earlier-rows = Earlier
+sequence-later-rows = Later
+sequence-fix-caption = What PD and the stores sent each other about Region { $region }, around that decision. Bold messages were sent in only one release.
 
 ## A selected message
 sequence-selected = Selected message

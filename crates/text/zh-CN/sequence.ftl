@@ -42,7 +42,7 @@ message-change-leave-joint = 退出 joint 状态
 message-leads = 我是任期 { $term } 的 Leader
 message-voters = Voter { $voters }
 message-voters-and-learners = Voter { $voters }；Learner { $learners }
-message-joint = joint 状态，目标 Voter { $voters }
+message-joint = joint 状态；新的 Voter { $voters }
 message-new-range = 新的范围，version { $version }
 message-down-peers = 失联的成员：{ $stores }
 message-region-heartbeat = Region 心跳，version { $version }
@@ -63,15 +63,23 @@ message-plan-report = 计划：只需上报
 message-plan-force = 计划：没有多数派也要担任 Leader
 message-plan-exit = 计划：退出强制 Leader 并上报
 message-plan-destroy = 计划：销毁你的副本
-message-plan-demote = 计划：故障成员是 { $stores }
+message-plan-demote = 计划：{ $stores } 上的成员已故障
 message-plan-demote-none = 计划：降级，但没有故障成员
 message-plan-create = 计划：创建空的 Region
 
 ## Lookups of addresses
-message-lookup = { $stores } 的地址是？
-message-address = { $stores } 的地址
-message-not-found = 找不到：{ $stores }
-message-is-tombstone = 已是 Tombstone：{ $stores }
+message-lookup = { $count ->
+   *[other] store { $stores } 的地址是？
+}
+message-address = { $count ->
+   *[other] store { $stores } 的地址
+}
+message-not-found = { $count ->
+   *[other] 找不到 store { $stores }
+}
+message-is-tombstone = { $count ->
+   *[other] store { $stores } 已是 Tombstone
+}
 message-ask-stores = 有哪些 store？
 message-all-stores = 所有 store 的列表
 message-ask-member = { $store } 上的成员已经不在了吗？
@@ -84,8 +92,8 @@ message-topic-snapshots = 快照
 message-topic-lookups = 地址查询
 message-topic-recovery = 上报
 message-topic-others = 其他
-message-count = { $label } ×{ $count }
-message-count-ongoing = { $label } ×{ $count }，仍在继续
+message-count = { $label } · { $count } 次
+message-count-ongoing = { $label } · 已 { $count } 次，仍在继续
 
 ## Why a message had no effect
 message-drop-link-cut = 链路中断
@@ -125,7 +133,9 @@ sequence-spoken-differs = { $message }，仅此版本
 sequence-with-fate = { $label }（{ $fate }）
 sequence-of-decision = 显示这个决定前后的消息
 sequence-link = 消息
-sequence-fix-caption = PD 和各 store 在该决定前后就 Region { $region } 互相发送的消息。不同之处以粗体显示。
+sequence-earlier-rows = 更早
+sequence-later-rows = 更晚
+sequence-fix-caption = PD 和各 store 在该决定前后就 Region { $region } 互相发送的消息。粗体的消息只出现在其中一个版本。
 
 ## A selected message
 sequence-selected = 选中的消息

@@ -4,9 +4,12 @@
 //! Lengths are multiples of `em`, the text size. A row's shapes are named after its place, so that
 //! a new message changes the words where they stand, and nothing flies about.
 
+use sim::store::Engine;
 use text::text;
 use view::Lang;
-use view::picture::{Band, ClickTarget, Lane, SequenceButton, SequencePage, SequencePanel, Span};
+use view::picture::{
+    Band, ClickTarget, Grid, Lane, SequenceButton, SequencePage, SequencePanel, Span,
+};
 use view::scene::Grade;
 use view::sequence::{Arrow, words};
 use view::words::clock::format_minutes;
@@ -121,8 +124,8 @@ fn draw_lane(pen: &mut Pen<'_>, page: &SequencePage, lane: &Lane, index: u64) {
     let em = pen.em;
     let color = match lane.engine {
         _ if lane.is_stopped => Color::OnDark,
-        Some(sim::store::Engine::TiKv) => Color::Kv,
-        Some(sim::store::Engine::TiFlash) => Color::Flash,
+        Some(Engine::TiKv) => Color::Kv,
+        Some(Engine::TiFlash) => Color::Flash,
         None => Color::Ink,
     };
     let font = Font::small(color).bold();
@@ -149,9 +152,15 @@ fn draw_earlier(pen: &mut Pen<'_>, page: &SequencePage) {
     // Once the rows reach back to the start of the recording, a click would change nothing.
     let can_go_back = page.rows.start > 0 || page.sequence.sides[page.side].earlier > 0;
     if can_go_back {
-        let label = format!("▴ {}", text!(lang, "sequence-earlier", count));
+        // The earlier rows may all be those of another release.
+        let label = if count == 0 {
+            text!(lang, "sequence-earlier-rows")
+        } else {
+            text!(lang, "sequence-earlier", count)
+        };
         draw_button(
             pen,
+            page,
             SequenceButton::Earlier,
             &[label],
             Area::new(layout.content, page.earlier),
@@ -172,39 +181,60 @@ fn draw_earlier(pen: &mut Pen<'_>, page: &SequencePage) {
 fn draw_footer(pen: &mut Pen<'_>, page: &SequencePage) {
     let Pen { em, layout, lang, .. } = *pen;
     let mut room = layout.content;
-    if page.rows.end < page.sequence.rows.len() {
-        let count = page.later_count();
-        let wordings =
-            [format!("▾ {}", text!(lang, "sequence-later", count)), format!("▾ {count}")];
-        let width = (pen.text_width(&wordings[0], button_font()) + em).min(0.4 * room.width);
+    let count = page.later_count();
+    let has_switches = pen.picture.scene.has_switches;
+    if count > 0 || (has_switches && page.rows.end < page.sequence.rows.len()) {
+        let mut wordings = vec![text!(lang, "sequence-later-rows")];
+        if count > 0 {
+            wordings.insert(0, text!(lang, "sequence-later", count));
+        }
+        let width = (pen.text_width(&wordings[0], button_font()) + 2.0 * em).min(0.48 * room.width);
         room.width -= width;
         let span = Span { left: room.right(), width };
-        draw_button(pen, SequenceButton::Later, &wordings, Area::new(span, page.footer));
+        draw_button(pen, page, SequenceButton::Later, &wordings, Area::new(span, page.footer));
     }
 
     let side = &page.sequence.sides[page.side];
     let wordings = if page.sequence.reading.is_unfolded {
-        vec![format!("▿ {}", lang.text("sequence-fold"))]
+        vec![text!(lang, "sequence-fold")]
     } else if side.routine > 0 {
-        words::routine(side, lang).map(|wording| format!("▸ {wording}")).into()
+        words::routine(side, lang).into()
     } else {
         return;
     };
-    draw_button(pen, SequenceButton::Routine, &wordings, Area::new(room, page.footer));
+    draw_button(pen, page, SequenceButton::Routine, &wordings, Area::new(room, page.footer));
 }
 
 fn button_font() -> Font {
     Font::small(Color::Soft).align_left()
 }
 
-/// Draws the first of `wordings` that fits, on a pill at the left of `room`.
-fn draw_button(pen: &mut Pen<'_>, button: SequenceButton, wordings: &[String], room: Area) {
+/// Draws the first of `wordings` that fits, on a pill at the left of `room`. In a picture that
+/// cannot be operated, it is only a note.
+fn draw_button(
+    pen: &mut Pen<'_>,
+    page: &SequencePage,
+    button: SequenceButton,
+    wordings: &[String],
+    room: Area,
+) {
     let em = pen.em;
-    let label = pen.fitting_or_ellipsized(wordings, button_font(), room.span.width - 0.9 * em);
+    let is_button = pen.picture.scene.has_switches;
+    let sign = match button {
+        _ if !is_button => "",
+        SequenceButton::Earlier => "▴ ",
+        SequenceButton::Later => "▾ ",
+        SequenceButton::Routine if page.sequence.reading.is_unfolded => "▿ ",
+        SequenceButton::Routine => "▸ ",
+    };
+    let signed: Vec<String> = wordings.iter().map(|wording| format!("{sign}{wording}")).collect();
+    let label = pen.fitting_or_ellipsized(&signed, button_font(), room.span.width - 0.9 * em);
     let span = Span { width: pen.text_width(&label, button_font()) + 0.9 * em, ..room.span };
     let pill = Area::centered_at((span.middle(), room.band.middle()), span.width, 1.35 * em);
-    let paint = Paint::outline(Color::Line, Stroke::Thin).with_fill(Color::Card);
-    pen.draw_rect(("sequence-button", button as u64, 0), Depth::Mark, pill, 1.0, paint);
+    if is_button {
+        let paint = Paint::outline(Color::Line, Stroke::Thin).with_fill(Color::Card);
+        pen.draw_rect(("sequence-button", button as u64, 0), Depth::Mark, pill, 1.0, paint);
+    }
     pen.draw_text(
         ("sequence-button", button as u64, 1),
         &label,
@@ -212,8 +242,7 @@ fn draw_button(pen: &mut Pen<'_>, button: SequenceButton, wordings: &[String], r
         button_font(),
     );
 
-    // A screen reader needs the words without the triangle.
-    let name = wordings[0].chars().skip(2).collect();
+    let name = wordings[0].clone();
     pen.add_control(
         ControlRole::Button,
         ClickTarget::Sequence(button),
@@ -351,7 +380,7 @@ fn draw_between_lanes(
     pen.draw_line(("arrow", place, 0), (left, y), (right, y), line);
 
     // The label stands above the line's middle, and may reach beyond its ends.
-    let room_left = layout.content.left + pen.text_width(&time, time_font) + 0.5 * em;
+    let room_left = layout.content.left + pen.text_width(&time, time_font) + 0.9 * em;
     let room = layout.content.right() - room_left;
     let (label, font) = fitted(pen, &words::label_with_fate(arrow, lang), style.font, room);
     let half = pen.text_width(&label, font) / 2.0;
@@ -362,6 +391,6 @@ fn draw_between_lanes(
 /// A label in `font` if it fits into `width`, and otherwise in small text, cut short if need be.
 fn fitted(pen: &Pen<'_>, label: &str, font: Font, width: f64) -> (String, Font) {
     let is_too_wide = pen.text_width(label, font) > width;
-    let font = if is_too_wide { font.sized(view::picture::Grid::SMALL_TEXT) } else { font };
+    let font = if is_too_wide { font.sized(Grid::SMALL_TEXT) } else { font };
     (pen.ellipsized(label, font, width), font)
 }

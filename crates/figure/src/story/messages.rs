@@ -16,6 +16,9 @@ use view::{ClusterView, Projector};
 use super::step_view::SceneFormat;
 use super::{PlayedStep, ReleasePanel, Story, new_run};
 
+/// With this many rows, a picture of a decision also shows what has followed from it.
+const FILLED_ROWS: usize = 5;
+
 /// The moments at which a run's steps have begun, and its other commands were issued.
 pub fn episode_starts(run: &Run) -> Vec<Millis> {
     let mut starts = Vec::new();
@@ -68,30 +71,35 @@ impl Story {
             return None;
         }
 
-        // The picture ends with the step in which the decision was made, or with the next one if
-        // only that shows a difference.
+        // The picture goes on from the decision's step until its rows are filled, or up to the
+        // comparison that tells the decision.
         let mut run = new_run(&self.scenario, &self.releases);
-        while run.now() <= step.at && run.start_next_step().is_some() {
+        let mut found = None;
+        while run.now() < step.at && run.start_next_step().is_some() {
             run.finish_script();
             if run.now() < decision.at {
                 continue;
             }
             let picture = around_decision(&run, step, &decision)?;
-            let mut arrows =
-                picture.messages.iter().flat_map(|sequence| &sequence.rows).flatten().flatten();
-            if arrows.any(|arrow| arrow.differs) {
-                return Some(picture);
+            let sequence = picture.messages.clone()?;
+            if sequence.rows.iter().flatten().flatten().any(|arrow| arrow.differs) {
+                found = Some(picture);
+            }
+            if found.is_some() && sequence.rows.len() >= FILLED_ROWS {
+                break;
             }
         }
-        None
+        found
     }
 
-    /// The first step that compares the releases by such a decision, and the faulty release's
-    /// decision. A story that tells none has its last comparison and its first decision.
+    /// The first step that compares the releases by such a decision, if possible in a Region from
+    /// close by, and the faulty release's decision. A story that tells none has its last comparison
+    /// and its first decision.
     fn decision_of_fix(&self, behaviors: &[ReleaseBehavior]) -> Option<(&PlayedStep, Decision)> {
         let mut comparisons = self.steps.iter().filter(|step| step.panels.len() == 2);
         let is_of_fix = |decision: &Decision| behaviors.contains(&decision.behavior);
-        for step in comparisons.clone() {
+        let close_ups = comparisons.clone().filter(|step| step.scene.region().is_some());
+        for step in close_ups.chain(comparisons.clone()) {
             let picture = step.picture(SceneFormat::Wide.size(), Lang::En);
             for line in &picture.panels[0].decisions {
                 if let DecisionLine::Recorded(decision) = line
@@ -116,7 +124,8 @@ fn around_decision(run: &Run, step: &PlayedStep, decision: &Decision) -> Option<
         .collect();
     let region =
         region_of_decision(decision, &run.clusters()[0].cluster, &views[0], step.scene.region())?;
-    let scene = Scene { zoom: ZoomLevel::Messages(region), ..step.scene.clone() };
+    let scene =
+        Scene { zoom: ZoomLevel::Messages(region), has_switches: false, ..step.scene.clone() };
 
     // Without a scene spec, a panel's heading says whether it has the bug or the fix.
     let panels: Vec<ReleasePanel> = views

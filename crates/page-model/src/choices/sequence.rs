@@ -28,6 +28,8 @@ pub(crate) struct Selection {
     pub(crate) message: MessageRef,
     /// The index of its row from the top of the picture.
     pub(crate) row: usize,
+    /// Whether that row is in the lower half of the picture.
+    pub(crate) is_low: bool,
 }
 
 /// A Region at one moment of one run.

@@ -11,9 +11,6 @@ use crate::choices::sequence::SequenceChoices;
 use crate::choices::state::State;
 use crate::runs::recording::RecordingSubject;
 
-/// A message in one of these first rows has its card at the bottom, and any other at the top.
-const UPPER_ROWS: usize = 5;
-
 /// Empty in any other view, and until the recording has caught up.
 #[derive(Debug, Default, PartialEq)]
 pub struct ShownSequence {
@@ -82,7 +79,7 @@ impl ShownSequence {
         let card = choices.selection().and_then(|selection| {
             let events = state.runs.on_screen().events(selection.message.cluster);
             let message = MessageCard::new(&sequence, &sides, events, until, lang)?;
-            Some(Rc::new(ShownCard { message, is_at_top: selection.row >= UPPER_ROWS }))
+            Some(Rc::new(ShownCard { message, is_at_top: selection.is_low }))
         });
         ShownSequence { sequence: Some(Rc::new(sequence)), until, card }
     }

@@ -3,6 +3,7 @@
 
 use figure::story::staging::ShownPanels;
 use sim::RegionId;
+use sim::decision::DecisionSubject;
 use sim::recorded::MessageId;
 use view::picture::{DecisionLine, SequenceButton};
 use view::scene::ZoomLevel;
@@ -49,7 +50,12 @@ impl Model {
     /// Selects the message `id` of the arrow in a `row` of a cluster's panel. A click on the
     /// selected arrow deselects it.
     pub(super) fn click_message(&mut self, cluster: usize, row: usize, id: MessageId) -> Update {
-        let clicked = Selection { message: MessageRef { cluster, id }, row };
+        let is_low = self
+            .shown
+            .picture()
+            .picture()
+            .is_some_and(|picture| picture.is_row_in_lower_half(cluster, row));
+        let clicked = Selection { message: MessageRef { cluster, id }, row, is_low };
         self.hold_rows(|held| {
             let is_selected =
                 held.selected.is_some_and(|old| old.message.cluster == cluster && old.row == row);
@@ -60,8 +66,10 @@ impl Model {
     /// Selects another message of the selected arrow, or with `None` closes its card.
     pub(super) fn select_message(&mut self, id: Option<MessageId>) -> Update {
         let Some(held) = &mut self.choices.viewing.sequence.held else { return Update::nothing() };
-        let Some(Selection { message, row }) = held.selected else { return Update::nothing() };
-        held.selected = id.map(|id| Selection { message: MessageRef { id, ..message }, row });
+        let Some(old @ Selection { message, row, .. }) = held.selected else {
+            return Update::nothing();
+        };
+        held.selected = id.map(|id| Selection { message: MessageRef { id, ..message }, ..old });
 
         // The card may have had the keyboard's focus.
         let mut update = Update::redraw();
@@ -113,18 +121,22 @@ impl Model {
         };
 
         let enlarged = self.shown.focus().scene.region();
+        let view = self.runs.cluster_view(cluster);
         let (region, page) = match line {
             DecisionLine::Recorded(decision) => {
                 let simulated = &self.runs.on_screen().run().clusters()[cluster].cluster;
-                let view = self.runs.cluster_view(cluster);
                 (
                     region_of_decision(&decision, simulated, view, enlarged),
                     Page::Around(decision.at),
                 )
             }
-            // These lines tell PD's answer to the last step.
+            // Whether PD adds a learner follows from an earlier decision about the Region, such as
+            // the plan that has left the dead one listed.
             DecisionLine::AddedNoLearner(_) | DecisionLine::AddedLearner(_) => {
-                (enlarged, Page::Newest)
+                let subject = enlarged.map(DecisionSubject::Region);
+                let earlier =
+                    view.decisions.iter().find(|decision| Some(decision.subject) == subject);
+                (enlarged, earlier.map_or(Page::Newest, |decision| Page::Around(decision.at)))
             }
         };
         let Some(region) = region else { return Update::nothing() };

@@ -120,6 +120,35 @@ impl SequencePage {
     }
 }
 
+impl Picture {
+    /// Whether the arrow in this `row` of a cluster's panel stands in the picture's lower half.
+    pub fn is_row_in_lower_half(&self, cluster: usize, row: usize) -> bool {
+        self.panels.iter().zip(&self.grid.corners).any(|(panel, (_, panel_top))| {
+            let page = panel.sequence.as_ref().and_then(|sequence| sequence.page.as_ref());
+            panel.cluster == cluster
+                && page.is_some_and(|page| {
+                    let y = page.first_row.middle() + row as f64 * page.first_row.height;
+                    panel_top + y > self.grid.height / 2.0
+                })
+        })
+    }
+}
+
+impl Size {
+    /// The same width, and just the height in which two panels show these rows at the size's font.
+    pub fn fitted_to_pair(self, sequence: &Sequence) -> Size {
+        let rows = sequence.rows.len().min(MAX_ARROWS) as f64;
+        let around_rows = 2.0 * PADDING + HEAD_HEIGHT + NAMES_HEIGHT + 2.0 * BUTTONS_HEIGHT;
+        let em = f64::from(self.font) / Grid::SMALL_TEXT;
+        let ems = if self.stacks_pair() {
+            2.0 * (around_rows + rows * ITEM_HEIGHT.start)
+        } else {
+            around_rows + rows * ARROW_HEIGHT.start * 1.1
+        };
+        Size { height: (ems * em).ceil() as u32, ..self }
+    }
+}
+
 /// Turns the picture of a Region from close by into that of its messages. The panels keep their
 /// headings and colors.
 pub(super) fn replace_panels(
@@ -131,8 +160,10 @@ pub(super) fn replace_panels(
     let grid = grid_for(picture, size);
     let em = grid.em;
     let (width, height) = grid.panel_size;
-    let padding = if grid.is_side_by_side() { PADDING * em } else { 1.0 };
-    let content = Span { left: 1.4 * padding, width: width - 2.8 * padding };
+    // A panel without a background needs room only for the outline of the selected row.
+    let (padding, margin) =
+        if grid.is_side_by_side() { (PADDING * em, 1.4 * PADDING * em) } else { (1.0, 0.4 * em) };
+    let content = Span { left: margin, width: width - 2.0 * margin };
     let head = Band { top: padding, height: HEAD_HEIGHT * em };
     let body = head.next_below(height - padding - head.bottom());
 

@@ -64,6 +64,48 @@ pub(super) fn classify(recording: &Recording, since: Millis, until: Millis) -> V
     list
 }
 
+/// Gives a row to the routine messages to or from PD that another cluster drops. The reader of a
+/// comparison then sees the same heartbeat rejected on one side, and accepted on the other.
+pub(super) fn reveal_counterparts(sides: &mut [Vec<Classified<'_>>]) {
+    let mut dropped: Vec<(usize, (Node, Node), Gist, Millis)> = Vec::new();
+    for (side, messages) in sides.iter().enumerate() {
+        for own in
+            messages.iter().filter(|own| own.is_with_pd() && own.fate.drop_reason().is_some())
+        {
+            let is_known = dropped
+                .iter()
+                .any(|(known_side, link, gist, _)| *known_side == side && own.is_like(*link, gist));
+            if !is_known {
+                dropped.push((side, own.link(), own.gist.clone(), own.message.sent_at));
+            }
+        }
+    }
+
+    for (dropping_side, link, gist, since) in dropped {
+        let others = sides.iter_mut().enumerate().filter(|(side, _)| *side != dropping_side);
+        for other in others.flat_map(|(_, messages)| messages) {
+            if other.message.sent_at >= since && other.is_like(link, &gist) {
+                other.is_routine = false;
+            }
+        }
+    }
+}
+
+impl Classified<'_> {
+    /// Its sender and its receiver.
+    pub(super) fn link(&self) -> (Node, Node) {
+        (self.message.from, self.message.to)
+    }
+
+    pub(super) fn is_with_pd(&self) -> bool {
+        !matches!(self.message.content, MessageContent::Peer { .. })
+    }
+
+    fn is_like(&self, link: (Node, Node), gist: &Gist) -> bool {
+        self.link() == link && self.gist.is_alike(gist)
+    }
+}
+
 impl<'a> Conversation<'a> {
     /// Returns the gist of the next message, and whether it is news.
     fn read(&mut self, message: &'a RecordedMessage, fate: Fate) -> (Gist, bool) {

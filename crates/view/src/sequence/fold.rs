@@ -1,25 +1,26 @@
 //! Folds one cluster's messages into *arrows*, each of which takes a row. A message joins an
-//! earlier arrow in three cases:
+//! earlier arrow in these cases:
 //!
 //! - It is dropped on its way between peers, like earlier ones of its sender and for that reason.
 //! - It repeats the last message of its kind on its link.
 //! - It says the same as the one just before, to another receiver or from another sender.
+//! - It is a lookup like those that its store or another has just made, or such an answer of PD.
 //!
 //! An arrow stays where its first message put it, so time only adds rows at the end.
 
 use sim::Millis;
 use sim::fault::Node;
 use sim::ids::SECOND;
-use sim::recorded::{DropReason, Fate, MessageContent, MessageId};
+use sim::recorded::{DropReason, Fate, MessageId};
 
 use super::classify::Classified;
 use super::gist::{Gist, Topic, insert_sorted};
 
 /// Equal messages within this many milliseconds are one broadcast, or the answers to one.
 const BROADCAST_MS: u64 = 100;
-/// Links that begin to lose messages within this time share an arrow. A leader sends a heartbeat
-/// every two seconds.
-const LOSS_ONSET_MS: u64 = 5 * SECOND;
+/// Links that begin to lose messages within this time share an arrow, and so do stores that begin
+/// to look an address up. A leader sends a heartbeat every two seconds, and a store asks every five.
+const ONSET_MS: u64 = 5 * SECOND;
 /// A lookup goes on if it was repeated within this time. Its longest pause is PD's timeout of 20 s.
 const ONGOING_MS: u64 = 30 * SECOND;
 
@@ -77,7 +78,7 @@ pub(super) fn fold(messages: &[Classified<'_>], until: Millis, is_unfolded: bool
 
 impl Folder {
     fn add(&mut self, new: &Classified<'_>, is_unfolded: bool) {
-        if matches!(new.message.content, MessageContent::Peer { .. }) {
+        if !new.is_with_pd() {
             if let Some(reason) = new.fate.drop_reason() {
                 return self.add_dropped(new, reason);
             }
@@ -111,7 +112,7 @@ impl Folder {
         let of_sender = self.losses.iter().rfind(|((from, _), index)| {
             *from == new.message.from
                 && has_reason(*index)
-                && new.message.sent_at <= self.arrows[*index].at.after(LOSS_ONSET_MS)
+                && new.message.sent_at <= self.arrows[*index].at.after(ONSET_MS)
         });
         let index = self.join_or_begin(of_sender.map(|(_, index)| *index), new);
         self.losses.push((new.link(), index));
@@ -131,8 +132,24 @@ impl Folder {
             }
             self.latest.swap_remove(slot);
         }
-        let index = self.add_to_broadcast(new);
+        let index = match self.lookup_of_other_store(new) {
+            Some(index) => self.join_or_begin(Some(index), new),
+            None => self.add_to_broadcast(new),
+        };
         self.latest.push((new.link(), index));
+    }
+
+    /// The arrow of the lookups that other stores have just begun to make, or of PD's answers.
+    fn lookup_of_other_store(&self, new: &Classified<'_>) -> Option<usize> {
+        if new.gist.topic() != Topic::Lookups {
+            return None;
+        }
+        self.latest.iter().map(|(_, index)| *index).find(|index| {
+            let arrow = &self.arrows[*index];
+            arrow.gist.is_same_kind(&new.gist)
+                && arrow.drop_reason == new.fate.drop_reason()
+                && new.message.sent_at <= arrow.at.after(ONSET_MS)
+        })
     }
 
     /// Adds a leg to an arrow that says the same, or else begins an arrow. Returns its index.
@@ -166,12 +183,6 @@ impl Folder {
 /// Whether a link that drops one message for this reason drops all, until one arrives again.
 fn blocks_link(reason: DropReason) -> bool {
     !matches!(reason, DropReason::InjectedFault | DropReason::Canceled | DropReason::RangeOverlaps)
-}
-
-impl Classified<'_> {
-    fn link(&self) -> Link {
-        (self.message.from, self.message.to)
-    }
 }
 
 impl Arrow {
@@ -225,13 +236,26 @@ impl Arrow {
 
     /// Whether another cluster's arrow is the same, apart from times, IDs and counts.
     pub(super) fn is_alike(&self, other: &Arrow) -> bool {
-        let links = self.legs.iter().map(|leg| (leg.from, leg.to));
-        // Which messages a dead link happens to swallow says nothing about a release.
-        let are_losses = self.is_loss_between_peers() && other.is_loss_between_peers();
-        links.eq(other.legs.iter().map(|leg| (leg.from, leg.to)))
-            && self.drop_reason == other.drop_reason
+        if self.drop_reason != other.drop_reason {
+            return false;
+        }
+        // What a sender happens to lose on its dead links says nothing about a release.
+        if self.is_loss_between_peers() {
+            return self.links().any(|link| other.links().any(|other| other == link));
+        }
+        self.links().eq(other.links())
+            && self.is_underway() == other.is_underway()
             && self.is_ongoing == other.is_ongoing
-            && (are_losses || self.gist.is_alike(&other.gist))
+            && self.gist.is_alike(&other.gist)
+    }
+
+    /// Whether none of its messages has arrived or been dropped yet.
+    pub fn is_underway(&self) -> bool {
+        self.legs.iter().all(|leg| leg.is_underway)
+    }
+
+    fn links(&self) -> impl Iterator<Item = Link> {
+        self.legs.iter().map(|leg| (leg.from, leg.to))
     }
 
     fn is_loss_between_peers(&self) -> bool {

@@ -330,6 +330,11 @@ impl Gist {
             (Gist::Report { is_forced, .. }, Gist::Report { is_forced: other, .. }) => {
                 is_forced == other
             }
+            // The label of a joint state names only the voters.
+            (
+                Gist::Members { voters, is_joint: true, .. },
+                Gist::Members { voters: others, is_joint: true, .. },
+            ) => voters == others,
             (Gist::SplitIds(ids), Gist::SplitIds(others)) => ids.len() == others.len(),
             (
                 Gist::PreVoteRequest { .. }

@@ -22,7 +22,7 @@ mod decision;
 use std::ops::Range;
 
 use sim::fault::Node;
-use sim::recorded::MessageId;
+use sim::recorded::{Fate, MessageId};
 use sim::sorted::SortedSet;
 use sim::store::Engine;
 use sim::{Millis, Recording, RegionId, StoreId};
@@ -151,6 +151,7 @@ impl Sequence {
         let Range { start: since, end: until } = times;
         let mut messages: Vec<Vec<Classified<'_>>> =
             inputs.iter().map(|input| classify(input.recording, since, until)).collect();
+        classify::reveal_counterparts(&mut messages);
         let mut rows = rows_by_episode(&messages, episodes, until, reading.is_unfolded);
 
         if rows.is_empty() {
@@ -284,14 +285,21 @@ fn rows_by_episode(
 }
 
 /// The messages that have copied the Region's last write by `until`, and their answers. The write
-/// may be from before `since`.
+/// may be from before `since`. Under load one is always on its way, and its arrows would flicker,
+/// so the last one that has ended is preferred.
 fn last_write(recording: &Recording, since: Millis, until: Millis) -> Vec<Classified<'_>> {
     for start in [since, Millis::ZERO] {
         let mut messages = classify(recording, start, until);
-        let last = messages.iter().rev().find_map(|classified| match classified.gist {
-            Gist::Write { index } => Some(index),
+        let write_index = |classified: &Classified<'_>| match classified.gist {
+            Gist::Write { index } | Gist::Appended { index } => Some(index),
             _ => None,
-        });
+        };
+        let underway = messages.iter().filter(|classified| classified.fate == Fate::Underway);
+        let first_underway = underway.filter_map(write_index).min().unwrap_or(u64::MAX);
+        let writes =
+            messages.iter().filter(|classified| matches!(classified.gist, Gist::Write { .. }));
+        let mut indexes = writes.filter_map(write_index).rev();
+        let last = indexes.clone().find(|index| *index < first_underway).or_else(|| indexes.next());
         if let Some(index) = last {
             let gists = [Gist::Write { index }, Gist::Appended { index }];
             messages.retain(|classified| gists.contains(&classified.gist));

@@ -23,7 +23,7 @@ pub fn label(arrow: &Arrow, lang: Lang) -> String {
 
 /// Why an arrow does not reach its receivers; `None` if it reaches one.
 pub fn fate(arrow: &Arrow, lang: Lang) -> Option<&'static str> {
-    if arrow.legs.iter().all(|leg| leg.is_underway) {
+    if arrow.is_underway() {
         return Some(lang.text("message-underway"));
     }
     arrow.drop_reason.map(|reason| drop_reason(reason, lang))
@@ -150,14 +150,18 @@ fn gist_label(gist: &Gist, lang: Lang) -> String {
         }
         Gist::Plan(PlanTask::Create) => plain("message-plan-create"),
 
-        Gist::Lookup(stores) => text!(lang, "message-lookup", stores = ids(stores, lang)),
-        Gist::Address(stores, None) => text!(lang, "message-address", stores = ids(stores, lang)),
+        Gist::Lookup(stores) => {
+            text!(lang, "message-lookup", stores = ids(stores, lang), count = stores.len())
+        }
+        Gist::Address(stores, None) => {
+            text!(lang, "message-address", stores = ids(stores, lang), count = stores.len())
+        }
         Gist::Address(stores, Some(GetStoreError::Tombstone)) => {
-            text!(lang, "message-is-tombstone", stores = ids(stores, lang))
+            text!(lang, "message-is-tombstone", stores = ids(stores, lang), count = stores.len())
         }
         // A PD that cannot be reached sends no answer, so the only other error is an unknown store.
         Gist::Address(stores, Some(_)) => {
-            text!(lang, "message-not-found", stores = ids(stores, lang))
+            text!(lang, "message-not-found", stores = ids(stores, lang), count = stores.len())
         }
         Gist::AskStores => plain("message-ask-stores"),
         Gist::AllStores => plain("message-all-stores"),

@@ -74,12 +74,14 @@ fn neighbor_buttons(card: &MessageCard, lang: Lang, send: &Callback<Msg>) -> Htm
 }
 
 fn field(field: &Field) -> Html {
+    // A long path may break after each of its dots.
+    let breakable = |part: &str| html! { <>{ part }<wbr /></> };
     let value = |FieldValue { text, differs }: &FieldValue| {
         html! { <dd>if *differs { <strong>{ text }</strong> } else { { text } }</dd> }
     };
     html! {
         <div>
-            <dt>{ &field.name }</dt>
+            <dt>{ for field.name.split_inclusive('.').map(breakable) }</dt>
             { for field.values.iter().map(value) }
         </div>
     }

@@ -15,8 +15,8 @@ use yew::{Html, html};
 use crate::layout::context::PageContext;
 use crate::results::sides;
 
-/// The sizes of the picture of the messages: side by side, and as two lists above each other.
-const WIDE_MESSAGES: Size = Size::new(1100, 500);
+/// The most room for the picture of the messages: side by side, and as two lists above each other.
+const WIDE_MESSAGES: Size = Size { width: 1180, height: 500, font: 15 };
 const NARROW_MESSAGES: Size = Size::new(340, 960);
 
 /// Each behavior that decides the story, the `messages` around that decision, and a link that tries
@@ -49,8 +49,12 @@ pub(super) fn fix_section(
 }
 
 fn messages_figure(messages: &PlayedStep, lang: Lang) -> Option<Html> {
-    let region = messages.scene.region()?;
-    let picture = |size| html! { <SceneView drawing={Rc::new(messages.drawing(size, lang))} /> };
+    let sequence = messages.messages.as_ref()?;
+    let region = sequence.region;
+    let picture = |size: Size| {
+        let drawing = Rc::new(messages.drawing(size.fitted_to_pair(sequence), lang));
+        html! { <SceneView {drawing} /> }
+    };
     Some(html! {
         <figure class="fix-messages">
             <figcaption>{ text!(lang, "sequence-fix-caption", region) }</figcaption>
