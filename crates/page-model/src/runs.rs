@@ -44,7 +44,7 @@ use journal::JournalSection;
 use pace::Pace;
 use past::PastReplay;
 use playback::Playback;
-use recording::MessageRecording;
+use recording::ShownReplays;
 use session::{AfterReplay, Session, is_begun};
 
 /// How many runs that were only viewed are kept; the oldest goes first. Own runs all stay.
@@ -80,7 +80,7 @@ pub struct Runs {
     verdicts: Vec<Verdict>,
     pub(crate) past_replay: PastReplay,
     /// `None` unless the view Messages is open.
-    pub(crate) recording: Option<MessageRecording>,
+    pub(crate) recording: Option<ShownReplays>,
     pub advice: AdviceQueue,
 }
 

@@ -14,7 +14,7 @@ message-commit = No entries, committed up to { $index }
 message-change-entry = Entry: { $changes }
 message-split-entry = Entry: split off Region { $regions }
 message-prepare-merge = Entry: prepare to merge into { $region }
-message-commit-merge = Entry: take over Region { $region }
+message-commit-merge = Entry: merge in Region { $region }
 message-rollback-merge = Entry: cancel the merge
 message-compact-log = Entry: compact the log
 message-appended = I have the log up to { $index }
@@ -42,7 +42,7 @@ message-change-leave-joint = leave the joint state
 message-leads = I lead in term { $term }
 message-voters = Voters { $voters }
 message-voters-and-learners = Voters { $voters }; learners { $learners }
-message-joint = Joint state; new voters { $voters }
+message-joint = Joint state, to end with voters { $voters }
 message-new-range = New range, version { $version }
 message-down-peers = Members down: { $stores }
 message-region-heartbeat = Region heartbeat, version { $version }
@@ -63,8 +63,8 @@ message-plan-report = Plan: just report
 message-plan-force = Plan: lead without a majority
 message-plan-exit = Plan: stop forcing, and report
 message-plan-destroy = Plan: destroy your replica
-message-plan-demote = Plan: failed members on { $stores }
-message-plan-demote-none = Plan: demote, with no failed member
+message-plan-demote = Plan: demote failed members on { $stores }
+message-plan-demote-none = Plan: demote failed members, none listed
 message-plan-create = Plan: create the Region, empty
 
 ## Lookups of addresses
@@ -86,7 +86,7 @@ message-is-tombstone = { $count ->
 }
 message-ask-stores = Which stores are there?
 message-all-stores = The list of all stores
-message-ask-member = Is my member on { $store } gone?
+message-ask-member = Is the member on { $store } gone?
 
 ## Arrows with several messages
 message-topic-heartbeats = heartbeats
@@ -94,7 +94,7 @@ message-topic-entries = log entries
 message-topic-votes = votes
 message-topic-snapshots = snapshots
 message-topic-lookups = lookups
-message-topic-recovery = reports
+message-topic-recovery = recovery
 message-topic-others = others
 message-count = { $label } · { $count } times
 message-count-ongoing = { $label } · { $count } times so far
@@ -134,7 +134,7 @@ sequence-later = { $count ->
     [one] { $count } later message
    *[other] { $count } later messages
 }
-sequence-forgotten = For earlier messages, go back in time
+sequence-forgotten = For earlier messages, move the timeline back
 sequence-routine = { $count ->
     [one] { $count } routine message
    *[other] { $count } routine messages
@@ -142,13 +142,13 @@ sequence-routine = { $count ->
 sequence-routine-with-topics = { $messages }: { $topics }
 sequence-fold = Fold the routine messages
 sequence-spoken = { $time }, { $from } to { $to }: { $label }
-sequence-spoken-differs = { $message }, only in this release
+sequence-spoken-differs = { $message }, differs between the releases
 sequence-with-fate = { $label } ({ $fate })
 sequence-of-decision = Show the messages around this decision
 sequence-link = Messages
 sequence-earlier-rows = Earlier
 sequence-later-rows = Later
-sequence-fix-caption = What PD and the stores sent each other about Region { $region }, around that decision. Bold messages were sent in only one release.
+sequence-fix-caption = What PD and the stores sent each other about Region { $region }, around that decision. Bold messages differ between the releases.
 
 ## A selected message
 sequence-selected = Selected message

@@ -20,7 +20,8 @@ pub(crate) struct RecordingSubject {
     pub(crate) clusters: Vec<usize>,
 }
 
-pub(crate) struct MessageRecording {
+/// The copies that record a subject.
+pub(crate) struct ShownReplays {
     pub(crate) subject: RecordingSubject,
     /// One for each of the subject's clusters.
     pub(crate) replays: Vec<MessageReplay>,
@@ -28,12 +29,12 @@ pub(crate) struct MessageRecording {
     pub(crate) has_caught_up: bool,
 }
 
-impl MessageRecording {
-    fn new(subject: RecordingSubject, session: &Session) -> MessageRecording {
+impl ShownReplays {
+    fn new(subject: RecordingSubject, session: &Session) -> ShownReplays {
         let replay = |cluster: &usize| {
             MessageReplay::new(&session.run().clusters()[*cluster].cluster, subject.region)
         };
-        MessageRecording {
+        ShownReplays {
             replays: subject.clusters.iter().map(replay).collect(),
             subject,
             has_caught_up: false,
@@ -47,6 +48,8 @@ impl MessageRecording {
     }
 
     /// Whether a copy has run so far past `moment` that it has forgotten much of what came before.
+    /// Half a recording is still enough, so that a small step back needs no new replay. The one
+    /// second allows for the copy's lead on the shown frame.
     fn has_outrun(&self, moment: Millis) -> bool {
         self.replays.iter().map(MessageReplay::recording).any(|recording| {
             let middle = MessageId(recording.forgotten() + MAX_RECORDED_MESSAGES as u64 / 2);
@@ -60,7 +63,7 @@ impl MessageRecording {
 
 impl Runs {
     /// Starts, keeps or ends the recording, so that it is the one of `subject`.
-    pub(crate) fn record_messages(&mut self, subject: Option<RecordingSubject>) {
+    pub(crate) fn set_recording_subject(&mut self, subject: Option<RecordingSubject>) {
         let Some(subject) = subject else {
             self.recording = None;
             return;
@@ -71,7 +74,7 @@ impl Runs {
                 && (self.playback.is_scrubbing() || !recording.has_outrun(self.shown_at()))
         });
         if !can_stay {
-            self.recording = Some(MessageRecording::new(subject, self.on_screen()));
+            self.recording = Some(ShownReplays::new(subject, self.on_screen()));
         }
     }
 
@@ -87,6 +90,7 @@ impl Runs {
 
     pub(crate) fn record_slice(&mut self) {
         let goal = self.recording_goal();
+        // This is `on_screen`, which would borrow all of `self`.
         let session = self.previous.as_ref().unwrap_or(&self.current);
         let Some(recording) = &mut self.recording else { return };
         // Another run has come on the screen in this frame. Its recording begins with the next.
@@ -115,7 +119,7 @@ impl Runs {
     }
 
     /// The copies follow the simulation, which is ahead of the shown frame, so that the next frame
-    /// finds its messages recorded.
+    /// finds its messages recorded. While the past is shown, they stop at the timeline's cursor.
     fn recording_goal(&self) -> Millis {
         let now = self.on_screen().run().now();
         self.playback.cursor.map_or(now, |cursor| cursor.min(now))

@@ -33,14 +33,14 @@ impl Model {
         let is_shown = shows_picture(self.state()) && !session.is_replaying();
         let region = focus.scene.zoom.messages_region().filter(|_| is_shown);
 
-        // Where only one release fits, its arrows are still compared with those of the others.
         let clusters = match focus.sides {
+            // A narrow screen draws only one of these, but still marks what differs.
             ShownPanels::All => focus.clusters.clone().collect(),
             ShownPanels::Shared | ShownPanels::One(_) => focus.panels.clone(),
         };
         let subject =
             region.map(|region| RecordingSubject { session: session.serial, region, clusters });
-        self.runs.record_messages(subject);
+        self.runs.set_recording_subject(subject);
 
         let place = region.map(|region| ScreenPlace::new(self.state(), region));
         let is_playing = self.runs.playback.clock.is_playing();
@@ -94,7 +94,13 @@ impl Model {
             SequenceButton::Routine => {
                 let choices = &mut self.choices.viewing.sequence;
                 choices.is_unfolded = !choices.is_unfolded;
-                sequence.reading.page
+                let first_arrow =
+                    sequence.rows.get(rows.start).into_iter().flatten().flatten().next();
+                match (sequence.reading.page, first_arrow) {
+                    // The message that the page hangs on may be folded away.
+                    (Page::Before(Some(_)) | Page::After(_), Some(arrow)) => Page::Around(arrow.at),
+                    (page, _) => page,
+                }
             }
         };
 
@@ -103,9 +109,10 @@ impl Model {
             held.selected = None;
         });
         // The button disappears on the first page or the last, and the focus would go with it.
+        let may_be_first_page = button == SequenceButton::Earlier && rows.start <= rows.len();
         let is_last_page =
             button == SequenceButton::Later && rows.end + rows.len() >= sequence.rows.len();
-        if button == SequenceButton::Earlier || is_last_page {
+        if may_be_first_page || is_last_page {
             update.effects.push(Effect::FocusPicture);
         }
         update

@@ -22,7 +22,7 @@ impl MessageReplay {
         let origin = &original.origin;
         let recorder = Recorder::for_region(region, &origin.setup);
         let copy = Cluster::with_recorder(&origin.setup, origin.behaviors, origin.seed, recorder)
-            .expect("the original began with it");
+            .expect("the original was built from this setup");
         MessageReplay { copy, reached: Millis::ZERO, next_event: 0 }
     }
 
@@ -81,9 +81,10 @@ impl MessageReplay {
         Some(index)
     }
 
-    /// The commands of one moment follow each other without an item in between, and those at time
-    /// zero come before the first item. So the copy runs only towards a later moment.
+    /// Runs the copy towards `until`, and returns whether the budget was enough to get there.
     fn advance(&mut self, until: Millis, budget: &mut usize) -> bool {
+        // The commands of one moment follow each other without an item in between, and those at
+        // time zero come before the first item. So the copy runs only towards a later moment.
         if self.reached >= until {
             return true;
         }

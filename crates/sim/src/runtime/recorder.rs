@@ -154,6 +154,7 @@ impl Recording {
                 from_pd(timer.store, content, events.latest(EventSubject::Record(timer.target)))
             }
             // The list of all stores is this Region's business only after one of its own lookups.
+            // It is asked for on the answer to a lookup, so `handling` is set if that was recorded.
             Scheduled::AskStores(asker) if self.handling.is_some() => {
                 to_pd(asker.store, MessageContent::GetAllStores, None)
             }

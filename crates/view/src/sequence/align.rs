@@ -6,22 +6,23 @@ use super::fold::Arrow;
 pub type SequenceRow = Vec<Option<Arrow>>;
 
 /// How many arrows may be skipped on both sides together to find the next pair. Further apart,
-/// two equal arrows are chance.
+/// two equal arrows are chance. If no pair is that near, the clusters have parted, and the rest of
+/// the episode is paired by the weaker likenesses.
 const MAX_SKIPPED: usize = 24;
 
 /// The rows for the arrows of each cluster, in their order. Marks the arrows that differ.
 pub(super) fn align(sides: Vec<Vec<Arrow>>) -> Vec<SequenceRow> {
     let mut rows: Vec<SequenceRow> = Vec::new();
-    for (earlier_sides, arrows) in sides.into_iter().enumerate() {
+    for (side, arrows) in sides.into_iter().enumerate() {
         let firsts: Vec<&Arrow> = rows.iter().map(|row| first_arrow(row)).collect();
-        let places = pair_up(&firsts, &arrows.iter().collect::<Vec<_>>(), &LIKENESSES);
+        let pairing = pair_up(&firsts, &arrows.iter().collect::<Vec<_>>(), &LIKENESSES);
 
         let mut old_rows = rows.into_iter();
         let mut arrows = arrows.into_iter();
         rows = Vec::new();
-        for (has_old, has_new) in places {
+        for (has_old, has_new) in pairing {
             let old_row = if has_old { old_rows.next() } else { None };
-            let mut row = old_row.unwrap_or_else(|| vec![None; earlier_sides]);
+            let mut row = old_row.unwrap_or_else(|| vec![None; side]);
             row.push(if has_new { arrows.next() } else { None });
             rows.push(row);
         }
@@ -50,15 +51,15 @@ fn pair_up(
     let Some((is_pair, weaker)) = likenesses.split_first() else {
         return [vec![(true, false); left.len()], vec![(false, true); right.len()]].concat();
     };
-    let mut places = Vec::new();
+    let mut pairing = Vec::new();
     while let Some((in_left, in_right)) = nearest_pair(left, right, *is_pair) {
-        places.extend(pair_up(&left[..in_left], &right[..in_right], weaker));
-        places.push((true, true));
+        pairing.extend(pair_up(&left[..in_left], &right[..in_right], weaker));
+        pairing.push((true, true));
         left = &left[in_left + 1..];
         right = &right[in_right + 1..];
     }
-    places.extend(pair_up(left, right, weaker));
-    places
+    pairing.extend(pair_up(left, right, weaker));
+    pairing
 }
 
 /// The indices of the pair that is reached by skipping the fewest arrows.
@@ -82,8 +83,8 @@ fn mark_differences(rows: &mut [SequenceRow]) {
         let nearby = index.saturating_sub(NEARBY_ROWS)..rows.len().min(index + NEARBY_ROWS + 1);
         for side in 0..rows[index].len() {
             let Some(arrow) = &rows[index][side] else { continue };
-            let has_it = |row: &SequenceRow, side: usize| {
-                row[side].as_ref().is_some_and(|other| other.is_alike(arrow))
+            let has_it = |row: &SequenceRow, place: usize| {
+                row[place].as_ref().is_some_and(|other| other.is_alike(arrow))
             };
             // An equal arrow in another row counts only if it has no partner there.
             let is_sent_in = |other_side: usize| {

@@ -83,10 +83,10 @@ fn silence_of_leader(candidate: Node, region: RegionId, events: &[Event]) -> Opt
             }
             _ => None,
         })?;
-    let stop = last_event(
-        events,
-        |kind| matches!(kind, EventKind::StoreStopped(store, _) | EventKind::StorePaused(store) if *store == leader),
-    );
+    let stop = last_event(events, |kind| match kind {
+        EventKind::StoreStopped(store, _) | EventKind::StorePaused(store) => *store == leader,
+        _ => false,
+    });
     stop.filter(|stop| stop.0 > elected as u64).or_else(|| cut_of(leader.into(), candidate, events))
 }
 

@@ -1,5 +1,5 @@
-//! Gives each recorded message its gist, and decides whether it is *routine*: it has no fault, and
-//! tells its receiver nothing that a reader would look for.
+//! Gives each recorded message its gist, and decides whether it is *routine*: it is not dropped,
+//! and is no *news*, which is what a reader would look for.
 
 use sim::fault::Node;
 use sim::message::RegionHeartbeat;
@@ -20,7 +20,7 @@ pub(super) struct Classified<'a> {
 /// What PD and the stores have told each other so far.
 #[derive(Default)]
 struct Conversation<'a> {
-    /// The last Region heartbeat that PD has accepted.
+    /// The last Region heartbeat that was not dropped.
     known_region: Option<&'a RegionHeartbeat>,
     was_heartbeat_dropped: bool,
     /// Each asker and target whose last lookup gave no address.
@@ -70,7 +70,7 @@ pub(super) fn reveal_counterparts(sides: &mut [Vec<Classified<'_>>]) {
     let mut dropped: Vec<(usize, (Node, Node), Gist, Millis)> = Vec::new();
     for (side, messages) in sides.iter().enumerate() {
         for own in
-            messages.iter().filter(|own| own.is_with_pd() && own.fate.drop_reason().is_some())
+            messages.iter().filter(|own| own.involves_pd() && own.fate.drop_reason().is_some())
         {
             let is_known = dropped
                 .iter()
@@ -97,7 +97,7 @@ impl Classified<'_> {
         (self.message.from, self.message.to)
     }
 
-    pub(super) fn is_with_pd(&self) -> bool {
+    pub(super) fn involves_pd(&self) -> bool {
         !matches!(self.message.content, MessageContent::Peer { .. })
     }
 
@@ -124,7 +124,7 @@ impl<'a> Conversation<'a> {
                     last_index: peer.last_index,
                     is_forced: peer.is_force_leader,
                 });
-                let is_news = self.read_report(message.from, *step, &gist);
+                let is_news = !is_dropped && self.read_report(message.from, *step, &gist);
                 return (gist, is_news);
             }
             MessageContent::Plan(plan) => {
@@ -144,7 +144,7 @@ impl<'a> Conversation<'a> {
                 // The first address after a failure is news, too.
                 let lookup = (message.to, *target);
                 let had_failed = self.failed_lookups.remove(&lookup);
-                if answer.is_err() {
+                if answer.is_err() || is_dropped {
                     self.failed_lookups.insert(lookup);
                 }
                 let gist = Gist::Address(vec![*target], answer.as_ref().err().copied());

@@ -6,7 +6,8 @@
 //! - It says the same as the one just before, to another receiver or from another sender.
 //! - It is a lookup like those that its store or another has just made, or such an answer of PD.
 //!
-//! An arrow stays where its first message put it, so time only adds rows at the end.
+//! An arrow stays where its first message put it, so the rows hold still as time passes. The one
+//! exception is a message that has waited on a blocked link: it gets its row once it has arrived.
 
 use sim::Millis;
 use sim::fault::Node;
@@ -19,7 +20,7 @@ use super::gist::{Gist, Topic, insert_sorted};
 /// Equal messages within this many milliseconds are one broadcast, or the answers to one.
 const BROADCAST_MS: u64 = 100;
 /// Links that begin to lose messages within this time share an arrow, and so do stores that begin
-/// to look an address up. A leader sends a heartbeat every two seconds, and a store asks every five.
+/// to look an address up. A leader sends a heartbeat every 2 s, and a store asks every 5 s.
 const ONSET_MS: u64 = 5 * SECOND;
 /// A lookup goes on if it was repeated within this time. Its longest pause is PD's timeout of 20 s.
 const ONGOING_MS: u64 = 30 * SECOND;
@@ -56,9 +57,9 @@ type Link = (Node, Node);
 #[derive(Default)]
 struct Folder {
     arrows: Vec<Arrow>,
-    /// For each link and kind of message, the index of the arrow that a repetition would join.
+    /// The indices of the arrows that a repetition would join. A link has one per kind of gist.
     latest: Vec<(Link, usize)>,
-    /// For each link between peers and each reason, the index of the arrow of its dropped messages.
+    /// The indices of the arrows of dropped messages. A link between peers has one for each reason.
     losses: Vec<(Link, usize)>,
 }
 
@@ -78,7 +79,7 @@ pub(super) fn fold(messages: &[Classified<'_>], until: Millis, is_unfolded: bool
 
 impl Folder {
     fn add(&mut self, new: &Classified<'_>, is_unfolded: bool) {
-        if !new.is_with_pd() {
+        if !new.involves_pd() {
             if let Some(reason) = new.fate.drop_reason() {
                 return self.add_dropped(new, reason);
             }
@@ -90,12 +91,13 @@ impl Folder {
             } else if let Some(&(_, index)) = self.losses.iter().rfind(|loss| is_blocked(loss)) {
                 // It waits for a connection that keeps failing. A row of its own would come and go
                 // every five seconds. It is counted once it has been dropped.
-                return self.arrows[index].messages.push(new.message.id);
+                self.arrows[index].messages.push(new.message.id);
+                return;
             }
         }
 
         if !new.is_routine {
-            self.add_notable(new);
+            self.add_news(new);
         } else if is_unfolded {
             self.add_to_broadcast(new);
         }
@@ -118,7 +120,8 @@ impl Folder {
         self.losses.push((new.link(), index));
     }
 
-    fn add_notable(&mut self, new: &Classified<'_>) {
+    fn add_news(&mut self, new: &Classified<'_>) {
+        self.end_other_answers(new);
         let slot = self.latest.iter().position(|(link, index)| {
             *link == new.link() && self.arrows[*index].gist.is_same_kind(&new.gist)
         });
@@ -126,8 +129,8 @@ impl Folder {
             let (_, index) = self.latest[slot];
             let arrow = &mut self.arrows[index];
             // A store's lookups of several addresses share an arrow.
-            let says_the_same = arrow.gist == new.gist || new.gist.topic() == Topic::Lookups;
-            if says_the_same && arrow.drop_reason == new.fate.drop_reason() {
+            let is_repetition = arrow.gist == new.gist || new.gist.topic() == Topic::Lookups;
+            if is_repetition && arrow.drop_reason == new.fate.drop_reason() {
                 return arrow.add(new);
             }
             self.latest.swap_remove(slot);
@@ -137,6 +140,16 @@ impl Folder {
             None => self.add_to_broadcast(new),
         };
         self.latest.push((new.link(), index));
+    }
+
+    /// Once PD answers differently about a store, its old answer needs a new row if it comes again.
+    fn end_other_answers(&mut self, new: &Classified<'_>) {
+        let Gist::Address(targets, _) = &new.gist else { return };
+        self.latest.retain(|(link, index)| {
+            let old = &self.arrows[*index].gist;
+            let has_target = matches!(old, Gist::Address(known, _) if known.contains(&targets[0]));
+            *link != new.link() || !has_target || old.is_same_kind(&new.gist)
+        });
     }
 
     /// The arrow of the lookups that other stores have just begun to make, or of PD's answers.
@@ -234,13 +247,13 @@ impl Arrow {
         self.legs.iter().map(|leg| leg.count).max().unwrap_or(0)
     }
 
-    /// Whether another cluster's arrow is the same, apart from times, IDs and counts.
+    /// Whether another cluster's arrow is the same, apart from times, IDs and counts. Losses on a
+    /// blocked link are alike whatever was lost, since that says nothing about a release.
     pub(super) fn is_alike(&self, other: &Arrow) -> bool {
         if self.drop_reason != other.drop_reason {
             return false;
         }
-        // What a sender happens to lose on its dead links says nothing about a release.
-        if self.is_loss_between_peers() {
+        if self.is_on_blocked_link() {
             return self.links().any(|link| other.links().any(|other| other == link));
         }
         self.links().eq(other.links())
@@ -258,7 +271,9 @@ impl Arrow {
         self.legs.iter().map(|leg| (leg.from, leg.to))
     }
 
-    fn is_loss_between_peers(&self) -> bool {
-        self.drop_reason.is_some() && self.legs[0].from != Node::Pd && self.legs[0].to != Node::Pd
+    fn is_on_blocked_link(&self) -> bool {
+        self.drop_reason.is_some_and(blocks_link)
+            && self.legs[0].from != Node::Pd
+            && self.legs[0].to != Node::Pd
     }
 }

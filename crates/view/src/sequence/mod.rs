@@ -19,7 +19,7 @@ mod cause;
 mod card;
 mod decision;
 
-use std::ops::Range;
+use std::ops::{Range, RangeInclusive};
 
 use sim::fault::Node;
 use sim::recorded::{Fate, MessageId};
@@ -45,7 +45,7 @@ const MAX_NEWEST_UNFOLDED: usize = 400;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sequence {
     pub region: RegionId,
-    /// The moment at which the rows begin.
+    /// The moment at which the rows begin, unless they show an earlier write.
     pub since: Millis,
     pub reading: Reading,
     /// The stores that have sent or been sent a message of the rows, in the order of their cards.
@@ -119,7 +119,7 @@ pub struct SideInput<'a> {
 }
 
 impl Sequence {
-    /// The rows as they are at `until`. `episodes` has the moments at which those begin, ascending.
+    /// The rows as they are at `until`. `episodes` has the start of each episode, ascending.
     pub fn new(
         inputs: &[SideInput<'_>],
         episodes: &[Millis],
@@ -137,27 +137,28 @@ impl Sequence {
             Page::Around(moment) => start_of_episode(moment),
             Page::Before(_) | Page::After(_) => Millis::ZERO,
         };
-        Sequence::between(inputs, episodes, since..until, reading)
+        Sequence::between(inputs, episodes, since..=until, reading)
     }
 
-    /// Like [`Sequence::new`], but with all rows from the start of `times` up to and including its
-    /// end.
+    /// Like [`Sequence::new`], but with all rows of `times`.
     pub fn between(
         inputs: &[SideInput<'_>],
         episodes: &[Millis],
-        times: Range<Millis>,
+        times: RangeInclusive<Millis>,
         reading: Reading,
     ) -> Sequence {
-        let Range { start: since, end: until } = times;
+        let (since, until) = times.into_inner();
         let mut messages: Vec<Vec<Classified<'_>>> =
             inputs.iter().map(|input| classify(input.recording, since, until)).collect();
         classify::reveal_counterparts(&mut messages);
         let mut rows = rows_by_episode(&messages, episodes, until, reading.is_unfolded);
 
+        // A healthy Region has no news, and would show nothing. Its last write shows Raft at work.
         if rows.is_empty() {
             let writes: Vec<_> =
                 inputs.iter().map(|input| last_write(input.recording, since, until)).collect();
             rows = rows_by_episode(&writes, &[], until, true);
+            // A write from before `since` is in the rows now, so it must not count as earlier.
             for (own, write) in messages.iter_mut().zip(writes) {
                 own.extend(write.into_iter().filter(|write| write.message.sent_at < since));
             }
@@ -276,7 +277,7 @@ fn rows_by_episode(
         for rest in &mut remaining {
             let count = rest.partition_point(|classified| classified.message.sent_at < end);
             let (episode, later) = rest.split_at(count);
-            sides.push(fold::fold(episode, end, is_unfolded));
+            sides.push(fold::fold(episode, until, is_unfolded));
             *rest = later;
         }
         rows.extend(align::align(sides));
@@ -288,6 +289,7 @@ fn rows_by_episode(
 /// may be from before `since`. Under load one is always on its way, and its arrows would flicker,
 /// so the last one that has ended is preferred.
 fn last_write(recording: &Recording, since: Millis, until: Millis) -> Vec<Classified<'_>> {
+    // Reading the whole recording is slower, so that is the second attempt.
     for start in [since, Millis::ZERO] {
         let mut messages = classify(recording, start, until);
         let write_index = |classified: &Classified<'_>| match classified.gist {

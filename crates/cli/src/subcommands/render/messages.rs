@@ -29,7 +29,7 @@ pub(super) fn diagram(
     let inputs = [SideInput { cluster: 0, recording, view }];
     let episodes = episode_starts(run);
     let sequence = match from {
-        Some(from) => Sequence::between(&inputs, &episodes, from..until, Reading::default()),
+        Some(from) => Sequence::between(&inputs, &episodes, from..=until, Reading::default()),
         None => Sequence::new(&inputs, &episodes, until, Reading::default()),
     };
     Ok(sequence_mermaid(&sequence, lang))
