@@ -179,9 +179,9 @@ pub struct AnnouncedCost {
 /// Whether a store has panicked again after a start, as it does if a split brain has left two
 /// different entries at one index of a Raft log.
 pub fn panics_at_each_start(cluster: &Cluster, id: StoreId) -> bool {
-    let is_panic = |event: &&Event| match event.kind {
-        EventKind::StorePanicked { store, .. } => store == id,
-        _ => false,
+    let is_panic = |event: &&Event| {
+        let kind = &event.kind;
+        matches!(kind, EventKind::StorePanicked { store, .. } if *store == id)
     };
     cluster.events().iter().filter(is_panic).count() > 1
 }

@@ -171,6 +171,8 @@ mod random {
     use super::super::recorded_steps::folders;
     use super::*;
 
+    type Change<'a> = &'a dyn Fn(&str) -> String;
+
     /// Shuffles groups of lines. Those of neighboring seconds stay together, since their order
     /// cannot be told from a race of threads.
     fn shuffled(log: &str, prng: &mut Prng) -> String {
@@ -204,7 +206,7 @@ mod random {
             cut(earlier, width) + last + "\n"
         };
         let wrap = |log: &str| wrapped(log, width, row_separator, is_trimmed);
-        let forms: [(&str, &dyn Fn(&str) -> String); 11] = [
+        let forms: [(&str, Change<'_>); 11] = [
             ("cut", &cut_but_last),
             ("wrapped", &wrap),
             ("quoted", &quoted),
