@@ -614,10 +614,11 @@ fn mark(cluster: &Cluster, id: RegionId, store: StoreId) -> Option<ReplicaState>
     let leader = cluster.leader_of(id);
     let others: Vec<_> =
         cluster.stores().filter(|other| other.id() != store && other.is_running()).collect();
-    let is_cut_from = |other: StoreId| is_cut(cluster, store, other);
-    let mut all_others = cluster.stores().map(|other| other.id()).filter(|other| *other != store);
-    let is_isolated = all_others.all(is_cut_from)
-        || (others.len() > 1 && others.iter().all(|other| is_cut_from(other.id())));
+    let voters = region.peers.iter().filter(|peer| peer.role != PeerRole::Learner);
+    let cut_voters = voters.clone().filter(|voter| is_cut(cluster, store, voter.store));
+    let reaches_no_majority = leader.is_none() && 2 * cut_voters.count() >= voters.count();
+    let is_isolated = reaches_no_majority
+        || (others.len() > 1 && others.iter().all(|other| is_cut(cluster, store, other.id())));
     let is_replaced = info.and_then(|info| info.leader).is_some_and(|leader| leader.store != store);
     if let Some(leader) = leader.filter(|leader| leader.store() == store) {
         return Some(match leader.force_leader() {
