@@ -15,7 +15,7 @@ use text::{Lang, text};
 use crate::failure::failure_lines;
 use crate::{indented, language_tag};
 
-/// The bounds on the Regions with rows, over all tables.
+/// The bounds on the number of Regions that hold the tables' data.
 const MIN_REGIONS: usize = 4;
 const MAX_REGIONS: usize = 24;
 
@@ -41,7 +41,7 @@ pub fn topology_scenario(check: &TopologyCheck, to_try: Option<&Failure>) -> Str
 }
 
 /// The failures whose worst case the scenario should have, the most important first: the one to
-/// try, those that the table names, and those of the groups that get a frame.
+/// try, those that the table names, and those of the widest groups.
 fn failures_to_prepare(check: &TopologyCheck, to_try: Option<&Failure>) -> Vec<Failure> {
     let survival = &check.survival;
     let cells = survival.rows.iter().flat_map(|row| [Some(&row.regions), row.tiflash.as_ref()]);
@@ -70,7 +70,7 @@ fn outline(check: &TopologyCheck, to_try: Option<&Failure>, regions_per_table: u
     };
 
     let mut file = format!("scenario {TOPOLOGY}\nend 2h\nreleases {}\n", check.release.name());
-    file += &in_both_languages("title", &|lang| text!(lang, "live-title"));
+    file += &in_both_languages("title", &|lang| title(&check.survival.nodes, lang));
     file += &in_both_languages("opening", &|lang| text!(lang, "topology-opening"));
     file += "store 1 tikv\n";
     for table in &check.tables {
@@ -85,12 +85,25 @@ fn outline(check: &TopologyCheck, to_try: Option<&Failure>, regions_per_table: u
     file.extend(["load all 1/s", "wait 15s"].map(|line| indented(line.to_owned())));
 
     if let Some(failure) = to_try {
-        let title = |lang: Lang| text!(lang, "topology-fail", failure = failure.name(lang));
+        let label = |lang: Lang| text!(lang, "topology-fail", failure = failure.name(lang));
         file += "optional step\n";
-        file += &in_both_languages("title", &title);
+        file += &in_both_languages("title", &label);
         file += &failure_lines(failure);
     }
     file
+}
+
+/// The scenario's title. It warns if members of PD will survive every zone only because their place
+/// is not known.
+fn title(nodes: &Nodes, lang: Lang) -> String {
+    match nodes.widest_level() {
+        Some(level)
+            if nodes.pd_members.iter().any(|node| nodes.group_of(node, &level).is_none()) =>
+        {
+            text!(lang, "topology-title-unplaced", kind = level.name(lang))
+        }
+        Some(_) | None => text!(lang, "live-title"),
+    }
 }
 
 /// Gives the setup the topology's stores, members of PD and settings.
@@ -150,7 +163,8 @@ fn place_regions(
     for region in with_rows.into_iter().chain(others) {
         let voters = prepared.next().unwrap_or_else(|| layout.next_voters());
 
-        // Each table has its own number of TiFlash replicas, so each gets the worst cases.
+        // Each table has its own number of TiFlash replicas. So in each, the first Region gets the
+        // worst case of the first failure, the second that of the second, as far as they go.
         let table = table_with_rows(region);
         position_in_table = if table == previous_table { position_in_table + 1 } else { 0 };
         previous_table = table;

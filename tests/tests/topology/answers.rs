@@ -26,8 +26,8 @@ fn three_zones_survive_any_one() {
         "Any one zone | ✓ Keep their majority | ✓ Keeps its majority | ✓ A copy is left",
         "Two machines, at worst | ✕ Some lose it: kv-a1 and kv-b1 | ✕ Loses it: pd-a1 and pd-b1 \
          | ✕ Can lose all copies: kv-b1 and flash-a1",
-        "Two zones, at worst | ✕ All lose it: a and b | ✕ Loses it: a and b \
-         | ✕ Can lose all copies: a and b",
+        "Two zones, at worst | ✕ All lose it: zone a and zone b | ✕ Loses it: zone a and zone b \
+         | ✕ Can lose all copies: zone a and zone b",
     ];
     assert_eq!(table(&check(&(three_zones(3) + tiflash))), expected);
 }
@@ -37,7 +37,7 @@ fn labels_do_nothing_without_location_labels() {
     let check = check(&three_zones(2).replace("replication.location-labels", "log.unrelated"));
     let table = table(&check);
     assert_eq!(table[0], "It survives the loss of any one machine.");
-    assert!(table[2].starts_with("Any one zone | ✕ Some lose it: a"), "{table:?}");
+    assert!(table[2].starts_with("Any one zone | ✕ Some lose it: for example zone a"), "{table:?}");
     assert!(check.notes(Lang::En)[0].starts_with("PD ignores the stores' labels"));
 }
 
@@ -47,7 +47,7 @@ fn two_stores_without_labels_on_a_machine_can_hold_a_majority() {
         "pd_servers: [{ host: p1 }, { host: p2 }, { host: p3 }]
 tikv_servers: [{ host: n1 }, { host: n2 }, { host: n2, port: 20161 }, { host: n3 }]",
     ));
-    assert_eq!(table[0], "Losing one machine can stop writes: n2.");
+    assert_eq!(table[0], "Losing one machine can stop writes: only n2.");
 }
 
 #[test]
@@ -75,7 +75,7 @@ tikv_servers:\n"
         "Any one machine | ✓ Keep their majority | ✓ Keeps its majority",
         "Any one rack | ✓ Keep their majority | ? Not known",
         "Any one dc | ✓ Keep their majority | ? Not known",
-        "Any one zone | ✕ All lose it: only east | ? Not known",
+        "Any one zone | ✕ All lose it: only zone east | ? Not known",
     ];
     assert_eq!(table(&check(&file))[..5], expected);
 }
@@ -85,6 +85,8 @@ fn a_failure_that_takes_all_tidb_servers_is_not_called_survived() {
     let tidb = "tidb_servers: [{ host: kv-b1.pay.example }, { host: kv-b2.pay.example }]";
     let check = check(&(three_zones(2) + tidb));
     assert_eq!(table(&check)[0], "It survives the loss of any one machine.");
+    let limit = check.survival.limit(Lang::En).expect("there is more to say");
+    assert!(limit.starts_with("Its Regions survive the loss of any one zone. Losing"), "{limit}");
     let notes = check.notes(Lang::En);
     assert!(notes.iter().any(|note| note.starts_with("Without zone b, no TiDB")), "{notes:?}");
 }

@@ -71,7 +71,8 @@ fn the_form_describes_a_cluster_and_says_what_is_wrong_with_it() {
         "release": "7.5.6",
     });
     planner.set_form(&form.to_string());
-    assert!(html(&planner).contains("✕ Loses it: only east"));
+    assert!(html(&planner).contains("✕ Loses it: only zone east"));
+    assert!(html(&planner).contains("the cluster needs a third"));
     let played = failure_scenario(&planner, "");
     assert_eq!(played.setup.tables[0].name, "pay.ledger");
     assert_eq!(played.releases.into_iter().next(), Release::from_name("7.5.6"));
@@ -95,7 +96,7 @@ fn the_form_places_the_members_of_pd_of_a_file() {
 
     let members = ["zone=a", "zone=b", "zone=b"].map(|place| json!({ "place": place }));
     planner.set_form(&json!({ "members": members, "tables": [{ "name": "a.b" }] }).to_string());
-    assert!(html(&planner).contains("✕ Loses it: only b"));
+    assert!(html(&planner).contains("✕ Loses it: only zone b"));
     assert_eq!(
         last_step(&failure_scenario(&planner, "cell:1:1")),
         ["Fail zone b", "stop store 2", "stop pd 2,3"]

@@ -199,7 +199,7 @@ fn a_down_voter_counts_when_more_fails() {
     let case = Case::new("down-peer");
     let plan = case.plan(BOTH, 0);
     plan.omits("Keep their majority").says("its store is alive: 1012");
-    plan.says("One loses it: tikv-1").omits("only tikv-1");
+    plan.says("One loses it: for example tikv-1");
     assert_eq!(plan.json["tolerance"][0]["one"].as_array().map(Vec::len), Some(2));
     assert_eq!(plan.json["with_down_voter"], json!([1012]));
     let case = case.edit("region.json", "down_peers", "pending_peers");

@@ -27,7 +27,7 @@ fn with_topology(file: &str, line: &str) -> (Option<i32>, String) {
 fn plan_prints_the_table_and_succeeds_whatever_it_says() {
     let (status, text) = with_topology(TOPOLOGY, "plan t.yaml");
     assert_eq!(status, Some(0), "{text}");
-    assert!(text.starts_with("Losing one machine can stop writes: n2."), "{text}");
+    assert!(text.starts_with("Losing one machine can stop writes: only n2."), "{text}");
     assert!(
         text.contains("Any one machine ✕ Some lose it: only n2") && text.contains("--no-labels"),
         "{text}"

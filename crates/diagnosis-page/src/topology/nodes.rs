@@ -39,7 +39,16 @@ pub(super) fn picture(nodes: &Nodes, lang: Lang) -> Html {
         let caption = html! { if level.is_some() { <b>{ lang.text("topology-unplaced") }</b> } };
         frames.push(frame(nodes, &|node| group_of(node).is_none(), caption, lang));
     }
-    html! { <div class="frames">{ for frames }</div> }
+    html! {
+        <>
+            <div class="frames">{ for frames }</div>
+            if let Some(level) = &level {
+                <p class="aside">
+                    { text!(lang, "topology-select-group", kind = level.name(lang)) }
+                </p>
+            }
+        </>
+    }
 }
 
 fn frame(nodes: &Nodes, is_inside: &dyn Fn(&Node) -> bool, caption: Html, lang: Lang) -> Html {

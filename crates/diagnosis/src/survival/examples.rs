@@ -1,6 +1,9 @@
 //! Makes up Regions for a topology, which has none: for each group and each pair of groups, the
 //! settled Region with the most replicas in them. If that one survives their loss, every Region of
 //! a real cluster does. If it does not, a large cluster has such a Region.
+//!
+//! If some stores lack a location label, there may be worse Regions than these. `topology.rs` then
+//! turns "survives" into "not known".
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,6 +16,10 @@ use sim::{PeerId, RegionId, StoreId};
 use tiup_topology::Topology;
 
 use super::nodes::{Node, Nodes};
+
+/// Preferences for a store in [`SettledPlacer::place`]. The other stores have 0.
+const PREFERRED: i64 = 1;
+const AVOIDED: i64 = -1;
 
 /// A snapshot of the topology's stores, with the example Regions. `tiflash_replicas` is the count
 /// of the table that has the fewest; 0 if no table has any.
@@ -53,14 +60,14 @@ pub(super) fn example_snapshot(
     }
 }
 
-/// The voters of the worst Region for a failure, if it loses its majority. The best Region then
-/// goes with it, to tell "some Regions" from "all".
+/// The voters of the worst and of the best Region for a failure; none if even the worst keeps its
+/// majority. The best one tells "some Regions lose it" from "all do".
 fn voter_examples(
     placer: &SettledPlacer,
     failed: &[StoreId],
     voter_count: usize,
 ) -> Vec<Vec<StoreId>> {
-    // Few stores cannot hold half of the voters, wherever PD puts them.
+    // The failed stores are too few to hold half of the voters.
     if 2 * failed.len() < voter_count {
         return Vec::new();
     }
@@ -74,9 +81,9 @@ fn voter_examples(
         sorted(placer.place(&preferences))
     };
 
-    let worst = place(1);
+    let worst = place(PREFERRED);
     let lost = worst.iter().filter(|voter| failed.contains(voter)).count();
-    if 2 * lost < worst.len() { Vec::new() } else { vec![worst, place(-1)] }
+    if 2 * lost < worst.len() { Vec::new() } else { vec![worst, place(AVOIDED)] }
 }
 
 /// Calls `visit` with those of the `stores` that are in each group, and in each pair of groups, of

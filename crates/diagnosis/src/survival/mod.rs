@@ -39,7 +39,7 @@ pub struct SurvivalRow {
     pub pd: Outcome,
     /// Whether every Region with TiFlash replicas keeps one. `None` if none has any.
     pub tiflash: Option<Outcome>,
-    /// Whether a TiDB server is left. `None` if none is known.
+    /// Whether a TiDB server is left. It has no cell, only a note. `None` if no server is known.
     pub tidb: Option<Outcome>,
     /// The failure to try: the worst case of the first red cell, or else the largest groups.
     pub example: Failure,

@@ -25,6 +25,7 @@ pub(super) struct RowBuilder<'a> {
 
 /// What the groups of one level cost one component: the Regions, PD, TiFlash or TiDB.
 struct Costs {
+    /// Only its lists of losses are used, so it gets no label, number of groups or tables.
     losses: FailureLevel,
     /// How many Regions there are to lose. PD counts as one, and so does TiDB.
     total: usize,
@@ -164,7 +165,8 @@ impl<'a> RowBuilder<'a> {
     }
 
     /// The two groups that cost the most together, and that cost. It includes what each of them
-    /// costs alone, which `pair_losses` leaves out.
+    /// costs alone, which `pair_losses` leaves out. Where voters are down, the sum can be too high,
+    /// so that a pair wins which is fatal, but not quite the worst.
     fn worst_pair(&self, losses: &FailureLevel, level: &Level) -> Option<(Vec<String>, usize)> {
         let singles = losses.single_losses.iter();
         let alone: BTreeMap<&String, usize> =
@@ -179,11 +181,16 @@ impl<'a> RowBuilder<'a> {
             let others = self.nodes.groups(level).into_iter().map(|(name, _)| name);
             let others = others.filter(|name| name != first);
             let second = others.min_by_key(|name| Reverse(cost_alone(name)));
-            worst_singles = second.map(|second| (vec![first.clone(), second], 0));
+            if let Some(second) = second {
+                let mut groups = vec![first.clone(), second];
+                groups.stable_sort_by_key(|name| (name.len(), name.clone()));
+                let further_cost = 0;
+                worst_singles = Some((groups, further_cost));
+            }
         }
 
-        let with_singles = pairs.chain(worst_singles).map(|(groups, together)| {
-            let cost = together + groups.iter().map(cost_alone).sum::<usize>();
+        let with_singles = pairs.chain(worst_singles).map(|(groups, further_cost)| {
+            let cost = further_cost + groups.iter().map(cost_alone).sum::<usize>();
             (groups, cost)
         });
         with_singles.min_by_key(|(_, cost)| Reverse(*cost))

@@ -1,5 +1,7 @@
 //! The texts of the table "What does it survive?", of its headline and of the notes below it.
 
+use std::collections::BTreeSet;
+
 use sim::store::Engine;
 use text::{Lang, short_list, text};
 
@@ -35,6 +37,18 @@ fn joined(names: &[String], lang: Lang) -> String {
     match names {
         [first, second] => text!(lang, "guide-pair", first, second),
         _ => lang.list(names),
+    }
+}
+
+impl Loss {
+    /// Names the worst case. A single group also says whether the other groups are safe.
+    fn culprit(&self, lang: Lang) -> String {
+        let group = self.failure.name(lang);
+        match self.failure.groups.len() {
+            1 if self.is_only_group => text!(lang, "survival-only", group),
+            1 => text!(lang, "survival-for-example", group),
+            _ => group,
+        }
     }
 }
 
@@ -106,7 +120,7 @@ impl Survival {
             Some(row) => text!(lang, "survival-headline-regions", kind = row.level.name(lang)),
             None => match (machine.write_loss(), machine.tidb_loss()) {
                 (Some(loss), _) => {
-                    text!(lang, "survival-headline-machine", machine = loss.failure.name(lang))
+                    text!(lang, "survival-headline-machine", machine = loss.culprit(lang))
                 }
                 (None, Some(loss)) => {
                     text!(lang, "survival-headline-tidb", machine = loss.failure.name(lang))
@@ -125,14 +139,26 @@ impl Survival {
         self.rows.iter().filter(|row| !row.is_pair).take_while(is_survived).collect()
     }
 
-    /// The sentence after the headline, on the first failure that stops writes. `None` if there is
-    /// none, or the headline has named it.
+    /// The sentences after the headline: what the Regions survive beyond what it says, and the first
+    /// failure that stops writes. `None` if there is nothing to add.
     pub fn limit(&self, lang: Lang) -> Option<String> {
-        if self.survived_rows().is_empty() {
+        if self.rows[0].write_loss().is_some() {
             return None;
         }
-        let loss = self.rows.iter().find_map(SurvivalRow::write_loss)?;
-        Some(text!(lang, "survival-limit", failure = loss.failure.name(lang)))
+        let mut sentences = Vec::new();
+        // Losing the TiDB servers must not hide the answer about the data.
+        let singles = self.rows.iter().filter(|row| !row.is_pair);
+        let keeps_data =
+            |row: &&SurvivalRow| row.regions == Outcome::Survives && row.pd.loss().is_none();
+        if let Some(row) = singles.take_while(keeps_data).last()
+            && self.survived_rows().last() != Some(&row)
+        {
+            sentences.push(text!(lang, "survival-headline-regions", kind = row.level.name(lang)));
+        }
+        if let Some(loss) = self.rows.iter().find_map(SurvivalRow::write_loss) {
+            sentences.push(text!(lang, "survival-limit", failure = loss.failure.name(lang)));
+        }
+        (!sentences.is_empty()).then(|| sentences.join(" "))
     }
 
     /// The notes on what the table does not show, or does not know.
@@ -162,7 +188,9 @@ impl Survival {
         if self.nodes.assumes_pd_is_up {
             notes.push(text!(lang, "survival-pd-assumed"));
         }
-        if let Some(kind) = widest_unknown(|row| row.tidb.as_ref()) {
+        if let Some(kind) = widest_unknown(|row| row.tidb.as_ref())
+            && self.rows[0].tidb_loss().is_none()
+        {
             notes.push(text!(lang, "survival-place-tidb", kind));
         }
         if widest_unknown(|row| row.tiflash.as_ref()).is_some() {
@@ -183,11 +211,7 @@ fn cell_text(
         Outcome::Survives => format!("✓ {}", lang.text(survives_key)),
         Outcome::Unknown => format!("? {}", lang.text("survival-unknown")),
         Outcome::Lost(loss) => {
-            let mut groups = joined(&loss.failure.groups, lang);
-            if loss.is_only_group {
-                groups = text!(lang, "survival-only", group = groups);
-            }
-            format!("✕ {}", describe_loss(loss, groups))
+            format!("✕ {}", describe_loss(loss, loss.culprit(lang)))
         }
     }
 }
@@ -226,10 +250,16 @@ impl TopologyCheck {
             let count = self.voter_count();
             notes.push(text!(lang, "topology-few-voters", count, wanted = topology.max_replicas));
         }
-        if let Some(level) = self.survival.nodes.widest_level()
-            && topology.location_labels.is_empty()
-        {
-            notes.push(text!(lang, "topology-labels-unused", kind = level.name(lang)));
+        let nodes = &self.survival.nodes;
+        if let Some(level) = nodes.widest_level() {
+            let kind = level.name(lang);
+            let groups: BTreeSet<String> =
+                nodes.groups_by_store(&nodes.tikv, &level).into_values().collect();
+            if topology.location_labels.is_empty() {
+                notes.push(text!(lang, "topology-labels-unused", kind));
+            } else if groups.len() == 2 {
+                notes.push(text!(lang, "topology-two-groups", kind));
+            }
         }
         notes.extend(self.mislabeled_stores().iter().map(|mistake| self.describe(mistake, lang)));
 

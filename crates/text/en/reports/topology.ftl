@@ -21,6 +21,7 @@ survival-count-no-copy = { $count ->
    *[other] { $count } Regions lose
 } all copies: { $groups }
 survival-only = only { $group }
+survival-for-example = for example { $group }
 survival-unknown = Not known
 survival-try = Try it
 survival-headline = It survives the loss of any one { $kind }.
@@ -31,7 +32,7 @@ survival-headline-unknown = It is not known whether it survives the loss of one 
 survival-limit = Losing { $failure } can stop writes.
 survival-no-tidb = Without { $failure }, no TiDB server is left. The playground does not show that
 survival-no-members = The files do not list all members of PD. Add the output of `pd-ctl health`
-survival-place-pd = It is not known in which { $kind } each member of PD is. A topology says so with `labels` in the member's `config`
+survival-place-pd = The { $kind } of some members of PD is not known. To place a member in a topology, give it `labels` in its `config`
 survival-pd-assumed = No file says whether the members of PD run. The table assumes that they do
 survival-place-tidb = It is not known in which { $kind } each TiDB server is, so one { $kind } may have them all
 survival-place-tiflash = A TiFlash store lacks a location label, or a Region has no working TiFlash replica now
@@ -42,9 +43,9 @@ topology-ask = What happens if a zone fails?
 topology-ask-how = Give this page the `topology.yaml` from which TiUP deploys your cluster, or describe the cluster in a small form.
 topology-choose = Choose a topology…
 topology-describe = Describe a cluster
-topology-change = Change the tables, the release or PD's places…
+topology-change = Change the example tables, the release or PD's places…
 topology-unreadable = This topology cannot be used.
-topology-is-plan = This judges the plan, not a running cluster.
+topology-is-plan = This judges the topology, not a running cluster.
 topology-replicas-apart = { $count ->
     [one] 1 replica
    *[other] { $count } replicas
@@ -55,12 +56,14 @@ topology-replicas-anywhere = { $count ->
 }, no location-labels
 topology-few-voters = PD can place only { $count } of the { $wanted } replicas of a Region: there are too few stores, or too few groups for `isolation-level`
 topology-labels-unused = PD ignores the stores' labels, because `replication.location-labels` is not set. It may put several replicas of a Region into one { $kind }
+topology-two-groups = With only two { $kind }s, one of them has at least half of each Region's replicas. To survive the loss of either, the cluster needs a third
 topology-tiflash-tables = The column TiFlash is about a table with { $count ->
     [one] one TiFlash replica
    *[other] { $count } TiFlash replicas
-} and no `LOCATION LABELS`, which PD may put on any TiFlash stores
+}. Without `LOCATION LABELS`, PD may choose any TiFlash stores for it
 topology-other-release = The file's release { $version } is simulated as { $release }
 topology-unplaced = Place not known
+topology-select-group = Select the name of a { $kind } to fail it in the playground.
 topology-more-stores = { $count } more
 topology-place-members = Place them…
 topology-break = Break it in the playground →
@@ -77,6 +80,7 @@ topology-no-state = { $file } is a topology, which describes no state of a clust
 ## Its scenario
 
 topology-opening = All your stores, with a few Regions. Fail a zone or a machine, and see what happens.
+topology-title-unplaced = Your cluster. PD is not placed, so it fails with no { $kind }
 topology-clients-write = Clients write
 topology-fail = Fail { $failure }
 topology-fail-one = Fail that { $kind }
@@ -87,7 +91,7 @@ topology-fail-two = Fail those two { $kind }s
 topology-refused = TiUP would not deploy this without `--no-labels`:
 topology-refuses-member = A member of PD has `replication.location-labels` in its own `config`. Move it to `server_configs`
 topology-refuses-number = A value of the label `{ $label }` is not a string. Put it in quotation marks
-topology-refuses-label = Stores have the label `{ $label }`, and `replication.location-labels` lacks it
+topology-refuses-label = Stores have the label `{ $label }`. Add it to `replication.location-labels`
 topology-refuses-unlabeled = TiKV stores without labels share a machine: { $hosts }
 
 ## Mistakes in a topology
@@ -116,7 +120,7 @@ form-tiflash-replicas = TiFlash replicas
 form-add-table = Add a table
 form-remove-row = Remove this row
 form-replicas = Replicas
-form-keeps-apart = PD keeps replicas in different zones
+form-keeps-apart = PD spreads replicas over the zones
 form-release = Release
 form-place = Place
 form-place-of = Place of { $name }
