@@ -283,6 +283,7 @@ fn runs_are_saved_exported_copied_and_opened_from_a_file() -> Result<()> {
         page.browser.execute(KEEP_FILES, &[])?;
         page.press_id("open-share")?;
         page.press_id("export-world-1")?;
+        page.press_id("share-traces")?;
         for (at, (button, ending, begins)) in FILES.into_iter().enumerate() {
             page.press_id(button)?;
             let file = format!("return window.saved[{at}] ?? {{}}");

@@ -37,6 +37,7 @@ mod playground;
 mod playing;
 mod runbook;
 mod saved_runs;
+mod sequence;
 mod share;
 mod side;
 mod small_frame;

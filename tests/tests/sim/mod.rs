@@ -21,6 +21,7 @@ mod pd_ctl_abbreviations;
 mod pd_majority;
 mod pd_placement;
 mod pd_unsafe_recovery;
+mod recording;
 mod refusals;
 mod scripts;
 mod story_claims;
