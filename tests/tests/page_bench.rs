@@ -28,7 +28,7 @@ const OTHER_DISTANCE: &str = "[data-touch^=distance]:not([data-touch$=ranges])[a
 type Measurement = fn(&Browser) -> Result<()>;
 
 /// Each part starts in a new browser, so that its figures do not depend on the parts before it.
-const PARTS: [(&str, Measurement); 11] = [
+const PARTS: [(&str, Measurement); 13] = [
     ("tour-clicks", tour_on_slow_network),
     ("idle", idle),
     ("frame", frames_in_playground),
@@ -38,6 +38,8 @@ const PARTS: [(&str, Measurement); 11] = [
     ("frame-lab", frames_in_incident),
     ("movement-lab", zooming_in_incident),
     ("scrub", looking_back_in_incident),
+    ("messages", messages_in_tour),
+    ("messages-lab", messages_in_incident),
     ("large-page", large),
     ("figures", figures),
 ];
@@ -136,6 +138,35 @@ fn looking_back_in_incident(browser: &Browser) -> Result<()> {
     scrubbing(browser)?;
     branching(browser)?;
     memory(browser)
+}
+
+fn messages_in_tour(browser: &Browser) -> Result<()> {
+    playground::open(browser)?;
+    playground::skip_to_contrast(browser)?;
+    wait_for_offline_copy(browser)?;
+    println!("messages\t{:.0} ms", opening_of_messages(browser)?);
+    Ok(())
+}
+
+fn messages_in_incident(browser: &Browser) -> Result<()> {
+    tests::page::open_story_end(browser)?;
+    wait_for_offline_copy(browser)?;
+    println!("messages-lab\t{:.0} ms", opening_of_messages(browser)?);
+    Ok(())
+}
+
+/// The time from a click on Messages until the first arrow is painted.
+fn opening_of_messages(browser: &Browser) -> Result<f64> {
+    let click = "return (async () => {
+        const start = performance.now();
+        document.querySelector('[data-testid=live] [data-touch$=messages]').click();
+        do await new Promise(requestAnimationFrame);
+        while (!document.querySelector('[data-target^=\"message:\"]'));
+        await painted();
+        return [performance.now() - start];
+    })();";
+    let [ms] = measure(browser, &format!("{TIMING} {click}"))?;
+    Ok(ms)
 }
 
 /// Opens the front page with both releases side by side.

@@ -33,7 +33,7 @@ struct Budget {
 /// How often each measurement is taken. The table shows the median.
 const RUNS: usize = 3;
 
-const BUDGETS: [Budget; 31] = [
+const BUDGETS: [Budget; 33] = [
     Budget { row: sizes::FRONT, description: "until the first picture, brotli", limit: "100 KB" },
     Budget { row: "live", description: "until the cluster is live, brotli", limit: "1600 KB" },
     Budget {
@@ -84,6 +84,12 @@ const BUDGETS: [Budget; 31] = [
         limit: "100 ms",
     },
     Budget { row: "scrub", description: "scrubbing a 10-minute run, p95", limit: "16 ms" },
+    Budget { row: "messages", description: "opening Messages in the tour", limit: "300 ms" },
+    Budget {
+        row: "messages-lab",
+        description: "opening Messages at the end of tikv-18440",
+        limit: "2,000 ms",
+    },
     Budget { row: "branch-seen", description: "branching: something to see", limit: "" },
     Budget { row: "branch-replayed", description: "branching: replayed", limit: "" },
     Budget { row: "page-memory", description: "memory: the incident in the page", limit: "64 MB" },
