@@ -121,17 +121,19 @@ impl Folder {
     }
 
     fn add_news(&mut self, new: &Classified<'_>) {
-        self.end_other_answers(new);
         let slot = self.latest.iter().position(|(link, index)| {
             *link == new.link() && self.arrows[*index].gist.is_same_kind(&new.gist)
         });
         if let Some(slot) = slot {
             let (_, index) = self.latest[slot];
-            let arrow = &mut self.arrows[index];
+            let arrow = &self.arrows[index];
             // A store's lookups of several addresses share an arrow.
             let is_repetition = arrow.gist == new.gist || new.gist.topic() == Topic::Lookups;
-            if is_repetition && arrow.drop_reason == new.fate.drop_reason() {
-                return arrow.add(new);
+            if is_repetition
+                && arrow.drop_reason == new.fate.drop_reason()
+                && !self.has_later_answer(index, new)
+            {
+                return self.arrows[index].add(new);
             }
             self.latest.swap_remove(slot);
         }
@@ -142,14 +144,15 @@ impl Folder {
         self.latest.push((new.link(), index));
     }
 
-    /// Once PD answers differently about a store, its old answer needs a new row if it comes again.
-    fn end_other_answers(&mut self, new: &Classified<'_>) {
-        let Gist::Address(targets, _) = &new.gist else { return };
-        self.latest.retain(|(link, index)| {
-            let old = &self.arrows[*index].gist;
-            let has_target = matches!(old, Gist::Address(known, _) if known.contains(&targets[0]));
-            *link != new.link() || !has_target || old.is_same_kind(&new.gist)
-        });
+    /// Whether PD has answered differently about the same store, after the arrow at `index`. Its
+    /// old answer then needs a new row, or the other one would seem to be its last.
+    fn has_later_answer(&self, index: usize, new: &Classified<'_>) -> bool {
+        let Gist::Address(targets, _) = &new.gist else { return false };
+        let later =
+            self.latest.iter().filter(|(link, other)| *link == new.link() && *other > index);
+        later.map(|(_, other)| &self.arrows[*other].gist).any(
+            |gist| matches!(gist, Gist::Address(answered, _) if answered.contains(&targets[0])),
+        )
     }
 
     /// The arrow of the lookups that other stores have just begun to make, or of PD's answers.
