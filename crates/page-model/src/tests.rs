@@ -428,6 +428,7 @@ mod refused;
 mod reload;
 mod replica_stages;
 mod screen;
+mod sequence;
 mod sharing;
 mod stored;
 mod story_play;

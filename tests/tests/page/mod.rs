@@ -29,6 +29,7 @@ mod playing;
 mod precheck;
 mod real_cluster;
 mod runbook;
+mod sequence;
 mod setup_steps;
 pub(crate) mod site;
 mod still_logs;

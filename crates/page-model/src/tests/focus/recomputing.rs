@@ -107,7 +107,7 @@ fn random_choice(model: &Model, random: &mut Prng) -> Msg {
             Msg::Exercise(ExerciseMsg::BackToStart),
         ]);
     }
-    match random.below(16) {
+    match random.below(17) {
         0 => Msg::SetPreference(Preference::Lang(random.one_of(&[Lang::En, Lang::Zh]))),
         1 => Msg::SetPreference(Preference::LogFilter(LogFilter::All)),
         2 => ScreenMsg::Resized(random.one_of(&[Size::new(1000, 520), Size::new(366, 500)])).into(),
@@ -124,6 +124,7 @@ fn random_choice(model: &Model, random: &mut Prng) -> Msg {
         13 => Msg::Guide(GuideMsg::Skip),
         14 if model.runs.is_tour_scenario() => TourMsg::Leave.into(),
         14 => Msg::Exercise(ExerciseMsg::Open),
+        15 => ViewMsg::Messages.into(),
         _ => Msg::Guide(GuideMsg::ClickButton(suggestion, None)),
     }
 }

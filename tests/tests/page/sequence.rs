@@ -1,0 +1,287 @@
+//! The view Messages: its rows, a selected message, and the pictures of the stories' fixes.
+
+use figure::drawing::{Drawing, Shape};
+use scenario::library;
+use sim::ids::SECOND;
+use sim::recorded::MessageId;
+use sim::release::ReleaseBehavior;
+use sim::{Command, EventKind, MessageReplay, Millis, RegionId, Release};
+use tests::rig::{ONE_REGION, Rig};
+use view::export::sequence::sequence_mermaid;
+use view::picture::Size;
+use view::sequence::{MessageCard, MessageRef, Page, Reading, Sequence, SideInput, words};
+use view::{ClusterView, Lang, Projector};
+
+use super::play_story;
+
+/// A cluster that has played some lines of commands and waits, with Region 10's messages.
+struct Played {
+    rig: Rig,
+    /// When the lines began.
+    since: Millis,
+    replay: MessageReplay,
+    view: ClusterView,
+}
+
+impl Played {
+    fn after(lines: &str) -> Played {
+        let mut rig = Rig::new(ONE_REGION, Release::V8_5_8.behaviors(), 1);
+        rig.ask("load test.t 1/s");
+        rig.wait(5_500);
+        let since = rig.cluster.now();
+        for line in lines.split("; ") {
+            match line.strip_prefix("wait ") {
+                Some(seconds) => rig.wait(seconds.parse::<u64>().expect("a number") * SECOND),
+                None => rig.ask(line),
+            }
+        }
+        let replay = MessageReplay::up_to(&rig.cluster, RegionId(10), rig.cluster.now());
+        let view = Projector::default().project(&rig.cluster);
+        Played { rig, since, replay, view }
+    }
+
+    fn inputs(&self) -> [SideInput<'_>; 1] {
+        [SideInput { cluster: 0, recording: self.replay.recording(), view: &self.view }]
+    }
+
+    fn sequence_at(&self, until: Millis, reading: Reading) -> Sequence {
+        Sequence::new(&self.inputs(), &[self.since], until, reading)
+    }
+
+    fn sequence(&self) -> Sequence {
+        self.sequence_at(self.rig.cluster.now(), Reading::default())
+    }
+
+    /// The card of the first message of the first arrow whose label begins with `label`.
+    fn card(&self, label: &str) -> MessageCard {
+        let sequence = self.sequence();
+        let mut arrows = sequence.rows.iter().flatten().flatten();
+        let arrow = arrows.find(|arrow| words::label(arrow, Lang::En).starts_with(label));
+        let id =
+            arrow.unwrap_or_else(|| panic!("no {label} in {:#?}", rows(&sequence, 0))).messages[0];
+        let reading =
+            Reading { selected: Some(MessageRef { cluster: 0, id }), ..Reading::default() };
+        let now = self.rig.cluster.now();
+        let sequence = self.sequence_at(now, reading);
+        MessageCard::new(&sequence, &self.inputs(), self.rig.cluster.events(), now, Lang::En)
+            .expect("it is selected")
+    }
+
+    fn cause(&self, label: &str) -> &EventKind {
+        &self.rig.cluster.events()[self.card(label).cause.expect("it has a cause").0 as usize].kind
+    }
+}
+
+/// One side's rows. A star marks those that differ from the other side.
+fn rows(sequence: &Sequence, side: usize) -> Vec<String> {
+    let describe = |arrow| {
+        let [from, to] = words::ends(arrow, sequence, Lang::En);
+        let star = if arrow.differs { "* " } else { "" };
+        format!("{star}{from} > {to}: {}", words::label_with_fate(arrow, Lang::En))
+    };
+    sequence.rows.iter().filter_map(|row| row[side].as_ref()).map(describe).collect()
+}
+
+fn fields(card: &MessageCard) -> Vec<String> {
+    let line = |field: &view::sequence::Field| {
+        let values: Vec<&str> = field.values.iter().map(|value| value.text.as_str()).collect();
+        format!("{} = {}", field.name, values.join(", "))
+    };
+    card.fields.iter().map(line).collect()
+}
+
+const ELECTION: &str = "cut 1 2,3,7,pd; wait 30";
+const RECOVERY: &str = "stop store 1,2; wait 30; pd-ctl unsafe remove-failed-stores 1,2; wait 120";
+const SITUATIONS: [(&str, &str); 6] = [
+    ("A write", "wait 20"),
+    ("An election in a partition", ELECTION),
+    ("A snapshot", "add store 4 tikv; wait 15; pd-ctl operator add add-learner 10 4; wait 10"),
+    ("A split", "pd-ctl operator add split-region 10; wait 5"),
+    ("A failed lookup", "stop store 7; wait 70; stop pd; wait 130"),
+    ("A recovery", RECOVERY),
+];
+
+#[test]
+fn the_rows_are_as_recorded() {
+    let mut text = "# Recorded by `UPDATE_EXPECT=1 cargo xtask quick -- sequence::`.\n".to_owned();
+    for (name, lines) in SITUATIONS {
+        text += &format!(
+            "\n# {name}: {lines}\n{}\n",
+            rows(&Played::after(lines).sequence(), 0).join("\n")
+        );
+    }
+    tests::golden::compare("sequences.txt", &text);
+}
+
+#[test]
+fn folding_loses_no_message_and_repeats_none() {
+    for (name, lines) in SITUATIONS {
+        let played = Played::after(lines);
+        // A lookup that waits for its retry is recorded, but not sent yet.
+        let now = played.rig.cluster.now();
+        let sent =
+            played.replay.recording().messages().filter(|message| message.sent_at <= now).count();
+        for (page, is_unfolded) in [Page::Newest, Page::Before(None)]
+            .into_iter()
+            .flat_map(|page| [(page, false), (page, true)])
+        {
+            let reading = Reading { page, is_unfolded, selected: None };
+            let sequence = played.sequence_at(now, reading);
+            let arrows = sequence.rows.iter().flatten().flatten();
+            let mut in_rows: Vec<MessageId> =
+                arrows.flat_map(|arrow| arrow.messages.clone()).collect();
+            let with_repeats = in_rows.len();
+            in_rows.sort();
+            in_rows.dedup();
+
+            let side = &sequence.sides[0];
+            assert_eq!(in_rows.len(), with_repeats, "{name}, {reading:?}");
+            assert_eq!(side.earlier + in_rows.len() + side.routine, sent, "{name}, {reading:?}");
+            assert!(!is_unfolded || side.routine == 0, "{name}, {reading:?}");
+        }
+    }
+}
+
+#[test]
+fn an_earlier_moment_has_the_rows_that_it_had_then() {
+    let (early, late) = (Played::after("cut 1 2,3,7,pd; wait 12"), Played::after(ELECTION));
+    let looking_back = late.sequence_at(early.rig.cluster.now(), Reading::default());
+    assert_eq!(looking_back.rows, early.sequence().rows);
+    assert_ne!(late.sequence().rows, early.sequence().rows);
+}
+
+#[test]
+fn a_card_has_the_names_of_raft_rs_and_kvproto() {
+    let vote = Played::after(ELECTION).card("Vote for me");
+    assert_eq!(vote.name, "MsgRequestVote");
+    assert_eq!(fields(&vote)[..2], ["message.term = 7", "message.log_term = 6"]);
+    assert!(vote.trigger.is_some_and(|trigger| trigger.contains("MsgRequestPreVoteResponse")));
+
+    let plan = Played::after(RECOVERY).card("Plan: lead");
+    assert_eq!(
+        (plan.name.as_str(), plan.route.as_str()),
+        ("StoreHeartbeatResponse", "PD → TiKV 3")
+    );
+    assert_eq!(
+        fields(&plan)[..2],
+        [
+            "recovery_plan.force_leader.enter_force_leaders = 10",
+            "recovery_plan.force_leader.failed_stores = 1, 2"
+        ]
+    );
+}
+
+#[test]
+fn why_leads_to_the_fault_or_the_order_behind_a_message() {
+    let election = Played::after(ELECTION);
+    for label in ["Vote for me", "Heartbeats"] {
+        assert!(matches!(election.cause(label), EventKind::Commanded(Command::Cut(_))), "{label}");
+    }
+    let split = Played::after("pd-ctl operator add split-region 10; wait 5");
+    assert!(matches!(split.cause("Entry: split"), EventKind::OperatorCreated { .. }));
+}
+
+#[test]
+fn the_exported_diagram_has_each_row() {
+    let sequence = Played::after(ELECTION).sequence();
+    let diagram = sequence_mermaid(&sequence, Lang::En);
+    assert!(
+        diagram.starts_with(
+            "sequenceDiagram\n    participant pd as PD\n    participant s1 as TiKV 1\n"
+        )
+    );
+    assert!(diagram.contains("    s1--xs2: 00:05 Heartbeats"), "{diagram}");
+    for arrow in sequence.rows.iter().flatten().flatten() {
+        assert!(diagram.contains(&words::label_with_fate(arrow, Lang::En)), "{diagram}");
+    }
+}
+
+/// The texts that are cut short, leave the drawing, or overlap another.
+fn faults_of_layout(drawing: &Drawing) -> Vec<String> {
+    let texts: Vec<_> = drawing
+        .items
+        .iter()
+        .filter_map(|item| if let Shape::Text(text) = &item.shape { Some(text) } else { None })
+        .collect();
+    let is_faulty = |index: usize| {
+        let area = texts[index].area();
+        let is_outside = area.span.left < 0.0
+            || area.span.right() > drawing.width
+            || area.band.bottom() > drawing.height;
+        is_outside
+            || texts[index].content.ends_with('…')
+            || texts[..index].iter().any(|other| other.area().overlaps(area))
+    };
+    (0..texts.len())
+        .filter(|index| is_faulty(*index))
+        .map(|index| texts[index].content.clone())
+        .collect()
+}
+
+#[test]
+fn a_look_line_selects_the_messages_and_is_written_again() {
+    let file = "scenario own\nreleases 8.5.8\nstore 1,2,3 tikv\ntable t.a\n\
+        region 10 table t.a rows .. leader 1 voters 1 2 3\nstep\n    wait 5s\n\
+        step\ntitle en Store 1 stops\nlook all on 1 open 10 sequence\n    \
+        stop store 1\n    wait 30s\n";
+    let scenario = scenario::Scenario::parse("own", file).expect("it is right");
+    assert!(scenario.to_string().contains("look all on 1 open 10 sequence\n"));
+
+    let story = figure::Story::from_scenario(&scenario);
+    let step = story.steps.last().expect("it has steps");
+    for (size, route) in [(Size::new(1140, 500), "TiKV 2"), (Size::new(296, 500), "→")] {
+        let drawing = step.drawing(size, Lang::En);
+        assert!(drawing.texts().any(|text| text == "Vote for me in term 7"));
+        assert!(drawing.texts().any(|text| text.contains(route)));
+        assert!(drawing.summary.contains("to PD: I lead in term 7"), "{}", drawing.summary);
+        assert_eq!(faults_of_layout(&drawing), [""; 0]);
+    }
+}
+
+mod slow {
+    use super::*;
+
+    fn fix_of(id: &str) -> Option<figure::PlayedStep> {
+        let story = play_story(id);
+        let [faulty, fixed] =
+            story.releases.pair().expect("it compares two").map(Release::behaviors);
+        let mut behaviors = ReleaseBehavior::ALL.to_vec();
+        behaviors.retain(|behavior| behavior.get(&faulty) != behavior.get(&fixed));
+        story.messages_of_fix(&behaviors)
+    }
+
+    #[test]
+    fn the_fixes_are_as_recorded_and_fit_their_pictures() {
+        let mut text =
+            "# Recorded by `UPDATE_EXPECT=1 cargo xtask quick -- sequence::`.\n".to_owned();
+        let mut faults = Vec::new();
+        for id in library::incident_ids() {
+            let Some(step) = fix_of(id) else {
+                text += &format!("\n# {id}: no message shows the decision\n");
+                continue;
+            };
+            let sequence = step.messages.as_ref().expect("it shows messages");
+            let shown = Sequence {
+                rows: sequence.rows[sequence.page(11)].to_vec(),
+                ..(**sequence).clone()
+            };
+            for (side, role) in ["bug", "fix"].into_iter().enumerate() {
+                text += &format!("\n# {id}, Region {}, with the {role}\n", sequence.region);
+                text.extend(rows(&shown, side).into_iter().map(|row| row + "\n"));
+            }
+
+            for size in [Size { width: 1180, height: 500, font: 15 }, Size::new(340, 960)] {
+                for lang in Lang::ALL {
+                    let drawing = step.drawing(size.fitted_to_pair(sequence), lang);
+                    faults.extend(
+                        faults_of_layout(&drawing)
+                            .into_iter()
+                            .map(|text| format!("{id}, {}: {text}", size.width)),
+                    );
+                }
+            }
+        }
+        tests::golden::compare("fix-sequences.txt", &text);
+        assert!(faults.is_empty(), "{faults:#?}");
+    }
+}
