@@ -139,8 +139,8 @@ impl Survival {
         self.rows.iter().filter(|row| !row.is_pair).take_while(is_survived).collect()
     }
 
-    /// The sentences after the headline: what the Regions survive beyond what it says, and the first
-    /// failure that stops writes. `None` if there is nothing to add.
+    /// The sentences after the headline: what the Regions survive beyond what it says, and the
+    /// first failure that stops writes. `None` if there is nothing to add.
     pub fn limit(&self, lang: Lang) -> Option<String> {
         if self.rows[0].write_loss().is_some() {
             return None;

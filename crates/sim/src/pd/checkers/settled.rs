@@ -6,9 +6,10 @@
 //! may be taken. Here, the caller's preference decides instead.
 //!
 //! If the labels form a tree, choosing one by one is exact: of all settled placements, it finds the
-//! one with the highest total preference. A replica is worth less the more replicas its groups
-//! already have, so no early choice can stand in the way of a better later one. Stores that lack a
-//! label break the tree, because PD skips that label when it compares them.
+//! one with the highest total preference. What a store adds to PD's isolation score depends only
+//! on how many replicas its zone, its rack and its host already have, and falls as they get more.
+//! So no early choice can stand in the way of a better later one. Stores that lack a label break
+//! the tree, because PD skips that label when it compares them.
 
 use std::cmp::Reverse;
 
