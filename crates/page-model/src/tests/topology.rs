@@ -103,3 +103,16 @@ fn more_leads_to_the_visitors_own_cluster() {
     let effects = model.update(MenuMsg::Choose(index).into()).effects;
     assert!(effects.contains(&Effect::OpenTab("../plan.html".to_owned())), "{effects:?}");
 }
+
+#[test]
+fn the_verdict_names_a_store_by_its_host() {
+    let mut model = playground();
+    type_line(&mut model, "fill disk of 1");
+    type_line(&mut model, "wait 1m");
+    while model.has_work() {
+        frame(&mut model);
+    }
+
+    let verdict = view::judgement::Verdict::from_view(model.runs.cluster_view(0)).text(Lang::En);
+    assert!(verdict.contains("store kv-a1"), "{verdict}");
+}

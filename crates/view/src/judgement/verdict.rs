@@ -1,5 +1,8 @@
 //! The verdict on a cluster: its health, and its gravest [`Explanation`] in a few words.
 
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
 use sim::StoreId;
 use sim::event::RoutineWork;
 use sim::health::Code;
@@ -84,6 +87,8 @@ pub struct Verdict {
     harm: Option<Harm>,
     /// The cause of that harm, if it says more than the harm does.
     cause: Option<Cause>,
+    /// Empty unless the cluster names its stores by their hosts.
+    host_names: BTreeMap<StoreId, Rc<str>>,
 }
 
 impl Verdict {
@@ -103,6 +108,8 @@ impl Verdict {
             code = cause.as_ref().map(Cause::code).or(code);
         }
 
+        let stores = view.matrix.stores.iter();
+        let host_names = stores.filter_map(|store| Some((store.id, store.host_name.clone()?)));
         Verdict {
             health,
             code,
@@ -112,6 +119,7 @@ impl Verdict {
             routine_work: view.findings.routine_work,
             harm: explanation.map(|explanation| explanation.harm),
             cause,
+            host_names: host_names.collect(),
         }
     }
 
@@ -144,9 +152,14 @@ impl Verdict {
     /// The reason in full, as a clause without a full stop.
     pub fn finding_text(&self, lang: Lang) -> String {
         // The verdict also stands where there are no cards, as in the program's output.
+        let name = |id: &StoreId| {
+            self.host_names.get(id).map_or_else(|| id.to_string(), ToString::to_string)
+        };
         let names = |ids: &[StoreId]| match ids {
-            [store] => text!(lang, "guide-store", store),
-            [first, second] => text!(lang, "verdict-two-stores", first, second),
+            [store] => text!(lang, "guide-store", store = name(store)),
+            [first, second] => {
+                text!(lang, "verdict-two-stores", first = name(first), second = name(second))
+            }
             _ => text!(lang, "guide-stores", count = ids.len()),
         };
         match (&self.cause, &self.harm, self.code) {
