@@ -31,7 +31,7 @@ fn a_zone_of_a_pasted_topology_fails_in_the_playground() -> Result<()> {
     browser.find("[data-try='group:1']")?.click()?;
     wait_for_text(&browser, "Fail zone b")?;
     browser.wait_for_rest()?;
-    browser.test_id(figure::page_parts::action_bar::SUGGESTION_BUTTON)?.click()?;
+    browser.find("#suggestion")?.click()?;
     wait_for_text(&browser, "Zone b failed")?;
 
     browser.test_id("open-share")?.click()?;

@@ -315,7 +315,7 @@ fn what_is_of_another_kind_is_named() {
             Save the output with `>`",
         ),
         (
-            "{\"regionscope\":{\"format\":15}}\n{\"stores\":[]}",
+            "{\"regionscope\":{\"format\":999}}\n{\"stores\":[]}",
             "a masked file of a later release of RegionScope. Upgrade to read it",
         ),
         ("Saved on Monday\n", "text of an unknown kind"),

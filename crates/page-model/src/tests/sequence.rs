@@ -200,8 +200,8 @@ fn undo_records_the_other_run() {
     }
     finish_recording(&mut model);
     let has_loss = |model: &Model| {
-        let arrows = shown_page(model, 0).arrows();
-        arrows.iter().any(|(_, _, arrow)| arrow.drop_reason == Some(DropReason::StoreStopped))
+        let mut arrows = shown_page(model, 0).sequence.rows.iter().flatten().flatten();
+        arrows.any(|arrow| arrow.drop_reason == Some(DropReason::StoreStopped))
     };
     assert!(has_loss(&model), "{:?}: {:?}", model.runs.shown_at(), labels(&model, 0));
 
