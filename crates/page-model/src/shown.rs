@@ -1,5 +1,5 @@
 //! The third layer: what the screen shows. It is a function of the runs, the choices, and a small
-//! [`Memory`] of what must not flicker. It knows nothing of messages and effects.
+//! `Memory` of what must not flicker. It knows nothing of messages and effects.
 //!
 //! [`Shown::derive`] computes the parts in their order: the listed Regions, the focus, the
 //! narration, the action bar, the timeline's track, the messages and the panel.

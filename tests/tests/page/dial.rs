@@ -252,14 +252,18 @@ mod slow {
     }
 
     #[test]
-    fn a_storys_page_has_its_sections_in_order_and_no_picture_below_its_steps() {
+    fn a_storys_page_has_its_sections_in_order_and_one_picture_below_its_steps() {
         let page = str::from_utf8(&SITE["incidents/tikv-18440.html"]).expect("it is text");
         let (_, below) = page.split_once("</article>").expect("the page has a story");
         let ids =
             ["dial", "fix", "causes", "cures", "exercise", "real-cluster", "releases", "embed"];
         let places = ids.map(|id| below.find(&format!(" id=\"{id}\"")).expect(id));
         assert!(places.is_sorted(), "{places:?}");
-        assert!(!below.contains("class=\"picture\"") && !page.contains("large-values"));
+        // The one picture has the messages of the fix.
+        for without_picture in [&below[..places[1]], &below[places[2]..]] {
+            assert!(!without_picture.contains("class=\"picture\""));
+        }
+        assert!(!page.contains("large-values"));
 
         assert!(page.contains("data-dial-src=\"../dials/tikv-18440.svg\""));
         let pictures = str::from_utf8(&SITE["zh/dials/tikv-18440.svg"]).expect("it is text");

@@ -29,6 +29,8 @@ use view::state::cluster_view::{SpaceState, StatusInPd};
 use view::why::{Question, WhyGraph};
 use view::{ClusterView, EntityRef, Lang};
 
+const RAFT_HEARTBEAT_MS: u64 = 2 * SECOND;
+
 /// Free play in all releases of a scenario.
 struct Visit {
     screen: Screen,
@@ -53,12 +55,12 @@ impl Visit {
     }
 
     /// After a split or a transfer, the view shows a leader just before it has won. Checks that it
-    /// does win within a second.
+    /// does win. That takes a second, after the heartbeat from which a voter may learn of a split.
     fn wait_for_incoming_leaders(&mut self) {
         for at in 0..self.views().len() {
             let rows = self.views()[at].matrix.rows.clone();
             for row in rows.iter().filter(|row| row.leader.is_some()) {
-                let deadline = self.screen.run().now().after(SECOND);
+                let deadline = self.screen.run().now().after(RAFT_HEARTBEAT_MS + SECOND);
                 while self.cluster(at).leader_of(row.region).is_none() {
                     assert!(self.screen.run().now() < deadline, "{}: {}", row.region, self.lines());
                     self.wait(5);

@@ -46,7 +46,9 @@ fn long_logs(count: u64) -> String {
 fn assert_refused(cluster: &str, before: &str, line: &str, limit: &str) {
     let scenario = format!("scenario x\ntable a.b\n{cluster}\nregion 5000 keys .. voters 1\n");
     let (succeeded, output) = program("console", &scenario, &format!("{before}\n{line}\n"));
-    let (earlier, answer) = output.rsplit_once(line.trim()).expect("the line is echoed");
+    // The console echoes only the beginning of a long line.
+    let beginning: String = line.trim().chars().take(100).collect();
+    let (earlier, answer) = output.rsplit_once(&beginning).expect("the line is echoed");
     assert!(!succeeded && answer.contains(limit), "{line}: {output}");
     assert!(!earlier.contains("more than"), "{output}");
 }

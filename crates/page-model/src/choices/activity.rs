@@ -1,5 +1,5 @@
 //! The visitor's activity (free play, the tour, a lesson or a drill), and what it allows. Every
-//! message passes [`Activity::filter`], and every input for the run passes [`Activity::admit`].
+//! message passes [`Activity::filter`], and every input for the run passes `Activity::admit`.
 //! Drills and `find out` tasks *hide* the cluster: the student has only the real tools to inspect
 //! it. The layout is a separate matter: see `LayoutMode`.
 

@@ -143,7 +143,7 @@ impl Clock {
     }
 
     /// The factor by which a quiet stretch multiplies the speed. It doubles every
-    /// [`QUIET_DOUBLING_MS`].
+    /// `QUIET_DOUBLING_MS`.
     pub fn quiet_speed_up(&self) -> f64 {
         match self.quiet_mode {
             QuietMode::KeepSpeed => 1.0,

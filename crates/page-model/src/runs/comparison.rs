@@ -1,5 +1,5 @@
 //! Compares a run's clusters frame by frame, and says whether, since when and in what they differ.
-//! Start at [`ClusterComparison::observe`].
+//! Start at `ClusterComparison::observe`.
 //!
 //! A difference has three stages. In tikv-18440, the releases *diverge* when PD makes its plan of
 //! the recovery, but both pictures are still the same. Some seconds later, one shows dead learners:
@@ -35,7 +35,7 @@ pub struct DivergencePlace {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DivergenceCause {
-    /// See [`ClusterComparison::separate_command`].
+    /// See `ClusterComparison::separate_command`.
     Command,
     /// The cluster `other` lacks `event`. It may have had another one `instead`.
     Release { event: ClusterEvent, other: usize, instead: Option<ClusterEvent> },

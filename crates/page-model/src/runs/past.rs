@@ -93,7 +93,7 @@ impl PastReplay {
     }
 
     /// Replays a slice. Once the moment is reached, performs the queued queries, and returns their
-    /// indices among the requests of [`PastReplay::ready_run`].
+    /// indices among the requests of `PastReplay::ready_run`.
     pub fn work_slice(&mut self) -> Vec<usize> {
         let Some(past) = &mut self.0 else { return Vec::new() };
         past.advance_slice();

@@ -122,7 +122,7 @@ pub(crate) fn compared_clusters(scenario: &Scenario) -> Vec<ClusterConfig> {
 
 impl Session {
     /// Opens the run of a record. Call [`Session::capture`] for its first view, and
-    /// [`Session::replay_slice`] until it has caught up with the record.
+    /// `Session::replay_slice` until it has caught up with the record.
     pub fn open(scenario: Rc<Scenario>, record: RunRecord, on_ready: AfterReplay) -> Session {
         let cluster_count = record.clusters.len();
         // A run without inputs or elapsed time has nothing to replay.

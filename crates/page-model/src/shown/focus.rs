@@ -2,7 +2,7 @@
 //! the picture, its large value, *Why?* and the inspectors all read [`Focus`], and none of them
 //! chooses a Region, a release or a time for itself.
 //!
-//! Start at [`Focus::derive`]. `scene` decides which Region the picture enlarges: the visitor's
+//! Start at `Focus::derive`. `scene` decides which Region the picture enlarges: the visitor's
 //! zoom comes first, then a visited event, the step, and the last zoom level. A selection or a
 //! question can set that zoom, in `update/viewing.rs`. `inspected` chooses for the inspectors.
 

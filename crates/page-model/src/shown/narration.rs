@@ -1,7 +1,7 @@
 //! The headline and the sentence above the picture. The words are the *narrator's*
 //! (`view::narrator::Narration`), unless a step of the scenario or a visited event has its own.
 //!
-//! Start at [`Narrator::narrate`]. `reading` keeps a narration until it can have been read.
+//! Start at `Narrator::narrate`. `reading` keeps a narration until it can have been read.
 
 mod landmarks;
 mod reading;

@@ -1,6 +1,6 @@
 //! The contents of the side panel and the drawer: the open inspector, the answer to *Why?*, and the
 //! lists of events, log lines and markers. Only what is on the screen is derived, and while time
-//! passes only four times a second, so that it can be read. Start at [`PanelMemory::update`].
+//! passes only four times a second, so that it can be read. Start at `PanelMemory::update`.
 //!
 //! Which tab is open is a choice of the visitor: see `choices::panel`.
 

@@ -1,7 +1,7 @@
 //! The picture, from one animation frame to the next. A `Picture` is the layout of a scene, and a
 //! `Drawing` its shapes, over which messages fly as dots.
 //!
-//! Start at [`ShownPicture::draw`]. `composer` lays a picture out, and `animator` moves from one
+//! Start at `ShownPicture::draw`. `composer` lays a picture out, and `animator` moves from one
 //! drawing to the next.
 
 mod animator;

@@ -1,5 +1,5 @@
 //! The answer to *Why?*: which question is meant, and its causes in the clusters of the focus.
-//! Start at [`Explainer::answer`]. The advice below the answer is searched for in `runs::advice`.
+//! Start at `Explainer::answer`. The advice below the answer is searched for in `runs::advice`.
 
 use std::rc::Rc;
 
