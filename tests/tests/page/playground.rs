@@ -860,13 +860,28 @@ mod slow {
 mod random {
     use super::*;
 
+    fn force_a_leader(visit: &mut Visit) {
+        visit.enter("stop store 1,2");
+        visit.wait(MINUTE);
+        visit.enter("pd-ctl unsafe remove-failed-stores 1,2");
+        let is_forced = (0..60).any(|_| {
+            visit.wait(SECOND);
+            mark(visit.cluster(0), RegionId(60), StoreId(5)) == Some(ReplicaState::ForceLeader)
+        });
+        assert!(is_forced, "{}", visit.lines());
+    }
+
     #[test]
     fn picture_verdict_and_headline_agree_with_the_simulation_after_random_actions() {
-        const SEEDS: u64 = 24;
+        const SEEDS: u64 = 25;
         let seeds = seeds::range(SEEDS);
         let (mut marks, mut healths, mut headlines) = (Vec::new(), Vec::new(), Vec::new());
         for seed in seeds.clone() {
             let (mut visit, mut random) = (Visit::of(library::PLAYGROUND), Prng::new(seed));
+            // Random actions seldom get as far as a recovery, so some runs begin within one.
+            if (seed + 1).is_multiple_of(SEEDS) {
+                force_a_leader(&mut visit);
+            }
             // The first arrangement has a card for each store, so each mark can be compared.
             let mut arrangements = [420, 1_200].map(|height| {
                 let size = Size::new(2_400, height);

@@ -192,7 +192,8 @@ fn undo_records_the_other_run() {
     let mut model = page();
     send(&mut model, ScreenMsg::Resized(Size::new(1200, 520)).into());
     model.apply_sequence_parameter("52973");
-    for line in ["load all 1/s", "wait 5s", "stop store 503", "wait 10s"] {
+    // All this ends before the story's second step, which begins another episode.
+    for line in ["load all 1/s", "wait 2s", "stop store 503", "wait 4s"] {
         type_line(&mut model, line);
         while line.starts_with("wait") && model.has_work() {
             frame(&mut model);
