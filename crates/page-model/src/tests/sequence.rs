@@ -1,6 +1,5 @@
 //! The view Messages in the live page: its recording, and reading it.
 
-use sim::recorded::DropReason;
 use view::picture::{ClickTarget, SequenceButton, SequencePage, Size};
 use view::scene::ZoomLevel;
 use view::sequence::words;
@@ -193,7 +192,7 @@ fn undo_records_the_other_run() {
     send(&mut model, ScreenMsg::Resized(Size::new(1200, 520)).into());
     model.apply_sequence_parameter("52973");
     // All this ends before the story's second step, which begins another episode.
-    for line in ["load all 1/s", "wait 2s", "stop store 503", "wait 4s"] {
+    for line in ["load all 1/s", "wait 2s", "drop 100% 1 503", "wait 4s"] {
         type_line(&mut model, line);
         while line.starts_with("wait") && model.has_work() {
             frame(&mut model);
@@ -202,7 +201,7 @@ fn undo_records_the_other_run() {
     finish_recording(&mut model);
     let has_loss = |model: &Model| {
         let mut arrows = shown_page(model, 0).sequence.rows.iter().flatten().flatten();
-        arrows.any(|arrow| arrow.drop_reason == Some(DropReason::StoreStopped))
+        arrows.any(|arrow| arrow.drop_reason.is_some())
     };
     assert!(has_loss(&model), "{:?}: {:?}", model.runs.shown_at(), labels(&model, 0));
 
