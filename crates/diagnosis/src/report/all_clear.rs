@@ -109,7 +109,10 @@ impl Report<'_> {
 
     /// `None` if the files are fresh, or are judged as of their own time.
     fn doubt_about_age(&self) -> Option<Doubt> {
-        let now_ms = self.now_ms.filter(|_| !self.judges_as_saved)?;
+        if self.judges_as_saved {
+            return None;
+        }
+        let now_ms = self.now_ms?;
         match self.snapshot.now_ms {
             Some(saved_ms) if now_ms.abs_diff(saved_ms) <= MAX_AGE_MS => None,
             Some(saved_ms) if saved_ms < now_ms => Some(Doubt::Old),
