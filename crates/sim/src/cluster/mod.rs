@@ -381,11 +381,13 @@ impl Cluster {
 
     /// The dead members of all Regions, each with the reason, by ascending Region and peer.
     pub fn dead_peers(&self) -> Vec<(RegionId, Peer, DeadReason)> {
-        let running = self.region_ids().filter_map(|id| self.newest_region(id)).cloned();
-        let stopped = self.leaderless().filter(|region| !self.has_peer(region.id));
+        // A running peer knows its Region's members best. A Region without one has no leader
+        // either, so `leaderless` has its last known members.
+        let with_running_peer = self.region_ids().filter_map(|id| self.newest_region(id)).cloned();
+        let without_running_peer = self.leaderless().filter(|region| !self.has_peer(region.id));
 
         let mut dead = Vec::new();
-        for region in running.chain(stopped) {
+        for region in with_running_peer.chain(without_running_peer) {
             for &peer in &region.peers {
                 if let Some(reason) = self.dead_reason(region.id, peer) {
                     dead.push((region.id, peer, reason));

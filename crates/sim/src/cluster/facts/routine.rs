@@ -22,8 +22,9 @@ const FIRST_ELECTION_MS: u64 = SECOND;
 
 impl Cluster {
     /// The peer that is about to lead a Region at the start of a run, after a split, or after a
-    /// transfer of its leader. With a majority on faultless links, it wins within a second, and
-    /// clients only retry meanwhile.
+    /// transfer of its leader. With a majority on faultless links it wins, and clients only retry
+    /// meanwhile. After a split, that can take a Raft heartbeat's interval and a second more,
+    /// because a voter may learn of the split only from the next heartbeat.
     pub fn incoming_leader(&self, region: &Region) -> Option<&PeerFsm> {
         if let Some(first) = self.first_leader(region) {
             return Some(first);
