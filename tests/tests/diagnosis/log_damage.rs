@@ -85,6 +85,63 @@ fn each_damage_is_named_with_its_first_line() {
 }
 
 #[test]
+fn text_between_two_lines_is_a_gap_unless_a_program_has_logged_it() {
+    let around = |first: &str, row: &str| {
+        format!("{}{row}\n{}", log(&[(0, READY), (1, first)]), log(&[(2, ROUTINE)]))
+    };
+    for row in ["... 5000 lines omitted ...", "--", "<snip>", "(later)"] {
+        let situation = beside_healthy_cluster(&around(ROUTINE, row));
+        assert_eq!(damaged_files(&operator::read(&situation.files)), ["tikv.log"], "{row}");
+        assert_eq!(situation.health(), Health::Unknown, "{row}");
+    }
+    for row in ["", "May 06 10:01:30 tikv-1 systemd[1]: Reloading.", "$ tail tikv.log"] {
+        assert_eq!(
+            beside_healthy_cluster(&around(ROUTINE, row)).health(),
+            Health::Healthy,
+            "{row}"
+        );
+    }
+
+    let excerpt = log(&[(0, CRASH)]) + &around(ROUTINE, "...").replace(READY, ROUTINE);
+    let files = operator::read(&[("tikv.log".to_owned(), excerpt)]);
+    assert_eq!(files.log_matches[0].message, LogMessage::Panic, "a gap hides no fault");
+}
+
+#[test]
+fn a_trace_does_not_end_with_the_tail_of_another_line() {
+    let torn =
+        "[WARN] [a.rs:1] [slow] [stack=\"main\n.rs:9] [\"boom\"] [backtrace=\"0: a\"] [at=b]";
+    let situation = beside_healthy_cluster(&log(&[(0, READY), (1, torn), (2, ROUTINE)]));
+
+    assert_eq!(damaged_files(&operator::read(&situation.files)), ["tikv.log"]);
+}
+
+#[test]
+fn a_last_line_that_is_cut_within_its_level_is_still_a_crash() {
+    for level in ["[F", "[FATAL", "[FATAL]"] {
+        let situation = beside_healthy_cluster(log(&[(0, READY), (1, level)]).trim_end());
+        let files = operator::read(&situation.files);
+        assert_eq!(files.log_matches[0].message, LogMessage::Fatal, "{level}");
+    }
+}
+
+#[test]
+fn only_the_newest_piece_of_a_log_may_end_within_a_line() {
+    let older = log(&[(0, READY), (1, r#"[ERROR] [pd.rs:1] ["store heart"#)]);
+    let situation = beside_healthy_cluster(&log(&[(2, ROUTINE)])).with("tikv.log.1", &older);
+
+    assert_eq!(damaged_files(&operator::read(&situation.files)), ["tikv.log.1"]);
+}
+
+#[test]
+fn an_export_of_a_log_collector_is_named() {
+    let hits = r#"{"hits": [{"level": "FATAL", "message": "boom", "@timestamp": "2025-05-06"}]}"#;
+    let situation = beside_healthy_cluster(&log(&[(0, READY)])).with("search.json", hits);
+
+    assert_eq!(damaged_files(&operator::read(&situation.files)), ["search.json"]);
+}
+
+#[test]
 fn a_cut_first_or_last_line_is_no_damage() {
     let files = texts("trials/tombstones-run");
     let first_code = |files: &Snapshot| report(files).findings[0].code;

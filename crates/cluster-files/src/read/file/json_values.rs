@@ -49,7 +49,8 @@ pub(crate) enum MaskedState {
 /// Whether a value is a line of a log, as a string or as an object of the JSON format.
 fn is_line_of_log(value: Value<'_>) -> bool {
     let Some(text) = value.text() else {
-        return ["level", "time", "message"].iter().all(|name| value.get(name).is_some());
+        // Collectors rename the time, to `@timestamp` for example.
+        return ["level", "message"].iter().all(|name| value.get(name).is_some());
     };
     let text = String::from_utf8_lossy(text);
     let line = LogLine::parse(text.trim_start());

@@ -209,6 +209,7 @@ impl<'a> FileParser<'a> {
                 // `...` stands for lines that were left out.
                 LineKind::Ellipsis => {
                     self.note_cut(line);
+                    self.logs.add_ellipsis(line);
                     source.skip_line();
                 }
                 LineKind::Row => {

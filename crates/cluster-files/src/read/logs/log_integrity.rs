@@ -2,15 +2,17 @@
 //!
 //! `tail -c` cuts the first line of a log, and a copy of a growing file can end within a line. That
 //! is no damage: the log only begins later, or ends earlier. A stack trace may span several rows.
-//! Any other row that breaks the grammar may have had a fault, or the end of one. Nothing is
-//! repaired, because a wrong repair would pass for a whole log.
+//! Any other row that breaks the grammar may have had a fault, or the end of one. So may a *gap*:
+//! text between two lines that no program has logged, such as `... 5000 lines omitted ...`. Nothing
+//! is repaired, because a wrong repair would pass for a whole log.
 
 use std::collections::BTreeMap;
 
 use super::log_errors::is_crash_trace;
 use super::log_heartbeats::FAILED_HEARTBEAT;
 use crate::problem::LogDamage;
-use crate::read::syntax::log_grammar::RowShape;
+use crate::read::syntax::crash::is_fatal;
+use crate::read::syntax::log_grammar::{RowShape, breaks_open_string, has_time_of_day};
 use crate::read::syntax::log_line::LogLine;
 
 /// Messages that can decide a verdict, each with a text that its line always has. A line that was
@@ -40,6 +42,10 @@ pub(crate) struct LogIntegrity {
     /// Whether the last row was [`RowShape::Continued`].
     is_within_line: bool,
     unfinished: Option<UnfinishedLine>,
+    /// Whether the last line is whole, and no trace of a crash may follow it.
+    expects_new_line: bool,
+    /// The first unknown row since the last line. It is a gap only if another line follows.
+    unknown_row: Option<u64>,
 }
 
 /// A line without its end. Only the next rows tell whether it is the last line, or has a trace.
@@ -59,13 +65,15 @@ impl LogIntegrity {
         if shape == RowShape::Whole && lacks_required_text(line) {
             shape = RowShape::LacksEnd;
         }
+        let may_have_trace = is_fatal(line) || has_trace(&line.text);
         if matches!(shape, RowShape::LacksBeginning | RowShape::Other) {
+            // A line in another format may go on for any number of rows, too.
+            self.expects_new_line &= !may_have_trace && line.level.is_none();
             return self.add_row_without_header(shape, &line.text, number);
         }
 
-        if let Some(unfinished) = self.unfinished.take() {
-            self.note(LogDamage::Broken, unfinished.row);
-        }
+        self.end_line();
+        self.expects_new_line = shape == RowShape::Whole && !may_have_trace;
         self.has_begun = true;
         self.time_ms = line.time_ms.or(self.time_ms);
         if let RowShape::Damaged(damage) = shape {
@@ -81,8 +89,11 @@ impl LogIntegrity {
         if let Some(unfinished) = &mut self.unfinished {
             unfinished.has_trace |= has_trace(row);
             let first_row = unfinished.row;
-            // A frame of a trace can end with a bracket too, but does not close a string.
-            if unfinished.has_trace && ends_line && row.contains("\"]") {
+            if shape == RowShape::LacksBeginning && breaks_open_string(row) {
+                // The row is the end of another line.
+                self.note(LogDamage::Broken, first_row);
+            } else if unfinished.has_trace && ends_line && row.contains("\"]") {
+                // A frame of a trace can end with a bracket too, but does not close a string.
                 self.unfinished = None;
             } else if !unfinished.has_trace && (ends_line || shape == RowShape::LacksBeginning) {
                 self.note(LogDamage::Broken, first_row);
@@ -95,9 +106,30 @@ impl LogIntegrity {
         }
     }
 
+    /// Notes a row that is neither a piece of a line, nor any other input that the reader knows.
+    pub(crate) fn add_unknown_row(&mut self, row: &str, number: u64) {
+        // systemd and gRPC write lines of their own between those of a node, each with its time.
+        if self.expects_new_line && !has_time_of_day(row) {
+            self.unknown_row.get_or_insert(number);
+        }
+    }
+
+    /// Notes that another line follows, in this file or in the next piece of a rotated log.
+    pub(crate) fn end_line(&mut self) {
+        if let Some(unfinished) = self.unfinished.take() {
+            self.note(LogDamage::Broken, unfinished.row);
+        }
+        // The lines before a gap are intact, so their faults still count.
+        if let Some(row) = self.unknown_row.take() {
+            self.damage.entry(LogDamage::Broken).or_insert(row);
+        }
+    }
+
     /// Notes a command between the rows. It ends one excerpt, and may begin another.
     pub(crate) fn add_command(&mut self) {
         self.unfinished = None;
+        self.unknown_row = None;
+        self.expects_new_line = false;
         self.has_begun = false;
     }
 

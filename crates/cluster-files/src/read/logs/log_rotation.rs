@@ -33,7 +33,11 @@ pub(crate) fn join_pieces(sources: Vec<SourceLog>, problems: &mut Vec<Problem>) 
     }
 
     let mut logs = Vec::new();
-    for pieces in groups {
+    for mut pieces in groups {
+        // Only the newest piece may end within a line.
+        for piece in pieces.iter_mut().rev().skip(1) {
+            piece.integrity.end_line();
+        }
         let unreliable_until_ms = pieces.iter().filter_map(|piece| report_damage(piece, problems));
         let unreliable_until_ms = unreliable_until_ms.max();
         for mut log in scan_in_order(pieces, problems) {

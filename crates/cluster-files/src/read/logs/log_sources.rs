@@ -95,8 +95,15 @@ impl LogSources {
             copy.push(kind, text, line.time_ms, line_use == LineUse::Routine, copy_bytes);
         } else if kind == ContentKind::Text && is_command(text) {
             copy.add_command();
+        } else if shape == RowShape::Other && source_name(text).is_none() {
+            integrity.add_unknown_row(text, number);
         }
         line_use != LineUse::Unknown
+    }
+
+    /// Notes a row that stands for lines that were left out.
+    pub(crate) fn add_ellipsis(&mut self, number: u64) {
+        self.current.integrity.add_unknown_row("...", number);
     }
 
     pub(crate) fn current(&mut self) -> &mut LogScanner {

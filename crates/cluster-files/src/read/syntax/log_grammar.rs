@@ -200,6 +200,19 @@ fn has_header(text: &str) -> bool {
     text.as_bytes().windows(HEADER.len()).any(fits_header)
 }
 
+/// Whether a row cannot go on with a string that the row before it has left open: its first quote
+/// does not end an item.
+pub(crate) fn breaks_open_string(row: &str) -> bool {
+    let from_quote = &row[string_length(row)..];
+    !from_quote.is_empty() && !from_quote.starts_with("\"]")
+}
+
+pub(crate) fn has_time_of_day(row: &str) -> bool {
+    const TIME: &[u8] = b"00:00:00";
+    let fits = |(byte, expected): (&u8, &u8)| fits_time_pattern(*byte, *expected);
+    row.as_bytes().windows(TIME.len()).any(|window| window.iter().zip(TIME).all(fits))
+}
+
 /// Whether a row ends between the year of a line's time and the end of its level.
 fn ends_in_header(text: &str) -> bool {
     const YEAR_LENGTH: usize = "[0000/".len();

@@ -147,7 +147,8 @@ fn is_json(line: &str) -> bool {
 
 /// The level of a line that is not JSON, and the position after its name.
 fn find_level(line: &str) -> Option<(LogLevel, usize)> {
-    let (level, end) = find_bare_level(line).or_else(|| find_bracketed_level(line))?;
+    let whole_level = find_bare_level(line).or_else(|| find_bracketed_level(line));
+    let (level, end) = whole_level.or_else(|| find_cut_fatal_level(line))?;
 
     // A level directly before a time is a collector's. The program's own follows that time.
     let next_bracket = line[end..].strip_prefix("] [").and_then(|rest| rest.split_once(']'));
@@ -189,6 +190,14 @@ fn find_bracketed_level(line: &str) -> Option<(LogLevel, usize)> {
     let is_in_string = header.trim_start_matches('\'').contains('\'')
         || header.rsplit_once('"').is_some_and(|(_, quoted)| parse_time_ms(quoted).is_none());
     (!is_in_string).then_some((level, end))
+}
+
+/// Finds the level of a line that ends within `FATAL`, as when the crash has cut its own line.
+fn find_cut_fatal_level(line: &str) -> Option<(LogLevel, usize)> {
+    let line = line.trim_end();
+    let (header, level) = line.split_once("] [")?;
+    let is_fatal = !level.is_empty() && "FATAL".starts_with(level);
+    (is_fatal && parse_time_ms(header).is_some()).then_some((LogLevel::Fatal, line.len()))
 }
 
 /// The position of the value of `[name=value]` or `"name":value`, without its quotes. Text within
