@@ -26,7 +26,7 @@
     // The static picture must not go on saying that the simulation starts.
     for (const status of document.querySelectorAll(".poster-status")) status.textContent = "";
     // A story keeps its frame hidden until it hears from it.
-    if (window.name === "stage") parent.postMessage("failed", "*");
+    if (window.name === "stage") parent.postMessage(/** @satisfies {AppMessage} */ ({ type: "failed" }), "*");
   }
 
   /** @param {Event} event */

@@ -31,23 +31,24 @@ if (window.name === "stage") {
     event.stopImmediatePropagation();
     if (event.repeat) return;
     if (isSearching && event.key === "PageDown") document.getElementById("hunt-next")?.click();
-    else parent.postMessage(isHome ? "home" : "back", "*");
+    else parent.postMessage({ type: isHome ? "home" : "back" }, "*");
   };
   addEventListener("keydown", leave, true);
 
   // The story tells this frame whether it is being presented. If so, menus are larger, and the
   // remote's key for a blank screen is forwarded to the story.
   addEventListener("message", ({ data, source }) => {
-    if (source !== parent || typeof data?.isPresented !== "boolean") return;
+    if (source !== parent || data?.type !== "presented") return;
     document.documentElement.classList.toggle("presented", data.isPresented);
   });
+  parent.postMessage({ type: "listening" }, "*");
   /** @param {KeyboardEvent} event */
   const blankScreen = (event) => {
     if (!document.documentElement.matches(".presented") || !["b", "."].includes(event.key)) return;
-    if (event.target.matches("input[type=text], textarea") || event.ctrlKey || event.metaKey || event.altKey) return;
+    if (event.target.matches("input:not([type=range], [type=checkbox], [type=radio]), textarea") || event.ctrlKey || event.metaKey || event.altKey) return;
     event.preventDefault();
     event.stopImmediatePropagation();
-    parent.postMessage("blank", "*");
+    parent.postMessage({ type: "blank" }, "*");
   };
   addEventListener("keydown", blankScreen, true);
 }

@@ -9,7 +9,7 @@
   // An embed leaves the reader's storage alone, and follows the theme of the page around it.
   const isEmbed = root.dataset.mode === "embed";
   addEventListener("message", ({ data }) => {
-    if (isEmbed && ["light", "dark"].includes(data?.theme)) root.dataset.theme = data.theme;
+    if (isEmbed && data?.type === "theme" && ["light", "dark"].includes(data.theme)) root.dataset.theme = data.theme;
   });
   const remembered = (name) => {
     if (isEmbed) return null;

@@ -241,3 +241,38 @@ test("the notes lead the stage through its play and its parts", () => {
   notes.press("PageDown");
   assert.deepEqual(notes.state.position, atStep(3));
 });
+
+test("a remote in the notes blanks the stage, and returns from what covers it", () => {
+  const notes = new Player(NOTES, 1);
+  assert.deepEqual(notes.press("b"), [{ type: "press-on-stage", key: "b" }]);
+
+  notes.send("stage-covered", { isCovered: true });
+  assert.deepEqual(notes.press("PageDown"), [{ type: "press-on-stage", key: "PageDown" }]);
+  assert.deepEqual(notes.state.position, atStep(1));
+
+  notes.send("stage-covered", { isCovered: false });
+  notes.press("PageDown");
+  assert.deepEqual(notes.state.position, atStep(2));
+});
+
+test("the stage's address follows the notes", () => {
+  assert.ok(has(new Player(STAGE, 1).send("follow", { position: atStep(2) }), "write-address"));
+});
+
+test("a black screen covers the lab, and its end leaves the lab open", () => {
+  const player = new Player(STAGE, 2);
+  player.send("open-lab", { address: "lab/" });
+  player.press("b");
+  assert.ok(player.state.isBlack);
+  player.press("PageDown");
+  assert.deepEqual([player.state.isBlack, player.state.lab?.address], [false, "lab/"]);
+});
+
+test("only a talk ends on the slide with the address", () => {
+  const outline = { ...INCIDENT, closingCount: 4, hasAddress: true, hasSearch: false };
+  for (const [layout, index] of [[STAGE, 3], [NOTES, 3], [DECK, 3], [FRAME, 2]]) {
+    const player = new Player(layout, 3, outline);
+    walk(player, "PageDown");
+    assert.deepEqual(player.state.position, { slide: "closing", index });
+  }
+});

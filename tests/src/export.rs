@@ -9,10 +9,10 @@ use view::Lang;
 /// The site of an author's own scenario.
 pub fn own_site(bundle: &Bundle, story: Story) -> Result<Files> {
     let marks = marks_for(&story.scenario)?;
-    site::build_for_scenario(bundle, story, marks)
+    site::build_for_scenario(bundle, story, marks, &site::FigureFolder::default())
 }
 
 /// The story as one HTML file.
 pub fn single_file(story: &Story, lang: Lang, bundle: &Bundle) -> Result<String> {
-    site::single_file(story, marks_for(&story.scenario)?, lang, bundle)
+    site::single_file(story, marks_for(&story.scenario)?, lang, bundle, None)
 }

@@ -3,7 +3,7 @@
 //! A *picture* is the drawing of the clusters; it is published through a feed, outside Yew's
 //! redraw. The *static picture* is the one in the HTML, shown until the app has loaded. The page is
 //! marked as *busy* while work is pending, so that browser tests can wait for it. A *story page* is
-//! an article that shows the app in a frame, and exchanges lines of text with it.
+//! an article that shows the app in a frame, and exchanges messages with it.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -17,7 +17,9 @@ use crate::components::page;
 use crate::components::picture::live_picture::SceneFeed;
 use crate::effects::busy::BusyGuard;
 use crate::effects::storage::{self, BrowserArea};
-use crate::effects::{self, Gesture, GestureListeners, crash, editor, screen, share};
+use crate::effects::{
+    self, Gesture, GestureListeners, crash, editor, frame_messages, screen, share,
+};
 use crate::opening::StartedPage;
 use page_model::Model;
 use page_model::choices::classroom::ClassroomMsg;
@@ -154,7 +156,7 @@ impl Component for App {
             _return: if is_course { listen_to_return(ctx) } else { None },
             _storage: if is_course { listen_to_storage(ctx) } else { None },
             leave_guard: None,
-            _story: screen::on_parent_message(ctx.link().callback(ScreenMsg::FromStory)),
+            _story: frame_messages::on_parent_message(ctx.link().callback(ScreenMsg::FromStory)),
             pending_line: None,
             feed: Rc::default(),
             is_ready: false,
@@ -280,8 +282,8 @@ impl App {
     fn publish_picture(&mut self, elapsed_ms: f64) {
         let has_motion = screen::root_attribute("data-motion").as_deref() != Some("less");
         self.feed.publish(self.model.draw_scene(elapsed_ms.min(MAX_FRAME_MS), has_motion));
-        if let Some(line) = self.model.line_for_story() {
-            screen::post_to_parent(&line);
+        if let Some(message) = self.model.message_for_story() {
+            frame_messages::post_to_parent(message);
         }
     }
 
@@ -485,7 +487,7 @@ impl App {
                 Effect::ScrollToPicture => screen::scroll_to_top(),
                 Effect::ScrollTo(id) => screen::scroll_to(id),
                 Effect::Reveal(id) => effects::scroll_into_view(id),
-                Effect::PostToParent(line) => screen::post_to_parent(&line),
+                Effect::PostToParent(message) => frame_messages::post_to_parent(message),
                 Effect::SetBarHeight(height) => screen::set_bar_height(height),
                 Effect::OpenTab(address) => screen::open_tab(&address),
                 // An embedded cluster stores nothing.

@@ -22,6 +22,7 @@ pub(crate) mod animation;
 pub(crate) mod crash;
 pub(crate) mod editor;
 pub(crate) mod workers;
+pub(crate) mod frame_messages;
 pub(crate) mod history;
 pub(crate) mod library;
 mod overlays;

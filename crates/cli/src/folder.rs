@@ -59,6 +59,18 @@ pub(crate) fn is_legacy(folder: &Path) -> bool {
     folder.join("lab/split_lazy.wasm").is_file() && !folder.join(RECORD_FILE).exists()
 }
 
+/// The files that RegionScope has written into `folder`, as they are there now.
+pub(crate) fn read_own_files(folder: &Path) -> Result<Files> {
+    let mut files = Files::new();
+    let Some(record) = FolderRecord::read(folder)? else { return Ok(files) };
+    for name in record.files.into_keys() {
+        if let Some(content) = read_if_present(&folder.join(&name))? {
+            files.insert(name, content);
+        }
+    }
+    Ok(files)
+}
+
 /// Writes all `files` into `folder`, or none if one would replace a file that RegionScope did not
 /// write, or that was changed since.
 pub(crate) fn write(folder: &Path, files: &Files, kind: FolderKind) -> Result<()> {

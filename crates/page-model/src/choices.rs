@@ -15,6 +15,7 @@ pub mod drawer;
 pub mod exercise;
 pub mod file;
 pub mod filter;
+pub(crate) mod linked_view;
 pub mod menu;
 pub mod notice;
 pub mod overlays;
@@ -47,6 +48,7 @@ use difference_search::DifferenceSearch;
 use drawer::Drawer;
 use exercise::ExerciseState;
 use filter::FilterAndZoom;
+use linked_view::LinkedView;
 use notice::{Notice, SavingStatus};
 use overlays::Overlays;
 use panel::{PanelChoices, PanelTab};
@@ -72,6 +74,8 @@ pub struct Choices {
     selected: Option<EntityRef>,
     pub hovered: Option<EntityRef>,
     pub viewing: ViewChoices,
+    /// The view that an opened link asks for, until its run has been replayed.
+    pub(crate) linked_view: Option<LinkedView>,
     pub filter: FilterAndZoom,
     pub panel: PanelChoices,
     pub drawer: Drawer,

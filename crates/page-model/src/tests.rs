@@ -422,6 +422,7 @@ mod hunt;
 mod lightness;
 mod lesson_guidance;
 mod limits;
+mod linked_view;
 mod overlays;
 mod panels;
 mod refused;

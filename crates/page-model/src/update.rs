@@ -20,6 +20,7 @@ mod history;
 mod inputs;
 mod lesson;
 pub mod library;
+mod linked_view;
 mod overlays;
 mod pace;
 mod panels;

@@ -71,6 +71,12 @@ impl PageVariant<'_> {
     }
 }
 
+/// The link of the run that a page opens, if [`PageVariant::adapt`] has given it one.
+pub fn run_of_page(page: &str) -> Option<&str> {
+    let (_, rest) = page.split_once(" data-run=\"")?;
+    rest.split_once('"').map(|(link, _)| link)
+}
+
 /// Recovers the template from the lab's page of a built site.
 pub fn with_empty_slots(page: &str) -> String {
     fill_slots(page, Default::default())

@@ -62,7 +62,7 @@ pub use link::{
 };
 pub use link::{
     LinkError, MAX_CLUSTERS, MAX_LINK_CHARS, MAX_LINK_TEXT_BYTES, OpenedRun, QueryError,
-    RecordedOutcome, SavedRun, parse_moment,
+    RecordedOutcome, SavedRun, SavedScreen, parse_moment,
 };
 pub use release_note::{is_unknown_release, release_named, release_note};
 pub use run::record::{

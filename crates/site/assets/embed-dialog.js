@@ -30,15 +30,15 @@ const describe = async (subject, form) => {
   const data = new FormData(form);
   /** @type {(name: string) => string | undefined} */
   const choice = (name) => data.get(name)?.toString() || undefined;
-  const [lang = "en", step, theme, release] = ["lang", "step", "theme", "release"].map(choice);
+  const [lang = "en", step, theme, side] = ["lang", "step", "theme", "side"].map(choice);
   const actions = form.querySelector("[name=actions]:not(:checked)") ? data.getAll("actions").join() : undefined;
   const folder = lang === "zh" ? "zh/" : "";
   const { embed: id, run, [lang]: title = "" } = subject;
   if (run === undefined) {
     return {
       title,
-      frame: `${folder}embed/${id}.html${search({ step, actions, theme, release })}`,
-      link: `${folder}incidents/${id}.html${search({ actions, release })}#step-${step}`,
+      frame: `${folder}embed/${id}.html${search({ step, actions, theme, side })}`,
+      link: `${folder}incidents/${id}.html${search({ actions, theme, side })}#step-${step}`,
       picture: `${folder}pictures/${id}-${step}.svg`,
     };
   }

@@ -6,21 +6,30 @@
   // `data-release="8.5"` on the script's element: the release that the documentation is for.
   const { release } = document.currentScript.dataset;
   const { origin, href: scriptFolder } = new URL(".", document.currentScript.src || location);
-  // A link within a sentence stays a link.
-  const isLive = (link) =>
-    link.origin === origin &&
-    /\/live(\/[^/]+)?\.html$/.test(link.pathname) &&
-    (link.querySelector("img") || link.closest("p")?.textContent.trim() === link.textContent.trim());
+  // The build fills in the pages beside this script that are made for frames, such as "embed/ID.html".
+  const ownPages = [/* pages */];
   /**
-   * Whether a picture links to a story's page for frames. Other sites have a folder `embed` too, so
-   * the page has to be beside this script, or the picture has to come from its `../pictures/`.
-   * @param {HTMLImageElement} picture
-   * @returns {boolean}
+   * The address of the frame that a link stands for, if it leads to a story or a live cluster.
+   * Other sites have folders named `incidents`, `embed` and `live` too. So the page has to be one
+   * beside this script, or the link's picture has to be one that RegionScope wrote for that page.
+   * @param {HTMLAnchorElement} link
+   * @returns {URL | undefined}
    */
-  const linksToEmbed = ({ parentElement: link, src }) =>
-    /\/embed\/[^/]+\.html$/.test(link.pathname) &&
-    (["embed/", "zh/embed/"].some((folder) => link.href.startsWith(scriptFolder + folder)) ||
-      src.startsWith(new URL("../pictures/", link.href).href));
+  const frameAddress = (link) => {
+    // Some hosts leave out `.html`.
+    const parts = /^(.*\/)(?:(incidents|embed|live)\/([a-z0-9-]+)|live)(?:\.html)?$/.exec(link.origin + link.pathname);
+    if (!parts) return undefined;
+    const [, root, folder, id] = parts;
+    const page = folder ? `${folder === "live" ? "live" : "embed"}/${id}.html` : "live.html";
+
+    const isBesideScript = [scriptFolder, `${scriptFolder}zh/`].includes(root) && ownPages.includes(page);
+    const pictureName = new RegExp(folder ? `^${id}-(\\d+|\\d+-scene|card|start)\\.svg$` : "^playground(-\\w+)?\\.svg$");
+    const picture = link.querySelector("img")?.src ?? "";
+    const hasOwnPicture = picture.startsWith(`${root}pictures/`) && pictureName.test(picture.slice(`${root}pictures/`.length));
+    return isBesideScript || hasOwnPicture ? new URL(root + page + link.search + link.hash) : undefined;
+  };
+  /** @param {URL} address */
+  const isStory = ({ pathname }) => /\/embed\/[^/]+$/.test(pathname);
   // Tools name their dark themes as they like, but on each of them the letters are light.
   const theme = (frame) => {
     const [red, green, blue] = getComputedStyle(frame).color.match(/[\d.]+/g).map(Number);
@@ -34,17 +43,20 @@
     }
     return undefined;
   };
-  const dress = (frame) => frame.contentWindow?.postMessage({ theme: theme(frame), background: background(frame) }, "*");
+  const dress = (frame) => {
+    if ("hasOwnTheme" in frame.dataset) return;
+    frame.contentWindow?.postMessage({ type: "theme", theme: theme(frame), background: background(frame) }, "*");
+  };
   const adopt = (frame) => {
     frames.push(frame);
     frame.addEventListener("load", () => dress(frame));
   };
   addEventListener("message", ({ data, source }) => {
-    const frame = [...document.querySelectorAll("iframe")].find((one) => one.contentWindow === source && one.src.startsWith(origin));
-    if (!frame) return;
-    if (data?.keystroke) frame.dispatchEvent(new KeyboardEvent("keydown", data.keystroke));
-    if (/^\d+ \d+$/.test(data?.heights)) frame.dataset.heights = data.heights;
-    if (Number.isFinite(data?.stepHeight)) frame.dataset.stepHeight = data.stepHeight;
+    const frame = [...document.querySelectorAll("iframe")].find((one) => one.contentWindow === source);
+    if (!frame || !(frames.includes(frame) || frame.src.startsWith(origin))) return;
+    if (data?.type === "keystroke") frame.dispatchEvent(new KeyboardEvent("keydown", data.keystroke));
+    if (data?.type === "heights") frame.dataset.heights = `${data.wide} ${data.narrow}`;
+    if (data?.type === "step-height") frame.dataset.stepHeight = data.stepHeight;
     fit(frame);
   });
   // The frames that this script has made get the height of a runbook's step, or else the height for
@@ -64,7 +76,9 @@
   addEventListener("resize", () => frames.forEach(fit));
   const show = (shown) => {
     const link = shown.closest("a");
-    const isStory = !isLive(link);
+    const address = frameAddress(link);
+    // The script of another folder may have replaced the link meanwhile.
+    if (!address || !link.isConnected) return;
     const frame = document.createElement("iframe");
     const width = link.parentElement.clientWidth;
     // The page's own rules for frames must not reach this one.
@@ -79,16 +93,15 @@
     frame.title = shown.alt ?? link.textContent;
     frame.allow = "fullscreen";
     link.replaceWith(frame);
-    const address = new URL(link.href);
-    address.pathname = address.pathname.replace("/incidents/", "/embed/");
     // A browser scrolls this page to a fragment in a frame of the same origin.
     const step = address.hash === "#dial" ? "dial" : /^#step-([1-9]\d*)$/.exec(address.hash)?.[1];
     if (step) {
       address.searchParams.set("step", step);
       address.hash = "";
     }
-    address.searchParams.set("theme", theme(frame));
-    if (release && isStory) address.searchParams.set("release", release);
+    if (address.searchParams.has("theme")) frame.dataset.hasOwnTheme = "";
+    else address.searchParams.set("theme", theme(frame));
+    if (release && isStory(address)) address.searchParams.set("release", release);
     frame.src = address;
     adopt(frame);
   };
@@ -101,12 +114,13 @@
   });
   // Some tools change pages without loading them, and all let readers change the theme.
   const update = () => {
-    document.querySelectorAll('a[href*="incidents/"] > img').forEach((picture) => seen.observe(picture));
-    for (const picture of document.querySelectorAll('a[href*="embed/"] > img')) {
-      if (linksToEmbed(picture)) seen.observe(picture);
-    }
-    for (const link of document.querySelectorAll('a[href*="live.html"], a[href*="live/"]')) {
-      if (isLive(link)) seen.observe(link.querySelector("img") ?? link);
+    for (const link of document.querySelectorAll('a[href*="incidents/"], a[href*="embed/"], a[href*="live"]')) {
+      const address = frameAddress(link);
+      if (!address) continue;
+      // Without a picture, only a link to a live cluster is replaced, and not within a sentence.
+      const picture = link.querySelector("img");
+      const isParagraph = link.closest("p")?.textContent.trim() === link.textContent.trim();
+      if (picture || (isParagraph && !isStory(address))) seen.observe(picture ?? link);
     }
     // A frame that the author wrote follows the page too, unless its address names a theme.
     for (const frame of document.querySelectorAll("iframe[src]")) {

@@ -21,6 +21,9 @@
   /** @type {ReturnType<typeof setTimeout> | undefined} Ends the dispute about the focus. */
   let guard;
 
+  /** @param {EmbedMessage | AppMessage} message */
+  const tellParent = (message) => parent.postMessage(message, "*");
+
   const guardFocus = () => {
     clearTimeout(guard);
     guard = setTimeout(releaseFocus, GUARDED_MS);
@@ -54,7 +57,7 @@
     } else if (frameElement) {
       frameElement.dispatchEvent(new KeyboardEvent("keydown", keystroke));
     } else {
-      parent.postMessage({ keystroke }, "*");
+      tellParent({ type: "keystroke", keystroke });
     }
   };
 
@@ -74,7 +77,7 @@
     if (isStage) {
       if (!isSpeakers) return;
       take();
-      parent.postMessage("back", "*");
+      tellParent({ type: "back" });
     } else if (isStory && isSpeakers && key === " ") {
       take();
       document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown", keyCode: 34, bubbles: true, cancelable: true }));
@@ -98,7 +101,7 @@
     guardFocus();
     setTimeout(() => window.focus());
   });
-  addEventListener("message", ({ data, source }) => {
+  addEventListener("message", (/** @type {MessageEvent<StoryMessage | "slide:start" | "slide:stop">} */ { data, source }) => {
     if (source !== parent) return;
     if (data === "slide:start") {
       root.dataset.deck = "";
@@ -108,7 +111,7 @@
     } else if (data === "slide:stop") {
       releaseFocus();
       if (document.hasFocus()) parent.focus();
-    } else if (typeof data?.background === "string" && CSS.supports("color", data.background)) {
+    } else if (data?.type === "theme" && data.background && CSS.supports("color", data.background)) {
       root.style.setProperty("--paper", data.background);
     }
   });
@@ -125,7 +128,7 @@
       moments.style.overflow = "hidden";
       const stepHeight = Math.ceil(step.getBoundingClientRect().bottom + moments.scrollTop + scrollY);
       moments.style.overflow = "";
-      parent.postMessage({ stepHeight }, "*");
+      tellParent({ type: "step-height", stepHeight });
     });
     for (const step of moments.children) observer.observe(step);
   };
@@ -133,7 +136,10 @@
   addEventListener("DOMContentLoaded", () => {
     // embed.js gives its frames the height that the story needs, in a wide and in a narrow column.
     const heights = document.querySelector(".story")?.getAttribute("data-heights");
-    if (heights) parent.postMessage({ heights }, "*");
+    if (heights) {
+      const [wide, narrow] = heights.split(" ").map(Number);
+      tellParent({ type: "heights", wide, narrow });
+    }
     const moments = document.querySelector(".runbook .moments");
     if (moments instanceof HTMLElement) reportStepHeights(moments);
 

@@ -59,6 +59,7 @@ if (image instanceof HTMLImageElement) {
     if (query.has(name)) report(`${name}=${query.get(name)}`, instead);
   }
   const packed = new URLSearchParams(location.hash.slice(1)).get("poster");
+  const incident = query.get("incident");
   if (packed !== null) {
     // As an image, a picture from an address can neither run a script nor load anything.
     unpackPicture(packed)
@@ -66,5 +67,7 @@ if (image instanceof HTMLImageElement) {
       .then(() => (image.hidden = false), () => report("poster", poster));
   } else if (dataset.asked === "view" && image.dataset.views?.split(",").includes(dataset.open ?? "")) {
     Object.assign(image, { src: `${image.dataset.pictures}${dataset.open}.svg`, hidden: false });
+  } else if (incident && image.dataset.incidents?.split(",").includes(incident)) {
+    Object.assign(image, { src: `${image.dataset.incidentPictures}${incident}-start.svg`, hidden: false });
   }
 }

@@ -107,6 +107,14 @@
     dispatchEvent(new Event("regionscope-touched"));
   };
   addEventListener("click", touch);
+  // The first click on the filled button gives it another meaning, so the second of a double click
+  // would do something that the visitor has not read. This holds for the app's button too.
+  /** @param {MouseEvent} event */
+  const ignoreSecondClick = (event) => {
+    const { target, detail } = event;
+    if (detail === 2 && target instanceof Element && target.closest("[data-touch=suggestion]")) event.stopImmediatePropagation();
+  };
+  addEventListener("click", ignoreSecondClick, true);
   addEventListener("keydown", (event) => {
     if (!["Enter", " "].includes(event.key) || !controlAt(event.target)) return;
     event.preventDefault();

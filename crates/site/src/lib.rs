@@ -27,7 +27,7 @@ pub mod results;
 use std::collections::BTreeMap;
 use std::thread;
 
-use anyhow::Result;
+use anyhow::{Result, ensure};
 use explore::dial::DialMarks;
 use figure::Story;
 use generator::manifest;
@@ -36,11 +36,13 @@ use results::dial_marks;
 use scenario::{Scenario, library};
 
 use crate::assets::Assets;
-use generator::page_list::Pages;
+use generator::page_list::{Catalog, Pages};
+use layout::paths::{INCIDENTS, story_path};
 use pages::story::StoryResults;
 
 pub use assets::bundle::Bundle;
 pub use assets::digest;
+pub use generator::figure_folder::{FigureFolder, has_story};
 pub use generator::manifest::FILE as MANIFEST;
 pub use generator::on_demand::OnDemand;
 pub use generator::single_file::{is_single_file, single_file};
@@ -65,54 +67,74 @@ pub fn stories() -> Vec<Story> {
 /// # Errors
 /// If the bundle is incomplete.
 pub fn build(bundle: &Bundle, stories: &[Story], address: Option<&str>) -> Result<Files> {
-    let address = address.map(|address| format!("{}/", address.trim_end_matches('/')));
     let marks: Result<Vec<_>, _> =
         stories.iter().map(|story| dial_marks::marks_for(&story.scenario)).collect();
-    assemble(bundle, stories, &marks?, None, address.as_deref())
+    let catalog = Catalog::from_stories(stories.iter().map(|story| &story.scenario));
+    assemble(bundle, stories, &marks?, &catalog, address, &Files::new())
 }
 
-/// Builds the site of an author's own scenario. It has a live page for the cluster and, if any step
-/// has a `look` line, the story as its front page. `marks` are those of its dial.
+/// Builds the site of an author's own scenario, for a `folder` that may hold other figures. It has
+/// a live page for the cluster and, if any step has a `look` line, the story as its front page.
+/// `marks` are those of its dial.
 ///
 /// # Errors
-/// If the bundle is incomplete.
+/// If the bundle is incomplete, or the story's page would replace the list of stories.
 pub fn build_for_scenario(
     bundle: &Bundle,
     story: Story,
     marks: Option<DialMarks>,
+    folder: &FigureFolder,
 ) -> Result<Files> {
     let scenario = story.scenario.clone();
-    let has_story = scenario.steps.iter().any(|step| !step.scenes.is_empty());
-    let stories = if has_story { vec![story] } else { Vec::new() };
-    assemble(bundle, &stories, &[marks], Some(&scenario), None)
+    let stories = if has_story(&scenario) { vec![story] } else { Vec::new() };
+    ensure!(
+        stories.is_empty() || story_path(&scenario.id) != INCIDENTS,
+        "the page of `scenario {}` would replace the list of stories: choose another ID",
+        scenario.id
+    );
+
+    let others = folder.other_figures(&scenario.id);
+    let mut listed: Vec<&Scenario> = stories.iter().map(|story| &story.scenario).collect();
+    listed.extend(others.iter().filter(|other| folder.has_story_page(other)));
+    // The list must not depend on the order in which the figures were written.
+    listed.sort_by_key(|story| &story.id);
+    let mut live: Vec<&Scenario> = others.iter().chain([&scenario]).collect();
+    live.sort_by_key(|figure| &figure.id);
+
+    let catalog = Catalog { stories: listed, live, authors_scenario: Some(&scenario) };
+    let address = folder.address.as_deref();
+    assemble(bundle, &stories, &[marks], &catalog, address, &folder.files_of(&others))
 }
 
-/// Generates all files of a site. `marks` has an entry for each story. `authors_scenario` is set
-/// for the site of a single scenario.
+/// Generates the files of a site. `stories` are those of the `catalog` whose pages are to be built,
+/// and `marks` has an entry for each. `kept_files` are in the site's folder already, and belong to
+/// the offline copy too.
 fn assemble(
     bundle: &Bundle,
     stories: &[Story],
     marks: &[Option<DialMarks>],
-    authors_scenario: Option<&Scenario>,
+    catalog: &Catalog<'_>,
     address: Option<&str>,
+    kept_files: &Files,
 ) -> Result<Files> {
+    let address = address.map(|address| format!("{}/", address.trim_end_matches('/')));
+    let address = address.as_deref();
     let assets = Assets::from_bundle(bundle)?;
     let mut files: Files = assets.files().collect();
 
-    let scenarios: Vec<_> = stories.iter().map(|story| &story.scenario).collect();
-    let mut pages = Pages::new(None, &scenarios, &assets, address);
-    let mut dials = Pages::new(None, &scenarios, &assets, address);
+    let mut pages = Pages::new(None, catalog, &assets, address);
+    let mut dials = Pages::new(None, catalog, &assets, address);
     thread::scope(|scope| {
         // The dials play their stories once more for each value, and no page needs the result.
+        let scenarios: Vec<_> = stories.iter().map(|story| &story.scenario).collect();
         scope.spawn(|| {
-            for (scenario, marks) in scenarios.iter().zip(marks) {
+            for (scenario, marks) in scenarios.into_iter().zip(marks) {
                 dials.add_dial_pictures(scenario, marks.as_ref());
             }
         });
-        pages.add_general(authors_scenario);
+        pages.add_general();
         for (story, marks) in stories.iter().zip(marks) {
-            let results = StoryResults::new(story, marks.clone());
-            pages.add_story(story, &results, authors_scenario.is_some());
+            pages.add_story(story, &StoryResults::new(story, marks.clone()));
         }
     });
     files.extend(dials.files);
@@ -120,6 +142,6 @@ fn assemble(
     // This also replaces the template of the lab's page, which is among the assets.
     files.extend(pages.files);
     files.extend(manual::pages(bundle, &assets, address)?);
-    manifest::add_to_site(&mut files, &assets);
+    manifest::add_to_site(&mut files, kept_files, &assets);
     Ok(files)
 }

@@ -42,6 +42,7 @@ mod share;
 mod side;
 mod small_frame;
 mod story;
+mod take_home;
 mod talk;
 mod time;
 mod topology;

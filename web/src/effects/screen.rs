@@ -84,27 +84,6 @@ pub(super) fn is_framed() -> bool {
     window.parent().is_ok_and(|parent| parent != Some(window))
 }
 
-/// Posts a line to the embedding page. Any origin may read it: it holds only what the frame shows.
-pub(crate) fn post_to_parent(line: &str) {
-    if let Some(parent) = web_sys::window().and_then(|window| window.parent().ok()?) {
-        let _ = parent.post_message(&line.into(), "*");
-    }
-}
-
-/// Reports each text that the embedding page posts. Messages from other windows are ignored.
-pub(crate) fn on_parent_message(callback: yew::Callback<String>) -> Option<EventListener> {
-    let window = web_sys::window()?;
-    let parent = JsValue::from(window.parent().ok()??);
-    Some(EventListener::new(&window, "message", move |event| {
-        let field = |name: &str| js_sys::Reflect::get(event, &name.into()).unwrap_or_default();
-        if field("source") == parent
-            && let Some(line) = field("data").as_string()
-        {
-            callback.emit(line);
-        }
-    }))
-}
-
 /// Sets how many pixels are reserved below the scene for the controls, in a frame over a story
 /// page.
 pub(crate) fn set_bar_height(height: u32) {

@@ -1,17 +1,20 @@
 //! `regionscope figure`: writes an incident's *figure*, the pages that tell its story step by step,
 //! into a folder or as a single HTML file.
 
+use std::fs;
 use std::io::Write as _;
-use std::path::PathBuf;
+use std::path::{self, Path, PathBuf};
 
-use anyhow::{Result, ensure};
+use anyhow::{Context, Result, ensure};
 use clap::Args;
 use explore::dial::{DialFailure, DialMarks, seeds};
 use figure::FrameHeights;
 use scenario::Scenario;
 use scenario::withdrawn::Withdrawals;
+use site::FigureFolder;
 use site::results::dial_marks;
 
+use super::site::parse_address;
 use crate::folder::{self, FolderKind};
 use crate::overwrite::{self, FileOrigin};
 use crate::progress::with_elapsed_time;
@@ -35,6 +38,10 @@ pub(crate) struct Options {
     /// scenario]
     #[arg(long, value_name = "FOLDER")]
     out: Option<PathBuf>,
+    /// The URL at which you will publish the folder or the single file. A talk's last slide then
+    /// shows the story's address and its QR code
+    #[arg(long, value_name = "URL", value_parser = parse_address)]
+    address: Option<String>,
     #[command(flatten)]
     source: bundle::BundleSource,
     /// Also write the story as a Markdown page, ID.md and zh/ID.md, for a documentation site
@@ -46,17 +53,16 @@ pub(crate) struct Options {
     /// With --single-file: replace the file even if it was edited
     #[arg(long, requires = "single_file")]
     force: bool,
-    /// With --single-file: the language of the file
-    #[arg(long, value_enum, default_value = "en")]
-    lang: Language,
+    /// With --single-file: the language of the file [default: en]
+    #[arg(long, value_enum)]
+    lang: Option<Language>,
 }
 
 /// Checks the scenario, writes its figure, and prints the path of the page to open.
 pub(crate) fn figure(options: &Options) -> Result<ExitReason> {
     let mut scenario = source::load_saved(&options.scenario)?.scenario;
     source::warn_of_withdrawn(&scenario, Withdrawals::from_scenario(&scenario).all());
-    // A scenario gets a story page if a step has a `look` line, which describes a scene to draw.
-    let has_story = scenario.steps.iter().any(|step| !step.scenes.is_empty());
+    let has_story = site::has_story(&scenario);
     ensure!(
         has_story || !options.single_file,
         "a single file tells a story, and no step has a `look`"
@@ -91,10 +97,15 @@ pub(crate) fn figure(options: &Options) -> Result<ExitReason> {
     let story = play_story(&scenario);
     let mut out = options.out.clone().unwrap_or_else(|| story.id.clone().into());
     if options.single_file {
+        if names_folder(&out) {
+            fs::create_dir_all(&out).with_context(|| format!("cannot create {}", out.display()))?;
+            out.push(&story.id);
+        }
         if out.extension().is_none_or(|extension| !extension.eq_ignore_ascii_case("html")) {
             out.add_extension("html");
         }
-        let build = || site::single_file(&story, marks, options.lang.lang(), &bundle);
+        let lang = options.lang.unwrap_or(Language::En).lang();
+        let build = || site::single_file(&story, marks, lang, &bundle, options.address.as_deref());
         let mut page = with_elapsed_time(DRAWING, build)?;
         page += &checksum_line(page.as_bytes());
         overwrite::write_with_note(&out, page.as_bytes(), recognize_single_file, options.force)?;
@@ -102,11 +113,18 @@ pub(crate) fn figure(options: &Options) -> Result<ExitReason> {
         let FrameHeights { wide, narrow } = FrameHeights::from_story(&story);
         let mut files =
             if options.markdown { site::markdown_files(&story) } else { site::Files::new() };
+        let target =
+            FigureFolder { address: options.address.clone(), files: folder::read_own_files(&out)? };
         files.extend(with_elapsed_time(DRAWING, || {
-            site::build_for_scenario(&bundle, story, marks)
+            site::build_for_scenario(&bundle, story, marks, &target)
         })?);
         folder::write(&out, &files, FolderKind::Figure)?;
 
+        if options.lang.is_some() {
+            terminal::print_note(
+                "--lang is only for --single-file. A folder has both languages, Chinese in zh/",
+            );
+        }
         let page = out.join(format!("{}.md", scenario.id));
         if options.markdown {
             terminal::print_note(&format!("The Markdown page is {}", page.display()));
@@ -125,6 +143,11 @@ pub(crate) fn figure(options: &Options) -> Result<ExitReason> {
     }
     writeln!(terminal::stdout(), "{}", out.display())?;
     Ok(ExitReason::AsExpected)
+}
+
+/// Whether a path can only be a folder's, such as `usb/` or `.`.
+fn names_folder(out: &Path) -> bool {
+    out.file_name().is_none() || out.to_string_lossy().ends_with(path::is_separator)
 }
 
 /// The marks of the story's dial, if it has one. Those of the library are recorded.

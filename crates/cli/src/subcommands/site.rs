@@ -15,8 +15,8 @@ pub(crate) struct Options {
     /// The folder to write to
     #[arg(long, value_name = "DIR")]
     out: PathBuf,
-    /// The URL at which you will publish the site. Embed codes, the 404 page and search engines
-    /// need this URL
+    /// The URL at which you will publish the site. Embed codes, the QR code on a talk's last
+    /// slide, the 404 page and search engines need this URL
     #[arg(long, value_name = "URL", value_parser = parse_address)]
     address: Option<String>,
     #[command(flatten)]
@@ -32,7 +32,7 @@ pub(crate) fn site(options: &Options) -> Result<ExitReason> {
 
 /// Validates the site's public address, for clap: an HTTP or HTTPS URL without a query, a fragment
 /// or characters that HTML would need to escape.
-fn parse_address(text: &str) -> Result<String> {
+pub(super) fn parse_address(text: &str) -> Result<String> {
     let rest = text.strip_prefix("https://").or(text.strip_prefix("http://")).unwrap_or_default();
     let is_plain = !rest.is_empty() && !rest.contains([' ', '"', '<', '>', '&', '?', '#']);
     ensure!(is_plain, "expected an address such as https://example.org/regionscope/");

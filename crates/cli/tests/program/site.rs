@@ -138,6 +138,77 @@ mod slow {
     }
 
     #[test]
+    fn the_list_the_offline_copy_and_embed_js_cover_all_figures_of_a_folder() -> Result<()> {
+        let folder = Folder::new()?;
+        let write = |id: &str| {
+            folder
+                .put("own.scn", RUNBOOK.replace("scenario runbook", &format!("scenario {id}")))?;
+            folder.succeeds("figure own.scn --out all")
+        };
+        let read = |name: &str| fs::read_to_string(folder.path(&format!("all/{name}")));
+        write("first")?;
+        let first_page = read("incidents/first.html")?;
+        // The second figure comes from another version, whose assets have other names.
+        let earlier: serde_json::Value = serde_json::from_str(&read("build.json")?)?;
+        folder.put_site(&build_site("second"))?;
+
+        write("second")?;
+
+        assert_eq!(read("incidents/first.html")?, first_page);
+        for id in ["first", "second"] {
+            for list in ["incidents/index.html", "zh/incidents/index.html", "404.html"] {
+                assert!(read(list)?.contains(&format!("incidents/{id}.html")), "{list}: {id}");
+            }
+            assert!(read("embed.js")?.contains(&format!("\"embed/{id}.html\"")), "{id}");
+            assert!(read("worker.js")?.contains(&format!("\"zh/incidents/{id}.html\"")), "{id}");
+        }
+        let build: serde_json::Value = serde_json::from_str(&read("build.json")?)?;
+        let assets = |build: &serde_json::Value, page: &str| build["pages"][page].clone();
+        assert_eq!(assets(&build, "live/first.html"), assets(&earlier, "live/first.html"));
+        assert_ne!(assets(&build, "live/first.html"), assets(&build, "live/second.html"));
+
+        fs::remove_file(folder.path("all/incidents/first.html"))?;
+        write("second")?;
+        assert!(!read("incidents/index.html")?.contains("first.html"));
+        Ok(())
+    }
+
+    #[test]
+    fn a_story_cannot_take_the_place_of_the_list() -> Result<()> {
+        let folder = Folder::new()?;
+        folder.put("own.scn", RUNBOOK.replace("scenario runbook", "scenario index"))?;
+        folder.refuses("figure own.scn", "would replace the list of stories")
+    }
+
+    #[test]
+    fn only_a_story_with_an_address_has_its_slide() -> Result<()> {
+        let folder = Folder::new()?;
+        folder.put("own.scn", RUNBOOK)?;
+        let slide = |name: &str| -> Result<Option<String>> {
+            let page = fs::read_to_string(folder.path(name))?;
+            let rest = page.split_once("<div class=\"closing-address\">").map(|(_, rest)| rest);
+            Ok(rest.and_then(|rest| rest.split("</div>").next()).map(str::to_owned))
+        };
+
+        folder.succeeds("figure own.scn --out plain")?;
+        folder.succeeds("figure own.scn --out known --address https://example.org/ops")?;
+        folder
+            .succeeds("figure own.scn --single-file --out usb/ --address https://example.org/t")?;
+
+        assert_eq!(slide("plain/incidents/runbook.html")?, None);
+        for (page, address) in [
+            ("known/embed/runbook.html", "https://example.org/ops/incidents/runbook.html"),
+            ("known/zh/index.html", "https://example.org/ops/zh/incidents/runbook.html"),
+            ("usb/runbook.html", "https://example.org/t"),
+        ] {
+            let slide = slide(page)?.context(page)?;
+            assert!(slide.contains(&format!(">{address}<")) && slide.contains("<img "), "{slide}");
+        }
+        assert!(!folder.path("known/robots.txt").exists());
+        Ok(())
+    }
+
+    #[test]
     fn a_cluster_without_a_story_gets_a_live_page_in_both_languages() -> Result<()> {
         let folder = Folder::new()?;
         folder.put("ours.scn", "scenario ours\nstore 1,2,3 tikv\ntable pay.ledger\n")?;

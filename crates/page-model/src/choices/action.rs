@@ -1,6 +1,7 @@
 //! The visitor's actions on their way into the run. A clicked action may consist of several
 //! commands with waits between them, so its inputs go to the run in batches.
 
+use figure::page_parts::action_bar::SUGGESTION_BUTTON;
 use scenario::{Request, RunInput};
 use sim::{Command, PdCommand};
 
@@ -39,6 +40,18 @@ pub struct ActionInProgress {
 impl ActionInProgress {
     pub fn new(inputs: Vec<RunInput>, place: MenuAnchor) -> ActionInProgress {
         ActionInProgress { unanswered: inputs.len(), pending: inputs, place }
+    }
+
+    /// Takes up the `pending` inputs of an action that was clicked before a reload, or by the sender
+    /// of a link. A refusal appears at the filled button.
+    pub(crate) fn resume(pending: Vec<RunInput>) -> ActionInProgress {
+        let button = Some(SUGGESTION_BUTTON.to_owned());
+        ActionInProgress::new(pending, MenuAnchor { button, ..MenuAnchor::default() })
+    }
+
+    /// The inputs that are held back until a wait ends.
+    pub(crate) fn pending(&self) -> &[RunInput] {
+        &self.pending
     }
 
     /// Whether some inputs are still held back until a wait ends.

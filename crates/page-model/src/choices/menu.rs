@@ -52,6 +52,7 @@ pub enum MenuRequest {
     Prepare(MenuAction),
     StartOver,
     CheckOwnCluster,
+    ShowBranches,
 }
 
 /// Where the visitor clicked, and so where a menu or a note opens.
@@ -132,6 +133,8 @@ pub enum MenuItem {
     StartOver(&'static str),
     /// Leads to the page "Check your cluster".
     CheckOwnCluster(&'static str),
+    /// Opens the list of branches and bookmarks.
+    Branches(&'static str),
 }
 
 impl MenuItem {
@@ -145,6 +148,7 @@ impl MenuItem {
             | MenuItem::More(label)
             | MenuItem::StartOver(label)
             | MenuItem::CheckOwnCluster(label)
+            | MenuItem::Branches(label)
             | MenuItem::Edit(_, label) => label,
             MenuItem::Related(_, name) => name,
         }
@@ -162,6 +166,7 @@ impl MenuItem {
             | MenuItem::More(_)
             | MenuItem::StartOver(_)
             | MenuItem::CheckOwnCluster(_)
+            | MenuItem::Branches(_)
             | MenuItem::Related(..) => None,
         }
     }
@@ -181,6 +186,7 @@ impl MenuItem {
             | MenuItem::More(_)
             | MenuItem::StartOver(_)
             | MenuItem::CheckOwnCluster(_)
+            | MenuItem::Branches(_)
             | MenuItem::Related(..) => return None,
         };
         zones::names_zone(request).then_some(request)
@@ -409,6 +415,7 @@ impl Overlays {
             MenuItem::OpenRegion(region, _) => MenuRequest::OpenRegion(region),
             MenuItem::StartOver(_) => MenuRequest::StartOver,
             MenuItem::CheckOwnCluster(_) => MenuRequest::CheckOwnCluster,
+            MenuItem::Branches(_) => MenuRequest::ShowBranches,
             MenuItem::More(_) => {
                 self.show_menu(entity, title, all_items(entity, context), place, context.lang);
                 MenuRequest::Redraw

@@ -101,7 +101,17 @@ impl State<'_> {
         self.choices.comparison.is_open && self.offers_comparison()
     }
 
+    /// Whether the page has the Compare menu. The front page leaves it out of the tour. It stays in
+    /// a run with the visitor's own actions, also at a moment before them, where the releases may
+    /// diverge.
     pub fn offers_comparison(self) -> bool {
-        matches!(self.choices.mode, LayoutMode::Playground | LayoutMode::Lab) && !self.is_on_tour()
+        let mut actions = self.runs.on_screen().actions().list.iter();
+        match self.choices.mode {
+            LayoutMode::Lab => true,
+            LayoutMode::Playground => {
+                !self.is_on_tour() || actions.any(|action| action.step.is_none())
+            }
+            LayoutMode::Course | LayoutMode::Embed => false,
+        }
     }
 }

@@ -13,7 +13,7 @@ use view::picture::{ClickTarget, Size};
 
 use super::settings::RegionDisplay;
 use super::state::State;
-use super::story_frame::StoryFrame;
+use super::story_frame::{StoryFrame, StoryMessage};
 
 /// The layout around the picture. What the visitor may do is decided by the `Activity`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -54,8 +54,8 @@ pub enum ScreenMsg {
     EarlyClick(String),
     /// The box of the scene has this size now.
     Resized(Size),
-    /// A line from the story page around this frame.
-    FromStory(String),
+    /// A message from the story page around this frame.
+    FromStory(StoryMessage),
     /// Whether any of the screen is within the window.
     InSight(bool),
     ToggleLab,

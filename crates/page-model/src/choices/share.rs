@@ -7,7 +7,7 @@ mod export;
 use std::rc::Rc;
 
 use figure::drawing::Drawing;
-use scenario::{OpenedRun, SavedRun, Scenario, Text};
+use scenario::{OpenedRun, SavedRun, SavedScreen, Scenario, Text};
 use view::Lang;
 
 use super::file::FileText;
@@ -85,6 +85,8 @@ pub struct ShareDialog {
     pub page: String,
     /// The run that an embed was opened with. Its reader can neither undo nor lose it.
     pub(crate) embedded_run: Option<SavedRun>,
+    /// The view and the waiting commands of that run.
+    pub(crate) embedded_screen: SavedScreen,
     /// The link to the run, as it was when the dialog was opened.
     pub link: String,
     pub destination: LinkDestination,
@@ -116,6 +118,8 @@ pub struct ShareDialog {
 pub struct ShareContext<'a> {
     /// Mutable, because making a link captures the run, and copying it saves all runs.
     pub runs: &'a mut Runs,
+    /// What a link or a file holds beyond the run.
+    pub screen: SavedScreen,
     /// The path to the root of the site. A single file has none.
     pub root: Option<&'a str>,
     pub lang: Lang,
@@ -177,7 +181,8 @@ impl ShareDialog {
             ShareMsg::SaveRun => {
                 let saved = context.runs.saved_run();
                 let name = file_name(&saved.scenario, ".scn");
-                effects.push(Effect::Download { name, kind: "text/plain", text: saved.to_file() });
+                let text = context.screen.to_file(&saved);
+                effects.push(Effect::Download { name, kind: "text/plain", text });
             }
             ShareMsg::Export(format) => {
                 return export::export(format, self.export_cluster, context);
@@ -238,8 +243,8 @@ impl ShareDialog {
         if session.run().is_mid_moment() {
             session.capture();
         }
-        (self.link, self.link_error) = match session.to_saved_run(cursor).share_link(session.run())
-        {
+        let saved = session.to_saved_run(cursor);
+        (self.link, self.link_error) = match context.screen.to_link(&saved, session.run()) {
             Ok(link) => (format!("{}#{link}", self.page), None),
             Err(error) => (String::new(), Some(error.text())),
         };

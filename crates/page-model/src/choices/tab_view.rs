@@ -1,6 +1,7 @@
 //! What a tab remembers across a reload, apart from its run: the shown moment, whether the clock
 //! stands, an open debrief or inspector, the student's place and predictions in a lesson, the
-//! console's recent entries, and the help that was taken in each exercise.
+//! console's recent entries, the rest of a clicked action, the acts of the tour that were seen, and
+//! the help that was taken in each exercise.
 //!
 //! `sessionStorage` has it as one line for each fact. A line that cannot be read is skipped.
 //!
@@ -8,6 +9,8 @@
 //! run drill-partition 5 3
 //! look at 19000
 //! paused
+//! then start store 5
+//! seen tour-replica
 //! debrief at 412000 after 3
 //! inspector story
 //! read before 3
@@ -20,6 +23,7 @@
 
 use std::fmt;
 
+use scenario::{RunInput, SavedScreen};
 use sim::Millis;
 use view::inspect::Tab;
 
@@ -35,11 +39,16 @@ const TAB_VIEW_KEY: &str = "regionscope.tab-view.1";
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct TabView {
-    /// Identifies the run that all fields but `help` belong to: see [`run_label`].
+    /// Identifies the run that all fields but `seen_acts` and `help` belong to: see
+    /// [`run_label`].
     run: String,
     /// The shown moment; `None` for the newest.
     pub cursor: Option<Millis>,
     pub(crate) is_paused: bool,
+    /// The inputs of a clicked action that were held back until a wait ends.
+    pub(crate) waiting: Vec<RunInput>,
+    /// The scenario IDs of the tour's acts whose end the visitor has seen.
+    pub(crate) seen_acts: Vec<String>,
     pub debrief: Option<AttemptEnd>,
     /// Whether the tab showed a lesson of the course.
     pub is_lesson: bool,
@@ -62,6 +71,8 @@ impl TabView {
             run: run_label(&runs.current),
             cursor: runs.playback.cursor,
             is_paused: !runs.playback.clock.is_playing(),
+            waiting: choices.action.pending().to_vec(),
+            seen_acts: choices.tour.seen_act_ids(),
             debrief: choices.classroom.debrief().map(DebriefState::end),
             is_lesson: choices.classroom.lesson().is_some(),
             lesson_place: choices.classroom.lesson().map(LessonState::place).unwrap_or_default(),
@@ -106,6 +117,8 @@ impl TabView {
             ["run", ..] => self.run = words[1..].join(" "),
             ["look", "at", ms] => self.cursor = Some(Millis(ms.parse().ok()?)),
             ["paused"] => self.is_paused = true,
+            ["then", ..] => self.waiting.push(SavedScreen::parse_waiting(&words[1..].join(" "))?),
+            ["seen", id] => self.seen_acts.push(id.to_owned()),
             ["debrief", "at", ms, "after", inputs] => {
                 let at = Millis(ms.parse().ok()?);
                 self.debrief = Some(AttemptEnd { at, input_count: inputs.parse().ok()? });
@@ -135,6 +148,12 @@ impl fmt::Display for TabView {
         }
         if self.is_paused {
             writeln!(f, "paused")?;
+        }
+        for input in &self.waiting {
+            writeln!(f, "then {}", SavedScreen::format_waiting(input))?;
+        }
+        for id in &self.seen_acts {
+            writeln!(f, "seen {id}")?;
         }
         if let Some(AttemptEnd { at: Millis(ms), input_count }) = self.debrief {
             writeln!(f, "debrief at {ms} after {input_count}")?;

@@ -91,6 +91,19 @@ impl Tour {
         }
     }
 
+    /// The scenario IDs of the acts that were seen, for a reload.
+    pub(crate) fn seen_act_ids(&self) -> Vec<String> {
+        self.seen_acts.iter().map(|act| self.parts[*act].0.to_owned()).collect()
+    }
+
+    pub(crate) fn restore_seen_acts(&mut self, ids: &[String]) {
+        for id in ids {
+            if let Some(part) = self.parts.iter().position(|(part_id, _)| part_id == id) {
+                self.mark_seen(self.act_of(part));
+            }
+        }
+    }
+
     /// The numbers of steps that the act of `part` has before that part, and after it.
     fn steps_around(&self, part: usize) -> (usize, usize) {
         let steps = |index: usize| self.part(index).steps.len();

@@ -5,6 +5,7 @@ use view::Lang;
 
 use super::Msg;
 use crate::choices::settings::{StoredValue, Theme};
+use crate::choices::story_frame::AppMessage;
 use crate::runs::journal::JournalSection;
 use crate::runs::workers::WorkerTask;
 
@@ -64,8 +65,8 @@ pub enum Effect {
     ScrollTo(&'static str),
     /// Scroll just far enough to show the element of this ID, if there is one.
     Reveal(&'static str),
-    /// Post a line to the page that embeds this frame.
-    PostToParent(String),
+    /// Post a message to the page that embeds this frame.
+    PostToParent(AppMessage),
     /// Keep this many pixels below the scene for the controls, as the story page around the frame
     /// does.
     SetBarHeight(u32),

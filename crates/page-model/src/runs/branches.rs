@@ -180,15 +180,20 @@ impl BranchHistory<'_> {
     }
 
     /// The moment at which the branch of `record` leaves the `nearest` one, and a name for the
-    /// branch: its first input that the other does not have.
+    /// branch: its first input that the other does not have. If that is a step, the name is that of
+    /// the last of the steps that follow, because a step's title says how things stand after it.
     fn fork(
         &self,
         record: &RunRecord,
         nearest: Option<&RunRecord>,
         lang: Lang,
     ) -> (Millis, String) {
-        if let Some(input) = nearest.and_then(|nearest| record.first_differing_input(nearest)) {
-            return (input.at, self.input_name(&input.action, lang));
+        if let Some(nearest) = nearest
+            && let own_inputs @ [first, ..] = &record.inputs[record.common_input_count(nearest)..]
+        {
+            let is_step = |input: &&RecordedInput| matches!(input.action, RunInput::StartStep(_));
+            let named = own_inputs.iter().take_while(is_step).last().unwrap_or(first);
+            return (first.at, self.input_name(&named.action, lang));
         }
         // The branch has no input of its own, so it forks where the other one has its next.
         let omitted = nearest.and_then(|nearest| nearest.first_differing_input(record));

@@ -14,7 +14,7 @@ use super::tab::{MemoryArea, Tab};
 use super::time::played_through;
 use super::*;
 use crate::choices::menu::{MenuItem, MenuMsg};
-use crate::choices::story_frame::StoryFrame;
+use crate::choices::story_frame::{StoryFrame, StoryMessage};
 use crate::messages::GuideMsg;
 
 /// A short incident, at whose end store 4 runs in both releases.
@@ -280,8 +280,9 @@ fn a_story_that_the_reader_takes_over_is_free_play_also_in_the_lab() {
     let mut model = page();
     (model.choices.mode, model.choices.screen.story_frame) =
         (LayoutMode::Embed, Some(StoryFrame::default()));
-    for line in [format!("open {}", address.trim_start_matches('?')), "live".to_owned()] {
-        send(&mut model, ScreenMsg::FromStory(line).into());
+    let open = StoryMessage::Open { query: address, fragment: String::new() };
+    for message in [open, StoryMessage::Live { touched: Vec::new() }] {
+        send(&mut model, ScreenMsg::FromStory(message).into());
         replay(&mut model);
     }
     let scene = model.shown.focus().scene.clone();

@@ -5,6 +5,7 @@ use view::picture::{ClickTarget as Part, KeyRanges, Picture, Size};
 use view::scene::{Layer, Scene, ZoomLevel, differing_measure};
 
 use super::*;
+use crate::choices::story_frame::AppMessage;
 use crate::choices::viewing::ViewMsg;
 use crate::messages::keys::{Keystroke, key_msg};
 use crate::runs::RunKind;
@@ -212,13 +213,13 @@ fn an_embedded_cluster_has_no_lab_and_escape_leaves_it_last() {
     assert_eq!(model.update(ScreenMsg::Escape.into()).effects, []);
     assert_eq!(
         model.update(ScreenMsg::Escape.into()).effects,
-        [Effect::PostToParent("back".into())]
+        [Effect::PostToParent(AppMessage::Back)]
     );
     model.choices.viewing.overrides.zoom = Some(ZoomLevel::Region(REGION));
     model.choices.screen.host_open_region = Some(REGION);
     assert_eq!(
         model.update(ScreenMsg::Escape.into()).effects,
-        [Effect::PostToParent("back".into())]
+        [Effect::PostToParent(AppMessage::Back)]
     );
     send(&mut model, ScreenMsg::InSight(false).into());
     assert!(model.is_suspended());

@@ -77,7 +77,7 @@ fn a_link_brings_back_the_moment_that_was_looked_at() {
     replay(&mut model);
     drop(model.update(Msg::Seek(SeekTarget::Moment(Millis(20_000)))));
     drop(model.update(Msg::Share(ShareMsg::Show)));
-    assert!(model.choices.share.link.starts_with("https://example.org/#v5."));
+    assert!(model.choices.share.link.starts_with("https://example.org/#v6."));
     let link = model.choices.share.link.clone();
     let (_, fragment) = link.split_once('#').expect("it has a fragment");
     let mut other = page();

@@ -4,7 +4,7 @@ use figure::Story;
 use figure::drawing::{Color, Drawing, DrawingItem, Shape};
 use figure::story::small_scene;
 use sim::event::RecoveryStage;
-use view::picture::{DotRoute, FaultBadge, PdActivity, Picture, Traffic};
+use view::picture::{DotRoute, FaultBadge, PdActivity, Picture, Size, Traffic};
 use view::scene::Grade;
 
 use super::tour::front_page;
@@ -12,7 +12,7 @@ use super::*;
 use crate::choices::classroom::CoursePage;
 use crate::choices::classroom::lesson::LessonStage;
 use crate::choices::share::{Address, AddressMsg};
-use crate::choices::story_frame::StoryFrame;
+use crate::choices::story_frame::{AppMessage, StoryFrame, StoryMessage};
 
 const FRAME_MS: f64 = 50.0;
 
@@ -26,8 +26,8 @@ struct ShownLine {
     message_count: usize,
 }
 
-fn tell(model: &mut Model, line: &str) {
-    send(model, ScreenMsg::FromStory(line.to_owned()).into());
+fn tell(model: &mut Model, message: StoryMessage) {
+    send(model, ScreenMsg::FromStory(message).into());
 }
 
 /// Lets frames pass until the story page is told `ready`, and returns the lines that it got before.
@@ -35,10 +35,9 @@ fn lines_until_ready(model: &mut Model) -> Vec<ShownLine> {
     let mut lines: Vec<ShownLine> = Vec::new();
     for _ in 0..10_000 {
         let drawn = model.draw_scene(FRAME_MS, true);
-        match model.line_for_story() {
-            Some(line) if line == "ready" => return lines,
-            Some(line) => {
-                let text = line.rsplit('\n').next().unwrap_or_default().to_owned();
+        match model.message_for_story() {
+            Some(AppMessage::Ready) => return lines,
+            Some(AppMessage::Progress { line: text, .. }) => {
                 lines.push(ShownLine {
                     text,
                     pictures: Vec::new(),
@@ -46,6 +45,7 @@ fn lines_until_ready(model: &mut Model) -> Vec<ShownLine> {
                     message_count: 0,
                 });
             }
+            Some(other) => panic!("a playing step sends {other:?}"),
             None => {}
         }
         if let Some(line) = lines.last_mut() {
@@ -73,11 +73,13 @@ fn playing_step(story: &Story, step: usize) -> Model {
     model.choices.mode = LayoutMode::Embed;
     model.choices.screen.story_frame = Some(StoryFrame::default());
     let start = if step == 0 { &story.start_address } else { &story.addresses[step - 1] };
-    tell(&mut model, "size 660 360 13 40");
-    tell(&mut model, &format!("open {}", start.trim_start_matches('?')));
+    let size = Size { width: 660, height: 360, font: 13 };
+    tell(&mut model, StoryMessage::Size { size, bar_height: 40, only_panel: None });
+    let (query, fragment) = start.split_once('#').unwrap_or((start, ""));
+    tell(&mut model, StoryMessage::Open { query: query.into(), fragment: fragment.into() });
     assert!(lines_until_ready(&mut model).is_empty());
 
-    tell(&mut model, &format!("play {}", story.steps[step].shown_panels().to_word()));
+    tell(&mut model, StoryMessage::Play(story.steps[step].shown_panels()));
     model
 }
 
@@ -240,7 +242,7 @@ fn the_frame_stays_hidden_until_it_has_caught_up_with_the_storys_opening() {
     let opening = story.start.expect("the story has a step");
 
     // The story page shows the frame from its first line on.
-    while model.line_for_story().is_none() {
+    while model.message_for_story().is_none() {
         send(&mut model, Msg::Frame(FRAME_MS));
         while model.work_slice() {}
         model.end_frame();
@@ -260,7 +262,8 @@ fn a_first_step_that_only_warms_up_has_nothing_to_play() {
 #[test]
 fn a_small_frame_plays_the_chosen_release_and_ends_on_its_still_picture() {
     let (mut model, story) = playing("pd-10924", 2);
-    tell(&mut model, "size 296 246 13 76 1");
+    let size = Size { width: 296, height: 246, font: 13 };
+    tell(&mut model, StoryMessage::Size { size, bar_height: 76, only_panel: Some(1) });
 
     let lines = lines_until_ready(&mut model);
 
@@ -313,9 +316,10 @@ fn a_step_has_its_look_and_panels_from_the_start_and_its_values_only_at_the_end(
 #[test]
 fn a_skipped_step_ends_without_further_lines() {
     let (mut model, _) = playing("pd-5044", 1);
-    assert!(model.line_for_story().is_some_and(|line| line.starts_with("now\n1\n3\n")));
+    let first = model.message_for_story();
+    assert!(matches!(first, Some(AppMessage::Progress { begun_count: 1, phase_count: 3, .. })));
 
-    tell(&mut model, "skip");
+    tell(&mut model, StoryMessage::Skip);
 
     assert!(lines_until_ready(&mut model).is_empty());
     assert_eq!(model.runs.run().next_step(), Some(2));

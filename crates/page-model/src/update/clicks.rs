@@ -220,6 +220,7 @@ impl Model {
             Ok(actions) if button.has_menu() => {
                 self.choices.overlays.show_quick_actions(label, actions, place, self.choices.lang);
                 if button == BarButton::More {
+                    self.offer_branches();
                     self.offer_own_cluster();
                     self.offer_start_over();
                 }

@@ -10,6 +10,7 @@ use crate::choices::difference_search::{
     DifferenceSearch, SEARCH_DIALOG_ID, SEARCH_TITLE_ID, SearchMsg, SearchPhase,
 };
 use crate::choices::screen::LayoutMode;
+use crate::choices::story_frame::AppMessage;
 use crate::messages::{Effect, Update};
 use crate::runs::search_worker::SearchReport;
 use crate::runs::workers::WorkerTask;
@@ -66,7 +67,7 @@ impl Model {
             vec![Effect::StopWorker(WorkerTask::Search), Effect::CloseDialog(SEARCH_DIALOG_ID)];
         // The embedding page is told when a search begins and ends.
         if self.choices.mode == LayoutMode::Embed {
-            effects.push(Effect::PostToParent("back".into()));
+            effects.push(Effect::PostToParent(AppMessage::Back));
         }
         effects
     }
@@ -99,7 +100,7 @@ impl Model {
             .extend([Effect::ShowDialog(SEARCH_DIALOG_ID), Effect::Focus(SEARCH_TITLE_ID.into())]);
         effects.push(Effect::StartWorker(WorkerTask::Search, run.to_short_file()));
         if self.choices.mode == LayoutMode::Embed {
-            effects.push(Effect::PostToParent("searching".into()));
+            effects.push(Effect::PostToParent(AppMessage::Searching));
         }
         effects
     }

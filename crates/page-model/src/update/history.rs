@@ -21,6 +21,8 @@ impl Model {
     /// Handles Undo and Redo, and the switch to or the deletion of a saved branch.
     pub(crate) fn handle_branch(&mut self, msg: BranchMsg) -> Update {
         let mut undo_note = None;
+        let left_run = self.runs.current.number;
+        let goes_back = self.choices.earlier_run.map(BranchMsg::Switch) == Some(msg);
         let target = match (msg, self.choices.notice) {
             // Right after a cluster was removed, Undo brings it back.
             (BranchMsg::Switch(number), _)
@@ -52,6 +54,10 @@ impl Model {
         }
 
         self.choices.undo_note = undo_note;
+        // After "Go back to it", the same offer leads to the run that was just left.
+        if goes_back && self.runs.saved(left_run).is_some() {
+            self.choices.earlier_run = Some(left_run);
+        }
 
         // Pages that play by themselves go on in the new branch; the others wait for Play.
         if self.state().plays_automatically() {

@@ -49,6 +49,8 @@ impl Model {
         let is_typed = matches!(submission, InputSubmission::Text(_) | InputSubmission::Request(_));
         let (inputs, click) = self.convert_to_inputs(submission);
         self.choices.earlier_run = None;
+        // An input during the replay of a link leads elsewhere than to its view.
+        self.choices.linked_view = None;
 
         let mut update = match (self.state().activity().admit(&inputs), click) {
             // The console has already answered the lines that it could not parse.
@@ -422,6 +424,7 @@ impl Model {
         self.record_exercise_status();
         self.drop_previous_run();
         self.resume_after_replay(after_replay);
+        self.show_linked_view();
         false
     }
 

@@ -10,6 +10,7 @@ use crate::choices::menu::{MenuAnchor, MenuItem, MenuRequest};
 use crate::choices::overlays::{OverlayContext, OverlayMsg};
 use crate::choices::palette::{PaletteContext, PaletteMsg, PaletteRequest};
 use crate::choices::screen::LayoutMode;
+use crate::choices::sheet::SheetKind;
 use crate::messages::{Effect, Update};
 
 impl Model {
@@ -80,6 +81,17 @@ impl Model {
         }
     }
 
+    /// Adds the way to the run's other branches to the open menu. The lab has a button for them.
+    pub(super) fn offer_branches(&mut self) {
+        if self.choices.mode != LayoutMode::Playground || self.runs.branches().next().is_none() {
+            return;
+        }
+        if let Some(menu) = &mut self.choices.overlays.menu {
+            let item = MenuItem::Branches(self.choices.lang.text("history"));
+            menu.items = menu.items.iter().cloned().chain([item]).collect();
+        }
+    }
+
     /// Opens "Check your cluster" in another tab, so that the run stays.
     pub(super) fn check_own_cluster(&self) -> Update {
         let open_tab = self.state().own_cluster_page().map(crate::messages::Effect::OpenTab);
@@ -117,6 +129,10 @@ impl Model {
             MenuRequest::CheckOwnCluster => {
                 self.close_menu();
                 return self.check_own_cluster();
+            }
+            MenuRequest::ShowBranches => {
+                self.close_menu();
+                return self.show_sheet(Some(SheetKind::History));
             }
             MenuRequest::StartOver => {
                 self.close_menu();

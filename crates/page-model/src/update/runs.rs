@@ -29,6 +29,7 @@ impl Model {
         self.choices.console.forget_run(self.runs.run().clusters().len());
         self.forget_question();
         self.choices.action = ActionInProgress::default();
+        self.choices.linked_view = None;
         self.choices.undo_note = None;
         self.choices.earlier_run = None;
         self.choices.tour.has_left = false;

@@ -4,6 +4,7 @@
 use course::is_drill;
 
 use crate::Model;
+use crate::choices::action::ActionInProgress;
 use crate::choices::drawer::DrawerTab;
 use crate::choices::notice::{Notice, SavingMsg};
 use crate::choices::panel::PanelTab;
@@ -88,10 +89,12 @@ impl Model {
 
     /// Returns to what a reloaded tab was showing, if `view` is about the run that it has opened.
     pub fn restore_view(&mut self, view: &TabView) -> Vec<Effect> {
+        self.choices.tour.restore_seen_acts(&view.seen_acts);
         if !view.is_of(&self.runs.current) {
             return Vec::new();
         }
         self.runs.current.show_after_replay(view.cursor);
+        self.choices.action = ActionInProgress::resume(view.waiting.clone());
         if view.is_paused {
             self.runs.playback.clock.mode = PlayMode::Paused;
             self.choices.screen.was_paused_before_reload = true;

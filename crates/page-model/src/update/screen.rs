@@ -9,6 +9,7 @@ use view::scene::ZoomLevel;
 use crate::Model;
 use crate::choices::difference_search::SearchMsg;
 use crate::choices::screen::{LayoutMode, ScreenMsg};
+use crate::choices::story_frame::AppMessage;
 use crate::choices::viewing::ViewMsg;
 use crate::messages::{Effect, GuideMsg, Msg, Update};
 use crate::runs::session::is_begun;
@@ -48,9 +49,9 @@ impl Model {
                 self.choices.panel.close_why();
             }
             ScreenMsg::ToggleLab => self.open_lab(),
-            ScreenMsg::FromStory(line) => return self.handle_story_line(&line),
+            ScreenMsg::FromStory(message) => return self.handle_story_message(message),
             ScreenMsg::Escape => effects.extend(self.handle_escape()),
-            ScreenMsg::Leave => effects.push(Effect::PostToParent("back".into())),
+            ScreenMsg::Leave => effects.push(Effect::PostToParent(AppMessage::Back)),
             ScreenMsg::OpenInLab => effects.extend(self.link_to("lab/").map(Effect::OpenTab)),
             ScreenMsg::MakeLesson => {
                 let editor = format!("{}?page=write", SiteSection::Course.path(self.choices.lang));
@@ -77,12 +78,12 @@ impl Model {
     fn take_over_static_picture(&self, clicks: &str) -> Vec<Effect> {
         // Over a story page, that page decides what plays, and only has to know that the app runs.
         if self.choices.screen.story_frame.is_some() {
-            return vec![Effect::PostToParent("loaded".into())];
+            return vec![Effect::PostToParent(AppMessage::Loaded)];
         }
         let mut effects = Vec::new();
         let is_embedded = self.choices.mode == LayoutMode::Embed;
         if is_embedded {
-            effects.push(Effect::PostToParent("ready".into()));
+            effects.push(Effect::PostToParent(AppMessage::Ready));
         }
 
         // The clock starts by itself only in an embed, or in a playground that is still untouched.
@@ -120,7 +121,7 @@ impl Model {
             Some(ZoomLevel::Region(region)) if Some(region) != self.choices.screen.host_open_region
         );
         if self.choices.mode == LayoutMode::Embed && !has_opened_region {
-            return Some(Effect::PostToParent("back".into()));
+            return Some(Effect::PostToParent(AppMessage::Back));
         }
 
         self.choices.console.last_answer_start = None;
@@ -135,7 +136,7 @@ impl Model {
     /// site, or if the run has no link, which a notice then explains.
     fn link_to(&mut self, page: &str) -> Option<String> {
         self.runs.current.capture();
-        let link = match self.runs.saved_run().share_link(self.runs.run()) {
+        let link = match self.saved_screen().to_link(&self.runs.saved_run(), self.runs.run()) {
             Ok(link) => link,
             Err(error) => {
                 self.choices.share.address_error = Some(error.text());

@@ -35,6 +35,7 @@ impl Model {
     /// Passes a message to the share dialog, and carries out its request.
     pub(super) fn handle_share(&mut self, msg: ShareMsg) -> Update {
         let mut context = ShareContext {
+            screen: self.saved_screen(),
             runs: &mut self.runs,
             root: self.choices.screen.site_root.as_deref(),
             lang: self.choices.lang,
@@ -157,7 +158,8 @@ impl Model {
         if saved.record.inputs.is_empty() {
             return None;
         }
-        Some(self.open_shared_run(saved.into(), RunKind::Viewed))
+        let screen = self.choices.share.embedded_screen.clone();
+        Some(self.open_shared_run(OpenedRun { screen, ..saved.into() }, RunKind::Viewed))
     }
 
     /// Opens a scenario as the visitor's own run, and plays all its steps.
@@ -174,12 +176,13 @@ impl Model {
         self.choices.share.address_error = None;
         if self.choices.mode == LayoutMode::Embed {
             self.choices.share.embedded_run = Some(opened.saved.clone());
+            self.choices.share.embedded_screen = opened.screen.clone();
             // The readers of somebody's documentation cannot update its link. They are still told
             // after the replay if the run ends differently.
             opened.revision_notice = None;
         }
         let notices = opened.notices();
-        let OpenedRun { saved, outcome, hand_in, .. } = opened;
+        let OpenedRun { saved, outcome, hand_in, screen, .. } = opened;
 
         let scenario = self.runs.intern_scenario(Rc::new(saved.scenario));
         // A student's answer (a link with hand-in data) is judged at its end. So it opens there,
@@ -192,6 +195,7 @@ impl Model {
         session.notices = notices;
         session.recorded_outcome = outcome;
         let update = self.open_run(session);
+        self.restore_screen(screen);
 
         // If the visitor has an own run of the same scenario, a notice offers the way back to it.
         let earlier = self.runs.branches().rfind(|run| run.kind == RunKind::Own);

@@ -1,40 +1,30 @@
-//! Talks to the story page around this frame. `choices::story_frame` lists the lines.
-
-use figure::story::staging::ShownPanels;
-use view::picture::Size;
+//! Talks to the story page around this frame. `choices::story_frame` has the messages.
 
 use crate::Model;
 use crate::choices::screen::ScreenMsg;
 use crate::choices::share::{Address, AddressMsg};
-use crate::choices::story_frame::StoryFrame;
+use crate::choices::story_frame::{AppMessage, StoryFrame, StoryMessage};
 use crate::messages::{Effect, GuideMsg, Msg, Update};
 
 impl Model {
-    /// Handles a line from the story page.
-    pub(crate) fn handle_story_line(&mut self, line: &str) -> Update {
+    pub(crate) fn handle_story_message(&mut self, message: StoryMessage) -> Update {
         let Some(frame) = &mut self.choices.screen.story_frame else { return Update::nothing() };
-        let (command, arguments) = line.split_once(' ').unwrap_or((line, ""));
         let mut effects = Vec::new();
-        match command {
-            "size" => {
-                let numbers: Vec<u32> =
-                    arguments.split(' ').filter_map(|number| number.parse().ok()).collect();
-                if let [width, height, font, bar, ..] = numbers[..] {
-                    frame.size = Some(Size { width, height, font });
-                    frame.only_panel = numbers.get(4).map(|index| *index as usize);
-                    effects.push(Effect::SetBarHeight(bar));
-                }
+        match message {
+            StoryMessage::Size { size, bar_height, only_panel } => {
+                frame.size = Some(size);
+                frame.only_panel = only_panel;
+                effects.push(Effect::SetBarHeight(bar_height));
             }
-            "open" => {
+            StoryMessage::Open { query, fragment } => {
                 // Start afresh: drop all that the reader has chosen or opened, but keep the size.
                 *frame = StoryFrame {
                     size: frame.size,
                     only_panel: frame.only_panel,
                     ..StoryFrame::default()
                 };
-                let (query, fragment) = arguments.split_once('#').unwrap_or((arguments, ""));
                 let page = self.choices.share.page.clone();
-                let address = Address { page, query: query.into(), fragment: fragment.into() };
+                let address = Address { page, query, fragment };
                 self.choices.viewing.reset_view();
                 self.choices.opening_count += 1;
                 self.choices.overlays.menu = None;
@@ -44,36 +34,33 @@ impl Model {
                 effects.push(Effect::CloseDropdowns);
                 effects.extend(self.handle_address(AddressMsg::Open(address)).effects);
             }
-            "play" => {
+            StoryMessage::Play(panels) => {
                 frame.has_answered = false;
-                effects = self.play_story_step(ShownPanels::parse(arguments).unwrap_or_default());
+                effects = self.play_story_step(panels);
             }
-            "skip" => {
+            StoryMessage::Skip => {
                 if let Some(play) = &mut frame.play {
                     play.skip_to_end();
                     self.runs.current.pause_script_before(None);
                 }
                 self.runs.pace.hurry();
             }
-            "live" => {
+            StoryMessage::Live { touched } => {
                 frame.is_live = true;
                 effects.push(Effect::Send(Msg::Guide(GuideMsg::Start)));
-                let click = |name: &str| {
-                    Effect::SendNextTurn(ScreenMsg::EarlyClick(name.to_owned()).into())
-                };
-                effects.extend(arguments.split_whitespace().map(click));
+                let click = |name| Effect::SendNextTurn(ScreenMsg::EarlyClick(name).into());
+                effects.extend(touched.into_iter().map(click));
             }
-            _ => return Update::nothing(),
         }
         Update { redraw: true, effects }
     }
 
-    /// The line to post to the story page now, if any: `now` when a phase has begun, `ready` once
-    /// that page's last request is drawn, or `say` when the narration has changed.
-    pub fn line_for_story(&mut self) -> Option<String> {
+    /// The message to post to the story page now, if any: that a phase has begun, that the page's
+    /// last request is drawn, or that the narration has changed.
+    pub fn message_for_story(&mut self) -> Option<AppMessage> {
         let frame = self.choices.screen.story_frame.as_mut()?;
-        if let Some(line) = frame.unsent_line.take() {
-            return Some(line);
+        if let Some(progress) = frame.unsent_progress.take() {
+            return Some(progress);
         }
 
         let frame = self.choices.screen.story_frame.as_ref()?;
@@ -82,24 +69,23 @@ impl Model {
         let frame = self.choices.screen.story_frame.as_mut()?;
         if !frame.has_answered && is_drawn {
             frame.has_answered = true;
-            return Some("ready".to_owned());
+            return Some(AppMessage::Ready);
         }
 
-        // The story page shows the step's own text. No `say` replaces it until the reader has acted
-        // and so has left the step.
-        let keeps_step_text = shows_step && frame.last_say_line.is_empty();
+        // The story page shows the step's own text. No narration replaces it until the reader has
+        // acted and so has left the step.
+        let keeps_step_text = shows_step && frame.last_narration.is_none();
         if !frame.is_live || keeps_step_text {
             return None;
         }
-        let line = format!(
-            "say\n{}\n{}",
-            self.shown.narration().headline,
-            self.shown.narration().sentence.replace('`', "")
-        );
-        if line == frame.last_say_line {
+        let narration = Some(AppMessage::Narration {
+            headline: self.shown.narration().headline.clone(),
+            sentence: self.shown.narration().sentence.replace('`', ""),
+        });
+        if narration == frame.last_narration {
             return None;
         }
-        frame.last_say_line.clone_from(&line);
-        Some(line)
+        frame.last_narration.clone_from(&narration);
+        narration
     }
 }

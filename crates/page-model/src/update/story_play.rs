@@ -9,6 +9,7 @@ use view::guide::Highlight;
 use view::scene::SceneSubject;
 
 use crate::Model;
+use crate::choices::story_frame::AppMessage;
 use crate::messages::Effect;
 use crate::runs::pace::PRESENTATION_HOLD_MS;
 
@@ -26,10 +27,10 @@ impl Model {
         self.runs.playback.cursor = None;
         self.runs.current.pause_script_before(play.next_pause());
         if let Some(frame) = &mut self.choices.screen.story_frame {
-            // The story page shows this frame when it gets `now`, also for a step without any
+            // The story page shows this frame when it gets progress, also for a step without any
             // phase. It keeps its opening picture until the frame has caught up with that.
             if !play.begins_before_opening() {
-                frame.unsent_line = Some(now_line(&play, ""));
+                frame.unsent_progress = Some(progress(&play, ""));
             }
             frame.play = Some(play);
         }
@@ -82,7 +83,7 @@ impl Model {
         play.begin_phase();
         if play.has_just_passed_opening() {
             // The frame is shown from now on, without a transition from what it drew while hidden.
-            frame.unsent_line = Some(now_line(play, ""));
+            frame.unsent_progress = Some(progress(play, ""));
             self.choices.opening_count += 1;
         }
         self.runs.current.pause_script_before(play.next_pause());
@@ -115,7 +116,7 @@ impl Model {
             LineContext { run: self.runs.run(), views: &views, scene: &focus.scene, lang };
         let Some(line) = choose(play, &context) else { return };
 
-        frame.unsent_line = Some(now_line(play, &line));
+        frame.unsent_progress = Some(progress(play, &line));
         self.has_undrawn_work = true;
         if play.is_reading() {
             // After this hold, the step's speed begins low again.
@@ -128,11 +129,15 @@ impl Model {
         if let Some(frame) = &mut self.choices.screen.story_frame {
             frame.play = None;
             frame.is_line_outdated = false;
-            frame.unsent_line = None;
+            frame.unsent_progress = None;
         }
     }
 }
 
-fn now_line(play: &StepPlay, text: &str) -> String {
-    format!("now\n{}\n{}\n{text}", play.begun_count(), play.phase_count())
+fn progress(play: &StepPlay, line: &str) -> AppMessage {
+    AppMessage::Progress {
+        begun_count: play.begun_count(),
+        phase_count: play.phase_count(),
+        line: line.to_owned(),
+    }
 }

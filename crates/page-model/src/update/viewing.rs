@@ -16,6 +16,10 @@ impl Model {
         let region = open.parse().ok().map(RegionId);
         self.choices.viewing.single_cluster = cluster;
         self.choices.screen.host_open_region = region;
+        // The parameter is the more recent wish of the page's author than the view in the link.
+        if !open.is_empty() {
+            self.choices.linked_view = None;
+        }
         if let Some(region) = region {
             self.open_region(region);
             self.refresh();

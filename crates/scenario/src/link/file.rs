@@ -28,6 +28,7 @@ use sim::limits::MAX_RUN_MS;
 use sim::{Millis, Release};
 
 use super::cluster_spec::{ClusterSpec, behavior_named, describe_cluster, resolve_cluster};
+use super::screen::{SavedScreen, THEN, VIEW};
 use super::{HandIn, MAX_CLUSTERS, OpenedRun, SavedRun, normalize_student_name};
 use crate::file::{Scenario, lesson, reader, variant};
 use crate::file_error::FileError;
@@ -130,7 +131,7 @@ impl OpenedRun {
 }
 
 /// Formats a user input as the words that follow `at TIME`.
-fn format_input(input: &RunInput) -> String {
+pub(super) fn format_input(input: &RunInput) -> String {
     match input {
         // Steps are numbered from 1 in the file.
         RunInput::StartStep(step) => format!("step {}", step + 1),
@@ -155,6 +156,11 @@ pub(super) fn names_cause(text: &str) -> bool {
 /// Whether the text of a run file says whether its exercise is open.
 pub(super) fn states_exercise(text: &str) -> bool {
     run_section_lines(text).any(|line| line.split_whitespace().next() == Some(EXERCISE))
+}
+
+/// Whether the text of a run file has a line of a [`SavedScreen`].
+pub(super) fn has_screen(text: &str) -> bool {
+    run_section_lines(text).any(|line| matches!(line.split_whitespace().next(), Some(VIEW | THEN)))
 }
 
 fn run_section_lines(text: &str) -> impl Iterator<Item = &str> {
@@ -236,6 +242,7 @@ struct RunSectionParser {
     exercise: Option<ExerciseStatus>,
     viewed_at: Option<Millis>,
     hand_in: HandIn,
+    screen: SavedScreen,
 }
 
 impl RunSectionParser {
@@ -275,11 +282,22 @@ impl RunSectionParser {
         };
         // Viewing the end of the run is the default, and is stored as `None`.
         saved.viewed_at = self.viewed_at.filter(|at| *at < until);
-        validate_record(&saved.scenario, &saved.record).map_err(|problem| ParseError {
+
+        // The waiting commands have to be valid too, as if they were issued at the run's end.
+        let mut continued = saved.record.clone();
+        let waiting = self.screen.waiting.iter().cloned();
+        continued.inputs.extend(waiting.map(|action| RecordedInput { at: until, action }));
+        validate_record(&saved.scenario, &continued).map_err(|problem| ParseError {
             line: line_number,
             column: 1,
             problem,
-        })
+        })?;
+
+        // An answer is judged by what the student has done, so nothing may follow by itself.
+        if opened.hand_in == HandIn::default() {
+            opened.screen = self.screen;
+        }
+        Ok(())
     }
 
     /// Parses one line of the section that is neither empty nor a comment.
@@ -304,6 +322,14 @@ impl RunSectionParser {
             }
             EXERCISE => self.exercise.replace(parse_exercise_status(&mut words)?).is_none(),
             "at" => return self.parse_input(line_number, line, words),
+            VIEW => {
+                self.screen.view.push(lesson::rest_of_line(line, words.next_word("expect-text")?));
+                return Ok(());
+            }
+            THEN => {
+                self.screen.waiting.push(parse_command_input(line_number, line, words)?);
+                return Ok(());
+            }
             // The next three lines belong to a hand-in: a student's answer to an exercise.
             "learner" => {
                 self.hand_in.student = normalize_student_name(&lesson::rest_of_line(
@@ -340,6 +366,7 @@ impl RunSectionParser {
         mut words: Words<'_>,
     ) -> Result<(), ParseError> {
         let at = parse_next_moment(&mut words)?;
+        let command_words = words.clone();
         let word = words.next_word("expect-input")?;
         let action = match word.text {
             "step" => RunInput::StartStep(parse_step_index(words)?),
@@ -355,19 +382,26 @@ impl RunSectionParser {
                 words.expect_end()?;
                 RunInput::SetBehaviors { cluster_index, release, behaviors }
             }
-            "in" => {
-                let target = ClusterTarget::One(parse_cluster_letter(&mut words)?);
-                let first = words.next_word("expect-command")?;
-                RunInput::Issue { request: parse_request_from(line_number, line, first)?, target }
-            }
-            _ => RunInput::Issue {
-                request: parse_request_from(line_number, line, word)?,
-                target: ClusterTarget::All,
-            },
+            _ => parse_command_input(line_number, line, command_words)?,
         };
         self.inputs.push(RecordedInput { at, action });
         Ok(())
     }
+}
+
+/// Parses `[in CLUSTER] COMMAND`, the rest of a line.
+pub(super) fn parse_command_input(
+    line_number: usize,
+    line: &str,
+    mut words: Words<'_>,
+) -> Result<RunInput, ParseError> {
+    let target = if words.skip("in") {
+        ClusterTarget::One(parse_cluster_letter(&mut words)?)
+    } else {
+        ClusterTarget::All
+    };
+    let first = words.next_word("expect-command")?;
+    Ok(RunInput::Issue { request: parse_request_from(line_number, line, first)?, target })
 }
 
 fn parse_exercise_status(words: &mut Words<'_>) -> Result<ExerciseStatus, ParseError> {

@@ -8,7 +8,8 @@
 //! outcome. It is parsed as strictly as a file: after an error, nothing is opened. Links of all
 //! earlier versions open too: see `docs/compatibility.md`. A `#v3.` link holds a course file
 //! instead. A `#v4.` link holds a run in which the student has named a drill's cause, and a `#v5.`
-//! link a run that says whether its exercise is open.
+//! link a run that says whether its exercise is open. A `#v6.` link also holds its sender's view
+//! and waiting commands (`screen`).
 
 mod address;
 mod error;
@@ -16,6 +17,7 @@ mod file;
 mod hand_in;
 mod outcome;
 mod query;
+mod screen;
 mod cluster_spec;
 
 use base64::Engine as _;
@@ -34,6 +36,7 @@ pub use file::parse_moment;
 pub use hand_in::{HandIn, normalize_student_name};
 pub use outcome::RecordedOutcome;
 pub use query::QueryError;
+pub use screen::SavedScreen;
 
 /// The version of links to runs that need no later one.
 const VERSION: u64 = 2;
@@ -42,9 +45,10 @@ const COURSE_VERSION: u64 = 3;
 /// The version of links to runs that name a cause, so that an older program, which cannot parse
 /// that input, asks for an update.
 const CAUSE_VERSION: u64 = 4;
-/// The version of links to runs that say whether their exercise is open. The next format of any
-/// kind is 6.
+/// The version of links to runs that say whether their exercise is open.
 const EXERCISE_VERSION: u64 = 5;
+/// The version of links with a [`SavedScreen`]. The next format of any kind is 7.
+const SCREEN_VERSION: u64 = 6;
 /// The maximum length of a link. Browsers accept longer ones, but e-mail does not.
 pub const MAX_LINK_CHARS: usize = 131_072;
 /// The maximum size of a link's decompressed text. A few kilobytes could expand to gigabytes.
@@ -94,14 +98,12 @@ impl SavedRun {
         encode_run_link(&self.to_short_file())
     }
 
-    /// The link to hand out. It includes the outcome if `run` has reached the end of this record.
+    /// The link to hand out, in the default view. See [`SavedScreen::to_link`].
     ///
     /// # Errors
     /// If the link could not be opened again.
     pub fn share_link(&self, run: &Run) -> Result<String, LinkError> {
-        OpenedRun::validate_link(encode_run_link(
-            &(self.to_short_file() + &outcome::format_outcome(run, &self.record)),
-        ))
+        SavedScreen::default().to_link(self, run)
     }
 
     /// Whether `text` looks like a link of any version, valid or not. A URL's fragment can also be
@@ -131,6 +133,7 @@ pub struct OpenedRun {
     pub outcome: Option<RecordedOutcome>,
     /// The student's statement, if the run was handed in as an answer.
     pub hand_in: HandIn,
+    pub screen: SavedScreen,
 }
 
 impl From<SavedRun> for OpenedRun {
@@ -141,6 +144,7 @@ impl From<SavedRun> for OpenedRun {
             revision_notice: None,
             outcome: None,
             hand_in: HandIn::default(),
+            screen: SavedScreen::default(),
         }
     }
 }
@@ -230,7 +234,9 @@ pub fn course_from_link(link: &str) -> Option<Result<String, LinkError>> {
 
 /// Encodes a run file as a link, with the oldest version that can hold it.
 fn encode_run_link(text: &str) -> String {
-    let version = if file::states_exercise(text) {
+    let version = if file::has_screen(text) {
+        SCREEN_VERSION
+    } else if file::states_exercise(text) {
         EXERCISE_VERSION
     } else if file::names_cause(text) {
         CAUSE_VERSION
@@ -252,7 +258,9 @@ fn decode_run_link(link: &str) -> Result<String, LinkError> {
     match version {
         // Versions start at 1.
         0 => Err(LinkError::NotALink),
-        1..=VERSION | CAUSE_VERSION | EXERCISE_VERSION => decompress_link(version, &code),
+        1..=VERSION | CAUSE_VERSION | EXERCISE_VERSION | SCREEN_VERSION => {
+            decompress_link(version, &code)
+        }
         COURSE_VERSION => Err(LinkError::Course),
         _ => Err(LinkError::Newer(version)),
     }

@@ -1,11 +1,11 @@
-// The position in the page's address: `?step=5`, `#step-5` and `#dial`.
+// The position in the page's address: `?step=5`, `#step-5`, `#dial` and `#closing-2`.
 //
 // A position counts the published steps. An address also counts the setup steps before them, and
 // the address of a setup step opens the first published one.
-import { bringIntoView } from "./page.js";
+import { bringIntoView, findAll } from "./page.js";
 import { openingFragment, parameters, readChoice, reportUnknown } from "./parameters.js";
 import { atStep } from "./position.js";
-import { isOrdinaryPage, stepNumber } from "./state.js";
+import { isOrdinaryPage } from "./state.js";
 /** @import { Dispatch } from "./events.js" */
 /** @import { Page } from "./page.js" */
 /** @import { Position } from "./position.js" */
@@ -29,6 +29,8 @@ const positionOfNumber = (page, number) => atStep(number === 0 ? 0 : Math.max(nu
 /** @type {(page: Page, state: State, fragment: string) => Position | null} */
 const positionOfFragment = (page, state, fragment) => {
   if (fragment === "#dial" && page.dial && !isOrdinaryPage(state.layout)) return { slide: "dial", value: state.dialValue };
+  const closing = Number(/^#closing-([1-9]\d*)$/.exec(fragment)?.[1] ?? 0);
+  if (closing > 0 && closing <= page.closingSlides.length) return { slide: "closing", index: closing - 1 };
   const number = /^#step-(\d+)$/.exec(fragment)?.[1];
   if (number === undefined) return null;
   const known = addressNumbers(page);
@@ -52,30 +54,55 @@ const placeInDeck = () => {
   return place.get("address") === openingAddress ? JSON.parse(place.get("position") ?? "null") : null;
 };
 
+/**
+ * The position of an address without a fragment.
+ * @type {(page: Page, state: State) => Position}
+ */
+const positionOfParameter = (page, state) => {
+  const step = readChoice(page, "step", page.dial ? [...addressNumbers(page), "dial"] : addressNumbers(page));
+  return step === "dial" ? { slide: "dial", value: state.dialValue } : positionOfNumber(page, Number(step ?? 0));
+};
+
 /** @type {(page: Page, state: State) => Position} */
 export const openingPosition = (page, state) => {
-  const step = readChoice(page, "step", page.dial ? [...addressNumbers(page), "dial"] : addressNumbers(page));
+  const fromParameter = positionOfParameter(page, state);
   const fromFragment = positionOfFragment(page, state, openingFragment);
-  /** @type {Position} */
-  const fromParameter = step === "dial" ? { slide: "dial", value: state.dialValue } : positionOfNumber(page, Number(step ?? 0));
   return placeInDeck() ?? fromFragment ?? fromParameter;
 };
 
 /** Whether the address names a step, or did so when the page was opened. */
 export const hasChosenStep = () => location.hash !== "" || openingFragment !== "" || parameters.has("step");
 
-/** @type {(page: Page, state: State) => string} */
-export const stepFragment = (page, state) => `#step-${addressNumber(page, stepNumber(state))}`;
+/** @type {(page: Page, position: Position) => string} */
+export const fragmentOf = (page, position) => {
+  if (position.slide === "dial") return "#dial";
+  if (position.slide === "closing") return `#closing-${position.index + 1}`;
+  return `#step-${addressNumber(page, position.step)}`;
+};
+
+/** @type {(position: Position) => boolean} */
+const isOpening = (position) => position.slide === "step" && position.step === 0;
 
 /** @type {(page: Page, state: State) => void} */
-export const writeAddress = (page, state) => {
-  if (state.position.slide !== "step") return;
-  history.replaceState(null, "", state.position.step === 0 ? location.pathname + location.search : stepFragment(page, state));
+export const writeAddress = (page, { position }) => {
+  history.replaceState(null, "", isOpening(position) ? location.pathname + location.search : fragmentOf(page, position));
+};
+
+/**
+ * Lets the link to the other language lead to the shown slide.
+ * @type {(page: Page, state: State) => void}
+ */
+export const showTranslationLink = (page, { position }) => {
+  for (const link of findAll(document, "header a[hreflang]")) {
+    if (link instanceof HTMLAnchorElement) link.hash = isOpening(position) ? "" : fragmentOf(page, position);
+  }
 };
 
 /** @type {(page: Page, currentState: () => State, dispatch: Dispatch) => void} */
 export const followAddress = (page, currentState, dispatch) => {
   addEventListener("hashchange", () => {
+    // The browser's Back button has led to the address with which the story began.
+    if (location.hash === "") return dispatch({ type: "go-to", position: positionOfParameter(page, currentState()) });
     const position = positionOfFragment(page, currentState(), location.hash);
     if (!position) return;
     dispatch({ type: "go-to", position });

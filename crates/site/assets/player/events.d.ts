@@ -46,17 +46,23 @@ export type PlayerEvent =
   /** The other window of a talk has gone here. */
   | { type: "follow"; position: Position }
   | { type: "stage-plays"; isPlaying: boolean }
+  | { type: "stage-covered"; isCovered: boolean }
+  /** A key in the speaker's notes that is meant for the stage. */
+  | { type: "key-for-stage"; key: string }
   | { type: "stage-parts"; position: Position; partCount: number };
 
 export type Effect =
   /** Tells the address and the other window of a talk where the reader has gone. */
   | { type: "publish" }
+  /** Tells only the address. */
+  | { type: "write-address" }
   | { type: "measure" }
   | { type: "enter-slide" }
   | { type: "scroll-to-story" }
   | { type: "scroll-below" }
   | { type: "open-notes" }
   | { type: "skip-on-stage" }
+  | { type: "press-on-stage"; key: string }
   /** Replaces an earlier timer of this name. */
   | { type: "start-timer"; timer: Timer; ms: number }
   /** Creates the simulation's frame, at the end of this step. */

@@ -3,6 +3,7 @@ import { REMOTE_KEYS, eventForKey } from "./keys.js";
 import { closestToTarget } from "./page.js";
 import { scrollThroughProcedure } from "./procedure.js";
 import { isBelowStory, turnSection } from "./sections.js";
+import { scrollWithinSlide } from "./slide.js";
 import { isInPlay, isOrdinaryPage } from "./state.js";
 /** @import { Dispatch } from "./events.js" */
 /** @import { Page } from "./page.js" */
@@ -30,7 +31,8 @@ const handleKey = (page, state, event, dispatch) => {
 
   // Home also scrolls to the top of the page.
   if (playerEvent.type !== "home") event.preventDefault();
-  if (turnsPage && event.key === "PageDown" && !isInPlay(state) && scrollThroughProcedure(page, state)) return;
+  const mayScroll = turnsPage && event.key === "PageDown" && !isInPlay(state);
+  if (mayScroll && (scrollWithinSlide(page, state) || scrollThroughProcedure(page, state))) return;
   dispatch(playerEvent);
 };
 

@@ -13,12 +13,18 @@ export const REMOTE_KEYS = ["PageUp", "PageDown", "b", "."];
  */
 export const eventForKey = (state, key) => {
   const { layout, lab } = state;
+  // In the notes, a remote does what it would do on the stage.
+  const blanks = key === "b" || key === ".";
+  const turnsPage = ["PageUp", "PageDown", "ArrowLeft", "ArrowRight"].includes(key);
+  if (layout.isNotes && (blanks || (turnsPage && state.stage.isCovered))) return { type: "key-for-stage", key };
+
   // Whatever covers the story gets the key, which then turns no page.
+  if (state.isBlack) return { type: "black", isBlack: false };
+  if (blanks) return layout.isOnStage ? { type: "black", isBlack: true } : null;
   if (lab) {
     const leaves = key === "PageUp" || (key === "PageDown" && lab.status !== "loading");
     return leaves ? { type: "close-lab" } : null;
   }
-  if (state.isBlack) return { type: "black", isBlack: false };
   if (state.phase.name === "live" && ["Escape", "PageUp", "PageDown"].includes(key)) return { type: "hand-back" };
 
   const sharesKeys = layout.isFramed && !layout.isOnStage;
@@ -31,9 +37,6 @@ export const eventForKey = (state, key) => {
       return sharesKeys && !previousPosition(state.position, slidesOf(state)) ? null : { type: "back" };
     case "Home":
       return sharesKeys ? null : { type: "home" };
-    case "b":
-    case ".":
-      return layout.isOnStage ? { type: "black", isBlack: true } : null;
     case "r":
     case "R":
       return canPlay(state) ? { type: "replay" } : null;

@@ -39,9 +39,30 @@ const showFailure = ({ labDialog, liveBar }) => {
   findOne(labDialog, "button", HTMLElement).focus({ preventScroll: true });
 };
 
+/** @type {(page: Page, state: State) => void} */
+const tellPresented = ({ labDialog }, { layout }) => {
+  /** @type {StoryMessage} */
+  const message = { type: "presented", isPresented: layout.isOnStage };
+  labDialog.querySelector("iframe")?.contentWindow?.postMessage(message, "*");
+};
+
+/**
+ * During a black screen, the story takes the keys from the lab's frame, so that the next one ends it.
+ * @type {(page: Page, isBlack: boolean) => void}
+ */
+const moveFocusForBlack = ({ labDialog }, isBlack) => {
+  const frame = labDialog.querySelector("iframe");
+  if (!isBlack) return frame?.focus({ preventScroll: true });
+  frame?.blur();
+  window.focus();
+};
+
 /** @type {(page: Page, state: State, before: State, dispatch: Dispatch) => void} */
-export const showLab = (page, { lab }, before, dispatch) => {
+export const showLab = (page, state, before, dispatch) => {
   const { labDialog } = page;
+  const { lab } = state;
+  if (lab && state.isBlack !== before.isBlack) moveFocusForBlack(page, state.isBlack);
+  if (state.layout.isOnStage !== before.layout.isOnStage) tellPresented(page, state);
   if (lab === before.lab) return;
   labDialog.classList.toggle("loading", lab?.status === "loading");
   if (!lab) {
@@ -54,8 +75,9 @@ export const showLab = (page, { lab }, before, dispatch) => {
   }
 };
 
-/** @type {(page: Page, dispatch: Dispatch) => void} */
-export const listenToLab = ({ story, labDialog }, dispatch) => {
+/** @type {(page: Page, currentState: () => State, dispatch: Dispatch) => void} */
+export const listenToLab = (page, currentState, dispatch) => {
+  const { story, labDialog } = page;
   story.addEventListener("click", (event) => {
     const link = closestToTarget(event, 'a[href*="?incident="], a[href*="#v"]');
     if (!(link instanceof HTMLAnchorElement) || !(document.fullscreenElement || isSingleFile())) return;
@@ -69,12 +91,14 @@ export const listenToLab = ({ story, labDialog }, dispatch) => {
     if (!labDialog.open) dispatch({ type: "close-lab" });
   });
 
-  addEventListener("message", ({ data, source }) => {
+  addEventListener("message", (/** @type {MessageEvent<AppMessage>} */ { data, source }) => {
     if (!source || source !== labDialog.querySelector("iframe")?.contentWindow) return;
-    if (data === "back") dispatch({ type: "close-lab" });
-    if (data === "home") dispatch({ type: "home" });
-    if (data === "searching") dispatch({ type: "lab-status", status: "shown" });
+    if (data.type === "listening") tellPresented(page, currentState());
+    if (data.type === "blank") dispatch({ type: "black", isBlack: true });
+    if (data.type === "back") dispatch({ type: "close-lab" });
+    if (data.type === "home") dispatch({ type: "home" });
+    if (data.type === "searching") dispatch({ type: "lab-status", status: "shown" });
     // A single file has not failed for its network, so its frame stays and gives the reason.
-    if (data === "failed") dispatch({ type: "lab-status", status: isSingleFile() ? "shown" : "failed" });
+    if (data.type === "failed") dispatch({ type: "lab-status", status: isSingleFile() ? "shown" : "failed" });
   });
 };

@@ -3,19 +3,19 @@
 // Its state is one value (state.js). Listeners turn keys, clicks and messages into events
 // (events.d.ts), and the pure function `update` gives the next state and a list of effects. This
 // file then shows that state, and performs the effects. Start reading at state.js.
-import { followAddress, openingPosition, savePlaceInDeck, writeAddress } from "./address.js";
+import { followAddress, openingPosition, savePlaceInDeck, showTranslationLink, writeAddress } from "./address.js";
 import { announceSlide, listenToControls, showControls } from "./controls.js";
 import { listenToKeyboard } from "./keyboard.js";
 import { listenToLab, showLab } from "./lab.js";
 import { readLayout, watchLayout } from "./layout.js";
-import { askStageToSkip, connectNotes, informNotes, openNotes, sendPosition } from "./notes.js";
+import { askStageToSkip, connectNotes, informNotes, openNotes, pressOnStage, sendPosition } from "./notes.js";
 import { bringIntoView, closestToTarget, findPage, isFramed, isSingleFile, readOutline, shownStep } from "./page.js";
-import { applyEarlyParameters, checkParameters, introduceRelease } from "./parameters.js";
+import { applyEarlyParameters, checkParameters, openingSide } from "./parameters.js";
 import { showPhase } from "./phase.js";
 import { measureSteps } from "./procedure.js";
 import { goBelowStory, listenToSectionLinks } from "./sections.js";
 import { createSimulation, listenToSimulation, seekSimulation, showSimulation, tellSimulation } from "./simulation.js";
-import { enterSlide, showSlide } from "./slide.js";
+import { enterSlide, fitClosingSlide, showSlide } from "./slide.js";
 import { listenToSmallFrame, showSmallFrame } from "./small-frame.js";
 import { initialState } from "./state.js";
 import { listenToTakeover, showTakeover } from "./takeover.js";
@@ -41,6 +41,7 @@ const show = (page, state, before, dispatch) => {
   announceSlide(page, state);
   informNotes(page, state, before);
   savePlaceInDeck(state);
+  if (state.position !== before.position) showTranslationLink(page, state);
 };
 
 /** @type {(page: Page, state: State, effect: Effect, dispatch: Dispatch) => void} */
@@ -49,8 +50,11 @@ const perform = (page, state, effect, dispatch) => {
     case "publish":
       sendPosition(page, state);
       return writeAddress(page, state);
+    case "write-address":
+      return writeAddress(page, state);
     case "measure":
       dispatch({ type: "measured", partCounts: measureSteps(page, state.layout) });
+      fitClosingSlide(page, state);
       return limitExplanation(shownStep(page, state));
     case "enter-slide":
       return enterSlide(page, state);
@@ -63,6 +67,8 @@ const perform = (page, state, effect, dispatch) => {
       return openNotes(page, state);
     case "skip-on-stage":
       return askStageToSkip(page);
+    case "press-on-stage":
+      return pressOnStage(page, effect.key);
     case "start-timer":
       clearTimeout(timers.get(effect.timer));
       timers.set(effect.timer, setTimeout(() => dispatch({ type: "timeout", timer: effect.timer }), effect.ms));
@@ -72,11 +78,11 @@ const perform = (page, state, effect, dispatch) => {
     case "seek":
       return seekSimulation(page, effect.step);
     case "play":
-      return tellSimulation(`play ${page.steps[effect.step - 1].dataset.panels}`);
+      return tellSimulation({ type: "play", panels: page.steps[effect.step - 1].dataset.panels ?? "" });
     case "end-play":
-      return tellSimulation("skip");
+      return tellSimulation({ type: "skip" });
     case "hand-over":
-      return tellSimulation(["live", ...effect.touched].join(" "));
+      return tellSimulation({ type: "live", touched: effect.touched });
   }
 };
 
@@ -116,9 +122,9 @@ const startPlayer = (page) => {
   const outline = readOutline(page);
   const layout = readLayout(page);
   checkParameters(page);
-  const { currentState, dispatch } = createLoop(page, initialState(outline, layout, introduceRelease(page, outline.isComparison)));
+  const { currentState, dispatch } = createLoop(page, initialState(outline, layout, openingSide(page, outline.isComparison)));
 
-  connectNotes(page, layout.isNotes, dispatch);
+  connectNotes(page, currentState, dispatch);
   watchLayout(page, dispatch);
   followAddress(page, currentState, dispatch);
   listenToControls(page, dispatch);
@@ -126,7 +132,7 @@ const startPlayer = (page) => {
   listenToSmallFrame(page, dispatch);
   listenToSimulation(page, currentState, dispatch);
   listenToTakeover(page, currentState, dispatch);
-  listenToLab(page, dispatch);
+  listenToLab(page, currentState, dispatch);
   listenToSectionLinks(page, document.body.matches(".embedded"));
   slider?.addEventListener("input", () => dispatch({ type: "dial-turned", value: slider.valueAsNumber }));
   story.addEventListener("click", (event) => {
@@ -138,6 +144,7 @@ const startPlayer = (page) => {
   const position = openingPosition(page, currentState());
   dispatch({ type: "layout", layout });
   dispatch({ type: "open", position });
+  fitClosingSlide(page, currentState());
   // A single file has nothing to download. Its copies in frames and in the speaker's notes wait, and
   // unpack-lab.js has hidden a copy that is about to become the lab.
   if (layout.isSingleFile && !layout.isFramed && !layout.isNotes && !document.documentElement.hidden) dispatch({ type: "prepare" });

@@ -1,37 +1,54 @@
 // The speaker's notes: the same story in a window of its own, with everything unfolded. The notes
 // and the stage follow each other's position. Each message names its story by ID.
-import { stepFragment } from "./address.js";
+import { fragmentOf } from "./address.js";
+import { eventForKey } from "./keys.js";
 import { findAll } from "./page.js";
 import { hasFixedHeight } from "./procedure.js";
-import { isInPlay, slidesOf } from "./state.js";
+import { isCovered, isInPlay, slidesOf } from "./state.js";
 /** @import { Dispatch } from "./events.js" */
 /** @import { Page } from "./page.js" */
+/** @import { Position } from "./position.js" */
 /** @import { State } from "./state.js" */
+
+/**
+ * @typedef {{ type: "position", position: Position, isNotes: boolean }
+ *   | { type: "parts", position: Position, partCount: number }
+ *   | { type: "plays", isPlaying: boolean }
+ *   | { type: "covered", isCovered: boolean }
+ *   | { type: "key", key: string }
+ *   | { type: "skip" }} NotesMessage
+ */
 
 /** @type {BroadcastChannel | undefined} */
 let channel;
 
+/** @type {(page: Page, message: NotesMessage) => void} */
+const broadcast = ({ story }, message) => channel?.postMessage({ ...message, story: story.dataset.story });
+
 /** @type {(page: Page, state: State) => void} */
 export const openNotes = (page, state) => {
-  window.open(`${location.pathname}?notes${stepFragment(page, state)}`, "notes", "width=900,height=800");
+  window.open(`${location.pathname}?notes${fragmentOf(page, state.position)}`, "notes", "width=900,height=800");
 };
 
 /** @type {(page: Page, state: State) => void} */
 const sendParts = (page, state) => {
   const { position, layout } = state;
   if (!hasFixedHeight(page, layout) || position.slide !== "step") return;
-  channel?.postMessage({ partsOf: page.story.dataset.story, position, partCount: slidesOf(state).partCount });
+  broadcast(page, { type: "parts", position, partCount: slidesOf(state).partCount });
 };
 
 /** @type {(page: Page, state: State) => void} */
 export const sendPosition = (page, state) => {
-  channel?.postMessage({ positionOf: page.story.dataset.story, position: state.position, isNotes: state.layout.isNotes });
+  broadcast(page, { type: "position", position: state.position, isNotes: state.layout.isNotes });
   // The notes ignore the part count of a step that they do not show, so it is sent again after the position.
   sendParts(page, state);
 };
 
 /** @type {(page: Page) => void} */
-export const askStageToSkip = ({ story }) => channel?.postMessage({ skipOf: story.dataset.story });
+export const askStageToSkip = (page) => broadcast(page, { type: "skip" });
+
+/** @type {(page: Page, key: string) => void} */
+export const pressOnStage = (page, key) => broadcast(page, { type: "key", key });
 
 /**
  * Tells the notes what has changed on the stage.
@@ -39,20 +56,32 @@ export const askStageToSkip = ({ story }) => channel?.postMessage({ skipOf: stor
  */
 export const informNotes = (page, state, before) => {
   if (state.position !== before.position || state.partCounts !== before.partCounts) sendParts(page, state);
-  if (isInPlay(state) !== isInPlay(before)) channel?.postMessage({ playOf: page.story.dataset.story, isPlaying: isInPlay(state) });
+  if (isInPlay(state) !== isInPlay(before)) broadcast(page, { type: "plays", isPlaying: isInPlay(state) });
+  if (isCovered(state) !== isCovered(before)) broadcast(page, { type: "covered", isCovered: isCovered(state) });
 };
 
-/** @type {(page: Page, isNotes: boolean, dispatch: Dispatch) => void} */
-export const connectNotes = ({ story }, isNotes, dispatch) => {
+/** @type {(page: Page, currentState: () => State, dispatch: Dispatch) => void} */
+export const connectNotes = (page, currentState, dispatch) => {
+  const { story } = page;
+  const { isNotes } = currentState().layout;
   document.body.classList.toggle("notes", isNotes);
   if (isNotes) findAll(story, "details").forEach((details) => details.setAttribute("open", ""));
 
-  const id = story.dataset.story;
   channel = new BroadcastChannel("regionscope");
-  channel.addEventListener("message", ({ data }) => {
-    if (data.positionOf === id && data.isNotes !== isNotes) dispatch({ type: "follow", position: data.position });
-    if (data.partsOf === id && isNotes) dispatch({ type: "stage-parts", position: data.position, partCount: data.partCount });
-    if (data.playOf === id && isNotes) dispatch({ type: "stage-plays", isPlaying: data.isPlaying });
-    if (data.skipOf === id) dispatch({ type: "skip" });
+  channel.addEventListener("message", (/** @type {MessageEvent<NotesMessage & { story: string }>} */ { data }) => {
+    if (data.story !== story.dataset.story) return;
+    if (data.type === "position" && data.isNotes !== isNotes) dispatch({ type: "follow", position: data.position });
+    if (data.type === "parts" && isNotes) dispatch({ type: "stage-parts", position: data.position, partCount: data.partCount });
+    if (data.type === "plays" && isNotes) dispatch({ type: "stage-plays", isPlaying: data.isPlaying });
+    if (data.type === "skip") dispatch({ type: "skip" });
+    if (data.type === "covered" && isNotes) dispatch({ type: "stage-covered", isCovered: data.isCovered });
+    if (data.type === "key" && !isNotes) {
+      const event = eventForKey(currentState(), data.key);
+      if (event) dispatch(event);
+    }
+  });
+  // A stage that is reloaded or closed needs the remote's keys no longer.
+  addEventListener("pagehide", () => {
+    if (isCovered(currentState())) broadcast(page, { type: "covered", isCovered: false });
   });
 };

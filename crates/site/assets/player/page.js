@@ -78,6 +78,7 @@ export const readOutline = ({ story, steps, slider, closingSlides }) => ({
   isComparison: story.dataset.first === "0",
   dial: slider && { valueCount: Number(slider.max) + 1, storyValue: Number(slider.defaultValue) },
   closingCount: closingSlides.length,
+  hasAddress: story.querySelector(".closing-address") !== null,
   hasSummary: document.querySelector("#fix, #causes, #cures") !== null,
   hasSearch: "search" in story.dataset,
 });

@@ -23,7 +23,9 @@ const applyTheme = (theme) => {
 export const applyEarlyParameters = () => {
   applyTheme(parameters.get("theme"));
   // The page around a frame may change its theme later.
-  addEventListener("message", ({ data }) => applyTheme(data?.theme));
+  addEventListener("message", (/** @type {MessageEvent<StoryMessage>} */ { data }) => {
+    if (data?.type === "theme") applyTheme(data.theme);
+  });
 
   const lang = parameters.get("lang");
   if ((lang === "en" || lang === "zh") && !document.documentElement.lang.startsWith(lang)) {
@@ -76,21 +78,35 @@ const parseMap = (json = "{}") => new Map(Object.entries(JSON.parse(json)));
 
 /**
  * Documentation asks for its own release, such as `8.5` or `v7.5.1`. This tells the reader which
- * side of the comparison that release behaves like, and returns the side.
+ * side of the comparison that release behaves like, and returns the side. Of a release in which
+ * the story was not simulated, it says nothing.
  * @type {(page: Page, isComparison: boolean) => number | null}
  */
-export const introduceRelease = (page, isComparison) => {
+const introduceRelease = (page, isComparison) => {
   const asked = parameters.get("release");
   if (asked === null) return null;
   const { releases = "", sides = "", lineNotes } = page.story.dataset;
   const name = asked.replace(/^v/, "");
-  const line = /^(\d+\.\d+)(\.\d+)?$/.exec(name)?.[1];
   const sidesByName = parseMap(document.body.dataset.sides);
-  if (!sidesByName.has(name) && !line) reportUnknown(page, "release", name, releases.split(" "));
-  const side = sidesByName.get(sidesByName.has(name) ? name : (line ?? "")) ?? null;
+  const isVersion = /^\d+\.\d+(\.\d+)?$/.test(name);
+  if (!sidesByName.has(name) && !isVersion) reportUnknown(page, "release", name, releases.split(" "));
+  const side = sidesByName.get(name) ?? null;
   if (side === null || !isComparison) return null;
 
+  // The story's own releases are named in its picture.
+  if (releases.split(" ").includes(name)) return side;
   const textContent = parseMap(lineNotes).get(name) ?? fillIn(document.body.dataset.like, asked, sides.split("|")[side]);
   page.headline.before(Object.assign(document.createElement("p"), { className: "your-release", textContent }));
   return side;
+};
+
+/**
+ * The release to show where only one fits: that of the parameter `side`, or else the one that the
+ * documentation's release behaves like.
+ * @type {(page: Page, isComparison: boolean) => number | null}
+ */
+export const openingSide = (page, isComparison) => {
+  const sideOfRelease = introduceRelease(page, isComparison);
+  const side = readChoice(page, "side", ["0", "1"]);
+  return side !== null && isComparison ? Number(side) : sideOfRelease;
 };

@@ -1,6 +1,5 @@
 // The simulation's frame, which lies exactly over the step's scene. It stays hidden, except while it
-// plays a step and while the reader has taken over. crates/page-model/src/choices/story_frame.rs describes
-// the messages.
+// plays a step and while the reader has taken over. frame-messages.d.ts describes the messages.
 import { createAppFrame, embeddedAddress } from "./frames.js";
 import { findAll, shownScene, shownStep } from "./page.js";
 import { parameters } from "./parameters.js";
@@ -14,7 +13,7 @@ const NARROW_BAR_PX = 92;
 /** @type {HTMLIFrameElement | null} */
 let frame = null;
 
-/** @type {(message: string | object) => void} */
+/** @type {(message: StoryMessage) => void} */
 export const tellSimulation = (message) => frame?.contentWindow?.postMessage(message, "*");
 
 /**
@@ -41,8 +40,11 @@ const alignFrame = (page, state) => {
   frame.style.top = `${top}px`;
   frame.style.height = `${box.height + below}px`;
   frame.style.setProperty("--below", `${below}px`);
-  tellSimulation(`size ${scene.dataset.size} ${below} ${scene.dataset.panel ?? ""}`);
-  tellSimulation({ isPresented: state.phase.name === "live" && state.layout.isOnStage });
+
+  const { size = "", panel } = scene.dataset;
+  const [width, height, font] = size.split(" ").map(Number);
+  tellSimulation({ type: "size", width, height, font, barHeight: below, onlyPanel: panel === undefined ? null : Number(panel) });
+  tellSimulation({ type: "presented", isPresented: state.phase.name === "live" && state.layout.isOnStage });
 };
 
 /** @type {(page: Page, state: State, step: number, dispatch: Dispatch) => void} */
@@ -57,7 +59,7 @@ export const createSimulation = (page, state, step, dispatch) => {
 /** @type {(page: Page, step: number) => void} */
 export const seekSimulation = (page, step) => {
   const { search, hash } = new URL(linkOfStep(page, step), location.href);
-  tellSimulation(`open ${search}${hash}`);
+  tellSimulation({ type: "open", query: search, fragment: hash.slice(1) });
 };
 
 export const focusSimulation = () => frame?.focus({ preventScroll: true });
@@ -90,22 +92,21 @@ export const showSimulation = (page, state, before) => {
   if (mayHaveMoved || simulation !== before.simulation || phase.name !== before.phase.name) alignFrame(page, state);
 };
 
-/** @type {(message: string) => PlayerEvent | null} */
+/** @type {(message: AppMessage) => PlayerEvent | null} */
 const eventOfMessage = (message) => {
-  const [word, ...fields] = message.split("\n");
-  switch (word) {
+  switch (message.type) {
     case "loaded":
     case "ready":
     case "failed":
-      return { type: `simulation-${word}` };
+      return { type: `simulation-${message.type}` };
     case "back":
       return { type: "hand-back" };
     case "blank":
       return { type: "black", isBlack: true };
-    case "now":
-      return { type: "progress", share: Number(fields[0]) / Math.max(Number(fields[1]), 1), line: fields[2] };
-    case "say":
-      return { type: "narration", texts: fields };
+    case "progress":
+      return { type: "progress", share: message.begunCount / Math.max(message.phaseCount, 1), line: message.line };
+    case "narration":
+      return { type: "narration", texts: [message.headline, message.sentence] };
     default:
       return null;
   }
@@ -113,11 +114,11 @@ const eventOfMessage = (message) => {
 
 /** @type {(page: Page, currentState: () => State, dispatch: Dispatch) => void} */
 export const listenToSimulation = (page, currentState, dispatch) => {
-  addEventListener("message", ({ data, source }) => {
+  addEventListener("message", (/** @type {MessageEvent<AppMessage | ThemeMessage>} */ { data, source }) => {
     // The page around the story may change its theme.
-    if (data?.theme) tellSimulation({ theme: data.theme, background: data.background });
-    if (typeof data !== "string" || !frame || source !== frame.contentWindow) return;
-    if (data === "loaded") tellSimulation({ background: document.documentElement.style.getPropertyValue("--paper") });
+    if (data?.type === "theme") return tellSimulation(data);
+    if (!frame || source !== frame.contentWindow) return;
+    if (data.type === "loaded") tellSimulation({ type: "theme", background: document.documentElement.style.getPropertyValue("--paper") });
     const event = eventOfMessage(data);
     if (event) dispatch(event);
   });

@@ -9,6 +9,7 @@ import { atStep, dialOrder, nextPosition } from "./position.js";
  * @property {boolean} isComparison Whether it compares releases. If so, step 0 is the cluster at the start, and not a title slide.
  * @property {{ valueCount: number, storyValue: number } | null} dial
  * @property {number} closingCount
+ * @property {boolean} hasAddress Whether the last of the closing slides is the story's address, for an audience.
  * @property {boolean} hasSummary Whether it has causes, a fix or cures.
  * @property {boolean} hasSearch Whether a search for a difference can follow it.
  */
@@ -71,7 +72,7 @@ import { atStep, dialOrder, nextPosition } from "./position.js";
  * @property {number} dialValue Where the dial's slider stands, also while the dial is not the slide.
  * @property {number | null} side The release to show where only one fits, if one was chosen.
  * @property {boolean} isUnfolded Whether the reader has unfolded the sentence in a small frame.
- * @property {{ isPlaying: boolean, partCount: number }} stage What the speaker's notes know of the
+ * @property {{ isPlaying: boolean, isCovered: boolean, partCount: number }} stage What the speaker's notes know of the
  *   stage. They show each step whole and at once, but their keys lead the stage through it.
  */
 
@@ -89,7 +90,7 @@ export const initialState = (outline, layout, side) => ({
   dialValue: outline.dial?.storyValue ?? 0,
   side,
   isUnfolded: false,
-  stage: { isPlaying: false, partCount: 1 },
+  stage: { isPlaying: false, isCovered: false, partCount: 1 },
 });
 
 /**
@@ -115,6 +116,12 @@ export const isAtPublishedStep = ({ position }) => position.slide === "step" && 
  * @type {(state: State) => boolean}
  */
 export const isInPlay = ({ phase }) => phase.name === "loading" || phase.name === "playing";
+
+/**
+ * Whether a remote's next key returns to the story: from a black screen, the lab or a live cluster.
+ * @type {(state: State) => boolean}
+ */
+export const isCovered = ({ isBlack, lab, phase, layout }) => !layout.isNotes && (isBlack || lab !== null || phase.name === "live");
 
 /** @type {(state: State) => boolean} */
 export const canPlay = (state) => {
@@ -156,12 +163,14 @@ export const slidesOf = (state) => {
   // A talk always has a first and a last slide.
   const isTalk = layout.isOnStage || layout.isNotes || layout.isSingleFile;
   const hasClosing = (isTalk || outline.hasSummary || outline.dial !== null) && !endsBelow(state);
+  // A reader of documentation has the story at hand already.
+  const omitsAddress = outline.hasAddress && !isTalk && !layout.isInDeck;
   return {
     firstStep: outline.isComparison || isTalk ? 0 : 1,
     lastStep: outline.stepCount,
     partCount: partCount(state),
     dialValues: dialValues(state),
-    closingCount: hasClosing ? outline.closingCount : 0,
+    closingCount: hasClosing ? outline.closingCount - (omitsAddress ? 1 : 0) : 0,
   };
 };
 

@@ -104,6 +104,8 @@ const handleEvent = (state, effects, event) => {
     case "full-screen":
       setLayout(state, effects, event.layout);
       showResult(state, effects);
+      // A page goes back to the last step, so its address must not name the later slide.
+      if (state.position.slide !== "step") effects.push({ type: "write-address" });
       return setPosition(state, positionAfterFullScreen(state, event.hasChosenStep));
     case "measured":
       state.partCounts = event.partCounts;
@@ -131,7 +133,14 @@ const handleEvent = (state, effects, event) => {
     case "open-notes":
       effects.push({ type: "open-notes" });
       return;
+    case "key-for-stage":
+      effects.push({ type: "press-on-stage", key: event.key });
+      return;
+    case "stage-covered":
+      state.stage = { ...state.stage, isCovered: event.isCovered };
+      return;
     case "follow":
+      effects.push({ type: "write-address" });
       return moveTo(state, effects, event.position);
     case "stage-plays":
       state.stage = { ...state.stage, isPlaying: event.isPlaying };

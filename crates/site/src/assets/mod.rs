@@ -108,12 +108,6 @@ pub(crate) struct Asset {
     pub(crate) dependencies: BTreeSet<String>,
 }
 
-impl Asset {
-    pub(crate) fn is_hashed(&self) -> bool {
-        is_hashed(&self.path)
-    }
-}
-
 /// All files of a build except the generated pages.
 pub(crate) struct Assets {
     /// The files by their plain names, which have no hash and no folder.
@@ -203,7 +197,7 @@ fn is_hashed(name: &str) -> bool {
 }
 
 /// The files that a script refers to.
-fn script_references(script: &str) -> Vec<&str> {
+pub(crate) fn script_references(script: &str) -> Vec<&str> {
     let names = script.split("\"./").skip(1).filter_map(|rest| rest.split('"').next());
     // wasm-bindgen names a module's imports `./NAME_bg.js`, but there is no such file.
     names.filter(|name| is_hashed(name) && !name.ends_with("_bg.js")).collect()

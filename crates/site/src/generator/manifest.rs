@@ -10,7 +10,7 @@ use text::Lang;
 use yew::html;
 
 use crate::assets::bundle::{Bundle, read};
-use crate::assets::{Assets, LAB_PAGE};
+use crate::assets::{Assets, LAB_PAGE, script_references};
 use crate::pages::story::dial;
 use crate::{Files, digest, render_html};
 
@@ -26,8 +26,17 @@ const FORMAT: u32 = 1;
 /// The icons that a browser shows in a page's tab.
 const ICONS: [&str; 2] = ["lab/icon.svg", "lab/icon-32.png"];
 
-/// Adds `build.json` and the service worker to an otherwise complete site.
-pub(crate) fn add_to_site(files: &mut Files, assets: &Assets) {
+/// The contents of a site's files, new and kept, by their paths.
+type FilesInFolder<'a> = BTreeMap<&'a str, &'a [u8]>;
+
+/// Adds `build.json` and the service worker to an otherwise complete site. They also cover the
+/// `kept_files`, which are in the site's folder already.
+pub(crate) fn add_to_site(files: &mut Files, kept_files: &Files, assets: &Assets) {
+    let in_folder: FilesInFolder<'_> = kept_files
+        .iter()
+        .chain(files.iter())
+        .map(|(path, content)| (&**path, &**content))
+        .collect();
     let mut pages = BTreeMap::new();
     let mut digests = String::new();
     // The icons and the pictures of cards and dials have fixed addresses, so they are cached like
@@ -36,8 +45,8 @@ pub(crate) fn add_to_site(files: &mut Files, assets: &Assets) {
         let is_picture = path.ends_with("-card.svg") || path.contains(dial::FOLDER);
         path.ends_with(".html") || is_picture || ICONS.contains(&path)
     };
-    for (path, content) in files.iter().filter(|(path, _)| is_page(path)) {
-        pages.insert(path, assets_loaded_by(&String::from_utf8_lossy(content), assets));
+    for (path, content) in in_folder.iter().filter(|(path, _)| is_page(path)) {
+        pages.insert(path, assets_loaded_by(&String::from_utf8_lossy(content), &in_folder));
         digests.push_str(&digest(content));
     }
 
@@ -96,14 +105,19 @@ pub(crate) fn asset_paths(manifest: &[u8]) -> Result<BTreeMap<String, String>> {
     Ok(paths)
 }
 
-/// The paths of all hashed files that a page loads, directly or through its scripts.
-fn assets_loaded_by<'a>(page: &str, assets: &'a Assets) -> BTreeSet<&'a str> {
-    let links = page_template::page_references(page);
+/// The paths of all hashed files that a page loads, directly or through its scripts. They are read
+/// from the files themselves, because a kept page may be of an earlier build.
+fn assets_loaded_by<'a>(page: &str, files: &FilesInFolder<'a>) -> BTreeSet<&'a str> {
+    let links = page_template::page_references(page).into_iter();
+    let mut unvisited: Vec<&str> =
+        links.filter_map(|link| link.split_once("assets/")).map(|(_, name)| name).collect();
     let mut paths = BTreeSet::new();
-    for asset in assets.by_name.values().filter(|asset| asset.is_hashed()) {
-        if links.iter().any(|link| link.ends_with(&asset.path)) {
-            paths.insert(asset.path.as_str());
-            paths.extend(asset.dependencies.iter().map(|name| assets.path(name)));
+    while let Some(name) = unvisited.pop() {
+        let Some((&path, &content)) = files.get_key_value(&*format!("assets/{name}")) else {
+            continue;
+        };
+        if paths.insert(path) && path.ends_with(".js") {
+            unvisited.extend(script_references(str::from_utf8(content).unwrap_or_default()));
         }
     }
     paths

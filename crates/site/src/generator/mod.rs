@@ -1,7 +1,9 @@
 //! Puts the pages together into a site. Start at `page_list`, which gives each page its address. A
 //! new kind of page is added there. `on_demand` makes the same files one at a time, and
 //! `single_file` packs one story into one file. `manifest` lists a finished site for offline use.
+//! `figure_folder` finds the figures that an author's folder holds already.
 
+pub(crate) mod figure_folder;
 pub(crate) mod manifest;
 pub(crate) mod on_demand;
 pub(crate) mod page_list;

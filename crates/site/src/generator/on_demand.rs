@@ -8,7 +8,7 @@ use figure::Story;
 use scenario::{Scenario, library};
 
 use super::manifest;
-use super::page_list::Pages;
+use super::page_list::{Catalog, Pages};
 use crate::assets::Assets;
 use crate::layout::paths;
 use crate::pages::manual;
@@ -83,15 +83,15 @@ impl OnDemand {
 
     /// Generates the page or picture at `path`. Plays only the incidents whose ID is in the path.
     fn generate_page(&self, path: &str) -> Option<Vec<u8>> {
-        let scenarios: Vec<_> = self.incidents.iter().collect();
-        let mut pages = Pages::new(Some(path), &scenarios, &self.assets, None);
-        pages.add_general(None);
+        let catalog = Catalog::from_stories(self.incidents.iter());
+        let mut pages = Pages::new(Some(path), &catalog, &self.assets, None);
+        pages.add_general();
         for incident in &self.incidents {
             if pages.may_want(&incident.id) {
                 let story = Story::from_scenario(incident);
                 let marks = dial_marks::marks_for(incident).expect("its marks are recorded");
                 pages.add_dial_pictures(incident, marks.as_ref());
-                pages.add_story(&story, &StoryResults::new(&story, marks), false);
+                pages.add_story(&story, &StoryResults::new(&story, marks));
             }
         }
         pages.files.remove(path)

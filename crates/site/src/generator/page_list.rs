@@ -14,15 +14,16 @@ use figure::story::dial::DialRuns;
 use figure::story::step_view;
 use page_template::{COURSE, FRONT, LAB, PLAYGROUND, PLAYGROUND_STORY};
 use scenario::{Scenario, library};
+use serde_json::json;
 use text::Lang;
 
 use crate::Files;
 use crate::assets::{Assets, PLAN_EXAMPLE};
 use crate::layout::context::PageContext;
 use crate::layout::document::html_document;
-use crate::layout::paths::{INCIDENTS, PLAN, live_page, story_path};
+use crate::layout::paths::{INCIDENTS, PLAN, embed_path, live_page, story_path, thumbnail_path};
 use crate::pages::incidents::incidents_document;
-use crate::pages::live::poster::{OPENED_PICTURES, Poster};
+use crate::pages::live::poster::{OPENED_PICTURES, Poster, incident_start_file};
 use crate::pages::live::{AppMode, LivePage};
 use crate::pages::not_found::not_found_document;
 use crate::pages::plan::plan_document;
@@ -33,27 +34,43 @@ use crate::results::sides;
 
 const LIVE: &str = "live.html";
 
+/// What a site holds of scenarios. In an author's folder, that includes the earlier figures.
+pub(crate) struct Catalog<'a> {
+    /// The scenarios that have a story page, in the order of their list.
+    pub(crate) stories: Vec<&'a Scenario>,
+    /// The scenarios that have a live page of their own.
+    pub(crate) live: Vec<&'a Scenario>,
+    /// The author's scenario whose figure is being built; `None` for the whole site.
+    pub(crate) authors_scenario: Option<&'a Scenario>,
+}
+
+impl<'a> Catalog<'a> {
+    /// The catalog of the whole site with these stories.
+    pub(crate) fn from_stories(stories: impl Iterator<Item = &'a Scenario>) -> Catalog<'a> {
+        Catalog { stories: stories.collect(), live: Vec::new(), authors_scenario: None }
+    }
+}
+
 /// Collects the site's files that have a fixed address.
 pub(crate) struct Pages<'a> {
     pub(crate) files: Files,
     /// The only path to generate; `None` to generate all.
     only_path: Option<&'a str>,
-    /// The scenarios that have a story page on the site.
-    scenarios: &'a [&'a Scenario],
+    catalog: &'a Catalog<'a>,
     assets: &'a Assets,
     address: Option<&'a str>,
 }
 
 impl<'a> Pages<'a> {
-    /// An empty collection for a site with the stories of `scenarios`. With `only`, every file but
+    /// An empty collection for a site with this `catalog`. With `only`, every file but
     /// the one at that path is skipped.
     pub(crate) fn new(
         only: Option<&'a str>,
-        scenarios: &'a [&'a Scenario],
+        catalog: &'a Catalog<'a>,
         assets: &'a Assets,
         address: Option<&'a str>,
     ) -> Pages<'a> {
-        Pages { files: Files::new(), only_path: only, scenarios, assets, address }
+        Pages { files: Files::new(), only_path: only, catalog, assets, address }
     }
 
     /// Adds a file to the folder of a language. `content` runs only if the file is wanted.
@@ -66,8 +83,9 @@ impl<'a> Pages<'a> {
 
     /// The contexts for a language's pages: for those in its folder, and those in a subfolder.
     fn contexts(&self, lang: Lang) -> [PageContext<'a>; 2] {
+        let stories = &self.catalog.stories;
         let has_library =
-            library::incident_ids().all(|id| self.scenarios.iter().any(|story| story.id == id));
+            library::incident_ids().all(|id| stories.iter().any(|story| story.id == id));
         // English pages are in the site's root, and the others in a folder of their language.
         let roots = if lang == Lang::En { ["", "../"] } else { ["../", "../../"] };
         roots.map(|root| PageContext {
@@ -82,9 +100,9 @@ impl<'a> Pages<'a> {
     }
 
     /// Adds every file that does not belong to a story. An author's scenario gets a live page.
-    pub(crate) fn add_general(&mut self, authors_scenario: Option<&Scenario>) {
-        self.add_live_pages(authors_scenario);
-        let scenarios = self.scenarios;
+    pub(crate) fn add_general(&mut self) {
+        self.add_live_pages();
+        let scenarios = &self.catalog.stories;
         for lang in Lang::ALL {
             let [top, subfolder] = self.contexts(lang);
             self.add_file(lang, PLAN, || plan_document(top));
@@ -102,7 +120,8 @@ impl<'a> Pages<'a> {
 
     /// Adds the pages that run the app, and the playground's picture. Each page shows a poster, a
     /// static first screen, until the simulation has loaded.
-    fn add_live_pages(&mut self, authors_scenario: Option<&Scenario>) {
+    fn add_live_pages(&mut self) {
+        let Catalog { stories, authors_scenario, .. } = self.catalog;
         // The tour's poster plays all its steps, so make it only if a wanted page needs it.
         let first_act = library::tour_ids().next().expect("the tour has an act");
         let tour_poster = LazyCell::new(move || Poster::simulate(first_act));
@@ -110,7 +129,7 @@ impl<'a> Pages<'a> {
         let authors_page = authors_scenario
             .map(|scenario| (live_page(scenario), Poster::before_first_look(scenario)));
         let story =
-            self.scenarios.iter().map(|story| story.id.as_str()).find(|id| *id == PLAYGROUND_STORY);
+            stories.iter().map(|story| story.id.as_str()).find(|id| *id == PLAYGROUND_STORY);
 
         for lang in Lang::ALL {
             let [top, subfolder] = self.contexts(lang);
@@ -138,8 +157,9 @@ impl<'a> Pages<'a> {
 
     /// Adds the files that exist only once, in the site's root, which is also the English folder.
     fn add_root_files(&mut self) {
-        let Pages { assets, address, scenarios, .. } = *self;
-        self.add_file(Lang::En, "embed.js", || include_str!("../../assets/embed.js").to_owned());
+        let Pages { assets, address, catalog, .. } = *self;
+        let scenarios = &catalog.stories;
+        self.add_file(Lang::En, "embed.js", || embed_script(catalog));
         self.add_file(Lang::En, "404.html", || not_found_document(scenarios, assets, address));
 
         // Earlier releases had these files in the root, so keep their addresses working.
@@ -151,8 +171,10 @@ impl<'a> Pages<'a> {
             }
         }
 
-        // A sitemap needs absolute URLs.
-        if let Some(address) = address.map(|address| address.trim_end_matches('/')) {
+        // A sitemap needs absolute URLs. A figure is part of another site, which has its own.
+        if let Some(address) = address.map(|address| address.trim_end_matches('/'))
+            && catalog.authors_scenario.is_none()
+        {
             self.add_file(Lang::En, "sitemap.xml", || sitemap(scenarios, address));
             let robots = || format!("User-agent: *\nSitemap: {address}/sitemap.xml\n");
             self.add_file(Lang::En, "robots.txt", robots);
@@ -164,9 +186,9 @@ impl<'a> Pages<'a> {
         self.only_path.is_none_or(|only| only.contains(name))
     }
 
-    /// Adds a story's page, its page for iframes, and its pictures. With `is_front`, as for an
-    /// author's own story, it is also the front page.
-    pub(crate) fn add_story(&mut self, story: &Story, results: &StoryResults, is_front: bool) {
+    /// Adds a story's page, its page for iframes, and its pictures. An author's own story is
+    /// also the front page.
+    pub(crate) fn add_story(&mut self, story: &Story, results: &StoryResults) {
         let id = &story.id;
         self.add_thumbnails(story);
         for lang in Lang::ALL {
@@ -176,7 +198,7 @@ impl<'a> Pages<'a> {
             let name = story_path(id);
             self.add_file(lang, &name, || story_document(story, &sections, results, &name, place));
 
-            let name = format!("embed/{id}.html");
+            let name = embed_path(id);
             self.add_file(lang, &name, || {
                 let embedded = PageContext { is_embedded: true, ..place };
                 let body = story::standalone_content(story, &sections, results, embedded);
@@ -190,7 +212,13 @@ impl<'a> Pages<'a> {
                 let name = format!("pictures/{id}-{number}.svg");
                 self.add_file(lang, &name, || step_view::svg_file(story, step, lang));
             }
-            if is_front {
+            if let Some(start) = &story.start
+                && place.has_library
+            {
+                let name = format!("pictures/{id}-start.svg");
+                self.add_file(lang, &name, || incident_start_file(start, lang));
+            }
+            if self.catalog.authors_scenario.is_some() {
                 // Relative links differ in the top folder, so the steps are rendered again.
                 let sections = story::render_steps(story, top);
                 self.add_file(lang, FRONT, || {
@@ -216,9 +244,18 @@ impl<'a> Pages<'a> {
         let Some(step) = incidents::thumbnail_step(story) else { return };
         for lang in Lang::ALL {
             let file = || figure::drawing::svg_file("", "", &step_view::thumbnail(step, lang));
-            self.add_file(lang, &format!("pictures/{}-card.svg", story.id), file);
+            self.add_file(lang, &thumbnail_path(&story.id), file);
         }
     }
+}
+
+/// `embed.js` with the site's pages that it may put into a frame. A folder named `incidents` or
+/// `live` proves nothing, because the page that loads the script may have such folders too.
+fn embed_script(catalog: &Catalog<'_>) -> String {
+    let mut pages = vec![LIVE.to_owned()];
+    pages.extend(catalog.stories.iter().map(|story| embed_path(&story.id)));
+    pages.extend(catalog.live.iter().map(|figure| live_page(figure)));
+    include_str!("../../assets/embed.js").replacen("[/* pages */]", &json!(pages).to_string(), 1)
 }
 
 /// The content of `sitemap.xml`: the main pages and all story pages, in every language.

@@ -26,7 +26,7 @@ const PACKED_LAB: &str = r#"<script type="text/plain" id="packed-lab">"#;
 const COMPRESSION_LEVEL: u8 = 7;
 
 /// Builds a story's single file: its page with inline styles and scripts, and the compressed lab.
-/// `marks` are those of its dial.
+/// `marks` are those of its dial. `address` is the public URL that its last slide shows.
 ///
 /// # Errors
 /// If the bundle is incomplete.
@@ -35,6 +35,7 @@ pub fn single_file(
     marks: Option<DialMarks>,
     lang: Lang,
     bundle: &Bundle,
+    address: Option<&str>,
 ) -> Result<String> {
     let assets = Assets::from_bundle(bundle)?;
     let styles = figure_css();
@@ -61,7 +62,8 @@ pub fn single_file(
          <script>{FRAMED_JS}</script></body>",
         packed_lab(&assets)
     );
-    Ok(story::single_file_document(story, &StoryResults::new(story, marks), lang, &assets)
+    let results = StoryResults::new(story, marks);
+    Ok(story::single_file_document(story, &results, lang, &assets, address)
         .replacen("</head>", &head, 1)
         .replacen("</body>", &end, 1))
 }

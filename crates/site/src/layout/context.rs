@@ -5,6 +5,7 @@ use figure::page_parts::terms::Glossary;
 use text::Lang;
 
 use super::glossary;
+use super::paths::story_path;
 use crate::assets::Assets;
 
 /// A page's language, location and kind of site, from which its links are built.
@@ -14,7 +15,7 @@ pub(crate) struct PageContext<'a> {
     pub(crate) assets: &'a Assets,
     /// The relative path to the site's root, such as `../../`.
     pub(crate) root: &'static str,
-    /// The site's public URL, if known.
+    /// The public URL of the site, or of the single file, if known.
     pub(crate) address: Option<&'a str>,
     /// Whether the lab and the other pages exist as well. False for a single-file story page.
     pub(crate) has_site: bool,
@@ -33,6 +34,15 @@ impl PageContext<'_> {
     /// The relative link to a page in a language.
     pub(crate) fn link_to(self, lang: Lang, page: &str) -> String {
         format!("{}{}{page}", self.root, language_folder(lang))
+    }
+
+    /// The public URL of a story's page in this language, if known.
+    pub(crate) fn story_address(self, id: &str) -> Option<String> {
+        let address = self.address?;
+        if !self.has_site {
+            return Some(address.to_owned());
+        }
+        Some(format!("{address}{}{}", language_folder(self.lang), story_path(id)))
     }
 
     /// The glossary to which terms link. A single-file story page has its own list of terms.

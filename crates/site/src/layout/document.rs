@@ -44,8 +44,8 @@ pub(crate) fn html_document(
                     <link rel="stylesheet" href={place.asset("figure.css")} />
                     <script src={place.asset("figure.js")}></script>
                     <link rel="icon" href={format!("{root}lab/icon.svg")} type="image/svg+xml" />
+                    { alternate_links(name, place) }
                 }
-                { alternate_links(name, place) }
                 if name == PLAN {
                     <link rel="stylesheet" href={place.asset("plan.css")} />
                 }

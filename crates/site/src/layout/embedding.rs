@@ -27,7 +27,7 @@ pub(crate) fn action_names() -> String {
 }
 
 /// The "embed" section of a story's page: a button, and a dialog that lets the reader choose the
-/// step, the language and the release.
+/// step, the language, and the release for a frame that has room for only one.
 pub(crate) fn section(story: &Story, place: PageContext<'_>) -> Html {
     let lang = place.lang;
     let numbered_steps = story.steps.iter().zip(story.step_numbers());
@@ -39,7 +39,7 @@ pub(crate) fn section(story: &Story, place: PageContext<'_>) -> Html {
         .map(|language| (language.tag()[..2].to_owned(), language.native_name().to_owned()));
     // An empty value stands for the default, the story's first release.
     let releases = story.releases.pair().map(|[first, second]| {
-        let options = [("", first), (second.name(), second)];
+        let options = [("", first), ("1", second)];
         options.map(|(value, release)| {
             (value.to_owned(), figure::release_label_in(&story.scenario, release, lang))
         })
@@ -50,7 +50,7 @@ pub(crate) fn section(story: &Story, place: PageContext<'_>) -> Html {
             { select("step", lang.text("embedding-step"), steps) }
             { select("lang", lang.text("embedding-language"), languages) }
             if let Some(releases) = releases {
-                { select("release", lang.text("embedding-release"), releases) }
+                { select("side", lang.text("embedding-side"), releases) }
             }
         </>
     };

@@ -6,14 +6,27 @@ pub(crate) const INCIDENTS: &str = "incidents/index.html";
 
 pub(crate) const PLAN: &str = "plan.html";
 
+/// The folder of the pages that show authors' clusters live.
+pub(crate) const LIVE_FOLDER: &str = "live/";
+
 /// The path of the page that shows an author's cluster live.
 pub fn live_page(scenario: &Scenario) -> String {
-    format!("live/{}.html", scenario.id)
+    format!("{LIVE_FOLDER}{}.html", scenario.id)
 }
 
 /// The path of a story's own page, in the folder of a language.
 pub(crate) fn story_path(id: &str) -> String {
     format!("incidents/{id}.html")
+}
+
+/// The path of a story's page for frames.
+pub(crate) fn embed_path(id: &str) -> String {
+    format!("embed/{id}.html")
+}
+
+/// The path of a story's thumbnail.
+pub(crate) fn thumbnail_path(id: &str) -> String {
+    format!("pictures/{id}-card.svg")
 }
 
 /// The folder of the manual's pages, within that of their language.

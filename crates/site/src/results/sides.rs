@@ -155,8 +155,10 @@ fn release_sides(scenario: &Scenario, comparison: &Comparison) -> Vec<(Release, 
     let question = comparison.question(scenario);
     let pair = scenario.releases.pair();
     let side = |release| {
-        // A release whose fix was reverted ends this run well, but is like neither side.
-        if question.answer(release) == ReleaseAnswer::Reverted {
+        // A release whose fix was reverted ends this run well, but is like neither side. Of one
+        // that lacks a command of the run, nothing is known.
+        if matches!(question.answer(release), ReleaseAnswer::Reverted | ReleaseAnswer::NotPlayable)
+        {
             return None;
         }
         Some(usize::from(pair.is_some_and(|pair| is_like_second(comparison, pair, release))))
@@ -217,6 +219,19 @@ mod tests {
         for story in library::incident_ids().map(load) {
             if let Some(release) = comparison_for(&story).first_fixed(&story) {
                 assert_eq!(first_version_with_fix(&story), Some(release.name()), "{}", story.id);
+            }
+        }
+    }
+
+    #[test]
+    fn a_release_that_cannot_be_simulated_is_like_neither_side() {
+        for (id, names) in
+            [("tikv-18197", &["6.1.7", "6.1", "5.4.3"][..]), ("tikv-18440", &["5.4"])]
+        {
+            let story = library::load(id).expect("it is in the library");
+            let sides = sides_json(&story, &comparison_for(&story));
+            for name in names {
+                assert!(sides.contains(&format!("\"{name}\":null")), "{id}, {name}: {sides}");
             }
         }
     }

@@ -219,7 +219,8 @@ fn item_detail(item: &MenuItem, tiup_name: Option<&str>, lang: Lang) -> Html {
         MenuItem::OpenRegion(..)
         | MenuItem::Edit(..)
         | MenuItem::StartOver(_)
-        | MenuItem::CheckOwnCluster(_) => Html::default(),
+        | MenuItem::CheckOwnCluster(_)
+        | MenuItem::Branches(_) => Html::default(),
         MenuItem::More(_) | MenuItem::OtherFailures(..) | MenuItem::Related(..) => {
             html! { <b aria-hidden="true">{ "›" }</b> }
         }

@@ -263,11 +263,12 @@ fn draw_hidden_regions_in_footer(pen: &mut Pen<'_>, left: f64, y: f64) {
 /// Marks a fault of the hidden Regions at the right end of PD's caption, or else below its bar,
 /// because a decision line has the footer's place.
 fn draw_hidden_fault_beside_pd(pen: &mut Pen<'_>) {
-    let Pen { em, layout, lang, panel, .. } = *pen;
+    let Pen { em, layout, lang, .. } = *pen;
     let Some(hidden) = mentioned_hidden_regions(pen) else { return };
     let Some((grade, _)) = hidden_regions_problem(hidden, lang) else { return };
-    let [.., count] = hidden_regions(hidden, panel, lang);
-    let note = format!("{count} {}", grade_sign(grade));
+    // The number is drawn in the fault's color, so it counts only the Regions that have the fault.
+    let count = if grade == Grade::Broken { hidden.broken } else { hidden.at_risk };
+    let note = format!("+{count} {}", grade_sign(grade));
 
     let font = Font::small(grade.into()).align_right();
     let band = if layout.pd_caption.height > 0.0 { layout.pd_caption } else { layout.pd_gap };

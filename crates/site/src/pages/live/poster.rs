@@ -35,6 +35,15 @@ const OPENED_SIZE: Size = Size::new(676, 440);
 /// The start of the path of such a picture. The parameter's value and `.svg` follow.
 pub(crate) const OPENED_PICTURES: &str = "pictures/playground-";
 
+/// The size of the picture of an incident's start, which has a heading above it.
+const INCIDENT_SIZE: Size = Size::new(676, 330);
+
+/// The picture that a frame with an incident's cluster shows until it is started. The address may
+/// ask for any moment, so the heading says which one this is.
+pub(crate) fn incident_start_file(start: &PlayedStep, lang: Lang) -> String {
+    drawing::svg_file(lang.text("poster-incident-start"), "", &start.drawing(INCIDENT_SIZE, lang))
+}
+
 /// The sizes of the scene's box on common screens. `poster.css` chooses by these names.
 fn scene_sizes(mode: AppMode) -> [(&'static str, Size); 6] {
     let [phone, tablet, laptop, desktop] = match mode {
@@ -147,15 +156,21 @@ impl Poster {
         Drawing::with_still_messages(&picture, lang)
     }
 
-    /// The image on a frame's cover, for `live-page.js` to fill. Only the playground's cluster has
-    /// pictures of its other views.
+    /// The image on a frame's cover, for `live-page.js` to fill. There are pictures of the
+    /// playground's other views, and of each incident's start.
     fn cover_image(&self, place: PageContext<'_>) -> Html {
         let mut views = Vec::new();
         if self.link.is_none() {
             views.extend(self.openable_views().into_iter().map(|(value, _)| value));
         }
+        let mut incidents = Vec::new();
+        if place.has_library {
+            incidents.extend(library::incident_ids());
+        }
         html! {
             <img alt="" hidden=true data-views={views.join(",")}
+                data-incidents={incidents.join(",")}
+                data-incident-pictures={place.link_to(place.lang, "pictures/")}
                 data-pictures={place.link_to(place.lang, OPENED_PICTURES)} />
         }
     }

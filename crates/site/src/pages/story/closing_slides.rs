@@ -14,6 +14,7 @@ use text::{Lang, text};
 use view::judgement::Health;
 use yew::{Html, html};
 
+use super::address_slide::address_slide;
 use super::ending::{cure_result, is_prevention};
 use super::fix::{fix_status, release_name};
 use super::real_cluster;
@@ -53,6 +54,7 @@ pub(super) fn closing_slides(
         <div class="ending" tabindex="0">
             { for slides.into_iter().map(|slide| html! { <div>{ slide }</div> }) }
             <div>{ last_slide }{ footnote(story, fixed_in, place) }</div>
+            { address_slide(&story.id, place) }
         </div>
     }
 }

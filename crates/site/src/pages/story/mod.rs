@@ -3,6 +3,7 @@
 //!
 //! `sections` are the story's steps, already rendered as HTML.
 
+mod address_slide;
 mod closing_slides;
 pub(crate) mod dial;
 mod ending;
@@ -155,18 +156,20 @@ pub(crate) fn title_and_description(story: &Story, lang: Lang) -> [&str; 2] {
     [story.title.get(lang), story.opening.get(lang)]
 }
 
-/// A single-file story page. The caller inlines its styles and scripts.
+/// A single-file story page. The caller inlines its styles and scripts. `address` is where the
+/// audience finds the story, if known.
 pub(crate) fn single_file_document(
     story: &Story,
     results: &StoryResults,
     lang: Lang,
     assets: &Assets,
+    address: Option<&str>,
 ) -> String {
     let place = PageContext {
         lang,
         assets,
         root: "",
-        address: None,
+        address,
         has_site: false,
         has_library: false,
         is_embedded: false,

@@ -1,0 +1,115 @@
+//! Puts the screen into a link, and brings it back when the link is opened.
+//!
+//! A link holds what was *shown*, and not what its sender has chosen, because a scene also depends
+//! on the way to it: free play keeps the zoom level of the last step or event. Whatever the
+//! receiver's page would show otherwise becomes the receiver's choice. The rest stays automatic, so
+//! that a link into the tour goes on with the tour's own pictures.
+
+use figure::story::staging::ShownPanels;
+use scenario::SavedScreen;
+use view::scene::Layer;
+
+use crate::Model;
+use crate::choices::action::ActionInProgress;
+use crate::choices::linked_view::{LinkedLandmark, LinkedView};
+use crate::messages::SeekTarget;
+use crate::runs::landmark::Landmark;
+
+impl Model {
+    /// What is on the screen, and the rest of a clicked action, for a link or a run file.
+    pub(crate) fn saved_screen(&self) -> SavedScreen {
+        let focus = self.shown.focus();
+        let viewing = &self.choices.viewing;
+        let landmark = self.runs.playback.visited.map(|landmark| match landmark {
+            Landmark::Step(step) => LinkedLandmark::Step(step),
+            Landmark::Event(event) => {
+                LinkedLandmark::Event(event, event.in_run(self.runs.run()).at)
+            }
+            Landmark::Divergence(_) => LinkedLandmark::Divergence,
+        });
+        let view = LinkedView {
+            zoom: Some(focus.scene.zoom),
+            layers: Some(focus.scene.layers),
+            shows_all_regions: viewing.shows_all_regions,
+            is_side_by_side: focus.sides == ShownPanels::All,
+            // The first cluster is the default, which a frame's parameter `side` may change.
+            single_cluster: Some(viewing.single_cluster).filter(|index| *index > 0),
+            selected: self.choices.selected(),
+            landmark,
+        };
+        SavedScreen { view: view.to_lines(), waiting: self.choices.action.pending().to_vec() }
+    }
+
+    /// Takes over the screen of the run that has just been opened. Its view follows after the
+    /// replay.
+    pub(super) fn restore_screen(&mut self, SavedScreen { view, waiting }: SavedScreen) {
+        self.choices.action = ActionInProgress::resume(waiting);
+        if view.is_empty() {
+            return;
+        }
+        self.choices.linked_view = Some(LinkedView::from_lines(&view));
+        if !self.runs.current.is_replaying() {
+            self.show_linked_view();
+        }
+    }
+
+    /// Shows the view of the opened link, if it has one. The run has to be at the link's moment.
+    pub(super) fn show_linked_view(&mut self) {
+        let Some(view) = self.choices.linked_view.take() else { return };
+        // The run may be a branch of the earlier one, whose choices have then been kept.
+        self.choices.viewing.reset_view();
+        self.choices.viewing.wants_both = false;
+
+        if let Some(landmark) = view.landmark {
+            self.visit_linked_landmark(landmark);
+        }
+        self.choices.select(view.selected);
+        self.choices.viewing.shows_all_regions = view.shows_all_regions;
+        if let Some(index) = view.single_cluster {
+            self.choices.viewing.single_cluster = index.min(self.runs.run().clusters().len() - 1);
+        }
+
+        self.refresh();
+        if view.is_side_by_side && self.shown.focus().sides != ShownPanels::All {
+            self.choices.viewing.wants_both = true;
+        }
+        if view.zoom != Some(self.shown.focus().scene.zoom) {
+            self.choices.viewing.overrides.zoom = view.zoom;
+        }
+
+        // The layers come last, because each zoom level has its own defaults.
+        self.refresh();
+        let Some(layers) = view.layers else { return };
+        for layer in Layer::ALL {
+            if layers.has(layer) != self.shown.focus().scene.layers.has(layer) {
+                self.choices.viewing.overrides.set_layer(layer, layers.has(layer));
+            }
+        }
+    }
+
+    /// Visits a landmark, if the replayed run has it.
+    fn visit_linked_landmark(&mut self, landmark: LinkedLandmark) {
+        let run = self.runs.run();
+        let target = match landmark {
+            LinkedLandmark::Step(step) => {
+                // The link's moment is that of the step's result already.
+                if step < run.scenario().steps.len() && run.is_step_started(step) {
+                    self.runs.playback.visited = Some(Landmark::Step(step));
+                }
+                return;
+            }
+            LinkedLandmark::Event(event, at) => {
+                let simulated = run.clusters().get(event.cluster);
+                let index = event.id.0 as usize;
+                let found = simulated.and_then(|simulated| simulated.cluster.events().get(index));
+                if found.is_none_or(|found| found.at != at) {
+                    return;
+                }
+                SeekTarget::Event(event)
+            }
+            LinkedLandmark::Divergence => SeekTarget::Divergence,
+        };
+        // The page is drawn and saved at the end of the replay anyway.
+        drop(self.seek(target));
+    }
+}

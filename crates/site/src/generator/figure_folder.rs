@@ -1,0 +1,67 @@
+//! The folder that an author's figure is written into, and the figures that it holds already.
+//!
+//! Their pages are not built again. But the list of stories, `embed.js` and the offline copy exist
+//! once in a folder, and have to cover them too. Each figure's live page has its scenario as a
+//! link, so a folder needs no index of its own.
+
+use figure::page_parts::header::language_folder;
+use scenario::{SavedRun, Scenario};
+use text::Lang;
+
+use crate::Files;
+use crate::layout::paths::{LIVE_FOLDER, embed_path, live_page, story_path, thumbnail_path};
+use crate::pages::story::dial;
+
+/// Where a figure goes. The default is a new folder whose address is unknown.
+#[derive(Default)]
+pub struct FigureFolder {
+    /// The folder's public URL, if known.
+    pub address: Option<String>,
+    /// The files that RegionScope has written into it earlier, and that are still there.
+    pub files: Files,
+}
+
+impl FigureFolder {
+    /// The scenarios of the folder's figures, except that of the figure `id`, which is replaced.
+    pub(crate) fn other_figures(&self, id: &str) -> Vec<Scenario> {
+        let live_pages = self.files.iter().filter(|(path, _)| path.starts_with(LIVE_FOLDER));
+        let scenarios = live_pages.filter_map(|(_, page)| {
+            let link = page_template::run_of_page(str::from_utf8(page).ok()?)?;
+            Some(SavedRun::from_link(link).ok()?.scenario)
+        });
+        scenarios.filter(|scenario| scenario.id != id).collect()
+    }
+
+    /// Whether the folder has a story page for this figure.
+    pub(crate) fn has_story_page(&self, figure: &Scenario) -> bool {
+        has_story(figure) && self.files.contains_key(&story_path(&figure.id))
+    }
+
+    /// The files that these figures need offline: their pages, and the assets of earlier builds,
+    /// which those pages may load.
+    pub(crate) fn files_of(&self, figures: &[Scenario]) -> Files {
+        let mut pages = Vec::new();
+        for figure in figures {
+            let id = &figure.id;
+            let names = [
+                story_path(id),
+                embed_path(id),
+                live_page(figure),
+                thumbnail_path(id),
+                dial::pictures_path(id),
+            ];
+            for lang in Lang::ALL {
+                pages.extend(names.iter().map(|name| format!("{}{name}", language_folder(lang))));
+            }
+        }
+
+        let mut files = self.files.clone();
+        files.retain(|path, _| pages.contains(path) || path.starts_with("assets/"));
+        files
+    }
+}
+
+/// Whether a scenario gets a story page: a step has a `look` line, which describes a scene to draw.
+pub fn has_story(scenario: &Scenario) -> bool {
+    scenario.steps.iter().any(|step| !step.scenes.is_empty())
+}
