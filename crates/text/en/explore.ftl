@@ -57,12 +57,12 @@ harm-refusal = a command is refused
 ## The answer in sentences, and what surrounds it
 
 releases-yes = Yes in { $release }.
-releases-yes-not-later = Yes in { $release }, but not in { $later }.
+releases-yes-not-later = Yes in { $release }. Affected later releases: { $later }.
 releases-yes-but = Yes in { $release }, but { $harm }.
 releases-yes-unsafely = Yes in { $release }, but not safely.
 releases-sometimes = Only sometimes in { $release }.
-releases-no = Not in { $release }.
-releases-no-and = Not in { $release }, and { $harm } there, too.
+releases-no = No: { $release } is affected.
+releases-no-and = No: { $release } is affected, and { $harm } there, too.
 releases-not-playable = This run says nothing about { $release }: the run uses “{ $command }”, which that release or its simulation lacks.
 releases-yes-from = Yes from { $first } on
 releases-yes-in = Yes in { $releases }
@@ -79,7 +79,7 @@ releases-no-repair = An upgrade does not always repair a cluster that is already
 releases-common = Whatever the release, { $fact }.
 releases-common-several = Whatever the release, { $facts }, and { $last }.
 releases-span = { $first } to { $last }
-releases-before = builds before { $next }
+releases-before = a build before { $next }
 releases-fixed = Fixed in { $release }
 releases-ends = In { $older }, { $fact }. This does not happen in { $newer }.
 releases-begins = In { $newer }, { $fact }. This does not happen in { $older }.

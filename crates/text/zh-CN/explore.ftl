@@ -57,12 +57,12 @@ harm-refusal = 有命令被拒绝
 ## 成句的回答及其周围的文字
 
 releases-yes = { $release } 能。
-releases-yes-not-later = { $release } 能，但 { $later } 不能。
+releases-yes-not-later = { $release } 能，但之后的 { $later } 受影响。
 releases-yes-but = { $release } 能，但{ $harm }。
 releases-yes-unsafely = { $release } 能，但并不安全。
 releases-sometimes = { $release } 只是有时能。
-releases-no = { $release } 不能。
-releases-no-and = { $release } 不能，而且{ $harm }。
+releases-no = 不能：{ $release } 受影响。
+releases-no-and = 不能：{ $release } 受影响，而且{ $harm }。
 releases-not-playable = 这次运行无法说明 { $release } 的情况：该版本或其模拟不支持“{ $command }”。
 releases-yes-from = 从 { $first } 起可以
 releases-yes-in = { $releases } 可以

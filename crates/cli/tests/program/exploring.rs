@@ -36,8 +36,8 @@ mod slow {
     #[test]
     fn releases_begins_with_the_answer_for_the_users_release() {
         let (_, text) = outcome(&mut regionscope(CAPS, "releases - --tikv 5.4.3", SCALE_IN));
-        let start =
-            "Is a stuck scale-in avoided?\nNot in 5.4.3. Yes from 6.1.0 on, so install 8.5.8";
+        let start = "Is a stuck scale-in avoided?\n\
+                     No: 5.4.3 is affected. Yes from 6.1.0 on, so install 8.5.8";
         assert!(text.starts_with(start), "{text}");
         assert!(!text.contains("Provisional"), "a pipe gets only the final answer: {text}");
     }
@@ -52,7 +52,7 @@ mod slow {
 
         let (_, screen) = outcome(&mut terminal);
 
-        let answer = "Provisional: Is a stuck scale-in avoided?\r\nNot in 5.4.3.\r\n";
+        let answer = "Provisional: Is a stuck scale-in avoided?\r\nNo: 5.4.3 is affected.\r\n";
         assert_eq!(screen.matches(answer).count(), 1, "{screen}");
         assert!(!screen.contains("8.5"), "{screen}");
     }
