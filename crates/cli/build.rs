@@ -15,13 +15,14 @@ type Result<T> = std::result::Result<T, Box<dyn Error>>;
 const WASM: &str = "wasm32-unknown-unknown";
 
 /// The sources of the site, relative to the workspace's root.
-const SOURCES: [&str; 9] = [
+const SOURCES: [&str; 10] = [
     "Cargo.toml",
     "Cargo.lock",
     "crates",
     "public",
     "web",
     "docs",
+    "CHANGELOG.md",
     "FIDELITY.md",
     "ARCHITECTURE.md",
     "CONTRIBUTING.md",

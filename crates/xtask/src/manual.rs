@@ -10,7 +10,8 @@ use crate::folder;
 
 /// The pages outside `docs/`. `tests/tests/repository/manual.rs` and the program's `build.rs` name
 /// them too.
-pub(crate) const TOP_PAGES: [&str; 3] = ["FIDELITY.md", "ARCHITECTURE.md", "CONTRIBUTING.md"];
+pub(crate) const TOP_PAGES: [&str; 4] =
+    ["CHANGELOG.md", "FIDELITY.md", "ARCHITECTURE.md", "CONTRIBUTING.md"];
 
 /// Writes `manual.json` into the bundle: the texts by their paths in the repository.
 pub(crate) fn pack(root: &Path, bundle: &Path) -> Result<()> {

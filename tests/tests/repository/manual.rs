@@ -14,7 +14,8 @@ use view::words::glossary;
 use crate::page::site::{assert_links_lead_somewhere, bundle};
 
 /// The README, and the pages outside `docs/` that `crates/xtask/src/manual.rs` names.
-const TOP_PAGES: [&str; 4] = ["README.md", "FIDELITY.md", "ARCHITECTURE.md", "CONTRIBUTING.md"];
+const TOP_PAGES: [&str; 5] =
+    ["README.md", "CHANGELOG.md", "FIDELITY.md", "ARCHITECTURE.md", "CONTRIBUTING.md"];
 
 /// The Markdown files and SVG pictures of the manual, by their paths.
 static SOURCES: LazyLock<BTreeMap<String, String>> = LazyLock::new(|| {
@@ -169,8 +170,7 @@ fn the_site_lists_each_term_of_the_glossary_once() {
 #[test]
 fn the_manual_names_this_version() {
     let version = env!("CARGO_PKG_VERSION");
-    let compatibility = &SOURCES["docs/compatibility.md"];
-    assert!(compatibility.contains(&format!("which is now {version}.")));
+    assert!(SOURCES["CHANGELOG.md"].contains(&format!("\n## {version}\n")));
     assert!(SOURCES["docs/install.md"].contains(&format!("regionscope-{version}-")));
 }
 
