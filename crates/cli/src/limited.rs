@@ -2,7 +2,6 @@
 
 use std::io::{self, BufRead, Read};
 
-use cluster_files::Encoding;
 use scenario::MAX_FILE_BYTES;
 
 /// The limit for a text. It is twice that of a scenario, because the text may be in UTF-16.
@@ -32,7 +31,7 @@ pub(crate) fn read_next_lines(input: &mut impl BufRead) -> io::Result<Option<Str
     if arrived.is_empty() {
         return Ok(None);
     }
-    if Encoding::detect(arrived) != Some(Encoding::Utf8) {
+    if str::from_utf8(arrived).is_err() {
         return decode(&read(input)?).map(Some);
     }
 

@@ -16,5 +16,4 @@ pub use cluster_snapshot::{
     Snapshot, Store, TiflashProgress, errors, problem, topology,
 };
 pub use read::{PdAnswer, Reader, decode, is_unprintable, to_printable};
-pub use text::Encoding;
 pub use write::write;

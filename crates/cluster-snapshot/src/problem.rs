@@ -243,8 +243,9 @@ pub enum ExportFault {
     Error,
     /// Content in a form that is not read, such as a picture, XML, or rows without their header.
     OtherForm,
-    /// Text whose encoding changes in the middle, so that only its first part was read.
-    MixedEncodings,
+    /// Text with zero bytes, or with bytes that its encoding does not allow.
+    #[serde(rename = "mixed-encodings")]
+    Garbled,
     /// A log whose lines are wrapped. Only masked files of format 14 have this.
     WrappedLog,
     /// A log whose times go back and forth, as when the logs of several nodes are joined.
@@ -308,7 +309,7 @@ impl Problem {
                 ExportFault::Cut => text!(lang, "input-export-cut", file),
                 ExportFault::Error => text!(lang, "input-export-error", file),
                 ExportFault::OtherForm => text!(lang, "input-export-other-form", file),
-                ExportFault::MixedEncodings => text!(lang, "input-export-mixed-encodings", file),
+                ExportFault::Garbled => text!(lang, "input-export-garbled", file),
                 ExportFault::WrappedLog => text!(lang, "input-wrapped-log", file),
                 ExportFault::ShuffledLog => text!(lang, "input-shuffled-log", file),
                 ExportFault::UnorderedLog => text!(lang, "input-unordered-log", file),

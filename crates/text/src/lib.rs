@@ -22,14 +22,12 @@
 //! ```
 
 mod brief;
-mod encoding;
 mod pattern;
 
 use std::fmt::Display;
 use std::sync::OnceLock;
 
 pub use brief::{rough_duration, short_list};
-pub use encoding::{Encoding, MixedEncodingDetector};
 
 /// The Fluent files of one language that every program has, joined at compile time.
 macro_rules! common_files {

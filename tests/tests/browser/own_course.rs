@@ -224,7 +224,7 @@ fn the_page_stays_usable_while_an_answer_waits_for_thirty_days() -> Result<()> {
 }
 
 #[test]
-fn files_are_decoded_as_the_program_does() -> Result<()> {
+fn only_files_in_unicode_are_opened() -> Result<()> {
     let browser = Browser::blank()?;
     browser.visit(WRITE)?;
     let titled = |title: &[u8]| [b"scenario x\ntitle en ", title, b"\n"].concat();

@@ -89,7 +89,7 @@ fn prose_rules_and_mistakes_are_no_part_of_the_script() -> Result<()> {
 #[test]
 fn a_lesson_opens_as_editors_save_it() -> Result<()> {
     let (_, uncommented) = LESSON.split_once('\n').expect("it has lines");
-    let windows = format!("\u{feff}{}", uncommented.replace('\n', "\r\n"));
+    let windows = uncommented.replace('\n', "\r\n");
     assert_eq!(lesson(&windows).scenario(3)?, lesson(uncommented).scenario(3)?);
     let emoji = "👩\u{200d}💻";
     assert_eq!(changed("Two stores stop", emoji).scenario(3)?.title.en, emoji);

@@ -26,7 +26,7 @@ fn a_course_is_the_same_as_file_and_link_however_it_was_saved() {
     let link = course.to_link().expect("it is short");
     let (front, back) = link.split_at(70);
     for text in [
-        format!("\u{feff}\r\n{}\r\n\r\n", saved().replace('\n', "\r\n")),
+        format!("\r\n{}\r\n\r\n", saved().replace('\n', "\r\n")),
         saved().trim_end().to_owned(),
         format!("https://example.org/course/?class#{front}\n> {back}."),
     ] {

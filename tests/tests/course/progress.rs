@@ -21,7 +21,7 @@ fn a_saved_file_opens_whole() {
         [(Drill(5), ProgressStatus::Shown), (Drill(17), ProgressStatus::Solved)]
     );
     assert_eq!(progress.to_string(), SAVED.replace("progress 1", "progress 2"));
-    let edited = format!("\u{feff}\r\n{}\r\n", SAVED.replace('\n', " \r\n"));
+    let edited = format!("\r\n{}\r\n", SAVED.replace('\n', " \r\n"));
     assert_eq!(Progress::parse(&edited), Ok(progress));
 }
 

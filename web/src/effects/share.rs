@@ -4,7 +4,6 @@
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use js_sys::{Array, ArrayBuffer, Object, Reflect, Uint8Array};
-use text::Encoding;
 use wasm_bindgen::prelude::{Closure, wasm_bindgen};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{
@@ -160,9 +159,7 @@ fn read_file(file: &web_sys::File, callback: impl Fn(String, FileText) + 'static
     }
     when_settled(&file.array_buffer(), move |result| {
         let text = match result.dyn_ref::<ArrayBuffer>() {
-            Some(bytes) => {
-                decode(&Uint8Array::new(bytes)).map_err(|_| FileReadError::UnknownEncoding)
-            }
+            Some(bytes) => decode(&Uint8Array::new(bytes)).ok_or(FileReadError::UnknownEncoding),
             None => Err(FileReadError::NotRead),
         };
         callback(name, text);
@@ -180,13 +177,18 @@ extern "C" {
     fn decode(this: &TextDecoder, bytes: &Uint8Array) -> Result<String, JsValue>;
 }
 
-/// Decodes a file in its detected encoding, and fails on invalid bytes. The browser's decoder is
-/// used so that the download needs no encoding tables.
-fn decode(bytes: &Uint8Array) -> Result<String, JsValue> {
+/// Decodes a file in UTF-8, or in UTF-16 with its byte order mark. `None` for any other file.
+fn decode(bytes: &Uint8Array) -> Option<String> {
+    let encoding = match bytes.subarray(0, 2).to_vec()[..] {
+        [0xFF, 0xFE] => "utf-16le",
+        [0xFE, 0xFF] => "utf-16be",
+        _ => "utf-8",
+    };
     let options = Object::new();
-    Reflect::set(&options, &"fatal".into(), &JsValue::TRUE)?;
-    let encoding = Encoding::detect(&bytes.to_vec()).ok_or(JsValue::NULL)?;
-    TextDecoder::new(encoding.label(), &options)?.decode(bytes)
+    Reflect::set(&options, &"fatal".into(), &JsValue::TRUE).ok()?;
+    let text = TextDecoder::new(encoding, &options).ok()?.decode(bytes).ok()?;
+    // Zero bytes are valid UTF-8, but in a text they are halves of characters in UTF-16.
+    (!text.contains('\0')).then_some(text)
 }
 
 /// The value of the `<textarea>` that fired `event`.

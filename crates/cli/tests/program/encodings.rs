@@ -47,14 +47,14 @@ fn a_log_that_changes_its_encoding_is_named_and_never_healthy() {
             let (status, text) = diagnose_healthy_cluster_with(&content);
 
             assert_eq!(status, Some(2), "{text}");
-            assert!(text.contains("saved.txt changes its encoding in the middle"), "{text}");
+            assert!(text.contains("saved.txt has bytes that are not text"), "{text}");
         }
     }
 }
 
 #[test]
 fn a_short_line_in_another_encoding_is_noticed() {
-    let lines = ["[]\r\n", "[ ]\n", "null\n", "null"];
+    let lines = ["[]\r\n", "[ ]\n", "null\n"];
     for content in lines.into_iter().flat_map(|line| mixtures(LOG_LINE, line)) {
         let (status, text) = diagnose_healthy_cluster_with(&content);
 
@@ -63,9 +63,10 @@ fn a_short_line_in_another_encoding_is_noticed() {
 }
 
 #[test]
-fn zeros_from_a_crash_and_wide_characters_are_no_change_of_encoding() {
+fn wide_characters_a_cut_last_character_and_binary_files_are_not_garbled() {
     for content in [
-        [LOG_LINE.as_bytes(), &[0; 100], LOG_LINE.as_bytes()].concat(),
+        [LOG_LINE.as_bytes(), &"日志".as_bytes()[..4]].concat(),
+        b"\x7FELF\x02\x01\0\0\xFF".to_vec(),
         utf16(&format!("\u{feff}{}\r\n上个月中午不可以\r\n{LOG_LINE}", "═".repeat(80))),
         [&b"%PDF-1.7\n/Title "[..], &utf16("Notes on the incident")].concat(),
     ] {
@@ -96,18 +97,20 @@ fn the_console_reads_commands_in_every_encoding() {
     let marked = format!("\u{feff}{script}");
     let gbk = b"stop store 1\r\n# \xC9\xCF\xCF\xDF\r\nwait 1s\r\n";
     let big_endian = marked.encode_utf16().flat_map(u16::to_be_bytes).collect();
-    for content in [utf16(script), utf16(&marked), big_endian, marked.into_bytes(), gbk.to_vec()] {
+    for content in [utf16(&marked), big_endian, marked.into_bytes(), gbk.to_vec()] {
         assert_eq!(call_with_file("console < saved.txt", &content), expected);
     }
 }
 
 #[test]
-fn a_line_of_utf8_in_gbk_is_named() {
-    let gbk = b"# \xD2\xB9\xB0\xE0\xA3\xBA\xCD\xA3\xD6\xB9\xD3\xEB\xC6\xF4\xB6\xAF\n";
-    let content = [gbk, "# 再次启动\n".as_bytes()].concat();
+fn other_garbled_files_are_named_and_never_healthy() {
+    let zeros_from_crash = [LOG_LINE.as_bytes(), &[0; 100], b"\n", LOG_LINE.as_bytes()].concat();
+    let windows_1252 = [b"# caf\xE9 \n", LOG_LINE.as_bytes()].concat();
+    for content in [zeros_from_crash, windows_1252, utf16(LOG_LINE)] {
+        let (status, text) = diagnose_healthy_cluster_with(&content);
+        assert!(status == Some(2) && text.contains("has bytes that are not text"), "{text}");
+    }
 
-    let (_, text) = call_with_file("console < saved.txt", &content);
-    assert!(text.contains("changes in the middle"), "{text}");
-    let (status, text) = diagnose_healthy_cluster_with(&content);
-    assert!(status == Some(2) && text.contains("changes its encoding"), "{text}");
+    let (_, text) = call_with_file("verify saved.txt", &utf16("scenario x\n"));
+    assert!(text.contains("save the text as UTF-8"), "{text}");
 }

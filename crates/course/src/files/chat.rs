@@ -16,7 +16,6 @@ const MAX_NAME_WORD_LEN: usize = 30;
 /// The answers in pasted text, in order. A link that was wrapped over several lines is joined
 /// again. A truncated link is listed as unreadable, and does not affect the next one.
 pub fn find_submissions(pasted: &str) -> Vec<Submission> {
-    let pasted = pasted.trim_start_matches('\u{feff}');
     let mut submissions = Vec::new();
     if is_run_file(pasted) {
         let file = Submission::from_file("", pasted);
@@ -34,7 +33,6 @@ pub fn find_submissions(pasted: &str) -> Vec<Submission> {
 /// has none, or has a format of RegionScope's own, such as that of a run. The file's `name` stands
 /// in for an unknown sender.
 pub fn find_links_in_file(name: &str, text: &str) -> Vec<Submission> {
-    let text = text.trim_start_matches('\u{feff}');
     let has_own_format =
         FileKind::from_mark(text).is_some() || OpenedRun::from_file(name, text).is_ok();
     if has_own_format || find_links(text).is_empty() {

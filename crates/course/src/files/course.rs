@@ -41,7 +41,7 @@ pub struct Course {
 impl Course {
     /// Whether `text` begins like a course file of any version.
     pub fn is_file(text: &str) -> bool {
-        text.trim_start_matches('\u{feff}').trim_start().starts_with(FILE_HEADER)
+        text.trim_start().starts_with(FILE_HEADER)
     }
 
     /// Parses a course from its file or its link. `None` if the text is neither.
@@ -69,8 +69,7 @@ impl Course {
 
         let text = with_line_feeds(text);
         // Keep the line numbers, for errors.
-        let lines: Vec<(&str, usize)> =
-            text.trim_start_matches('\u{feff}').lines().zip(1..).collect();
+        let lines: Vec<(&str, usize)> = text.lines().zip(1..).collect();
         let mut sections = lines.split(|(line, _)| line.trim_end() == LESSON_SEPARATOR);
         let mut course = Course::parse_header(sections.next().unwrap_or_default())?;
 
@@ -180,11 +179,7 @@ impl fmt::Display for Course {
         }
         for lesson in &self.lessons {
             let file = lesson.to_short_file();
-            writeln!(
-                f,
-                "\n{LESSON_SEPARATOR}\n{}",
-                file.trim_start_matches('\u{feff}').trim_end()
-            )?;
+            writeln!(f, "\n{LESSON_SEPARATOR}\n{}", file.trim_end())?;
         }
         Ok(())
     }

@@ -35,7 +35,7 @@ pub enum FileKind {
 
 impl FileKind {
     pub fn from_text(text: &str) -> FileKind {
-        let text = with_line_feeds(text.trim_start_matches('\u{feff}').trim_start());
+        let text = with_line_feeds(text.trim_start());
         if let Some(kind) = FileKind::from_mark(&text) {
             return kind;
         }

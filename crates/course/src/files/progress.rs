@@ -128,7 +128,7 @@ impl Progress {
     /// If the text is of a later version.
     pub fn parse_lenient(text: &str) -> Result<(Progress, Option<Text>), Text> {
         let text = with_line_feeds(text);
-        let lines = text.trim_start_matches('\u{feff}').lines().map(str::trim).zip(1..);
+        let lines = text.lines().map(str::trim).zip(1..);
         let mut lines = lines.filter(|(line, _)| !line.is_empty());
 
         let version = lines.next().and_then(|(line, _)| line.strip_prefix(FILE_HEADER));

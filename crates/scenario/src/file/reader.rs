@@ -92,8 +92,6 @@ pub(super) fn check_characters(line_number: usize, line: &str) -> Result<(), Par
 
 /// The lines that are neither empty nor comments, with their numbers.
 fn content_lines(text: &str) -> impl Iterator<Item = (usize, &str)> {
-    // Some editors begin a file with a byte order mark.
-    let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     let numbered = text.lines().enumerate().map(|(index, line)| (index + 1, line));
     numbered.filter(|(_, line)| {
         let line = line.trim_start();

@@ -47,7 +47,6 @@ pub(super) fn starts_with_keyword(keyword: &str, line: &str) -> bool {
 /// Substitutes the selected variant's values. Returns the new text and the variant number.
 /// `vary`, `variant` and comment lines become empty, so that each line keeps its number.
 pub(super) fn expand(text: &str) -> Result<(Cow<'_, str>, u32), ParseError> {
-    let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     let selected = selected_variant(text)?;
     let variant = selected.unwrap_or(0);
     if selected.is_none() && !has_variants(text) {

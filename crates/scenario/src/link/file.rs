@@ -170,7 +170,6 @@ fn run_section_lines(text: &str) -> impl Iterator<Item = &str> {
 /// Parses a run file or a scenario file of the current format.
 fn parse_run_file(text: &str) -> Result<OpenedRun, ParseError> {
     reader::check_file_text(text)?;
-    let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     let lines = || text.split_inclusive('\n').enumerate();
     let Some((run_index, _)) = lines().find(|(_, line)| line.trim_end() == RUN) else {
         // There is no `run` section. If the file only names a library scenario, and no revision

@@ -190,7 +190,7 @@ impl OpenedRun {
     /// the message for the user.
     pub fn from_address(text: &str) -> Option<Result<OpenedRun, Text>> {
         // A scenario file is not an address, although it may mention one in a comment or a text.
-        let mut lines = text.trim_start_matches('\u{feff}').lines();
+        let mut lines = text.lines();
         if lines.any(|line| line.split_whitespace().next() == Some("scenario")) {
             return None;
         }

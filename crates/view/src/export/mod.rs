@@ -14,6 +14,8 @@ pub mod participants;
 pub mod sequence;
 pub mod shiviz;
 
+use commands::words::is_invisible;
+
 /// The most characters of a name that are exported.
 const MAX_NAME_CHARS: usize = 120;
 
@@ -32,15 +34,6 @@ pub fn sanitize_name(name: &str) -> String {
         sanitized.push('…');
     }
     sanitized
-}
-
-/// Whether a character has no visible shape, or changes the direction or the lines of the text.
-fn is_invisible(c: char) -> bool {
-    let is_zero_width_or_directional =
-        matches!(c, '\u{61c}' | '\u{180e}' | '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}');
-    let is_format_control =
-        matches!(c, '\u{2060}'..='\u{206f}' | '\u{feff}' | '\u{fff9}'..='\u{fffb}');
-    c.is_control() || is_zero_width_or_directional || is_format_control
 }
 
 /// Sanitizes a sentence word by word, so that the length limit of names does not truncate it.

@@ -47,8 +47,8 @@ pub(crate) struct FileParser<'a> {
     /// Whether TiUP's table of nodes has begun and not ended.
     pub(crate) is_in_node_table: bool,
     pub(crate) node_table: NodeTable,
-    /// Whether a part of it could not be read, because it is in another encoding.
-    has_mixed_encodings: bool,
+    /// Whether some of its bytes are no text.
+    is_garbled: bool,
     /// Whether a line looks like a tool's error.
     has_error: bool,
     /// Whether a tool has certainly failed. That counts even beside the answers of other commands.
@@ -95,16 +95,22 @@ pub(crate) fn read(
     let mut file = FileParser::new(reader, name);
     let mut text = DecodingReader::new(head, input);
     let mut source = ByteSource::new(&mut text);
-    match line::binary_kind(head) {
+    let is_text = match line::binary_kind(head) {
         // A crash or a rotation can leave zero bytes in a log, whose other lines still count.
-        Some(ContentKind::Binary) if name.ends_with(".log") => file.read_lines(&mut source),
-        Some(kind) => file.note_unused(kind),
-        None => file.read_lines(&mut source),
+        Some(ContentKind::Binary) if name.ends_with(".log") => true,
+        Some(kind) => {
+            file.note_unused(kind);
+            false
+        }
+        None => true,
+    };
+    if is_text {
+        file.read_lines(&mut source);
     }
 
     let last_line = source.line();
     let result = source.finish();
-    file.has_mixed_encodings = text.has_mixed_encodings();
+    file.is_garbled = text.is_garbled && is_text;
     // After a read error, the rest of the file is missing.
     if result.is_err() {
         file.note_cut(last_line);
@@ -139,7 +145,7 @@ impl<'a> FileParser<'a> {
             is_cut: false,
             is_in_node_table: false,
             node_table: NodeTable::default(),
-            has_mixed_encodings: false,
+            is_garbled: false,
             has_error: false,
             has_failed_command: false,
             has_missing_feature: false,
@@ -414,8 +420,8 @@ impl<'a> FileParser<'a> {
     /// Why the file lacks the answer that it was meant to have. `None` if it has the answer, or
     /// seems to be an unrelated file.
     fn export_fault(&self) -> Option<ExportFault> {
-        if self.has_mixed_encodings {
-            Some(ExportFault::MixedEncodings)
+        if self.is_garbled {
+            Some(ExportFault::Garbled)
         } else if self.is_cut || self.is_in_node_table {
             Some(ExportFault::Cut)
         } else if self.has_failed_command {

@@ -1,97 +1,99 @@
-//! Text in the encodings that operators' tools write: UTF-8, UTF-16 and GBK.
+//! Turns bytes into text, for all files that the program and "Check your cluster" read. Operators'
+//! tools write UTF-8, UTF-16 with its byte order mark, and GBK.
 
 use std::io::{self, Read};
 
-use encoding_rs::{Decoder, GB18030, UTF_8, UTF_16BE, UTF_16LE};
-use text::{Encoding, MixedEncodingDetector};
+use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
+use encoding_rs::{Decoder, Encoding, GBK, UTF_8, UTF_16LE};
 
-/// How many bytes are decoded at a time, and examined to tell GBK from UTF-8.
+/// How many bytes are decoded at a time, and examined to detect their encoding.
 const CHUNK_BYTES: u64 = 1 << 16;
 
 /// The no-break spaces that mail, chat and wiki pages put in place of spaces.
 const NO_BREAK_SPACES: [char; 3] = ['\u{A0}', '\u{2007}', '\u{202F}'];
-/// A byte order mark, also in the middle of joined files, and a zero-width space.
-const INVISIBLE: [char; 2] = ['\u{FEFF}', '\u{200B}'];
 
-/// Decodes a whole text in UTF-8, UTF-16 or GBK. `None` unless all of it is in one of them.
+/// Files that were joined have this mark in their middle too.
+const BYTE_ORDER_MARK: char = '\u{FEFF}';
+const ZERO_WIDTH_SPACE: char = '\u{200B}';
+
+/// Decodes a whole file. `None` if it is garbled.
 pub fn decode(bytes: &[u8]) -> Option<String> {
-    let (text, has_errors) =
-        encoding_tables(Encoding::detect(bytes)?).decode_with_bom_removal(bytes);
-    (!has_errors).then(|| text.into_owned())
+    let (text, encoding, has_errors) = detect(bytes).decode(bytes);
+    let is_garbled = has_errors || text.contains('\0') || has_narrow_end(encoding, bytes);
+    (!is_garbled).then(|| text.replace(BYTE_ORDER_MARK, ""))
 }
 
-/// The `encoding_rs` tables for an encoding. Looking them up by label instead would link the tables
-/// of every encoding into the binary.
-fn encoding_tables(encoding: Encoding) -> &'static encoding_rs::Encoding {
-    match encoding {
-        Encoding::Utf8 => UTF_8,
-        Encoding::Utf16Le => UTF_16LE,
-        Encoding::Utf16Be => UTF_16BE,
-        Encoding::Gb18030 => GB18030,
-    }
+/// GBK, or else UTF-8. A byte order mark overrides that in the decoder. Other encodings are too
+/// easily mistaken for each other, so they are read as UTF-8, and fail.
+fn detect(bytes: &[u8]) -> &'static Encoding {
+    let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
+    detector.feed(bytes, false);
+    // A few bytes fit many encodings, so the detector is told to expect a file from China.
+    let guess = detector.guess(Some(b"cn"), Utf8Detection::Allow);
+    if guess == GBK { GBK } else { UTF_8 }
 }
 
-fn new_decoder(encoding: Encoding) -> Decoder {
-    encoding_tables(encoding).new_decoder_with_bom_removal()
+/// Whether UTF-16 ends with a line feed of one byte, as after another program has appended to a
+/// file of Windows PowerShell. The decoder accepts the appended bytes, as other characters.
+fn has_narrow_end(encoding: &'static Encoding, bytes: &[u8]) -> bool {
+    encoding == UTF_16LE && bytes.ends_with(b"\n")
 }
 
-/// Converts an input to UTF-8, without no-break spaces and invisible characters. The input passes
-/// through undecoded for as long as it is ASCII.
+/// Whether a file begins with a byte order mark.
+pub(crate) fn has_byte_order_mark(head: &[u8]) -> bool {
+    Encoding::for_bom(head).is_some()
+}
+
+/// Converts an input of any size to UTF-8, without no-break spaces and invisible characters. The
+/// input passes through undecoded for as long as it is ASCII.
 pub(crate) struct DecodingReader<'a> {
     input: &'a mut dyn Read,
     decoder: Option<Decoder>,
-    detector: MixedEncodingDetector,
-    has_utf8_in_gbk: bool,
     /// Decoded text that has not been read yet.
     text: io::Cursor<String>,
     has_ended: bool,
     /// Whether lines end with a carriage return alone, as Excel for Mac can write them.
     has_bare_returns: bool,
+    /// Whether some bytes so far were no text: zeros, or bytes that the encoding does not allow.
+    pub(crate) is_garbled: bool,
 }
 
 impl DecodingReader<'_> {
-    /// Creates a reader for `input`. `head` is a copy of its first bytes, which show whether it is
-    /// UTF-16, and how its lines end.
+    /// Creates a reader for `input`. `head` is a copy of its first bytes, which show how its lines
+    /// end.
     pub(crate) fn new<'a>(head: &[u8], input: &'a mut dyn Read) -> DecodingReader<'a> {
-        let decoder = Encoding::utf16(head).map(new_decoder);
         // Lines end with a bare carriage return if the head has one, but no line feed. Ignore the
         // last three bytes: CR LF takes four bytes in UTF-16, so the LF may lie beyond the head.
         let searched = &head[..head.len().saturating_sub(3)];
         let has_bare_returns = searched.contains(&b'\r') && !head.contains(&b'\n');
         DecodingReader {
             input,
-            decoder,
-            detector: MixedEncodingDetector::new(head),
-            has_utf8_in_gbk: false,
+            decoder: None,
             text: io::Cursor::default(),
             has_ended: false,
             has_bare_returns,
+            is_garbled: false,
         }
     }
 
-    /// Whether the encoding has changed in the input, which makes a part of it nonsense.
-    pub(crate) fn has_mixed_encodings(&self) -> bool {
-        self.detector.is_mixed() || self.has_utf8_in_gbk
-    }
-
-    /// Decodes `bytes` and the next chunk of the input into `self.text`. Unless the input is
-    /// UTF-16, the first call decides between UTF-8 and GBK.
+    /// Decodes `bytes` and the next chunk of the input into `self.text`. The first call detects
+    /// the encoding.
     fn decode_chunk(&mut self, mut bytes: Vec<u8>) -> io::Result<()> {
         let bytes_read = self.input.take(CHUNK_BYTES).read_to_end(&mut bytes)?;
         self.has_ended = bytes_read < CHUNK_BYTES as usize;
-        self.detector.scan(&bytes);
 
-        let decoder =
-            self.decoder.get_or_insert_with(|| new_decoder(Encoding::utf8_or_gbk(&bytes)));
-        self.has_utf8_in_gbk |=
-            decoder.encoding() == GB18030 && Encoding::has_chinese_utf8_line(&bytes);
+        let decoder = self.decoder.get_or_insert_with(|| detect(&bytes).new_decoder());
         let capacity = decoder.max_utf8_buffer_length(bytes.len()).expect("a chunk is small");
         let mut text = String::with_capacity(capacity);
-        // The capacity suffices, and invalid bytes are replaced, so the result is of no interest.
-        let _ = decoder.decode_to_string(&bytes, &mut text, self.has_ended);
+        // A copy of a growing log can end within a character, so the end is not checked for that.
+        let (_, _, has_errors) = decoder.decode_to_string(&bytes, &mut text, false);
+        self.is_garbled |= has_errors
+            || text.contains('\0')
+            || (self.has_ended && has_narrow_end(decoder.encoding(), &bytes));
 
         if !text.is_ascii() {
-            text = text.replace(NO_BREAK_SPACES, " ").replace(INVISIBLE, "");
+            text = text.replace(NO_BREAK_SPACES, " ");
+            text = text.replace([BYTE_ORDER_MARK, ZERO_WIDTH_SPACE], "");
         }
         if self.has_bare_returns {
             text = text.replace('\r', "\n");
@@ -107,7 +109,7 @@ impl Read for DecodingReader<'_> {
         if self.decoder.is_none() {
             let length = self.input.read(buffer)?;
             if buffer[..length].is_ascii() {
-                self.detector.scan(&buffer[..length]);
+                self.is_garbled |= buffer[..length].contains(&0);
                 if self.has_bare_returns {
                     for byte in buffer.iter_mut().filter(|byte| **byte == b'\r') {
                         *byte = b'\n';

@@ -1,6 +1,7 @@
 //! Classifies a line of a file or paste by its beginning, to choose the parser for it.
 
 use super::crash::{begins_panic, is_fatal};
+use super::encoding::has_byte_order_mark;
 use super::log_grammar::JSON_LINE_STARTS;
 use super::log_line::{LogLine, find_bare_level, message_after_source};
 use crate::read::ContentKind;
@@ -201,14 +202,12 @@ pub(crate) fn binary_kind(head: &[u8]) -> Option<ContentKind> {
         return Some(ContentKind::Binary);
     }
 
-    // Text has no zero bytes, except in UTF-16, which may also begin inside the first line.
+    // Zero bytes alone do not make a file binary: it may be garbled text, which has to be named.
     let first_line = head.split(|byte| *byte == b'\n').next().unwrap_or_default();
-    let first_zero = first_line.iter().position(|byte| *byte == 0)?;
-    let is_utf16_at = |start: usize| text::Encoding::utf16(&head[start..]).is_some();
-    if is_utf16_at(0) || is_utf16_at(first_zero.saturating_sub(1)) {
-        return None;
-    }
-    Some(ContentKind::Binary)
+    let is_control = |byte: &u8| (1..b'\t').contains(byte);
+    let begins_as_text = !first_line.contains(&0) && !first_line.iter().any(is_control);
+    let is_binary = !begins_as_text && head.iter().any(is_control);
+    (is_binary && !has_byte_order_mark(head)).then_some(ContentKind::Binary)
 }
 
 /// Whether a line is a prompt, or a command of a tool or of SQL. `»` is pd-ctl's prompt, `]> `

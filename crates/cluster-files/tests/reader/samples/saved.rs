@@ -97,8 +97,7 @@ pub(crate) fn encoded(text: &str, prng: &mut Prng) -> Vec<u8> {
     match prng.below(8) {
         0 => utf16(&format!("\u{FEFF}{text}"), u16::to_le_bytes),
         1 => utf16(&format!("\u{FEFF}{text}"), u16::to_be_bytes),
-        2 => utf16(&text, u16::to_le_bytes),
-        3 => encoding_rs::GBK.encode(&text).0.into_owned(),
+        2 | 3 => encoding_rs::GBK.encode(&text).0.into_owned(),
         4 => format!("\u{FEFF}{text}").into_bytes(),
         5 => text.replace(' ', "\u{A0}").into_bytes(),
         6 => text.trim_end_matches(['\r', '\n']).as_bytes().to_vec(),
