@@ -87,7 +87,10 @@ pub(super) fn section(story: &Story, marks: Option<&DialMarks>, place: PageConte
             { scale(story, dial, marks, lang) }
             { picture_boxes(story, dial, lang) }
             <p class="dial-note">
-                <span>{ lang.text("dial-legend") }</span>{ " " }
+                <span>
+                    { lang.text("dial-legend") }{ " " }
+                    <span class="dial-pictured">{ lang.text("dial-pictured") }</span>
+                </span>{ " " }
                 <span>{ lang.text("dial-caveat") }</span>
                 if let Some(sentence) = contradiction { { " " }<span>{ sentence }</span> }
             </p>
