@@ -6,7 +6,7 @@ use anyhow::{Context, Result, ensure};
 use scenario::library;
 use serde_json::{Value, json};
 use tests::keys::ESCAPE;
-use tests::page::{elapsed, enter, part, pause_if_playing};
+use tests::page::{elapsed, enter, part, pause_if_playing, wait_for_text};
 use tests::{browser::Browser, playground};
 
 /// Defines `painted()`, which resolves after the current frame, and `percentile(times, share)`.
@@ -28,7 +28,7 @@ const OTHER_DISTANCE: &str = "[data-touch^=distance]:not([data-touch$=ranges])[a
 type Measurement = fn(&Browser) -> Result<()>;
 
 /// Each part starts in a new browser, so that its figures do not depend on the parts before it.
-const PARTS: [(&str, Measurement); 14] = [
+const PARTS: [(&str, Measurement); 15] = [
     ("tour-clicks", tour_on_slow_network),
     ("idle", idle),
     ("frame", frames_in_playground),
@@ -40,6 +40,7 @@ const PARTS: [(&str, Measurement); 14] = [
     ("scrub", looking_back_in_incident),
     ("messages", messages_in_tour),
     ("messages-lab", messages_in_incident),
+    ("story-edit", story_edit),
     ("large-page", large),
     ("figures", figures),
     ("topology", topology),
@@ -190,8 +191,51 @@ fn opening_of_messages(browser: &Browser) -> Result<f64> {
         await painted();
         return [performance.now() - start];
     })();";
-    let [ms] = measure(browser, &format!("{TIMING} {click}"))?;
+    let [ms] = measure(browser, click)?;
     Ok(ms)
+}
+
+/// Edits a story of ten steps and five simulated minutes on the playground's cluster, in both
+/// releases, and then the longest story that the form shows, on a larger cluster.
+fn story_edit(browser: &Browser) -> Result<()> {
+    let playground = library::source_text(library::PLAYGROUND).context("no playground")?;
+    let (head, _) = playground.split_once("\nstep\n").context("no warm-up")?;
+    let head = head.replace("scenario playground", "scenario bench");
+    println!("story-edit\t{:.0} ms", edit_of_last_step(browser, &head, 10)?);
+
+    let large_head = "scenario bench-large\nreleases 8.5.2 8.5.8\n\
+        store 1,2,3,4,5,6,7,8,9,10,11,12 tikv\ntable 100 shop.orders regions 300\n";
+    println!("story-edit-large\t{:.0} ms", edit_of_last_step(browser, large_head, 50)?);
+    Ok(())
+}
+
+/// The time from an edit of a story's last step until its picture is painted. Each step stops or
+/// starts a store of the cluster in `head`, and takes 30 seconds.
+fn edit_of_last_step(browser: &Browser, head: &str, step_count: usize) -> Result<f64> {
+    let mut story = head.to_owned();
+    for index in 0..step_count {
+        let store = [1, 2, 5][index / 2 % 3];
+        let verb = ["stop", "start"][index % 2];
+        story += &format!("\nstep\ntitle en Step {}\nlook all on {store}\n", index + 1);
+        story += &format!("    load all 1/s\n    {verb} store {store}\n    wait 30s\n");
+    }
+    let link = scenario::file_to_link(&story).map_err(|error| anyhow::anyhow!(error.text().en))?;
+    browser.visit(&format!("../course/?page=write#{link}"))?;
+    browser.test_id(&format!("draft-step-{step_count}"))?.click()?;
+    wait_for_text(browser, "[data-testid=headline]", &format!("Step {step_count}"))?;
+
+    let script = "const field = document.querySelector('[data-testid=editor-wait]');
+        const shown = () => document.querySelector('[data-testid=fingerprint-0]').textContent;
+        return (async () => {
+            const before = shown(), start = performance.now();
+            field.value = '31s';
+            field.dispatchEvent(new Event('input', { bubbles: true }));
+            do await new Promise(requestAnimationFrame); while (shown() === before);
+            await painted();
+            return [performance.now() - start];
+        })();";
+    let [elapsed_ms] = measure(browser, script)?;
+    Ok(elapsed_ms)
 }
 
 /// Opens the front page with both releases side by side.

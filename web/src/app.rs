@@ -18,12 +18,12 @@ use crate::components::picture::live_picture::SceneFeed;
 use crate::effects::busy::BusyGuard;
 use crate::effects::storage::{self, BrowserArea};
 use crate::effects::{
-    self, Gesture, GestureListeners, crash, editor, frame_messages, screen, share,
+    self, Gesture, GestureListeners, crash, editor, frame_messages, pictures, screen, share,
 };
 use crate::opening::StartedPage;
 use page_model::Model;
 use page_model::choices::classroom::ClassroomMsg;
-use page_model::choices::classroom::editor::EditorMsg;
+use page_model::choices::classroom::editor::OutputMsg;
 use page_model::choices::classroom::hand_in_all::HandInAllMsg;
 use page_model::choices::console::ConsoleMsg;
 use page_model::choices::difference_search::SearchMsg;
@@ -34,7 +34,7 @@ use page_model::choices::release_comparison::ComparisonMsg;
 use page_model::choices::screen::{LayoutMode, ScreenMsg};
 use page_model::choices::share::{AddressMsg, ShareMsg};
 use page_model::choices::tab_view::TabView;
-use page_model::messages::keys::key_msg;
+use page_model::messages::keys::{key_msg, story_key_msg};
 use page_model::messages::{Effect, LibraryMsg, Msg, Update};
 use page_model::runs::clock::MAX_FRAME_MS;
 use page_model::runs::journal;
@@ -107,16 +107,22 @@ pub(crate) struct App {
     shortcuts: Shortcuts,
 }
 
-/// The mode, and whether keys of one character are enabled, for the key listener. A page without a
-/// run has no shortcuts.
-type Shortcuts = Rc<Cell<Option<(LayoutMode, bool)>>>;
+/// What the key listener has to know of the page. A page without a run has no shortcuts.
+type Shortcuts = Rc<Cell<Option<ShortcutSettings>>>;
 
-fn shortcut_settings(model: &Model) -> Option<(LayoutMode, bool)> {
-    model
-        .state()
-        .activity()
-        .shows_run()
-        .then_some((model.choices.mode, model.choices.settings.shortcuts))
+#[derive(Clone, Copy)]
+struct ShortcutSettings {
+    mode: LayoutMode,
+    has_character_keys: bool,
+    is_told_story: bool,
+}
+
+fn shortcut_settings(model: &Model) -> Option<ShortcutSettings> {
+    model.state().activity().shows_run().then_some(ShortcutSettings {
+        mode: model.choices.mode,
+        has_character_keys: model.choices.settings.shortcuts,
+        is_told_story: model.runs.is_told_story(),
+    })
 }
 
 impl Component for App {
@@ -459,10 +465,9 @@ impl App {
                     let (journal, _) = RunStorage::new(storage::local(), storage::session()).load();
                     ctx.link().send_message(HandInAllMsg::RunsRead(journal));
                 }
-                Effect::ShowPreview(address) => editor::show_preview(&address),
                 Effect::SelectLine(line) => self.pending_line = Some(line),
                 Effect::PackLesson { run, title } => {
-                    let on_packed = self.send.reform(|html| EditorMsg::Packed(html).into());
+                    let on_packed = self.send.reform(|html| OutputMsg::Packed(html).into());
                     editor::pack_lesson(&run, &title, move |html| on_packed.emit(html));
                 }
                 Effect::StartWorker(task, run_file) => self.start_worker(task, &run_file),
@@ -509,7 +514,10 @@ impl App {
                     self.mark_address_applied();
                 }
                 Effect::Download { name, kind, text } => share::download_text(&name, kind, &text),
-                Effect::DownloadPng { name, svg } => share::download_png(&name, &svg),
+                Effect::DownloadPng { name, svg } => pictures::download_png(name, &svg),
+                Effect::DownloadPngArchive { name, pictures: svgs } => {
+                    pictures::download_png_archive(name, svgs);
+                }
                 Effect::ShowDialog(id) => share::show_dialog(id),
                 Effect::CloseDialog(id) => share::close_dialog(id),
                 Effect::CloseSheet => effects::close_sheet(),
@@ -545,8 +553,11 @@ fn listen_to_storage(ctx: &Context<App>) -> Option<EventListener> {
 fn listen_to_keys(ctx: &Context<App>, shortcuts: Shortcuts) -> Option<EventListener> {
     let link = ctx.link().clone();
     effects::on_key(move |stroke| {
-        let Some((mode, is_enabled)) = shortcuts.get() else { return false };
-        let Some(msg) = key_msg(&stroke, mode, is_enabled) else { return false };
+        let Some(settings) = shortcuts.get() else { return false };
+        let story_msg = if settings.is_told_story { story_key_msg(&stroke) } else { None };
+        let msg =
+            story_msg.or_else(|| key_msg(&stroke, settings.mode, settings.has_character_keys));
+        let Some(msg) = msg else { return false };
         link.send_message(msg);
         true
     })

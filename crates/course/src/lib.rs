@@ -3,7 +3,8 @@
 //!
 //! 1. A [`Lesson`] is a scenario file with an exercise, which [`scenario::Run::attempt`] judges.
 //!    `verdict` says why an attempt fails, and [`check_lesson`] checks that a lesson works.
-//! 2. [`author`] makes a lesson from a run, and [`drill`] hides a fault for the student to find.
+//! 2. [`author`] makes a story or a lesson from a run, and [`drill`] hides a fault for the student
+//!    to find.
 //! 3. [`files`] has what people hand each other: a [`Course`], [`Progress`], and answers.
 //! 4. [`class`] grades those answers.
 //!

@@ -43,6 +43,8 @@ pub struct Model {
     /// Whether the work of this animation frame has changed a choice that the components draw as it
     /// is, such as the console's answers. [`Model::end_frame`] then asks for a redraw.
     has_undrawn_work: bool,
+    /// The runs that the story editor plays behind the screen.
+    editor_runs: update::editor::EditorRuns,
 }
 
 impl Model {
@@ -78,6 +80,7 @@ impl Model {
             shown: Shown::default(),
             awaiting_library: None,
             has_undrawn_work: false,
+            editor_runs: Default::default(),
         };
         model.list_incidents();
         model.refresh();

@@ -13,7 +13,7 @@ use crate::choices::build_forms::BuildMsg;
 use crate::choices::classroom::ClassroomMsg;
 use crate::choices::classroom::debrief::DebriefMsg;
 use crate::choices::classroom::drill::DrillMsg;
-use crate::choices::classroom::editor::EditorMsg;
+use crate::choices::classroom::editor::{Edit, EditorMsg, OutputMsg};
 use crate::choices::classroom::hand_in_all::HandInAllMsg;
 use crate::choices::classroom::lesson::LessonMsg;
 use crate::choices::classroom::progress::ProgressMsg;
@@ -147,6 +147,8 @@ into_msg! {
     DebriefMsg => ClassroomMsg::Debrief,
     DrillMsg => ClassroomMsg::Drill,
     EditorMsg => ClassroomMsg::Editor,
+    Edit => EditorMsg::Edit,
+    OutputMsg => EditorMsg::Output,
     HandInAllMsg => ClassroomMsg::HandInAll,
     LessonMsg => ClassroomMsg::Lesson,
     ProgressMsg => ClassroomMsg::Progress,

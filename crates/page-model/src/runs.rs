@@ -82,6 +82,8 @@ pub struct Runs {
     /// `None` unless the view Messages is open.
     pub(crate) recording: Option<ShownReplays>,
     pub advice: AdviceQueue,
+    /// The story that has arrived as a link, and is told step by step.
+    pub(crate) told_story: Option<Rc<Scenario>>,
 }
 
 /// How much the user would lose with a run.
@@ -173,6 +175,7 @@ impl Runs {
             past_replay: PastReplay::default(),
             recording: None,
             advice: AdviceQueue::default(),
+            told_story: None,
             current: shown,
             previous: None,
             saved: Vec::new(),

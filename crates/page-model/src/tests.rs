@@ -409,6 +409,7 @@ mod storage_migration;
 mod course_tab;
 mod students;
 mod own_lessons;
+mod editor;
 mod exercise;
 mod exploring;
 mod fading;

@@ -13,6 +13,7 @@ mod clusters;
 mod debrief;
 mod difference_search;
 mod drill;
+pub(crate) mod editor;
 mod exercise;
 mod frames;
 mod hand_in;
@@ -35,6 +36,7 @@ mod sheets;
 mod story_frame;
 mod story_play;
 mod time;
+mod told_story;
 mod tour;
 mod viewing;
 
@@ -77,6 +79,7 @@ impl Model {
         if update.redraw && !is_from_worker {
             self.choices.interaction_count += 1;
         }
+        update.effects.extend(self.sync_editor());
         update.redraw |= self.refresh() || has_caught_up;
         update
     }

@@ -51,7 +51,8 @@ const describe = async (subject, form) => {
   frame += `#${run}`;
   const svg = subject[choice("column") ?? ""];
   if (svg && choice("poster")) frame += `&poster=${await packPicture(svg)}`;
-  return { title, frame, link: frame };
+  // A story has a row for its progress, and words that must not be cut off.
+  return { title, frame, link: frame, least: "steps" in subject ? "520" : undefined };
 };
 
 /**

@@ -410,6 +410,7 @@ tour-progress = Step { $step } of { $count }
 tour-skip = Skip ahead
 tour-others = Do something else
 tour-return = Back to the tour
+tour-story-return = Back to the story
 tour-to-ending = What went wrong?
 tour-to-causes = Back to the three causes
 tour-ending = You have reproduced tikv#18440.

@@ -339,6 +339,7 @@ tour-progress = 第 { $step } 步，共 { $count } 步
 tour-skip = 快进
 tour-others = 做点别的
 tour-return = 回到导览
+tour-story-return = 回到故事
 tour-to-ending = 问题出在哪里？
 tour-to-causes = 回到三个原因
 tour-ending = 你已经复现了 tikv#18440

@@ -33,7 +33,7 @@ struct Budget {
 /// How often each measurement is taken. The table shows the median.
 const RUNS: usize = 3;
 
-const BUDGETS: [Budget; 38] = [
+const BUDGETS: [Budget; 40] = [
     Budget { row: sizes::FRONT, description: "until the first picture, brotli", limit: "100 KB" },
     Budget { row: "live", description: "until the cluster is live, brotli", limit: "1600 KB" },
     Budget {
@@ -92,6 +92,12 @@ const BUDGETS: [Budget; 38] = [
     },
     Budget { row: "branch-seen", description: "branching: something to see", limit: "" },
     Budget { row: "branch-replayed", description: "branching: replayed", limit: "" },
+    Budget { row: "story-edit", description: "an edit of a story of ten steps", limit: "500 ms" },
+    Budget {
+        row: "story-edit-large",
+        description: "an edit of a story of 50 steps, 12 stores and 300 regions",
+        limit: "",
+    },
     Budget { row: "page-memory", description: "memory: the incident in the page", limit: "64 MB" },
     Budget { row: "large-memory", description: "memory: 10,000 regions, native", limit: "600 MB" },
     Budget {

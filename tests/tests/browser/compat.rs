@@ -64,7 +64,7 @@ fn a_stored_form_and_an_embed_code_with_a_poster_open() -> Result<()> {
     let browser = Browser::blank()?;
     fill_storage(&browser, include_str!("../../compat/89868bde/local-storage.json"))?;
     browser.visit("../course/?page=write&own=lesson-181230653d")?;
-    ensure!(browser.test_id("draft-title")?.property("value")? == "Draft from a run");
+    ensure!(browser.test_id("editor-story-title")?.property("value")? == "Draft from a run");
 
     let addresses = addresses(include_str!("../../compat/89868bde/embed-codes.txt"));
     ensure!(addresses.len() == 2, "not a frame and a link: {addresses:?}");

@@ -191,15 +191,15 @@ fn trainer_writes_a_lesson_hands_it_out_and_checks_twenty_answers() -> Result<()
     browser.find("[data-testid=play][aria-label=Play]")?;
     browser.test_id("open-share")?.click()?;
     browser.execute("window.open = (address) => location.assign(address)", &[])?;
-    browser.test_id("make-lesson")?.click()?;
+    browser.test_id("make-story")?.click()?;
 
-    browser.type_all("draft-title", TITLE)?;
-    browser.type_all("draft-task", "Retire store 3")?;
+    browser.type_all("editor-story-title", TITLE)?;
+    browser.test_id("editor-add-task")?.click()?;
+    browser.type_all("editor-task", "Retire store 3")?;
     let goal = "[data-testid=goals] input[value='store 3 is Tombstone']";
     if browser.find(goal)?.property("checked")? == false {
         browser.find(goal)?.click()?;
     }
-    browser.within("#preview", || wait_for_text(&browser, ".lesson h1", TITLE))?;
     browser.test_id("check-lesson")?.click()?;
     wait_for_text(&browser, &id("editor-status"), "its solution passes")?;
     axe.look(&browser, "editor")?;

@@ -15,6 +15,7 @@ mod dial;
 mod differences;
 mod download;
 mod determinism;
+mod editor;
 mod embeds;
 mod exercise;
 mod exploring;

@@ -1,19 +1,24 @@
 //! Lessons that are made from a run.
 
 use anyhow::Result;
-use course::author::LessonDraft;
+use course::author::{DraftField, OfferedGoals, StoryDraft};
 use course::check_lesson;
-use scenario::{Run, SavedRun, library};
+use scenario::{Run, SavedRun, Scenario, library};
 use tests::console::enter;
+use view::Lang;
 
 use super::{assert_recorded, lesson};
 
-fn draft(lines: &str) -> Result<LessonDraft> {
+fn draft(lines: &str) -> Result<StoryDraft> {
     let SavedRun { scenario, record, .. } =
         SavedRun::at_start(library::load(library::PLAYGROUND).expect("it is in the library"));
     let mut run = Run::replay(scenario, &record)?;
     enter(&mut run, lines);
-    Ok(LessonDraft::from_run(&run, "my-lesson"))
+    let (mut draft, _) = StoryDraft::from_run(&run, "my-lesson", Lang::En);
+    draft.add_task();
+    draft.set_task_start(Some(1));
+    draft.varies = true;
+    Ok(draft)
 }
 
 #[test]
@@ -22,17 +27,18 @@ fn a_run_becomes_a_lesson_with_variants_that_passes_the_check() -> Result<()> {
         "refused: stop store 77; add store 6 tikv; wait 1500ms; \
          tiup cluster scale-in regionscope -N 10.0.1.2:20160; wait until store 2 is Tombstone",
     )?;
-    draft.id = "Replace a store".to_owned();
-    draft.title = "Replace a store".to_owned();
-    draft.task = "Retire store 2 in 2 steps; keep stores 1, 5 and 6.".to_owned();
-    draft.steps[0].text = "Two lines\r\nstop store 1\n<b>{A</b>".to_owned();
-    let (new, kept) = draft.suggest_goals();
-    draft.goals = new.iter().map(ToString::to_string).collect();
-    assert!(kept.iter().any(|goal| goal.to_string() == "all regions led"));
-    assert_recorded("draft", &draft.to_scenario_file());
-    assert_eq!(check_lesson(&lesson(&draft.to_scenario_file()), &[0, 1, 2]), []);
+    draft.set_field(DraftField::Title, "Replace a store");
+    draft.set_field(DraftField::Task, "Retire store 2 in 2 steps; keep stores 1, 5 and 6.");
+    draft.set_field(DraftField::StepText(0), "Two lines\r\nstop store 1\n<b>{A</b>");
+    let goals = OfferedGoals::from_lesson(&Scenario::parse("", &draft.to_text())?);
+    for goal in &goals.achieved {
+        draft.toggle_goal(&goal.to_string());
+    }
+    assert!(goals.preserved.iter().any(|goal| goal.to_string() == "all regions led"));
+    assert_recorded("draft", &draft.to_text());
+    assert_eq!(check_lesson(&lesson(&draft.to_text()), &[0, 1, 2]), []);
     draft.varies = false;
-    assert_eq!(check_lesson(&lesson(&draft.to_scenario_file()), &[0]), []);
+    assert_eq!(check_lesson(&lesson(&draft.to_text()), &[0]), []);
     Ok(())
 }
 
@@ -42,7 +48,7 @@ fn only_numbers_that_name_stores_vary() -> Result<()> {
         "cut 1 <-> 2,5; pd-ctl config set max-replicas 2; pd-ctl store limit 2 5; \
          fill disk of 1 to 5%; pd-ctl store 2; load all 2/s",
     )?;
-    let text = draft.to_scenario_file();
+    let text = draft.to_text();
     assert_recorded("draft-commands", text.split_once("solution\n").expect("it has one").1);
     Ok(())
 }

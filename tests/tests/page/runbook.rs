@@ -198,10 +198,11 @@ fn each_slide_of_a_talk_leaves_the_same_room_for_commands() {
 #[test]
 fn the_layout_is_saved_and_does_not_change_the_run() -> anyhow::Result<()> {
     let saved = SavedRun::at_start(talk());
-    let draft = course::author::LessonDraft::from_run(&Run::at_exercise_start(talk()), "own");
+    let (draft, _) =
+        course::author::StoryDraft::from_run(&Run::at_exercise_start(talk()), "own", Lang::En);
     assert_eq!(SavedRun::from_link(&saved.to_link())?.scenario.layout, StoryLayout::Talk);
     assert_eq!(SavedRun::from_file("run", &saved.to_file())?.scenario.layout, StoryLayout::Talk);
-    assert!(draft.to_scenario_file().contains("\nlayout talk\n"));
+    assert!(draft.to_text().contains("\nlayout talk\n"));
 
     let runbook = Scenario::parse("runbook.scn", FILE)?;
     assert!(!runbook.to_string().contains("layout"));

@@ -8,7 +8,6 @@ mod class_results;
 mod debrief;
 mod drill;
 mod editor;
-mod editor_form;
 mod hand_in_all;
 mod hand_out;
 mod lesson;
@@ -27,6 +26,7 @@ use super::links::can_link_to_site;
 use super::overlays::glossary;
 use crate::effects::{self, share as files};
 pub(super) use drill::terminal;
+pub(super) use editor::{acting_hint, editor_panel};
 use page_model::Model;
 use page_model::choices::classroom::CoursePage;
 use page_model::choices::file::FileText;
@@ -35,14 +35,14 @@ use page_model::messages::Msg;
 /// The course's open page, if there is one.
 pub(super) fn current_page(model: &Model, send: &Callback<Msg>) -> Html {
     match &model.choices.classroom.page {
-        None => Html::default(),
+        // The editor's panel follows the picture.
+        None | Some(CoursePage::Editor(_)) => Html::default(),
         Some(CoursePage::Overview) => overview::overview(model, send),
         Some(CoursePage::Cards(cards)) => cards::cards_page(model, cards),
         Some(CoursePage::NamePrompt) => progress::name_page(model, send),
         Some(CoursePage::Lesson(lesson)) => lesson::lesson_panel(model, lesson, send),
         Some(CoursePage::Drill(drill_state)) => drill::drill_panel(model, drill_state, send),
         Some(CoursePage::Trainer(trainer)) => trainer::trainer_page(model, trainer, send),
-        Some(CoursePage::Editor(editor)) => editor::editor_page(model, editor, send),
     }
 }
 

@@ -44,10 +44,12 @@ pub(crate) fn page(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) ->
     let is_embedded = model.choices.mode == LayoutMode::Embed;
     let shows_cluster =
         model.state().activity().shows_run() && !model.state().activity().hides_cluster();
+    let editor = model.choices.classroom.editor();
     let class = classes!(
         "app",
         is_embedded.then_some("embedded"),
-        has_side_panel(model).then_some("with-panel"),
+        (has_side_panel(model) || editor.is_some()).then_some("with-panel"),
+        model.runs.is_told_story().then_some("telling"),
         (model.shown.focus().sides == ShownPanels::All).then_some("comparing"),
         model.choices.screen.story_frame.is_some().then_some("over-story"),
         model.state().activity().is_course().then_some("in-course"),
@@ -65,7 +67,7 @@ pub(crate) fn page(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) ->
         <>
         <div {class} data-testid="live" {onpointerdown}>
             // In the course, that button is in the panel, which comes before the picture.
-            if !is_embedded && !model.state().activity().is_course() { { skip_link(model) } }
+            if !is_embedded && model.choices.classroom.page.is_none() { { skip_link(model) } }
             if !is_embedded { { header(model, send) } }
             { classroom::current_page(model, send) }
             if model.state().activity().hides_cluster() { { classroom::terminal(model, send) } }
@@ -73,6 +75,7 @@ pub(crate) fn page(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) ->
                 if shows_cluster { screen_rows(model, feed, send) } else { Screen::default() },
             ) }
             if has_side_panel(model) { { instruments(model, send) } }
+            if let Some(editor) = editor { { classroom::editor_panel(model, editor, send) } }
             { overlays(model, send) }
             if matches!(model.choices.mode, LayoutMode::Playground | LayoutMode::Lab) {
                 <LabHistory is_lab={model.choices.mode == LayoutMode::Lab} send={send.clone()} />
@@ -145,7 +148,10 @@ fn screen_rows(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) -> Scr
         tour: tour::progress(model),
         actions: action_row(model, send),
         links: link_row(model, send),
-        time: time_bar(model, send),
+        time: match model.choices.classroom.editor() {
+            Some(editor) => classroom::acting_hint(model, editor),
+            None => time_bar(model, send),
+        },
         tour_return: tour::return_link(model, send),
         releases: html! { <>{ release_pickers(model, send) }{ compare_menu(model, send) }</> },
     }

@@ -204,7 +204,8 @@ pub(crate) fn release_pickers(model: &Model, send: &Callback<Msg>) -> Html {
     if model.state().activity().is_course() {
         return html! { <span>{ "TiKV " }{ model.state().cluster_name(0) }</span> };
     }
-    if model.state().has_folded_actions() {
+    // The editor's form has the releases.
+    if model.state().has_folded_actions() || model.choices.classroom.editor().is_some() {
         return Html::default();
     }
     let lang = model.choices.lang;

@@ -1,12 +1,11 @@
-//! The lesson editor's browser calls: its preview frame, its text field, and packing a lesson into
-//! a single HTML file.
+//! The story editor's browser calls: its text field, and packing a lesson into a single HTML file.
 
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::wasm_bindgen;
-use web_sys::{HtmlIFrameElement, HtmlTextAreaElement};
+use web_sys::HtmlTextAreaElement;
 
-use super::screen::{query_selector, root_attribute};
-use super::{element_by_id, share, when_settled};
+use super::screen::query_selector;
+use super::{element_by_id, when_settled};
 
 #[wasm_bindgen]
 extern "C" {
@@ -18,22 +17,6 @@ extern "C" {
 /// Makes the single HTML file of a lesson, and calls back with it, or with `None` if that failed.
 pub(crate) fn pack_lesson(run: &str, title: &str, callback: impl FnOnce(Option<String>) + 'static) {
     when_settled(&pack_lesson_file(run, title), move |html| callback(html.as_string()));
-}
-
-/// Opens this page in the preview frame with `request` (a query and a fragment), in the current
-/// theme. That adds no history entry, and does not reload the frame if only the fragment changes.
-pub(crate) fn show_preview(request: &str) {
-    let frame =
-        element_by_id("preview").and_then(|frame| frame.dyn_into::<HtmlIFrameElement>().ok());
-    let Some(window) = frame.and_then(|frame| frame.content_window()) else { return };
-
-    let theme_parameter = match root_attribute("data-theme") {
-        Some(theme) if theme != "auto" => format!("&theme={theme}"),
-        _ => String::new(),
-    };
-    // The theme goes at the end of the query, just before the fragment.
-    let request = request.replacen('#', &format!("{theme_parameter}#"), 1);
-    let _ = window.location().replace(&(share::address().page + &request));
 }
 
 /// Selects a line of the editor's text, counted from 1, and scrolls to it.

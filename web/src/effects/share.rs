@@ -4,11 +4,11 @@
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use js_sys::{Array, ArrayBuffer, Object, Reflect, Uint8Array};
-use wasm_bindgen::prelude::{Closure, wasm_bindgen};
+use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{
-    Blob, BlobPropertyBag, CanvasRenderingContext2d, Event, HtmlAnchorElement, HtmlCanvasElement,
-    HtmlDialogElement, HtmlImageElement, HtmlInputElement, HtmlTextAreaElement, Url,
+    Blob, BlobPropertyBag, Event, HtmlAnchorElement, HtmlDialogElement, HtmlInputElement,
+    HtmlTextAreaElement, Url,
 };
 
 use super::{defer, element_by_id, when_settled};
@@ -99,43 +99,6 @@ pub(super) fn download_blob(name: &str, blob: &Blob) {
     // The download may begin a moment after the click, so the URL is released later.
     const REVOKE_AFTER_MS: u32 = 10_000;
     Timeout::new(REVOKE_AFTER_MS, move || drop(Url::revoke_object_url(&url))).forget();
-}
-
-/// The PNG's width and height relative to the SVG picture's.
-const PNG_SCALE: f64 = 1.5;
-
-/// Renders an SVG picture, and offers it as a PNG download with the file name `name`.
-pub(crate) fn download_png(name: &str, svg: &str) {
-    let Ok(image) = HtmlImageElement::new() else { return };
-    let name = name.to_owned();
-    let loaded_image = image.clone();
-    // The browser loads the image, and then encodes the canvas, both asynchronously.
-    let on_load = Closure::once_into_js(move || {
-        let Some(canvas) = draw_on_canvas(&loaded_image) else { return };
-        let on_encoded = Closure::once_into_js(move |blob: JsValue| {
-            if let Ok(blob) = blob.dyn_into::<Blob>() {
-                download_blob(&name, &blob);
-            }
-        });
-        let _ = canvas.to_blob(on_encoded.unchecked_ref());
-    });
-    image.set_onload(Some(on_load.unchecked_ref()));
-
-    let encoded = String::from(js_sys::encode_uri_component(svg));
-    image.set_src(&format!("data:image/svg+xml;charset=utf-8,{encoded}"));
-}
-
-/// Draws a loaded image on a new canvas, enlarged by `PNG_SCALE`.
-fn draw_on_canvas(image: &HtmlImageElement) -> Option<HtmlCanvasElement> {
-    let document = web_sys::window()?.document()?;
-    let canvas: HtmlCanvasElement = document.create_element("canvas").ok()?.dyn_into().ok()?;
-    canvas.set_width((f64::from(image.width()) * PNG_SCALE) as u32);
-    canvas.set_height((f64::from(image.height()) * PNG_SCALE) as u32);
-
-    let context: CanvasRenderingContext2d = canvas.get_context("2d").ok()??.dyn_into().ok()?;
-    let _ = context.scale(PNG_SCALE, PNG_SCALE);
-    let _ = context.draw_image_with_html_image_element(image, 0.0, 0.0);
-    Some(canvas)
 }
 
 /// Reads the files that were chosen in a field, and calls back with the name and the text of each.

@@ -26,6 +26,7 @@ mod failed_output;
 mod images;
 mod jq_limits;
 mod limits;
+mod made_stories;
 mod messages;
 mod own_files;
 mod plan_advice;

@@ -12,10 +12,10 @@ use site::{Bundle, Files};
 use tempfile::TempDir;
 
 /// A working folder with a site in `dist`, as `cargo xtask build` leaves it.
-struct Folder(TempDir);
+pub(crate) struct Folder(TempDir);
 
 impl Folder {
-    fn new() -> Result<Folder> {
+    pub(crate) fn new() -> Result<Folder> {
         static SITE: LazyLock<Files> = LazyLock::new(|| build_site("first"));
         let folder = Folder(tempfile::tempdir()?);
         folder.put_site(&SITE)?;
@@ -30,12 +30,12 @@ impl Folder {
         self.0.path().join(name)
     }
 
-    fn put(&self, name: &str, content: impl AsRef<[u8]>) -> Result<()> {
+    pub(crate) fn put(&self, name: &str, content: impl AsRef<[u8]>) -> Result<()> {
         fs::create_dir_all(self.path(name).with_file_name(""))?;
         Ok(fs::write(self.path(name), content)?)
     }
 
-    fn command(&self, arguments: &str) -> Command {
+    pub(crate) fn command(&self, arguments: &str) -> Command {
         crate::command(self.0.path(), &format!("{arguments} --site dist"))
     }
 

@@ -25,7 +25,7 @@ pub(super) fn with_varied_stores(draft: &str) -> String {
 
     let mut out = String::new();
     for line in draft.lines() {
-        if line.starts_with("seed ")
+        if (line.starts_with("seed ") || line.starts_with("store "))
             && let Some(vary_line) = vary_line.take()
         {
             out.push_str(&vary_line);
@@ -41,6 +41,20 @@ pub(super) fn with_varied_stores(draft: &str) -> String {
         }
     }
     out
+}
+
+/// Undoes [`with_varied_stores`]: gives each `{S3}` the author's ID, and drops the `vary` line.
+pub(super) fn with_fixed_stores(draft: &str) -> String {
+    let Some(vary_line) = draft.split_inclusive('\n').find(|line| line.starts_with("vary S"))
+    else {
+        return draft.to_owned();
+    };
+    let names = vary_line.split(' ').nth(1).unwrap_or_default().split(',');
+    let mut fixed = draft.replacen(vary_line, "", 1);
+    for id in names.filter_map(|name| name.strip_prefix('S')) {
+        fixed = fixed.replace(&format!("{{S{id}}}"), id);
+    }
+    fixed
 }
 
 /// Appends `line` to `out`, with `{S3}` wherever the number 3 refers to one of `store_ids`.
@@ -88,7 +102,7 @@ fn replace_word(text: &str, from: &str, to: &str) -> String {
 }
 
 fn is_prose(line: &str) -> bool {
-    ["title ", "text ", "hint "].iter().any(|keyword| line.starts_with(keyword))
+    ["title ", "text ", "hint ", "say "].iter().any(|keyword| line.starts_with(keyword))
 }
 
 /// The standalone numbers in a line, each with its byte offset. Digits inside a word, an address, a
@@ -112,6 +126,16 @@ fn is_store_id(line: &str, offset: usize) -> bool {
     let before = line[..offset].trim_end_matches(|c: char| c.is_ascii_digit() || c == ',');
     if is_prose(line) {
         return prose_ends_with_store(before);
+    }
+
+    if line.starts_with("look ") {
+        return before.ends_with(" on ");
+    }
+
+    // A Region's peer is written as `PEER@STORE`, or as its store alone.
+    let last_word = before.split(' ').rfind(|word| word.starts_with(char::is_alphabetic));
+    if matches!(last_word, Some("voters" | "learners")) && line.contains("voters ") {
+        return !line[offset..].trim_start_matches(|c: char| c.is_ascii_digit()).starts_with('@');
     }
 
     // The cluster's definition is not indented, except for the peers of a Region.

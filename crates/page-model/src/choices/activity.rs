@@ -8,6 +8,7 @@ use scenario::{Request, RunInput};
 
 use super::classroom::CoursePage;
 use super::classroom::drill::{DrillMsg, DrillState};
+use super::classroom::editor::EditorMsg;
 use super::classroom::lesson::{LessonMsg, LessonStage, LessonState};
 use super::overlays::OverlayMsg;
 use super::sheet::SheetKind;
@@ -27,7 +28,9 @@ pub enum Activity<'a> {
     Story,
     Lesson(&'a LessonState, &'a Session),
     Drill(&'a DrillState, &'a Session),
-    /// A page of the course that shows no run, such as the overview or the editor.
+    /// The story editor. Its picture stands still, and an action in it becomes a step.
+    Editor,
+    /// A page of the course that shows no run, such as the overview.
     CoursePage,
 }
 
@@ -48,6 +51,7 @@ impl<'a> State<'a> {
         match &self.choices.classroom.page {
             Some(CoursePage::Lesson(lesson)) => Activity::Lesson(lesson, session),
             Some(CoursePage::Drill(drill)) => Activity::Drill(drill, session),
+            Some(CoursePage::Editor(_)) => Activity::Editor,
             Some(_) => Activity::CoursePage,
             None if self.choices.screen.is_driven_by_story() => Activity::Story,
             None if self.is_on_tour() => Activity::Tour,
@@ -61,6 +65,9 @@ impl Activity<'_> {
     /// and menus must not lead out of the course, or reveal a hidden cluster.
     #[expect(clippy::wildcard_enum_match_arm, reason = "a few messages out of all")]
     pub fn filter(self, msg: Msg, is_in_exercise: impl FnOnce() -> bool) -> Option<Msg> {
+        if matches!(self, Activity::Editor) {
+            return filter_in_editor(msg);
+        }
         if !self.is_course() {
             return Some(msg);
         }
@@ -109,9 +116,11 @@ impl Activity<'_> {
             return Admission::Refuse(request, "oncall-judged");
         }
         match self {
-            Activity::Free | Activity::Tour | Activity::Story | Activity::CoursePage => {
-                Admission::Accept
-            }
+            Activity::Free
+            | Activity::Tour
+            | Activity::Story
+            | Activity::Editor
+            | Activity::CoursePage => Admission::Accept,
             // The lesson's own rules come first, and then those of a hidden cluster.
             Activity::Lesson(lesson, session) => match lesson.admit(&requests, session) {
                 Admission::Accept => self.admit_while_hidden(&requests, session),
@@ -139,7 +148,7 @@ impl Activity<'_> {
     /// Whether this is a lesson, a drill or another page of the course.
     pub fn is_course(self) -> bool {
         match self {
-            Activity::Free | Activity::Tour | Activity::Story => false,
+            Activity::Free | Activity::Tour | Activity::Story | Activity::Editor => false,
             Activity::Lesson(..) | Activity::Drill(..) | Activity::CoursePage => true,
         }
     }
@@ -152,7 +161,11 @@ impl Activity<'_> {
     /// find the cluster's state with the real tools.
     pub fn hides_cluster(self) -> bool {
         match self {
-            Activity::Free | Activity::Tour | Activity::Story | Activity::CoursePage => false,
+            Activity::Free
+            | Activity::Tour
+            | Activity::Story
+            | Activity::Editor
+            | Activity::CoursePage => false,
             Activity::Lesson(..) => self.is_find_out_task(),
             Activity::Drill(drill, _) => drill.debrief.is_none(),
         }
@@ -161,7 +174,11 @@ impl Activity<'_> {
     /// Whether the activity needs the console, even where the layout has none.
     pub(crate) fn needs_console(self) -> bool {
         match self {
-            Activity::Free | Activity::Tour | Activity::Story | Activity::CoursePage => false,
+            Activity::Free
+            | Activity::Tour
+            | Activity::Story
+            | Activity::Editor
+            | Activity::CoursePage => false,
             Activity::Lesson(_, session) => {
                 self.is_find_out_task() || session.scenario.input_mode == InputMode::Commands
             }
@@ -177,7 +194,7 @@ impl Activity<'_> {
     /// Whether the page says what the cluster is waiting for, and offers to skip it. The tour sets
     /// its own pace, and a hidden cluster must not reveal its state.
     pub(crate) fn shows_waits(self) -> bool {
-        !matches!(self, Activity::Tour) && !self.hides_cluster()
+        !matches!(self, Activity::Tour | Activity::Editor) && !self.hides_cluster()
     }
 
     /// Whether steps play as a presentation: quickly, with short pauses for what moves.
@@ -189,7 +206,11 @@ impl Activity<'_> {
     /// the student asks for a hint.
     pub fn ends_with_debrief(self) -> bool {
         match self {
-            Activity::Free | Activity::Tour | Activity::Story | Activity::CoursePage => false,
+            Activity::Free
+            | Activity::Tour
+            | Activity::Story
+            | Activity::Editor
+            | Activity::CoursePage => false,
             Activity::Lesson(_, session) => {
                 session.scenario.exercise.as_ref().is_some_and(|task| task.has_debrief)
             }
@@ -199,7 +220,11 @@ impl Activity<'_> {
 
     pub(crate) fn has_open_debrief(self) -> bool {
         match self {
-            Activity::Free | Activity::Tour | Activity::Story | Activity::CoursePage => false,
+            Activity::Free
+            | Activity::Tour
+            | Activity::Story
+            | Activity::Editor
+            | Activity::CoursePage => false,
             Activity::Lesson(lesson, _) => lesson.debrief.is_some(),
             Activity::Drill(drill, _) => drill.debrief.is_some(),
         }
@@ -217,5 +242,27 @@ impl Activity<'_> {
         let has_cause =
             session.scenario.exercise.as_ref().is_some_and(|task| task.cause_drill.is_some());
         has_cause && lesson.stage_in(session) == LessonStage::Task && lesson.hides_picture(session)
+    }
+}
+
+/// The message that the editor handles in place of `msg`. Only edits change the run in its picture,
+/// so it ignores the keys and menus that move time or open another run.
+#[expect(clippy::wildcard_enum_match_arm, reason = "a few messages out of all")]
+fn filter_in_editor(msg: Msg) -> Option<Msg> {
+    match msg {
+        Msg::Branch(BranchMsg::Undo) => Some(EditorMsg::Undo.into()),
+        Msg::Branch(BranchMsg::Redo) => Some(EditorMsg::Redo.into()),
+        Msg::TogglePlay
+        | Msg::SetPlaying(_)
+        | Msg::Seek(_)
+        | Msg::PlayStep(_)
+        | Msg::PlayAll
+        | Msg::Restart
+        | Msg::SetRelease(..)
+        | Msg::Branch(_)
+        | Msg::Bookmark(_)
+        | Msg::Sheet(Some(SheetKind::History | SheetKind::Build))
+        | Msg::Overlays(OverlayMsg::Palette(_)) => None,
+        _ => Some(msg),
     }
 }

@@ -28,7 +28,7 @@ use crate::runs::storage::StorageArea;
 use answers::CollectedAnswers;
 use debrief::DebriefMsg;
 use drill::{DrillMsg, DrillState};
-use editor::{EditorMsg, LessonEditor};
+use editor::{EditorMsg, StoryEditor};
 use hand_in_all::{HandInAll, HandInAllMsg};
 use lesson::{Assignment, LessonMsg, LessonState};
 use own_lessons::OwnLessons;
@@ -72,7 +72,7 @@ pub enum CoursePage {
     Lesson(LessonState),
     Drill(Box<DrillState>),
     Trainer(Box<TrainerPage>),
-    Editor(Box<LessonEditor>),
+    Editor(Box<StoryEditor>),
 }
 
 /// The change of the shown run that a newly opened page of the course needs.
@@ -287,15 +287,14 @@ impl Classroom {
     }
 
     /// Opens the page that an address names. If that fails, opens the overview with the error.
-    /// `copied` is the result of the last copy to the clipboard, which the editor resets.
-    pub fn open(&mut self, address: Address, copied: &mut Option<bool>, lang: Lang) -> PageRequest {
+    pub fn open(&mut self, address: Address, lang: Lang) -> PageRequest {
         self.restore_tab_student(&address.query);
         self.address = address;
         self.parts = course::built_in_parts();
         self.is_own_course = false;
         self.hand_in_all = None;
 
-        self.open_named_page(copied, lang).unwrap_or_else(|error| {
+        self.open_named_page(lang).unwrap_or_else(|error| {
             self.page = Some(CoursePage::Overview);
             self.error = Some(error);
             PageRequest::Pause(Vec::new())
@@ -317,11 +316,7 @@ impl Classroom {
     }
 
     /// Opens the page that the address's query and fragment name.
-    fn open_named_page(
-        &mut self,
-        copied: &mut Option<bool>,
-        lang: Lang,
-    ) -> Result<PageRequest, Text> {
+    fn open_named_page(&mut self, lang: Lang) -> Result<PageRequest, Text> {
         let fragment = &self.address.fragment;
         let link = SavedRun::is_link(fragment).then(|| fragment.clone());
         let [page, lesson_key, own_id] =
@@ -329,7 +324,7 @@ impl Classroom {
         match page.as_deref() {
             Some("trainer") => return Ok(PageRequest::Show(self.open_trainer(link, own_id))),
             Some("write") => {
-                return Ok(PageRequest::Show(self.open_editor(link, own_id, copied, lang)));
+                return Ok(PageRequest::Show(self.open_editor(link, own_id, lang)));
             }
             // The cards are opened below, once the lessons that they list are known.
             Some("cards") | None => {}

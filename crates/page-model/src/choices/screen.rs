@@ -65,8 +65,8 @@ pub enum ScreenMsg {
     Leave,
     /// Continue an embedded run in a new tab.
     OpenInLab,
-    /// Open the editor of lessons with this run, in a new tab.
-    MakeLesson,
+    /// Open the story editor with this run, in a new tab.
+    MakeStory,
 }
 
 #[derive(Debug, Default)]

@@ -307,13 +307,16 @@ pub(crate) fn file_name(scenario: &Scenario, ending: &str) -> String {
 impl State<'_> {
     /// Whether the share dialog offers a link to the start of the tour.
     pub fn can_share_start(self) -> bool {
-        self.choices.mode == LayoutMode::Playground && self.is_on_tour()
+        self.choices.mode == LayoutMode::Playground
+            && self.is_on_tour()
+            && !self.runs.is_told_story()
     }
 
     /// Whether the front page shows a run from a link, and its clock has not been started.
     pub fn is_shared_run_paused(self) -> bool {
         self.choices.mode == LayoutMode::Playground
             && self.runs.current.is_viewed
+            && !self.runs.is_told_story()
             && !self.runs.playback.clock.is_playing()
     }
 

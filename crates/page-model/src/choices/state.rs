@@ -116,6 +116,9 @@ impl<'a> State<'a> {
 
     /// Whether Undo has an action to take back, or a just removed cluster to bring back.
     pub fn can_undo(self) -> bool {
+        if let Some(editor) = self.choices.classroom.editor() {
+            return editor.can_undo();
+        }
         matches!(self.choices.notice, Some(Notice::ClusterRemoved(_)))
             || (self.branch_history().can_undo() && !self.activity().has_open_debrief())
     }

@@ -3,6 +3,8 @@
 //! and one click returns to it. Below the picture, the *ending* sums up the acts that were seen.
 //! It also offers the *experiment*, a part outside the acts that leaves the bug's trigger out.
 //! The *filled button* is the action bar's highlighted one, which continues the tour.
+//!
+//! A story that arrives as a link is *told* by the same stepping, as a tour of one part.
 
 use std::cell::OnceCell;
 
@@ -29,6 +31,10 @@ pub enum TourMsg {
     Leave,
     /// Scroll to the ending.
     ShowEnding,
+    /// Play a told story's next step, or end the one that is playing.
+    NextStep,
+    /// Return to the end of a told story's previous step.
+    PreviousStep,
 }
 
 pub struct Tour {
@@ -125,7 +131,9 @@ impl State<'_> {
     /// Whether the tour's texts are true of the shown moment: nothing but its steps has happened,
     /// and in its own releases.
     pub fn is_on_tour(self) -> bool {
-        if self.choices.tour.has_left || !self.runs.is_tour_scenario() {
+        if self.choices.tour.has_left
+            || !(self.runs.is_tour_scenario() || self.runs.is_told_story())
+        {
             return false;
         }
         let actions = self.runs.on_screen().actions().list.iter();
@@ -133,8 +141,29 @@ impl State<'_> {
         so_far.all(|action| action.step.is_some()) && self.runs.on_screen().has_scenario_releases()
     }
 
+    /// Whether the screen is about the step that was started last: in the editor, and in a told
+    /// story until its reader takes over.
+    pub(crate) fn follows_started_step(self) -> bool {
+        self.choices.classroom.editor().is_some()
+            || (self.runs.is_told_story() && self.is_on_tour())
+    }
+
+    /// Whether a told story waits for its reader. Its clock stands still then, because the length
+    /// of a pause can decide what the next step shows.
+    pub(crate) fn is_between_told_steps(self) -> bool {
+        self.runs.is_told_story()
+            && self.is_on_tour()
+            && self.runs.is_live()
+            && self.runs.run().is_idle()
+            && !self.choices.action.is_pending()
+    }
+
     /// The index of the current step within its act, and the number of the act's steps.
     pub fn tour_progress(self) -> (usize, usize) {
+        if self.runs.is_told_story() {
+            // The opening, with the story's title, counts as its first step.
+            return (self.runs.told_step_count(), self.runs.published_step_count() + 1);
+        }
         let (before, after) =
             self.runs.tour_part().map_or((0, 0), |part| self.choices.tour.steps_around(part));
         let in_part = self.runs.on_screen().run().scenario().steps.len();
@@ -143,9 +172,12 @@ impl State<'_> {
 
     /// Whether one button stands for the other actions and the choice of releases.
     pub fn has_folded_actions(self) -> bool {
-        self.choices.mode == LayoutMode::Playground
-            && self.is_on_tour()
-            && !self.choices.tour.is_unfolded
+        let may_fold = match self.choices.mode {
+            LayoutMode::Playground => true,
+            LayoutMode::Embed => self.runs.is_told_story(),
+            LayoutMode::Lab | LayoutMode::Course => false,
+        };
+        may_fold && self.is_on_tour() && !self.choices.tour.is_unfolded
     }
 
     /// Whether the ending stands below the cluster. Once it is there, it stays.
@@ -158,7 +190,8 @@ impl State<'_> {
     /// The number of the tour's saved run, while the front page shows another scenario, such as a
     /// difference that the search has found.
     pub fn saved_tour_run(self) -> Option<u32> {
-        if self.choices.mode != LayoutMode::Playground || self.runs.is_tour_scenario() {
+        let has_own_steps = self.runs.is_tour_scenario() || self.runs.is_told_story();
+        if self.choices.mode != LayoutMode::Playground || has_own_steps {
             return None;
         }
         self.runs.find_last_saved(|run| run.scenario.is_tour())

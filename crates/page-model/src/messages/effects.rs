@@ -34,8 +34,6 @@ pub enum Effect {
     ReadStudent,
     /// Read the runs that all tabs have stored by now, and send them to "Hand in all".
     ReadRunsToHandIn,
-    /// Show this address in the frame of the editor's preview.
-    ShowPreview(String),
     /// Select this line of the editor's text, once it is drawn.
     SelectLine(usize),
     /// Make the single HTML file of a lesson.
@@ -95,6 +93,12 @@ pub enum Effect {
     DownloadPng {
         name: String,
         svg: String,
+    },
+    /// Offer SVG pictures as PNG files in one zip archive.
+    DownloadPngArchive {
+        name: String,
+        /// The name of each PNG file, and its picture.
+        pictures: Vec<(String, String)>,
     },
     ShowDialog(&'static str),
     /// Close the dialog, and restore the focus.

@@ -4,6 +4,7 @@ use super::{BranchMsg, Msg, SeekTarget};
 use crate::choices::filter::FilterMsg;
 use crate::choices::screen::{LayoutMode, ScreenMsg};
 use crate::choices::sheet::SheetKind;
+use crate::choices::tour::TourMsg;
 use crate::runs::bookmarks::BookmarkMsg;
 use crate::runs::playback::{StepUnit, TimeDirection};
 
@@ -50,6 +51,16 @@ pub fn key_msg(stroke: &Keystroke, mode: LayoutMode, has_shortcuts: bool) -> Opt
         "Home" => Some(Msg::Seek(SeekTarget::Moment(sim::Millis::ZERO))),
         "End" => Some(Msg::Seek(SeekTarget::Newest)),
         _ if has_shortcuts => character_msg(key),
+        _ => None,
+    }
+}
+
+/// The message for a key that pages through a told story, as those of a presentation remote do.
+pub fn story_key_msg(stroke: &Keystroke) -> Option<Msg> {
+    match stroke.key.as_str() {
+        _ if stroke.with_control => None,
+        "PageDown" => Some(TourMsg::NextStep.into()),
+        "PageUp" => Some(TourMsg::PreviousStep.into()),
         _ => None,
     }
 }

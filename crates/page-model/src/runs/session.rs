@@ -61,6 +61,8 @@ pub struct Session {
     /// Tells it from every other session of the page, even from one that it replaces under the same
     /// `number`.
     pub(crate) serial: u32,
+    /// How often the editor has given its scenario other words.
+    pub(crate) rewording_count: u32,
     pub bookmarks: Bookmarks,
     /// Whether it was opened from a link, and has had no input since.
     pub(crate) is_viewed: bool,
@@ -133,6 +135,7 @@ impl Session {
         Session {
             number: UNNUMBERED,
             serial: 0,
+            rewording_count: 0,
             bookmarks: Bookmarks::default(),
             is_viewed: false,
             notices: Vec::new(),
@@ -313,6 +316,13 @@ impl Session {
         let issued = self.run.perform(input);
         self.capture();
         issued
+    }
+
+    /// See [`Run::reword`].
+    pub(crate) fn reword(&mut self, scenario: Scenario) {
+        self.scenario = Rc::new(scenario.clone());
+        self.run.reword(scenario);
+        self.rewording_count += 1;
     }
 
     /// See [`Run::pause_script_before`].

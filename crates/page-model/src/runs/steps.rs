@@ -1,6 +1,8 @@
 //! The place of the shown moment among the steps of the scenario, and within the tour.
 
-use scenario::library;
+use std::rc::Rc;
+
+use scenario::{RunInput, library};
 use sim::Millis;
 use view::state::timeline::Frame;
 
@@ -69,6 +71,33 @@ impl Runs {
     /// Whether the scenario belongs to the tour, even if the visitor has gone over to free play.
     pub fn is_tour_scenario(&self) -> bool {
         self.tour_part().is_some()
+    }
+
+    /// Whether the scenario is a story from a link, even if its reader has taken over.
+    pub fn is_told_story(&self) -> bool {
+        self.told_story.as_ref().is_some_and(|story| Rc::ptr_eq(story, &self.current.scenario))
+    }
+
+    /// The indices of the steps that were started by the shown moment, in that order. Unlike the
+    /// run's actions, they include a step that has no commands.
+    pub(crate) fn started_steps(&self) -> impl Iterator<Item = usize> {
+        let inputs = self.on_screen().run().record().inputs.iter();
+        let so_far = inputs.filter(|input| self.playback.cursor.is_none_or(|at| input.at <= at));
+        so_far.filter_map(|input| match input.action {
+            RunInput::StartStep(step) => Some(step),
+            RunInput::Issue { .. } | RunInput::SetBehaviors { .. } | RunInput::NameCause(_) => None,
+        })
+    }
+
+    /// The number of steps that a story's reader has begun. Setup steps do not count.
+    pub fn told_step_count(&self) -> usize {
+        self.started_steps().count().saturating_sub(self.current.scenario.setup_steps().len())
+    }
+
+    /// The number of steps that a story has for its reader.
+    pub(crate) fn published_step_count(&self) -> usize {
+        let scenario = &self.current.scenario;
+        scenario.steps.iter().filter(|step| !step.optional).count() - scenario.setup_steps().len()
     }
 
     /// The index of the tour's step at the shown moment, within its part.

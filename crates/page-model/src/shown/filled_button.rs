@@ -17,6 +17,8 @@ pub enum TourNext {
     /// End the step that is playing at once.
     Skip,
     Step(usize),
+    /// Return to the opening of a told story, after its last step.
+    StartOver,
     /// Begin the part at this index, which continues the act.
     Part(usize),
     /// Go to the ending below the cluster.
@@ -49,6 +51,10 @@ impl Shown {
             });
         }
         let label = match (self.next_on_tour(state), &self.action_bar().suggestion) {
+            (Some(TourNext::Step(_)), _) if state.runs.is_told_story() => {
+                lang.text("figure-next").to_owned()
+            }
+            (Some(TourNext::StartOver), _) => lang.text("bar-start-over").to_owned(),
             (Some(TourNext::Step(step)), _) => label_of(&steps[step]),
             (Some(TourNext::Part(part)), _) => {
                 label_of(state.choices.tour.part(part).steps.first()?)
@@ -77,6 +83,13 @@ impl Shown {
 
     /// The meaning of the filled button, while the visitor is on the tour.
     pub(crate) fn next_on_tour(&self, state: State<'_>) -> Option<TourNext> {
+        if state.runs.is_told_story() && state.is_on_tour() {
+            return Some(match state.runs.run().next_step() {
+                _ if !state.is_between_told_steps() => TourNext::Skip,
+                Some(step) => TourNext::Step(step),
+                None => TourNext::StartOver,
+            });
+        }
         let part = state.runs.tour_part()?;
         let scene_step = self.focus.step?;
         Some(if !scene_step.is_done {

@@ -23,6 +23,7 @@ use crate::runs::landmark::Landmark;
 pub(super) struct FocusInputs {
     /// The `serial` of the session on the screen.
     pub(super) session: u32,
+    rewording_count: u32,
     frame: Rc<Frame>,
     cursor: Option<Millis>,
     visited: Option<Landmark>,
@@ -53,6 +54,7 @@ impl FocusInputs {
         let moment = runs.shown_at();
         FocusInputs {
             session: runs.on_screen().serial,
+            rewording_count: runs.on_screen().rewording_count,
             frame: runs.frame.clone(),
             cursor: runs.playback.cursor,
             visited: runs.playback.visited,

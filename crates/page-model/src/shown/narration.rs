@@ -217,6 +217,11 @@ impl Narrator<'_> {
         let step = scene_step.step_in(self.state.runs.on_screen());
         if step.has_title() {
             *headline = step.title.get(lang).to_owned();
+        } else if self.state.follows_started_step() && step.is_setup() {
+            // A story opens with its own title.
+            let scenario = self.state.runs.on_screen().run().scenario();
+            *headline = scenario.title.get(lang).to_owned();
+            *sentence = scenario.opening.get(lang).to_owned();
         }
 
         if self.state.activity().is_course() {

@@ -1,5 +1,6 @@
 //! The course: lessons, progress, drills, a class and the editor.
 
+use course::author::DraftField;
 use course::class::{AcceptedLessons, Assessment, ResultsTable};
 use course::drill::{CommandRating, DrillKey};
 use course::files::Submission;
@@ -17,7 +18,9 @@ use crate::choices::classroom::CoursePage;
 use crate::choices::classroom::answers::ReplayBudget;
 use crate::choices::classroom::debrief::DebriefMsg;
 use crate::choices::classroom::drill::DrillMsg;
-use crate::choices::classroom::editor::{CheckState, DraftField, EXAMPLE, EditorMsg, LessonEditor};
+use crate::choices::classroom::editor::{
+    CheckState, EXAMPLE, Edit, EditorMsg, OutputMsg, StoryEditor,
+};
 use crate::choices::classroom::lesson::{LessonMsg, LessonStage};
 use crate::choices::classroom::progress::ProgressMsg;
 use crate::choices::classroom::trainer::TrainerMsg;
@@ -578,7 +581,7 @@ fn name_selects_the_variant_and_the_trainer_checks_the_answer() {
     assert_eq!(rows, [("Li Ming", Assessment::NotSolved), ("Li Ming", Assessment::Solved)]);
 }
 
-fn editor(model: &Model) -> &LessonEditor {
+fn editor(model: &Model) -> &StoryEditor {
     let Some(CoursePage::Editor(editor)) = &model.choices.classroom.page else {
         panic!("another page")
     };
@@ -586,7 +589,7 @@ fn editor(model: &Model) -> &LessonEditor {
 }
 
 fn findings(model: &mut Model) -> Vec<(usize, String)> {
-    send(model, EditorMsg::Check.into());
+    send(model, OutputMsg::Check.into());
     assert!(matches!(editor(model).check_state, CheckState::Done(_)), "{}", editor(model).text);
     editor(model).problems(Lang::En)
 }
@@ -610,10 +613,11 @@ fn editor_makes_a_lesson_from_a_run_and_keeps_the_earlier_text() {
     let address = Address { query: "?page=write".into(), fragment, ..Address::default() };
     send(&mut model, Msg::Address(AddressMsg::Fragment(address)));
     send(&mut model, EditorMsg::SetField(DraftField::Title, "<b>Restart</b>".into()).into());
-    send(&mut model, EditorMsg::SetTaskStart(2).into());
+    send(&mut model, Edit::AddTask.into());
+    replay(&mut model);
     assert_eq!(findings(&mut model), [], "{}", editor(&model).text);
     let parsed = editor(&model).parsed.as_ref().expect("the text is a lesson");
-    assert_eq!(parsed.title.en, "<b>Restart</b>");
+    assert_eq!(parsed.scenario.title.en, "<b>Restart</b>");
     assert_eq!(model.choices.classroom.own_lessons.items()[1].text, wrong);
 }
 

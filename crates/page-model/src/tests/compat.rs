@@ -326,8 +326,8 @@ mod slow {
                 let tab = CourseTab::new(&shared, address);
                 let editor = tab.editor();
                 json!({
-                    "title": editor.draft.as_ref().map(|form| &form.title),
-                    "shows_form": editor.form_matches_text && !editor.shows_text,
+                    "title": editor.field(course::author::DraftField::Title),
+                    "shows_form": !editor.shows_text(),
                 })
             });
             json!({ "texts": texts, "editor": editor })

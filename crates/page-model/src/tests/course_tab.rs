@@ -7,7 +7,7 @@ use super::tab::MemoryArea;
 use super::*;
 use crate::choices::classroom::CoursePage;
 use crate::choices::classroom::answers::CollectedAnswers;
-use crate::choices::classroom::editor::LessonEditor;
+use crate::choices::classroom::editor::StoryEditor;
 use crate::choices::classroom::hand_in_all::HandInAllMsg;
 use crate::choices::classroom::progress::ProgressMsg;
 use crate::choices::classroom::trainer::TrainerPage;
@@ -97,6 +97,11 @@ impl CourseTab {
             }
         }
         until(&mut self.model, |model| !model.is_replaying());
+        // The editor's words arrive in frames, whose effects are not carried out here.
+        if self.model.choices.classroom.editor().is_some() {
+            let room = &mut self.model.choices.classroom;
+            room.sync_storage(&Effect::SyncOwnLessons, &self.shared, &self.session, unix_ms());
+        }
         self.runs = self.model.runs.journal(&[]);
     }
 
@@ -110,7 +115,7 @@ impl CourseTab {
         self.model.choices.classroom.students.sync(&self.shared);
     }
 
-    pub(super) fn editor(&self) -> &LessonEditor {
+    pub(super) fn editor(&self) -> &StoryEditor {
         let Some(CoursePage::Editor(editor)) = &self.model.choices.classroom.page else {
             panic!("another page")
         };

@@ -1,5 +1,6 @@
 //! Own lessons and courses: how the browser keeps them, hands them out and checks their answers.
 
+use course::author::DraftField;
 use course::class::Assessment::{self, NotChecked, NotSolved, Played, Solved};
 use course::{Lesson, ProgressStatus};
 
@@ -9,7 +10,7 @@ use super::tab::MemoryArea;
 use super::*;
 use crate::choices::classroom::CoursePage;
 use crate::choices::classroom::answers::ReplayBudget;
-use crate::choices::classroom::editor::{DraftField, EXAMPLE, EditorMsg, LessonSource};
+use crate::choices::classroom::editor::{EXAMPLE, EditorMsg, StorySource};
 use crate::choices::classroom::lesson::LessonMsg;
 use crate::choices::classroom::trainer::{HandoutChoice, TrainerMsg, newer_text};
 use crate::runs::storage::StorageArea;
@@ -81,7 +82,7 @@ fn full_storage_warns_and_offers_each_lesson_until_there_is_room() {
     let mut tab = CourseTab::new(&shared, WRITE);
     assert!(!tab.model.choices.classroom.has_unsaved_work());
     write(&mut tab, "one");
-    tab.send(EditorMsg::Open(LessonSource::Example));
+    tab.send(EditorMsg::Open(StorySource::Example));
     write(&mut tab, "two");
     let unsaved: Vec<_> =
         tab.model.choices.classroom.own_lessons.unsaved().map(|it| it.id.clone()).collect();
@@ -127,32 +128,19 @@ fn the_form_is_opened_again_and_renaming_keeps_the_id() {
     let id = |tab: &CourseTab| tab.editor().text.lines().next().map(str::to_owned);
     let first = id(&tab);
     tab.send(EditorMsg::SetField(DraftField::Title, "Renamed ".into()));
-    tab.send(EditorMsg::SetField(DraftField::Hint, "two\n\nlines".into()));
     let mut again = tab.reloaded();
     assert_eq!((&again.editor().draft, id(&again)), (&tab.editor().draft, first.clone()));
-    assert!(again.editor().form_matches_text && !again.editor().shows_text);
+    assert!(!again.editor().shows_text());
     assert_ne!(id(&CourseTab::new(&shared, &address)), first);
 
-    let edited = again.editor().text.clone() + "# edited\n";
+    let edited = again.editor().text.replace("Renamed", "Edited") + "# a comment\n";
+    again.send(EditorMsg::ShowText(true));
     write(&mut again, &edited);
-    let mut again = again.reloaded();
-    assert!(!again.editor().form_matches_text && again.editor().shows_text);
-    again.send(EditorMsg::Open(LessonSource::Form));
-    assert!(again.editor().form_matches_text && id(&again) != first);
+    let again = again.reloaded();
+    assert!(again.editor().shows_text());
+    assert_eq!(again.editor().field(DraftField::Title), "Edited");
     let texts = again.texts();
-    assert!(texts.len() == 4 && texts.contains(&"written") && texts.contains(&edited.as_str()));
-}
-
-#[test]
-fn the_form_has_the_playgrounds_faults_only_on_request() {
-    let mut tab = CourseTab::new(&MemoryArea::default(), &from_playground());
-    let has = |tab: &CourseTab| {
-        ["releases 8.5.2", "    load ", "    delay "].map(|it| tab.editor().text.contains(it))
-    };
-    assert_eq!(has(&tab), [false; 3]);
-    tab.send(EditorMsg::SetRelease(Release::V8_5_2));
-    tab.send(EditorMsg::ToggleSetUp(1));
-    assert_eq!(has(&tab.reloaded()), [true, false, true]);
+    assert!(texts.len() == 3 && texts.contains(&"written") && texts.contains(&edited.as_str()));
 }
 
 #[test]

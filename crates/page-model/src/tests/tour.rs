@@ -30,7 +30,7 @@ pub(super) fn click(model: &mut Model) -> usize {
 }
 
 /// The large value of each side.
-fn large_values(model: &mut Model) -> Vec<(Amount, Grade)> {
+pub(super) fn large_values(model: &mut Model) -> Vec<(Amount, Grade)> {
     model.draw_scene(0.0, false);
     let panels = &model.shown.picture().picture().expect("it has been drawn").panels;
     let values = panels.iter().filter_map(|panel| panel.measurement);
@@ -41,10 +41,10 @@ fn drawn_texts(model: &mut Model) -> String {
     model.draw_scene(0.0, false).drawing.texts().collect::<Vec<_>>().join(" ")
 }
 
-const BROKEN: (Amount, Grade) = (Amount::Percent(0), Grade::Broken);
-const WHOLE: (Amount, Grade) = (Amount::Percent(100), Grade::Good);
+pub(super) const BROKEN: (Amount, Grade) = (Amount::Percent(0), Grade::Broken);
+pub(super) const WHOLE: (Amount, Grade) = (Amount::Percent(100), Grade::Good);
 
-fn at_the_contrast() -> Model {
+pub(super) fn at_the_contrast() -> Model {
     let mut model = front_page();
     for _ in 0..3 {
         click(&mut model);
@@ -52,12 +52,12 @@ fn at_the_contrast() -> Model {
     model
 }
 
-fn filled_label(model: &Model) -> String {
+pub(super) fn filled_label(model: &Model) -> String {
     model.shown.filled_button(model.state()).expect("there is a filled button").label
 }
 
 /// Opens a link on a new front page.
-fn open_link(link: &str) -> Model {
+pub(super) fn open_link(link: &str) -> Model {
     let (page, fragment) = link.split_once('#').expect("a link has a fragment");
     let address = Address { page: page.into(), query: String::new(), fragment: fragment.into() };
     let mut model = front_page();

@@ -35,7 +35,7 @@ impl Model {
             ClassroomMsg::Trainer(msg) => {
                 return classroom.handle_trainer(msg, &lab_address, copied, lang);
             }
-            ClassroomMsg::Editor(msg) => return classroom.handle_editor(msg, copied, lang),
+            ClassroomMsg::Editor(msg) => return self.handle_editor(msg),
             ClassroomMsg::HandInAll(msg) => {
                 return classroom.handle_hand_in_all(msg, &lab_address, copied);
             }
@@ -104,11 +104,7 @@ impl Model {
     /// needs it.
     pub(super) fn open_course_page(&mut self, address: Address) -> Update {
         self.choices.share.page.clone_from(&address.page);
-        match self.choices.classroom.open(
-            address,
-            &mut self.choices.share.copied,
-            self.choices.lang,
-        ) {
+        match self.choices.classroom.open(address, self.choices.lang) {
             PageRequest::Show(update) => update,
             PageRequest::Pause(effects) => {
                 let mut update = self.pause();

@@ -23,9 +23,11 @@ const SAVE_INTERVAL_MS: f64 = 3_000.0;
 const IDLE_DELAY_MS: f64 = 85.0;
 
 impl Model {
-    /// Whether the current run is being replayed, or an earlier moment of it.
+    /// Whether the current run is being replayed, an earlier moment of it, or the editor's story.
     pub fn is_replaying(&self) -> bool {
-        self.runs.current.is_replaying() || self.is_replaying_past()
+        self.runs.current.is_replaying()
+            || self.is_replaying_past()
+            || self.editor_runs.is_playing()
     }
 
     pub fn wants_frames(&self) -> bool {
@@ -95,6 +97,9 @@ impl Model {
             matches!(self.state().activity(), Activity::Story) && self.runs.run().is_idle();
         if shows_newest && (self.state().is_between_lesson_steps() || has_story_step_ended) {
             self.end_story_step();
+            return self.pause();
+        }
+        if self.state().is_between_told_steps() {
             return self.pause();
         }
 
@@ -169,6 +174,9 @@ impl Model {
     /// Does a slice of the frame's work: a replay if one is under way, or else the simulation and
     /// then the search for advice. Returns whether there is more to do.
     pub fn work_slice(&mut self) -> bool {
+        if self.editor_runs.is_playing() {
+            return self.work_on_editor();
+        }
         if self.runs.current.is_replaying() {
             self.echo_lesson_steps();
             return self.replay_slice();
@@ -258,6 +266,7 @@ impl Model {
     pub fn end_frame(&mut self) -> Update {
         let mut update = self.show_frame();
         let mut effects = self.sync_lesson();
+        effects.extend(self.sync_editor());
         update.redraw |= self.refresh();
         effects.extend(self.sync_comparison());
         update.redraw |= std::mem::take(&mut self.has_undrawn_work) || !effects.is_empty();

@@ -51,6 +51,9 @@ impl Model {
         self.choices.earlier_run = None;
         // An input during the replay of a link leads elsewhere than to its view.
         self.choices.linked_view = None;
+        if self.choices.classroom.editor().is_some() {
+            return self.insert_step(inputs);
+        }
 
         let mut update = match (self.state().activity().admit(&inputs), click) {
             // The console has already answered the lines that it could not parse.

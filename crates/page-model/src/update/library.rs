@@ -42,7 +42,7 @@ impl Msg {
             Msg::Branch(msg) => !matches!(msg, BranchMsg::Undo | BranchMsg::Redo),
             Msg::Overlays(msg) => matches!(msg, OverlayMsg::Palette(_)),
             Msg::Screen(msg) => {
-                matches!(msg, ScreenMsg::ToggleLab | ScreenMsg::OpenInLab | ScreenMsg::MakeLesson)
+                matches!(msg, ScreenMsg::ToggleLab | ScreenMsg::OpenInLab | ScreenMsg::MakeStory)
             }
             Msg::Filter(msg) => *msg == FilterMsg::FocusFilter,
             Msg::Sheet(sheet) => sheet.is_some(),

@@ -53,7 +53,7 @@ impl Model {
             ScreenMsg::Escape => effects.extend(self.handle_escape()),
             ScreenMsg::Leave => effects.push(Effect::PostToParent(AppMessage::Back)),
             ScreenMsg::OpenInLab => effects.extend(self.link_to("lab/").map(Effect::OpenTab)),
-            ScreenMsg::MakeLesson => {
+            ScreenMsg::MakeStory => {
                 let editor = format!("{}?page=write", SiteSection::Course.path(self.choices.lang));
                 effects.extend(self.link_to(&editor).map(Effect::OpenTab));
             }

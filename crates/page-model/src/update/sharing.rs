@@ -23,7 +23,7 @@ use crate::runs::texts::text_for_key;
 const CURE_SPEED_INDEX: usize = 3;
 
 /// The sizes of an embed's static pictures: for a wide screen, and for a phone.
-const POSTER_SIZES: [(u32, u32); 2] = [(616, 330), (296, 560)];
+pub(super) const POSTER_SIZES: [(u32, u32); 2] = [(616, 330), (296, 560)];
 
 /// The size for which the dialog's picture is laid out. It has room for two releases.
 const PREVIEW_SIZE: Size = Size::new(680, 330);
@@ -116,7 +116,7 @@ impl Model {
     /// Opens the run that an address names. If the address is invalid, the page stays as it is and
     /// shows the error.
     fn open_address(&mut self, Address { page, query, fragment }: Address) -> Update {
-        if self.state().activity().is_course() {
+        if self.choices.classroom.page.is_some() {
             return self.open_course_page(Address { page, query, fragment });
         }
         self.choices.share.page = page;
@@ -131,6 +131,10 @@ impl Model {
         let mut update = match opened {
             // The address names no run.
             Ok(None) => Update::nothing(),
+            // Without `MarkAddressApplied`, a reload begins the story again.
+            Ok(Some(opened)) if is_link && self.can_tell(&opened) => {
+                return self.begin_told_story(opened);
+            }
             Ok(Some(opened)) => {
                 // An address that asks for a cure plays it at once.
                 let has_cure = !is_link && opened.saved.has_cure();
@@ -172,7 +176,7 @@ impl Model {
     }
 
     /// Opens the run of a link or a file: replays it, and then shows the moment that it names.
-    fn open_shared_run(&mut self, mut opened: OpenedRun, kind: RunKind) -> Update {
+    pub(super) fn open_shared_run(&mut self, mut opened: OpenedRun, kind: RunKind) -> Update {
         self.choices.share.address_error = None;
         if self.choices.mode == LayoutMode::Embed {
             self.choices.share.embedded_run = Some(opened.saved.clone());

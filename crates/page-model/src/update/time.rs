@@ -22,6 +22,9 @@ impl Model {
         if self.runs.playback.clock.is_playing() {
             return self.pause();
         }
+        if self.state().is_between_told_steps() {
+            return self.play_on_in_told_story();
+        }
         // Before its first step an incident is a healthy cluster, in which nothing happens.
         let is_untouched = self.runs.run().record().inputs.is_empty();
         if is_untouched && self.runs.has_steps() && !self.state().activity().is_course() {

@@ -39,11 +39,16 @@ impl Model {
                 Update::redraw()
             }
             TourNext::Step(step) => {
+                // A story's words describe the view that its author has chosen.
+                if self.runs.is_told_story() {
+                    self.choices.viewing.reset_view();
+                }
                 // From an earlier moment, the tour goes on in a branch.
                 let update = self.submit(InputSubmission::Inputs(vec![RunInput::StartStep(step)]));
                 self.play_freely();
                 update
             }
+            TourNext::StartOver => self.go_back_in_told_story(usize::MAX),
             TourNext::Part(part) => self.handle_tour(TourMsg::Open(part)),
             TourNext::Ending => self.handle_tour(TourMsg::ShowEnding),
         }
@@ -96,6 +101,8 @@ impl Model {
                 let effects = vec![Effect::ScrollTo(ENDING_ID), Effect::Reveal(NEXT_CARD_ID)];
                 return Update { redraw: true, effects };
             }
+            TourMsg::NextStep => return self.go_on_in_told_story(),
+            TourMsg::PreviousStep => return self.go_back_in_told_story(1),
             TourMsg::Open(part) => self.open_part(part),
             TourMsg::Return => match self.state().saved_tour_run() {
                 Some(number) => return self.reopen_tour_run(number),

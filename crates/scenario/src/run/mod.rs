@@ -298,6 +298,13 @@ impl Run {
         &self.scenario
     }
 
+    /// Gives the run a scenario with other words and views, without playing it again. The cluster,
+    /// the exercise and the requests of each step have to be the same.
+    pub fn reword(&mut self, scenario: Scenario) {
+        self.record.scenario_id.clone_from(&scenario.id);
+        self.scenario = scenario;
+    }
+
     /// The scenario's `expect` block for this cluster's release, and for each of its checks whether
     /// it passes now. `None` if the scenario has no block for that release.
     pub fn expectation(&self, cluster_index: usize) -> Option<(&Expectation, Vec<bool>)> {

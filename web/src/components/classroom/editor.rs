@@ -1,96 +1,135 @@
-//! The lesson editor. An author edits a lesson as a form or as the text of its scenario file,
-//! beside a preview. The page lists the lesson's problems, and offers ways to check and share it.
+//! The story editor's panel, beside the live picture. It has the story as a form or as the text of
+//! its scenario file. `steps` is the form, `task` its part for a lesson, `fields` their inputs, and
+//! `outputs` the ways to share the story. Start at [`editor_panel`].
 
-use text::{Lang, text};
+mod fields;
+mod outputs;
+mod steps;
+mod task;
+
+use course::author::MAX_FORM_STEPS;
+use text::text;
 use yew::{Callback, Event, Html, InputEvent, classes, html};
 
-use super::editor_form::draft_form;
 use super::{file_button, own_lessons};
-use crate::components::links::{all_lessons_link, link_field};
+use crate::components::links::all_lessons_link;
 use crate::components::send_on_event;
 use crate::effects::{self, share as files};
+use fields::link_button;
 use page_model::Model;
-use page_model::choices::classroom::ClassroomMsg;
 use page_model::choices::classroom::editor::{
-    CheckState, EditorMsg, LessonEditor, LessonSource, ParsedLesson,
+    CheckState, Edit, EditorMsg, StoryEditor, StorySource,
 };
 use page_model::messages::Msg;
 
-/// The editor's page: the toolbar, the form or the text, the status with the outputs, and preview.
-pub(super) fn editor_page(model: &Model, editor: &LessonEditor, send: &Callback<Msg>) -> Html {
+/// The panel: the form or the text, which scroll, and below them the problems and the outputs.
+pub(crate) fn editor_panel(model: &Model, editor: &StoryEditor, send: &Callback<Msg>) -> Html {
     let lang = model.choices.lang;
     let problems = editor.problems(lang);
-    let shown_draft = if editor.shows_text { None } else { editor.draft.as_ref() };
-    // If the lesson has a form, warn that the form cannot show edits of the text.
-    let hint = if editor.draft.is_some() { "editor-ends-form" } else { "editor-hint" };
+    let class = classes!(
+        "editor",
+        editor.shows_text().then_some("as-text"),
+        (!editor.has_picture).then_some("without-picture"),
+    );
     html! {
-        <main class="course-page editor">
-            <div class="editor-head">
-                <h1 id="course-title" tabindex="-1">{ lang.text("editor-title") }</h1>
-                { toolbar(model, editor, send) }
-            </div>
+        <aside {class} aria-labelledby="course-title" data-testid="editor">
+            <h2 id="course-title" class="unseen" tabindex="-1">{ lang.text("editor-title") }</h2>
             <div class="editor-body">
-                if let Some(draft) = shown_draft {
-                    { draft_form(model, draft, &editor.offered_goals, send) }
-                } else {
-                    <p class="mute">{ lang.text(hint) }</p>
-                    { source_field(model, editor, &problems, send) }
+                if let Some(notice) = &editor.notice {
+                    <p class="notice" role="status" data-testid="editor-notice">
+                        { notice.get(lang) }
+                    </p>
                 }
+                if editor.shows_text() {
+                    { text_view(model, editor, &problems, send) }
+                } else {
+                    { form_view(model, editor, send) }
+                }
+                { task::lesson_outputs(model, editor, send) }
+                { other_drafts(model, send) }
             </div>
             <div class="editor-foot">
                 { own_lessons::warnings(model, send) }
                 <div class="editor-status" role="status" data-testid="editor-status">
                     { check_status(model, editor, &problems, send) }
                 </div>
-                if let Ok(parsed) = &editor.parsed {
-                    { output_controls(model, editor, parsed, send) }
-                } else {
-                    <div class="button-row">{ save_button(model, send) }</div>
-                }
+                { outputs::story_outputs(model, editor, send) }
             </div>
-            <iframe id="preview" title={lang.text("embedding-preview")}></iframe>
-        </main>
+        </aside>
     }
 }
 
-/// The toolbar: which lesson is open, the switch between form and text, "New" and "Open". Once the
-/// text has been edited so that the form no longer matches it, the switch is replaced by a button
-/// that opens the form's version as a new lesson.
-fn toolbar(model: &Model, editor: &LessonEditor, send: &Callback<Msg>) -> Html {
+/// The line below the picture, in place of the timeline. It says what acting there does.
+pub(crate) fn acting_hint(model: &Model, editor: &StoryEditor) -> Html {
     let lang = model.choices.lang;
-    let view_button = |shows_text: bool, key: &'static str| {
-        let is_on = shows_text == editor.shows_text;
-        html! {
-            <button type="button" class={classes!(is_on.then_some("on"))} data-testid={key}
-                aria-pressed={is_on.to_string()}
-                onclick={send_on_event(send, EditorMsg::ShowText(shows_text).into())}>
-                { lang.text(key) }
-            </button>
-        }
+    let draft = &editor.draft;
+    let hint = if draft.steps().is_empty() || draft.is_setup(editor.selected) {
+        text!(lang, "editor-acting-first")
+    } else {
+        text!(lang, "editor-acting", number = draft.step_number(editor.selected))
     };
-    let on_file = send.reform(|(_name, text)| EditorMsg::Open(LessonSource::File(text)).into());
+    html! { <p class="acting-hint">{ hint }</p> }
+}
+
+fn form_view(model: &Model, editor: &StoryEditor, send: &Callback<Msg>) -> Html {
+    let lang = model.choices.lang;
+    html! {
+        <>
+            { steps::story_form(model, editor, send) }
+            <div class="editor-links">
+                { link_button(lang, "editor-add-step", Edit::InsertStep(Vec::new()).into(), send) }
+                { link_button(lang, "editor-as-text", EditorMsg::ShowText(true).into(), send) }
+                if editor.can_redo() { { link_button(lang, "redo", EditorMsg::Redo.into(), send) } }
+            </div>
+            if editor.draft.has_task() {
+                { task::task_form(model, editor, send) }
+            } else {
+                <div class="editor-links">
+                    { link_button(lang, "editor-add-task", Edit::AddTask.into(), send) }
+                </div>
+            }
+        </>
+    }
+}
+
+fn text_view(
+    model: &Model,
+    editor: &StoryEditor,
+    problems: &[(usize, String)],
+    send: &Callback<Msg>,
+) -> Html {
+    let lang = model.choices.lang;
+    html! {
+        <>
+            if editor.draft.fits_form() {
+                <div class="editor-links">
+                    { link_button(lang, "editor-form", EditorMsg::ShowText(false).into(), send) }
+                </div>
+            } else {
+                <p class="mute">{ text!(lang, "editor-only-text", count = MAX_FORM_STEPS) }</p>
+            }
+            { source_field(model, editor, problems, send) }
+        </>
+    }
+}
+
+/// The ways to another story: a stored one, a new one, or a file.
+fn other_drafts(model: &Model, send: &Callback<Msg>) -> Html {
+    let lang = model.choices.lang;
+    let open = |source| Msg::from(EditorMsg::Open(source));
+    let on_file = send.reform(move |(_name, text)| open(StorySource::File(text)));
     let allows_several = true;
     html! {
-        <div class="button-row">
+        <section class="other-drafts">
+            <h3>{ lang.text("editor-others") }</h3>
             { lesson_picker(model, send) }
-            if editor.form_matches_text {
-                <div class="segments">
-                    { view_button(false, "editor-form") }
-                    { view_button(true, "editor-text") }
-                </div>
-            } else if editor.draft.is_some() {
-                <button type="button" data-testid="form-as-new"
-                    onclick={send_on_event(send, EditorMsg::Open(LessonSource::Form).into())}>
-                    { lang.text("editor-form-as-new") }
-                </button>
-            }
-            <button type="button" data-testid="new-lesson"
-                onclick={send_on_event(send, EditorMsg::Open(LessonSource::Example).into())}>
-                { lang.text("editor-new") }
-            </button>
-            { file_button(lang.text("editor-open"), "open-lesson", allows_several, on_file) }
-            { all_lessons_link(model) }
-        </div>
+            <div class="editor-links">
+                { link_button(lang, "editor-new-story", open(StorySource::Playground), send) }
+                { link_button(lang, "editor-new", open(StorySource::Example), send) }
+                { file_button(lang.text("editor-open"), "open-lesson", allows_several, on_file) }
+                { all_lessons_link(model) }
+            </div>
+        </section>
     }
 }
 
@@ -116,7 +155,7 @@ fn lesson_picker(model: &Model, send: &Callback<Msg>) -> Html {
     options.extend(lessons.map(|item| option(&item.id, item.title(lang))));
 
     let onchange = send.reform(|event: Event| {
-        EditorMsg::Open(LessonSource::Stored(effects::target_value(&event))).into()
+        EditorMsg::Open(StorySource::Stored(effects::target_value(&event))).into()
     });
     html! {
         <select {onchange} aria-label={lang.text("editor-lessons")} data-testid="own-lessons">
@@ -129,7 +168,7 @@ fn lesson_picker(model: &Model, send: &Callback<Msg>) -> Html {
 /// those in `problems` (pairs of a line number and a message).
 fn source_field(
     model: &Model,
-    editor: &LessonEditor,
+    editor: &StoryEditor,
     problems: &[(usize, String)],
     send: &Callback<Msg>,
 ) -> Html {
@@ -143,6 +182,7 @@ fn source_field(
         <div class="source-box">
             <div class="source-lines" aria-hidden="true">{ for lines }</div>
             <textarea id="source" spellcheck="false" autocapitalize="off" {oninput}
+                onblur={send_on_event(send, EditorMsg::EndTyping.into())}
                 value={editor.text.clone()} aria-label={model.choices.lang.text("editor-text")}
                 data-testid="source" aria-invalid={editor.parsed.is_err().to_string()} />
         </div>
@@ -152,7 +192,7 @@ fn source_field(
 /// The editor's error, each of `problems` as a button that goes to its line, and the check's state.
 fn check_status(
     model: &Model,
-    editor: &LessonEditor,
+    editor: &StoryEditor,
     problems: &[(usize, String)],
     send: &Callback<Msg>,
 ) -> Html {
@@ -174,61 +214,6 @@ fn check_status(
                     html! { <p class="met">{ lang.text("editor-checked") }</p> }
                 }
                 _ => Html::default(),
-            } }
-        </>
-    }
-}
-
-fn save_button(model: &Model, send: &Callback<Msg>) -> Html {
-    html! {
-        <button type="button" data-testid="save-lesson"
-            onclick={send_on_event(send, EditorMsg::SaveText.into())}>
-            { model.choices.lang.text("editor-save") }
-        </button>
-    }
-}
-
-/// The buttons that check and save a valid lesson. If the lesson has a link, further buttons share
-/// it as that link, a single HTML file, an embed or a handout for a class.
-fn output_controls(
-    model: &Model,
-    editor: &LessonEditor,
-    parsed: &ParsedLesson,
-    send: &Callback<Msg>,
-) -> Html {
-    let lang = model.choices.lang;
-    let address = |link: &str| format!("{}#{link}", model.choices.share.page);
-    html! {
-        <>
-            <div class="button-row">
-                <button type="button" class="primary" data-testid="check-lesson"
-                    onclick={send_on_event(send, EditorMsg::BeginCheck.into())}>
-                    { lang.text("editor-check") }
-                </button>
-                { save_button(model, send) }
-                if let Ok(link) = &parsed.link {
-                    <button type="button" data-testid="copy-lesson-link"
-                        onclick={send_on_event(send, ClassroomMsg::Copy(address(link)).into())}>
-                        { lang.text("share-copy-link") }
-                    </button>
-                    <button type="button" data-testid="save-html"
-                        aria-disabled={editor.is_packing.then_some("true")}
-                        onclick={send_on_event(send, EditorMsg::SaveHtml.into())}>
-                        { lang.text("editor-save-html") }
-                    </button>
-                    // The site's embed dialog reads these attributes.
-                    <button type="button" aria-haspopup="dialog" data-embed="" data-lesson=""
-                        data-run={link.clone()} data-en={parsed.title.get(Lang::En).to_owned()}
-                        data-zh={parsed.title.get(Lang::Zh).to_owned()} data-testid="embed-lesson">
-                        { lang.text("editor-embed") }
-                    </button>
-                    <a class="screen-link" href={format!("?page=trainer#{link}")}
-                        data-testid="to-class">{ lang.text("editor-hand-out") }</a>
-                }
-            </div>
-            { match &parsed.link {
-                Ok(link) => link_field(model, &address(link), "editor-link"),
-                Err(error) => html! { <p class="problem">{ error.get(lang) }</p> },
             } }
         </>
     }

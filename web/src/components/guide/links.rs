@@ -13,6 +13,7 @@ use page_model::choices::difference_search::SearchMsg;
 use page_model::choices::panel::{NARRATOR_WHY_ID, SidePanelMsg};
 use page_model::choices::release_comparison::ComparisonMsg;
 use page_model::choices::screen::{LayoutMode, ScreenMsg};
+use page_model::choices::tour::TourMsg;
 use page_model::messages::{BranchMsg, Msg, SeekTarget};
 
 /// The links beside the actions: *Why?*, Undo, Share, and a navigation link. That one opens
@@ -34,10 +35,14 @@ pub(crate) fn link_row(model: &Model, send: &Callback<Msg>) -> Html {
         }
         _ => None,
     };
+    let is_story = model.runs.is_told_story();
+    let is_reading = is_story && model.state().is_on_tour();
     let props = LinkProps {
         has_why: model.shown.narration().why.is_some() || model.choices.mode == LayoutMode::Lab,
         can_undo: model.state().can_undo(),
         can_share: matches!(model.choices.mode, LayoutMode::Playground | LayoutMode::Lab),
+        can_go_back: is_reading.then(|| model.runs.told_step_count() > 0),
+        has_full_screen: is_story && model.choices.mode == LayoutMode::Embed,
         navigation,
         lang: model.choices.lang,
         send: send.clone(),
@@ -51,6 +56,10 @@ struct LinkProps {
     has_why: bool,
     can_undo: bool,
     can_share: bool,
+    /// While a story is told, Back takes the place of Undo.
+    can_go_back: Option<bool>,
+    /// An embed has no header, which has that button on the other pages.
+    has_full_screen: bool,
     /// The navigation link's text key and its message.
     navigation: Option<(&'static str, ScreenMsg)>,
     lang: Lang,
@@ -74,11 +83,25 @@ fn draw_links(props: &LinkProps) -> Html {
                 onclick={send_on_event(send, Msg::SidePanel(SidePanelMsg::AskNarrator))}>
                 { lang.text("why") }
             </button>
-            <button type="button" class="screen-link" data-testid="undo"
-                disabled={!props.can_undo}
-                onclick={send_on_event(send, Msg::Branch(BranchMsg::Undo))}>
-                { lang.text("pace-undo") }
-            </button>
+            if let Some(can_go_back) = props.can_go_back {
+                <button type="button" class="screen-link" data-testid="story-back"
+                    disabled={!can_go_back}
+                    onclick={send_on_event(send, TourMsg::PreviousStep.into())}>
+                    { lang.text("figure-back") }
+                </button>
+            } else {
+                <button type="button" class="screen-link" data-testid="undo"
+                    disabled={!props.can_undo}
+                    onclick={send_on_event(send, Msg::Branch(BranchMsg::Undo))}>
+                    { lang.text("pace-undo") }
+                </button>
+            }
+            if props.has_full_screen && effects::screen::allows_full_screen() {
+                <button type="button" class="screen-link" data-testid="full-screen"
+                    onclick={|_| effects::screen::toggle_full_screen()}>
+                    { lang.text("lab-full-screen") }
+                </button>
+            }
             if props.can_share { { share_button(lang, send) } }
             if let Some((key, msg)) = props.navigation.clone() {
                 <button type="button" class="screen-link" data-testid="toggle-lab"

@@ -18,12 +18,15 @@ pub(crate) fn progress(model: &Model) -> Html {
 }
 
 pub(crate) fn return_link(model: &Model, send: &Callback<Msg>) -> Html {
-    let has_tour = model.runs.is_tour_scenario() || model.state().saved_tour_run().is_some();
+    let is_story = model.runs.is_told_story();
+    let has_tour =
+        is_story || model.runs.is_tour_scenario() || model.state().saved_tour_run().is_some();
+    let label_key = if is_story { "tour-story-return" } else { "tour-return" };
     html! {
         if has_tour && !model.state().is_on_tour() {
             <button type="button" class="screen-link" data-testid="tour-return"
                 onclick={send_on_event(send, TourMsg::Return.into())}>
-                { model.choices.lang.text("tour-return") }
+                { model.choices.lang.text(label_key) }
             </button>
         }
     }

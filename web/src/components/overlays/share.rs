@@ -1,5 +1,5 @@
-//! The Share dialog: it offers the run as a link, a picture or an embed. A fold has the rest: it
-//! makes a lesson, a file or an export, and opens a run from a file or from pasted text.
+//! The Share dialog: it offers the run as a link, a picture, an embed or a story. A fold has the
+//! rest: it makes a file or an export, and opens a run from a file or from pasted text.
 
 use figure::drawing::SceneView;
 use text::{Lang, text};
@@ -35,7 +35,7 @@ pub(crate) fn share_dialog(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// The open dialog's heading, its picture, the three usual ways to share, and a fold for the rest.
+/// The open dialog's heading, its picture, the usual ways to share, and a fold for the rest.
 fn dialog_content(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.choices.lang;
     let share = &model.choices.share;
@@ -60,7 +60,6 @@ fn dialog_content(model: &Model, send: &Callback<Msg>) -> Html {
                 <summary data-testid="share-more">{ lang.text("share-more") }</summary>
                 { link_section(model, share, send) }
                 { file_section(model, send) }
-                { lesson_section(model, send) }
                 { export_section(model, send) }
                 { open_section(model, share, send) }
             </details>
@@ -92,7 +91,7 @@ fn destination_choice(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// The buttons that copy the link, save the picture and embed the run.
+/// The buttons that copy the link, save the picture, embed the run and make a story of it.
 fn main_buttons(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <div class="share-main">
@@ -104,6 +103,7 @@ fn main_buttons(model: &Model, send: &Callback<Msg>) -> Html {
             }
             { export_button(ExportFormat::Png, model, send) }
             { embed_button(model) }
+            { story_button(model, send) }
         </div>
     }
 }
@@ -192,21 +192,15 @@ fn embed_button(model: &Model) -> Html {
     }
 }
 
-/// The button that opens the run in the lesson editor. A page saved as a single file has no editor.
-fn lesson_section(model: &Model, send: &Callback<Msg>) -> Html {
+/// The button that opens the run in the story editor. A page saved as a single file has no editor.
+fn story_button(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.choices.lang;
     html! {
         if model.choices.screen.site_root.is_some() && model.choices.share.link_error.is_none() {
-            <section>
-                <h3>{ lang.text("lesson-own") }</h3>
-                <p class="share-hint">{ lang.text("editor-from-run-hint") }</p>
-                <div class="share-row">
-                    <button type="button" data-testid="make-lesson"
-                        onclick={send_on_event(send, ScreenMsg::MakeLesson.into())}>
-                        { lang.text("editor-from-run") }
-                    </button>
-                </div>
-            </section>
+            <button type="button" data-testid="make-story" title={lang.text("editor-from-run-hint")}
+                onclick={send_on_event(send, ScreenMsg::MakeStory.into())}>
+                { lang.text("editor-from-run") }
+            </button>
         }
     }
 }

@@ -91,6 +91,7 @@ pub(crate) fn has_next_step_button(model: &Model) -> bool {
     model.runs.has_steps()
         && is_playground_or_lab
         && !is_exercise
+        && !model.runs.is_told_story()
         && !model.shown.focus().is_looking_back
 }
 

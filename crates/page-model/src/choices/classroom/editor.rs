@@ -1,91 +1,74 @@
-//! The editor of own lessons. The author fills in a form, whose content is a [`LessonDraft`] made
-//! from a run, or edits the lesson's text directly. Each change is parsed, stored among the own
-//! lessons, and previewed in a frame. "Check" plays the lesson to find its flaws.
+//! The editor of stories and lessons. The author edits a [`StoryDraft`] in a form, as text, or by
+//! acting in the live picture. Each change is parsed, and stored among the own lessons.
+//!
+//! Start at [`StoryEditor::update`]. `opening` makes an editor of a run, a file or a stored draft,
+//! and `outputs` checks and saves the story. `update/editor.rs` plays it after each edit.
 
-use course::author::LessonDraft;
-use course::{FileKind, Handout, Lesson, LessonFlaw};
-use scenario::story::InputMode;
-use scenario::{ConditionCheck, OpenedRun, ParseError, Run, Text};
-use sim::Release;
-use sim::sorted::StableSort;
+mod opening;
+mod outputs;
+
+use std::rc::Rc;
+
+use course::author::{DraftField, OfferedGoals, StepResult, StoryDraft};
+use course::{Lesson, LessonFlaw};
+use scenario::story::{InputMode, SceneSpec};
+use scenario::{ParseError, Releases, Scenario, Text};
 use view::Lang;
 
-use super::own_lessons::{OwnLessons, file_name, missing_item_error};
 use super::{Classroom, CoursePage};
-use crate::choices::file::FileText;
 use crate::messages::{Effect, Update};
-use crate::runs::texts::text_for_key;
+#[cfg(test)]
+pub(crate) use opening::EXAMPLE;
+pub use opening::StorySource;
+pub use outputs::OutputMsg;
 
-/// The lesson that a new author starts from.
-pub(crate) const EXAMPLE: &str = include_str!("example.scn");
-/// The pause in typing after which the preview follows, in milliseconds.
-const PREVIEW_AFTER_MS: u32 = 400;
-/// The delay before "Check" blocks the page, so that the page can first say that it is running.
-const CHECK_AFTER_MS: u32 = 30;
-/// The variants that "Check" plays.
-const CHECKED_VARIANTS: [u32; 3] = [0, 1, 2];
+/// The ID of the selected step's part of the form.
+pub const SELECTED_STEP_ID: &str = "selected-step";
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum DraftField {
-    Title,
-    StepTitle(usize),
-    StepText(usize),
-    Task,
-    Hint,
-}
-
-impl DraftField {
-    fn in_draft(self, draft: &mut LessonDraft) -> &mut String {
-        match self {
-            DraftField::Title => &mut draft.title,
-            DraftField::StepTitle(step) => &mut draft.steps[step].title,
-            DraftField::StepText(step) => &mut draft.steps[step].text,
-            DraftField::Task => &mut draft.task,
-            DraftField::Hint => &mut draft.hint,
-        }
-    }
-}
+/// The wait that a new step ends with. Elections and PD's `Disconnected` take less than half of it.
+const NEW_STEP_WAIT: &str = "wait 1m";
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum EditorMsg {
+    /// The author has typed in a field of the form.
     SetField(DraftField, String),
-    /// The steps from this one on are the solution.
-    SetTaskStart(usize),
+    /// The author has typed in the text.
+    Input(String),
+    /// The author has left the field or the text.
+    EndTyping,
+    Edit(Edit),
+    Undo,
+    Redo,
+    /// Show the step at this index in the form and in the picture.
+    Select(usize),
+    /// Show the text, or else the form.
+    ShowText(bool),
+    GoToLine(usize),
+    /// Continue with another story. This one stays among the own lessons.
+    Open(StorySource),
+    Output(OutputMsg),
+}
+
+/// A change that takes one click. Those of a step are about the selected one.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Edit {
+    /// Insert a step with these commands, and select it.
+    InsertStep(Vec<String>),
+    MoveUp,
+    MoveDown,
+    JoinWithPrevious,
+    Delete,
+    SetView(SceneSpec),
+    /// The words of the step at this index also hold for its new outcome.
+    ConfirmWords(usize),
+    SetReleases(Releases),
+    AddTask,
+    RemoveTask,
+    /// The student takes over at the step with this index, or else after the story.
+    SetTaskStart(Option<usize>),
     ToggleGoal(String),
     ToggleVariants,
     SetInput(InputMode),
-    SetRelease(Release),
-    /// Keep this command of the playground's set-up, or leave it out.
-    ToggleSetUp(usize),
-    /// Show the text, or else the form.
-    ShowText(bool),
-    Input(String),
-    /// Continue with another lesson. This one stays among the own lessons.
-    Open(LessonSource),
-    /// Show the preview, unless the text has changed since this revision.
-    Preview(u32),
-    /// Show that the check is running, and send `Check` shortly after.
-    BeginCheck,
-    Check,
-    GoToLine(usize),
-    SaveText,
-    SaveHtml,
-    /// The single HTML file, or `None` if the app's files could not be fetched.
-    Packed(Option<String>),
-}
-
-/// Where a lesson that the editor opens comes from.
-#[derive(Clone, Debug, PartialEq)]
-pub enum LessonSource {
-    Example,
-    /// The own lesson with this ID.
-    Stored(String),
-    /// A lesson or a course, as a file or a link.
-    File(FileText),
-    /// The link of a run, for a new form.
-    Run(String),
-    /// A new lesson from the form of the open one, whose text was edited since.
-    Form,
 }
 
 /// The result of "Check" for the present text.
@@ -95,367 +78,305 @@ pub enum CheckState {
     Done(Vec<LessonFlaw>),
 }
 
-pub struct ParsedLesson {
+pub struct ParsedStory {
     pub lesson: Lesson,
-    pub title: Text,
+    /// The first variant.
+    pub scenario: Rc<Scenario>,
     /// Its link from `v2.` on, or why it has none.
     pub link: Result<String, Text>,
 }
 
-pub struct LessonEditor {
-    /// The form that the lesson was made with.
-    pub draft: Option<LessonDraft>,
-    /// Whether the form gives the present text. If not, it would overwrite the author's edits.
-    pub form_matches_text: bool,
-    /// The goals that the form offers: those that the solution brings about, and those it keeps.
-    pub offered_goals: (Vec<ConditionCheck>, Vec<ConditionCheck>),
-    pub shows_text: bool,
+/// The keystrokes since the author has entered a field. Together they are one edit.
+enum Typing {
+    /// The field shows exactly what was typed, while the draft drops spaces and empty lines.
+    Field(DraftField, String),
+    Text,
+}
+
+/// A state that Undo or Redo returns to.
+struct Version {
+    draft: StoryDraft,
+    selected: usize,
+}
+
+pub struct StoryEditor {
+    pub draft: StoryDraft,
+    /// The draft as a scenario file.
     pub text: String,
-    pub parsed: Result<ParsedLesson, ParseError>,
-    pub check_state: CheckState,
+    pub parsed: Result<ParsedStory, ParseError>,
+    /// The index of the step that the form and the picture show.
+    pub selected: usize,
+    /// The steps that have been played since the last change of a command, from the first on.
+    pub results: Vec<StepResult>,
+    /// `None` until the task has been played.
+    pub offered_goals: Option<OfferedGoals>,
+    /// Whether the live picture shows this story yet.
+    pub has_picture: bool,
+    /// Says what the story leaves out of the run that it was made from.
+    pub notice: Option<Text>,
     /// Why a run, a file or the HTML file failed.
     pub error: Option<Text>,
+    pub check_state: CheckState,
     pub is_packing: bool,
-    /// Counts the changes of the text, so that an outdated preview is skipped.
-    revision: u32,
+    /// The address that was copied last. The page shows it, in case the browser has refused that.
+    pub copied_address: String,
+    /// The static pictures of an embed as SVG, for a wide column and for a narrow one.
+    pub posters: [String; 2],
+    /// Whether the page has yet to start playing this story.
+    pub(crate) is_new: bool,
+    wants_text: bool,
+    typing: Option<Typing>,
+    undo_stack: Vec<Version>,
+    redo_stack: Vec<Version>,
+    /// Whether the draft has changes that the own lessons do not have yet.
+    is_changed: bool,
 }
 
-/// Parses a lesson's text. The title is that of its first variant.
-fn parse_lesson(text: &str) -> Result<ParsedLesson, ParseError> {
+fn parse_story(text: &str) -> Result<ParsedStory, ParseError> {
     let lesson = Lesson::parse(text)?;
-    Ok(ParsedLesson { title: lesson.scenario(0)?.title, link: lesson.to_link(), lesson })
+    Ok(ParsedStory { scenario: Rc::new(lesson.scenario(0)?), link: lesson.to_link(), lesson })
 }
 
-/// Replays the run in a link, and makes the form for a lesson with this ID from it.
-fn draft_from_link(link: &str, id: &str, lang: Lang) -> Result<LessonDraft, Text> {
-    let saved = OpenedRun::from_link(link).map_err(|error| error.text())?.saved;
-    let run = Run::replay(saved.scenario, &saved.record)
-        .map_err(|problem| Text::from_fn(|lang| problem.text(lang)))?;
-    let mut draft = LessonDraft::from_run(&run, id);
-    draft.lang = lang;
-    // Called for its effect on the draft, which gets its default goal.
-    offer_goals(&mut draft);
-    Ok(draft)
-}
-
-/// Returns the goals that a draft can have: those that its solution achieves, and those that it
-/// only preserves. Drops any other goals from the draft.
-fn offer_goals(draft: &mut LessonDraft) -> (Vec<ConditionCheck>, Vec<ConditionCheck>) {
-    let (achieved, preserved) = draft.suggest_goals();
-    let offered: Vec<String> =
-        achieved.iter().chain(&preserved).map(ConditionCheck::to_string).collect();
-    draft.goals.retain(|goal| offered.contains(goal));
-
-    // The task has to start unsolved, so it needs a goal that the solution achieves. If none is
-    // chosen, the first offered goal is the default.
-    if !achieved.iter().any(|goal| draft.goals.contains(&goal.to_string())) {
-        draft.goals = offered.into_iter().take(1).collect();
-    }
-    (achieved, preserved)
-}
-
-impl LessonEditor {
-    /// An editor for a lesson's text. It shows the form if `draft` still produces this very text.
-    fn new(text: String, draft: Option<LessonDraft>) -> LessonEditor {
-        let form_matches_text =
-            draft.as_ref().is_some_and(|draft| draft.to_scenario_file() == text);
-        LessonEditor {
-            offered_goals: draft.as_ref().map(LessonDraft::suggest_goals).unwrap_or_default(),
+impl StoryEditor {
+    /// An editor that shows the form, unless the draft has an error or does not fit it.
+    fn new(draft: StoryDraft) -> StoryEditor {
+        let text = draft.to_text();
+        let parsed = parse_story(&text);
+        StoryEditor {
+            // The first step of the story proper, if there is one.
+            selected: usize::from(draft.is_setup(0) && draft.steps().len() > 1),
+            wants_text: parsed.is_err(),
             draft,
-            form_matches_text,
-            shows_text: !form_matches_text,
-            parsed: parse_lesson(&text),
             text,
-            check_state: CheckState::NotRun,
+            parsed,
+            results: Vec::new(),
+            offered_goals: None,
+            has_picture: false,
+            notice: None,
             error: None,
+            check_state: CheckState::NotRun,
             is_packing: false,
-            revision: 0,
+            copied_address: String::new(),
+            posters: Default::default(),
+            is_new: true,
+            typing: None,
+            undo_stack: Vec::new(),
+            redo_stack: Vec::new(),
+            is_changed: false,
         }
     }
 
-    /// Opens the example under a new ID. It is stored only with its first change.
-    fn example(own_lessons: &mut OwnLessons) -> LessonEditor {
-        let id = own_lessons.new_lesson_id();
-        let text = EXAMPLE.replacen("my-lesson", &id, 1);
-        own_lessons.set_open(Some(id));
-        LessonEditor::new(text, None)
+    pub fn shows_text(&self) -> bool {
+        self.wants_text || !self.draft.fits_form()
     }
 
-    /// Opens the own lesson with this ID.
-    fn from_stored(id: String, own_lessons: &mut OwnLessons) -> Result<LessonEditor, Text> {
-        let item =
-            own_lessons.get(&id).filter(|item| !item.is_course()).ok_or_else(missing_item_error)?;
-        let editor = LessonEditor::new(item.text.clone(), LessonDraft::from_stored(&item.form));
-        own_lessons.set_open(Some(id));
-        Ok(editor)
-    }
-
-    /// Stores the lesson of a new form, and opens it.
-    fn from_draft(draft: LessonDraft, own_lessons: &mut OwnLessons) -> LessonEditor {
-        own_lessons.set_open(Some(draft.id.clone()));
-        own_lessons.update_open_item(draft.to_scenario_file(), draft.to_stored());
-        LessonEditor::new(draft.to_scenario_file(), Some(draft))
-    }
-
-    /// Imports a file or a link, and opens its first own lesson. Of a course, each own lesson is
-    /// imported.
-    fn from_file(text: String, own_lessons: &mut OwnLessons) -> Result<LessonEditor, Text> {
-        // A plain lesson file is not parsed here, so that the author can correct its mistakes.
-        let is_plain_lesson =
-            matches!(FileKind::from_text(&text), FileKind::Scenario | FileKind::Unknown);
-        if is_plain_lesson {
-            return LessonEditor::from_stored(own_lessons.add(text), own_lessons);
-        }
-
-        let handout = Handout::from_file_or_link(&text)?;
-        let mut first_id = None;
-        for lesson in handout.lessons().iter().filter(|lesson| !lesson.is_built_in()) {
-            let id = own_lessons.add(lesson.source().to_owned());
-            first_id.get_or_insert(id);
-        }
-        let id = first_id.ok_or_else(|| text_for_key("editor-no-own-lesson"))?;
-        LessonEditor::from_stored(id, own_lessons)
-    }
-
-    /// Returns a new editor for the lesson from `source`, or why it cannot be opened.
-    fn open_source(
-        &self,
-        source: LessonSource,
-        own_lessons: &mut OwnLessons,
-        lang: Lang,
-    ) -> Result<LessonEditor, Text> {
-        match (source, &self.draft) {
-            (LessonSource::Stored(id), _) => LessonEditor::from_stored(id, own_lessons),
-            (LessonSource::File(text), _) => LessonEditor::from_file(text?, own_lessons),
-            (LessonSource::Run(link), _) => {
-                let draft = draft_from_link(&link, &own_lessons.new_lesson_id(), lang)?;
-                Ok(LessonEditor::from_draft(draft, own_lessons))
-            }
-            (LessonSource::Form, Some(draft)) => {
-                // A new ID, so that the edited text stays stored, too.
-                let mut draft = draft.clone();
-                draft.id = own_lessons.new_lesson_id();
-                Ok(LessonEditor::from_draft(draft, own_lessons))
-            }
-            (LessonSource::Example, _) | (LessonSource::Form, None) => {
-                Ok(LessonEditor::example(own_lessons))
-            }
+    /// The content of a field of the form.
+    pub fn field(&self, field: DraftField) -> String {
+        match &self.typing {
+            Some(Typing::Field(typed_field, typed)) if *typed_field == field => typed.clone(),
+            Some(_) | None => self.draft.field(field),
         }
     }
 
-    /// The text's syntax error, or else the flaws that "Check" has found, each with its line
-    /// number.
-    pub fn problems(&self, lang: Lang) -> Vec<(usize, String)> {
-        let mut problems = match (&self.parsed, &self.check_state) {
-            (Err(error), _) => vec![(error.line, error.problem.text(lang))],
-            (Ok(_), CheckState::Done(flaws)) => {
-                flaws.iter().map(|flaw| (flaw.line, flaw.message.get(lang).to_owned())).collect()
-            }
-            (Ok(_), CheckState::NotRun | CheckState::Running) => Vec::new(),
-        };
-        // Several variants may have the same problem.
-        problems.stable_sort();
-        problems.dedup();
-        problems
+    pub fn can_undo(&self) -> bool {
+        !self.undo_stack.is_empty()
     }
 
-    /// Takes and parses a new text of the lesson. Returns the timer for its preview.
-    fn set_text(&mut self, text: String) -> Vec<Effect> {
-        self.parsed = parse_lesson(&text);
-        self.check_state = CheckState::NotRun;
-        self.error = None;
-        self.text = text;
-        self.revision += 1;
-        self.form_matches_text =
-            self.draft.as_ref().is_some_and(|draft| draft.to_scenario_file() == self.text);
-        vec![Effect::SendAfter(PREVIEW_AFTER_MS, EditorMsg::Preview(self.revision).into())]
+    pub fn can_redo(&self) -> bool {
+        !self.redo_stack.is_empty()
     }
 
-    /// Edits the form in a way that changes how the solution plays, and so which goals it offers.
-    fn edit_form_and_goals(&mut self, edit: impl FnOnce(&mut LessonDraft)) -> Vec<Effect> {
-        let Some(draft) = &mut self.draft else { return Vec::new() };
-        edit(draft);
-        self.offered_goals = offer_goals(draft);
-        // The edit is done: only the text has yet to follow the form.
-        self.edit_form(|_| ())
-    }
-
-    /// Edits the form, and replaces the lesson's text with the one that the form now produces.
-    fn edit_form(&mut self, edit: impl FnOnce(&mut LessonDraft)) -> Vec<Effect> {
-        let Some(draft) = &mut self.draft else { return Vec::new() };
-        edit(draft);
-        let text = draft.to_scenario_file();
-        self.set_text(text)
-    }
-
-    fn file_name(&self, ending: &str) -> String {
-        let id = self.parsed.as_ref().map_or("lesson", |parsed| parsed.lesson.id());
-        file_name(id, ending)
-    }
-
-    /// Handles a message of the editor, and returns its effects.
-    fn update(&mut self, msg: EditorMsg, own_lessons: &mut OwnLessons, lang: Lang) -> Vec<Effect> {
+    /// Handles a message about the open story, and returns its effects.
+    fn update(&mut self, msg: EditorMsg, lang: Lang) -> Vec<Effect> {
+        let typing = self.typing.take();
+        let mut effects = Vec::new();
         match msg {
-            EditorMsg::SetField(field, text) => {
-                self.edit_form(|draft| *field.in_draft(draft) = text)
+            EditorMsg::SetField(field, value) => {
+                let goes_on = matches!(typing, Some(Typing::Field(typed, _)) if typed == field);
+                self.begin_keystroke(goes_on);
+                self.draft.set_field(field, &value);
+                self.typing = Some(Typing::Field(field, value));
             }
-            EditorMsg::SetTaskStart(step) => {
-                self.edit_form_and_goals(|draft| draft.solution_start = step)
+            EditorMsg::Input(text) => {
+                self.begin_keystroke(matches!(typing, Some(Typing::Text)));
+                self.draft = self.draft.with_text(&text);
+                self.typing = Some(Typing::Text);
             }
-            EditorMsg::SetRelease(release) => {
-                self.edit_form_and_goals(|draft| draft.release = release)
-            }
-            EditorMsg::ToggleSetUp(index) => self.edit_form_and_goals(|draft| {
-                let command = &mut draft.warm_up[index];
-                command.is_kept = !command.is_kept;
-            }),
-            EditorMsg::ToggleGoal(goal) => self.edit_form(|draft| {
-                if draft.goals.contains(&goal) {
-                    draft.goals.retain(|other| *other != goal);
-                } else {
-                    draft.goals.push(goal);
+            EditorMsg::Edit(edit) => effects.extend(self.edit(edit)),
+            EditorMsg::Undo => {
+                if let Some(earlier) = self.undo_stack.pop() {
+                    let undone = self.restore_version(earlier);
+                    self.redo_stack.push(undone);
                 }
-            }),
-            EditorMsg::ToggleVariants => self.edit_form(|draft| draft.varies = !draft.varies),
-            EditorMsg::SetInput(input) => self.edit_form(|draft| draft.input_mode = input),
+            }
+            EditorMsg::Redo => {
+                if let Some(later) = self.redo_stack.pop() {
+                    let earlier = self.restore_version(later);
+                    self.undo_stack.push(earlier);
+                }
+            }
+            EditorMsg::Select(index) => {
+                self.selected = index;
+                effects.push(Effect::Focus(SELECTED_STEP_ID.into()));
+            }
             EditorMsg::ShowText(shows_text) => {
-                self.shows_text = shows_text;
-                Vec::new()
-            }
-            EditorMsg::Input(text) => self.set_text(text),
-            EditorMsg::Open(source) => self.switch_to(source, own_lessons, lang),
-            EditorMsg::Preview(revision) => match self.link() {
-                Some(link) if revision == self.revision => {
-                    vec![Effect::ShowPreview(format!("?embed=1#{link}"))]
-                }
-                Some(_) | None => Vec::new(),
-            },
-            EditorMsg::BeginCheck => {
-                self.check_state = CheckState::Running;
-                vec![Effect::SendAfter(CHECK_AFTER_MS, EditorMsg::Check.into())]
-            }
-            EditorMsg::Check => {
-                self.check_state = match &self.parsed {
-                    Ok(parsed) => {
-                        CheckState::Done(course::check_lesson(&parsed.lesson, &CHECKED_VARIANTS))
-                    }
-                    Err(_) => CheckState::NotRun,
-                };
-                Vec::new()
+                self.wants_text = shows_text;
+                self.is_changed |= self.can_undo();
             }
             EditorMsg::GoToLine(line) => {
-                self.shows_text = true;
-                vec![Effect::SelectLine(line)]
+                self.wants_text = true;
+                effects.push(Effect::SelectLine(line));
             }
-            EditorMsg::SaveText => {
-                let name = self.file_name(".scn");
-                vec![Effect::Download { name, kind: "text/plain", text: self.text.clone() }]
-            }
-            EditorMsg::SaveHtml => self.start_packing(lang).into_iter().collect(),
-            EditorMsg::Packed(html) => self.finish_packing(html).into_iter().collect(),
+            EditorMsg::Output(msg) => effects.extend(self.handle_output(msg, lang)),
+            // `Classroom::handle_editor` replaces the editor for `Open`.
+            EditorMsg::EndTyping | EditorMsg::Open(_) => {}
+        }
+        self.selected = self.selected.min(self.draft.steps().len().saturating_sub(1));
+        self.print_draft();
+        effects
+    }
+
+    /// Prepares the draft for a field's new content. Each keystroke starts from the draft before
+    /// the first, so that a half-typed line leaves no trace in other fields.
+    fn begin_keystroke(&mut self, goes_on: bool) {
+        match self.undo_stack.last() {
+            Some(before) if goes_on => self.draft = before.draft.clone(),
+            Some(_) | None => self.remember_version(),
+        }
+        self.is_changed = true;
+    }
+
+    fn remember_version(&mut self) {
+        self.undo_stack.push(Version { draft: self.draft.clone(), selected: self.selected });
+        self.redo_stack.clear();
+    }
+
+    /// Returns to `version`, and gives back the state that it replaces.
+    fn restore_version(&mut self, version: Version) -> Version {
+        self.is_changed = true;
+        Version {
+            draft: std::mem::replace(&mut self.draft, version.draft),
+            selected: std::mem::replace(&mut self.selected, version.selected),
         }
     }
 
-    /// The lesson's link, if its text parses and has one.
-    fn link(&self) -> Option<&String> {
-        self.parsed.as_ref().ok()?.link.as_ref().ok()
+    /// Makes an edit that Undo can take back. Returns the effect that keeps the keyboard's focus in
+    /// the selected step, if its button has gone.
+    fn edit(&mut self, edit: Edit) -> Option<Effect> {
+        self.remember_version();
+        self.is_changed = true;
+        let moves_selection =
+            matches!(edit, Edit::MoveUp | Edit::MoveDown | Edit::JoinWithPrevious | Edit::Delete);
+        let selected = self.selected;
+        let draft = &mut self.draft;
+        match edit {
+            Edit::InsertStep(mut script) => {
+                script.push(NEW_STEP_WAIT.to_owned());
+                self.selected = (selected + 1).min(draft.steps().len());
+                draft.insert_step(self.selected, &script);
+            }
+            Edit::MoveUp => {
+                draft.move_step_up(selected);
+                self.selected = selected.saturating_sub(1);
+            }
+            Edit::MoveDown => {
+                draft.move_step_up(selected + 1);
+                self.selected = selected + 1;
+            }
+            Edit::JoinWithPrevious => {
+                draft.join_with_previous(selected);
+                self.selected = selected.saturating_sub(1);
+            }
+            Edit::Delete => draft.delete_step(selected),
+            Edit::SetView(view) => draft.set_view(selected, &view),
+            Edit::ConfirmWords(index) => draft.step_mut(index)?.confirm_words(),
+            Edit::SetReleases(releases) => draft.set_releases(releases),
+            Edit::AddTask => draft.add_task(),
+            Edit::RemoveTask => draft.remove_task(),
+            Edit::SetTaskStart(start) => {
+                // The goals were offered for another solution. The new one gets its default goal.
+                let parsed = self.parsed.as_ref().ok();
+                let exercise = parsed.and_then(|parsed| parsed.scenario.exercise.as_ref());
+                if let Some([only_goal]) = exercise.map(|exercise| exercise.goals.as_slice()) {
+                    draft.toggle_goal(&only_goal.to_string());
+                }
+                draft.set_task_start(start);
+            }
+            Edit::ToggleGoal(goal) => draft.toggle_goal(&goal),
+            Edit::ToggleVariants => draft.varies = !draft.varies,
+            Edit::SetInput(mode) => draft.set_input_mode(mode),
+        }
+        moves_selection.then(|| Effect::Focus(SELECTED_STEP_ID.into()))
     }
 
-    /// Replaces the open lesson with the one from `source`, or shows why that cannot be opened.
-    fn switch_to(
-        &mut self,
-        source: LessonSource,
-        own_lessons: &mut OwnLessons,
-        lang: Lang,
-    ) -> Vec<Effect> {
-        match self.open_source(source, own_lessons, lang) {
-            Ok(editor) => {
-                // The revision keeps counting, so that an outdated preview is skipped.
-                *self = LessonEditor { revision: self.revision + 1, ..editor };
-                let preview = EditorMsg::Preview(self.revision).into();
-                vec![Effect::SyncOwnLessons, Effect::SendAfter(0, preview)]
-            }
-            Err(error) => {
-                self.error = Some(error);
-                Vec::new()
-            }
+    /// Writes the results of the played steps into the draft, except while the author types in its
+    /// text: that must not change under the cursor.
+    pub(crate) fn follow_results(&mut self) {
+        if !matches!(self.typing, Some(Typing::Text)) {
+            let before = self.draft.clone();
+            self.draft.follow(&self.results);
+            // An untouched draft that only learns its outcomes is not worth storing.
+            self.is_changed |= self.draft != before && self.can_undo();
+            self.print_draft();
         }
     }
 
-    /// Returns the effect that packs the lesson and the app into a single HTML file. `None` if the
-    /// lesson has no link, or is being packed already.
-    fn start_packing(&mut self, lang: Lang) -> Option<Effect> {
-        if self.is_packing {
-            return None;
+    /// Takes the goals that the task can have. A task without a goal gets the first.
+    pub(crate) fn offer_goals(&mut self, goals: OfferedGoals) {
+        let exercise =
+            self.parsed.as_ref().ok().and_then(|parsed| parsed.scenario.exercise.as_ref());
+        if let Some(first) = goals.achieved.first()
+            && exercise.is_some_and(|exercise| exercise.goals.is_empty())
+            && !self.shows_text()
+        {
+            self.draft.toggle_goal(&first.to_string());
+            self.print_draft();
         }
-        let link = self.link()?.clone();
-        let title = self.parsed.as_ref().ok()?.title.get(lang).into();
-        self.is_packing = true;
-        Some(Effect::PackLesson { run: link, title })
+        self.offered_goals = Some(goals);
     }
 
-    /// Returns the effect that downloads the packed `html`. Without it, shows that packing failed.
-    fn finish_packing(&mut self, html: Option<String>) -> Option<Effect> {
-        self.is_packing = false;
-        let Some(html) = html else {
-            self.error = Some(text_for_key("download-failed"));
-            return None;
-        };
-        self.error = None;
-        Some(Effect::Download { name: self.file_name(".html"), kind: "text/html", text: html })
+    /// Brings the text, and all that is derived from it, up to date with the draft.
+    fn print_draft(&mut self) {
+        let text = self.draft.to_text();
+        if text != self.text {
+            self.parsed = parse_story(&text);
+            self.text = text;
+            self.check_state = CheckState::NotRun;
+            self.error = None;
+            self.is_changed = true;
+        }
     }
 }
 
 impl Classroom {
-    /// Opens the editor. In order of preference, it starts with a new form for the run in `link`,
-    /// the own lesson `own_id`, the lesson that was changed last, or the example. `copied` is the
-    /// result of the last copy to the clipboard, which is reset.
-    pub(super) fn open_editor(
-        &mut self,
-        link: Option<String>,
-        own_id: Option<String>,
-        copied: &mut Option<bool>,
-        lang: Lang,
-    ) -> Update {
-        let last_lesson = self.own_lessons.items().iter().find(|item| !item.is_course());
-        let stored_id = own_id.or_else(|| last_lesson.map(|item| item.id.clone()));
-        let source = match (link, stored_id) {
-            (Some(link), _) => LessonSource::Run(link),
-            (None, Some(id)) => LessonSource::Stored(id),
-            (None, None) => LessonSource::Example,
-        };
-
-        // The editor begins with the example, and then switches to the source.
-        self.page =
-            Some(CoursePage::Editor(Box::new(LessonEditor::example(&mut self.own_lessons))));
-        let mut update = self.handle_editor(EditorMsg::Open(source), copied, lang);
-        // If the source does not open, the example stays and needs its preview.
-        update.effects.push(Effect::SendAfter(0, EditorMsg::Preview(0).into()));
-        update
+    pub fn editor(&self) -> Option<&StoryEditor> {
+        if let Some(CoursePage::Editor(editor)) = &self.page { Some(editor) } else { None }
     }
 
-    /// Passes a message to the editor, and stores the lesson if it was edited. A new text has a new
-    /// link, so `copied`, the result of the last copy to the clipboard, is then reset.
-    pub(crate) fn handle_editor(
-        &mut self,
-        msg: EditorMsg,
-        copied: &mut Option<bool>,
-        lang: Lang,
-    ) -> Update {
-        let Some(CoursePage::Editor(editor)) = &mut self.page else { return Update::nothing() };
-        let old_revision = editor.revision;
-        let opens_other_lesson = matches!(msg, EditorMsg::Open(_));
-        let mut effects = editor.update(msg, &mut self.own_lessons, lang);
+    pub(crate) fn editor_mut(&mut self) -> Option<&mut StoryEditor> {
+        if let Some(CoursePage::Editor(editor)) = &mut self.page { Some(editor) } else { None }
+    }
 
-        if editor.revision != old_revision {
-            *copied = None;
-            // Only an edit is stored here. Opening a lesson has done its own storing.
-            if !opens_other_lesson {
-                let form = editor.draft.as_ref().map(LessonDraft::to_stored).unwrap_or_default();
-                self.own_lessons.update_open_item(editor.text.clone(), form);
-                effects.push(Effect::SyncOwnLessons);
-            }
+    /// Passes a message to the editor, or replaces the editor with one for another story.
+    pub(crate) fn handle_editor(&mut self, msg: EditorMsg, lang: Lang) -> Update {
+        let Some(CoursePage::Editor(editor)) = &mut self.page else { return Update::nothing() };
+        let EditorMsg::Open(source) = msg else {
+            return Update { redraw: true, effects: editor.update(msg, lang) };
+        };
+        match StoryEditor::open(source, &mut self.own_lessons, lang) {
+            Ok(opened) => **editor = opened,
+            Err(error) => editor.error = Some(error),
         }
-        Update { redraw: true, effects }
+        Update { redraw: true, effects: vec![Effect::SyncOwnLessons] }
+    }
+
+    /// Returns the effect that stores the editor's draft, if that has changed.
+    pub(crate) fn store_draft(&mut self) -> Option<Effect> {
+        let Some(CoursePage::Editor(editor)) = &mut self.page else { return None };
+        if !std::mem::take(&mut editor.is_changed) {
+            return None;
+        }
+        self.own_lessons.update_open_item(editor.text.clone(), editor.stored_form());
+        Some(Effect::SyncOwnLessons)
     }
 }

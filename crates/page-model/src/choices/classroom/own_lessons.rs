@@ -32,8 +32,8 @@ const LEGACY_KEYS: [&str; 2] = ["regionscope.lesson-draft-before", "regionscope.
 pub struct OwnItem {
     pub id: String,
     pub text: String,
-    /// The editor's form, as [`course::author::LessonDraft::to_stored`] writes it; empty if it has
-    /// none.
+    /// What the editor knows beyond the text: see [`course::author::StoryDraft::to_stored`].
+    /// Empty if the editor has never changed it.
     pub form: String,
     saved_ms: u64,
     /// The value of its key as this tab last read or wrote it.
@@ -154,6 +154,10 @@ impl OwnLessons {
 
     pub(super) fn new_lesson_id(&mut self) -> String {
         self.new_id("lesson")
+    }
+
+    pub(super) fn new_story_id(&mut self) -> String {
+        self.new_id("story")
     }
 
     pub(super) fn new_course_id(&mut self) -> String {

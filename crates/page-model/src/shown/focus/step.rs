@@ -62,6 +62,13 @@ pub(super) fn choose_step(state: State<'_>) -> Option<SceneStep> {
         }
         Some(LessonStage::After(step)) => return Some(SceneStep { step, is_done: true }),
         Some(LessonStage::Loading | LessonStage::Task | LessonStage::End) => return None,
+        // A told story and the editor's picture end with the step that was started last.
+        None if state.follows_started_step() => {
+            let step = state.runs.started_steps().last()?;
+            let is_newest = state.runs.playback.cursor.is_none();
+            let is_done = is_newest && state.runs.on_screen().run().is_step_done(step);
+            return Some(SceneStep { step, is_done });
+        }
         None if state.is_on_tour() => state.runs.tour_step(),
         // The visitor has left the tour for free play.
         None if state.runs.is_tour_scenario() => return None,

@@ -1,0 +1,326 @@
+//! [`StoryDraft`]: the text of a story, and the edits that the form makes to it.
+
+use scenario::Releases;
+use scenario::story::SceneSpec;
+use text::Lang;
+
+use super::renumber::{with_fixed_stores, with_varied_stores};
+use super::section::{Section, join_prose, keyword, language_word};
+use super::step::{DraftStep, StepResult};
+
+/// The most steps that the form shows. A longer story is edited as text.
+pub const MAX_FORM_STEPS: usize = 50;
+
+/// A field of the form. Those of a step have the step's index.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum DraftField {
+    Title,
+    StepTitle(usize),
+    /// The caption below the step's title.
+    Sentence(usize),
+    /// The longer explanation, which a lesson shows.
+    StepText(usize),
+    Commands(usize),
+    /// The duration of the wait that ends the step.
+    Wait(usize),
+    Task,
+    /// One hint on each line.
+    Hints,
+    /// The commands that solve the task.
+    Solution,
+}
+
+/// A scenario file that is being written. It may have any text, also one that does not parse.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct StoryDraft {
+    /// The lines before the first step: the title, the releases and the cluster.
+    pub(super) head: Section,
+    pub(super) steps: Vec<DraftStep>,
+    /// The sections after the steps, such as the exercise and its solution.
+    pub(super) tail: Vec<Section>,
+    /// The language whose texts the form edits.
+    pub(super) lang: Lang,
+    /// Whether each student gets other store IDs. The sections always have the author's IDs.
+    pub varies: bool,
+}
+
+impl StoryDraft {
+    /// A draft whose text is exactly `text`. The form edits the `preferred` language, unless the
+    /// text has only the other.
+    pub fn from_text(text: &str, preferred: Lang) -> StoryDraft {
+        // An author's own `vary` lines stay in the text, with their placeholders.
+        let fixed = with_fixed_stores(text);
+        let varies = fixed != text && with_varied_stores(&fixed) == text;
+        let mut sections =
+            Section::split(if varies { &fixed } else { text }).into_iter().peekable();
+
+        let head = sections.next().unwrap_or_default();
+        let steps = std::iter::from_fn(|| sections.next_if(|section| section.keyword() == "step"));
+        let steps = steps.map(DraftStep::from_section).collect();
+
+        let is_used = |lang: &Lang| {
+            let mut second_words = text.lines().map(|line| line.split_whitespace().nth(1));
+            second_words.any(|word| word == Some(language_word(*lang)))
+        };
+        let lang = [preferred, Lang::En, Lang::Zh].into_iter().find(is_used).unwrap_or(preferred);
+        StoryDraft { head, steps, tail: sections.collect(), lang, varies }
+    }
+
+    /// The draft after the author has changed its text. Words and views that are still the same go
+    /// on following their steps.
+    #[must_use]
+    pub fn with_text(&self, text: &str) -> StoryDraft {
+        let mut draft = StoryDraft::from_text(text, self.lang);
+        let lang = draft.lang;
+        let has_same_steps = draft.steps.len() == self.steps.len();
+        let look = |step: &DraftStep| {
+            step.section.find("look").map(|index| step.section.lines[index].clone())
+        };
+        for (index, step) in draft.steps.iter_mut().enumerate() {
+            // A step is recognized by its title, or else by its place.
+            let title = step.prose("title", lang);
+            let has_title = |old: &&DraftStep| old.prose("title", lang) == title;
+            let in_place = self.steps.get(index);
+            let by_title = in_place.filter(has_title).or_else(|| self.steps.iter().find(has_title));
+            let Some(old) = by_title.or(if has_same_steps { in_place } else { None }) else {
+                continue;
+            };
+
+            let keeps_title = by_title.is_some();
+            let keeps_sentence = old.sentence(lang) == step.sentence(lang);
+            step.follows_title = old.follows_title && keeps_title;
+            step.follows_sentence = old.follows_sentence && keeps_sentence;
+            step.follows_view = old.follows_view && look(old) == look(step);
+            if keeps_title && keeps_sentence {
+                step.worded_outcome.clone_from(&old.worded_outcome);
+            }
+        }
+        draft
+    }
+
+    /// The scenario file.
+    pub fn to_text(&self) -> String {
+        let steps = self.steps.iter().map(|step| &step.section);
+        let sections = [&self.head].into_iter().chain(steps).chain(&self.tail);
+        let lines: Vec<&str> =
+            sections.flat_map(|section| &section.lines).map(String::as_str).collect();
+        let text = lines.join("\n");
+        if self.varies { with_varied_stores(&text) } else { text }
+    }
+
+    pub fn lang(&self) -> Lang {
+        self.lang
+    }
+
+    pub fn steps(&self) -> &[DraftStep] {
+        &self.steps
+    }
+
+    pub fn step_mut(&mut self, index: usize) -> Option<&mut DraftStep> {
+        self.steps.get_mut(index)
+    }
+
+    /// Whether the form can list all steps: they are few enough, and no optional step is between.
+    pub fn fits_form(&self) -> bool {
+        self.step_number(self.steps.len().saturating_sub(1)) <= MAX_FORM_STEPS
+            && self.tail.iter().all(|section| section.keyword() != "step")
+    }
+
+    /// Whether the step at `index` only prepares the cluster, before the story begins.
+    pub fn is_setup(&self, index: usize) -> bool {
+        index == 0 && self.steps.first().is_some_and(DraftStep::has_only_script)
+    }
+
+    /// The number that readers see for the step at `index`. The setup has 0.
+    pub fn step_number(&self, index: usize) -> usize {
+        if self.is_setup(0) { index } else { index + 1 }
+    }
+
+    /// The index of the step that has this line of the text, counted from 1.
+    pub fn step_at_line(&self, line_number: usize) -> Option<usize> {
+        // The head of the text has one more line if the stores vary.
+        let mut end = self.head.lines.len() + usize::from(self.varies);
+        if line_number <= end {
+            return None;
+        }
+        self.steps.iter().position(|step| {
+            end += step.section.lines.len();
+            line_number <= end
+        })
+    }
+
+    /// The content of a field. It is empty if the draft has no such step, or no task.
+    pub fn field(&self, field: DraftField) -> String {
+        let lang = self.lang;
+        let step = |index: usize| self.steps.get(index);
+        let value = match field {
+            DraftField::Title => {
+                Some(join_prose(&self.head.prose(self.head.all_lines(), "title", lang), lang))
+            }
+            DraftField::StepTitle(index) => step(index).map(|step| step.prose("title", lang)),
+            DraftField::Sentence(index) => step(index).map(|step| step.sentence(lang)),
+            DraftField::StepText(index) => step(index).map(|step| step.prose("text", lang)),
+            DraftField::Commands(index) => {
+                step(index).map(|step| step.commands_and_wait().0.join("\n"))
+            }
+            DraftField::Wait(index) => step(index).map(|step| step.commands_and_wait().1),
+            DraftField::Task => self.task_title(),
+            DraftField::Hints => self.hints(),
+            DraftField::Solution => self.solution().map(|script| script.join("\n")),
+        };
+        value.unwrap_or_default()
+    }
+
+    /// Changes a field. An emptied title or sentence follows its step again.
+    pub fn set_field(&mut self, field: DraftField, value: &str) {
+        let lang = self.lang;
+        let lines: Vec<String> = value.lines().map(str::to_owned).collect();
+        let is_empty = value.trim().is_empty();
+        match field {
+            DraftField::Title => {
+                self.head.set_prose(self.head.all_lines(), "title", lang, &[value])
+            }
+            DraftField::StepTitle(index) => self.edit_step(index, |step| {
+                step.set_prose("title", lang, value);
+                step.follows_title = is_empty;
+                step.confirm_words();
+            }),
+            DraftField::Sentence(index) => {
+                let whole_cluster = format!("look all on {}", self.initial_stores().join(","));
+                self.edit_step(index, |step| {
+                    step.ensure_look(whole_cluster);
+                    step.set_sentence(lang, value);
+                    step.follows_sentence = is_empty;
+                    step.confirm_words();
+                });
+            }
+            DraftField::StepText(index) => self.edit_step(index, |step| {
+                step.set_prose("text", lang, value);
+                step.confirm_words();
+            }),
+            DraftField::Commands(index) => self.edit_step(index, |step| {
+                step.set_commands_and_wait(lines, &step.commands_and_wait().1);
+            }),
+            DraftField::Wait(index) => self.edit_step(index, |step| {
+                step.set_commands_and_wait(step.commands_and_wait().0, value);
+            }),
+            DraftField::Task => self.set_task_title(value),
+            DraftField::Hints => self.set_hints(value),
+            DraftField::Solution => self.set_solution(&lines),
+        }
+    }
+
+    /// The IDs on the head's `store` lines, as they are written.
+    fn initial_stores(&self) -> Vec<&str> {
+        let store_lines = self.head.lines.iter().filter(|line| keyword(line) == "store");
+        store_lines.filter_map(|line| line.split_whitespace().nth(1)).collect()
+    }
+
+    fn edit_step(&mut self, index: usize, edit: impl FnOnce(&mut DraftStep)) {
+        self.keeping_solution(|draft| {
+            if let Some(step) = draft.steps.get_mut(index) {
+                edit(step);
+            }
+        });
+    }
+
+    /// Sets the view of a step to that of the picture.
+    pub fn set_view(&mut self, index: usize, view: &SceneSpec) {
+        self.edit_step(index, |step| step.set_view(view));
+    }
+
+    /// Writes the words and views that follow the simulation. `results` begins with the first step.
+    pub fn follow(&mut self, results: &[StepResult]) {
+        for (step, result) in self.steps.iter_mut().zip(results) {
+            step.follow(result, self.lang);
+        }
+    }
+
+    pub fn set_id(&mut self, id: &str) {
+        self.set_setting("scenario", Some(id));
+    }
+
+    pub fn set_releases(&mut self, releases: Releases) {
+        self.set_setting("releases", Some(&releases.names().join(" ")));
+    }
+
+    /// Replaces, adds or removes the head's line that begins with `word`.
+    pub(super) fn set_setting(&mut self, word: &str, value: Option<&str>) {
+        let old_index = self.head.find(word);
+        if let Some(index) = old_index {
+            self.head.lines.remove(index);
+        }
+        if let Some(value) = value {
+            let after_id = self.head.find("scenario").map_or(0, |index| index + 1);
+            self.head.lines.insert(old_index.unwrap_or(after_id), format!("{word} {value}"));
+        }
+    }
+
+    /// Inserts a step with this script at `index`. Its words and its view follow the simulation.
+    pub fn insert_step(&mut self, index: usize, script: &[String]) {
+        self.keeping_solution(|draft| {
+            draft.steps.insert(index, DraftStep::from_script(script));
+            draft.renumber_references(|old| if old < index { old } else { old + 1 });
+        });
+    }
+
+    pub fn delete_step(&mut self, index: usize) {
+        if index >= self.steps.len() {
+            return;
+        }
+        self.keeping_solution(|draft| {
+            draft.steps.remove(index);
+            let last = draft.steps.len().saturating_sub(1);
+            draft.renumber_references(|old| if old <= index { old.min(last) } else { old - 1 });
+        });
+    }
+
+    /// Exchanges the step at `index` with the one before it.
+    pub fn move_step_up(&mut self, index: usize) {
+        if !(1..self.steps.len()).contains(&index) {
+            return;
+        }
+        self.keeping_solution(|draft| {
+            draft.steps.swap(index - 1, index);
+            // The task keeps its place in the story, while a cause stays with its step.
+            let task_start = draft.task_start();
+            draft.renumber_references(|old| match old {
+                _ if old == index => index - 1,
+                _ if old == index - 1 => index,
+                _ => old,
+            });
+            draft.write_task_start(task_start);
+        });
+    }
+
+    /// Appends the script of the step at `index` to the step before it. The joined step has the
+    /// words and the view of the earlier one, unless the author has written none of its words.
+    pub fn join_with_previous(&mut self, index: usize) {
+        if !(1..self.steps.len()).contains(&index) {
+            return;
+        }
+        self.keeping_solution(|draft| {
+            let later = draft.steps.remove(index);
+            let joined = &mut draft.steps[index - 1];
+            let script = [joined.section.script(), later.section.script()].concat();
+            if joined.follows_title && joined.follows_sentence {
+                *joined = later;
+            }
+            joined.section.set_script(&script);
+            draft.renumber_references(|old| if old < index { old } else { old - 1 });
+        });
+    }
+
+    /// Updates the lines that name a step by its number. `new_index` maps the steps' indices.
+    fn renumber_references(&mut self, new_index: impl Fn(usize) -> usize) {
+        let sections = [&mut self.head].into_iter().chain(&mut self.tail);
+        for line in sections.flat_map(|section| &mut section.lines) {
+            for prefix in ["cause ", "exercise ", "dial step "] {
+                let number = line.strip_prefix(prefix).and_then(|rest| rest.trim().parse().ok());
+                if let Some(index) = number.and_then(|number: usize| number.checked_sub(1)) {
+                    *line = format!("{prefix}{}", new_index(index) + 1);
+                }
+            }
+        }
+    }
+}

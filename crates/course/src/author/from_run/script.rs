@@ -1,0 +1,206 @@
+//! Divides the requests of a run into steps, and turns the time between them into waits. A pause
+//! can decide a bug, so no wait gets longer, and one gets shorter only if every outcome stays.
+
+use commands::{Request, Wait};
+use scenario::{ClusterTarget, ConsoleOutcome, IssuedRequest, Releases, Run, Scenario};
+use sim::ids::SECOND;
+use sim::{Millis, Release};
+use text::Lang;
+use view::guide::continues_action;
+use view::{ClusterView, Projector};
+
+use crate::author::describe_outcome;
+
+/// Commands that follow each other within this many milliseconds share a step.
+const AT_ONCE_MS: u64 = SECOND;
+
+#[derive(Clone, Default, PartialEq)]
+pub(super) struct RecordedStep {
+    /// Whether it is the time before the first action, with the scenario's own preparations.
+    pub(super) is_setup: bool,
+    /// The index of the scenario's step that it comes from.
+    pub(super) source: Option<usize>,
+    lines: Vec<RecordedLine>,
+}
+
+#[derive(Clone, PartialEq)]
+struct RecordedLine {
+    request: Request,
+    /// The release that has refused the command, while the other has carried it out.
+    refused_in: Option<Release>,
+}
+
+impl RecordedStep {
+    /// The lines of a scenario file, without indentation.
+    pub(super) fn script(&self, scenario: &Scenario) -> Vec<String> {
+        let mut script = Vec::new();
+        for line in &self.lines {
+            script.push(scenario.with_cluster_name(&line.request));
+            // Without this line, `figure` would take the refusal for a mistake.
+            if let Some(release) = line.refused_in {
+                script.push(format!("check in {} refused", release.name()));
+            }
+        }
+        script
+    }
+
+    /// Appends a wait of `ms`, or adds that time to the wait with which the step ends.
+    fn push_wait(&mut self, ms: u64) {
+        if let Some(RecordedLine { request: Request::Wait(Wait::For(last_ms)), .. }) =
+            self.lines.last_mut()
+        {
+            *last_ms += ms;
+        } else if ms > 0 {
+            self.lines
+                .push(RecordedLine { request: Request::Wait(Wait::For(ms)), refused_in: None });
+        }
+    }
+}
+
+/// The steps that repeat what these `clusters` of a run were told, at the very same times. Commands
+/// that none of them has carried out are left out.
+pub(super) fn record_steps(run: &Run, clusters: &[usize]) -> Vec<RecordedStep> {
+    let has_happened = |issued: &&IssuedRequest| {
+        let is_answered = |cluster: &usize| {
+            matches!(issued.outcomes[*cluster], Some(ConsoleOutcome::Done | ConsoleOutcome::Asked))
+        };
+        matches!(issued.request, Request::Wait(_)) || clusters.iter().any(is_answered)
+    };
+    let requests: Vec<&IssuedRequest> = run.issued().iter().filter(has_happened).collect();
+    let scenario = run.scenario();
+    let setup_count =
+        if scenario.warm_up_end().is_some() { 1 } else { scenario.setup_steps().len() };
+
+    let mut steps = Vec::new();
+    let mut current = RecordedStep { is_setup: true, ..RecordedStep::default() };
+    // The time up to which the lines so far take the clusters.
+    let mut reached = Millis::ZERO;
+    for (index, issued) in requests.iter().enumerate() {
+        current.push_wait(issued.at.since(reached));
+        reached = issued.at;
+
+        let source = issued.origin.step();
+        let begins_step = match source {
+            Some(step) => step >= setup_count && source != current.source,
+            None if !matches!(issued.request, Request::Command(_)) => false,
+            None => current.is_setup || !continues_step(&requests[..index], issued),
+        };
+        if begins_step {
+            let next = RecordedStep { source, ..RecordedStep::default() };
+            steps.push(std::mem::replace(&mut current, next));
+        }
+
+        match issued.request {
+            Request::Command(_) | Request::Query(_) => {}
+            // The time until the next request stands for a plain wait.
+            Request::Wait(Wait::For(_)) => continue,
+            // So it does for a condition that was cut short, or that waited for other clusters too.
+            Request::Wait(Wait::Until { .. }) => {
+                let next_at = requests.get(index + 1).map_or(run.now(), |next| next.at);
+                match end_of_wait(issued) {
+                    Some(end) if end <= next_at && clusters.len() == run.clusters().len() => {
+                        reached = end;
+                    }
+                    Some(_) | None => continue,
+                }
+            }
+        }
+        let refusing =
+            clusters.iter().find(|cluster| is_refusal(issued.outcomes[**cluster].as_ref()));
+        let refused_in = refusing.and_then(|cluster| run.record().clusters[*cluster].release);
+        current.lines.push(RecordedLine { request: issued.request.clone(), refused_in });
+    }
+    current.push_wait(run.now().since(reached));
+
+    steps.push(current);
+    steps.retain(|step| !step.lines.is_empty());
+    steps
+}
+
+fn is_refusal(outcome: Option<&ConsoleOutcome>) -> bool {
+    matches!(outcome, Some(ConsoleOutcome::Refused(_)))
+}
+
+fn end_of_wait(wait: &IssuedRequest) -> Option<Millis> {
+    match wait.outcomes.iter().flatten().next()? {
+        ConsoleOutcome::Reached(at) | ConsoleOutcome::NotReached(at) => Some(*at),
+        ConsoleOutcome::Done | ConsoleOutcome::Refused(_) | ConsoleOutcome::Asked => None,
+    }
+}
+
+/// Whether the visitor's `command` belongs to the step of the `earlier` requests: it follows the
+/// last command at once, or both are parts of one click with waits between them.
+fn continues_step(earlier: &[&IssuedRequest], command: &IssuedRequest) -> bool {
+    let is_command = |issued: &&IssuedRequest| matches!(issued.request, Request::Command(_));
+    let Some(last_command) = earlier.iter().rposition(is_command) else { return false };
+    if command.at.since(earlier[last_command].at) < AT_ONCE_MS {
+        return true;
+    }
+
+    let chain = [&earlier[last_command..], &[command]].concat();
+    chain.windows(2).all(|pair| {
+        let finished_at = end_of_wait(pair[0]).unwrap_or(pair[0].at);
+        pair[1].at < finished_at.after(AT_ONCE_MS)
+            && continues_action(&pair[0].request, &pair[1].request)
+    })
+}
+
+/// The `steps` with their waits rounded down to whole seconds, if each step then ends as before.
+pub(super) fn with_whole_seconds(
+    steps: Vec<RecordedStep>,
+    run: &Run,
+    releases: Releases,
+) -> Vec<RecordedStep> {
+    let mut rounded = steps.clone();
+    for line in rounded.iter_mut().flat_map(|step| &mut step.lines) {
+        if let Request::Wait(Wait::For(ms)) = &mut line.request
+            && *ms > SECOND
+        {
+            *ms -= *ms % SECOND;
+        }
+    }
+    if rounded != steps && play(&rounded, run, releases) == play(&steps, run, releases) {
+        return rounded;
+    }
+    steps
+}
+
+/// What a step has led to, as far as a story may tell of it.
+#[derive(PartialEq)]
+struct StepEnd {
+    outcome: String,
+    /// For each request so far and each cluster, whether it was refused.
+    refusals: Vec<bool>,
+    /// The state of each store and table of each cluster.
+    states: Vec<String>,
+}
+
+/// Plays `steps` on the cluster with which `original` began.
+fn play(steps: &[RecordedStep], original: &Run, releases: Releases) -> Vec<StepEnd> {
+    let scenario = Scenario { steps: Vec::new(), exercise: None, ..original.scenario().clone() };
+    let mut run = Run::from_releases(scenario, &releases, Some(original.seed()))
+        .expect("the original run has this cluster");
+    let mut ends = Vec::new();
+    for step in steps {
+        for line in &step.lines {
+            run.issue(line.request.clone(), ClusterTarget::All);
+            run.finish_script();
+        }
+        let clusters = run.clusters().iter();
+        let views: Vec<ClusterView> =
+            clusters.map(|simulated| Projector::default().project(&simulated.cluster)).collect();
+        let outcomes = run.issued().iter().flat_map(|issued| &issued.outcomes);
+        ends.push(StepEnd {
+            outcome: describe_outcome(&views, &releases, Lang::En),
+            refusals: outcomes.map(|outcome| is_refusal(outcome.as_ref())).collect(),
+            states: views.iter().flat_map(describe_states).collect(),
+        });
+    }
+    ends
+}
+
+fn describe_states(view: &ClusterView) -> impl Iterator<Item = String> {
+    let stores = view.matrix.stores.iter();
+    let stores = stores.map(|store| format!("{:?} {:?}", store.process, store.pd_status));
+    stores.chain(view.tables.iter().map(|table| format!("{:?}", table.available)))
+}

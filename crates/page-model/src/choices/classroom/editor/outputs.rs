@@ -1,0 +1,121 @@
+//! What the editor makes of its story: the check of a lesson, the file, the pictures, and a
+//! lesson's single HTML file.
+
+use figure::Story;
+use figure::story::slides::slides;
+use sim::sorted::StableSort;
+use view::Lang;
+
+use super::{CheckState, StoryEditor};
+use crate::choices::classroom::own_lessons::file_name;
+use crate::messages::Effect;
+use crate::runs::texts::text_for_key;
+
+/// The delay before "Check" blocks the page, so that the page can first say that it is running.
+const CHECK_AFTER_MS: u32 = 30;
+/// The variants that "Check" plays.
+const CHECKED_VARIANTS: [u32; 3] = [0, 1, 2];
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum OutputMsg {
+    /// The menu with the ways to share opens.
+    OpenMenu,
+    /// Show that the check is running, and send `Check` shortly after.
+    BeginCheck,
+    Check,
+    /// Copy this address of the story or the lesson.
+    Copy(String),
+    SaveFile,
+    SavePictures,
+    SaveHtml,
+    /// The single HTML file, or `None` if the app's files could not be fetched.
+    Packed(Option<String>),
+}
+
+impl StoryEditor {
+    /// The text's syntax error, or else the flaws that "Check" has found, each with its line
+    /// number.
+    pub fn problems(&self, lang: Lang) -> Vec<(usize, String)> {
+        let mut problems = match (&self.parsed, &self.check_state) {
+            (Err(error), _) => vec![(error.line, error.problem.text(lang))],
+            (Ok(_), CheckState::Done(flaws)) => {
+                flaws.iter().map(|flaw| (flaw.line, flaw.message.get(lang).to_owned())).collect()
+            }
+            (Ok(_), CheckState::NotRun | CheckState::Running) => Vec::new(),
+        };
+        // Several variants may have the same problem.
+        problems.stable_sort();
+        problems.dedup();
+        problems
+    }
+
+    /// The name of a download, which ends with `ending`.
+    pub fn file_name(&self, ending: &str) -> String {
+        let id = self.parsed.as_ref().map_or("story", |parsed| parsed.lesson.id());
+        file_name(id, ending)
+    }
+
+    pub(super) fn handle_output(&mut self, msg: OutputMsg, lang: Lang) -> Option<Effect> {
+        match msg {
+            // The update layer draws the posters, because they show the picture.
+            OutputMsg::OpenMenu => None,
+            OutputMsg::BeginCheck => {
+                self.check_state = CheckState::Running;
+                Some(Effect::SendAfter(CHECK_AFTER_MS, OutputMsg::Check.into()))
+            }
+            OutputMsg::Check => {
+                self.check_state = match &self.parsed {
+                    Ok(parsed) => {
+                        CheckState::Done(course::check_lesson(&parsed.lesson, &CHECKED_VARIANTS))
+                    }
+                    Err(_) => CheckState::NotRun,
+                };
+                None
+            }
+            OutputMsg::Copy(address) => {
+                self.copied_address.clone_from(&address);
+                Some(Effect::CopyToClipboard(address))
+            }
+            OutputMsg::SaveFile => {
+                let name = self.file_name(".scn");
+                Some(Effect::Download { name, kind: "text/plain", text: self.text.clone() })
+            }
+            OutputMsg::SavePictures => self.download_slides(),
+            OutputMsg::SaveHtml => self.start_packing(lang),
+            OutputMsg::Packed(html) => self.finish_packing(html),
+        }
+    }
+
+    /// Returns the effect that downloads the slides that `regionscope render` draws of the story.
+    fn download_slides(&self) -> Option<Effect> {
+        let story = Story::from_scenario(&self.parsed.as_ref().ok()?.scenario);
+        let svgs = story.steps.iter().flat_map(|step| slides(&story, step, self.draft.lang()));
+        let with_name = |(svg, number)| (self.file_name(&format!("-{number:02}.png")), svg);
+        let pictures = svgs.zip(1_usize..).map(with_name).collect();
+        Some(Effect::DownloadPngArchive { name: self.file_name(".zip"), pictures })
+    }
+
+    /// Returns the effect that packs the lesson and the app into a single HTML file. `None` if the
+    /// lesson has no link, or is being packed already.
+    fn start_packing(&mut self, lang: Lang) -> Option<Effect> {
+        if self.is_packing {
+            return None;
+        }
+        let parsed = self.parsed.as_ref().ok()?;
+        let link = parsed.link.clone().ok()?;
+        let title = parsed.scenario.title.get(lang).into();
+        self.is_packing = true;
+        Some(Effect::PackLesson { run: link, title })
+    }
+
+    /// Returns the effect that downloads the packed `html`. Without it, shows that packing failed.
+    fn finish_packing(&mut self, html: Option<String>) -> Option<Effect> {
+        self.is_packing = false;
+        let Some(html) = html else {
+            self.error = Some(text_for_key("download-failed"));
+            return None;
+        };
+        self.error = None;
+        Some(Effect::Download { name: self.file_name(".html"), kind: "text/html", text: html })
+    }
+}

@@ -1,0 +1,243 @@
+//! Plays the story in the editor, and turns what the author does in the picture into edits.
+//!
+//! After an edit, two runs play behind the screen, in the slices of the animation frames. The first
+//! ends with the selected step, and then takes the place of the run in the picture. The second is
+//! the [`Rehearsal`], which plays all steps for their words and outcomes. An edit of words alone
+//! starts neither. Start at [`Model::sync_editor`].
+
+mod rehearsal;
+
+use std::rc::Rc;
+
+use course::author::{OfferedGoals, look_for_scene};
+use figure::drawing::svg_file;
+use scenario::{Request, RunInput, SavedRun, Scenario};
+use sim::Millis;
+use view::picture::Size;
+use view::scene::SceneOverrides;
+
+use super::sharing::POSTER_SIZES;
+use crate::Model;
+use crate::choices::classroom::editor::{Edit, EditorMsg, OutputMsg, StoryEditor};
+use crate::messages::{Effect, Update};
+use crate::runs::clock::PlayMode;
+use crate::runs::session::{AfterReplay, Session};
+use rehearsal::{Rehearsal, RehearsalPlan, Script};
+
+/// The runs that the editor has played, or is playing.
+#[derive(Default)]
+pub(crate) struct EditorRuns {
+    /// The steps up to the selected one, as the picture shows them or is about to.
+    picture_script: Option<Script>,
+    /// The run for the picture, until it has reached the end of the selected step.
+    next_picture: Option<Session>,
+    /// What the editor's results come from.
+    plan: Option<RehearsalPlan>,
+    /// `None` once it has ended.
+    rehearsal: Option<Box<Rehearsal>>,
+}
+
+impl EditorRuns {
+    pub(crate) fn is_playing(&self) -> bool {
+        self.next_picture.is_some() || self.rehearsal.is_some()
+    }
+}
+
+/// A run of `scenario` in its releases, at time zero.
+fn start_session(scenario: Scenario) -> Session {
+    let SavedRun { scenario, mut record, .. } = SavedRun::at_start(scenario);
+    record.inputs.clear();
+    record.until = Millis::ZERO;
+    let mut session = Session::open(Rc::new(scenario), record, AfterReplay::default());
+    session.capture();
+    session
+}
+
+/// Simulates a slice of the step or the wait that is in progress. Returns whether there was one.
+fn play_script_slice(session: &mut Session) -> bool {
+    if session.run().is_idle() || session.run().limit().is_some() {
+        return false;
+    }
+    session.work_slice(Millis(u64::MAX), PlayMode::UntilStepEnd);
+    true
+}
+
+/// The story alone. With its exercise, the page would turn to the task after the last step.
+fn without_task(scenario: &Scenario) -> Scenario {
+    let steps = scenario.steps.iter().filter(|step| !step.optional).cloned().collect();
+    Scenario { steps, exercise: None, ..scenario.clone() }
+}
+
+impl Model {
+    pub(super) fn handle_editor(&mut self, msg: EditorMsg) -> Update {
+        if msg == EditorMsg::Output(OutputMsg::OpenMenu) {
+            let posters = POSTER_SIZES.map(|(width, height)| {
+                svg_file("", "", &self.shown.still_drawing(self.state(), Size::new(width, height)))
+            });
+            if let Some(editor) = self.choices.classroom.editor_mut() {
+                editor.posters = posters;
+            }
+        }
+        self.choices.classroom.handle_editor(msg, self.choices.lang)
+    }
+
+    /// Makes a new step of the `inputs` of an action. A step goes to all releases.
+    pub(super) fn insert_step(&mut self, inputs: Vec<RunInput>) -> Update {
+        let mut requests: Vec<Request> = Vec::new();
+        for input in inputs {
+            if let RunInput::Issue { request, .. } = input
+                && requests.last() != Some(&request)
+            {
+                requests.push(request);
+            }
+        }
+        if requests.is_empty() {
+            return Update::nothing();
+        }
+        let scenario = &self.runs.current.scenario;
+        let script = requests.iter().map(|request| scenario.with_cluster_name(request)).collect();
+        self.handle_editor(EditorMsg::Edit(Edit::InsertStep(script)))
+    }
+
+    /// Brings the editor's draft, its runs and browser storage up to date with each other. This
+    /// follows every message and every animation frame.
+    pub(super) fn sync_editor(&mut self) -> Vec<Effect> {
+        if self.choices.classroom.editor().is_none() {
+            return Vec::new();
+        }
+        self.adopt_view();
+        self.start_editor_runs();
+        if let Some(editor) = self.choices.classroom.editor_mut() {
+            editor.follow_results();
+        }
+        self.reword_picture();
+
+        let Some(store) = self.choices.classroom.store_draft() else { return Vec::new() };
+        // The link that was copied is that of an earlier text.
+        self.choices.share.copied = None;
+        vec![store]
+    }
+
+    /// Makes the distance and the layers that the author has just chosen the selected step's view.
+    fn adopt_view(&mut self) {
+        let Some(editor) = self.choices.classroom.editor() else { return };
+        let has_chosen = self.choices.viewing.overrides != SceneOverrides::default();
+        let shows_selected = editor.parsed.is_ok() && self.editor_runs.next_picture.is_none();
+        // The setup has no view of its own, so there the choice only lasts for the moment.
+        if !has_chosen || !shows_selected || editor.draft.is_setup(editor.selected) {
+            return;
+        }
+        self.refresh();
+        let view = look_for_scene(&self.shown.focus().scene, self.runs.cluster_view(0));
+        self.choices.viewing.overrides = SceneOverrides::default();
+        self.handle_editor(EditorMsg::Edit(Edit::SetView(view)));
+    }
+
+    /// Starts the runs that the last edit has made necessary.
+    fn start_editor_runs(&mut self) {
+        let lang = self.choices.lang;
+        let Some(editor) = self.choices.classroom.editor_mut() else { return };
+        let runs = &mut self.editor_runs;
+        // An editor that has just opened has to play even a story that the last one has played.
+        if std::mem::take(&mut editor.is_new) {
+            *runs = EditorRuns::default();
+        }
+        let Ok(parsed) = &editor.parsed else {
+            // The picture keeps the last valid story, but its results may be about other steps.
+            editor.results.clear();
+            runs.plan = None;
+            runs.rehearsal = None;
+            return;
+        };
+
+        let story = without_task(&parsed.scenario);
+        let picture_script = Script::new(&story, editor.selected + 1);
+        if runs.picture_script.as_ref() != Some(&picture_script) {
+            runs.picture_script = Some(picture_script);
+            runs.next_picture = Some(start_session(story.clone()));
+        }
+
+        let plan = RehearsalPlan::new(&parsed.scenario, &editor.draft, lang);
+        if runs.plan.as_ref() != Some(&plan) {
+            runs.rehearsal = Some(Box::new(Rehearsal::new(story, plan.clone())));
+            runs.plan = Some(plan);
+            editor.results.clear();
+            editor.offered_goals = None;
+        }
+    }
+
+    /// Gives the run in the picture the present words and views, without playing it again.
+    fn reword_picture(&mut self) {
+        let Some(StoryEditor { parsed: Ok(parsed), .. }) = self.choices.classroom.editor() else {
+            return;
+        };
+        let story = without_task(&parsed.scenario);
+        if self.editor_runs.next_picture.is_none() && story != *self.runs.current.scenario {
+            self.runs.current.reword(story);
+        }
+    }
+
+    /// Plays a slice of the editor's runs, the picture's first. Returns whether the animation frame
+    /// should go on with them.
+    pub(super) fn work_on_editor(&mut self) -> bool {
+        if self.editor_runs.next_picture.is_some() {
+            return self.work_on_picture();
+        }
+        let (Some(rehearsal), Some(editor)) =
+            (&mut self.editor_runs.rehearsal, self.choices.classroom.editor_mut())
+        else {
+            self.editor_runs.rehearsal = None;
+            return false;
+        };
+
+        if !rehearsal.is_over() {
+            let result = rehearsal.work_slice();
+            self.has_undrawn_work |= result.is_some();
+            editor.results.extend(result);
+            return true;
+        }
+        self.editor_runs.rehearsal = None;
+        if let Ok(parsed) = &editor.parsed
+            && parsed.scenario.exercise.is_some()
+        {
+            editor.offer_goals(OfferedGoals::from_lesson(&parsed.scenario));
+        }
+        self.has_undrawn_work = true;
+        false
+    }
+
+    fn work_on_picture(&mut self) -> bool {
+        let EditorRuns { next_picture, picture_script, .. } = &mut self.editor_runs;
+        let Some(session) = next_picture else { return false };
+        if play_script_slice(session) {
+            return true;
+        }
+        // The view of the moment at which a step ends decides which clusters it shows.
+        session.capture();
+        let step_count = picture_script.as_ref().map_or(0, Script::step_count);
+        if let Some(step) = session.run().next_step().filter(|step| *step < step_count) {
+            session.perform(RunInput::StartStep(step));
+            return true;
+        }
+
+        if let Some(session) = next_picture.take() {
+            self.show_editor_picture(session);
+        }
+        // The frame ends here, so that the picture does not wait for the rehearsal.
+        false
+    }
+
+    fn show_editor_picture(&mut self, mut session: Session) {
+        // The draft has the author's work. Its runs must not pile up among the saved ones.
+        session.is_viewed = true;
+        self.change_run(|runs| {
+            if runs.current.is_viewed { runs.replace(session) } else { runs.show(session) }
+        });
+        self.runs.playback.clock.mode = PlayMode::Paused;
+        self.choices.notice = None;
+        if let Some(editor) = self.choices.classroom.editor_mut() {
+            editor.has_picture = true;
+        }
+        self.has_undrawn_work = true;
+    }
+}

@@ -1,0 +1,227 @@
+//! The *rehearsal* plays a story behind the screen, to find each step's words, view and outcome.
+//! It issues the steps' lines as a visitor would, and derives a screen of its own at each step's
+//! end. So the words are those that the narrator shows in free play.
+
+use course::author::{
+    StepResult, StoryDraft, describe_outcome, look_for_scene, stores_to_highlight,
+};
+use figure::story::staging::scene_from_looks;
+use scenario::story::SceneSpec;
+use scenario::{Claim, ClusterTarget, Releases, Request, RunInput, Scenario, StepLine};
+use sim::sorted::StableSort;
+use sim::{RegionId, Setup};
+use text::{Lang, text};
+use view::picture::look_alike;
+use view::scene::{Scene, ZoomLevel};
+use view::why::Question;
+
+use super::{play_script_slice, start_session};
+use crate::choices::Choices;
+use crate::choices::console::{EntryKind, answer_entries};
+use crate::choices::screen::LayoutMode;
+use crate::choices::state::State;
+use crate::runs::Runs;
+use crate::shown::Shown;
+
+/// All that decides how the first steps of a story play. It has none of their words.
+#[derive(Clone, PartialEq)]
+pub(super) struct Script {
+    setup: Setup,
+    seed: u64,
+    releases: Releases,
+    cluster_name: Option<String>,
+    steps: Vec<Vec<ScriptLine>>,
+}
+
+#[derive(Clone, PartialEq)]
+struct ScriptLine {
+    request: Request,
+    /// Whether a `check` line says that a refusal is part of the story.
+    may_be_refused: bool,
+}
+
+impl Script {
+    /// The script of up to `step_count` steps.
+    pub(super) fn new(scenario: &Scenario, step_count: usize) -> Script {
+        let script_line = |line: &StepLine| {
+            let mut checks = line.checks.iter();
+            let may_be_refused =
+                checks.any(|check| check.holds && matches!(check.claim, Claim::Refused(_)));
+            ScriptLine { request: line.request.clone(), may_be_refused }
+        };
+        let steps = scenario.steps.iter().take(step_count);
+        Script {
+            setup: scenario.setup.clone(),
+            seed: scenario.seed,
+            releases: scenario.releases,
+            cluster_name: scenario.cluster_name.clone(),
+            steps: steps.map(|step| step.lines.iter().map(script_line).collect()).collect(),
+        }
+    }
+
+    pub(super) fn step_count(&self) -> usize {
+        self.steps.len()
+    }
+}
+
+/// All that the results of a rehearsal and the goals of a task depend on.
+#[derive(Clone, PartialEq)]
+pub(super) struct RehearsalPlan {
+    /// The story's steps, followed by the optional ones, which include the task's solution.
+    script: Script,
+    /// The author's `look` lines of each step, without their words. Empty if its view follows.
+    looks: Vec<Vec<SceneSpec>>,
+    task_start: Option<usize>,
+    /// The language of the story's words.
+    story_lang: Lang,
+    /// The language of the messages for the author.
+    page_lang: Lang,
+}
+
+impl RehearsalPlan {
+    pub(super) fn new(scenario: &Scenario, draft: &StoryDraft, page_lang: Lang) -> RehearsalPlan {
+        let without_words = |look: &SceneSpec| SceneSpec {
+            line: 0,
+            outcome: None,
+            sentence: scenario::Text::default(),
+            ..look.clone()
+        };
+        let mut looks = Vec::new();
+        for (index, step) in scenario.steps.iter().filter(|step| !step.optional).enumerate() {
+            let follows = draft.steps().get(index).is_some_and(|step| step.follows_view());
+            looks.push(if follows {
+                Vec::new()
+            } else {
+                step.scenes.iter().map(without_words).collect()
+            });
+        }
+
+        let mut ordered = scenario.clone();
+        ordered.steps.stable_sort_by_key(|step| step.optional);
+        RehearsalPlan {
+            script: Script::new(&ordered, ordered.steps.len()),
+            looks,
+            task_start: scenario.exercise.is_some().then(|| scenario.exercise_step()),
+            story_lang: draft.lang(),
+            page_lang,
+        }
+    }
+}
+
+pub(super) struct Rehearsal {
+    plan: RehearsalPlan,
+    runs: Runs,
+    /// The index of the step that is playing.
+    step: usize,
+    /// The number of its lines that have been issued.
+    issued_lines: usize,
+    /// A message for each of its commands that was refused.
+    refusals: Vec<String>,
+}
+
+impl Rehearsal {
+    pub(super) fn new(story: Scenario, plan: RehearsalPlan) -> Rehearsal {
+        let cluster = Scenario { steps: Vec::new(), causes: Vec::new(), ..story };
+        let runs = Runs::new(start_session(cluster));
+        Rehearsal { plan, runs, step: 0, issued_lines: 0, refusals: Vec::new() }
+    }
+
+    pub(super) fn is_over(&self) -> bool {
+        self.step == self.plan.looks.len()
+    }
+
+    /// Plays a slice of the current step, and returns the step's result once it has ended.
+    pub(super) fn work_slice(&mut self) -> Option<StepResult> {
+        if play_script_slice(&mut self.runs.current) {
+            return None;
+        }
+        if let Some(line) = self.plan.script.steps[self.step].get(self.issued_lines).cloned() {
+            self.issue(line);
+            self.issued_lines += 1;
+            return None;
+        }
+
+        self.runs.current.capture();
+        self.runs.select_frame();
+        let result = self.step_result();
+        self.step += 1;
+        self.issued_lines = 0;
+        Some(result)
+    }
+
+    fn issue(&mut self, ScriptLine { request, may_be_refused }: ScriptLine) {
+        let is_command = matches!(request, Request::Command(_));
+        let session = &mut self.runs.current;
+        let issued = session.perform(RunInput::Issue { request, target: ClusterTarget::All });
+        let Some(index) = issued else { return };
+        if !is_command || may_be_refused {
+            return;
+        }
+
+        let lang = self.plan.page_lang;
+        let answers = answer_entries(session.run(), index, lang);
+        for refusal in answers.iter().filter(|answer| answer.kind == EntryKind::Refused) {
+            let message =
+                text!(lang, "editor-refused", command = refusal.line, reason = refusal.text);
+            self.refusals.push(match (refusal.cluster, &refusal.cluster_name) {
+                (Some(_), Some(release)) => {
+                    text!(lang, "figure-said-of", release, sentence = message)
+                }
+                (None, _) | (_, None) => message,
+            });
+        }
+    }
+
+    /// Reads the screen that a visitor would have at the end of the current step.
+    fn step_result(&mut self) -> StepResult {
+        let mut problems = std::mem::take(&mut self.refusals);
+        let looks = &self.plan.looks[self.step];
+        let views = &self.runs.frame.clusters;
+        let zoom = match scene_from_looks(looks) {
+            Some(scene) => scene.zoom,
+            None => self.region_of_action().map_or(ZoomLevel::Cluster, ZoomLevel::Region),
+        };
+
+        let mut choices = Choices::default();
+        choices.lang = self.plan.story_lang;
+        choices.mode = LayoutMode::Playground;
+        choices.viewing.overrides.zoom = Some(zoom);
+        // A story shows both releases as soon as they look different, so its words tell of both.
+        choices.viewing.wants_both = !views.iter().all(|view| look_alike(view, &views[0]));
+        let mut shown = Shown::default();
+        shown.derive(State { runs: &self.runs, choices: &choices });
+
+        let clusters = self.runs.run().clusters();
+        let releases = self.plan.script.releases;
+        for (simulated, release) in clusters.iter().zip(releases) {
+            for look in looks.iter().filter(|look| look.release.is_none_or(|only| only == release))
+            {
+                let missing = look.missing_subjects(&simulated.cluster);
+                problems
+                    .extend(missing.iter().map(|text| text.get(self.plan.page_lang).to_owned()));
+            }
+        }
+        problems.dedup();
+
+        let lines = &self.plan.script.steps[self.step];
+        let requests: Vec<&Request> = lines.iter().map(|line| &line.request).collect();
+        let mut stores = stores_to_highlight(&requests, &clusters[0].cluster);
+        stores.retain(|id| clusters.iter().all(|simulated| simulated.cluster.store(*id).is_some()));
+        let scene = Scene { stores, ..shown.focus().scene.clone() };
+        StepResult {
+            title: shown.narration().headline.clone(),
+            sentence: shown.narration().sentence.clone(),
+            look: look_for_scene(&scene, &views[0]),
+            outcome: describe_outcome(views, &releases, self.plan.story_lang),
+            problems,
+        }
+    }
+
+    /// The Region that the last action was about, if all clusters still have it.
+    fn region_of_action(&self) -> Option<RegionId> {
+        let event = (*self.runs.last_action()?.first_events.first()?)?;
+        let region = Question::Event(event).subject(self.runs.events_so_far(0))?.region()?;
+        let mut views = self.runs.frame.clusters.iter();
+        views.all(|view| view.matrix.row(region).is_some()).then_some(region)
+    }
+}

@@ -1,0 +1,42 @@
+//! The story editor in a real browser: acting in its picture, its pictures, and its link.
+
+use anyhow::{Context, Result, ensure};
+use tests::browser::Browser;
+use tests::keys::{PAGE_DOWN, PAGE_UP};
+use tests::page::{ensure_no_errors, wait_for_text};
+
+use crate::access::Axe;
+use crate::course::id;
+
+#[test]
+fn a_story_is_acted_out_and_read_with_the_paging_keys_in_an_embed() -> Result<()> {
+    let browser = Browser::blank()?;
+    browser.visit("../course/?page=write")?;
+    browser.test_id("editor-new-story")?.click()?;
+    browser.click_at("[data-target='switch:1']")?;
+    browser.type_all("editor-step-title", "One store <b>stops")?;
+    wait_for_text(&browser, &id("headline"), "One store <b>stops")?;
+    Axe::load()?.look(&browser, "story editor")?;
+
+    let intercept = "window.saved = new Promise(done => {
+            URL.createObjectURL = blob => { done(blob.text()); return ''; };
+        });
+        HTMLAnchorElement.prototype.click = () => {};";
+    browser.execute(intercept, &[])?;
+    browser.test_id("share-story")?.click()?;
+    browser.test_id("save-pictures")?.click()?;
+    let archive = browser.execute("return saved", &[])?;
+    let archive = archive.as_str().context("no archive")?;
+    ensure!(archive.starts_with("PK") && archive.contains("-01.png") && archive.contains("IHDR"));
+
+    let address = browser.test_id("play-story")?.property("href")?;
+    let (_, link) = address.as_str().and_then(|text| text.split_once('#')).context("no link")?;
+    browser.visit(&format!("../live.html#{link}"))?;
+    browser.click_at(".poster-cover .poster-start")?;
+    wait_for_text(&browser, &id("headline"), "My story")?;
+    browser.press(PAGE_DOWN)?;
+    wait_for_text(&browser, &id("headline"), "One store <b>stops")?;
+    browser.press(PAGE_UP)?;
+    wait_for_text(&browser, &id("headline"), "My story")?;
+    ensure_no_errors(&browser)
+}

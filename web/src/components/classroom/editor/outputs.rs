@@ -1,0 +1,100 @@
+//! The foot of the editor: the menu that shares the story, and the link that plays it.
+
+use figure::page_parts::header::SiteSection;
+use text::Lang;
+use yew::{Callback, Event, Html, html};
+
+use crate::components::links::link_field;
+use crate::components::{send_from_dropdown, send_if_some, send_on_event, with_inline_code};
+use crate::effects;
+use page_model::Model;
+use page_model::choices::classroom::editor::{OutputMsg, StoryEditor};
+use page_model::messages::Msg;
+
+/// The ways to share the story. One with a mistake can only be saved as a file.
+pub(super) fn story_outputs(model: &Model, editor: &StoryEditor, send: &Callback<Msg>) -> Html {
+    let lang = model.choices.lang;
+    let link = editor.parsed.as_ref().ok().map(|parsed| &parsed.link);
+    let address = link.and_then(|link| link.as_ref().ok()).map(|link| story_address(model, link));
+    let own_lessons = &model.choices.classroom.own_lessons;
+    let is_stored = own_lessons.open_id.as_ref().is_some_and(|id| own_lessons.get(id).is_some())
+        && own_lessons.unsaved().next().is_none();
+    html! {
+        <>
+            if let Some(Err(error)) = link { <p class="problem">{ error.get(lang) }</p> }
+            <div class="story-outputs">
+                { share_menu(model, editor, address.as_deref(), send) }
+                if let Some(address) = &address {
+                    <a class="play-story" href={address.clone()} target="_blank" rel="noopener"
+                        data-testid="play-story">{ lang.text("editor-play") }</a>
+                }
+                if is_stored { <span class="mute">{ lang.text("editor-saved") }</span> }
+            </div>
+            if model.choices.share.copied.is_some() {
+                { link_field(model, &editor.copied_address, "editor-story-link") }
+            }
+        </>
+    }
+}
+
+/// The address of the front page with the story's link, where it is told step by step.
+fn story_address(model: &Model, link: &str) -> String {
+    let lab = model.state().lab_address();
+    let root = lab.strip_suffix("lab/").unwrap_or(&lab);
+    format!("{root}{}#{link}", SiteSection::Playground.path(model.choices.lang))
+}
+
+fn share_menu(
+    model: &Model,
+    editor: &StoryEditor,
+    address: Option<&str>,
+    send: &Callback<Msg>,
+) -> Html {
+    let lang = model.choices.lang;
+    let ontoggle = send_if_some(send, |event: Event| {
+        effects::is_details_open(&event).then(|| OutputMsg::OpenMenu.into())
+    });
+    let copy = |address: &str| Msg::from(OutputMsg::Copy(address.to_owned()));
+    html! {
+        <details class="layers share-story" {ontoggle}>
+            <summary data-testid="share-story">{ lang.text("share") }</summary>
+            <div>
+                if let Some(address) = address {
+                    <button type="button" data-testid="copy-story-link"
+                        onclick={send_from_dropdown(send, copy(address))}>
+                        { lang.text("share-copy-link") }
+                    </button>
+                    { embed_button(editor, lang) }
+                }
+                if editor.parsed.is_ok() {
+                    <button type="button" data-testid="save-pictures"
+                        onclick={send_from_dropdown(send, OutputMsg::SavePictures.into())}>
+                        { lang.text("editor-save-pictures") }
+                    </button>
+                }
+                // The menu stays open, so that the command can be read and copied.
+                <button type="button" data-testid="save-lesson"
+                    onclick={send_on_event(send, OutputMsg::SaveFile.into())}>
+                    { lang.text("editor-save") }
+                </button>
+                <p class="mute">{ with_inline_code(lang.text("editor-save-hint")) }</p>
+                <code>{ format!("regionscope figure {}", editor.file_name(".scn")) }</code>
+            </div>
+        </details>
+    }
+}
+
+/// The button for the site's embed dialog, which reads the story's link and its static pictures
+/// from the button's attributes.
+fn embed_button(editor: &StoryEditor, lang: Lang) -> Html {
+    let Ok(parsed) = &editor.parsed else { return Html::default() };
+    let [wide, narrow] = editor.posters.clone();
+    html! {
+        <button type="button" aria-haspopup="dialog" data-testid="embed-story" data-embed=""
+            data-steps="" data-run={parsed.link.clone().ok()} data-wide={wide} data-narrow={narrow}
+            data-en={parsed.scenario.title.get(Lang::En).to_owned()}
+            data-zh={parsed.scenario.title.get(Lang::Zh).to_owned()}>
+            { lang.text("embedding-open") }
+        </button>
+    }
+}

@@ -1,0 +1,93 @@
+//! Turns SVG pictures into PNG files with the browser's canvas, and offers them as downloads.
+
+use std::io::Write;
+
+use js_sys::{Array, Uint8Array};
+use rawzip::ZipArchiveWriter;
+use wasm_bindgen::prelude::Closure;
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{Blob, CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement};
+
+use super::share::download_blob;
+use super::when_settled;
+
+/// The PNG's width and height relative to the SVG picture's.
+const PNG_SCALE: f64 = 1.5;
+
+/// Renders an SVG picture, and offers it as a PNG download with the file name `name`.
+pub(crate) fn download_png(name: String, svg: &str) {
+    render_png(svg, move |png| download_blob(&name, &png));
+}
+
+/// Renders SVG `pictures`, each with its file name, and offers them in the zip archive `name`.
+pub(crate) fn download_png_archive(name: String, pictures: Vec<(String, String)>) {
+    render_remaining(name, pictures.into_iter(), Vec::new());
+}
+
+/// Renders the `remaining` pictures one after the other, and then downloads all `files`.
+fn render_remaining(
+    archive_name: String,
+    mut remaining: std::vec::IntoIter<(String, String)>,
+    mut files: Vec<(String, Vec<u8>)>,
+) {
+    let Some((file_name, svg)) = remaining.next() else {
+        let archive = zip(&files).expect("writing to memory does not fail");
+        let parts = Array::of1(&Uint8Array::from(archive.as_slice()));
+        if let Ok(blob) = Blob::new_with_u8_array_sequence(&parts) {
+            download_blob(&archive_name, &blob);
+        }
+        return;
+    };
+    render_png(&svg, move |png| {
+        when_settled(&png.array_buffer(), move |bytes| {
+            files.push((file_name, Uint8Array::new(&bytes).to_vec()));
+            render_remaining(archive_name, remaining, files);
+        });
+    });
+}
+
+/// A zip archive of `files`. They are not compressed again, because PNG files are already.
+fn zip(files: &[(String, Vec<u8>)]) -> Result<Vec<u8>, rawzip::Error> {
+    let mut archive = ZipArchiveWriter::new(Vec::new());
+    for (name, bytes) in files {
+        let (entry, checksummer) = archive.new_file(name.as_str()).start()?;
+        let mut content = checksummer.wrap(entry);
+        content.write_all(bytes)?;
+        let (entry, size_and_checksum) = content.finish()?;
+        entry.finish(size_and_checksum)?;
+    }
+    archive.finish()
+}
+
+/// Renders an SVG picture, and calls back with the PNG file.
+fn render_png(svg: &str, callback: impl FnOnce(Blob) + 'static) {
+    let Ok(image) = HtmlImageElement::new() else { return };
+    let loaded_image = image.clone();
+    // The browser loads the image, and then encodes the canvas, both asynchronously.
+    let on_load = Closure::once_into_js(move || {
+        let Some(canvas) = draw_on_canvas(&loaded_image) else { return };
+        let on_encoded = Closure::once_into_js(move |blob: JsValue| {
+            if let Ok(blob) = blob.dyn_into::<Blob>() {
+                callback(blob);
+            }
+        });
+        let _ = canvas.to_blob(on_encoded.unchecked_ref());
+    });
+    image.set_onload(Some(on_load.unchecked_ref()));
+
+    let encoded = String::from(js_sys::encode_uri_component(svg));
+    image.set_src(&format!("data:image/svg+xml;charset=utf-8,{encoded}"));
+}
+
+/// Draws a loaded image on a new canvas, enlarged by `PNG_SCALE`.
+fn draw_on_canvas(image: &HtmlImageElement) -> Option<HtmlCanvasElement> {
+    let document = web_sys::window()?.document()?;
+    let canvas: HtmlCanvasElement = document.create_element("canvas").ok()?.dyn_into().ok()?;
+    canvas.set_width((f64::from(image.width()) * PNG_SCALE) as u32);
+    canvas.set_height((f64::from(image.height()) * PNG_SCALE) as u32);
+
+    let context: CanvasRenderingContext2d = canvas.get_context("2d").ok()??.dyn_into().ok()?;
+    let _ = context.scale(PNG_SCALE, PNG_SCALE);
+    let _ = context.draw_image_with_html_image_element(image, 0.0, 0.0);
+    Some(canvas)
+}
