@@ -117,10 +117,11 @@ mod slow {
         }
     }
 
-    /// `UPDATE_EXPECT=1` writes the output into both files.
+    /// `UPDATE_EXPECT=1` writes the beginning of the output into both files.
     #[test]
     fn the_readme_shows_what_its_command_prints() {
         let (_, report) = contrast("tikv-18440");
+        let (outcome, _) = report.split_once("\nWhat the fix changes").expect("the fix follows");
         for file in [
             expect_test::expect_file!["../../../../README.md"],
             expect_test::expect_file!["../../../../docs/zh/README.md"],
@@ -129,7 +130,7 @@ mod slow {
             assert!(readme.contains("\nregionscope contrast tikv-18440 "));
             let (before, rest) = readme.split_once("```text\n").expect("it shows an output");
             let (_, after) = rest.split_once("```\n").expect("the block ends");
-            file.assert_eq(&format!("{before}```text\n{report}```\n{after}"));
+            file.assert_eq(&format!("{before}```text\n{outcome}```\n{after}"));
         }
     }
 }
