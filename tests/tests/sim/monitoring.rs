@@ -227,8 +227,12 @@ fn among_many_stores_the_slow_one_keeps_its_line() {
 #[test]
 fn the_manual_lists_each_rule_with_its_level() {
     let manual = include_str!("../../../docs/monitoring.md");
-    let rows = manual.lines().filter(|line| line.starts_with("| `"));
-    let listed: Vec<_> = rows.map(|row| row.split('|').take(3).collect::<String>()).collect();
-    let rules = AlertRule::ALL.iter().map(|it| format!(" `{}`  {} ", it.name(), it.level().name()));
+    let (_, table) = manual.split_once("| Level | Rules |\n|---|---|\n").expect("it is there");
+    let mut listed = Vec::new();
+    for row in table.lines().take_while(|line| !line.is_empty()) {
+        let (level, names) = row.trim_matches(['|', ' ']).split_once(" | ").expect("two columns");
+        listed.extend(names.split(", ").map(|name| format!("{name} {level}")));
+    }
+    let rules = AlertRule::ALL.iter().map(|it| format!("`{}` {}", it.name(), it.level().name()));
     assert_eq!(listed, rules.collect::<Vec<_>>());
 }
