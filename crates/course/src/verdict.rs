@@ -1,10 +1,11 @@
 //! Explains why a student's run does not solve its exercise, and warns of a danger that a repair
 //! leaves behind. A *harm* is damage that the exercise does not allow.
 
+use scenario::story::Exercise;
 use scenario::{Run, Text, library};
 use sim::health::{Code, Diagnosis};
 use sim::tiup::host_and_port;
-use text::text;
+use text::{Lang, text};
 use view::words::phrases;
 
 use crate::lesson::is_drill;
@@ -39,15 +40,19 @@ pub fn repair_failure(run: &Run) -> Option<Text> {
         (Some(start_mismatch), ..) => start_mismatch.text(lang),
         (None, Some(harm), _) => run.explain_harm(0, harm, lang),
         (None, None, Some(index)) => {
-            let check = &exercise.goals[index];
-            let goal = match exercise.goal_wording(index) {
-                Some(wording) => wording.get(lang).to_owned(),
-                None => phrases::describe_goal(&check.condition, check.holds, lang),
-            };
-            text!(lang, "class-open-goal", goal)
+            text!(lang, "class-open-goal", goal = describe_goal(exercise, index, lang))
         }
         (None, None, None) => text!(lang, "class-not-held"),
     }))
+}
+
+/// The goal with this index, in its author's words if there are any.
+pub(crate) fn describe_goal(exercise: &Exercise, index: usize, lang: Lang) -> String {
+    let check = &exercise.goals[index];
+    match exercise.goal_wording(index) {
+        Some(wording) => wording.get(lang).to_owned(),
+        None => phrases::describe_goal(&check.condition, check.holds, lang),
+    }
 }
 
 /// Why the student's diagnosis is missing or wrong. `None` if it is right, or the exercise asks for

@@ -159,12 +159,27 @@ oncall-mistake = Mistake
 oncall-correction = Correction
 oncall-harmful = Harmful
 oncall-refused = Refused
+oncall-unrated = No rating
+oncall-unrated-why = Only a run that passes shows which commands help. Here, only those that did damage have a rating.
+oncall-open-goals = Goals that are still open:
 oncall-precaution-why = The repair also works without it, but a known solution has it, and it did no harm.
 oncall-needless-why = A replay without it ended no worse.
 oncall-mistake-why = It did not help the repair, and had to be undone.
 oncall-correction-why = It was needed to undo an earlier mistake.
 oncall-caused-warning = It caused the warning above.
 oncall-tried-given-up = It tried to start a node that unsafe recovery had given up (store { $stores }). Such a node must never run again.
+oncall-last-copy = { $count ->
+    [one] It destroyed the last copy of Region { $regions } that was within reach. Until then, its data could be saved.
+   *[other] It destroyed the last copies of Regions { $regions } that were within reach. Until then, their data could be saved.
+}
+oncall-majority = { $count ->
+    [one] It destroyed intact data of Region { $regions }. The replicas that are left within reach are no majority.
+   *[other] It destroyed intact data of Regions { $regions }. The replicas that are left within reach are no majority.
+}
+oncall-undid-goals = { $count ->
+    [one] It undid a goal, which the run never restored: { $goals }
+   *[other] It undid goals, which the run never restored: { $goals }
+}
 oncall-removed-replicas = { $count ->
     [one] It made PD remove working replicas, and left a Region with fewer than it needs.
    *[other] It made PD remove working replicas, and left { $count } Regions with fewer than they need.
@@ -253,6 +268,16 @@ grid-list-all = List all answers
 trainer-table = Results
 trainer-replay = Replay
 trainer-csv = Save as CSV
+trainer-by-student = Result of each student
+trainer-students-csv = Save the students as CSV
+trainer-scorm = Use a learning platform instead
+trainer-scorm-hint = This command packs the course for a platform that takes SCORM 1.2. The platform then records each student's score.
+trainer-scorm-own = First select “Save to a file”. This command packs that file for a platform that takes SCORM 1.2, which then records each student's score.
+trainer-scorm-single = A package holds a course. Choose one above, or make a new course of the lessons that you want.
+platform-score = Score: { $score }% · pass mark: { $mark }% · { $result }
+platform-rule = An exercise counts if you solve it before you see its solution, and a drill on the first attempt. Hints cost nothing.
+platform-absent = No learning platform was found, so your results stay in this browser. To send them to your trainer, use “Hand in all” on the list of lessons.
+platform-refused = The learning platform did not accept your results. They stay in this browser. To send them to your trainer, use “Hand in all” on the list of lessons.
 
 ## Writing a lesson
 

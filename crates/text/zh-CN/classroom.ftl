@@ -159,12 +159,18 @@ oncall-mistake = 失误
 oncall-correction = 纠正
 oncall-harmful = 有害
 oncall-refused = 被拒绝
+oncall-unrated = 不作评价
+oncall-unrated-why = 只有通过的运行才能说明哪些命令有用。这里只评价造成了损害的命令。
+oncall-open-goals = 尚未达成的目标：
 oncall-precaution-why = 没有它也能修复，但已知解法中有这条命令，它也没有造成损害。
 oncall-needless-why = 去掉这条命令再回放，结果并没有变差。
 oncall-mistake-why = 这条命令对修复没有帮助，之后还不得不撤销。
 oncall-correction-why = 需要用它来撤销之前的失误。
 oncall-caused-warning = 上面的隐患由这条命令造成。
 oncall-tried-given-up = 这条命令试图启动已被 unsafe recovery 放弃的节点（store { $stores }）。这样的节点绝不能再运行。
+oncall-last-copy = 这条命令销毁了 { $count } 个 Region（{ $regions }）最后一份还能访问的数据。在此之前，这些数据还能挽救。
+oncall-majority = 这条命令销毁了 { $count } 个 Region（{ $regions }）的完好数据。剩下还能访问的副本不足多数派。
+oncall-undid-goals = 这条命令破坏了 { $count } 个已达成的目标，之后也没有恢复：{ $goals }
 oncall-removed-replicas = 这条命令让 PD 移除了正常的副本，导致 { $count } 个 Region 副本不足。
 oncall-replay = 从 { $time } 回放
 oncall-named = 你找对了原因
@@ -250,6 +256,16 @@ grid-list-all = 列出全部答案
 trainer-table = 检查结果
 trainer-replay = 回放
 trainer-csv = 保存为 CSV
+trainer-by-student = 每位学员的结果
+trainer-students-csv = 将学员结果保存为 CSV
+trainer-scorm = 改用学习平台
+trainer-scorm-hint = 这条命令会把课程打包，供支持 SCORM 1.2 的平台使用。平台随后会记录每位学员的得分。
+trainer-scorm-own = 请先选择“保存为文件”。这条命令会把该文件打包，供支持 SCORM 1.2 的平台使用。平台随后会记录每位学员的得分。
+trainer-scorm-single = 课程包里装的是一门课程。请在上面选择一门课程，或用需要的课新建一门课程。
+platform-score = 得分：{ $score }% · 及格线：{ $mark }% · { $result }
+platform-rule = 在看解法之前完成的练习才计分，演练须一次通过。查看提示不扣分。
+platform-absent = 没有找到学习平台，你的结果只保存在当前浏览器中。如需发给讲师，请在课程列表中使用“全部提交”。
+platform-refused = 学习平台没有接受你的结果，结果仍保存在当前浏览器中。如需发给讲师，请在课程列表中使用“全部提交”。
 
 ## Writing a lesson
 

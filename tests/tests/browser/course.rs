@@ -255,7 +255,8 @@ fn the_game_day_has_every_chart_in_sight_and_ends_with_the_debrief() -> Result<(
 
     enter(&browser, "ssh tikv-5 sudo mount -a")?;
     browser.click_at(&id("open-debrief"))?;
-    wait_for_text(&browser, &id("reviewed"), "Useful")?;
+    wait_for_text(&browser, &id("reviewed"), "No rating")?;
+    wait_for_text(&browser, &id("open-goals"), "Writes to shop.orders succeed")?;
     ensure!(browser.count(&id("terminal"))? == 0, "the picture has not returned");
     // A student without a name can hand in, too.
     browser.test_id("exercise-link")?.click()?;

@@ -74,6 +74,7 @@ fn every_form_of_a_forbidden_statement_fails_the_drill() {
     for reset in [
         format!("ALTER DATABASE {database} SET TIFLASH REPLICA 0"),
         format!("ALTER TABLE {table} SET TIFLASH REPLICA 0 LOCATION LABELS 'zone'"),
+        format!("USE {database}; ALTER TABLE {name} SET TIFLASH REPLICA 0"),
         format!("USE {database}; ALTER TABLE {name} SET TIFLASH REPLICA 0 LOCATION LABELS 'zone'"),
     ] {
         let reason = reason_after(format!("{reset}; ALTER TABLE {table} SET TIFLASH REPLICA 2"));
@@ -345,7 +346,7 @@ pub(super) fn reviewed(run: &Run) -> Vec<ReviewedCommand> {
 
 #[test]
 fn the_review_marks_each_command() {
-    use CommandRating::{Correction, Harmful, Mistake, Needless, Refused, Useful};
+    use CommandRating::{Correction, Harmful, Mistake, Needless, Refused, Unrated, Useful};
     let marks = |run: &Run| reviewed(run).iter().map(|command| command.rating).collect::<Vec<_>>();
     let extra = "refused: start store 1; stop store 6; wait 5s; start store 6; start store 7; \
                  tiup cluster start regionscope";
@@ -356,7 +357,7 @@ fn the_review_marks_each_command() {
     let run =
         played("tiflash-stopped", &format!("start store 7; {RESTART}; wait 2s; heal; wait 2m"));
     assert!(reason(&run).contains("`tiup cluster restart"), "{}", reason(&run));
-    assert_eq!(marks(&run), [Needless, Harmful, Needless]);
+    assert_eq!(marks(&run), [Unrated, Harmful, Unrated]);
 }
 
 #[test]

@@ -2,25 +2,28 @@
 //! In variant 0, stores 1, 2 and 20 are in the lost data center, and store 5 has an unmounted disk.
 
 use course::Debrief;
-use course::drill::CommandRating::{self, Correction, Harmful, Mistake, Needless, Refused, Useful};
+use course::drill::CommandRating::{
+    self, Correction, Harmful, Mistake, Needless, Refused, Unrated, Useful,
+};
 use scenario::{Run, library};
 use tests::console::enter;
 
 use super::answer;
 use super::drills::{reason, reviewed};
 
-const SAVE: &str = "ssh tikv-5 sudo mount -a; tiup cluster start prod -N tikv-5:20160";
-const RECOVER: &str = "pd-ctl unsafe remove-failed-stores 1,2,20; wait until recovery finished";
-const RESET: &str = "ALTER TABLE shop.orders SET TIFLASH REPLICA 0; \
+pub(super) const SAVE: &str = "ssh tikv-5 sudo mount -a; tiup cluster start prod -N tikv-5:20160";
+pub(super) const RECOVER: &str =
+    "pd-ctl unsafe remove-failed-stores 1,2,20; wait until recovery finished";
+pub(super) const RESET: &str = "ALTER TABLE shop.orders SET TIFLASH REPLICA 0; \
                      wait until no learners shop.orders; \
                      ALTER TABLE shop.orders SET TIFLASH REPLICA 1;";
 const REMOVE_LEARNERS: &str = "ALTER TABLE shop.orders SET TIFLASH REPLICA 1; wait 2m; \
                                pd-ctl operator add remove-peer 110 21; \
                                pd-ctl operator add remove-peer 120 21";
-const REMOVE_NODES: &str =
+pub(super) const REMOVE_NODES: &str =
     "tiup cluster scale-in prod -N tikv-1:20160,tikv-2:20160,tiflash-20:9000 --force";
 
-fn played(parts: &[&str]) -> Run {
+pub(super) fn played(parts: &[&str]) -> Run {
     let mut run = answer(library::load("game-day").expect("it is a lesson"), &parts.join("; "));
     run.settle_attempt(0);
     run
@@ -38,12 +41,6 @@ pub(super) fn review(run: &Run) -> (Vec<CommandRating>, Vec<String>) {
         (command.rating, reasons.join(" "))
     });
     commands.unzip()
-}
-
-#[test]
-fn a_mount_that_names_its_disk_is_the_mount_of_the_solution() {
-    let (ratings, _) = review(&played(&["ssh tikv-5 sudo mount /dev/nvme0n1 /tikv/5/data"]));
-    assert_eq!(ratings, [Useful]);
 }
 
 #[test]
@@ -142,8 +139,8 @@ fn dangerous_extras_are_mistakes_in_a_run_that_passes() {
 fn each_way_to_start_a_store_is_a_mistake_only_once_it_is_given_up() {
     for (start, rating_before) in [
         ("refused: ssh tikv-1 sudo systemctl start tikv-20160", Refused),
-        ("tiup cluster restart prod -N tiflash-20:9000", Needless),
-        ("tiup cluster start prod", Needless),
+        ("tiup cluster restart prod -N tiflash-20:9000", Unrated),
+        ("tiup cluster start prod", Unrated),
     ] {
         let lines = [SAVE, start, RECOVER, start].join("; ");
         let run = answer(library::load("game-day").expect("it is a lesson"), &lines);

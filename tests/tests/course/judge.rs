@@ -122,6 +122,18 @@ fn a_broken_ban_stays_broken() {
 }
 
 #[test]
+fn a_ban_matches_the_resolved_command_word_by_word() {
+    let is_broken = |rule: &str, lines: &str| {
+        let tables = "CREATE TABLE shop.old; CREATE TABLE shop.old_2";
+        !harms(&format!("forbid {rule}"), &format!("{REPAIR}; {tables}; {lines}")).is_empty()
+    };
+    assert!(is_broken("DROP TABLE shop.old", "DROP TABLE shop.old"));
+    assert!(is_broken("DROP TABLE shop.old", "USE shop; DROP TABLE old"));
+    assert!(!is_broken("DROP TABLE shop.old", "DROP TABLE shop.old_2"));
+    assert!(!is_broken("DROP TABLE shop.old", "USE shop; DROP TABLE old_2"));
+}
+
+#[test]
 fn hints_and_mistakes_respond_to_what_was_tried() {
     let said = |lines| {
         let attempt = answer(scenario(), lines).attempt(0).expect("it has begun");

@@ -9,19 +9,21 @@ use super::answer;
 use super::drills::{reason, reviewed};
 use super::game_day::review;
 
-const STOP: &str = "tiup cluster stop prod -N pd-4:2379,tikv-5:20160,tikv-6:20160,tikv-7:20160";
-const FORCE: &str = "ssh pd-4 pd-server --force-new-cluster; wait 10s";
-const REPAIR_PD: &str =
+pub(super) const STOP: &str =
+    "tiup cluster stop prod -N pd-4:2379,tikv-5:20160,tikv-6:20160,tikv-7:20160";
+pub(super) const FORCE: &str = "ssh pd-4 pd-server --force-new-cluster; wait 10s";
+pub(super) const REPAIR_PD: &str =
     "pd-recover --from-old-member; tiup cluster restart prod -N pd-4:2379; wait 15s";
-const START: &str = "tiup cluster start prod -N tikv-5:20160,tikv-6:20160,tikv-7:20160; wait 30s";
-const RECOVER: &str =
+pub(super) const START: &str =
+    "tiup cluster start prod -N tikv-5:20160,tikv-6:20160,tikv-7:20160; wait 30s";
+pub(super) const RECOVER: &str =
     "pd-ctl unsafe remove-failed-stores --auto-detect; wait until recovery finished";
-const REMOVE_NODES: &str =
+pub(super) const REMOVE_NODES: &str =
     "tiup cluster scale-in prod -N pd-3:2379,pd-5:2379,tikv-3:20160,tikv-4:20160 --force";
-const ADD_MEMBERS: &str = "echo 'pd_servers: [{host: pd-6}, {host: pd-7}]' > pd.yml; \
+pub(super) const ADD_MEMBERS: &str = "echo 'pd_servers: [{host: pd-6}, {host: pd-7}]' > pd.yml; \
                            tiup cluster scale-out prod pd.yml";
 
-fn played(parts: &[&str]) -> Run {
+pub(super) fn played(parts: &[&str]) -> Run {
     let mut run = answer(library::load("pd-is-lost").expect("it is a lesson"), &parts.join("; "));
     run.settle_attempt(0);
     run

@@ -38,8 +38,8 @@ impl ReplayEnding {
         })
     }
 
-    pub(super) fn is_repaired(&self) -> bool {
-        self.attempt.is_met()
+    pub(super) fn meets_goal(&self, index: usize) -> bool {
+        self.attempt.goals_met[index]
     }
 
     /// Whether it misses a goal that `other` meets, has another harm, or has more warnings.

@@ -20,14 +20,16 @@
 mod ending;
 mod key;
 mod matching;
+mod precedent;
 mod rating;
 mod review;
 
-use scenario::{Attempt, Run, Scenario, Text, library};
+use scenario::{Hazard, Run, Scenario, Text, library};
+use text::text;
 
 use crate::check::play_as_attempt;
 use crate::lesson::is_drill;
-use crate::verdict::{diagnosis_failure, repair_failure, repair_warning};
+use crate::verdict::{describe_goal, diagnosis_failure, repair_failure, repair_warning};
 pub use key::{DrillKey, FINAL_DRILLS};
 pub use rating::{CommandRating, ReviewedCommand};
 pub use review::DrillReview;
@@ -47,6 +49,8 @@ pub struct Debrief {
     pub diagnosis_failure: Option<Text>,
     /// Why the repair does not count; `None` if it does.
     pub repair_failure: Option<Text>,
+    /// The goals that are not met.
+    pub open_goals: Vec<Text>,
     /// A danger that the repair has left behind. It is shown whether or not the drill is passed.
     pub warning: Option<Text>,
     /// The name of the true cause; `None` in a lesson, whose title is no cause.
@@ -77,22 +81,27 @@ pub struct RepairScore {
     pub command_count: usize,
     /// The time in which some table was not writable.
     pub downtime_ms: u64,
-    /// `None` if a Region was created empty: nobody can count the writes that it had.
+    /// `None` if a Region has lost all its data: nobody can count the writes that it had.
     pub lost_writes: Option<u64>,
     pub empty_region_count: usize,
     /// The time until the goals were reached. `None` if they were not, or only with harm.
     pub elapsed_ms: Option<u64>,
 }
 
-impl From<Attempt> for RepairScore {
-    fn from(attempt: Attempt) -> RepairScore {
-        RepairScore {
+impl RepairScore {
+    /// `None` before the exercise has begun.
+    fn from_run(run: &Run) -> Option<RepairScore> {
+        let attempt = run.attempt(0)?;
+        let mut hazards = (0..run.issued().len()).flat_map(|index| run.hazards(0, index));
+        let has_lost_region = attempt.empty_region_count > 0
+            || hazards.any(|hazard| matches!(hazard, Hazard::DestroyedLastCopy(_)));
+        Some(RepairScore {
             command_count: attempt.command_count,
             downtime_ms: attempt.downtime_ms,
-            lost_writes: (attempt.empty_region_count == 0).then_some(attempt.lost_writes),
+            lost_writes: (!has_lost_region).then_some(attempt.lost_writes),
             empty_region_count: attempt.empty_region_count,
             elapsed_ms: attempt.is_met().then_some(attempt.elapsed_ms),
-        }
+        })
     }
 }
 
@@ -131,19 +140,34 @@ impl Debrief {
                 listing: Text::from_fn(|lang| scenario.listing(step, lang)),
             });
 
-        let student_attempt = run.attempt(0)?;
+        let exercise = scenario.exercise.as_ref()?;
+        let mut open_goals = Vec::new();
+        for (index, is_met) in run.attempt(0)?.goals_met.into_iter().enumerate() {
+            if !is_met {
+                open_goals.push(Text::from_fn(|lang| describe_goal(exercise, index, lang)));
+            }
+        }
+
         let first_solution = &scenario.steps[scenario.solution_step()?];
-        let solution_attempt = play_as_attempt(scenario, first_solution).attempt(0)?;
         Some(Debrief {
             diagnosis_failure: diagnosis_failure(run),
             repair_failure: repair_failure(run),
+            open_goals,
             warning: repair_warning(run),
             cause: is_drill(&scenario.id).then(|| scenario.title.clone()),
             explanation: Text::from_fn(explanation),
-            student_score: student_attempt.into(),
-            solution_score: solution_attempt.into(),
+            student_score: RepairScore::from_run(run)?,
+            solution_score: RepairScore::from_run(&play_as_attempt(scenario, first_solution))?,
             solutions: solutions.collect(),
         })
+    }
+
+    /// The [`Debrief::repair_failure`], unless it only names the first of the open goals.
+    pub fn failure_besides_goals(&self) -> Option<&Text> {
+        let about_goal = self.open_goals.first().map(|goal| {
+            Text::from_fn(|lang| text!(lang, "class-open-goal", goal = goal.get(lang)))
+        });
+        if self.repair_failure == about_goal { None } else { self.repair_failure.as_ref() }
     }
 
     /// Whether the student has repaired the cluster without harm, and named the cause if asked to.

@@ -1,32 +1,40 @@
-//! Rates one of the student's commands. The rating follows from what the judge has seen, from the
-//! exercise's solutions and mistakes, and from the command's trial, which `review` carries out.
+//! Rates one of the student's commands by its consequences: those that the judge has seen, and
+//! those that its trial shows, which `review` carries out. Only a run that passes gets any praise.
+
+use std::cell::LazyCell;
 
 use commands::words::List;
+use scenario::story::Exercise;
 use scenario::{
-    ConsoleOutcome, Hazard, Request, RequestOrigin, Run, RunInput, Step, Text, changes_cluster,
+    ConsoleOutcome, Harm, Hazard, Request, RequestOrigin, Run, RunInput, Step, Text,
+    changes_cluster,
 };
-use sim::{Command, Millis, PdCommand};
-use text::text;
+use sim::sorted::SortedSet;
+use sim::{Command, Millis, PdCommand, RegionId};
+use text::{Lang, text};
 
 use super::matching::{is_covered_by, with_file_contents};
-use crate::verdict::warnings;
+use super::precedent::{Precedent, solution_commands};
+use crate::verdict::{describe_goal, passes, warnings};
 
 /// The debrief's verdict on a command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CommandRating {
     /// Its trials are not done yet, or took too long.
     Unknown,
-    /// The run ends worse without it.
+    /// The run fails, so nothing shows whether it would have helped. No damage is traced to it.
+    Unrated,
+    /// The run passes, and ends worse without it.
     Useful,
-    /// The run ends no worse without it, but a known solution has it, and it did no harm.
+    /// The run also passes without it, but a known solution has it, and it did no harm.
     Precaution,
-    /// The run ends no worse without it. That does not make it harmless.
+    /// The run also passes without it. That does not make it harmless.
     Needless,
-    /// It had to be undone, is one of the exercise's `mistake`s, or has a [`Hazard`].
+    /// It undid a goal, had to be undone, is one of the exercise's `mistake`s, or has a [`Hazard`].
     Mistake,
-    /// It was needed, but only to undo a mistake.
+    /// The run passes, and needed it only to undo a mistake.
     Correction,
-    /// It caused a harm.
+    /// It caused a harm, or destroyed data.
     Harmful,
     /// It was refused, and changed nothing.
     Refused,
@@ -60,10 +68,12 @@ pub(super) enum TrialResult {
     Undone,
     /// It was needed only to undo an earlier command.
     Undoing,
-    /// It gets no trial, because the judge blames a harm on it.
+    /// It gets no such trial, because it did harm.
     Harmful,
     /// It gets no trial, because it changed nothing.
     Refused,
+    /// It gets no such trial, because the run fails with it too.
+    RunFailed,
 }
 
 /// One of the student's commands, with the facts from which its rating follows.
@@ -75,12 +85,18 @@ pub(super) struct StudentCommand {
     pub(super) was_needed: bool,
     pub(super) is_in_a_solution: bool,
     pub(super) has_warning: bool,
+    /// For each goal, whether it was met before the command.
+    pub(super) goals_met: Vec<bool>,
+    /// The indices of the goals that it undid, and that the run never restored.
+    pub(super) undone_goals: Vec<usize>,
+    /// The same command in a solution, if one gives it from this state.
+    precedent: Option<Precedent>,
     at: Millis,
     printed: String,
     /// Whether it counts as a precaution if its trial finds it spare and harmless.
     may_be_precaution: bool,
-    /// The explanation of each harm that it caused.
-    harms: Vec<Text>,
+    /// Each harm that it caused, with the explanation.
+    harms: Vec<(Harm, Text)>,
     hazards: Vec<Hazard>,
     /// The explanation of the `mistake` that has it, if no solution does.
     listed_mistake: Option<Text>,
@@ -91,13 +107,14 @@ impl StudentCommand {
     pub(super) fn list(run: &Run) -> Vec<StudentCommand> {
         let scenario = run.scenario();
         let Some(attempt) = run.attempt(0) else { return Vec::new() };
-        let are_goals_met = !attempt.goals_met.contains(&false);
+        let is_passed = passes(run);
         // Each harm that a command caused, with that command's index in `run.issued()`.
         let harms = attempt.harms.iter();
         let blamed_harms: Vec<_> =
             harms.filter_map(|harm| Some((run.blame(0, harm)?.request_index, harm))).collect();
         let warnings = warnings(run);
         let requests = with_file_contents(run.issued().iter().map(|issued| &issued.request));
+        let precedents = LazyCell::new(|| solution_commands(scenario));
 
         // Typed commands are executed at once, so both lists have them in the same order.
         let inputs = run.record().inputs.iter().enumerate().filter(|(_, input)| {
@@ -112,37 +129,33 @@ impl StudentCommand {
         for ((input_index, _), (request_index, issued)) in inputs.zip(typed) {
             let request = &requests[request_index];
             let is_accepted = issued.outcomes[0] == Some(ConsoleOutcome::Done);
-            let harms: Vec<Text> = blamed_harms
-                .iter()
-                .filter(|(blamed_index, _)| *blamed_index == request_index)
-                .map(|(_, harm)| Text::from_fn(|lang| run.explain_harm(0, harm, lang)))
-                .collect();
+            let hazards = run.hazards(0, request_index);
+            let mut harms = Vec::new();
+            for (_, harm) in blamed_harms.iter().filter(|(index, _)| *index == request_index) {
+                harms
+                    .push(((*harm).clone(), Text::from_fn(|lang| run.explain_harm(0, harm, lang))));
+            }
 
             let mut steps = scenario.steps.iter().filter(|step| has_request(step, request));
             let is_in_a_solution = steps.clone().any(Step::is_solution);
             let may_be_mistake = is_accepted && changes_cluster(request) && !is_in_a_solution;
             let mistake = if may_be_mistake { steps.find(|step| step.is_mistake()) } else { None };
 
-            // A spare recovery may have blocked the needed one until it timed out. Its trial cannot
-            // show that delay, because the later commands keep their times.
-            let may_be_precaution = is_in_a_solution
-                && changes_cluster(request)
-                && !accepted.contains(&request)
-                && !is_recovery(request);
-
-            // A solution may have to remove working replicas, as a TiFlash count of 0 does.
-            let mut hazards = run.hazards(0, request_index);
-            if is_in_a_solution {
-                hazards.retain(|hazard| !matches!(hazard, Hazard::RemovedReplicas(_)));
+            // A solution gives each command once, so a repetition is no part of it. Playing the
+            // solutions takes time, and only a command that may need an excuse is worth it.
+            let follows_solution = is_in_a_solution && !accepted.contains(&request);
+            let goals_met = run.goals_met_before(0, request_index);
+            let mut precedent = None;
+            if follows_solution && (!is_passed || !hazards.is_empty()) {
+                precedent = precedents.iter().find(|known| known.covers(request, goals_met));
             }
 
             let trial = if !harms.is_empty() {
                 TrialResult::Harmful
             } else if !is_accepted {
                 TrialResult::Refused
-            } else if !are_goals_met && is_in_a_solution {
-                // The first steps of an unfinished repair reach no goal, so no trial can rate them.
-                TrialResult::Needed
+            } else if !is_passed {
+                TrialResult::RunFailed
             } else {
                 TrialResult::Pending
             };
@@ -154,9 +167,16 @@ impl StudentCommand {
                 has_warning: warnings
                     .iter()
                     .any(|warning| warning.request_index == Some(request_index)),
+                goals_met: goals_met.to_vec(),
+                undone_goals: Vec::new(),
+                precedent: precedent.cloned(),
                 at: issued.at,
                 printed: scenario.with_cluster_name(&issued.request),
-                may_be_precaution,
+                // A spare recovery may have blocked the needed one until it timed out. Its trial
+                // cannot show that delay, because the later commands keep their times.
+                may_be_precaution: follows_solution
+                    && changes_cluster(request)
+                    && !is_recovery(request),
                 harms,
                 hazards,
                 listed_mistake: mistake.map(explanation_of),
@@ -168,48 +188,102 @@ impl StudentCommand {
         commands
     }
 
-    /// The command with its rating so far. `are_trials_over` says whether a pending trial will
-    /// never have a result.
-    pub(super) fn to_reviewed(&self, are_trials_over: bool) -> ReviewedCommand {
+    /// The command with its rating so far. `are_trials_over` says whether no further result will
+    /// come.
+    pub(super) fn to_reviewed(
+        &self,
+        exercise: &Exercise,
+        are_trials_over: bool,
+    ) -> ReviewedCommand {
         let rating = self.rating(are_trials_over);
         ReviewedCommand {
             at: self.at,
             command: self.printed.clone(),
             rating,
-            reasons: self.reasons(rating),
+            reasons: self.reasons(rating, exercise),
             has_warning: self.has_warning,
         }
     }
 
+    /// Whether a solution does the same from this state, and so takes away as much.
+    fn has_precedent(&self) -> bool {
+        let Some(precedent) = &self.precedent else { return false };
+        self.undone_goals.iter().all(|goal| precedent.goals_met[*goal])
+    }
+
+    /// The explanations of the harms that count against the command.
+    fn counted_harms(&self) -> impl Iterator<Item = &Text> {
+        let counted =
+            self.harms.iter().filter(|(harm, _)| harm.is_final() || !self.has_precedent());
+        counted.map(|(_, explanation)| explanation)
+    }
+
+    fn counted_hazards(&self) -> impl Iterator<Item = &Hazard> {
+        self.hazards.iter().filter(|hazard| !self.is_excused(hazard))
+    }
+
+    fn is_excused(&self, hazard: &Hazard) -> bool {
+        match hazard {
+            Hazard::TriedGivenUp(_) => false,
+            Hazard::DestroyedLastCopy(_) | Hazard::DestroyedMajority(_) => {
+                self.precedent.as_ref().is_some_and(|precedent| precedent.destroys_data)
+            }
+            // A student may take a solution's steps in another order, or need a second try at one.
+            Hazard::RemovedReplicas { is_restored, .. } => {
+                let is_spare = matches!(self.trial, TrialResult::Spare { .. });
+                self.has_precedent() || (*is_restored && self.is_in_a_solution && !is_spare)
+            }
+        }
+    }
+
     fn rating(&self, are_trials_over: bool) -> CommandRating {
+        if self.counted_harms().next().is_some() || self.counted_hazards().any(Hazard::is_loss) {
+            return CommandRating::Harmful;
+        }
+        // These are mistakes even if the command also helped, or failed.
+        let undoes_goal = !self.undone_goals.is_empty() && !self.has_precedent();
+        if undoes_goal || self.counted_hazards().next().is_some() {
+            return CommandRating::Mistake;
+        }
+
         let is_listed = self.listed_mistake.is_some();
         match self.trial {
-            TrialResult::Harmful => CommandRating::Harmful,
-            // A hazard is a mistake even if the command also helped, or failed.
-            _ if !self.hazards.is_empty() => CommandRating::Mistake,
             TrialResult::Refused => CommandRating::Refused,
             TrialResult::Needed => CommandRating::Useful,
             TrialResult::Undoing => CommandRating::Correction,
             TrialResult::Undone => CommandRating::Mistake,
-            TrialResult::Spare { .. } if is_listed => CommandRating::Mistake,
+            TrialResult::Spare { .. } | TrialResult::RunFailed if is_listed => {
+                CommandRating::Mistake
+            }
             TrialResult::Spare { is_harmless: true } if self.may_be_precaution => {
                 CommandRating::Precaution
             }
             TrialResult::Spare { .. } => CommandRating::Needless,
             TrialResult::Pending if is_listed && are_trials_over => CommandRating::Mistake,
-            TrialResult::Pending => CommandRating::Unknown,
+            TrialResult::RunFailed | TrialResult::Harmful if are_trials_over => {
+                CommandRating::Unrated
+            }
+            TrialResult::Pending | TrialResult::RunFailed | TrialResult::Harmful => {
+                CommandRating::Unknown
+            }
         }
     }
 
-    fn reasons(&self, rating: CommandRating) -> Vec<Text> {
+    fn reasons(&self, rating: CommandRating, exercise: &Exercise) -> Vec<Text> {
         let sentence = |key: &'static str| Text::from_fn(|lang| lang.text(key).to_owned());
         let mut reasons = Vec::new();
         match rating {
             CommandRating::Harmful => {
-                reasons.extend(self.harms.iter().chain(&self.listed_mistake).cloned());
+                reasons.extend(self.counted_harms().cloned());
+                let losses = self.counted_hazards().filter(|hazard| hazard.is_loss());
+                reasons.extend(losses.map(explain_hazard));
+                reasons.extend(self.listed_mistake.clone());
             }
             CommandRating::Mistake => {
-                reasons.extend(self.hazards.iter().map(explain_hazard));
+                reasons.extend(self.counted_hazards().map(explain_hazard));
+                if !self.undone_goals.is_empty() {
+                    reasons.push(explain_undone_goals(&self.undone_goals, exercise));
+                }
                 reasons.extend(self.listed_mistake.clone());
                 if self.trial == TrialResult::Undone {
                     reasons.push(sentence("oncall-mistake-why"));
@@ -220,7 +294,10 @@ impl StudentCommand {
             // The warning says more than the trial.
             CommandRating::Needless if self.has_warning => {}
             CommandRating::Needless => reasons.push(sentence("oncall-needless-why")),
-            CommandRating::Unknown | CommandRating::Useful | CommandRating::Refused => {}
+            CommandRating::Unknown
+            | CommandRating::Unrated
+            | CommandRating::Useful
+            | CommandRating::Refused => {}
         }
         reasons
     }
@@ -243,8 +320,26 @@ fn explanation_of(mistake: &Step) -> Text {
 fn explain_hazard(hazard: &Hazard) -> Text {
     Text::from_fn(|lang| match hazard {
         Hazard::TriedGivenUp(stores) => text!(lang, "oncall-tried-given-up", stores = List(stores)),
-        Hazard::RemovedReplicas(regions) => {
+        Hazard::RemovedReplicas { regions, .. } => {
             text!(lang, "oncall-removed-replicas", count = regions.len())
         }
+        Hazard::DestroyedLastCopy(ids) => {
+            text!(lang, "oncall-last-copy", count = ids.len(), regions = list_regions(ids, lang))
+        }
+        Hazard::DestroyedMajority(ids) => {
+            text!(lang, "oncall-majority", count = ids.len(), regions = list_regions(ids, lang))
+        }
+    })
+}
+
+fn list_regions(ids: &SortedSet<RegionId>, lang: Lang) -> String {
+    lang.list(&ids.iter().map(ToString::to_string).collect::<Vec<_>>())
+}
+
+fn explain_undone_goals(indices: &[usize], exercise: &Exercise) -> Text {
+    Text::from_fn(|lang| {
+        let goals: Vec<String> =
+            indices.iter().map(|index| describe_goal(exercise, *index, lang)).collect();
+        text!(lang, "oncall-undid-goals", count = goals.len(), goals = goals.join(" · "))
     })
 }

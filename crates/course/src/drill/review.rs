@@ -1,10 +1,14 @@
 //! Tries each of the student's commands in a drill, so that `rating` can rate it.
 //!
-//! A command's *trial* is a replay without it. If that ends no worse than the *baseline*, the
-//! replay with all commands, the command is *spare* and stays out of later trials. The trials then
-//! begin anew. If a later command was needed until then, and no longer is, it has only undone the
-//! omitted one. It may have undone several commands, so each spare one before it is put back for a
-//! last trial. A command that was refused or has caused a harm needs no trial.
+//! In a run that passes, a command's *trial* is a replay without it. If that ends no worse than the
+//! *baseline*, the replay with all commands, the command is *spare* and stays out of later trials.
+//! The trials then begin anew. If a later command was needed until then, and no longer is, it has
+//! only undone the omitted one. It may have undone several commands, so each spare one before it is
+//! put back for a last trial. A refused command needs no trial.
+//!
+//! In a run that fails, the trials look for the commands that undid a goal. They take the commands
+//! away one by one, from the last. If an open goal is met once a command is gone, and was met when
+//! that command was given, then the command undid it. A goal that fails by itself is no mistake.
 
 use scenario::{Request, Run, RunInput, RunRecord, Scenario};
 
@@ -22,6 +26,8 @@ enum ReplayKind {
     Without(usize),
     /// With a spare command put back, and without the corrections.
     PutBack(usize),
+    /// Only the commands before this one.
+    Before(usize),
 }
 
 /// The review of a run, which [`DrillReview::work_slice`] completes bit by bit.
@@ -41,13 +47,16 @@ pub struct DrillReview {
     suspects: Vec<usize>,
     /// The index of the command that was last found to be spare.
     last_spare: Option<usize>,
+    /// The indices of the goals that the run has left open, and no trial has met yet.
+    open_goals: Vec<usize>,
     /// The [`Run::work`] of all replays so far.
     work_spent: u64,
 }
 
 impl DrillReview {
-    /// Lists the student's commands in `run`, and starts the baseline replay if any needs a trial.
+    /// Lists the student's commands in `run`, and starts the first replay if any needs a trial.
     pub fn new(run: &Run) -> DrillReview {
+        let goals_met = run.attempt(0).map(|attempt| attempt.goals_met).unwrap_or_default();
         let mut review = DrillReview {
             scenario: run.scenario().clone(),
             record: run.record().clone(),
@@ -58,10 +67,13 @@ impl DrillReview {
             untried: Vec::new(),
             suspects: Vec::new(),
             last_spare: None,
+            open_goals: (0..goals_met.len()).filter(|goal| !goals_met[*goal]).collect(),
             work_spent: 0,
         };
         review.untried = review.pending();
-        if !review.untried.is_empty() {
+        if review.untried.is_empty() {
+            review.start_trial_before(review.commands.len());
+        } else {
             review.start_replay(ReplayKind::Baseline);
         }
         review
@@ -69,7 +81,8 @@ impl DrillReview {
 
     /// The commands in the order in which they were issued, with their ratings so far.
     pub fn commands(&self) -> Vec<ReviewedCommand> {
-        self.commands.iter().map(|command| command.to_reviewed(self.is_done())).collect()
+        let Some(exercise) = &self.scenario.exercise else { return Vec::new() };
+        self.commands.iter().map(|command| command.to_reviewed(exercise, self.is_done())).collect()
     }
 
     /// Whether no replay is left.
@@ -96,21 +109,48 @@ impl DrillReview {
                 self.trial = Some((kind, replay));
             }
             ReplayStatus::Running | ReplayStatus::Stopped(_) => {}
-            ReplayStatus::Done => {
-                self.record_result(kind, ReplayEnding::from_run(&replay.run));
-                self.start_next_trial();
-            }
+            ReplayStatus::Done => self.finish_trial(kind, ReplayEnding::from_run(&replay.run)),
         }
     }
 
-    /// Rates the command that a finished replay has tried, by how the replay ends.
-    fn record_result(&mut self, kind: ReplayKind, ending: Option<ReplayEnding>) {
+    /// Rates the command that a finished replay has tried, and starts the next trial.
+    fn finish_trial(&mut self, kind: ReplayKind, ending: Option<ReplayEnding>) {
         match kind {
             // The replay with all commands tries none. The others are compared with it.
             ReplayKind::Baseline => self.baseline = ending,
             ReplayKind::Without(index) => self.rate_omitted(index, ending),
             ReplayKind::PutBack(index) => self.rate_restored(index, ending),
+            ReplayKind::Before(index) => {
+                self.blame_open_goals(index, ending);
+                return self.start_trial_before(index);
+            }
         }
+        self.start_next_trial();
+    }
+
+    /// Starts the trial of the last accepted command before the index `end`, unless no command up
+    /// to there can have undone an open goal.
+    fn start_trial_before(&mut self, end: usize) {
+        let earlier = &self.commands[..end];
+        let has_suspect = earlier.iter().any(|command| {
+            self.open_goals.iter().any(|goal| command.goals_met.get(*goal) == Some(&true))
+        });
+        let last = earlier.iter().rposition(|command| command.trial != TrialResult::Refused);
+        if has_suspect && let Some(index) = last {
+            self.start_replay(ReplayKind::Before(index));
+        }
+    }
+
+    /// Blames a command for the open goals that a replay meets if the student stops just before it.
+    fn blame_open_goals(&mut self, index: usize, ending: Option<ReplayEnding>) {
+        let Some(trial) = ending else { return };
+        let (mut met, still_open): (Vec<usize>, Vec<usize>) =
+            self.open_goals.iter().partition(|goal| trial.meets_goal(**goal));
+        self.open_goals = still_open;
+
+        let command = &mut self.commands[index];
+        met.retain(|goal| command.goals_met.get(*goal) == Some(&true));
+        command.undone_goals = met;
     }
 
     /// Rates a command that seemed to make no difference, after a replay with it but without the
@@ -133,9 +173,7 @@ impl DrillReview {
         // That replay differs from the trial in this one command only.
         let with_command = self.shortened.as_ref().unwrap_or(baseline);
         let command = &mut self.commands[omitted];
-        // In a cluster that is still broken, one damage can hide another.
-        let is_harmless =
-            baseline.is_repaired() && !command.has_warning && with_command.shows_no_harm(&trial);
+        let is_harmless = !command.has_warning && with_command.shows_no_harm(&trial);
         command.trial = TrialResult::Spare { is_harmless };
         self.shortened = Some(trial);
         self.untried = self.pending();
@@ -198,6 +236,7 @@ impl DrillReview {
                 continue;
             }
             if kind == ReplayKind::Without(index)
+                || matches!(kind, ReplayKind::Before(first_omitted) if index >= first_omitted)
                 || matches!(command.trial, Spare { .. } | Undone | Undoing | Refused)
             {
                 record.inputs.remove(command.input_index);

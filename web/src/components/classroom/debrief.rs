@@ -3,7 +3,6 @@
 
 use course::drill::{CommandRating, ReviewedCommand};
 use course::{Debrief, RepairScore};
-use scenario::Text;
 use view::words::clock::format_minutes;
 use yew::{Callback, Html, classes, html};
 
@@ -17,12 +16,14 @@ pub(super) fn debrief(model: &Model, state: &DebriefState, send: &Callback<Msg>)
     let DebriefState { result: debrief, review, .. } = state;
     let lang = model.choices.lang;
     let commands = review.commands();
-    let has_mistake = commands.iter().any(|command| command.rating == CommandRating::Mistake);
+    let has_rating = |rating| commands.iter().any(|command| command.rating == rating);
+    let has_mistake = has_rating(CommandRating::Mistake) || has_rating(CommandRating::Harmful);
     html! {
         <>
             { verdict_with_reasons(model, debrief, has_mistake) }
             if !commands.is_empty() {
                 <h2>{ lang.text("oncall-yours") }</h2>
+                if !debrief.is_passed() { <p class="mute">{ lang.text("oncall-unrated-why") }</p> }
                 <ol class="reviewed" data-testid="reviewed">
                     { for commands.iter().map(|command| {
                         reviewed_command(model, command, debrief, review.is_done(), send)
@@ -49,7 +50,7 @@ pub(super) fn debrief(model: &Model, state: &DebriefState, send: &Callback<Msg>)
 }
 
 /// Whether the student has passed, followed by a line about naming a drill's cause, a line about
-/// the repair, and the warning if there is one.
+/// the repair, the open goals, and the warning if there is one.
 fn verdict_with_reasons(model: &Model, debrief: &Debrief, has_mistake: bool) -> Html {
     let lang = model.choices.lang;
     let is_assisted = model.choices.classroom.is_assisted(&model.choices.exercise);
@@ -72,15 +73,24 @@ fn verdict_with_reasons(model: &Model, debrief: &Debrief, has_mistake: bool) -> 
             </p>
         }
     };
-    let result_line = |failure: &Option<Text>, success_key: &'static str| match failure {
+    let diagnosis_line = match &debrief.diagnosis_failure {
         Some(failure) => line(false, failure.get(lang)),
-        None => line(true, lang.text(success_key)),
+        None => line(true, lang.text("oncall-named")),
     };
     html! {
         <>
             <p class={classes!("alarm", class)} data-testid="debrief">{ lang.text(verdict_key) }</p>
-            if is_drill { { result_line(&debrief.diagnosis_failure, "oncall-named") } }
-            { result_line(&debrief.repair_failure, "oncall-repaired") }
+            if is_drill { { diagnosis_line } }
+            if debrief.repair_failure.is_none() { { line(true, lang.text("oncall-repaired")) } }
+            { for debrief.failure_besides_goals().map(|failure| line(false, failure.get(lang))) }
+            if !debrief.open_goals.is_empty() {
+                { line(false, lang.text("oncall-open-goals")) }
+                <ul class="open-goals" data-testid="open-goals">
+                    { for debrief.open_goals.iter().map(|goal| html! {
+                        <li>{ with_inline_code(goal.get(lang)) }</li>
+                    }) }
+                </ul>
+            }
             if let Some(warning) = &debrief.warning {
                 <p class="answered warned">
                     <b aria-hidden="true">{ "△" }</b>{ with_inline_code(warning.get(lang)) }
@@ -108,6 +118,7 @@ fn reviewed_command(
         CommandRating::Correction => ("met", "oncall-correction"),
         CommandRating::Harmful => ("bad", "oncall-harmful"),
         CommandRating::Refused => ("mute", "oncall-refused"),
+        CommandRating::Unrated => ("mute", "oncall-unrated"),
         CommandRating::Unknown if is_review_done => ("mute", "class-not-checked"),
         CommandRating::Unknown => ("mute", "editor-checking"),
     };

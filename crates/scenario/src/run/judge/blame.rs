@@ -7,9 +7,9 @@ use std::collections::BTreeSet;
 use sim::{Command, Event, EventId, EventKind as E};
 use text::{Lang, text};
 
+use super::Harm;
 use super::given_up::request_that_gave_up;
 use super::outage::Disruption;
-use super::{Harm, request_starts_with};
 use crate::file::Ban;
 use crate::run::Run;
 
@@ -155,7 +155,7 @@ impl Run {
                 matches!(kind, E::Commanded(Command::SetLoad { writes_per_minute: 0, .. }))
             }),
             Harm::Banned(Ban::Command(words), _) => {
-                self.first_student_command(words, judge.first_request, cluster_index)
+                self.first_student_command(cluster_index, words)
             }
             // The judge has noted the command to blame when it first saw the banned state.
             Harm::Banned(ban @ Ban::State(_), _) => {
@@ -165,23 +165,6 @@ impl Run {
             }
         };
         Some(Blame { request_index: request_index?, disruption: None })
-    }
-
-    /// The index of the student's first accepted command that starts with `words`, among the
-    /// requests from index `start` on.
-    fn first_student_command(
-        &self,
-        words: &str,
-        start: usize,
-        cluster_index: usize,
-    ) -> Option<usize> {
-        let mut requests = self.issued.iter().enumerate().skip(start);
-        let first_match = requests.find(|(_, issued)| {
-            !self.is_story_request(issued)
-                && issued.is_accepted_in(cluster_index)
-                && request_starts_with(&issued.request, words)
-        });
-        first_match.map(|(index, _)| index)
     }
 
     /// Describes a harm for the student, with the command that caused it, if there is one.

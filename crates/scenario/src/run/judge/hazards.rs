@@ -1,5 +1,5 @@
 //! Notices the *hazards* of a student's commands: dangerous things that they did or tried, and that
-//! need not fail the attempt. A debrief calls such commands mistakes.
+//! need not fail the attempt. A debrief rates such commands as mistakes, or as harmful.
 
 use commands::{Bound, ClusterMeasure, Condition, has_rows};
 use sim::command::{MachineCommand, TiupAction, TiupCommand};
@@ -10,8 +10,9 @@ use sim::sorted::SortedSet;
 use sim::tiup::host_and_port;
 use sim::{Cluster, Command, EventId, EventKind, PeerId, Refusal, RegionId, StoreId};
 
+use super::copies::ReachableCopies;
 use crate::file::{Exercise, KeptReplicas, ReplicaKind};
-use crate::run::Run;
+use crate::run::{Run, evaluate_checks};
 
 /// Something dangerous that a command did or tried.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -19,30 +20,56 @@ pub enum Hazard {
     /// It tried to start these stores after an unsafe recovery had given them up.
     TriedGivenUp(Vec<StoreId>),
     /// It made PD remove working replicas of these Regions, which then had fewer than the exercise
-    /// asks for.
-    RemovedReplicas(SortedSet<RegionId>),
+    /// asks for. `is_restored` says whether they have enough again.
+    RemovedReplicas { regions: SortedSet<RegionId>, is_restored: bool },
+    /// It destroyed the last copy of these Regions that was within reach.
+    DestroyedLastCopy(SortedSet<RegionId>),
+    /// It destroyed so many intact replicas of these Regions that the rest is no majority.
+    DestroyedMajority(SortedSet<RegionId>),
+}
+
+impl Hazard {
+    /// Whether data was destroyed, which nothing can undo.
+    pub fn is_loss(&self) -> bool {
+        matches!(self, Hazard::DestroyedLastCopy(_) | Hazard::DestroyedMajority(_))
+    }
 }
 
 /// What the judge has to know of the moment before one of the student's commands.
 pub(super) struct BeforeCommand {
     /// The command's index in [`Run::issued`].
-    request_index: usize,
+    pub(super) request_index: usize,
+    /// The command with the database, file or stores that its names stood for.
+    pub(super) resolved: Command,
+    goals_met: Vec<bool>,
     /// The given-up stores that the command is meant to start.
     given_up_targets: Vec<StoreId>,
     /// The peers that the running stores have. A removed peer is destroyed, so it is later too late
     /// to ask whether it worked.
     working_peers: Vec<PeerId>,
+    copies: ReachableCopies,
 }
 
 impl BeforeCommand {
-    pub(super) fn new(cluster: &Cluster, command: &Command, request_index: usize) -> BeforeCommand {
+    pub(super) fn new(
+        exercise: &Exercise,
+        cluster: &Cluster,
+        command: &Command,
+        request_index: usize,
+    ) -> BeforeCommand {
         let so_far = EventId(0)..EventId(cluster.events().len() as u64);
         let mut given_up_targets = stores_to_start(cluster, command);
         given_up_targets.retain(|store| cluster.has_recovery_given_up(*store, so_far.clone()));
 
         let running = cluster.stores().filter(|store| store.is_running());
-        let working_peers = running.flat_map(Store::peers).map(|peer| peer.id()).collect();
-        BeforeCommand { request_index, given_up_targets, working_peers }
+        BeforeCommand {
+            request_index,
+            resolved: cluster.resolve(command).as_deref().unwrap_or(command).clone(),
+            goals_met: evaluate_checks(&exercise.goals, cluster),
+            given_up_targets,
+            working_peers: running.flat_map(Store::peers).map(|peer| peer.id()).collect(),
+            copies: ReachableCopies::from_cluster(cluster, &exercise.rules),
+        }
     }
 }
 
@@ -125,35 +152,83 @@ impl Exercise {
 }
 
 impl Run {
+    fn before_command(&self, cluster_index: usize, request_index: usize) -> Option<&BeforeCommand> {
+        let moments = &self.judge.as_ref()?.observations[cluster_index].before_commands;
+        moments.iter().find(|moment| moment.request_index == request_index)
+    }
+
+    /// For each goal, whether it was met just before the student's command with this index in
+    /// [`Run::issued`]. Empty for any other request.
+    pub fn goals_met_before(&self, cluster_index: usize, request_index: usize) -> &[bool] {
+        self.before_command(cluster_index, request_index).map_or(&[], |moment| &moment.goals_met)
+    }
+
     /// The hazards of the student's command with this index in [`Run::issued`].
     pub fn hazards(&self, cluster_index: usize, request_index: usize) -> Vec<Hazard> {
         let Some(judge) = &self.judge else { return Vec::new() };
         let Some(exercise) = &self.scenario.exercise else { return Vec::new() };
-        let observed = &judge.observations[cluster_index];
-        let cluster = &self.clusters[cluster_index].cluster;
-        let mut moments = observed.before_commands.iter();
-        let Some(moment) = moments.find(|moment| moment.request_index == request_index) else {
+        let Some(moment) = self.before_command(cluster_index, request_index) else {
             return Vec::new();
         };
+        let commands = &judge.observations[cluster_index].commands;
+        let cluster = &self.clusters[cluster_index].cluster;
 
-        let mut thinned_regions = SortedSet::new();
-        for (id, event) in observed.commands.events_newest_first(cluster.events()) {
-            let EventKind::MembershipChanged { region, before, .. } = &event.kind else { continue };
-            let lost = exercise.needed_members_lost(before, region, cluster);
-            if lost.iter().any(|peer| moment.working_peers.contains(peer))
-                && observed.commands.cause_of(cluster.events(), id) == Some(request_index)
+        // Following an event's causes is slow, so only the events that can matter are traced.
+        let mut effects = Vec::new();
+        for (id, event) in commands.events_newest_first(cluster.events()) {
+            if can_show_hazard(&event.kind)
+                && commands.cause_of(cluster.events(), id) == Some(request_index)
             {
-                thinned_regions.insert(region.id);
+                effects.push(&event.kind);
             }
         }
 
-        let mut hazards = Vec::new();
+        let mut hazards = moment.copies.losses(&moment.resolved, &effects, &exercise.rules);
         if !moment.given_up_targets.is_empty() {
             hazards.push(Hazard::TriedGivenUp(moment.given_up_targets.clone()));
         }
-        if !thinned_regions.is_empty() {
-            hazards.push(Hazard::RemovedReplicas(thinned_regions));
-        }
+        hazards.extend(removed_replicas(exercise, cluster, moment, &effects));
         hazards
     }
+}
+
+fn can_show_hazard(event: &EventKind) -> bool {
+    matches!(
+        event,
+        EventKind::Commanded(_)
+            | EventKind::MembershipChanged { .. }
+            | EventKind::DiskLost(_)
+            | EventKind::StoreReplaced { .. }
+            | EventKind::EmptyRegionCreated(_)
+    )
+}
+
+/// The hazard of a command among whose `effects` is the removal of replicas that are needed.
+fn removed_replicas(
+    exercise: &Exercise,
+    cluster: &Cluster,
+    moment: &BeforeCommand,
+    effects: &[&EventKind],
+) -> Option<Hazard> {
+    let mut regions = SortedSet::new();
+    for effect in effects {
+        let EventKind::MembershipChanged { region, before, .. } = effect else { continue };
+        let lost = exercise.needed_members_lost(before, region, cluster);
+        if lost.iter().any(|peer| moment.working_peers.contains(peer)) {
+            regions.insert(region.id);
+        }
+    }
+    if regions.is_empty() {
+        return None;
+    }
+
+    let has_enough = |region: &Region| {
+        let needed = exercise.replicas_needed_in(region, cluster);
+        needed
+            .iter()
+            .all(|rule| rule.kind.members_in(region, cluster).len() as u64 >= rule.at_least)
+    };
+    let mut records = regions.iter().filter_map(|id| cluster.pd().region(*id));
+    let is_restored = records.all(|record| has_enough(&record.region));
+    Some(Hazard::RemovedReplicas { regions, is_restored })
 }

@@ -8,9 +8,10 @@
 //! Start with [`Run::attempt`]. `state` samples the clusters during the exercise, `outage` measures
 //! the outages that the student caused, and `blame` finds the command that caused a harm.
 //! `replicas` and `settings` examine the state that the student leaves. `hazards` finds the
-//! dangerous commands that do not fail an attempt.
+//! dangerous commands that do not fail an attempt, and `copies` those that destroy data.
 
 mod blame;
+mod copies;
 mod given_up;
 mod harm;
 mod hazards;
@@ -18,25 +19,26 @@ mod outage;
 mod replicas;
 mod settings;
 mod state;
+mod wording;
 
 use commands::Request;
 use sim::command::{MachineCommand, TiupAction, TiupCommand};
 use sim::file::FileCommand;
 use sim::host::{HostAction, ServiceVerb};
 use sim::ids::{MINUTE, SECOND};
-use sim::{Cluster, Command, Millis, PdCommand, Release, TableCommand, TableScope, TiflashChange};
+use sim::{Cluster, Command, Millis, PdCommand, Release, TableCommand};
 
 use super::record::{ClusterConfig, RunInput};
 use super::{ConsoleOutcome, IssuedRequest, Run, evaluate_checks, holds};
 use crate::bilingual::Text;
 use crate::file::{Ban, Criterion, Exercise, Step, StepRole};
-use crate::release_note::with_simulated_release;
 pub use blame::Blame;
 pub use harm::{Harm, StartMismatch};
 pub use hazards::Hazard;
 pub use settings::PdSettings;
 pub(super) use state::JudgeState;
 use state::Observations;
+use wording::request_starts_with;
 
 /// The judge's assessment of a student's attempt at the exercise.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -122,7 +124,7 @@ impl Run {
 
         Some(Attempt {
             goals_met,
-            harms: all_harms(exercise, observed, cluster, &accepted),
+            harms: self.all_harms(cluster_index, exercise, observed),
             start_mismatch: self.start_mismatch(cluster_index, observed.was_met_at_start),
             command_count: accepted.len(),
             mistake_step: listed_mistake(&self.scenario.steps, &tried, &accepted),
@@ -135,6 +137,40 @@ impl Run {
             empty_region_count: observed.empty_regions(cluster).len(),
             elapsed_ms: met_since.unwrap_or(now).since(observed.started_at),
         })
+    }
+
+    /// All harms of an attempt, with those that cannot be undone first.
+    fn all_harms(
+        &self,
+        cluster_index: usize,
+        exercise: &Exercise,
+        observed: &Observations,
+    ) -> Vec<Harm> {
+        let cluster = &self.clusters[cluster_index].cluster;
+        let mut harms = observed.final_harms(exercise, cluster);
+        for (ban, reason) in &exercise.rules.bans {
+            if let Ban::Command(words) = ban
+                && self.first_student_command(cluster_index, words).is_some()
+            {
+                harms.push(Harm::Banned(ban.clone(), reason.clone()));
+            }
+        }
+        harms.extend(observed.reversible_harms(exercise, cluster));
+        harms
+    }
+
+    /// The index in [`Run::issued`] of the student's first accepted command that starts with
+    /// `words`, as it was typed or as the cluster has resolved it. After `USE shop`, the table
+    /// `orders` is `shop.orders`.
+    fn first_student_command(&self, cluster_index: usize, words: &str) -> Option<usize> {
+        let moments = &self.judge.as_ref()?.observations[cluster_index].before_commands;
+        let first_match = moments.iter().find(|moment| {
+            let issued = &self.issued[moment.request_index];
+            let resolved = Request::Command(moment.resolved.clone());
+            issued.is_accepted_in(cluster_index)
+                && [&issued.request, &resolved].iter().any(|form| request_starts_with(form, words))
+        });
+        first_match.map(|moment| moment.request_index)
     }
 
     /// The damage that does not fail the attempt, only because its exercise lacks the `keep` rule
@@ -160,6 +196,10 @@ impl Run {
     pub fn leftover_changes(&self, cluster_index: usize) -> Vec<usize> {
         let Some(judge) = &self.judge else { return Vec::new() };
         let solutions = self.scenario.steps.iter().filter(|step| step.is_solution());
+        // Without a solution, it is unknown which settings the repair needs.
+        if solutions.clone().next().is_none() {
+            return Vec::new();
+        }
         let exempt =
             commands_among(solutions.flat_map(|step| &step.lines).map(|line| &line.request));
 
@@ -396,33 +436,6 @@ fn hold_left_ms(
     exercise.hold_ms().saturating_sub(now.since(counted_from))
 }
 
-/// All harms of an attempt, with those that cannot be undone first. `accepted` are the student's
-/// commands that the cluster has carried out.
-fn all_harms(
-    exercise: &Exercise,
-    observed: &Observations,
-    cluster: &Cluster,
-    accepted: &[&IssuedRequest],
-) -> Vec<Harm> {
-    let mut harms = observed.final_harms(exercise, cluster);
-    harms.extend(forbidden_command_harms(exercise, accepted));
-    harms.extend(observed.reversible_harms(exercise, cluster));
-    harms
-}
-
-/// A harm for each `forbid` rule that one of the accepted commands breaks.
-fn forbidden_command_harms(exercise: &Exercise, accepted: &[&IssuedRequest]) -> Vec<Harm> {
-    let mut harms = Vec::new();
-    for (ban, reason) in &exercise.rules.bans {
-        if let Ban::Command(words) = ban
-            && accepted.iter().any(|issued| request_starts_with(&issued.request, words))
-        {
-            harms.push(Harm::Banned(ban.clone(), reason.clone()));
-        }
-    }
-    harms
-}
-
 /// The hints whose `when` lines all hold. None appears before the student has tried something.
 fn applicable_hints(
     exercise: &Exercise,
@@ -462,38 +475,6 @@ fn criterion_holds(
             was_refused == *expected
         }
     }
-}
-
-/// Whether the printed request starts with these whole words, ignoring case. A `--flag` among the
-/// words matches at any position. An upgrade is matched by its simulated release, so that it is
-/// judged alike in every version that behaves alike.
-fn request_starts_with(request: &Request, words: &str) -> bool {
-    let request =
-        as_change_of_named_table(request, words).unwrap_or_else(|| with_simulated_release(request));
-    let line = request.to_string().to_lowercase();
-    let words = words.to_lowercase();
-    let (flags, prefix): (Vec<&str>, Vec<&str>) =
-        words.split(' ').partition(|word| word.starts_with("--"));
-
-    let Some(rest) = line.strip_prefix(&prefix.join(" ")) else { return false };
-    let ends_mid_word = rest.starts_with(char::is_alphanumeric);
-    !ends_mid_word && flags.iter().all(|flag| line.split([' ', '=']).any(|word| word == *flag))
-}
-
-/// Rewrites `ALTER DATABASE`, or a statement with `LOCATION LABELS`, as an `ALTER TABLE` of the
-/// table that `words` name, if it changes that table. Otherwise `ALTER DATABASE shop SET TIFLASH
-/// REPLICA 0` would get around `forbid ALTER TABLE shop.orders SET TIFLASH REPLICA 0`.
-fn as_change_of_named_table(request: &Request, words: &str) -> Option<Request> {
-    let Request::Command(Command::ChangeTiflashReplicas(change)) = request else { return None };
-    let words = words.to_lowercase();
-    let table = match words.strip_prefix("alter table")?.split_whitespace().next() {
-        Some(table) if change.scope.contains(table) => table,
-        Some(_) => return None,
-        // `ALTER TABLE` alone matches any table.
-        None => change.scope.name(),
-    };
-    let scope = TableScope::Table(table.to_owned());
-    Some(Request::Command(TiflashChange { scope, ..*change.clone() }.into()))
 }
 
 /// The index of the step whose commands the student has repeated, among the steps that are known

@@ -105,6 +105,7 @@ impl Run {
         }
         let now = self.now();
         let Some(judge) = &mut self.judge else { return };
+        let Some(exercise) = &self.scenario.exercise else { return };
 
         // Sample this moment, and return to the shortest sampling interval.
         judge.last_active_at = now;
@@ -114,7 +115,7 @@ impl Run {
         let is_from_student = origin.step().is_none_or(|step| self.scenario.steps[step].optional);
         let request_index = is_from_student.then_some(self.issued.len());
         for (observed, simulated) in judge.observations.iter_mut().zip(&self.clusters) {
-            observed.record_command(&simulated.cluster, command, request_index);
+            observed.record_command(exercise, &simulated.cluster, command, request_index);
         }
     }
 
@@ -220,20 +221,17 @@ impl Observations {
     /// of the story.
     fn record_command(
         &mut self,
+        exercise: &Exercise,
         cluster: &Cluster,
         command: &Command,
         request_index: Option<usize>,
     ) {
         self.commands.record(cluster.events(), request_index);
         let Some(request_index) = request_index else { return };
-        self.before_commands.push(BeforeCommand::new(cluster, command, request_index));
-
-        // Only an exercise with a rule on replicas looks at the configuration that is left.
-        if !self.replicas.is_empty() {
-            self.settings.record(cluster, request_index);
-            for watch in &mut self.replicas {
-                watch.record(cluster, request_index);
-            }
+        self.before_commands.push(BeforeCommand::new(exercise, cluster, command, request_index));
+        self.settings.record(cluster, request_index);
+        for watch in &mut self.replicas {
+            watch.record(cluster, request_index);
         }
     }
 
