@@ -17,6 +17,8 @@ use crate::drawing::table_labels;
 
 /// The distance between the two lines of a wrapped label, in ems.
 const WRAPPED_LINE_HEIGHT: f64 = 0.95;
+/// The least gap between two wrapped labels, in ems. Without it, a number could belong to either.
+const LABEL_GAP: f64 = 0.5;
 
 /// The part of the gutter that the tables keep, in ems: for the shortest wordings of a status, and
 /// for those with a number, such as "TiFlash 0%".
@@ -65,7 +67,7 @@ impl RowLabels {
         let table_width = layout.gutter.width - width_with_units;
         let keeps_name =
             |block| text_width(&table_labels::table_name(block, lang)) < table_width - 0.25 * em;
-        let has_units = row_height >= 2.0 * WRAPPED_LINE_HEIGHT * em
+        let has_units = row_height >= (2.0 * WRAPPED_LINE_HEIGHT + LABEL_GAP) * em
             && table_width >= ROOMY_TABLE_WIDTH * em
             && has_counts
             && panel.blocks.iter().all(keeps_name);
