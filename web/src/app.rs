@@ -344,6 +344,9 @@ impl App {
             storage::unix_ms(),
         );
         self.perform_effects(ctx, update);
+        if matches!(effect, Effect::SyncProgress) {
+            effects::package::report_progress(&self.model.choices.classroom);
+        }
 
         if !self.model.choices.classroom.has_unsaved_work() {
             self.leave_guard = None;

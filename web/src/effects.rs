@@ -26,6 +26,7 @@ pub(crate) mod frame_messages;
 pub(crate) mod history;
 pub(crate) mod library;
 mod overlays;
+pub(crate) mod package;
 pub(crate) mod pictures;
 pub(crate) mod busy;
 pub(crate) mod share;

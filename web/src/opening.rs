@@ -272,6 +272,11 @@ impl StartedPage {
             drill_seed: (storage::unix_ms() % DRILL_SEED_COUNT) as u32,
         };
         self.model.choices.classroom.read_student(&storage::local());
+        effects::package::open(&mut self.model.choices.classroom);
+        // The platform learns from each page where the student is.
+        if self.model.choices.classroom.platform_score().is_some() {
+            self.effects.push(Effect::SyncProgress);
+        }
         if self.model.state().activity().is_course() {
             self.model.choices.classroom.own_lessons.entropy = storage::entropy();
             self.model.choices.classroom.own_lessons.sync(&storage::local(), storage::unix_ms());

@@ -55,7 +55,7 @@ pub(crate) fn read_cluster(
 }
 
 /// The current wall-clock time, in milliseconds since the Unix epoch.
-#[expect(clippy::disallowed_types, reason = "the age of real files is told, and decides nothing")]
+#[expect(clippy::disallowed_types, reason = "real files and real checks have a time of day")]
 pub(crate) fn now_ms() -> u64 {
     let elapsed = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH);
     elapsed.map_or(0, |elapsed| elapsed.as_millis() as u64)

@@ -1,10 +1,11 @@
-//! Opens the lesson that a command names, for `check` and `verify`.
+//! Opens the lesson or course that a command names, for `check`, `scorm` and `verify`.
 
 use std::path::Path;
 
-use anyhow::{Context, Result, anyhow};
-use course::{FileKind, Lesson};
+use anyhow::{Context, Result, anyhow, bail};
+use course::{Course, FileKind, Lesson};
 use scenario::SavedRun;
+use view::Lang;
 
 use crate::source;
 
@@ -22,6 +23,28 @@ pub(crate) fn open(name: &str) -> Result<Lesson> {
         }
     };
     parse(name, &text)
+}
+
+/// Opens a course from a file, a link or `-`. A single lesson, which may also be given by its ID,
+/// becomes a course with its title.
+pub(crate) fn open_course(name: &str) -> Result<Course> {
+    let is_file = Path::new(name).is_file();
+    let is_stdin = name == "-";
+    let text = if is_stdin {
+        source::read_standard_input()?
+    } else if is_file {
+        source::read_file_text(name)?
+    } else {
+        name.to_owned()
+    };
+    let lesson = match Course::from_file_or_link(&text) {
+        Some(Ok(course)) => return Ok(course),
+        Some(Err(error)) => bail!("the course cannot be opened: {}", error.en),
+        None if is_stdin || is_file => parse(name, &text)?,
+        None => open(name)?,
+    };
+    let title = lesson.scenario(0)?.title.get(Lang::En).to_owned();
+    Ok(Course { title, lessons: vec![lesson] })
 }
 
 /// Parses a lesson from the text of its file or link. `name` appears in error messages.

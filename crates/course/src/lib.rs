@@ -6,7 +6,7 @@
 //! 2. [`author`] makes a story or a lesson from a run, and [`drill`] hides a fault for the student
 //!    to find.
 //! 3. [`files`] has what people hand each other: a [`Course`], [`Progress`], and answers.
-//! 4. [`class`] grades those answers.
+//! 4. [`class`] grades those answers, and a [`Score`] says whether a student passes the course.
 //!
 //! Start reading at [`Lesson`].
 
@@ -20,6 +20,7 @@ pub mod hidden;
 mod lesson;
 mod outline;
 mod replay;
+mod score;
 mod verdict;
 
 pub use card::{CardCommand, CommandCard};
@@ -33,6 +34,7 @@ pub use lesson::{
     Lesson, answer_file, answer_link, is_drill, stable_hash, student_key, variant_for_name,
 };
 pub use outline::{CoursePart, OutlineEntry, built_in_parts};
-pub use replay::ANSWER_BUDGET;
+pub use replay::{ANSWER_BUDGET, settled_run};
 pub use scenario::HandIn;
+pub use score::{CourseResult, DEFAULT_PASS_MARK, Score, ScoredExercise};
 pub use verdict::{diagnosis_failure, failure_reason, repair_failure, repair_warning};

@@ -12,6 +12,14 @@ pub(crate) const WORK_PER_SLICE: u64 = 20_000;
 /// The simulated time that one step covers.
 const STEP_MS: u64 = 2 * SECOND;
 
+/// Replays an answer to its end, and lets it settle. Every verdict on an answer is about this run.
+/// `None` if the record does not fit the scenario.
+pub fn settled_run(scenario: Scenario, record: &RunRecord) -> Option<Run> {
+    let mut replay = AnswerReplay::new(scenario, record, None).ok()?;
+    while matches!(replay.step(), ReplayStatus::Running) {}
+    Some(replay.run)
+}
+
 /// The replay of one answer.
 pub(crate) struct AnswerReplay {
     pub(crate) run: Run,

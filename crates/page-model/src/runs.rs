@@ -256,10 +256,14 @@ impl Runs {
 
     /// The current run in its saved form, including the inputs that are to be performed `next`.
     fn current_as_stored(&self, next: &[RunInput]) -> StoredRun {
-        let Session { number, bookmarks, scenario, .. } = &self.current;
-        let mut record = self.current.record().into_owned();
+        let Session { number, bookmarks, scenario, judged, .. } = &self.current;
+        let mut record = judged.clone().unwrap_or_else(|| self.current.record().into_owned());
         let at = record.until;
-        record.inputs.extend(next.iter().map(|input| RecordedInput { at, action: input.clone() }));
+        if judged.is_none() {
+            record
+                .inputs
+                .extend(next.iter().map(|input| RecordedInput { at, action: input.clone() }));
+        }
         let saved = SavedRun { scenario: (**scenario).clone(), record, viewed_at: None };
         StoredRun {
             number: *number,

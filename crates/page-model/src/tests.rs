@@ -408,6 +408,7 @@ mod manifest;
 mod storage_migration;
 mod course_tab;
 mod students;
+mod one_verdict;
 mod own_lessons;
 mod editor;
 mod exercise;

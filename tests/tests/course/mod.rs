@@ -16,7 +16,9 @@ mod own_course;
 mod pd_is_lost;
 mod progress;
 mod quoted_commands;
+mod ratings;
 mod safety;
+mod scores;
 mod shortcuts;
 
 use course::Lesson;

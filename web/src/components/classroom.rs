@@ -5,6 +5,7 @@ mod cards;
 mod checklist;
 mod class_grid;
 mod class_results;
+mod class_scores;
 mod debrief;
 mod drill;
 mod editor;

@@ -49,10 +49,7 @@ pub(crate) fn all_lessons_link(model: &Model) -> Html {
 /// the overview.
 pub(crate) fn next_lesson_link(model: &Model) -> Html {
     let classroom = &model.choices.classroom;
-    // A lesson outside a course has no key for its progress, and no next lesson.
-    let Some(key) =
-        model.choices.classroom.lesson().and_then(|lesson| lesson.progress_key.as_ref())
-    else {
+    let Some(lesson) = classroom.lesson().filter(|lesson| lesson.is_in_course) else {
         return Html::default();
     };
     if !can_link_to_site(model) {
@@ -60,7 +57,7 @@ pub(crate) fn next_lesson_link(model: &Model) -> Html {
     }
 
     let lessons = classroom.parts.iter().flat_map(|part| &part.lessons);
-    let next_lesson = lessons.skip_while(|entry| entry.id != *key).nth(1);
+    let next_lesson = lessons.skip_while(|entry| entry.id != lesson.progress_key).nth(1);
     let (href, label) = match next_lesson {
         Some(next) => (classroom.href(Some(&next.id)), "lesson-next"),
         None if classroom.is_own_course => (classroom.href(None), "overview-all"),

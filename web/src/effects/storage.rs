@@ -2,43 +2,62 @@
 
 use gloo::events::{EventListener, EventListenerOptions};
 
+use super::screen::root_attribute;
 use page_model::runs::storage::StorageArea;
 
 /// The key under which another page of the site (`plan.js`) passes a file to open.
 const PASSED_FILE_KEY: &str = "regionscope.open";
 
-/// A storage area; `None` where the browser denies it.
-pub(crate) struct BrowserArea(Option<web_sys::Storage>);
+/// A storage area, or the part of it whose keys have a prefix.
+pub(crate) struct BrowserArea {
+    /// `None` where the browser denies it.
+    storage: Option<web_sys::Storage>,
+    /// In a SCORM package, it names the course, the student and the attempt. Otherwise it is empty.
+    prefix: String,
+}
+
+impl BrowserArea {
+    fn new(storage: Option<web_sys::Storage>) -> BrowserArea {
+        BrowserArea { storage, prefix: root_attribute("data-storage-prefix").unwrap_or_default() }
+    }
+
+    fn full_key(&self, key: &str) -> String {
+        format!("{}{key}", self.prefix)
+    }
+}
 
 impl StorageArea for BrowserArea {
     fn keys(&self) -> Vec<String> {
-        let keys = self.0.iter().flat_map(|storage| js_sys::Object::keys(storage).to_vec());
-        keys.filter_map(|key| key.as_string()).collect()
+        let keys = self.storage.iter().flat_map(|storage| js_sys::Object::keys(storage).to_vec());
+        keys.filter_map(|key| Some(key.as_string()?.strip_prefix(&self.prefix)?.to_owned()))
+            .collect()
     }
 
     fn get(&self, key: &str) -> Option<String> {
-        self.0.as_ref()?.get_item(key).ok()?
+        self.storage.as_ref()?.get_item(&self.full_key(key)).ok()?
     }
 
     fn set(&self, key: &str, value: &str) -> bool {
-        self.0.as_ref().is_some_and(|storage| storage.set_item(key, value).is_ok())
+        self.storage
+            .as_ref()
+            .is_some_and(|storage| storage.set_item(&self.full_key(key), value).is_ok())
     }
 
     fn remove(&self, key: &str) {
-        if let Some(storage) = &self.0 {
-            let _ = storage.remove_item(key);
+        if let Some(storage) = &self.storage {
+            let _ = storage.remove_item(&self.full_key(key));
         }
     }
 }
 
 /// `localStorage`, which all tabs share.
 pub(crate) fn local() -> BrowserArea {
-    BrowserArea(web_sys::window().and_then(|window| window.local_storage().ok()?))
+    BrowserArea::new(web_sys::window().and_then(|window| window.local_storage().ok()?))
 }
 
 /// `sessionStorage`, which ends with the tab.
 pub(crate) fn session() -> BrowserArea {
-    BrowserArea(web_sys::window().and_then(|window| window.session_storage().ok()?))
+    BrowserArea::new(web_sys::window().and_then(|window| window.session_storage().ok()?))
 }
 
 /// The wall-clock time, which orders the runs of different tabs.

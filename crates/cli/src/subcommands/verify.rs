@@ -6,18 +6,18 @@ use std::path::Path;
 
 use anstyle::Style;
 use anyhow::{Result, anyhow, bail, ensure};
-use clap::Args;
+use clap::{Args, value_parser};
 use cluster_files::is_unprintable;
-use course::class::{self, AcceptedLessons, Assessment, COLUMNS, ResultsTable};
+use course::class::{self, AcceptedLessons, Assessment, ClassScores, ResultRow, ResultsTable};
 use course::files::Submission;
-use course::{Course, Lesson, files};
+use course::{Course, CourseResult, DEFAULT_PASS_MARK, ScoredExercise, files};
 use scenario::{OpenedRun, Text};
 use textwrap::core::display_width;
 use view::Lang;
 
 use crate::source::{self, Language};
 use crate::terminal::{self, BAD, BOLD, GOOD};
-use crate::{ExitReason, lesson_source};
+use crate::{ExitReason, input, lesson_source};
 
 /// The spaces between two columns of the table.
 const COLUMN_GAP: usize = 2;
@@ -36,6 +36,14 @@ pub(crate) struct Options {
     /// Replay each answer to its end, however long that takes
     #[arg(long)]
     no_budget: bool,
+    /// Print a row for each student, with the score in the course, instead of each answer
+    #[arg(long)]
+    by_student: bool,
+    /// With --by-student: the share of the exercises that a student has to solve without seeing the
+    /// solution
+    #[arg(long, value_name = "PERCENT", default_value_t = DEFAULT_PASS_MARK)]
+    #[arg(requires = "by_student", value_parser = value_parser!(u8).range(1..=100))]
+    pass: u8,
     /// Print the table as CSV, and add each answer's commands and a link to its replay
     #[arg(long)]
     csv: bool,
@@ -67,7 +75,7 @@ pub(crate) fn verify(options: &Options) -> Result<ExitReason> {
 
     // The budget limits how long each answer is replayed.
     let budget = if options.no_budget { None } else { Some(course::ANSWER_BUDGET) };
-    let mut table = ResultsTable::with_budget(lessons, budget);
+    let mut table = ResultsTable::with_budget(lessons.clone(), budget);
     for submission in &submissions {
         table.add(submission);
     }
@@ -83,12 +91,16 @@ pub(crate) fn verify(options: &Options) -> Result<ExitReason> {
         terminal::print_note("--no-budget replays the long answers to their end");
     }
 
+    if options.by_student {
+        return print_students(&table, &lessons, options);
+    }
+
     let mut out = terminal::stdout();
     let lang = options.lang.lang();
     if options.csv {
         out.write_all(table.to_csv(lang, &options.page).as_bytes())?;
     } else {
-        print_table(&table, lang, &mut out)?;
+        print_answers(&table, lang, &mut out)?;
     }
     out.flush()?;
 
@@ -103,6 +115,60 @@ pub(crate) fn verify(options: &Options) -> Result<ExitReason> {
     Ok(ExitReason::from_expectation(are_all(Assessment::Solved)))
 }
 
+/// Prints each student's result in the course. It is as expected if all have passed.
+fn print_students(
+    table: &ResultsTable,
+    lessons: &AcceptedLessons,
+    options: &Options,
+) -> Result<ExitReason> {
+    let exercises = match lessons {
+        AcceptedLessons::Only(lessons) => ScoredExercise::from_lessons(lessons),
+        AcceptedLessons::WithLibrary(_) => ScoredExercise::from_built_in_course(),
+    };
+    ensure!(!exercises.is_empty(), "--exercise names no lesson with an exercise");
+    ensure!(
+        table.answers().next().is_none()
+            || table.answers().any(|row| row.result != Assessment::Unreadable),
+        "no run can be opened"
+    );
+    let scores = ClassScores::new(table.rows(), &exercises, options.pass, input::now_ms());
+
+    let counts = |row: &ResultRow| {
+        let is_in_course = exercises.iter().any(|exercise| row.answers(exercise));
+        is_in_course && !row.student.is_empty() && row.result != Assessment::NotChecked
+    };
+    let left_out = table.answers().filter(|row| !counts(row)).count();
+    if left_out > 0 {
+        terminal::print_note(&format!(
+            "answers that count for nobody: {left_out}. They have no name, could not be checked, \
+             or belong to another course. Without --by-student, each answer is listed"
+        ));
+    }
+
+    let mut out = terminal::stdout();
+    let lang = options.lang.lang();
+    if options.csv {
+        out.write_all(scores.to_csv(lang).as_bytes())?;
+    } else {
+        let mut lines = vec![(BOLD, ClassScores::headings(lang))];
+        for student in &scores.students {
+            let style = match student.result {
+                CourseResult::Passed => GOOD,
+                CourseResult::Incomplete => Style::new(),
+                CourseResult::Failed => BAD,
+            };
+            lines.push((style, student.cells(lang)));
+        }
+        print_table(lines, &mut out)?;
+        writeln!(out, "{}", scores.summary(lang))?;
+    }
+    out.flush()?;
+
+    let have_all_passed =
+        scores.students.iter().all(|student| student.result == CourseResult::Passed);
+    Ok(ExitReason::from_expectation(have_all_passed && !scores.students.is_empty()))
+}
+
 /// The lessons to which a submission may be an answer: those that `--exercise` names, or without
 /// that option any built-in lesson.
 fn accepted_lessons(exercises: &[String]) -> Result<AcceptedLessons> {
@@ -111,29 +177,9 @@ fn accepted_lessons(exercises: &[String]) -> Result<AcceptedLessons> {
     }
     let mut lessons = Vec::new();
     for name in exercises {
-        lessons.extend(open_lessons(name)?);
+        lessons.extend(lesson_source::open_course(name)?.lessons);
     }
     Ok(AcceptedLessons::Only(lessons))
-}
-
-/// Opens an `--exercise` argument (a file, a link, an ID or `-`): all lessons of a course, or one
-/// lesson.
-fn open_lessons(name: &str) -> Result<Vec<Lesson>> {
-    let is_file = Path::new(name).is_file();
-    let is_stdin = name == "-";
-    let text = if is_stdin {
-        source::read_standard_input()?
-    } else if is_file {
-        source::read_file_text(name)?
-    } else {
-        name.to_owned()
-    };
-    match Course::from_file_or_link(&text) {
-        Some(Ok(course)) => Ok(course.lessons),
-        Some(Err(error)) => bail!("the course cannot be opened: {}", error.en),
-        None if is_stdin || is_file => Ok(vec![lesson_source::parse(name, &text)?]),
-        None => Ok(vec![lesson_source::open(name)?]),
-    }
 }
 
 /// Opens the submissions that a command-line argument names: links, a file, or the ID of a built-in
@@ -203,11 +249,8 @@ fn find_submissions(text: &str) -> Vec<Submission> {
     submissions
 }
 
-/// Prints the table of results with aligned columns, and leaves out the columns that are empty.
-fn print_table(table: &ResultsTable, lang: Lang, out: &mut impl Write) -> io::Result<()> {
-    // Names and titles are other people's text, and must not control the terminal.
-    let sanitize =
-        |cell: String| cell.lines().next().unwrap_or_default().replace(is_unprintable, " ");
+/// Prints a row for each answer.
+fn print_answers(table: &ResultsTable, lang: Lang, out: &mut impl Write) -> io::Result<()> {
     let mut lines = vec![(BOLD, class::headings(lang))];
     for row in table.rows() {
         let style = match row.result {
@@ -218,7 +261,19 @@ fn print_table(table: &ResultsTable, lang: Lang, out: &mut impl Write) -> io::Re
             | Assessment::NotChecked
             | Assessment::Unreadable => BAD,
         };
-        lines.push((style, row.cells(lang).map(sanitize)));
+        lines.push((style, row.cells(lang)));
+    }
+    print_table(lines, out)
+}
+
+/// Prints headings and rows with aligned columns, and leaves out the columns that are empty.
+fn print_table<const COLUMNS: usize>(
+    mut lines: Vec<(Style, [String; COLUMNS])>,
+    out: &mut impl Write,
+) -> io::Result<()> {
+    // Names and titles are other people's text, and must not control the terminal.
+    for cell in lines.iter_mut().flat_map(|(_, cells)| cells) {
+        *cell = cell.lines().next().unwrap_or_default().replace(is_unprintable, " ");
     }
 
     // The index and the width of each column that has content below its heading.

@@ -48,6 +48,14 @@ fn verify_prints_a_row_for_each_answer_to_an_own_exercise() -> Result<()> {
     let (_, csv) = verify("--csv --page https://example.org/", &pasted);
     assert_eq!(csv.matches("\"https://example.org/#v2.").count(), 3, "{csv}");
 
+    let (status, students) = verify("--by-student --pass 100", &pasted);
+    assert_eq!(status, Some(0), "{students}");
+    assert_eq!(students.matches("100%   passed").count(), 2, "{students}");
+    assert!(
+        students.contains("Checked at 20") && students.contains("count for nobody: 2"),
+        "{students}"
+    );
+
     let handout = format!("Trainer: {}\n", scenario::file_to_link(&text)?);
     let (status, table) = verify("", &format!("{handout}Cy: {link}"));
     assert!(status == Some(0) && table.contains("handed out"), "{table}");

@@ -35,6 +35,8 @@ struct StoredAttempt {
 /// A lesson or drill as one student gets it.
 struct AssignedExercise {
     key: String,
+    /// `None` for a lesson.
+    drill: Option<DrillKey>,
     title: Text,
     scenario: Scenario,
     status: ProgressStatus,
@@ -47,6 +49,9 @@ pub struct AnswerBundle {
     pub links: Vec<String>,
     /// How many of the links solve their exercises.
     pub solved_count: usize,
+    /// What the links solve, and the progress lacks. A student may leave a task while its last
+    /// command is still taking effect.
+    pub new_results: Progress,
     /// The titles of the exercises that the progress calls solved, but no stored run solves.
     pub not_stored: Vec<Text>,
     /// The titles of the exercises whose best attempt does not fit into a link.
@@ -57,7 +62,13 @@ impl AssignedExercise {
     fn from_lesson(lesson: &Lesson, progress: &Progress) -> Option<AssignedExercise> {
         let scenario = lesson.scenario_for_student(&progress.student).ok()?;
         let OutlineEntry { id: key, title, .. } = OutlineEntry::from_lesson(lesson)?;
-        Some(AssignedExercise { status: progress.lesson(&key).status, key, title, scenario })
+        Some(AssignedExercise {
+            status: progress.lesson(&key).status,
+            key,
+            drill: None,
+            title,
+            scenario,
+        })
     }
 
     /// Skips a drill whose first attempt is unfinished: judging it would reveal the cause.
@@ -68,7 +79,13 @@ impl AssignedExercise {
         }
         let scenario = Drill::new(key)?.scenario;
         let title = scenario.exercise.as_ref()?.title.clone();
-        Some(AssignedExercise { key: key.exercise_key(), title, scenario, status })
+        Some(AssignedExercise {
+            key: key.exercise_key(),
+            drill: Some(key),
+            title,
+            scenario,
+            status,
+        })
     }
 }
 
@@ -165,12 +182,24 @@ impl BestAttempts {
 
         let mut bundle = AnswerBundle::default();
         for exercise in &self.exercises {
-            let AssignedExercise { key, title, status, .. } = exercise;
+            let AssignedExercise { key, drill, title, status, .. } = exercise;
             let best = self.chosen_row(exercise);
             let grade = best.and_then(ResultRow::grade);
             let may_be_solved = grade.is_some_and(|grade| grade >= AnswerGrade::NotChecked);
             if status.is_solved() && !may_be_solved {
                 bundle.not_stored.push(title.clone());
+            }
+
+            if grade.is_some_and(AnswerGrade::is_solved) && !status.is_solved() {
+                let result = if status.saw_solution() {
+                    ProgressStatus::Assisted
+                } else {
+                    ProgressStatus::Solved
+                };
+                match drill {
+                    Some(drill) => bundle.new_results.finish_drill(*drill, result),
+                    None => bundle.new_results.finish_lesson(key, result),
+                }
             }
 
             let Some(best) = best else { continue };

@@ -73,20 +73,28 @@ impl ResultsTable {
             vec![headings(lang).into_iter().chain(extra_headings).collect::<Vec<_>>()];
         for row in &self.rows {
             let mut cells = Vec::from(row.cells(lang));
-            // The apostrophe stops a spreadsheet from turning names such as `007` and `3-1` into
-            // numbers and dates.
-            if cells[NAME_COLUMN].starts_with(char::is_numeric) {
-                cells[NAME_COLUMN].insert(0, '\'');
-            }
             let replay_url = row.replay_link.as_ref().map(|link| format!("{page}#{link}"));
             cells.push(row.commands.join("\n"));
             cells.push(replay_url.unwrap_or_default());
-            records.push(cells.iter().map(|cell| escape_formulas(cell)).collect());
+            records.push(cells);
         }
-
-        // Excel reads a file without the byte order mark in the system's code page.
-        records.iter().fold("\u{feff}".to_owned(), |csv, record| csv + &csv_line(record))
+        to_csv_file(records, NAME_COLUMN)
     }
+}
+
+/// Formats records so that a spreadsheet takes the students' text as text.
+pub(super) fn to_csv_file(records: Vec<Vec<String>>, name_column: usize) -> String {
+    // Excel reads a file without the byte order mark in the system's code page.
+    let mut csv = "\u{feff}".to_owned();
+    for mut cells in records {
+        // The apostrophe stops a spreadsheet from turning names such as `007` and `3-1` into
+        // numbers and dates.
+        if cells[name_column].starts_with(char::is_numeric) {
+            cells[name_column].insert(0, '\'');
+        }
+        csv += &csv_line(&cells.iter().map(|cell| escape_formulas(cell)).collect::<Vec<_>>());
+    }
+    csv
 }
 
 /// Formats one record of a CSV file, with its line ending.

@@ -108,7 +108,7 @@ impl ClassGrid {
 }
 
 /// Equal for all spellings of a student's name, and sorts `student 2` before `student 10`.
-fn sort_key(name: &str) -> (String, usize, String) {
+pub(super) fn sort_key(name: &str) -> (String, usize, String) {
     let key = student_key(name);
     let without_number = key.trim_end_matches(|c: char| c.is_ascii_digit());
     // Of two names that differ only in their numbers, the shorter has the smaller number.

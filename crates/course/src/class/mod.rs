@@ -1,7 +1,7 @@
 //! Grades the answers of a class. An *answer* is a student's run of an exercise, as a link or file.
 //! A [`ResultsTable`] replays each [`Submission`] and judges it into a [`ResultRow`]. A
 //! [`ClassGrid`] arranges the rows by student and exercise, and [`BestAttempts`] chooses what a
-//! student hands in. Start at [`ResultsTable`].
+//! student hands in. [`ClassScores`] says who has passed. Start at [`ResultsTable`].
 //!
 //! An answer is replayed in the *original* scenario, the trainer's or the library's, and never in
 //! the answer's own copy. That verifies the work, but not who did it.
@@ -11,6 +11,7 @@ mod export;
 mod grid;
 mod original;
 mod row;
+mod scores;
 
 use std::collections::VecDeque;
 
@@ -28,6 +29,7 @@ pub use export::{COLUMNS, headings};
 pub use grid::{ClassGrid, ExerciseColumn, GridCell, StudentRow};
 pub use original::AcceptedLessons;
 pub use row::{AnswerGrade, Assessment, ResultRow, counted_answers};
+pub use scores::{ClassScores, StudentScore};
 
 /// The results of a class.
 pub struct ResultsTable {
@@ -56,7 +58,6 @@ struct SeenRun {
 struct PendingRow {
     row: ResultRow,
     replay: AnswerReplay,
-    saw_solution: bool,
     /// Whether the answer is signed, but in the variant that a student without a name gets.
     is_begun_without_name: bool,
 }
@@ -165,6 +166,7 @@ impl ResultsTable {
         row.name = display_name(&hand_in.student, &row.name);
         row.exercise = saved.scenario.title.clone();
         row.hints = hand_in.hints;
+        row.saw_solution = hand_in.saw_solution;
         row.notices = opened.notices();
         row.duplicate_of = self.register_run(saved, row.number);
         row.set_replay_link(&saved.scenario, &saved.record);
@@ -200,12 +202,7 @@ impl ResultsTable {
         row.set_replay_link(&original.scenario, &saved.record);
         let replay = AnswerReplay::new(original.scenario, &saved.record, outcome.clone())
             .map_err(|reason| (Assessment::NotSolved, reason))?;
-        Ok(PendingRow {
-            row: row.clone(),
-            replay,
-            saw_solution: hand_in.saw_solution,
-            is_begun_without_name: has_other_variant,
-        })
+        Ok(PendingRow { row: row.clone(), replay, is_begun_without_name: has_other_variant })
     }
 
     /// Continues a replay for one slice of work. Adds the row if the replay ends, reaches a limit
@@ -259,7 +256,7 @@ impl ResultsTable {
 impl PendingRow {
     /// Completes the row with the verdict on the finished replay.
     fn into_judged_row(self) -> ResultRow {
-        let PendingRow { mut row, replay, saw_solution, is_begun_without_name } = self;
+        let PendingRow { mut row, replay, is_begun_without_name } = self;
         let AnswerReplay { run, notice, .. } = replay;
         row.notices.extend(notice);
         // The judge may have waited beyond the answer's end.
@@ -283,8 +280,8 @@ impl PendingRow {
             row.result = Assessment::Played;
         } else {
             row.result = Assessment::Solved;
-            row.is_assisted = saw_solution;
-            row.reason = remark_on_solution(&run, saw_solution, is_begun_without_name);
+            row.is_assisted = row.saw_solution;
+            row.reason = remark_on_solution(&run, row.saw_solution, is_begun_without_name);
         }
         row
     }

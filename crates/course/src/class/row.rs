@@ -78,6 +78,8 @@ pub struct ResultRow {
     pub result: Assessment,
     /// Whether it was solved after the solution had been shown, or a drill on a second attempt.
     pub is_assisted: bool,
+    /// Whether the answer says that the solution was shown, whatever its result.
+    pub saw_solution: bool,
     /// Why the answer is not solved or not checked. For a solved one: the help that was used, and
     /// whether it was solved without a name.
     pub reason: Text,

@@ -7,6 +7,7 @@ mod chat;
 pub(crate) mod course;
 pub(crate) mod file_kind;
 pub(crate) mod line_ends;
+pub mod platform_record;
 pub(crate) mod progress;
 pub(crate) mod submission;
 

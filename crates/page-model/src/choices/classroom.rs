@@ -11,6 +11,7 @@ pub mod editor;
 pub mod hand_in_all;
 pub mod students;
 pub mod lesson;
+pub mod package;
 pub mod progress;
 pub mod own_lessons;
 mod stage;
@@ -32,6 +33,7 @@ use editor::{EditorMsg, StoryEditor};
 use hand_in_all::{HandInAll, HandInAllMsg};
 use lesson::{Assignment, LessonMsg, LessonState};
 use own_lessons::OwnLessons;
+use package::Package;
 use progress::{Confirmation, ProgressMsg};
 use students::Students;
 use trainer::{TrainerMsg, TrainerPage};
@@ -113,6 +115,8 @@ pub struct Classroom {
     /// The lessons of the open course, if that is an own one.
     own_course_lessons: Vec<Lesson>,
     hand_in_all: Option<HandInAll>,
+    /// `None` unless the page is part of a SCORM package.
+    pub package: Option<Package>,
     pub students: Students,
     pub own_lessons: OwnLessons,
     /// The question that the student has to answer before the progress is changed.
@@ -200,7 +204,9 @@ impl Classroom {
             }
             (Effect::ReadStudent, _) => self.read_student(shared),
             (Effect::PersistAnswers, Some(CoursePage::Trainer(trainer))) => {
-                trainer.answers.store(tab)
+                trainer.answers.store(tab);
+                trainer.answers.note_end_of_check(unix_ms);
+                trainer.score_students();
             }
             (Effect::SyncOwnLessons, page) => {
                 self.own_lessons.sync(shared, unix_ms);
@@ -335,7 +341,10 @@ impl Classroom {
         let handout = match (link, own_id) {
             (Some(link), _) => Some(Handout::from_file_or_link(&link)?),
             (None, Some(id)) => Some(self.own_lessons.handout(&id)?),
-            (None, None) => None,
+            (None, None) => {
+                let packed = self.package.as_ref().and_then(|package| package.course.clone());
+                packed.map(Handout::Course)
+            }
         };
         if self.is_class_link() && self.students.name().is_empty() {
             self.page = Some(CoursePage::NamePrompt);
@@ -347,10 +356,10 @@ impl Classroom {
         }
         match (handout, lesson_key) {
             (Some(Handout::Course(course)), key) => self.open_course(&course, key),
-            (Some(Handout::Lesson(lesson)), _) => self.open_lesson(&lesson, None),
+            (Some(Handout::Lesson(lesson)), _) => self.open_lesson(&lesson, false),
             (None, Some(id)) => match Lesson::built_in(&id) {
                 // A drill is opened with `drill=` or `ticket=`, never as a lesson.
-                Some(lesson) if !course::is_drill(&id) => self.open_lesson(&lesson, Some(id)),
+                Some(lesson) if !course::is_drill(&id) => self.open_lesson(&lesson, true),
                 Some(_) | None => Err(unknown_name_error(&id)),
             },
             (None, None) => self.open_drill_or_overview(),
@@ -419,16 +428,18 @@ impl Classroom {
             return Ok(PageRequest::Pause(effects));
         };
         let lesson = course.lesson(&key).ok_or_else(|| unknown_name_error(&key))?;
-        self.open_lesson(lesson, Some(lesson.key()))
+        self.open_lesson(lesson, true)
     }
 
-    /// Requests a lesson in the current student's variant. Its progress is stored under `key`.
-    fn open_lesson(&self, lesson: &Lesson, key: Option<String>) -> Result<PageRequest, Text> {
+    /// Requests a lesson in the current student's variant. Outside a course it has progress too, so
+    /// that a course which has it later knows the help that was taken.
+    fn open_lesson(&self, lesson: &Lesson, is_in_course: bool) -> Result<PageRequest, Text> {
         let scenario = lesson.scenario_for_student(self.students.name());
         let scenario = scenario.map_err(|error| Text::from_fn(|lang| error.problem.text(lang)))?;
         Ok(PageRequest::Lesson(Box::new(Assignment {
             scenario,
-            progress_key: key,
+            progress_key: lesson.key(),
+            is_in_course,
             is_built_in: lesson.is_built_in(),
         })))
     }

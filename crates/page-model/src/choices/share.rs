@@ -321,6 +321,9 @@ impl State<'_> {
     }
 
     pub fn lab_address(self) -> String {
-        self.choices.share.lab_address(self.choices.screen.site_root.as_deref())
+        let address = self.choices.share.lab_address(self.choices.screen.site_root.as_deref());
+        // A learning platform may serve no directory indexes.
+        let needs_file_name = self.choices.classroom.package.is_some() && address.ends_with('/');
+        if needs_file_name { address + "index.html" } else { address }
     }
 }

@@ -184,5 +184,7 @@ impl fmt::Display for TabView {
 /// The scenario, its variant, and the number of the run's inputs.
 fn run_label(session: &Session) -> String {
     let scenario = &session.scenario;
-    format!("{} {} {}", scenario.id, scenario.variant, session.record().inputs.len())
+    // The queries after a debrief are not stored, so the reloaded run lacks them.
+    let input_count = session.judged.as_ref().unwrap_or(&session.record()).inputs.len();
+    format!("{} {} {input_count}", scenario.id, scenario.variant)
 }

@@ -70,6 +70,9 @@ pub struct Session {
     pub notices: Vec<Text>,
     /// How the run ended when its link was made, until the replay has reached that moment.
     pub(crate) recorded_outcome: Option<RecordedOutcome>,
+    /// The part of the run that its debrief has judged. Only that part is stored, although the
+    /// clock runs on, so that "Hand in all" comes to the same verdict.
+    pub(crate) judged: Option<RunRecord>,
     /// Shared with the other runs of this scenario.
     pub scenario: Rc<Scenario>,
     pub withdrawals: Withdrawals,
@@ -140,6 +143,7 @@ impl Session {
             is_viewed: false,
             notices: Vec::new(),
             recorded_outcome: None,
+            judged: None,
             withdrawals: Withdrawals::from_scenario(&scenario),
             scenario,
             run,

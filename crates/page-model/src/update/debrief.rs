@@ -1,7 +1,6 @@
 //! Opens the debrief of a drill or of a lesson's task, reviews its commands, and replays its run.
 
 use course::ProgressStatus;
-use scenario::Run;
 use sim::Millis;
 use sim::ids::SECOND;
 
@@ -45,12 +44,14 @@ impl Model {
 
         // Bring the run's recorded state up to date, and judge it.
         self.runs.current.capture();
-        let Some(debrief) = DebriefState::from_run(self.runs.current.run()) else {
+        let run = self.runs.run();
+        let Some(debrief) = DebriefState::from_answer(run.scenario(), run.record().clone()) else {
             return Update::nothing();
         };
         let first_command_at = debrief.review.commands().first().map(|command| command.at);
         let mut effects = self.record_debriefed_attempt(debrief.result.is_passed());
         effects.extend(self.show_debrief(debrief));
+        effects.push(self.persist_runs());
 
         // Stop the simulation, and play the recorded repair from its first command on.
         effects.extend(self.pause().effects);
@@ -60,20 +61,19 @@ impl Model {
         Update { redraw: true, effects }
     }
 
-    /// Opens the debrief again after a reload. The run is judged at the point where the student
+    /// Opens the debrief again after a reload. The run is judged from the point where the student
     /// ended it, because a failed repair may have taken effect since.
     pub(super) fn reopen_debrief(&mut self, end: AttemptEnd) -> Vec<Effect> {
         let mut record = self.runs.current.record().truncated(end.at);
         record.inputs.truncate(end.input_count);
-        let scenario = (*self.runs.current.scenario).clone();
-        let Ok(run) = Run::replay(scenario, &record) else { return Vec::new() };
-        let Some(debrief) = DebriefState::from_run(&run) else { return Vec::new() };
-        self.show_debrief(debrief)
+        let debrief = DebriefState::from_answer(&self.runs.current.scenario, record);
+        debrief.map(|debrief| self.show_debrief(debrief)).unwrap_or_default()
     }
 
     /// Shows a debrief, and starts its review, which runs in later turns of the event loop.
     fn show_debrief(&mut self, debrief: DebriefState) -> Vec<Effect> {
         let Some(slot) = self.choices.classroom.debrief_slot() else { return Vec::new() };
+        self.runs.current.judged = Some(debrief.judged.clone());
         *slot = Some(Box::new(debrief));
         vec![Effect::SendNextTurn(DebriefMsg::Review.into())]
     }
@@ -82,6 +82,9 @@ impl Model {
     /// debrief of a failed attempt shows the solution, which is stored as help that was taken.
     fn record_debriefed_attempt(&mut self, is_passed: bool) -> Vec<Effect> {
         self.choices.exercise.saw_solution |= !is_passed;
+        if let Some(lesson) = self.choices.classroom.lesson_mut() {
+            lesson.was_solved |= is_passed;
+        }
         let status = if is_passed {
             self.choices.classroom.status_if_solved(&self.choices.exercise)
         } else {

@@ -112,6 +112,7 @@ impl Model {
         // If nothing has happened since the start, no branch is needed.
         if is_at_start {
             self.runs.current.set_exercise_status(record.exercise);
+            self.runs.current.judged = None;
             let update = self.seek(SeekTarget::Newest);
             return if inputs.is_empty() {
                 update

@@ -34,6 +34,10 @@ impl Model {
     /// Records a lesson's task in the student's progress as soon as the page calls it solved. The
     /// page then offers the next lesson, even while a `wait` is still running.
     pub(super) fn record_solved_task(&mut self) -> Vec<Effect> {
+        // An open debrief has the verdict, whatever the cluster does behind it.
+        if self.choices.classroom.debrief().is_some() {
+            return Vec::new();
+        }
         let state = self.state();
         let Some(attempt) = state.attempt().filter(|attempt| state.is_solved_and_settled(attempt))
         else {

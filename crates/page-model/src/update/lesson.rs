@@ -29,7 +29,7 @@ impl Model {
             self.choices.allowed_actions = AllowedActions::default();
         }
 
-        let Assignment { scenario, progress_key, is_built_in } = assignment;
+        let Assignment { scenario, progress_key, is_in_course, is_built_in } = assignment;
         let mut read_steps = ReadSteps::Nothing;
         if self.choices.mode == LayoutMode::Embed {
             // The editor's preview is an embed that is reopened at each change of the text. It
@@ -40,9 +40,20 @@ impl Model {
             self.start_run(initial_lesson_run(scenario));
         } else {
             self.resume_or_start(initial_lesson_run(scenario));
+            // The progress may come from another browser, which has the run.
+            if self.runs.current.record().inputs.is_empty() {
+                let progress = self.choices.classroom.students.progress().lesson(&progress_key);
+                read_steps = ReadSteps::from_progress(progress, &self.runs.current.scenario);
+            }
         }
 
-        let lesson = LessonState::new(progress_key, is_built_in, read_steps, &self.runs.current);
+        let lesson = LessonState::new(
+            progress_key,
+            is_in_course,
+            is_built_in,
+            read_steps,
+            &self.runs.current,
+        );
         self.choices.classroom.page = Some(CoursePage::Lesson(lesson));
         self.choices.drawer = Drawer::default();
         self.play_freely();
@@ -137,11 +148,11 @@ impl Model {
         if stage == LessonStage::Task {
             effects.push(self.persist_runs());
         }
-        if let (Some(step), Some(key)) = (arrival.reached_step, progress_key) {
+        if let Some(step) = arrival.reached_step {
             self.choices
                 .classroom
                 .students
-                .update_progress(|progress| progress.record_step(&key, step));
+                .update_progress(|progress| progress.record_step(&progress_key, step));
             effects.push(Effect::SyncProgress);
         }
 

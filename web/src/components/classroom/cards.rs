@@ -13,9 +13,7 @@ use page_model::Model;
 pub(super) fn lesson_card(model: &Model) -> Html {
     let lang = model.choices.lang;
     let card = CommandCard::from_lesson(model.runs.run().scenario());
-    // Only a lesson that belongs to a course has a key under which its progress is stored.
-    let is_in_course =
-        model.choices.classroom.lesson().is_some_and(|lesson| lesson.progress_key.is_some());
+    let is_in_course = model.choices.classroom.lesson().is_some_and(|lesson| lesson.is_in_course);
     html! {
         if !card.commands.is_empty() {
             <section class="command-card" data-testid="command-card">

@@ -6,9 +6,10 @@ use course::{Course, Handout, OutlineEntry};
 use text::text;
 use yew::{Callback, Event, Html, InputEvent, html};
 
+use super::class_scores::pass_mark_field;
 use super::{dropdown, file_button};
 use crate::components::links::link_field;
-use crate::components::{send_if_some, send_on_event, with_inline_code};
+use crate::components::{send_if_some, send_on_event, send_on_single_click, with_inline_code};
 use crate::effects;
 use page_model::Model;
 use page_model::choices::classroom::ClassroomMsg;
@@ -55,8 +56,27 @@ pub(super) fn hand_out_section(model: &Model, trainer: &TrainerPage, send: &Call
                 Ok(link) => link_field(model, link, "trainer-link"),
                 Err(error) => html! { <p class="problem">{ error.get(lang) }</p> },
             } }
+            { pass_mark_field(trainer, lang, send) }
+            { scorm_fold(model, trainer) }
             { import_controls(model, trainer, send) }
         </section>
+    }
+}
+
+/// The command that packs the handout for a learning platform.
+fn scorm_fold(model: &Model, trainer: &TrainerPage) -> Html {
+    let lang = model.choices.lang;
+    let hint_key = if trainer.own.is_some() { "trainer-scorm-own" } else { "trainer-scorm-hint" };
+    html! {
+        <details class="scorm" data-testid="scorm">
+            <summary>{ lang.text("trainer-scorm") }</summary>
+            if let Some(command) = trainer.scorm_command(&model.choices.classroom.own_lessons) {
+                <p>{ lang.text(hint_key) }</p>
+                <pre>{ command }</pre>
+            } else {
+                <p>{ lang.text("trainer-scorm-single") }</p>
+            }
+        </details>
     }
 }
 
@@ -208,7 +228,9 @@ fn course_lesson_row(
                 { move_button("earlier", "↑", text!(lang, "trainer-earlier", title), earlier) }
                 { move_button("later", "↓", text!(lang, "trainer-later", title), later) }
                 <button type="button" title={remove.clone()} aria-label={remove}
-                    onclick={send_on_event(send, TrainerMsg::Remove(index).into())}>{ "×" }</button>
+                    onclick={send_on_single_click(send, TrainerMsg::Remove(index).into())}>
+                    { "×" }
+                </button>
             </span>
         </li>
     }

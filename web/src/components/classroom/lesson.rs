@@ -222,7 +222,7 @@ fn position_in_course(model: &Model, lesson: &LessonState) -> String {
     for part in model.choices.classroom.parts.iter() {
         for entry in &part.lessons {
             number += 1;
-            if lesson.progress_key.as_ref() == Some(&entry.id) {
+            if lesson.is_in_course && lesson.progress_key == entry.id {
                 return text!(lang, "lesson-place", part = part.title.get(lang), number);
             }
         }

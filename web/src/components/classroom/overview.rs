@@ -29,6 +29,7 @@ pub(super) fn overview(model: &Model, send: &Callback<Msg>) -> Html {
     } else {
         (lang.text("overview-title"), lang.text("course-intro"))
     };
+    let is_on_site = !classroom.is_own_course && classroom.package.is_none();
     // The lessons are numbered through all parts.
     let mut numbers = 1..;
     html! {
@@ -37,6 +38,7 @@ pub(super) fn overview(model: &Model, send: &Callback<Msg>) -> Html {
             <p class="lead">{ intro }</p>
             { problems(model, send) }
             { continue_row(model, send) }
+            { platform_score(model) }
             { hand_in_panel(model, send) }
             <div class="parts">
                 { for parts.iter().map(|part| html! {
@@ -51,10 +53,12 @@ pub(super) fn overview(model: &Model, send: &Callback<Msg>) -> Html {
             </div>
             <div class="parts">
                 if !classroom.is_own_course { { practice_drills(model) } }
-                { progress::progress_section(model, send) }
-                if !classroom.is_own_course { { trainer_links(model) } }
+                if classroom.platform_score().is_none() {
+                    { progress::progress_section(model, send) }
+                }
+                if is_on_site { { trainer_links(model) } }
             </div>
-            if !classroom.is_own_course {
+            if is_on_site {
                 { own_lessons::own_lessons_section(model, send) }{ further_reading(model) }
             }
         </main>
@@ -93,6 +97,23 @@ fn continue_row(model: &Model, send: &Callback<Msg>) -> Html {
             </a>
             { student_line(model, send) }
         </div>
+    }
+}
+
+/// The result that a learning platform records, and what counts for it.
+fn platform_score(model: &Model) -> Html {
+    let lang = model.choices.lang;
+    let Some((score, mark)) = model.choices.classroom.platform_score() else {
+        return Html::default();
+    };
+    let result = score.result(mark).text(lang);
+    html! {
+        <p class="own-note">
+            <strong data-testid="platform-score">
+                { text!(lang, "platform-score", score = score.percent(), mark, result) }
+            </strong>
+            <br />{ lang.text("platform-rule") }
+        </p>
     }
 }
 

@@ -54,10 +54,12 @@ pub(super) fn student_line(model: &Model, send: &Callback<Msg>) -> Html {
         if !name.is_empty() {
             <p class="student">
                 <span>{ text!(lang, "name-shown", name) }</span>
-                <button type="button" class="screen-link" data-testid="change-name"
-                    onclick={send_on_event(send, ProgressMsg::AskName.into())}>
-                    { lang.text("name-change") }
-                </button>
+                if model.choices.classroom.platform_score().is_none() {
+                    <button type="button" class="screen-link" data-testid="change-name"
+                        onclick={send_on_event(send, ProgressMsg::AskName.into())}>
+                        { lang.text("name-change") }
+                    </button>
+                }
             </p>
         }
     }

@@ -4,6 +4,7 @@
 use yew::{Callback, Html, InputEvent, html};
 
 use super::class_results::results_section;
+use super::class_scores::class_scores;
 use super::hand_out::hand_out_section;
 use super::{file_button, problems};
 use crate::components::links::all_lessons_link;
@@ -23,6 +24,7 @@ pub(super) fn trainer_page(model: &Model, trainer: &TrainerPage, send: &Callback
             <h1 id="course-title" tabindex="-1">{ lang.text("trainer-title") }</h1>
             { problems(model, send) }
             { results_section(model, &trainer.answers, send) }
+            { class_scores(trainer, lang, send) }
             <p class="lead">{ lang.text("trainer-no-exam") }</p>
             <div class="parts">
                 { hand_out_section(model, trainer, send) }

@@ -22,7 +22,10 @@ pub(crate) fn header(model: &Model, send: &Callback<Msg>) -> Html {
         LayoutMode::Course => SiteSection::Course,
         LayoutMode::Playground | LayoutMode::Embed => SiteSection::Playground,
     };
-    let root = model.choices.screen.site_root.clone().map(AttrValue::from);
+    // A SCORM package has none of the other sections.
+    let has_site = model.choices.classroom.package.is_none();
+    let root =
+        if has_site { model.choices.screen.site_root.clone().map(AttrValue::from) } else { None };
     memo(draw_header, Props { lang, current, is_playground, root, send: send.clone() })
 }
 

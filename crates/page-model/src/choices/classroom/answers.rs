@@ -27,6 +27,8 @@ pub struct CollectedAnswers {
     unread: VecDeque<AnswerSource>,
     /// The results by student and exercise, once the answers to several exercises are checked.
     pub grid: Option<ClassGrid>,
+    /// When the last check ended, in Unix milliseconds. `None` during a check.
+    pub(super) checked_at: Option<u64>,
     /// The cell of the grid whose answers are listed.
     pub selected_cell: Option<CellPosition>,
     /// Whether all answers are listed below the grid, and during a check.
@@ -123,6 +125,7 @@ impl CollectedAnswers {
         self.unread = (0..self.files.len()).map(AnswerSource::File).collect();
         self.unread.push_front(AnswerSource::Chat);
         self.grid = None;
+        self.checked_at = None;
         self.selected_cell = None;
     }
 
@@ -153,6 +156,13 @@ impl CollectedAnswers {
             table.enqueue(answer);
         }
         true
+    }
+
+    /// Notes the time, if a check has just ended.
+    pub(super) fn note_end_of_check(&mut self, unix_ms: u64) {
+        if self.table.is_some() && !self.is_checking() {
+            self.checked_at.get_or_insert(unix_ms);
+        }
     }
 
     /// Arranges the checked answers by student, and by the lessons of `course`.

@@ -3,7 +3,7 @@
 
 use course::Debrief;
 use course::drill::DrillReview;
-use scenario::{Run, RunRecord};
+use scenario::{RunRecord, Scenario};
 use sim::Millis;
 
 use super::{Classroom, CoursePage};
@@ -22,7 +22,7 @@ pub enum DebriefMsg {
 pub struct DebriefState {
     pub result: Debrief,
     pub review: DrillReview,
-    /// The run as it was judged, which is the student's answer. The clock may run on after it.
+    /// The run as the student has ended it, which is the answer. The clock may run on after it.
     pub judged: RunRecord,
 }
 
@@ -35,12 +35,14 @@ pub struct AttemptEnd {
 }
 
 impl DebriefState {
-    /// Judges `run` as it is now. `None` if its exercise has not begun.
-    pub(crate) fn from_run(run: &Run) -> Option<DebriefState> {
+    /// Judges an answer as a trainer will: once its commands have had time to take effect. `None`
+    /// if its exercise has not begun.
+    pub(crate) fn from_answer(scenario: &Scenario, answer: RunRecord) -> Option<DebriefState> {
+        let run = course::settled_run(scenario.clone(), &answer)?;
         Some(DebriefState {
-            result: Debrief::from_run(run)?,
-            review: DrillReview::new(run),
-            judged: run.record().clone(),
+            result: Debrief::from_run(&run)?,
+            review: DrillReview::new(&run),
+            judged: answer,
         })
     }
 

@@ -113,14 +113,22 @@ impl Classroom {
 
     /// Each slice has its own turn of the event loop, so that the page stays usable.
     fn judge_attempts_slice(&mut self) -> Update {
-        let Some(HandInAll { stage, .. }) = &mut self.hand_in_all else { return Update::nothing() };
+        let Some(HandInAll { stage, progress }) = &mut self.hand_in_all else {
+            return Update::nothing();
+        };
+        // The answers are those of another student, or of results that have changed since.
+        if progress != self.students.progress() {
+            return Update::nothing();
+        }
         let HandInStage::Judging(attempts) = stage else { return Update::nothing() };
         let old_waiting_count = attempts.table().waiting_count();
         attempts.work_slice();
 
         if let Some(bundle) = attempts.to_bundle(|key| self.students.hints_taken(key)) {
+            self.students.update_progress(|stored| stored.merge(bundle.new_results.clone()));
+            progress.clone_from(self.students.progress());
             *stage = HandInStage::Ready(bundle);
-            return Update::redraw();
+            return Update { redraw: true, effects: vec![Effect::SyncProgress] };
         }
         Update {
             redraw: attempts.table().waiting_count() < old_waiting_count,

@@ -6,6 +6,7 @@
 
 use std::ops::Range;
 
+use course::{LessonProgress, ProgressStatus};
 use scenario::story::InputMode;
 use scenario::{Request, Run, RunInput, SavedRun, Scenario, Step, Text};
 use sim::Millis;
@@ -73,6 +74,17 @@ pub enum ReadSteps {
 }
 
 impl ReadSteps {
+    /// The steps that a student with this progress has behind them. A finished lesson starts over.
+    pub(crate) fn from_progress(progress: LessonProgress, scenario: &Scenario) -> ReadSteps {
+        if progress.step == 0 || progress.status >= ProgressStatus::Played {
+            ReadSteps::Nothing
+        } else if progress.step >= scenario.exercise_step() && scenario.exercise.is_some() {
+            ReadSteps::All
+        } else {
+            ReadSteps::Before(progress.step)
+        }
+    }
+
     fn contains(self, step: usize) -> bool {
         match self {
             ReadSteps::Nothing => false,
@@ -94,8 +106,9 @@ pub struct LessonPlace {
 /// A lesson in the student's variant.
 pub struct Assignment {
     pub scenario: Scenario,
-    /// The key of its progress. `None` for an own lesson outside a course.
-    pub progress_key: Option<String>,
+    /// The key of its progress.
+    pub progress_key: String,
+    pub(crate) is_in_course: bool,
     pub(crate) is_built_in: bool,
 }
 
@@ -107,7 +120,7 @@ impl Assignment {
             // The student types the commands. The picture offers only the power switches, which
             // stand for the machines, and the actions on Regions.
             Some(AllowedActions::from_kinds(&[Switch, Region]))
-        } else if self.progress_key.is_some() && self.is_built_in {
+        } else if self.is_in_course && self.is_built_in {
             // The built-in lessons with clicks come before the one that teaches unsafe recovery,
             // so they do not offer it.
             Some(AllowedActions::from_kinds(&[Switch, Fail, Tiflash, Scale, Write, Pd, Region]))
@@ -140,8 +153,10 @@ pub struct StageArrival {
 /// The state of an open lesson, apart from its run.
 #[derive(Default)]
 pub struct LessonState {
-    /// The name under which its progress is kept; `None` for an own lesson outside a course.
-    pub progress_key: Option<String>,
+    /// The name under which its progress is kept.
+    pub progress_key: String,
+    /// Whether it was opened from a course, and not from a link of its own.
+    pub is_in_course: bool,
     /// The predicted choice of each step.
     pub predictions: SortedMap<usize, usize>,
     /// Whether the step that plays is to end as soon as possible.
@@ -170,7 +185,8 @@ impl LessonState {
     /// Opens a lesson on the run of `session`, which may have reached the task on an earlier visit.
     /// Only a built-in lesson has the checklist.
     pub fn new(
-        progress_key: Option<String>,
+        progress_key: String,
+        is_in_course: bool,
         is_built_in: bool,
         read_steps: ReadSteps,
         session: &Session,
@@ -184,6 +200,7 @@ impl LessonState {
         let causes = if has_cause { course::drill::causes() } else { Vec::new() };
         LessonState {
             progress_key,
+            is_in_course,
             checklist,
             causes,
             read_steps,
@@ -330,9 +347,11 @@ impl LessonState {
             }
             (LessonMsg::Restart, _) => {
                 // Start afresh, but keep what belongs to the lesson and not to this attempt.
-                let LessonState { progress_key, checklist, causes, .. } = std::mem::take(self);
+                let LessonState { progress_key, is_in_course, checklist, causes, .. } =
+                    std::mem::take(self);
                 *self = LessonState {
                     progress_key,
+                    is_in_course,
                     checklist,
                     causes,
                     is_touched: true,

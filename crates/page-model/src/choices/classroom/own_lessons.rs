@@ -99,9 +99,13 @@ impl OwnItem {
         }
     }
 
+    /// The name under which it is saved.
+    pub(super) fn file_name(&self) -> String {
+        file_name(&self.id, if self.is_course() { ".txt" } else { ".scn" })
+    }
+
     pub fn download(&self) -> Effect {
-        let name = file_name(&self.id, if self.is_course() { ".txt" } else { ".scn" });
-        Effect::Download { name, kind: "text/plain", text: self.text.clone() }
+        Effect::Download { name: self.file_name(), kind: "text/plain", text: self.text.clone() }
     }
 }
 

@@ -150,7 +150,8 @@ impl Classroom {
             Ok(loaded) => loaded,
             Err(error) => {
                 self.error = Some(error);
-                return Vec::new();
+                // The error is shown below the title, far from the button that loads a file.
+                return vec![Effect::Focus("course-title".into())];
             }
         };
 
@@ -188,11 +189,11 @@ impl Classroom {
 
     /// The name under which the progress of the open lesson is kept.
     fn lesson_key(&self) -> Option<&str> {
-        self.lesson()?.progress_key.as_deref()
+        Some(&self.lesson()?.progress_key)
     }
 
     /// Records a result of the open lesson or drill in the student's progress, and returns the
-    /// effect that stores it. An own lesson outside a course has no progress.
+    /// effect that stores it.
     pub(crate) fn record_status(&mut self, status: ProgressStatus, runs: &Runs) -> Vec<Effect> {
         if let Some(drill_key) = self.drill().map(|state| state.drill.key) {
             self.students.update_progress(|progress| progress.finish_drill(drill_key, status));

@@ -48,7 +48,6 @@ impl State<'_> {
     /// Whether the student has solved the open lesson's task, in this attempt or an earlier one.
     pub fn was_task_solved(self) -> bool {
         let Some(lesson) = self.choices.classroom.lesson() else { return false };
-        // A lesson outside a course has no progress.
         lesson.was_solved || self.choices.classroom.recorded_status().is_solved()
     }
 }

@@ -1,9 +1,9 @@
 //! The trainer's page. The trainer chooses what the class gets as a link, arranges the lessons of
 //! an own course, and has the students' answers judged. A *handout* is an own lesson or course.
 
-use course::class::AcceptedLessons;
+use course::class::{AcceptedLessons, ClassScores};
 use course::drill::DrillKey;
-use course::{Course, Handout, Lesson, OutlineEntry};
+use course::{Course, DEFAULT_PASS_MARK, Handout, Lesson, OutlineEntry, ScoredExercise};
 use scenario::Text;
 use text::{Lang, text};
 
@@ -60,6 +60,9 @@ pub enum TrainerMsg {
     ToggleAllAnswers,
     ClearAnswers,
     SaveCsv,
+    /// The content of the pass mark's field.
+    SetPassMark(String),
+    SaveStudentsCsv,
 }
 
 /// The own lesson or course that is chosen.
@@ -91,6 +94,10 @@ pub struct TrainerPage {
     /// Why a lesson or course was not opened or not added.
     pub error: Option<Text>,
     pub answers: CollectedAnswers,
+    /// The pass mark, if the trainer has set one.
+    pass_mark: Option<u8>,
+    /// Each student's result in what is handed out. `None` until the answers are checked.
+    pub scores: Option<ClassScores>,
     /// Whether a [`TrainerMsg::JudgeSlice`] is on its way. Each sends the next, so there must be
     /// only one.
     is_judging: bool,
@@ -110,6 +117,40 @@ impl TrainerPage {
             (None, HandoutChoice::Drill(key)) => format!("{page}{}&class", key.to_query()),
             (None, HandoutChoice::BuiltInCourse | HandoutChoice::Own(_)) => format!("{page}?class"),
         })
+    }
+
+    pub fn pass_mark(&self) -> u8 {
+        self.pass_mark.unwrap_or(DEFAULT_PASS_MARK)
+    }
+
+    /// The command that packs the chosen handout for a learning platform. `None` for a drill.
+    pub fn scorm_command(&self, own_lessons: &OwnLessons) -> Option<String> {
+        let course = match self.chosen(own_lessons) {
+            HandoutChoice::BuiltInCourse => String::new(),
+            HandoutChoice::Lesson(id) => format!(" {id}"),
+            HandoutChoice::Own(id) => format!(" {}", own_lessons.get(&id)?.file_name()),
+            HandoutChoice::Drill(_) => return None,
+        };
+        Some(format!("regionscope scorm{course} --pass {} --out course.zip", self.pass_mark()))
+    }
+
+    /// Brings the students' results up to date with the answers, the handout and the pass mark.
+    pub(super) fn score_students(&mut self) {
+        let (Some(table), Some(checked_at)) = (&self.answers.table, self.answers.checked_at) else {
+            self.scores = None;
+            return;
+        };
+        let exercises = match (&self.own, &self.built_in) {
+            (Some(own), _) => ScoredExercise::from_lessons(own.handout.lessons()),
+            (None, HandoutChoice::Lesson(id)) => vec![ScoredExercise::Lesson(id.clone())],
+            (None, HandoutChoice::Drill(key)) => vec![ScoredExercise::Drill(*key)],
+            (None, HandoutChoice::BuiltInCourse | HandoutChoice::Own(_)) => {
+                ScoredExercise::from_built_in_course()
+            }
+        };
+        let scores = ClassScores::new(table.rows(), &exercises, self.pass_mark(), checked_at);
+        self.scores =
+            if scores.students.is_empty() || exercises.is_empty() { None } else { Some(scores) };
     }
 
     /// Chooses what is handed out. Fails if an own lesson or course is missing or does not parse.
@@ -378,6 +419,20 @@ impl Classroom {
             TrainerMsg::ClearAnswers => {
                 trainer.answers = CollectedAnswers::default();
                 effects.push(Effect::Focus("answers".into()));
+            }
+            TrainerMsg::SetPassMark(typed) => {
+                let mark = typed.trim().parse().ok().filter(|mark| (1..=100).contains(mark));
+                trainer.pass_mark = mark.or(trainer.pass_mark);
+            }
+            TrainerMsg::SaveStudentsCsv => {
+                if let Some(scores) = &trainer.scores {
+                    let name = "regionscope-students.csv".into();
+                    effects.push(Effect::Download {
+                        name,
+                        kind: "text/csv",
+                        text: scores.to_csv(lang),
+                    });
+                }
             }
             TrainerMsg::SaveCsv => {
                 if let Some(table) = &trainer.answers.table {

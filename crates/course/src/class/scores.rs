@@ -1,0 +1,131 @@
+//! The result of each student of a class, by the rule that a learning platform gets its score from.
+
+use jiff::Timestamp;
+use sim::sorted::SortedMap;
+use text::{Lang, text};
+
+use super::export::to_csv_file;
+use super::grid::sort_key;
+use super::{AnswerGrade, ResultRow};
+use crate::{CourseResult, ProgressStatus, Score, ScoredExercise};
+
+/// The number of columns, without those that only the CSV has.
+const COLUMNS: usize = 5;
+
+/// One row for each student who has handed in an answer under a name.
+#[derive(Debug)]
+pub struct ClassScores {
+    /// Sorted by name.
+    pub students: Vec<StudentScore>,
+    exercise_count: usize,
+    pass_mark: u8,
+    /// When the answers were replayed, in UTC.
+    checked_at: String,
+}
+
+#[derive(Debug)]
+pub struct StudentScore {
+    pub name: String,
+    pub score: Score,
+    pub result: CourseResult,
+}
+
+impl ClassScores {
+    /// Scores the judged answers to a course with these exercises.
+    pub fn new(
+        rows: &[ResultRow],
+        exercises: &[ScoredExercise],
+        pass_mark: u8,
+        checked_unix_ms: u64,
+    ) -> ClassScores {
+        let mut by_student: SortedMap<_, Vec<&ResultRow>> = SortedMap::new();
+        for row in rows.iter().filter(|row| row.grade().is_some() && !row.student.is_empty()) {
+            by_student.entry(sort_key(&row.student)).or_default().push(row);
+        }
+
+        let students = by_student.values().map(|answers| {
+            let score = Score::from_statuses(exercises.iter().map(|exercise| {
+                let statuses =
+                    answers.iter().filter(|row| row.answers(exercise)).map(|row| row.status());
+                statuses.max().unwrap_or_default()
+            }));
+            StudentScore {
+                name: answers[0].student.clone(),
+                score,
+                result: score.result(pass_mark),
+            }
+        });
+        let checked_at =
+            Timestamp::from_second((checked_unix_ms / 1_000) as i64).unwrap_or_default();
+        ClassScores {
+            students: students.collect(),
+            exercise_count: exercises.len(),
+            pass_mark,
+            checked_at: checked_at.to_string(),
+        }
+    }
+
+    /// The column headings, in the order of [`StudentScore::cells`].
+    pub fn headings(lang: Lang) -> [String; COLUMNS] {
+        ["class-name", "score-solved", "score-assisted", "score-score", "class-result"]
+            .map(|key| lang.text(key).to_owned())
+    }
+
+    /// When the answers were checked, and what it takes to pass.
+    pub fn summary(&self, lang: Lang) -> String {
+        let ClassScores { exercise_count: total, pass_mark: mark, checked_at: time, .. } = self;
+        text!(lang, "score-summary", time, total, mark)
+    }
+
+    /// The table as CSV. Each row also has the facts of the summary, so that it stands alone.
+    pub fn to_csv(&self, lang: Lang) -> String {
+        let keys = ["score-exercises", "score-pass-mark", "score-checked"];
+        let facts =
+            [self.exercise_count.to_string(), self.pass_mark.to_string(), self.checked_at.clone()];
+
+        let extra_headings = keys.map(|key| lang.text(key).to_owned());
+        let mut records =
+            vec![ClassScores::headings(lang).into_iter().chain(extra_headings).collect()];
+        for student in &self.students {
+            records.push(student.cells(lang).into_iter().chain(facts.clone()).collect());
+        }
+        let name_column = 0;
+        to_csv_file(records, name_column)
+    }
+}
+
+impl StudentScore {
+    pub fn cells(&self, lang: Lang) -> [String; COLUMNS] {
+        [
+            self.name.clone(),
+            self.score.solved.to_string(),
+            self.score.assisted.to_string(),
+            format!("{}%", self.score.percent()),
+            self.result.text(lang).to_owned(),
+        ]
+    }
+}
+
+impl ResultRow {
+    /// Whether this is an answer to the exercise. If a course has a drill among its lessons, the
+    /// answer's key also has the variant, after a `/`.
+    pub fn answers(&self, exercise: &ScoredExercise) -> bool {
+        match exercise {
+            ScoredExercise::Lesson(key) => self.exercise_key.split('/').next() == Some(key),
+            ScoredExercise::Drill(key) => self.exercise_key == key.exercise_key(),
+        }
+    }
+
+    /// The status that this answer has in its student's own progress.
+    fn status(&self) -> ProgressStatus {
+        match self.grade() {
+            Some(AnswerGrade::Solved | AnswerGrade::SolvedWithWarning) => ProgressStatus::Solved,
+            Some(AnswerGrade::Assisted) => ProgressStatus::Assisted,
+            Some(AnswerGrade::Played) => ProgressStatus::Played,
+            Some(AnswerGrade::NotSolved | AnswerGrade::NotChecked) if self.saw_solution => {
+                ProgressStatus::Shown
+            }
+            Some(AnswerGrade::NotSolved | AnswerGrade::NotChecked) | None => ProgressStatus::Begun,
+        }
+    }
+}
