@@ -116,7 +116,7 @@ delete dataset.busy;
 window.regionscope = page;
 // Then the page can be loaded without a network. Where a browser keeps nothing, it cannot. To
 // fetch and keep everything is work; the first seconds belong to whoever opens the page.
-if (dataset.mode !== "embed") {
+if (dataset.mode !== "embed" && !("package" in dataset)) {
   const pages = ["lab", "index.html", "playground.html", location.href];
   if (dataset.mode === "course") pages.push("course");
   setTimeout(() => keepOffline(pages).catch(() => {}), 2000);

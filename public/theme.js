@@ -14,7 +14,7 @@
   const remembered = (name) => {
     if (isEmbed) return null;
     try {
-      return localStorage.getItem(`regionscope.${name}`);
+      return localStorage.getItem(`${root.dataset.storagePrefix ?? ""}regionscope.${name}`);
     } catch {
       // Storage may be forbidden; the system's preferences do then.
       return null;

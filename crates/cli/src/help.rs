@@ -117,9 +117,17 @@ pub(crate) const CONFORM: Examples =
 pub(crate) const VERIFY: Examples = &[
     ("regionscope verify answer.scn", "Check one answer that was saved as a file"),
     ("regionscope verify - < links.txt", "Check every link in a text copied from a chat"),
+    ("regionscope verify --by-student - < chat.txt", "Print each student's score in the course"),
     (
         "regionscope verify --exercise mine.scn --csv - < chat.txt",
         "Check answers to your own exercise, and print CSV",
+    ),
+];
+pub(crate) const SCORM: Examples = &[
+    ("regionscope scorm --out course.zip", "Pack the built-in course"),
+    (
+        "regionscope scorm my-course.txt --pass 70 --out course.zip",
+        "Pack your own, with a lower mark",
     ),
 ];
 pub(crate) const CHECK: Examples = &[
@@ -276,6 +284,7 @@ mod tests {
             DIAGNOSE,
             FIGURE,
             VERIFY,
+            SCORM,
             CHECK,
         ];
         for (example, _) in all.into_iter().flatten() {

@@ -40,7 +40,7 @@ use clap_complete::CompleteEnv;
 
 use crate::subcommands::{
     check, conform, console, contrast, diagnose, figure, list, plan, precheck, releases, render,
-    run, search, serve, site, snapshot, verify,
+    run, scorm, search, serve, site, snapshot, verify,
 };
 
 /// Simulate incidents of TiKV clusters, in one release or in two side by side
@@ -114,6 +114,9 @@ enum CliCommand {
     /// Replay students' answers, and print a table that says which answers solve their exercise
     #[command(after_help = help::examples_and_exit_codes(help::VERIFY))]
     Verify(verify::Options),
+    /// Pack a course as a SCORM 1.2 package, so that a learning platform records who has passed
+    #[command(after_help = help::examples(help::SCORM))]
+    Scorm(scorm::Options),
     /// Print a shell completion script for commands, flags and incidents
     #[command(after_help = help::examples(help::COMPLETIONS))]
     Completions(help::Completions),
@@ -213,6 +216,7 @@ impl CliCommand {
             CliCommand::Conform(options) => conform::conform(options),
             CliCommand::Check(options) => check::check(options),
             CliCommand::Verify(options) => verify::verify(options),
+            CliCommand::Scorm(options) => scorm::scorm(options),
             CliCommand::Completions(options) => options.print(),
             CliCommand::Man(options) => options.print(),
         }

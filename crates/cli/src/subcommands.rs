@@ -14,6 +14,7 @@ pub(crate) mod precheck;
 pub(crate) mod releases;
 pub(crate) mod render;
 pub(crate) mod run;
+pub(crate) mod scorm;
 pub(crate) mod search;
 pub(crate) mod serve;
 pub(crate) mod site;

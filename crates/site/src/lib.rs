@@ -45,6 +45,7 @@ pub use assets::digest;
 pub use generator::figure_folder::{FigureFolder, has_story};
 pub use generator::manifest::FILE as MANIFEST;
 pub use generator::on_demand::OnDemand;
+pub use generator::scorm::{ScormCourse, scorm_package};
 pub use generator::single_file::{is_single_file, single_file};
 pub use layout::document::render_html;
 pub use layout::paths::live_page;

@@ -23,7 +23,7 @@ pub(crate) struct BrowserRun<'a> {
     pub(crate) profile: Profile,
     /// The test program's arguments, which choose tests by name.
     pub(crate) filters: &'a [&'a str],
-    /// Whether the tests may need axe-core, reveal.js or the probes.
+    /// Whether the tests may need axe-core, reveal.js, scorm-again or the probes.
     pub(crate) needs_extras: bool,
     /// Whether axe-core checks every language, size, theme and contrast.
     pub(crate) checks_all_appearances: bool,
@@ -88,6 +88,7 @@ impl BrowserRun<'_> {
             browsers::ensure_fonts(workspace)?;
             tools.push(("AXE", browsers::ensure_axe(workspace)?));
             tools.push(("REVEAL", browsers::ensure_reveal(workspace)?));
+            tools.push(("SCORM_AGAIN", browsers::ensure_scorm_again(workspace)?));
         }
         Ok(tools)
     }

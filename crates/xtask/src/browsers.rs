@@ -55,6 +55,9 @@ const AXE_VERSION: &str = "4.14.1";
 /// The version of reveal.js.
 const REVEAL_VERSION: &str = "5.2.1";
 
+/// The version of the npm package `scorm-again`.
+const SCORM_AGAIN_VERSION: &str = "3.4.3";
+
 /// Installs the fonts that the tests of the layout rely on.
 pub(crate) fn ensure_fonts(workspace: &Workspace) -> Result<()> {
     ensure_chinese_font(workspace)?;
@@ -111,6 +114,14 @@ pub(crate) fn ensure_webkit(workspace: &Workspace) -> Result<PathBuf> {
 pub(crate) fn ensure_axe(workspace: &Workspace) -> Result<PathBuf> {
     ensure_npm(workspace)?;
     Ok(npm::ensure_package(workspace, "axe-core", AXE_VERSION)?.join("axe.min.js"))
+}
+
+/// Installs scorm-again, which stands in for a learning platform, and returns the path of its
+/// script for SCORM 1.2.
+pub(crate) fn ensure_scorm_again(workspace: &Workspace) -> Result<PathBuf> {
+    ensure_npm(workspace)?;
+    let package = npm::ensure_package(workspace, "scorm-again", SCORM_AGAIN_VERSION)?;
+    Ok(package.join("dist/scorm12.min.js"))
 }
 
 /// Installs reveal.js for the tests of slide decks, and returns its folder of scripts and styles.

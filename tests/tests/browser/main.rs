@@ -38,6 +38,7 @@ mod playground;
 mod playing;
 mod runbook;
 mod saved_runs;
+mod scorm;
 mod sequence;
 mod share;
 mod side;
