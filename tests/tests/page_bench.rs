@@ -28,7 +28,7 @@ const OTHER_DISTANCE: &str = "[data-touch^=distance]:not([data-touch$=ranges])[a
 type Measurement = fn(&Browser) -> Result<()>;
 
 /// Each part starts in a new browser, so that its figures do not depend on the parts before it.
-const PARTS: [(&str, Measurement); 15] = [
+const PARTS: [(&str, Measurement); 16] = [
     ("tour-clicks", tour_on_slow_network),
     ("idle", idle),
     ("frame", frames_in_playground),
@@ -40,6 +40,7 @@ const PARTS: [(&str, Measurement); 15] = [
     ("scrub", looking_back_in_incident),
     ("messages", messages_in_tour),
     ("messages-lab", messages_in_incident),
+    ("give-up", giving_up),
     ("story-edit", story_edit),
     ("large-page", large),
     ("figures", figures),
@@ -236,6 +237,37 @@ fn edit_of_last_step(browser: &Browser, head: &str, step_count: usize) -> Result
         })();";
     let [elapsed_ms] = measure(browser, script)?;
     Ok(elapsed_ms)
+}
+
+/// Gives up after one command, which gets time to take effect before the verdict.
+fn giving_up(browser: &Browser) -> Result<()> {
+    browser.visit("../course/?ticket=7")?;
+    enter(browser, "tiup cluster start regionscope")?;
+    println!("give-up\t{:.0} ms", opening_of_debrief(browser, "finish-drill")?);
+
+    browser.visit("../course/?lesson=game-day")?;
+    browser.test_id("to-task")?.click()?;
+    enter(browser, "ssh tikv-5 sudo mount -a")?;
+    println!("give-up-large\t{:.0} ms", opening_of_debrief(browser, "open-debrief")?);
+    Ok(())
+}
+
+/// The time from a click on the button with this test ID until the verdict is painted.
+fn opening_of_debrief(browser: &Browser, button: &str) -> Result<f64> {
+    browser.test_id(button)?;
+    wait_for_offline_copy(browser)?;
+    let click = format!(
+        "return (async () => {{
+            const start = performance.now();
+            document.querySelector('[data-testid={button}]').click();
+            do await new Promise(requestAnimationFrame);
+            while (!document.querySelector('[data-testid=debrief]'));
+            await painted();
+            return [performance.now() - start];
+        }})();"
+    );
+    let [ms] = measure(browser, &click)?;
+    Ok(ms)
 }
 
 /// Opens the front page with both releases side by side.

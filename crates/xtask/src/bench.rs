@@ -1,10 +1,12 @@
 //! `cargo xtask bench`: prints each performance budget beside the value measured on this machine.
 //!
 //! The example `bench` of `sim-checks` measures the simulation, `plan_bench` of `diagnosis` the
-//! plan, and the test `page_bench` the page. Each prints a line `ROW<tab>MEASURED` for every `row`
-//! of [`BUDGETS`] that it measures. The measurement begins with the number that counts.
+//! plan, `course_bench` of `course` the grading, and the test `page_bench` the page. Each prints a
+//! line `ROW<tab>MEASURED` for every `row` of [`BUDGETS`] that it measures. The measurement begins
+//! with the number that counts.
 
 use std::collections::BTreeMap;
+use std::fs;
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
 use std::process::{Child, Command, Stdio};
@@ -33,7 +35,7 @@ struct Budget {
 /// How often each measurement is taken. The table shows the median.
 const RUNS: usize = 3;
 
-const BUDGETS: [Budget; 40] = [
+const BUDGETS: [Budget; 48] = [
     Budget { row: sizes::FRONT, description: "until the first picture, brotli", limit: "100 KB" },
     Budget { row: "live", description: "until the cluster is live, brotli", limit: "1600 KB" },
     Budget {
@@ -90,6 +92,14 @@ const BUDGETS: [Budget; 40] = [
         description: "opening Messages at the end of tikv-18440",
         limit: "2,000 ms",
     },
+    Budget { row: "debrief", description: "a drill's debrief and ratings, native", limit: "" },
+    Budget { row: "debrief-large", description: "the same for the game day", limit: "" },
+    Budget { row: "give-up", description: "Give up, until a drill's verdict is seen", limit: "" },
+    Budget { row: "give-up-large", description: "the same in the game day", limit: "" },
+    Budget { row: "class-2", description: "scores of 2 students in 5 lessons, native", limit: "" },
+    Budget { row: "class-40", description: "the same for 40 students", limit: "" },
+    Budget { row: "scorm", description: "scorm, the built-in course", limit: "8000 KB" },
+    Budget { row: "scorm-300", description: "the same for 300 own lessons", limit: "8000 KB" },
     Budget { row: "branch-seen", description: "branching: something to see", limit: "" },
     Budget { row: "branch-replayed", description: "branching: replayed", limit: "" },
     Budget { row: "story-edit", description: "an edit of a story of ten steps", limit: "500 ms" },
@@ -168,7 +178,8 @@ pub(crate) fn run(workspace: &Workspace) -> Result<()> {
 /// The native measurements by row, from the examples and the program. One Cargo call builds them
 /// all, so that each crate is compiled once.
 fn measure_native(workspace: &Workspace) -> Result<BTreeMap<String, String>> {
-    let examples = [("sim-checks", "bench"), ("diagnosis", "plan_bench")];
+    let examples =
+        [("sim-checks", "bench"), ("diagnosis", "plan_bench"), ("course", "course_bench")];
     let mut cargo = workspace.cargo(&["build", "--release", "--features", "sweep"]);
     cargo.args(["--package", "regionscope", "--bin", "regionscope"]);
     // The page's build has left this bundle, so the program's build script need not make another.
@@ -179,11 +190,38 @@ fn measure_native(workspace: &Workspace) -> Result<BTreeMap<String, String>> {
     quiet::run(&mut cargo, "compiling the benches")?;
 
     let mut measured = medians(|| Ok(format!("serve\t{}", measure_serve_startup(workspace)?)))?;
+    measured.extend(medians(|| measure_scorm(workspace))?);
     for (_, example) in examples {
         let program = workspace.target().join("release/examples").join(example);
         measured.extend(medians(|| run_bench(&mut workspace.command(&program)))?);
     }
     Ok(measured)
+}
+
+/// The rows for `regionscope scorm`, with the built-in course and with the largest own one.
+fn measure_scorm(workspace: &Workspace) -> Result<String> {
+    let folder = tempfile::tempdir()?;
+    let mut course = "regionscope course 1\n".to_owned();
+    for number in 0..300 {
+        course += &format!(
+            "== lesson\nscenario lesson-{number}\ntitle en Lesson {number}\nreleases 8.5.8\n\
+             store 1,2,3 tikv\ntable shop.orders\nstep\nstop store 1\n\
+             exercise\ntitle en Start it\nrunning 1\nsolution\nstart store 1\n"
+        );
+    }
+    fs::write(folder.path().join("course.txt"), course)?;
+
+    let mut rows = String::new();
+    for (row, course_file) in [("scorm", None), ("scorm-300", Some("course.txt"))] {
+        let zip = folder.path().join(row);
+        let mut command = workspace.command(workspace.target().join("release/regionscope"));
+        command.arg("scorm").args(course_file.map(|name| folder.path().join(name)));
+        let stopwatch = Stopwatch::start();
+        run_bench(command.arg("--out").arg(&zip))?;
+        let seconds = stopwatch.elapsed().as_secs_f64();
+        rows += &format!("{row}\t{seconds:.2} s, {} KB\n", fs::metadata(&zip)?.len() / 1_000);
+    }
+    Ok(rows)
 }
 
 /// The time from starting `regionscope serve` until the last byte of its front page.

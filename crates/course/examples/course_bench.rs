@@ -1,0 +1,73 @@
+//! The time of a debrief, and of scoring a class, for `cargo xtask bench`: one line a row, the
+//! row's name and what was measured, with a tab between.
+
+#![expect(clippy::print_stdout, reason = "a bench prints what it measured")]
+#![expect(clippy::disallowed_types, reason = "a bench measures time")]
+
+use std::time::Instant;
+
+use course::class::{AcceptedLessons, ClassScores, ResultsTable};
+use course::drill::DrillReview;
+use course::files::Submission;
+use course::{Debrief, HandIn, Lesson, ScoredExercise};
+use scenario::{ClusterTarget, Run, RunInput, SavedRun, Scenario, library};
+
+fn main() {
+    println!("debrief\t{:.2} s", debrief("drill-disks-unmounted"));
+    println!("debrief-large\t{:.2} s", debrief("game-day"));
+    for students in [2, 40] {
+        println!("class-{students}\t{:.2} s", score_class(students));
+    }
+}
+
+/// The run of a student who types the first solution.
+fn solved(scenario: Scenario) -> SavedRun {
+    let mut run = Run::at_exercise_start(scenario.clone());
+    if course::is_drill(&scenario.id) {
+        run.perform(RunInput::NameCause(scenario.id.clone()));
+    }
+    for line in &scenario.steps[scenario.solution_step().expect("it has a solution")].lines {
+        run.issue(line.request.clone(), ClusterTarget::All);
+        run.finish_script();
+    }
+    SavedRun { scenario, record: run.record().clone(), viewed_at: None }
+}
+
+/// The seconds from a solved run until each of its commands has a rating.
+fn debrief(id: &str) -> f64 {
+    let answer = solved(library::load(id).expect("it is in the library"));
+
+    let begin = Instant::now();
+    let run = course::settled_run(answer.scenario, &answer.record).expect("the record fits");
+    assert!(Debrief::from_run(&run).is_some_and(|debrief| debrief.is_passed()));
+    let mut review = DrillReview::new(&run);
+    while !review.is_done() {
+        review.work_slice();
+    }
+    begin.elapsed().as_secs_f64()
+}
+
+/// The seconds from the answers to the first five lessons until each student has a score.
+fn score_class(student_count: usize) -> f64 {
+    let entries = course::built_in_parts().into_iter().flat_map(|part| part.lessons);
+    let lessons: Vec<Lesson> =
+        entries.filter_map(|entry| Lesson::built_in(&entry.id)).take(5).collect();
+    let mut files = Vec::new();
+    for number in 0..student_count {
+        let hand_in = HandIn { student: format!("Student {number}"), ..HandIn::default() };
+        for lesson in &lessons {
+            let scenario = lesson.scenario_for_student(&hand_in.student).expect("it is built in");
+            files.push(course::answer_file(&solved(scenario), &hand_in));
+        }
+    }
+
+    let begin = Instant::now();
+    let exercises = ScoredExercise::from_lessons(&lessons);
+    let mut table = ResultsTable::new(AcceptedLessons::Only(lessons));
+    for file in &files {
+        table.add(&Submission::from_file("", file));
+    }
+    let scores = ClassScores::new(table.rows(), &exercises, course::DEFAULT_PASS_MARK, 0);
+    assert_eq!(scores.students.len(), student_count);
+    begin.elapsed().as_secs_f64()
+}
