@@ -11,8 +11,8 @@ use explore::dial::{DialFailure, DialMarks, seeds};
 use figure::FrameHeights;
 use scenario::Scenario;
 use scenario::withdrawn::Withdrawals;
-use site::FigureFolder;
 use site::results::dial_marks;
+use site::{Bundle, FigureFolder, Files};
 
 use super::site::parse_address;
 use crate::folder::{self, FolderKind};
@@ -111,10 +111,14 @@ pub(crate) fn figure(options: &Options) -> Result<ExitReason> {
         overwrite::write_with_note(&out, page.as_bytes(), recognize_single_file, options.force)?;
     } else {
         let FrameHeights { wide, narrow } = FrameHeights::from_story(&story);
-        let mut files =
-            if options.markdown { site::markdown_files(&story) } else { site::Files::new() };
-        let target =
+        let mut files = if options.markdown { site::markdown_files(&story) } else { Files::new() };
+        let mut target =
             FigureFolder { address: options.address.clone(), files: folder::read_own_files(&out)? };
+        for other in target.outdated_figures(&scenario.id, &bundle)? {
+            let renewed = renew_figure(other, &bundle, &target)?;
+            target.files.extend(renewed.clone());
+            files.extend(renewed);
+        }
         files.extend(with_elapsed_time(DRAWING, || {
             site::build_for_scenario(&bundle, story, marks, &target)
         })?);
@@ -145,6 +149,18 @@ pub(crate) fn figure(options: &Options) -> Result<ExitReason> {
     Ok(ExitReason::AsExpected)
 }
 
+/// Builds a figure again that another version of RegionScope has written into the `folder`.
+fn renew_figure(mut scenario: Scenario, bundle: &Bundle, folder: &FigureFolder) -> Result<Files> {
+    terminal::print_note(&format!("{} is from another version, and is written again", scenario.id));
+    let marks = play_dial(&scenario).unwrap_or_else(|failure| {
+        terminal::print_note(&failure.to_string());
+        scenario.dial = None;
+        None
+    });
+    let story = play_story(&scenario);
+    with_elapsed_time(DRAWING, || site::build_for_scenario(bundle, story, marks, folder))
+}
+
 /// Whether a path can only be a folder's, such as `usb/` or `.`.
 fn names_folder(out: &Path) -> bool {
     out.file_name().is_none() || out.to_string_lossy().ends_with(path::is_separator)
@@ -165,8 +181,9 @@ fn recognize_single_file(content: &[u8]) -> FileOrigin {
     if !site::is_single_file(content) {
         return FileOrigin::Foreign;
     }
-    // Earlier versions wrote no checksum, so an edit of their files does not show.
-    let Some(start) = overwrite::find_last(content, CHECKSUM_MARK) else { return FileOrigin::Own };
+    let Some(start) = overwrite::find_last(content, CHECKSUM_MARK) else {
+        return FileOrigin::Edited;
+    };
     let (page, last_line) = content.split_at(start);
     if last_line == checksum_line(page).as_bytes() { FileOrigin::Own } else { FileOrigin::Edited }
 }

@@ -148,13 +148,14 @@ mod slow {
         let read = |name: &str| fs::read_to_string(folder.path(&format!("all/{name}")));
         write("first")?;
         let first_page = read("incidents/first.html")?;
-        // The second figure comes from another version, whose assets have other names.
+        write("second")?;
+        assert_eq!(read("incidents/first.html")?, first_page);
+        // Another version, whose assets have other names, renews the first figure too.
         let earlier: serde_json::Value = serde_json::from_str(&read("build.json")?)?;
         folder.put_site(&build_site("second"))?;
 
         write("second")?;
 
-        assert_eq!(read("incidents/first.html")?, first_page);
         for id in ["first", "second"] {
             for list in ["incidents/index.html", "zh/incidents/index.html", "404.html"] {
                 assert!(read(list)?.contains(&format!("incidents/{id}.html")), "{list}: {id}");
@@ -164,8 +165,8 @@ mod slow {
         }
         let build: serde_json::Value = serde_json::from_str(&read("build.json")?)?;
         let assets = |build: &serde_json::Value, page: &str| build["pages"][page].clone();
-        assert_eq!(assets(&build, "live/first.html"), assets(&earlier, "live/first.html"));
-        assert_ne!(assets(&build, "live/first.html"), assets(&build, "live/second.html"));
+        assert_ne!(assets(&build, "live/first.html"), assets(&earlier, "live/first.html"));
+        assert_eq!(assets(&build, "live/first.html"), assets(&build, "live/second.html"));
 
         fs::remove_file(folder.path("all/incidents/first.html"))?;
         write("second")?;

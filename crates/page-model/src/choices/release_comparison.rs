@@ -101,9 +101,8 @@ impl State<'_> {
         self.choices.comparison.is_open && self.offers_comparison()
     }
 
-    /// Whether the page has the Compare menu. The front page leaves it out of the tour. It stays in
-    /// a run with the visitor's own actions, also at a moment before them, where the releases may
-    /// diverge.
+    /// Whether the page has the Compare menu. The front page hides it during the tour, until the
+    /// run has an action of the visitor's own, whichever moment is shown.
     pub fn offers_comparison(self) -> bool {
         let mut actions = self.runs.on_screen().actions().list.iter();
         match self.choices.mode {

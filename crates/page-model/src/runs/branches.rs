@@ -180,8 +180,8 @@ impl BranchHistory<'_> {
     }
 
     /// The moment at which the branch of `record` leaves the `nearest` one, and a name for the
-    /// branch: its first input that the other does not have. If that is a step, the name is that of
-    /// the last of the steps that follow, because a step's title says how things stand after it.
+    /// branch: its first input that the other does not have. A branch that begins with several
+    /// steps is named after the last, because a step's title says how things stand after it.
     fn fork(
         &self,
         record: &RunRecord,

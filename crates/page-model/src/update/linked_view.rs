@@ -1,9 +1,9 @@
 //! Puts the screen into a link, and brings it back when the link is opened.
 //!
 //! A link holds what was *shown*, and not what its sender has chosen, because a scene also depends
-//! on the way to it: free play keeps the zoom level of the last step or event. Whatever the
-//! receiver's page would show otherwise becomes the receiver's choice. The rest stays automatic, so
-//! that a link into the tour goes on with the tour's own pictures.
+//! on the way to it: free play keeps the zoom level of the last step or event. Where the link
+//! differs from what the receiver's page would show by itself, its value is set as an override. The
+//! rest stays automatic, so that a link into the tour goes on with the tour's own pictures.
 
 use figure::story::staging::ShownPanels;
 use scenario::SavedScreen;

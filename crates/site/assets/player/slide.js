@@ -54,7 +54,7 @@ export const showSlide = (page, state) => {
 
 /**
  * Makes the text of a closing slide smaller until it fits the stage. Below the smallest size, which
- * still reaches the last row, the slide scrolls.
+ * can be read from the back of the room, the slide scrolls.
  * @type {(page: Page, state: State) => void}
  */
 export const fitClosingSlide = ({ ending, closingSlides }, { position, layout }) => {

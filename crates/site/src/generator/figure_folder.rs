@@ -1,16 +1,18 @@
 //! The folder that an author's figure is written into, and the figures that it holds already.
 //!
-//! Their pages are not built again. But the list of stories, `embed.js` and the offline copy exist
-//! once in a folder, and have to cover them too. Each figure's live page has its scenario as a
-//! link, so a folder needs no index of its own.
+//! The list of stories, `embed.js` and the offline copy exist once in a folder, and have to cover
+//! them too. Each figure's live page has its scenario as a link, so a folder needs no index of its
+//! own.
 
+use anyhow::Result;
 use figure::page_parts::header::language_folder;
 use scenario::{SavedRun, Scenario};
 use text::Lang;
 
-use crate::Files;
+use crate::assets::Assets;
 use crate::layout::paths::{LIVE_FOLDER, embed_path, live_page, story_path, thumbnail_path};
 use crate::pages::story::dial;
+use crate::{Bundle, Files};
 
 /// Where a figure goes. The default is a new folder whose address is unknown.
 #[derive(Default)]
@@ -32,13 +34,29 @@ impl FigureFolder {
         scenarios.filter(|scenario| scenario.id != id).collect()
     }
 
+    /// Those of the other figures that another version of RegionScope has written. They have to be
+    /// written again, because all stories of a folder share one lab, and must match its version.
+    ///
+    /// # Errors
+    /// If the bundle is incomplete.
+    pub fn outdated_figures(&self, id: &str, bundle: &Bundle) -> Result<Vec<Scenario>> {
+        let assets = Assets::from_bundle(bundle)?;
+        let is_current = |link: &str| assets.by_name.values().any(|new| link.ends_with(&new.path));
+        let mut figures = self.other_figures(id);
+        figures.retain(|figure| {
+            let page = self.files.get(&live_page(figure)).map_or(&[][..], Vec::as_slice);
+            let links = page_template::page_references(str::from_utf8(page).unwrap_or_default());
+            links.iter().any(|link| link.contains("assets/") && !is_current(link))
+        });
+        Ok(figures)
+    }
+
     /// Whether the folder has a story page for this figure.
     pub(crate) fn has_story_page(&self, figure: &Scenario) -> bool {
         has_story(figure) && self.files.contains_key(&story_path(&figure.id))
     }
 
-    /// The files that these figures need offline: their pages, and the assets of earlier builds,
-    /// which those pages may load.
+    /// The pages and pictures that these figures need offline.
     pub(crate) fn files_of(&self, figures: &[Scenario]) -> Files {
         let mut pages = Vec::new();
         for figure in figures {
@@ -56,7 +74,7 @@ impl FigureFolder {
         }
 
         let mut files = self.files.clone();
-        files.retain(|path, _| pages.contains(path) || path.starts_with("assets/"));
+        files.retain(|path, _| pages.contains(path));
         files
     }
 }

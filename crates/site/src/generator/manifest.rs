@@ -105,8 +105,7 @@ pub(crate) fn asset_paths(manifest: &[u8]) -> Result<BTreeMap<String, String>> {
     Ok(paths)
 }
 
-/// The paths of all hashed files that a page loads, directly or through its scripts. They are read
-/// from the files themselves, because a kept page may be of an earlier build.
+/// The paths of all hashed files that a page loads, directly or through its scripts.
 fn assets_loaded_by<'a>(page: &str, files: &FilesInFolder<'a>) -> BTreeSet<&'a str> {
     let links = page_template::page_references(page).into_iter();
     let mut unvisited: Vec<&str> =
