@@ -97,7 +97,7 @@ fn file_kind(path: &Path) -> Option<FileKind> {
     }
     let mut head = Vec::new();
     File::open(path).ok()?.take(HEAD_BYTES).read_to_end(&mut head).ok()?;
-    Some(FileKind::from_text(&String::from_utf8_lossy(&head)))
+    Some(FileKind::from_text(&cluster_files::decode_beginning(&head)))
 }
 
 /// Appends `path` to `files` or, if it is a folder, all files below it in the order of their names.

@@ -31,7 +31,8 @@ pub(crate) fn read_next_lines(input: &mut impl BufRead) -> io::Result<Option<Str
     if arrived.is_empty() {
         return Ok(None);
     }
-    if str::from_utf8(arrived).is_err() {
+    // An error without a length is only a character whose rest has not arrived yet.
+    if str::from_utf8(arrived).is_err_and(|error| error.error_len().is_some()) {
         return decode(&read(input)?).map(Some);
     }
 

@@ -102,6 +102,9 @@ fn text_between_two_lines_is_a_gap_unless_a_program_has_logged_it() {
         );
     }
 
+    let restarted = log(&[(0, CRASH)]) + "...\n" + &log(&[(1, READY)]);
+    assert_eq!(beside_healthy_cluster(&restarted).health(), Health::Unknown);
+
     let excerpt = log(&[(0, CRASH)]) + &around(ROUTINE, "...").replace(READY, ROUTINE);
     let files = operator::read(&[("tikv.log".to_owned(), excerpt)]);
     assert_eq!(files.log_matches[0].message, LogMessage::Panic, "a gap hides no fault");

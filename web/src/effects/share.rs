@@ -150,8 +150,10 @@ fn decode(bytes: &Uint8Array) -> Option<String> {
     let options = Object::new();
     Reflect::set(&options, &"fatal".into(), &JsValue::TRUE).ok()?;
     let text = TextDecoder::new(encoding, &options).ok()?.decode(bytes).ok()?;
-    // Zero bytes are valid UTF-8, but in a text they are halves of characters in UTF-16.
-    (!text.contains('\0')).then_some(text)
+    // The decoder accepts a part that was appended in the other encoding. Its zeros give it away,
+    // or its line feed of one byte.
+    let is_mixed = text.contains('\0') || (encoding == "utf-16le" && bytes.at(-1) == Some(b'\n'));
+    (!is_mixed).then_some(text)
 }
 
 /// The value of the `<textarea>` that fired `event`.

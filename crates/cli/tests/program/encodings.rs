@@ -47,7 +47,7 @@ fn a_log_that_changes_its_encoding_is_named_and_never_healthy() {
             let (status, text) = diagnose_healthy_cluster_with(&content);
 
             assert_eq!(status, Some(2), "{text}");
-            assert!(text.contains("saved.txt has bytes that are not text"), "{text}");
+            assert!(text.contains("saved.txt contains bytes that are not text"), "{text}");
         }
     }
 }
@@ -108,7 +108,7 @@ fn other_garbled_files_are_named_and_never_healthy() {
     let windows_1252 = [b"# caf\xE9 \n", LOG_LINE.as_bytes()].concat();
     for content in [zeros_from_crash, windows_1252, utf16(LOG_LINE)] {
         let (status, text) = diagnose_healthy_cluster_with(&content);
-        assert!(status == Some(2) && text.contains("has bytes that are not text"), "{text}");
+        assert!(status == Some(2) && text.contains("contains bytes that are not text"), "{text}");
     }
 
     let (_, text) = call_with_file("verify saved.txt", &utf16("scenario x\n"));

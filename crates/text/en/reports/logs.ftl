@@ -1,7 +1,7 @@
 ## How a log was saved, and what the log of a removed store shows
 
 input-wrapped-log = { $file } is not used, because its lines are wrapped. Copy the file itself, not its text from a terminal
-input-log-broken = { $place }: a line of a log is cut, wrapped or left out, so a fault may be missed. Copy the file itself, not its text from a terminal or a mail. If the original is damaged here too, read the line, then delete it from your copy
+input-log-broken = { $place }: a line of a log is cut, wrapped or left out, so a fault may be missed. Copy the whole file, not an excerpt, or its text from a terminal or a mail. If the original is damaged here too, read the line, then delete it from your copy
 input-log-joined = { $place }: several lines of a log are joined into one, so a fault may be missed. Copy the file itself. If the original is damaged here too, read the line, then delete it from your copy
 input-log-altered = { $place }: characters of a log were replaced or escaped, so a fault may be missed. Copy the file itself, not its text from another program
 input-log-packed = { $place }: a log is packed into JSON, and is not read. Give the log file itself, or the output of `journalctl -o cat`

@@ -215,8 +215,7 @@ impl<'a> FileParser<'a> {
                 // `...` stands for lines that were left out.
                 LineKind::Ellipsis => {
                     self.note_cut(line);
-                    self.logs.add_ellipsis(line);
-                    source.skip_line();
+                    self.logs.add_ellipsis(&source.take_line(), line);
                 }
                 LineKind::Row => {
                     let text = source.take_line();

@@ -2,9 +2,11 @@
 //!
 //! `tail -c` cuts the first line of a log, and a copy of a growing file can end within a line. That
 //! is no damage: the log only begins later, or ends earlier. A stack trace may span several rows.
-//! Any other row that breaks the grammar may have had a fault, or the end of one. So may a *gap*:
-//! text between two lines that no program has logged, such as `... 5000 lines omitted ...`. Nothing
-//! is repaired, because a wrong repair would pass for a whole log.
+//! Any other row that breaks the grammar may have had a fault, or the end of one. Nothing is
+//! repaired, because a wrong repair would pass for a whole log.
+//!
+//! A *line* is one entry that a program has logged, and a *row* is one line of the file's text.
+//! A *gap* is a row that someone has put between two lines, such as `... 5000 lines omitted ...`.
 
 use std::collections::BTreeMap;
 
@@ -42,8 +44,8 @@ pub(crate) struct LogIntegrity {
     /// Whether the last row was [`RowShape::Continued`].
     is_within_line: bool,
     unfinished: Option<UnfinishedLine>,
-    /// Whether the last line is whole, and no trace of a crash may follow it.
-    expects_new_line: bool,
+    /// Whether the last line is complete, and announces no stack trace.
+    is_between_lines: bool,
     /// The first unknown row since the last line. It is a gap only if another line follows.
     unknown_row: Option<u64>,
 }
@@ -68,12 +70,14 @@ impl LogIntegrity {
         let may_have_trace = is_fatal(line) || has_trace(&line.text);
         if matches!(shape, RowShape::LacksBeginning | RowShape::Other) {
             // A line in another format may go on for any number of rows, too.
-            self.expects_new_line &= !may_have_trace && line.level.is_none();
+            if may_have_trace || line.level.is_some() {
+                self.is_between_lines = false;
+            }
             return self.add_row_without_header(shape, &line.text, number);
         }
 
-        self.end_line();
-        self.expects_new_line = shape == RowShape::Whole && !may_have_trace;
+        self.note_next_line();
+        self.is_between_lines = shape == RowShape::Whole && !may_have_trace;
         self.has_begun = true;
         self.time_ms = line.time_ms.or(self.time_ms);
         if let RowShape::Damaged(damage) = shape {
@@ -109,17 +113,25 @@ impl LogIntegrity {
     /// Notes a row that is neither a piece of a line, nor any other input that the reader knows.
     pub(crate) fn add_unknown_row(&mut self, row: &str, number: u64) {
         // systemd and gRPC write lines of their own between those of a node, each with its time.
-        if self.expects_new_line && !has_time_of_day(row) {
+        if self.is_between_lines && !has_time_of_day(row) {
+            self.unknown_row.get_or_insert(number);
+        }
+    }
+
+    /// Notes a row that begins with `...`.
+    pub(crate) fn add_ellipsis(&mut self, row: &str, number: u64) {
+        // Go shortens a long stack trace with `...additional frames elided...`.
+        if self.has_begun && !row.contains("frames elided") {
             self.unknown_row.get_or_insert(number);
         }
     }
 
     /// Notes that another line follows, in this file or in the next piece of a rotated log.
-    pub(crate) fn end_line(&mut self) {
+    pub(crate) fn note_next_line(&mut self) {
         if let Some(unfinished) = self.unfinished.take() {
             self.note(LogDamage::Broken, unfinished.row);
         }
-        // The lines before a gap are intact, so their faults still count.
+        // Unlike `note`, this distrusts no line: those before a gap are intact.
         if let Some(row) = self.unknown_row.take() {
             self.damage.entry(LogDamage::Broken).or_insert(row);
         }
@@ -129,7 +141,7 @@ impl LogIntegrity {
     pub(crate) fn add_command(&mut self) {
         self.unfinished = None;
         self.unknown_row = None;
-        self.expects_new_line = false;
+        self.is_between_lines = false;
         self.has_begun = false;
     }
 
@@ -140,7 +152,8 @@ impl LogIntegrity {
         self.lost_until_ms = self.lost_until_ms.max(time_ms.or(Some(u64::MAX)));
     }
 
-    /// The time up to which the lines of a damaged log prove nothing; `None` if the log is whole.
+    /// The time up to which the lines of a damaged log prove nothing; `None` if no line is in
+    /// doubt, as when the only damage is a gap.
     pub(crate) fn unreliable_until_ms(&self) -> Option<u64> {
         let lost_until_ms = self.lost_until_ms?;
         // Beside other damage, an unfinished last line is probably damaged too.

@@ -36,7 +36,7 @@ pub(crate) fn join_pieces(sources: Vec<SourceLog>, problems: &mut Vec<Problem>) 
     for mut pieces in groups {
         // Only the newest piece may end within a line.
         for piece in pieces.iter_mut().rev().skip(1) {
-            piece.integrity.end_line();
+            piece.integrity.note_next_line();
         }
         let unreliable_until_ms = pieces.iter().filter_map(|piece| report_damage(piece, problems));
         let unreliable_until_ms = unreliable_until_ms.max();
@@ -51,7 +51,7 @@ pub(crate) fn join_pieces(sources: Vec<SourceLog>, problems: &mut Vec<Problem>) 
 }
 
 /// Adds a problem for each damage in a piece, and returns the time up to which its lines prove
-/// nothing. `None` if it is whole.
+/// nothing. `None` if no line is in doubt.
 fn report_damage(piece: &SourceLog, problems: &mut Vec<Problem>) -> Option<u64> {
     for (&damage, &line) in &piece.integrity.damage {
         let place = FileLine { file: piece.file.clone(), line };

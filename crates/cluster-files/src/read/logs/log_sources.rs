@@ -102,8 +102,8 @@ impl LogSources {
     }
 
     /// Notes a row that stands for lines that were left out.
-    pub(crate) fn add_ellipsis(&mut self, number: u64) {
-        self.current.integrity.add_unknown_row("...", number);
+    pub(crate) fn add_ellipsis(&mut self, row: &str, number: u64) {
+        self.current.integrity.add_ellipsis(row, number);
     }
 
     pub(crate) fn current(&mut self) -> &mut LogScanner {

@@ -19,12 +19,17 @@ const ZERO_WIDTH_SPACE: char = '\u{200B}';
 /// Decodes a whole file. `None` if it is garbled.
 pub fn decode(bytes: &[u8]) -> Option<String> {
     let (text, encoding, has_errors) = detect(bytes).decode(bytes);
-    let is_garbled = has_errors || text.contains('\0') || has_narrow_end(encoding, bytes);
+    let is_garbled = has_errors || text.contains('\0') || ends_with_appended_line(encoding, bytes);
     (!is_garbled).then(|| text.replace(BYTE_ORDER_MARK, ""))
 }
 
-/// GBK, or else UTF-8. A byte order mark overrides that in the decoder. Other encodings are too
-/// easily mistaken for each other, so they are read as UTF-8, and fail.
+/// Decodes the beginning of a file, which may end within a character.
+pub fn decode_beginning(head: &[u8]) -> String {
+    detect(head).decode(head).0.into_owned()
+}
+
+/// GBK, or else UTF-8. A byte order mark overrides that in the decoder. The detector's other
+/// guesses are too uncertain, so such a file is read as UTF-8, and fails.
 fn detect(bytes: &[u8]) -> &'static Encoding {
     let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
     detector.feed(bytes, false);
@@ -35,7 +40,7 @@ fn detect(bytes: &[u8]) -> &'static Encoding {
 
 /// Whether UTF-16 ends with a line feed of one byte, as after another program has appended to a
 /// file of Windows PowerShell. The decoder accepts the appended bytes, as other characters.
-fn has_narrow_end(encoding: &'static Encoding, bytes: &[u8]) -> bool {
+fn ends_with_appended_line(encoding: &'static Encoding, bytes: &[u8]) -> bool {
     encoding == UTF_16LE && bytes.ends_with(b"\n")
 }
 
@@ -85,11 +90,11 @@ impl DecodingReader<'_> {
         let decoder = self.decoder.get_or_insert_with(|| detect(&bytes).new_decoder());
         let capacity = decoder.max_utf8_buffer_length(bytes.len()).expect("a chunk is small");
         let mut text = String::with_capacity(capacity);
-        // A copy of a growing log can end within a character, so the end is not checked for that.
+        // A copy of a growing log can end within a character, so no chunk is marked as the last.
         let (_, _, has_errors) = decoder.decode_to_string(&bytes, &mut text, false);
         self.is_garbled |= has_errors
             || text.contains('\0')
-            || (self.has_ended && has_narrow_end(decoder.encoding(), &bytes));
+            || (self.has_ended && ends_with_appended_line(decoder.encoding(), &bytes));
 
         if !text.is_ascii() {
             text = text.replace(NO_BREAK_SPACES, " ");

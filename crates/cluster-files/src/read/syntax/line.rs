@@ -202,11 +202,10 @@ pub(crate) fn binary_kind(head: &[u8]) -> Option<ContentKind> {
         return Some(ContentKind::Binary);
     }
 
-    // Zero bytes alone do not make a file binary: it may be garbled text, which has to be named.
+    // Text has no bytes from 1 to 8. Zeros alone may be garbled text, which has to be named.
     let first_line = head.split(|byte| *byte == b'\n').next().unwrap_or_default();
-    let is_control = |byte: &u8| (1..b'\t').contains(byte);
-    let begins_as_text = !first_line.contains(&0) && !first_line.iter().any(is_control);
-    let is_binary = !begins_as_text && head.iter().any(is_control);
+    let is_binary =
+        first_line.iter().any(|byte| *byte <= 8) && head.iter().any(|byte| (1..=8).contains(byte));
     (is_binary && !has_byte_order_mark(head)).then_some(ContentKind::Binary)
 }
 
