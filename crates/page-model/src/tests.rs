@@ -217,12 +217,11 @@ fn the_incident_played_through_leaves_one_cluster_stuck() {
         frame(&mut model);
     }
     assert!(!model.wants_frames(), "it does not end");
-    assert!(
-        model.runs.cluster_view(0).totals.tables_unavailable > 0,
-        "{:?}",
-        model.runs.cluster_view(0).totals
-    );
-    assert_eq!(model.runs.cluster_view(1).totals.tables_unavailable, 0);
+    let has_stuck_replica = |cluster| {
+        let mut tables = model.runs.cluster_view(cluster).tables.iter();
+        tables.any(|table| table.wants_tiflash() && !table.is_tiflash_ready())
+    };
+    assert_eq!([0, 1].map(has_stuck_replica), [true, false]);
     assert_eq!(model.runs.cluster_view(1).totals.dead_peers, 0);
     assert!(model.runs.current.divergence().is_some());
     let scenario = library::load("tikv-18440").expect("the incident is part of the program");

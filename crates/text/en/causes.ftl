@@ -60,6 +60,7 @@ cause-store-shortage = { $count ->
     [one] only { $count } { $engine } store for { $wanted } replicas
    *[other] only { $count } { $engine } stores for { $wanted } replicas
 }
+cause-no-spare-store = no other { $engine } store is free
 cause-no-labels = PD has no `location-labels`, and so has put too many voters into { $zone }
 fault-route = from { $from } to { $to }
 fault-route-between = between { $from } and { $to }
@@ -77,9 +78,11 @@ cause-also = also, { $listed }
 effect-pd-identity = PD and the stores refuse each other until PD is rebuilt with the old ID.
 effect-dead-learners = While its store is in service, PD counts a dead learner as a replica, and so adds no new one.
 effect-unmounted = A store cannot start without the disk that has its data.
+effect-apply-paused = Such a store still saves new entries, but they take no effect. It answers no write as a leader, and no query as a TiFlash replica.
 effect-unregistered = PD cannot give out the address of such a store. A restart registers it again.
 effect-low-space = PD places no new replica on a store whose disk is past `low-space-ratio`.
 effect-unheard = PD knows a store only from its heartbeats, and counts it as Up again when the next one arrives.
+effect-cut-from-pd = Raft does not need PD. But PD gets no heartbeats over a cut link, and soon counts the store as failed.
 effect-blacklisted = A store sends nothing to one on its blacklist, until the sender restarts.
 effect-lookup = PD has no address to give, and the store keeps asking.
 effect-halted = Until you resume it, PD adds, moves and removes no replica of its own accord.

@@ -10,7 +10,6 @@ done-lost-disk = { $store } lost its disk
 done-isolated = { $store } is cut off
 done-muted = no store hears { $store } any more
 done-deafened = { $store } hears no other store
-done-cut = { $from } can no longer reach { $to }
 done-paused = { $stores } froze
 done-forced-out = { $count ->
     [one] { $stores } was removed by force
@@ -38,9 +37,7 @@ done-disk-freed = { $count ->
     [one] { $stores } has disk space again
    *[other] { $stores } have disk space again
 }
-done-disk-was-free = the disk of { $stores } had no other files
-done-links-were-fine = the links of { $store } had no fault
-done-none-were-dropped = no messages of { $store } were being dropped
+done-no-such-fault = there was no such fault
 done-records-lost = PD lost its records
 done-pd-rebuilt = PD has the old cluster ID again
 done-erase-tombstones = PD was asked to erase its Tombstones
@@ -255,16 +252,13 @@ change-leader-forced = unsafe recovery forced a survivor to lead
 change-recreated = unsafe recovery created empty Regions
 change-all-reported = every remaining store has reported to PD
 change-blacklisted = { $from } blacklisted { $to }, and stopped asking
-change-blacklist-cleared = a restart cleared the blacklist of { $store }
-change-all-blacklists-cleared = restarts cleared the blacklists
+change-blacklist-cleared = a restart clears a store's blacklist
 change-lookups-ended = a restart ended the retries
 change-registered = { $store } has registered with PD, which gives out its address
 change-all-registered = each store has restarted and registered again
 change-started-as-new = { $old } had no data, and started as the new { $new }
 change-report-accepted = PD accepted a report of Region { $region }
-change-learner-added = PD added a learner on { $store }
-change-dead-replaced = PD replaced the dead learner with a new one on { $store }
-change-lost-replaced = PD replaced the learner of the lost { $old } with one on { $new }
+change-learner-added = PD added a new learner on { $store }
 change-snapshot = a snapshot has reached { $store }
 change-snapshot-spared = writes paused for a while, so nothing canceled the snapshot for { $store }
 change-replica-removed = PD removed a lagging replica from { $store }
@@ -284,46 +278,30 @@ episode-policy = A policy says where replicas belong. It becomes rules for PD on
 episode-labels = Labels say where a store is. If a rule or `location-labels` names them, PD uses them to choose stores, such as one in each zone.
 episode-pd-member-gone = The other members carry on. PD works as long as more than half of them run.
 episode-steers-pd = That steers PD's decisions from now on. Each Region still has a leader and all its replicas.
-episode-pd-halted = { $done }, but PD's scheduling is halted
-episode-pd-limited = { $done }, but PD's replica limit is 0
-episode-scheduling-halted = PD's scheduling is halted. Until you resume it, PD adds, moves and removes no replica of its own accord.
-episode-pd-catches-up = PD catches up on the work that had to wait. { $changes }
-episode-replica-limit-zero = PD's `replica-schedule-limit` is 0. Until you raise that, PD adds no missing replica and removes no surplus one.
-episode-too-few-for-replicas = Each replica of a Region needs a store of its own. That takes { $wanted } TiKV stores, and the cluster has { $count } in service.
+episode-held-back = { $done }, but { $cause }
 episode-works-but = Writes go on. Still unresolved: { $finding }.
 episode-nothing-to-repair = So the command has changed nothing.
 episode-matters-after-start = { $store } is stopped, so this has no effect until you start it.
 episode-raft-resends = Raft sends again what gets no answer, so such a fault costs time. It loses no committed write.
-episode-drops-each-attempt = Raft sends again what gets no answer, but each attempt is dropped too. Writes need only a majority of the voters.
 episode-arrive-late = They arrive late, but none is lost. Whatever needs one of them waits that much longer.
 episode-raft-sorts = Raft numbers the entries of its log, so each still takes effect once, and in order. Writes go on.
 episode-weights = When PD balances the stores, it gives more leaders or replicas to one with a higher weight.
-episode-rules-added = { $count ->
-    [one] PD has added one replica, because its rules ask for it.
-   *[other] PD has added { $count } replicas, because its rules ask for them.
-}
-episode-rules-both = { $added ->
-    [one] PD has added 1 replica and removed { $removed }.
-   *[other] PD has added { $added } replicas and removed { $removed }.
-}
 episode-rules-checked = PD checks each Region against its rules. It adds, moves or removes replicas to fit them, where it can.
-episode-rules-removed = { $count ->
-    [one] PD has removed one replica, because no rule asks for it any more.
-   *[other] PD has removed { $count } replicas, because no rule asks for them any more.
+episode-has-added = { $count ->
+    [one] Since then, PD has added one replica.
+   *[other] Since then, PD has added { $count } replicas.
 }
-episode-rules-removed-wanted = { $count ->
-    [one] PD has removed one replica. Table { $table } still wants its TiFlash replicas, but PD follows only its rules.
-   *[other] PD has removed { $count } replicas. Table { $table } still wants its TiFlash replicas, but PD follows only its rules.
+episode-has-removed = { $count ->
+    [one] Since then, PD has removed one replica.
+   *[other] Since then, PD has removed { $count } replicas.
 }
-episode-cut-but-led = No message passes a cut link. But { $store } leads Region { $region } and reaches a majority, so its writes go on.
-episode-cut-from-pd = Raft does not need PD, so writes go on. But PD gets no heartbeats over a cut link, and will count the store as failed.
+episode-has-added-and-removed = { $added ->
+    [one] Since then, PD has added 1 replica and removed { $removed }.
+   *[other] Since then, PD has added { $added } replicas and removed { $removed }.
+}
 episode-table-split = Here, the new Regions stay on the same stores, and each elects a leader. A real cluster also scatters them.
-episode-gets-no-messages = A replica that gets no messages falls behind. Writes go on, because they need only a majority of the voters.
 episode-slow-disk = A write that has to wait for this disk takes longer. No write is lost.
 episode-clock-unused = Raft counts ticks and does not read that clock, so writes go on. Here, only the store's log file shows wrong times.
-episode-clients-idle = No write is sent now, but the Regions could take one at any time.
-episode-applies-nothing = It still stores new entries and votes, but no write takes effect there. Only the Regions that it leads stop.
-episode-learner-applies-nothing = It still stores new entries, but its copy of the rows no longer changes. Writes do not wait for it.
 episode-region-works = Region { $region }, which the picture shows, has a working leader, so its writes go on.
 episode-but-writes-go-on = { $done }, but writes go on
 episode-and-writes-work = { $done }, and writes work
@@ -331,6 +309,7 @@ episode-and-writes-work = { $done }, and writes work
 ## Writes fail
 
 episode-writes-fail = { $done }. Writes fail
+episode-two-causes = { $cause }, and { $done }: writes fail
 episode-too-few-have-room = { $done }: too few voters with room are left
 episode-writes-still-fail = { $done }. Writes still fail
 episode-writes-still-wait = { $done }, but your app cannot write yet
@@ -404,29 +383,18 @@ episode-analytics-fail = { $done }: analytics on { $tables } fail
 episode-analytics-still-fail = { $done }. Analytics still fail
 episode-rebuilding = { $store } is Down, and PD is rebuilding its replicas
 episode-not-rebuilt-yet = { $store } is Down, and its replicas have yet to be rebuilt
-episode-pd-queues = PD has not begun that yet. It runs one operator at a time in each Region, and limits how fast each store changes.
 episode-hibernated-leaders = { $sentence } An idle Region hibernates, so its old leader notices nothing.
 episode-skipping = Fast-forwarding to the moment at which PD stops waiting for { $store }, and marks it Down…
 episode-rebuild-steps = A new replica starts empty. The Region's leader sends it a snapshot of the data, and then its log.
-episode-cannot-rebuild = { $store } is Down, and no store can take its replicas
-episode-needs-own-store = Each replica of a Region needs a { $engine } store of its own, and no other one is free.
-episode-replica-rebuilt = PD rebuilt { $absent }'s replica on { $store }
-episode-replicas-rebuilt = { $count ->
-    [one] PD rebuilt the replica of { $absent } elsewhere
-   *[other] PD rebuilt the { $count } replicas of { $absent } elsewhere
+episode-replica-replaced = PD replaced { $absent }'s replica with one on { $store }
+episode-replicas-replaced = { $count ->
+    [one] PD replaced the replica of { $absent } with one elsewhere
+   *[other] PD replaced the { $count } replicas of { $absent } with others
 }
-episode-rebuilt-after-down = PD no longer waits for { $absent }, and has copied the data to another store. { $working } of { $total } voters are up.
-episode-moved-by-balance = { $count ->
-    [one] PD moved a replica off { $absent }, but only to even out the stores
-   *[other] PD moved { $count } replicas off { $absent }, but only to even out the stores
-}
-episode-move-unrelated = That had nothing to do with the failure. { $working } of { $total } voters are up.
 
 ## A store is back
 
 episode-missed-writes = A replica that is behind gets what it lacks from its leader: the rest of the log, or a snapshot.
-episode-missed-writes-from = { $leader } leads Region { $region }. A replica that is behind gets what it lacks from there: the rest of the log, or a snapshot.
-episode-deposed-leader = { $leader } leads Region { $region }. Any write that { $store } logged while it was cut off was never confirmed, so the leader's log replaces it.
 episode-catching-up = { $count ->
     [one] { $stores } is catching up with the leader
    *[other] { $stores } are catching up with the leader
@@ -440,7 +408,6 @@ episode-restarted-and-back = { $count ->
     [one] { $stores } restarted, and is back at work
    *[other] { $stores } restarted, and are back at work
 }
-episode-back-and-leads = { $change }, and leads Region { $region }
 episode-blacklist-cleared = { $count ->
     [one] the restart cleared the blacklist of { $stores }
    *[other] the restart cleared the blacklists of { $stores }
@@ -454,15 +421,11 @@ episode-writes-discarded = { $count ->
     [one] { $store } discarded { $count } uncommitted write to Region { $region }. It was never confirmed to a client.
    *[other] { $store } discarded { $count } uncommitted writes to Region { $region }. None was confirmed to a client.
 }
-episode-got-missed-writes = The missed writes have arrived, so the replicas there count towards the majority again.
-episode-counts-again = The replicas there count towards the majority again.
+episode-counts-again = The replicas there count towards the majority again, even before PD has heard of that.
 episode-rejoining = The replicas there are rejoining their Regions.
 episode-new-identity = A store's ID is on its disk. With an empty disk, it gets a new ID from PD, and none of its old replicas return.
 episode-removed-meanwhile = Meanwhile, PD has removed the Region's replica on { $store }. It adds a new one if the Region has too few.
-episode-replaced-meanwhile = Meanwhile, PD has removed the Region's replica on { $store }, and has put a new one on { $new }.
-episode-pd-has-older-news = The replicas there work again. PD does not know that yet, and will learn it from the next heartbeats.
 episode-votes-again = { $change }: { $working } of { $total } voters are up
-episode-behind-slow-link = The replicas there work again. Across the slow link, new writes arrive a little late.
 episode-links-clear = Messages on them arrive on time, so the replicas at both ends keep up with their leaders.
 episode-serves-analytics = { $count ->
     [one] { $change }, and serves analytics
@@ -476,7 +439,6 @@ episode-evicts-first = TiUP first moves the leaders off a TiKV store, so that no
 episode-tiflash-has-no-leaders = A TiFlash store leads no Region, so TiUP has no leaders to move first.
 episode-waits-for-pd = { $store } started, and waits for PD
 episode-registers = A store registers with PD when it starts, and serves nothing before that.
-episode-still-out-of-reach = { $store } runs, but is still out of reach
 
 ## Scale-out and scale-in
 
@@ -484,43 +446,22 @@ episode-joined-empty = { $count ->
     [one] { $stores } joined, and is still empty
    *[other] { $stores } joined, and are still empty
 }
-episode-gets-replicas-when = PD gives a store replicas when a Region lacks one, or when other stores hold much more data.
-episode-gets-learners-when = PD gives a TiFlash store replicas when a table asks for more, or when other TiFlash stores hold much more.
-episode-needed-but-unused = PD has not begun to add the missing replicas there.
-episode-moving-to = PD is moving replicas to { $stores }
-episode-adding-on = PD is adding the missing replicas on { $stores }
-episode-adding-others-on = PD is adding the missing replicas on { $stores }, for other Regions
-episode-balanced-and-waits = PD evened out the stores, and still waits for { $store }
+episode-gets-replicas-when = A new store gets replicas that are missing, those of a store that is Down or leaving, and some that even out the stores.
+episode-putting = PD is putting replicas on { $stores }
+episode-putting-others = PD is putting other Regions' replicas on { $stores }
 episode-scale-in-finished = { $change }, so the scale-in has finished. PD marks a store that has left for good as Tombstone.
-episode-moving-others-to = PD is moving other Regions' replicas to { $stores }
-episode-only-balances = PD replaces the replicas on { $store } only once that store is Down. Until then, it moves a replica only to even out the stores.
 episode-ignores-zones = PD pays no attention to the new zone. It spreads a Region's voters over the zones only if location-labels is set, and here it is not.
-episode-takes-from-lost = The new room is for the replicas that were on { $store }. PD rebuilds them from the Regions' leaders.
-episode-takes-from-leaving = The new room is for the replicas of { $store }. That store is being scaled in (Offline), and serves until it is empty.
-episode-other-regions-first = { $count ->
-    [one] So far it has put one replica there, but none of Region { $region }, which the picture shows.
-   *[other] So far it has put { $count } replicas there, but none of Region { $region }, which the picture shows.
-}
 episode-holds = { $replicas ->
     [one] PD has put one replica on { $stores }
    *[other] PD has put { $replicas } replicas on { $stores }
-}
-episode-holds-so-far = { $replicas ->
-    [one] PD has put one replica on { $stores } so far
-   *[other] PD has put { $replicas } replicas on { $stores } so far
 }
 episode-holds-others = { $replicas ->
     [one] { $stores } got a replica of another Region
    *[other] { $stores } got { $replicas } replicas of other Regions
 }
-episode-has-moved = { $replicas ->
-    [one] PD has moved one replica to { $stores }
-   *[other] PD has moved { $replicas } replicas to { $stores }
-}
 episode-all-replicas = Every Region has all its replicas, and the cluster is healthy.
 episode-copied-from-leaders = A new replica gets its data from the Region's leader, and from then on follows its log.
-episode-leaves-when-empty = PD marks a leaving store as "Offline". It goes on serving until PD has moved all its replicas to other stores.
-episode-rebuilt-from-survivors = PD marks a leaving store as "Offline". This one does not serve, so its replicas are rebuilt from those on other stores.
+episode-leaves-when-empty = PD marks a leaving store as "Offline", and rebuilds each of its replicas on another store before it lets it go.
 episode-moving-off = { $count ->
     [one] PD is moving the last replica off { $stores }
    *[other] PD is moving { $count } replicas off { $stores }
@@ -533,8 +474,6 @@ episode-about-to-leave = { $count ->
     [one] { $stores } is empty, and is about to leave
    *[other] { $stores } are empty, and are about to leave
 }
-episode-nowhere-to-put = PD has nowhere to put the replicas of { $stores }
-episode-stays-offline = Each replica needs a { $engine } store of its own, and none is free. So the store goes on serving, though PD lists it as Offline (leaving).
 episode-has-left = { $count ->
     [one] { $stores } is empty, and has left the cluster
    *[other] { $stores } are empty, and have left the cluster
@@ -544,26 +483,19 @@ episode-keeps-replicas = The scale-in is cancelled. The store keeps the replicas
 
 ## Disks
 
-episode-no-new-replicas = PD places no new replica on { $store } while it is short of disk space.
-episode-full-leader = { $done }, so a write will end its lead
-episode-full-leader-refuses = A leader without room hands over to a voter with room when the next write arrives. That write has to wait for the new leader.
-episode-full-handed-over = { $store } has no room for new writes, so it handed the lead to { $leader }. Writes were only delayed.
-episode-full-still-leads = The voters with room are a majority. { $store } still leads some Regions, and hands each one over when a write arrives for it.
-episode-other-disk-full = The disk of { $store } is still full, but the voters with room are a majority.
-episode-pd-learns-later = PD still thinks that the disk is full. The store's next heartbeats correct that.
-episode-has-room = With room on its disk, a store accepts writes, and PD may place replicas there.
+episode-has-room = With room on its disk, a store accepts writes. PD may place replicas there once its heartbeats have reported that room.
+episode-refuses-writes = { $store } refuses new writes. Where it leads a Region, it hands over when the next one arrives. The voters with room are a majority.
 
 ## PD
 
 episode-pd-serves = PD has a leader, { $leader }, so reads and writes get their timestamps. { $running } of PD's { $total } members are running.
 episode-pd-awaits-reports = { $leader } leads PD, and gives out timestamps. Its view of the cluster is incomplete until each Region has reported.
-episode-pd-new-view = { $change }. It may list a running store as Disconnected until that store's next heartbeat.
+episode-pd-new-view = A new leader of PD may list a running store as Disconnected until that store's next heartbeat.
 episode-stores-register = PD was rebuilt, and knows no store. Each store has to restart in order to register again.
 episode-pd-knows-all = PD was rebuilt, and knows all { $known } stores
 episode-registered = { $change }. No data was lost: it is on the stores, not in PD.
 episode-pd-knows-some = PD was rebuilt, and knows only { $known } of { $total } stores
 episode-stopped-unknown = A store registers when it starts. So PD has no record of a stopped store, and cannot give out its address.
-episode-not-registered-again = PD lost its records, so each lookup of { $store } ends in “not found”.
 episode-blacklist-unsafe = It takes “not found” for “removed”. That is unsafe: { $store } stays blacklisted even when it runs, which can cause an outage.
 episode-erased-not-found = From now on, PD answers “not found” if a store asks for the address of one of them.
 episode-still-listed = PD erases a Tombstone only when no Region lists a member on it any more.
@@ -623,11 +555,6 @@ episode-tiflash-asked = { $count ->
     [one] you asked for one TiFlash replica of { $tables }
    *[other] you asked for { $count } TiFlash replicas of { $tables }
 }
-episode-tiflash-lowered = { $count ->
-    [0] you asked for no TiFlash replica of { $tables }
-    [one] you asked for only one TiFlash replica of { $tables }
-   *[other] you asked for only { $count } TiFlash replicas of { $tables }
-}
 episode-pd-checks-list = PD compares that with its list of each Region's members, and adds or removes learners.
 episode-dead-learner-stays = a dead learner of { $tables } stays listed
 episode-dead-learner-unwanted = No TiFlash replica is wanted, but PD has not yet removed the dead learner on { $store }.
@@ -653,21 +580,12 @@ episode-learner-per-region = PD adds a learner on TiFlash to each Region with ro
 episode-tiflash-copied = TiFlash has copied { $tables }, and is almost ready
 episode-progress-lags = Analytics start once TiDB, the SQL server, has noticed that. It asks for the progress only from time to time.
 episode-tiflash-none = TiFlash no longer has a replica of { $tables }
-episode-tiflash-left = { $count ->
-    [one] one TiFlash replica of { $tables } is left
-   *[other] { $count } TiFlash replicas of { $tables } are left
-}
-episode-surplus-learner-gone = { $removed ->
-    [one] PD has removed one learner, as you asked for fewer. Analytics read from what is left.
-   *[other] PD has removed { $removed } learners, as you asked for fewer. It chooses Region by Region, so the rest may be on different stores.
-}
 episode-rows-stay-in-tikv = No row is lost: they are all in TiKV. Only the copies for analytics are gone.
 episode-tiflash-ready = { $count ->
     [one] the TiFlash replica of { $tables } is ready
    *[other] { $count } TiFlash replicas of { $tables } are ready
 }
 episode-analytics-read = Analytics read from TiFlash, which copies each write to the table's rows. It does not copy the table's indexes.
-episode-ready-but-few-stores = Analytics can read it. But the cluster has only { $left } of the { $wanted } TiKV stores that its replicas need.
 
 ## One Region
 
@@ -677,8 +595,7 @@ episode-row-committed = your row is committed in Region { $region }
 episode-commit-rule = A write is committed as soon as a majority of the voters has it in its log.
 episode-split-in-log = PD asks the leader, and the leader tells the other replicas through its log, like a write.
 episode-split-forming = Region { $region } split, and the new Region { $new } is forming
-episode-split-spreads = Each store splits its own replica. The new half takes no writes for a moment, until it has elected a leader.
-episode-split-reaches-last = The new half has a leader, and takes writes. The last stores split their replicas when the news reaches them.
+episode-split-spreads = Each store splits its own replica when the news reaches it. The new half takes writes once it has elected a leader.
 episode-split-done = Region { $region } split, and Region { $new } took half of it
 episode-split-halves = No data moves: both halves have replicas on the same stores. Each is a Raft group of its own.
 episode-split-undone = Region { $region } split, but Region { $new } was merged away
@@ -697,10 +614,8 @@ episode-handed-over = The old leader handed over directly. Writes paused only un
 episode-leads-over-slow-link = Across the slow link, the handover holds writes up for a few seconds. After that, each write still takes longer than before.
 episode-lead-moved-on = { $store } took the lead, but { $change }
 episode-pd-moves-leaders = A transfer does not pin a leader. PD itself moves leaders, to spread them evenly over the stores.
-episode-leader-not-pinned = A transfer does not pin a leader.
 episode-removing = PD is removing the replica of Region { $region } on { $store }
 episode-leader-hands-over-first = That replica was the leader, which cannot remove itself. So the lead first goes to another voter.
-episode-leader-handed-over = That replica was the leader, which cannot remove itself. So it has handed the lead to { $leader } first.
 episode-change-in-log = A change of members goes through the leader's log, and needs a majority like a write.
 episode-replica-stays = TiKV refuses to remove Region { $region } from { $store }
 episode-keeps-quorum = Another voter is out of action, so removing this replica would leave no majority. PD tries for a while, then gives up.
@@ -722,7 +637,6 @@ episode-wants-count = { $wanted ->
 }
 episode-removed-again = PD added a replica on { $store }, and then removed it
 episode-surplus-removed = PD keeps each Region at the wanted number of replicas, and removes any that is too many.
-episode-replica-gone = Region { $region } no longer has a replica on { $store }.
 episode-removing-dead = { $count ->
     [one] PD is removing the dead learner
    *[other] PD is removing { $count } dead learners
@@ -741,7 +655,7 @@ episode-regions-remain = { $count ->
     [one] one remains
    *[other] { $count } remain
 }
-episode-others-list-dead = { $change }. The remaining Regions still list a dead learner, and a query needs every Region of its table.
+episode-others-list-dead = The remaining Regions still list a dead learner, and a query needs every Region of its table.
 
 ## Trouble in another Region than the enlarged one
 
@@ -792,6 +706,7 @@ mechanism-give-up = Unsafe recovery removes the failed stores from the cluster f
 mechanism-recovery-reports = Before each of its steps, unsafe recovery needs a report from every store that it does not give up. If one report never comes, it waits until its time is up, and then fails.
 mechanism-learner-ahead = Unsafe recovery wants the replica with the newest log to lead, but a TiFlash learner cannot lead. So it destroys a learner that is ahead of every surviving voter, and only such a one.
 mechanism-disk-space = A TiKV store with a full disk refuses new writes, and a Region takes writes as long as a majority of its voters has room. Without that majority, the leader sends its log to a full store after all, because otherwise nothing could commit, not even a change of members.
+mechanism-slow-disk = Each replica saves a write to its disk before it confirms it. So a slow disk loses no write, but delays each one that has to wait for a replica on that disk.
 mechanism-timestamps = Each transaction needs a timestamp from PD, and only PD's leader gives them out. PD's members elect that leader, so more than half of them have to run.
 mechanism-store-records = PD keeps the list of all stores and their addresses, and a store enters it by registering when it starts. So after PD has lost that list, each store has to restart, or the others cannot find it.
 mechanism-registration = A starting store first tells PD its address, and checks that it still belongs to the cluster. It serves nothing until PD has answered, however intact its data is.

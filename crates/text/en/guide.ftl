@@ -94,6 +94,10 @@ reason-offline = scaling in
 reason-rule = rule not met
 reason-slow = a store is slow
 reason-network = network fault
+reason-cut-from-pd = cut off from PD
+reason-cut = a link is cut
+reason-dropped = messages dropped
+reason-delayed = messages delayed
 reason-blacklisted = store blacklisted
 reason-lookups = lookups fail
 reason-start-refused = start refused
@@ -192,7 +196,6 @@ now-force = In each Region without a majority, PD forces the survivor with the n
 now-demote = The forced leaders take the vote from the failed replicas. The survivors are then a majority again.
 now-create-empty = Some key ranges have no replica left. Recovery creates empty Regions for them: their data is lost.
 now-exit-force = The forced leaders step down, and the Regions hold regular elections.
-now-cut = No message passes a cut link. Every leader still reaches a majority, so writes go on.
 now-behind = Some replicas are behind their leader. They need its log or a snapshot to catch up.
 now-unreported = PD knows a Region only from its leader's reports, and has accepted none for some Regions.
 now-lookup-loud = { $store } has no cached address for { $target }, and PD says “not found”. It asks every 5 s, and logs an error each time.
@@ -359,11 +362,10 @@ goal-not = This is not the case: { $goal }
 ## Disks
 
 verdict-no-space = { $count ->
-    [one] full disks stop the writes of 1 Region
-   *[other] full disks stop the writes of { $count } Regions
+    [one] 1 Region has too few voters with disk space
+   *[other] { $count } Regions have too few voters with disk space
 }
 now-no-space = A write needs disk space on the leader, and on a majority of voters that it reaches. Without that, TiKV refuses writes.
-now-disk-full = { $store } cannot store new writes, so it falls behind. The other voters are a majority, and that is enough.
 choice-fill-disk = Fill the disk
 choice-free-disk = Free the disk
 choice-free-disks-of = { $count ->

@@ -20,7 +20,10 @@ advice-title = What helps
 advice-commands = Commands
 advice-fix = What helps:
 advice-wait = No command is needed
-advice-if-lost = Only if the stores { $stores } can never return. Never start them again with their old data:
+advice-if-lost = { $count ->
+    [one] Only if store { $stores } can never return. Never start it again with its old data:
+   *[other] Only if the stores { $stores } can never return. Never start them again with their old data:
+}
 advice-if-data-lost = If the data of { $stores } is lost: { $repair }
 advice-never-start = Afterwards, never start { $stores } with the old data.
 advice-tried = Tried in a copy: { $result }.

@@ -591,36 +591,9 @@ why-is-asking = Store { $store } keeps asking for the address of store { $target
 why-is-given-up = Store { $store } has given up on store { $target }, because PD had no record of that store
 why-root-destroyed-learner = The root cause is a bug of this release: unsafe recovery deleted a TiFlash replica, but left it on the Region’s list.
 why-root-failed-learner = The root cause is a bug of this release: unsafe recovery left a dead TiFlash replica on the Region’s list.
-why-root-command = It began when { $cause }.
 why-root-event = It began with this: { $cause }.
 why-root-none = No earlier event is recorded as its cause.
 why-fix-unknown-store = No release ends such lookups safely. 8.5.7 blacklists the unknown store (tikv#18023), which can cause an outage, so 8.5.8 keeps asking (tikv#19993). The proposed fix stops once no Region has a member there.
 why-fix-tombstone = With the fix (tikv#9593), a store stops asking as soon as PD answers “Tombstone”.
 why-fix-dead-learners = The fix for pd#9624 and tikv#18440 has two halves: PD names a destroyed learner as failed (pd#9554), and TiKV removes the learners that PD names (tikv#18760).
 why-compare = Compare all releases
-why-did-stop = { $count ->
-    [one] store { $stores } was stopped
-   *[other] stores { $stores } were stopped
-}
-why-did-start = { $count ->
-    [one] store { $stores } was started
-   *[other] stores { $stores } were started
-}
-why-did-restart = { $count ->
-    [one] store { $stores } was restarted
-   *[other] stores { $stores } were restarted
-}
-why-did-add = the cluster was scaled out
-why-did-lose-disk = store { $store } lost its disk
-why-did-fill-disk = other files came to take { $percent }% of the disk of store { $store }
-why-did-cut = the network was cut
-why-did-heal = a fault was cleared
-why-did-tiflash = the number of TiFlash replicas of { $table } was set to { $count }
-why-did-stop-pd = PD was stopped
-why-did-start-pd = PD was started
-why-did-lose-pd-leader = PD’s leader failed
-why-did-lose-pd-disks = PD lost its disks, and with them its records of all stores
-why-did-recover-pd = PD was rebuilt with pd-recover, which deletes its records of all stores
-why-did-recover = unsafe recovery was started to give up the failed stores
-why-did-remove-tombstone = PD’s records of the removed stores were deleted
-why-did-run = `{ $command }` was run

@@ -48,6 +48,7 @@ cause-stored-region = PD 以自己存储的 Region { $region } 为准，拒绝�
 cause-store-shortage = { $count ->
    *[other] { $count } 个 { $engine } store 放不下 { $wanted } 个副本
 }
+cause-no-spare-store = 没有其他空闲的 { $engine } store
 cause-no-labels = PD 没有设置 `location-labels`，因此把过多的 Voter 放在了 { $zone }
 fault-route = 从 { $from } 发往 { $to } 的
 fault-route-between = { $from } 与 { $to } 之间的
@@ -65,9 +66,11 @@ cause-also = 此外，{ $listed }
 effect-pd-identity = 在用原来的 ID 重建 PD 之前，PD 和各个 store 会互相拒绝。
 effect-dead-learners = 只要所在的 store 仍在服务，PD 就会把残留的 Learner 算作副本，因此不会添加新副本。
 effect-unmounted = 没有存放数据的磁盘，store 无法启动。
+effect-apply-paused = 这样的 store 仍会保存新的日志，但日志不会生效。它作为 Leader 无法答复写入，作为 TiFlash 副本无法答复查询。
 effect-unregistered = PD 无法提供这种 store 的地址。重启后它会重新注册。
 effect-low-space = 磁盘用量超过 `low-space-ratio` 后，PD 不会在该 store 上放置新副本。
 effect-unheard = PD 只通过心跳了解 store，收到下一次心跳后，会重新将该 store 视为 Up。
+effect-cut-from-pd = Raft 不依赖 PD。但 PD 收不到心跳，很快会认为该 store 已发生故障。
 effect-blacklisted = store 不会向其黑名单中的 store 发送任何消息，直到发送方重启。
 effect-lookup = PD 给不出地址，而该 store 会一直询问。
 effect-halted = 在你恢复调度之前，PD 不会主动添加、迁移或移除任何副本。

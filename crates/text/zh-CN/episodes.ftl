@@ -10,7 +10,6 @@ done-lost-disk = { $store } 的磁盘已丢失
 done-isolated = { $store } 已被隔离
 done-muted = 其他 store 都收不到 { $store } 的消息了
 done-deafened = { $store } 收不到其他 store 的消息了
-done-cut = { $from } 已无法连接 { $to }
 done-paused = { $stores } 的进程已卡住
 done-forced-out = { $count ->
    *[other] { $stores } 已被强制缩容
@@ -34,9 +33,7 @@ done-disk-filled = { $percent ->
 done-disk-freed = { $count ->
    *[other] { $stores } 的磁盘又有空间了
 }
-done-disk-was-free = { $stores } 的磁盘上本来就没有其他文件
-done-links-were-fine = { $store } 的链路本来就没有故障
-done-none-were-dropped = { $store } 的消息本来就没有被丢弃
+done-no-such-fault = 本来就没有这样的故障
 done-records-lost = PD 丢失了记录
 done-pd-rebuilt = PD 已恢复原来的集群 ID
 done-erase-tombstones = 已请求 PD 清除 Tombstone 记录
@@ -227,16 +224,13 @@ change-leader-forced = unsafe recovery 强制幸存的副本担任 Leader
 change-recreated = unsafe recovery 创建了空的 Region
 change-all-reported = 剩余的 store 都已向 PD 上报
 change-blacklisted = { $from } 把 { $to } 加入黑名单，不再查询
-change-blacklist-cleared = 重启清空了 { $store } 的黑名单
-change-all-blacklists-cleared = 重启清空了各 store 的黑名单
+change-blacklist-cleared = 重启会清空 store 的黑名单
 change-lookups-ended = 重启终止了重试
 change-registered = { $store } 已向 PD 注册，PD 能给出它的地址
 change-all-registered = 每个 store 都已重启并重新注册
 change-started-as-new = { $old } 已没有数据，启动后成为新的 { $new }
 change-report-accepted = PD 接受了 Region { $region } 的上报
-change-learner-added = PD 在 { $store } 上添加了 Learner
-change-dead-replaced = PD 用 { $store } 上的新 Learner 替换了残留的 Learner
-change-lost-replaced = PD 用 { $new } 上的 Learner 替换了已丢失的 { $old } 上的 Learner
+change-learner-added = PD 在 { $store } 上添加了新的 Learner
 change-snapshot = 快照已到达 { $store }
 change-snapshot-spared = 写入暂停过，发给 { $store } 的快照没有被取消
 change-replica-removed = PD 移除了 { $store } 上一个落后的副本
@@ -256,34 +250,21 @@ episode-policy = 放置策略规定副本应该放在哪里。只有对使用它
 episode-labels = 标签说明 store 所在的位置。如果规则或 `location-labels` 用到了这些标签，PD 就据此选择 store，例如每个可用区选一个。
 episode-pd-member-gone = 其余成员继续工作。只要其中超过一半在运行，PD 就能正常服务。
 episode-steers-pd = 这会影响 PD 今后的调度决定。每个 Region 仍然都有 Leader，副本也齐全。
-episode-pd-halted = { $done }，但 PD 的调度已暂停
-episode-pd-limited = { $done }，但 PD 的副本调度上限为 0
-episode-scheduling-halted = PD 的调度已暂停。恢复调度之前，PD 不会主动增加、迁移或移除任何副本。
-episode-pd-catches-up = PD 开始处理此前积压的工作。{ $changes }
-episode-replica-limit-zero = PD 的 `replica-schedule-limit` 为 0。调高之前，PD 不会补上缺少的副本，也不会移除多余的副本。
-episode-too-few-for-replicas = Region 的每个副本都需要单独的 store。这需要 { $wanted } 个 TiKV store，而集群中可用的只有 { $count } 个。
+episode-held-back = { $done }，但{ $cause }
 episode-works-but = 写入仍可继续。尚待解决：{ $finding }。
 episode-nothing-to-repair = 所以这条命令没有改变任何东西。
 episode-matters-after-start = { $store } 已停止，所以在启动它之前，这不会产生任何影响。
 episode-raft-resends = 没有得到回应的消息，Raft 会重发，所以这类故障只会耗费时间，不会丢失已提交的写入。
-episode-drops-each-attempt = Raft 会重发没有得到应答的消息，但每次重发也会被丢弃。写入只需要多数 Voter。
 episode-arrive-late = 消息会晚到，但不会丢失。依赖这些消息的操作都要多等这么久。
 episode-raft-sorts = Raft 给每条日志编号，所以每条仍然只生效一次，顺序也不变。写入不受影响。
 episode-weights = PD 做均衡时，会把更多 Leader 或副本分给权重更高的 store。
-episode-rules-added = PD 按规则添加了 { $count } 个副本。
-episode-rules-both = PD 添加了 { $added } 个副本，移除了 { $removed } 个。
 episode-rules-checked = PD 会按规则检查每个 Region，并在可能的情况下添加、迁移或移除副本。
-episode-rules-removed = PD 移除了 { $count } 个副本，因为已没有规则需要它们。
-episode-rules-removed-wanted = PD 移除了 { $count } 个副本。表 { $table } 仍然需要 TiFlash 副本，但 PD 只按规则行事。
-episode-cut-but-led = 被切断的链路无法传递消息。但 Region { $region } 的 Leader { $store } 仍能连通多数派，写入仍可继续。
-episode-cut-from-pd = Raft 不依赖 PD，写入仍可继续。但 PD 收不到心跳，会认为该 store 已发生故障。
+episode-has-added = 此后 PD 添加了 { $count } 个副本。
+episode-has-removed = 此后 PD 移除了 { $count } 个副本。
+episode-has-added-and-removed = 此后 PD 添加了 { $added } 个副本，移除了 { $removed } 个。
 episode-table-split = 在这里，新 Region 留在原来的 store 上，各自选出 Leader。真实集群还会把它们打散。
-episode-gets-no-messages = 收不到消息的副本会逐渐落后。写入只需要多数 Voter，因此仍可继续。
 episode-slow-disk = 需要等待这块磁盘的写入会变慢，但不会丢失。
 episode-clock-unused = Raft 按 tick 计时，不读这个时钟，所以写入不受影响。在这里，只有该 store 日志文件中的时间戳不准。
-episode-clients-idle = 现在没有写入请求，但各 Region 随时可以接受写入。
-episode-applies-nothing = 它仍会保存新的日志并参与投票，但写入不会在它上面生效。只有由它担任 Leader 的 Region 会中断写入。
-episode-learner-applies-nothing = 它仍会保存新的日志，但它的数据副本不再更新。写入不会等它。
 episode-region-works = 图中的 Region { $region } 有正常工作的 Leader，写入不受影响。
 episode-but-writes-go-on = { $done }，但仍可写入
 episode-and-writes-work = { $done }，写入正常
@@ -291,6 +272,7 @@ episode-and-writes-work = { $done }，写入正常
 ## Writes fail
 
 episode-writes-fail = { $done }，写入失败
+episode-two-causes = { $cause }，而且{ $done }，写入失败
 episode-too-few-have-room = { $done }：有磁盘空间的 Voter 已不够
 episode-writes-still-fail = { $done }，写入仍然失败
 episode-writes-still-wait = { $done }，但应用还无法写入
@@ -363,23 +345,15 @@ episode-analytics-fail = { $done }：{ $tables } 的分析查询失败
 episode-analytics-still-fail = { $done }，分析查询仍然失败
 episode-rebuilding = { $store } 已变为 Down，PD 正在重建它的副本
 episode-not-rebuilt-yet = { $store } 已变为 Down，它的副本还有待重建
-episode-pd-queues = PD 还没有开始处理。它在每个 Region 上一次只执行一个 operator，并限制每个 store 的变更速度。
 episode-hibernated-leaders = { $sentence }空闲的 Region 处于休眠状态，所以它原来的 Leader 毫无察觉。
 episode-skipping = 正在快进，直到 PD 不再等待 { $store }、把它标记为 Down……
 episode-rebuild-steps = 新副本起初是空的。Region 的 Leader 先向它发送数据快照，再发送日志。
-episode-cannot-rebuild = { $store } 已变为 Down，但没有 store 能接收它的副本
-episode-needs-own-store = 同一 Region 的每个副本都需要单独的 { $engine } store，而现在没有空余的。
-episode-replica-rebuilt = PD 已在 { $store } 上重建了 { $absent } 的副本
-episode-replicas-rebuilt = PD 已在别处重建了 { $absent } 的 { $count } 个副本
-episode-rebuilt-after-down = PD 不再等待 { $absent }，已把数据复制到其他 store。{ $total } 个 Voter 中有 { $working } 个正常。
-episode-moved-by-balance = PD 从 { $absent } 迁走了 { $count } 个副本，但只是为了均衡各个 store
-episode-move-unrelated = 这与故障无关。{ $total } 个 Voter 中有 { $working } 个正常。
+episode-replica-replaced = PD 已用 { $store } 上的副本替换了 { $absent } 的副本
+episode-replicas-replaced = PD 已用别处的副本替换了 { $absent } 的 { $count } 个副本
 
 ## A store is back
 
 episode-missed-writes = 落后的副本会从 Leader 那里补上缺少的内容：剩余的日志，或者一份快照。
-episode-missed-writes-from = { $leader } 是 Region { $region } 的 Leader。落后的副本会从那里补上缺少的内容：剩余的日志，或者一份快照。
-episode-deposed-leader = { $leader } 是 Region { $region } 的 Leader。{ $store } 在断开期间记入日志的写入从未得到确认，会被 Leader 的日志覆盖。
 episode-catching-up = { $count ->
    *[other] { $stores } 正在追赶 Leader 的日志
 }
@@ -390,7 +364,6 @@ episode-voters-are-up = { $total } 个 Voter 中有 { $working } 个正常，写
 episode-restarted-and-back = { $count ->
    *[other] { $stores } 已重启，并恢复工作
 }
-episode-back-and-leads = { $change }，并担任 Region { $region } 的 Leader
 episode-blacklist-cleared = { $count ->
    *[other] 重启清空了 { $stores } 的黑名单
 }
@@ -401,15 +374,11 @@ episode-cleared-but = { $count ->
 episode-writes-discarded = { $count ->
    *[other] { $store } 丢弃了 Region { $region } 上 { $count } 次未提交的写入，它们从未向客户端确认过。
 }
-episode-got-missed-writes = 错过的写入已经补齐，那里的副本重新计入多数派。
-episode-counts-again = 那里的副本重新计入多数派。
+episode-counts-again = 那里的副本重新计入多数派，即使 PD 还不知道。
 episode-rejoining = 那里的副本正在重新加入各自的 Region。
 episode-new-identity = store 的 ID 保存在磁盘上。磁盘为空时，它会从 PD 得到新的 ID，原有的副本都不会回来。
 episode-removed-meanwhile = 与此同时，PD 移除了该 Region 在 { $store } 上的副本。如果副本不够，PD 会再补一个。
-episode-replaced-meanwhile = 与此同时，PD 移除了该 Region 在 { $store } 上的副本，并在 { $new } 上放了一个新副本。
-episode-pd-has-older-news = 那里的副本已恢复工作。PD 还不知道，它会从之后的心跳得知。
 episode-votes-again = { $change }：{ $total } 个 Voter 中有 { $working } 个正常
-episode-behind-slow-link = 那里的副本已恢复工作。经过慢速链路的新写入会稍晚到达。
 episode-links-clear = 这些链路上的消息能按时送达，两端的副本都能跟上各自的 Leader。
 episode-serves-analytics = { $count ->
    *[other] { $change }，可以处理分析查询
@@ -422,42 +391,27 @@ episode-evicts-first = TiUP 会先把 Leader 从 TiKV store 上迁走，这样 R
 episode-tiflash-has-no-leaders = TiFlash store 不担任 Leader，所以 TiUP 不需要先迁移 Leader。
 episode-waits-for-pd = { $store } 已启动，正在等待 PD
 episode-registers = store 启动时要先向 PD 注册，在此之前不提供服务。
-episode-still-out-of-reach = { $store } 在运行，但仍然无法连通
 
 ## Scale-out and scale-in
 
 episode-joined-empty = { $count ->
    *[other] { $stores } 已加入集群，目前还是空的
 }
-episode-gets-replicas-when = 当某个 Region 缺少副本，或其他 store 的数据多出很多时，PD 才会给它分配副本。
-episode-gets-learners-when = 当某张表需要更多副本，或其他 TiFlash store 的数据多出很多时，PD 才会给它分配副本。
-episode-needed-but-unused = PD 还没有开始在那里添加缺少的副本。
-episode-moving-to = PD 正在向 { $stores } 迁移副本
-episode-adding-on = PD 正在 { $stores } 上补齐缺少的副本
-episode-adding-others-on = PD 正在 { $stores } 上补齐其他 Region 缺少的副本
-episode-balanced-and-waits = PD 均衡了各个 store，仍在等待 { $store } 恢复
+episode-gets-replicas-when = 新的 store 会得到缺少的副本、Down 或正在下线的 store 上的副本，以及为均衡各个 store 而迁来的副本。
+episode-putting = PD 正在 { $stores } 上放置副本
+episode-putting-others = PD 正在 { $stores } 上放置其他 Region 的副本
 episode-scale-in-finished = { $change }，缩容完成。PD 把永久下线的 store 标记为 Tombstone。
-episode-moving-others-to = PD 正在把其他 Region 的副本迁移到 { $stores }
-episode-only-balances = { $store } 变为 Down 之后，PD 才会替换那里的副本。在此之前，它只会为了均衡各个 store 而迁移副本。
 episode-ignores-zones = PD 并不考虑这个新可用区：只有设置了 location-labels，它才会把 Region 的 Voter 分散到各个可用区，而这里没有设置。
-episode-takes-from-lost = 新增的空间用来接收原先在 { $store } 上的副本，PD 从各个 Region 的 Leader 重建它们。
-episode-takes-from-leaving = 新增的空间用来接收 { $store } 的副本。它正在缩容（Offline），清空之前仍会提供服务。
-episode-other-regions-first = 目前已放置 { $count } 个副本，其中还没有图中的 Region { $region }。
 episode-holds = PD 已在 { $stores } 上放置 { $replicas } 个副本
-episode-holds-so-far = PD 目前已在 { $stores } 上放置了 { $replicas } 个副本
 episode-holds-others = { $stores } 得到了其他 Region 的 { $replicas } 个副本
-episode-has-moved = PD 已把 { $replicas } 个副本迁到 { $stores }
 episode-all-replicas = 每个 Region 的副本齐全，集群状态正常。
 episode-copied-from-leaders = 新副本从 Region 的 Leader 获得数据，此后跟随它的日志。
-episode-leaves-when-empty = PD 把正在下线的 store 称为 Offline。在 PD 把它的副本全部迁走之前，它仍会提供服务。
-episode-rebuilt-from-survivors = PD 把正在下线的 store 称为 Offline。这个 store 已无法提供服务，所以它的副本要从其他 store 上的副本重建。
+episode-leaves-when-empty = PD 把正在下线的 store 标记为 Offline，先在其他 store 上重建它的每个副本，然后才让它离开。
 episode-moving-off = PD 正在从 { $stores } 迁出 { $count } 个副本
 episode-not-moved-yet = { $stores } 上还有 { $count } 个副本有待迁出
 episode-about-to-leave = { $count ->
    *[other] { $stores } 已清空，即将离开集群
 }
-episode-nowhere-to-put = { $stores } 的副本无处可迁
-episode-stays-offline = 每个副本都需要单独的 { $engine } store，但没有空闲的。所以该 store 继续提供服务，尽管 PD 把它列为 Offline（下线中）。
 episode-has-left = { $count ->
    *[other] { $stores } 已清空并离开集群
 }
@@ -466,26 +420,19 @@ episode-keeps-replicas = 缩容已取消。PD 尚未迁走的副本仍留在这�
 
 ## Disks
 
-episode-no-new-replicas = { $store } 磁盘空间不足期间，PD 不会在它上面放置新副本。
-episode-full-leader = { $done }，一有写入就会交出 Leader
-episode-full-leader-refuses = 没有空间的 Leader 会在下一次写入到来时，交接给还有空间的 Voter。这次写入要等新 Leader 就位。
-episode-full-handed-over = { $store } 没有空间保存新的写入，所以把 Leader 交给了 { $leader }。写入只是稍有延迟。
-episode-full-still-leads = 还有空间的 Voter 仍是多数。{ $store } 仍是一些 Region 的 Leader，哪个 Region 有写入到来，它就交出哪个。
-episode-other-disk-full = { $store } 的磁盘仍然是满的，但有空间的 Voter 已是多数派。
-episode-pd-learns-later = PD 仍认为磁盘已满，它会从这个 store 之后的心跳得知新情况。
-episode-has-room = 磁盘有空间时，store 就接受写入，PD 也可以在它上面放置副本。
+episode-has-room = 磁盘有空间时，store 就接受写入。等心跳报告了这些空间，PD 也可以在它上面放置副本。
+episode-refuses-writes = { $store } 拒绝新的写入。由它担任 Leader 的 Region 会在下一次写入到来时交接。还有空间的 Voter 仍是多数派。
 
 ## PD
 
 episode-pd-serves = PD 的 Leader 是 { $leader }，读写可以取得时间戳。PD 的 { $total } 个成员中有 { $running } 个在运行。
 episode-pd-awaits-reports = { $leader } 是 PD 的 Leader，可以分配时间戳。在所有 Region 上报之前，它掌握的集群状态还不完整。
-episode-pd-new-view = { $change }。在收到某个 store 的下一次心跳之前，它可能把运行中的 store 列为 Disconnected。
+episode-pd-new-view = 在收到某个 store 的下一次心跳之前，PD 的新 Leader 可能把运行中的 store 列为 Disconnected。
 episode-stores-register = PD 已被重建，没有任何 store 的记录。每个 store 都要重启才能重新注册。
 episode-pd-knows-all = PD 已重建，{ $known } 个 store 均已注册
 episode-registered = { $change }。数据没有丢失：数据存放在 store 上，而不在 PD 里。
 episode-pd-knows-some = PD 已重建，{ $total } 个 store 中只有 { $known } 个重新注册
 episode-stopped-unknown = store 在启动时注册。所以 PD 没有已停止的 store 的记录，也无法提供它的地址。
-episode-not-registered-again = PD 丢失了记录，所以对 { $store } 的查询都回答“not found”。
 episode-blacklist-unsafe = 它把“not found”当成了“已移除”。这并不安全：即使 { $store } 在运行，也仍留在黑名单中，可能导致服务中断。
 episode-erased-not-found = 此后如果有 store 查询它们的地址，PD 会回答“not found”。
 episode-still-listed = 只有当不再有 Region 的成员位于某个 Tombstone 上时，PD 才会清除它的记录。
@@ -526,10 +473,6 @@ episode-tiflash-asked = { $count ->
     [0] { $tables } 不再需要 TiFlash 副本
    *[other] { $tables } 现在需要 { $count } 个 TiFlash 副本
 }
-episode-tiflash-lowered = { $count ->
-    [0] { $tables } 不再需要 TiFlash 副本
-   *[other] { $tables } 的 TiFlash 副本减少到 { $count } 个
-}
 episode-pd-checks-list = PD 把这个数目与每个 Region 的成员列表相比较，再添加或移除 Learner。
 episode-dead-learner-stays = { $tables } 残留的 Learner 仍在列表中
 episode-dead-learner-unwanted = 已不需要 TiFlash 副本，但 PD 还没有移除 { $store } 上残留的 Learner。
@@ -548,12 +491,9 @@ episode-learner-per-region = PD 为表中每个存放数据行的 Region 在 TiF
 episode-tiflash-copied = TiFlash 已复制完 { $tables }，即将就绪
 episode-progress-lags = TiDB（SQL 层）定期查询进度，得知复制完成后，分析查询才会使用该副本。
 episode-tiflash-none = TiFlash 上已没有 { $tables } 的副本
-episode-tiflash-left = { $tables } 还剩 { $count } 个 TiFlash 副本
-episode-surplus-learner-gone = 你减少了副本数，所以 PD 移除了 { $removed } 个 Learner。PD 逐个 Region 选择，剩下的副本可能位于不同的 store。
 episode-rows-stay-in-tikv = 数据没有丢失，全都还在 TiKV 中。移除的只是供分析查询使用的副本。
 episode-tiflash-ready = { $tables } 的 { $count } 个 TiFlash 副本已就绪
 episode-analytics-read = 分析查询从 TiFlash 读取。表数据的每次写入都会同步到 TiFlash，索引则不会。
-episode-ready-but-few-stores = 分析查询可以读取它。但集群的副本需要 { $wanted } 个 TiKV store，目前只有 { $left } 个。
 
 ## One Region
 
@@ -563,8 +503,7 @@ episode-row-committed = 你写入的数据已在 Region { $region } 提交
 episode-commit-rule = 多数 Voter 把一次写入记入日志后，这次写入就提交了。
 episode-split-in-log = PD 通知 Leader，Leader 再像处理写入一样，通过日志通知其他副本。
 episode-split-forming = Region { $region } 已分裂，新的 Region { $new } 正在形成
-episode-split-spreads = 每个 store 各自分裂自己的副本。新的一半在选出 Leader 之前，会短暂地无法写入。
-episode-split-reaches-last = 新的一半已有 Leader，可以写入。其余 store 收到这条日志后，也会分裂自己的副本。
+episode-split-spreads = 每个 store 收到消息后分裂自己的副本。新的一半选出 Leader 后才接受写入。
 episode-split-done = Region { $region } 已分裂，一半数据归 Region { $new }
 episode-split-halves = 数据不需要迁移：两半的副本都在原来的 store 上，各自成为独立的 Raft 组。
 episode-split-undone = Region { $region } 分裂过，但 Region { $new } 已被合并
@@ -583,10 +522,8 @@ episode-handed-over = 原 Leader 直接交接，写入只在新 Leader 得到多
 episode-leads-over-slow-link = 交接要经过慢速链路，写入会被耽搁几秒。之后每次写入也仍然比原来慢。
 episode-lead-moved-on = { $store } 接任过 Leader，但 { $change }
 episode-pd-moves-leaders = 转移不会固定 Leader。PD 自己也会迁移 Leader，让它们均匀分布在各个 store 上。
-episode-leader-not-pinned = 转移不会固定 Leader。
 episode-removing = PD 正在移除 Region { $region } 在 { $store } 上的副本
 episode-leader-hands-over-first = 这个副本原本是 Leader，而 Leader 不能移除自己，所以先由另一个 Voter 接任。
-episode-leader-handed-over = 这个副本原本是 Leader，而 Leader 不能移除自己，所以已先由 { $leader } 接任。
 episode-change-in-log = 成员变更要经过 Leader 的日志，和写入一样需要多数派。
 episode-replica-stays = TiKV 拒绝移除 Region { $region } 在 { $store } 上的副本
 episode-keeps-quorum = 另一个 Voter 已无法工作，再去掉这个副本就凑不成多数派了。PD 会重试一段时间，然后放弃。
@@ -599,7 +536,6 @@ episode-put-new = PD 已在 { $store } 上为 Region { $region } 放置新副本
 episode-wants-count = 你移除了 { $store } 上的副本，但 PD 要求有 { $wanted } 个这样的副本，所以又补了一个。
 episode-removed-again = PD 在 { $store } 上添加了副本，随后又移除了
 episode-surplus-removed = PD 让每个 Region 保持所要求的副本数，多出来的会被移除。
-episode-replica-gone = Region { $region } 在 { $store } 上已经没有副本。
 episode-removing-dead = PD 正在移除 { $count } 个残留的 Learner
 episode-makes-room = 残留的 Learner 移出列表后，PD 就会发现缺少副本，并补一个新的。
 episode-one-dead-left = 已移除一个残留的 Learner，但 { $store } 上还有一个
@@ -609,7 +545,7 @@ episode-partly-repaired = { $repaired ->
    *[other] { $repaired } 个 Region 已修复，{ $rest }
 }
 episode-regions-remain = 还有 { $count } 个未修复
-episode-others-list-dead = { $change }。其余 Region 仍有残留的 Learner，而查询需要表的所有 Region。
+episode-others-list-dead = 其余 Region 仍有残留的 Learner，而查询需要表的所有 Region。
 
 ## Trouble in another Region than the enlarged one
 
@@ -660,6 +596,7 @@ mechanism-give-up = unsafe recovery 会把故障的 store 永久移出集群。�
 mechanism-recovery-reports = unsafe recovery 每走一步，都需要每个未被放弃的 store 提交报告。只要有一份报告一直不来，它就会等到超时，然后失败。
 mechanism-learner-ahead = unsafe recovery 希望日志最新的副本担任 Leader，但 TiFlash Learner 无法担任 Leader。所以它会销毁领先于所有幸存 Voter 的 Learner，也只销毁这样的 Learner。
 mechanism-disk-space = 磁盘已满的 TiKV store 会拒绝新的写入；只要多数 Voter 还有空间，Region 就能继续写入。没有这样的多数派时，Leader 仍会把日志发给已满的 store，否则连成员变更也无法提交。
+mechanism-slow-disk = 每个副本先把写入保存到磁盘，然后才确认。所以慢盘不会丢失写入，但凡是需要等待这块磁盘上副本的写入都会变慢。
 mechanism-timestamps = 每个事务都需要 PD 分配的时间戳，而只有 PD 的 Leader 能分配。Leader 由 PD 的成员选出，所以必须有过半的成员在运行。
 mechanism-store-records = PD 保存着所有 store 及其地址的列表，store 在启动时通过注册加入列表。所以 PD 丢失这份列表之后，每个 store 都要重启，否则其他 store 找不到它。
 mechanism-registration = store 启动时会先向 PD 报告自己的地址，并确认自己仍属于这个集群。在 PD 答复之前，即使数据完好，它也不提供任何服务。

@@ -66,6 +66,10 @@ reason-offline = 正在缩容
 reason-rule = 规则未满足
 reason-slow = store 缓慢
 reason-network = 网络故障
+reason-cut-from-pd = 与 PD 断开
+reason-cut = 链路中断
+reason-dropped = 消息被丢弃
+reason-delayed = 消息延迟
 reason-blacklisted = store 在黑名单
 reason-lookups = 地址解析失败
 reason-start-refused = 启动被拒绝
@@ -140,7 +144,6 @@ now-force = 在失去多数派的 Region 中，PD 强制日志最新的幸存副
 now-demote = force leader 取消故障副本的投票权，幸存的副本由此重新构成多数派。
 now-create-empty = 一些 key 范围已没有任何副本。恢复流程为其创建空 Region，原有数据丢失。
 now-exit-force = force leader 退位，各 Region 恢复正常选举。
-now-cut = 中断的链路无法传递消息。每个 leader 仍能联系到多数派，写入可以继续。
 now-behind = 一些副本落后于 leader，需要通过日志或快照追上。
 now-unreported = PD 只能通过 leader 的上报了解 Region，目前还有 Region 的上报未被接收。
 now-lookup-loud = { $store } 的缓存中没有 { $target } 的地址，PD 回答“not found”。它每 5 秒重试一次，每次都记录错误。
@@ -291,9 +294,8 @@ goal-not = 以下情况不成立：{ $goal }
 
 ## Disks
 
-verdict-no-space = 磁盘已满，{ $count } 个 Region 无法写入
+verdict-no-space = { $count } 个 Region 中有磁盘空间的 Voter 不够
 now-no-space = 写入要求 leader 及其能连通的多数 voter 都有磁盘空间，否则 TiKV 会拒绝写入。
-now-disk-full = { $store } 无法保存新的写入，会逐渐落后。其余 Voter 仍是多数派，这就足够了。
 choice-fill-disk = 写满磁盘
 choice-free-disk = 清理磁盘
 choice-free-disks-of = { $count ->

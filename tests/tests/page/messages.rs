@@ -5,7 +5,7 @@ use scenario::{ConsoleOutcome, Run, Scenario};
 use sim::{Cluster, EventKind, Release, StoreId};
 use tests::console::ask;
 use tests::screen::Screen;
-use view::guide::{AllowedActions, Suggestion};
+use view::judgement::{Explanation, Repair, Subject};
 use view::why::refused::refusal_hint;
 use view::words::narration::{TableNames, describe};
 use view::{ClusterView, Lang, Projector};
@@ -133,13 +133,13 @@ fn the_narrator_does_not_advise_starting_a_store_that_a_recovery_has_replaced() 
 }
 
 #[test]
-fn taking_a_failure_back_starts_no_store_that_a_recovery_has_replaced() {
-    let take_back = |commands: &str| {
-        let (before, now) = (project(&play("wait 1s").0), project(&play(commands).0));
-        Suggestion::to_take_failure_back(&[before], &[now], AllowedActions::ALL, Lang::En)
+fn the_filled_button_starts_no_store_that_a_recovery_has_replaced() {
+    let offers_start = |commands: &str| {
+        let repairs = Explanation::all_repairs(&project(&play(commands).0), Subject::Cluster);
+        repairs.iter().any(|repair| matches!(repair, Repair::Start(_)))
     };
-    assert!(take_back(STOP_TWO).is_some());
-    assert_eq!(take_back(&recover_without_tombstones()), None);
+    assert!(offers_start(STOP_TWO));
+    assert!(!offers_start(&recover_without_tombstones()));
 }
 
 #[test]

@@ -87,19 +87,6 @@ fn suggestion(
     };
     let now = runs.frame.clusters.get(targeted.clone())?;
 
-    // The visitor's own failure comes before the one that the story has left.
-    if runs.has_steps()
-        && let Some((_, before)) = runs.step_before_actions()
-        && let Some(suggestion) = Suggestion::to_take_failure_back(
-            &before.clusters[targeted.clone()],
-            now,
-            choices.allowed_actions,
-            choices.lang,
-        )
-    {
-        return Some(suggestion);
-    }
-
     // The simulated clusters are at the newest moment, and say nothing about an earlier one.
     let live = if runs.is_live() { &runs.run().clusters()[targeted.clone()] } else { &[] };
     let clusters: Vec<_> = live.iter().map(|simulated| &simulated.cluster).collect();

@@ -83,7 +83,7 @@ impl AdviceText {
             return text!(lang, "advice-fix");
         }
         let stores: Vec<String> = self.gives_up.iter().map(u64::to_string).collect();
-        text!(lang, "advice-if-lost", stores = stores.join(","))
+        text!(lang, "advice-if-lost", stores = stores.join(","), count = stores.len())
     }
 }
 

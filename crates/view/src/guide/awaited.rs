@@ -6,11 +6,11 @@ use sim::health::Code;
 use sim::ids::SECOND;
 use sim::message::GetStoreError;
 use sim::pd::membership::leader::PdState;
-use sim::store::{DISCONNECTED_AFTER, Engine, StoreStatus};
+use sim::store::{DISCONNECTED_AFTER, StoreStatus};
 use sim::{Cluster, EventKind, Millis, StoreId};
 use text::text;
 
-use crate::judgement::{Health, OutageKind, Verdict, usable_store_count};
+use crate::judgement::{Health, OutageKind, Verdict, is_placing_replicas};
 use crate::state::cluster_view::{StatusInPd, StoreView, TableView};
 use crate::state::flags::StoreFault;
 use crate::{ClusterView, Lang};
@@ -166,39 +166,6 @@ fn has_outdated_reports(view: &ClusterView) -> bool {
 fn is_tidb_outdated(view: &ClusterView) -> bool {
     let mut tables = view.tables.iter().filter(|table| table.wants_tiflash());
     view.findings.get(Code::TiflashMissing).is_some() && tables.all(TableView::is_tiflash_ready)
-}
-
-/// Whether PD is changing the members of a Region, or has enough stores to add missing replicas.
-fn is_placing_replicas(view: &ClusterView) -> bool {
-    let can_repair = || will_tiflash_become_ready(view) || can_replace_tikv_replica(view);
-    view.pd.is_changing_regions()
-        || (view.pd.repairs_off.is_none() && can_repair())
-        || is_about_to_bury_store(view)
-}
-
-/// Whether a store that is being scaled in is empty, so that PD will soon mark it as Tombstone.
-fn is_about_to_bury_store(view: &ClusterView) -> bool {
-    let stores = view.matrix.stores.iter();
-    let mut offline =
-        stores.filter(|store| store.pd_status == StatusInPd::Known(StoreStatus::Offline));
-    offline.any(|store| {
-        let mut members = view.matrix.rows.iter().flat_map(|row| view.matrix.members(row));
-        members.all(|(_, other)| other.id != store.id)
-    })
-}
-
-/// Whether a table's TiFlash replicas are being built, and no stage of that is stuck.
-fn will_tiflash_become_ready(view: &ClusterView) -> bool {
-    view.replica_stages.iter().any(|stages| stages.stuck().is_none())
-}
-
-/// Whether a Region has a member on a lost TiKV store, and enough stores remain to replace it.
-fn can_replace_tikv_replica(view: &ClusterView) -> bool {
-    if usable_store_count(view, Engine::TiKv) < view.matrix.max_replicas {
-        return false;
-    }
-    let mut members = view.matrix.rows.iter().flat_map(|row| view.matrix.members(row));
-    members.any(|(_, store)| store.engine == Engine::TiKv && store.is_being_emptied())
 }
 
 /// A kind of event that a newcomer should see. After an action, the simulation pauses at the first

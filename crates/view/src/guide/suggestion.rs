@@ -10,7 +10,7 @@ use sim::{Cluster, Command};
 use super::allowed::AllowedActions;
 use super::cures::{CureCache, upgrades_and_recovers};
 use super::experiment::Experiment;
-use super::quick_action::{self, QuickAction, matching_stores};
+use super::quick_action::QuickAction;
 use super::repairs::action_for_repair;
 use crate::judgement::{Explanation, Health, Repair, Setback, Subject, Verdict};
 use crate::state::cluster_view::StoreView;
@@ -101,39 +101,6 @@ impl Suggestion {
             .or_else(|| candidates.first_cure(|_| true))
             .or_else(|| candidates.first_repair(Repair::gives_up));
         action.map_or(Suggestion::NoRepair, Suggestion::Do)
-    }
-
-    /// Suggests to take back what has failed since `before`, when the visitor began to act: to
-    /// start the stores that ran then, or else, if the faulty links have changed, to restore all
-    /// links. Both lists have a view for each cluster. `None` if neither applies, or if PD has no
-    /// majority, which must be repaired first.
-    pub fn to_take_failure_back(
-        before: &[ClusterView],
-        now: &[ClusterView],
-        allowed: AllowedActions,
-        lang: Lang,
-    ) -> Option<Suggestion> {
-        if now.iter().any(|view| !view.pd.has_majority) {
-            return None;
-        }
-        let take_back = |(before, now): (&ClusterView, &ClusterView)| {
-            let was_running = |id| before.matrix.store(id).is_some_and(|store| !store.is_stopped());
-            let stopped =
-                matching_stores(now, |store| store.is_safe_to_start() && was_running(store.id));
-            match stopped {
-                Some(stores) => Some(quick_action::start_stores(now, stores, lang)),
-                None if before.matrix.faulty_links == now.matrix.faulty_links => None,
-                None => quick_action::reconnect(now, lang),
-            }
-        };
-        let actions: Vec<Option<QuickAction>> = before.iter().zip(now).map(take_back).collect();
-
-        let cluster_index = actions.iter().position(Option::is_some)?;
-        let mut action = actions[cluster_index].clone()?;
-        if actions.iter().any(|other| *other != actions[cluster_index]) {
-            action.only_cluster = Some(cluster_index);
-        }
-        allowed.contains(action.kind).then_some(Suggestion::Do(action))
     }
 
     /// Lets healthy clusters go through the `experiments` that are not tried yet, before they start

@@ -21,7 +21,10 @@ pub use setback::{Setback, has_same_faults};
 pub use situation::{FailingRegions, Outage, OutageKind, Situation, WaitReason};
 pub use verdict::{Health, Verdict, health_text, short_reason};
 
-pub(crate) use explanation::{listed_causes, pd_causes, recovery_causes, stage_causes};
+pub(crate) use explanation::{
+    listed_causes, pd_causes, placement_cause, recovery_causes, stage_causes,
+};
 pub(crate) use placement::{
-    are_replicas_coming, dead_learners, has_spare_store, usable_store_count,
+    are_replicas_coming, dead_learners, is_being_changed, is_placing_replicas, moves_replicas,
+    usable_store_count,
 };

@@ -1,9 +1,9 @@
-//! Where PD can put replicas, and which listed ones no longer exist.
+//! Where PD can put replicas, whether it is doing so, and which listed ones no longer exist.
 
 use diagnosis::findings::tiflash::stages::ReplicaStages;
-use sim::StoreId;
-use sim::event::BlockedReason;
+use sim::event::{BlockedReason, OperatorName};
 use sim::store::{Engine, StoreStatus};
+use sim::{RegionId, StoreId};
 
 use crate::ClusterView;
 use crate::state::cluster_view::{RegionRow, SpaceState, StatusInPd, StoreView, TableView};
@@ -32,7 +32,7 @@ pub(crate) fn usable_store_count(view: &ClusterView, engine: Engine) -> u64 {
 
 /// Whether PD has a store for one more replica of a Region. The store has to be in service, have
 /// room, and have no replica of the Region yet.
-pub(crate) fn has_spare_store(row: &RegionRow, engine: Engine, view: &ClusterView) -> bool {
+pub(super) fn has_spare_store(row: &RegionRow, engine: Engine, view: &ClusterView) -> bool {
     view.matrix.stores.iter().any(|store| {
         store.engine == engine
             && store.is_up()
@@ -53,4 +53,46 @@ pub(super) fn is_offline_store_stuck(view: &ClusterView, store: StoreId) -> bool
             && repair.reason == BlockedReason::NoStoreToReplace
             && !repair.has_new_store
     })
+}
+
+/// Whether PD is changing the members of a Region, or has enough stores to add missing replicas.
+pub(crate) fn is_placing_replicas(view: &ClusterView) -> bool {
+    let can_repair = || will_tiflash_become_ready(view) || can_replace_tikv_replica(view);
+    view.pd.is_changing_regions()
+        || (view.pd.repairs_off.is_none() && can_repair())
+        || is_about_to_bury_store(view)
+}
+
+/// Whether a store that is being scaled in is empty, so that PD will soon mark it as Tombstone.
+fn is_about_to_bury_store(view: &ClusterView) -> bool {
+    view.matrix.stores.iter().filter(|store| is_offline(store)).any(|store| {
+        let mut members = view.matrix.rows.iter().flat_map(|row| view.matrix.members(row));
+        members.all(|(_, other)| other.id != store.id)
+    })
+}
+
+/// Whether a table's TiFlash replicas are being built, and no stage of that is stuck.
+fn will_tiflash_become_ready(view: &ClusterView) -> bool {
+    view.replica_stages.iter().any(|stages| stages.stuck().is_none())
+}
+
+/// Whether a Region has a member on a lost TiKV store, and enough stores remain to replace it.
+fn can_replace_tikv_replica(view: &ClusterView) -> bool {
+    if usable_store_count(view, Engine::TiKv) < view.matrix.max_replicas {
+        return false;
+    }
+    let mut members = view.matrix.rows.iter().flat_map(|row| view.matrix.members(row));
+    members.any(|(_, store)| store.engine == Engine::TiKv && store.is_being_emptied())
+}
+
+/// Whether PD has an operator for a Region that does more than transfer its leader.
+pub(crate) fn is_being_changed(region: RegionId, view: &ClusterView) -> bool {
+    let mut operators = view.pd.operators.iter();
+    operators.any(|operator| operator.region == region && moves_replicas(operator.name))
+}
+
+/// Whether an operator does more than transfer a leader.
+pub(crate) fn moves_replicas(name: OperatorName) -> bool {
+    use OperatorName::{AdminTransferLeader, BalanceLeader, EvictLeader, FixLeaderRole};
+    !matches!(name, AdminTransferLeader | BalanceLeader | EvictLeader | FixLeaderRole)
 }

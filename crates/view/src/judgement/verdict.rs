@@ -11,7 +11,8 @@ use sim::store::Engine;
 use text::text;
 
 use super::explanation::{
-    Cause, Explanation, Harm, StoreTrouble, Subject, TiflashHarm, most_important_finding,
+    Cause, Explanation, Harm, LinkTrouble, StoreTrouble, Subject, TiflashHarm,
+    most_important_finding,
 };
 use super::situation::{FailingRegions, Outage, OutageKind};
 use crate::{ClusterView, Lang};
@@ -103,7 +104,7 @@ impl Verdict {
         };
         let explanation =
             code.and_then(|_| Explanation::all(view, Subject::Cluster).find(fits_health));
-        let cause = explanation.as_ref().and_then(telling_cause).cloned();
+        let cause = explanation.as_ref().and_then(|found| telling_cause(found, view)).cloned();
         if health == Health::Degraded {
             code = cause.as_ref().map(Cause::code).or(code);
         }
@@ -146,7 +147,15 @@ impl Verdict {
     /// Why the cluster is not healthy: in full, and in a few words. Empty if it has no fault.
     pub fn reasons(&self, lang: Lang) -> Vec<String> {
         let Some(code) = self.code else { return Vec::new() };
-        vec![self.finding_text(lang), short_reason(code, lang).to_owned()]
+        // The rules of health have one finding for all faults of the network.
+        let short = match &self.cause {
+            Some(cause) if cause.is_cut_from_pd() => lang.text("reason-cut-from-pd"),
+            Some(Cause::Link(LinkTrouble::Cut, _)) => lang.text("reason-cut"),
+            Some(Cause::Link(LinkTrouble::Dropped(..), _)) => lang.text("reason-dropped"),
+            Some(Cause::Link(LinkTrouble::Delayed(_), _)) => lang.text("reason-delayed"),
+            _ => short_reason(code, lang),
+        };
+        vec![self.finding_text(lang), short.to_owned()]
     }
 
     /// The reason in full, as a clause without a full stop.
@@ -219,10 +228,11 @@ impl Verdict {
     }
 }
 
-/// The cause that the verdict states in place of the harm, because there is room for only one.
-fn telling_cause(explanation: &Explanation) -> Option<&Cause> {
+/// The cause that the verdict states in place of the harm, because there is room for only one. It
+/// never passes over the cause that the filled button repairs.
+fn telling_cause<'a>(explanation: &'a Explanation, view: &ClusterView) -> Option<&'a Cause> {
     use StoreTrouble::{ApplyPaused, DiskLost, Paused, SlowDisk, Unmounted};
-    let mut causes = explanation.causes.iter();
+    let mut causes = explanation.causes_up_to_repair(view).iter();
     match explanation.harm {
         Harm::Degraded(code) => {
             causes.clone().find(|cause| cause.code() == code).or_else(|| causes.next())

@@ -35,8 +35,7 @@ pub(super) enum ChangeKind {
         from: StoreId,
         to: StoreId,
     },
-    BlacklistCleared(StoreId),
-    AllBlacklistsCleared,
+    BlacklistCleared,
     LookupsEndedByRestart,
     Registered(StoreId),
     AllRegistered,
@@ -46,12 +45,6 @@ pub(super) enum ChangeKind {
     },
     ReportAccepted(RegionId),
     LearnerAdded(StoreId),
-    DeadLearnerReplaced(StoreId),
-    /// The learner on a store that has left the cluster has a successor on another store.
-    LostLearnerReplaced {
-        old: StoreId,
-        new: StoreId,
-    },
     SnapshotArrived(StoreId),
     /// A snapshot has arrived at a time when its Region committed no writes.
     SnapshotSpared(StoreId),
@@ -78,10 +71,6 @@ pub(super) struct RecentEvents<'a> {
 impl<'a> RecentEvents<'a> {
     pub(super) fn new(all: &'a [Event], start: usize, view: &ClusterView) -> RecentEvents<'a> {
         RecentEvents { start, events: all.get(start..view.event_count).unwrap_or_default() }
-    }
-
-    pub(super) fn contains(self, kind: &EventKind) -> bool {
-        self.events.iter().any(|event| event.kind == *kind)
     }
 
     /// The latest event in which `recognize` sees a change.
@@ -180,8 +169,7 @@ impl ObservedChange {
             C::Blacklisted { from, to } => {
                 text!(lang, "change-blacklisted", from = name(from), to = name(to))
             }
-            C::BlacklistCleared(id) => text!(lang, "change-blacklist-cleared", store = name(id)),
-            C::AllBlacklistsCleared => text!(lang, "change-all-blacklists-cleared"),
+            C::BlacklistCleared => text!(lang, "change-blacklist-cleared"),
             C::LookupsEndedByRestart => text!(lang, "change-lookups-ended"),
             C::Registered(id) => text!(lang, "change-registered", store = name(id)),
             C::AllRegistered => text!(lang, "change-all-registered"),
@@ -190,10 +178,6 @@ impl ObservedChange {
             }
             C::ReportAccepted(region) => text!(lang, "change-report-accepted", region),
             C::LearnerAdded(id) => text!(lang, "change-learner-added", store = name(id)),
-            C::DeadLearnerReplaced(id) => text!(lang, "change-dead-replaced", store = name(id)),
-            C::LostLearnerReplaced { old, new } => {
-                text!(lang, "change-lost-replaced", old = name(old), new = name(new))
-            }
             C::SnapshotArrived(id) => text!(lang, "change-snapshot", store = name(id)),
             C::SnapshotSpared(id) => text!(lang, "change-snapshot-spared", store = name(id)),
             C::ReplicaRemoved(id) => text!(lang, "change-replica-removed", store = name(id)),

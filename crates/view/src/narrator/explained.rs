@@ -21,6 +21,23 @@ use crate::{ClusterView, Lang};
 const MAX_CAUSES_IN_SENTENCE: usize = 2;
 const MAX_CAUSES_IN_WHY: usize = 8;
 
+/// The longest headline, with its full stop.
+const MAX_HEADLINE_CHARS: usize = 90;
+
+/// The headline that `words` builds around the clause of a cause. The cause's stores are named, or
+/// counted if only that makes the headline fit.
+pub(super) fn headline_with_cause(
+    cause: &Cause,
+    words: &dyn Fn(String) -> String,
+    view: &ClusterView,
+    lang: Lang,
+) -> String {
+    let fits = |clause: &str| clause.chars().count() < MAX_HEADLINE_CHARS;
+    let named = words(cause.clause(&|ids| listed_stores(view, ids, lang), lang));
+    let counted = words(cause.clause(&|ids| text!(lang, "guide-stores", count = ids.len()), lang));
+    if !fits(&named) && fits(&counted) { counted } else { named }
+}
+
 /// The statement with this headline `clause`, and with the explanation below it.
 pub(super) fn statement(
     clause: String,
@@ -89,10 +106,12 @@ pub fn harms_with_causes(view: &ClusterView, subject: Subject, lang: Lang) -> Ve
 /// What follows from a kind of cause, where the rule of the harm does not tell that.
 pub(super) fn effect(cause: &Cause, lang: Lang) -> Option<String> {
     let key = match cause {
+        _ if cause.is_cut_from_pd() => "effect-cut-from-pd",
         Cause::PdLostIdentity => "effect-pd-identity",
         Cause::Store(StoreTrouble::DeadLearners, _) => "effect-dead-learners",
         Cause::Store(StoreTrouble::Unmounted, _) => "effect-unmounted",
         Cause::Store(StoreTrouble::WaitsForPd, _) => "episode-registers",
+        Cause::Store(StoreTrouble::ApplyPaused, _) => "effect-apply-paused",
         Cause::Store(StoreTrouble::Unregistered, _) => "effect-unregistered",
         Cause::Store(StoreTrouble::SlowDisk, _) => "episode-slow-disk",
         Cause::Store(StoreTrouble::LowSpace, _) => "effect-low-space",
@@ -102,7 +121,7 @@ pub(super) fn effect(cause: &Cause, lang: Lang) -> Option<String> {
         Cause::LookupFails { .. } => "effect-lookup",
         Cause::Setting(RepairsOff::Halted) => "effect-halted",
         Cause::Setting(RepairsOff::LimitZero) => "effect-limit-zero",
-        Cause::TooFewStores { .. } => "effect-few-stores",
+        Cause::TooFewStores { .. } | Cause::NoSpareStore(_) => "effect-few-stores",
         Cause::Finding(code) => code.meaning_key(),
         _ => return None,
     };

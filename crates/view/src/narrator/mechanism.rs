@@ -42,6 +42,8 @@ pub enum Mechanism {
     /// Unsafe recovery destroys only the learners that are ahead of the forced leader.
     LearnerAhead,
     DiskSpace,
+    /// A replica confirms a write only after it has saved it.
+    SlowDisk,
     /// TiDB needs timestamps from PD's leader.
     Timestamps,
     /// PD's records of the stores.
@@ -95,6 +97,7 @@ impl Mechanism {
             Mechanism::RecoveryReports => "mechanism-recovery-reports",
             Mechanism::LearnerAhead => "mechanism-learner-ahead",
             Mechanism::DiskSpace => "mechanism-disk-space",
+            Mechanism::SlowDisk => "mechanism-slow-disk",
             Mechanism::Timestamps => "mechanism-timestamps",
             Mechanism::StoreRecords => "mechanism-store-records",
             Mechanism::AddressLookup => "mechanism-address-lookup",
@@ -144,12 +147,14 @@ impl Mechanism {
     pub(super) fn for_cause(cause: &Cause) -> Option<Mechanism> {
         use StoreTrouble as T;
         Some(match cause {
+            _ if cause.is_cut_from_pd() => Mechanism::Heartbeats,
             Cause::PdLostIdentity => Mechanism::ClusterId,
             Cause::PdMembersLost(_) | Cause::PdMembersStopped(_) => Mechanism::Timestamps,
             Cause::Store(T::DeadLearners, _) => Mechanism::DeadLearner,
             Cause::Store(T::WaitsForPd, _) => Mechanism::Registration,
             Cause::Store(T::ApplyPaused, _) => Mechanism::Apply,
             Cause::Store(T::DiskFull | T::LowSpace, _) => Mechanism::DiskSpace,
+            Cause::Store(T::SlowDisk, _) => Mechanism::SlowDisk,
             Cause::Store(T::Unregistered, _) => Mechanism::StoreRecords,
             Cause::Blacklisted { .. } => Mechanism::Blacklist,
             Cause::LookupFails { .. } => Mechanism::AddressLookup,

@@ -4,20 +4,15 @@
 
 use std::rc::Rc;
 
-use diagnosis::findings::tiflash::stages::{
-    ReplicaStage, ReplicaStages, StageState, StageStatus, StoreNames,
-};
+use diagnosis::findings::tiflash::stages::{ReplicaStage, ReplicaStages, StageState, StageStatus};
 use text::text;
 
 use super::{Mechanism, Statement, Urgency, explained};
 use crate::judgement::{Cause, StoreTrouble, dead_learners, stage_causes};
 use crate::state::cluster_view::TableView;
 use crate::why::Question;
-use crate::words::names::{listed_stores, table_names};
+use crate::words::names::table_names;
 use crate::{ClusterView, Lang};
-
-/// The longest headline, with its full stop.
-const MAX_HEADLINE_CHARS: usize = 90;
 
 /// A stage with a known cause, and the tables whose replicas are at it.
 pub(super) struct HeldUpReplicas<'a> {
@@ -76,23 +71,16 @@ impl<'a> HeldUpReplicas<'a> {
         let mechanism = Mechanism::for_cause(&gravest[0]).unwrap_or(mechanism);
 
         let is_stuck = self.status.state == StageState::Stuck;
-        Statement::outcome(self.clause(lang), sentence, mechanism)
+        let words = |cause| self.clause(cause, lang);
+        let clause = explained::headline_with_cause(&gravest[0], &words, self.view, lang);
+        Statement::outcome(clause, sentence, mechanism)
             .with_urgency(if is_stuck { Urgency::Stuck } else { Urgency::UnderWay })
             .with_question(self.question())
     }
 
-    /// Names the stores of the cause, or counts them if that makes the headline fit.
-    fn clause(&self, lang: Lang) -> String {
-        let fits = |clause: &str| clause.chars().count() < MAX_HEADLINE_CHARS;
-        let named = self.clause_with(&|ids| listed_stores(self.view, ids, lang), lang);
-        let counted = self.clause_with(&|ids| text!(lang, "guide-stores", count = ids.len()), lang);
-        if !fits(&named) && fits(&counted) { counted } else { named }
-    }
-
-    fn clause_with(&self, store_names: StoreNames<'_>, lang: Lang) -> String {
+    fn clause(&self, cause: String, lang: Lang) -> String {
         let names: Vec<Rc<str>> = self.tables.iter().map(|table| table.name.clone()).collect();
         let tables = table_names(&names, lang);
-        let cause = self.causes[0].clause(store_names, lang);
         match self.status.stage {
             ReplicaStage::Request => text!(lang, "stuck-request", tables, cause),
             ReplicaStage::Rule => text!(lang, "stuck-rule", tables, cause),

@@ -99,14 +99,8 @@ pub struct ClusterView {
 /// Counts of the problems that the database's users would notice.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct ClusterTotals {
-    /// Tables with a TiFlash replica that is not available: AVAILABLE 0 or PROGRESS below 1.
-    pub tables_unavailable: usize,
-    /// Tables with a TiFlash replica.
-    pub tiflash_tables: usize,
     /// Resolve attempts that gave no address, since the beginning.
     pub failed_resolves: u64,
-    /// Resolve loops that still run although no Region of the store has a member on the target.
-    pub orphaned_resolve_loops: usize,
     /// Members that cannot answer unless someone intervenes.
     pub dead_peers: usize,
     /// Regions that no peer leads.

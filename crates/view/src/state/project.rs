@@ -68,7 +68,7 @@ impl Projector {
         let deviating_ranges = self.deviating_ranges(cluster, &matrix, previous.as_ref());
         let violations: Vec<String> =
             cluster.violations().iter().map(ToString::to_string).collect();
-        let totals = totals(cluster, &tables, &matrix.rows);
+        let totals = totals(cluster, &matrix.rows);
 
         let view = ClusterView {
             at: cluster.now(),
@@ -339,17 +339,10 @@ impl EventCounts {
     }
 }
 
-/// Counts the problems that users would notice, over all tables and Regions (`rows`).
-fn totals(cluster: &Cluster, tables: &[TableView], rows: &[Rc<RegionRow>]) -> ClusterTotals {
-    let tiflash_tables = tables.iter().filter(|table| table.wants_tiflash());
+/// Counts the problems that users would notice, over all Regions (`rows`).
+fn totals(cluster: &Cluster, rows: &[Rc<RegionRow>]) -> ClusterTotals {
     ClusterTotals {
-        tables_unavailable: tiflash_tables
-            .clone()
-            .filter(|table| !table.is_tiflash_ready())
-            .count(),
-        tiflash_tables: tiflash_tables.count(),
         failed_resolves: cluster.failed_resolves(),
-        orphaned_resolve_loops: cluster.orphaned_resolve_loops().len(),
         dead_peers: rows.iter().map(|row| row.dead_peers).sum(),
         leaderless_regions: rows.iter().filter(|row| row.flags.has(RegionFlag::Leaderless)).count(),
         failed_writes: cluster.client_stats().failed_write_attempts(),

@@ -2,10 +2,9 @@
 //! cause. They name stores, Regions and tables, which the picture shows, but no peer, term or
 //! issue.
 
-use sim::command::MachineCommand;
 use sim::event::ResolveVerdict;
 use sim::message::GetStoreError;
-use sim::{Command, Event, EventKind as E, PdCommand, StoreId};
+use sim::{Event, EventKind as E};
 use text::text;
 
 use super::{CausePath, Question, event_index};
@@ -54,13 +53,7 @@ impl WhySummary {
             text!(lang, "why-root-destroyed-learner")
         } else if bug.is_some() {
             text!(lang, "why-root-failed-learner")
-        } else if let E::Commanded(command) = &last.kind {
-            text!(
-                lang,
-                "why-root-command",
-                cause = names.with_cluster_name(&command_clause(command, lang))
-            )
-        } else if chain.len() > 1 {
+        } else if chain.len() > 1 || matches!(last.kind, E::Commanded(_)) {
             text!(lang, "why-root-event", cause = past_event_clause(last, names, lang))
         } else {
             text!(lang, "why-root-none")
@@ -150,45 +143,5 @@ fn event_clause(event: &Event, names: &TableNames, lang: Lang) -> String {
             }
         }
         _ => describe(event, names, lang).text,
-    }
-}
-
-/// A command as a clause: in words if a button can issue it, and otherwise as it is typed.
-fn command_clause(command: &Command, lang: Lang) -> String {
-    let list = |ids: &[StoreId]| lang.list(&ids.iter().map(StoreId::to_string).collect::<Vec<_>>());
-    match command {
-        Command::StopStores(ids) => {
-            text!(lang, "why-did-stop", count = ids.len(), stores = list(ids))
-        }
-        Command::StartStores(ids) => {
-            text!(lang, "why-did-start", count = ids.len(), stores = list(ids))
-        }
-        Command::Machine(MachineCommand::Restart(ids)) => {
-            text!(lang, "why-did-restart", count = ids.len(), stores = list(ids))
-        }
-        Command::AddStores(_) => text!(lang, "why-did-add"),
-        Command::LoseDisk(store) => text!(lang, "why-did-lose-disk", store),
-        Command::Machine(MachineCommand::FillDisk { store, percent }) => {
-            text!(lang, "why-did-fill-disk", store, percent)
-        }
-        Command::Cut(_) => text!(lang, "why-did-cut"),
-        Command::Heal(_) => text!(lang, "why-did-heal"),
-        Command::SetTiflashReplica { table, count } => text!(lang, "why-did-tiflash", table, count),
-        Command::ChangeTiflashReplicas(change) => {
-            text!(lang, "why-did-tiflash", table = change.scope.name(), count = change.count)
-        }
-        Command::Pd(PdCommand::StopPd) => text!(lang, "why-did-stop-pd"),
-        Command::Pd(PdCommand::StartPd) => text!(lang, "why-did-start-pd"),
-        Command::Pd(
-            PdCommand::StopMembers(_)
-            | PdCommand::StartMembers(_)
-            | PdCommand::LoseMemberMachines(_),
-        ) => commands::describe_command(command, lang),
-        Command::Pd(PdCommand::LosePdLeader) => text!(lang, "why-did-lose-pd-leader"),
-        Command::Pd(PdCommand::LosePdDisks) => text!(lang, "why-did-lose-pd-disks"),
-        Command::Pd(PdCommand::RecoverPd) => text!(lang, "why-did-recover-pd"),
-        Command::Pd(PdCommand::RemoveFailedStores { .. }) => text!(lang, "why-did-recover"),
-        Command::Pd(PdCommand::RemoveTombstone) => text!(lang, "why-did-remove-tombstone"),
-        _ => text!(lang, "why-did-run", command = commands::Request::Command(command.clone())),
     }
 }

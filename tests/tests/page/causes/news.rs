@@ -64,14 +64,10 @@ fn a_repair_names_the_event_that_has_ended_the_fault() {
             "stop store 2",
             "writes paused for a while, so nothing canceled the snapshot for TiKV 3",
         ),
-        (
-            "tikv-18458",
-            "add store 504 tiflash zone dc2",
-            "PD replaced the learner of the lost TiFlash 502 with one on TiFlash 504",
-        ),
+        ("tikv-18458", "add store 504 tiflash zone dc2", "PD added a new learner on TiFlash 504"),
         ("pd-10350", "add store 6 tikv", "PD took all replicas off TiKV 4"),
         ("cache-masks-the-change", "start store 4", "TiKV 4 has registered with PD"),
-        ("tikv-19980", "restart store 1,2,3,4,5,6", "restarts cleared the blacklists"),
+        ("tikv-19980", "restart store 1,2,3,4,5,6", "a restart clears a store's blacklist"),
     ] {
         let sentence = after(incident, lines, 180).narrate_with_symptom().sentence;
         assert!(sentence.contains(&format!("The problem is gone, because {reason}")), "{sentence}");
@@ -190,7 +186,10 @@ fn regions_that_elect_leaders_after_the_whole_repair_are_not_called_broken() {
         told += &play.narrate_with_symptom().sentence;
     }
 
-    assert!(told.contains("because restarts cleared the blacklists. The remaining "), "{told}");
+    assert!(
+        told.contains("because a restart clears a store's blacklist. The remaining "),
+        "{told}"
+    );
     assert!(!told.contains("still broken"), "{told}");
 }
 
@@ -203,23 +202,19 @@ fn a_region_with_a_voter_out_of_reach_is_available_but_not_repaired() {
 
 #[test]
 fn a_move_off_a_store_that_has_only_just_stopped_is_no_repair() {
-    const MOVED: &str = "PD moved a replica off TiKV 1, but only to even out the stores.";
-    let mut later_headlines = Vec::new();
+    let mut mechanisms = Vec::new();
     // PD fills the new store one replica at a time, so some of these stops meet a move off TiKV 1.
     for seconds in [0, 5, 10, 15] {
         let mut play = Play::at_end_of("pd-10350", 1);
         play.enter("add store 9 tikv", seconds);
         play.enter("stop store 1", 40);
-        let mut regions: Vec<_> = play.view().matrix.rows.iter().map(|row| row.region).collect();
-        regions.retain(|region| play.narrate(Some(*region)).headline == MOVED);
-
-        // Once TiKV 1 is Down, PD rebuilds the other Regions' replicas.
-        play.wait(31 * sim::ids::MINUTE);
-        later_headlines.extend(regions.iter().map(|region| play.narrate(Some(*region)).headline));
+        let narrations = play.view().matrix.rows.iter().map(|row| play.narrate(Some(row.region)));
+        let moves = narrations.filter(|told| told.headline.starts_with("PD replaced TiKV 1's"));
+        mechanisms.extend(moves.map(|told| told.mechanism));
     }
 
-    later_headlines.dedup();
-    assert_eq!(later_headlines, [MOVED]);
+    mechanisms.dedup();
+    assert_eq!(mechanisms, [None], "PD has not given TiKV 1 up");
 }
 
 #[test]

@@ -33,12 +33,7 @@ fn the_filled_button_leads_through_each_experiment_once_and_then_starts_over() {
     let mut visitor = after(&[]);
     let mut labels = Vec::new();
     loop {
-        let label = visitor
-            .model
-            .shown
-            .suggested_button(visitor.model.state())
-            .expect("there is a suggestion")
-            .label;
+        let label = visitor.button();
         if label == "Start over" {
             break;
         }

@@ -91,7 +91,7 @@ fn an_action_is_a_setback_until_the_faults_change() {
 fn a_failure_that_is_only_on_record_is_still_explained_after_the_repair() {
     let mut visitor = Visitor::at_end_of("tikv-12644");
     for (line, headline) in [
-        ("type add store 5 tikv", "TiKV 5 joined, but PD's scheduling is halted."),
+        ("type add store 5 tikv", "TiKV 5 joined, but scheduling is halted."),
         ("suggestion", "The incident is repaired in before-6.1.0."),
     ] {
         visitor.act(line);
@@ -131,15 +131,6 @@ mod slow {
 
     use super::*;
 
-    fn filled_label(visitor: &Visitor) -> String {
-        visitor
-            .model
-            .shown
-            .suggested_button(visitor.model.state())
-            .expect("there is a suggestion")
-            .label
-    }
-
     #[test]
     fn a_repair_that_has_changed_nothing_is_not_suggested_again() {
         let visitor = Visitor::at_end_of("tikv-18197");
@@ -165,7 +156,7 @@ mod slow {
         let mut visitor = Visitor::at_end_of("tikv-18197");
         visitor.act("type delay 5 6 5ms");
 
-        assert_eq!(filled_label(&visitor), "Upgrade, then recover (only 8.5.0)");
+        assert_eq!(visitor.button(), "Upgrade, then recover (only 8.5.0)");
         visitor.act("suggestion");
         assert!(
             visitor.model.runs.cluster_view(0).matrix.has_majorities(),

@@ -170,7 +170,7 @@ fn a_stop_beside_a_full_disk_is_blamed_for_the_failing_writes() {
     );
     assert!(visitor.model.shown.narration().sentence.contains("disk of TiKV 2 is full"));
     let visitor = after(&["switch 5", "store 2 > Fill the disk"]);
-    let headline = "The disk of TiKV 2 is full: too few voters with room are left.";
+    let headline = "TiKV 5 is stopped, and the disk of TiKV 2 is full: writes fail.";
     assert_eq!(visitor.model.shown.narration().headline, headline);
 }
 
@@ -179,7 +179,7 @@ fn the_headline_names_what_a_second_action_has_done_to_the_writes() {
     for (lines, headline) in [
         (
             ["switch 2", "replica 5 > Remove this"],
-            "The replica on TiKV 5 is removed: 1 of 2 voters is left, so writes stop.",
+            "TiKV 2 is stopped, and the replica on TiKV 5 is removed: writes fail.",
         ),
         (
             ["store 2 > More > Pause applying", "replica 2 > Make it the leader"],
@@ -189,12 +189,7 @@ fn the_headline_names_what_a_second_action_has_done_to_the_writes() {
     ] {
         let visitor = after(&lines);
         assert_eq!(visitor.model.shown.narration().headline, headline);
-        let button = visitor
-            .model
-            .shown
-            .suggested_button(visitor.model.state())
-            .expect("there is a repair")
-            .label;
+        let button = visitor.button();
         assert!(!button.contains("unsafe recovery"), "{headline} [{button}]");
     }
 }

@@ -9,7 +9,7 @@ use crate::tests::classroom;
 #[test]
 fn a_store_without_its_disk_is_not_said_to_go_on_serving() {
     let transcript = after(&["store 2 > Lose the disk", "suggestion", "suggestion"]).transcript;
-    assert!(transcript.contains("rebuilt from those on other stores"), "{transcript}");
+    assert!(transcript.contains("rebuilds each of its replicas on another store"), "{transcript}");
     assert!(!transcript.contains("goes on serving"), "{transcript}");
 }
 

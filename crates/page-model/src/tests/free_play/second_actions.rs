@@ -12,15 +12,6 @@ use crate::tests::guide::watch;
 const RULE_IS_MISSING: &str =
     "PD builds no TiFlash replica of table stock: the placement rule is missing.";
 
-fn button(visitor: &Visitor) -> String {
-    visitor
-        .model
-        .shown
-        .suggested_button(visitor.model.state())
-        .expect("there is a filled button")
-        .label
-}
-
 /// Asserts the headline after each list of lines.
 fn assert_headlines(cases: &[(&[&str], &str)]) {
     for (lines, headline) in cases {
@@ -33,7 +24,7 @@ fn skip_ends_with_the_store_that_pd_has_marked_down() {
     assert_headlines(&[
         (
             &["switch 2", "store 1 > More > Skew the clock", "Skip"],
-            "TiKV 2 is Down, and no store can take its replicas.",
+            "PD has marked TiKV 2 as Down, but no other TiKV store is free.",
         ),
         (&["switch 5", "switch 1", "Skip"], "PD has marked TiKV 5 as Down. Writes still fail."),
     ]);
@@ -64,10 +55,7 @@ fn trouble_that_is_older_than_the_action_is_not_blamed_on_it() {
 
 #[test]
 fn an_action_without_effect_says_so() {
-    assert_headlines(&[(
-        &["store 2 > More > Delete the other files"],
-        "The disk of TiKV 2 had no other files.",
-    )]);
+    assert_headlines(&[(&["store 2 > More > Delete the other files"], "There was no such fault.")]);
     let visitor = after(&["switch 2", "store 2 > More > Fill the disk"]);
     assert!(visitor.model.shown.narration().sentence.ends_with("no effect until you start it."));
 }
@@ -100,7 +88,7 @@ fn no_election_is_awaited_while_the_last_follower_loses_all_messages() {
     let mut visitor = after(&["replica 2 > More > Drop messages of this peer", "switch 1"]);
     let headline = "TiKV 1 stopped: no majority is left, so writes stop.";
     assert_eq!(visitor.model.shown.narration().headline, headline);
-    assert_eq!(button(&visitor), "Start TiKV 1");
+    assert_eq!(visitor.button(), "Start TiKV 1");
     visitor.act("suggestion");
     assert!(visitor.model.runs.cluster_view(0).matrix.outages.is_empty());
 }
@@ -110,14 +98,14 @@ fn a_cut_off_learner_is_neither_the_cause_nor_the_cure_of_a_lost_majority() {
     let visitor = after(&["store 503 > Isolate", "switch 5", "switch 2"]);
     let sentence = &visitor.model.shown.narration().sentence;
     assert!(sentence.starts_with("TiKV 2 and 5 are stopped. A write"), "{sentence}");
-    assert_eq!(button(&visitor), "Start TiKV 2 and 5");
+    assert_eq!(visitor.button(), "Start TiKV 2 and 5");
 }
 
 #[test]
 fn a_store_that_restarts_while_it_is_cut_off_can_be_brought_back() {
     let mut visitor = after(&["store 2 > Isolate", "store 2 > Restart"]);
     assert_eq!(visitor.model.shown.narration().headline, "TiKV 2 started, and waits for PD.");
-    assert_eq!(button(&visitor), "Restore the cut links");
+    assert_eq!(visitor.button(), "Restore the cut links");
     visitor.act("suggestion");
     assert!(visitor.model.runs.cluster_view(0).matrix.stores.iter().all(|store| store.is_up()));
 }
@@ -135,7 +123,7 @@ fn the_filled_button_rebuilds_a_pd_that_has_started_from_empty_disks() {
     let mut visitor = after(&["PD > Stop PD", "PD > More > Lose the disks", "PD > Start PD"]);
     let headline = "PD runs, but no longer knows this cluster, so writes fail.";
     assert_eq!(visitor.model.shown.narration().headline, headline);
-    assert_eq!(button(&visitor), "Rebuild PD with the old cluster ID");
+    assert_eq!(visitor.button(), "Rebuild PD with the old cluster ID");
     visitor.act("suggestion");
     let narration = visitor.model.shown.narration();
     assert_eq!(narration.headline, RULE_IS_MISSING);
@@ -161,7 +149,7 @@ fn no_replica_is_awaited_once_its_rule_is_deleted() {
     let narration = visitor.model.shown.narration();
     assert_eq!(narration.headline, RULE_IS_MISSING);
     assert!(narration.sentence.starts_with("PD's TiFlash rule for table stock is deleted. "));
-    assert_eq!(button(&visitor), "Set 0 TiFlash replicas, wait, set them again");
+    assert_eq!(visitor.button(), "Set 0 TiFlash replicas, wait, set them again");
 }
 
 #[test]
@@ -201,7 +189,7 @@ fn an_election_is_awaited_while_full_disks_stop_other_regions() {
 #[test]
 fn no_recovery_is_suggested_while_a_survivor_is_cut_off() {
     let visitor = after(&["store 503 > Isolate", "Fail something > Fail zone dc1"]);
-    assert_eq!(button(&visitor), "Start TiKV 1 and 2");
+    assert_eq!(visitor.button(), "Start TiKV 1 and 2");
 }
 
 #[test]
@@ -299,16 +287,16 @@ fn nothing_is_told_as_progress_while_scheduling_is_halted() {
         ),
         (
             "replica 2 > Remove this",
-            "The replica on TiKV 2 is removed, but PD's scheduling is halted.",
+            "The replica of Region 60 on TiKV 2 is removed, but scheduling is halted.",
         ),
-        ("More > Add a TiKV store > Zone dc1", "TiKV 6 joined, but PD's scheduling is halted."),
+        ("More > Add a TiKV store > Zone dc1", "TiKV 6 joined, but scheduling is halted."),
     ] {
         let mut visitor = Visitor::new("Whole cluster");
         visitor.act("PD > More > Halt all scheduling");
         visitor.act(line);
         assert_eq!(visitor.model.shown.narration().headline, headline, "{}", visitor.transcript);
         assert_eq!(visitor.model.runs.pace.awaited, None, "{line}");
-        assert_eq!(button(&visitor), "Resume scheduling", "{line}");
+        assert_eq!(visitor.button(), "Resume scheduling", "{line}");
     }
 }
 
@@ -325,7 +313,7 @@ fn the_picture_leaves_the_tours_scene_after_a_click_on_a_switch() {
 #[test]
 fn a_full_leader_is_not_said_to_fall_behind() {
     let transcript = after(&["store 1 > Fill the disk"]).transcript;
-    assert!(transcript.contains("is full, so a write will end its lead."), "{transcript}");
+    assert!(transcript.contains("it hands over when the next one arrives"), "{transcript}");
     assert!(!transcript.contains("falls behind"), "{transcript}");
 }
 
@@ -344,7 +332,7 @@ fn an_empty_store_leaves_although_scheduling_is_halted() {
     let mut visitor = after(&[halt, "More > Add a TiKV store > Zone dc1"]);
     visitor.transcript.clear();
     visitor.act("store 6 > Scale in");
-    assert!(!visitor.transcript.contains(", but PD's "), "{}", visitor.transcript);
+    assert!(!visitor.transcript.contains(", but scheduling"), "{}", visitor.transcript);
     assert_eq!(
         visitor.model.shown.narration().headline,
         "TiKV 6 is empty, and has left the cluster."
@@ -354,9 +342,9 @@ fn an_empty_store_leaves_although_scheduling_is_halted() {
 #[test]
 fn a_leader_that_was_cut_off_is_told_to_lose_its_unconfirmed_writes() {
     let transcript = after(&["store 1 > Isolate", "store 1 > Restore the cut links"]).transcript;
-    assert!(transcript.contains("TiKV 1 logged while it was cut off"), "{transcript}");
+    assert!(transcript.contains("TiKV 1 discarded"), "{transcript}");
     let transcript = after(&["store 2 > Isolate", "store 2 > Restore the cut links"]).transcript;
-    assert!(!transcript.contains("never confirmed"), "{transcript}");
+    assert!(!transcript.contains("discarded"), "{transcript}");
 }
 
 #[test]
@@ -426,17 +414,16 @@ fn a_removal_that_goes_through_when_a_voter_is_back_is_told() {
 fn resuming_tells_that_pd_has_done_the_work_that_waited() {
     let lines = ["PD > More > Halt all scheduling", "table shop.stock > Set 1", "suggestion"];
     let sentence = after(&lines).model.shown.narration().sentence.clone();
-    assert!(sentence.starts_with("PD catches up"), "{sentence}");
+    assert!(sentence.starts_with("Since then, PD has removed"), "{sentence}");
 }
 
 #[test]
 fn a_new_store_that_gets_missing_replicas_is_not_said_to_get_moved_ones() {
     let add_store = "More > Add a TiKV store > Zone dc1";
-    let transcript = after(&["store 2 > Scale in", add_store]).transcript;
-    assert!(transcript.contains("PD is moving replicas to TiKV 6."), "{transcript}");
     let transcript =
         after(&["Fail something > Fail zone dc1", "Unsafe recovery", add_store]).transcript;
-    assert!(transcript.contains("PD is adding the missing replicas on TiKV 6"), "{transcript}");
+    assert!(transcript.contains("replicas on TiKV 6."), "{transcript}");
+    assert!(!transcript.contains("moving"), "{transcript}");
 }
 
 #[test]
@@ -457,7 +444,7 @@ fn writes_are_said_to_work_after_a_recovery_only_when_clients_find_the_region() 
     watch(&mut visitor.model, |model| {
         model.shown.narration().headline.starts_with("Recovery has finished")
     });
-    assert_eq!(button(&visitor), "Watch what happens…");
+    assert_eq!(visitor.button(), "Watch what happens…");
     let model = &mut visitor.model;
     watch(model, |model| model.shown.narration().headline.contains("rites work again"));
     let told_at = model.runs.frame.at;
@@ -479,7 +466,7 @@ fn a_scale_in_that_pd_has_taken_over_is_told_although_tiup_has_failed() {
     assert_eq!(visitor.model.runs.cluster_view(0).tiup, TiupState::Failed);
     assert_eq!(
         visitor.model.shown.narration().headline,
-        "PD has nowhere to put the replicas of TiKV 2."
+        "TiKV 2 is being scaled in, but no other TiKV store is free."
     );
 }
 

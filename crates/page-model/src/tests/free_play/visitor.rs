@@ -105,6 +105,11 @@ impl Visitor {
         send(&mut self.model, Msg::Guide(GuideMsg::ClickButton(name, None)));
     }
 
+    /// The label of the filled button.
+    pub(super) fn button(&self) -> String {
+        self.model.shown.suggested_button(self.model.state()).expect("there is one").label
+    }
+
     /// The labels of the open menu's items.
     pub(super) fn menu_labels(&self) -> Vec<String> {
         let items = self.model.choices.overlays.menu.iter().flat_map(|menu| menu.items.iter());

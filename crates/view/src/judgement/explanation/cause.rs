@@ -38,6 +38,8 @@ pub enum Cause {
         count: u64,
         wanted: u64,
     },
+    /// Each store of this engine has a replica of the Region already, or cannot take one.
+    NoSpareStore(Engine),
     /// PD has no `location-labels`, and so has put too many of a Region's voters into this zone.
     NoLocationLabels {
         zone: String,
@@ -108,6 +110,22 @@ impl Cause {
         }
     }
 
+    /// Whether it only takes voters out of their Regions, which an election makes up for.
+    pub(crate) fn is_absence(&self) -> bool {
+        use StoreTrouble::{DiskLost, Paused, Removed, Stopped};
+        match self {
+            Cause::Store(trouble, _) => matches!(trouble, DiskLost | Removed | Stopped | Paused),
+            Cause::Link(LinkTrouble::Dropped(faults, 100), _) => faults.kind.is_none(),
+            _ => matches!(self, Cause::Link(LinkTrouble::Cut, _)),
+        }
+    }
+
+    /// Whether it cuts stores off from PD, and from nothing else.
+    pub(crate) fn is_cut_from_pd(&self) -> bool {
+        matches!(self, Cause::Link(LinkTrouble::Cut, links)
+            if links.from == [Node::Pd] || links.to == [Node::Pd])
+    }
+
     /// The finding whose name says this cause in two or three words.
     pub(crate) fn code(&self) -> Code {
         use StoreTrouble as T;
@@ -133,7 +151,9 @@ impl Cause {
             Cause::StoredRegion(_) => Code::RegionRefused,
             Cause::Setting(RepairsOff::Halted) => Code::SchedulingHalted,
             Cause::Setting(RepairsOff::LimitZero) => Code::LimitZero,
-            Cause::TooFewStores { engine: Engine::TiKv, .. } => Code::FewReplicas,
+            Cause::TooFewStores { engine: Engine::TiKv, .. } | Cause::NoSpareStore(_) => {
+                Code::FewReplicas
+            }
             Cause::TooFewStores { .. } | Cause::Stage(_) => Code::TiflashMissing,
             Cause::NoLocationLabels { .. } => Code::RuleUnmet,
             Cause::Finding(code) => *code,

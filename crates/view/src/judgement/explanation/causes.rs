@@ -11,6 +11,7 @@ use super::links::link_troubles;
 use super::search::{Need, Search};
 use super::stores::{absence, awaited_learner};
 use crate::ClusterView;
+use crate::judgement::placement::{has_spare_store, is_being_changed};
 use crate::state::cluster_view::{
     LookupState, MemberRole, PlanProgress, RegionRow, RepairsOff, TableView,
 };
@@ -82,6 +83,18 @@ pub(crate) fn recovery_causes(view: &ClusterView) -> Vec<Cause> {
         return vec![Cause::Store(T::ReportOverdue, overdue)];
     }
     causes
+}
+
+/// Why PD can give none of the `rows` another replica on a store of this engine. `None` if it can,
+/// or is doing so.
+pub(crate) fn placement_cause(
+    rows: &[&RegionRow],
+    engine: Engine,
+    view: &ClusterView,
+) -> Option<Cause> {
+    let can_place =
+        |row: &&RegionRow| is_being_changed(row.region, view) || has_spare_store(row, engine, view);
+    (!rows.iter().any(can_place)).then_some(Cause::NoSpareStore(engine))
 }
 
 /// Why the `failing` Regions take no writes.
@@ -168,5 +181,5 @@ pub(super) fn degradation_causes(view: &ClusterView, subject: Subject) -> Vec<Ca
             search.others.push(Cause::Finding(code));
         }
     }
-    [pd_causes(view), search.finish()].concat()
+    [search.finish(), pd_causes(view)].concat()
 }

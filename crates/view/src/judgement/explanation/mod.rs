@@ -24,7 +24,7 @@ use super::situation::{FailingRegions, Outage, OutageKind};
 use crate::ClusterView;
 use crate::state::cluster_view::RegionRow;
 pub use cause::{Cause, LinkTrouble, StoreTrouble};
-pub(crate) use causes::{pd_causes, recovery_causes};
+pub(crate) use causes::{pd_causes, placement_cause, recovery_causes};
 pub(super) use harm::most_important_finding;
 pub use harm::{Harm, TiflashHarm};
 pub use repair::Repair;
@@ -80,6 +80,14 @@ impl Explanation {
             let repairs = Repair::all(&harm, &causes, view);
             Some(Explanation { harm, causes, repairs })
         })
+    }
+
+    /// The causes up to the one that the filled button takes back first. All, if it takes none back.
+    pub(super) fn causes_up_to_repair(&self, view: &ClusterView) -> &[Cause] {
+        let is_taken_back =
+            |cause| Repair::for_cause(cause, view).is_some_and(|repair| repair.comes_first());
+        let first = self.causes.iter().position(is_taken_back);
+        first.map_or(&self.causes, |index| &self.causes[..=index])
     }
 
     /// The causes of all the subject's harms, each once.

@@ -73,7 +73,7 @@ impl Repair {
     }
 
     /// `None` if the cause takes a cure of the diagnosis, passes by itself, or is final.
-    fn for_cause(cause: &Cause, view: &ClusterView) -> Option<Repair> {
+    pub(super) fn for_cause(cause: &Cause, view: &ClusterView) -> Option<Repair> {
         Some(match cause {
             // `pd-recover` has to wait until the new PD has a leader.
             Cause::PdLostIdentity if view.pd.has_wrong_cluster_id() => Repair::RebuildPd,

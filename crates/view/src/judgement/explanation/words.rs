@@ -116,6 +116,9 @@ impl Cause {
             Cause::TooFewStores { engine, count, wanted } => {
                 text!(lang, "cause-store-shortage", engine = engine.name(), count, wanted)
             }
+            Cause::NoSpareStore(engine) => {
+                text!(lang, "cause-no-spare-store", engine = engine.name())
+            }
             Cause::NoLocationLabels { zone } => text!(lang, "cause-no-labels", zone),
             Cause::Stage(status) => status.cause_clause(names, lang).unwrap_or_default(),
             Cause::Finding(code) => code_name(*code, lang).to_owned(),

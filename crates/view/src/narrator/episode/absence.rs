@@ -1,7 +1,6 @@
 //! The episode of stores that were stopped, frozen, cut off or destroyed, while writes go on: new
 //! leaders take over, and much later PD replaces the replicas.
 
-use sim::event::OperatorName;
 use sim::ids::SECOND;
 use sim::sorted::SortedSet;
 use sim::store::{Engine, StoreStatus};
@@ -10,9 +9,9 @@ use text::text;
 
 use super::action::Action;
 use super::pd_work::WorkClauses;
-use super::replicas::{affected_rows, has_member_on, has_voter_on, is_being_changed};
+use super::replicas::{affected_rows, has_member_on, has_voter_on};
 use super::{Episode, Mechanism, Statement, analytics};
-use crate::judgement::has_spare_store;
+use crate::judgement::placement_cause;
 use crate::narrator::capitalized;
 use crate::narrator::change::ChangeKind;
 use crate::state::cluster_view::{RegionRow, StatusInPd, StoreView};
@@ -89,47 +88,20 @@ fn replaced_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Statement
     let absent = episode.store_names(stores);
     let rows = episode.subject_rows().iter().map(|row| &**row);
     let VoterCount { working, total } = VoterCount::lowest(rows)?;
-    let question = Question::PeerCreated(region, new_store);
-
-    // A balancing move can finish just after the stop. It is no repair, and the other release may
-    // not have made it.
-    if removed.iter().all(|(region, store)| was_moved_for_balance(episode, *region, *store)) {
-        let clause = text!(lang, "episode-moved-by-balance", absent, count);
-        let sentence = text!(lang, "episode-move-unrelated", working, total);
-        return Some(Statement::unexplained(clause, sentence).with_question(question));
-    }
-
+    // A move that only evens out the stores can also finish after the failure, so the words give
+    // no reason.
     let clause = match episode.open_row {
         Some(_) => {
-            text!(lang, "episode-replica-rebuilt", absent, store = episode.store_name(new_store))
+            text!(lang, "episode-replica-replaced", absent, store = episode.store_name(new_store))
         }
-        None => text!(lang, "episode-replicas-rebuilt", absent, count),
+        None => text!(lang, "episode-replicas-replaced", absent, count),
     };
-    let stage = if episode.stores(stores).iter().any(|store| store.is_being_emptied()) {
-        let sentence = text!(lang, "episode-rebuilt-after-down", absent, working, total);
-        Statement::outcome(clause, sentence, Mechanism::Replacement)
-    } else {
-        Statement::unexplained(clause, text!(lang, "episode-voters-are-up", working, total))
-    };
-    Some(stage.with_question(question))
-}
-
-/// Whether the operator that took a Region's replica off `store` came from `balance-region`. It may
-/// be older than the action.
-fn was_moved_for_balance(episode: &Episode<'_>, wanted: RegionId, store: StoreId) -> bool {
-    let is_removal = |kind: &EventKind| {
-        matches!(kind, EventKind::MembershipChanged { region, before, .. }
-            if region.id == wanted
-                && before.peer_on(store).is_some()
-                && region.peer_on(store).is_none())
-    };
-    let newest_first = episode.cluster.events[..episode.view.event_count].iter().rev();
-    let mut before_removal = newest_first.skip_while(|event| !is_removal(&event.kind));
-    let operator = before_removal.find_map(|event| match event.kind {
-        EventKind::OperatorCreated { region, name, .. } if region == wanted => Some(name),
-        _ => None,
-    });
-    operator == Some(OperatorName::BalanceRegion)
+    let mut stage =
+        Statement::unexplained(clause, text!(lang, "episode-voters-are-up", working, total));
+    if episode.stores(stores).iter().any(|store| store.is_being_emptied()) {
+        stage.mechanism = Some(Mechanism::Replacement);
+    }
+    Some(stage.with_question(Question::PeerCreated(region, new_store)))
 }
 
 /// The stage after PD has marked the `stores` as Down: it rebuilds their replicas, has rebuilt
@@ -144,23 +116,15 @@ pub(super) fn down_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Statement
     };
     let store = episode.store_name(down.id);
 
-    let can_rebuild = affected
-        .iter()
-        .any(|row| is_being_changed(row.region, view) || has_spare_store(row, down.engine, view));
-    let stage = if can_rebuild {
+    let stage = if let Some(cause) = placement_cause(&affected, down.engine, view) {
+        episode.held_back_stage(&cause, Mechanism::Replacement)
+    } else {
         let clauses = WorkClauses {
             working: text!(lang, "episode-rebuilding", store),
             waiting: text!(lang, "episode-not-rebuilt-yet", store),
         };
         let sentence = text!(lang, "episode-rebuild-steps");
         episode.pd_work_stage(&affected, &[down.id], clauses, sentence, Mechanism::Replacement)
-    } else {
-        let sentence = text!(lang, "episode-needs-own-store", engine = down.engine.name());
-        Statement::stuck(
-            text!(lang, "episode-cannot-rebuild", store),
-            sentence,
-            Mechanism::Replacement,
-        )
     };
     stage.with_question(Question::Record(down.id))
 }

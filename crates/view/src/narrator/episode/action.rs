@@ -11,6 +11,7 @@ use sim::{
 use text::text;
 
 use super::other_commands;
+use crate::judgement::{Cause, LinkTrouble};
 use crate::state::cluster_view::{StatusInPd, StoreView, TableView, TiupState};
 use crate::words::names::{listed_stores, store_name};
 use crate::{ClusterView, Lang};
@@ -263,7 +264,9 @@ impl Action {
                 text!(lang, "done-deafened", store = name(id))
             }
             Action::MarkDown(ids) => text!(lang, "done-down", stores = names(ids)),
-            Action::CutLinks(links) => other_commands::cut_clause(links, view, lang),
+            Action::CutLinks(links) => {
+                Cause::Link(LinkTrouble::Cut, links.clone()).clause(&names, lang)
+            }
             Action::Pause(ids) => text!(lang, "done-paused", stores = names(ids)),
             Action::ScaleInByForce(ids) => {
                 text!(lang, "done-forced-out", stores = names(ids), count = ids.len())

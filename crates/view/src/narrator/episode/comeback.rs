@@ -2,7 +2,7 @@
 //! their Regions again, and catch up if they have missed writes.
 
 use sim::store::Engine;
-use sim::{DiscardedWrites, EventKind, RegionId, StoreId};
+use sim::{DiscardedWrites, EventKind, StoreId};
 use text::text;
 
 use super::action::Action;
@@ -38,7 +38,6 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
     let mut affected = affected_rows(episode, stores);
     if affected.is_empty() {
         let sentence = match episode.open_row {
-            Some(row) if awaits_progress_poll(row, view) => text!(lang, "episode-progress-lags"),
             Some(row) => text!(lang, "episode-region-not-there", region = row.region),
             None => text!(lang, "episode-back-empty"),
         };
@@ -71,17 +70,7 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
             .flat_map(|row| view.matrix.members(row).map(move |(cell, store)| (*row, cell, store)));
         members.filter(|(_, _, store)| stores.contains(&store.id))
     };
-    let unreached = members().find(|(_, cell, _)| cell.participation.is_out_of_reach());
-    if let Some((row, _, store)) = unreached {
-        let clause =
-            text!(lang, "episode-still-out-of-reach", store = episode.store_name(store.id));
-        let causes = Explanation::all_causes(view, Subject::Store(store.id));
-        let sentence = after_causes(&causes, lang.text("episode-gets-no-messages"), view, lang);
-        let mechanism =
-            if has_voter_on(row, stores) { Mechanism::Majority } else { Mechanism::CatchUp };
-        return Some(Statement::stuck(clause, sentence, mechanism));
-    }
-    // A destroyed member does not catch up at all.
+    // A member that is destroyed or still out of reach does not catch up at all.
     if members().any(|(_, cell, _)| !cell.is_working()) {
         return None;
     }
@@ -97,7 +86,7 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
         return Some(stage.with_urgency(Urgency::UnderWay).repeating_action());
     }
     let catching_up = |clause| {
-        Statement::under_way(clause, explain_catching_up(episode, stores), Mechanism::CatchUp)
+        Statement::under_way(clause, text!(lang, "episode-missed-writes"), Mechanism::CatchUp)
     };
     if episode.has_just_begun() {
         return Some(catching_up(action_clause.clone()).repeating_action());
@@ -138,26 +127,6 @@ fn has_missed_writes(episode: &Episode<'_>, stores: &[StoreId], affected: &[&Reg
         })
 }
 
-/// Says where a replica gets the writes that it has missed. The enlarged Region's leader is named,
-/// because it may have been elected in the meantime.
-fn explain_catching_up(episode: &Episode<'_>, stores: &[StoreId]) -> String {
-    let lang = episode.lang;
-    let Some((region, leader)) = episode.open_row.and_then(|row| Some((row.region, row.leader?)))
-    else {
-        return text!(lang, "episode-missed-writes");
-    };
-    let is_reconnected = matches!(episode.action, Action::RestoreLinks(_));
-    let deposed = previous_leader(episode, region, leader).filter(|store| stores.contains(store));
-    let leader = episode.store_name(leader);
-    match deposed {
-        // A leader that is cut off goes on appending writes for a while.
-        Some(store) if is_reconnected => {
-            text!(lang, "episode-deposed-leader", leader, region, store = episode.store_name(store))
-        }
-        Some(_) | None => text!(lang, "episode-missed-writes-from", leader, region),
-    }
-}
-
 /// Makes the outcome of a repair name the replica that has discarded the most uncommitted writes,
 /// usually a deposed leader. The new leader overwrites them too quickly for the visitor to see it.
 pub(super) fn with_discarded_writes(episode: &Episode<'_>, stage: Statement) -> Statement {
@@ -173,19 +142,6 @@ pub(super) fn with_discarded_writes(episode: &Episode<'_>, stage: Statement) -> 
     let store = episode.store_name(store);
     let sentence = text!(episode.lang, "episode-writes-discarded", store, count, region);
     Statement { sentence, ..stage }
-}
-
-/// The store that led a Region before the `present` leader.
-fn previous_leader(episode: &Episode<'_>, wanted: RegionId, present: StoreId) -> Option<StoreId> {
-    let mut newest_first = episode.earlier_events.iter().rev();
-    newest_first.find_map(|event| match event.kind {
-        EventKind::BecameLeader { region, peer, .. }
-            if region == wanted && peer.store != present =>
-        {
-            Some(peer.store)
-        }
-        _ => None,
-    })
 }
 
 /// The stage for a store whose links were restored. If they were only slow or unreliable, it has
@@ -214,14 +170,6 @@ pub(super) fn reload_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<
         text!(episode.lang, "episode-tiflash-has-no-leaders")
     };
     Some(Statement::under_way(clause, sentence, Mechanism::LeaderTransfer))
-}
-
-/// Whether a Region has a working TiFlash replica that TiDB does not use yet.
-fn awaits_progress_poll(row: &RegionRow, view: &ClusterView) -> bool {
-    let mut tables = view.tables.iter().filter(|table| Some(table.id) == row.table_id);
-    let mut members = view.matrix.members(row);
-    tables.any(|table| table.wants_tiflash() && !table.available)
-        && members.any(|(cell, store)| store.engine == Engine::TiFlash && cell.is_working())
 }
 
 /// Whether the leader of a Region has a connection to a store, or is that store.
@@ -265,18 +213,6 @@ fn rejoined_stage(
             Statement::unexplained(episode.action_clause.clone(), sentence).repeating_action(),
         );
     };
-    // A leader has nobody to catch up with.
-    if let Some(row) = episode.open_row
-        && let Some(leader) = row.leader.filter(|leader| stores.contains(leader))
-    {
-        let change = episode.recent.return_of(&[leader])?.clause(view, lang);
-        let clause = text!(lang, "episode-back-and-leads", change, region = row.region);
-        let sentence = text!(lang, "episode-voters-are-up", working, total);
-        let is_elected = episode.recent.election(row).is_some();
-        let mechanism = if is_elected { Mechanism::Election } else { Mechanism::Majority };
-        return Some(Statement::outcome(clause, sentence, mechanism));
-    }
-
     // A restart is over within a second, so the outcome has to name it.
     if matches!(episode.action, Action::Restart(_) | Action::Reload(_)) {
         let clause = text!(lang, "episode-restarted-and-back", stores = names, count);
@@ -284,39 +220,22 @@ fn rejoined_stage(
         return Some(Statement::outcome(clause, sentence, Mechanism::Majority));
     }
 
-    // Behind a slow link, a follower always lacks the newest writes.
-    let clause = if has_slow_link || !has_missed_writes {
+    // A leader has nobody to catch up with. Behind a slow link, a follower always lacks the newest
+    // writes.
+    let leader = episode.open_row.and_then(|row| row.leader);
+    let is_leading = leader.is_some_and(|leader| stores.contains(&leader));
+    let clause = if is_leading || has_slow_link || !has_missed_writes {
         text!(lang, "episode-votes-again", change, working, total)
     } else {
         text!(lang, "episode-caught-up", stores = names, count, working, total)
     };
 
-    let mut members = affected.iter().flat_map(|row| view.matrix.members(row));
-    let is_pd_outdated = members.any(|(cell, store)| {
-        stores.contains(&store.id)
-            && (store.pd_status.is_silent() || cell.condition != cell.live_condition)
-    });
     // A removal that lacked a majority may go through now.
-    let removed = episode.open_row.and_then(|_| episode.removed_replicas().pop());
-    let sentence = if let Some((_, store)) = removed {
-        let engine_of = |id: StoreId| view.matrix.store(id).map(|store| store.engine);
-        let added = episode.added_replicas();
-        let successor = added.iter().rfind(|(_, new)| engine_of(*new) == engine_of(store));
-        let store = episode.store_name(store);
-        match successor {
-            Some((_, new)) => {
-                text!(lang, "episode-replaced-meanwhile", store, new = episode.store_name(*new))
-            }
-            None => text!(lang, "episode-removed-meanwhile", store),
+    let sentence = match episode.open_row.and(episode.removed_replicas().pop()) {
+        Some((_, store)) => {
+            text!(lang, "episode-removed-meanwhile", store = episode.store_name(store))
         }
-    } else if is_pd_outdated {
-        text!(lang, "episode-pd-has-older-news")
-    } else if has_slow_link {
-        text!(lang, "episode-behind-slow-link")
-    } else if has_missed_writes {
-        text!(lang, "episode-got-missed-writes")
-    } else {
-        text!(lang, "episode-counts-again")
+        None => text!(lang, "episode-counts-again"),
     };
     let mechanism = if has_missed_writes { Mechanism::CatchUp } else { Mechanism::Majority };
     Some(Statement::outcome(clause, sentence, mechanism))

@@ -1,41 +1,29 @@
 //! The episodes of a replica that was removed, added or moved. PD keeps each Region at its number
 //! of replicas, so it often undoes such a change.
 
-use sim::event::{DestroyReason, OperatorName};
 use sim::ids::SECOND;
 use sim::{EventKind, RegionId, StoreId, TableId};
 use text::text;
 
 use super::regions::abandoned_stage;
-use super::replicas::{has_member_on, is_being_changed, member_stores, wanted_replicas};
+use super::replicas::{has_member_on, member_stores, wanted_replicas};
 use super::{Episode, Mechanism, Statement, tiflash};
-use crate::judgement::{WaitReason, dead_learners, has_spare_store};
-use crate::narrator::symptom::RepairSearch;
+use crate::judgement::{dead_learners, is_being_changed, placement_cause};
 use crate::state::cluster_view::RegionRow;
 use crate::why::Question;
 
 /// A voter that is still a member this long after the request is one that TiKV refuses to remove.
 const REMOVAL_REFUSED_AFTER_MS: u64 = 20 * SECOND;
 
-/// The operators with which PD removes a member that no rule asks for.
-const SURPLUS_REMOVALS: [OperatorName; 3] = [
-    OperatorName::RemoveOrphanPeer,
-    OperatorName::RemoveUnhealthyOrphanPeer,
-    OperatorName::RemoveReplacedOrphanPeer,
-];
-
 /// The stage of the removal of `replicas`. Several at once are dead learners, or else the first
-/// stands for all. `outage` tells why writes fail, if they do.
+/// stands for all.
 pub(super) fn removal_stage(
     episode: &Episode<'_>,
     replicas: &[(RegionId, StoreId)],
-    outage: Option<Statement>,
 ) -> Option<Statement> {
     let (region, store) = *replicas.first()?;
-    if let Some(outage) = outage {
-        return Some(explain_leader_transfer(episode, region, store).unwrap_or(outage));
-    }
-    if was_destroyed_by_recovery(episode, region, store) {
+    let mut dead_before = episode.cluster.view_before_action.into_iter().flat_map(dead_learners);
+    if dead_before.any(|(row, dead)| (row.region, dead) == (region, store)) {
         return repair_stage(episode, replicas);
     }
     let episode = &episode.about_region(region)?;
@@ -46,12 +34,10 @@ pub(super) fn removal_stage(
 
     if !episode.removed_replicas().contains(&(region, store)) {
         let clause = text!(lang, "episode-removing", store = name, region);
-        let sentence = match row.leader {
-            _ if !episode.led_before_action(region, store) => text!(lang, "episode-change-in-log"),
-            Some(leader) if leader != store => {
-                text!(lang, "episode-leader-handed-over", leader = episode.store_name(leader))
-            }
-            Some(_) | None => text!(lang, "episode-leader-hands-over-first"),
+        let sentence = if episode.led_before_action(region, store) {
+            text!(lang, "episode-leader-hands-over-first")
+        } else {
+            text!(lang, "episode-change-in-log")
         };
         let removing = Statement::under_way(clause, sentence, Mechanism::MemberChange);
         let refused = refused_stage(episode, row, store);
@@ -78,34 +64,19 @@ pub(super) fn removal_stage(
         None if members.len() as u64 >= wanted => {
             Statement::outcome(removed, text!(lang, "episode-enough-left"), Mechanism::ReplicaCount)
         }
-        None if has_spare_store(row, engine, view) => {
-            let sentence = text!(lang, "episode-will-add", wanted);
-            episode.awaiting_pd(removed, sentence, Mechanism::ReplicaCount)
-        }
         None => {
-            let sentence = text!(lang, "episode-needs-own-store", engine = engine.name());
-            Statement::stuck(removed, sentence, Mechanism::ReplicaCount)
+            let episode = Episode { action_clause: removed.clone(), ..episode.clone() };
+            match placement_cause(&[row], engine, view) {
+                Some(cause) => episode.held_back_stage(&cause, Mechanism::ReplicaCount),
+                None => episode.awaiting_pd(
+                    removed,
+                    text!(lang, "episode-will-add", wanted),
+                    Mechanism::ReplicaCount,
+                ),
+            }
         }
     };
     Some(stage)
-}
-
-/// Explains that writes pause because PD removes the Region's leader on `store`, which first has to
-/// transfer its leadership. `None` if writes fail for another reason.
-fn explain_leader_transfer(
-    episode: &Episode<'_>,
-    region: RegionId,
-    store: StoreId,
-) -> Option<Statement> {
-    let is_transferring = episode.led_before_action(region, store)
-        && episode.situation.waits_for == Some(WaitReason::Election)
-        && is_being_changed(region, episode.view);
-    if !is_transferring {
-        return None;
-    }
-    let clause = text!(episode.lang, "episode-removing", store = episode.store_name(store), region);
-    let sentence = text!(episode.lang, "episode-leader-hands-over-first");
-    Some(Statement::under_way(clause, sentence, Mechanism::LeaderTransfer))
 }
 
 /// The outcome in which the voter on `store` stays, because the others would be no majority without
@@ -123,25 +94,6 @@ fn refused_stage(episode: &Episode<'_>, row: &RegionRow, store: StoreId) -> Opti
         region = row.region
     );
     Some(Statement::stuck(clause, text!(lang, "episode-keeps-quorum"), Mechanism::MemberChange))
-}
-
-/// Whether the last thing that happened to a Region's peer on a store, before the action, was that
-/// unsafe recovery destroyed it.
-fn was_destroyed_by_recovery(episode: &Episode<'_>, region: RegionId, store: StoreId) -> bool {
-    let last_change = episode.earlier_events.iter().rev().find_map(|event| match event.kind {
-        EventKind::PeerDestroyed { region: other, store: on, why, .. }
-            if (other, on) == (region, store) =>
-        {
-            Some(why == DestroyReason::Recovery)
-        }
-        EventKind::PeerCreated { region: other, store: on, .. }
-            if (other, on) == (region, store) =>
-        {
-            Some(false)
-        }
-        _ => None,
-    });
-    last_change == Some(true)
 }
 
 /// The stage of the removal of dead `learners`, after which PD builds the TiFlash replicas again.
@@ -182,28 +134,23 @@ fn partial_repair_stage(
     let (other, store) = *remaining.first()?;
     let count = remaining.len();
 
-    let regions: sim::sorted::SortedSet<RegionId> =
-        learners.iter().map(|(region, _)| *region).collect();
-    let regions: Vec<RegionId> = regions.iter().copied().collect();
-    let mut rows = regions.iter().filter_map(|region| view.matrix.row(*region));
-    let do_all_serve = rows.all(|row| view.matrix.serving_tiflash_stores(row).next().is_some());
-    let before = episode.cluster.view_before_action?;
-    let search = RepairSearch { events: episode.recent, before, now: view, regions: &regions };
-    let (clause, sentence) = match search.new_learner() {
-        Some(change) if do_all_serve => (
-            text!(
-                lang,
-                "episode-partly-repaired",
-                region = regions[0],
-                repaired = regions.len(),
-                rest = text!(lang, "episode-regions-remain", count)
-            ),
-            text!(lang, "episode-others-list-dead", change = change.clause(view, lang)),
-        ),
-        Some(_) | None => (
+    let has_new_learner = |(wanted, _): &(RegionId, StoreId)| {
+        episode.event_kinds().any(
+            |kind| matches!(kind, EventKind::SnapshotApplied { region, .. } if region == wanted),
+        )
+    };
+    let (clause, sentence) = if learners.iter().all(has_new_learner) {
+        let rest = text!(lang, "episode-regions-remain", count);
+        let (region, repaired) = (learners[0].0, learners.len());
+        (
+            text!(lang, "episode-partly-repaired", region, repaired, rest),
+            text!(lang, "episode-others-list-dead"),
+        )
+    } else {
+        (
             text!(lang, "episode-dead-unlisted", count = learners.len()),
             text!(lang, "episode-makes-room"),
-        ),
+        )
     };
     let stage = Statement::stuck(clause, sentence, Mechanism::DeadLearner);
     Some(stage.with_question(Question::Member(other.region, store)))
@@ -227,21 +174,11 @@ pub(super) fn change_stage(episode: &Episode<'_>, region: RegionId) -> Option<St
 
     let (_, added) = *episode.added_replicas().first()?;
     let store = episode.store_name(added);
-    let stage = if has_member_on(episode.open_row?, &[added], view) {
-        let clause = text!(lang, "episode-put-new", store, region);
-        Statement::outcome(
-            clause,
-            text!(lang, "episode-copied-from-leaders"),
-            Mechanism::ReplicaCount,
-        )
+    let (clause, sentence) = if has_member_on(episode.open_row?, &[added], view) {
+        (text!(lang, "episode-put-new", store, region), text!(lang, "episode-copied-from-leaders"))
     } else {
-        let clause = text!(lang, "episode-removed-again", store);
-        if episode.has_operator(region, &SURPLUS_REMOVALS) {
-            let sentence = text!(lang, "episode-surplus-removed");
-            Statement::outcome(clause, sentence, Mechanism::ReplicaCount)
-        } else {
-            Statement::unexplained(clause, text!(lang, "episode-replica-gone", region, store))
-        }
+        (text!(lang, "episode-removed-again", store), text!(lang, "episode-surplus-removed"))
     };
+    let stage = Statement::outcome(clause, sentence, Mechanism::ReplicaCount);
     Some(stage.with_question(Question::PeerCreated(region, added)))
 }

@@ -30,7 +30,6 @@ mod tiflash;
 
 use std::rc::Rc;
 
-use sim::event::OperatorName;
 use sim::health::Code;
 use sim::ids::{MINUTE, SECOND};
 use sim::store::StoreStatus;
@@ -39,7 +38,7 @@ use sim::{Command, Event, EventId, EventKind, Millis, PdCommand, RegionId, Store
 use super::change::RecentEvents;
 use super::key_ranges::is_in_shown_ranges;
 use super::{LastAction, Mechanism, NarratedCluster, Statement, Urgency, explained};
-use crate::judgement::{Explanation, OutageKind, Situation, Subject};
+use crate::judgement::{Cause, Explanation, OutageKind, Situation, Subject};
 use crate::state::cluster_view::{RegionRow, StatusInPd, StoreView};
 use crate::words::names::{listed_stores, store_name};
 use crate::{ClusterView, Lang};
@@ -203,7 +202,6 @@ impl<'a> Episode<'a> {
             Action::TransferLeader(region, store) => {
                 regions::transfer_stage(self, *region, *store, outage)
             }
-            Action::RemoveReplicas(replicas) => members::removal_stage(self, replicas, outage),
             _ if outage.is_some() => outage,
             _ if no_effect.is_some() => no_effect,
 
@@ -219,7 +217,7 @@ impl<'a> Episode<'a> {
             Action::ScaleIn(stores) => scaling::scale_in_stage(self, stores),
             Action::CancelScaleIn(_) => Some(scaling::cancelled_stage(self)),
             Action::FillDisk { store, .. } => disks::filled_stage(self, *store),
-            Action::FreeDisk(stores) => Some(disks::freed_stage(self, stores)),
+            Action::FreeDisk(_) => Some(disks::freed_stage(self)),
             Action::StopPd | Action::StartPd | Action::PdMembers { .. } => pd::members_stage(self),
             Action::LosePdRecords | Action::RebuildPd | Action::EraseTombstones => {
                 pd::records_stage(self)
@@ -227,6 +225,7 @@ impl<'a> Episode<'a> {
             Action::SetTiflashReplicas(tables) => tiflash::stage(self, tables),
             Action::Write(region) => regions::write_stage(self, *region),
             Action::Merge { source, target } => Some(regions::merge_stage(self, *source, *target)),
+            Action::RemoveReplicas(replicas) => members::removal_stage(self, replicas),
             Action::ChangeMembers(region) => members::change_stage(self, *region),
             Action::CutLinks(_)
             | Action::RestoreLinks(None)
@@ -270,14 +269,24 @@ impl<'a> Episode<'a> {
         explained::statement(clause, found, self.cluster, self.lang)
     }
 
-    /// Whether an explanation has a cause that was not there before the action.
-    fn has_new_cause(&self, found: &Explanation) -> bool {
+    /// A sentence on the causes of all that is wrong with the cluster, and then the `rest`.
+    fn after_trouble(&self, rest: &str) -> String {
+        let mut causes = Vec::new();
+        // In a task, the student has to find them.
+        if self.cluster.allows_advice {
+            causes = Explanation::all_causes(self.view, Subject::Cluster);
+        }
+        explained::after_causes(&causes, rest, self.view, self.lang)
+    }
+
+    /// Whether one of the `causes` was not there before the action.
+    fn has_new_cause(&self, causes: &[Cause]) -> bool {
         let before = self.cluster.view_before_action;
         let mut earlier = Vec::new();
         for subject in [self.subject(), Subject::Cluster] {
             earlier.extend(before.iter().flat_map(|view| Explanation::all_causes(view, subject)));
         }
-        found.causes.iter().any(|cause| !earlier.contains(cause))
+        causes.iter().any(|cause| !earlier.contains(cause))
     }
 
     /// The simulated time since the action.
@@ -298,11 +307,15 @@ impl<'a> Episode<'a> {
         self.open_row.is_none_or(|row| row.region == region)
     }
 
+    /// Whether the picture shows a Region.
     fn is_drawn(&self, row: &RegionRow) -> bool {
         let tables = self.cluster.shown_tables;
         match self.open_row {
+            // A close-up draws only its own Region.
             Some(open) => open.region == row.region,
+            // Key ranges draw each Region that has rows of their table, whichever table it begins in.
             None if self.cluster.ranges_table.is_some() => is_in_shown_ranges(self.cluster, row),
+            // The whole cluster draws the tables that a step or the filter has chosen, or else all.
             None => {
                 tables.is_empty()
                     || tables.iter().any(|name| row.table.as_deref() == Some(name.as_str()))
@@ -312,14 +325,6 @@ impl<'a> Episode<'a> {
 
     fn event_kinds(&self) -> impl DoubleEndedIterator<Item = &'a EventKind> + use<'a> {
         self.events.iter().map(|event| &event.kind)
-    }
-
-    /// Whether PD has created an operator with one of these `names` for a Region since the action.
-    fn has_operator(&self, wanted: RegionId, names: &[OperatorName]) -> bool {
-        self.event_kinds().any(|kind| {
-            matches!(kind, EventKind::OperatorCreated { region, name, .. }
-                if *region == wanted && names.contains(name))
-        })
     }
 
     fn stores(&self, ids: &[StoreId]) -> Vec<&'a StoreView> {

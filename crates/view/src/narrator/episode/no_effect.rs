@@ -8,15 +8,13 @@ use text::text;
 
 use super::action::Action;
 use super::{Episode, Statement};
-use crate::state::cluster_view::SpaceState;
-use crate::state::links::LinkFault;
 
 /// `None` if the action has an effect.
 pub(super) fn stage(episode: &Episode<'_>) -> Option<Statement> {
     let lang = episode.lang;
-    if let Some(clause) = needless_repair_clause(episode) {
+    if is_needless_repair(episode) {
         let sentence = text!(lang, "episode-nothing-to-repair");
-        return Some(Statement::unexplained(clause, sentence));
+        return Some(Statement::unexplained(text!(lang, "done-no-such-fault"), sentence));
     }
 
     let store = episode.view.matrix.store(faulted_store(&episode.action)?)?;
@@ -27,40 +25,20 @@ pub(super) fn stage(episode: &Episode<'_>) -> Option<Statement> {
     Some(Statement::unexplained(episode.action_clause.clone(), sentence))
 }
 
-/// Says that the fault that the action ends was not there. `None` if it was, or may have been.
-fn needless_repair_clause(episode: &Episode<'_>) -> Option<String> {
-    let lang = episode.lang;
-    let before = episode.cluster.view_before_action?;
+/// Whether the action would end a fault, and has left all faults as they were.
+fn is_needless_repair(episode: &Episode<'_>) -> bool {
+    let Some(before) = episode.cluster.view_before_action else { return false };
+    let is_repair = matches!(
+        episode.action,
+        Action::FreeDisk(_)
+            | Action::RestoreLinks(_)
+            | Action::Other(Command::SetMessageFaults { percent: 0, .. })
+    );
     // A fault of the same millisecond as the action is missing from the earlier view.
-    let earlier_events = episode.earlier_events.get(before.event_count..)?;
-    if earlier_events.iter().any(|event| matches!(event.kind, EventKind::Commanded(_))) {
-        return None;
-    }
-
-    match &episode.action {
-        Action::FreeDisk(stores) => {
-            let mut earlier = stores.iter().filter_map(|id| before.matrix.store(*id));
-            let was_free = earlier
-                .all(|store| !store.has_other_files && store.disk_space == SpaceState::Enough);
-            was_free
-                .then(|| text!(lang, "done-disk-was-free", stores = episode.store_names(stores)))
-        }
-        Action::RestoreLinks(Some(store))
-            if before.matrix.link_faults_of(*store).next().is_none() =>
-        {
-            Some(text!(lang, "done-links-were-fine", store = episode.store_name(*store)))
-        }
-        Action::Other(Command::SetMessageFaults { links, percent: 0, .. }) => {
-            let store = only_store(links)?;
-            let was_fine = before
-                .matrix
-                .link_faults_of(store)
-                .all(|fault| matches!(fault, LinkFault::Slow(_)));
-            was_fine
-                .then(|| text!(lang, "done-none-were-dropped", store = episode.store_name(store)))
-        }
-        _ => None,
-    }
+    let mut unseen = episode.earlier_events.iter().skip(before.event_count);
+    is_repair
+        && before.matrix.faults == episode.view.matrix.faults
+        && !unseen.any(|event| matches!(event.kind, EventKind::Commanded(_)))
 }
 
 /// The one store whose disk, clock or links the action has made faulty.

@@ -3,14 +3,13 @@
 
 use commands::ConfigChange;
 use sim::command::{Halt, MachineCommand, Scheduler, TableCommand};
-use sim::fault::Links;
 use sim::placement::{Rule, RuleChange};
 use sim::setting::SchedulerKind;
 use sim::{Command, PdCommand, StoreId};
 use text::text;
 
 use crate::state::cluster_view::{TableView, short_table_name};
-use crate::words::faults::{delay_clause, message_fault_clause, node_names};
+use crate::words::faults::{delay_clause, message_fault_clause};
 use crate::words::names::{listed_stores, store_name};
 use crate::{ClusterView, Lang};
 
@@ -48,13 +47,6 @@ pub(super) fn clause(command: &Command, view: &ClusterView, lang: Lang) -> Strin
         _ => None,
     };
     clause.unwrap_or_else(|| text!(lang, "done-command"))
-}
-
-/// Says which nodes can no longer reach which.
-pub(super) fn cut_clause(links: &Links, view: &ClusterView, lang: Lang) -> String {
-    let names = |ids: &[StoreId]| listed_stores(view, ids, lang);
-    let [from, to] = [&links.from, &links.to].map(|nodes| node_names(nodes, &names, lang));
-    text!(lang, "done-cut", from, to)
 }
 
 fn machine_clause(command: &MachineCommand, view: &ClusterView, lang: Lang) -> Option<String> {

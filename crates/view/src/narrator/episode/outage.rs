@@ -1,18 +1,16 @@
 //! The stage of any episode in which the writes of its subject fail. The headline says what was
 //! done and how writes fail, and the subject's explanation says why.
 
+use sim::Command;
 use sim::command::TableCommand;
 use sim::health::Code;
-use sim::{Command, RegionId};
 use text::text;
 
 use super::action::Action;
 use super::{Episode, Mechanism, Statement, Urgency, pd_outage, recovery};
-use crate::judgement::{
-    Cause, Explanation, FailingRegions, Harm, LinkTrouble, Outage, OutageKind, StoreTrouble,
-};
+use crate::judgement::{Cause, Explanation, FailingRegions, Harm, Outage, OutageKind};
 use crate::narrator::condition::first_write_pending;
-use crate::narrator::explained::after_causes;
+use crate::narrator::explained::{after_causes, headline_with_cause};
 use crate::state::participation::{Participation, VoterCount};
 use crate::why::Question;
 
@@ -54,25 +52,28 @@ fn neutral_clause(episode: &Episode<'_>) -> String {
     }
 }
 
-/// Says that a replica of `region` is removed, if the action asked for that and PD has done it.
-pub(super) fn removal_clause(episode: &Episode<'_>, region: RegionId) -> Option<String> {
-    let store = episode.store_name(episode.finished_removal(region)?);
-    Some(text!(episode.lang, "done-removed", store))
-}
-
 /// The stage in which Regions take no writes until the user repairs them.
 fn lasting_stage(episode: &Episode<'_>, failing: FailingRegions, found: &Explanation) -> Statement {
     let Episode { view, lang, .. } = *episode;
-    let removal = removal_clause(episode, failing.first);
+    let removed = episode.finished_removal(failing.first);
+    let removal = removed.map(|id| text!(lang, "done-removed", store = episode.store_name(id)));
     // PD's timeout changes only its own records.
     let is_new = !matches!(episode.action, Action::MarkDown(_))
         && episode.earlier_outage(failing.first) != Some(failing.kind)
-        && (removal.is_some() || episode.has_new_cause(found));
+        && (removal.is_some() || episode.has_new_cause(&found.causes));
 
     let done = removal.as_ref().unwrap_or(&episode.action_clause);
-    let clause = match failing.kind {
-        OutageKind::NoMajority if is_new => no_majority_clause(episode, failing, done),
-        OutageKind::NoSpace if is_new => text!(lang, "episode-too-few-have-room", done),
+    let clause = match (failing.kind, found.causes.first_chunk::<1>()) {
+        // The filled button repairs the gravest cause first, so the headline names it, even if it
+        // is older than the action.
+        (_, Some(gravest))
+            if is_new && episode.cluster.allows_advice && !episode.has_new_cause(gravest) =>
+        {
+            let words = |cause| text!(lang, "episode-two-causes", cause, done);
+            headline_with_cause(&gravest[0], &words, view, lang)
+        }
+        (OutageKind::NoMajority, _) if is_new => no_majority_clause(episode, failing, done),
+        (OutageKind::NoSpace, _) if is_new => text!(lang, "episode-too-few-have-room", done),
         _ => neutral_clause(episode),
     };
     let stage = episode.explained(clause, found);
@@ -163,16 +164,7 @@ fn election_stage(
         _ => (waiting, "now-election"),
     };
 
-    // An election makes up for an absent voter, and for no other cause.
-    let is_absence = |cause: &Cause| {
-        use StoreTrouble::{DiskLost, Paused, Removed, Stopped};
-        match cause {
-            Cause::Store(trouble, _) => matches!(trouble, DiskLost | Removed | Stopped | Paused),
-            Cause::Link(LinkTrouble::Dropped(faults, 100), _) => faults.kind.is_none(),
-            _ => matches!(cause, Cause::Link(LinkTrouble::Cut, _)),
-        }
-    };
-    let causes = if found.causes.iter().all(is_absence) { &[][..] } else { &found.causes };
+    let causes = if found.causes.iter().all(Cause::is_absence) { &[][..] } else { &found.causes };
     let rule = if causes.is_empty() { rule } else { "episode-election-may-not-help" };
     Statement::under_way(clause, after_causes(causes, lang.text(rule), view, lang), mechanism)
         .with_urgency(Urgency::Electing)

@@ -47,16 +47,9 @@ pub(super) fn members_stage(episode: &Episode<'_>) -> Option<Statement> {
 /// such a store, the other stores ask PD for its address in vain.
 pub(super) fn records_stage(episode: &Episode<'_>) -> Option<Statement> {
     let Episode { view, lang, .. } = *episode;
-    if let Some(mut stage) = endless_lookups(episode.cluster, lang) {
-        if let Some(Question::Resolve(_, target)) = stage.question
-            && !matches!(episode.action, Action::EraseTombstones)
-        {
-            let store = episode.store_name(target);
-            stage.sentence = text!(lang, "episode-not-registered-again", store);
-        }
-        return Some(stage);
-    }
-    if let Some(stage) = blacklisted_stage(episode) {
+    if let Some(stage) =
+        endless_lookups(episode.cluster, lang).or_else(|| blacklisted_stage(episode))
+    {
         return Some(stage);
     }
     if matches!(episode.action, Action::EraseTombstones) {

@@ -2,18 +2,13 @@
 //! with other operators, or a setting may keep it from starting any.
 
 use sim::StoreId;
-use sim::ids::SECOND;
 use text::text;
 
-use super::action::Action;
-use super::outage::removal_clause;
-use super::replicas::{has_data, moves_replicas};
+use super::replicas::has_data;
 use super::{Episode, Mechanism, Statement};
-use crate::judgement::WaitReason;
-use crate::state::cluster_view::{RegionRow, RepairsOff};
-
-/// If nothing is in its way, PD has begun to move a replica this long after an action.
-pub(super) const FIRST_MOVE_MS: u64 = 15 * SECOND;
+use crate::judgement::{Cause, WaitReason, moves_replicas};
+use crate::narrator::explained::{effect, headline_with_cause};
+use crate::state::cluster_view::RegionRow;
 
 /// The headline while PD works on a change of replicas, and while the change only waits for PD.
 pub(super) struct WorkClauses {
@@ -56,20 +51,10 @@ impl Episode<'_> {
         mechanism: Mechanism,
     ) -> Statement {
         let changed_stores = self.stores_being_changed(rows, stores);
-        if !changed_stores.is_empty() {
-            let stage = Statement::under_way(clauses.working, sentence, mechanism);
-            return Statement { changed_stores, ..stage };
-        }
-
-        // A pause between two operators needs no explanation, but a change that never begins does.
-        let of_all_regions = self.about_all_regions();
-        let mut changes =
-            of_all_regions.added_replicas().into_iter().chain(of_all_regions.removed_replicas());
-        let has_begun = changes.any(|(_, store)| stores.contains(&store));
-        if has_begun || self.elapsed_ms() < FIRST_MOVE_MS {
+        if changed_stores.is_empty() {
             return self.awaiting_pd(clauses.waiting, sentence, mechanism);
         }
-        self.awaiting_pd(clauses.waiting, text!(self.lang, "episode-pd-queues"), mechanism)
+        Statement { changed_stores, ..Statement::under_way(clauses.working, sentence, mechanism) }
     }
 
     /// A stage that ends when PD has added or removed replicas. If a setting keeps PD from that,
@@ -81,30 +66,21 @@ impl Episode<'_> {
         mechanism: Mechanism,
     ) -> Statement {
         match self.situation.waits_for {
-            Some(WaitReason::Setting(setting)) => held_back_stage(self, setting),
+            Some(WaitReason::Setting(setting)) => {
+                self.held_back_stage(&Cause::Setting(setting), mechanism)
+            }
             _ => Statement::under_way(clause, sentence, mechanism),
         }
     }
-}
 
-/// Says that PD does not act because of a `setting`.
-pub(super) fn held_back_stage(episode: &Episode<'_>, setting: RepairsOff) -> Statement {
-    let lang = episode.lang;
-    let removal = match &episode.action {
-        Action::RemoveReplicas(replicas) => {
-            replicas.first().and_then(|(region, _)| removal_clause(episode, *region))
-        }
-        _ => None,
-    };
-    let done = removal.as_ref().unwrap_or(&episode.action_clause);
-    // The headline names the setting, because an incident's symptom can replace the sentence.
-    let (clause, sentence) = match setting {
-        RepairsOff::Halted => {
-            (text!(lang, "episode-pd-halted", done), text!(lang, "episode-scheduling-halted"))
-        }
-        RepairsOff::LimitZero => {
-            (text!(lang, "episode-pd-limited", done), text!(lang, "episode-replica-limit-zero"))
-        }
-    };
-    Statement::stuck(clause, sentence, Mechanism::Scheduling)
+    /// Says what was done, and which `cause` keeps PD from going on. The headline names the cause,
+    /// because an incident's symptom can replace the sentence.
+    pub(super) fn held_back_stage(&self, cause: &Cause, mechanism: Mechanism) -> Statement {
+        let words = |cause| text!(self.lang, "episode-held-back", done = self.action_clause, cause);
+        Statement::stuck(
+            headline_with_cause(cause, &words, self.view, self.lang),
+            effect(cause, self.lang).unwrap_or_default(),
+            Mechanism::for_cause(cause).unwrap_or(mechanism),
+        )
+    }
 }

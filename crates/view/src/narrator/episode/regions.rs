@@ -1,6 +1,6 @@
 //! The episodes of actions on one Region: a write, a split, a merge, and a transfer of the leader.
 
-use sim::event::{OperatorEnd, OperatorName};
+use sim::event::OperatorEnd;
 use sim::ids::SECOND;
 use sim::{EventKind, RegionId, StoreId};
 use text::text;
@@ -82,15 +82,7 @@ pub(super) fn split_stage(
     let lacks_replica = members.any(|(cell, _)| cell.is_working() && !has_data(cell));
     if lacks_replica || !accepts_writes(new) {
         let clause = text!(lang, "episode-split-forming", region, new);
-        // The picture shows the first leader a moment before it has won.
-        let is_elected = episode
-            .event_kinds()
-            .any(|kind| matches!(kind, EventKind::BecameLeader { region, .. } if *region == new));
-        let sentence = if is_elected {
-            text!(lang, "episode-split-reaches-last")
-        } else {
-            text!(lang, "episode-split-spreads")
-        };
+        let sentence = text!(lang, "episode-split-spreads");
         return Some(Statement::under_way(clause, sentence, Mechanism::SplitAndMerge));
     }
     let clause = text!(lang, "episode-split-done", region, new);
@@ -119,8 +111,9 @@ pub(super) fn merge_stage(episode: &Episode<'_>, source: RegionId, target: Regio
 /// runs, and if it has succeeded.
 pub(super) fn abandoned_stage(episode: &Episode<'_>, region: RegionId) -> Option<Statement> {
     let status = episode.event_kinds().find_map(|kind| match kind {
+        // PD's names for the operators that a user has ordered all begin with "admin".
         EventKind::OperatorEnded { region: ended, name, status }
-            if *ended == region && is_requested_by_user(*name) =>
+            if *ended == region && name.name().starts_with("admin") =>
         {
             Some(*status)
         }
@@ -136,23 +129,6 @@ pub(super) fn abandoned_stage(episode: &Episode<'_>, region: RegionId) -> Option
     let clause = text!(lang, "episode-change-abandoned", region);
     let stage = Statement::stuck(clause, sentence, Mechanism::Scheduling);
     Some(stage.with_question(Question::NoOperator(region)))
-}
-
-fn is_requested_by_user(name: OperatorName) -> bool {
-    use OperatorName::{
-        AdminAddLearner, AdminAddPeer, AdminMergeRegion, AdminMovePeer, AdminRemovePeer,
-        AdminSplitRegion, AdminTransferLeader,
-    };
-    matches!(
-        name,
-        AdminAddLearner
-            | AdminAddPeer
-            | AdminMergeRegion
-            | AdminMovePeer
-            | AdminRemovePeer
-            | AdminSplitRegion
-            | AdminTransferLeader
-    )
 }
 
 /// The stage of the transfer of a Region's leader to the store `target`. `outage` tells why writes
@@ -199,12 +175,11 @@ pub(super) fn transfer_stage(
         Statement::outcome(clause, sentence, Mechanism::LeaderTransfer)
     } else if has_led {
         let clause = text!(lang, "episode-lead-moved-on", store, change = election?);
-        if episode.has_operator(region, &[OperatorName::BalanceLeader]) {
-            let sentence = text!(lang, "episode-pd-moves-leaders");
-            Statement::outcome(clause, sentence, Mechanism::LeaderTransfer)
-        } else {
-            Statement::unexplained(clause, text!(lang, "episode-leader-not-pinned"))
-        }
+        Statement::outcome(
+            clause,
+            text!(lang, "episode-pd-moves-leaders"),
+            Mechanism::LeaderTransfer,
+        )
     } else if let Some(sentence) = explain_unfit_successor(episode, row, target) {
         let clause = text!(lang, "episode-cannot-lead", store, region);
         Statement::stuck(clause, sentence, Mechanism::LeaderTransfer)

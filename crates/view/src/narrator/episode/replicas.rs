@@ -1,7 +1,6 @@
 //! Facts about replicas that several kinds of episodes need: where they are, and how they have
 //! moved.
 
-use sim::event::OperatorName;
 use sim::region::Region;
 use sim::store::Engine;
 use sim::{EventKind, RegionId, StoreId, TableId};
@@ -34,18 +33,6 @@ pub(super) fn affected_rows<'a>(episode: &Episode<'a>, stores: &[StoreId]) -> Ve
 pub(super) fn member_stores(row: &RegionRow, engine: Engine, view: &ClusterView) -> Vec<StoreId> {
     let members = view.matrix.members(row).filter(|(_, store)| store.engine == engine);
     members.map(|(_, store)| store.id).collect()
-}
-
-/// Whether PD has an operator for a Region that does more than transfer its leader.
-pub(super) fn is_being_changed(region: RegionId, view: &ClusterView) -> bool {
-    let mut operators = view.pd.operators.iter();
-    operators.any(|operator| operator.region == region && moves_replicas(operator.name))
-}
-
-/// Whether an operator does more than transfer a leader.
-pub(super) fn moves_replicas(name: OperatorName) -> bool {
-    use OperatorName::{AdminTransferLeader, BalanceLeader, EvictLeader, FixLeaderRole};
-    !matches!(name, AdminTransferLeader | BalanceLeader | EvictLeader | FixLeaderRole)
 }
 
 /// How many replicas on stores of this engine a Region of the table `table_id` should have.

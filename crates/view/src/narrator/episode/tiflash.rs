@@ -10,9 +10,9 @@ use text::text;
 
 use super::action::Action;
 use super::pd_work::WorkClauses;
-use super::replicas::{is_being_changed, member_stores};
+use super::replicas::member_stores;
 use super::{Episode, Mechanism, Statement, Urgency};
-use crate::judgement::{Explanation, Subject, dead_learners};
+use crate::judgement::{Explanation, Subject, dead_learners, is_being_changed};
 use crate::narrator::explained::after_causes;
 use crate::narrator::full_sentence;
 use crate::narrator::stuck_replica::HeldUpReplicas;
@@ -93,17 +93,8 @@ pub(super) fn stage_after_ended_action(
 fn asked_stage(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> Statement {
     let lang = episode.lang;
     let ChangedTables { names: tables, count, .. } = changed;
-    let is_lowered =
-        surplus_learners(episode, changed) > 0 || dropped_learner_count(episode, changed).is_some();
-    let (clause, sentence) = if is_lowered {
-        (
-            text!(lang, "episode-tiflash-lowered", tables, count),
-            text!(lang, "episode-tiflash-surplus", count),
-        )
-    } else {
-        (text!(lang, "episode-tiflash-asked", tables, count), text!(lang, "episode-pd-checks-list"))
-    };
-    episode.awaiting_pd(clause, sentence, Mechanism::TiflashReplica)
+    let clause = text!(lang, "episode-tiflash-asked", tables, count);
+    episode.awaiting_pd(clause, text!(lang, "episode-pd-checks-list"), Mechanism::TiflashReplica)
 }
 
 /// The stage in which a known cause holds the new replicas up.
@@ -214,23 +205,6 @@ fn surplus_learners(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> u64 {
     changed.rows.iter().map(learner_count).max().unwrap_or(0).saturating_sub(changed.count)
 }
 
-/// How many learners of the tables PD has removed from TiFlash stores in service since the action.
-/// That shows that the action lowered the number of replicas. `None` if it has removed none, or has
-/// also added one, because it may only have moved it.
-fn dropped_learner_count(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> Option<usize> {
-    let is_learner_of_tables = |(region, store): &(RegionId, StoreId)| {
-        let store = episode.view.matrix.store(*store);
-        changed.rows.iter().any(|row| row.region == *region)
-            && store.is_some_and(|store| store.engine == Engine::TiFlash && !store.is_gone())
-    };
-    let episode = episode.about_all_regions();
-    if episode.added_replicas().iter().any(is_learner_of_tables) {
-        return None;
-    }
-    let count = episode.removed_replicas().into_iter().filter(is_learner_of_tables).count();
-    (count > 0).then_some(count)
-}
-
 /// The stage in which the replicas are on their way. `None` if no table awaits any.
 fn building_stage(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> Option<Statement> {
     let Episode { view, lang, .. } = *episode;
@@ -261,33 +235,9 @@ fn settled_stage(episode: &Episode<'_>, changed: &ChangedTables<'_>) -> Statemen
     let ChangedTables { names: tables, count, .. } = changed;
     let (clause, sentence) = if *count == 0 {
         (text!(lang, "episode-tiflash-none", tables), text!(lang, "episode-rows-stay-in-tikv"))
-    } else if matches!(episode.action, Action::SetTiflashReplicas(_))
-        && let Some(removed) = dropped_learner_count(episode, changed)
-    {
-        (
-            text!(lang, "episode-tiflash-left", tables, count),
-            text!(lang, "episode-surplus-learner-gone", removed),
-        )
-    } else if let Some(change) = episode.recent.finished_scale_in() {
-        (
-            text!(lang, "episode-tiflash-left", tables, count),
-            text!(lang, "episode-scale-in-finished", change = change.clause(episode.view, lang)),
-        )
     } else {
-        (text!(lang, "episode-tiflash-ready", tables, count), ready_sentence(episode))
+        let sentence = episode.after_trouble(lang.text("episode-analytics-read"));
+        (text!(lang, "episode-tiflash-ready", tables, count), sentence)
     };
     Statement::outcome(clause, sentence, Mechanism::TiflashLearners)
-}
-
-/// Says that analytics work, and what is still wrong if a recovery has left too few TiKV stores.
-fn ready_sentence(episode: &Episode<'_>) -> String {
-    let Episode { view, lang, .. } = *episode;
-    let stores = view.matrix.stores.iter().filter(|store| store.engine == Engine::TiKv);
-    let left = stores.filter(|store| !store.is_gone()).count() as u64;
-    let wanted = view.matrix.max_replicas;
-    if left < wanted {
-        text!(lang, "episode-ready-but-few-stores", left, wanted)
-    } else {
-        text!(lang, "episode-analytics-read")
-    }
 }

@@ -16,7 +16,7 @@ use crate::ClusterView;
 use crate::judgement::{Cause, OutageKind};
 use crate::scene::{FailedService, Measurement, Scene};
 use extent::Extent;
-pub(super) use repair::RepairSearch;
+use repair::RepairSearch;
 
 /// The state of an incident's symptom in one cluster, after the user's last action.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -7,15 +7,16 @@ use sim::{EventKind as E, RegionId, StoreId};
 
 use super::extent::Extent;
 use crate::ClusterView;
+use crate::judgement::{Cause, Explanation, Subject};
 use crate::narrator::change::{ChangeKind, ObservedChange, RecentEvents};
 
-pub(in crate::narrator) struct RepairSearch<'a> {
-    pub(in crate::narrator) events: RecentEvents<'a>,
+pub(super) struct RepairSearch<'a> {
+    pub(super) events: RecentEvents<'a>,
     /// The cluster when it had the symptom.
-    pub(in crate::narrator) before: &'a ClusterView,
-    pub(in crate::narrator) now: &'a ClusterView,
+    pub(super) before: &'a ClusterView,
+    pub(super) now: &'a ClusterView,
     /// The Regions that have lost the symptom between these two views.
-    pub(in crate::narrator) regions: &'a [RegionId],
+    pub(super) regions: &'a [RegionId],
 }
 
 impl RepairSearch<'_> {
@@ -84,37 +85,24 @@ impl RepairSearch<'_> {
         })
     }
 
-    /// The snapshot that has filled a new TiFlash learner, and the old learner that it replaced.
-    pub(in crate::narrator) fn new_learner(&self) -> Option<ObservedChange> {
+    /// The snapshot that has filled a new TiFlash learner.
+    fn new_learner(&self) -> Option<ObservedChange> {
         self.events.find(&|kind| {
-            let E::SnapshotApplied { region, store: new, .. } = *kind else { return None };
-            if !self.regions.contains(&region)
-                || self.now.matrix.store(new)?.engine != Engine::TiFlash
-            {
-                return None;
-            }
-            let members = &self.now.matrix.row(region)?.configuration;
-            let mut change = ChangeKind::LearnerAdded(new);
-            for (cell, old) in self.before.matrix.members(self.before.matrix.row(region)?) {
-                if old.engine != Engine::TiFlash || members.peer(cell.member?.id).is_some() {
-                    continue;
-                }
-                // PD replaces a learner on a Tombstone as soon as it has a free store (tikv#18458).
-                if old.is_gone() && !self.before.matrix.has_member(region, new) {
-                    return Some(ChangeKind::LostLearnerReplaced { old: old.id, new });
-                }
-                if cell.is_destroyed() {
-                    change = ChangeKind::DeadLearnerReplaced(new);
-                }
-            }
-            Some(change)
+            let E::SnapshotApplied { region, store, .. } = *kind else { return None };
+            let is_on_tiflash = self.now.matrix.store(store)?.engine == Engine::TiFlash;
+            (is_on_tiflash && self.regions.contains(&region))
+                .then_some(ChangeKind::LearnerAdded(store))
         })
     }
 
     /// Each such repair ends with an election, so the event that made it possible is preferred.
     fn for_writes(&self) -> Option<ObservedChange> {
-        let had_blacklist =
-            |id| self.before.matrix.harmful_blacklistings().any(|lookup| lookup.from == id);
+        let causes = Explanation::all_causes(self.before, Subject::Cluster);
+        let had_blacklist = |id| {
+            causes
+                .iter()
+                .any(|cause| matches!(cause, Cause::Blacklisted { from, .. } if *from == id))
+        };
         let is_member =
             |id| self.regions.iter().any(|region| self.now.matrix.has_member(*region, id));
         let has_lost_region = self.regions.iter().any(|id| self.now.matrix.row(*id).is_none());
@@ -124,16 +112,7 @@ impl RepairSearch<'_> {
                 Some(ChangeKind::LeaderForced)
             }
             E::StoreStarted(id) if had_blacklist(id) && is_member(id) => {
-                if self
-                    .before
-                    .matrix
-                    .harmful_blacklistings()
-                    .all(|old| self.events.contains(&E::StoreStarted(old.from)))
-                {
-                    Some(ChangeKind::AllBlacklistsCleared)
-                } else {
-                    Some(ChangeKind::BlacklistCleared(id))
-                }
+                Some(ChangeKind::BlacklistCleared)
             }
             _ => None,
         });

@@ -16,7 +16,7 @@ pub(super) struct ChangeRule {
 
 pub(super) const RULES: &[ChangeRule] = &[
     ChangeRule {
-        phrases: &["leads now", "leads region # now", "won the election", "handed the lead"],
+        phrases: &["leads now", "leads region # now", "won the election"],
         is_true: |run| run.was_elected(),
     },
     ChangeRule {
@@ -82,7 +82,7 @@ pub(super) const RULES: &[ChangeRule] = &[
         is_true: |run| run.has_returned() && run.has_voter_on(|store| run.is_store(store)),
     },
     ChangeRule {
-        phrases: &["can connect again", "cleared the blacklist"],
+        phrases: &["can connect again", "cleared the blacklist", "clears a store's blacklist"],
         is_true: |run| run.has_started() && run.has_blacklist(),
     },
     ChangeRule { phrases: &["a restart ended the retries"], is_true: |run| run.has_started() },
@@ -101,18 +101,12 @@ pub(super) const RULES: &[ChangeRule] = &[
         is_true: |run| run.has_become(StoreStatus::Up),
     },
     ChangeRule {
-        phrases: &[
-            "and then removed it",
-            "pd rebuilt",
-            "only to even out the stores",
-            "pd removed a lagging replica",
-        ],
+        phrases: &["and then removed it", "pd replaced", "pd removed a lagging replica"],
         is_true: |run| run.have_members_changed(),
     },
     ChangeRule {
         phrases: &[
-            "pd added a learner",
-            "pd replaced the",
+            "pd added a new learner",
             "snapshot has reached",
             "the snapshot for",
             "repaired; #",

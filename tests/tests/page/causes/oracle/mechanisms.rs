@@ -51,6 +51,9 @@ impl RunEvidence<'_> {
             }
             Mechanism::LearnerAhead => self.was_leader_forced() && self.has_had_tiflash_learner(),
             Mechanism::DiskSpace => self.is_short_of_space(),
+            Mechanism::SlowDisk => {
+                self.cluster.faults().iter().any(|fault| matches!(fault, Fault::SlowDisk(..)))
+            }
             Mechanism::Timestamps => self.is_pd_disturbed(),
             Mechanism::ClusterId => !pd.gives_timestamps() && self.has_pd_lost_disks(),
             Mechanism::StoreRecords => self.lacks_store_record(),
