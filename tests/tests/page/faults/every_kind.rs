@@ -1,5 +1,6 @@
-//! Plays every fault of the simulator in the playground, alone and in pairs. Wherever one does
-//! harm, the screen names it, and the filled button ends the harm or says that nothing can.
+//! Plays every fault of the simulator, of pd-ctl and of TiUP in the playground, alone and in pairs.
+//! Wherever one does harm, the screen names it, and the filled button ends the harm or says that
+//! nothing can.
 
 use anyhow::{Result, bail, ensure};
 use commands::CommandTool;
@@ -14,7 +15,7 @@ const STORES: &[&str] = &["1", "2", "503"];
 const STORES_AND_PD: &[&str] = &["1", "2", "503", "pd"];
 const ONCE: &[&str] = &[""];
 
-/// A command of the simulator that can do harm.
+/// A command that can do harm.
 struct FaultKind {
     /// The command's fixed words in the grammar.
     words: &'static str,
@@ -62,25 +63,73 @@ const FAULT_KINDS: &[FaultKind] = &[
     kind("lose pd leader", "lose pd leader", ONCE, &["leads PD"]),
     kind("lose pd machine", "lose pd machine TARGET", &["1", "1,2"], &["for good"]),
     kind("lose pd disks", "stop pd; lose pd disks; start pd", ONCE, &["cluster's ID"]),
+    kind("store delete", "pd-ctl store delete 503", ONCE, &["scaled in", "no other store"]),
+    kind(
+        "scheduler add evict-leader-scheduler",
+        "pd-ctl scheduler add evict-leader-scheduler 1",
+        ONCE,
+        &["evict", "leaders off"],
+    ),
+    kind("config set halt-scheduling", "pd-ctl config set halt-scheduling true", ONCE, &["halted"]),
+    kind(
+        "config set replica-schedule-limit",
+        "pd-ctl config set replica-schedule-limit 0",
+        ONCE,
+        &["limit"],
+    ),
+    kind("config set max-replicas", "pd-ctl config set max-replicas 4", ONCE, &["for 4 replicas"]),
+    kind(
+        "config placement-rules rule-bundle delete",
+        "pd-ctl config placement-rules rule-bundle delete tiflash",
+        ONCE,
+        &["rule is missing"],
+    ),
+    kind("tiup cluster stop", "tiup cluster stop regionscope -R tiflash", ONCE, &["stopped"]),
+    kind(
+        "tiup cluster scale-in",
+        "tiup cluster scale-in regionscope -N 10.0.1.52:3930 --force",
+        ONCE,
+        &["removed", "lost its disk"],
+    ),
 ];
 
-/// The first words of the simulator's other commands: repairs, clients, queries and test hooks.
-const NO_FAULTS: [&str; 15] = [
-    "start",
-    "add",
-    "mount",
-    "resume",
-    "heal",
-    "load",
-    "read",
-    "query",
-    "wait",
-    "faults",
-    "precheck",
-    "alerts",
-    "metrics",
-    "help",
-    "tikv-test",
+/// Why each other command is no fault of its own. A command has its fixed words here, and `*`
+/// stands for any further ones.
+const NO_FAULTS: &[(&str, &str)] = &[
+    (
+        "it only reads or waits",
+        "wait *, faults, precheck, alerts, metrics, help, store, store check, region *, \
+         operator show, operator check, config show *, cluster, label, member, member leader \
+         show, health, scheduler show, config placement-rules show, config placement-rules \
+         rule-group show, config placement-rules rule-bundle get, config placement-rules \
+         rule-bundle load, unsafe remove-failed-stores show, tiup cluster display, tiup cluster \
+         audit",
+    ),
+    ("it drives clients or tests", "load *, read *, query *, tikv-test *"),
+    (
+        "it ends a fault, or belongs to a cure",
+        "start *, add *, mount *, resume *, heal *, store cancel-delete, store \
+         remove-tombstone, unsafe remove-failed-stores *, member delete *, tiup cluster start, \
+         tiup cluster scale-out, tiup cluster prune",
+    ),
+    (
+        "PD undoes or completes it by itself",
+        "operator add *, operator remove, member leader resign",
+    ),
+    (
+        "it only steers where and how fast PD moves replicas and leaders",
+        "store label, store weight, store limit, scheduler add balance-leader-scheduler, \
+         scheduler add balance-region-scheduler, scheduler remove, scheduler pause, scheduler \
+         resume, scheduler config *, config set *",
+    ),
+    (
+        "its harm is that of a missing rule or of too few stores, which are played",
+        "config placement-rules *",
+    ),
+    (
+        "it stops or restarts stores, which is played",
+        "tiup cluster restart, tiup cluster reload, tiup cluster upgrade, tiup cluster exec",
+    ),
 ];
 
 /// One kind of fault at one of its targets.
@@ -188,10 +237,17 @@ fn play(faults: &[Fault], harmful: &[Fault], minutes: u64) -> Result<bool> {
 
 #[test]
 fn the_list_has_every_fault_of_the_grammar() {
-    let simulated = commands::all_syntaxes().filter(|it| it.tool() == CommandTool::Simulator);
-    let mut missing: Vec<_> = simulated.map(|syntax| syntax.words).collect();
+    // SQL changes only tables. A host's shell has other names for the simulator's faults.
+    let tools = [CommandTool::Simulator, CommandTool::PdCtl, CommandTool::Tiup];
+    let syntaxes = commands::all_syntaxes().filter(|syntax| tools.contains(&syntax.tool()));
+    let mut missing: Vec<_> = syntaxes.map(|syntax| syntax.words).collect();
     missing.retain(|words| FAULT_KINDS.iter().all(|kind| kind.words != *words));
-    missing.retain(|words| !NO_FAULTS.iter().any(|first| words.split(' ').next() == Some(first)));
+    for listed in NO_FAULTS.iter().flat_map(|(_reason, commands)| commands.split(", ")) {
+        missing.retain(|words| match listed.strip_suffix('*') {
+            Some(start) => !format!("{words} ").starts_with(start),
+            None => *words != listed,
+        });
+    }
 
     assert_eq!(missing, [""; 0], "add these to FAULT_KINDS or to NO_FAULTS");
 }
@@ -229,7 +285,7 @@ mod random {
             let mut faults = Fault::all();
             let first = random.one_of(&faults);
             // A second fault of the same store or of PD could hide the first.
-            let is_of_pd = |fault: &Fault| fault.lines().contains("pd");
+            let is_of_pd = |fault: &Fault| fault.lines().contains(" pd");
             faults.retain(|it| it.target != first.target && !(is_of_pd(it) && is_of_pd(&first)));
             let pair = [first, random.one_of(&faults)];
             let minutes = random.one_of(&[2, 15]);

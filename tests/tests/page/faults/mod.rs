@@ -10,7 +10,7 @@ use tests::script::cluster_of;
 use view::Lang;
 use view::guide::Suggestion;
 use view::judgement::{Cause, Explanation, Subject, Verdict};
-use view::narrator::stage_lists;
+use view::narrator::{Mechanism, stage_lists};
 
 /// The playground, in which TiKV 1 leads Region 60 of `shop.stock`, after these lines.
 #[track_caller]
@@ -91,6 +91,60 @@ fn a_paused_apply_is_no_silent_store() {
 
     assert!(!verdict(&screen).contains("heard"), "{}", verdict(&screen));
     assert!(screen.words().contains("TiFlash 503"), "{}", screen.words());
+}
+
+#[test]
+fn why_says_that_one_lagging_copy_fails_analytics_and_lists_the_stages() {
+    let mut screen = after("pause apply of 503; wait 40s");
+
+    screen.ask_why();
+
+    let answer = screen.model.shown.panel().why.clone().expect("it was asked");
+    let (_, mechanism) = answer.narrated.clone().expect("it is about the headline");
+    assert!(mechanism.text(Lang::En).contains("if one of them has fallen behind"), "{mechanism:?}");
+    assert!(format!("{:?}", answer.stages).contains("applies no log entries"), "{answer:?}");
+}
+
+#[test]
+fn why_begins_with_the_mechanism_of_the_fault() {
+    for (fault, mechanism) in
+        [("slow disk of 1 by 2s", Mechanism::SlowDisk), ("cut 1 pd", Mechanism::Heartbeats)]
+    {
+        let screen = after(&format!("{fault}; wait 4m"));
+
+        assert_eq!(screen.narrate(&[0], None).mechanism, Some(mechanism), "{fault}");
+    }
+}
+
+#[test]
+fn the_shortest_verdict_still_says_what_is_wrong_with_a_link() {
+    for (fault, reason) in [("cut 1 pd", "cut off from PD"), ("delay 1 2 60s", "messages delayed")] {
+        let screen = after(&format!("{fault}; wait 4m"));
+
+        let reasons = Verdict::from_view(screen.view(0)).reasons(Lang::En);
+        assert_eq!(reasons.last().map(String::as_str), Some(reason));
+    }
+}
+
+#[test]
+fn of_two_causes_the_headline_names_the_one_that_the_button_repairs() {
+    for (lines, headline, repair) in [
+        ("stop store 2; wait 1m; fill disk of 5", "TiKV 2 is stopped, and the disk of TiKV 5 is full: writes fail.", "Start TiKV 2"),
+        ("pause store 1; wait 1m; cut 2 5", "TiKV 1 is frozen, and TiKV 2 is cut off from TiKV 5: writes fail.", "Resume TiKV 1"),
+    ] {
+        let mut screen = after(&format!("{lines}; wait 1m"));
+
+        assert!(screen.words().starts_with(headline), "{}", screen.words());
+        assert_eq!(filled_button(&mut screen).as_deref(), Some(repair));
+    }
+}
+
+#[test]
+fn the_verdict_does_not_pass_over_the_cause_that_the_button_repairs() {
+    let mut screen = after("stop store 2; wait 1m; slow disk of 1 by 2s; wait 1m");
+
+    assert_eq!(filled_button(&mut screen).as_deref(), Some("Start TiKV 2"));
+    assert!(verdict(&screen).contains("stopped"), "{}", verdict(&screen));
 }
 
 #[test]
