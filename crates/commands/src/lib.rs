@@ -59,6 +59,7 @@ pub use grammar::pattern::Slot;
 pub use grammar::syntax::{CommandTool, Syntax, is_real};
 pub use line::catalog::{all_syntaxes, syntaxes};
 pub use line::describe::{describe_command, reply};
+pub use line::naming::{Naming, StoreHosts};
 pub use line::parse::{parse, parse_for_releases, parse_line};
 pub use line::pasted::{is_commented_command, split_pasted, without_prompt};
 pub use read::error::{Expected, ParseError, Problem};

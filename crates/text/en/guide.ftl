@@ -63,7 +63,7 @@ verdict-unreported = { $count ->
    *[other] PD has no report of { $count } Regions
 }
 verdict-tables = { $count } tables
-verdict-two-stores = stores { $first } and { $second }
+verdict-two-stores = stores { $store } and { $second }
 
 ## The reason for a verdict, where it has room for only 17 letters
 

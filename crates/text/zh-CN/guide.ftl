@@ -35,7 +35,7 @@ verdict-offline = store { $store } 正在缩容（Offline）
 verdict-behind = { $count } 个 Region 有副本落后
 verdict-unreported = PD 没有 { $count } 个 Region 的上报信息
 verdict-tables = { $count } 张表
-verdict-two-stores = store { $first } 和 { $second }
+verdict-two-stores = store { $store } 和 { $second }
 
 ## The reason for a verdict, where it has room for only 17 letters
 

@@ -19,6 +19,7 @@ mod faults;
 mod figure;
 mod first_view;
 mod fix;
+mod host_names;
 mod judgement;
 mod key_ranges;
 mod labels;

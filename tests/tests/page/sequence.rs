@@ -56,7 +56,7 @@ impl Played {
     fn card(&self, label: &str) -> MessageCard {
         let sequence = self.sequence();
         let mut arrows = sequence.rows.iter().flatten().flatten();
-        let arrow = arrows.find(|arrow| words::label(arrow, Lang::En).starts_with(label));
+        let arrow = arrows.find(|arrow| words::label(arrow, Lang::En.into()).starts_with(label));
         let id =
             arrow.unwrap_or_else(|| panic!("no {label} in {:#?}", rows(&sequence, 0))).messages[0];
         let reading =
@@ -77,7 +77,7 @@ fn rows(sequence: &Sequence, side: usize) -> Vec<String> {
     let describe = |arrow| {
         let [from, to] = words::ends(arrow, sequence, Lang::En);
         let star = if arrow.differs { "* " } else { "" };
-        format!("{star}{from} > {to}: {}", words::label_with_fate(arrow, Lang::En))
+        format!("{star}{from} > {to}: {}", words::label_with_fate(arrow, Lang::En.into()))
     };
     sequence.rows.iter().filter_map(|row| row[side].as_ref()).map(describe).collect()
 }
@@ -192,7 +192,7 @@ fn the_exported_diagram_has_each_row() {
     );
     assert!(diagram.contains("    s1--xs2: 00:05 Heartbeats"), "{diagram}");
     for arrow in sequence.rows.iter().flatten().flatten() {
-        assert!(diagram.contains(&words::label_with_fate(arrow, Lang::En)), "{diagram}");
+        assert!(diagram.contains(&words::label_with_fate(arrow, Lang::En.into())), "{diagram}");
     }
 }
 

@@ -46,7 +46,11 @@ impl MenuItemSpec {
         // them has no such label, so the fallback ID 0 is never shown.
         let store = ctx.store.map_or(StoreId(0), |store| store.id);
         let neighbour = ctx.neighbour.unwrap_or(RegionId(0));
-        let mut label = lang.format(self.label, &[("store", &store), ("neighbour", &neighbour)]);
+        let mut label = ctx
+            .cluster
+            .hosts
+            .naming(lang)
+            .format(self.label, &[("store", &store), ("neighbour", &neighbour)]);
         // As in other menus, an ellipsis says that the item asks for more input.
         if self.edit.is_some() {
             label.push('…');

@@ -13,6 +13,7 @@ pub struct ClusterFacts<'a> {
     /// The names of its tables, `db.name`.
     pub tables: Vec<&'a str>,
     pub is_recovering: bool,
+    pub hosts: crate::StoreHosts,
 }
 
 #[derive(Clone, Copy, Debug)]

@@ -6,6 +6,7 @@ use sim::fault::{Links, MessageFault, MessageFaults};
 use sim::{Command, PdCommand, StoreId};
 use text::{Lang, text};
 
+use crate::line::naming::Naming;
 use crate::line::print::{command_line, machine_line};
 use crate::read::words::{List, Size, Span};
 use crate::request::Request;
@@ -21,24 +22,25 @@ pub fn reply(command: &sim::Command) -> &'static str {
 
 /// A sentence about a command that was carried out. It describes the effect of a fault, and quotes
 /// any other command.
-pub fn describe_command(command: &Command, lang: Lang) -> String {
+pub fn describe_command(command: &Command, naming: Naming<'_>) -> String {
+    let lang = naming.lang;
     match command {
-        Command::StopStores(stores) => text!(lang, "store-stopped", stores = List(stores)),
-        Command::StartStores(stores) => text!(lang, "store-started", stores = List(stores)),
+        Command::StopStores(stores) => text!(naming, "store-stopped", stores = List(stores)),
+        Command::StartStores(stores) => text!(naming, "store-started", stores = List(stores)),
         Command::AddStores(stores) => {
             let ids: Vec<StoreId> = stores.iter().map(|meta| meta.id).collect();
             let engine = stores.first().map_or("", |meta| meta.engine.name());
-            text!(lang, "store-added", stores = List(&ids), engine)
+            text!(naming, "store-added", stores = List(&ids), engine)
         }
-        Command::LoseDisk(store) => text!(lang, "disk-lost", store),
-        Command::Machine(command) => describe_machine_command(command, lang),
-        Command::Cut(links) => text!(lang, "links-cut", links),
-        Command::Delay { links, by_ms } => describe_delay(links, *by_ms, lang),
+        Command::LoseDisk(store) => text!(naming, "disk-lost", store),
+        Command::Machine(command) => describe_machine_command(command, naming),
+        Command::Cut(links) => text!(naming, "links-cut", links),
+        Command::Delay { links, by_ms } => describe_delay(links, *by_ms, naming),
         Command::SetMessageFaults { links, message_faults, percent } => {
-            describe_message_faults(links, *message_faults, *percent, lang)
+            describe_message_faults(links, *message_faults, *percent, naming)
         }
         Command::Heal(None) => lang.text("all-healed").to_owned(),
-        Command::Heal(Some(links)) => text!(lang, "links-healed", links),
+        Command::Heal(Some(links)) => text!(naming, "links-healed", links),
         Command::SetLoad { writes_per_minute: 0, .. } => lang.text("writes-stopped").to_owned(),
         Command::SetLoad { .. } => lang.text("writes-started").to_owned(),
         Command::SetReads { reads_per_minute: 0, .. } => lang.text("reads-stopped").to_owned(),
@@ -65,46 +67,46 @@ fn quote_command(command: &Command, lang: Lang) -> String {
 }
 
 /// The effect of a command on a machine, in a sentence.
-fn describe_machine_command(command: &MachineCommand, lang: Lang) -> String {
+fn describe_machine_command(command: &MachineCommand, naming: Naming<'_>) -> String {
     match command {
-        MachineCommand::Restart(stores) => text!(lang, "store-restarted", stores = List(stores)),
-        MachineCommand::Pause(stores) => text!(lang, "store-paused", stores = List(stores)),
-        MachineCommand::Resume(stores) => text!(lang, "store-resumed", stores = List(stores)),
-        MachineCommand::PauseApply(store) => text!(lang, "apply-paused", store),
-        MachineCommand::ResumeApply(store) => text!(lang, "apply-resumed", store),
-        MachineCommand::SlowDisk { store, by_ms: 0 } => text!(lang, "disk-normal", store),
+        MachineCommand::Restart(stores) => text!(naming, "store-restarted", stores = List(stores)),
+        MachineCommand::Pause(stores) => text!(naming, "store-paused", stores = List(stores)),
+        MachineCommand::Resume(stores) => text!(naming, "store-resumed", stores = List(stores)),
+        MachineCommand::PauseApply(store) => text!(naming, "apply-paused", store),
+        MachineCommand::ResumeApply(store) => text!(naming, "apply-resumed", store),
+        MachineCommand::SlowDisk { store, by_ms: 0 } => text!(naming, "disk-normal", store),
         MachineCommand::SlowDisk { store, by_ms } => {
-            text!(lang, "disk-slow", store, span = Span(*by_ms))
+            text!(naming, "disk-slow", store, span = Span(*by_ms))
         }
-        MachineCommand::SkewClock { store, by_ms: 0 } => text!(lang, "clock-right", store),
+        MachineCommand::SkewClock { store, by_ms: 0 } => text!(naming, "clock-right", store),
         MachineCommand::SkewClock { store, by_ms } => {
             let span = Span(by_ms.unsigned_abs());
             match *by_ms < 0 {
-                true => text!(lang, "clock-behind", store, span),
-                false => text!(lang, "clock-ahead", store, span),
+                true => text!(naming, "clock-behind", store, span),
+                false => text!(naming, "clock-ahead", store, span),
             }
         }
-        MachineCommand::FillDisk { store, percent: 0 } => text!(lang, "disk-freed", store),
-        MachineCommand::FillDisk { store, percent } => text!(lang, "disk-filled", store, percent),
+        MachineCommand::FillDisk { store, percent: 0 } => text!(naming, "disk-freed", store),
+        MachineCommand::FillDisk { store, percent } => text!(naming, "disk-filled", store, percent),
         MachineCommand::ResizeDisk { store, mib } => {
-            text!(lang, "disk-resized", store, size = Size(*mib))
+            text!(naming, "disk-resized", store, size = Size(*mib))
         }
-        MachineCommand::UnmountDisk(store) => text!(lang, "disk-unmounted", store),
-        MachineCommand::MountDisks(stores) => text!(lang, "disk-mounted", stores = List(stores)),
+        MachineCommand::UnmountDisk(store) => text!(naming, "disk-unmounted", store),
+        MachineCommand::MountDisks(stores) => text!(naming, "disk-mounted", stores = List(stores)),
         MachineCommand::OnHost(..)
         | MachineCommand::RemoveFailStores(_)
         | MachineCommand::RecreateRegion { .. }
         | MachineCommand::Tombstone { .. } => {
-            text!(lang, "command-ran", command = machine_line(command, None))
+            text!(naming, "command-ran", command = machine_line(command, None))
         }
     }
 }
 
 /// How long messages are delayed from now on, in a sentence.
-fn describe_delay(links: &Links, by_ms: u64, lang: Lang) -> String {
+fn describe_delay(links: &Links, by_ms: u64, naming: Naming<'_>) -> String {
     match by_ms {
-        0 => text!(lang, "links-not-delayed", links),
-        _ => text!(lang, "links-delayed", links, span = Span(by_ms)),
+        0 => text!(naming, "links-not-delayed", links),
+        _ => text!(naming, "links-delayed", links, span = Span(by_ms)),
     }
 }
 
@@ -113,15 +115,15 @@ fn describe_message_faults(
     links: &Links,
     faults: MessageFaults,
     percent: u64,
-    lang: Lang,
+    naming: Naming<'_>,
 ) -> String {
     let kind = faults.kind.map_or(String::new(), |kind| format!("{}, ", kind.name()));
     let region = faults.region.map_or(String::new(), |region| format!("region {region}, "));
-    let messages = format!("{kind}{region}{links}");
+    let messages = format!("{kind}{region}{}", naming.stores_in(links));
     match faults.message_fault {
-        MessageFault::Drop => text!(lang, "messages-dropped", percent, of = messages),
-        MessageFault::Duplicate => text!(lang, "messages-duplicated", percent, of = messages),
-        MessageFault::Reorder => text!(lang, "messages-reordered", percent, of = messages),
+        MessageFault::Drop => text!(naming, "messages-dropped", percent, of = messages),
+        MessageFault::Duplicate => text!(naming, "messages-duplicated", percent, of = messages),
+        MessageFault::Reorder => text!(naming, "messages-reordered", percent, of = messages),
     }
 }
 

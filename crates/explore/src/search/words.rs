@@ -41,7 +41,7 @@ pub fn step_title(command: &Command, setup: &Setup, lang: Lang) -> String {
         Command::Pd(PdCommand::RemoveTombstone) => text!(lang, "found-remove-tombstone"),
         Command::Pd(PdCommand::ForceNewPdCluster) => text!(lang, "found-new-pd"),
         Command::Pd(PdCommand::RecoverPd) => text!(lang, "found-recover-pd"),
-        _ => commands::describe_command(command, lang),
+        _ => commands::describe_command(command, lang.into()),
     }
 }
 

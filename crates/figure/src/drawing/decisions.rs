@@ -12,6 +12,7 @@ use text::text;
 use view::Lang;
 use view::picture::{Band, ClickTarget, DecisionLine, Panel, PanelLayout, Picture};
 use view::scene::Grade;
+use view::words::names::Naming;
 
 use crate::drawing::canvas::item::{Area, Color, ControlRole, Shape};
 use crate::drawing::canvas::pen::{Font, Pen};
@@ -117,7 +118,7 @@ fn link_to_messages(pen: &mut Pen<'_>, index: usize, band: Band, words_right: f6
         font,
         right - words_right,
     );
-    let label = format!("{}. {}", describe(line, lang), lang.text("sequence-of-decision"));
+    let label = format!("{}. {}", describe(line, pen.naming()), lang.text("sequence-of-decision"));
     pen.add_control(
         ControlRole::Button,
         ClickTarget::Decision(index),
@@ -177,10 +178,11 @@ impl<'a> WordedLine<'a> {
         let is_made_in =
             |panel: &Panel| panel.decisions.iter().any(|other| keys(*other) == keys(line));
         let differs = !picture.panels.iter().all(is_made_in);
+        let naming = owner.hosts.naming(lang);
         WordedLine {
             release,
-            speaker: speaker(line),
-            wordings: wordings(line, lang),
+            speaker: speaker(line, naming),
+            wordings: wordings(line, naming),
             color: differs.then(|| side_color(line, owner)),
         }
     }
@@ -217,27 +219,27 @@ fn is_mistake(choice: Choice) -> bool {
 }
 
 /// A line as one text, for screen readers.
-pub(crate) fn describe(line: DecisionLine, lang: Lang) -> String {
-    let [long, _] = wordings(line, lang);
+pub(crate) fn describe(line: DecisionLine, naming: Naming<'_>) -> String {
+    let [long, _] = wordings(line, naming);
     let (words, _) = split_emphasis(&long);
     text!(
-        lang,
+        naming.lang,
         "decided-by",
-        speaker = speaker(line),
+        speaker = speaker(line, naming),
         words = words.trim_end_matches(['.', '\u{3002}'])
     )
 }
 
-fn speaker(line: DecisionLine) -> String {
+fn speaker(line: DecisionLine, naming: Naming<'_>) -> String {
     match line.actor() {
         Node::Pd => "PD".to_owned(),
-        Node::Store(store) => format!("TiKV {store}"),
+        Node::Store(store) => format!("TiKV {}", naming.store(store)),
     }
 }
 
-fn wordings(line: DecisionLine, lang: Lang) -> [String; 2] {
+fn wordings(line: DecisionLine, naming: Naming<'_>) -> [String; 2] {
     let store = line.store().map_or_else(String::new, |store| store.to_string());
-    keys(line).map(|key| lang.format(key, &[("store", &store)]))
+    keys(line).map(|key| naming.format(key, &[("store", &store)]))
 }
 
 /// A wording without its stars, and the ranges of the words that stood between them.

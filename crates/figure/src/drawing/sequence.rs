@@ -315,7 +315,7 @@ fn draw_list_item(
     let route = pen.fitting_or_ellipsized(&routes, font, width);
     pen.draw_text(("arrow-time", place, 0), &route, (left, band.middle() - 0.52 * em), font);
 
-    let (label, font) = fitted(pen, &words::label(arrow, lang), style.font, width);
+    let (label, font) = fitted(pen, &words::label(arrow, pen.naming()), style.font, width);
     pen.draw_text(
         ("arrow-label", place, 0),
         &label,
@@ -332,7 +332,7 @@ fn draw_between_lanes(
     place: u64,
     band: Band,
 ) {
-    let Pen { em, layout, lang, .. } = *pen;
+    let Pen { em, layout, .. } = *pen;
     let y = band.middle() + 0.52 * em;
     let time = format_minutes(arrow.at.0);
     let time_font = Font::small(Color::Soft).align_left();
@@ -382,7 +382,7 @@ fn draw_between_lanes(
     // The label stands above the line's middle, and may reach beyond its ends.
     let room_left = layout.content.left + pen.text_width(&time, time_font) + 0.9 * em;
     let room = layout.content.right() - room_left;
-    let (label, font) = fitted(pen, &words::label_with_fate(arrow, lang), style.font, room);
+    let (label, font) = fitted(pen, &words::label_with_fate(arrow, pen.naming()), style.font, room);
     let half = pen.text_width(&label, font) / 2.0;
     let x = ((left + right) / 2.0).min(layout.content.right() - half).max(room_left + half);
     pen.draw_text(("arrow-label", place, 0), &label, (x, y - 0.8 * em), font);

@@ -68,7 +68,7 @@ fn describe_outcome(panel: &Panel, lang: Lang) -> Vec<String> {
         parts.push(crate::spoken_value(measurement, lang));
     }
     for line in &panel.decisions {
-        parts.push(decisions::describe(*line, lang));
+        parts.push(decisions::describe(*line, panel.hosts.naming(lang)));
     }
     parts
 }
@@ -91,7 +91,7 @@ fn describe_part(part: Part, panel: &Panel, lang: Lang) -> Option<String> {
     let named = |stores: &str, state: &str| text!(lang, "picture-state-of", stores, state);
     Some(match part {
         Part::Card(column) | Part::Record(column) => {
-            store_labels::describe_store(&panel.columns[column], lang)
+            store_labels::describe_store(&panel.columns[column], panel.hosts.naming(lang))
         }
         Part::Replica { row, column } => {
             let row = panel.rows().nth(row)?;

@@ -8,7 +8,7 @@ use crate::drawing::value_and_label;
 
 /// A large value for the tab of its release. Only a screen reader gets its label.
 pub fn tab_value(value: Measurement, lang: Lang) -> Html {
-    let (amount, label) = value_and_label(value, lang);
+    let (amount, label) = value_and_label(value, lang.into());
     html! { <>{ amount_html(amount, value.grade) }<span class="unseen">{ label }</span></> }
 }
 

@@ -26,7 +26,7 @@ pub fn large_values(story: &Story, lang: Lang) -> Html {
 fn card(panel: &Panel, lang: Lang) -> Option<Html> {
     let heading = panel.heading.as_ref()?;
     let value = panel.measurement?;
-    let (amount, label) = value_and_label(value, lang);
+    let (amount, label) = value_and_label(value, lang.into());
     Some(html! {
         <p data-grade={grade_name(value.panel_grade)}>
             <b>{ &heading.release }</b>{ " " }

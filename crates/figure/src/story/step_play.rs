@@ -277,7 +277,8 @@ impl LineContext<'_> {
     }
 
     fn work_line(&self, work: ClusterWork) -> String {
-        text!(self.lang, "running-line", clause = work.clause(self.lang))
+        let hosts = view::words::names::store_hosts(self.views[0]);
+        text!(self.lang, "running-line", clause = work.clause(hosts.naming(self.lang)))
     }
 }
 

@@ -35,14 +35,14 @@ fn shown_page(model: &Model, panel: usize) -> &SequencePage {
 
 fn labels(model: &Model, panel: usize) -> Vec<String> {
     let arrows = shown_page(model, panel).arrows();
-    arrows.iter().map(|(_, _, arrow)| words::label(arrow, Lang::En)).collect()
+    arrows.iter().map(|(_, _, arrow)| words::label(arrow, Lang::En.into())).collect()
 }
 
 /// Clicks the arrow whose label begins with `label`.
 fn select(model: &mut Model, cluster: usize, label: &str) {
     let arrows = shown_page(model, cluster).arrows();
     let found =
-        arrows.iter().find(|(_, _, arrow)| words::label(arrow, Lang::En).starts_with(label));
+        arrows.iter().find(|(_, _, arrow)| words::label(arrow, Lang::En.into()).starts_with(label));
     let (row, _, arrow) =
         found.unwrap_or_else(|| panic!("no {label} in {:?}", labels(model, cluster)));
     let target = ClickTarget::Message { row: *row, id: arrow.messages[0] };

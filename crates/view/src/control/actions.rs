@@ -160,6 +160,7 @@ pub(crate) fn cluster_facts(view: &ClusterView) -> ClusterFacts<'_> {
         stores: view.matrix.stores.iter().map(store_facts).collect(),
         tables: view.tables.iter().map(|table| &*table.name).collect(),
         is_recovering: view.pd.recovery.stage.is_running(),
+        hosts: crate::words::names::store_hosts(view),
     }
 }
 

@@ -28,8 +28,11 @@ pub fn sequence_mermaid(sequence: &Sequence, lang: Lang) -> String {
     }
 
     for arrow in drawn {
-        let label =
-            format!("{} {}", format_minutes(arrow.at.0), words::label_with_fate(arrow, lang));
+        let label = format!(
+            "{} {}",
+            format_minutes(arrow.at.0),
+            words::label_with_fate(arrow, sequence.hosts.naming(lang))
+        );
         for leg in &arrow.legs {
             let line = if arrow.drop_reason.is_some() {
                 "--x"

@@ -13,6 +13,7 @@ use text::text;
 use crate::judgement::{Health, OutageKind, Verdict, is_placing_replicas};
 use crate::state::cluster_view::{StatusInPd, StoreView, TableView};
 use crate::state::flags::StoreFault;
+use crate::words::names::store_hosts;
 use crate::{ClusterView, Lang};
 
 /// A change that will happen without any user action.
@@ -104,18 +105,18 @@ impl Awaited {
             let seconds = due.0.saturating_sub(now.0).div_ceil(SECOND);
             crate::words::clock::format_minutes(seconds * SECOND)
         };
-        let name = |store| crate::words::names::host_name_or_id(view, store);
+        let hosts = store_hosts(view);
         match self {
             Awaited::PdLeader(due) => text!(lang, "awaited-pd", time = time_until(due)),
             Awaited::Recovery => text!(lang, "awaited-recovery"),
             Awaited::Election => text!(lang, "awaited-election"),
             Awaited::Disconnected(due, store) => {
-                text!(lang, "awaited-disconnected", store = name(store), time = time_until(due))
+                text!(hosts.naming(lang), "awaited-disconnected", store, time = time_until(due))
             }
             Awaited::Replicas => text!(lang, "awaited-replicas"),
             Awaited::Reports => text!(lang, "awaited-reports"),
             Awaited::Down(due, store) => {
-                text!(lang, "awaited-down", store = name(store), time = time_until(due))
+                text!(hosts.naming(lang), "awaited-down", store, time = time_until(due))
             }
         }
     }

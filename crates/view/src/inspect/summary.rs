@@ -9,6 +9,7 @@ use crate::picture::{FaultBadge, badges_of, fault_badge};
 use crate::state::cluster_view::StatusInPd;
 use crate::state::participation::VoterCount;
 use crate::why::Question;
+use crate::words::names::store_hosts;
 use crate::words::phrases;
 use crate::{ClusterView, Lang};
 
@@ -115,8 +116,9 @@ fn store_summary(cluster: &Cluster, view: &ClusterView, id: StoreId, lang: Lang)
         !matches!(badge, FaultBadge::PdStatus(_) | FaultBadge::DiskLost | FaultBadge::NoAddress(_))
     });
     if !badges.is_empty() {
+        let hosts = store_hosts(view);
         let names: Vec<_> =
-            badges.iter().map(|badge| fault_badge(*badge, lang).remove(0)).collect();
+            badges.iter().map(|badge| fault_badge(*badge, hosts.naming(lang)).remove(0)).collect();
         sentence = text!(lang, "summary-store-faults", faults = lang.list(&names), sentence);
     }
     Summary { heading, sentence, why: store.is_stopped().then_some(Question::Process(id)) }

@@ -1,8 +1,5 @@
 //! The verdict on a cluster: its health, and its gravest [`Explanation`] in a few words.
 
-use std::collections::BTreeMap;
-use std::rc::Rc;
-
 use sim::StoreId;
 use sim::event::RoutineWork;
 use sim::health::Code;
@@ -15,6 +12,7 @@ use super::explanation::{
     most_important_finding,
 };
 use super::situation::{FailingRegions, Outage, OutageKind};
+use crate::words::names::{StoreHosts, store_hosts};
 use crate::{ClusterView, Lang};
 
 /// The word that the screen shows for a cluster's health.
@@ -88,8 +86,7 @@ pub struct Verdict {
     harm: Option<Harm>,
     /// The cause of that harm, if it says more than the harm does.
     cause: Option<Cause>,
-    /// Empty unless the cluster names its stores by their hosts.
-    host_names: BTreeMap<StoreId, Rc<str>>,
+    hosts: StoreHosts,
 }
 
 impl Verdict {
@@ -109,8 +106,6 @@ impl Verdict {
             code = cause.as_ref().map(Cause::code).or(code);
         }
 
-        let stores = view.matrix.stores.iter();
-        let host_names = stores.filter_map(|store| Some((store.id, store.host_name.clone()?)));
         Verdict {
             health,
             code,
@@ -120,7 +115,7 @@ impl Verdict {
             routine_work: view.findings.routine_work,
             harm: explanation.map(|explanation| explanation.harm),
             cause,
-            host_names: host_names.collect(),
+            hosts: store_hosts(view),
         }
     }
 
@@ -161,19 +156,17 @@ impl Verdict {
     /// The reason in full, as a clause without a full stop.
     pub fn finding_text(&self, lang: Lang) -> String {
         // The verdict also stands where there are no cards, as in the program's output.
-        let name = |id: &StoreId| {
-            self.host_names.get(id).map_or_else(|| id.to_string(), ToString::to_string)
-        };
-        let names = |ids: &[StoreId]| match ids {
-            [store] => text!(lang, "guide-store", store = name(store)),
-            [first, second] => {
-                text!(lang, "verdict-two-stores", first = name(first), second = name(second))
+        let naming = self.hosts.naming(lang);
+        let names = |ids: &[StoreId]| match *ids {
+            [store] => text!(naming, "guide-store", store),
+            [store, second] => {
+                text!(naming, "verdict-two-stores", store, second = naming.store(second))
             }
             _ => text!(lang, "guide-stores", count = ids.len()),
         };
         match (&self.cause, &self.harm, self.code) {
             (Some(cause), ..) => cause.clause(&names, lang),
-            (None, Some(harm), _) => harm.clause(lang),
+            (None, Some(harm), _) => harm.clause(naming),
             (None, None, Some(code)) => diagnosis::words::code_name(code, lang).to_owned(),
             (None, None, None) => text!(lang, "verdict-no-findings"),
         }

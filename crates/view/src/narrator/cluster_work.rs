@@ -4,13 +4,14 @@ use sim::event::{RecoveryStage, ResolveVerdict};
 use sim::{EventKind, StoreId};
 use text::text;
 
+use crate::ClusterView;
 use crate::judgement::{Situation, WaitReason};
 use crate::picture::drawn_blacklisting;
 use crate::scene::{Scene, SceneSubject};
 use crate::state::blacklists::Blacklisting;
 use crate::state::cluster_view::{LookupState, OperatorView, RegionRow};
 use crate::state::missing_record::MissingRecord;
-use crate::{ClusterView, Lang};
+use crate::words::names::Naming;
 
 /// Work that goes on without a command. Of several, the first in this order is told.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -120,10 +121,10 @@ impl ClusterWork {
     }
 
     /// Says what goes on, as a clause without a full stop.
-    pub fn clause(self, lang: Lang) -> String {
+    pub fn clause(self, naming: Naming<'_>) -> String {
         use RecoveryStage as S;
         let key = match self {
-            ClusterWork::RecoveryAwaits(store) => return text!(lang, "work-awaits", store),
+            ClusterWork::RecoveryAwaits(store) => return text!(naming, "work-awaits", store),
             ClusterWork::Recovery(S::Idle | S::CollectReport) => "work-collect",
             ClusterWork::Recovery(S::TombstoneTiFlashLearner) => "work-destroy",
             ClusterWork::Recovery(S::ForceLeaderForCommitMerge | S::ForceLeader) => "work-force",
@@ -131,7 +132,7 @@ impl ClusterWork {
             ClusterWork::Recovery(S::CreateEmptyRegion) => "work-create-empty",
             ClusterWork::Recovery(S::ExitForceLeader | S::Finished | S::Failed) => "work-exit",
             ClusterWork::Blacklisting(Blacklisting { owner, target }) => {
-                return text!(lang, "work-blacklisting", owner, target);
+                return text!(naming, "work-blacklisting", owner = naming.store(owner), target);
             }
             ClusterWork::PdElection => "work-pd-election",
             ClusterWork::Lookups => "work-lookups",
@@ -141,6 +142,6 @@ impl ClusterWork {
             ClusterWork::MovingReplica => "work-moving",
             ClusterWork::RemovingReplica => "work-removing",
         };
-        lang.text(key).to_owned()
+        naming.lang.text(key).to_owned()
     }
 }

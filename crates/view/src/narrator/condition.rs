@@ -12,7 +12,7 @@ use crate::Lang;
 use crate::judgement::{Cause, Explanation, Harm, Outage, OutageKind, Subject, TiflashHarm};
 use crate::state::cluster_view::StatusInPd;
 use crate::why::Question;
-use crate::words::names::store_name;
+use crate::words::names::{store_hosts, store_name};
 
 /// States the gravest harm of a cluster, or that it has none.
 pub(super) fn gravest_harm(cluster: &NarratedCluster<'_>, lang: Lang) -> Statement {
@@ -55,7 +55,7 @@ pub(super) fn gravest_harm(cluster: &NarratedCluster<'_>, lang: Lang) -> Stateme
             text!(lang, "state-stopped-members", count)
         }
         Harm::Degraded(_) if !found.causes.is_empty() => text!(lang, "state-degraded"),
-        _ => found.harm.clause(lang),
+        _ => found.harm.clause(store_hosts(view).naming(lang)),
     };
     explained::statement(clause, &found, cluster, lang)
 }
@@ -77,9 +77,9 @@ fn outage_statement(found: &Explanation, cluster: &NarratedCluster<'_>, lang: La
                 }
                 _ => text!(lang, "state-no-leader-elsewhere", count = failing.count),
             },
-            _ => found.harm.clause(lang),
+            _ => found.harm.clause(lang.into()),
         },
-        _ => found.harm.clause(lang),
+        _ => found.harm.clause(lang.into()),
     };
 
     let mut statement = explained::statement(clause, found, cluster, lang);

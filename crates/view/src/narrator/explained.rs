@@ -92,7 +92,7 @@ pub fn harms_with_causes(view: &ClusterView, subject: Subject, lang: Lang) -> Ve
         // its causes.
         let clause = match harm {
             Harm::DataLost | Harm::Outage(_) | Harm::Recovering | Harm::Tiflash(..) => {
-                text!(lang, "stage-because", position = harm.clause(lang), cause = listed)
+                text!(lang, "stage-because", position = harm.clause(lang.into()), cause = listed)
             }
             _ if told.is_empty() => listed,
             _ => text!(lang, "cause-also", listed),

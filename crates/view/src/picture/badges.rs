@@ -8,7 +8,7 @@ use sim::fault::Node;
 use sim::sorted::StableSort;
 use sim::store::StoreStatus;
 use sim::{RegionId, StoreId};
-use text::{Lang, text};
+use text::text;
 
 use crate::ClusterView;
 use crate::scene::{Grade, Layer, Scene, ZoomLevel};
@@ -17,6 +17,7 @@ use crate::state::flags::StoreFault;
 use crate::state::links::{FaultyLink, LinkFault};
 use crate::words::faults::{MIN_SLOW_DELAY_MS, link_fault, status_name, texts};
 use crate::words::flags::store_fault_name;
+use crate::words::names::Naming;
 
 /// A fault of a store, the worst first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -297,7 +298,8 @@ fn partitions(matrix: &ReplicaMatrix) -> Vec<usize> {
 }
 
 /// The wordings of a fault badge on a store's card.
-pub fn fault_badge(badge: FaultBadge, lang: Lang) -> Vec<String> {
+pub fn fault_badge(badge: FaultBadge, naming: Naming<'_>) -> Vec<String> {
+    let lang = naming.lang;
     match badge {
         FaultBadge::DiskLost => texts(&["picture-disk-lost", "picture-disk-lost-short"], lang),
         FaultBadge::CutOff => texts(&["picture-cut-off", "picture-cut-off-short"], lang),
@@ -305,10 +307,10 @@ pub fn fault_badge(badge: FaultBadge, lang: Lang) -> Vec<String> {
         FaultBadge::LowSpace => texts(&["picture-low-space"], lang),
         FaultBadge::NoPd => texts(&["picture-no-pd", "picture-no-pd-short"], lang),
         FaultBadge::NoLink(store) => {
-            vec![text!(lang, "picture-no-link", store), format!("✕ {store}")]
+            vec![text!(naming, "picture-no-link", store), format!("✕ {store}")]
         }
         FaultBadge::NoAddress(store) => {
-            vec![text!(lang, "picture-no-address", store), format!("{store} → ?")]
+            vec![text!(naming, "picture-no-address", store), format!("{store} → ?")]
         }
         // To a newcomer, "Offline" alone means that the store cannot be reached.
         FaultBadge::PdStatus(StatusInPd::Known(StoreStatus::Offline)) => {
@@ -337,7 +339,7 @@ pub fn fault_badge(badge: FaultBadge, lang: Lang) -> Vec<String> {
             if let Some(store) = other_end
                 && ms >= MIN_SLOW_DELAY_MS
             {
-                wordings[0] = text!(lang, "picture-link-slow-to", store);
+                wordings[0] = text!(naming, "picture-link-slow-to", store);
             }
             wordings
         }

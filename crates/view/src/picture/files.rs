@@ -88,6 +88,7 @@ pub fn compose_from_files(
         pd_activity: None,
         decisions: Vec::new(),
         parts: Vec::new(),
+        hosts: Default::default(),
         columns,
         lookup: None,
         region_detail: None,

@@ -50,6 +50,7 @@ use crate::scene::{
 };
 use crate::sequence::Sequence;
 use crate::state::cluster_view::RepairsOff;
+use crate::words::names::{StoreHosts, store_hosts};
 use crate::{ClusterView, EntityRef};
 pub use arrangement::Arrangement;
 use arrangement::{CardArrangement, CardSharing, RowArrangement};
@@ -131,6 +132,7 @@ pub struct Panel {
     pub decisions: Vec<DecisionLine>,
     /// How much each part stands out. Empty unless equal parts recede.
     pub parts: Vec<(Part, Prominence)>,
+    pub hosts: StoreHosts,
     /// The stores, from left to right.
     pub columns: Vec<Column>,
     /// The address lookup that is drawn with its request and answer.
@@ -482,6 +484,7 @@ fn compose_fitting(
             ),
             decisions: Vec::new(),
             parts: Vec::new(),
+            hosts: store_hosts(view),
             columns: columns[index].list.clone(),
             lookup,
             blocks: plan.blocks.iter().map(|block| source.block(block)).collect(),

@@ -28,6 +28,7 @@ use sim::store::Engine;
 use sim::{Millis, Recording, RegionId, StoreId};
 
 use crate::words::names::store_name;
+use crate::words::names::{StoreHosts, store_hosts};
 use crate::{ClusterView, Lang};
 pub use align::SequenceRow;
 pub use card::MessageCard;
@@ -50,6 +51,7 @@ pub struct Sequence {
     pub reading: Reading,
     /// The stores that have sent or been sent a message of the rows, in the order of their cards.
     pub stores: Vec<SequenceStore>,
+    pub hosts: StoreHosts,
     pub sides: Vec<SequenceSide>,
     /// Each has the arrows in the order of `sides`.
     pub rows: Vec<SequenceRow>,
@@ -173,6 +175,7 @@ impl Sequence {
             since,
             reading,
             stores: stores_in(&rows, inputs),
+            hosts: store_hosts(inputs[0].view),
             sides: inputs.iter().enumerate().map(side).collect(),
             rows,
         }

@@ -10,13 +10,14 @@ use text::text;
 use super::{Arrow, Gist, MemberChanges, PlanTask, Sequence, SequenceSide, Topic};
 use crate::Lang;
 use crate::words::clock::format_minutes;
+use crate::words::names::Naming;
 
 /// What an arrow's messages say, and how often.
-pub fn label(arrow: &Arrow, lang: Lang) -> String {
-    let label = gist_label(&arrow.gist, lang);
+pub fn label(arrow: &Arrow, naming: Naming<'_>) -> String {
+    let label = gist_label(&arrow.gist, naming);
     match arrow.count() {
-        count if arrow.is_ongoing => text!(lang, "message-count-ongoing", label, count),
-        count @ 2.. => text!(lang, "message-count", label, count),
+        count if arrow.is_ongoing => text!(naming, "message-count-ongoing", label, count),
+        count @ 2.. => text!(naming, "message-count", label, count),
         _ => label,
     }
 }
@@ -29,10 +30,10 @@ pub fn fate(arrow: &Arrow, lang: Lang) -> Option<&'static str> {
     arrow.drop_reason.map(|reason| drop_reason(reason, lang))
 }
 
-pub fn label_with_fate(arrow: &Arrow, lang: Lang) -> String {
-    let label = label(arrow, lang);
-    match fate(arrow, lang) {
-        Some(fate) => text!(lang, "sequence-with-fate", label, fate),
+pub fn label_with_fate(arrow: &Arrow, naming: Naming<'_>) -> String {
+    let label = label(arrow, naming);
+    match fate(arrow, naming.lang) {
+        Some(fate) => text!(naming, "sequence-with-fate", label, fate),
         None => label,
     }
 }
@@ -51,8 +52,8 @@ pub fn ends(arrow: &Arrow, sequence: &Sequence, lang: Lang) -> [String; 2] {
 pub fn spoken(arrow: &Arrow, sequence: &Sequence, lang: Lang) -> String {
     let [from, to] = ends(arrow, sequence, lang);
     let time = format_minutes(arrow.at.0);
-    let message =
-        text!(lang, "sequence-spoken", time, from, to, label = label_with_fate(arrow, lang));
+    let label = label_with_fate(arrow, sequence.hosts.naming(lang));
+    let message = text!(lang, "sequence-spoken", time, from, to, label);
     if arrow.differs { text!(lang, "sequence-spoken-differs", message) } else { message }
 }
 
@@ -63,7 +64,8 @@ pub fn routine(side: &SequenceSide, lang: Lang) -> [String; 2] {
     [text!(lang, "sequence-routine-with-topics", messages, topics), messages]
 }
 
-fn gist_label(gist: &Gist, lang: Lang) -> String {
+fn gist_label(gist: &Gist, naming: Naming<'_>) -> String {
+    let lang = naming.lang;
     let plain = |key| lang.text(key).to_owned();
     match gist {
         Gist::PreVoteRequest { term } => text!(lang, "message-pre-vote-request", term),
@@ -77,7 +79,7 @@ fn gist_label(gist: &Gist, lang: Lang) -> String {
         Gist::Entries { first, last } => text!(lang, "message-entries", first, last),
         Gist::Commit { index } => text!(lang, "message-commit", index),
         Gist::ChangeEntry(changes) => {
-            text!(lang, "message-change-entry", changes = change_list(changes, lang))
+            text!(lang, "message-change-entry", changes = change_list(changes, naming))
         }
         Gist::SplitEntry(regions) => {
             text!(lang, "message-split-entry", regions = ids(regions, lang))
@@ -104,27 +106,27 @@ fn gist_label(gist: &Gist, lang: Lang) -> String {
 
         Gist::Leads { term } => text!(lang, "message-leads", term),
         Gist::Members { voters, is_joint: true, .. } => {
-            text!(lang, "message-joint", voters = ids(voters, lang))
+            text!(naming, "message-joint", voters = ids(voters, lang))
         }
         Gist::Members { voters, learners, .. } if learners.is_empty() => {
-            text!(lang, "message-voters", voters = ids(voters, lang))
+            text!(naming, "message-voters", voters = ids(voters, lang))
         }
         Gist::Members { voters, learners, .. } => {
             text!(
-                lang,
+                naming,
                 "message-voters-and-learners",
                 voters = ids(voters, lang),
                 learners = ids(learners, lang)
             )
         }
         Gist::NewRange { version } => text!(lang, "message-new-range", version),
-        Gist::DownPeers(stores) => text!(lang, "message-down-peers", stores = ids(stores, lang)),
+        Gist::DownPeers(stores) => text!(naming, "message-down-peers", stores = ids(stores, lang)),
         Gist::RegionHeartbeat { version } => text!(lang, "message-region-heartbeat", version),
-        Gist::AddLearner(store) => text!(lang, "message-add-learner", store),
+        Gist::AddLearner(store) => text!(naming, "message-add-learner", store),
         Gist::ChangeOrder(changes) => {
-            text!(lang, "message-change-order", changes = change_list(changes, lang))
+            text!(lang, "message-change-order", changes = change_list(changes, naming))
         }
-        Gist::TransferOrder(store) => text!(lang, "message-transfer-order", store),
+        Gist::TransferOrder(store) => text!(naming, "message-transfer-order", store),
         Gist::SplitOrder => plain("message-split-order"),
         Gist::MergeOrder(region) => text!(lang, "message-merge-order", region),
         Gist::AskSplit => plain("message-ask-split"),
@@ -146,26 +148,26 @@ fn gist_label(gist: &Gist, lang: Lang) -> String {
             plain("message-plan-demote-none")
         }
         Gist::Plan(PlanTask::Demote(stores)) => {
-            text!(lang, "message-plan-demote", stores = ids(stores, lang))
+            text!(naming, "message-plan-demote", stores = ids(stores, lang))
         }
         Gist::Plan(PlanTask::Create) => plain("message-plan-create"),
 
         Gist::Lookup(stores) => {
-            text!(lang, "message-lookup", stores = ids(stores, lang), count = stores.len())
+            text!(naming, "message-lookup", stores = ids(stores, lang), count = stores.len())
         }
         Gist::Address(stores, None) => {
-            text!(lang, "message-address", stores = ids(stores, lang), count = stores.len())
+            text!(naming, "message-address", stores = ids(stores, lang), count = stores.len())
         }
         Gist::Address(stores, Some(GetStoreError::Tombstone)) => {
-            text!(lang, "message-is-tombstone", stores = ids(stores, lang), count = stores.len())
+            text!(naming, "message-is-tombstone", stores = ids(stores, lang), count = stores.len())
         }
         // A PD that cannot be reached sends no answer, so the only other error is an unknown store.
         Gist::Address(stores, Some(_)) => {
-            text!(lang, "message-not-found", stores = ids(stores, lang), count = stores.len())
+            text!(naming, "message-not-found", stores = ids(stores, lang), count = stores.len())
         }
         Gist::AskStores => plain("message-ask-stores"),
         Gist::AllStores => plain("message-all-stores"),
-        Gist::AskMember(store) => text!(lang, "message-ask-member", store),
+        Gist::AskMember(store) => text!(naming, "message-ask-member", store),
     }
 }
 
@@ -209,7 +211,8 @@ fn topic_list(topics: &[Topic], lang: Lang) -> String {
     lang.list(&topics.iter().map(name).collect::<Vec<_>>())
 }
 
-fn change_list(changes: &MemberChanges, lang: Lang) -> String {
+fn change_list(changes: &MemberChanges, naming: Naming<'_>) -> String {
+    let lang = naming.lang;
     let mut parts = Vec::new();
     for (key, stores) in [
         ("message-change-voter", &changes.voters),
@@ -217,7 +220,7 @@ fn change_list(changes: &MemberChanges, lang: Lang) -> String {
         ("message-change-remove", &changes.removed),
     ] {
         if !stores.is_empty() {
-            parts.push(lang.format(key, &[("stores", &ids(stores, lang))]));
+            parts.push(naming.format(key, &[("stores", &ids(stores, lang))]));
         }
     }
     if parts.is_empty() {

@@ -9,6 +9,7 @@ use text::text;
 
 use super::{CausePath, Question, event_index};
 use crate::words::clock::format_minutes;
+use crate::words::names::store_hosts;
 use crate::words::narration::{TableNames, describe, describe_blocked_reason};
 use crate::{ClusterView, Lang};
 
@@ -68,20 +69,21 @@ impl WhySummary {
 
 /// An event as a clause in plain words, which does not claim that its state still lasts.
 pub fn past_event_clause(event: &Event, names: &TableNames, lang: Lang) -> String {
+    let named = names.hosts.naming(lang);
     match &event.kind {
         E::LearnerSkipped { region, peer } | E::OrphanIgnored { region, peer } => {
-            text!(lang, "why-was-left-listed", region, store = peer.store)
+            text!(named, "why-was-left-listed", region, store = peer.store)
         }
-        E::PeerDown { region, peer } => text!(lang, "why-was-down", region, store = peer.store),
+        E::PeerDown { region, peer } => text!(named, "why-was-down", region, store = peer.store),
         E::RepairBlocked { region, .. } => text!(lang, "why-was-blocked", region),
-        E::StorePaused(store) => text!(lang, "why-was-paused", store),
+        E::StorePaused(store) => text!(named, "why-was-paused", store),
         E::OperatorCreated { region, name, .. } => {
             text!(lang, "why-was-scheduled", region, name = name.name())
         }
         E::ResolveFailed { store, target, verdict: ResolveVerdict::Blacklisted, .. } => {
-            text!(lang, "why-was-given-up", store, target)
+            text!(named, "why-was-given-up", store, target)
         }
-        E::ResolveFailed { store, target, .. } => text!(lang, "why-was-asking", store, target),
+        E::ResolveFailed { store, target, .. } => text!(named, "why-was-asking", store, target),
         _ => event_clause(event, names, lang),
     }
 }
@@ -100,7 +102,9 @@ fn question_clause(
             return None;
         }
         (Question::Leader(region), _) => text!(lang, "why-is-leaderless", region),
-        (Question::Member(region, store), _) => text!(lang, "why-is-listed", region, store),
+        (Question::Member(region, store), _) => {
+            text!(store_hosts(view).naming(lang), "why-is-listed", region, store)
+        }
         // The event has the progress of its own time.
         (Question::Table(id), E::TableNotReady { .. }) => {
             let table = view.tables.iter().find(|table| table.id == id)?;
@@ -113,20 +117,21 @@ fn question_clause(
 
 /// An event as a clause in plain words. Most events reuse their text from the list of events.
 fn event_clause(event: &Event, names: &TableNames, lang: Lang) -> String {
+    let named = names.hosts.naming(lang);
     match &event.kind {
         E::LearnerSkipped { region, peer }
         | E::OrphanIgnored { region, peer }
-        | E::PeerDown { region, peer } => text!(lang, "why-is-listed", region, store = peer.store),
+        | E::PeerDown { region, peer } => text!(named, "why-is-listed", region, store = peer.store),
         E::BecameLeader { region, peer, .. } => {
-            text!(lang, "why-is-leader", region, store = peer.store)
+            text!(named, "why-is-leader", region, store = peer.store)
         }
         E::ForceLeaderEntered { region, store, .. } => {
-            text!(lang, "why-is-force-leader", region, store)
+            text!(named, "why-is-force-leader", region, store)
         }
-        E::PeerCreated { region, store, .. } => text!(lang, "why-is-created", region, store),
-        E::SnapshotApplied { region, store, .. } => text!(lang, "why-is-copied", region, store),
+        E::PeerCreated { region, store, .. } => text!(named, "why-is-created", region, store),
+        E::SnapshotApplied { region, store, .. } => text!(named, "why-is-copied", region, store),
         E::PeerDestroyed { region, store, .. } | E::TombstoneRefused { region, store, .. } => {
-            text!(lang, "why-is-destroyed", region, store)
+            text!(named, "why-is-destroyed", region, store)
         }
         E::MembershipChanged { region, .. } => text!(lang, "why-is-changed", region = region.id),
         E::OperatorCreated { region, .. } => text!(lang, "why-is-changing", region),
@@ -137,9 +142,9 @@ fn event_clause(event: &Event, names: &TableNames, lang: Lang) -> String {
         }
         E::ResolveFailed { store, target, error: GetStoreError::NotFound, verdict, .. } => {
             if *verdict == ResolveVerdict::Blacklisted {
-                text!(lang, "why-is-given-up", store, target)
+                text!(named, "why-is-given-up", store, target)
             } else {
-                text!(lang, "why-is-asking", store, target)
+                text!(named, "why-is-asking", store, target)
             }
         }
         _ => describe(event, names, lang).text,

@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+pub use commands::{Naming, StoreHosts};
 use sim::StoreId;
 use text::text;
 
@@ -19,10 +20,10 @@ pub(crate) fn store_name(view: &ClusterView, id: StoreId, lang: Lang) -> String 
     }
 }
 
-/// What follows the word "store" in a sentence: `5`, or `kv-a1` if the card shows no ID.
-pub(crate) fn host_name_or_id(view: &ClusterView, id: StoreId) -> String {
-    let host_name = view.matrix.store(id).and_then(|store| store.host_name.as_deref());
-    host_name.map_or_else(|| id.to_string(), str::to_owned)
+/// The hosts by which a cluster calls its stores, for the texts that say "store 5".
+pub fn store_hosts(view: &ClusterView) -> StoreHosts {
+    let stores = view.matrix.stores.iter();
+    StoreHosts(stores.filter_map(|store| Some((store.id, store.host_name.clone()?))).collect())
 }
 
 /// A store's name in a list, after `previous`. The engine is not repeated: `TiKV 1 and 2`.

@@ -10,12 +10,14 @@ use std::rc::Rc;
 
 use sim::event::{BlockedReason, DestroyReason, ForceLeaderRefusal, OperatorEnd, ResolveVerdict};
 use sim::message::{GetStoreError, PeerChange};
+use sim::raftstore::Store;
 use sim::release::{LearnersOnDemotion, OrphanedPeers};
 use sim::{Cluster, Event, EventKind as E, ReleaseBehaviors, TableId};
 use text::text;
 
 use crate::Lang;
 use crate::state::cluster_view::ClusterView;
+use crate::words::names::{Naming, StoreHosts, store_hosts};
 
 pub use significance::{EventFailure, Importance, Significance, is_listed, significance};
 
@@ -26,27 +28,36 @@ pub struct EventSentence {
     pub importance: Importance,
 }
 
-/// The names that events lack: those of the tables, by their IDs, and that of the cluster.
+/// The names that events lack: those of the tables, of the stores' hosts, and of the cluster.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct TableNames {
     tables: SortedMap<TableId, Rc<str>>,
+    pub(crate) hosts: StoreHosts,
     cluster: Option<Rc<str>>,
 }
 
 impl TableNames {
     pub fn from_view(view: &ClusterView) -> TableNames {
         let tables = view.tables.iter().map(|table| (table.id, table.name.clone()));
-        TableNames { tables: tables.collect(), cluster: view.cluster_name.clone() }
+        TableNames {
+            tables: tables.collect(),
+            hosts: store_hosts(view),
+            cluster: view.cluster_name.clone(),
+        }
     }
 
     pub fn from_cluster(cluster: &Cluster) -> TableNames {
         let tables = cluster.tidb().tables();
         let tables = tables.map(|table| (table.id, table.name.as_str().into()));
-        TableNames { tables: tables.collect(), cluster: cluster.name().map(Rc::from) }
+        let host = |store: &Store| {
+            Some((store.id(), cluster.places().store_name(&store.meta().address)?.into()))
+        };
+        let hosts = StoreHosts(cluster.stores().filter_map(host).collect());
+        TableNames { tables: tables.collect(), hosts, cluster: cluster.name().map(Rc::from) }
     }
 
     /// Puts the author's name for the cluster into the TiUP commands that a sentence quotes.
-    pub fn with_cluster_name(&self, sentence: &str) -> String {
+    fn with_cluster_name(&self, sentence: &str) -> String {
         commands::with_cluster_name(sentence, self.cluster.as_deref())
     }
 
@@ -64,39 +75,41 @@ pub fn describe(event: &Event, names: &TableNames, lang: Lang) -> EventSentence 
 
 /// The sentence for an event in the list of events.
 fn event_text(kind: &E, names: &TableNames, lang: Lang) -> String {
+    let named = names.hosts.naming(lang);
     match kind {
         E::Commanded(command) => {
-            names.with_cluster_name(&commands::describe_command(command, lang))
+            names.with_cluster_name(&commands::describe_command(command, named))
         }
-        E::StoreStarted(store) => text!(lang, "event-store-started", store),
-        E::StoreStopped(store, _) => text!(lang, "event-store-stopped", store),
+        E::StoreStarted(store) => text!(named, "event-store-started", store),
+        E::StoreStopped(store, _) => text!(named, "event-store-stopped", store),
         E::StorePanicked { store, region, .. } => {
-            text!(lang, "event-store-panicked", store, region)
+            text!(named, "event-store-panicked", store, region)
         }
-        E::StorePaused(store) => text!(lang, "event-store-paused", store),
-        E::StoreWaitsForPd(store) => text!(lang, "event-store-waits-for-pd", store),
+        E::StorePaused(store) => text!(named, "event-store-paused", store),
+        E::StoreWaitsForPd(store) => text!(named, "event-store-waits-for-pd", store),
         E::StoreStartFailed { store, error } => {
-            text!(lang, "event-store-start-failed", store, error)
+            text!(named, "event-store-start-failed", store, error)
         }
         E::StoreHeartbeatRefused { store, .. } => {
-            text!(lang, "event-store-heartbeat-refused", store)
+            text!(named, "event-store-heartbeat-refused", store)
         }
         E::SplitBrain { region, store, other } => {
-            text!(lang, "event-split-brain", region, store, other)
+            text!(named, "event-split-brain", region, store, target = other)
         }
-        E::StoreResumed(store) => text!(lang, "event-store-resumed", store),
-        E::DiskLost(store) => text!(lang, "event-disk-lost", store),
+        E::StoreResumed(store) => text!(named, "event-store-resumed", store),
+        E::DiskLost(store) => text!(named, "event-disk-lost", store),
         E::BecameLeader { region, peer, term } => {
-            text!(lang, "event-became-leader", region, store = peer.store, term)
+            text!(named, "event-became-leader", region, store = peer.store, term)
         }
-        E::SteppedDown { region, store, .. } => text!(lang, "event-stepped-down", region, store),
+        E::SteppedDown { region, store, .. } => text!(named, "event-stepped-down", region, store),
         // A membership change without changes leaves the joint state.
         E::MembershipChanged { region, changes, .. } if changes.is_empty() => {
             text!(lang, "event-joint-left", region = region.id)
         }
         E::MembershipChanged { region, changes, .. } => {
-            let changes =
-                join_with_commas(changes.iter().map(|change| describe_member_change(change, lang)));
+            let changes = join_with_commas(
+                changes.iter().map(|change| describe_member_change(change, named)),
+            );
             text!(lang, "event-members-changed", region = region.id, changes)
         }
         E::RegionSplit { region, new, .. } => {
@@ -115,13 +128,13 @@ fn event_text(kind: &E, names: &TableNames, lang: Lang) -> String {
         }
         E::SplitRefused { region, .. } => text!(lang, "event-split-refused", region),
         E::PeerCreated { region, peer, store } => {
-            text!(lang, "event-peer-created", region, peer, store)
+            text!(named, "event-peer-created", region, peer, store)
         }
         E::SnapshotCanceled { region, store, to } => {
-            text!(lang, "event-snapshot-canceled", region, store, to)
+            text!(named, "event-snapshot-canceled", region, store, target = to)
         }
         E::SnapshotApplied { region, store, .. } => {
-            text!(lang, "event-snapshot-applied", region, store)
+            text!(named, "event-snapshot-applied", region, store)
         }
         E::PeerDestroyed { region, peer, store, why } => {
             let reason = lang.text(match why {
@@ -130,17 +143,17 @@ fn event_text(kind: &E, names: &TableNames, lang: Lang) -> String {
                 DestroyReason::Recovery => "destroyed-by-recovery",
                 DestroyReason::Merged => "destroyed-merged",
             });
-            text!(lang, "event-peer-destroyed", region, peer, store, reason)
+            text!(named, "event-peer-destroyed", region, peer, store, reason)
         }
         E::TombstoneRefused { region, peer, store } => {
-            text!(lang, "event-tombstone-refused", region, peer, store)
+            text!(named, "event-tombstone-refused", region, peer, store)
         }
         E::EntriesLost { region, from, to } => text!(lang, "event-entries-lost", region, from, to),
         E::Resolved { store, target, address, .. } => {
-            text!(lang, "event-resolved", store, target, address)
+            text!(named, "event-resolved", store, target, address)
         }
         E::PdRequestFailed { store, target, attempt, .. } => {
-            text!(lang, "event-pd-request-failed", store, target, attempt)
+            text!(named, "event-pd-request-failed", store, target, attempt)
         }
         E::ResolveFailed { store, target, error, verdict, .. } => {
             let error = lang.text(match error {
@@ -150,55 +163,55 @@ fn event_text(kind: &E, names: &TableNames, lang: Lang) -> String {
             });
             match verdict {
                 ResolveVerdict::Blacklisted => {
-                    text!(lang, "event-resolve-blocked", store, target, error)
+                    text!(named, "event-resolve-blocked", store, target, error)
                 }
                 ResolveVerdict::RetryLoud
                 | ResolveVerdict::RetryWarned
                 | ResolveVerdict::RetryQuiet => {
-                    text!(lang, "event-resolve-failed", store, target, error)
+                    text!(named, "event-resolve-failed", store, target, error)
                 }
             }
         }
         E::Connected { store, target, address } => {
-            text!(lang, "event-connected", store, target, address)
+            text!(named, "event-connected", store, target, address)
         }
         E::ConnectTimedOut { store, target, address } => {
-            text!(lang, "event-connect-timed-out", store, target, address)
+            text!(named, "event-connect-timed-out", store, target, address)
         }
         E::ConnectionAborted { store, target, .. } => {
-            text!(lang, "event-connection-aborted", store, target)
+            text!(named, "event-connection-aborted", store, target)
         }
         E::UnreachableBroadcast { store, unreachable } => {
-            text!(lang, "event-unreachable", store, unreachable)
+            text!(named, "event-unreachable", store, target = unreachable)
         }
         E::StoreStatusChanged { store, from, to } => {
-            text!(lang, "event-store-status", store, from = from.name(), to = to.name())
+            text!(named, "event-store-status", store, from = from.name(), to = to.name())
         }
         E::PdLeaderLost => lang.text("event-pd-leader-lost").to_owned(),
         E::PdLeaderElected => lang.text("event-pd-leader-elected").to_owned(),
-        E::StoreForgotten(store) => text!(lang, "event-store-forgotten", store),
-        E::StoreRegistered(store) => text!(lang, "event-store-registered", store),
+        E::StoreForgotten(store) => text!(named, "event-store-forgotten", store),
+        E::StoreRegistered(store) => text!(named, "event-store-registered", store),
         E::DiskUsageChanged { store, space, .. } => {
             let percent = space.used_percent();
             if space.usage() == sim::disk::DiskUsage::Normal {
-                text!(lang, "event-disk-normal", store, percent)
+                text!(named, "event-disk-normal", store, percent)
             } else {
-                text!(lang, "event-disk-full", store, percent)
+                text!(named, "event-disk-full", store, percent)
             }
         }
         E::OperatorNotSent { region, store } => {
-            text!(lang, "event-operator-not-sent", region, store)
+            text!(named, "event-operator-not-sent", region, store)
         }
-        E::StoreServing(store) => text!(lang, "event-store-serving", store),
-        E::TombstoneKept(store) => text!(lang, "event-tombstone-kept", store),
-        E::StoreReplaced { store, by } => text!(lang, "event-store-replaced", store, by),
-        E::StoreErased(store) => text!(lang, "event-store-erased", store),
+        E::StoreServing(store) => text!(named, "event-store-serving", store),
+        E::TombstoneKept(store) => text!(named, "event-tombstone-kept", store),
+        E::StoreReplaced { store, by } => text!(named, "event-store-replaced", store, target = by),
+        E::StoreErased(store) => text!(named, "event-store-erased", store),
         E::DrStateSwitched { state, .. } => text!(lang, "event-dr-state", state = state.name()),
         E::ReplicationUpdated { store, available, .. } if available.is_empty() => {
-            text!(lang, "event-sends-to-all", store)
+            text!(named, "event-sends-to-all", store)
         }
         E::ReplicationUpdated { store, available, .. } => {
-            text!(lang, "event-sends-to-some", store, available = join_with_commas(available))
+            text!(named, "event-sends-to-some", store, stores = join_with_commas(available))
         }
         E::MaxReplicasSet(count) => text!(lang, "event-max-replicas", count),
         E::RegionCacheReset => lang.text("event-region-cache-reset").to_owned(),
@@ -206,10 +219,10 @@ fn event_text(kind: &E, names: &TableNames, lang: Lang) -> String {
             text!(lang, "event-heartbeat-refused", region, by)
         }
         E::LeaderKnown { region, leader, .. } => {
-            text!(lang, "event-leader-known", region, store = leader.store)
+            text!(named, "event-leader-known", region, store = leader.store)
         }
         E::PeerDown { region, peer } => {
-            text!(lang, "event-peer-down", region, peer = peer.id, store = peer.store)
+            text!(named, "event-peer-down", region, peer = peer.id, store = peer.store)
         }
         E::OperatorCreated { region, name, steps } => {
             text!(
@@ -232,14 +245,14 @@ fn event_text(kind: &E, names: &TableNames, lang: Lang) -> String {
         }
         E::RepairBlocked { region, peer, why } => {
             let reason = describe_blocked_reason(*why, lang);
-            text!(lang, "event-repair-blocked", region, peer = peer.id, store = peer.store, reason)
+            text!(named, "event-repair-blocked", region, peer = peer.id, store = peer.store, reason)
         }
         E::RepairUnblocked(region) => text!(lang, "event-repair-unblocked", region),
         E::RecoveryStage { stage: entered, .. } => {
             text!(lang, "event-recovery-stage", stage = stage_text(*entered, lang))
         }
-        E::PlanSent { store, .. } => text!(lang, "event-plan-sent", store),
-        E::StoreReported { store, .. } => text!(lang, "event-store-reported", store),
+        E::PlanSent { store, .. } => text!(named, "event-plan-sent", store),
+        E::StoreReported { store, .. } => text!(named, "event-store-reported", store),
         E::ForceLeaderRefused { region, store, why, .. } => {
             let reason = lang.text(match why {
                 ForceLeaderRefusal::NotInitialized => "force-leader-not-initialized",
@@ -250,25 +263,25 @@ fn event_text(kind: &E, names: &TableNames, lang: Lang) -> String {
                     "force-leader-vote"
                 }
             });
-            text!(lang, "event-force-leader-refused", region, store, reason)
+            text!(named, "event-force-leader-refused", region, store, reason)
         }
         E::ForceLeaderEntered { region, store, failed_store_runs: None, .. } => {
-            text!(lang, "event-force-leader", region, store)
+            text!(named, "event-force-leader", region, store)
         }
         E::ForceLeaderEntered { region, store, failed_store_runs: Some(failed), .. } => {
-            text!(lang, "event-force-leader-conflict", region, store, failed)
+            text!(named, "event-force-leader-conflict", region, store, target = failed)
         }
         E::ForceLeaderExited { region, store } => {
-            text!(lang, "event-force-leader-exited", region, store)
+            text!(named, "event-force-leader-exited", region, store)
         }
         E::DemotionProposed { region, store, changes } => {
-            text!(lang, "event-demotion-proposed", region, store, count = changes.len())
+            text!(named, "event-demotion-proposed", region, store, count = changes.len())
         }
         E::LearnerSkipped { region, peer } => {
-            text!(lang, "event-learner-skipped", region, peer = peer.id, store = peer.store)
+            text!(named, "event-learner-skipped", region, peer = peer.id, store = peer.store)
         }
         E::OrphanIgnored { region, peer } => {
-            text!(lang, "event-orphan-ignored", region, peer = peer.id, store = peer.store)
+            text!(named, "event-orphan-ignored", region, peer = peer.id, store = peer.store)
         }
         E::EmptyRegionCreated(region) => {
             text!(lang, "event-empty-region-created", region = region.id)
@@ -309,13 +322,13 @@ fn event_text(kind: &E, names: &TableNames, lang: Lang) -> String {
 }
 
 /// Describes one change of a membership change.
-fn describe_member_change(change: &PeerChange, lang: Lang) -> String {
+fn describe_member_change(change: &PeerChange, named: Naming<'_>) -> String {
     let peer = change.peer().id;
     let store = change.peer().store;
     match change {
-        PeerChange::AddVoter(_) => text!(lang, "member-to-voter", peer, store),
-        PeerChange::AddLearner(_) => text!(lang, "member-to-learner", peer, store),
-        PeerChange::Remove(_) => text!(lang, "member-removed", peer, store),
+        PeerChange::AddVoter(_) => text!(named, "member-to-voter", peer, store),
+        PeerChange::AddLearner(_) => text!(named, "member-to-learner", peer, store),
+        PeerChange::Remove(_) => text!(named, "member-removed", peer, store),
     }
 }
 

@@ -6,9 +6,11 @@ use view::Lang;
 use view::judgement::{health_text, short_reason};
 use view::scene::{Amount, ContrastMeasure, Measurement};
 use view::words::faults::status_name;
+use view::words::names::Naming;
 
 /// The text of the large value by which panels are compared, and the label below it.
-pub(crate) fn value_and_label(value: Measurement, lang: Lang) -> (String, String) {
+pub(crate) fn value_and_label(value: Measurement, naming: Naming<'_>) -> (String, String) {
+    let lang = naming.lang;
     let work_or_fail =
         |do_work: bool| lang.text(if do_work { "service-work" } else { "service-fail" }).to_owned();
     // `count` is the number that the label needs: for its plural form, or as a store's ID. It is 0
@@ -46,7 +48,7 @@ pub(crate) fn value_and_label(value: Measurement, lang: Lang) -> (String, String
         ContrastMeasure::Stopped => text!(lang, "measure-stopped", count),
         ContrastMeasure::Dead => text!(lang, "measure-dead", count),
         ContrastMeasure::Lost => text!(lang, "measure-lost", count),
-        ContrastMeasure::State => text!(lang, "measure-state", store = count),
+        ContrastMeasure::State => text!(naming, "measure-state", store = count),
         ContrastMeasure::Routes => text!(lang, "measure-routes", count),
         ContrastMeasure::Blacklisted => text!(lang, "measure-blacklisted", count),
         ContrastMeasure::Lookups => text!(lang, "measure-lookups", count),
@@ -63,6 +65,6 @@ pub(crate) fn value_and_label(value: Measurement, lang: Lang) -> (String, String
 
 /// A large value with its label, for screen readers: "TiFlash replica: 0%".
 pub fn spoken_value(value: Measurement, lang: Lang) -> String {
-    let (amount, label) = value_and_label(value, lang);
+    let (amount, label) = value_and_label(value, lang.into());
     format!("{label}: {amount}")
 }

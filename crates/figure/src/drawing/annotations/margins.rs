@@ -99,7 +99,7 @@ fn draw_value(pen: &mut Pen<'_>, value: Measurement, max_width: f64) -> f64 {
     let em = pen.em;
     let band = pen.layout.head;
     let right = pen.layout.content.right();
-    let (amount, label) = large_value::value_and_label(value, pen.lang);
+    let (amount, label) = large_value::value_and_label(value, pen.naming());
 
     // A word is set smaller than a number.
     let height_in_ems = band.height / em - 1.3;

@@ -11,6 +11,7 @@ use std::rc::Rc;
 use view::Lang;
 use view::export::sanitize_name;
 use view::picture::{ClickTarget, Column, Grid, Panel, PanelLayout, Part, Picture, Span};
+use view::words::names::Naming;
 
 use super::curve::straight_curve;
 use super::item::{
@@ -97,6 +98,11 @@ pub(crate) struct Pen<'a> {
 }
 
 impl<'a> Pen<'a> {
+    /// The language, with the names of the panel's stores.
+    pub(crate) fn naming(&self) -> Naming<'a> {
+        self.panel.hosts.naming(self.lang)
+    }
+
     pub(crate) fn new(
         drawing: &'a mut Drawing,
         picture: &'a Picture,

@@ -6,6 +6,7 @@ use text::text;
 use view::Lang;
 use view::picture::{CacheEntry, CacheState, Column, ShownLookup};
 use view::words::faults::texts;
+use view::words::names::Naming;
 
 pub(crate) fn cache_name(column: &Column, lang: Lang) -> String {
     text!(lang, "picture-cache-of", store = column.name())
@@ -52,7 +53,12 @@ pub(crate) fn cache_entry(entry: &CacheEntry, lang: Lang) -> Vec<String> {
 
 /// The wordings of an address lookup's request, and those of PD's response. With `with_count`, a
 /// repeated error says how often it came.
-pub(crate) fn lookup(lookup: &ShownLookup, with_count: bool, lang: Lang) -> [Vec<String>; 2] {
+pub(crate) fn lookup(
+    lookup: &ShownLookup,
+    with_count: bool,
+    naming: Naming<'_>,
+) -> [Vec<String>; 2] {
+    let lang = naming.lang;
     let answer = match &lookup.answer {
         Ok(address) => address.clone(),
         Err(_) if lookup.is_answer_outdated => text!(lang, "picture-was-not-found"),
@@ -74,8 +80,8 @@ pub(crate) fn lookup(lookup: &ShownLookup, with_count: bool, lang: Lang) -> [Vec
     }
 
     let requests = vec![
-        text!(lang, "picture-where", store = lookup.target),
-        text!(lang, "picture-where-short", store = lookup.target),
+        text!(naming, "picture-where", store = lookup.target),
+        text!(naming, "picture-where-short", store = lookup.target),
         format!("{}?", lookup.target),
     ];
     [requests, answers]

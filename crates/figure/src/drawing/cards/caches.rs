@@ -269,7 +269,9 @@ fn draw_lookup(pen: &mut Pen<'_>, lookup: &ShownLookup) {
 
     // A scene about lookups has the number of failures in the gutter, so the label omits it.
     let with_count = !is_about_lookups(pen);
-    for (index, wordings) in cache_labels::lookup(lookup, with_count, pen.lang).iter().enumerate() {
+    for (index, wordings) in
+        cache_labels::lookup(lookup, with_count, pen.naming()).iter().enumerate()
+    {
         let other_path = paths[1 - index];
         draw_arrow_label(pen, index as u64, wordings, paths[index], other_path, colors[index]);
     }
@@ -434,7 +436,7 @@ fn draw_log_line(pen: &mut Pen<'_>, lookup: &ShownLookup) {
     let has_total = counts_undrawn_lookups(pen)
         || pen.panel.measurement.is_some_and(|value| value.measure == ContrastMeasure::LogLines);
     if has_total {
-        let (from, to) = (lookup.from, lookup.target);
+        let [from, to] = [lookup.from, lookup.target].map(|id| pen.naming().store(id));
         let explained = [
             text!(pen.lang, "picture-log-of-store", from, to, repeats),
             text!(pen.lang, "picture-state-of", stores = format!("{from} → {to}"), state = repeats),

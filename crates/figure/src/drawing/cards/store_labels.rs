@@ -3,10 +3,10 @@
 
 use sim::store::StoreStatus;
 use text::text;
-use view::Lang;
 use view::picture::{Column, FaultBadge, fault_badge};
 use view::state::cluster_view::StatusInPd;
 use view::words::faults::{status_name, texts};
+use view::words::names::Naming;
 
 /// Whether PD would accept a card's stores if they started again.
 pub(crate) fn can_return(column: &Column) -> bool {
@@ -17,7 +17,8 @@ pub(crate) fn can_return(column: &Column) -> bool {
 }
 
 /// Describes a card: whether its store runs, its state in PD, its disk and its faults.
-pub(crate) fn describe_store(column: &Column, lang: Lang) -> String {
+pub(crate) fn describe_store(column: &Column, naming: Naming<'_>) -> String {
+    let lang = naming.lang;
     let mut facts =
         texts(&[if column.is_running { "picture-running" } else { "picture-stopped" }], lang);
     if column.is_start_refused {
@@ -27,7 +28,7 @@ pub(crate) fn describe_store(column: &Column, lang: Lang) -> String {
         facts.push(text!(lang, "picture-in-pd", state = status_name(status, lang)));
     }
     facts.push(text!(lang, "picture-disk", percent = column.disk_percent));
-    let longest_wording = |badge: &FaultBadge| fault_badge(*badge, lang).swap_remove(0);
+    let longest_wording = |badge: &FaultBadge| fault_badge(*badge, naming).swap_remove(0);
     facts.extend(column.badges.iter().map(longest_wording));
     format!("{}: {}", column.name(), lang.list(&facts))
 }

@@ -430,7 +430,7 @@ pub(crate) fn add_store_button(pen: &mut Pen<'_>, column: &Column, area: Area) {
     pen.add_control(
         ControlRole::Button,
         target,
-        store_labels::describe_store(column, pen.lang),
+        store_labels::describe_store(column, pen.naming()),
         area,
     );
 }
@@ -485,7 +485,7 @@ pub(crate) fn draw_switch(pen: &mut Pen<'_>, column: &Column, (x, y): Point, cli
 /// Draws a badge with a store's worst fault, and the number of its others if there is room.
 fn draw_fault_badge(pen: &mut Pen<'_>, column: &Column, card: Span) {
     let Some((worst, others)) = column.badges.split_first() else { return };
-    let mut wordings = fault_badge(*worst, pen.lang);
+    let mut wordings = fault_badge(*worst, pen.naming());
     if !others.is_empty() {
         let counted =
             text!(pen.lang, "picture-more-faults", fault = wordings[0], count = others.len());

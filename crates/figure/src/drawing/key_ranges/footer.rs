@@ -99,7 +99,7 @@ fn notes(
         add(color, wordings, on_right, Some(ClickTarget::KeyRanges(table, hidden.next_row)));
     }
     if let Some(column) = fault_without_room
-        && let Some((color, faults)) = words::fault(column, lang)
+        && let Some((color, faults)) = words::fault(column, pen.naming())
     {
         let named = |stores: String, state: &str| text!(lang, "picture-state-of", stores, state);
         let mut wordings = vec![named(column.name(), &faults[0])];

@@ -44,7 +44,7 @@ pub(super) fn draw(pen: &mut Pen<'_>, ranges: &KeyRanges) {
             .draw_part(Part::Card(index), |pen| draw_store_lane(pen, index, Area::new(span, band)));
         if !is_status_drawn
             && fault_without_room.is_none()
-            && words::fault(column, pen.lang).is_some()
+            && words::fault(column, pen.naming()).is_some()
         {
             fault_without_room = Some(column);
         }
@@ -155,7 +155,7 @@ fn draw_zone(pen: &mut Pen<'_>, ranges: &KeyRanges, first: usize, last: usize) {
 
 /// Draws a store's lane with its name and switch. Returns whether its status has found room.
 fn draw_store_lane(pen: &mut Pen<'_>, index: usize, area: Area) -> bool {
-    let Pen { em, layout, lang, panel, .. } = *pen;
+    let Pen { em, layout, panel, .. } = *pen;
     let column = &panel.columns[index];
     let id = card_id(column);
     let is_deployed = column.presence == Presence::Deployed;
@@ -178,7 +178,7 @@ fn draw_store_lane(pen: &mut Pen<'_>, index: usize, area: Area) -> bool {
 
     // The status takes a second line below the name.
     let mut is_status_drawn = false;
-    if let Some((color, wordings)) = words::status(column, lang)
+    if let Some((color, wordings)) = words::status(column, pen.naming())
         && area.band.height >= TWO_LINES * em
     {
         let font = Font::small_label(pen.color_on_card(index, color)).align_left();

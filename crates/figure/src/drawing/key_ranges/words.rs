@@ -8,6 +8,7 @@ use view::picture::{BarNote, Column, CutLabel, KeyRanges, Panel, RangeBar, fault
 use view::scene::Grade;
 use view::state::cluster_view::{StatusInPd, short_table_name};
 use view::words::faults::texts;
+use view::words::names::Naming;
 
 use crate::drawing::canvas::item::Color;
 use crate::drawing::cards::store_labels;
@@ -34,20 +35,20 @@ pub(super) fn cut(cut: CutLabel, lang: Lang) -> Option<String> {
 }
 
 /// The color and the wordings of the worst fault of a lane's stores.
-pub(super) fn fault(column: &Column, lang: Lang) -> Option<(Color, Vec<String>)> {
+pub(super) fn fault(column: &Column, naming: Naming<'_>) -> Option<(Color, Vec<String>)> {
     if column.is_start_refused {
-        return Some((Color::Broken, texts(&["picture-start-refused"], lang)));
+        return Some((Color::Broken, texts(&["picture-start-refused"], naming.lang)));
     }
     let worst = column.badges.first()?;
-    Some((worst.grade().into(), fault_badge(*worst, lang)))
+    Some((worst.grade().into(), fault_badge(*worst, naming)))
 }
 
 /// Like [`fault`], but without a fault it tells the stores' state in PD, unless that is Up.
-pub(super) fn status(column: &Column, lang: Lang) -> Option<(Color, Vec<String>)> {
+pub(super) fn status(column: &Column, naming: Naming<'_>) -> Option<(Color, Vec<String>)> {
     let is_up = column.pd_status == Some(StatusInPd::Known(StoreStatus::Up));
-    match fault(column, lang) {
+    match fault(column, naming) {
         None if !is_up && column.pd_belief.is_none() => {
-            pd_labels::store_status(column, false, lang)
+            pd_labels::store_status(column, false, naming.lang)
         }
         fault => fault,
     }
@@ -143,7 +144,7 @@ pub(crate) fn describe(panel: &Panel, ranges: &KeyRanges, lang: Lang) -> Vec<Str
         );
     }
     for (column, lane) in panel.columns.iter().zip(&ranges.lanes) {
-        parts.push(store_labels::describe_store(column, lang));
+        parts.push(store_labels::describe_store(column, panel.hosts.naming(lang)));
         for bar in &lane.bars {
             let is_plain = bar.version.is_none() && bar.note.is_none();
             parts.push(if is_plain {

@@ -70,7 +70,7 @@ pub(crate) fn draw_background(pen: &mut Pen<'_>, bar: Area) -> Option<PdActivity
 
 /// Says in PD's dark bar why it lists nothing.
 pub(crate) fn draw_outage(pen: &mut Pen<'_>, outage: PdActivity, center: Point) {
-    let (_, wordings) = pd_labels::pd_remark(outage, pen.lang);
+    let (_, wordings) = pd_labels::pd_remark(outage, pen.naming());
     pen.draw_text(("pd-silent", 0, 0), &wordings[0], center, Font::small(Color::OnDark).bold());
 }
 
@@ -275,7 +275,7 @@ fn status_wordings(pen: &Pen<'_>, listed: &PdEntry) -> Option<Vec<String>> {
     {
         return None;
     }
-    pd_labels::member_status(column, pen.lang)
+    pd_labels::member_status(column, pen.naming())
 }
 
 /// The wordings of a learner that PD lists although its replica is gone. On TiKV it is a "former
@@ -287,7 +287,7 @@ fn stale_learner_wordings(pen: &Pen<'_>, listed: &PdEntry) -> Option<Vec<String>
         Engine::TiKv => ["picture-listed-demoted", "picture-listed-demoted-short"],
         Engine::TiFlash => ["picture-listed-dead", "picture-listed-dead-short"],
     };
-    Some(keys.map(|key| pen.lang.format(key, &[("store", &store)])).into())
+    Some(keys.map(|key| pen.naming().format(key, &[("store", &store)])).into())
 }
 
 /// The font of an entry: `font`, or the small one if the entry has a status.
@@ -304,7 +304,10 @@ fn entry_text(pen: &Pen<'_>, listed: &PdEntry, font: Font, max_width: f64) -> St
     }
     let store = listed.store;
     if listed.status != PdEntryStatus::Unlisted {
-        return store.to_string();
+        // The entry stands above its store's card, so the ID will do where the host does not fit.
+        let name = [pen.naming().store(store)];
+        let fitting = pen.first_fitting(&name, font, max_width - 0.5 * pen.em);
+        return fitting.map_or_else(|| store.to_string(), str::to_owned);
     }
     let unlisted = [pen.lang.text("picture-not-listed")];
     let fitting = pen.first_fitting(&unlisted, font, max_width - 0.5 * pen.em);
@@ -394,7 +397,7 @@ pub(crate) fn draw_remark(pen: &mut Pen<'_>) {
 
 fn draw_remark_pill(pen: &mut Pen<'_>, activity: PdActivity) {
     let Pen { em, layout, .. } = *pen;
-    let (color, mut wordings) = pd_labels::pd_remark(activity, pen.lang);
+    let (color, mut wordings) = pd_labels::pd_remark(activity, pen.naming());
     if mixes_lists(pen.panel) {
         for wording in &mut wordings {
             *wording = text!(pen.lang, "picture-in-member-list", remark = wording.as_str());

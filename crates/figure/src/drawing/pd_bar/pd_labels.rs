@@ -12,11 +12,13 @@ use view::picture::{Column, Panel, PdActivity, PdBelief, PdEntryStatus};
 use view::state::cluster_view::StatusInPd;
 use view::state::missing_record::MissingRecord;
 use view::words::faults::{status_name, texts};
+use view::words::names::Naming;
 
 use crate::drawing::canvas::item::Color;
 
 /// The color and the wordings of PD's remark on what it is doing.
-pub(crate) fn pd_remark(activity: PdActivity, lang: Lang) -> (Color, Vec<String>) {
+pub(crate) fn pd_remark(activity: PdActivity, naming: Naming<'_>) -> (Color, Vec<String>) {
+    let lang = naming.lang;
     let (color, keys): (Color, &[&'static str]) = match activity {
         PdActivity::Unavailable => (Color::Broken, &["picture-pd-silent"]),
         PdActivity::WrongClusterId => (Color::Broken, &["picture-pd-wrong-id"]),
@@ -28,8 +30,11 @@ pub(crate) fn pd_remark(activity: PdActivity, lang: Lang) -> (Color, Vec<String>
             );
         }
         PdActivity::AwaitsReport(store) => {
-            let long = text!(lang, "picture-pd-awaits-report", store);
-            return (Color::Warn, vec![long, text!(lang, "picture-pd-awaits-report-short", store)]);
+            let long = text!(naming, "picture-pd-awaits-report", store);
+            return (
+                Color::Warn,
+                vec![long, text!(naming, "picture-pd-awaits-report-short", store)],
+            );
         }
         PdActivity::RecoveryFoundNothing => {
             (Color::Broken, &["picture-pd-found-nothing", "picture-pd-found-nothing-short"])
@@ -37,13 +42,14 @@ pub(crate) fn pd_remark(activity: PdActivity, lang: Lang) -> (Color, Vec<String>
         PdActivity::RecoveryFailed => (Color::Broken, &["picture-pd-recovery-failed"]),
         PdActivity::RecoveryTimedOut => (Color::Broken, &["picture-pd-recovery-timed-out"]),
         PdActivity::ChangeHeld { unknown: Some(store), dead: Some(dead) } => {
-            let long = text!(lang, "picture-pd-gap-and-dead", store, dead);
-            let short = text!(lang, "picture-pd-gap-and-dead-short", store, dead);
+            let dead = naming.store(dead);
+            let long = text!(naming, "picture-pd-gap-and-dead", store, dead);
+            let short = text!(naming, "picture-pd-gap-and-dead-short", store, dead);
             return (Color::Warn, vec![long, short]);
         }
         PdActivity::ChangeHeld { unknown: Some(store), dead: None } => {
-            let long = text!(lang, "picture-pd-gap", store);
-            return (Color::Warn, vec![long, text!(lang, "picture-pd-gap-short", store)]);
+            let long = text!(naming, "picture-pd-gap", store);
+            return (Color::Warn, vec![long, text!(naming, "picture-pd-gap-short", store)]);
         }
         PdActivity::ChangeHeld { unknown: None, .. } => {
             (Color::Warn, &["picture-pd-held", "picture-pd-held-short"])
@@ -124,7 +130,7 @@ fn stage_key(stage: RecoveryStage) -> &'static str {
 pub(crate) fn describe_pd(panel: &Panel, lang: Lang) -> String {
     let mut description = "PD".to_owned();
     if let Some(activity) = panel.pd_activity {
-        let (_, wordings) = pd_remark(activity, lang);
+        let (_, wordings) = pd_remark(activity, panel.hosts.naming(lang));
         description += &format!(": {}", wordings[0]);
     }
     if let Some(detail) = &panel.region_detail
@@ -148,7 +154,8 @@ pub(crate) fn describe_pd(panel: &Panel, lang: Lang) -> String {
             .pd_entries
             .iter()
             .filter(|entry| matches!(entry.status, PdEntryStatus::Correct | PdEntryStatus::Stale));
-        let stores: Vec<String> = listed.map(|entry| entry.store.to_string()).collect();
+        let stores: Vec<String> =
+            listed.map(|entry| panel.hosts.naming(lang).store(entry.store)).collect();
         if !stores.is_empty() {
             let members = text!(lang, "picture-in-member-list", remark = lang.list(&stores));
             description += &format!(". {members}");
@@ -219,25 +226,31 @@ fn pd_belief(belief: PdBelief, lang: Lang) -> Vec<String> {
 
 /// The wordings of a store's entry in PD's list of a Region's members, if PD has an outdated belief
 /// about the store or misses its heartbeats.
-pub(crate) fn member_status(column: &Column, lang: Lang) -> Option<Vec<String>> {
+pub(crate) fn member_status(column: &Column, naming: Naming<'_>) -> Option<Vec<String>> {
     let [store] = column.stores[..] else { return None };
     // A belief omits the store's ID, or it would read as the store's belief and not as PD's. The
     // entry stands above the store's card, so the ID is not needed.
     if let Some(belief) = column.pd_belief {
-        return Some(pd_belief(belief, lang));
+        return Some(pd_belief(belief, naming.lang));
     }
     let status = column.pd_status.filter(|status| status.is_silent())?;
-    Some(vec![text!(lang, "picture-state-of", stores = store, state = status.name())])
+    Some(vec![text!(naming, "picture-state-of", stores = store, state = status.name())])
 }
 
 /// A long and a short wording of `state` that also name the stores of `columns`, which have it.
-pub(crate) fn status_with_store_names(columns: &[Column], state: &str, lang: Lang) -> Vec<String> {
-    let stores: Vec<_> = columns.iter().flat_map(|column| &column.stores).collect();
+pub(crate) fn status_with_store_names(
+    columns: &[Column],
+    state: &str,
+    naming: Naming<'_>,
+) -> Vec<String> {
+    let lang = naming.lang;
+    let ids = columns.iter().flat_map(|column| &column.stores);
+    let stores: Vec<String> = ids.map(|id| naming.store(*id)).collect();
     let (long, short) = match (columns, &stores[..]) {
         ([zone], _) if zone.is_lost_zone => {
             (text!(lang, "picture-stores-of", zone = zone.zone), zone.zone.clone())
         }
-        (_, [store]) => (format!("store {store}"), store.to_string()),
+        (_, [store]) => (format!("store {store}"), store.clone()),
         (_, [first, second]) => {
             (text!(lang, "picture-stores", count = 2), format!("{first},{second}"))
         }

@@ -179,8 +179,11 @@ fn state_labels(pen: &Pen<'_>) -> Vec<StateLabel> {
         // of PD itself. The line of a highlighted label does that only among other cards.
         let spans_all_cards = first == 0 && last + 1 == columns.len();
         if has_plain_state(column) && (spans_all_cards || !is_highlighted(pen, column)) {
-            let named =
-                pd_labels::status_with_store_names(&columns[first..=last], &wordings[0], pen.lang);
+            let named = pd_labels::status_with_store_names(
+                &columns[first..=last],
+                &wordings[0],
+                pen.naming(),
+            );
             // The bare state is the last resort.
             wordings = [named, wordings].concat();
         }
@@ -191,7 +194,7 @@ fn state_labels(pen: &Pen<'_>) -> Vec<StateLabel> {
             && let Some(shortest) = wordings.pop()
         {
             wordings =
-                pd_labels::status_with_store_names(&columns[first..=last], &shortest, pen.lang);
+                pd_labels::status_with_store_names(&columns[first..=last], &shortest, pen.naming());
         }
         let cards = pen.layout.cards[first].through(pen.layout.cards[last]);
         let font = if is_about_states { Font::normal(color) } else { Font::small(color) };

@@ -11,7 +11,7 @@ use super::cause::{Cause, LinkTrouble, StoreTrouble};
 use super::harm::{Harm, TiflashHarm};
 use crate::judgement::situation::{FailingRegions, Outage, OutageKind};
 use crate::words::faults::{delay_clause, message_fault_clause, node_names};
-use crate::words::names::{listed_stores, table_names};
+use crate::words::names::{Naming, listed_stores, table_names};
 use crate::{ClusterView, Lang};
 
 /// Joins the clauses of the first `max_count` causes, and counts the others. Stores are called what
@@ -34,7 +34,8 @@ pub(crate) fn listed_causes(
 
 impl Harm {
     /// The harm as the verdict states it.
-    pub fn clause(&self, lang: Lang) -> String {
+    pub fn clause(&self, naming: Naming<'_>) -> String {
+        let lang = naming.lang;
         match self {
             Harm::DataLost => text!(lang, "verdict-hopeless"),
             Harm::Recovering => text!(lang, "verdict-recovering"),
@@ -68,8 +69,10 @@ impl Harm {
             Harm::AbsentReplicas { count, .. } => text!(lang, "verdict-stopped-members", count),
             Harm::Behind(count) => text!(lang, "verdict-behind", count),
             Harm::Unreported(count) => text!(lang, "verdict-unreported", count),
-            Harm::ScaleIn { store, is_stuck: true } => text!(lang, "verdict-offline-stuck", store),
-            Harm::ScaleIn { store, .. } => text!(lang, "verdict-offline", store),
+            Harm::ScaleIn { store, is_stuck: true } => {
+                text!(naming, "verdict-offline-stuck", store)
+            }
+            Harm::ScaleIn { store, .. } => text!(naming, "verdict-offline", store),
         }
     }
 }

@@ -23,7 +23,7 @@ pub(super) fn clause(command: &Command, view: &ClusterView, lang: Lang) -> Strin
             Some(message_fault_clause(links, *message_faults, *percent, &names, lang))
         }
         Command::SetLoad { .. } | Command::SetReads { .. } | Command::SetQueries { .. } => {
-            Some(commands::describe_command(command, lang))
+            Some(commands::describe_command(command, lang.into()))
         }
         Command::Table(TableCommand::Create { table, .. }) => {
             Some(text!(lang, "done-table-created", table = short_table_name(table)))

@@ -11,7 +11,7 @@ use crate::Lang;
 /// The sentence for such a command, and the mechanism behind it. `None` for other commands.
 pub(super) fn explain(command: &Command, lang: Lang) -> Option<(String, Mechanism)> {
     let (key, mechanism) = match command {
-        Command::Machine(MachineCommand::SkewClock { by_ms: ..0 | 1.., .. }) => {
+        Command::Machine(MachineCommand::SkewClock { by_ms, .. }) if *by_ms != 0 => {
             ("episode-clock-unused", Mechanism::Election)
         }
         Command::Machine(MachineCommand::SlowDisk { by_ms: 1.., .. }) => {

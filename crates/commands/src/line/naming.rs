@@ -1,0 +1,71 @@
+//! Puts the names of hosts into texts about stores, for a scenario with the line `names hosts`.
+
+use std::fmt::Display;
+use std::rc::Rc;
+
+use sim::StoreId;
+use text::Lang;
+
+/// The placeholders in which each number is the ID of a store.
+const STORE_PLACEHOLDERS: [&str; 6] = ["store", "stores", "target", "voters", "learners", "links"];
+
+/// The name of each store's host. Empty unless the cluster calls its stores by their hosts.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct StoreHosts(pub Vec<(StoreId, Rc<str>)>);
+
+impl StoreHosts {
+    pub fn naming(&self, lang: Lang) -> Naming<'_> {
+        Naming { lang, hosts: &self.0 }
+    }
+}
+
+/// A language, with the names of a cluster's stores. It takes the place of the language in
+/// [`text::text!`], and turns "store 3" into "store kv-b1".
+#[derive(Clone, Copy, Debug)]
+pub struct Naming<'a> {
+    pub lang: Lang,
+    hosts: &'a [(StoreId, Rc<str>)],
+}
+
+impl Naming<'_> {
+    /// What follows the word "store" in a text: `kv-b1`, or else `3`.
+    pub fn store(self, id: StoreId) -> String {
+        let host = self.hosts.iter().find(|(store, _)| *store == id);
+        host.map_or_else(|| id.to_string(), |(_, name)| name.to_string())
+    }
+
+    /// Like [`Lang::format`], but names the stores in placeholders such as `$store`.
+    pub fn format(self, key: &'static str, arguments: &[(&str, &dyn Display)]) -> String {
+        if self.hosts.is_empty() {
+            return self.lang.format(key, arguments);
+        }
+        let mut values = Vec::new();
+        for (name, value) in arguments {
+            let has_stores = STORE_PLACEHOLDERS.contains(name);
+            values.push(if has_stores { self.stores_in(value) } else { value.to_string() });
+        }
+        let named: Vec<(&str, &dyn Display)> =
+            arguments.iter().zip(&values).map(|((name, _), value)| (*name, value as _)).collect();
+        self.lang.format(key, &named)
+    }
+
+    /// Names the stores in a list of IDs such as `1,2`, or in links such as `1 <-> 2,pd`.
+    pub(crate) fn stores_in(self, ids: &dyn Display) -> String {
+        const SEPARATORS: [char; 3] = [',', '、', ' '];
+        let name = |part: &str| {
+            let word = part.trim_end_matches(SEPARATORS);
+            match word.parse() {
+                Ok(id) => part.replacen(word, &self.store(StoreId(id)), 1),
+                Err(_) => part.to_owned(),
+            }
+        };
+        ids.to_string().split_inclusive(SEPARATORS).map(name).collect()
+    }
+}
+
+/// Calls all stores by their IDs.
+impl From<Lang> for Naming<'_> {
+    fn from(lang: Lang) -> Self {
+        Naming { lang, hosts: &[] }
+    }
+}
