@@ -30,10 +30,6 @@ pub(crate) struct Options {
     /// Check only this variant of each lesson
     #[arg(long, value_name = "NUMBER", conflicts_with = "variants")]
     variant: Option<u32>,
-    /// Instead of lessons, check the drills that the older links `?drill=1` to `?drill=N` open
-    #[arg(long, value_name = "N", conflicts_with_all = ["lessons", "variants", "variant"])]
-    #[arg(value_parser = clap::value_parser!(u32).range(1..=100_000))]
-    drills: Option<u32>,
     /// Instead of lessons, check the drills that the links `?ticket=1` to `?ticket=N` open
     #[arg(long, value_name = "N", conflicts_with_all = ["lessons", "variants", "variant"])]
     #[arg(value_parser = clap::value_parser!(u32).range(1..=100_000))]
@@ -121,12 +117,10 @@ impl Options {
         let mut selected: Vec<_> =
             self.lessons.iter().map(|name| (name.clone(), variants.clone())).collect();
 
-        if self.drills.is_some() || self.tickets.is_some() {
+        if let Some(last_ticket) = self.tickets {
             // Each link's number selects a drill's scenario, and a seed that is its variant.
-            let drills = (1..=self.drills.unwrap_or(0)).map(DrillKey::Drill);
-            let tickets = (1..=self.tickets.unwrap_or(0)).map(DrillKey::Ticket);
             let mut seeds_by_kind: BTreeMap<String, Vec<u32>> = BTreeMap::new();
-            for key in drills.chain(tickets) {
+            for key in (1..=last_ticket).map(DrillKey::Ticket) {
                 seeds_by_kind.entry(key.scenario_id().to_owned()).or_default().push(key.seed());
             }
             selected.extend(seeds_by_kind);

@@ -77,8 +77,6 @@ struct ContrastJson<'a> {
     seed: u64,
     divergence: Option<&'a DivergenceReport>,
     clusters: &'a [ClusterSummary],
-    /// Deprecated name of `clusters`.
-    worlds: &'a [ClusterSummary],
     expected: &'a [ExpectationResult],
     #[serde(skip_serializing_if = "Option::is_none")]
     dial: Option<&'a DialReport>,
@@ -145,7 +143,6 @@ impl Contrast {
             seed: self.run.seed(),
             divergence: self.divergence.as_ref(),
             clusters: &self.summaries,
-            worlds: &self.summaries,
             expected: &self.expected,
             dial,
         }

@@ -90,7 +90,7 @@ enum Format {
 /// The time that a sequence diagram covers if `--from` is not given.
 const DEFAULT_SEQUENCE_MS: u64 = 120_000;
 
-/// Parses a time, for clap. A bare number is milliseconds, which older scripts rely on.
+/// Parses a time, for clap. A bare number is milliseconds, like `at_ms` in the JSON output.
 fn parse_time_or_ms(text: &str) -> Result<Millis, String> {
     match text.parse::<u64>() {
         Ok(ms) => source::parse_time(&format!("{ms}ms")),

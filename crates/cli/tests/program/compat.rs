@@ -11,6 +11,14 @@ use serde_json::{Value, json};
 use crate::manifest::{self, ManifestEntry, check_each};
 use crate::{call, command, outcome};
 
+/// The JSON fields that 0.15.0 has removed, each with the field that has the same content, if any.
+const REMOVED_FIELDS: [(&str, Option<&str>); 4] = [
+    (".worlds", Some(".clusters")),
+    (".ghost_peers", Some(".dead_peers")),
+    (".needless_loops", Some(".orphaned_resolve_loops")),
+    (".mend", None),
+];
+
 /// Collects `PATH TYPE` for each value. Keys that are data, such as store IDs, become `*`.
 fn fields(value: &Value, path: &str, found: &mut BTreeSet<String>) {
     let kind = match value {
@@ -69,8 +77,15 @@ fn as_saved(line: &str) -> String {
     line.replace(" --before ", " --as-saved --before ")
 }
 
-fn json_of(folder: &Path, line: &str) -> Result<Value> {
-    serde_json::from_slice(&call(folder, line).stdout).with_context(|| line.to_owned())
+/// A recorded field under its present name; `None` if it was removed without a successor.
+fn present_name(recorded: &str) -> Option<String> {
+    let mut field = recorded.to_owned();
+    for (removed, successor) in REMOVED_FIELDS {
+        if field.contains(removed) {
+            field = field.replace(removed, successor?);
+        }
+    }
+    Some(field)
 }
 
 /// Runs a command line, and returns its output. Fails if it lacks a promised status or field.
@@ -80,6 +95,7 @@ fn keep_promises(folder: &Path, line: &str, promised: &BTreeSet<String>) -> Resu
     let mut found = BTreeSet::from([status]);
     shape(&output.stdout, &mut found);
 
+    let promised: BTreeSet<_> = promised.iter().filter_map(|field| present_name(field)).collect();
     let missing: Vec<_> = promised.difference(&found).collect();
     ensure!(missing.is_empty(), "`{line}` lacks {missing:?}");
     Ok(String::from_utf8_lossy(&output.stdout).into_owned())
@@ -181,21 +197,6 @@ fn call_facts(entry: &ManifestEntry) -> Result<Value> {
 #[test]
 fn saved_files_give_the_answers_of_their_manifests() {
     check_each("call", call_facts);
-}
-
-#[test]
-fn deprecated_fields_equal_their_replacements() -> Result<()> {
-    let loops = ["/resolves/1/needless_loops", "/resolves/1/orphaned_resolve_loops"];
-    for (line, [old, new]) in [
-        ("contrast pd-9624 --until 1s --json", ["/worlds", "/clusters"]),
-        ("run pd-9624 --until 10m --json", ["/ghost_peers", "/dead_peers"]),
-        ("run tikv-9590 --until 10m --json", loops),
-    ] {
-        let json = json_of(&manifest::folder(""), line)?;
-        assert!(json.pointer(&format!("{old}/0")).is_some(), "{line}: {old} is empty");
-        assert_eq!(json.pointer(old), json.pointer(new), "{line}");
-    }
-    Ok(())
 }
 
 #[test]

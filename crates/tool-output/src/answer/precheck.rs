@@ -48,8 +48,6 @@ pub struct IssueText {
     pub stage: Option<&'static str>,
     /// The issue as a sentence.
     pub what: String,
-    /// Deprecated: the table's advice as text. See docs/compatibility.md.
-    pub mend: String,
 }
 
 /// `precheck tpcc.stock`: a line for each issue.
@@ -106,17 +104,8 @@ impl Precheck {
             on_progress();
         }
 
-        let advice: Vec<AdviceText> = advisor
-            .advice()
-            .iter()
-            .map(|advice| AdviceText::from_advice(advice, Lang::En))
-            .collect();
-        // The deprecated field `mend` repeats the advice in every finding.
-        let advice_text = advice::text(&advice, Lang::En);
-        for finding in &mut self.findings {
-            finding.mend.clone_from(&advice_text);
-        }
-        self.advice = Some(advice);
+        let to_text = |advice| AdviceText::from_advice(advice, Lang::En);
+        self.advice = Some(advisor.advice().iter().map(to_text).collect());
     }
 
     /// The verdict, followed by the issues, the advice, and the reasons against unsafe recovery.
@@ -143,7 +132,7 @@ impl Precheck {
 
 impl IssueText {
     fn new(kind: &'static str, what: String) -> IssueText {
-        IssueText { kind, region: None, store: None, stage: None, what, mend: String::new() }
+        IssueText { kind, region: None, store: None, stage: None, what }
     }
 
     fn stuck(status: &StageStatus, table: &str, lang: Lang) -> IssueText {
@@ -255,7 +244,7 @@ mod tests {
         assert_eq!(printed[4], "What helps:");
         assert_eq!(printed[5..7], ["  start store 4", "  wait until running 4"]);
         assert!(printed[7].starts_with("Tried in a copy: the cluster is healthy"), "{printed:?}");
-        assert!(printed[9].starts_with("Only if the stores 4 can never return"), "{printed:?}");
+        assert!(printed[9].starts_with("Only if store 4 can never return"), "{printed:?}");
     }
 
     #[test]

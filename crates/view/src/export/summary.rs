@@ -42,8 +42,6 @@ pub struct ClusterSummary {
     pub tables: Vec<TableSummary>,
     /// Members that will never answer.
     pub dead_peers: Vec<DeadPeerSummary>,
-    /// Deprecated name of `dead_peers`.
-    ghost_peers: Vec<DeadPeerSummary>,
     /// Resolve attempts that gave no address.
     pub failed_resolves: u64,
     /// The number of Regions that each of PD's checks finds, by the name of PD's metric.
@@ -80,8 +78,6 @@ pub struct ResolveSummary {
     pub not_found: u64,
     /// The stores that this one keeps looking up, although none of its Regions has a member there.
     pub orphaned_resolve_loops: Vec<u64>,
-    /// Deprecated name of `orphaned_resolve_loops`.
-    needless_loops: Vec<u64>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -152,7 +148,6 @@ impl ClusterSummary {
     pub fn new(cluster: &Cluster, release: Option<Release>) -> ClusterSummary {
         let behaviors = cluster.behaviors();
         let violations: Vec<_> = cluster.violations().iter().map(ToString::to_string).collect();
-        let dead_peers = dead_peers(cluster);
         ClusterSummary {
             release: release.map(Release::name),
             behaviors: ReleaseBehavior::ALL
@@ -172,9 +167,7 @@ impl ClusterSummary {
             },
             recovery: recovery_summary(cluster),
             tables: table_summaries(cluster),
-            // The deprecated name of the same list.
-            ghost_peers: dead_peers.clone(),
-            dead_peers,
+            dead_peers: dead_peers(cluster),
             failed_resolves: cluster.failed_resolves(),
             regions: region_counts(cluster),
             resolves: resolve_summaries(cluster),
@@ -267,8 +260,6 @@ fn resolve_summaries(cluster: &Cluster) -> BTreeMap<u64, ResolveSummary> {
             failed: counts.failed,
             tombstone: counts.tombstone,
             not_found: counts.not_found,
-            // The deprecated name of the same list.
-            needless_loops: loops.clone(),
             orphaned_resolve_loops: loops,
         }
     };
