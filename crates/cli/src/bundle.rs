@@ -22,15 +22,12 @@ pub(crate) struct BundleSource {
 impl BundleSource {
     /// Reads the bundle from the site of `--site`, else from this program, else from `dist`.
     pub(crate) fn read(&self) -> Result<Bundle> {
-        let folder = self.site.as_deref().unwrap_or(Path::new("dist"));
-        // Prefer the built-in bundle to a legacy site, which an older RegionScope wrote. The file
-        // names of such a site have no content hashes, so the current pages could not load its lab.
-        let prefers_built_in = self.site.is_none() || crate::folder::is_legacy(folder);
-        if !BUILT_IN.is_empty() && prefers_built_in {
+        if self.site.is_none() && !BUILT_IN.is_empty() {
             let files = BUILT_IN.iter().map(|(name, bytes)| ((*name).to_owned(), bytes.to_vec()));
             return Ok(Bundle(files.collect()));
         }
 
+        let folder = self.site.as_deref().unwrap_or(Path::new("dist"));
         ensure!(
             folder.join(site::MANIFEST).is_file(),
             "there is no built site in {}: run `cargo xtask build`, or name one with --site",

@@ -1,8 +1,7 @@
 //! Writes a site into a folder that may also hold other people's files.
 //!
 //! A *record* file in the folder has the hash of each file that RegionScope wrote. Only a file that
-//! still has such a hash is replaced, and none is deleted: open tabs may need earlier assets. A
-//! *legacy* folder was written by a version of RegionScope that kept no record.
+//! still has such a hash is replaced, and none is deleted: open tabs may need earlier assets.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -54,11 +53,6 @@ impl FolderRecord {
     }
 }
 
-/// Whether a version of RegionScope without content hashes and records wrote this folder.
-pub(crate) fn is_legacy(folder: &Path) -> bool {
-    folder.join("lab/split_lazy.wasm").is_file() && !folder.join(RECORD_FILE).exists()
-}
-
 /// The files that RegionScope has written into `folder`, as they are there now.
 pub(crate) fn read_own_files(folder: &Path) -> Result<Files> {
     let mut files = Files::new();
@@ -74,12 +68,7 @@ pub(crate) fn read_own_files(folder: &Path) -> Result<Files> {
 /// Writes all `files` into `folder`, or none if one would replace a file that RegionScope did not
 /// write, or that was changed since.
 pub(crate) fn write(folder: &Path, files: &Files, kind: FolderKind) -> Result<()> {
-    // Read the folder's record, or start an empty one. A legacy folder does not say what it holds,
-    // but only a whole site has the planner's folder `plan`.
-    let is_legacy = is_legacy(folder);
-    let assumed_kind =
-        if is_legacy && folder.join("plan").is_dir() { FolderKind::Site } else { kind };
-    let empty_record = FolderRecord { format: FORMAT, kind: assumed_kind, files: BTreeMap::new() };
+    let empty_record = FolderRecord { format: FORMAT, kind, files: BTreeMap::new() };
     let mut record = FolderRecord::read(folder)?.unwrap_or(empty_record);
     let would_overwrite_site = record.kind == FolderKind::Site && kind == FolderKind::Figure;
     ensure!(
@@ -103,7 +92,7 @@ pub(crate) fn write(folder: &Path, files: &Files, kind: FolderKind) -> Result<()
                 || overwrite::restore_line_feeds(existing)
                     .is_some_and(|restored| hashes.contains(&digest(&restored)));
             ensure!(
-                is_recorded || (is_legacy && is_legacy_file(name, existing)),
+                is_recorded,
                 "{} was not written by RegionScope, or was changed since: move it away, or name \
                  another folder with --out. Nothing was written",
                 path.display()
@@ -128,19 +117,6 @@ pub(crate) fn write(folder: &Path, files: &Files, kind: FolderKind) -> Result<()
         record.files.insert(name.clone(), BTreeSet::from([digest(content)]));
     }
     record.write(folder)
-}
-
-/// Whether RegionScope wrote this file of a legacy folder, judging by its name and content.
-fn is_legacy_file(name: &str, content: &[u8]) -> bool {
-    // Most files are recognized by a text that they contain, and the rest by their folder.
-    let signature = match name {
-        "embed.js" => "// For a page of documentation:",
-        "worker.js" => "// Keeps the static pages that were read",
-        "plan-example.txt" => "TIDB_TABLE_ID",
-        _ if name.ends_with(".html") => "RegionScope</title>",
-        _ => return name.starts_with("lab/") || name.contains("pictures/"),
-    };
-    String::from_utf8_lossy(content).contains(signature)
 }
 
 /// The content of a file, if it exists. A file that is larger than any of RegionScope's is cut off,

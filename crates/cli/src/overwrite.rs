@@ -16,7 +16,7 @@ pub(crate) const MAX_OUTPUT_BYTES: u64 = 64 << 20;
 pub(crate) enum FileOrigin {
     /// The command's own output, with no sign of a change.
     Own,
-    /// The command's kind of output, changed since.
+    /// The command's kind of output, without a checksum that matches.
     Edited,
     /// A student's answer to an exercise.
     Answer,
@@ -65,7 +65,7 @@ pub(crate) fn check(path: &Path, recognize: Recognizer, force: bool) -> Result<W
             "cannot write {name}: it already exists, and is not a file that this command replaces. \
              Move it away, or choose another name"
         ),
-        Some(FileOrigin::Edited) if !force => "was edited since RegionScope wrote it",
+        Some(FileOrigin::Edited) if !force => "was edited, or has no checksum to tell",
         Some(FileOrigin::Answer) if !force => "is a student's answer",
         Some(FileOrigin::Own | FileOrigin::Edited | FileOrigin::Answer) => {
             return Ok(WriteOutcome::Replaced);

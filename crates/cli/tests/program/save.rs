@@ -99,19 +99,6 @@ fn an_answer_or_an_edited_run_is_replaced_only_by_force() -> Result<()> {
 }
 
 #[test]
-fn a_run_from_a_version_without_checksums_is_replaced_unless_it_looks_edited() -> Result<()> {
-    let folder = tempfile::tempdir()?;
-    let earlier = scenario::SavedRun::from_file("", SCENARIO)?.to_file();
-
-    for (note, expected) in [("", 0), ("# A note\n", 1)] {
-        fs::write(folder.path().join("out"), format!("{earlier}{note}"))?;
-        let (status, text) = outcome(regionscope(CAPS, "console", "save out").current_dir(&folder));
-        assert_eq!(status, Some(expected), "{text}");
-    }
-    Ok(())
-}
-
-#[test]
 fn converted_line_ends_are_no_edit() -> Result<()> {
     let folder = tempfile::tempdir()?;
     let path = folder.path().join("out");
@@ -122,7 +109,7 @@ fn converted_line_ends_are_no_edit() -> Result<()> {
     let without_checksum = scenario::SavedRun::from_file("", SCENARIO)?.to_file();
 
     for (content, words) in
-        [(own, "replaced the"), (without_checksum, "replaced the"), (edited, "was edited")]
+        [(own, "replaced the"), (without_checksum, "no checksum"), (edited, "was edited")]
     {
         fs::write(&path, content.replace('\n', "\r\n"))?;
         let (_, text) = save();

@@ -62,6 +62,7 @@ fn build_site(module: &str) -> Files {
         ("index.html", "<script src=\"planner.js\"></script>"),
         ("planner.js", "fetch(\"./planner_bg.wasm\")"),
         ("planner_bg.wasm", module),
+        ("manual.json", r#"{ "docs/index.md": "A manual" }"#),
     ];
     let bundle = Bundle(files.map(|(name, text)| (name.to_owned(), text.into())).into());
     site::build(&bundle, &[], None).expect("the bundle is complete")
@@ -382,16 +383,6 @@ mod slow {
             folder.succeeds(&figure)?;
         }
         Ok(())
-    }
-
-    #[test]
-    fn a_folder_of_the_release_without_a_record_is_updated() -> Result<()> {
-        let folder = Folder::new()?;
-        folder.put("old/lab/split_lazy.wasm", "")?;
-        folder.put("old/index.html", "<title>Theirs</title>")?;
-        folder.refuses("figure 10350 --out old", "index.html was not written by")?;
-        folder.put("old/index.html", "<title>An incident · RegionScope</title>")?;
-        folder.succeeds("figure 10350 --out old")
     }
 
     #[test]

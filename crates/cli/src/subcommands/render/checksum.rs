@@ -39,10 +39,6 @@ pub(super) fn recognize_image(content: &[u8]) -> FileOrigin {
     if find_last(head, WATERMARK).is_none() {
         return FileOrigin::Foreign;
     }
-    // Earlier versions wrote no checksum, so an edit of their images does not show.
-    if find_last(content, CHECKSUM_MARK).is_none() {
-        return FileOrigin::Own;
-    }
 
     let is_intact = if content.starts_with(b"GIF") {
         let ending_len = gif_ending(&[]).len();
@@ -89,7 +85,7 @@ mod tests {
         let slide = encode_png(&Pixmap::new(1, 1).expect("it has an area"))?;
         assert_eq!(recognize_image(&slide), FileOrigin::Own);
         assert_eq!(recognize_image(&png_with(checksum_text(&[0; 4]), [9; 4])?), FileOrigin::Edited);
-        assert_eq!(recognize_image(&png_with("earlier".to_owned(), [9; 4])?), FileOrigin::Own);
+        assert_eq!(recognize_image(&png_with(String::new(), [0; 4])?), FileOrigin::Edited);
         Ok(())
     }
 
