@@ -10,7 +10,7 @@ pub const PLAYGROUND: &str = "playground.html";
 pub const COURSE: &str = "course/index.html";
 pub const LAB: &str = "lab/index.html";
 
-/// The incident that the playground reproduces. Its story page used to be the front page.
+/// The incident that the playground reproduces.
 pub const PLAYGROUND_STORY: &str = "tikv-18440";
 
 /// The slots of the template. Each lies between `<!--NAME-->` and `<!--/NAME-->`.

@@ -1,9 +1,9 @@
-// Sends the visitor of a live page to the page that the address or the language asks for. The front
-// page was the lab in the first release, and the first incident in the second.
+// Sends the visitor of a live page to the page that the address or the language asks for. Saved
+// links to runs may point at the front page, and open in the lab.
 (() => {
   const script = /** @type {HTMLScriptElement} */ (document.currentScript);
   const root = new URL("..", script.src);
-  const { page = "", story } = script.dataset;
+  const { page = "" } = script.dataset;
   const { dataset } = document.documentElement;
   const isFront = page === "index.html";
   const isPlayground = dataset.mode === "playground";
@@ -34,14 +34,7 @@
 
     const own = document.documentElement.lang.slice(0, 2);
     const asked = ["en", "zh"].find((lang) => lang === query.get("lang"));
-    const folder = (asked ?? own) === "zh" ? "zh/" : "";
-    if (isFront && hash === "#incidents") return `${folder}incidents/index.html`;
-    const isOfStory =
-      /^#(step-\d+|term-.+|causes|cures|exercise|goal|embed|terms)$/.test(hash) ||
-      ["step", "notes", "release"].some((name) => query.has(name));
-    if (isFront && story && isOfStory) return `${folder}incidents/${story}.html${search}${hash}`;
-
-    if (asked) return asked === own ? undefined : folder + page + search + hash;
+    if (asked) return asked === own ? undefined : (asked === "zh" ? "zh/" : "") + page + search + hash;
     const mayFollow = isOpening && isFront && isPlayground && own === "en" && !query.has("embed");
     return mayFollow && preferredLanguage().startsWith("zh") ? `zh/${search}${hash}` : undefined;
   };

@@ -41,11 +41,6 @@ export const keepOffline = async (pages) => {
   if (!worker) throw new Error("There is no service worker");
   await activated(worker);
 
-  // The lab of an earlier release had a worker of its own, which would take precedence.
-  const lab = new URL("lab/", root).href;
-  const earlier = await navigator.serviceWorker.getRegistration(lab);
-  if (earlier?.scope === lab) await earlier.unregister();
-
   const { port1, port2 } = new MessageChannel();
   worker.postMessage({ pages: pages?.flatMap((page) => inBothLanguages(page, root)) }, [port2]);
   return new Promise((resolve, reject) => {

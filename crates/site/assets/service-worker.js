@@ -10,8 +10,6 @@ const ROOT = worker.registration.scope;
 // Several sites can share an origin, and with it the names of caches.
 const PREFIX = `regionscope ${ROOT} `;
 const CACHE = PREFIX + BUILD.id;
-// Caches of releases without content hashes.
-const LEGACY_CACHE = /^(pages|regionscope-[0-9a-f]{16})$/;
 // The wait for the host before a kept page is shown.
 const PAGE_TIMEOUT_MS = 4_000;
 // The longest download of one file.
@@ -111,19 +109,16 @@ const keep = async (addresses) => {
 };
 
 /**
- * Lists the caches of other builds, oldest first, with the addresses of this site in them.
- * @returns {Promise<{ name: string, cache: Cache, addresses: string[] }[]>}
+ * Lists the caches of other builds, oldest first, with the addresses in them.
+ * @returns {Promise<{ name: string, addresses: string[] }[]>}
  */
 const earlierCaches = async () => {
-  const names = (await caches.keys()).filter((name) => name.startsWith(PREFIX) || LEGACY_CACHE.test(name));
+  const names = (await caches.keys()).filter((name) => name.startsWith(PREFIX) && name !== CACHE);
   return Promise.all(
-    names
-      .filter((name) => name !== CACHE)
-      .map(async (name) => {
-        const cache = await caches.open(name);
-        const addresses = (await cache.keys()).map(({ url }) => url).filter((url) => url.startsWith(ROOT));
-        return { name, cache, addresses };
-      }),
+    names.map(async (name) => {
+      const requests = await (await caches.open(name)).keys();
+      return { name, addresses: requests.map(({ url }) => url) };
+    }),
   );
 };
 
@@ -142,11 +137,8 @@ const install = async () => {
  */
 const activate = async () => {
   const earlier = await earlierCaches();
-  const last = earlier.findLast(({ name, addresses }) => name.startsWith(PREFIX) && addresses.some(pageAt));
-  for (const { name, cache, addresses } of earlier.filter((one) => one !== last)) {
-    await Promise.all(addresses.map((address) => cache.delete(address)));
-    if ((await cache.keys()).length === 0) await caches.delete(name);
-  }
+  const last = earlier.findLast(({ addresses }) => addresses.some(pageAt));
+  await Promise.all(earlier.filter((one) => one !== last).map(({ name }) => caches.delete(name)));
   await worker.clients.claim();
 };
 

@@ -18,7 +18,6 @@ manual-previous = Previous
 manual-next = Next
 manual-back-to-picture = Back to the picture
 manual-untranslated = This page is available only in English.
-manual-absent = This site was made from the files of an earlier version, which had no manual. You can read it in the folder docs of RegionScope’s archive or repository.
 
 ## Pages
 

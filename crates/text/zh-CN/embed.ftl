@@ -18,7 +18,6 @@ manual-previous = 上一篇
 manual-next = 下一篇
 manual-back-to-picture = 返回插图
 manual-untranslated = 本页暂无中文版，以下为英文原文。
-manual-absent = 本站由不含手册的旧版本文件生成。请在 RegionScope 发布包或代码仓库的 docs 目录中阅读手册。
 
 ## Pages
 

@@ -46,7 +46,8 @@ fn wait_until_kept(browser: &Browser, address: &str, builds: usize) -> Result<()
 /// Stops the host. Only the worker's copy is left, where the browser can empty its HTTP cache.
 fn disconnect(browser: &Browser, site: Site) -> Result<()> {
     drop(site);
-    let asked = "return fetch('card.png', { cache: 'no-store' }).then(r => r.ok, () => false)";
+    let asked = "const card = new URL('card.png', document.querySelector('link[rel=icon]').href);
+        return fetch(card, { cache: 'no-store' }).then(r => r.ok, () => false)";
     ensure!(browser.execute(asked, &[])? == false, "the server still answers");
     expire_http_cache(browser)
 }

@@ -1,7 +1,7 @@
 //! "Check your cluster": from files to a verdict, and on to the lab and the playground.
 
 use anyhow::{Result, ensure};
-use serde_json::json;
+use serde_json::{Value, json};
 use tests::browser::Browser;
 use tests::engine::Engine;
 
@@ -9,6 +9,12 @@ use crate::access::Axe;
 
 /// The page of the plan, seen from the lab.
 const PAGE: &str = "../plan.html";
+
+/// The path of the example's file in the site.
+fn example_path() -> Result<Value> {
+    let manifest = std::fs::read(tests::project::root().join("dist").join(site::MANIFEST))?;
+    Ok(serde_json::from_slice::<Value>(&manifest)?["files"]["plan-example.txt"].take())
+}
 
 /// The headline of the plan, once it says this.
 fn wait_for(browser: &Browser, headline: &str) -> Result<()> {
@@ -122,12 +128,12 @@ fn pasted_cluster_is_shown_live_before_its_recovery() -> Result<()> {
             window.given = sessionStorage.getItem('regionscope.open');
             return window;
         };
-        fetch('plan-example.txt').then((file) => file.text()).then((text) => {
+        fetch(arguments[0]).then((file) => file.text()).then((text) => {
             const clipboardData = new DataTransfer();
             clipboardData.setData('text', text);
             dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
         });";
-    browser.execute(paste, &[])?;
+    browser.execute(paste, &[example_path()?])?;
     wait_for(&browser, "Start store 4 or store 8")?;
     browser.find("[data-do=live]")?.click()?;
     browser.wait_until("a file for the lab", || {
@@ -177,14 +183,14 @@ fn folder_is_read_with_the_folders_in_it() -> Result<()> {
     browser.visit(PAGE)?;
     let drop = "const folder = (...entries) =>
             ({ createReader: () => ({ readEntries: (found) => found(entries.splice(0)) }) });
-        fetch('plan-example.txt').then((file) => file.blob()).then((text) => {
+        fetch(arguments[0]).then((file) => file.blob()).then((text) => {
             const file = { isFile: true, fullPath: '/a/b/c.txt', file: (found) => found(text) };
             const dropped = new Event('drop');
             const entry = folder(folder(file), folder());
             dropped.dataTransfer = { items: [{ webkitGetAsEntry: () => entry }] };
             dispatchEvent(dropped);
         });";
-    browser.execute(drop, &[])?;
+    browser.execute(drop, &[example_path()?])?;
     wait_for(&browser, "Start store 4 or store 8")
 }
 

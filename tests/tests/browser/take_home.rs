@@ -39,10 +39,10 @@ fn embed_js_replaces_only_stories_also_below_a_folder_named_incidents() -> Resul
     let mut files = own.clone();
     files.extend(own.into_iter().map(|(path, content)| (format!("incidents/03/{path}"), content)));
     let page = "<!doctype html><link rel=icon href=data:,><script src=embed.js defer></script>
-        <p><a href=incidents/2026-03-03.html><img src=icon.svg height=20></a>
+        <p><a href=incidents/2026-03-03.html><img src=lab/icon.svg height=20></a>
         <a href=incidents/index.html><img src=pictures/outage-1.svg height=20></a>
         <p><a href=live/webinar.html>A webinar</a>
-        <p id=beside><a href=incidents/outage.html?theme=dark><img src=icon.svg height=20></a>
+        <p id=beside><a href=incidents/outage.html?theme=dark><img src=lab/icon.svg height=20></a>
         <p id=elsewhere><a href=incidents/03/incidents/outage.html>\
             <img src=incidents/03/pictures/outage-1.svg height=20></a>";
     files.insert("report.html".to_owned(), page.into());

@@ -11,7 +11,7 @@ use site::{Bundle, Files};
 use tests::export::own_site;
 use tests::project;
 
-/// `public/`, and placeholders for the compiled files: nothing here runs them.
+/// `public/`, a stub of the manual, and placeholders for the compiled files: nothing runs them.
 pub(crate) fn bundle() -> Bundle {
     let mut bundle = Bundle::read(&project::root().join("public")).expect("it is in the project");
     let modules = ["regionscope", "planner", "jq"].into_iter();
@@ -19,6 +19,12 @@ pub(crate) fn bundle() -> Bundle {
     bundle.0.extend(
         names.chain(["style.css", "library.txt"].map(String::from)).map(|name| (name, Vec::new())),
     );
+    let manual = serde_json::json!({
+        "docs/index.md": "# Manual",
+        "docs/glossary.md": "# Glossary",
+        "FIDELITY.md": "# Recordings of TiKV",
+    });
+    bundle.0.insert(site::pages::manual::FILE.to_owned(), manual.to_string().into());
     bundle
 }
 
@@ -34,8 +40,8 @@ fn pages() -> Vec<(&'static str, &'static str)> {
         pages.map(|(path, page)| (&**path, str::from_utf8(page).expect("text"))).collect();
     assert_eq!(
         pages.len(),
-        26,
-        "the lab, 404, and per language: eight pages, and two for each incident"
+        28,
+        "the lab, 404, and per language: nine pages, and two for each incident"
     );
     pages
 }
@@ -105,7 +111,6 @@ mod slow {
             "zh/playground.html",
             "lab/index.html",
             "lab/icon.svg",
-            "icon.svg",
             "incidents/index.html",
             "zh/embed/pd-5044.html",
             "pictures/pd-5044-2.svg",
@@ -175,7 +180,7 @@ mod slow {
 
     #[test]
     fn a_reference_to_a_missing_file_fails_the_build() {
-        for name in ["jq_bg.wasm", "icon.svg"] {
+        for name in ["jq_bg.wasm", "icon.svg", "manual.json"] {
             let mut bundle = bundle();
             bundle.0.remove(name);
             let error = site::build(&bundle, &[], None).map(drop).expect_err(name);

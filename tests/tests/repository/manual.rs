@@ -97,46 +97,6 @@ fn every_link_and_picture_works_on_the_site() {
 }
 
 #[test]
-fn each_moved_section_of_the_manual_leads_to_one_that_exists() {
-    let script = include_str!("../../../crates/site/assets/manual.js");
-    let targets: Vec<_> = script.split('"').filter_map(|text| text.split_once(".html#")).collect();
-    assert!(!targets.is_empty());
-    for (page, anchor) in targets {
-        for folder in ["docs", "zh/docs"] {
-            let html = String::from_utf8_lossy(&SITE[&format!("{folder}/{page}.html")]);
-            assert!(html.contains(&format!("id=\"{anchor}\"")), "{folder}/{page}#{anchor}");
-        }
-    }
-}
-
-#[test]
-fn each_published_section_of_the_architecture_is_there_or_redirected() {
-    let script = include_str!("../../../crates/site/assets/manual.js");
-    for anchor in [
-        "map",
-        "terms",
-        "where-each-judgement-is-made",
-        "the-layers-of-the-page",
-        "one-click-from-the-switch-to-the-picture",
-        "from-the-sources-to-the-site",
-        "common-changes",
-        "add-a-command",
-        "add-a-finding",
-        "add-an-incident",
-        "add-a-lesson-or-a-drill",
-        "add-a-release",
-        "add-a-release-behavior",
-        "changes-that-the-compiler-does-not-check",
-        "invariants",
-        "design-decisions",
-    ] {
-        let is_there = on_site("docs/architecture.html").contains(&format!("id=\"{anchor}\""));
-        let is_redirected = script.contains(&format!("[\"architecture#{anchor}\","));
-        assert_ne!(is_there, is_redirected, "{anchor}");
-    }
-}
-
-#[test]
 fn every_page_is_in_the_table_of_contents() {
     let mut faults = Vec::new();
     for path in SITE.keys().filter(|path| path.contains("docs/")) {

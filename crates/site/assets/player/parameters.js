@@ -9,7 +9,7 @@ export const parameters = new URLSearchParams(location.search);
 
 const script = document.currentScript;
 /** This script lies in the site's folder `assets`, except in a single file. */
-export const siteRoot = new URL("..", script instanceof HTMLScriptElement && script.src ? script.src : location.href);
+const siteRoot = new URL("..", script instanceof HTMLScriptElement && script.src ? script.src : location.href);
 
 /** The fragment with which the page was opened. */
 export const openingFragment = location.hash;

@@ -1,7 +1,7 @@
 // What opens over a story's picture: the explanation of a term, and "Why?". Escape closes both, and
 // so does a click beside them.
 import { bringIntoView, closestToTarget, findAll, findOne, shownScene } from "./page.js";
-import { parameters, siteRoot } from "./parameters.js";
+import { parameters } from "./parameters.js";
 
 /**
  * Explains a term below the sentence that has it, or closes that explanation.
@@ -20,13 +20,6 @@ const toggleTerm = (term) => {
   bringIntoView(card, { block: "nearest" });
 };
 
-/** Sends an old link to a story's `#terms` on to the manual's glossary. A single file lists its terms itself. */
-const forwardToGlossary = () => {
-  if (!/^#term(s$|-)/.test(location.hash) || !document.querySelector(".story") || document.getElementById("terms")) return;
-  const folder = document.documentElement.lang === "en" ? "" : "zh/";
-  location.replace(new URL(`${folder}docs/glossary.html${location.hash}`, siteRoot));
-};
-
 /** @type {(clicked: Element | null) => void} */
 const closeAllBeside = (clicked) => {
   // The speaker's notes keep everything open.
@@ -40,8 +33,6 @@ const closeAllBeside = (clicked) => {
 };
 
 export const listenToTerms = () => {
-  forwardToGlossary();
-  addEventListener("hashchange", forwardToGlossary);
   document.addEventListener("click", (event) => {
     closeAllBeside(closestToTarget(event, "*"));
     const term = closestToTarget(event, ".term");

@@ -92,8 +92,6 @@ const STATIC_ASSETS: &[(&str, &str)] = &[
 
 pub(crate) const LAB_PAGE: &str = "index.html";
 
-pub(crate) const PLAN_EXAMPLE: &str = "plan-example.txt";
-
 /// The extensions of the files that get a hash. Others, such as icons, keep their names in `lab/`.
 const HASHED_EXTENSIONS: [&str; 4] = [".css", ".js", ".txt", ".wasm"];
 
@@ -123,7 +121,7 @@ impl Assets {
         sources.insert("figure.css".to_owned(), figure_css().into());
         sources.insert("figure.js".to_owned(), figure_js().into());
         sources.insert("plan.css".to_owned(), plan_css().into());
-        sources.insert(PLAN_EXAMPLE.to_owned(), plan_examples::example().into());
+        sources.insert("plan-example.txt".to_owned(), plan_examples::example().into());
         let [files_18440, log_18440] = plan_examples::example_18440();
         sources.insert("plan-18440.txt".to_owned(), files_18440.into());
         sources.insert("plan-18440-log.txt".to_owned(), log_18440.into());

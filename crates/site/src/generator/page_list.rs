@@ -18,7 +18,7 @@ use serde_json::json;
 use text::Lang;
 
 use crate::Files;
-use crate::assets::{Assets, PLAN_EXAMPLE};
+use crate::assets::Assets;
 use crate::layout::context::PageContext;
 use crate::layout::document::html_document;
 use crate::layout::paths::{INCIDENTS, PLAN, embed_path, live_page, story_path, thumbnail_path};
@@ -161,15 +161,6 @@ impl<'a> Pages<'a> {
         let scenarios = &catalog.stories;
         self.add_file(Lang::En, "embed.js", || embed_script(catalog));
         self.add_file(Lang::En, "404.html", || not_found_document(scenarios, assets, address));
-
-        // Earlier releases had these files in the root, so keep their addresses working.
-        for (name, asset) in &assets.by_name {
-            let was_in_root =
-                name == PLAN_EXAMPLE || name.ends_with(".png") || name.ends_with(".svg");
-            if was_in_root && self.may_want(name) {
-                self.files.insert(name.clone(), asset.content.clone());
-            }
-        }
 
         // A sitemap needs absolute URLs. A figure is part of another site, which has its own.
         if let Some(address) = address.map(|address| address.trim_end_matches('/'))

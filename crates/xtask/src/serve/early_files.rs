@@ -74,7 +74,7 @@ fn head(name: &str, variant: &PageVariant) -> String {
     let mut head = String::new();
     if variant.mode != AppMode::Lab {
         head += "<title>RegionScope</title>";
-        head += &script("forward.js", &format!("data-page=\"{name}\" {story}"));
+        head += &script("forward.js", &format!("data-page=\"{name}\""));
     }
     head += &script("framed.js", "");
     head += &script("poster.js", &story);

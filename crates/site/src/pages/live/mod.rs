@@ -87,8 +87,7 @@ impl LivePage<'_> {
                 <meta property="og:description" content={description} />
                 if mode != AppMode::Lab {
                     <title>{ title }</title>
-                    <script src={place.asset("forward.js")} data-page={name.to_owned()}
-                        data-story={story.map(str::to_owned)}></script>
+                    <script src={place.asset("forward.js")} data-page={name.to_owned()}></script>
                 }
                 if name == FRONT || mode == AppMode::Course {
                     { alternate_links(name, place) }

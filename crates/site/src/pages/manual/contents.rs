@@ -5,7 +5,7 @@ use pulldown_cmark::{Event, HeadingLevel, Tag, TagEnd};
 use text::Lang;
 
 use super::headings::take_text_until;
-use super::sources::{ManualSources, page_name, parse, resolve_link};
+use super::sources::{FIRST_PAGE, ManualSources, page_name, parse, resolve_link};
 
 /// The pages under one heading, such as "Guides".
 pub(super) struct ContentsGroup {
@@ -22,7 +22,7 @@ pub(super) struct ContentsEntry {
 /// Parses the table of contents from the first page. Each `###` heading begins a group, and each
 /// link to a page of the manual, in a table below that heading, is an entry.
 pub(super) fn groups(sources: &ManualSources, lang: Lang) -> Vec<ContentsGroup> {
-    let (path, text) = sources.in_language(sources.first_page(), lang);
+    let (path, text) = sources.in_language(FIRST_PAGE, lang);
     let mut groups = Vec::new();
     let mut is_in_table = false;
     let mut events = parse(text);

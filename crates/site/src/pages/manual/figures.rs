@@ -1,6 +1,7 @@
 //! Replaces the manual's pictures of a cluster by figures that the reader can open live. Each is
 //! drawn inline, so it follows the theme and the language, and needs no download.
 
+use std::cell::LazyCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -30,19 +31,13 @@ const WIDE: Size = Size { width: 700, height: 380, font: 14 };
 const NARROW: Size = Size { width: 330, height: 500, font: 13 };
 
 pub(super) struct Figures {
-    /// The stories that the figures are taken from, by their IDs.
-    stories: BTreeMap<&'static str, Story>,
+    /// The stories that the figures are taken from, by their IDs. They are played at first use.
+    stories: LazyCell<BTreeMap<&'static str, Story>>,
 }
 
 impl Figures {
-    /// Plays each scenario that a figure needs, once.
-    pub(super) fn simulate() -> Figures {
-        let mut stories = BTreeMap::new();
-        for (_, id, _) in scenes() {
-            let play = || Story::from_scenario(&library::load(id).expect("it is in the library"));
-            stories.entry(id).or_insert_with(play);
-        }
-        Figures { stories }
+    pub(super) fn new() -> Figures {
+        Figures { stories: LazyCell::new(play_stories) }
     }
 
     /// The figure that replaces the picture at `link`; `None` if that is not one of the scenes.
@@ -71,6 +66,16 @@ impl Figures {
             </figure>
         })
     }
+}
+
+/// Plays each scenario that a figure needs, once.
+fn play_stories() -> BTreeMap<&'static str, Story> {
+    let mut stories = BTreeMap::new();
+    for (_, id, _) in scenes() {
+        let play = || Story::from_scenario(&library::load(id).expect("it is in the library"));
+        stories.entry(id).or_insert_with(play);
+    }
+    stories
 }
 
 fn scenes() -> impl Iterator<Item = (&'static str, &'static str, usize)> {

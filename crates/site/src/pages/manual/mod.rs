@@ -49,21 +49,9 @@ pub(crate) fn pages(bundle: &Bundle, assets: &Assets, address: Option<&str>) -> 
         has_library: true,
         is_embedded: false,
     });
+    let sources = ManualSources::from_bundle(bundle)?;
+    let figures = Figures::new();
     let mut files = Files::new();
-    let Some(sources) = ManualSources::from_bundle(bundle)? else {
-        // The bundle has no manual, but other pages link to these two, so write placeholders.
-        for place in places {
-            for name in [INDEX, crate::layout::glossary::PAGE] {
-                files.insert(
-                    language_folder(place.lang).to_owned() + name,
-                    page::placeholder_page(name, place).into(),
-                );
-            }
-        }
-        return Ok(files);
-    };
-
-    let figures = Figures::simulate();
     for place in places {
         let contents = contents::groups(&sources, place.lang);
         for original in sources.originals() {

@@ -62,21 +62,6 @@ pub(super) fn manual_page(
     document(main, [title, &first_paragraph(text)], &name, place)
 }
 
-/// The placeholder page for a bundle without a manual, to which the header and the story pages
-/// still link.
-pub(super) fn placeholder_page(name: &str, place: PageContext<'_>) -> String {
-    let title = SiteSection::Manual.name(place.lang);
-    let notice = place.lang.text("manual-absent");
-    let main = html! {
-        <main class="manual">
-            <article class="manual-column">
-                <h1>{ title }</h1><p>{ notice }</p>{ terms(name, place.lang) }
-            </article>
-        </main>
-    };
-    document(main, [title, notice], name, place)
-}
-
 /// The list of terms, which follows the Markdown of the glossary's page. Other pages get nothing.
 fn terms(name: &str, lang: Lang) -> Html {
     html! { if name == glossary::PAGE { { glossary::list(GLOSSARY.iter().collect(), lang) } } }

@@ -3,11 +3,11 @@
 
 use std::collections::BTreeMap;
 
-use anyhow::{Result, ensure};
+use anyhow::{Context, Result, ensure};
 use pulldown_cmark::{Options, Parser};
 use text::Lang;
 
-use super::{INDEX, headings};
+use super::headings;
 use crate::Bundle;
 use crate::layout::paths::MANUAL_FOLDER;
 
@@ -15,10 +15,7 @@ use crate::layout::paths::MANUAL_FOLDER;
 pub const FILE: &str = "manual.json";
 
 /// The source of the manual's first page, and of its table of contents.
-const FIRST_PAGE: &str = "docs/index.md";
-
-/// The first page of a bundle that `--site` has recovered from an earlier version's site.
-const README: &str = "README.md";
+pub(super) const FIRST_PAGE: &str = "docs/index.md";
 
 const TRANSLATIONS: &str = "docs/zh/";
 
@@ -28,17 +25,11 @@ pub(super) struct ManualSources {
 }
 
 impl ManualSources {
-    /// Reads the manual from a bundle. `None` for a bundle that was recovered from a site of
-    /// build 89ff3086, which had no manual.
-    pub(super) fn from_bundle(bundle: &Bundle) -> Result<Option<ManualSources>> {
-        let Some(json) = bundle.0.get(FILE) else { return Ok(None) };
+    pub(super) fn from_bundle(bundle: &Bundle) -> Result<ManualSources> {
+        let json = bundle.0.get(FILE).with_context(|| format!("there is no file {FILE}"))?;
         let sources = ManualSources { by_path: serde_json::from_slice(json)? };
-        ensure!(sources.get(sources.first_page()).is_some(), "{FILE} has no {FIRST_PAGE}");
-        Ok(Some(sources))
-    }
-
-    pub(super) fn first_page(&self) -> &'static str {
-        if self.by_path.contains_key(FIRST_PAGE) { FIRST_PAGE } else { README }
+        ensure!(sources.get(FIRST_PAGE).is_some(), "{FILE} has no {FIRST_PAGE}");
+        Ok(sources)
     }
 
     pub(super) fn get(&self, path: &str) -> Option<&str> {
@@ -87,9 +78,6 @@ pub fn translation_path(original: &str) -> String {
 
 /// The path of an English page on the site. All pages lie in one folder.
 pub(super) fn page_name(original: &str) -> String {
-    if original == README {
-        return INDEX.to_owned();
-    }
     let stem = original.trim_start_matches("docs/").trim_end_matches(".md");
     format!("{MANUAL_FOLDER}{}.html", stem.replace('/', "-").to_lowercase())
 }

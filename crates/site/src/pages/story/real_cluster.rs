@@ -7,7 +7,6 @@ use yew::{Html, classes, html};
 
 use crate::layout::context::PageContext;
 use crate::layout::paths::story_path;
-use crate::pages::manual;
 use crate::results::evidence::{ClaimSubject, Evidence, EvidenceClaim, TrialResult};
 
 const SECTION_ID: &str = "real-cluster";
@@ -36,8 +35,6 @@ pub(super) fn section(story: &Story, place: PageContext<'_>) -> Html {
     let lang = place.lang;
     let bug = evidence.claim(ClaimSubject::Bug);
     let fix = evidence.claim(ClaimSubject::Fix);
-    // A single file has no manual, and neither has a site that reuses the lab of an early version.
-    let has_manual = place.has_site && place.assets.by_name.contains_key(manual::FILE);
     let finding = place.link_to(lang, &format!("docs/findings-{}.html", story.id));
     html! {
         <section class="real" id={SECTION_ID}>
@@ -59,7 +56,8 @@ pub(super) fn section(story: &Story, place: PageContext<'_>) -> Html {
                 { cures_row(story, evidence, lang) }
             </dl>
             if bug.is_some() || fix.is_some() { <p>{ lang.text("real-limits") }</p> }
-            if has_manual {
+            // A single file has no manual.
+            if place.has_site {
                 <p class="real-links">
                     <a href={place.link_to(lang, METHOD_PAGE)}>{ lang.text("real-method") }</a>
                     if evidence.is_found_here() {
