@@ -88,7 +88,10 @@ fn a_second_tab_erases_nothing() -> Result<()> {
     pause_after(&browser, || enter(&browser, "stop store 6"))?;
     new_tab(&browser)?;
     browser.visit("?incident=own-cluster")?;
-    browser.test_id("go-back")?.click()?;
+    show_tools(&browser)?;
+    browser.test_id("history")?.click()?;
+    browser.find(".branch-list [data-testid^=switch-]")?.click()?;
+    browser.test_id("close-sheet")?.click()?;
     has_precious(&browser)
 }
 

@@ -113,6 +113,7 @@ fn unreadable_text_stays_until_the_user_removes_it() {
 fn a_pasted_scenario_is_kept_before_it_is_played() {
     let (shared, mut tab) = with_work();
     tab.paste("scenario mine\nmax-replicas 1\nstore 1 tikv\ntable a.b\n");
+    assert_eq!(tab.model.choices.notice, None, "the history lists the run before it");
     tab.send(Msg::OpenScenario("pd-10350".into()));
     let mut tab = Tab::new(&shared);
     tab.go_back();
@@ -129,11 +130,13 @@ fn a_run_keeps_its_bookmarks_when_its_own_link_is_opened() {
 }
 
 #[test]
-fn an_address_that_is_opened_again_points_to_the_earlier_work() {
+fn an_address_opens_without_a_notice_and_keeps_the_earlier_work_as_a_branch() {
     let address = Address { query: "?incident=own-cluster".into(), ..Address::default() };
     let mut tab = Tab::new(&with_work().0);
     tab.send(Msg::Address(AddressMsg::Open(address.clone())));
-    tab.go_back();
+    assert_eq!(tab.model.choices.notice, None);
+    let earlier = tab.model.runs.branches().next_back().expect("it is a branch").number;
+    tab.switch(earlier);
     tab.send(Msg::Address(AddressMsg::Fragment(Address { fragment: "world-0".into(), ..address })));
     assert!(tab.shows(PRECIOUS), "the skip link does not open the query again");
 }

@@ -53,29 +53,31 @@ impl Model {
         }
     }
 
-    /// Shows a new run, paused. If it has another scenario, a notice offers the way back to the
-    /// previous run.
+    /// Shows a new run, paused.
     pub(crate) fn open_run(&mut self, session: Session) -> Update {
-        let old_scenario = self.runs.current.scenario.clone();
         self.change_run(|runs| runs.show(session));
         self.choices.notice = None;
-        if !Rc::ptr_eq(&old_scenario, &self.runs.current.scenario) {
-            let previous =
-                self.runs.find_last_saved(|run| Rc::ptr_eq(&run.scenario, &old_scenario));
-            self.choices.notice = previous.map(Notice::OtherRunSaved);
-        }
         self.runs.playback.clock.mode = PlayMode::Paused;
         Update { redraw: true, effects: vec![self.persist_runs()] }
     }
 
-    /// Opens a scenario at its beginning, in these clusters.
+    /// Opens a scenario at its beginning, in these clusters. If the previous run was of another
+    /// scenario, a notice offers the way back to it.
     fn start_scenario(&mut self, scenario: Rc<Scenario>, clusters: Vec<ClusterConfig>) -> Update {
         let mut record = RunRecord { clusters, ..SavedRun::at_start((*scenario).clone()).record };
         // Without this, a single cluster would imply that the exercise is open.
         if scenario.exercise.is_some() {
             record.exercise = Some(ExerciseStatus::Closed);
         }
-        self.open_run(Session::open(scenario, record, AfterReplay::default()))
+
+        let old_scenario = self.runs.current.scenario.clone();
+        let update = self.open_run(Session::open(scenario, record, AfterReplay::default()));
+        if !Rc::ptr_eq(&old_scenario, &self.runs.current.scenario) {
+            let previous =
+                self.runs.find_last_saved(|run| Rc::ptr_eq(&run.scenario, &old_scenario));
+            self.choices.notice = previous.map(Notice::OtherRunSaved);
+        }
+        update
     }
 
     /// Begins the current scenario again, in the same releases.

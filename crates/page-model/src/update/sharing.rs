@@ -170,7 +170,6 @@ impl Model {
     pub(crate) fn open_and_play(&mut self, saved: SavedRun) -> Update {
         let mut update = self.open_shared_run(saved.into(), RunKind::Own);
         self.finish_replay();
-        self.choices.notice = None;
         update.effects.push(Effect::Send(Msg::PlayAll));
         update
     }
@@ -200,11 +199,6 @@ impl Model {
         session.recorded_outcome = outcome;
         let update = self.open_run(session);
         self.restore_screen(screen);
-
-        // If the visitor has an own run of the same scenario, a notice offers the way back to it.
-        let earlier = self.runs.branches().rfind(|run| run.kind == RunKind::Own);
-        self.choices.notice =
-            earlier.map(|run| Notice::OtherRunSaved(run.number)).or(self.choices.notice);
         update
     }
 }
