@@ -290,9 +290,18 @@ mod slow {
     fn the_debrief_of_each_solution_finds_no_mistake_and_the_first_has_nothing_needless() {
         use CommandRating::{Needless, Precaution, Useful};
         for id in library::DRILLS.iter().chain(&["game-day", "pd-is-lost"]) {
-            let runs = play_solutions(&library::load(id).expect("it is listed"));
-            for (index, run) in runs.iter().enumerate() {
-                for command in reviewed(run) {
+            let scenario = library::load(id).expect("it is listed");
+            let runs = play_solutions(&scenario);
+            assert!(!runs.is_empty(), "{id} has no solution");
+            let solutions = scenario.steps.iter().filter(|step| step.is_solution());
+            for (index, (run, solution)) in runs.iter().zip(solutions).enumerate() {
+                // The review leaves out queries and waits.
+                let requests = solution.lines.iter().map(|line| &line.request);
+                let commands = requests.filter(|it| matches!(it, scenario::Request::Command(_)));
+                let review = reviewed(run);
+                assert_eq!(review.len(), commands.count(), "{id}: {review:?}");
+
+                for command in review {
                     let is_fine = matches!(command.rating, Useful | Precaution)
                         || (index > 0 && command.rating == Needless);
                     assert!(is_fine, "{id}: {command:?}");

@@ -362,28 +362,36 @@ fn a_close_view_and_the_narrator_speak_of_the_same_election() {
 
 #[test]
 fn a_remark_ends_with_its_reason() {
+    let shown_reason = |visit: &Visit| {
+        let picture = visit.picture(&[0], &Scene::default(), Size::new(1_200, 700));
+        let Some(PdActivity::Blocked(reason, _)) = picture.panels[0].pd_activity else {
+            return None;
+        };
+        Some(reason)
+    };
+    // Here PD finds its reason only once the store is back, when it is already outdated.
     let patched = "pd-ctl config set max-store-down-time 2h;\
         pd-ctl scheduler add evict-leader-scheduler 2;wait 1m;stop store 2;wait 40m;start store 2";
     let scaled = "pd-ctl store delete 2;wait 5m;add store 4 tikv";
-    for (stores, lines, reason) in [
-        ("store 1,2,3,4 tikv", patched, BlockedReason::PeerDownStoreUp),
-        ("store 1,2,3 tikv\nstore 8,9 tiflash", scaled, BlockedReason::NoStoreToReplace),
+    for (stores, lines, reason, is_shown_before) in [
+        ("store 1,2,3,4 tikv", patched, BlockedReason::PeerDownStoreUp, false),
+        ("store 1,2,3 tikv\nstore 8,9 tiflash", scaled, BlockedReason::NoStoreToReplace, true),
     ] {
         let text = format!("scenario own\nreleases 8.5.8\n{stores}\ntable pay.ledger regions 6\n");
         let mut visit = Visit::opening(Scenario::parse("own", &text).expect("it is valid"));
         visit.enter("load all 1/s");
         visit.wait(MINUTE);
-        lines.split(';').for_each(|line| visit.enter(line));
+        let (fault, repair) = lines.rsplit_once(';').expect("there are several lines");
+        fault.split(';').for_each(|line| visit.enter(line));
+        assert_eq!(shown_reason(&visit), is_shown_before.then_some(reason));
+
+        visit.enter(repair);
         visit.wait(10 * SECOND);
         let mut is_kept = false;
         for _ in 0..90 {
             visit.wait(SECOND);
             is_kept |= visit.views()[0].pd.blocked_repairs.iter().any(|it| it.reason == reason);
-            let picture = visit.picture(&[0], &Scene::default(), Size::new(1_200, 700));
-            let activity = picture.panels[0].pd_activity;
-            if let Some(PdActivity::Blocked(shown, _)) = activity {
-                assert_ne!(shown, reason);
-            }
+            assert_ne!(shown_reason(&visit), Some(reason));
         }
         assert!(is_kept, "PD itself no longer keeps {reason:?}, so this case tests nothing");
     }
