@@ -27,26 +27,38 @@ const MAX_TOPIC_WORDS: usize = 8;
 /// IDs, are dropped.
 pub(crate) fn parse_topic(words: &Words<'_>) -> Result<Request, ParseError> {
     let Some(first) = words.peek() else { return Ok(Request::Query(Query::Help)) };
-    // People who ask for the logs do not mean `pd-ctl log`, which sets PD's log level.
+    // People who ask for the logs do not mean `pd-ctl log`, which sets PD's log level. Logs are
+    // read with `ssh`.
     if matches!(first.text, "log" | "logs") {
         return Ok(Request::Query(Query::HelpOn("ssh".to_owned())));
     }
+
+    let topic = longest_known_topic(words);
+    reject_unsimulated_command(words, topic.len())?;
+    if topic.is_empty() {
+        return Err(first.error(Problem::NoCommand { word: first.text.to_owned(), near: vec![] }));
+    }
+    Ok(Request::Query(Query::HelpOn(topic.join(" "))))
+}
+
+/// As many of the first `words`, in lower case, as still match a command. Empty if none does.
+fn longest_known_topic(words: &Words<'_>) -> Vec<String> {
     let mut topic: Vec<String> =
         words.rest().take(MAX_TOPIC_WORDS).map(|word| word.text.to_lowercase()).collect();
     while !topic.is_empty() && commands_matching(&topic.join(" ")).is_empty() {
         topic.pop();
     }
+    topic
+}
 
-    // Fail if the words name a real command that is not simulated, and that is longer than the
-    // topic. The table of such commands omits `pd-ctl`, so do not count that word.
+/// Fails if the `words` name a real command that is not simulated, such as `pd-ctl region
+/// topread`. Only its first `topic_len` words are a topic, and their help would not describe it.
+fn reject_unsimulated_command(words: &Words<'_>, topic_len: usize) -> Result<(), ParseError> {
+    // `not_modelled` lists commands without `pd-ctl`, so skip that word, and count one fewer.
     let mut command = words.clone();
-    let has_pd_ctl = command.skip("pd-ctl");
-    let matched_words = topic.len().saturating_sub(usize::from(has_pd_ctl));
-    not_modelled::check(&command, matched_words)?;
-    if topic.is_empty() {
-        return Err(first.error(Problem::NoCommand { word: first.text.to_owned(), near: vec![] }));
-    }
-    Ok(Request::Query(Query::HelpOn(topic.join(" "))))
+    let simulated_words =
+        if command.skip("pd-ctl") { topic_len.saturating_sub(1) } else { topic_len };
+    not_modelled::check(&command, simulated_words)
 }
 
 /// The commands that help lists for `topic`: those of the tool that it names, or else those whose

@@ -124,9 +124,13 @@ fn link_end(text: &str, start: usize) -> Option<usize> {
     let [_, b'0'..=b'9', b'.'] = version.as_bytes() else { return None };
 
     let code = leading_code(rest);
+    // After `#`, even a code that was cut short counts, so that it is reported as unreadable.
     let is_fragment = before.ends_with('#') || before.ends_with("%23");
-    let is_bare_link = code.len() >= MIN_BARE_CODE_LEN
-        && (!before.ends_with(is_code_char) || code.starts_with(ZLIB_HEADER));
+    // After a letter or digit, require zlib's header. It tells a link that was pasted right behind
+    // another from a name such as `dev2.example`.
+    let begins_word = !before.ends_with(is_code_char);
+    let is_bare_link =
+        code.len() >= MIN_BARE_CODE_LEN && (begins_word || code.starts_with(ZLIB_HEADER));
     (is_fragment || is_bare_link).then_some(start + version.len() + code.len())
 }
 

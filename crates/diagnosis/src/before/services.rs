@@ -51,10 +51,14 @@ fn check_role(check: &mut SafetyCheck<'_>, role: &str, selected: &NodeSelection,
 
     let nodes = short_list(lang, &ids);
     if role == TSO_ROLE && leaving > 0 {
+        // The command stops the last node that gives out timestamps, and PD does not take over.
         check.add_reason(Safety::Unsafe, text!(lang, "before-no-tso-left", nodes));
     } else if role == TiupRole::Tidb.name() {
+        // There may be TiDB servers that TiUP does not list.
         check.add_reason(Safety::Unknown, text!(lang, "before-no-tidb-left", nodes));
     } else {
+        // The files do not show whether the cluster works without this role. That includes `tso`
+        // nodes that are all down before the command.
         check.add_reason(Safety::Unknown, text!(lang, "before-no-node-left", role, nodes));
     }
 }

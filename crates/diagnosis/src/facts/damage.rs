@@ -37,6 +37,13 @@ pub enum TableDamage {
     LastWrites,
 }
 
+impl TableDamage {
+    /// The graver of the two, which is the one that is declared first.
+    fn graver(self, other: TableDamage) -> TableDamage {
+        self.min(other)
+    }
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum RegionDamage {
     EmptiedMetadata,
@@ -90,10 +97,11 @@ impl RecoveryDamage {
         damage
     }
 
-    /// Records the loss of each table with some of the emptied `keys`. Returns whether any has.
+    /// Records the loss of each table that overlaps the emptied `keys`. Returns whether any does.
     fn add_emptied_tables(&mut self, tables: &[TableFacts], keys: &Range<Key>) -> bool {
         let mut has_tables = false;
         for table in tables.iter().filter(|table| overlaps(keys, &table.start, &table.end)) {
+            // An empty end is unbounded.
             let reaches_end = keys.end.is_empty() || keys.end >= table.end;
             let loss = if keys.start <= table.rows_start && reaches_end {
                 TableDamage::AllRows
@@ -102,8 +110,9 @@ impl RecoveryDamage {
             } else {
                 TableDamage::IndexEntries
             };
-            let gravest = self.tables.entry(table.id).or_insert(loss);
-            *gravest = loss.min(*gravest);
+            // Several Regions of one table may be damaged.
+            let recorded = self.tables.entry(table.id).or_insert(loss);
+            *recorded = recorded.graver(loss);
             has_tables = true;
         }
         has_tables

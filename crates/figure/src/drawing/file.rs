@@ -117,7 +117,8 @@ pub fn slide_file(headline: &str, sentence: &str, drawing: &Drawing) -> String {
 }
 
 /// Like [`slide_file`], with a procedure's `rows` of text below the scene. The scene is made
-/// smaller, to leave room for `reserved_rows` rows.
+/// smaller, to leave room for `reserved_rows` rows. That may be more than this slide has, so that
+/// the scene keeps its size from one slide to the next.
 pub(crate) fn slide_file_with_rows(
     headline: &str,
     sentence: &str,
@@ -125,33 +126,51 @@ pub(crate) fn slide_file_with_rows(
     reserved_rows: usize,
     drawing: &Drawing,
 ) -> String {
+    const LEFT_MARGIN: f64 = 40.0;
+    const BOTTOM_MARGIN: f64 = 24.0;
+
     let (slide_width, slide_height) = SLIDE_SIZE;
     let width = f64::from(slide_width);
     let height = f64::from(slide_height);
-    let margin = 40.0;
     let scene_width = f64::from(SLIDE_SCENE_SIZE.width);
-    let scene_top = height - f64::from(SLIDE_SCENE_SIZE.height) - 24.0;
-
-    // Use the largest font in which the heading fits above the scene.
-    let heading_in = |em: f64| heading_lines(headline, sentence, em, scene_width, (margin, 20.0));
-    let fits = |em: &f64| {
-        let (_, bottom) = heading_in(*em);
-        bottom <= scene_top - 6.0
-    };
-    let em = [24.0, 22.0, 20.0, 17.0].into_iter().find(fits).unwrap_or(14.0);
-    let (mut lines, _) = heading_in(em);
-
     let scene_height = f64::from(slide_scene_size(reserved_rows).height);
-    lines.extend(row_lines(rows, margin, scene_top + scene_height));
+    // The rows take their room from the scene's bottom, so its top is the same on every slide.
+    let scene_top = height - BOTTOM_MARGIN - f64::from(SLIDE_SCENE_SIZE.height);
 
-    // A scene with many stores is too large, and has to be scaled down. The scale is formatted from
-    // an integer, as "0." and three digits, so a scene that fits gets 0.999 instead of 1.
-    let zoom = (scene_width / drawing.width).min(scene_height / drawing.height).min(1.0);
-    let left = px((width - zoom * drawing.width) / 2.0);
-    let thousandths = (zoom * 999.0) as u32;
-    let transform = format!("translate({left} {}) scale(0.{thousandths:03})", px(scene_top));
+    let mut lines = slide_heading_lines(headline, sentence, LEFT_MARGIN, scene_top);
+    lines.extend(row_lines(rows, LEFT_MARGIN, scene_top + scene_height));
+
+    // A scene with many stores is too large, and has to be scaled down.
+    let scale = (scene_width / drawing.width).min(scene_height / drawing.height).min(1.0);
+    let left = px((width - scale * drawing.width) / 2.0);
+    let transform = format!("translate({left} {}) scale({})", px(scene_top), format_scale(scale));
     let [light, _] = theme_styles();
     svg_document(headline, (width, height), light, lines, drawing, transform)
+}
+
+/// The lines of a slide's heading, in the largest font in which it ends above `scene_top`.
+fn slide_heading_lines(headline: &str, sentence: &str, left: f64, scene_top: f64) -> Vec<Html> {
+    const TOP_MARGIN: f64 = 20.0;
+    const GAP_ABOVE_SCENE: f64 = 6.0;
+    const FONT_SIZES: [f64; 5] = [24.0, 22.0, 20.0, 17.0, 14.0];
+
+    let max_width = f64::from(SLIDE_SCENE_SIZE.width);
+    let mut lines = Vec::new();
+    for em in FONT_SIZES {
+        let bottom;
+        (lines, bottom) = heading_lines(headline, sentence, em, max_width, (left, TOP_MARGIN));
+        if bottom <= scene_top - GAP_ABOVE_SCENE {
+            break;
+        }
+    }
+    lines
+}
+
+/// Formats a scale from 0 to 1 as 0.000 to 0.999, so that every scale is "0." and three digits. The
+/// result is less than 0.002 too small, and never too large for the scene's room.
+fn format_scale(scale: f64) -> String {
+    const MAX_THOUSANDTHS: f64 = 999.0;
+    format!("0.{:03}", (scale * MAX_THOUSANDTHS) as u32)
 }
 
 /// A `<text>` line for each row of a procedure, below `scene_bottom`.

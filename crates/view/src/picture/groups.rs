@@ -154,7 +154,7 @@ impl<'a, 'b> RegionGrouper<'a, 'b> {
             let next_id = known_appearances.len();
             let (appearance_id, members) = known_appearances
                 .entry(appearances)
-                .or_insert_with_key(|appearances| (next_id, self.placement(appearances)));
+                .or_insert_with_key(|appearances| (next_id, self.member_cards(appearances)));
 
             // Join the group of this table and appearance, or begin it.
             let table = first.table_id;
@@ -213,13 +213,17 @@ impl<'a, 'b> RegionGrouper<'a, 'b> {
         }
     }
 
-    /// The members of a [`RowKey::Placement`], from a Region's appearance in each panel.
-    fn placement(&self, appearances: &[Appearance]) -> Rc<[(usize, StoreId)]> {
+    /// The cards on which a Region has members, as pairs of a panel's index and a card. A card can
+    /// stand for several stores, and is identified by the first of them: unlike its column, that
+    /// does not change when other cards come or go.
+    fn member_cards(&self, appearance_by_panel: &[Appearance]) -> Rc<[(usize, StoreId)]> {
         let mut members = Vec::new();
-        for (panel, appearance) in appearances.iter().enumerate() {
+        for (panel, appearance) in appearance_by_panel.iter().enumerate() {
             for (column, state) in &appearance.replicas {
-                if !state.is_stray() {
-                    members.push((panel, self.cards[*column].stores[0]));
+                let is_member = !state.is_stray();
+                if is_member {
+                    let first_store = self.cards[*column].stores[0];
+                    members.push((panel, first_store));
                 }
             }
         }

@@ -75,7 +75,9 @@ impl DivergenceReport {
             }
             return Ok(());
         }
-        let place = &names[usize::from(self.a.is_none())].place;
+
+        let [name_a, name_b] = names;
+        let place = if self.a.is_some() { &name_a.place } else { &name_b.place };
         writeln!(out, "\n{}", fill("", &format!("{heading}. Only {place}:"), width))?;
         writeln!(out, "{}", fill("  ", &self.event, width))
     }

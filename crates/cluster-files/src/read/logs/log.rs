@@ -155,7 +155,8 @@ impl LogScanner {
             || (line.message_and_fields().is_none() && self.offline_repairs.handle_plain_line(text))
     }
 
-    /// Handles any other line of a log, of a program's standard error, or of a tool.
+    /// Handles a line that `handle_unordered_line` has not taken. It may be of a log, of a
+    /// program's standard error, or of a tool.
     pub(crate) fn scan_line(
         &mut self,
         kind: ContentKind,
@@ -163,42 +164,85 @@ impl LogScanner {
         file: &str,
     ) -> LineUse {
         self.advance_time(line.time_ms);
+        // The messages of this line must not quote the previous one.
         self.quote = None;
+        // The end of TiFlash is no fault if it was told to stop.
         let is_fatal = is_fatal(line) || (ends_tiflash(line) && !self.is_stopping(line));
-        if line.level.is_some() {
-            let may_continue = is_fatal || !line.text.trim_end().ends_with([']', '}']);
-            self.continued_line_ms = if may_continue { line.time_ms } else { None };
-        }
+        self.track_continuation(line, is_fatal);
         let is_about_process = self.track_process(kind, line);
+        let is_in_log = self.is_in_log(kind, file);
 
-        let is_tikv_pd_or_tidb = matches!(kind, ContentKind::TikvLog | ContentKind::PdLog);
-        let has_log_format = is_tikv_pd_or_tidb || kind == ContentKind::Log;
-        // A program's standard error has no log format.
-        let is_in_log = has_log_format || self.end_ms.is_some() || file.ends_with(".log");
-        let has_fault = is_in_log && self.handle_general_faults(kind, line, is_fatal);
-        let is_trace = self.handle_crash_trace(line);
-        // `handle_general_faults` has read the cause in a store's FATAL line.
-        let is_refusal = !is_fatal && self.handle_refusal(kind, line);
-        let is_known =
-            is_refusal || self.handle_message(kind, line).is_some() || has_fault || is_trace;
+        // One line can show both a fault and a known message, so each handler records its part.
+        let mut has_fault = false;
+        if is_in_log {
+            has_fault |= self.handle_general_faults(kind, line, is_fatal);
+        }
+        has_fault |= self.handle_crash_trace(line);
+        let has_message = self.handle_known_message(kind, line, is_fatal);
+        let is_known = has_fault || has_message;
 
-        let is_error = if is_known {
-            is_in_log && log_errors::is_error(line)
-        } else {
-            is_in_log && self.handle_other_error(line)
-        };
-        let is_log_line = is_error || has_fault || is_trace || line.message_and_fields().is_some();
-        self.has_database_line |= is_log_line && is_tikv_pd_or_tidb;
-        self.has_tikv_line |= is_log_line && kind == ContentKind::TikvLog;
-        self.has_other_log_line |= is_log_line && !is_tikv_pd_or_tidb;
+        // An error in a log is recorded as unexplained only if no handler has known it.
+        let mut is_error = false;
+        if is_in_log && is_known {
+            is_error = log_errors::is_error(line);
+        } else if is_in_log {
+            is_error = self.handle_other_error(line);
+        }
 
+        let is_written_by_program = has_fault || is_error || line.message_and_fields().is_some();
+        if is_written_by_program {
+            self.note_writing_program(kind);
+        }
         if is_known || is_error || is_about_process {
             LineUse::Significant
-        } else if is_log_line {
+        } else if is_written_by_program {
             LineUse::Routine
         } else {
             LineUse::Unknown
         }
+    }
+
+    /// Notes whether the next lines may continue this line's message, as a stack trace does. A
+    /// complete message ends with the bracket of its last field, or of its JSON object.
+    fn track_continuation(&mut self, line: &LogLine<'_>, is_fatal: bool) {
+        if line.level.is_some() {
+            let may_continue = is_fatal || !line.text.trim_end().ends_with([']', '}']);
+            self.continued_line_ms = if may_continue { line.time_ms } else { None };
+        }
+    }
+
+    /// Whether the current line is part of a log, and not of a tool's output. A program's standard
+    /// error has no log format, so it is known by an earlier line's time, or by the file's name.
+    fn is_in_log(&self, kind: ContentKind, file: &str) -> bool {
+        matches!(kind, ContentKind::TikvLog | ContentKind::PdLog | ContentKind::Log)
+            || self.end_ms.is_some()
+            || file.ends_with(".log")
+    }
+
+    /// Notes which kind of program has written a line of the log.
+    fn note_writing_program(&mut self, kind: ContentKind) {
+        if matches!(kind, ContentKind::TikvLog | ContentKind::PdLog) {
+            self.has_database_line = true;
+            self.has_tikv_line |= kind == ContentKind::TikvLog;
+        } else {
+            self.has_other_log_line = true;
+        }
+    }
+
+    /// Records PD's refusal of a start, or else any other known message. Returns whether the line
+    /// has one.
+    fn handle_known_message(
+        &mut self,
+        kind: ContentKind,
+        line: &LogLine<'_>,
+        is_fatal: bool,
+    ) -> bool {
+        // A refusal in a FATAL line is the cause of a crash, and is left to
+        // `handle_general_faults`.
+        if !is_fatal && self.handle_refusal(kind, line) {
+            return true;
+        }
+        self.handle_message(kind, line).is_some()
     }
 
     /// Follows the starts and stops of the process, and which store it runs. Returns whether the

@@ -51,6 +51,9 @@ pub(crate) const OFFERS: &[MenuItemSpec] = &[
 const DB_IS_DEPRECATED: &str =
     "error: Invalid value for '--db <db>': DEPRECATED!!! Use --data-dir and --config instead";
 
+/// The command that is suggested in place of one that is not simulated.
+const SUGGESTED_COMMAND: &str = "tikv-ctl --data-dir /tikv/…/data raft region --all-regions";
+
 /// Spells `--db` as `--data-dir` in a line for tikv-ctl, if all `releases` still accept it.
 pub(crate) fn with_current_flags(line: &str, releases: &[Release]) -> String {
     let accepts_db = |release: &Release| {
@@ -78,25 +81,19 @@ fn parse_subcommand(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let target = parse_global_flags(words)?;
 
     // These subcommands need no `--data-dir` before them, and are not simulated.
-    let nearest = "tikv-ctl --data-dir /tikv/…/data raft region --all-regions";
     let unsupported =
         ["bad-ssts", "ldb", "sst_dump", "compact-cluster", "split-region", "flashback"];
     if let Some(word) = words.peek().filter(|word| unsupported.contains(&word.text)) {
-        return Err(word.error(Problem::NotModelled(nearest.to_owned())));
+        return Err(not_modelled(word));
     }
 
     let target = target.ok_or_else(|| words.expected("expect-data-dir"))?;
     if words.skip("raft") {
-        expect_subcommand(words, "raft", ["region", "log"], nearest)?;
+        expect_subcommand(words, "raft", "region", "log")?;
         return parse_raft_region(target, words);
     }
     if words.skip("unsafe-recover") {
-        expect_subcommand(
-            words,
-            "unsafe-recover",
-            ["remove-fail-stores", "drop-unapplied-raftlog"],
-            nearest,
-        )?;
+        expect_subcommand(words, "unsafe-recover", "remove-fail-stores", "drop-unapplied-raftlog")?;
         return parse_remove_fail_stores(target, words);
     }
     if words.skip("recreate-region") {
@@ -106,26 +103,33 @@ fn parse_subcommand(words: &mut Words<'_>) -> Result<Request, ParseError> {
         return parse_tombstone(target, words);
     }
     match words.peek() {
-        Some(word) => Err(word.error(Problem::NotModelled(nearest.to_owned()))),
+        Some(word) => Err(not_modelled(word)),
         None => Err(words.expected("expect-tikv-ctl")),
     }
 }
 
-/// Consumes `simulated`, a subcommand of `parent`. `real` is the other one that tikv-ctl has there.
+/// Consumes the word after `parent`, which has two subcommands in the real tikv-ctl. Only
+/// `simulated` is accepted: `not_simulated` gets an error that says so, and is not called a typo.
 fn expect_subcommand(
     words: &mut Words<'_>,
     parent: &str,
-    [simulated, real]: [&str; 2],
-    nearest: &str,
+    simulated: &str,
+    not_simulated: &str,
 ) -> Result<(), ParseError> {
-    if let Some(word) = words.peek().filter(|word| word.text == real) {
-        return Err(word.error(Problem::NotModelled(nearest.to_owned())));
+    if words.skip(simulated) {
+        return Ok(());
     }
-    if !words.skip(simulated) {
-        let choices = vec![simulated.to_owned(), real.to_owned()];
-        return Err(words.expected(Expected::OneOf(choices, format!("{parent} {simulated}"))));
+    if let Some(word) = words.peek().filter(|word| word.text == not_simulated) {
+        return Err(not_modelled(word));
     }
-    Ok(())
+    let choices = vec![simulated.to_owned(), not_simulated.to_owned()];
+    let example = format!("{parent} {simulated}");
+    Err(words.expected(Expected::OneOf(choices, example)))
+}
+
+/// The error for a subcommand that the real tikv-ctl has, and the simulation lacks.
+fn not_modelled(subcommand: Word<'_>) -> ParseError {
+    subcommand.error(Problem::NotModelled(SUGGESTED_COMMAND.to_owned()))
 }
 
 /// Parses the flags before the subcommand. Returns the store that they select, if any.

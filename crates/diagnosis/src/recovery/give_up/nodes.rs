@@ -65,20 +65,36 @@ pub(crate) fn removal_steps(
     also_needed: &[StoreId],
     condition: Option<RegionCondition>,
 ) -> Vec<PlannedCommand> {
-    let stores = deployed_stores(snapshot, lost);
-    let mut steps = Vec::new();
-    if !stores.is_empty() || !members.is_empty() {
-        let mut gate =
-            Gate::for_nodes(snapshot, lost, &stores, &members).also_needing(snapshot, also_needed);
-        if let Some(condition) = condition {
-            gate = gate.also_checking(condition);
-        }
-        steps.push(DeployTask::Remove { stores, members, gate }.into_step(snapshot));
-    }
-    if !is_kubernetes(snapshot) && lacks_address(snapshot, lost) {
+    let mut steps = Vec::from_iter(removal_step(snapshot, lost, members, also_needed, condition));
+    if may_have_unnamed_nodes(snapshot, lost) {
         steps.push(DeployTask::CheckTopology.into_step(snapshot));
     }
     steps
+}
+
+/// The step of [`removal_steps`] for the nodes that the files name; `None` if they name none.
+pub(super) fn removal_step(
+    snapshot: &Snapshot,
+    lost: &[StoreId],
+    members: Vec<String>,
+    also_needed: &[StoreId],
+    condition: Option<RegionCondition>,
+) -> Option<PlannedCommand> {
+    let stores = deployed_stores(snapshot, lost);
+    if stores.is_empty() && members.is_empty() {
+        return None;
+    }
+    let mut gate =
+        Gate::for_nodes(snapshot, lost, &stores, &members).also_needing(snapshot, also_needed);
+    if let Some(condition) = condition {
+        gate = gate.also_checking(condition);
+    }
+    Some(DeployTask::Remove { stores, members, gate }.into_step(snapshot))
+}
+
+/// Whether TiUP may still list a node of a `lost` store whose address the files lack.
+pub(super) fn may_have_unnamed_nodes(snapshot: &Snapshot, lost: &[StoreId]) -> bool {
+    !is_kubernetes(snapshot) && lacks_address(snapshot, lost)
 }
 
 /// Whether the files lack the address of one of the `lost` stores.

@@ -202,40 +202,73 @@ impl GiveUpPlan<'_> {
 
     /// The steps that remove the nodes, and replace the members of PD among them.
     fn removal_steps(&self) -> Vec<PlannedCommand> {
-        let condition = self.removal_condition();
-        let mut steps = nodes::removal_steps(
-            self.snapshot,
-            &self.stores,
-            self.members.clone(),
-            &self.also_needed(),
-            condition.clone(),
-        );
-        let is_drain = matches!(self.method, GiveUpMethod::Drain);
-        let is_drained = is_drain
-            && (self.removal == NodeRemovalTime::Last || self.deployment == Deployment::OperatorV2);
-        // No copy is needed if PD has drained the stores, or an earlier step has made one.
-        if is_drained || self.removal == NodeRemovalTime::BeforeUpgrade {
-            for step in &mut steps {
-                if let PlannedCommand::Deploy(removal) = step {
-                    removal.needs_copy = false;
-                }
-            }
+        let removal = self.remove_nodes_step();
+        let has_unnamed_nodes = nodes::may_have_unnamed_nodes(self.snapshot, &self.stores);
+        let mut steps = Vec::new();
+        if removal.is_some() || has_unnamed_nodes {
+            steps.extend(self.await_recovered_regions_step());
         }
-        // A recovery empties PD's list of Regions, so the gate could not pass at once.
-        if let Some(recovered @ RegionCondition::MajorityWithout(_)) = condition
-            && !is_drain
-            && !steps.is_empty()
-        {
-            steps.insert(0, StepWait::Regions(recovered).into());
-        }
-        self.remove_former_members(&mut steps);
+        steps.extend(removal);
 
-        // Only now can TiUP replace other members, and the next steps may need their machines.
+        // TiUP may still list nodes of PD after PD was rebuilt without them. An upgrade or a
+        // scale-out would fail at their machines.
+        let former_members = MemberDifferences::from_snapshot(self.snapshot).only_in_tiup.down;
+        let upgrade_follows = self.removal == NodeRemovalTime::BeforeUpgrade;
+        let scale_out_follows = self.removal == NodeRemovalTime::BeforeNewStores;
+        if upgrade_follows && !former_members.is_empty() {
+            steps.extend(member_steps::remove_nodes_draft(self.snapshot, &former_members).steps);
+        }
+        // The check has the operator remove any node that TiUP still lists on a lost machine.
+        let would_block_scale_out = scale_out_follows && !former_members.is_empty();
+        if has_unnamed_nodes || upgrade_follows || would_block_scale_out {
+            steps.push(DeployTask::CheckTopology.into_step(self.snapshot));
+        }
+
+        // Only now can TiUP replace the members of PD that are down on other machines, and the next
+        // steps may need those machines.
         if !self.other_members.is_empty() {
             steps.push(PlannedCommand::SeeMemberCures(self.other_members.clone()));
         }
         steps.extend(member_steps::add_member_steps(self.snapshot, self.members.len()));
         steps
+    }
+
+    /// The step that takes the nodes out of the deployment; `None` if the files name none of them.
+    fn remove_nodes_step(&self) -> Option<PlannedCommand> {
+        let mut step = nodes::removal_step(
+            self.snapshot,
+            &self.stores,
+            self.members.clone(),
+            &self.also_needed(),
+            self.removal_condition(),
+        )?;
+        if let PlannedCommand::Deploy(removal) = &mut step
+            && self.is_data_safe_at_removal()
+        {
+            removal.needs_copy = false;
+        }
+        Some(step)
+    }
+
+    /// Whether the operator need not copy the nodes' data before the removal deletes it.
+    fn is_data_safe_at_removal(&self) -> bool {
+        // Before an upgrade, the copy is a step of its own.
+        let is_copied = self.removal == NodeRemovalTime::BeforeUpgrade;
+        // Operator v2 drains a store itself before it removes the node.
+        let is_drained = matches!(self.method, GiveUpMethod::Drain)
+            && (self.removal == NodeRemovalTime::Last || self.deployment == Deployment::OperatorV2);
+        is_copied || is_drained
+    }
+
+    /// The wait between a recovery and the removal. A recovery empties PD's list of Regions, so the
+    /// removal's gate could not pass at once. `None` if no recovery precedes the removal: a drain
+    /// has none, and an upgrade comes before it.
+    fn await_recovered_regions_step(&self) -> Option<PlannedCommand> {
+        let is_drain = matches!(self.method, GiveUpMethod::Drain);
+        if is_drain || self.removal == NodeRemovalTime::BeforeUpgrade {
+            return None;
+        }
+        Some(StepWait::Regions(RegionCondition::MajorityWithout(self.stores.clone())).into())
     }
 
     /// The condition under which the Regions can do without the nodes' data; `None` if the nodes of
@@ -261,22 +294,6 @@ impl GiveUpPlan<'_> {
             GiveUpMethod::Drain | GiveUpMethod::Online(_) | GiveUpMethod::Offline(_) => {
                 Some(RegionCondition::MajorityWithout(stores))
             }
-        }
-    }
-
-    /// Adds the steps for the nodes of PD that TiUP still lists after PD was rebuilt without them.
-    /// An upgrade or a scale-out would fail at their machines.
-    fn remove_former_members(&self, steps: &mut Vec<PlannedCommand>) {
-        let snapshot = self.snapshot;
-        let former = MemberDifferences::from_snapshot(snapshot).only_in_tiup.down;
-        let upgrades = self.removal == NodeRemovalTime::BeforeUpgrade;
-        if upgrades && !former.is_empty() {
-            steps.extend(member_steps::remove_nodes_draft(snapshot, &former).steps);
-        }
-        let look = DeployTask::CheckTopology.into_step(snapshot);
-        if upgrades || (self.removal == NodeRemovalTime::BeforeNewStores && !former.is_empty()) {
-            steps.retain(|step| *step != look);
-            steps.push(look);
         }
     }
 
