@@ -227,24 +227,19 @@ fn the_page_stays_usable_while_an_answer_waits_for_thirty_days() -> Result<()> {
 fn only_files_in_unicode_are_opened() -> Result<()> {
     let browser = Browser::blank()?;
     browser.visit(WRITE)?;
-    let titled = |title: &[u8]| [b"scenario x\ntitle en ", title, b"\n"].concat();
-    let cases: [&[u8]; 5] = [
-        // Windows-1252, which happens to be valid GBK.
-        b"store\x92s disk, Gr\xF6\xDFe",
-        // GBK.
-        b"\xC0\xA9\xC8\xDD store",
-        b"caf\xE9 ",
-        "\u{FFFD} stays".as_bytes(),
-        // A line in UTF-16 follows.
-        b"mixed\ns\0t\0e\0p\0\r\0\n\0",
-    ];
-    for (bytes, number) in cases.map(titled).iter().zip(1..) {
-        choose_file(&browser, "open-lesson", &format!("encoding-{number}.scn"), bytes)?;
-        match cluster_files::decode(bytes) {
-            Some(text) => browser.wait_until(&text, || Ok(source(&browser)? == text))?,
-            None => wait_for_text(&browser, &id("editor-status"), "save the text as UTF-8")?,
-        }
-        ensure!(cluster_files::decode(bytes).is_some() == (number % 2 == 0), "case {number}");
+    let utf16 = |text: &str| text.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<_>>();
+    let gbk = b"scenario x\ntitle en \xC0\xA9\xC8\xDD\n";
+    let mixed = [b"scenario x\n".to_vec(), utf16("step\r\n")].concat();
+    let (first, second) = ("scenario x\ntitle en \u{FFFD}\n", "scenario x\ntitle en 扩容\n");
+
+    for (refused, opened, text) in [
+        (gbk.to_vec(), format!("\u{FEFF}{first}").into_bytes(), first),
+        (mixed, utf16(&format!("\u{FEFF}{second}")), second),
+    ] {
+        choose_file(&browser, "open-lesson", "refused.scn", &refused)?;
+        wait_for_text(&browser, &id("editor-status"), "save the text as UTF-8")?;
+        choose_file(&browser, "open-lesson", "opened.scn", &opened)?;
+        browser.wait_until(text, || Ok(source(&browser)? == text))?;
     }
     Ok(())
 }
