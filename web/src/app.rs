@@ -519,7 +519,8 @@ impl App {
                 Effect::Download { name, kind, text } => share::download_text(&name, kind, &text),
                 Effect::DownloadPng { name, svg } => pictures::download_png(name, &svg),
                 Effect::DownloadPngArchive { name, pictures: svgs } => {
-                    pictures::download_png_archive(name, svgs);
+                    let on_failure = self.send.reform(|()| OutputMsg::PicturesFailed.into());
+                    pictures::download_png_archive(name, svgs, on_failure);
                 }
                 Effect::ShowDialog(id) => share::show_dialog(id),
                 Effect::CloseDialog(id) => share::close_dialog(id),

@@ -195,6 +195,8 @@ fn trainer_writes_a_lesson_hands_it_out_and_checks_twenty_answers() -> Result<()
 
     browser.type_all("editor-story-title", TITLE)?;
     browser.test_id("editor-add-task")?.click()?;
+    // The student takes over at the first step.
+    browser.type_all("task-from", "0")?;
     browser.type_all("editor-task", "Retire store 3")?;
     let goal = "[data-testid=goals] input[value='store 3 is Tombstone']";
     if browser.find(goal)?.property("checked")? == false {

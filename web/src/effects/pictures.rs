@@ -2,11 +2,12 @@
 
 use std::io::Write;
 
-use js_sys::{Array, Uint8Array};
+use js_sys::{Array, ArrayBuffer, Uint8Array};
 use rawzip::ZipArchiveWriter;
 use wasm_bindgen::prelude::Closure;
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{Blob, CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement};
+use web_sys::{Blob, CanvasRenderingContext2d, Event, HtmlCanvasElement, HtmlImageElement};
+use yew::Callback;
 
 use super::share::download_blob;
 use super::when_settled;
@@ -16,12 +17,20 @@ const PNG_SCALE: f64 = 1.5;
 
 /// Renders an SVG picture, and offers it as a PNG download with the file name `name`.
 pub(crate) fn download_png(name: String, svg: &str) {
-    render_png(svg, move |png| download_blob(&name, &png));
+    render_png(svg, move |png| {
+        if let Some(png) = png {
+            download_blob(&name, &png);
+        }
+    });
 }
 
 /// Renders SVG `pictures`, each with its file name, and offers them in the zip archive `name`.
-pub(crate) fn download_png_archive(name: String, pictures: Vec<(String, String)>) {
-    render_remaining(name, pictures.into_iter(), Vec::new());
+pub(crate) fn download_png_archive(
+    name: String,
+    pictures: Vec<(String, String)>,
+    on_failure: Callback<()>,
+) {
+    render_remaining(name, pictures.into_iter(), Vec::new(), on_failure);
 }
 
 /// Renders the `remaining` pictures one after the other, and then downloads all `files`.
@@ -29,6 +38,7 @@ fn render_remaining(
     archive_name: String,
     mut remaining: std::vec::IntoIter<(String, String)>,
     mut files: Vec<(String, Vec<u8>)>,
+    on_failure: Callback<()>,
 ) {
     let Some((file_name, svg)) = remaining.next() else {
         let archive = zip(&files).expect("writing to memory does not fail");
@@ -39,9 +49,11 @@ fn render_remaining(
         return;
     };
     render_png(&svg, move |png| {
+        let Some(png) = png else { return on_failure.emit(()) };
         when_settled(&png.array_buffer(), move |bytes| {
+            let Ok(bytes) = bytes.dyn_into::<ArrayBuffer>() else { return on_failure.emit(()) };
             files.push((file_name, Uint8Array::new(&bytes).to_vec()));
-            render_remaining(archive_name, remaining, files);
+            render_remaining(archive_name, remaining, files, on_failure);
         });
     });
 }
@@ -59,21 +71,19 @@ fn zip(files: &[(String, Vec<u8>)]) -> Result<Vec<u8>, rawzip::Error> {
     archive.finish()
 }
 
-/// Renders an SVG picture, and calls back with the PNG file.
-fn render_png(svg: &str, callback: impl FnOnce(Blob) + 'static) {
-    let Ok(image) = HtmlImageElement::new() else { return };
+/// Renders an SVG picture, and calls back with the PNG file, or with `None` if that fails.
+fn render_png(svg: &str, callback: impl FnOnce(Option<Blob>) + 'static) {
+    let Ok(image) = HtmlImageElement::new() else { return callback(None) };
     let loaded_image = image.clone();
     // The browser loads the image, and then encodes the canvas, both asynchronously.
-    let on_load = Closure::once_into_js(move || {
-        let Some(canvas) = draw_on_canvas(&loaded_image) else { return };
-        let on_encoded = Closure::once_into_js(move |blob: JsValue| {
-            if let Ok(blob) = blob.dyn_into::<Blob>() {
-                callback(blob);
-            }
-        });
+    let on_settled = Closure::once_into_js(move |event: Event| {
+        let canvas = if event.type_() == "load" { draw_on_canvas(&loaded_image) } else { None };
+        let Some(canvas) = canvas else { return callback(None) };
+        let on_encoded = Closure::once_into_js(move |blob: JsValue| callback(blob.dyn_into().ok()));
         let _ = canvas.to_blob(on_encoded.unchecked_ref());
     });
-    image.set_onload(Some(on_load.unchecked_ref()));
+    image.set_onload(Some(on_settled.unchecked_ref()));
+    image.set_onerror(Some(on_settled.unchecked_ref()));
 
     let encoded = String::from(js_sys::encode_uri_component(svg));
     image.set_src(&format!("data:image/svg+xml;charset=utf-8,{encoded}"));

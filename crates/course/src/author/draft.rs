@@ -2,6 +2,7 @@
 
 use scenario::Releases;
 use scenario::story::SceneSpec;
+use sim::Release;
 use text::Lang;
 
 use super::renumber::{with_fixed_stores, with_varied_stores};
@@ -40,7 +41,8 @@ pub struct StoryDraft {
     pub(super) tail: Vec<Section>,
     /// The language whose texts the form edits.
     pub(super) lang: Lang,
-    /// Whether each student gets other store IDs. The sections always have the author's IDs.
+    /// Whether the text gets a generated `vary` line, which gives each student other store IDs. The
+    /// sections always have the author's IDs.
     pub varies: bool,
 }
 
@@ -48,7 +50,8 @@ impl StoryDraft {
     /// A draft whose text is exactly `text`. The form edits the `preferred` language, unless the
     /// text has only the other.
     pub fn from_text(text: &str, preferred: Lang) -> StoryDraft {
-        // An author's own `vary` lines stay in the text, with their placeholders.
+        // Only a `vary` line that can be generated again is taken out. The author's own ones stay
+        // in the sections, with their placeholders.
         let fixed = with_fixed_stores(text);
         let varies = fixed != text && with_varied_stores(&fixed) == text;
         let mut sections =
@@ -92,7 +95,7 @@ impl StoryDraft {
             step.follows_sentence = old.follows_sentence && keeps_sentence;
             step.follows_view = old.follows_view && look(old) == look(step);
             if keeps_title && keeps_sentence {
-                step.worded_outcome.clone_from(&old.worded_outcome);
+                step.outcome_when_written.clone_from(&old.outcome_when_written);
             }
         }
         draft
@@ -217,11 +220,9 @@ impl StoryDraft {
     }
 
     fn edit_step(&mut self, index: usize, edit: impl FnOnce(&mut DraftStep)) {
-        self.keeping_solution(|draft| {
-            if let Some(step) = draft.steps.get_mut(index) {
-                edit(step);
-            }
-        });
+        if let Some(step) = self.steps.get_mut(index) {
+            edit(step);
+        }
     }
 
     /// Sets the view of a step to that of the picture.
@@ -238,6 +239,14 @@ impl StoryDraft {
 
     pub fn set_id(&mut self, id: &str) {
         self.set_setting("scenario", Some(id));
+    }
+
+    /// The releases on the head's `releases` line, if they exist.
+    pub fn releases(&self) -> Option<Releases> {
+        let line = &self.head.lines[self.head.find("releases")?];
+        let mut named = line.split_whitespace().skip(1).map(Release::from_name);
+        let first = named.next()??;
+        Some(Releases::two(first, named.next().unwrap_or(Some(first))?))
     }
 
     pub fn set_releases(&mut self, releases: Releases) {
@@ -258,21 +267,22 @@ impl StoryDraft {
 
     /// Inserts a step with this script at `index`. Its words and its view follow the simulation.
     pub fn insert_step(&mut self, index: usize, script: &[String]) {
-        self.keeping_solution(|draft| {
-            draft.steps.insert(index, DraftStep::from_script(script));
-            draft.renumber_references(|old| if old < index { old } else { old + 1 });
-        });
+        self.steps.insert(index, DraftStep::from_script(script));
+        self.renumber_references(|old| if old < index { old } else { old + 1 });
     }
 
+    /// Deletes a step, and the causes that it shows.
     pub fn delete_step(&mut self, index: usize) {
         if index >= self.steps.len() {
             return;
         }
-        self.keeping_solution(|draft| {
-            draft.steps.remove(index);
-            let last = draft.steps.len().saturating_sub(1);
-            draft.renumber_references(|old| if old <= index { old.min(last) } else { old - 1 });
-        });
+        self.steps.remove(index);
+        let cause_line = format!("cause {}", index + 1);
+        self.tail.retain(|section| section.lines[0].trim() != cause_line);
+        self.renumber_references(|old| if old <= index { old } else { old - 1 });
+        if self.task_start().is_some_and(|start| start >= self.steps.len()) {
+            self.write_task_start(None);
+        }
     }
 
     /// Exchanges the step at `index` with the one before it.
@@ -280,35 +290,34 @@ impl StoryDraft {
         if !(1..self.steps.len()).contains(&index) {
             return;
         }
-        self.keeping_solution(|draft| {
-            draft.steps.swap(index - 1, index);
-            // The task keeps its place in the story, while a cause stays with its step.
-            let task_start = draft.task_start();
-            draft.renumber_references(|old| match old {
-                _ if old == index => index - 1,
-                _ if old == index - 1 => index,
-                _ => old,
-            });
-            draft.write_task_start(task_start);
+        self.steps.swap(index - 1, index);
+        // The task keeps its place in the story, while a cause stays with its step.
+        let task_start = self.task_start();
+        self.renumber_references(|old| match old {
+            _ if old == index => index - 1,
+            _ if old == index - 1 => index,
+            _ => old,
         });
+        self.write_task_start(task_start);
     }
 
     /// Appends the script of the step at `index` to the step before it. The joined step has the
-    /// words and the view of the earlier one, unless the author has written none of its words.
+    /// words and the view of the one that the author has worded, by default of the later one. If
+    /// both have the author's words, those of the earlier one stay.
     pub fn join_with_previous(&mut self, index: usize) {
         if !(1..self.steps.len()).contains(&index) {
             return;
         }
-        self.keeping_solution(|draft| {
-            let later = draft.steps.remove(index);
-            let joined = &mut draft.steps[index - 1];
-            let script = [joined.section.script(), later.section.script()].concat();
-            if joined.follows_title && joined.follows_sentence {
-                *joined = later;
-            }
-            joined.section.set_script(&script);
-            draft.renumber_references(|old| if old < index { old } else { old - 1 });
-        });
+        let joins_setup = self.is_setup(index - 1);
+        let later = self.steps.remove(index);
+        let joined = &mut self.steps[index - 1];
+        let script = [joined.section.script(), later.section.script()].concat();
+        let is_later_preferred = joined.follows_view || later.has_own_words();
+        if !joins_setup && !joined.has_own_words() && is_later_preferred {
+            *joined = later;
+        }
+        joined.section.set_script(&script);
+        self.renumber_references(|old| if old < index { old } else { old - 1 });
     }
 
     /// Updates the lines that name a step by its number. `new_index` maps the steps' indices.

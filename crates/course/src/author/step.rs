@@ -15,7 +15,7 @@ pub struct DraftStep {
     pub(super) follows_sentence: bool,
     pub(super) follows_view: bool,
     /// The step's outcome when the author wrote or confirmed its words. Empty until it is known.
-    pub(super) worded_outcome: String,
+    pub(super) outcome_when_written: String,
 }
 
 /// What playing a step has shown.
@@ -42,7 +42,7 @@ impl DraftStep {
             follows_title: true,
             follows_sentence: true,
             follows_view: true,
-            worded_outcome: String::new(),
+            outcome_when_written: String::new(),
         }
     }
 
@@ -159,12 +159,12 @@ impl DraftStep {
         if self.follows_sentence {
             self.set_sentence(lang, &result.sentence);
         }
-        if self.worded_outcome.is_empty() || !self.has_own_words() {
-            self.worded_outcome.clone_from(&result.outcome);
+        if self.outcome_when_written.is_empty() || !self.has_own_words() {
+            self.outcome_when_written.clone_from(&result.outcome);
         }
     }
 
-    fn has_own_words(&self) -> bool {
+    pub(super) fn has_own_words(&self) -> bool {
         let has_line = |word| self.section.find(word).is_some();
         (has_line("title") && !self.follows_title)
             || (has_line("say") && !self.follows_sentence)
@@ -173,12 +173,14 @@ impl DraftStep {
 
     /// The outcome that the author's own words were written for, if the step now has another.
     pub fn outdated_outcome(&self, result: &StepResult) -> Option<&str> {
-        let has_changed = !self.worded_outcome.is_empty() && self.worded_outcome != result.outcome;
-        (has_changed && self.has_own_words()).then_some(&self.worded_outcome)
+        let has_changed =
+            !self.outcome_when_written.is_empty() && self.outcome_when_written != result.outcome;
+        (has_changed && self.has_own_words()).then_some(&self.outcome_when_written)
     }
 
-    /// Takes the step's words to be about its present outcome.
+    /// Forgets the outcome that the words were written for. The next `follow` records the present
+    /// one.
     pub fn confirm_words(&mut self) {
-        self.worded_outcome.clear();
+        self.outcome_when_written.clear();
     }
 }

@@ -18,10 +18,15 @@ impl StoryDraft {
     pub fn to_stored(&self) -> String {
         let mut out = format!("{HEADER}\n");
         for step in &self.steps {
-            let DraftStep { follows_title, follows_sentence, follows_view, worded_outcome, .. } =
-                step;
+            let DraftStep {
+                follows_title,
+                follows_sentence,
+                follows_view,
+                outcome_when_written,
+                ..
+            } = step;
             out += &format!(
-                "step {follows_title} {follows_sentence} {follows_view} {worded_outcome}\n"
+                "step {follows_title} {follows_sentence} {follows_view} {outcome_when_written}\n"
             );
         }
         out
@@ -39,7 +44,7 @@ impl StoryDraft {
                 step.follows_title = title == "true";
                 step.follows_sentence = sentence == "true";
                 step.follows_view = view == "true";
-                step.worded_outcome = outcome.to_owned();
+                step.outcome_when_written = outcome.to_owned();
             }
         }
     }

@@ -1,6 +1,6 @@
 //! The task of a draft, which makes the story a lesson: its `exercise` and its first `solution`.
-//! The student takes over before one of the story's steps. That step and the later ones stay in the
-//! story, and the solution begins with a copy of their commands.
+//! The steps that the student has to do move from the story into the solution. If they stayed, the
+//! story would go on with them, and solve the task for a student who only waits.
 
 use std::ops::Range;
 
@@ -27,7 +27,7 @@ impl StoryDraft {
         self.section("exercise").is_some()
     }
 
-    /// Adds a task with the story's title, in which the student takes over at the last step.
+    /// Adds a task with the story's title, in which the student takes over after the last step.
     pub fn add_task(&mut self) {
         if self.has_task() {
             return;
@@ -36,7 +36,6 @@ impl StoryDraft {
         let position = self.tail.iter().position(|section| section.keyword() == "expect");
         self.tail.insert(position.unwrap_or(self.tail.len()), Section::new("exercise"));
         self.set_task_title(&self.field(DraftField::Title));
-        self.set_task_start(self.steps.len().checked_sub(1));
     }
 
     /// Removes the task with its solutions and mistakes.
@@ -52,8 +51,26 @@ impl StoryDraft {
         number.parse::<usize>().ok()?.checked_sub(1)
     }
 
+    /// Moves the step at `start` and all later ones to the beginning of the solution, with their
+    /// texts for the student. The task then begins after the story, as it does for `None`.
     pub fn set_task_start(&mut self, start: Option<usize>) {
-        self.keeping_solution(|draft| draft.write_task_start(start));
+        self.write_task_start(None);
+        let moved = self.steps.get(start.unwrap_or(usize::MAX)..).unwrap_or_default().to_vec();
+        if moved.is_empty() {
+            return;
+        }
+        for _ in &moved {
+            self.delete_step(self.steps.len() - 1);
+        }
+
+        let mut script: Vec<String> = moved.iter().flat_map(|step| step.section.script()).collect();
+        script.extend(self.solution().unwrap_or_default());
+        self.set_solution(&script);
+
+        let lines = moved.into_iter().flat_map(|step| step.section.lines);
+        if let Some(solution) = self.section_mut("solution") {
+            solution.lines.splice(1..1, lines.filter(|line| keyword(line) == "text"));
+        }
     }
 
     pub(super) fn write_task_start(&mut self, start: Option<usize>) {
@@ -62,25 +79,6 @@ impl StoryDraft {
                 Some(index) => format!("exercise {}", index + 1),
                 None => "exercise".to_owned(),
             };
-        }
-    }
-
-    /// The scripts of the steps that the student has to do.
-    fn script_of_task(&self) -> Vec<String> {
-        let steps = self.steps.iter().skip(self.task_start().unwrap_or(self.steps.len()));
-        steps.flat_map(|step| step.section.script()).collect()
-    }
-
-    /// Makes an edit, and repeats it in the solution if that begins with the copy of the steps.
-    pub(super) fn keeping_solution(&mut self, edit: impl FnOnce(&mut StoryDraft)) {
-        let old_copy = self.script_of_task();
-        edit(self);
-        let new_copy = self.script_of_task();
-        let solution = self.solution().unwrap_or_default();
-        if new_copy != old_copy
-            && let Some(rest) = solution.strip_prefix(old_copy.as_slice())
-        {
-            self.set_solution(&[new_copy.as_slice(), rest].concat());
         }
     }
 
@@ -128,7 +126,8 @@ impl StoryDraft {
     /// Adds a goal, given as a line of a scenario file, or removes it with its wording.
     pub fn toggle_goal(&mut self, goal: &str) {
         let Some(exercise) = self.section_mut("exercise") else { return };
-        match exercise.lines.iter().position(|line| line.trim() == goal) {
+        let is_goal = |line: &String| line.split_whitespace().eq(goal.split_whitespace());
+        match exercise.lines.iter().position(is_goal) {
             Some(index) => {
                 let following = exercise.lines[index + 1..].iter();
                 let wording_count = following.take_while(|line| keyword(line) == "say").count();
@@ -136,6 +135,11 @@ impl StoryDraft {
             }
             None => exercise.lines.insert(exercise.content_end(), format!("    {goal}")),
         }
+    }
+
+    pub fn input_mode(&self) -> InputMode {
+        let is_typed = |line: &String| line.split_whitespace().eq(["input", "commands"]);
+        if self.head.lines.iter().any(is_typed) { InputMode::Commands } else { InputMode::Clicks }
     }
 
     pub fn set_input_mode(&mut self, mode: InputMode) {

@@ -614,6 +614,7 @@ fn editor_makes_a_lesson_from_a_run_and_keeps_the_earlier_text() {
     send(&mut model, Msg::Address(AddressMsg::Fragment(address)));
     send(&mut model, EditorMsg::SetField(DraftField::Title, "<b>Restart</b>".into()).into());
     send(&mut model, Edit::AddTask.into());
+    send(&mut model, Edit::SetTaskStart(Some(2)).into());
     replay(&mut model);
     assert_eq!(findings(&mut model), [], "{}", editor(&model).text);
     let parsed = editor(&model).parsed.as_ref().expect("the text is a lesson");

@@ -199,8 +199,11 @@ fn a_task_makes_a_lesson_that_passes_the_check_also_with_other_store_ids() {
     let mut tab = editor_for(&playground_run(OUTAGE));
     tab.send(Edit::AddTask);
     set(&mut tab, DraftField::Hints, "Look at store 1\n\nStart it");
-    set(&mut tab, DraftField::Wait(3), "2m");
-    assert_eq!(tab.editor().field(DraftField::Solution), "start store 1,2\nwait 2m");
+    set(&mut tab, DraftField::StepText(3), "Both have their data");
+    tab.send(Edit::SetTaskStart(Some(3)));
+    assert_eq!(scripts(&tab), ["stop store 1; wait 40s", "stop store 2; wait 40s"]);
+    let solution = "solution\ntext en Both have their data\n    start store 1,2\n    wait 1m\n";
+    assert!(tab.editor().text.contains(solution), "{}", tab.editor().text);
 
     for varies in [false, true] {
         tab.send(OutputMsg::Check);
@@ -227,6 +230,25 @@ fn a_library_story_opens_as_a_copy_that_keeps_what_the_form_does_not_show() {
     let causes: Vec<usize> = story(&tab).causes.iter().map(|cause| cause.step).collect();
     assert_eq!(causes, saved.scenario.causes.iter().map(moved).collect::<Vec<_>>());
     assert_eq!(story(&tab).expectations.len(), saved.scenario.expectations.len());
+
+    tab.send(EditorMsg::Select(causes[0]));
+    tab.send(Edit::Delete);
+    let others = causes.iter().filter(|step| **step != causes[0]);
+    assert_eq!(story(&tab).causes.len(), others.count());
+}
+
+#[test]
+fn joining_two_steps_keeps_the_authors_words() {
+    for (index, field) in [(1, DraftField::StepText(1)), (2, DraftField::StepText(2))] {
+        let mut tab = editor_for(&playground_run(OUTAGE));
+        set(&mut tab, field, "My words");
+        tab.send(EditorMsg::Select(2));
+
+        tab.send(Edit::JoinWithPrevious);
+
+        assert_eq!(scripts(&tab)[0], "stop store 1; wait 40s; stop store 2; wait 40s");
+        assert_eq!(tab.editor().field(DraftField::StepText(1)), "My words", "of step {index}");
+    }
 }
 
 #[test]
@@ -303,6 +325,10 @@ fn a_reader_pages_through_a_story_whose_clock_waits_and_can_take_over() {
     assert_eq!(page(&mut model, TourMsg::NextStep), ("Step 1".into(), 88));
     assert_eq!(page(&mut model, TourMsg::NextStep), ("Step 2".into(), 128));
     assert_eq!(page(&mut model, TourMsg::PreviousStep), ("Step 1".into(), 88));
+
+    let link = model.saved_screen().to_link(&model.runs.saved_run(), model.runs.run());
+    let mut next_reader = open_link(&format!("#{}", link.expect("it is short")));
+    assert_eq!(page(&mut next_reader, TourMsg::NextStep), ("Step 2".into(), 128));
 
     type_line(&mut model, "stop store 5");
     frame(&mut model);

@@ -22,13 +22,13 @@ use crate::choices::classroom::editor::{Edit, EditorMsg, OutputMsg, StoryEditor}
 use crate::messages::{Effect, Update};
 use crate::runs::clock::PlayMode;
 use crate::runs::session::{AfterReplay, Session};
-use rehearsal::{Rehearsal, RehearsalPlan, Script};
+use rehearsal::{PlayInputs, Rehearsal, RehearsalPlan};
 
 /// The runs that the editor has played, or is playing.
 #[derive(Default)]
 pub(crate) struct EditorRuns {
     /// The steps up to the selected one, as the picture shows them or is about to.
-    picture_script: Option<Script>,
+    picture_inputs: Option<PlayInputs>,
     /// The run for the picture, until it has reached the end of the selected step.
     next_picture: Option<Session>,
     /// What the editor's results come from.
@@ -124,7 +124,9 @@ impl Model {
         let has_chosen = self.choices.viewing.overrides != SceneOverrides::default();
         let shows_selected = editor.parsed.is_ok() && self.editor_runs.next_picture.is_none();
         // The setup has no view of its own, so there the choice only lasts for the moment.
-        if !has_chosen || !shows_selected || editor.draft.is_setup(editor.selected) {
+        let is_before_story =
+            editor.draft.steps().is_empty() || editor.draft.is_setup(editor.selected);
+        if !has_chosen || !shows_selected || is_before_story {
             return;
         }
         self.refresh();
@@ -151,9 +153,9 @@ impl Model {
         };
 
         let story = without_task(&parsed.scenario);
-        let picture_script = Script::new(&story, editor.selected + 1);
-        if runs.picture_script.as_ref() != Some(&picture_script) {
-            runs.picture_script = Some(picture_script);
+        let picture_inputs = PlayInputs::new(&story, editor.selected + 1);
+        if runs.picture_inputs.as_ref() != Some(&picture_inputs) {
+            runs.picture_inputs = Some(picture_inputs);
             runs.next_picture = Some(start_session(story.clone()));
         }
 
@@ -207,14 +209,14 @@ impl Model {
     }
 
     fn work_on_picture(&mut self) -> bool {
-        let EditorRuns { next_picture, picture_script, .. } = &mut self.editor_runs;
+        let EditorRuns { next_picture, picture_inputs, .. } = &mut self.editor_runs;
         let Some(session) = next_picture else { return false };
         if play_script_slice(session) {
             return true;
         }
         // The view of the moment at which a step ends decides which clusters it shows.
         session.capture();
-        let step_count = picture_script.as_ref().map_or(0, Script::step_count);
+        let step_count = picture_inputs.as_ref().map_or(0, PlayInputs::step_count);
         if let Some(step) = session.run().next_step().filter(|step| *step < step_count) {
             session.perform(RunInput::StartStep(step));
             return true;

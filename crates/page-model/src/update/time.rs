@@ -23,7 +23,7 @@ impl Model {
             return self.pause();
         }
         if self.state().is_between_told_steps() {
-            return self.play_on_in_told_story();
+            return self.handle_play_between_steps();
         }
         // Before its first step an incident is a healthy cluster, in which nothing happens.
         let is_untouched = self.runs.run().record().inputs.is_empty();

@@ -1,5 +1,5 @@
-//! Opens a story that has arrived as a link, and pages through it. Such a story is *told* by the
-//! tour's stepping: the filled button plays the next step, and any other action takes over.
+//! Opens a story that has arrived as a link, and pages through it. Such a *told* story reuses the
+//! tour: Next plays a step, and with any other action the reader takes over.
 
 use scenario::{ExerciseStatus, OpenedRun, Run, RunInput, RunRecord, SavedRun, Scenario, library};
 
@@ -58,13 +58,12 @@ impl Model {
         let update = self.open_shared_run(opened, RunKind::Viewed);
         self.runs.told_story = Some(self.runs.current.scenario.clone());
         self.choices.tour.is_unfolded = false;
-        self.choices.notice = None;
         update
     }
 
     /// Handles Page Down. It returns a reader who has taken over to the story, and does nothing
     /// after the last step, where a speaker may press it once too often.
-    pub(super) fn go_on_in_told_story(&mut self) -> Update {
+    pub(super) fn handle_page_down(&mut self) -> Update {
         match self.shown.next_on_tour(self.state()) {
             None => self.handle_tour(TourMsg::Return),
             Some(TourNext::StartOver) => Update::nothing(),
@@ -73,7 +72,7 @@ impl Model {
     }
 
     /// Handles Play between two steps. After the last, it lets the cluster run on.
-    pub(super) fn play_on_in_told_story(&mut self) -> Update {
+    pub(super) fn handle_play_between_steps(&mut self) -> Update {
         match self.runs.run().next_step() {
             Some(step) => self.continue_tour(TourNext::Step(step)),
             None => self.handle_tour(TourMsg::Leave),

@@ -101,7 +101,7 @@ impl Model {
                 let effects = vec![Effect::ScrollTo(ENDING_ID), Effect::Reveal(NEXT_CARD_ID)];
                 return Update { redraw: true, effects };
             }
-            TourMsg::NextStep => return self.go_on_in_told_story(),
+            TourMsg::NextStep => return self.handle_page_down(),
             TourMsg::PreviousStep => return self.go_back_in_told_story(1),
             TourMsg::Open(part) => self.open_part(part),
             TourMsg::Return => match self.state().saved_tour_run() {

@@ -120,7 +120,7 @@ fn other_drafts(model: &Model, send: &Callback<Msg>) -> Html {
     let on_file = send.reform(move |(_name, text)| open(StorySource::File(text)));
     let allows_several = true;
     html! {
-        <section class="other-drafts">
+        <section>
             <h3>{ lang.text("editor-others") }</h3>
             { lesson_picker(model, send) }
             <div class="editor-links">

@@ -92,9 +92,10 @@ pub(super) fn record_steps(run: &Run, clusters: &[usize]) -> Vec<RecordedStep> {
 
         match issued.request {
             Request::Command(_) | Request::Query(_) => {}
-            // The time until the next request stands for a plain wait.
+            // A timed wait is skipped, because the gap to the next request replaces it.
             Request::Wait(Wait::For(_)) => continue,
-            // So it does for a condition that was cut short, or that waited for other clusters too.
+            // `wait until` is kept only if it ended before the next request, and if the story has
+            // all the clusters that it waited for.
             Request::Wait(Wait::Until { .. }) => {
                 let next_at = requests.get(index + 1).map_or(run.now(), |next| next.at);
                 match end_of_wait(issued) {

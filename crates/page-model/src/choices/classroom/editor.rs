@@ -64,7 +64,8 @@ pub enum Edit {
     SetReleases(Releases),
     AddTask,
     RemoveTask,
-    /// The student takes over at the step with this index, or else after the story.
+    /// The step with this index and the later ones become the solution. For `None`, the student
+    /// takes over after the story.
     SetTaskStart(Option<usize>),
     ToggleGoal(String),
     ToggleVariants,
@@ -129,7 +130,7 @@ pub struct StoryEditor {
     undo_stack: Vec<Version>,
     redo_stack: Vec<Version>,
     /// Whether the draft has changes that the own lessons do not have yet.
-    is_changed: bool,
+    needs_storing: bool,
 }
 
 fn parse_story(text: &str) -> Result<ParsedStory, ParseError> {
@@ -162,7 +163,7 @@ impl StoryEditor {
             typing: None,
             undo_stack: Vec::new(),
             redo_stack: Vec::new(),
-            is_changed: false,
+            needs_storing: false,
         }
     }
 
@@ -180,6 +181,10 @@ impl StoryEditor {
 
     pub fn can_undo(&self) -> bool {
         !self.undo_stack.is_empty()
+    }
+
+    fn has_been_edited(&self) -> bool {
+        self.can_undo() || self.can_redo()
     }
 
     pub fn can_redo(&self) -> bool {
@@ -221,7 +226,7 @@ impl StoryEditor {
             }
             EditorMsg::ShowText(shows_text) => {
                 self.wants_text = shows_text;
-                self.is_changed |= self.can_undo();
+                self.needs_storing |= self.has_been_edited();
             }
             EditorMsg::GoToLine(line) => {
                 self.wants_text = true;
@@ -243,7 +248,7 @@ impl StoryEditor {
             Some(before) if goes_on => self.draft = before.draft.clone(),
             Some(_) | None => self.remember_version(),
         }
-        self.is_changed = true;
+        self.needs_storing = true;
     }
 
     fn remember_version(&mut self) {
@@ -253,7 +258,7 @@ impl StoryEditor {
 
     /// Returns to `version`, and gives back the state that it replaces.
     fn restore_version(&mut self, version: Version) -> Version {
-        self.is_changed = true;
+        self.needs_storing = true;
         Version {
             draft: std::mem::replace(&mut self.draft, version.draft),
             selected: std::mem::replace(&mut self.selected, version.selected),
@@ -264,7 +269,7 @@ impl StoryEditor {
     /// the selected step, if its button has gone.
     fn edit(&mut self, edit: Edit) -> Option<Effect> {
         self.remember_version();
-        self.is_changed = true;
+        self.needs_storing = true;
         let moves_selection =
             matches!(edit, Edit::MoveUp | Edit::MoveDown | Edit::JoinWithPrevious | Edit::Delete);
         let selected = self.selected;
@@ -294,11 +299,16 @@ impl StoryEditor {
             Edit::AddTask => draft.add_task(),
             Edit::RemoveTask => draft.remove_task(),
             Edit::SetTaskStart(start) => {
-                // The goals were offered for another solution. The new one gets its default goal.
+                // The default goal is removed, so that `offer_goals` picks one for the new
+                // solution.
                 let parsed = self.parsed.as_ref().ok();
                 let exercise = parsed.and_then(|parsed| parsed.scenario.exercise.as_ref());
-                if let Some([only_goal]) = exercise.map(|exercise| exercise.goals.as_slice()) {
-                    draft.toggle_goal(&only_goal.to_string());
+                let default = self.offered_goals.as_ref().and_then(|goals| goals.achieved.first());
+                if let Some([goal]) = exercise.map(|exercise| exercise.goals.as_slice())
+                    && default.is_some_and(|default| default.to_string() == goal.to_string())
+                    && !draft.has_own_variants()
+                {
+                    draft.toggle_goal(&goal.to_string());
                 }
                 draft.set_task_start(start);
             }
@@ -316,7 +326,7 @@ impl StoryEditor {
             let before = self.draft.clone();
             self.draft.follow(&self.results);
             // An untouched draft that only learns its outcomes is not worth storing.
-            self.is_changed |= self.draft != before && self.can_undo();
+            self.needs_storing |= self.draft != before && self.has_been_edited();
             self.print_draft();
         }
     }
@@ -330,6 +340,14 @@ impl StoryEditor {
             && !self.shows_text()
         {
             self.draft.toggle_goal(&first.to_string());
+            // The next keystroke starts from the version before the first, which needs the goal
+            // too. Only a change of the solution has its goals offered again.
+            if let Some(Typing::Field(field, _)) = &self.typing
+                && *field != DraftField::Solution
+                && let Some(before) = self.undo_stack.last_mut()
+            {
+                before.draft.toggle_goal(&first.to_string());
+            }
             self.print_draft();
         }
         self.offered_goals = Some(goals);
@@ -343,7 +361,7 @@ impl StoryEditor {
             self.text = text;
             self.check_state = CheckState::NotRun;
             self.error = None;
-            self.is_changed = true;
+            self.needs_storing = true;
         }
     }
 }
@@ -373,10 +391,10 @@ impl Classroom {
     /// Returns the effect that stores the editor's draft, if that has changed.
     pub(crate) fn store_draft(&mut self) -> Option<Effect> {
         let Some(CoursePage::Editor(editor)) = &mut self.page else { return None };
-        if !std::mem::take(&mut editor.is_changed) {
+        if !std::mem::take(&mut editor.needs_storing) {
             return None;
         }
-        self.own_lessons.update_open_item(editor.text.clone(), editor.stored_form());
+        self.own_lessons.update_open_item(editor.text.clone(), editor.stored_state());
         Some(Effect::SyncOwnLessons)
     }
 }

@@ -25,7 +25,7 @@ use crate::shown::Shown;
 
 /// All that decides how the first steps of a story play. It has none of their words.
 #[derive(Clone, PartialEq)]
-pub(super) struct Script {
+pub(super) struct PlayInputs {
     setup: Setup,
     seed: u64,
     releases: Releases,
@@ -40,9 +40,9 @@ struct ScriptLine {
     may_be_refused: bool,
 }
 
-impl Script {
-    /// The script of up to `step_count` steps.
-    pub(super) fn new(scenario: &Scenario, step_count: usize) -> Script {
+impl PlayInputs {
+    /// The inputs of up to `step_count` steps.
+    pub(super) fn new(scenario: &Scenario, step_count: usize) -> PlayInputs {
         let script_line = |line: &StepLine| {
             let mut checks = line.checks.iter();
             let may_be_refused =
@@ -50,7 +50,7 @@ impl Script {
             ScriptLine { request: line.request.clone(), may_be_refused }
         };
         let steps = scenario.steps.iter().take(step_count);
-        Script {
+        PlayInputs {
             setup: scenario.setup.clone(),
             seed: scenario.seed,
             releases: scenario.releases,
@@ -68,7 +68,7 @@ impl Script {
 #[derive(Clone, PartialEq)]
 pub(super) struct RehearsalPlan {
     /// The story's steps, followed by the optional ones, which include the task's solution.
-    script: Script,
+    inputs: PlayInputs,
     /// The author's `look` lines of each step, without their words. Empty if its view follows.
     looks: Vec<Vec<SceneSpec>>,
     task_start: Option<usize>,
@@ -99,7 +99,7 @@ impl RehearsalPlan {
         let mut ordered = scenario.clone();
         ordered.steps.stable_sort_by_key(|step| step.optional);
         RehearsalPlan {
-            script: Script::new(&ordered, ordered.steps.len()),
+            inputs: PlayInputs::new(&ordered, ordered.steps.len()),
             looks,
             task_start: scenario.exercise.is_some().then(|| scenario.exercise_step()),
             story_lang: draft.lang(),
@@ -121,12 +121,13 @@ pub(super) struct Rehearsal {
 
 impl Rehearsal {
     pub(super) fn new(story: Scenario, plan: RehearsalPlan) -> Rehearsal {
-        let cluster = Scenario { steps: Vec::new(), causes: Vec::new(), ..story };
-        let runs = Runs::new(start_session(cluster));
+        let without_steps = Scenario { steps: Vec::new(), causes: Vec::new(), ..story };
+        let runs = Runs::new(start_session(without_steps));
         Rehearsal { plan, runs, step: 0, issued_lines: 0, refusals: Vec::new() }
     }
 
     pub(super) fn is_over(&self) -> bool {
+        // `looks` has only the story's steps, while `inputs` has the optional ones too.
         self.step == self.plan.looks.len()
     }
 
@@ -135,7 +136,7 @@ impl Rehearsal {
         if play_script_slice(&mut self.runs.current) {
             return None;
         }
-        if let Some(line) = self.plan.script.steps[self.step].get(self.issued_lines).cloned() {
+        if let Some(line) = self.plan.inputs.steps[self.step].get(self.issued_lines).cloned() {
             self.issue(line);
             self.issued_lines += 1;
             return None;
@@ -192,7 +193,7 @@ impl Rehearsal {
         shown.derive(State { runs: &self.runs, choices: &choices });
 
         let clusters = self.runs.run().clusters();
-        let releases = self.plan.script.releases;
+        let releases = self.plan.inputs.releases;
         for (simulated, release) in clusters.iter().zip(releases) {
             for look in looks.iter().filter(|look| look.release.is_none_or(|only| only == release))
             {
@@ -203,7 +204,7 @@ impl Rehearsal {
         }
         problems.dedup();
 
-        let lines = &self.plan.script.steps[self.step];
+        let lines = &self.plan.inputs.steps[self.step];
         let requests: Vec<&Request> = lines.iter().map(|line| &line.request).collect();
         let mut stores = stores_to_highlight(&requests, &clusters[0].cluster);
         stores.retain(|id| clusters.iter().all(|simulated| simulated.cluster.store(*id).is_some()));

@@ -32,14 +32,18 @@ pub(super) fn story_form(model: &Model, editor: &StoryEditor, send: &Callback<Ms
     html! {
         <>
             <div class="story-title">{ fields.line(DraftField::Title, "editor-story-title") }</div>
-            // The picture has the releases of the last text that was valid.
-            { release_fields(fields, model.runs.current.scenario.releases) }
+            { release_fields(fields, draft_releases(model, editor)) }
             <ol class="draft-steps" aria-label={lang.text("editor-steps")}
                 data-testid="draft-steps">
                 { for (0..editor.draft.steps().len()).map(step) }
             </ol>
         </>
     }
+}
+
+/// The releases that the draft names, or else those of the picture.
+pub(super) fn draft_releases(model: &Model, editor: &StoryEditor) -> Releases {
+    editor.draft.releases().unwrap_or(model.runs.current.scenario.releases)
 }
 
 /// The dropdowns for the story's release, and for the one that it is compared with.
@@ -135,7 +139,9 @@ fn step_buttons(Fields { editor, lang, send }: Fields<'_>, index: usize) -> Html
             if number > 0 && index + 1 < draft.steps().len() {
                 { link_button(lang, "editor-move-down", Edit::MoveDown.into(), send) }
             }
-            if index > 0 {
+            if number == 1 && index > 0 {
+                { link_button(lang, "editor-to-setup", Edit::JoinWithPrevious.into(), send) }
+            } else if index > 0 {
                 <button type="button" class="screen-link" data-testid="editor-join"
                     onclick={send_on_event(send, Edit::JoinWithPrevious.into())}>
                     { text!(lang, "editor-join", number = number - 1) }

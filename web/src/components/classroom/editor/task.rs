@@ -9,7 +9,7 @@ use view::words::phrases;
 use yew::{Callback, Html, html};
 
 use super::fields::{Fields, checkbox, link_button};
-use super::steps::step_name;
+use super::steps::{draft_releases, step_name};
 use crate::components::classroom::dropdown;
 use crate::components::send_on_event;
 use page_model::Model;
@@ -19,15 +19,15 @@ use page_model::messages::Msg;
 pub(super) fn task_form(model: &Model, editor: &StoryEditor, send: &Callback<Msg>) -> Html {
     let lang = model.choices.lang;
     let fields = Fields { editor, lang, send };
-    let scenario = &model.runs.current.scenario;
     // The student either types commands or clicks. The checkbox switches to the other mode.
-    let is_typed = scenario.input_mode == InputMode::Commands;
+    let is_typed = editor.draft.input_mode() == InputMode::Commands;
     let other_input = if is_typed { InputMode::Clicks } else { InputMode::Commands };
     html! {
-        <fieldset class="draft-task">
+        <fieldset>
             <legend>{ lang.text("site-exercise") }</legend>
             { start_field(fields) }
-            if let Some([release, _]) = scenario.releases.pair() {
+            <p class="mute">{ lang.text("editor-task-moves") }</p>
+            if let Some([release, _]) = draft_releases(model, editor).pair() {
                 <p class="mute">{ text!(lang, "editor-task-release", release) }</p>
             }
             <label class="field">
@@ -115,7 +115,7 @@ pub(super) fn lesson_outputs(model: &Model, editor: &StoryEditor, send: &Callbac
     let address = |link: &str| format!("{}#{link}", model.choices.share.page);
     let title = &parsed.scenario.title;
     html! {
-        <section class="lesson-outputs">
+        <section>
             <h3>{ lang.text("lesson-own") }</h3>
             <div class="editor-links">
                 <button type="button" data-testid="check-lesson"

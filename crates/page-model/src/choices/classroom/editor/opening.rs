@@ -15,7 +15,7 @@ use crate::runs::texts::text_for_key;
 /// The lesson that a new author starts from.
 pub(crate) const EXAMPLE: &str = include_str!("../example.scn");
 
-/// The last line of a stored form, if the author was editing the text.
+/// The last line of the stored state, if the author was editing the text.
 const TEXT_VIEW_LINE: &str = "shown as text\n";
 
 /// Where a story that the editor opens comes from.
@@ -78,14 +78,14 @@ impl StoryEditor {
             copy.set_id(&own_lessons.new_lesson_id());
             own_lessons.add(copy.to_text());
             editor.notice = Some(text_for_key("editor-old-form"));
-            editor.is_changed = true;
+            editor.needs_storing = true;
         }
         own_lessons.set_open(Some(id));
         Ok(editor)
     }
 
     /// What is stored beside the text.
-    pub(super) fn stored_form(&self) -> String {
+    pub(super) fn stored_state(&self) -> String {
         self.draft.to_stored() + if self.wants_text { TEXT_VIEW_LINE } else { "" }
     }
 
@@ -98,7 +98,7 @@ impl StoryEditor {
         match FileKind::from_text(text) {
             FileKind::Link(opened) => {
                 let saved = (*opened)?.saved;
-                if !is_story_alone(&saved) {
+                if !is_untouched_story(&saved) {
                     return StoryEditor::from_run(saved, own_lessons, lang);
                 }
                 StoryEditor::from_story(Lesson::from_link(text)?.source(), own_lessons, lang)
@@ -106,7 +106,7 @@ impl StoryEditor {
             FileKind::Scenario | FileKind::Unknown => {
                 let text = with_line_feeds(text);
                 match (OpenedRun::from_file("", &text), Lesson::parse(&text)) {
-                    (Ok(opened), _) if !is_story_alone(&opened.saved) => {
+                    (Ok(opened), _) if !is_untouched_story(&opened.saved) => {
                         StoryEditor::from_run(opened.saved, own_lessons, lang)
                     }
                     (_, Ok(story)) => StoryEditor::from_story(story.source(), own_lessons, lang),
@@ -147,7 +147,7 @@ impl StoryEditor {
         }
         let id = own_lessons.add(text.to_owned());
         let editor = StoryEditor::from_stored(id, own_lessons, lang)?;
-        Ok(StoryEditor { wants_text: editor.parsed.is_err(), is_changed: true, ..editor })
+        Ok(StoryEditor { wants_text: editor.parsed.is_err(), needs_storing: true, ..editor })
     }
 
     /// Replays a run, and makes a story of its actions.
@@ -165,13 +165,13 @@ impl StoryEditor {
 
     fn from_new_draft(draft: StoryDraft, id: String, own_lessons: &mut OwnLessons) -> StoryEditor {
         own_lessons.set_open(Some(id));
-        StoryEditor { is_changed: true, ..StoryEditor::new(draft) }
+        StoryEditor { needs_storing: true, ..StoryEditor::new(draft) }
     }
 }
 
 /// Whether a run is a story or a lesson to which the visitor has added no command. The editor then
 /// opens its text, and not the run.
-fn is_story_alone(saved: &SavedRun) -> bool {
+fn is_untouched_story(saved: &SavedRun) -> bool {
     let has_acted =
         saved.record.inputs.iter().any(|input| {
             matches!(input.action, RunInput::Issue { request: Request::Command(_), .. })

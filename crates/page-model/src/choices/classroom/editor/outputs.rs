@@ -27,6 +27,8 @@ pub enum OutputMsg {
     Copy(String),
     SaveFile,
     SavePictures,
+    /// The browser could not draw one of the pictures.
+    PicturesFailed,
     SaveHtml,
     /// The single HTML file, or `None` if the app's files could not be fetched.
     Packed(Option<String>),
@@ -81,6 +83,10 @@ impl StoryEditor {
                 Some(Effect::Download { name, kind: "text/plain", text: self.text.clone() })
             }
             OutputMsg::SavePictures => self.download_slides(),
+            OutputMsg::PicturesFailed => {
+                self.error = Some(text_for_key("editor-pictures-failed"));
+                None
+            }
             OutputMsg::SaveHtml => self.start_packing(lang),
             OutputMsg::Packed(html) => self.finish_packing(html),
         }
