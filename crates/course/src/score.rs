@@ -60,7 +60,7 @@ pub enum CourseResult {
     /// The pass mark is not reached, but still can be.
     Incomplete,
     Passed,
-    /// The student has seen so many solutions that the pass mark is out of reach.
+    /// The student has seen or played so many solutions that the pass mark is out of reach.
     Failed,
 }
 

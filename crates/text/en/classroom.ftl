@@ -160,8 +160,8 @@ oncall-correction = Correction
 oncall-harmful = Harmful
 oncall-refused = Refused
 oncall-unrated = No rating
-oncall-unrated-why = Only a run that passes shows which commands help. Here, only those that did damage have a rating.
-oncall-open-goals = Goals that are still open:
+oncall-unrated-why = Only a run that passes shows which commands help. A command without a rating did no damage that can be traced to it, but it may still have been wrong or too early. Compare it with the known solution.
+oncall-open-goals = These goals were not reached:
 oncall-precaution-why = The repair also works without it, but a known solution has it, and it did no harm.
 oncall-needless-why = A replay without it ended no worse.
 oncall-mistake-why = It did not help the repair, and had to be undone.
@@ -173,8 +173,8 @@ oncall-last-copy = { $count ->
    *[other] It destroyed the last copies of Regions { $regions } that were within reach. Until then, their data could be saved.
 }
 oncall-majority = { $count ->
-    [one] It destroyed intact data of Region { $regions }. The replicas that are left within reach are no majority.
-   *[other] It destroyed intact data of Regions { $regions }. The replicas that are left within reach are no majority.
+    [one] It destroyed intact replicas of Region { $regions }. Too few reachable replicas remain for a majority.
+   *[other] It destroyed intact replicas of Regions { $regions }. Too few reachable replicas remain for a majority.
 }
 oncall-undid-goals = { $count ->
     [one] It undid a goal, which the run never restored: { $goals }
@@ -275,7 +275,7 @@ trainer-scorm-hint = This command packs the course for a platform that takes SCO
 trainer-scorm-own = First select “Save to a file”. This command packs that file for a platform that takes SCORM 1.2, which then records each student's score.
 trainer-scorm-single = A package holds a course. Choose one above, or make a new course of the lessons that you want.
 platform-score = Score: { $score }% · pass mark: { $mark }% · { $result }
-platform-rule = An exercise counts if you solve it before you see its solution, and a drill on the first attempt. Hints cost nothing.
+platform-rule = An exercise counts if you solve it before you see its solution. Hints cost nothing. A drill counts only if you pass it on your first try.
 platform-absent = No learning platform was found, so your results stay in this browser. To send them to your trainer, use “Hand in all” on the list of lessons.
 platform-refused = The learning platform did not accept your results. They stay in this browser. To send them to your trainer, use “Hand in all” on the list of lessons.
 
@@ -318,6 +318,7 @@ editor-delete = Delete
 editor-add-step = Add a step
 editor-acting = An action here adds a step after step { $number }. The view that you choose is saved with this step.
 editor-acting-first = An action becomes the first step.
+editor-playing = Playing the story up to this step…
 editor-outcome-changed = This step now ends differently, so check your text. Before: { $before }. Now: { $now }.
 editor-confirm = The text is still right
 editor-refused = `{ $command }` is refused: { $reason }

@@ -132,13 +132,17 @@ class-handout = handed out
 score-incomplete = incomplete
 score-passed = passed
 score-failed = failed
-score-solved = Solved alone
+score-solved = Solved
 score-assisted = Assisted
 score-score = Score
 score-exercises = Exercises
 score-pass-mark = Pass mark in percent
 score-checked = Checked at
-score-summary = Checked at { $time }. Exercises: { $total }. To pass, { $mark }% have to be solved without seeing the solution.
+score-summary = Checked at { $time }. Exercises: { $total }. To pass, a student must solve { $mark }% of them without seeing the solution.
+score-left-out = { $count ->
+    [one] 1 answer counts for nobody: it has no name, cannot be opened, or belongs to another course.
+   *[other] { $count } answers count for nobody: they have no name, cannot be opened, or belong to another course.
+}
 class-handout-remark = This is what the class was given, not an answer. If a student sent it, ask for the link from “Hand in”
 class-handout-returned = The exercise itself came from several senders: { $names }. Ask any student among them for the link from “Hand in”.
 class-bad-line = Line { $line }: { $problem }

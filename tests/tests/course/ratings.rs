@@ -29,8 +29,9 @@ fn a_tiflash_count_of_0_is_a_mistake_unless_the_solution_sets_it_from_that_state
     assert_eq!(ratings, [Unrated, Unrated, Unrated, Unrated, Unrated, Mistake]);
     assert!(reasons[5].contains("never restored: shop.orders is at 100%"), "{reasons:?}");
 
-    let (ratings, _) = review(&played(&[REMOVE_NODES, NO_TIFLASH]));
-    assert_eq!(ratings, [Unrated, Mistake]);
+    // TiDB counts the lost TiFlash store only until it is Down, so that goal fails by itself.
+    let (ratings, _) = review(&played(&[REMOVE_NODES, NO_TIFLASH, "wait 30m"]));
+    assert_eq!(ratings, [Unrated; 2]);
 }
 
 #[test]
@@ -63,6 +64,17 @@ fn wiping_the_last_copy_is_harmful_and_its_lost_writes_are_unknown() {
     assert_eq!(ratings, [Unrated, Harmful]);
     assert!(reasons[1].contains("the last copy of Region 140"), "{reasons:?}");
     assert_eq!(Debrief::from_run(&run).expect("it has begun").student_score.lost_writes, None);
+}
+
+#[test]
+fn an_authors_explanation_is_not_given_once_the_student_has_damaged_the_cluster() {
+    let wipe = "tiup cluster scale-in prod -N tiflash-21:9000 --force";
+    let (ratings, reasons) =
+        review(&played(&[wipe, "pd-ctl unsafe remove-failed-stores 1,2,5,20"]));
+
+    assert_eq!(ratings, [Harmful; 2]);
+    assert!(reasons[1].contains("Store 5 was given up"), "{reasons:?}");
+    assert!(!reasons[1].contains("creates it anew"), "the recovery waits for store 21");
 }
 
 #[test]
@@ -158,61 +170,73 @@ mod random {
         stores.flat_map(|store| store.local_regions()).map(|region| region.id).collect()
     }
 
+    /// Plays `lines` as an answer. If it fails, asserts that its debrief praises nothing, and names
+    /// each Region that has lost its last copy. Returns the number of those, or `None` for a pass.
+    fn check_debrief(scenario: Scenario, lines: Vec<Request>, label: &str) -> Option<usize> {
+        let cause = scenario.id.clone();
+        let mut run = Run::at_exercise_start(scenario);
+        run.perform(RunInput::NameCause(cause));
+        let at_start = regions_on_disks(&run);
+        issue_unchecked(&mut run, lines, ClusterTarget::All);
+        run.settle_attempt(0);
+        if reason(&run).is_empty() {
+            return None;
+        }
+
+        let (ratings, reasons) = review(&run);
+        for rating in [Useful, Precaution, Correction, Needless] {
+            assert!(!ratings.contains(&rating), "{label}: {ratings:?}");
+        }
+
+        let mut lost = &at_start - &regions_on_disks(&run);
+        for event in run.clusters()[0].cluster.events() {
+            if let EventKind::RegionsMerged { source, .. } = &event.kind {
+                lost.remove(source);
+            }
+        }
+        for region in &lost {
+            let names_it = |reason: &String| {
+                reason.contains("last cop") && reason.contains(&region.to_string())
+            };
+            assert!(reasons.iter().any(names_it), "{label}: {region} in {reasons:?}");
+        }
+        Some(lost.len())
+    }
+
     #[test]
     fn a_mutated_solution_that_fails_gets_no_praise_and_each_lost_copy_is_named() {
         let ids = debriefed();
         let count = ids.len() as u64;
-        let seeds = seeds::sample(3 * count, 30 * count);
-        let (mut failed_runs, mut lost_regions) = (0, 0);
+        let seeds = seeds::sample(count, 30 * count);
+        let mut failed_runs = 0;
         for seed in seeds.clone() {
-            // Each round has every exercise once, and the game day has the most ways to go wrong.
-            for id in [ids[(seed % count) as usize], "game-day"] {
-                let scenario = library::load(id).expect("it is listed");
-                let mut random = Prng::new(seed);
-                let solutions: Vec<_> =
-                    scenario.steps.iter().filter(|step| step.is_solution()).collect();
-                let solution = solutions[random.below(solutions.len())];
-                let mut lines: Vec<Request> =
-                    solution.lines.iter().map(|line| line.request.clone()).collect();
-                for _ in 0..=random.below(3) {
-                    mutate(&mut lines, &scenario, &mut random);
-                }
+            let id = ids[(seed % count) as usize];
+            let scenario = library::load(id).expect("it is listed");
+            let mut random = Prng::new(seed);
+            let solutions: Vec<_> =
+                scenario.steps.iter().filter(|step| step.is_solution()).collect();
+            let solution = solutions[random.below(solutions.len())];
+            let mut lines: Vec<Request> =
+                solution.lines.iter().map(|line| line.request.clone()).collect();
+            for _ in 0..=random.below(3) {
+                mutate(&mut lines, &scenario, &mut random);
+            }
 
-                let mut run = Run::at_exercise_start(scenario);
-                run.perform(RunInput::NameCause(id.to_owned()));
-                let at_start = regions_on_disks(&run);
-                issue_unchecked(&mut run, lines, ClusterTarget::All);
-                run.settle_attempt(0);
-                if reason(&run).is_empty() {
-                    continue;
-                }
+            if check_debrief(scenario, lines, &format!("{id}, seed {seed}")).is_some() {
                 failed_runs += 1;
-
-                let (ratings, reasons) = review(&run);
-                let is_judged_by_trial =
-                    |rating| matches!(rating, &(Useful | Precaution | Correction | Needless));
-                assert!(!ratings.iter().any(is_judged_by_trial), "{id}, seed {seed}: {ratings:?}");
-
-                let mut lost = &at_start - &regions_on_disks(&run);
-                for event in run.clusters()[0].cluster.events() {
-                    if let EventKind::RegionsMerged { source, .. } = &event.kind {
-                        lost.remove(source);
-                    }
-                }
-                for region in lost {
-                    lost_regions += 1;
-                    let names_it = |reason: &String| {
-                        reason.contains("last cop") && reason.contains(&region.to_string())
-                    };
-                    assert!(
-                        reasons.iter().any(names_it),
-                        "{id}, seed {seed}: {region} in {reasons:?}"
-                    );
-                }
             }
         }
-        if seeds::include_all(&seeds, 3 * count) {
-            assert!(failed_runs > 0 && lost_regions > 0, "{failed_runs}, {lost_regions}");
-        }
+        assert!(failed_runs > 0 || !seeds::include_all(&seeds, count));
+    }
+
+    /// Few seeds both move the game day's `scale-in --force` and aim it at the last copy.
+    #[test]
+    fn an_early_wipe_of_any_survivor_names_the_copies_that_it_loses() {
+        let lost_counts = [3, 4, 5].map(|store| {
+            let wipe = format!("tiup cluster scale-in prod -N tikv-{store}:20160 --force");
+            let lines = ["ssh tikv-5 sudo mount -a", &wipe].map(|line| parse(line).expect("valid"));
+            check_debrief(library::load("game-day").expect("it is a lesson"), lines.into(), &wipe)
+        });
+        assert_eq!(lost_counts, [Some(1); 3]);
     }
 }

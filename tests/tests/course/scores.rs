@@ -77,13 +77,15 @@ fn a_class_has_one_row_for_each_student_with_the_time_of_the_check() {
         row("=Bo", "a", Assessment::NotSolved, true),
         row("=Bo", "b", Assessment::Played, true),
         row("Cy", "a", Assessment::NotChecked, false),
-        row("Cy", "of another course", Assessment::Solved, false),
+        row("Di", "of another course", Assessment::Solved, false),
         row("", "a", Assessment::Solved, false),
     ];
     let exercises = ["a", "b"].map(|key| ScoredExercise::Lesson(key.into()));
 
-    let csv = ClassScores::new(&rows, &exercises, 50, 1_700_000_000_000).to_csv(Lang::En);
+    let scores = ClassScores::new(&rows, &exercises, 50, 1_700_000_000_000);
 
+    assert!(scores.left_out_notice(Lang::En).is_some_and(|notice| notice.starts_with("2 answers")));
+    let csv = scores.to_csv(Lang::En);
     assert_eq!(
         csv.replace('"', "").lines().skip(1).collect::<Vec<_>>(),
         [

@@ -20,8 +20,8 @@ pub(crate) struct Options {
     /// The zip file to write. It must not exist yet
     #[arg(long, value_name = "FILE")]
     out: PathBuf,
-    /// The share of the exercises that a student has to solve without seeing the solution. A mark
-    /// that the platform sets wins
+    /// The share of the exercises that a student has to solve without seeing the solution. A
+    /// mastery score that is set on the platform overrides it
     #[arg(long, value_name = "PERCENT", default_value_t = DEFAULT_PASS_MARK)]
     #[arg(value_parser = value_parser!(u8).range(1..=100))]
     pass: u8,
@@ -57,7 +57,7 @@ fn own_course(course: &Course, pass_mark: u8) -> Result<ScormCourse> {
         exercises.len()
     );
 
-    // The title names the course, so that students keep their runs when it gets another lesson.
+    // The ID depends only on the title, so that students keep their runs when a lesson is added.
     let title = course.to_part().title.en;
     Ok(ScormCourse { id: stable_hash(&title), title, file: course.to_string(), pass_mark })
 }

@@ -8,7 +8,7 @@ use anstyle::Style;
 use anyhow::{Result, anyhow, bail, ensure};
 use clap::{Args, value_parser};
 use cluster_files::is_unprintable;
-use course::class::{self, AcceptedLessons, Assessment, ClassScores, ResultRow, ResultsTable};
+use course::class::{self, AcceptedLessons, Assessment, ClassScores, ResultsTable};
 use course::files::Submission;
 use course::{Course, CourseResult, DEFAULT_PASS_MARK, ScoredExercise, files};
 use scenario::{OpenedRun, Text};
@@ -133,20 +133,12 @@ fn print_students(
     );
     let scores = ClassScores::new(table.rows(), &exercises, options.pass, input::now_ms());
 
-    let counts = |row: &ResultRow| {
-        let is_in_course = exercises.iter().any(|exercise| row.answers(exercise));
-        is_in_course && !row.student.is_empty() && row.result != Assessment::NotChecked
-    };
-    let left_out = table.answers().filter(|row| !counts(row)).count();
-    if left_out > 0 {
-        terminal::print_note(&format!(
-            "answers that count for nobody: {left_out}. They have no name, could not be checked, \
-             or belong to another course. Without --by-student, each answer is listed"
-        ));
+    let lang = options.lang.lang();
+    if let Some(notice) = scores.left_out_notice(lang) {
+        terminal::print_note(&notice);
     }
 
     let mut out = terminal::stdout();
-    let lang = options.lang.lang();
     if options.csv {
         out.write_all(scores.to_csv(lang).as_bytes())?;
     } else {

@@ -52,7 +52,7 @@ fn verify_prints_a_row_for_each_answer_to_an_own_exercise() -> Result<()> {
     assert_eq!(status, Some(0), "{students}");
     assert_eq!(students.matches("100%   passed").count(), 2, "{students}");
     assert!(
-        students.contains("Checked at 20") && students.contains("count for nobody: 2"),
+        students.contains("Checked at 20") && students.contains("2 answers count for nobody"),
         "{students}"
     );
 

@@ -1,4 +1,4 @@
-//! The result of each student of a class, by the rule that a learning platform gets its score from.
+//! The result of each student of a class, scored as on a learning platform.
 
 use jiff::Timestamp;
 use sim::sorted::SortedMap;
@@ -6,17 +6,19 @@ use text::{Lang, text};
 
 use super::export::to_csv_file;
 use super::grid::sort_key;
-use super::{AnswerGrade, ResultRow};
+use super::{AnswerGrade, Assessment, ResultRow};
 use crate::{CourseResult, ProgressStatus, Score, ScoredExercise};
 
 /// The number of columns, without those that only the CSV has.
 const COLUMNS: usize = 5;
 
-/// One row for each student who has handed in an answer under a name.
+/// One row for each student who has handed in an answer to the course under a name.
 #[derive(Debug)]
 pub struct ClassScores {
     /// Sorted by name.
     pub students: Vec<StudentScore>,
+    /// The answers that have no name, cannot be opened, or belong to another course.
+    left_out_count: usize,
     exercise_count: usize,
     pass_mark: u8,
     /// When the answers were replayed, in UTC.
@@ -39,8 +41,13 @@ impl ClassScores {
         checked_unix_ms: u64,
     ) -> ClassScores {
         let mut by_student: SortedMap<_, Vec<&ResultRow>> = SortedMap::new();
-        for row in rows.iter().filter(|row| row.grade().is_some() && !row.student.is_empty()) {
-            by_student.entry(sort_key(&row.student)).or_default().push(row);
+        let mut left_out_count = 0;
+        for row in rows.iter().filter(|row| row.result != Assessment::Handout) {
+            if !row.student.is_empty() && exercises.iter().any(|exercise| row.answers(exercise)) {
+                by_student.entry(sort_key(&row.student)).or_default().push(row);
+            } else {
+                left_out_count += 1;
+            }
         }
 
         let students = by_student.values().map(|answers| {
@@ -59,6 +66,7 @@ impl ClassScores {
             Timestamp::from_second((checked_unix_ms / 1_000) as i64).unwrap_or_default();
         ClassScores {
             students: students.collect(),
+            left_out_count,
             exercise_count: exercises.len(),
             pass_mark,
             checked_at: checked_at.to_string(),
@@ -75,6 +83,12 @@ impl ClassScores {
     pub fn summary(&self, lang: Lang) -> String {
         let ClassScores { exercise_count: total, pass_mark: mark, checked_at: time, .. } = self;
         text!(lang, "score-summary", time, total, mark)
+    }
+
+    /// Says how many answers count for no student, if any.
+    pub fn left_out_notice(&self, lang: Lang) -> Option<String> {
+        let count = self.left_out_count;
+        (count > 0).then(|| text!(lang, "score-left-out", count))
     }
 
     /// The table as CSV. Each row also has the facts of the summary, so that it stands alone.
@@ -109,7 +123,7 @@ impl StudentScore {
 impl ResultRow {
     /// Whether this is an answer to the exercise. If a course has a drill among its lessons, the
     /// answer's key also has the variant, after a `/`.
-    pub fn answers(&self, exercise: &ScoredExercise) -> bool {
+    fn answers(&self, exercise: &ScoredExercise) -> bool {
         match exercise {
             ScoredExercise::Lesson(key) => self.exercise_key.split('/').next() == Some(key),
             ScoredExercise::Drill(key) => self.exercise_key == key.exercise_key(),

@@ -1,6 +1,6 @@
-//! Finds the *precedent* of a student's command: the same command in a known solution, from the
-//! same state. A repair may have to take something away first, as a TiFlash count of 0 does. A
-//! student who stops at that point has made no mistake.
+//! Finds the *precedent* of a student's command: the same command in a known solution, at a point
+//! where the solution had met no goal that the student had not. A repair may have to take something
+//! away first, as a TiFlash count of 0 does. A student who stops at that point has made no mistake.
 
 use scenario::{Hazard, Request, Scenario};
 

@@ -1,5 +1,8 @@
 //! Rates one of the student's commands by its consequences: those that the judge has seen, and
 //! those that its trial shows, which `review` carries out. Only a run that passes gets any praise.
+//!
+//! A [`Harm`] breaks a rule of the exercise. A [`Hazard`] is dangerous, but need not fail the run.
+//! A *loss* is a hazard that destroys data.
 
 use std::cell::LazyCell;
 
@@ -21,8 +24,8 @@ use crate::verdict::{describe_goal, passes, warnings};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CommandRating {
     /// Its trials are not done yet, or took too long.
-    Unknown,
-    /// The run fails, so nothing shows whether it would have helped. No damage is traced to it.
+    Undecided,
+    /// The run fails, so nothing shows whether it would have helped. Nothing is blamed on it.
     Unrated,
     /// The run passes, and ends worse without it.
     Useful,
@@ -68,11 +71,11 @@ pub(super) enum TrialResult {
     Undone,
     /// It was needed only to undo an earlier command.
     Undoing,
-    /// It gets no such trial, because it did harm.
-    Harmful,
-    /// It gets no trial, because it changed nothing.
+    /// It is not tried, because the judge blames a harm on it.
+    CausedHarm,
+    /// It is not tried, because it changed nothing.
     Refused,
-    /// It gets no such trial, because the run fails with it too.
+    /// Nothing can show that it was needed, because the run fails with it too.
     RunFailed,
 }
 
@@ -89,7 +92,7 @@ pub(super) struct StudentCommand {
     pub(super) goals_met: Vec<bool>,
     /// The indices of the goals that it undid, and that the run never restored.
     pub(super) undone_goals: Vec<usize>,
-    /// The same command in a solution, if one gives it from this state.
+    /// The same command in a solution, if the student had come as far as that solution.
     precedent: Option<Precedent>,
     at: Millis,
     printed: String,
@@ -98,7 +101,7 @@ pub(super) struct StudentCommand {
     /// Each harm that it caused, with the explanation.
     harms: Vec<(Harm, Text)>,
     hazards: Vec<Hazard>,
-    /// The explanation of the `mistake` that has it, if no solution does.
+    /// The author's explanation, if a `mistake` step lists this command and no solution does.
     listed_mistake: Option<Text>,
 }
 
@@ -124,7 +127,7 @@ impl StudentCommand {
             issued.origin == RequestOrigin::Console && matches!(issued.request, Request::Command(_))
         });
 
-        let mut commands = Vec::new();
+        let mut commands: Vec<StudentCommand> = Vec::new();
         let mut accepted: Vec<&Request> = Vec::new();
         for ((input_index, _), (request_index, issued)) in inputs.zip(typed) {
             let request = &requests[request_index];
@@ -132,26 +135,30 @@ impl StudentCommand {
             let hazards = run.hazards(0, request_index);
             let mut harms = Vec::new();
             for (_, harm) in blamed_harms.iter().filter(|(index, _)| *index == request_index) {
-                harms
-                    .push(((*harm).clone(), Text::from_fn(|lang| run.explain_harm(0, harm, lang))));
+                harms.push(((*harm).clone(), explain_harm(run, harm)));
             }
 
             let mut steps = scenario.steps.iter().filter(|step| has_request(step, request));
             let is_in_a_solution = steps.clone().any(Step::is_solution);
-            let may_be_mistake = is_accepted && changes_cluster(request) && !is_in_a_solution;
+            // A `mistake` step says what a command does to the exercise's cluster. That need not be
+            // true of a cluster that the student has damaged since.
+            let may_be_mistake = is_accepted
+                && changes_cluster(request)
+                && !is_in_a_solution
+                && !commands.iter().any(StudentCommand::is_harmful);
             let mistake = if may_be_mistake { steps.find(|step| step.is_mistake()) } else { None };
 
-            // A solution gives each command once, so a repetition is no part of it. Playing the
-            // solutions takes time, and only a command that may need an excuse is worth it.
+            // A solution gives each command once, so a repetition is no part of it.
             let follows_solution = is_in_a_solution && !accepted.contains(&request);
             let goals_met = run.goals_met_before(0, request_index);
             let mut precedent = None;
+            // Playing the solutions is slow, so it is done only if the command could be blamed.
             if follows_solution && (!is_passed || !hazards.is_empty()) {
                 precedent = precedents.iter().find(|known| known.covers(request, goals_met));
             }
 
             let trial = if !harms.is_empty() {
-                TrialResult::Harmful
+                TrialResult::CausedHarm
             } else if !is_accepted {
                 TrialResult::Refused
             } else if !is_passed {
@@ -205,16 +212,19 @@ impl StudentCommand {
         }
     }
 
-    /// Whether a solution does the same from this state, and so takes away as much.
-    fn has_precedent(&self) -> bool {
+    /// Whether a solution gives this command too, and had also met each goal that the student has
+    /// undone with it. The solution then gives up those goals as well, for a while.
+    fn is_excused_by_precedent(&self) -> bool {
         let Some(precedent) = &self.precedent else { return false };
         self.undone_goals.iter().all(|goal| precedent.goals_met[*goal])
     }
 
     /// The explanations of the harms that count against the command.
     fn counted_harms(&self) -> impl Iterator<Item = &Text> {
-        let counted =
-            self.harms.iter().filter(|(harm, _)| harm.is_final() || !self.has_precedent());
+        let counted = self
+            .harms
+            .iter()
+            .filter(|(harm, _)| harm.is_final() || !self.is_excused_by_precedent());
         counted.map(|(_, explanation)| explanation)
     }
 
@@ -228,20 +238,26 @@ impl StudentCommand {
             Hazard::DestroyedLastCopy(_) | Hazard::DestroyedMajority(_) => {
                 self.precedent.as_ref().is_some_and(|precedent| precedent.destroys_data)
             }
-            // A student may take a solution's steps in another order, or need a second try at one.
+            // A solution's command is also excused out of order, if the replicas came back and no
+            // trial has found that the run passes without it.
             Hazard::RemovedReplicas { is_restored, .. } => {
                 let is_spare = matches!(self.trial, TrialResult::Spare { .. });
-                self.has_precedent() || (*is_restored && self.is_in_a_solution && !is_spare)
+                self.is_excused_by_precedent()
+                    || (*is_restored && self.is_in_a_solution && !is_spare)
             }
         }
     }
 
+    fn is_harmful(&self) -> bool {
+        self.counted_harms().next().is_some() || self.counted_hazards().any(Hazard::is_loss)
+    }
+
     fn rating(&self, are_trials_over: bool) -> CommandRating {
-        if self.counted_harms().next().is_some() || self.counted_hazards().any(Hazard::is_loss) {
+        if self.is_harmful() {
             return CommandRating::Harmful;
         }
         // These are mistakes even if the command also helped, or failed.
-        let undoes_goal = !self.undone_goals.is_empty() && !self.has_precedent();
+        let undoes_goal = !self.undone_goals.is_empty() && !self.is_excused_by_precedent();
         if undoes_goal || self.counted_hazards().next().is_some() {
             return CommandRating::Mistake;
         }
@@ -260,11 +276,12 @@ impl StudentCommand {
             }
             TrialResult::Spare { .. } => CommandRating::Needless,
             TrialResult::Pending if is_listed && are_trials_over => CommandRating::Mistake,
-            TrialResult::RunFailed | TrialResult::Harmful if are_trials_over => {
+            // A harm that gets here is excused by a precedent.
+            TrialResult::RunFailed | TrialResult::CausedHarm if are_trials_over => {
                 CommandRating::Unrated
             }
-            TrialResult::Pending | TrialResult::RunFailed | TrialResult::Harmful => {
-                CommandRating::Unknown
+            TrialResult::Pending | TrialResult::RunFailed | TrialResult::CausedHarm => {
+                CommandRating::Undecided
             }
         }
     }
@@ -294,7 +311,7 @@ impl StudentCommand {
             // The warning says more than the trial.
             CommandRating::Needless if self.has_warning => {}
             CommandRating::Needless => reasons.push(sentence("oncall-needless-why")),
-            CommandRating::Unknown
+            CommandRating::Undecided
             | CommandRating::Unrated
             | CommandRating::Useful
             | CommandRating::Refused => {}
@@ -315,6 +332,13 @@ fn has_request(step: &Step, request: &Request) -> bool {
 /// The text of a `mistake`. An author may have given it only a title.
 fn explanation_of(mistake: &Step) -> Text {
     if mistake.text.is_empty() { mistake.title.clone() } else { mistake.text.clone() }
+}
+
+/// Describes a harm below the command that caused it, which therefore need not be named. Only an
+/// outage needs the judge's account of how the command led to it.
+fn explain_harm(run: &Run, harm: &Harm) -> Text {
+    let is_outage = matches!(harm, Harm::Outage(_));
+    Text::from_fn(|lang| if is_outage { run.explain_harm(0, harm, lang) } else { harm.text(lang) })
 }
 
 fn explain_hazard(hazard: &Hazard) -> Text {

@@ -1,10 +1,13 @@
 //! Tries each of the student's commands in a drill, so that `rating` can rate it.
 //!
-//! In a run that passes, a command's *trial* is a replay without it. If that ends no worse than the
-//! *baseline*, the replay with all commands, the command is *spare* and stays out of later trials.
-//! The trials then begin anew. If a later command was needed until then, and no longer is, it has
-//! only undone the omitted one. It may have undone several commands, so each spare one before it is
-//! put back for a last trial. A refused command needs no trial.
+//! In a run that passes, a command's *trial* is a replay without it. The *baseline* has them all.
+//!
+//! 1. If a trial ends no worse than the baseline, its command is *spare*. It stays out of later
+//!    trials, and the other commands are tried anew.
+//! 2. Say that A stops a store, and B starts it. B seems needed until A is left out. Then B is
+//!    spare too, so A was a mistake, and B its correction.
+//! 3. B may have corrected several commands. So each spare command before it is put back once, to
+//!    see whether the run then ends worse.
 //!
 //! In a run that fails, the trials look for the commands that undid a goal. They take the commands
 //! away one by one, from the last. If an open goal is met once a command is gone, and was met when
@@ -71,6 +74,7 @@ impl DrillReview {
             work_spent: 0,
         };
         review.untried = review.pending();
+        // In a run that fails, no command is pending. The trials look for undone goals instead.
         if review.untried.is_empty() {
             review.start_trial_before(review.commands.len());
         } else {
@@ -90,8 +94,8 @@ impl DrillReview {
         self.trial.is_none()
     }
 
-    /// Replays for about one frame of the page. The review stops early, and leaves commands
-    /// unrated, if it exceeds its budget or a limit of the simulation.
+    /// Replays for about one frame of the page. The review stops early, and leaves ratings
+    /// undecided, if it exceeds its budget or a limit of the simulation.
     pub fn work_slice(&mut self) {
         let Some((kind, mut replay)) = self.trial.take() else { return };
 
@@ -119,7 +123,7 @@ impl DrillReview {
             // The replay with all commands tries none. The others are compared with it.
             ReplayKind::Baseline => self.baseline = ending,
             ReplayKind::Without(index) => self.rate_omitted(index, ending),
-            ReplayKind::PutBack(index) => self.rate_restored(index, ending),
+            ReplayKind::PutBack(index) => self.rate_put_back(index, ending),
             ReplayKind::Before(index) => {
                 self.blame_open_goals(index, ending);
                 return self.start_trial_before(index);
@@ -132,11 +136,11 @@ impl DrillReview {
     /// to there can have undone an open goal.
     fn start_trial_before(&mut self, end: usize) {
         let earlier = &self.commands[..end];
-        let has_suspect = earlier.iter().any(|command| {
+        let had_open_goal = earlier.iter().any(|command| {
             self.open_goals.iter().any(|goal| command.goals_met.get(*goal) == Some(&true))
         });
         let last = earlier.iter().rposition(|command| command.trial != TrialResult::Refused);
-        if has_suspect && let Some(index) = last {
+        if had_open_goal && let Some(index) = last {
             self.start_replay(ReplayKind::Before(index));
         }
     }
@@ -155,10 +159,10 @@ impl DrillReview {
 
     /// Rates a command that seemed to make no difference, after a replay with it but without the
     /// student's later corrections. If that ends worse, it was a mistake that they have undone.
-    fn rate_restored(&mut self, restored: usize, ending: Option<ReplayEnding>) {
+    fn rate_put_back(&mut self, index: usize, ending: Option<ReplayEnding>) {
         let (Some(baseline), Some(trial)) = (&self.baseline, ending) else { return };
         if trial.is_worse_than(baseline) {
-            self.commands[restored].trial = TrialResult::Undone;
+            self.commands[index].trial = TrialResult::Undone;
         }
     }
 

@@ -6,7 +6,8 @@
 //! ```
 //!
 //! The version comes first. Each begun exercise then has a hash of its ID, a letter for its status,
-//! and the step to continue with. With hashes, a trainer can add lessons to a running course.
+//! and the step to continue with. Entries are found by their hash, not by their position, so a
+//! trainer can add lessons to a running course.
 
 use crate::{LessonProgress, Progress, ProgressStatus, ScoredExercise, stable_hash};
 

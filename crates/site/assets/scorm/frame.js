@@ -17,6 +17,7 @@
     Object.assign(window, { learningPlatform });
   } else {
     // A lesson that was opened in a tab of its own would report nothing, and not say so.
+    // `leaving` tells start.js not to load the app meanwhile.
     dataset.leaving = "";
     location.replace(`../index.html${location.search}`);
   }

@@ -32,8 +32,8 @@ const connect = (session) => {
   // The parts are encoded, so that no two students get the same prefix.
   const studentPrefix = `scorm/${course}/${encodeURIComponent(session.studentId)}/`;
 
-  // Until the platform has stored a new attempt, the browser keeps its ID. Otherwise a platform that
-  // refuses everything would hide the student's runs at each launch.
+  // The attempt's ID is part of the storage prefix, so the browser keeps it until the platform has
+  // stored it. Otherwise each launch would get a new ID, and not find the student's earlier runs.
   const unsavedKey = `${studentPrefix}unsaved-attempt`;
   if (session.attempt === "") {
     session.attempt = withStorage((storage) => storage.getItem(unsavedKey)) ?? Date.now().toString(36);

@@ -157,7 +157,7 @@ export class Session {
    * @returns {boolean} Whether the platform has stored the result and the progress.
    */
   save({ status, score, objectives, record, location }) {
-    // A result never gets worse, not even if the trainer adds lessons or raises the mark.
+    // A pass stays and the score never drops, even if the trainer adds lessons or raises the mark.
     this.hasPassed ||= status === "passed";
     this.score = Math.max(this.score, score);
     this.record = record;

@@ -9,7 +9,7 @@ use anyhow::Result;
 use flate2::{Compression, write::DeflateEncoder};
 use page_template::{AppMode, COURSE, LAB, PageVariant, fill_slots, page_references};
 use pulldown_cmark_escape::escape_html;
-use rawzip::{CompressionMethod, ZipArchiveWriter};
+use rawzip::{CompressionMethod, ZipArchiveWriter, time::UtcDateTime};
 use text::Lang;
 
 use crate::assets::{Assets, LAB_PAGE};
@@ -58,7 +58,7 @@ pub fn scorm_package(course: &ScormCourse, bundle: &Bundle) -> Result<Vec<u8>> {
 
     files.insert(LAUNCHER.to_owned(), launcher(course).into());
     files.insert(COURSE.to_owned(), course_page(course, template).into());
-    // The links of handed-in answers lead to the lab.
+    // The links of handed-in answers lead to the lab. `data-package` turns its service worker off.
     files.insert(
         LAB.to_owned(),
         template.replacen(" data-mode=", " data-package data-mode=", 1).into(),
@@ -104,7 +104,7 @@ fn launcher(ScormCourse { id, title, pass_mark, .. }: &ScormCourse) -> String {
     )
 }
 
-/// The course's only page. It has no language of its own, and so takes the student's.
+/// The course's only page.
 fn course_page(course: &ScormCourse, template: &str) -> String {
     let variant = PageVariant { mode: AppMode::Course, lang_tag: "en", root: "../", run: None };
     let head = format!(
@@ -113,6 +113,8 @@ fn course_page(course: &ScormCourse, template: &str) -> String {
     );
     let page =
         fill_slots(&variant.adapt(template), [head, String::new(), String::new(), String::new()]);
+    // Without `data-lang`, the page takes the student's language. `data-package` has the course's
+    // file, and is empty for the built-in course.
     page.replacen("data-lang=\"en\"", &format!("data-package=\"{}\"", escaped(&course.file)), 1)
 }
 
@@ -149,10 +151,12 @@ fn manifest(ScormCourse { id, title, .. }: &ScormCourse, files: &Files) -> Strin
 }
 
 fn zip(files: &Files) -> Result<Vec<u8>> {
+    // A fixed date keeps the package reproducible. With none, the files would be of the month 0.
+    let date = UtcDateTime::from_unix(1_700_000_000);
     let mut zip = ZipArchiveWriter::new(Vec::new());
     for (path, content) in files {
         let header = zip.new_file(path.as_str()).compression_method(CompressionMethod::DEFLATE);
-        let (entry, checksummer) = header.start()?;
+        let (entry, checksummer) = header.last_modified(date).start()?;
 
         let mut writer = checksummer.wrap(DeflateEncoder::new(entry, Compression::default()));
         writer.write_all(content)?;

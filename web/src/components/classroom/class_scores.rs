@@ -20,6 +20,7 @@ pub(super) fn class_scores(trainer: &TrainerPage, lang: Lang, send: &Callback<Ms
         <section class="class-scores">
             <h2>{ title }</h2>
             <p data-testid="scores-summary">{ scores.summary(lang) }</p>
+            if let Some(notice) = scores.left_out_notice(lang) { <p class="mute">{ notice }</p> }
             <div class="class-table" tabindex="0" role="group" aria-label={title}>
                 <table data-testid="class-scores">
                     <thead><tr>{ for headings }</tr></thead>

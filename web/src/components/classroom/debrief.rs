@@ -26,7 +26,7 @@ pub(super) fn debrief(model: &Model, state: &DebriefState, send: &Callback<Msg>)
                 if !debrief.is_passed() { <p class="mute">{ lang.text("oncall-unrated-why") }</p> }
                 <ol class="reviewed" data-testid="reviewed">
                     { for commands.iter().map(|command| {
-                        reviewed_command(model, command, debrief, review.is_done(), send)
+                        reviewed_command(model, command, review.is_done(), send)
                     }) }
                 </ol>
             }
@@ -105,7 +105,6 @@ fn verdict_with_reasons(model: &Model, debrief: &Debrief, has_mistake: bool) -> 
 fn reviewed_command(
     model: &Model,
     command: &ReviewedCommand,
-    debrief: &Debrief,
     is_review_done: bool,
     send: &Callback<Msg>,
 ) -> Html {
@@ -119,12 +118,10 @@ fn reviewed_command(
         CommandRating::Harmful => ("bad", "oncall-harmful"),
         CommandRating::Refused => ("mute", "oncall-refused"),
         CommandRating::Unrated => ("mute", "oncall-unrated"),
-        CommandRating::Unknown if is_review_done => ("mute", "class-not-checked"),
-        CommandRating::Unknown => ("mute", "editor-checking"),
+        CommandRating::Undecided if is_review_done => ("mute", "class-not-checked"),
+        CommandRating::Undecided => ("mute", "editor-checking"),
     };
-    // Leave out the harm that the verdict above already gives as the reason why the repair failed.
     let reasons = command.reasons.iter();
-    let reasons = reasons.filter(|reason| debrief.repair_failure.as_ref() != Some(reason));
     let reason_class = (class != "bad").then_some("mute");
     html! {
         <li>

@@ -19,8 +19,10 @@ use page_model::messages::{BranchMsg, Msg, SeekTarget};
 /// The links beside the actions: *Why?*, Undo, Share, and a navigation link. That one opens
 /// the lab, or returns to the story page around an embedded frame.
 pub(crate) fn link_row(model: &Model, send: &Callback<Msg>) -> Html {
-    // A lesson in a single HTML file has no site, and so no lab to open.
-    let has_site = model.choices.screen.site_root.is_some();
+    // A lesson in a single HTML file has no site, and so no lab to open. In a SCORM package, the
+    // lab would keep the run where the browser's other students see it.
+    let has_site =
+        model.choices.screen.site_root.is_some() && model.choices.classroom.package.is_none();
     let navigation = match model.choices.mode {
         _ if model.choices.screen.story_frame.is_some() => {
             Some(("figure-live-return", ScreenMsg::Leave))

@@ -86,8 +86,9 @@ impl ReachableCopies {
         if !without_copy.is_empty() {
             hazards.push(Hazard::DestroyedLastCopy(without_copy));
         }
-        // Without a majority, only the latest writes are at risk.
-        if !without_majority.is_empty() && rules.max_lost_writes != u64::MAX {
+        // The replicas that are left have all but the latest writes, which an exercise may give up.
+        let allows_any_lost_writes = rules.max_lost_writes == u64::MAX;
+        if !without_majority.is_empty() && !allows_any_lost_writes {
             hazards.push(Hazard::DestroyedMajority(without_majority));
         }
         hazards
