@@ -294,7 +294,7 @@ fn a_file_that_may_be_an_unreadable_export_allows_no_all_clear() {
     for (name, content, advice) in [
         ("tiflash_replica.xml", xml, "as plain text"),
         ("replicas.txt", "shop\torders\t45\t2\t\t0\t0\n", "include the header"),
-        ("stores.png", "PNG\0\0", "as plain text"),
+        ("stores.gif", "GIF89a\u{1}\0", "as plain text"),
         ("all.bz2", "BZh91AY", "Decompress it"),
     ] {
         let situation = Situation::after(FIVE, "wait 1s").with(name, content);

@@ -4,7 +4,7 @@
 use std::io::{self, Read};
 
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
-use encoding_rs::{Decoder, Encoding, GBK, UTF_8, UTF_16LE};
+use encoding_rs::{Decoder, Encoding, GBK, UTF_8, UTF_16LE, WINDOWS_1250, WINDOWS_1252};
 
 /// How many bytes are decoded at a time, and examined to detect their encoding.
 const CHUNK_BYTES: u64 = 1 << 16;
@@ -33,9 +33,11 @@ pub fn decode_beginning(head: &[u8]) -> String {
 fn detect(bytes: &[u8]) -> &'static Encoding {
     let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
     detector.feed(bytes, false);
-    // A few bytes fit many encodings, so the detector is told to expect a file from China.
-    let guess = detector.guess(Some(b"cn"), Utf8Detection::Allow);
-    if guess == GBK { GBK } else { UTF_8 }
+    // A few Chinese characters fit many encodings, so the detector needs the hint `cn`. But with
+    // that hint, it also takes accented Latin letters for GBK.
+    let guess = |country| detector.guess(country, Utf8Detection::Allow);
+    let is_latin = [WINDOWS_1250, WINDOWS_1252].contains(&guess(None));
+    if guess(Some(b"cn")) == GBK && !is_latin { GBK } else { UTF_8 }
 }
 
 /// Whether UTF-16 ends with a line feed of one byte, as after another program has appended to a
