@@ -27,7 +27,7 @@ pub mod results;
 use std::collections::BTreeMap;
 use std::thread;
 
-use anyhow::{Result, ensure};
+use anyhow::Result;
 use explore::dial::DialMarks;
 use figure::Story;
 use generator::manifest;
@@ -37,12 +37,11 @@ use scenario::{Scenario, library};
 
 use crate::assets::Assets;
 use generator::page_list::{Catalog, Pages};
-use layout::paths::{INCIDENTS, story_path};
 use pages::story::StoryResults;
 
 pub use assets::bundle::Bundle;
 pub use assets::digest;
-pub use generator::figure_folder::{FigureFolder, has_story};
+pub use generator::figure_folder::{FigureFolder, has_story, would_replace_list};
 pub use generator::manifest::FILE as MANIFEST;
 pub use generator::on_demand::OnDemand;
 pub use generator::scorm::{ScormCourse, scorm_package};
@@ -79,7 +78,7 @@ pub fn build(bundle: &Bundle, stories: &[Story], address: Option<&str>) -> Resul
 /// `marks` are those of its dial.
 ///
 /// # Errors
-/// If the bundle is incomplete, or the story's page would replace the list of stories.
+/// If the bundle is incomplete.
 pub fn build_for_scenario(
     bundle: &Bundle,
     story: Story,
@@ -88,11 +87,6 @@ pub fn build_for_scenario(
 ) -> Result<Files> {
     let scenario = story.scenario.clone();
     let stories = if has_story(&scenario) { vec![story] } else { Vec::new() };
-    ensure!(
-        stories.is_empty() || story_path(&scenario.id) != INCIDENTS,
-        "the page of `scenario {}` would replace the list of stories: choose another ID",
-        scenario.id
-    );
 
     let others = folder.other_figures(&scenario.id);
     let mut listed: Vec<&Scenario> = stories.iter().map(|story| &story.scenario).collect();

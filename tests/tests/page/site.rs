@@ -184,10 +184,7 @@ mod slow {
             let mut bundle = bundle();
             bundle.0.remove(name);
             let error = site::build(&bundle, &[], None).map(drop).expect_err(name);
-            assert!(
-                format!("{error:#}").contains(&format!("there is no file {name}")),
-                "{error:#}"
-            );
+            assert!(format!("{error:#}").contains(&format!("{name} is missing")), "{error:#}");
         }
     }
 

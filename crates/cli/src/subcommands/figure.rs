@@ -67,6 +67,11 @@ pub(crate) fn figure(options: &Options) -> Result<ExitReason> {
         has_story || !options.single_file,
         "a single file tells a story, and no step has a `look`"
     );
+    ensure!(
+        options.single_file || !site::would_replace_list(&scenario),
+        "the page of `scenario {}` would replace the list of stories: choose another ID",
+        scenario.id
+    );
     ensure!(has_story || !options.markdown, "--markdown needs a step with a `look` line");
     if scenario.dial_mistake.as_ref().is_some_and(|mistake| mistake.is_too_long()) {
         terminal::print_note(TOO_LONG);

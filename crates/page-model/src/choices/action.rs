@@ -42,8 +42,8 @@ impl ActionInProgress {
         ActionInProgress { unanswered: inputs.len(), pending: inputs, place }
     }
 
-    /// Takes up the `pending` inputs of an action that was clicked before a reload, or by the sender
-    /// of a link. A refusal appears at the filled button.
+    /// Takes up the `pending` inputs of an action that was clicked before a reload, or by the
+    /// sender of a link. A refusal appears at the filled button.
     pub(crate) fn resume(pending: Vec<RunInput>) -> ActionInProgress {
         let button = Some(SUGGESTION_BUTTON.to_owned());
         ActionInProgress::new(pending, MenuAnchor { button, ..MenuAnchor::default() })

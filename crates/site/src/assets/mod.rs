@@ -150,7 +150,7 @@ impl Assets {
             return Ok(());
         }
         ensure!(depth <= sources.len(), "{name} refers to itself");
-        let source = sources.get(name).with_context(|| format!("there is no file {name}"))?;
+        let source = sources.get(name).with_context(|| format!("{name} is missing"))?;
 
         let mut content = source.clone();
         let mut needs = BTreeSet::new();

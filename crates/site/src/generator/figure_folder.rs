@@ -10,7 +10,9 @@ use scenario::{SavedRun, Scenario};
 use text::Lang;
 
 use crate::assets::Assets;
-use crate::layout::paths::{LIVE_FOLDER, embed_path, live_page, story_path, thumbnail_path};
+use crate::layout::paths::{
+    INCIDENTS, LIVE_FOLDER, embed_path, live_page, story_path, thumbnail_path,
+};
 use crate::pages::story::dial;
 use crate::{Bundle, Files};
 
@@ -77,6 +79,11 @@ impl FigureFolder {
         files.retain(|path, _| pages.contains(path));
         files
     }
+}
+
+/// Whether a scenario's story page would have the path of the list of stories.
+pub fn would_replace_list(scenario: &Scenario) -> bool {
+    has_story(scenario) && story_path(&scenario.id) == INCIDENTS
 }
 
 /// Whether a scenario gets a story page: a step has a `look` line, which describes a scene to draw.

@@ -26,7 +26,7 @@ pub(super) struct ManualSources {
 
 impl ManualSources {
     pub(super) fn from_bundle(bundle: &Bundle) -> Result<ManualSources> {
-        let json = bundle.0.get(FILE).with_context(|| format!("there is no file {FILE}"))?;
+        let json = bundle.0.get(FILE).with_context(|| format!("{FILE} is missing"))?;
         let sources = ManualSources { by_path: serde_json::from_slice(json)? };
         ensure!(sources.get(FIRST_PAGE).is_some(), "{FILE} has no {FIRST_PAGE}");
         Ok(sources)
