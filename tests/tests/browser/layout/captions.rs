@@ -25,7 +25,7 @@ const WRITE_AND_MEASURE: &str = "const [headline, sentence] =
 #[test]
 fn long_words_get_smaller_and_leave_the_picture_in_its_place() -> Result<()> {
     let browser = Browser::blank()?;
-    for (width, height) in [(1440, 900), (1280, 720), (1024, 768), (390, 844)] {
+    for (width, height) in [(1440, 900), (1280, 720), (1200, 700), (1024, 768), (390, 844)] {
         browser.resize(width, height)?;
         // The clock is paused here, so the app does not write words of its own.
         browser.visit("?incident=tikv-18872")?;
