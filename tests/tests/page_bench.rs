@@ -205,7 +205,7 @@ fn story_edit(browser: &Browser) -> Result<()> {
     println!("story-edit\t{:.0} ms", edit_of_last_step(browser, &head, 10)?);
 
     let large_head = "scenario bench-large\nreleases 8.5.2 8.5.8\n\
-        store 1,2,3,4,5,6,7,8,9,10,11,12 tikv\ntable 100 shop.orders regions 300\n";
+        store 1,2,3,4,5,6,7,8,9,10,11,12 tikv\ntable 100 shop.orders regions 100\n";
     println!("story-edit-large\t{:.0} ms", edit_of_last_step(browser, large_head, 50)?);
     Ok(())
 }

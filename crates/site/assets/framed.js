@@ -46,6 +46,9 @@
     }
   };
 
+  /** Whether the cluster tells a story from a link. In a deck, the remote stays with the slides. */
+  const takesPagingKeys = () => document.querySelector(".app.telling") !== null && !isInDeck();
+
   /** @param {KeyboardEvent} event */
   const pass = ({ key, code, keyCode, shiftKey }) => {
     const keystroke = { key, code, keyCode, shiftKey, bubbles: true };
@@ -81,7 +84,7 @@
     } else if (isStory && isSpeakers && key === " ") {
       take();
       document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown", keyCode: 34, bubbles: true, cancelable: true }));
-    } else if (!isStory && (isSpeakers || key.startsWith("Page"))) {
+    } else if (!isStory && (isSpeakers || (key.startsWith("Page") && !takesPagingKeys()))) {
       // Outside a deck, the browser scrolls the page around the frame.
       if (isInDeck()) event.preventDefault();
       event.stopImmediatePropagation();

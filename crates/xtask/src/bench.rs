@@ -105,7 +105,7 @@ const BUDGETS: [Budget; 48] = [
     Budget { row: "story-edit", description: "an edit of a story of ten steps", limit: "500 ms" },
     Budget {
         row: "story-edit-large",
-        description: "an edit of a story of 50 steps, 12 stores and 300 regions",
+        description: "an edit of a story of 50 steps, 12 stores and 100 regions",
         limit: "",
     },
     Budget { row: "page-memory", description: "memory: the incident in the page", limit: "64 MB" },

@@ -270,6 +270,19 @@ impl Session {
         !is_moment_complete || (self.can_advance_to(goal) && !self.has_step_ended(playing))
     }
 
+    /// Simulates one slice of the step in progress, and records no views. That is much faster, and
+    /// suits a part of the run that nobody can go back to.
+    pub(crate) fn skip_slice(&mut self) {
+        let until = self.run.now().after(SLICE_MS);
+        let mut item_budget = SLICE_ITEMS;
+        while self.can_advance_to(until) && !self.run.is_idle() {
+            self.run.advance_bounded(until, &mut item_budget);
+            if self.run.is_mid_moment() {
+                return;
+            }
+        }
+    }
+
     /// Whether the clock only runs until the end of a step or wait, and that end is reached.
     fn has_step_ended(&self, playing: PlayMode) -> bool {
         playing == PlayMode::UntilStepEnd && self.run.is_idle()

@@ -56,7 +56,7 @@ fn scripts(tab: &CourseTab) -> Vec<String> {
     let script = |step: &scenario::Step| {
         step.lines.iter().map(|line| line.written.as_str()).collect::<Vec<_>>().join("; ")
     };
-    story(tab).steps.iter().skip(1).map(script).collect()
+    story(tab).steps.iter().skip(1).filter(|step| !step.optional).map(script).collect()
 }
 
 /// The front page with the link of the editor's story.
@@ -82,15 +82,16 @@ fn each_action_becomes_a_step_with_the_narrators_words_and_a_view_of_it() {
 }
 
 #[test]
-fn a_wait_is_not_rounded_if_an_outcome_depends_on_it() {
+fn a_wait_is_rounded_unless_an_outcome_depends_on_it() {
     let saved = playground_run("stop store 1; wait until disconnected 1");
     let run = Run::replay(saved.scenario, &saved.record).expect("it is its record");
     let wait_ms = run.now().since(run.issued().last().expect("it has waited").at);
     assert!(!wait_ms.is_multiple_of(1_000), "{wait_ms}");
 
-    let tab = editor_for(&playground_run(&format!("stop store 1; wait {wait_ms}ms")));
+    let tab =
+        editor_for(&playground_run(&format!("stop store 1; wait {wait_ms}ms; heal; wait 60500ms")));
 
-    assert_eq!(scripts(&tab), [format!("stop store 1; wait {wait_ms}ms")]);
+    assert_eq!(scripts(&tab), [format!("stop store 1; wait {wait_ms}ms"), "heal; wait 1m".into()]);
 }
 
 #[test]

@@ -53,13 +53,9 @@ fn start_session(scenario: Scenario) -> Session {
     session
 }
 
-/// Simulates a slice of the step or the wait that is in progress. Returns whether there was one.
-fn play_script_slice(session: &mut Session) -> bool {
-    if session.run().is_idle() || session.run().limit().is_some() {
-        return false;
-    }
-    session.work_slice(Millis(u64::MAX), PlayMode::UntilStepEnd);
-    true
+/// Whether a step or a wait is in progress, and can go on.
+fn is_script_playing(session: &Session) -> bool {
+    !session.run().is_idle() && session.run().limit().is_none()
 }
 
 /// The story alone. With its exercise, the page would turn to the task after the last step.
@@ -69,6 +65,11 @@ fn without_task(scenario: &Scenario) -> Scenario {
 }
 
 impl Model {
+    /// Whether the editor's picture still shows an earlier text or another step.
+    pub fn is_editor_picture_outdated(&self) -> bool {
+        self.editor_runs.next_picture.is_some()
+    }
+
     pub(super) fn handle_editor(&mut self, msg: EditorMsg) -> Update {
         if msg == EditorMsg::Output(OutputMsg::OpenMenu) {
             let posters = POSTER_SIZES.map(|(width, height)| {
@@ -211,13 +212,20 @@ impl Model {
     fn work_on_picture(&mut self) -> bool {
         let EditorRuns { next_picture, picture_inputs, .. } = &mut self.editor_runs;
         let Some(session) = next_picture else { return false };
-        if play_script_slice(session) {
+        let step_count = picture_inputs.as_ref().map_or(0, PlayInputs::step_count);
+        let next_step = session.run().next_step().filter(|step| *step < step_count);
+        if is_script_playing(session) {
+            // Only the selected step needs views, because the editor has no timeline.
+            if next_step.is_some() {
+                session.skip_slice();
+            } else {
+                session.work_slice(Millis(u64::MAX), PlayMode::UntilStepEnd);
+            }
             return true;
         }
         // The view of the moment at which a step ends decides which clusters it shows.
         session.capture();
-        let step_count = picture_inputs.as_ref().map_or(0, PlayInputs::step_count);
-        if let Some(step) = session.run().next_step().filter(|step| *step < step_count) {
+        if let Some(step) = next_step {
             session.perform(RunInput::StartStep(step));
             return true;
         }

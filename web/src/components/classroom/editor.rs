@@ -63,7 +63,9 @@ pub(crate) fn editor_panel(model: &Model, editor: &StoryEditor, send: &Callback<
 pub(crate) fn acting_hint(model: &Model, editor: &StoryEditor) -> Html {
     let lang = model.choices.lang;
     let draft = &editor.draft;
-    let hint = if draft.steps().is_empty() || draft.is_setup(editor.selected) {
+    let hint = if model.is_editor_picture_outdated() {
+        text!(lang, "editor-playing")
+    } else if draft.steps().is_empty() || draft.is_setup(editor.selected) {
         text!(lang, "editor-acting-first")
     } else {
         text!(lang, "editor-acting", number = draft.step_number(editor.selected))

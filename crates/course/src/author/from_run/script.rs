@@ -14,6 +14,10 @@ use crate::author::describe_outcome;
 /// Commands that follow each other within this many milliseconds share a step.
 const AT_ONCE_MS: u64 = SECOND;
 
+/// How much may be simulated to round single waits, in seconds times Regions: ten plays of four
+/// minutes on the playground's cluster. The page is blocked meanwhile.
+const ROUNDING_BUDGET: u64 = 20_000;
+
 #[derive(Clone, Default, PartialEq)]
 pub(super) struct RecordedStep {
     /// Whether it is the time before the first action, with the scenario's own preparations.
@@ -42,6 +46,17 @@ impl RecordedStep {
             }
         }
         script
+    }
+
+    /// Rounds each wait of more than a second down to whole seconds.
+    fn round_waits(&mut self) {
+        for line in &mut self.lines {
+            if let Request::Wait(Wait::For(ms)) = &mut line.request
+                && *ms > SECOND
+            {
+                *ms -= *ms % SECOND;
+            }
+        }
     }
 
     /// Appends a wait of `ms`, or adds that time to the wait with which the step ends.
@@ -146,22 +161,30 @@ fn continues_step(earlier: &[&IssuedRequest], command: &IssuedRequest) -> bool {
     })
 }
 
-/// The `steps` with their waits rounded down to whole seconds, if each step then ends as before.
+/// The `steps` with each wait rounded down to whole seconds, if every step then ends as before.
 pub(super) fn with_whole_seconds(
-    steps: Vec<RecordedStep>,
+    mut steps: Vec<RecordedStep>,
     run: &Run,
     releases: Releases,
 ) -> Vec<RecordedStep> {
-    let mut rounded = steps.clone();
-    for line in rounded.iter_mut().flat_map(|step| &mut step.lines) {
-        if let Request::Wait(Wait::For(ms)) = &mut line.request
-            && *ms > SECOND
-        {
-            *ms -= *ms % SECOND;
-        }
+    let mut all_rounded = steps.clone();
+    all_rounded.iter_mut().for_each(RecordedStep::round_waits);
+    if all_rounded == steps {
+        return steps;
     }
-    if rounded != steps && play(&rounded, run, releases) == play(&steps, run, releases) {
-        return rounded;
+    let ends = play(&steps, run, releases);
+    if play(&all_rounded, run, releases) == ends {
+        return all_rounded;
+    }
+
+    // Some wait matters, so the steps are tried one by one. Each try plays the whole run.
+    let cost_of_try = (run.now().0 / SECOND) * run.scenario().setup.regions.len() as u64;
+    let try_count = (ROUNDING_BUDGET / cost_of_try.max(1)) as usize;
+    for (index, rounded) in all_rounded.into_iter().enumerate().take(try_count) {
+        let exact = std::mem::replace(&mut steps[index], rounded);
+        if steps[index] != exact && play(&steps, run, releases) != ends {
+            steps[index] = exact;
+        }
     }
     steps
 }

@@ -9,18 +9,19 @@ use figure::story::staging::scene_from_looks;
 use scenario::story::SceneSpec;
 use scenario::{Claim, ClusterTarget, Releases, Request, RunInput, Scenario, StepLine};
 use sim::sorted::StableSort;
-use sim::{RegionId, Setup};
+use sim::{Millis, RegionId, Setup};
 use text::{Lang, text};
 use view::picture::look_alike;
 use view::scene::{Scene, ZoomLevel};
 use view::why::Question;
 
-use super::{play_script_slice, start_session};
+use super::{is_script_playing, start_session};
 use crate::choices::Choices;
 use crate::choices::console::{EntryKind, answer_entries};
 use crate::choices::screen::LayoutMode;
 use crate::choices::state::State;
 use crate::runs::Runs;
+use crate::runs::clock::PlayMode;
 use crate::shown::Shown;
 
 /// All that decides how the first steps of a story play. It has none of their words.
@@ -133,7 +134,8 @@ impl Rehearsal {
 
     /// Plays a slice of the current step, and returns the step's result once it has ended.
     pub(super) fn work_slice(&mut self) -> Option<StepResult> {
-        if play_script_slice(&mut self.runs.current) {
+        if is_script_playing(&self.runs.current) {
+            self.runs.current.work_slice(Millis(u64::MAX), PlayMode::UntilStepEnd);
             return None;
         }
         if let Some(line) = self.plan.inputs.steps[self.step].get(self.issued_lines).cloned() {

@@ -112,7 +112,7 @@ fn selected_step(fields: Fields<'_>, index: usize) -> Html {
                 if draft.is_setup(index) {
                     <p>{ lang.text("editor-setup") }</p>
                 } else {
-                    { fields.line(DraftField::StepTitle(index), "editor-step-title") }
+                    { fields.lines(DraftField::StepTitle(index), "editor-step-title") }
                     { fields.lines(DraftField::Sentence(index), "editor-sentence") }
                     if has_text {
                         { fields.labelled_lines(DraftField::StepText(index), "editor-step-text") }
