@@ -148,10 +148,7 @@ fn step_is_predicted_played_and_explained_and_then_comes_the_task() {
     );
     solve(&mut model);
     assert!(!model.state().attempt().expect("the task has begun").is_solution_played);
-    assert!(
-        model.choices.classroom.students.progress().is_empty(),
-        "it is no lesson of the course"
-    );
+    assert!(model.choices.classroom.recorded_status().is_solved(), "a course may get it later");
 }
 
 #[test]
@@ -241,7 +238,9 @@ fn reload_continues_the_task_and_remembers_the_help() {
     lesson(&mut model, LessonMsg::ToTask);
     type_line(&mut model, "start store 1");
     let effects = model.update(Msg::Exercise(ExerciseMsg::SawSolution)).effects;
-    let [Effect::PersistValue(_, help)] = effects.as_slice() else { panic!("{effects:?}") };
+    let [Effect::SyncProgress, Effect::PersistValue(_, help)] = effects.as_slice() else {
+        panic!("{effects:?}")
+    };
 
     let mut again =
         opened("", "").with_restored_runs(&model.runs.journal(&[]), PreviousExit::TabClosed);

@@ -67,7 +67,10 @@ impl RowLabels {
         let table_width = layout.gutter.width - width_with_units;
         let keeps_name =
             |block| text_width(&table_labels::table_name(block, lang)) < table_width - 0.25 * em;
-        let has_units = row_height >= (2.0 * WRAPPED_LINE_HEIGHT + LABEL_GAP) * em
+        // The rows of different tables are apart anyway.
+        let has_adjacent_rows = panel.blocks.iter().any(|block| block.rows.len() > 1);
+        let gap = if has_adjacent_rows { LABEL_GAP } else { 0.0 };
+        let has_units = row_height >= (2.0 * WRAPPED_LINE_HEIGHT + gap) * em
             && table_width >= ROOMY_TABLE_WIDTH * em
             && has_counts
             && panel.blocks.iter().all(keeps_name);
