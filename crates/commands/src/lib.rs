@@ -9,6 +9,7 @@
 //!
 //! The folders are layers, and each imports only those before it:
 //!
+//! - `naming`: the names of hosts in texts about stores;
 //! - `read`: words, flags, a shell's quoting, JSON, YAML and errors;
 //! - `request`: the parsed form of a line, as data;
 //! - `grammar`: the types of the tables that describe commands, such as [`Syntax`];
@@ -32,6 +33,7 @@
 //! `OFFERS` to put it into a menu. The compiler asks for the arms that print the new request, and
 //! for its row in `line::recognize`. List a new module's tables in `line::catalog`.
 
+mod naming;
 mod read;
 mod request;
 mod grammar;
@@ -59,9 +61,9 @@ pub use grammar::pattern::Slot;
 pub use grammar::syntax::{CommandTool, Syntax, is_real};
 pub use line::catalog::{all_syntaxes, syntaxes};
 pub use line::describe::{describe_command, reply};
-pub use line::naming::{Naming, StoreHosts};
 pub use line::parse::{parse, parse_for_releases, parse_line};
 pub use line::pasted::{is_commented_command, split_pasted, without_prompt};
+pub use naming::{Naming, StoreHosts};
 pub use read::error::{Expected, ParseError, Problem};
 pub use read::words;
 pub use request::filter::LineFilter;

@@ -71,13 +71,14 @@ const PAGE_LAYERS: [(&str, &[&str]); 5] = [
 ];
 
 /// The same for the console's grammar.
-const COMMAND_LAYERS: [(&str, &[&str]); 7] = [
+const COMMAND_LAYERS: [(&str, &[&str]); 8] = [
     ("look", &[]),
+    ("naming", &[]),
     ("read", &[]),
     ("request", &["read"]),
-    ("grammar", &["read", "request"]),
+    ("grammar", &["naming", "read", "request"]),
     ("families", &["read", "request", "grammar"]),
-    ("line", &["read", "request", "grammar", "families"]),
+    ("line", &["naming", "read", "request", "grammar", "families"]),
     ("console", &["read", "request", "grammar", "families", "line"]),
 ];
 

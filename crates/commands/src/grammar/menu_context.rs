@@ -5,6 +5,8 @@ use sim::region::Peer;
 use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, StoreId, TableId};
 
+use crate::naming::StoreHosts;
+
 /// The state of the cluster that menus depend on.
 #[derive(Clone, Debug, Default)]
 pub struct ClusterFacts<'a> {
@@ -13,7 +15,7 @@ pub struct ClusterFacts<'a> {
     /// The names of its tables, `db.name`.
     pub tables: Vec<&'a str>,
     pub is_recovering: bool,
-    pub hosts: crate::StoreHosts,
+    pub hosts: StoreHosts,
 }
 
 #[derive(Clone, Copy, Debug)]

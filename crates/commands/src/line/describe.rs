@@ -6,8 +6,8 @@ use sim::fault::{Links, MessageFault, MessageFaults};
 use sim::{Command, PdCommand, StoreId};
 use text::{Lang, text};
 
-use crate::line::naming::Naming;
 use crate::line::print::{command_line, machine_line};
+use crate::naming::Naming;
 use crate::read::words::{List, Size, Span};
 use crate::request::Request;
 

@@ -11,7 +11,6 @@ pub(crate) mod help_topic;
 pub(crate) mod invocation;
 pub(crate) mod jq;
 pub(crate) mod lookup;
-pub(crate) mod naming;
 pub(crate) mod parse;
 pub(crate) mod pasted;
 pub(crate) mod pipes;
