@@ -29,9 +29,10 @@ fn a_tiflash_count_of_0_is_a_mistake_unless_the_solution_sets_it_from_that_state
     assert_eq!(ratings, [Unrated, Unrated, Unrated, Unrated, Unrated, Mistake]);
     assert!(reasons[5].contains("never restored: shop.orders is at 100%"), "{reasons:?}");
 
-    // TiDB counts the lost TiFlash store only until it is Down, so that goal fails by itself.
-    let (ratings, _) = review(&played(&[REMOVE_NODES, NO_TIFLASH, "wait 30m"]));
-    assert_eq!(ratings, [Unrated; 2]);
+    // This goal would fail by itself half an hour later, once the lost TiFlash store is Down.
+    let (ratings, _) = review(&played(&["ssh tikv-5 sudo mount -a", NO_TIFLASH]));
+    assert_eq!(ratings, [Unrated, Mistake]);
+    assert_eq!(review(&played(&["ssh tikv-5 sudo mount -a; wait 31m"])).0, [Unrated]);
 }
 
 #[test]

@@ -175,7 +175,7 @@ impl StudentCommand {
                     .iter()
                     .any(|warning| warning.request_index == Some(request_index)),
                 goals_met: goals_met.to_vec(),
-                undone_goals: Vec::new(),
+                undone_goals: run.goals_broken_by(0, request_index),
                 precedent: precedent.cloned(),
                 at: issued.at,
                 printed: scenario.with_cluster_name(&issued.request),

@@ -9,9 +9,10 @@
 //! 3. B may have corrected several commands. So each spare command before it is put back once, to
 //!    see whether the run then ends worse.
 //!
-//! In a run that fails, the trials look for the commands that undid a goal. They take the commands
-//! away one by one, from the last. If an open goal is met once a command is gone, and was met when
-//! that command was given, then the command undid it. A goal that fails by itself is no mistake.
+//! In a run that fails, the trials look for the commands that undid a goal with a delay. (The judge
+//! sees those that do it at once.) They take the commands away one by one, from the last. If an
+//! open goal is met once a command is gone, and was met when that command was given, then the
+//! command undid it. A goal that fails by itself is no mistake.
 
 use scenario::{Request, Run, RunInput, RunRecord, Scenario};
 
@@ -154,7 +155,8 @@ impl DrillReview {
 
         let command = &mut self.commands[index];
         met.retain(|goal| command.goals_met.get(*goal) == Some(&true));
-        command.undone_goals = met;
+        met.retain(|goal| !command.undone_goals.contains(goal));
+        command.undone_goals.extend(met);
     }
 
     /// Rates a command that seemed to make no difference, after a replay with it but without the

@@ -29,13 +29,15 @@ pub(super) fn overview(model: &Model, send: &Callback<Msg>) -> Html {
     } else {
         (lang.text("overview-title"), lang.text("course-intro"))
     };
+    // An own course's introduction is about its link and handing in, which a platform replaces.
+    let has_intro = !classroom.is_own_course || classroom.platform_score().is_none();
     let is_on_site = !classroom.is_own_course && classroom.package.is_none();
     // The lessons are numbered through all parts.
     let mut numbers = 1..;
     html! {
         <main class="course-page overview">
             <h1 id="course-title" tabindex="-1">{ title }</h1>
-            <p class="lead">{ intro }</p>
+            if has_intro { <p class="lead">{ intro }</p> }
             { problems(model, send) }
             { continue_row(model, send) }
             { platform_score(model) }

@@ -42,6 +42,8 @@ pub(super) struct BeforeCommand {
     /// The command with the database, file or stores that its names stood for.
     pub(super) resolved: Command,
     goals_met: Vec<bool>,
+    /// The same just after the command, before any time has passed.
+    goals_met_after: Option<Vec<bool>>,
     /// The given-up stores that the command is meant to start.
     given_up_targets: Vec<StoreId>,
     /// The peers that the running stores have. A removed peer is destroyed, so it is later too late
@@ -66,10 +68,16 @@ impl BeforeCommand {
             request_index,
             resolved: cluster.resolve(command).as_deref().unwrap_or(command).clone(),
             goals_met: evaluate_checks(&exercise.goals, cluster),
+            goals_met_after: None,
             given_up_targets,
             working_peers: running.flat_map(Store::peers).map(|peer| peer.id()).collect(),
             copies: ReachableCopies::from_cluster(cluster, &exercise.rules),
         }
+    }
+
+    /// Notes the goals that are met once the command is carried out. Only the first call counts.
+    pub(super) fn record_outcome(&mut self, exercise: &Exercise, cluster: &Cluster) {
+        self.goals_met_after.get_or_insert_with(|| evaluate_checks(&exercise.goals, cluster));
     }
 }
 
@@ -161,6 +169,29 @@ impl Run {
     /// [`Run::issued`]. Empty for any other request.
     pub fn goals_met_before(&self, cluster_index: usize, request_index: usize) -> &[bool] {
         self.before_command(cluster_index, request_index).map_or(&[], |moment| &moment.goals_met)
+    }
+
+    /// The indices of the goals that this command of the student has broken at once, and that were
+    /// met neither before a later command nor now.
+    pub fn goals_broken_by(&self, cluster_index: usize, request_index: usize) -> Vec<usize> {
+        let (Some(judge), Some(exercise)) = (&self.judge, &self.scenario.exercise) else {
+            return Vec::new();
+        };
+        let Some(BeforeCommand { goals_met, goals_met_after: Some(met_after), .. }) =
+            self.before_command(cluster_index, request_index)
+        else {
+            return Vec::new();
+        };
+        let mut broken: Vec<usize> =
+            (0..goals_met.len()).filter(|goal| goals_met[*goal] && !met_after[*goal]).collect();
+
+        let moments = &judge.observations[cluster_index].before_commands;
+        for later in moments.iter().filter(|moment| moment.request_index > request_index) {
+            broken.retain(|goal| !later.goals_met[*goal]);
+        }
+        let met_now = evaluate_checks(&exercise.goals, &self.clusters[cluster_index].cluster);
+        broken.retain(|goal| !met_now[*goal]);
+        broken
     }
 
     /// The hazards of the student's command with this index in [`Run::issued`].

@@ -226,6 +226,7 @@ impl Observations {
         command: &Command,
         request_index: Option<usize>,
     ) {
+        self.record_last_outcome(exercise, cluster);
         self.commands.record(cluster.events(), request_index);
         let Some(request_index) = request_index else { return };
         self.before_commands.push(BeforeCommand::new(exercise, cluster, command, request_index));
@@ -235,10 +236,18 @@ impl Observations {
         }
     }
 
+    /// Either a sample or another command follows each command at the same moment.
+    fn record_last_outcome(&mut self, exercise: &Exercise, cluster: &Cluster) {
+        if let Some(last) = self.before_commands.last_mut() {
+            last.record_outcome(exercise, cluster);
+        }
+    }
+
     /// Updates the downtime, the outages, the state of the goals, and the breaches of `never` rules
     /// (states that the exercise forbids).
     fn sample(&mut self, exercise: &Exercise, cluster: &Cluster) {
         let now = cluster.now();
+        self.record_last_outcome(exercise, cluster);
 
         // Count the downtime since the previous sample, and see whether it continues.
         self.downtime_ms = self.downtime_ms(now);
