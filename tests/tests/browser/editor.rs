@@ -13,6 +13,7 @@ fn a_story_is_acted_out_and_read_with_the_paging_keys_in_an_embed() -> Result<()
     let browser = Browser::blank()?;
     browser.visit("../course/?page=write")?;
     browser.test_id("editor-new-story")?.click()?;
+    wait_for_text(&browser, &id("headline"), "My story")?;
     browser.click_at("[data-target='switch:1']")?;
     browser.type_all("editor-step-title", "One store <b>stops")?;
     wait_for_text(&browser, &id("headline"), "One store <b>stops")?;

@@ -1,7 +1,7 @@
 //! [`StoryDraft`]: the text of a story, and the edits that the form makes to it.
 
-use scenario::Releases;
 use scenario::story::SceneSpec;
+use scenario::{Releases, Scenario};
 use sim::Release;
 use text::Lang;
 
@@ -16,6 +16,8 @@ pub const MAX_FORM_STEPS: usize = 50;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DraftField {
     Title,
+    /// The sentence below the story's title, which readers see before the first step.
+    Opening,
     StepTitle(usize),
     /// The caption below the step's title.
     Sentence(usize),
@@ -160,6 +162,9 @@ impl StoryDraft {
             DraftField::Title => {
                 Some(join_prose(&self.head.prose(self.head.all_lines(), "title", lang), lang))
             }
+            DraftField::Opening => {
+                Some(join_prose(&self.head.prose(self.head.all_lines(), "opening", lang), lang))
+            }
             DraftField::StepTitle(index) => step(index).map(|step| step.prose("title", lang)),
             DraftField::Sentence(index) => step(index).map(|step| step.sentence(lang)),
             DraftField::StepText(index) => step(index).map(|step| step.prose("text", lang)),
@@ -182,6 +187,9 @@ impl StoryDraft {
         match field {
             DraftField::Title => {
                 self.head.set_prose(self.head.all_lines(), "title", lang, &[value])
+            }
+            DraftField::Opening => {
+                self.head.set_prose(self.head.all_lines(), "opening", lang, &[value]);
             }
             DraftField::StepTitle(index) => self.edit_step(index, |step| {
                 step.set_prose("title", lang, value);
@@ -234,6 +242,16 @@ impl StoryDraft {
     pub fn follow(&mut self, results: &[StepResult]) {
         for (step, result) in self.steps.iter_mut().zip(results) {
             step.follow(result, self.lang);
+        }
+    }
+
+    /// Removes the titles that printing has given to the untitled steps of `scenario`. With such a
+    /// title, the form would take the setup for the first step.
+    pub fn remove_printed_titles(&mut self, scenario: &Scenario) {
+        for (step, parsed) in self.steps.iter_mut().zip(&scenario.steps) {
+            if !parsed.has_title() {
+                step.section.lines.retain(|line| keyword(line) != "title");
+            }
         }
     }
 

@@ -223,6 +223,9 @@ fn a_library_story_opens_as_a_copy_that_keeps_what_the_form_does_not_show() {
     let id = story(&tab).id.clone();
     assert!(id.starts_with("story-") && !tab.editor().shows_text());
     assert_eq!(tab.editor().text, source.replace("scenario pd-10350", &format!("scenario {id}")));
+    // One of its releases refuses a command, which is the point of the story.
+    let results = &tab.editor().results;
+    assert!(results.len() > 2 && results.iter().all(|result| result.problems.is_empty()));
 
     tab.send(EditorMsg::Select(0));
     tab.send(Edit::InsertStep(Vec::new()));
@@ -273,6 +276,20 @@ fn an_old_form_becomes_a_second_lesson_only_if_its_text_was_edited() {
 
     let edit = |text: &str| text.replace("title en Draft from", "title en Edited from");
     assert_eq!(texts_after_opening(&edit(stored)), [edit(body), body.to_owned()]);
+}
+
+#[test]
+fn a_reader_who_edits_the_story_gets_its_setup_its_summary_and_its_steps() {
+    let mut author = editor_for(&playground_run(OUTAGE));
+    set(&mut author, DraftField::Opening, "Two of three");
+    let model = reader(&author);
+    assert_eq!(model.shown.narration().sentence, "Two of three");
+
+    let tab = editor_for(&model.runs.saved_run());
+
+    assert!(tab.editor().draft.is_setup(0), "{}", tab.editor().text);
+    assert_eq!(scripts(&tab), scripts(&author));
+    assert_eq!(tab.editor().field(DraftField::Opening), "Two of three");
 }
 
 #[test]

@@ -13,7 +13,7 @@ use yew::{Callback, Event, Html, InputEvent, classes, html};
 
 use super::{file_button, own_lessons};
 use crate::components::links::all_lessons_link;
-use crate::components::send_on_event;
+use crate::components::{send_on_event, with_inline_code};
 use crate::effects::{self, share as files};
 use fields::link_button;
 use page_model::Model;
@@ -70,7 +70,8 @@ pub(crate) fn acting_hint(model: &Model, editor: &StoryEditor) -> Html {
     } else {
         text!(lang, "editor-acting", number = draft.step_number(editor.selected))
     };
-    html! { <p class="acting-hint">{ hint }</p> }
+    let class = classes!("acting-hint", model.is_editor_picture_outdated().then_some("outdated"));
+    html! { <p {class}>{ hint }</p> }
 }
 
 fn form_view(model: &Model, editor: &StoryEditor, send: &Callback<Msg>) -> Html {
@@ -207,7 +208,7 @@ fn check_status(
             { for problems.iter().map(|(line, message)| html! {
                 <button type="button" class="problem" data-testid="line-problem"
                     onclick={send_on_event(send, EditorMsg::GoToLine(*line).into())}>
-                    { text!(lang, "editor-at-line", line, why = message) }
+                    { with_inline_code(&text!(lang, "editor-at-line", line, why = message)) }
                 </button>
             }) }
             { match &editor.check_state {

@@ -51,8 +51,13 @@ pub(super) fn own_lessons_section(model: &Model, send: &Callback<Msg>) -> Html {
 fn own_item_row(model: &Model, item: &OwnItem, send: &Callback<Msg>) -> Html {
     let lang = model.choices.lang;
     let id = &item.id;
-    let (kind_key, edit_page) =
-        if item.is_course() { ("own-course", "trainer") } else { ("lesson-own", "write") };
+    let (kind_key, edit_page) = if item.is_course() {
+        ("own-course", "trainer")
+    } else if item.has_task() {
+        ("lesson-own", "write")
+    } else {
+        ("own-story", "write")
+    };
     html! {
         <li key={id.clone()}>
             <span>

@@ -76,6 +76,11 @@ impl OwnItem {
         Course::is_file(&self.text)
     }
 
+    /// Whether it is a lesson, and not just a story.
+    pub fn has_task(&self) -> bool {
+        self.text.lines().any(|line| line.starts_with("exercise"))
+    }
+
     /// Its title, or else its ID. A draft may not parse, so this only looks for the title's line.
     pub fn title(&self, lang: Lang) -> String {
         const MAX_TITLE_CHARS: usize = 100;

@@ -7,7 +7,9 @@ use course::author::{
 };
 use figure::story::staging::scene_from_looks;
 use scenario::story::SceneSpec;
-use scenario::{Claim, ClusterTarget, Releases, Request, RunInput, Scenario, StepLine};
+use scenario::{
+    Claim, ClusterTarget, ConsoleOutcome, Releases, Request, RunInput, Scenario, StepLine,
+};
 use sim::sorted::StableSort;
 use sim::{Millis, RegionId, Setup};
 use text::{Lang, text};
@@ -73,6 +75,7 @@ pub(super) struct RehearsalPlan {
     /// The author's `look` lines of each step, without their words. Empty if its view follows.
     looks: Vec<Vec<SceneSpec>>,
     task_start: Option<usize>,
+    expects_difference: bool,
     /// The language of the story's words.
     story_lang: Lang,
     /// The language of the messages for the author.
@@ -103,6 +106,7 @@ impl RehearsalPlan {
             inputs: PlayInputs::new(&ordered, ordered.steps.len()),
             looks,
             task_start: scenario.exercise.is_some().then(|| scenario.exercise_step()),
+            expects_difference: scenario.expectations.len() > 1,
             story_lang: draft.lang(),
             page_lang,
         }
@@ -157,7 +161,12 @@ impl Rehearsal {
         let session = &mut self.runs.current;
         let issued = session.perform(RunInput::Issue { request, target: ClusterTarget::All });
         let Some(index) = issued else { return };
-        if !is_command || may_be_refused {
+        // As for `regionscope figure`, a story with `expect` lines for two releases is about their
+        // difference, so one of them may refuse what the other accepts.
+        let is_accepted =
+            session.run().issued()[index].outcomes.contains(&Some(ConsoleOutcome::Done));
+        let is_intended = may_be_refused || (is_accepted && self.plan.expects_difference);
+        if !is_command || is_intended {
             return;
         }
 

@@ -111,6 +111,7 @@ fn selected_step(fields: Fields<'_>, index: usize) -> Html {
             <div class="step-fields">
                 if draft.is_setup(index) {
                     <p>{ lang.text("editor-setup") }</p>
+                    { fields.lines(DraftField::Opening, "editor-opening") }
                 } else {
                     { fields.lines(DraftField::StepTitle(index), "editor-step-title") }
                     { fields.lines(DraftField::Sentence(index), "editor-sentence") }

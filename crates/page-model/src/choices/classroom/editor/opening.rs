@@ -101,7 +101,12 @@ impl StoryEditor {
                 if !is_untouched_story(&saved) {
                     return StoryEditor::from_run(saved, own_lessons, lang);
                 }
-                StoryEditor::from_story(Lesson::from_link(text)?.source(), own_lessons, lang)
+                let story = Lesson::from_link(text)?;
+                let mut draft = StoryDraft::from_text(story.source(), lang);
+                if !story.is_built_in() {
+                    draft.remove_printed_titles(&saved.scenario);
+                }
+                StoryEditor::from_story(&draft.to_text(), own_lessons, lang)
             }
             FileKind::Scenario | FileKind::Unknown => {
                 let text = with_line_feeds(text);
