@@ -668,6 +668,7 @@ fn mark(cluster: &Cluster, id: RegionId, store: StoreId) -> Option<ReplicaState>
             || lacks_address(leader, store)
             || lacks_address(store, leader)
     }) && has_majority(cluster, id, |_| true);
+    let is_full = cluster.disk(store).is_some_and(|disk| disk.usage() != DiskUsage::Normal);
     Some(match (dead_reason, member.role) {
         (Some(DeadReason::StoreStopped), _) => ReplicaState::Stopped,
         (Some(DeadReason::NoPeerOnStore), _) if is_unsplit || is_new => {
@@ -680,6 +681,11 @@ fn mark(cluster: &Cluster, id: RegionId, store: StoreId) -> Option<ReplicaState>
         _ if machine.peer(id).is_some_and(|peer| peer.is_leader()) => ReplicaState::ReplacedLeader,
         _ if is_down && has_data != Some(false) => ReplicaState::Down,
         _ if is_cut_off || is_isolated => ReplicaState::CutOff,
+        // Chance decides whether PD lists a follower with a full disk as pending. The picture of
+        // the whole cluster shows the disk instead.
+        (_, PeerRole::Voter) if is_pending && has_data == Some(true) && is_full => {
+            ReplicaState::Follower
+        }
         _ if has_data != Some(true) || is_pending => ReplicaState::Pending,
         (_, PeerRole::Learner) => ReplicaState::Learner,
         _ if leader.is_none() => ReplicaState::Leaderless,
