@@ -51,7 +51,7 @@ pub(crate) fn describe_goal(exercise: &Exercise, index: usize, lang: Lang) -> St
     let check = &exercise.goals[index];
     match exercise.goal_wording(index) {
         Some(wording) => wording.get(lang).to_owned(),
-        None => phrases::describe_goal(&check.condition, check.holds, lang),
+        None => phrases::describe_goal(&check.condition, check.holds, lang.into()),
     }
 }
 

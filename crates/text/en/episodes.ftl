@@ -436,9 +436,9 @@ episode-region-not-there = Region { $region }, which the picture shows, has no r
 episode-back-empty = No Region has a replica there at the moment. PD can place new ones there.
 episode-reloading = TiUP is restarting { $stores }
 episode-evicts-first = TiUP first moves the leaders off a TiKV store, so that no Region has to wait for an election.
-episode-tiflash-has-no-leaders = A TiFlash store leads no Region, so TiUP has no leaders to move first.
 episode-waits-for-pd = { $store } started, and waits for PD
 episode-registers = A store registers with PD when it starts, and serves nothing before that.
+episode-still-out-of-reach = { $store } runs, but is still out of reach
 
 ## Scale-out and scale-in
 
@@ -489,7 +489,6 @@ episode-refuses-writes = { $store } refuses new writes. Where it leads a Region,
 ## PD
 
 episode-pd-serves = PD has a leader, { $leader }, so reads and writes get their timestamps. { $running } of PD's { $total } members are running.
-episode-pd-awaits-reports = { $leader } leads PD, and gives out timestamps. Its view of the cluster is incomplete until each Region has reported.
 episode-pd-new-view = A new leader of PD may list a running store as Disconnected until that store's next heartbeat.
 episode-stores-register = PD was rebuilt, and knows no store. Each store has to restart in order to register again.
 episode-pd-knows-all = PD was rebuilt, and knows all { $known } stores
@@ -585,7 +584,7 @@ episode-tiflash-ready = { $count ->
     [one] the TiFlash replica of { $tables } is ready
    *[other] { $count } TiFlash replicas of { $tables } are ready
 }
-episode-analytics-read = Analytics read from TiFlash, which copies each write to the table's rows. It does not copy the table's indexes.
+episode-analytics-read = Analytics read from TiFlash, which copies each write.
 
 ## One Region
 

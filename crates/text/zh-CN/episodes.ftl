@@ -388,9 +388,9 @@ episode-region-not-there = 图中的 Region { $region } 在那里没有副本。
 episode-back-empty = 目前没有 Region 在那里有副本，PD 可以把新副本放到那里。
 episode-reloading = TiUP 正在重启 { $stores }
 episode-evicts-first = TiUP 会先把 Leader 从 TiKV store 上迁走，这样 Region 就不必等待选举。
-episode-tiflash-has-no-leaders = TiFlash store 不担任 Leader，所以 TiUP 不需要先迁移 Leader。
 episode-waits-for-pd = { $store } 已启动，正在等待 PD
 episode-registers = store 启动时要先向 PD 注册，在此之前不提供服务。
+episode-still-out-of-reach = { $store } 在运行，但仍然无法连通
 
 ## Scale-out and scale-in
 
@@ -426,7 +426,6 @@ episode-refuses-writes = { $store } 拒绝新的写入。由它担任 Leader 的
 ## PD
 
 episode-pd-serves = PD 的 Leader 是 { $leader }，读写可以取得时间戳。PD 的 { $total } 个成员中有 { $running } 个在运行。
-episode-pd-awaits-reports = { $leader } 是 PD 的 Leader，可以分配时间戳。在所有 Region 上报之前，它掌握的集群状态还不完整。
 episode-pd-new-view = 在收到某个 store 的下一次心跳之前，PD 的新 Leader 可能把运行中的 store 列为 Disconnected。
 episode-stores-register = PD 已被重建，没有任何 store 的记录。每个 store 都要重启才能重新注册。
 episode-pd-knows-all = PD 已重建，{ $known } 个 store 均已注册
@@ -493,7 +492,7 @@ episode-progress-lags = TiDB（SQL 层）定期查询进度，得知复制完成
 episode-tiflash-none = TiFlash 上已没有 { $tables } 的副本
 episode-rows-stay-in-tikv = 数据没有丢失，全都还在 TiKV 中。移除的只是供分析查询使用的副本。
 episode-tiflash-ready = { $tables } 的 { $count } 个 TiFlash 副本已就绪
-episode-analytics-read = 分析查询从 TiFlash 读取。表数据的每次写入都会同步到 TiFlash，索引则不会。
+episode-analytics-read = 分析查询从 TiFlash 读取，它会复制每一次写入。
 
 ## One Region
 

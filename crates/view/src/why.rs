@@ -95,11 +95,6 @@ impl WhyGraph {
         Some(path)
     }
 
-    /// Whether `event` is the root event or one of its causes.
-    pub fn contains(&self, event: EventId) -> bool {
-        self.graph.node_weights().any(|cause| *cause == event)
-    }
-
     /// The number of events in the graph, including the root event.
     pub fn len(&self) -> usize {
         self.graph.node_count()

@@ -82,7 +82,7 @@ mod slow {
                 scenario.exercise.as_ref().unwrap_or_else(|| panic!("{id} has no exercise"));
             assert!(!exercise.goals.is_empty() && !exercise.hints.is_empty(), "{id}");
             for goal in &exercise.goals {
-                let words = phrases::describe_goal(&goal.condition, goal.holds, Lang::En);
+                let words = phrases::describe_goal(&goal.condition, goal.holds, Lang::En.into());
                 assert_ne!(words, goal.to_string(), "{id}: a goal has no words");
             }
             let mut expect = |is_right: bool, fault: String| {

@@ -670,7 +670,7 @@ impl StoryTask {
 fn goals_sentence(exercise: &Exercise, lang: Lang) -> String {
     let mut sentences = Vec::new();
     for check in &exercise.goals {
-        let goal = phrases::describe_goal(&check.condition, check.holds, lang);
+        let goal = phrases::describe_goal(&check.condition, check.holds, lang.into());
         sentences.push(text!(lang, "exercise-goal-sentence", goal));
     }
     text!(lang, "exercise-goal", goals = sentences.join(" "))

@@ -129,7 +129,7 @@ fn an_election_is_shown_and_a_long_wait_is_skipped_on_request() {
     send(&mut model, Msg::Guide(GuideMsg::Skip));
     frame(&mut model);
     assert_eq!(Some(model.runs.frame.at), due);
-    assert!(model.shown.narration().headline.starts_with("TiKV 1 is Down"));
+    assert!(model.shown.narration().headline.starts_with("PD has marked TiKV 1 as Down"));
 }
 
 #[test]

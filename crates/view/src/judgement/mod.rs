@@ -25,6 +25,6 @@ pub(crate) use explanation::{
     listed_causes, pd_causes, placement_cause, recovery_causes, stage_causes,
 };
 pub(crate) use placement::{
-    are_replicas_coming, dead_learners, is_being_changed, is_placing_replicas, moves_replicas,
-    usable_store_count,
+    are_replicas_coming, can_replace_member, dead_learners, is_being_changed, is_placing_replicas,
+    moves_replicas, usable_store_count,
 };

@@ -42,6 +42,12 @@ pub(super) fn has_spare_store(row: &RegionRow, engine: Engine, view: &ClusterVie
     })
 }
 
+/// Whether a Region has a member on a store that PD is emptying, and PD has another store for it.
+pub(crate) fn can_replace_member(row: &RegionRow, view: &ClusterView) -> bool {
+    let mut stores = view.matrix.members(row).map(|(_, store)| store);
+    stores.any(|store| store.is_being_emptied() && has_spare_store(row, store.engine, view))
+}
+
 pub(super) fn is_offline(store: &StoreView) -> bool {
     store.pd_status == StatusInPd::Known(StoreStatus::Offline)
 }

@@ -1,6 +1,6 @@
 //! Short texts for goals, client statistics, address lookups, stores and replicas.
 
-use commands::{Bound, ClusterMeasure};
+use commands::{Bound, ClusterMeasure, Naming};
 use sim::ClientStats;
 use sim::Millis;
 use sim::clients::{RequestKind, RequestOutcome};
@@ -15,13 +15,14 @@ use crate::state::cluster_view::{
 pub use crate::words::narration::{describe_blocked_reason, stage_text};
 
 /// Describes a goal for the user: that `condition` holds or, if `holds` is false, that it does not.
-pub fn describe_goal(condition: &commands::Condition, holds: bool, lang: Lang) -> String {
+pub fn describe_goal(condition: &commands::Condition, holds: bool, naming: Naming<'_>) -> String {
     use commands::Condition::{
         Alert, AllLed, Available, Blacklisted, DeadPeers, Disconnected, Down, FailedResolves,
         Healthy, NoLearners, OrphanedResolveLoops, PdHasLeader, PdMembersRun, RecoveryFailed,
         RecoveryFinished, Running, SplitBrain, StoreIs, TiupFinished, Within, Writable,
     };
     use commands::words::List;
+    let lang = naming.lang;
     let list =
         |ids: &[sim::StoreId]| lang.list(&ids.iter().map(ToString::to_string).collect::<Vec<_>>());
     match (condition, holds) {
@@ -29,18 +30,18 @@ pub fn describe_goal(condition: &commands::Condition, holds: bool, lang: Lang) -
         (DeadPeers { at_least: 1 }, false) => lang.text("goal-no-dead-peer").to_owned(),
         // A state of `None` means that PD has no record of the store.
         (StoreIs { store, state }, _) => match (state, holds) {
-            (Some(StoreState::Up), true) => text!(lang, "goal-store-up", store),
-            (Some(StoreState::Up), false) => text!(lang, "goal-store-not-up", store),
-            (Some(StoreState::Offline), true) => text!(lang, "goal-store-offline", store),
-            (Some(StoreState::Offline), false) => text!(lang, "goal-store-not-offline", store),
-            (Some(StoreState::Tombstone), true) => text!(lang, "goal-store-removed", store),
-            (Some(StoreState::Tombstone), false) => text!(lang, "goal-store-not-removed", store),
-            (None, true) => text!(lang, "goal-store-unknown", store),
-            (None, false) => text!(lang, "goal-store-known", store),
+            (Some(StoreState::Up), true) => text!(naming, "goal-store-up", store),
+            (Some(StoreState::Up), false) => text!(naming, "goal-store-not-up", store),
+            (Some(StoreState::Offline), true) => text!(naming, "goal-store-offline", store),
+            (Some(StoreState::Offline), false) => text!(naming, "goal-store-not-offline", store),
+            (Some(StoreState::Tombstone), true) => text!(naming, "goal-store-removed", store),
+            (Some(StoreState::Tombstone), false) => text!(naming, "goal-store-not-removed", store),
+            (None, true) => text!(naming, "goal-store-unknown", store),
+            (None, false) => text!(naming, "goal-store-known", store),
         },
-        (Disconnected(ids), true) => text!(lang, "goal-disconnected", stores = list(ids)),
-        (Running(ids), true) => text!(lang, "goal-running", stores = list(ids)),
-        (Down(ids), true) => text!(lang, "goal-down", stores = list(ids)),
+        (Disconnected(ids), true) => text!(naming, "goal-disconnected", stores = list(ids)),
+        (Running(ids), true) => text!(naming, "goal-running", stores = list(ids)),
+        (Down(ids), true) => text!(naming, "goal-down", stores = list(ids)),
         (Writable(table), true) => text!(lang, "goal-writable", table),
         (SplitBrain, true) => text!(lang, "goal-split-brain"),
         (PdHasLeader, true) => text!(lang, "goal-pd-leader"),
@@ -50,7 +51,7 @@ pub fn describe_goal(condition: &commands::Condition, holds: bool, lang: Lang) -
         (Alert(rule), true) => text!(lang, "goal-alert", name = rule.name()),
         (Alert(rule), false) => text!(lang, "goal-no-alert", name = rule.name()),
         (TiupFinished, true) => text!(lang, "goal-tiup"),
-        (Within(measure, bound), true) => describe_bound(measure, *bound, lang),
+        (Within(measure, bound), true) => describe_bound(measure, *bound, naming),
         (Available(table), true) => text!(lang, "goal-available", table),
         (NoLearners(table), true) => text!(lang, "goal-no-learners", table),
         (AllLed, true) => lang.text("goal-all-led").to_owned(),
@@ -60,27 +61,30 @@ pub fn describe_goal(condition: &commands::Condition, holds: bool, lang: Lang) -
         }
         (AllLed, false) => text!(lang, "goal-leaderless"),
         (RecoveryFailed, true) => text!(lang, "goal-recovery-failed"),
-        (Blacklisted { by, store }, true) => text!(lang, "goal-blacklisted", by, store),
+        (Blacklisted { by, store }, true) => {
+            text!(naming, "goal-blacklisted", by = naming.store(*by), store)
+        }
         (DeadPeers { at_least }, true) => text!(lang, "goal-dead-peers", count = at_least),
         (FailedResolves { at_least }, true) => text!(lang, "goal-lookups", count = at_least),
         (OrphanedResolveLoops { at_least }, true) => text!(lang, "goal-loops", count = at_least),
         // A negation without a wording of its own quotes the positive goal.
-        (other, false) => text!(lang, "goal-not", goal = describe_goal(other, true, lang)),
+        (other, false) => text!(lang, "goal-not", goal = describe_goal(other, true, naming)),
     }
 }
 
 /// Describes the goal that a measured number, such as a store's leader count, is within `bound`.
-fn describe_bound(measure: &ClusterMeasure, bound: Bound, lang: Lang) -> String {
+fn describe_bound(measure: &ClusterMeasure, bound: Bound, naming: Naming<'_>) -> String {
+    let lang = naming.lang;
     let bound = match bound {
         Bound::AtLeast(count) => text!(lang, "goal-at-least", count),
         Bound::AtMost(count) => text!(lang, "goal-at-most", count),
         Bound::Exactly(count) => count.to_string(),
     };
     match measure {
-        ClusterMeasure::Leaders(store) => text!(lang, "goal-leaders", store, bound),
-        ClusterMeasure::Regions(store) => text!(lang, "goal-regions", store, bound),
+        ClusterMeasure::Leaders(store) => text!(naming, "goal-leaders", store, bound),
+        ClusterMeasure::Regions(store) => text!(naming, "goal-regions", store, bound),
         ClusterMeasure::Progress(table) => text!(lang, "goal-tiflash-progress", table, bound),
-        ClusterMeasure::Disk(store) => text!(lang, "goal-disk", store, bound),
+        ClusterMeasure::Disk(store) => text!(naming, "goal-disk", store, bound),
         ClusterMeasure::FailedWrites => text!(lang, "goal-failed-writes", bound),
         ClusterMeasure::Errors(code) => text!(lang, "goal-errors", code = code.to_string(), bound),
         ClusterMeasure::PdMembers => text!(lang, "goal-pd-members", bound),
@@ -91,7 +95,7 @@ fn describe_bound(measure: &ClusterMeasure, bound: Bound, lang: Lang) -> String 
         }
         ClusterMeasure::SlowLeaders => text!(lang, "goal-slow-leaders", bound),
         ClusterMeasure::Zones(table) => text!(lang, "goal-zones", table, bound),
-        ClusterMeasure::Starts(store) => text!(lang, "goal-starts", store, bound),
+        ClusterMeasure::Starts(store) => text!(naming, "goal-starts", store, bound),
         ClusterMeasure::Operators => text!(lang, "goal-operators", bound),
         ClusterMeasure::EvictedStores => text!(lang, "goal-evicted", bound),
     }
@@ -218,7 +222,7 @@ mod tests {
         let state = Some(StoreState::Tombstone);
         let removed = commands::Condition::StoreIs { store: sim::StoreId(3), state };
         assert_eq!(
-            describe_goal(&removed, true, Lang::En),
+            describe_goal(&removed, true, Lang::En.into()),
             "Store 3 is removed from the cluster (Tombstone)"
         );
     }

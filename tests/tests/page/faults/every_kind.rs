@@ -63,7 +63,7 @@ const FAULT_KINDS: &[FaultKind] = &[
     kind("lose pd leader", "lose pd leader", ONCE, &["leads PD"]),
     kind("lose pd machine", "lose pd machine TARGET", &["1", "1,2"], &["for good"]),
     kind("lose pd disks", "stop pd; lose pd disks; start pd", ONCE, &["cluster's ID"]),
-    kind("store delete", "pd-ctl store delete 503", ONCE, &["scaled in", "no other store"]),
+    kind("store delete", "pd-ctl store delete 503", ONCE, &["scaled in", "other store"]),
     kind(
         "scheduler add evict-leader-scheduler",
         "pd-ctl scheduler add evict-leader-scheduler 1",
@@ -89,7 +89,7 @@ const FAULT_KINDS: &[FaultKind] = &[
         "tiup cluster scale-in",
         "tiup cluster scale-in regionscope -N 10.0.1.52:3930 --force",
         ONCE,
-        &["removed", "lost its disk"],
+        &["removed", "only 1 TiFlash store"],
     ),
 ];
 
@@ -98,7 +98,7 @@ const FAULT_KINDS: &[FaultKind] = &[
 const NO_FAULTS: &[(&str, &str)] = &[
     (
         "it only reads or waits",
-        "wait *, faults, precheck, alerts, metrics, help, store, store check, region *, \
+        "wait *, faults, precheck, alerts, metrics *, help, store, store check, region *, \
          operator show, operator check, config show *, cluster, label, member, member leader \
          show, health, scheduler show, config placement-rules show, config placement-rules \
          rule-group show, config placement-rules rule-bundle get, config placement-rules \

@@ -114,11 +114,12 @@ fn checklist_item(
 fn goal_items(model: &Model, exercise: &Exercise, attempt: &Attempt) -> Html {
     let lang = model.choices.lang;
     let replicas = ReplicasByTable::from_view(model.runs.cluster_view(0));
+    let hosts = view::words::names::store_hosts(model.runs.cluster_view(0));
     let goals = exercise.goals.iter().zip(&attempt.goals_met).enumerate();
     let items = goals.map(|(index, (goal, met))| {
         let mut label = match exercise.goal_wording(index) {
             Some(wording) => wording.get(lang).to_owned(),
-            None => phrases::describe_goal(&goal.condition, goal.holds, lang),
+            None => phrases::describe_goal(&goal.condition, goal.holds, hosts.naming(lang)),
         };
         if *met {
             return checklist_item(model, "met", "✓", "goal-met", &label);

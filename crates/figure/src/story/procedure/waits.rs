@@ -40,7 +40,7 @@ fn wait_instruction(condition: &Condition, lang: Lang) -> String {
         lang.format(key, &[("count", &ids.len()), ("stores", &stores)])
     };
     let should_hold = true;
-    let goal = phrases::describe_goal(condition, should_hold, lang);
+    let goal = phrases::describe_goal(condition, should_hold, lang.into());
     match condition {
         Condition::Running(ids) => with_stores("cure-wait-running", ids),
         Condition::Down(ids) => with_stores("cure-wait-down", ids),

@@ -82,7 +82,7 @@ impl Explanation {
         })
     }
 
-    /// The causes up to the one that the filled button takes back first. All, if it takes none back.
+    /// The causes up to the one that the filled button takes back first, or else all.
     pub(super) fn causes_up_to_repair(&self, view: &ClusterView) -> &[Cause] {
         let is_taken_back =
             |cause| Repair::for_cause(cause, view).is_some_and(|repair| repair.comes_first());

@@ -265,7 +265,16 @@ impl Action {
             }
             Action::MarkDown(ids) => text!(lang, "done-down", stores = names(ids)),
             Action::CutLinks(links) => {
-                Cause::Link(LinkTrouble::Cut, links.clone()).clause(&names, lang)
+                // The explanation begins with the lower ID, and would seem to name a second cut.
+                let mut links = links.clone();
+                if links.both_ways
+                    && links.from.len() == 1
+                    && links.to.len() == 1
+                    && links.to < links.from
+                {
+                    std::mem::swap(&mut links.from, &mut links.to);
+                }
+                Cause::Link(LinkTrouble::Cut, links).clause(&names, lang)
             }
             Action::Pause(ids) => text!(lang, "done-paused", stores = names(ids)),
             Action::ScaleInByForce(ids) => {

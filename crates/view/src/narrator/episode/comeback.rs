@@ -70,7 +70,15 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
             .flat_map(|row| view.matrix.members(row).map(move |(cell, store)| (*row, cell, store)));
         members.filter(|(_, _, store)| stores.contains(&store.id))
     };
-    // A member that is destroyed or still out of reach does not catch up at all.
+    if let Some((_, _, store)) = members().find(|(_, cell, _)| cell.participation.is_out_of_reach())
+    {
+        let clause =
+            text!(lang, "episode-still-out-of-reach", store = episode.store_name(store.id));
+        let causes = Explanation::all_causes(view, Subject::Store(store.id));
+        let sentence = after_causes(&causes, lang.text("rule-writes-go-on"), view, lang);
+        return Some(Statement::unexplained(clause, sentence).with_urgency(Urgency::Stuck));
+    }
+    // A destroyed member does not catch up at all.
     if members().any(|(_, cell, _)| !cell.is_working()) {
         return None;
     }
@@ -164,11 +172,7 @@ pub(super) fn reload_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<
         return stage(episode, stores);
     }
     let clause = text!(episode.lang, "episode-reloading", stores = episode.store_names(stores));
-    let sentence = if episode.stores(stores).iter().any(|store| store.engine == Engine::TiKv) {
-        text!(episode.lang, "episode-evicts-first")
-    } else {
-        text!(episode.lang, "episode-tiflash-has-no-leaders")
-    };
+    let sentence = text!(episode.lang, "episode-evicts-first");
     Some(Statement::under_way(clause, sentence, Mechanism::LeaderTransfer))
 }
 

@@ -313,7 +313,7 @@ impl<'a> Episode<'a> {
         match self.open_row {
             // A close-up draws only its own Region.
             Some(open) => open.region == row.region,
-            // Key ranges draw each Region that has rows of their table, whichever table it begins in.
+            // Key ranges draw each Region with rows of their table, even if it begins in another.
             None if self.cluster.ranges_table.is_some() => is_in_shown_ranges(self.cluster, row),
             // The whole cluster draws the tables that a step or the filter has chosen, or else all.
             None => {

@@ -1,7 +1,6 @@
 //! The episodes of PD's members and of its records, while PD serves.
 
 use sim::EventKind;
-use sim::health::Code;
 use sim::message::GetStoreError;
 use text::text;
 
@@ -34,11 +33,7 @@ pub(super) fn members_stage(episode: &Episode<'_>) -> Option<Statement> {
         }
         _ => text!(lang, "episode-and-writes-work", done = action_clause),
     };
-    let sentence = if episode.cluster.verdict.code == Some(Code::RegionUnreported) {
-        text!(lang, "episode-pd-awaits-reports", leader)
-    } else {
-        text!(lang, "episode-pd-serves", leader, running, total)
-    };
+    let sentence = text!(lang, "episode-pd-serves", leader, running, total);
     let sentence = after_causes(&causes, &sentence, view, lang);
     Some(Statement::outcome(clause, sentence, Mechanism::Timestamps).with_question(Question::Pd))
 }

@@ -8,7 +8,9 @@ use text::text;
 use super::pd_work::WorkClauses;
 use super::replicas::has_member_on;
 use super::{Episode, Mechanism, Statement};
-use crate::judgement::{Cause, Health, WaitReason, is_placing_replicas, placement_cause};
+use crate::judgement::{
+    Cause, Health, WaitReason, can_replace_member, is_placing_replicas, placement_cause,
+};
 use crate::state::cluster_view::{RegionRow, StatusInPd, StoreView};
 use crate::why::Question;
 
@@ -33,6 +35,8 @@ pub(super) fn scale_out_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Opti
     let names = episode.store_names(stores);
     let changed_stores = episode.stores_being_changed(&rows, stores);
     let is_drawn = rows.iter().any(|row| episode.is_drawn(row) && has_member_on(row, stores, view));
+    let expects_more =
+        is_placing_replicas(view) || rows.iter().any(|row| can_replace_member(row, view));
     let (clause, is_under_way) = match (replicas, changed_stores.is_empty()) {
         (0, is_idle) if is_idle || episode.has_just_begun() => {
             let clause = text!(lang, "episode-joined-empty", stores = names, count = stores.len());
@@ -40,13 +44,8 @@ pub(super) fn scale_out_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Opti
         }
         (1.., false) if !is_drawn => (text!(lang, "episode-putting-others", stores = names), true),
         (_, false) => (text!(lang, "episode-putting", stores = names), true),
-        _ if is_drawn => {
-            (text!(lang, "episode-holds", stores = names, replicas), is_placing_replicas(view))
-        }
-        _ => (
-            text!(lang, "episode-holds-others", stores = names, replicas),
-            is_placing_replicas(view),
-        ),
+        _ if is_drawn => (text!(lang, "episode-holds", stores = names, replicas), expects_more),
+        _ => (text!(lang, "episode-holds-others", stores = names, replicas), expects_more),
     };
 
     let rule = episode.after_trouble(lang.text("episode-gets-replicas-when"));

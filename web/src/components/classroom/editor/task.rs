@@ -35,7 +35,7 @@ pub(super) fn task_form(model: &Model, editor: &StoryEditor, send: &Callback<Msg
             </label>
             { fields.labelled_lines(DraftField::Hints, "editor-hints") }
             { fields.labelled_lines(DraftField::Solution, "editor-solution") }
-            { goal_fields(fields) }
+            { goal_fields(model, fields) }
             { checkbox(text!(lang, "editor-typed"), "input".into(), is_typed,
                 Edit::SetInput(other_input).into(), send) }
             if !editor.draft.has_own_variants() {
@@ -71,7 +71,7 @@ fn start_field(fields: Fields<'_>) -> Html {
 
 /// A checkbox for each goal that the solution achieves, and for each other one that is chosen.
 /// Those that the solution only preserves are folded.
-fn goal_fields(Fields { editor, lang, send }: Fields<'_>) -> Html {
+fn goal_fields(model: &Model, Fields { editor, lang, send }: Fields<'_>) -> Html {
     let (Ok(parsed), Some(offered)) = (&editor.parsed, &editor.offered_goals) else {
         return Html::default();
     };
@@ -80,8 +80,9 @@ fn goal_fields(Fields { editor, lang, send }: Fields<'_>) -> Html {
     // Goals are compared as text, which leaves out their line numbers.
     let is_same =
         |goal: &ConditionCheck, other: &ConditionCheck| goal.to_string() == other.to_string();
+    let hosts = view::words::names::store_hosts(model.runs.cluster_view(0));
     let goal_checkbox = |goal: &ConditionCheck| {
-        let label = phrases::describe_goal(&goal.condition, goal.holds, lang);
+        let label = phrases::describe_goal(&goal.condition, goal.holds, hosts.naming(lang));
         let is_on = chosen.iter().any(|other| is_same(goal, other));
         checkbox(label, goal.to_string(), is_on, Edit::ToggleGoal(goal.to_string()).into(), send)
     };
