@@ -85,7 +85,7 @@ fn wiping_intact_disks_is_harmful_once_no_majority_is_left() {
 
     let (ratings, reasons) = review(&run);
     assert_eq!(ratings[1], Harmful);
-    assert!(reasons[1].contains("are no majority"), "{reasons:?}");
+    assert!(reasons[1].contains("remain for a majority"), "{reasons:?}");
 }
 
 #[test]
