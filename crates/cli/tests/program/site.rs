@@ -59,7 +59,7 @@ impl Folder {
 /// A site whose compiled files are placeholders: nothing here runs them.
 fn build_site(module: &str) -> Files {
     let files = [
-        ("index.html", "<script src=\"planner.js\"></script>"),
+        ("index.html", r#"<html lang="en" data-mode="lab"><script src="planner.js"></script>"#),
         ("planner.js", "fetch(\"./planner_bg.wasm\")"),
         ("planner_bg.wasm", module),
         ("manual.json", r#"{ "docs/index.md": "A manual" }"#),
