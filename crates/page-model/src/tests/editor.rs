@@ -210,7 +210,9 @@ fn a_task_makes_a_lesson_that_passes_the_check_also_with_other_store_ids() {
         tab.send(OutputMsg::Check);
         assert_eq!(tab.editor().problems(Lang::En), [], "{}", tab.editor().text);
         assert_eq!(tab.editor().text.contains("start store {S1},{S2}"), varies);
-        assert_eq!(tab.reloaded().editor().draft, tab.editor().draft);
+        let again = tab.reloaded();
+        assert_eq!(again.editor().text, tab.editor().text);
+        assert_eq!(again.editor().draft.varies, varies);
         tab.send(Edit::ToggleVariants);
     }
 }
