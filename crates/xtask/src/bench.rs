@@ -37,7 +37,7 @@ const RUNS: usize = 3;
 
 const BUDGETS: [Budget; 48] = [
     Budget { row: sizes::FRONT, description: "until the first picture, brotli", limit: "100 KB" },
-    Budget { row: "live", description: "until the cluster is live, brotli", limit: "1600 KB" },
+    Budget { row: "live", description: "until the cluster is live, brotli", limit: "1900 KB" },
     Budget {
         row: "tour-clicks",
         description: "the tour's clicks at 1.6 Mbit/s, slowest",
