@@ -101,22 +101,28 @@ impl Remedy {
     }
 }
 
-/// The cure that gives stores up, or else the first.
-fn main_cure(advice: &Advice) -> Option<&PlayableCure> {
-    advice.cures.iter().find(|cure| !cure.gives_up.is_empty()).or(advice.cures.first())
+/// The cures that the title names, and those after them. The title begins with the first, as the
+/// filled button does, and goes on to the one that gives stores up, if any.
+fn split_cures(advice: &Advice) -> (&[PlayableCure], &[PlayableCure]) {
+    let last_in_title = advice.cures.iter().position(|cure| !cure.gives_up.is_empty()).unwrap_or(0);
+    advice.cures.split_at_checked(last_in_title + 1).unwrap_or_default()
+}
+
+/// Names the cures as their buttons do. `None` if there is none.
+fn labels(cures: &[PlayableCure], view: &ClusterView, lang: Lang) -> Option<String> {
+    let labels = cures.iter().map(|cure| action_for_cure(cure, view, lang).label);
+    labels.reduce(|first, next| text!(lang, "advice-and", first, next))
 }
 
 fn other_repairs(advice: &Advice, view: &ClusterView, lang: Lang) -> Option<String> {
-    let others = advice.cures.iter().filter(|cure| Some(*cure) != main_cure(advice));
-    let labels = others.map(|cure| action_for_cure(cure, view, lang).label);
-    let repairs = labels.reduce(|first, next| text!(lang, "advice-and", first, next))?;
+    let (_, others) = split_cures(advice);
+    let repairs = labels(others, view, lang)?;
     Some(text!(lang, "advice-also-takes", repairs))
 }
 
-/// Names the main cure as its button does.
 fn title(advice: &Advice, view: &ClusterView, lang: Lang) -> String {
-    let Some(cure) = main_cure(advice) else { return text!(lang, "advice-wait") };
-    let repair = action_for_cure(cure, view, lang).label;
+    let (in_title, _) = split_cures(advice);
+    let Some(repair) = labels(in_title, view, lang) else { return text!(lang, "advice-wait") };
     match given_up_stores(advice, view, lang) {
         Some(stores) => text!(lang, "advice-if-data-lost", stores, repair),
         None => repair,

@@ -157,6 +157,15 @@ fn the_verdict_does_not_pass_over_the_cause_that_the_button_repairs() {
 }
 
 #[test]
+fn what_helps_begins_with_the_repair_of_the_filled_button() {
+    let mut screen = after("stop pd; stop store 1; lose disk of 1; wait 20s");
+
+    assert_eq!(filled_button(&mut screen).as_deref(), Some("Start PD"));
+    screen.ask_why();
+    assert_eq!(screen.what_helps(), ["If the data of TiKV 1 is lost: Start PD; Add a TiKV store"]);
+}
+
+#[test]
 fn lost_disks_are_no_stopped_stores() {
     let lose_both = "stop store 502,503; lose disk of 502; lose disk of 503; wait 1m";
     let mut screen = after(&format!("{lose_both}; add store 504 tiflash zone dc2; wait 2m"));
