@@ -129,8 +129,8 @@ fn topology(browser: &Browser) -> Result<()> {
     }
 
     // Without a second tab, the page opens the playground in its own.
-    browser.execute("window.open = () => null", &[])?;
-    browser.find("[data-try='']")?.click()?;
+    let play = "window.open = () => null; document.querySelector(\"[data-try='']\").click()";
+    browser.execute(play, &[])?;
     browser.test_id("elapsed")?;
     wait_for_offline_copy(browser)?;
     println!("frame-topology\t{}", frames(browser, MESSAGES_FLY)?);
