@@ -28,7 +28,7 @@ pub struct Naming<'a> {
 }
 
 impl Naming<'_> {
-    /// What follows the word "store" in a text: `kv-b1`, or else `3`.
+    /// A store's name in a text: its host, such as `kv-b1`, or else its ID.
     pub fn store(self, id: StoreId) -> String {
         let host = self.hosts.iter().find(|(store, _)| *store == id);
         host.map_or_else(|| id.to_string(), |(_, name)| name.to_string())

@@ -12,7 +12,7 @@ use crate::Planner;
 use crate::survival_table::FailureId;
 use crate::topology::{FormValues, Source};
 
-/// What the user has chosen beside the files.
+/// The user's choices beside the files.
 #[derive(Default)]
 pub(crate) struct SurvivalChoices {
     /// Whether the user describes a cluster in the form, without a file.

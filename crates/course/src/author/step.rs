@@ -18,7 +18,7 @@ pub struct DraftStep {
     pub(super) outcome_when_written: String,
 }
 
-/// What playing a step has shown.
+/// The words, the view and the outcome of a step that was played.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct StepResult {
     /// The narrator's headline at the step's end.

@@ -49,8 +49,8 @@ pub struct AnswerBundle {
     pub links: Vec<String>,
     /// How many of the links solve their exercises.
     pub solved_count: usize,
-    /// What the links solve, and the progress lacks. A student may leave a task while its last
-    /// command is still taking effect.
+    /// The exercises that the links solve, and the progress lacks. A student may leave a task while
+    /// its last command is still taking effect.
     pub new_results: Progress,
     /// The titles of the exercises that the progress calls solved, but no stored run solves.
     pub not_stored: Vec<Text>,

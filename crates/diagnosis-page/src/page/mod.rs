@@ -219,7 +219,7 @@ impl<'a> ReportPage<'a> {
         }
     }
 
-    /// What has advanced since the earlier sample, if there is one.
+    /// The changes since the earlier sample, if there is one.
     fn sample_diff(&self) -> Html {
         let Some(diff) = &self.report.sample_diff else { return Html::default() };
         let mut changes: Vec<_> = diff.changes.iter().map(|change| change.text.clone()).collect();

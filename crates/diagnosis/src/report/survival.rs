@@ -12,7 +12,7 @@ use crate::survival::{Survival, TopologyCheck};
 use crate::words::sentence;
 
 impl Report<'_> {
-    /// What further failures the cluster would survive, and the notes on that table. `None` unless
+    /// The table of further failures that the cluster would survive, with its notes. `None` unless
     /// every Region is known to have its majority.
     pub fn survival(&self) -> Option<(Survival, Vec<String>)> {
         let Report { snapshot, plan, lang, .. } = self;

@@ -28,7 +28,7 @@ pub struct Survival {
     pub is_of_examples: bool,
 }
 
-/// What happens if any one group of a level fails, or any two.
+/// The losses if any one group of a level fails, or any two.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SurvivalRow {
     pub level: Level,

@@ -31,7 +31,7 @@ impl Model {
         let focus = self.shown.focus();
         let session = self.runs.on_screen();
         let is_shown = shows_picture(self.state()) && !session.is_replaying();
-        let region = focus.scene.zoom.messages_region().filter(|_| is_shown);
+        let region = if is_shown { focus.scene.zoom.messages_region() } else { None };
 
         let clusters = match focus.sides {
             // A narrow screen draws only one of these, but still marks what differs.

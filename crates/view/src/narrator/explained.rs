@@ -49,9 +49,8 @@ pub(super) fn statement(
     let is_outage = matches!(found.harm, Harm::Outage(_));
     // In a task, the student has to find the causes of an outage.
     let causes = if is_outage && !cluster.allows_advice { &[][..] } else { &found.causes };
-    let consequence = causes
-        .first()
-        .filter(|_| causes.len() == 1 || !is_outage)
+    let told_cause = if is_outage && causes.len() > 1 { None } else { causes.first() };
+    let consequence = told_cause
         .and_then(|cause| effect(cause, lang))
         .unwrap_or_else(|| rule(&found.harm, lang).to_owned());
 

@@ -189,7 +189,7 @@ pub(super) fn with_whole_seconds(
     steps
 }
 
-/// What a step has led to, as far as a story may tell of it.
+/// The state after a step, as far as a story may tell of it.
 #[derive(PartialEq)]
 struct StepEnd {
     outcome: String,

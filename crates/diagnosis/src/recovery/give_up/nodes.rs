@@ -65,7 +65,8 @@ pub(crate) fn removal_steps(
     also_needed: &[StoreId],
     condition: Option<RegionCondition>,
 ) -> Vec<PlannedCommand> {
-    let mut steps = Vec::from_iter(removal_step(snapshot, lost, members, also_needed, condition));
+    let mut steps = Vec::new();
+    steps.extend(removal_step(snapshot, lost, members, also_needed, condition));
     if may_have_unnamed_nodes(snapshot, lost) {
         steps.push(DeployTask::CheckTopology.into_step(snapshot));
     }

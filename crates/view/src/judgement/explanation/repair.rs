@@ -59,7 +59,9 @@ impl Repair {
             match kind {
                 OutageKind::NoMajority if can_recover(view) => repairs.push(Repair::Recover),
                 // An election needs no stopped store. A milder harm starts them all together.
-                OutageKind::Election => repairs.retain(|it| !matches!(it, Repair::Start(_))),
+                OutageKind::Election => {
+                    repairs.retain(|repair| !matches!(repair, Repair::Start(_)));
+                }
                 _ => {}
             }
         }
