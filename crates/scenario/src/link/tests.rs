@@ -128,7 +128,7 @@ fn damaged_links_are_refused() {
     // Deflate fills its last byte with unused bits, which can lie in two characters of the link.
     assert!(harmless_changes <= 2, "{harmless_changes}");
     assert_eq!(SavedRun::from_link(&link.replacen("v2", "v3", 1)), Err(LinkError::Course));
-    assert_eq!(SavedRun::from_link(&link.replacen("v2", "v6", 1)), Err(LinkError::Newer(6)));
+    assert_eq!(SavedRun::from_link(&link.replacen("v2", "v7", 1)), Err(LinkError::Newer(7)));
     for other in ["", "#", "v.", "vx.AAAA", "top", "v1", "-v1.AAA"] {
         assert_eq!(SavedRun::from_link(other), Err(LinkError::NotALink), "{other}");
     }
@@ -182,7 +182,7 @@ fn mistakes_in_the_run_of_a_file_are_reported_with_their_place() {
         ("seed 1\nseed 2", 1, "`seed` is specified twice"),
         ("exercise begun", 10, "expected `open` or `closed`, but found `begun`"),
         ("exercise open\nexercise closed", 1, "`exercise` is specified twice"),
-        ("<script>", 1, "expected `seed`, `cluster`, `exercise`, `at`, `until` or `look at`"),
+        ("<script>", 1, "expected `seed`, `cluster`, `exercise`, `at`, `until`, `look at`, `view`"),
     ];
     for (section, column, message) in wrong {
         let file = format!("{head}\nrun\n# A comment.\n{section}\n");
