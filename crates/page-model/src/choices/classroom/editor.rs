@@ -1,7 +1,7 @@
 //! The editor of stories and lessons. The author edits a [`StoryDraft`] in a form, as text, or by
 //! acting in the live picture. Each change is parsed, and stored among the own lessons.
 //!
-//! Start at [`StoryEditor::update`]. `opening` makes an editor of a run, a file or a stored draft,
+//! Start at `StoryEditor::update`. `opening` makes an editor of a run, a file or a stored draft,
 //! and `outputs` checks and saves the story. `update/editor.rs` plays it after each edit.
 
 mod opening;
