@@ -193,7 +193,7 @@ fn altered_by(text: &str) -> LogDamage {
 }
 
 fn fits_header(text: &[u8]) -> bool {
-    text.iter().zip(HEADER).all(|(byte, expected)| fits_time_pattern(*byte, *expected))
+    fits_time_pattern(text, HEADER)
 }
 
 fn has_header(text: &str) -> bool {
@@ -209,8 +209,7 @@ pub(crate) fn breaks_open_string(row: &str) -> bool {
 
 pub(crate) fn has_time_of_day(row: &str) -> bool {
     const TIME: &[u8] = b"00:00:00";
-    let fits = |(byte, expected): (&u8, &u8)| fits_time_pattern(*byte, *expected);
-    row.as_bytes().windows(TIME.len()).any(|window| window.iter().zip(TIME).all(fits))
+    row.as_bytes().windows(TIME.len()).any(|window| fits_time_pattern(window, TIME))
 }
 
 /// Whether a row ends between the year of a line's time and the end of its level.

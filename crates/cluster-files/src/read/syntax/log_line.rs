@@ -244,21 +244,21 @@ fn shorten(text: &str, max_chars: usize) -> String {
     }
 }
 
-/// Whether a byte fits one of a pattern, in which `0` is any digit and `+` is either sign.
-pub(crate) fn fits_time_pattern(byte: u8, expected: u8) -> bool {
-    match expected {
+/// Whether a text fits a pattern, as far as both go. In the pattern, `0` is any digit and `+` is
+/// either sign.
+pub(crate) fn fits_time_pattern(text: &[u8], pattern: &[u8]) -> bool {
+    text.iter().zip(pattern).all(|(byte, expected)| match expected {
         b'0' => byte.is_ascii_digit(),
         b'+' => matches!(byte, b'+' | b'-'),
         _ => byte == expected,
-    }
+    })
 }
 
 /// Parses the first time like `2025/05/06 10:04:41.004 +08:00` in a line to Unix milliseconds.
 fn parse_time_ms(line: &str) -> Option<u64> {
     const PATTERN: &[u8] = b"0000/00/00 00:00:00.000 +00:00";
-    let fits = |(byte, expected): (&u8, &u8)| fits_time_pattern(*byte, *expected);
     let mut windows = line.as_bytes().windows(PATTERN.len());
-    let text = windows.find(|window| window.iter().zip(PATTERN).all(fits))?;
+    let text = windows.find(|window| fits_time_pattern(window, PATTERN))?;
 
     // The positions below are those in `PATTERN`.
     let digits = |from: usize, to: usize| {
