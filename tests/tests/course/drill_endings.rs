@@ -297,7 +297,8 @@ mod slow {
             for (index, (run, solution)) in runs.iter().zip(solutions).enumerate() {
                 // The review leaves out queries and waits.
                 let requests = solution.lines.iter().map(|line| &line.request);
-                let commands = requests.filter(|it| matches!(it, scenario::Request::Command(_)));
+                let commands =
+                    requests.filter(|request| matches!(request, scenario::Request::Command(_)));
                 let review = reviewed(run);
                 assert_eq!(review.len(), commands.count(), "{id}: {review:?}");
 

@@ -233,6 +233,7 @@ fn the_manual_lists_each_rule_with_its_level() {
         let (level, names) = row.trim_matches(['|', ' ']).split_once(" | ").expect("two columns");
         listed.extend(names.split(", ").map(|name| format!("{name} {level}")));
     }
-    let rules = AlertRule::ALL.iter().map(|it| format!("`{}` {}", it.name(), it.level().name()));
+    let rules =
+        AlertRule::ALL.iter().map(|rule| format!("`{}` {}", rule.name(), rule.level().name()));
     assert_eq!(listed, rules.collect::<Vec<_>>());
 }

@@ -118,7 +118,7 @@ pub struct ShareDialog {
 pub struct ShareContext<'a> {
     /// Mutable, because making a link captures the run, and copying it saves all runs.
     pub runs: &'a mut Runs,
-    /// What a link or a file holds beyond the run.
+    /// The view and the waiting commands, which a link or a file holds beside the run.
     pub screen: SavedScreen,
     /// The path to the root of the site. A single file has none.
     pub root: Option<&'a str>,

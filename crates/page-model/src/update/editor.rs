@@ -31,7 +31,7 @@ pub(crate) struct EditorRuns {
     picture_inputs: Option<PlayInputs>,
     /// The run for the picture, until it has reached the end of the selected step.
     next_picture: Option<Session>,
-    /// What the editor's results come from.
+    /// The plan of the rehearsal that the editor's results come from.
     plan: Option<RehearsalPlan>,
     /// `None` once it has ended.
     rehearsal: Option<Box<Rehearsal>>,

@@ -16,7 +16,7 @@ use crate::messages::SeekTarget;
 use crate::runs::landmark::Landmark;
 
 impl Model {
-    /// What is on the screen, and the rest of a clicked action, for a link or a run file.
+    /// The shown view, and the rest of a clicked action, for a link or a run file.
     pub(crate) fn saved_screen(&self) -> SavedScreen {
         let focus = self.shown.focus();
         let viewing = &self.choices.viewing;

@@ -32,7 +32,7 @@ const LEGACY_KEYS: [&str; 2] = ["regionscope.lesson-draft-before", "regionscope.
 pub struct OwnItem {
     pub id: String,
     pub text: String,
-    /// What the editor knows beyond the text: see [`course::author::StoryDraft::to_stored`].
+    /// The editor's state beyond the text: see [`course::author::StoryDraft::to_stored`].
     /// Empty if the editor has never changed it.
     pub form: String,
     saved_ms: u64,

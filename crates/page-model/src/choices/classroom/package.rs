@@ -9,7 +9,7 @@ use serde_json::json;
 
 use super::Classroom;
 
-/// What a page of a package knows of it.
+/// The SCORM package that this page belongs to.
 pub struct Package {
     /// The trainer's own course; `None` for the built-in one.
     pub(super) course: Option<Course>,
@@ -18,7 +18,7 @@ pub struct Package {
     pass_mark: Option<u8>,
 }
 
-/// What the platform says when a page opens.
+/// The student's data, which the learning platform gives when a page opens.
 pub struct Enrollment {
     pub student: String,
     pub pass_mark: u8,

@@ -84,7 +84,7 @@ impl StoryEditor {
         Ok(editor)
     }
 
-    /// What is stored beside the text.
+    /// The editor's state, which is stored beside the story's text.
     pub(super) fn stored_state(&self) -> String {
         self.draft.to_stored() + if self.wants_text { TEXT_VIEW_LINE } else { "" }
     }

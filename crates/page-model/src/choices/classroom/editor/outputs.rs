@@ -1,5 +1,5 @@
-//! What the editor makes of its story: the check of a lesson, the file, the pictures, and a
-//! lesson's single HTML file.
+//! The editor's outputs: the check of a lesson, the file, the pictures, and a lesson's single HTML
+//! file.
 
 use figure::Story;
 use figure::story::slides::slides;
