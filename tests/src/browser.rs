@@ -2,7 +2,7 @@
 //!
 //! The page is *at rest* when no element has the attribute `data-busy`. Each action waits for that
 //! before and after, so that a test can proceed as a person would. Every other wait is for a
-//! condition, never for a fixed time.
+//! condition, never for a fixed time. Only taps are kept apart, so that each is a single one.
 
 use std::cell::Cell;
 use std::fmt::Display;
@@ -26,6 +26,10 @@ const WAIT_TIMEOUT: Duration = Duration::from_secs(180);
 
 /// How often a condition is checked during a wait.
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
+
+/// The pause before a tap. Chromium takes two taps within 400 ms for a double tap, and the page
+/// ignores its second click on a button that the first has given another meaning.
+const TAP_GAP_MS: u64 = 600;
 
 /// Below this width, in CSS pixels, a page is on a phone.
 const PHONE_WIDTH: u32 = 600;
@@ -353,6 +357,7 @@ impl Browser {
     /// Rests a finger on a point, in CSS pixels of the window, for `ms` milliseconds.
     fn touch(&self, point: (f64, f64), ms: u64) -> Result<()> {
         let actions = [
+            json!({ "type": "pause", "duration": TAP_GAP_MS }),
             pointer_move(point),
             json!({ "type": "pointerDown", "button": 0 }),
             json!({ "type": "pause", "duration": ms }),

@@ -35,6 +35,25 @@ fn a_tap_and_a_long_press_open_the_menu_of_a_store() -> Result<()> {
     ensure_no_errors(&browser)
 }
 
+/// The other tests rely on this, because some buttons ignore the second click of a double tap.
+#[test]
+fn taps_in_a_row_are_single_taps() -> Result<()> {
+    let Some(browser) = phone()? else { return Ok(()) };
+    browser.go("data:text/html,<meta name=viewport content=width=device-width><button>Tap")?;
+    let record = "window.counts = []; onclick = event => counts.push(event.detail)";
+    browser.execute(record, &[])?;
+
+    for _ in 0..3 {
+        browser.tap("button")?;
+    }
+
+    browser
+        .wait_until("a third click", || Ok(browser.execute("return counts.length", &[])? == 3))?;
+    let counts = browser.execute("return counts", &[])?;
+    ensure!(counts == serde_json::json!([1, 1, 1]), "the click counts are {counts}");
+    Ok(())
+}
+
 /// Firefox sends no click at the end of a long press. The next click is then the visitor's own.
 #[test]
 fn the_first_tap_counts_after_a_long_press_that_ends_without_a_click() -> Result<()> {
