@@ -74,3 +74,25 @@ fn the_heatmap_is_walked_by_keys_and_remembered() -> Result<()> {
     ensure!(browser.count("#heat-0 .heat-name")? == 30, "each of so few cells has its name");
     Ok(())
 }
+
+/// With `*` after `:has()`, Chromium styles the whole page again whenever a shape is added to the
+/// picture, even if the rule matches nothing.
+#[test]
+fn no_style_rule_selects_every_element_after_has() -> Result<()> {
+    let browser = Browser::open()?;
+    let selectors_of_page = "const selectors = (parent, outer) =>
+            [...parent.cssRules ?? []].flatMap(rule => {
+                const selector = `${outer} ${rule.selectorText ?? ''}`.trim();
+                return [selector, ...selectors(rule, selector)];
+            });
+        return [...document.styleSheets].flatMap(sheet => selectors(sheet, ''));";
+    let selectors = browser.execute(selectors_of_page, &[])?;
+    let mut selectors: Vec<String> = serde_json::from_value(selectors)?;
+
+    selectors.retain(|selector| selector.contains(":has("));
+    ensure!(!selectors.is_empty(), "the style sheets were not read");
+    for selector in selectors {
+        ensure!(!selector.ends_with('*') && !selector.contains("*,"), "`*` in {selector}");
+    }
+    Ok(())
+}
