@@ -93,7 +93,7 @@ Object.assign(window, { crashGuard, filterJson, loadLibrary, startExploring, sto
 if ("waits" in dataset || "leaving" in dataset) {
   await new Promise((resolve) => addEventListener("regionscope-touched", resolve));
 }
-// The page is not at rest until the app has taken over: see web/src/effects/rest.rs.
+// The page is not at rest until the app has taken over: see web/src/effects/busy.rs.
 dataset.busy = "";
 if (dataset.mode === "playground" && !document.hidden) {
   await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
