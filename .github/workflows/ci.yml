@@ -22,7 +22,7 @@ jobs:
     runs-on: ubuntu-latest
     # Ubuntu has its browsers only as snaps; the checks install Debian's.
     container:
-      image: rust:1.95-bookworm
+      image: rust:1.100-bookworm
       # Browsers can crash with Docker's default of 64 MB.
       options: --shm-size=2g
     timeout-minutes: 45
@@ -70,7 +70,7 @@ jobs:
     if: github.event_name != 'pull_request'
     runs-on: ubuntu-latest
     container:
-      image: rust:1.95-bookworm
+      image: rust:1.100-bookworm
       options: --shm-size=2g
     timeout-minutes: 90
     steps:

@@ -38,7 +38,8 @@ fn keyspace_prefix(keyspace: u32) -> Vec<u8> {
 pub(crate) fn in_keyspace(keyspace: u32, key: &Key) -> Key {
     // Decode the key behind the prefix, by dropping each group's padding and marker.
     let mut raw = keyspace_prefix(keyspace);
-    for group in key.bytes().chunks_exact(GROUP_BYTES + 1) {
+    let (groups, _) = key.bytes().as_chunks::<{ GROUP_BYTES + 1 }>();
+    for group in groups {
         let padding = usize::from(0xFF - group[GROUP_BYTES]);
         raw.extend(&group[..GROUP_BYTES.saturating_sub(padding)]);
     }

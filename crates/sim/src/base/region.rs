@@ -87,7 +87,8 @@ impl Key {
     pub fn row(&self) -> Option<u64> {
         // Without the marker after every eight bytes, such a key is `t`, the table ID (8 bytes),
         // `_r` and the row ID (8 bytes). Encoded, that takes three groups of nine bytes.
-        let raw: Vec<u8> = self.0.chunks_exact(9).flat_map(|group| &group[..8]).copied().collect();
+        let (groups, _) = self.0.as_chunks::<9>();
+        let raw: Vec<u8> = groups.iter().flat_map(|group| &group[..8]).copied().collect();
         let row = raw.get(11..19)?.try_into().expect("eight bytes");
         let is_row_key = raw[0] == b't' && &raw[9..11] == b"_r" && self.0.len() == 3 * 9;
         is_row_key.then(|| u64::from_be_bytes(row) ^ SIGN_BIT)
@@ -155,8 +156,8 @@ impl Key {
     /// Whether it begins with a complete memcomparable encoding. PD: `codec.DecodeBytes`.
     pub(crate) fn is_encoded(&self) -> bool {
         // The last group is the first with padding. Its marker is 0xFF minus the padding's length.
-        let mut groups = self.bytes().chunks_exact(9);
-        let Some(last_group) = groups.find(|group| group[8] != 0xFF) else { return false };
+        let (groups, _) = self.bytes().as_chunks::<9>();
+        let Some(last_group) = groups.iter().find(|group| group[8] != 0xFF) else { return false };
         let padding_length = usize::from(0xFF - last_group[8]);
         let Some(data_length) = 8_usize.checked_sub(padding_length) else { return false };
         last_group[data_length..8].iter().all(|byte| *byte == 0)

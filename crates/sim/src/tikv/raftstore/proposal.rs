@@ -162,7 +162,7 @@ pub(crate) fn decode_changes(bytes: &[u8]) -> (u64, Vec<PeerChange>) {
     let (conf_ver, bytes) = bytes.split_at(8);
     // Each change has its kind in byte 0, then eight bytes each of peer id and store id. The role
     // of a removed peer is not encoded, so `Learner` is only a placeholder there.
-    let decode = |change: &[u8]| {
+    let decode = |change: &[u8; CHANGE_BYTES]| {
         let id = PeerId(number(&change[1..9]));
         let store = StoreId(number(&change[9..17]));
         match change[0] {
@@ -172,7 +172,8 @@ pub(crate) fn decode_changes(bytes: &[u8]) -> (u64, Vec<PeerChange>) {
             other => panic!("no change has the kind {other}"),
         }
     };
-    (number(conf_ver), bytes.chunks_exact(CHANGE_BYTES).map(decode).collect())
+    let (changes, _) = bytes.as_chunks::<CHANGE_BYTES>();
+    (number(conf_ver), changes.iter().map(decode).collect())
 }
 
 /// The changes in raft-rs's form. One change is simple; several go through a joint configuration
