@@ -187,7 +187,7 @@ impl Assets {
 
 /// The SHA-256 of `content`, in hexadecimal.
 pub fn digest(content: &[u8]) -> String {
-    format!("{:x}", Sha256::digest(content))
+    format!("{:x}", base16ct::HexDisplay(&Sha256::digest(content)))
 }
 
 fn is_hashed(name: &str) -> bool {
