@@ -17,9 +17,6 @@ struct RequiredProgram {
     package: &'static str,
 }
 
-/// Installs axe-core and Lighthouse.
-const NPM: [RequiredProgram; 1] = [RequiredProgram { programs: &["npm"], package: "npm" }];
-
 /// Hugo comes from Debian, because its npm package only downloads it from elsewhere.
 const HUGO: [RequiredProgram; 1] = [RequiredProgram { programs: &["hugo"], package: "hugo" }];
 
@@ -50,10 +47,10 @@ const WIDE_FONT: &str = "fonts-dejavu-core";
 const GECKODRIVER_VERSION: &str = "0.37.1";
 
 /// The version of the npm package `axe-core`.
-const AXE_VERSION: &str = "4.14.1";
+const AXE_VERSION: &str = "4.14.2";
 
 /// The version of reveal.js.
-const REVEAL_VERSION: &str = "5.2.1";
+const REVEAL_VERSION: &str = "6.0.2";
 
 /// The version of the npm package `scorm-again`.
 const SCORM_AGAIN_VERSION: &str = "3.4.3";
@@ -75,10 +72,6 @@ fn ensure_font(workspace: &Workspace, pattern: &str, package: &str) -> Result<()
         install(workspace, &[package])?;
     }
     Ok(())
-}
-
-pub(crate) fn ensure_npm(workspace: &Workspace) -> Result<()> {
-    find_or_install(workspace, &NPM)
 }
 
 pub(crate) fn ensure_hugo(workspace: &Workspace) -> Result<()> {
@@ -112,21 +105,21 @@ pub(crate) fn ensure_webkit(workspace: &Workspace) -> Result<PathBuf> {
 
 /// Installs axe-core, which checks a page's accessibility, and returns the path of its script.
 pub(crate) fn ensure_axe(workspace: &Workspace) -> Result<PathBuf> {
-    ensure_npm(workspace)?;
+    npm::require_node(workspace)?;
     Ok(npm::ensure_package(workspace, "axe-core", AXE_VERSION)?.join("axe.min.js"))
 }
 
 /// Installs scorm-again, which stands in for a learning platform, and returns the path of its
 /// script for SCORM 1.2.
 pub(crate) fn ensure_scorm_again(workspace: &Workspace) -> Result<PathBuf> {
-    ensure_npm(workspace)?;
+    npm::require_node(workspace)?;
     let package = npm::ensure_package(workspace, "scorm-again", SCORM_AGAIN_VERSION)?;
     Ok(package.join("dist/scorm12.min.js"))
 }
 
 /// Installs reveal.js for the tests of slide decks, and returns its folder of scripts and styles.
 pub(crate) fn ensure_reveal(workspace: &Workspace) -> Result<PathBuf> {
-    ensure_npm(workspace)?;
+    npm::require_node(workspace)?;
     Ok(npm::ensure_package(workspace, "reveal.js", REVEAL_VERSION)?.join("dist"))
 }
 

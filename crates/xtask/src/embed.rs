@@ -20,7 +20,7 @@ use crate::{
 };
 
 /// The version of mdBook, which is on crates.io. Docusaurus has its own in its `package.json`.
-const MDBOOK: &str = "0.5.2";
+const MDBOOK: &str = "0.5.4";
 
 /// The theme from PyPI, which brings MkDocs along.
 const MATERIAL: &str = "mkdocs-material==9.6.14";
@@ -123,7 +123,7 @@ fn hugo(workspace: &Workspace, sources: &Path, site: &Path) -> Result<()> {
 }
 
 fn docusaurus(workspace: &Workspace, sources: &Path, site: &Path) -> Result<()> {
-    browsers::ensure_npm(workspace)?;
+    npm::require_node(workspace)?;
     // Docusaurus publishes other files than Markdown only from `static`.
     write_runbook(workspace, &sources.join("static/runbook"))?;
     npm::install(workspace, sources, &[])?;

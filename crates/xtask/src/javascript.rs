@@ -4,13 +4,13 @@
 use anyhow::Result;
 
 use crate::{
-    browsers, npm,
+    npm,
     workspace::{self, Workspace},
 };
 
 /// Runs ESLint, then tsc for the scripts of pages and for those of workers, then the tests.
 pub(crate) fn check(workspace: &Workspace) -> Result<()> {
-    browsers::ensure_npm(workspace)?;
+    npm::require_node(workspace)?;
     let folder = workspace.root().join("tests/javascript");
     npm::install(workspace, &folder, &["--no-save"])?;
     let run = |tool: &str, flag: &str, configuration: &str| {

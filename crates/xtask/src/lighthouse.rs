@@ -7,14 +7,13 @@ use anyhow::{Context, Result};
 use serde_json::Value;
 
 use crate::{
-    browsers,
     chromium::Chromium,
     npm, page,
     workspace::{self, Workspace},
 };
 
 /// The version of the npm package `lighthouse`.
-const LIGHTHOUSE: &str = "13.5.0";
+const LIGHTHOUSE: &str = "13.9.1";
 
 /// The presets: each with its name, its flags, and the target for its performance score.
 const PRESETS: [(&str, &[&str], u32); 2] =
@@ -32,7 +31,7 @@ const CATEGORIES: [&str; 4] = ["performance", "accessibility", "best-practices",
 /// Serves `dist/`, and prints the median of each score beside its target.
 pub(crate) fn run(workspace: &Workspace) -> Result<()> {
     let chromium = Chromium::find_or_install(workspace)?;
-    browsers::ensure_npm(workspace)?;
+    npm::require_node(workspace)?;
     let package = npm::ensure_package(workspace, "lighthouse", LIGHTHOUSE)?;
     let runner = LighthouseRunner {
         node: workspace::find_on_path(&["node"]).context("no node on the PATH")?,

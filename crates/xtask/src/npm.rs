@@ -5,9 +5,27 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 
 use crate::workspace::{self, Workspace};
+
+/// The oldest major version of Node.js that the checks run on.
+const OLDEST_NODE: u32 = 26;
+
+/// Errors unless a recent Node.js is on the PATH. Debian's is too old, so xtask installs none.
+pub(crate) fn require_node(workspace: &Workspace) -> Result<()> {
+    let version = workspace::stdout_of(workspace.command("node").arg("--version"));
+    ensure!(
+        version.as_deref().and_then(major_version).is_some_and(|major| major >= OLDEST_NODE),
+        "this needs Node.js {OLDEST_NODE} or later on the PATH: see https://nodejs.org/en/download"
+    );
+    Ok(())
+}
+
+/// The first number in the output of `node --version`, such as `v26.1.0`.
+fn major_version(output: &str) -> Option<u32> {
+    output.strip_prefix('v')?.split('.').next()?.parse().ok()
+}
 
 /// The folder of the npm package `name` in `version`, installed on first use. Errors where npm is
 /// missing or cannot install it.

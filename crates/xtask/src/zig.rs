@@ -6,7 +6,7 @@ use anyhow::{Context, Result};
 
 use crate::{quiet, workspace::Workspace};
 
-const ZIGBUILD_VERSION: &str = "0.24.1";
+const ZIGBUILD_VERSION: &str = "0.25.1";
 const ZIG_VERSION: &str = "0.17.1";
 
 /// Zig and cargo-zigbuild, installed below the target folder.
