@@ -44,3 +44,17 @@ fn long_words_get_smaller_and_leave_the_picture_in_its_place() -> Result<()> {
     }
     Ok(())
 }
+
+/// Each smaller size costs the browser several milliseconds, so ordinary sentences must fit.
+#[test]
+fn beside_the_panel_the_views_leave_the_sentence_most_of_its_row() -> Result<()> {
+    let browser = Browser::open()?;
+    let share = "const width = part => document.querySelector(part).offsetWidth;
+        return width('.screen-sentence') / width('.screen-stage');";
+    for (width, height) in [(1280, 720), (1440, 900), (1920, 1080)] {
+        browser.resize(width, height)?;
+        let share: f64 = serde_json::from_value(browser.execute(share, &[])?)?;
+        ensure!(share >= 0.56, "at {width} px, the sentence has {share:.2} of its row");
+    }
+    Ok(())
+}
