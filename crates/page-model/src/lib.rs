@@ -40,8 +40,9 @@ pub struct Model {
     pub shown: Shown,
     /// The messages that wait for the library's download; `None` once it has arrived.
     pub awaiting_library: Option<Vec<Msg>>,
-    /// Whether the work of this animation frame has changed a choice that the components draw as it
-    /// is, such as the console's answers. [`Model::end_frame`] then asks for a redraw.
+    /// Whether something that the components draw has changed: a derived part of the screen, or a
+    /// choice such as the console's answers. [`Model::update`] or [`Model::end_frame`] then asks
+    /// for a redraw.
     has_undrawn_work: bool,
     /// The runs that the story editor plays behind the screen.
     editor_runs: update::editor::EditorRuns,

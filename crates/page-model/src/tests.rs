@@ -23,7 +23,7 @@ use crate::choices::screen::{LayoutMode, ScreenMsg};
 use crate::choices::settings::{Preference, RegionDisplay, StoredValue};
 use crate::choices::share::{Address, AddressMsg, ShareMsg};
 use crate::choices::sheet::SheetKind;
-use crate::messages::{BranchMsg, ClusterMsg, Effect, GuideMsg, Msg, SeekTarget};
+use crate::messages::{BranchMsg, ClusterMsg, Effect, GuideMsg, Msg, SeekTarget, Update};
 use crate::runs::advice::WhyQuestion;
 use crate::runs::bookmarks::BookmarkMsg;
 use crate::runs::landmark::ClusterEvent;
@@ -42,12 +42,26 @@ fn page() -> Model {
 fn send(model: &mut Model, msg: Msg) {
     let mut open = VecDeque::from([msg]);
     while let Some(msg) = open.pop_front() {
-        for effect in model.update(msg).effects {
+        // An animation frame asks for its redraw only when it ends.
+        let update = if matches!(msg, Msg::Frame(_)) {
+            model.update(msg)
+        } else {
+            check_redraw(model, |model| model.update(msg))
+        };
+        for effect in update.effects {
             if let Effect::Send(next) | Effect::SendNextTurn(next) = effect {
                 open.push_back(next);
             }
         }
     }
+}
+
+/// Runs `work`, which has to ask for a redraw if it changes the screen. The app draws only then.
+fn check_redraw(model: &mut Model, work: impl FnOnce(&mut Model) -> Update) -> Update {
+    let old_parts = model.shown.drawn_parts();
+    let update = work(model);
+    assert!(update.redraw || model.shown.drawn_parts() == old_parts, "a change is not drawn");
+    update
 }
 
 fn is_bookmarked(model: &Model) -> bool {
@@ -57,8 +71,15 @@ fn is_bookmarked(model: &Model) -> bool {
 /// One frame of 16 ms in which all work is done.
 fn frame(model: &mut Model) {
     send(model, Msg::Frame(16.0));
-    while model.work_slice() {}
-    model.end_frame();
+    finish_frame(model);
+}
+
+/// Does all the work of the frame that has begun, and ends it.
+fn finish_frame(model: &mut Model) -> Update {
+    check_redraw(model, |model| {
+        while model.work_slice() {}
+        model.end_frame()
+    })
 }
 
 /// As many frames as it takes to replay a run.

@@ -67,7 +67,9 @@ impl Model {
         if !msg.is_background() {
             self.runs.playback.note_input(matches!(msg, Msg::Seek(SeekTarget::SliderPosition(_))));
         }
-        let has_caught_up = was_scrubbing && !self.runs.playback.is_scrubbing() && self.refresh();
+        if was_scrubbing && !self.runs.playback.is_scrubbing() {
+            self.refresh();
+        }
 
         // The activity, such as a lesson or a drill, may replace or ignore the message.
         let is_from_worker = matches!(msg, Msg::Comparison(_) | Msg::Search(_));
@@ -80,7 +82,8 @@ impl Model {
             self.choices.interaction_count += 1;
         }
         update.effects.extend(self.sync_editor());
-        update.redraw |= self.refresh() || has_caught_up;
+        self.refresh();
+        update.redraw |= std::mem::take(&mut self.has_undrawn_work);
         update
     }
 

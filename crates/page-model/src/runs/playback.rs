@@ -48,7 +48,8 @@ pub struct Playback {
     pub(crate) since_view_ms: f64,
     /// The number of notable events at that time.
     seen_events: usize,
-    /// Whether the run was still being replayed at the end of the last frame.
+    /// Whether a frame has worked on a replay whose end is not drawn and saved yet. A short replay
+    /// begins and ends within one frame.
     pub(crate) was_replaying: bool,
     /// The time that all animation frames have taken together.
     pub(crate) wall_ms: f64,
@@ -162,7 +163,6 @@ impl Playback {
 
     /// Ends a frame of a replay. Returns whether the replay's progress should be drawn now.
     pub(crate) fn end_replay_frame(&mut self) -> bool {
-        self.was_replaying = true;
         let is_view_due = self.since_view_ms >= FAST_VIEW_INTERVAL_MS;
         if is_view_due {
             self.since_view_ms = 0.0;

@@ -129,6 +129,33 @@ fn a_link_keeps_the_visited_event_and_the_selection() {
     assert_link_shows_the_same(&mut sender);
 }
 
+/// How many frames a replay takes depends on the machine, so its end must not depend on that.
+#[test]
+fn a_link_is_drawn_and_saved_after_a_replay_of_one_frame_or_of_several() {
+    for earlier_frame_count in [0, 2] {
+        let mut model = page();
+        for _ in 0..5 {
+            send(&mut model, TICK);
+        }
+        let fragment = link_of(&mut model).replace('#', "");
+        send(&mut model, TICK);
+        let address = Address { fragment, ..Address::default() };
+        send(&mut model, Msg::Address(AddressMsg::Fragment(address)));
+
+        for _ in 0..earlier_frame_count {
+            model.work_slice();
+            model.end_frame();
+        }
+        assert!(model.is_replaying());
+        let update = finish_frame(&mut model);
+
+        assert_eq!(model.runs.shown_at(), Millis(5_000));
+        assert!(update.redraw, "after {earlier_frame_count} frames");
+        let is_saved = update.effects.iter().any(|effect| matches!(effect, Effect::PersistRuns(_)));
+        assert!(is_saved, "after {earlier_frame_count} frames");
+    }
+}
+
 #[test]
 fn a_link_into_the_tour_leaves_the_later_pictures_to_the_tour() {
     let mut sender = front_page();

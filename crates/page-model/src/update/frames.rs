@@ -178,6 +178,7 @@ impl Model {
             return self.work_on_editor();
         }
         if self.runs.current.is_replaying() {
+            self.runs.playback.was_replaying = true;
             self.echo_lesson_steps();
             return self.replay_slice();
         }
@@ -267,7 +268,7 @@ impl Model {
         let mut update = self.show_frame();
         let mut effects = self.sync_lesson();
         effects.extend(self.sync_editor());
-        update.redraw |= self.refresh();
+        self.refresh();
         effects.extend(self.sync_comparison());
         update.redraw |= std::mem::take(&mut self.has_undrawn_work) || !effects.is_empty();
         update.effects.extend(effects);
