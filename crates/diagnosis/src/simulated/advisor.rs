@@ -57,14 +57,15 @@ impl Advice {
 impl Advisor {
     /// Starts a search for advice on the issues within `scope` that the cluster has now.
     pub fn new(cluster: &Cluster, scope: HealthScope) -> Advisor {
-        Advisor::with_repairs(cluster, scope, Vec::new())
+        Advisor::with_repairs(cluster, CureGoal::new(cluster, scope), Vec::new())
     }
 
     /// Like [`Advisor::new`], for a caller that knows the faults. Its `repairs` are tried first,
-    /// and the cures of the diagnosis only for what they leave broken.
+    /// and the cures of the diagnosis only for what they leave broken. Without a `goal`, there is
+    /// nothing to try.
     pub fn with_repairs(
         cluster: &Cluster,
-        scope: HealthScope,
+        goal: Option<CureGoal>,
         repairs: Vec<PlayableCure>,
     ) -> Advisor {
         let replay = Replay::from_cluster(cluster);
@@ -73,11 +74,6 @@ impl Advisor {
             let is_replaced = cluster.replaced_stores().any(|id| id == store.id());
             !store.has_process() && !store.has_lost_disk() && !is_replaced
         });
-        let mut goal = CureGoal::new(cluster, scope);
-        // The health check does not notice every fault, such as a slow link.
-        if goal.is_none() && !repairs.is_empty() {
-            goal = Some(CureGoal::Healthy(scope));
-        }
         let attempt = goal.map(|goal| {
             CureAttempt::new(replay.clone(), goal, StoppedStores::Return).starting_with(repairs)
         });

@@ -44,6 +44,8 @@ pub(super) struct CureAttempt {
     steps: Vec<Request>,
     /// The cures so far. One that has not helped once does not help a second time.
     tried_cures: Vec<PlayableCure>,
+    /// The caller's repairs that have yet to begin. They come before any diagnosis.
+    repairs: VecDeque<PlayableCure>,
     /// The rest of the present cure.
     pending_requests: VecDeque<Request>,
     /// When the next step or diagnosis is due.
@@ -76,6 +78,7 @@ impl CureAttempt {
             stores_that_ran: BTreeSet::new(),
             steps: Vec::new(),
             tried_cures: Vec::new(),
+            repairs: VecDeque::new(),
             pending_requests: VecDeque::new(),
             next_due: Millis::ZERO,
             last_step_at: Millis::ZERO,
@@ -83,10 +86,9 @@ impl CureAttempt {
         }
     }
 
-    /// Lets the attempt carry out these cures before its first diagnosis.
-    pub(super) fn starting_with(mut self, cures: Vec<PlayableCure>) -> CureAttempt {
-        self.pending_requests = cures.iter().flat_map(|cure| cure.requests.clone()).collect();
-        self.tried_cures = cures;
+    /// Lets the attempt carry out these repairs before its first diagnosis.
+    pub(super) fn starting_with(mut self, repairs: Vec<PlayableCure>) -> CureAttempt {
+        self.repairs = repairs.into();
         self
     }
 
@@ -127,10 +129,18 @@ impl CureAttempt {
         if let Some(request) = self.pending_requests.pop_front() {
             return self.carry_out(request);
         }
-        let issues = self.cluster.health_of(self.goal.scope());
-        let fails_precheck = self.goal.fails_precheck(&self.cluster);
-        if !issues.is_empty() || fails_precheck || self.is_about_to_change() {
-            self.start_next_cure(&issues, fails_precheck);
+        if let Some(repair) = self.repairs.pop_front() {
+            // An earlier repair may have made this one needless, and the copy would refuse it.
+            if self.can_begin(&repair) {
+                self.begin_cure(repair);
+            }
+            return true;
+        }
+
+        let issues = self.goal.issues(&self.cluster);
+        let has_other_fault = self.goal.has_other_fault(&self.cluster);
+        if !issues.is_empty() || has_other_fault || self.is_about_to_change() {
+            self.start_next_cure(&issues, has_other_fault);
             return true;
         }
 
@@ -160,9 +170,9 @@ impl CureAttempt {
         now
     }
 
-    /// Queues the most urgent untried cure for these issues, unless the previous one still needs
-    /// time to take effect.
-    fn start_next_cure(&mut self, issues: &[HealthIssue], fails_precheck: bool) {
+    /// Queues the most urgent untried cure for these issues, or for the goal's
+    /// [other fault](CureGoal::has_other_fault), unless the previous cure still needs time.
+    fn start_next_cure(&mut self, issues: &[HealthIssue], has_other_fault: bool) {
         let now = self.cluster.now();
         self.next_due = now.after(DIAGNOSE_EVERY_MS);
         // While a recovery makes progress, keep postponing the next cure. The end of a recovery
@@ -170,7 +180,7 @@ impl CureAttempt {
         if self.cluster.pd().recovery().stage().is_running() && self.awaits_only_running_stores() {
             self.next_cure_at = now.after(SETTLE_MS);
         }
-        if now < self.next_cure_at || (issues.is_empty() && !fails_precheck) {
+        if now < self.next_cure_at || (issues.is_empty() && !has_other_fault) {
             return;
         }
 
@@ -180,14 +190,13 @@ impl CureAttempt {
             .chain(playable_cures(&self.cluster, self.stopped));
         let is_next = |cure: &PlayableCure| {
             self.tried_cures.iter().all(|tried| tried.requests != cure.requests)
-                && (self.concerns(cure, issues) || (fails_precheck && is_for_replicas(cure)))
+                && (self.concerns(cure, issues)
+                    || (has_other_fault && self.goal.is_helped_by(cure)))
         };
         let Some(cure) = cures.find(is_next) else { return };
 
         // A cure whose first command is refused now may be accepted at a later diagnosis.
-        if let Some(Request::Command(first)) = cure.requests.first()
-            && self.cluster.check_command(first).is_err()
-        {
+        if !self.can_begin(&cure) {
             return;
         }
 
@@ -196,9 +205,19 @@ impl CureAttempt {
         if now > self.last_step_at {
             self.steps.push(Request::Wait(Wait::For(now.since(self.last_step_at))));
         }
+        self.begin_cure(cure);
+    }
+
+    /// Whether the copy accepts the first command of a cure. Later ones depend on its effect.
+    fn can_begin(&self, cure: &PlayableCure) -> bool {
+        let Some(Request::Command(first)) = cure.requests.first() else { return true };
+        self.cluster.check_command(first).is_ok()
+    }
+
+    fn begin_cure(&mut self, cure: PlayableCure) {
         self.pending_requests = cure.requests.iter().cloned().collect();
         self.tried_cures.push(cure);
-        self.next_due = now;
+        self.next_due = self.cluster.now();
     }
 
     /// The cure that starts stopped members of which a rebuilt PD has no record. The diagnosis has
@@ -272,6 +291,7 @@ impl CureAttempt {
     /// can go on.
     fn carry_out(&mut self, request: Request) -> bool {
         let now = self.cluster.now();
+        let mut ends_at = now;
         match &request {
             Request::Command(command) => {
                 // A refused command ends the cure, except for `operator add`. PD runs only one
@@ -279,8 +299,12 @@ impl CureAttempt {
                 if self.cluster.apply(command).is_err() {
                     return matches!(command, Command::Pd(PdCommand::AddOperator(_)));
                 }
-                let is_last = self.pending_requests.is_empty();
+                let is_last = self.pending_requests.is_empty() && self.repairs.is_empty();
                 self.next_due = if is_last { now } else { now.after(TYPING_MS) };
+            }
+            Request::Wait(Wait::For(ms)) => {
+                ends_at = now.after(*ms);
+                self.next_due = ends_at;
             }
             Request::Wait(wait) => match wait_status(wait, &self.cluster) {
                 ConditionStatus::Holds => {}
@@ -294,8 +318,8 @@ impl CureAttempt {
             Request::Query(_) => {}
         }
         self.steps.push(request);
-        self.last_step_at = now;
-        self.next_cure_at = now.after(SETTLE_MS);
+        self.last_step_at = ends_at;
+        self.next_cure_at = ends_at.after(SETTLE_MS);
         true
     }
 
@@ -366,9 +390,4 @@ impl CureAttempt {
             ending: self.ending.clone(),
         }
     }
-}
-
-/// Whether a cure may end what keeps a healthy table from passing `precheck`.
-fn is_for_replicas(cure: &PlayableCure) -> bool {
-    cure.code == Code::TiflashMissing || cure.restores()
 }

@@ -1,21 +1,24 @@
-//! The goal of a search for advice: health, or for a healthy table the rest of `precheck`.
+//! The goal of a search for advice: the state in which a copy of the cluster counts as cured.
 
-use sim::health::{HealthIssue, HealthScope};
+use sim::health::{Code, Diagnosis, HealthIssue, HealthScope};
 use sim::{Cluster, TableId};
 
-use super::TableCheck;
+use super::{PlayableCure, TableCheck};
 
 #[derive(Clone, Copy)]
-pub(super) enum CureGoal {
+pub enum CureGoal {
     /// The scope passes the health check.
     Healthy(HealthScope),
     /// A table that is healthy already passes the rest of `precheck` too.
     PassesPrecheck(TableId),
+    /// The cluster no longer has this finding, which lies in no table, Region or store. Halted
+    /// scheduling and a stopped member of PD are such findings.
+    EndsFinding(Code),
 }
 
 impl CureGoal {
     /// The goal for a `scope` of the `cluster`. `None` if nothing is wrong with it.
-    pub(super) fn new(cluster: &Cluster, scope: HealthScope) -> Option<CureGoal> {
+    pub fn new(cluster: &Cluster, scope: HealthScope) -> Option<CureGoal> {
         if !cluster.health_of(scope).is_empty() {
             return Some(CureGoal::Healthy(scope));
         }
@@ -23,18 +26,33 @@ impl CureGoal {
         (!TableCheck::new(cluster, table).passes()).then_some(CureGoal::PassesPrecheck(table))
     }
 
-    pub(super) fn scope(self) -> HealthScope {
+    /// The issues that the health check finds in the goal's part of the `cluster`.
+    pub(super) fn issues(self, cluster: &Cluster) -> Vec<HealthIssue> {
         match self {
-            CureGoal::Healthy(scope) => scope,
-            CureGoal::PassesPrecheck(table) => HealthScope::Table(table),
+            CureGoal::Healthy(scope) => cluster.health_of(scope),
+            CureGoal::PassesPrecheck(table) => cluster.health_of(HealthScope::Table(table)),
+            CureGoal::EndsFinding(_) => Vec::new(),
         }
     }
 
-    /// Whether the goal asks for more than health, and the `cluster` still lacks that.
-    pub(super) fn fails_precheck(self, cluster: &Cluster) -> bool {
+    /// Whether the `cluster` misses the goal by a fault that the health check does not find.
+    pub(super) fn has_other_fault(self, cluster: &Cluster) -> bool {
         match self {
             CureGoal::Healthy(_) => false,
             CureGoal::PassesPrecheck(table) => !TableCheck::new(cluster, table).passes(),
+            CureGoal::EndsFinding(code) => {
+                let findings = Diagnosis::from_facts(&cluster.facts()).findings;
+                findings.iter().any(|finding| finding.code == code)
+            }
+        }
+    }
+
+    /// Whether a cure may end that other fault.
+    pub(super) fn is_helped_by(self, cure: &PlayableCure) -> bool {
+        match self {
+            CureGoal::Healthy(_) => false,
+            CureGoal::PassesPrecheck(_) => cure.code == Code::TiflashMissing || cure.restores(),
+            CureGoal::EndsFinding(code) => cure.code == code,
         }
     }
 }

@@ -19,7 +19,7 @@ use ::commands::Request;
 pub use advisor::{Advice, Advisor};
 use cluster_snapshot::Snapshot;
 pub use ending::Ending;
-pub use goal::needs_repair;
+pub use goal::{CureGoal, needs_repair};
 pub use replica_stages::awaited_replicas;
 use sim::command::MachineCommand;
 use sim::health::{Code, Diagnosis, Facts, ProcessState, Severity};

@@ -9,6 +9,7 @@ use scenario::{ConsoleOutcome, IssuedRequest, Query, Request, Run};
 use sim::health::HealthScope;
 use sim::{Cluster, Millis};
 use tool_output::answer::{Advice, Advisor};
+use view::judgement::Subject;
 use view::state::cluster_view::ClusterView;
 use view::why::{self, Question};
 use view::{Projector, guide};
@@ -30,7 +31,10 @@ pub struct AskedFault {
     pub asked: WhyQuestion,
     /// The clusters that have the fault.
     pub clusters: Vec<usize>,
-    pub scope: HealthScope,
+    /// The subject whose repairs are tried first.
+    pub subject: Subject,
+    /// The part that has to become healthy. `None` for a harm to the cluster as a whole.
+    pub scope: Option<HealthScope>,
     /// The `serial` of the session.
     pub session: u32,
     pub(crate) action_count: usize,
@@ -120,8 +124,9 @@ impl AdviceQueue {
     pub(crate) fn start_for_question(&mut self, fault: AskedFault, run: &Run) {
         let cluster = |index: usize| &run.clusters()[index].cluster;
         let project = |index: usize| Projector::default().project(cluster(index));
-        let advisor =
-            |index: &usize| guide::advisor(cluster(*index), &project(*index), fault.scope);
+        let advisor = |index: &usize| {
+            guide::advisor(cluster(*index), &project(*index), fault.subject, fault.scope)
+        };
         let advisors = fault.clusters.iter().map(advisor).collect();
         let view = Rc::new(project(fault.asked.cluster));
         let fix = Some(Rc::new(SuggestedFix { view, advice: None }));

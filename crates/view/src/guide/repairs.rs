@@ -2,30 +2,65 @@
 //! behind "What helps".
 
 use commands::{Request, Wait};
-use diagnosis::simulated::{Advisor, PlayableCure};
+use diagnosis::simulated::{Advisor, CureGoal, PlayableCure};
 use sim::command::MachineCommand;
 use sim::health::{Code, HealthScope};
 use sim::ids::SECOND;
 use sim::pd::membership::identity::CLUSTER_ID;
 use sim::pd::membership::leader::LEASE_MS;
+use sim::sorted::StableSort;
 use sim::{Cluster, Command, PdCommand, StoreId};
 
 use super::cures::action_for_cure;
 use super::quick_action::{self, QuickAction, command_request, pd_recover_requests};
-use crate::judgement::{Explanation, Repair};
+use crate::judgement::{Explanation, Repair, Subject};
 use crate::state::flags::StoreFault;
 use crate::{ClusterView, Lang};
 
 /// The `--alloc-id` for `pd-recover`, which has to be above every ID in the cluster.
 const SAFE_ALLOC_ID: u64 = 100_000_000;
 
-/// Starts the search for what helps a `scope`. It tries the repairs of that scope's explanations
-/// first, as the filled button does. `view` shows the `cluster` as it is now.
-pub fn advisor(cluster: &Cluster, view: &ClusterView, scope: HealthScope) -> Advisor {
-    let repairs = Explanation::all_repairs(view, scope.into());
+/// Starts the search for what helps a `subject`. It tries the repairs of that subject's
+/// explanations first, in the order of the filled button. `scope` is the part that has to become
+/// healthy, if the harm lies in one. `view` shows the `cluster` as it is now.
+pub fn advisor(
+    cluster: &Cluster,
+    view: &ClusterView,
+    subject: Subject,
+    scope: Option<HealthScope>,
+) -> Advisor {
+    let mut repairs = Explanation::all_repairs(view, subject);
     // The advisor tries by itself what giving stores up would cost.
-    let others = repairs.iter().filter(|repair| !repair.gives_up());
-    Advisor::with_repairs(cluster, scope, others.filter_map(|repair| cure(repair, view)).collect())
+    repairs.retain(|repair| !repair.gives_up());
+    repairs.stable_sort_by_key(|repair| !repair.comes_first());
+    start_each_store_once(&mut repairs);
+    let cures = repairs.iter().filter_map(|repair| cure(repair, view)).collect();
+
+    let health_goal = scope.and_then(|scope| CureGoal::new(cluster, scope));
+    Advisor::with_repairs(cluster, health_goal.or_else(|| finding_goal(view, subject)), cures)
+}
+
+/// Removes from each [`Repair::Start`] the stores that an earlier one starts. Two harms can share a
+/// stopped store, and starting it a second time would be refused.
+fn start_each_store_once(repairs: &mut Vec<Repair>) {
+    let mut started = Vec::new();
+    for repair in repairs.iter_mut() {
+        if let Repair::Start(stores) = repair {
+            stores.retain(|store| !started.contains(store));
+            started.extend_from_slice(stores);
+        }
+    }
+    repairs.retain(|repair| !matches!(repair, Repair::Start(stores) if stores.is_empty()));
+}
+
+/// The goal for a harm that the health check does not notice, such as a slow link: the end of the
+/// finding that names one of its causes. Dropped messages have no finding of their own, so there
+/// the goal is the end of the most important one, such as a pending peer.
+fn finding_goal(view: &ClusterView, subject: Subject) -> Option<CureGoal> {
+    let causes = Explanation::gravest(view, subject)?.causes;
+    let own_finding = causes.iter().find_map(|cause| view.findings.get(cause.code()));
+    let finding = own_finding.or(view.findings.faults.first())?;
+    Some(CureGoal::EndsFinding(finding.code))
 }
 
 /// The one-click action that carries out a repair.

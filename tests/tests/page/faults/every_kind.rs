@@ -1,6 +1,6 @@
 //! Plays every fault of the simulator, of pd-ctl and of TiUP in the playground, alone and in pairs.
 //! Wherever one does harm, the screen names it, and the filled button ends the harm or says that
-//! nothing can.
+//! nothing can. "What helps" begins with the button's repair.
 
 use anyhow::{Result, bail, ensure};
 use commands::CommandTool;
@@ -183,6 +183,14 @@ fn check_explanation(screen: &mut Screen, faults: &[Fault], harmful: &[Fault]) -
     [words, why, verdict(screen)].iter().try_for_each(|text| check_wording(text))
 }
 
+/// Checks that "What helps" begins with the repair of the filled button.
+fn check_advice(screen: &mut Screen, repair: &str) -> Result<()> {
+    let titles = screen.what_helps();
+    let agrees = titles.first().is_some_and(|title| title.contains(repair));
+    ensure!(agrees, "the filled button says “{repair}”, and What helps {titles:?}");
+    Ok(())
+}
+
 /// Follows the filled button until the harm has ended, or the button says that nothing ends it.
 fn check_repair(screen: &mut Screen) -> Result<()> {
     let mut followed = Vec::new();
@@ -193,6 +201,9 @@ fn check_repair(screen: &mut Screen) -> Result<()> {
         match screen.suggestion() {
             Some(Suggestion::Do(action)) => {
                 check_wording(&action.label)?;
+                if followed.is_empty() {
+                    check_advice(screen, &action.label)?;
+                }
                 let refusals = screen.choose(&action);
                 ensure!(refusals.is_empty(), "“{}” is refused: {refusals:?}", action.label);
                 followed.push(action.label);

@@ -166,6 +166,18 @@ fn what_helps_begins_with_the_repair_of_the_filled_button() {
 }
 
 #[test]
+fn what_helps_repairs_two_harms_that_share_a_store() {
+    for (lines, repair) in [
+        ("stop store 1,502,503; unmount disk of 1", "Start TiFlash 502 and 503"),
+        ("pause store 1,502,503", "Resume TiFlash 502 and 503"),
+    ] {
+        let mut screen = after(&format!("{lines}; wait 2m"));
+
+        assert_explained(&mut screen, "TiFlash 502 and 503", repair);
+    }
+}
+
+#[test]
 fn lost_disks_are_no_stopped_stores() {
     let lose_both = "stop store 502,503; lose disk of 502; lose disk of 503; wait 1m";
     let mut screen = after(&format!("{lose_both}; add store 504 tiflash zone dc2; wait 2m"));

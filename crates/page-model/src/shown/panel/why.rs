@@ -6,7 +6,7 @@ use std::rc::Rc;
 use scenario::Run;
 use sim::RegionId;
 use view::EntityRef;
-use view::judgement::Subject;
+use view::judgement::{Explanation, Subject};
 use view::narrator::{Mechanism, ReleaseFix, StageList, harms_with_causes, stage_list_for};
 use view::why::{CausePath, Question, WhySummary, broken_scope, harmed_scope};
 
@@ -253,10 +253,13 @@ impl Explainer<'_> {
         }
         // The gravest harm comes first, as it does for the filled button.
         let harmed = subject.and_then(|subject| harmed_scope(subject, view));
+        let scope = harmed.or_else(|| broken_scope(asked.question, cluster));
+        let has_harm = |subject: &Subject| Explanation::gravest(view, *subject).is_some();
         Some(AskedFault {
             asked,
             clusters: clusters.to_vec(),
-            scope: harmed.or_else(|| broken_scope(asked.question, cluster))?,
+            subject: subject.filter(has_harm).or(scope.map(Subject::from))?,
+            scope,
             session: runs.on_screen().serial,
             action_count: runs.on_screen().actions().list.len(),
             cursor: runs.playback.cursor,

@@ -84,8 +84,7 @@ impl Explanation {
 
     /// The causes up to the one that the filled button takes back first, or else all.
     pub(super) fn causes_up_to_repair(&self, view: &ClusterView) -> &[Cause] {
-        let is_taken_back =
-            |cause| Repair::for_cause(cause, view).is_some_and(|repair| repair.comes_first());
+        let is_taken_back = |cause| Repair::for_cause(cause, view).iter().any(Repair::comes_first);
         let first = self.causes.iter().position(is_taken_back);
         first.map_or(&self.causes, |index| &self.causes[..=index])
     }

@@ -53,7 +53,7 @@ impl Repair {
             return Vec::new();
         }
         let mut repairs =
-            without_repeats(causes.iter().filter_map(|cause| Repair::for_cause(cause, view)));
+            without_repeats(causes.iter().flat_map(|cause| Repair::for_cause(cause, view)));
 
         if let Harm::Outage(Outage::Regions(FailingRegions { kind, .. })) = harm {
             match kind {
@@ -74,9 +74,9 @@ impl Repair {
         repairs
     }
 
-    /// `None` if the cause takes a cure of the diagnosis, passes by itself, or is final.
-    pub(super) fn for_cause(cause: &Cause, view: &ClusterView) -> Option<Repair> {
-        Some(match cause {
+    /// Empty if the cause takes a cure of the diagnosis, passes by itself, or is final.
+    pub(super) fn for_cause(cause: &Cause, view: &ClusterView) -> Vec<Repair> {
+        let repair = match cause {
             // `pd-recover` has to wait until the new PD has a leader.
             Cause::PdLostIdentity if view.pd.has_wrong_cluster_id() => Repair::RebuildPd,
             Cause::PdMembersStopped(_) => Repair::StartPd,
@@ -86,20 +86,24 @@ impl Repair {
                 let has_survivor =
                     members.any(|member| member.can_start || member.role != MemberRole::Stopped);
                 if !has_survivor || has_pd_majority(total - lost.len(), total) {
-                    return None;
+                    return Vec::new();
                 }
                 Repair::RestartPdFromSurvivor
             }
             Cause::Store(StoreTrouble::Stopped, stores) => Repair::Start(stores.clone()),
             Cause::Store(StoreTrouble::Paused, stores) => Repair::Resume(stores.clone()),
-            // These commands take one store. The next is repaired once this one is.
-            Cause::Store(StoreTrouble::ApplyPaused, stores) => Repair::ResumeApply(stores[0]),
-            Cause::Store(StoreTrouble::SlowDisk, stores) => Repair::SpeedUpDisk(stores[0]),
+            // These two commands take one store, so each store gets a repair of its own.
+            Cause::Store(StoreTrouble::ApplyPaused, stores) => {
+                return stores.iter().copied().map(Repair::ResumeApply).collect();
+            }
+            Cause::Store(StoreTrouble::SlowDisk, stores) => {
+                return stores.iter().copied().map(Repair::SpeedUpDisk).collect();
+            }
             Cause::Store(StoreTrouble::DiskFull | StoreTrouble::LowSpace, stores) => {
                 let mut filled = stores.clone();
                 filled.retain(|id| view.matrix.store(*id).is_some_and(|disk| disk.has_other_files));
                 if filled.is_empty() {
-                    return None;
+                    return Vec::new();
                 }
                 Repair::FreeDisks(filled)
             }
@@ -108,8 +112,9 @@ impl Repair {
             Cause::TooFewStores { engine, count, wanted } => {
                 Repair::AddStores(*engine, wanted - count)
             }
-            _ => return None,
-        })
+            _ => return Vec::new(),
+        };
+        vec![repair]
     }
 }
 
