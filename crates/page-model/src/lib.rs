@@ -43,7 +43,7 @@ pub struct Model {
     /// Whether something that the components draw has changed: a derived part of the screen, or a
     /// choice such as the console's answers. [`Model::update`] or [`Model::end_frame`] then asks
     /// for a redraw.
-    has_undrawn_work: bool,
+    needs_redraw: bool,
     /// The runs that the story editor plays behind the screen.
     editor_runs: update::editor::EditorRuns,
 }
@@ -80,7 +80,7 @@ impl Model {
             choices: Choices::default(),
             shown: Shown::default(),
             awaiting_library: None,
-            has_undrawn_work: false,
+            needs_redraw: false,
             editor_runs: Default::default(),
         };
         model.list_incidents();

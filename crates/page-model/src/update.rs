@@ -83,7 +83,7 @@ impl Model {
         }
         update.effects.extend(self.sync_editor());
         self.refresh();
-        update.redraw |= std::mem::take(&mut self.has_undrawn_work);
+        update.redraw |= std::mem::take(&mut self.needs_redraw);
         update
     }
 

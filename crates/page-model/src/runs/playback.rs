@@ -48,9 +48,8 @@ pub struct Playback {
     pub(crate) since_view_ms: f64,
     /// The number of notable events at that time.
     seen_events: usize,
-    /// Whether a frame has worked on a replay whose end is not drawn and saved yet. A short replay
-    /// begins and ends within one frame.
-    pub(crate) was_replaying: bool,
+    /// Set by each slice of a replay, and cleared once the replay's end is drawn and saved.
+    pub(crate) is_replay_end_pending: bool,
     /// The time that all animation frames have taken together.
     pub(crate) wall_ms: f64,
     /// The part of that time in which the clock was running.

@@ -195,7 +195,7 @@ impl Model {
 
         if !rehearsal.is_over() {
             let result = rehearsal.work_slice();
-            self.has_undrawn_work |= result.is_some();
+            self.needs_redraw |= result.is_some();
             editor.results.extend(result);
             return true;
         }
@@ -205,7 +205,7 @@ impl Model {
         {
             editor.offer_goals(OfferedGoals::from_lesson(&parsed.scenario));
         }
-        self.has_undrawn_work = true;
+        self.needs_redraw = true;
         false
     }
 
@@ -248,6 +248,6 @@ impl Model {
         if let Some(editor) = self.choices.classroom.editor_mut() {
             editor.has_picture = true;
         }
-        self.has_undrawn_work = true;
+        self.needs_redraw = true;
     }
 }

@@ -178,7 +178,7 @@ impl Model {
             return self.work_on_editor();
         }
         if self.runs.current.is_replaying() {
-            self.runs.playback.was_replaying = true;
+            self.runs.playback.is_replay_end_pending = true;
             self.echo_lesson_steps();
             return self.replay_slice();
         }
@@ -257,7 +257,7 @@ impl Model {
             if let EndedSearch::Request(search) = ended {
                 self.choices.console.show_advice(&search, self.choices.lang);
             }
-            self.has_undrawn_work = true;
+            self.needs_redraw = true;
         }
         self.runs.advice.is_searching()
     }
@@ -270,7 +270,7 @@ impl Model {
         effects.extend(self.sync_editor());
         self.refresh();
         effects.extend(self.sync_comparison());
-        update.redraw |= std::mem::take(&mut self.has_undrawn_work) || !effects.is_empty();
+        update.redraw |= std::mem::take(&mut self.needs_redraw) || !effects.is_empty();
         update.effects.extend(effects);
         update
     }
@@ -307,7 +307,7 @@ impl Model {
         }
 
         // Save regularly during play, and once when a replay has ended.
-        let has_replay_ended = std::mem::take(&mut self.runs.playback.was_replaying);
+        let has_replay_ended = std::mem::take(&mut self.runs.playback.is_replay_end_pending);
         let is_save_due = is_playing && self.runs.since_save_ms >= SAVE_INTERVAL_MS;
         let effects =
             if is_save_due || has_replay_ended { vec![self.persist_runs()] } else { Vec::new() };

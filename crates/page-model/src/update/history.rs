@@ -147,7 +147,7 @@ impl Model {
         if self.runs.past_replay.is_under_way() {
             return true;
         }
-        self.has_undrawn_work = true;
+        self.needs_redraw = true;
         false
     }
 

@@ -121,7 +121,7 @@ impl Model {
             && (self.choices.exercise.saw_solution || self.state().is_solved());
         if should_reveal && let Some(lesson) = self.choices.classroom.lesson_mut() {
             lesson.is_revealed = true;
-            self.has_undrawn_work = true;
+            self.needs_redraw = true;
         }
         let mut effects = self.enter_stage(stage);
         effects.extend(self.record_explained_failure());
@@ -166,7 +166,7 @@ impl Model {
         }
 
         self.choices.viewing.follow_lesson(stage, &scenario);
-        self.has_undrawn_work = true;
+        self.needs_redraw = true;
         effects
     }
 

@@ -8,8 +8,7 @@ use crate::choices::state::State;
 use crate::runs::Runs;
 
 impl Model {
-    /// Updates dependent state, and derives the screen. If that changes the screen, the message or
-    /// the animation frame asks for a redraw at its end, whichever handler has called this.
+    /// Updates dependent state, and derives the screen. Sets `needs_redraw` if that has changed.
     pub fn refresh(&mut self) {
         self.record_exercise_status();
         self.end_visit_if_left();
@@ -26,7 +25,7 @@ impl Model {
         self.mark_act_seen();
         // A zoom that has lost its Regions must not return with them.
         self.choices.filter.zoom_range = self.shown.regions().zoom_range;
-        self.has_undrawn_work |= self.shown.drawn_parts() != old_parts;
+        self.needs_redraw |= self.shown.drawn_parts() != old_parts;
     }
 
     /// Ends a visit once time passes, or once the visitor enlarges a Region other than the event's.

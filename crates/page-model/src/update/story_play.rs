@@ -90,7 +90,7 @@ impl Model {
         self.show_newest_view();
         // The scene of a step's first phase has not been derived yet.
         self.refresh();
-        self.has_undrawn_work = true;
+        self.needs_redraw = true;
         self.update_line(StepPlay::tell_phase);
         self.tell_cluster_work();
     }
@@ -117,7 +117,7 @@ impl Model {
         let Some(line) = choose(play, &context) else { return };
 
         frame.unsent_progress = Some(progress(play, &line));
-        self.has_undrawn_work = true;
+        self.needs_redraw = true;
         if play.is_reading() {
             // After this hold, the step's speed begins low again.
             self.runs.pace.hold_ms = play.hold_ms();
