@@ -9,7 +9,7 @@ use super::attempt::CureAttempt;
 use super::goal::CureGoal;
 use super::{Ending, PlayableCure, StoppedStores};
 
-/// The steps that made one scope pass the health check in a copy of the cluster, and their cost.
+/// The steps that made a copy of the cluster reach a [`CureGoal`], and their cost.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Advice {
     /// The commands and waits; empty if time alone helps. Typing a command takes a second, which is
@@ -19,10 +19,12 @@ pub struct Advice {
     pub cluster_name: Option<String>,
     /// The cures that the steps carry out.
     pub cures: Vec<PlayableCure>,
-    /// How long it took until the scope was healthy, in simulated milliseconds.
+    /// How long it took until the goal was reached, in simulated milliseconds.
     pub takes_ms: u64,
     /// The stores that can never return afterwards.
     pub gives_up: Vec<StoreId>,
+    /// Those of them whose data it takes for lost. The others ran, and were being scaled in.
+    pub assumed_lost: Vec<StoreId>,
     /// Acknowledged writes that are lost by it.
     pub lost_writes: u64,
     /// The tables that lose rows by it, because Regions of theirs are created empty.

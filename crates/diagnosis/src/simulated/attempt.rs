@@ -1,5 +1,5 @@
 //! One attempt to cure a copy of a simulated cluster: diagnose it, type the whole *cure* (the steps
-//! that end one finding), and diagnose again, until its scope is healthy or time is up. Then watch
+//! that end one finding), and diagnose again, until its goal is reached or time is up. Then watch
 //! how the whole copy ends.
 
 use std::collections::{BTreeSet, VecDeque};
@@ -29,7 +29,7 @@ const AFTERMATH_MS: u64 = 7 * MINUTE;
 /// An attempt, with its own copy of the cluster.
 pub(super) struct CureAttempt {
     pub(super) stopped: StoppedStores,
-    /// The result, once the scope is healthy.
+    /// The result, once the goal is reached.
     pub(super) advice: Option<Advice>,
     /// Tracks whether writes work until `advice` is set. From then on, its own `ending` is updated.
     ending: Ending,
@@ -60,6 +60,8 @@ pub(super) struct CureAttempt {
 struct Baseline {
     at: Millis,
     given_up: BTreeSet<StoreId>,
+    /// The running stores that the operator is scaling in.
+    leaving: BTreeSet<StoreId>,
     lost_writes: u64,
     /// See [`CureAttempt::empty_region_counts`].
     empty_regions: Vec<usize>,
@@ -119,7 +121,7 @@ impl CureAttempt {
         false
     }
 
-    /// Types the next request, or diagnoses the scope. Returns `false` if the attempt has failed.
+    /// Types the next request, or checks the goal. Returns `false` if the attempt has failed.
     fn take_step(&mut self) -> bool {
         // Remember which stores ran, to notice at the end if a live one was given up.
         let running = self.cluster.stores().filter(|store| store.is_running());
@@ -130,7 +132,7 @@ impl CureAttempt {
             return self.carry_out(request);
         }
         if let Some(repair) = self.repairs.pop_front() {
-            // An earlier repair may have made this one needless, and the copy would refuse it.
+            // Skip a repair that the copy refuses, as the filled button does.
             if self.can_begin(&repair) {
                 self.begin_cure(repair);
             }
@@ -138,13 +140,13 @@ impl CureAttempt {
         }
 
         let issues = self.goal.issues(&self.cluster);
-        let has_other_fault = self.goal.has_other_fault(&self.cluster);
-        if !issues.is_empty() || has_other_fault || self.is_about_to_change() {
-            self.start_next_cure(&issues, has_other_fault);
+        let fails_extra_check = self.goal.fails_extra_check(&self.cluster);
+        if !issues.is_empty() || fails_extra_check || self.is_about_to_change() {
+            self.start_next_cure(&issues, fails_extra_check);
             return true;
         }
 
-        // A healthy scope is no success if the cures have cost a live store's data.
+        // Reaching the goal is no success if the cures have cost a live store's data.
         if self.has_lost_a_live_store() {
             return false;
         }
@@ -164,6 +166,7 @@ impl CureAttempt {
         self.baseline = Some(Baseline {
             at: now,
             given_up: self.cluster.given_up_stores().collect(),
+            leaving: self.leaving_stores(),
             lost_writes: self.cluster.client_stats().lost(),
             empty_regions: self.empty_region_counts().collect(),
         });
@@ -171,8 +174,8 @@ impl CureAttempt {
     }
 
     /// Queues the most urgent untried cure for these issues, or for the goal's
-    /// [other fault](CureGoal::has_other_fault), unless the previous cure still needs time.
-    fn start_next_cure(&mut self, issues: &[HealthIssue], has_other_fault: bool) {
+    /// [extra check](CureGoal::fails_extra_check), unless the previous cure still needs time.
+    fn start_next_cure(&mut self, issues: &[HealthIssue], fails_extra_check: bool) {
         let now = self.cluster.now();
         self.next_due = now.after(DIAGNOSE_EVERY_MS);
         // While a recovery makes progress, keep postponing the next cure. The end of a recovery
@@ -180,7 +183,7 @@ impl CureAttempt {
         if self.cluster.pd().recovery().stage().is_running() && self.awaits_only_running_stores() {
             self.next_cure_at = now.after(SETTLE_MS);
         }
-        if now < self.next_cure_at || (issues.is_empty() && !has_other_fault) {
+        if now < self.next_cure_at || (issues.is_empty() && !fails_extra_check) {
             return;
         }
 
@@ -191,7 +194,7 @@ impl CureAttempt {
         let is_next = |cure: &PlayableCure| {
             self.tried_cures.iter().all(|tried| tried.requests != cure.requests)
                 && (self.concerns(cure, issues)
-                    || (has_other_fault && self.goal.is_helped_by(cure)))
+                    || (fails_extra_check && self.goal.helps_with_extra_check(cure)))
         };
         let Some(cure) = cures.find(is_next) else { return };
 
@@ -348,6 +351,15 @@ impl CureAttempt {
         stores.any(|store| store.local_regions().any(|region| !self.cluster.has_leader_in(&region)))
     }
 
+    /// The running stores that are Offline in PD.
+    fn leaving_stores(&self) -> BTreeSet<StoreId> {
+        let records = self.cluster.pd().stores();
+        let running = self.cluster.stores().filter(|store| store.is_running());
+        let is_offline =
+            |id: &StoreId| records.get(id).is_some_and(|store| store.state == StoreState::Offline);
+        running.map(|store| store.id()).filter(is_offline).collect()
+    }
+
     /// The stores that were given up since the first step.
     fn newly_given_up(&self) -> impl Iterator<Item = StoreId> {
         let is_new = |id: &StoreId| self.baseline.iter().all(|start| !start.given_up.contains(id));
@@ -384,6 +396,7 @@ impl CureAttempt {
             cluster_name: self.cluster.name().map(str::to_owned),
             cures: self.tried_cures.clone(),
             takes_ms: self.cluster.now().since(start.at),
+            assumed_lost: gives_up.difference(&start.leaving).copied().collect(),
             gives_up: gives_up.into_iter().collect(),
             lost_writes: self.cluster.client_stats().lost() - start.lost_writes,
             emptied_tables: emptied.map(|(table, _)| table.name.clone()).collect(),

@@ -11,8 +11,8 @@ pub enum CureGoal {
     Healthy(HealthScope),
     /// A table that is healthy already passes the rest of `precheck` too.
     PassesPrecheck(TableId),
-    /// The cluster no longer has this finding, which lies in no table, Region or store. Halted
-    /// scheduling and a stopped member of PD are such findings.
+    /// The diagnosis no longer has this finding. This is for faults that the health check misses,
+    /// such as halted scheduling or a stopped member of PD.
     EndsFinding(Code),
 }
 
@@ -35,8 +35,8 @@ impl CureGoal {
         }
     }
 
-    /// Whether the `cluster` misses the goal by a fault that the health check does not find.
-    pub(super) fn has_other_fault(self, cluster: &Cluster) -> bool {
+    /// Whether the `cluster` fails what the goal asks beyond the health check.
+    pub(super) fn fails_extra_check(self, cluster: &Cluster) -> bool {
         match self {
             CureGoal::Healthy(_) => false,
             CureGoal::PassesPrecheck(table) => !TableCheck::new(cluster, table).passes(),
@@ -47,8 +47,8 @@ impl CureGoal {
         }
     }
 
-    /// Whether a cure may end that other fault.
-    pub(super) fn is_helped_by(self, cure: &PlayableCure) -> bool {
+    /// Whether a cure may help the cluster to pass that extra check.
+    pub(super) fn helps_with_extra_check(self, cure: &PlayableCure) -> bool {
         match self {
             CureGoal::Healthy(_) => false,
             CureGoal::PassesPrecheck(_) => cure.code == Code::TiflashMissing || cure.restores(),

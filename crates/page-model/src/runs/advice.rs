@@ -33,7 +33,7 @@ pub struct AskedFault {
     pub clusters: Vec<usize>,
     /// The subject whose repairs are tried first.
     pub subject: Subject,
-    /// The part that has to become healthy. `None` for a harm to the cluster as a whole.
+    /// The part that has to become healthy. `None` if no table, Region or store is to blame.
     pub scope: Option<HealthScope>,
     /// The `serial` of the session.
     pub session: u32,

@@ -4,7 +4,7 @@
 use diagnosis::simulated::{Advice, Ending};
 use diagnosis::words::code_name;
 use serde::Serialize;
-use sim::ids::MINUTE;
+use sim::ids::{MINUTE, SECOND};
 use text::Lang;
 use text::{rough_duration, short_list, text};
 
@@ -89,9 +89,10 @@ impl AdviceText {
 
 /// Words the best result that the copy reached: healthy, else writable, else cured in its scope.
 fn result_clause(advice: &Advice, lang: Lang) -> String {
-    // From a minute on, round up to whole minutes.
-    let rounded =
-        |ms: u64| rough_duration(if ms < MINUTE { ms } else { ms.next_multiple_of(MINUTE) });
+    // Typing a command takes a second. From a minute on, round up to whole minutes.
+    let rounded = |ms: u64| {
+        rough_duration(if ms < MINUTE { ms.max(SECOND) } else { ms.next_multiple_of(MINUTE) })
+    };
     if let Some(ms) = advice.ending.healthy_after_ms {
         text!(lang, "advice-ends-healthy", time = rounded(ms))
     } else if let Some(ms) = advice.ending.writable_after_ms {

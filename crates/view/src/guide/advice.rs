@@ -123,10 +123,11 @@ fn other_repairs(advice: &Advice, view: &ClusterView, lang: Lang) -> Option<Stri
 fn title(advice: &Advice, view: &ClusterView, lang: Lang) -> String {
     let (in_title, _) = split_cures(advice);
     let Some(repair) = labels(in_title, view, lang) else { return text!(lang, "advice-wait") };
-    match given_up_stores(advice, view, lang) {
-        Some(stores) => text!(lang, "advice-if-data-lost", stores, repair),
-        None => repair,
+    if advice.assumed_lost.is_empty() {
+        return repair;
     }
+    let stores = zone_or_store_names(view, &advice.assumed_lost, lang);
+    text!(lang, "advice-if-data-lost", stores, repair)
 }
 
 fn given_up_stores(advice: &Advice, view: &ClusterView, lang: Lang) -> Option<String> {

@@ -33,29 +33,28 @@ pub fn advisor(
     // The advisor tries by itself what giving stores up would cost.
     repairs.retain(|repair| !repair.gives_up());
     repairs.stable_sort_by_key(|repair| !repair.comes_first());
-    start_each_store_once(&mut repairs);
+    bring_each_store_back_once(&mut repairs);
     let cures = repairs.iter().filter_map(|repair| cure(repair, view)).collect();
 
     let health_goal = scope.and_then(|scope| CureGoal::new(cluster, scope));
     Advisor::with_repairs(cluster, health_goal.or_else(|| finding_goal(view, subject)), cures)
 }
 
-/// Removes from each [`Repair::Start`] the stores that an earlier one starts. Two harms can share a
-/// stopped store, and starting it a second time would be refused.
-fn start_each_store_once(repairs: &mut Vec<Repair>) {
-    let mut started = Vec::new();
-    for repair in repairs.iter_mut() {
-        if let Repair::Start(stores) = repair {
-            stores.retain(|store| !started.contains(store));
-            started.extend_from_slice(stores);
-        }
-    }
-    repairs.retain(|repair| !matches!(repair, Repair::Start(stores) if stores.is_empty()));
+/// Removes from each repair the stores that an earlier one starts or resumes. Two harms can share
+/// such a store, and the second command for it would be refused.
+fn bring_each_store_back_once(repairs: &mut Vec<Repair>) {
+    let mut covered = Vec::new();
+    repairs.retain_mut(|repair| {
+        let (Repair::Start(stores) | Repair::Resume(stores)) = repair else { return true };
+        stores.retain(|store| !covered.contains(store));
+        covered.extend_from_slice(stores);
+        !stores.is_empty()
+    });
 }
 
-/// The goal for a harm that the health check does not notice, such as a slow link: the end of the
-/// finding that names one of its causes. Dropped messages have no finding of their own, so there
-/// the goal is the end of the most important one, such as a pending peer.
+/// The goal for a harm that the health check misses, such as a slow link: the end of the finding
+/// that names one of its causes. If no cause has a finding, as with dropped messages, it is the end
+/// of the cluster's first finding.
 fn finding_goal(view: &ClusterView, subject: Subject) -> Option<CureGoal> {
     let causes = Explanation::gravest(view, subject)?.causes;
     let own_finding = causes.iter().find_map(|cause| view.findings.get(cause.code()));

@@ -186,7 +186,10 @@ fn check_explanation(screen: &mut Screen, faults: &[Fault], harmful: &[Fault]) -
 /// Checks that "What helps" begins with the repair of the filled button.
 fn check_advice(screen: &mut Screen, repair: &str) -> Result<()> {
     let titles = screen.what_helps();
-    let agrees = titles.first().is_some_and(|title| title.contains(repair));
+    // A title may begin with a condition, such as "If the data of TiKV 1 is lost: ".
+    let begins_with_repair =
+        |title: &String| title.starts_with(repair) || title.contains(&format!(" lost: {repair}"));
+    let agrees = titles.first().is_some_and(begins_with_repair);
     ensure!(agrees, "the filled button says “{repair}”, and What helps {titles:?}");
     Ok(())
 }

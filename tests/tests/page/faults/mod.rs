@@ -3,10 +3,12 @@
 
 mod every_kind;
 
+use scenario::Request;
 use sim::Release;
 use sim::ids::SECOND;
 use tests::screen::Screen;
 use tests::script::cluster_of;
+use tool_output::answer::{Advice, AdviceText};
 use view::Lang;
 use view::guide::Suggestion;
 use view::judgement::{Cause, Explanation, Subject, Verdict};
@@ -51,6 +53,13 @@ fn assert_explained(screen: &mut Screen, cause: &str, repair: &str) {
         assert!(words.to_lowercase().contains(&cause.to_lowercase()), "{words}");
     }
     assert_eq!(screen.what_helps().first().map(String::as_str), Some(repair));
+}
+
+/// The trial behind the first remedy under "What helps".
+fn first_advice(screen: &mut Screen) -> Advice {
+    screen.what_helps();
+    let fix = screen.model.runs.advice.fix().expect("something helps");
+    fix.advice.as_ref().expect("the search has ended")[0][0].clone()
 }
 
 /// Lines that build the TiFlash replicas of `shop.stock` anew while a `fault` is in effect.
@@ -174,7 +183,28 @@ fn what_helps_repairs_two_harms_that_share_a_store() {
         let mut screen = after(&format!("{lines}; wait 2m"));
 
         assert_explained(&mut screen, "TiFlash 502 and 503", repair);
+        let advice = first_advice(&mut screen);
+        let has_wait = advice.steps.iter().any(|step| matches!(step, Request::Wait(_)));
+        assert!(advice.ending.healthy_after_ms.is_some() && !has_wait, "{advice:?}");
     }
+}
+
+#[test]
+fn what_helps_does_not_take_a_running_store_that_is_scaled_in_for_lost() {
+    let mut screen = after("pd-ctl store delete 5; wait 2m");
+
+    assert_explained(&mut screen, "TiKV 5", "Add a TiKV store");
+    // The scale-in ends, so the advice still has to warn against starting the store again.
+    assert_eq!(first_advice(&mut screen).gives_up, [sim::StoreId(5)]);
+}
+
+#[test]
+fn a_repair_that_works_at_once_takes_the_second_in_which_it_is_typed() {
+    let mut screen = after("pd-ctl config set halt-scheduling true; wait 2m");
+
+    let text = AdviceText::from_advice(&first_advice(&mut screen), Lang::En);
+
+    assert_eq!(text.result, "the cluster is healthy after 1 s");
 }
 
 #[test]

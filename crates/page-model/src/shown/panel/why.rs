@@ -255,10 +255,12 @@ impl Explainer<'_> {
         let harmed = subject.and_then(|subject| harmed_scope(subject, view));
         let scope = harmed.or_else(|| broken_scope(asked.question, cluster));
         let has_harm = |subject: &Subject| Explanation::gravest(view, *subject).is_some();
+        // Without a harmed subject or a broken part, there is nothing to advise on.
+        let subject = subject.filter(has_harm).or(scope.map(Subject::from))?;
         Some(AskedFault {
             asked,
             clusters: clusters.to_vec(),
-            subject: subject.filter(has_harm).or(scope.map(Subject::from))?,
+            subject,
             scope,
             session: runs.on_screen().serial,
             action_count: runs.on_screen().actions().list.len(),
