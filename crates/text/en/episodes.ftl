@@ -77,7 +77,8 @@ done-max-replicas = { $count ->
 }
 done-halted = PD has halted all scheduling
 done-resumed-scheduling = PD resumed scheduling
-done-evict = PD keeps all leaders off { $store }
+done-evict = PD is asked to move all leaders off { $store }
+done-pd-members-back = PD has its stopped members back
 done-scheduler-runs = PD runs `{ $scheduler }` now
 done-scheduler-stopped = PD has stopped `{ $scheduler }`
 done-rules = the placement rules have changed

@@ -208,6 +208,27 @@ fn a_repair_that_works_at_once_takes_the_second_in_which_it_is_typed() {
 }
 
 #[test]
+fn an_eviction_that_pd_cannot_carry_out_is_not_told_as_done() {
+    let halt = "pd-ctl config set halt-scheduling true";
+    let screen = after(&format!("{halt}; pd-ctl scheduler add evict-leader-scheduler 1; wait 2m"));
+
+    assert!(screen.view(0).matrix.rows.iter().any(|row| row.leader == Some(sim::StoreId(1))));
+    let words = screen.words();
+    assert!(words.starts_with("PD is asked to move all leaders off TiKV 1"), "{words}");
+}
+
+#[test]
+fn pd_is_back_only_if_it_was_away() {
+    for (stop, headline) in
+        [("stop pd", "PD is back"), ("stop pd 2", "PD has its stopped members back")]
+    {
+        let screen = after(&format!("{stop}; wait 1m; start pd; wait 30s"));
+
+        assert!(screen.words().starts_with(headline), "{}", screen.words());
+    }
+}
+
+#[test]
 fn lost_disks_are_no_stopped_stores() {
     let lose_both = "stop store 502,503; lose disk of 502; lose disk of 503; wait 1m";
     let mut screen = after(&format!("{lose_both}; add store 504 tiflash zone dc2; wait 2m"));

@@ -31,6 +31,10 @@ pub(super) fn members_stage(episode: &Episode<'_>) -> Option<Statement> {
         (Action::PdMembers { are_started: false, .. }, None) => {
             text!(lang, "episode-but-writes-go-on", done = action_clause)
         }
+        // Without an election, PD has kept its leader, and was never away.
+        (Action::StartPd, None) => {
+            text!(lang, "episode-and-writes-work", done = lang.text("done-pd-members-back"))
+        }
         _ => text!(lang, "episode-and-writes-work", done = action_clause),
     };
     let sentence = text!(lang, "episode-pd-serves", leader, running, total);
