@@ -5,13 +5,15 @@ use page_model::Model;
 use page_model::choices::action::InputSubmission;
 use page_model::choices::panel::SidePanelMsg;
 use page_model::messages::{Effect, Msg, SeekTarget, Update};
+use page_model::runs::advice::WhyQuestion;
 use page_model::runs::clock::PlayMode;
 use scenario::{ClusterConfig, ClusterTarget, Request, Run, RunInput, SavedRun, Scenario, library};
-use sim::{Cluster, Millis, RegionId, Release};
+use sim::{Cluster, Millis, RegionId, Release, StoreId};
 use view::guide::{QuickAction, Remedy, Suggestion};
 use view::narrator::Narration;
 use view::scene::{Scene, ZoomLevel};
-use view::{ClusterView, Lang};
+use view::why::Question;
+use view::{ClusterView, EntityRef, Lang};
 
 use crate::console;
 
@@ -122,6 +124,18 @@ impl Screen {
     /// Clicks the narrator's *Why?*, and returns the titles under "What helps".
     pub fn what_helps(&mut self) -> Vec<String> {
         self.ask_why();
+        self.advice_titles()
+    }
+
+    /// Clicks *Why?* in a store's menu, and returns the titles under "What helps".
+    pub fn what_helps_store(&mut self, store: StoreId) -> Vec<String> {
+        let question = Question::about(EntityRef::Store(store), self.view(0));
+        let asked = WhyQuestion { cluster: 0, question };
+        self.send(Msg::SidePanel(SidePanelMsg::AskWhy(asked, String::new())));
+        self.advice_titles()
+    }
+
+    fn advice_titles(&mut self) -> Vec<String> {
         while self.model.work_slice() {}
         let Some(fix) = self.model.runs.advice.fix() else { return Vec::new() };
         let advice = fix.advice.as_deref().expect("the search has ended");

@@ -199,6 +199,30 @@ fn what_helps_does_not_take_a_running_store_that_is_scaled_in_for_lost() {
 }
 
 #[test]
+fn why_on_a_store_that_needs_a_successor_offers_the_repair_of_the_filled_button() {
+    for (fault, store, repair) in [
+        ("pd-ctl store delete 5", 5, "Add a TiKV store"),
+        ("pd-ctl store delete 503", 503, "Add a TiFlash store"),
+    ] {
+        // After a further action, the headline is no longer about the store.
+        let mut screen = after(&format!("{fault}; wait 2m; restart store 2; wait 30s"));
+
+        assert_eq!(filled_button(&mut screen).as_deref(), Some(repair));
+        assert_eq!(screen.what_helps_store(sim::StoreId(store)), [repair]);
+    }
+}
+
+#[test]
+fn a_shortage_of_stores_is_no_cause_for_a_store_that_stays() {
+    let screen = after("pd-ctl store delete 5; wait 2m");
+
+    for store in [1, 503] {
+        let subject = Subject::Store(sim::StoreId(store));
+        assert_eq!(Explanation::all_causes(screen.view(0), subject), []);
+    }
+}
+
+#[test]
 fn a_repair_that_works_at_once_takes_the_second_in_which_it_is_typed() {
     let mut screen = after("pd-ctl config set halt-scheduling true; wait 2m");
 

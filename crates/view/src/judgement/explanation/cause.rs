@@ -7,6 +7,8 @@ use sim::health::Code;
 use sim::store::Engine;
 use sim::{PdMemberId, RegionId, StoreId};
 
+use super::stores::needs_successor;
+use crate::ClusterView;
 use crate::state::cluster_view::RepairsOff;
 
 /// A fault that is in effect, or a state that the rules of health have found.
@@ -96,8 +98,8 @@ pub enum LinkTrouble {
 }
 
 impl Cause {
-    /// Whether it is about a store, or about a link of that store.
-    pub fn concerns(&self, store: StoreId) -> bool {
+    /// Whether it is about a store, a link of that store, or the successor that the store lacks.
+    pub(super) fn concerns(&self, store: StoreId, view: &ClusterView) -> bool {
         match self {
             Cause::Store(_, stores) => stores.contains(&store),
             Cause::Link(_, links) => {
@@ -106,6 +108,10 @@ impl Cause {
             Cause::Blacklisted { from, to } | Cause::LookupFails { from, to } => {
                 *from == store || *to == store
             }
+            Cause::TooFewStores { engine, .. } => view
+                .matrix
+                .store(store)
+                .is_some_and(|store| store.engine == *engine && needs_successor(store, view)),
             _ => false,
         }
     }

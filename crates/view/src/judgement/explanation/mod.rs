@@ -72,7 +72,7 @@ impl Explanation {
             if let Subject::Store(store) = subject
                 && harm != Harm::Outage(Outage::NoTimestamps)
             {
-                causes.retain(|cause| cause.concerns(store));
+                causes.retain(|cause| cause.concerns(store, view));
                 if causes.is_empty() {
                     return None;
                 }

@@ -8,10 +8,9 @@ use sim::store::Engine;
 
 use super::cause::{Cause, StoreTrouble as T};
 use super::links::link_troubles;
-use super::stores::{absence, replica_trouble, store_troubles};
+use super::stores::{absence, needs_successor, replica_trouble, store_troubles};
 use super::without_repeats;
 use crate::ClusterView;
-use crate::judgement::placement::is_offline;
 use crate::state::cluster_view::{LookupState, RegionRow, StatusInPd};
 use crate::state::missing_record::MissingRecord;
 use crate::state::participation::Replica;
@@ -160,12 +159,11 @@ impl<'a> Search<'a> {
         let view = self.view;
         let mut count = 0;
         for store in view.matrix.stores.iter().filter(|store| store.engine == engine) {
-            let absence = absence(store, view);
-            if absence == Some(T::Removed) {
+            if absence(store, view) == Some(T::Removed) {
                 continue;
             }
             self.add_store(store.id, Need::Reports);
-            if absence != Some(T::DiskLost) && !is_offline(store) {
+            if !needs_successor(store, view) {
                 count += 1;
             }
         }
