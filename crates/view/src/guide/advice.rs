@@ -5,7 +5,7 @@ use diagnosis::simulated::PlayableCure;
 use text::text;
 use tool_output::answer::{Advice, AdviceText};
 
-use super::cures::action_for_cure;
+use super::cures::labels_for_cure;
 use crate::words::names::zone_or_store_names;
 use crate::{ClusterView, Lang};
 
@@ -110,7 +110,7 @@ fn split_cures(advice: &Advice) -> (&[PlayableCure], &[PlayableCure]) {
 
 /// Names the cures as their buttons do. `None` if there is none.
 fn labels(cures: &[PlayableCure], view: &ClusterView, lang: Lang) -> Option<String> {
-    let labels = cures.iter().map(|cure| action_for_cure(cure, view, lang).label);
+    let labels = cures.iter().flat_map(|cure| labels_for_cure(cure, view, lang));
     labels.reduce(|first, next| text!(lang, "advice-and", first, next))
 }
 

@@ -102,26 +102,41 @@ pub(super) fn action_for_cure(cure: &PlayableCure, view: &ClusterView, lang: Lan
         requests.pop();
     }
 
-    if let Some((engine, count)) = initial_scale_out(cure) {
+    if let Some(scale_out) = initial_scale_outs(cure, view, lang).into_iter().next() {
         // The cure's own scale-out commands need host names, and the simulation can add stores
         // without them. So only add the stores; the next diagnosis offers the rest of the cure.
-        return quick_action::add_stores(view, engine, count, lang);
+        return scale_out;
     }
 
     let (label, kind) = label_and_kind(cure, view, lang);
     QuickAction::new(label, kind, requests)
 }
 
-/// The engine and the number of the stores that a cure begins by adding, or `None` if it does not
-/// begin with a scale-out.
-fn initial_scale_out(cure: &PlayableCure) -> Option<(Engine, u64)> {
+/// The labels of the actions that carry out a cure. A scale-out takes one for each engine.
+pub(super) fn labels_for_cure(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> Vec<String> {
+    let scale_outs = initial_scale_outs(cure, view, lang);
+    if scale_outs.is_empty() {
+        let (label, _) = label_and_kind(cure, view, lang);
+        return vec![label];
+    }
+    scale_outs.into_iter().map(|action| action.label).collect()
+}
+
+/// The actions that add the stores with which a cure begins, one for each engine. Empty if it does
+/// not begin with a scale-out.
+fn initial_scale_outs(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> Vec<QuickAction> {
     // A scale-out begins by describing the new stores.
-    let Command::File(FileCommand::Write(_, file)) = main_command(cure) else { return None };
-    let FileContent::Topology(stores) = file.as_ref() else { return None };
-    // A quick action adds stores of one engine, so only the first engine's are counted.
-    let engine = stores[0].engine;
-    let count = stores.iter().filter(|store| store.engine == engine).count();
-    Some((engine, count as u64))
+    let Command::File(FileCommand::Write(_, file)) = main_command(cure) else { return Vec::new() };
+    let FileContent::Topology(stores) = file.as_ref() else { return Vec::new() };
+
+    let mut actions = Vec::new();
+    for engine in [Engine::TiKv, Engine::TiFlash] {
+        let count = stores.iter().filter(|store| store.engine == engine).count();
+        if count > 0 {
+            actions.push(quick_action::add_stores(view, engine, count as u64, lang));
+        }
+    }
+    actions
 }
 
 /// The first command of a cure, apart from the settings that it restores to prepare for the rest.

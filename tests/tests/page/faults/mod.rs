@@ -223,6 +223,16 @@ fn a_shortage_of_stores_is_no_cause_for_a_store_that_stays() {
 }
 
 #[test]
+fn a_remedy_that_adds_stores_of_both_engines_names_both() {
+    let mut screen = after("stop store 2,503; wait 2m");
+
+    assert_eq!(
+        screen.what_helps()[1],
+        "If the data of TiKV 2 and TiFlash 503 is lost: Add a TiKV store; Add a TiFlash store"
+    );
+}
+
+#[test]
 fn a_repair_that_works_at_once_takes_the_second_in_which_it_is_typed() {
     let mut screen = after("pd-ctl config set halt-scheduling true; wait 2m");
 
