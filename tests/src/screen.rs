@@ -128,7 +128,7 @@ impl Screen {
     }
 
     /// Clicks *Why?* in a store's menu, and returns the titles under "What helps".
-    pub fn what_helps_store(&mut self, store: StoreId) -> Vec<String> {
+    pub fn what_helps_for_store(&mut self, store: StoreId) -> Vec<String> {
         let question = Question::about(EntityRef::Store(store), self.view(0));
         let asked = WhyQuestion { cluster: 0, question };
         self.send(Msg::SidePanel(SidePanelMsg::AskWhy(asked, String::new())));

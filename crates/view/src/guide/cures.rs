@@ -104,7 +104,8 @@ pub(super) fn action_for_cure(cure: &PlayableCure, view: &ClusterView, lang: Lan
 
     if let Some(scale_out) = initial_scale_outs(cure, view, lang).into_iter().next() {
         // The cure's own scale-out commands need host names, and the simulation can add stores
-        // without them. So only add the stores; the next diagnosis offers the rest of the cure.
+        // without them. So only add the stores of the first engine; the next diagnosis offers the
+        // rest of the cure.
         return scale_out;
     }
 
@@ -112,7 +113,8 @@ pub(super) fn action_for_cure(cure: &PlayableCure, view: &ClusterView, lang: Lan
     QuickAction::new(label, kind, requests)
 }
 
-/// The labels of the actions that carry out a cure. A scale-out takes one for each engine.
+/// The labels of the actions that carry out a cure. A scale-out has one label for each engine
+/// whose stores it adds.
 pub(super) fn labels_for_cure(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> Vec<String> {
     let scale_outs = initial_scale_outs(cure, view, lang);
     if scale_outs.is_empty() {
@@ -122,8 +124,8 @@ pub(super) fn labels_for_cure(cure: &PlayableCure, view: &ClusterView, lang: Lan
     scale_outs.into_iter().map(|action| action.label).collect()
 }
 
-/// The actions that add the stores with which a cure begins, one for each engine. Empty if it does
-/// not begin with a scale-out.
+/// If a cure begins with a scale-out, one action for each engine whose stores it adds. Otherwise
+/// empty.
 fn initial_scale_outs(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> Vec<QuickAction> {
     // A scale-out begins by describing the new stores.
     let Command::File(FileCommand::Write(_, file)) = main_command(cure) else { return Vec::new() };

@@ -6,6 +6,7 @@ mod every_kind;
 use scenario::Request;
 use sim::Release;
 use sim::ids::SECOND;
+use sim::store::Engine;
 use tests::screen::Screen;
 use tests::script::cluster_of;
 use tool_output::answer::{Advice, AdviceText};
@@ -199,27 +200,47 @@ fn what_helps_does_not_take_a_running_store_that_is_scaled_in_for_lost() {
 }
 
 #[test]
-fn why_on_a_store_that_needs_a_successor_offers_the_repair_of_the_filled_button() {
+fn why_and_the_filled_button_both_offer_a_new_store_for_a_stuck_scale_in() {
     for (fault, store, repair) in [
         ("pd-ctl store delete 5", 5, "Add a TiKV store"),
         ("pd-ctl store delete 503", 503, "Add a TiFlash store"),
     ] {
-        // After a further action, the headline is no longer about the store.
+        // The restart changes the headline, whose own question would explain the whole cluster.
         let mut screen = after(&format!("{fault}; wait 2m; restart store 2; wait 30s"));
 
         assert_eq!(filled_button(&mut screen).as_deref(), Some(repair));
-        assert_eq!(screen.what_helps_store(sim::StoreId(store)), [repair]);
+        assert_eq!(screen.what_helps_for_store(sim::StoreId(store)), [repair]);
     }
 }
 
 #[test]
-fn a_shortage_of_stores_is_no_cause_for_a_store_that_stays() {
-    let screen = after("pd-ctl store delete 5; wait 2m");
+fn a_shortage_of_stores_concerns_only_the_store_that_has_to_be_replaced() {
+    let has_shortage = |screen: &Screen, store, engine| {
+        let causes = Explanation::all_causes(screen.view(0), Subject::Store(sim::StoreId(store)));
+        causes.iter().any(
+            |cause| matches!(cause, Cause::TooFewStores { engine: short, .. } if *short == engine),
+        )
+    };
+    for loss in [
+        "pd-ctl store delete 5",
+        "stop store 5; lose disk of 5",
+        "tiup cluster scale-in regionscope -N 10.0.2.5:20160 --force",
+    ] {
+        let screen = after(&format!("{loss}; pd-ctl store delete 503; wait 2m"));
 
-    for store in [1, 503] {
-        let subject = Subject::Store(sim::StoreId(store));
-        assert_eq!(Explanation::all_causes(screen.view(0), subject), []);
+        assert!(has_shortage(&screen, 5, Engine::TiKv), "{loss}");
+        assert!(!has_shortage(&screen, 5, Engine::TiFlash), "{loss}");
+        assert!(!has_shortage(&screen, 1, Engine::TiKv), "{loss}");
     }
+}
+
+#[test]
+fn a_stuck_scale_in_is_not_why_a_store_is_out_of_reach() {
+    let screen =
+        after("pd-ctl store delete 5; stop store 5; cut 1,2 5; wait 1m; start store 5; wait 30s");
+
+    let start = "TiKV 5 runs, but is still out of reach. TiKV 5 is cut off from TiKV 1 and 2. ";
+    assert!(screen.words().starts_with(start), "{}", screen.words());
 }
 
 #[test]

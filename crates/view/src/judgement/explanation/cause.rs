@@ -7,7 +7,7 @@ use sim::health::Code;
 use sim::store::Engine;
 use sim::{PdMemberId, RegionId, StoreId};
 
-use super::stores::needs_successor;
+use super::stores::needs_replacement;
 use crate::ClusterView;
 use crate::state::cluster_view::RepairsOff;
 
@@ -98,7 +98,8 @@ pub enum LinkTrouble {
 }
 
 impl Cause {
-    /// Whether it is about a store, a link of that store, or the successor that the store lacks.
+    /// Whether it is about a store or one of its links. A shortage of stores counts if that store
+    /// has the same engine, and has to be replaced.
     pub(super) fn concerns(&self, store: StoreId, view: &ClusterView) -> bool {
         match self {
             Cause::Store(_, stores) => stores.contains(&store),
@@ -111,9 +112,14 @@ impl Cause {
             Cause::TooFewStores { engine, .. } => view
                 .matrix
                 .store(store)
-                .is_some_and(|store| store.engine == *engine && needs_successor(store, view)),
+                .is_some_and(|store| store.engine == *engine && needs_replacement(store, view)),
             _ => false,
         }
+    }
+
+    /// Whether it only means that PD has no store to put a replica on.
+    pub(super) fn is_shortage(&self) -> bool {
+        matches!(self, Cause::TooFewStores { .. } | Cause::Store(StoreTrouble::NoSuccessor, _))
     }
 
     /// Whether it only takes voters out of their Regions, which an election makes up for.

@@ -94,6 +94,14 @@ impl Explanation {
         without_repeats(Explanation::all(view, subject).flat_map(|found| found.causes))
     }
 
+    /// The causes that keep a store itself from working. A shortage of stores to replace it is none
+    /// of them.
+    pub(crate) fn store_faults(view: &ClusterView, store: StoreId) -> Vec<Cause> {
+        let mut causes = Explanation::all_causes(view, Subject::Store(store));
+        causes.retain(|cause| !cause.is_shortage());
+        causes
+    }
+
     /// The repairs of all the subject's harms, each once.
     pub fn all_repairs(view: &ClusterView, subject: Subject) -> Vec<Repair> {
         let explanations = Explanation::all(view, subject);

@@ -8,7 +8,7 @@ use sim::store::Engine;
 
 use super::cause::{Cause, StoreTrouble as T};
 use super::links::link_troubles;
-use super::stores::{absence, needs_successor, replica_trouble, store_troubles};
+use super::stores::{absence, needs_replacement, replica_trouble, store_troubles};
 use super::without_repeats;
 use crate::ClusterView;
 use crate::state::cluster_view::{LookupState, RegionRow, StatusInPd};
@@ -163,7 +163,7 @@ impl<'a> Search<'a> {
                 continue;
             }
             self.add_store(store.id, Need::Reports);
-            if !needs_successor(store, view) {
+            if !needs_replacement(store, view) {
                 count += 1;
             }
         }

@@ -78,10 +78,9 @@ pub(super) fn absence(store: &StoreView, view: &ClusterView) -> Option<T> {
     })
 }
 
-/// Whether a store's replicas have to move to other stores: it has lost its disk, or is being
-/// scaled in.
-pub(super) fn needs_successor(store: &StoreView, view: &ClusterView) -> bool {
-    absence(store, view) == Some(T::DiskLost) || is_offline(store)
+/// Whether a store cannot keep replicas: it has lost its disk, is being scaled in, or is removed.
+pub(super) fn needs_replacement(store: &StoreView, view: &ClusterView) -> bool {
+    matches!(absence(store, view), Some(T::DiskLost | T::Removed)) || is_offline(store)
 }
 
 /// The trouble of a Region's member on a running `store`, apart from those of the store itself.

@@ -9,7 +9,7 @@ use super::action::Action;
 use super::replicas::{affected_rows, has_member_on, has_voter_on};
 use super::{Episode, Mechanism, Statement, Urgency, scaling};
 use crate::ClusterView;
-use crate::judgement::{Cause, Explanation, Subject};
+use crate::judgement::{Cause, Explanation};
 use crate::narrator::change::{ChangeKind, ObservedReturn};
 use crate::narrator::explained::after_causes;
 use crate::state::cluster_view::{ConnectionState, PeerCondition, RegionRow, TiupState};
@@ -26,7 +26,7 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
     let started = episode.stores(stores);
     if let Some(waiting) = started.iter().find(|store| store.waits_for_pd()) {
         let clause = text!(lang, "episode-waits-for-pd", store = episode.store_name(waiting.id));
-        let mut causes = Explanation::all_causes(view, Subject::Store(waiting.id));
+        let mut causes = Explanation::store_faults(view, waiting.id);
         causes.retain(|cause| matches!(cause, Cause::Link(..)));
         let sentence = after_causes(&causes, lang.text("episode-registers"), view, lang);
         return Some(Statement::stuck(clause, sentence, Mechanism::Registration));
@@ -74,7 +74,7 @@ pub(super) fn stage(episode: &Episode<'_>, stores: &[StoreId]) -> Option<Stateme
     {
         let clause =
             text!(lang, "episode-still-out-of-reach", store = episode.store_name(store.id));
-        let causes = Explanation::all_causes(view, Subject::Store(store.id));
+        let causes = Explanation::store_faults(view, store.id);
         let sentence = after_causes(&causes, lang.text("rule-writes-go-on"), view, lang);
         return Some(Statement::unexplained(clause, sentence).with_urgency(Urgency::Stuck));
     }

@@ -7,7 +7,7 @@ use text::text;
 
 use super::replicas::has_data;
 use super::{Episode, LastAction, Mechanism, Statement};
-use crate::judgement::{Explanation, Subject, WaitReason};
+use crate::judgement::{Explanation, WaitReason};
 use crate::narrator::explained::after_causes;
 use crate::narrator::write::WriteProgress;
 use crate::state::cluster_view::RegionRow;
@@ -203,6 +203,6 @@ fn explain_unfit_successor(
     {
         return None;
     }
-    let causes = Explanation::all_causes(view, Subject::Store(target));
+    let causes = Explanation::store_faults(view, target);
     Some(after_causes(&causes, lang.text("episode-successor-unfit"), view, lang))
 }

@@ -123,7 +123,7 @@ impl Extent {
             let mut explanations = Explanation::all(view, subject);
             explanations.find(|found| is_symptom(&found.harm)).map(|found| found.causes)
         };
-        let causes_on = |store| Explanation::all_causes(view, Subject::Store(store));
+        let causes_on = |store| Explanation::store_faults(view, store);
 
         let causes = match self {
             _ if self.size() == 0 => return None,
@@ -144,7 +144,7 @@ impl Extent {
             Extent::Lookups { targets, .. } => causes_on(*targets.first()?),
             Extent::RecoveryRunning | Extent::RecoveryFailed => recovery_causes(view),
             Extent::OfflineStore(store) => {
-                let mut causes = causes_on(*store).into_iter();
+                let mut causes = Explanation::all_causes(view, Subject::Store(*store)).into_iter();
                 return causes
                     .find(|cause| matches!(cause, Cause::Store(StoreTrouble::NoSuccessor, _)));
             }
