@@ -127,7 +127,8 @@ impl Screen {
         self.advice_titles()
     }
 
-    /// Clicks *Why?* in a store's menu, and returns the titles under "What helps".
+    /// Asks what the tab *Why?* asks about a selected store, and returns the titles under
+    /// "What helps".
     pub fn what_helps_for_store(&mut self, store: StoreId) -> Vec<String> {
         let question = Question::about(EntityRef::Store(store), self.view(0));
         let asked = WhyQuestion { cluster: 0, question };
