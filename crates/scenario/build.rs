@@ -1,4 +1,4 @@
-//! Lists the files of `incidents/`, `course/` and `revisions/`.
+//! Lists the files of `introduction/`, `incidents/`, `course/` and `revisions/`.
 //! An incident also needs an entry in `src/incidents.rs`.
 
 use std::fmt::Write as _;
@@ -9,7 +9,7 @@ fn main() -> io::Result<()> {
     let folder = |name| PathBuf::from(env::var_os(name).expect("Cargo sets it"));
     let (root, out) = (folder("CARGO_MANIFEST_DIR"), folder("OUT_DIR"));
     let mut files = String::new();
-    for path in ["incidents", "course/lessons", "course/drills", "revisions"] {
+    for path in ["introduction", "incidents", "course/lessons", "course/drills", "revisions"] {
         println!("cargo::rerun-if-changed={path}");
         let stems = stems(&root.join(path))?;
         for stem in &stems {

@@ -9,6 +9,7 @@ import { update } from "../../crates/site/assets/player/update.js";
 
 const INCIDENT = { stepCount: 3, isComparison: true, dial: { valueCount: 2, storyValue: 1 }, closingCount: 3, hasSummary: true, hasSearch: true };
 const RUNBOOK = { stepCount: 2, isComparison: false, dial: null, closingCount: 1, hasSummary: false, hasSearch: false };
+const INTRODUCTION = { ...RUNBOOK, hasTour: true };
 
 const PAGE = { isEmbedded: false, isFramed: false, isInDeck: false, isSingleFile: false, isNotes: false, isOnStage: false, hasMotion: false };
 const STAGE = { ...PAGE, isOnStage: true };
@@ -86,6 +87,15 @@ test("in each layout, both keys that go forward reach what the filled button pro
   ]) {
     for (const key of ["PageDown", "ArrowRight"]) assert.deepEqual(walk(new Player(layout, 0, outline), key), expected);
   }
+});
+
+test("the introduction ends on its terms, and only its own page goes on to the tour", () => {
+  const player = new Player(PAGE, 2, INTRODUCTION);
+  player.press("PageDown");
+  assert.deepEqual([player.state.position.slide, wayOnLabel(player.state)], ["closing", "tour"]);
+  assert.ok(has(player.press("PageDown"), "open-tour"));
+
+  for (const layout of [STAGE, FRAME]) assert.deepEqual(walk(new Player(layout, 2, INTRODUCTION), "PageDown"), ["next: closing 0"]);
 });
 
 test("at its ends, a story in a frame leaves the keys to the page around it", () => {

@@ -246,7 +246,7 @@ impl Man {
 /// and clusters, and files.
 pub(crate) fn complete_scenario(prefix: &OsStr) -> Vec<CompletionCandidate> {
     let mut candidates = Vec::new();
-    for (id, title) in library::incident_titles().chain(library::cluster_titles()) {
+    for (id, title) in library::story_titles().chain(library::cluster_titles()) {
         if prefix.to_str().is_some_and(|prefix| id.starts_with(prefix)) {
             let help = title.get(view::Lang::En).to_owned();
             candidates.push(CompletionCandidate::new(id).help(Some(help.into())));

@@ -1,6 +1,8 @@
 //! The words with which a `look` line selects a scene. Scenario files read them, and the picture
 //! draws them, so they live below both.
 
+use sim::StoreId;
+
 /// The part of the cluster that a scene is about.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SceneSubject {
@@ -87,6 +89,68 @@ impl Layers {
     /// The layers of the set, in the order of [`Layer::ALL`].
     pub fn iter(self) -> impl Iterator<Item = Layer> {
         Layer::ALL.into_iter().filter(move |layer| self.has(*layer))
+    }
+}
+
+/// Something that a scene can leave out, other than a store.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Omission {
+    /// Which replica leads, and which are followers or learners.
+    Roles,
+    /// PD, with its members and all that it lists or says.
+    Pd,
+    PdMembers,
+    RegionIds,
+    /// The count of the Regions that are not drawn.
+    OtherRegions,
+    /// The terms of Raft and TiKV that a newcomer does not need. The labels say "server" and
+    /// "copy", and know no roles but leader, follower and learner.
+    Jargon,
+}
+
+impl Omission {
+    pub const ALL: [Omission; 6] = [
+        Omission::Roles,
+        Omission::Pd,
+        Omission::PdMembers,
+        Omission::RegionIds,
+        Omission::OtherRegions,
+        Omission::Jargon,
+    ];
+
+    /// Its name after `hide`.
+    pub fn name(self) -> &'static str {
+        match self {
+            Omission::Roles => "roles",
+            Omission::Pd => "pd",
+            Omission::PdMembers => "pd-members",
+            Omission::RegionIds => "region-ids",
+            Omission::OtherRegions => "other-regions",
+            Omission::Jargon => "jargon",
+        }
+    }
+}
+
+/// All that a scene leaves out, because its story has yet to name it. Each part keeps its place.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Omissions {
+    pub stores: Vec<StoreId>,
+    pub parts: Vec<Omission>,
+}
+
+impl Omissions {
+    pub fn is_empty(&self) -> bool {
+        self.stores.is_empty() && self.parts.is_empty()
+    }
+
+    pub fn has(&self, part: Omission) -> bool {
+        let is_part_of_pd = part == Omission::PdMembers && self.parts.contains(&Omission::Pd);
+        is_part_of_pd || self.parts.contains(&part)
+    }
+
+    /// Whether all these stores are left out, such as those of one card.
+    pub fn has_stores(&self, stores: &[StoreId]) -> bool {
+        stores.iter().all(|store| self.stores.contains(store))
     }
 }
 

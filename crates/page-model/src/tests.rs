@@ -442,6 +442,7 @@ mod gone;
 mod guide;
 mod hunt;
 mod lightness;
+mod introduction;
 mod lesson_guidance;
 mod limits;
 mod linked_view;

@@ -1,5 +1,6 @@
-//! The built-in scenarios: incidents, healthy starter clusters, the front page's tour, lessons and
-//! drills. Their files are in `incidents/`, `clusters/`, `tour/` and `course/`.
+//! The built-in scenarios: the introduction, incidents, healthy starter clusters, the front page's
+//! tour, lessons and drills. Their files are in `introduction/`, `incidents/`, `clusters/`, `tour/`
+//! and `course/`.
 //!
 //! The wasm build includes only the tour and the clusters, which the front page needs at once. It
 //! gets the other files through [`provide`].
@@ -20,6 +21,9 @@ use crate::incidents::{INCIDENTS, Incident};
 /// The ID of the cluster on the front page.
 pub const PLAYGROUND: &str = "playground";
 
+/// The ID of the story for readers who are new to TiKV.
+pub const INTRODUCTION: &str = "basics";
+
 /// The ID of a scenario that was made from a user's topology. It opens for free play, as the
 /// playground does, and its optional step is the failure to try first.
 pub const TOPOLOGY: &str = "my-topology";
@@ -27,8 +31,8 @@ pub const TOPOLOGY: &str = "my-topology";
 /// A scenario's file: its name without `.scn`, and its text.
 pub type LibraryFile = (&'static str, &'static str);
 
-/// The incidents, lessons, drills and earlier revisions. A wasm module that does not refer to this
-/// constant is linked without them.
+/// The introduction, the incidents, lessons, drills and earlier revisions. A wasm module that does
+/// not refer to this constant is linked without them.
 pub const FILES: &[LibraryFile] = include!(concat!(env!("OUT_DIR"), "/files.rs"));
 
 static PROVIDED: OnceLock<Vec<LibraryFile>> = OnceLock::new();
@@ -89,6 +93,11 @@ impl Scenario {
         tour_ids().any(|id| id == self.id)
     }
 
+    /// Whether it is the library's introduction, and not an author's scenario with the same ID.
+    pub fn is_introduction(&self) -> bool {
+        self.id == INTRODUCTION && contains(self)
+    }
+
     /// The end of the warm-up of the playground, a [`TOPOLOGY`] or a tour file; `None` for other
     /// scenarios. The warm-up is the first step, and is played before the cluster is shown.
     pub fn warm_up_end(&self) -> Option<Millis> {
@@ -116,6 +125,11 @@ impl Scenario {
 /// The IDs of all incidents, in the order in which they are listed.
 pub fn incident_ids() -> impl Iterator<Item = &'static str> {
     INCIDENTS.iter().map(|incident| incident.id)
+}
+
+/// The IDs of the stories that have a page on the site: the incidents and the introduction.
+pub fn story_ids() -> impl Iterator<Item = &'static str> {
+    incident_ids().chain([INTRODUCTION])
 }
 
 /// The IDs of the tour's files, in order.
@@ -158,6 +172,11 @@ pub fn incident_titles() -> impl Iterator<Item = (&'static str, Text)> {
     incident_ids().filter_map(id_and_title)
 }
 
+/// The ID and title of each of [`story_ids`].
+pub fn story_titles() -> impl Iterator<Item = (&'static str, Text)> {
+    story_ids().filter_map(id_and_title)
+}
+
 /// The ID and title of every starter cluster.
 pub fn cluster_titles() -> impl Iterator<Item = (&'static str, Text)> {
     CLUSTERS.iter().filter_map(|(id, _)| id_and_title(id))
@@ -175,7 +194,7 @@ fn id_and_title(id: &'static str) -> Option<(&'static str, Text)> {
 
 /// The text of the library scenario's file.
 pub fn source_text(id: &str) -> Option<&'static str> {
-    if Incident::find(id).is_some() || LESSONS.contains(&id) || DRILLS.contains(&id) {
+    if story_ids().any(|story| story == id) || LESSONS.contains(&id) || DRILLS.contains(&id) {
         return file_text(id);
     }
     CLUSTERS.iter().chain(TOUR).find(|(file_name, _)| *file_name == id).map(|(_, text)| *text)

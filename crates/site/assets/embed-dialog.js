@@ -33,12 +33,12 @@ const describe = async (subject, form) => {
   const [lang = "en", step, theme, side] = ["lang", "step", "theme", "side"].map(choice);
   const actions = form.querySelector("[name=actions]:not(:checked)") ? data.getAll("actions").join() : undefined;
   const folder = lang === "zh" ? "zh/" : "";
-  const { embed: id, run, [lang]: title = "" } = subject;
+  const { embed: id, page: storyPage, run, [lang]: title = "" } = subject;
   if (run === undefined) {
     return {
       title,
       frame: `${folder}embed/${id}.html${search({ step, actions, theme, side })}`,
-      link: `${folder}incidents/${id}.html${search({ actions, theme, side })}#step-${step}`,
+      link: `${folder}${storyPage}${search({ actions, theme, side })}#step-${step}`,
       picture: `${folder}pictures/${id}-${step}.svg`,
     };
   }

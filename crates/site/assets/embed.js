@@ -17,13 +17,15 @@
    */
   const frameAddress = (link) => {
     // Some hosts leave out `.html`.
-    const parts = /^(.*\/)(?:(incidents|embed|live)\/([a-z0-9-]+)|live)(?:\.html)?$/.exec(link.origin + link.pathname);
+    const parts = /^(.*\/)(?:(incidents|embed|live)\/([a-z0-9-]+)|(basics)|live)(?:\.html)?$/.exec(link.origin + link.pathname);
     if (!parts) return undefined;
-    const [, root, folder, id] = parts;
-    const page = folder ? `${folder === "live" ? "live" : "embed"}/${id}.html` : "live.html";
+    // The introduction's page is in no folder.
+    const [, root, folder, idInFolder, introduction] = parts;
+    const id = idInFolder ?? introduction;
+    const page = id ? `${folder === "live" ? "live" : "embed"}/${id}.html` : "live.html";
 
     const isBesideScript = [scriptFolder, `${scriptFolder}zh/`].includes(root) && ownPages.includes(page);
-    const pictureName = new RegExp(folder ? `^${id}-(\\d+|\\d+-scene|card|start)\\.svg$` : "^playground(-\\w+)?\\.svg$");
+    const pictureName = new RegExp(id ? `^${id}-(\\d+|\\d+-scene|card|start)\\.svg$` : "^playground(-\\w+)?\\.svg$");
     const picture = link.querySelector("img")?.src ?? "";
     const hasOwnPicture = picture.startsWith(`${root}pictures/`) && pictureName.test(picture.slice(`${root}pictures/`.length));
     return isBesideScript || hasOwnPicture ? new URL(root + page + link.search + link.hash) : undefined;
@@ -114,7 +116,7 @@
   });
   // Some tools change pages without loading them, and all let readers change the theme.
   const update = () => {
-    for (const link of document.querySelectorAll('a[href*="incidents/"], a[href*="embed/"], a[href*="live"]')) {
+    for (const link of document.querySelectorAll('a[href*="incidents/"], a[href*="embed/"], a[href*="basics"], a[href*="live"]')) {
       const address = frameAddress(link);
       if (!address) continue;
       // Without a picture, only a link to a live cluster is replaced, and not within a sentence.

@@ -53,9 +53,9 @@ pub use pages::markdown::markdown_files;
 /// File contents by relative path, with `/` between folders.
 pub type Files = BTreeMap<String, Vec<u8>>;
 
-/// Plays all incidents of the library.
+/// Plays all stories of the library.
 pub fn stories() -> Vec<Story> {
-    library::incident_ids()
+    library::story_ids()
         .filter_map(library::load)
         .map(|scenario| Story::from_scenario(&scenario))
         .collect()
@@ -136,7 +136,7 @@ fn assemble(
 
     // This also replaces the template of the lab's page, which is among the assets.
     files.extend(pages.files);
-    files.extend(manual::pages(bundle, &assets, address)?);
+    files.extend(manual::pages(bundle, &assets, address, catalog.has_library())?);
     manifest::add_to_site(&mut files, kept_files, &assets);
     Ok(files)
 }

@@ -193,6 +193,7 @@ expect-step-first = `step` before its `text`
 expect-opened = a Region ID, such as `52973`, or `ranges`
 expect-look = `look TABLES on STORES`, such as `look tpcc.stock on 5,6`, or `all`, `states`, `routes` or `lookups` in place of tables
 expect-layers = layers, separated by commas: `messages`, `logs`, `raft`, `caches`, `disks`, `counts`, `components` or `monitoring`
+expect-omissions = what to hide, separated by commas: store IDs, `roles`, `pd`, `pd-members`, `region-ids`, `other-regions` or `jargon`
 expect-measure = the large value: `recovery`, `unavailable`, `change`, `tiflash`, `stopped`, `dead`, `lost`, `state`, `routes`, `blacklisted`, `lookups`, `log-lines`, `voters` or `verdict`
 expect-look-first = `look` before its `say`, `broken` or `whole`
 expect-opening = `opening` before the first step

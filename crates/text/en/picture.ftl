@@ -82,6 +82,18 @@ picture-pd-unlisted-member = PD does not list { $store }
 picture-pd-removed-member = PD no longer lists the dead member on { $store }
 picture-summary = Stores: { $stores }. Regions: { $regions }
 
+## A scene that leaves out the roles, or jargon
+
+picture-data = Your data
+picture-data-short = Data
+picture-plain-copy = Copy
+picture-plain-follower-means = keeps a copy
+picture-plain-pd-copies = the copies
+picture-plain-pd-addresses = the addresses
+picture-plain-pd-servers = the servers
+picture-plain-recovery = Unsafe recovery
+picture-plain-where = Where is server { $store }?
+
 ## The application and the Raft logs
 
 picture-app = Your app

@@ -250,3 +250,24 @@ figure-replay = Replay
 figure-replay-key = Replay (R)
 story-in-simulation = In the simulation: { $clause }
 site-plan = Check your cluster
+
+## The ending of the introduction
+
+basics-review = Review the terms
+basics-ending = You know enough to cause a real bug.
+basics-ending-hint = The tour shows one that TiKV had. Select a term to see its step again.
+basics-tour = Take the tour
+basics-store = Store
+basics-store-means = TiKV's own word for a server
+basics-replica = Replica
+basics-replica-means = TiKV's own word for a copy
+basics-leader-means = The copy that takes the writes
+basics-majority = Majority
+basics-majority-means = Two of three copies. Every write and election needs one
+basics-region = Region
+basics-region-means = A part of a table, with its own copies and leader
+basics-pd = PD
+basics-pd-means = The coordinator. It lists copies and replaces lost ones
+basics-cache-means = The addresses that a server got from PD
+basics-learner-means = A copy that has no vote and cannot lead
+basics-recovery-means = A command that replaces a lost majority. It can lose writes

@@ -185,6 +185,7 @@ expect-step-first = 先有 `step`，再有其 `text`
 expect-opened = Region ID（如 `52973`）或 `ranges`
 expect-look = `look 表 on STORE`，例如 `look tpcc.stock on 5,6`；表名也可以换成 `all`、`states`、`routes` 或 `lookups`
 expect-layers = 以逗号分隔的图层：`messages`、`logs`、`raft`、`caches`、`disks`、`counts`、`components` 或 `monitoring`
+expect-omissions = 以逗号分隔的隐藏项：store ID、`roles`、`pd`、`pd-members`、`region-ids`、`other-regions` 或 `jargon`
 expect-measure = 对比的指标：`recovery`、`unavailable`、`change`、`tiflash`、`stopped`、`dead`、`lost`、`state`、`routes`、`blacklisted`、`lookups`、`log-lines`、`voters` 或 `verdict`
 expect-look-first = 先有 `look`，再有其 `say`、`broken` 或 `whole`
 expect-opening = 第一个步骤之前的 `opening`

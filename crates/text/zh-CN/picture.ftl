@@ -73,6 +73,18 @@ picture-pd-unlisted-member = PD 没有列出 { $store }
 picture-pd-removed-member = PD 不再列出 { $store } 上的残留成员
 picture-summary = { $stores } 个 store，{ $regions } 个 Region
 
+## A scene that leaves out the roles, or jargon
+
+picture-data = 你的数据
+picture-data-short = 数据
+picture-plain-copy = 拷贝
+picture-plain-follower-means = 保存一份拷贝
+picture-plain-pd-copies = 拷贝的位置
+picture-plain-pd-addresses = 服务器的地址
+picture-plain-pd-servers = 所有服务器
+picture-plain-recovery = Unsafe recovery
+picture-plain-where = 服务器 { $store } 在哪里？
+
 ## The application and the Raft logs
 
 picture-app = 你的应用

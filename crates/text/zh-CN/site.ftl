@@ -227,3 +227,24 @@ figure-replay = 重播
 figure-replay-key = 重播 (R)
 story-in-simulation = 在模拟中：{ $clause }
 site-plan = 检查你的集群
+
+## The ending of the introduction
+
+basics-review = 回顾术语
+basics-ending = 你已经可以亲手触发一个真实的 bug 了。
+basics-ending-hint = 导览会演示 TiKV 出现过的一个 bug。选择术语可以回看对应的步骤。
+basics-tour = 开始导览
+basics-store = Store
+basics-store-means = TiKV 对服务器的称呼
+basics-replica = 副本
+basics-replica-means = TiKV 对拷贝的称呼
+basics-leader-means = 接收写入的那份拷贝
+basics-majority = 多数派
+basics-majority-means = 三份拷贝中的两份，写入和选举都离不开它
+basics-region = Region
+basics-region-means = 表的一部分，有自己的拷贝和 Leader
+basics-pd = PD
+basics-pd-means = 协调者，记录拷贝的位置，并补上丢失的拷贝
+basics-cache-means = 服务器从 PD 得到的地址
+basics-learner-means = 不投票、也不能当 Leader 的拷贝
+basics-recovery-means = 多数派丢失后用来恢复的命令，可能丢失写入

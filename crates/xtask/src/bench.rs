@@ -35,8 +35,13 @@ struct Budget {
 /// How often each measurement is taken. The table shows the median.
 const RUNS: usize = 3;
 
-const BUDGETS: [Budget; 48] = [
+const BUDGETS: [Budget; 49] = [
     Budget { row: sizes::FRONT, description: "until the first picture, brotli", limit: "100 KB" },
+    Budget {
+        row: sizes::INTRODUCTION,
+        description: "the same for the introduction",
+        limit: "100 KB",
+    },
     Budget { row: "live", description: "until the cluster is live, brotli", limit: "1900 KB" },
     Budget {
         row: "tour-clicks",
@@ -163,7 +168,9 @@ pub(crate) fn run(workspace: &Workspace) -> Result<()> {
     if let (Some(native_ms), Some(wasm_ms)) = (ms("native-ms"), ms("wasm-ms")) {
         measured.insert("wasm".to_string(), format!("{:.1} x", wasm_ms / native_ms));
     }
-    measured.insert(sizes::FRONT.to_owned(), sizes::first_picture(workspace)?);
+    for page in [sizes::FRONT, sizes::INTRODUCTION] {
+        measured.insert(page.to_owned(), sizes::first_picture(workspace, page)?);
+    }
     measured.insert("live".to_owned(), sizes::until_live(workspace)?);
 
     println!("\n{:<44}{:<20}measured", "what", "budget");

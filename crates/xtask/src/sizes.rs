@@ -13,6 +13,7 @@ use crate::workspace::{self, WASM, Workspace};
 
 /// A page, whose download is its HTML and the assets that `build.json` lists for it.
 pub(crate) const FRONT: &str = "index.html";
+pub(crate) const INTRODUCTION: &str = "basics.html";
 const LAB: &str = "lab/index.html";
 const PLAN: &str = "plan.html";
 
@@ -52,17 +53,17 @@ fn ensure_within_record(bytes: u64, recorded: u64) -> Result<()> {
 
 /// Prints the download size of each kind of page in `dist/`.
 pub(crate) fn report(workspace: &Workspace) -> Result<()> {
-    println!("{:<20}{:>10} with brotli", "the first picture", first_picture(workspace)?);
+    println!("{:<20}{:>10} with brotli", "the first picture", first_picture(workspace, FRONT)?);
     println!("{:<20}{:>10} with brotli", "until it is live", until_live(workspace)?);
-    for page in [FRONT, LAB, PLAN] {
+    for page in [FRONT, INTRODUCTION, LAB, PLAN] {
         println!("{page:<20}{:>10} with brotli", full_download(workspace, page)?);
     }
     Ok(())
 }
 
-/// The download size of the front page without WebAssembly, which it loads after its first picture.
-pub(crate) fn first_picture(workspace: &Workspace) -> Result<String> {
-    compressed_size(workspace, FRONT, |path| {
+/// The download size of a page without WebAssembly, which it loads after its first picture.
+pub(crate) fn first_picture(workspace: &Workspace, page: &str) -> Result<String> {
+    compressed_size(workspace, page, |path| {
         let is_wasm = Path::new(path).extension().is_some_and(|extension| extension == "wasm");
         !is_wasm && !path.starts_with(LIBRARY)
     })

@@ -23,6 +23,7 @@ mod exported;
 mod failures;
 mod header;
 mod input;
+mod introduction;
 mod kept;
 mod keyboard;
 mod layout;

@@ -65,7 +65,7 @@ fn assert_legible(ids: impl Iterator<Item = &'static str>) {
                 drawings.push((step.drawing(size, lang), size, lang));
             }
             // Only a story is embedded in a small frame.
-            if library::incident_ids().any(|id| id == story.id) {
+            if library::story_ids().any(|id| id == story.id) {
                 for index in 0..step.panels.len() {
                     for lang in Lang::ALL {
                         let picture = small_scene::picture(step, index, lang);
@@ -121,7 +121,7 @@ fn the_whole_cluster_names_the_roles_once() {
 }
 
 #[test]
-fn the_first_lesson_leads_tidb_to_each_leader_and_labels_its_line_to_pd() {
+fn the_first_lesson_leads_tidb_to_each_leader_and_later_labels_its_line_to_pd() {
     let story = play_story("cluster-parts");
     let has_tidb = |step: &&PlayedStep| step.title.en.starts_with("TiDB runs the SQL");
     let step = story.steps.iter().find(has_tidb).expect("it is the first step");
@@ -129,9 +129,11 @@ fn the_first_lesson_leads_tidb_to_each_leader_and_labels_its_line_to_pd() {
     for size in USUAL_SIZES {
         let drawing = step.drawing(size, Lang::En);
         let texts = drawing.texts().collect::<Vec<_>>().join(" | ");
-        for words in ["TiDB", "Your app", "rows", "timestamps"] {
+        for words in ["TiDB", "Your app", "rows"] {
             assert!(texts.contains(words), "no “{words}” at {size:?}: {texts}");
         }
+        let with_pd = story.steps[1].drawing(size, Lang::En);
+        assert!(with_pd.texts().any(|text| text.contains("timestamps")), "{size:?}");
 
         // The curves that begin left of the cards end at the leaders, and at no other replica.
         let replicas = || {
@@ -162,7 +164,7 @@ mod slow {
 
     #[test]
     fn each_step_of_an_incident_is_legible() {
-        assert_legible(library::incident_ids());
+        assert_legible(library::story_ids());
     }
 
     #[test]

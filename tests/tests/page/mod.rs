@@ -25,6 +25,7 @@ mod key_ranges;
 mod labels;
 mod message_labels;
 mod messages;
+mod omissions;
 mod pd_records;
 mod playground;
 mod playing;

@@ -34,7 +34,7 @@ fn no_revision_changes_and_each_has_a_checksum() -> Result<()> {
     let mut missing = Vec::new();
     let course = library::LESSONS.iter().chain(library::DRILLS).copied();
     let clusters = library::cluster_titles().map(|(id, _)| id);
-    for id in library::incident_ids().chain(clusters).chain(course).chain(library::tour_ids()) {
+    for id in library::story_ids().chain(clusters).chain(course).chain(library::tour_ids()) {
         let numbers = revision::DEFAULT_REVISION..=revision::current(id);
         missing.extend(numbers.filter_map(|number| checksum_line(id, number)));
     }

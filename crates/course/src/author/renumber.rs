@@ -129,7 +129,7 @@ fn is_store_id(line: &str, offset: usize) -> bool {
     }
 
     if line.starts_with("look ") {
-        return before.ends_with(" on ");
+        return before.ends_with(" on ") || line[..offset].contains(" hide ");
     }
 
     // A Region's peer is written as `PEER@STORE`, or as its store alone.

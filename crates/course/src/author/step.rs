@@ -122,7 +122,7 @@ impl DraftStep {
     }
 
     /// Gives each `look` line the subject, the distance and the layers of `view`. A line keeps its
-    /// release, its stores and its measure, which the picture has no controls for.
+    /// release, its stores, what it hides and its measure, which the picture has no controls for.
     pub(super) fn set_view(&mut self, view: &SceneSpec) {
         let printed = SceneSpec { measure: None, ..view.clone() }.to_string();
         self.ensure_look(printed.clone());
@@ -135,12 +135,12 @@ impl DraftStep {
             let old_words: Vec<&str> = line.split_whitespace().collect();
             let Some(on) = old_words.iter().position(|word| *word == "on") else { continue };
             let Some(stores) = old_words.get(on + 1) else { continue };
-            let measure = old_words.iter().skip_while(|word| **word != "by");
+            let kept_end = old_words.iter().skip_while(|word| !matches!(**word, "hide" | "by"));
 
             let mut words = old_words[..on - 1].to_vec();
             words.extend([*subject, "on", *stores]);
             words.extend(details);
-            words.extend(measure);
+            words.extend(kept_end);
             *line = words.join(" ");
         }
     }

@@ -32,6 +32,10 @@ pub(super) fn describe(picture: &Picture, lang: Lang) -> String {
         } else {
             sentences.extend(describe_outcome(panel, lang));
         }
+        // The counts would give away what the scene leaves out.
+        if picture.scene.omitted.is_empty() {
+            sentences.push(describe_size(panel, lang));
+        }
         sentences.extend(describe_contents(panel, lang));
     }
 
@@ -137,16 +141,19 @@ fn describe_part(part: Part, panel: &Panel, lang: Lang) -> Option<String> {
     })
 }
 
-/// A panel's size, Region and verdict.
-fn describe_contents(panel: &Panel, lang: Lang) -> Vec<String> {
-    let mut parts = Vec::new();
+/// The numbers of a panel's stores and Regions.
+fn describe_size(panel: &Panel, lang: Lang) -> String {
     let deployed = panel.columns.iter().filter(|column| column.presence == Presence::Deployed);
     let without_lane = panel.key_ranges.as_ref().map_or(0, |ranges| ranges.hidden_stores.count);
     let stores = deployed.map(|column| column.stores.len()).sum::<usize>() + without_lane;
     let shown: usize = panel.rows().map(|row| row.regions.len()).sum();
     let regions = shown + panel.hidden_regions.map_or(0, |hidden| hidden.regions);
-    parts.push(text!(lang, "picture-summary", stores, regions));
+    text!(lang, "picture-summary", stores, regions)
+}
 
+/// A panel's components, Region and verdict.
+fn describe_contents(panel: &Panel, lang: Lang) -> Vec<String> {
+    let mut parts = Vec::new();
     if let Some(components) = &panel.components {
         parts.extend(components::describe(components, lang));
     }

@@ -6,6 +6,9 @@ use yew::{AttrValue, Callback, Html, MouseEvent, Properties, component, html};
 
 pub const HEADER_CSS: &str = include_str!("../../assets/header.css");
 
+/// The page of the introduction, in the folder of a language. An author's site does not have it.
+pub const INTRODUCTION_PAGE: &str = "basics.html";
+
 /// A part of the site. Every site has all of them, including one made for a single scenario.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SiteSection {

@@ -365,11 +365,17 @@ impl PlayedStep {
         }
 
         let title = if step.has_title() { &step.title } else { &run.scenario().title };
+        // The introduction's reader presses buttons, and is shown no command.
+        let procedure = if run.scenario().is_introduction() {
+            Procedure::default()
+        } else {
+            Procedure::from_step(step, run.scenario(), answers, views[0], &scene)
+        };
         PlayedStep {
             at: run.now(),
             title: title.clone(),
             explanation: step.text.clone(),
-            procedure: Procedure::from_step(step, run.scenario(), answers, views[0], &scene),
+            procedure,
             messages: messages::for_scene(run, &scene, &panels),
             scene,
             panels,

@@ -51,7 +51,8 @@ pub fn spec_for_release(step: &Step, release: Option<Release>) -> Option<&SceneS
     specific.or(step.scenes.iter().find(|spec| spec.release.is_none()))
 }
 
-/// Merges scene specs into one scene; `None` if there are none. The first spec gives the subject.
+/// Merges scene specs into one scene; `None` if there are none. The first spec gives the subject,
+/// and what is left out.
 pub fn scene_from_looks(specs: &[SceneSpec]) -> Option<Scene> {
     let first = specs.first()?;
     let mut scene = Scene::with_zoom(match specs.iter().find_map(|spec| spec.open_region) {
@@ -61,6 +62,7 @@ pub fn scene_from_looks(specs: &[SceneSpec]) -> Option<Scene> {
         None => ZoomLevel::Cluster,
     });
     scene.subject = first.subject.clone();
+    scene.omitted = first.omitted.clone();
     scene.is_authored = true;
     scene.measure = specs.iter().find_map(|spec| spec.measure);
 

@@ -5,6 +5,9 @@
 //! recovery. The *spare* time goes to watching the clusters, and to the other lines. When it is
 //! used up, the simulation runs at full speed from one essential line to the next.
 //!
+//! The introduction has eight seconds, and is *silent*: its lines would use terms that it has yet to
+//! explain. Where another story shows a line, it only pauses for a glance at the picture.
+//!
 //! Times of type `f64` are wall-clock milliseconds.
 
 use scenario::{Run, Scenario};
@@ -28,6 +31,10 @@ const LAST_LINE_END_MS: f64 = 11_200.0;
 
 const READING_MS: f64 = 1_500.0;
 
+/// In a silent step, these take the places of `PLANNED_MS` and `READING_MS`.
+const SILENT_PLANNED_MS: f64 = 6_400.0;
+const GLANCE_MS: f64 = 700.0;
+
 /// The line about a lookup stays while the question and the answer travel, and a moment longer.
 const LOOKUP_READING_MS: f64 = 2_800.0;
 
@@ -44,6 +51,7 @@ const MAX_WORK_PAUSE_MS: u64 = 30 * SECOND;
 #[derive(Debug, Default)]
 pub struct StepPlay {
     pub panels: ShownPanels,
+    pub is_silent: bool,
     phases: Vec<StepPhase>,
     /// The number of phases that lead up to the story's opening picture. They are not shown.
     hidden_phase_count: usize,
@@ -85,7 +93,13 @@ impl StepPlay {
         if step_index == scenario.setup_steps().len() {
             hidden_phase_count = phases.iter().take_while(|phase| phase.is_preparation()).count();
         }
-        StepPlay { panels, phases, hidden_phase_count, ..StepPlay::default() }
+        let is_silent = scenario.is_introduction();
+        StepPlay { panels, is_silent, phases, hidden_phase_count, ..StepPlay::default() }
+    }
+
+    /// How long an ordinary line stays.
+    fn line_ms(&self) -> f64 {
+        if self.is_silent { GLANCE_MS } else { READING_MS }
     }
 
     /// Whether the step begins earlier than the picture on which its story opens.
@@ -166,7 +180,8 @@ impl StepPlay {
                 line_count += stages_after(RecoveryStage::CollectReport);
             }
         }
-        PLANNED_MS - self.played_ms - self.reading_ms - f64::from(line_count) * READING_MS
+        let planned_ms = if self.is_silent { SILENT_PLANNED_MS } else { PLANNED_MS };
+        planned_ms - self.played_ms - self.reading_ms - f64::from(line_count) * self.line_ms()
     }
 
     /// The line of the phase that has just begun; `None` if the shown line stays.
@@ -176,7 +191,7 @@ impl StepPlay {
         }
 
         let phase = self.phases[..self.begun_count].last()?;
-        let has_time = self.has_time_for(READING_MS, phase.is_essential());
+        let has_time = self.has_time_for(self.line_ms(), phase.is_essential());
         let essential_count = self.phases.iter().filter(|phase| phase.is_essential()).count();
         let would_repeat =
             phase.is_wait() && self.topic == LineTopic::Work && self.work == context.shared_work();
@@ -192,7 +207,7 @@ impl StepPlay {
         let includes_work = phase.is_wait() || phase.starts_recovery();
         self.work = if includes_work { context.shared_work() } else { None };
         self.work_seen_at = context.run.now();
-        self.reading_ms = READING_MS;
+        self.reading_ms = self.line_ms();
         if let Some(work) = self.work
             && phase.is_wait()
         {
@@ -212,7 +227,7 @@ impl StepPlay {
 
         if let Some(work) = self.work {
             let is_lookup = matches!(work, ClusterWork::Blacklisting(_));
-            let reading_ms = if is_lookup { LOOKUP_READING_MS } else { READING_MS };
+            let reading_ms = if is_lookup { LOOKUP_READING_MS } else { self.line_ms() };
             // A recovery keeps its stages even if a slow machine has used up the time.
             let is_stage = matches!(work, ClusterWork::Recovery(_));
             if is_stage || self.has_time_for(reading_ms, work.is_essential()) {
@@ -226,9 +241,9 @@ impl StepPlay {
         }
 
         let phase = self.phases[..self.begun_count].last()?;
-        if phase.is_wait() && phase.is_essential() && self.has_time_for(READING_MS, false) {
+        if phase.is_wait() && phase.is_essential() && self.has_time_for(self.line_ms(), false) {
             self.topic = LineTopic::Phase;
-            self.reading_ms = READING_MS;
+            self.reading_ms = self.line_ms();
             return Some(phase.line(context.run, context.views[0], context.lang));
         }
         Some(self.clear_line())

@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use text::Lang;
 use view::picture::Size;
+use view::scene::Omission;
 use yew::{Html, classes, html};
 
 use super::slides::rows_by_line;
@@ -82,7 +83,8 @@ impl SceneFormat {
 }
 
 /// Renders a step as a section with the element ID `id`, and with `procedure` below the scene.
-/// If the scene is `interactive`, its parts are buttons and switches.
+/// If the scene is `interactive`, its parts are buttons and switches. The sentence links its terms
+/// to the `glossary`, unless the scene leaves out jargon, of which their explanations are full.
 pub fn step_section(
     step: &PlayedStep,
     id: &str,
@@ -93,10 +95,15 @@ pub fn step_section(
 ) -> Html {
     let title_id = format!("{id}-title");
     let lang = glossary.lang;
+    let sentence = if step.scene.omitted.has(Omission::Jargon) {
+        with_code(&step.sentence(lang))
+    } else {
+        glossary.link_text_with_code(&step.sentence(lang))
+    };
     html! {
         <section class="moment" id={id.to_owned()} aria-labelledby={title_id.clone()}>
             <h2 id={title_id}>{ with_code(step.title.get(lang)) }</h2>
-            <p class="say">{ glossary.link_text_with_code(&step.sentence(lang)) }</p>
+            <p class="say">{ sentence }</p>
             { scenes(step, scene_size, interactive, lang) }
             { procedure.unwrap_or_default() }
         </section>

@@ -94,7 +94,7 @@ fn a_wrong_address_is_reported_and_changes_nothing() {
         ("?incident=x", "", "Unknown incident"),
         ("", "v1.AAAA", "incomplete"),
         ("", "v1.AAAA!", "incomplete"),
-        ("", "v7.A", "newer"),
+        ("", "v8.A", "newer"),
         ("", "v9.AAAA", "newer"),
     ] {
         let mut model = page();

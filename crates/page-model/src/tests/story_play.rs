@@ -17,13 +17,15 @@ use crate::choices::story_frame::{AppMessage, StoryFrame, StoryMessage};
 const FRAME_MS: f64 = 50.0;
 
 /// A line of the playing step, with all that was drawn while it stood.
-struct ShownLine {
-    text: String,
-    pictures: Vec<Picture>,
+pub(super) struct ShownLine {
+    pub(super) text: String,
+    pub(super) pictures: Vec<Picture>,
     /// The time until the next line, or until the story page shows the result.
-    duration_ms: f64,
+    pub(super) duration_ms: f64,
     /// The most messages that were in flight at once.
     message_count: usize,
+    /// The labels of those messages.
+    pub(super) message_labels: Vec<String>,
 }
 
 fn tell(model: &mut Model, message: StoryMessage) {
@@ -31,7 +33,7 @@ fn tell(model: &mut Model, message: StoryMessage) {
 }
 
 /// Lets frames pass until the story page is told `ready`, and returns the lines that it got before.
-fn lines_until_ready(model: &mut Model) -> Vec<ShownLine> {
+pub(super) fn lines_until_ready(model: &mut Model) -> Vec<ShownLine> {
     let mut lines: Vec<ShownLine> = Vec::new();
     for _ in 0..10_000 {
         let drawn = model.draw_scene(FRAME_MS, true);
@@ -43,6 +45,7 @@ fn lines_until_ready(model: &mut Model) -> Vec<ShownLine> {
                     pictures: Vec::new(),
                     duration_ms: 0.0,
                     message_count: 0,
+                    message_labels: Vec::new(),
                 });
             }
             Some(other) => panic!("a playing step sends {other:?}"),
@@ -51,6 +54,11 @@ fn lines_until_ready(model: &mut Model) -> Vec<ShownLine> {
         if let Some(line) = lines.last_mut() {
             line.duration_ms += FRAME_MS;
             line.message_count = line.message_count.max(drawn.messages.len());
+            for item in drawn.messages.iter().flat_map(|message| &message.shapes) {
+                if let Shape::Text(label) = &item.shape {
+                    line.message_labels.push(label.content.clone());
+                }
+            }
             if model.choices.screen.playing_panels().is_some() {
                 line.pictures.extend(model.shown.picture().picture().cloned());
             }
@@ -68,7 +76,7 @@ fn playing(id: &str, step: usize) -> (Model, Story) {
     (playing_step(&story, step), story)
 }
 
-fn playing_step(story: &Story, step: usize) -> Model {
+pub(super) fn playing_step(story: &Story, step: usize) -> Model {
     let mut model = front_page();
     model.choices.mode = LayoutMode::Embed;
     model.choices.screen.story_frame = Some(StoryFrame::default());

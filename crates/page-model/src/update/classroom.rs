@@ -152,7 +152,8 @@ impl Model {
         let source = lesson.to_string();
         // The ID identifies a built-in lesson. Unrelated own lessons may share an ID, so their
         // titles have to match as well.
-        let is_built_in = library::source_text(&lesson.id).is_some();
+        let is_built_in =
+            lesson.id != library::INTRODUCTION && library::source_text(&lesson.id).is_some();
         let is_attempt = |run: &StoredRun| {
             run.scenario.id == lesson.id
                 && run.scenario.variant == lesson.variant

@@ -133,7 +133,7 @@ impl Model {
         self.refresh();
         let view = look_for_scene(&self.shown.focus().scene, self.runs.cluster_view(0));
         self.choices.viewing.overrides = SceneOverrides::default();
-        self.handle_editor(EditorMsg::Edit(Edit::SetView(view)));
+        self.handle_editor(EditorMsg::Edit(Edit::SetView(Box::new(view))));
     }
 
     /// Starts the runs that the last edit has made necessary.

@@ -138,6 +138,6 @@ fn progress(play: &StepPlay, line: &str) -> AppMessage {
     AppMessage::Progress {
         begun_count: play.begun_count(),
         phase_count: play.phase_count(),
-        line: line.to_owned(),
+        line: if play.is_silent { String::new() } else { line.to_owned() },
     }
 }

@@ -42,11 +42,16 @@ impl Model {
         let is_passed_on = !screen.view.is_empty()
             && !record.inputs.is_empty()
             && record.inputs.iter().all(|input| matches!(input.action, RunInput::StartStep(_)));
+        // An author's story may well be called `basics`, as the introduction is.
+        let is_of_library = match scenario.id.as_str() {
+            library::INTRODUCTION => scenario.is_introduction(),
+            id => library::source_text(id).is_some(),
+        };
         is_for_readers
             && scenario.has_story()
             && has_views
             && (is_at_start(saved) || is_passed_on)
-            && library::source_text(&scenario.id).is_none()
+            && !is_of_library
     }
 
     /// Shows the story at the link's step, or else its opening.

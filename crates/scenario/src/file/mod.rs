@@ -80,6 +80,7 @@ pub use exercise::{Ban, ConditionalHint, Exercise, ExerciseRules, KeptReplicas, 
 pub use lesson::{Criterion, InputMode, Prediction, PredictionChoice, StepRole};
 pub use line_check::{Claim, LineCheck};
 pub use releases::Releases;
+pub(crate) use story::has_omissions;
 pub use story::{IncidentCause, SceneSpec, SceneSubject, StatedHealth, StoryLayout};
 
 /// A parsed scenario file: an initial cluster and the steps that act on it.

@@ -31,8 +31,11 @@ use super::reader::append_text;
 use crate::bilingual::Text;
 use commands::ParseError;
 pub use commands::look::SceneSubject;
-use commands::look::{ContrastMeasure, Layer, Layers};
-use commands::words::{List, Word, Words, table_name};
+use commands::look::{ContrastMeasure, Layer, Layers, Omission, Omissions};
+use commands::words::{List, Word, Words, id, table_name};
+
+/// The word of a `look` line after which it lists what the picture leaves out.
+const HIDE: &str = "hide";
 
 /// The arrangement of a story's pages and slides, which the head's `layout` line chooses.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -74,6 +77,8 @@ pub struct SceneSpec {
     pub added_layers: Layers,
     /// Default layers of the zoom level to hide.
     pub hidden_layers: Layers,
+    /// The stores and parts after `hide`.
+    pub omitted: Omissions,
     /// The headline figure that contrasts the releases; `None` lets the picture choose.
     pub measure: Option<ContrastMeasure>,
     /// Whether the cluster is healthy under this release, and a few words on its state.
@@ -100,8 +105,8 @@ pub struct IncidentCause {
 
 impl SceneSpec {
     /// Parses the rest of `look [[only] RELEASE] TABLES on STORES [open REGION [sequence]|ranges]
-    /// [with LAYERS] [without LAYERS] [by MEASURE]`. Another [`SceneSubject`] may replace the
-    /// tables.
+    /// [with LAYERS] [without LAYERS] [hide PARTS] [by MEASURE]`. Another [`SceneSubject`] may
+    /// replace the tables.
     pub(super) fn parse(mut words: Words<'_>) -> Result<SceneSpec, ParseError> {
         let expected = "expect-look";
         // The release is optional, except after `only`.
@@ -133,6 +138,9 @@ impl SceneSpec {
         if words.skip("without") {
             scene.hidden_layers = parse_layers(&mut words)?;
         }
+        if words.skip(HIDE) {
+            scene.omitted = parse_omissions(&mut words)?;
+        }
         if words.skip("by") {
             let word = words.next_word("expect-measure")?;
             let measure =
@@ -147,7 +155,8 @@ impl SceneSpec {
     /// have. A table or Region of the initial setup is accepted, even if it is gone by now.
     pub fn missing_subjects(&self, cluster: &Cluster) -> Vec<Text> {
         let mut missing = Vec::new();
-        for store in self.stores.iter().filter(|store| cluster.store(**store).is_none()) {
+        let named_stores = self.stores.iter().chain(&self.omitted.stores);
+        for store in named_stores.filter(|store| cluster.store(**store).is_none()) {
             let ids: Vec<_> = cluster.stores().map(|store| store.id().to_string()).collect();
             let known = ids.join(", ");
             missing.push(Text::from_fn(|lang| text!(lang, "look-no-store", store, known)));
@@ -202,6 +211,28 @@ fn parse_layers(words: &mut Words<'_>) -> Result<Layers, ParseError> {
     Ok(layers)
 }
 
+/// Parses a comma-separated list of store IDs and names of parts.
+fn parse_omissions(words: &mut Words<'_>) -> Result<Omissions, ParseError> {
+    let expected = "expect-omissions";
+    let word = words.next_word(expected)?;
+    let mut omitted = Omissions::default();
+    for name in word.text.split(',') {
+        match Omission::ALL.into_iter().find(|part| part.name() == name) {
+            Some(part) => omitted.parts.push(part),
+            None => omitted.stores.push(StoreId(id(word, name, expected)?)),
+        }
+    }
+    Ok(omitted)
+}
+
+/// Whether the text of a file has a `look` line that leaves something out.
+pub(crate) fn has_omissions(text: &str) -> bool {
+    text.lines().any(|line| {
+        let mut words = line.split_whitespace();
+        words.next() == Some("look") && words.any(|word| word == HIDE)
+    })
+}
+
 /// Parses a `say`, `broken` or `whole` line into the scene of the preceding `look` line.
 pub(super) fn parse_scene_text(
     step: &mut Step,
@@ -251,6 +282,11 @@ impl fmt::Display for SceneSpec {
             if !names.is_empty() {
                 write!(f, " {word} {}", List(&names))?;
             }
+        }
+        if !self.omitted.is_empty() {
+            let stores = self.omitted.stores.iter().map(StoreId::to_string);
+            let parts = self.omitted.parts.iter().map(|part| part.name().to_owned());
+            write!(f, " {HIDE} {}", List(&stores.chain(parts).collect::<Vec<_>>()))?;
         }
         if let Some(measure) = self.measure {
             write!(f, " by {}", measure.name())?;

@@ -9,7 +9,7 @@
 //! earlier versions open too: see `docs/compatibility.md`. A `#v3.` link holds a course file
 //! instead. A `#v4.` link holds a run in which the student has named a drill's cause, and a `#v5.`
 //! link a run that says whether its exercise is open. A `#v6.` link also holds its sender's view
-//! and waiting commands (`screen`).
+//! and waiting commands (`screen`). A `#v7.` link holds a scenario whose `look` lines use `hide`.
 
 mod address;
 mod error;
@@ -27,7 +27,7 @@ use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_zlib_with_limit};
 use sim::Millis;
 
 use crate::bilingual::Text;
-use crate::file::Scenario;
+use crate::file::{Scenario, has_omissions};
 use crate::migration;
 use crate::run::Run;
 use crate::run::record::{ClusterConfig, RecordedInput, RunInput, RunRecord};
@@ -47,8 +47,11 @@ const COURSE_VERSION: u64 = 3;
 const CAUSE_VERSION: u64 = 4;
 /// The version of links to runs that say whether their exercise is open.
 const EXERCISE_VERSION: u64 = 5;
-/// The version of links with a [`SavedScreen`]. The next format of any kind is 7.
+/// The version of links with a [`SavedScreen`].
 const SCREEN_VERSION: u64 = 6;
+/// The version of links to runs whose scenario hides parts of a picture. The next format of any
+/// kind is 8.
+const OMISSIONS_VERSION: u64 = 7;
 /// The maximum length of a link. Browsers accept longer ones, but e-mail does not.
 pub const MAX_LINK_CHARS: usize = 131_072;
 /// The maximum size of a link's decompressed text. A few kilobytes could expand to gigabytes.
@@ -234,7 +237,9 @@ pub fn course_from_link(link: &str) -> Option<Result<String, LinkError>> {
 
 /// Encodes a run file as a link, with the oldest version that can hold it.
 fn encode_run_link(text: &str) -> String {
-    let version = if file::has_screen(text) {
+    let version = if has_omissions(text) {
+        OMISSIONS_VERSION
+    } else if file::has_screen(text) {
         SCREEN_VERSION
     } else if file::states_exercise(text) {
         EXERCISE_VERSION
@@ -258,7 +263,7 @@ fn decode_run_link(link: &str) -> Result<String, LinkError> {
     match version {
         // Versions start at 1.
         0 => Err(LinkError::NotALink),
-        1..=VERSION | CAUSE_VERSION | EXERCISE_VERSION | SCREEN_VERSION => {
+        1..=VERSION | CAUSE_VERSION | EXERCISE_VERSION | SCREEN_VERSION | OMISSIONS_VERSION => {
             decompress_link(version, &code)
         }
         COURSE_VERSION => Err(LinkError::Course),

@@ -128,7 +128,7 @@ fn damaged_links_are_refused() {
     // Deflate fills its last byte with unused bits, which can lie in two characters of the link.
     assert!(harmless_changes <= 2, "{harmless_changes}");
     assert_eq!(SavedRun::from_link(&link.replacen("v2", "v3", 1)), Err(LinkError::Course));
-    assert_eq!(SavedRun::from_link(&link.replacen("v2", "v7", 1)), Err(LinkError::Newer(7)));
+    assert_eq!(SavedRun::from_link(&link.replacen("v2", "v8", 1)), Err(LinkError::Newer(8)));
     for other in ["", "#", "v.", "vx.AAAA", "top", "v1", "-v1.AAA"] {
         assert_eq!(SavedRun::from_link(other), Err(LinkError::NotALink), "{other}");
     }

@@ -18,11 +18,22 @@ const countText = (state) => {
   return position.slide === "step" && partCount > 1 && !layout.isNotes ? `${count} (${position.part + 1}/${partCount})` : count;
 };
 
+/**
+ * The action that leads to the next slide, if that slide names one, as those of the introduction do.
+ * @type {(page: Page, state: State) => string | undefined}
+ */
+const nextAction = ({ steps, closingSlides }, state) => {
+  const way = wayOn(state);
+  if (way?.kind !== "move" || way.to.slide === "dial") return undefined;
+  return (way.to.slide === "step" ? steps[way.to.step - 1] : closingSlides[way.to.index]).dataset.action;
+};
+
 /** @type {(page: Page, state: State) => void} */
-export const showControls = ({ controls }, state) => {
+export const showControls = (page, state) => {
+  const { controls } = page;
   // At the story's end, the filled button keeps its place and the focus.
   const go = findOne(controls, ".go", HTMLElement);
-  setText(go, go.dataset[wayOnLabel(state)] ?? "");
+  setText(go, nextAction(page, state) ?? go.dataset[wayOnLabel(state)] ?? "");
   reflect(go, "aria-disabled", wayOn(state) ? null : "true");
   findOne(controls, ".back", HTMLButtonElement).disabled = previousPosition(state.position, slidesOf(state)) === null;
   reflect(findOne(controls, ".replay", HTMLElement), "aria-disabled", canPlay(state) && !isInPlay(state) ? null : "true");
@@ -62,7 +73,7 @@ export const announceSlide = (page, state) => {
 };
 
 /** @type {(page: Page, dispatch: Dispatch) => void} */
-export const listenToControls = ({ story, controls }, dispatch) => {
+export const listenToControls = ({ story, controls, ending }, dispatch) => {
   const fullScreenButton = findOne(controls, ".stage", HTMLElement);
   fullScreenButton.hidden = !document.fullscreenEnabled;
   fullScreenButton.addEventListener("click", () => (document.fullscreenElement ? document.exitFullscreen() : story.requestFullscreen()));
@@ -74,12 +85,15 @@ export const listenToControls = ({ story, controls }, dispatch) => {
     if (closestToTarget(event, ".steps")) dispatch({ type: "prepare" });
   });
 
-  // In a frame, following a dash's link would scroll the page around it.
+  // In a frame, following the link of a dash or a term would scroll the page around it.
   if (!isFramed) return;
-  findAll(controls, "li a").forEach((dash, index) => {
-    dash.addEventListener("click", (event) => {
+  /** @type {(link: HTMLElement, step: number) => void} */
+  const leadToStep = (link, step) => {
+    link.addEventListener("click", (event) => {
       event.preventDefault();
-      dispatch({ type: "go-to", position: atStep(index + 1) });
+      dispatch({ type: "go-to", position: atStep(step) });
     });
-  });
+  };
+  findAll(controls, "li a").forEach((dash, index) => leadToStep(dash, index + 1));
+  for (const term of findAll(ending, "a[data-step]")) leadToStep(term, Number(term.dataset.step));
 };

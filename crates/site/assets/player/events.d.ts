@@ -60,6 +60,7 @@ export type Effect =
   | { type: "enter-slide" }
   | { type: "scroll-to-story" }
   | { type: "scroll-below" }
+  | { type: "open-tour" }
   | { type: "open-notes" }
   | { type: "skip-on-stage" }
   | { type: "press-on-stage"; key: string }

@@ -63,6 +63,8 @@ const perform = (page, state, effect, dispatch) => {
       return;
     case "scroll-below":
       return goBelowStory();
+    case "open-tour":
+      return location.assign(page.story.dataset.tour ?? "");
     case "open-notes":
       return openNotes(page, state);
     case "skip-on-stage":

@@ -81,6 +81,7 @@ export const readOutline = ({ story, steps, slider, closingSlides }) => ({
   hasAddress: story.querySelector(".closing-address") !== null,
   hasSummary: document.querySelector("#fix, #causes, #cures") !== null,
   hasSearch: "search" in story.dataset,
+  hasTour: "tour" in story.dataset,
 });
 
 /** @type {(page: Page, state: State) => HTMLElement} */

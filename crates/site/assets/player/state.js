@@ -12,6 +12,7 @@ import { atStep, dialOrder, nextPosition } from "./position.js";
  * @property {boolean} hasAddress Whether the last of the closing slides is the story's address, for an audience.
  * @property {boolean} hasSummary Whether it has causes, a fix or cures.
  * @property {boolean} hasSearch Whether a search for a difference can follow it.
+ * @property {boolean} hasTour Whether the tour follows its closing slide, as it does the introduction's.
  */
 
 /**
@@ -162,7 +163,7 @@ export const slidesOf = (state) => {
   const { outline, layout } = state;
   // A talk always has a first and a last slide.
   const isTalk = layout.isOnStage || layout.isNotes || layout.isSingleFile;
-  const hasClosing = (isTalk || outline.hasSummary || outline.dial !== null) && !endsBelow(state);
+  const hasClosing = (isTalk || outline.hasSummary || outline.hasTour || outline.dial !== null) && !endsBelow(state);
   // A reader of documentation has the story at hand already.
   const omitsAddress = outline.hasAddress && !isTalk && !layout.isInDeck;
   return {
@@ -181,7 +182,7 @@ const canSearch = ({ outline, layout, simulation, hasSearched }) => {
 };
 
 /**
- * @typedef {{ kind: "skip" } | { kind: "move", to: Position } | { kind: "scroll-below" } | { kind: "search" }} WayOn
+ * @typedef {{ kind: "skip" } | { kind: "move", to: Position } | { kind: "scroll-below" } | { kind: "search" } | { kind: "tour" }} WayOn
  */
 
 /**
@@ -193,18 +194,19 @@ export const wayOn = (state) => {
   const to = nextPosition(state.position, slidesOf(state));
   if (to) return { kind: "move", to };
   if (endsBelow(state)) return { kind: "scroll-below" };
+  if (state.outline.hasTour && isOrdinaryPage(state.layout)) return { kind: "tour" };
   return canSearch(state) ? { kind: "search" } : null;
 };
 
 /**
  * The label of the filled button, as the name of the button's `data-` attribute that has its text.
- * @type {(state: State) => "begin" | "next" | "skip" | "dial" | "summary" | "search"}
+ * @type {(state: State) => "begin" | "next" | "skip" | "dial" | "summary" | "search" | "tour"}
  */
 export const wayOnLabel = (state) => {
   const { outline, position } = state;
   const way = wayOn(state);
   if (!way) return "next";
-  if (way.kind === "skip" || way.kind === "search") return way.kind;
+  if (way.kind === "skip" || way.kind === "search" || way.kind === "tour") return way.kind;
   if (way.kind === "scroll-below") return outline.dial ? "dial" : "summary";
 
   if (way.to.slide === "dial" && position.slide !== "dial") return "dial";

@@ -2,6 +2,7 @@
 // narrator then replaces the step's words, and the focus goes into the simulation's frame and back.
 import { closestToTarget, findAll, findOne, setText, shownStep } from "./page.js";
 import { focusSimulation, takeFocusFromSimulation } from "./simulation.js";
+import { stepNumber } from "./state.js";
 /** @import { Dispatch } from "./events.js" */
 /** @import { Page } from "./page.js" */
 /** @import { State } from "./state.js" */
@@ -59,13 +60,28 @@ export const showTakeover = (page, state, before) => {
   if (status === "running") focusSimulation();
 };
 
+/**
+ * Whether the next step flips this switch. In the introduction, it then does what the filled button does.
+ * @type {(page: Page, state: State, target: string | undefined) => boolean}
+ */
+const isNextAction = ({ steps }, state, target) => {
+  const switches = steps[stepNumber(state)]?.dataset.switches?.split(" ") ?? [];
+  return state.phase.name !== "live" && switches.some((other) => other === target);
+};
+
 /** @type {(page: Page, currentState: () => State, dispatch: Dispatch) => void} */
-export const listenToTakeover = ({ story, liveBar }, currentState, dispatch) => {
+export const listenToTakeover = (page, currentState, dispatch) => {
+  const { story, controls, liveBar } = page;
   /** @type {(event: Event, selector: string) => void} */
   const takeOver = (event, selector) => {
     const control = closestToTarget(event, selector);
     if (!(control instanceof HTMLElement || control instanceof SVGElement)) return;
     event.preventDefault();
+    if (isNextAction(page, currentState(), control.dataset.target)) {
+      // The switch is hidden with its step, and the keyboard would lose its place.
+      if (event instanceof KeyboardEvent) findOne(controls, ".go", HTMLElement).focus({ preventScroll: true });
+      return dispatch({ type: "forward" });
+    }
     if (currentState().phase.name !== "live") {
       // A clicked part of the picture gets no focus back, so that the arrow keys go on turning the pages.
       const isClickedPart = control instanceof SVGElement && event instanceof MouseEvent && event.detail > 0;

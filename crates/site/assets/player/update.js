@@ -53,6 +53,8 @@ const goForward = (state, effects) => {
     goTo(state, effects, way.to);
   } else if (way?.kind === "scroll-below") {
     effects.push({ type: "scroll-below" });
+  } else if (way?.kind === "tour") {
+    effects.push({ type: "open-tour" });
   } else if (way?.kind === "search") {
     state.hasSearched = true;
     state.lab = { address: null, status: "loading" };

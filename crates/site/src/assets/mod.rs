@@ -29,6 +29,7 @@ pub(crate) fn figure_css() -> String {
         include_str!("../../assets/incidents.css"),
         include_str!("../../assets/story.css"),
         include_str!("../../assets/closing-slides.css"),
+        include_str!("../../assets/introduction.css"),
         include_str!("../../assets/dial.css"),
         include_str!("../../assets/fix.css"),
         include_str!("../../assets/real-cluster.css"),

@@ -55,7 +55,7 @@ impl FigureFolder {
 
     /// Whether the folder has a story page for this figure.
     pub(crate) fn has_story_page(&self, figure: &Scenario) -> bool {
-        has_story(figure) && self.files.contains_key(&story_path(&figure.id))
+        has_story(figure) && self.files.contains_key(&story_path(figure))
     }
 
     /// The pages and pictures that these figures need offline.
@@ -64,7 +64,7 @@ impl FigureFolder {
         for figure in figures {
             let id = &figure.id;
             let names = [
-                story_path(id),
+                story_path(figure),
                 embed_path(id),
                 live_page(figure),
                 thumbnail_path(id),
@@ -83,7 +83,7 @@ impl FigureFolder {
 
 /// Whether a scenario's story page would have the path of the list of stories.
 pub fn would_replace_list(scenario: &Scenario) -> bool {
-    has_story(scenario) && story_path(&scenario.id) == INCIDENTS
+    has_story(scenario) && story_path(scenario) == INCIDENTS
 }
 
 /// Whether a scenario gets a story page: a step has a `look` line, which describes a scene to draw.

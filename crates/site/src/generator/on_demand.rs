@@ -22,11 +22,11 @@ type SharedFiles = BTreeMap<String, Arc<[u8]>>;
 /// A file that one request generates while the others wait. `None` if the site does not have it.
 type FileSlot = Arc<OnceLock<Option<Arc<[u8]>>>>;
 
-/// Serves the same files as [`build`](crate::build) with all incidents and no public address.
+/// Serves the same files as [`build`](crate::build) with all stories and no public address.
 pub struct OnDemand {
     bundle: Bundle,
     assets: Assets,
-    incidents: Vec<Scenario>,
+    stories: Vec<Scenario>,
     /// The single files that are generated, or being generated.
     cache: Mutex<BTreeMap<String, FileSlot>>,
     /// The pages of the manual share their figures, so they are made together.
@@ -43,11 +43,11 @@ impl OnDemand {
     pub fn new(bundle: Bundle) -> Result<OnDemand> {
         let assets = Assets::from_bundle(&bundle)?;
         manual::check(&bundle)?;
-        let incidents = library::incident_ids().filter_map(library::load).collect();
+        let stories = library::story_ids().filter_map(library::load).collect();
         Ok(OnDemand {
             bundle,
             assets,
-            incidents,
+            stories,
             cache: Mutex::default(),
             manual: OnceLock::new(),
             whole_site: OnceLock::new(),
@@ -66,8 +66,11 @@ impl OnDemand {
         }
 
         if path.contains(paths::MANUAL_FOLDER) {
-            let pages =
-                || manual::pages(&self.bundle, &self.assets, None).expect("the bundle was checked");
+            let has_library = true;
+            let pages = || {
+                manual::pages(&self.bundle, &self.assets, None, has_library)
+                    .expect("the bundle was checked")
+            };
             return self.manual.get_or_init(|| share(pages())).get(path).cloned();
         }
 
@@ -81,16 +84,16 @@ impl OnDemand {
         content
     }
 
-    /// Generates the page or picture at `path`. Plays only the incidents whose ID is in the path.
+    /// Generates the page or picture at `path`. Plays only the stories whose ID is in the path.
     fn generate_page(&self, path: &str) -> Option<Vec<u8>> {
-        let catalog = Catalog::from_stories(self.incidents.iter());
+        let catalog = Catalog::from_stories(self.stories.iter());
         let mut pages = Pages::new(Some(path), &catalog, &self.assets, None);
         pages.add_general();
-        for incident in &self.incidents {
-            if pages.may_want(&incident.id) {
-                let story = Story::from_scenario(incident);
-                let marks = dial_marks::marks_for(incident).expect("its marks are recorded");
-                pages.add_dial_pictures(incident, marks.as_ref());
+        for scenario in &self.stories {
+            if pages.may_want(&scenario.id) {
+                let story = Story::from_scenario(scenario);
+                let marks = dial_marks::marks_for(scenario).expect("its marks are recorded");
+                pages.add_dial_pictures(scenario, marks.as_ref());
                 pages.add_story(&story, &StoryResults::new(&story, marks));
             }
         }

@@ -49,6 +49,11 @@ impl<'a> Catalog<'a> {
     pub(crate) fn from_stories(stories: impl Iterator<Item = &'a Scenario>) -> Catalog<'a> {
         Catalog { stories: stories.collect(), live: Vec::new(), authors_scenario: None }
     }
+
+    /// Whether the site has the library's stories, and not only an author's.
+    pub(crate) fn has_library(&self) -> bool {
+        library::incident_ids().all(|id| self.stories.iter().any(|story| story.id == id))
+    }
 }
 
 /// Collects the site's files that have a fixed address.
@@ -83,9 +88,7 @@ impl<'a> Pages<'a> {
 
     /// The contexts for a language's pages: for those in its folder, and those in a subfolder.
     fn contexts(&self, lang: Lang) -> [PageContext<'a>; 2] {
-        let stories = &self.catalog.stories;
-        let has_library =
-            library::incident_ids().all(|id| stories.iter().any(|story| story.id == id));
+        let has_library = self.catalog.has_library();
         // English pages are in the site's root, and the others in a folder of their language.
         let roots = if lang == Lang::En { ["", "../"] } else { ["../", "../../"] };
         roots.map(|root| PageContext {
@@ -186,8 +189,12 @@ impl<'a> Pages<'a> {
             let [top, place] = self.contexts(lang);
             // Rendering the steps is slow, so both pages share them.
             let sections = LazyCell::new(|| story::render_steps(story, place));
-            let name = story_path(id);
-            self.add_file(lang, &name, || story_document(story, &sections, results, &name, place));
+            let name = story_path(&story.scenario);
+            // The introduction's page is in the top folder. Its steps have no links.
+            let own_place = if story.scenario.is_introduction() { top } else { place };
+            self.add_file(lang, &name, || {
+                story_document(story, &sections, results, &name, own_place)
+            });
 
             let name = embed_path(id);
             self.add_file(lang, &name, || {
@@ -253,7 +260,7 @@ fn embed_script(catalog: &Catalog<'_>) -> String {
 fn sitemap(stories: &[&Scenario], address: &str) -> String {
     let mut pages =
         Vec::from(["", COURSE, INCIDENTS, crate::pages::manual::INDEX].map(String::from));
-    pages.extend(stories.iter().map(|story| story_path(&story.id)));
+    pages.extend(stories.iter().map(|story| story_path(story)));
 
     let mut urls = String::new();
     for lang in Lang::ALL {

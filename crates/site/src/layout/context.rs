@@ -2,6 +2,7 @@
 
 use figure::page_parts::header::language_folder;
 use figure::page_parts::terms::Glossary;
+use scenario::Scenario;
 use text::Lang;
 
 use super::glossary;
@@ -37,12 +38,12 @@ impl PageContext<'_> {
     }
 
     /// The public URL of a story's page in this language, if known.
-    pub(crate) fn story_address(self, id: &str) -> Option<String> {
+    pub(crate) fn story_address(self, story: &Scenario) -> Option<String> {
         let address = self.address?;
         if !self.has_site {
             return Some(address.to_owned());
         }
-        Some(format!("{address}{}{}", language_folder(self.lang), story_path(id)))
+        Some(format!("{address}{}{}", language_folder(self.lang), story_path(story)))
     }
 
     /// The glossary to which terms link. A single-file story page has its own list of terms.

@@ -8,6 +8,7 @@ use view::guide::ActionKind;
 use yew::{Html, html};
 
 use super::context::PageContext;
+use super::paths::story_path;
 
 /// The values of the URL parameter `actions`, each with the text key of its label.
 const ACTIONS: [(ActionKind, &str); 8] = [
@@ -26,9 +27,22 @@ pub(crate) fn action_names() -> String {
     ACTIONS.map(|(kind, _)| kind.name()).join(",")
 }
 
-/// The "embed" section of a story's page: a button, and a dialog that lets the reader choose the
-/// step, the language, and the release for a frame that has room for only one.
+/// The "embed" section of a story's page: a button and its dialog.
 pub(crate) fn section(story: &Story, place: PageContext<'_>) -> Html {
+    let lang = place.lang;
+    html! {
+        <section class="embedding" id="embed">
+            <h2>{ lang.text("embedding-title") }</h2>
+            <p>{ lang.text("embedding-story-hint") }</p>
+            { button(story, lang) }
+            { story_dialog(story, place) }
+        </section>
+    }
+}
+
+/// A story's dialog with its script. The reader chooses the step, the language, and the release for
+/// a frame that has room for only one.
+pub(crate) fn story_dialog(story: &Story, place: PageContext<'_>) -> Html {
     let lang = place.lang;
     let numbered_steps = story.steps.iter().zip(story.step_numbers());
     let steps = numbered_steps.enumerate().map(|(index, (step, number))| {
@@ -55,13 +69,10 @@ pub(crate) fn section(story: &Story, place: PageContext<'_>) -> Html {
         </>
     };
     html! {
-        <section class="embedding" id="embed">
-            <h2>{ lang.text("embedding-title") }</h2>
-            <p>{ lang.text("embedding-story-hint") }</p>
-            { button(story, lang) }
+        <>
             { dialog(choices, FrameHeights::from_story(story), lang, place.address) }
             <script type="module" src={place.asset("embed-dialog.js")}></script>
-        </section>
+        </>
     }
 }
 
@@ -69,6 +80,7 @@ pub(crate) fn section(story: &Story, place: PageContext<'_>) -> Html {
 pub(crate) fn button(story: &Story, lang: Lang) -> Html {
     html! {
         <button type="button" hidden=true aria-haspopup="dialog" data-embed={story.id.clone()}
+            data-page={story_path(&story.scenario)}
             data-en={story.title.get(Lang::En).to_owned()}
             data-zh={story.title.get(Lang::Zh).to_owned()}>
             { lang.text("embedding-open") }

@@ -1,5 +1,6 @@
 //! The paths of the pages that other pages refer to, within the folder of a language.
 
+use figure::page_parts::header::INTRODUCTION_PAGE;
 use scenario::Scenario;
 
 pub(crate) const INCIDENTS: &str = "incidents/index.html";
@@ -15,8 +16,12 @@ pub fn live_page(scenario: &Scenario) -> String {
 }
 
 /// The path of a story's own page, in the folder of a language.
-pub(crate) fn story_path(id: &str) -> String {
-    format!("incidents/{id}.html")
+pub(crate) fn story_path(story: &Scenario) -> String {
+    if story.is_introduction() {
+        INTRODUCTION_PAGE.to_owned()
+    } else {
+        format!("incidents/{}.html", story.id)
+    }
 }
 
 /// The path of a story's page for frames.

@@ -37,8 +37,11 @@ pub(crate) fn thumbnail_step(story: &Story) -> Option<&PlayedStep> {
 
 /// The page's `main` element: the featured story, and a heading and rows for each group.
 pub(crate) fn list(stories: &[&Scenario], place: PageContext<'_>) -> Html {
-    let (featured, listed): (Vec<&Scenario>, Vec<&Scenario>) =
-        stories.iter().copied().partition(|story| story.id == PLAYGROUND_STORY);
+    let (featured, listed): (Vec<&Scenario>, Vec<&Scenario>) = stories
+        .iter()
+        .copied()
+        .filter(|story| !story.is_introduction())
+        .partition(|story| story.id == PLAYGROUND_STORY);
     let group_of = |story: &Scenario| Incident::find(&story.id).map(|incident| incident.group);
     let section = |(group, key): (Option<IncidentGroup>, &'static str)| {
         let members: Vec<&Scenario> =
@@ -67,7 +70,7 @@ pub(crate) fn list(stories: &[&Scenario], place: PageContext<'_>) -> Html {
 fn featured_card(story: &Scenario, place: PageContext<'_>) -> Html {
     let lang = place.lang;
     // The card already shows what the story opens on.
-    let first_step = format!("{}?step=1", place.link_to(lang, &story_path(&story.id)));
+    let first_step = format!("{}?step=1", place.link_to(lang, &story_path(story)));
     html! {
         <article class="featured">
             <div>
@@ -93,7 +96,7 @@ fn featured_card(story: &Scenario, place: PageContext<'_>) -> Html {
 /// with the fix, and whether the bug was reproduced.
 fn row(story: &Scenario, place: PageContext<'_>) -> Html {
     let lang = place.lang;
-    let href = place.link_to(lang, &story_path(&story.id));
+    let href = place.link_to(lang, &story_path(story));
     let evidence = Evidence::from_scenario(story);
     let origin = if evidence.is_some_and(Evidence::is_found_here) {
         lang.text("real-found-here").to_owned()

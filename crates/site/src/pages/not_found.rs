@@ -37,7 +37,7 @@ pub(crate) fn not_found_document(
                         <p lang="zh-CN">{ Lang::Zh.text("site-missing") }</p>
                         <ul>
                             { for stories.iter().map(|story| html! {
-                                <li><a href={story_path(&story.id)}>
+                                <li><a href={story_path(story)}>
                                     { story.title.get(lang) }
                                 </a></li>
                             }) }

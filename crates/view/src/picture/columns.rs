@@ -14,7 +14,7 @@ use super::beliefs::outdated_beliefs;
 use super::{CacheEntry, PdBelief};
 use crate::ClusterView;
 use crate::judgement::ReplicaState;
-use crate::scene::{Scene, SceneSubject};
+use crate::scene::{Omission, Scene, SceneSubject};
 use crate::state::cluster_view::{SpaceState, StatusInPd, StoreView};
 
 /// The facts about a card that are the same in all panels, whatever state its stores are in.
@@ -85,7 +85,7 @@ pub enum Presence {
     Deployed,
     /// TiUP has pruned or destroyed its nodes.
     Destroyed,
-    /// Its stores exist only in another panel, or at a later moment.
+    /// Its stores exist only in another panel or at a later moment, or the scene leaves them out.
     Absent,
 }
 
@@ -267,7 +267,7 @@ impl<'a> PanelStores<'a> {
     /// no status in PD, and counts as part of the largest partition (0).
     fn column(&self, card: &Card, indexes: &[usize]) -> Column {
         let absent = Column::from_card(card, self.scene);
-        if indexes.is_empty() {
+        if indexes.is_empty() || self.scene.omitted.has_stores(&card.stores) {
             return absent;
         }
 
@@ -316,6 +316,10 @@ impl<'a> PanelStores<'a> {
         if (common_status.is_none() || is_merged_in_close_up) && !stores[0].is_stopped() {
             let not_up = stores.iter().filter(|store| !store.is_up());
             badges.extend(not_up.map(|store| FaultBadge::PdStatus(store.pd_status)));
+        }
+        let omitted = &self.scene.omitted;
+        if omitted.has(Omission::Pd) || omitted.has(Omission::Jargon) {
+            badges.retain(|badge| !matches!(badge, FaultBadge::PdStatus(_)));
         }
         badges.stable_sort();
         badges.dedup();

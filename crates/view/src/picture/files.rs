@@ -8,8 +8,8 @@ use sim::{RegionId, StoreId};
 use super::layout::OptionalBands;
 use super::rows::Caption;
 use super::{
-    Column, FaultBadge, Grid, Panel, PanelLayout, PdBelief, Picture, Presence, Row, RowMember,
-    Size, TableBlock,
+    Column, FaultBadge, Grid, Panel, PanelLayout, PdBelief, Picture, Presence, RoleLabel, Row,
+    RowMember, Size, TableBlock,
 };
 use crate::judgement::{RegionHealth, ReplicaState};
 use crate::scene::{Grade, Scene};
@@ -158,6 +158,7 @@ fn table_block(index: usize, tables: &FileTables, cards: &[FileStores]) -> Table
             store: card.stores[0],
             engine,
             state,
+            role_label: RoleLabel::Exact,
             is_learner: engine == Engine::TiFlash || card.has_only_learners,
             is_destroyed: false,
             leader_count: 0,
@@ -180,6 +181,7 @@ fn table_block(index: usize, tables: &FileTables, cards: &[FileStores]) -> Table
     let row = Row {
         // The row stands for many Regions, so its index serves as the key of its shapes.
         regions: vec![RegionId(index as u64)],
+        is_id_omitted: false,
         hidden_in_row: 0,
         members,
         is_index: false,

@@ -25,6 +25,7 @@ mod groups;
 pub mod heat;
 mod key_ranges;
 mod layout;
+mod omissions;
 mod range_axis;
 mod range_grade;
 mod region_detail;
@@ -45,8 +46,8 @@ use sim::{Cluster, Millis, RegionId, StoreId};
 
 use crate::judgement::{Health, ReplicaState, Verdict};
 use crate::scene::{
-    ContrastMeasure, Grade, Layer, Measurement, Scene, SceneSubject, ValueSubject, ZoomLevel,
-    differing_measure, grade_worse_and_better, panel_grade,
+    ContrastMeasure, Grade, Layer, Measurement, Omissions, Scene, SceneSubject, ValueSubject,
+    ZoomLevel, differing_measure, grade_worse_and_better, panel_grade,
 };
 use crate::sequence::Sequence;
 use crate::state::cluster_view::RepairsOff;
@@ -72,7 +73,7 @@ pub use layout::{Band, Grid, NameLayout, PanelLayout, Size, Span};
 pub use pd::PdActivity;
 pub use range_axis::{CutLabel, HiddenParts};
 pub use region_detail::{OldLearner, PdEntry, PdEntryStatus, RegionDetail, ReplicaLog};
-pub use rows::{Caption, HiddenRegions, Row, RowMember, TableBlock};
+pub use rows::{Caption, HiddenRegions, RoleLabel, Row, RowMember, TableBlock};
 pub use sequence::{Lane, SequencePage, SequencePanel};
 pub use target::{ClickTarget, SequenceButton};
 pub use traffic::{Dot, DotMotion, DotRoute, ShownMessages, Traffic};
@@ -299,7 +300,8 @@ impl Picture {
     /// Whether a card or a row only keeps the place of something that no panel has.
     pub fn has_vacant_place(&self) -> bool {
         let is_vacant_card = |index: usize| {
-            self.panels.iter().all(|panel| panel.columns[index].presence == Presence::Absent)
+            !self.scene.omitted.has_stores(&self.panels[0].columns[index].stores)
+                && self.panels.iter().all(|panel| panel.columns[index].presence == Presence::Absent)
         };
         let is_vacant_row = |index: usize| {
             let mut rows = self.panels.iter().filter_map(|panel| panel.rows().nth(index));
@@ -339,7 +341,8 @@ pub fn recompose(
 ) -> Picture {
     // The messages take their panels from the close-up, whose cards so keep their places meanwhile.
     if let ZoomLevel::Messages(region) = scene.zoom {
-        let close_up = Scene { zoom: ZoomLevel::Region(region), ..scene.clone() };
+        let omitted = Omissions::default();
+        let close_up = Scene { zoom: ZoomLevel::Region(region), omitted, ..scene.clone() };
         let mut picture = recompose(previous, inputs, &close_up, focus, size);
         picture.scene.zoom = scene.zoom;
         picture.scene.close_layers();
@@ -507,6 +510,9 @@ fn compose_fitting(
     };
     let previous_ranges = previous.and_then(|previous| previous.ranges.as_ref());
     let ranges = key_ranges::add_to_panels(&mut panels, &range_inputs, previous_ranges);
+    for panel in &mut panels {
+        omissions::apply(panel, &scene.omitted);
+    }
     hide_shared_halt(&mut panels, &views);
     decisions::add_lines(&mut panels, &views, &scene, focus);
     differences::compare(&mut panels, &scene, focus);

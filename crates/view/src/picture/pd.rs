@@ -19,6 +19,8 @@ pub enum PdActivity {
     /// It has started with empty disks, and refuses the stores for their cluster ID.
     WrongClusterId,
     Recovery(RecoveryStage),
+    /// Unsafe recovery runs, in a scene that does not name its stages.
+    Recovering,
     /// Unsafe recovery has waited unusually long for this store's report.
     AwaitsReport(StoreId),
     /// Unsafe recovery has finished without making a plan, and a shown Region has no majority.

@@ -71,6 +71,8 @@ pub struct Row {
     /// The Regions. The first one stands for all when the row is clicked. Empty if the row
     /// only keeps their place.
     pub regions: Vec<RegionId>,
+    /// Whether the scene leaves out their IDs.
+    pub is_id_omitted: bool,
     /// The number of further Regions with the same members, which are hidden because their state
     /// differs.
     pub hidden_in_row: usize,
@@ -98,6 +100,7 @@ pub struct RowMember {
     pub engine: Engine,
     /// In a group, it is `Leader` only if it leads all Regions.
     pub state: ReplicaState,
+    pub role_label: RoleLabel,
     pub is_learner: bool,
     pub is_destroyed: bool,
     /// How many of the row's Regions are led from here.
@@ -118,6 +121,16 @@ pub struct RowMember {
     pub is_harmful: bool,
     /// Its Raft log, if the row is one Region and the log is known.
     pub log: Option<ReplicaLog>,
+}
+
+/// How much a picture says about a replica's role.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RoleLabel {
+    Exact,
+    /// A replica is a leader, a follower, a learner on TiFlash, or else just a copy.
+    Plain,
+    /// All working replicas of an engine look alike.
+    Omitted,
 }
 
 /// The Regions that have no row.
@@ -264,6 +277,7 @@ impl RowSource<'_> {
             is_quiet: false,
             columns_to_fix,
             regions: ids,
+            is_id_omitted: false,
         }
     }
 
@@ -326,6 +340,7 @@ impl RowSource<'_> {
                 store: store.id,
                 engine: store.engine,
                 state: if leader_count == regions.len() { ReplicaState::Leader } else { state },
+                role_label: RoleLabel::Exact,
                 is_learner: cell.replica().is_some_and(|replica| !replica.is_voter),
                 is_destroyed: cell.is_destroyed(),
                 leader_count,

@@ -14,7 +14,7 @@ use sim::{Cluster, Millis, StoreId};
 use super::columns::running_store_column;
 use super::{Panel, Part, PdActivity, Prominence, RegionDetail, Row};
 use crate::judgement::ReplicaState;
-use crate::scene::{Layer, Layers, Scene, SceneSubject};
+use crate::scene::{Layer, Layers, Omission, Scene, SceneSubject};
 use crate::state::cluster_view::StatusInPd;
 use crate::state::links::LinkFault;
 
@@ -148,8 +148,9 @@ impl ShownMessages {
     /// While a step plays, a message about anything but its subject would draw the eye away: votes
     /// in a step about PD's records, or address lookups in a step about a Region's replicas.
     pub(super) fn for_scene(scene: &Scene, close_up: Option<&RegionDetail>) -> ShownMessages {
+        let has_pd = !scene.omitted.has(Omission::Pd);
         if !scene.awaits_result {
-            return ShownMessages { between_stores: true, with_pd: true, failed_lookups: false };
+            return ShownMessages { between_stores: true, with_pd: has_pd, failed_lookups: false };
         }
         // Lookups belong to a step about PD's records while the record of a member is missing.
         let mut entries = close_up.iter().flat_map(|detail| &detail.pd_entries);
@@ -157,7 +158,7 @@ impl ShownMessages {
             && entries.any(|entry| entry.store_status == StatusInPd::Unknown);
         ShownMessages {
             between_stores: matches!(scene.subject, SceneSubject::Tables(_)),
-            with_pd: scene.layers.has(Layer::Caches) || shows_missing_record,
+            with_pd: has_pd && (scene.layers.has(Layer::Caches) || shows_missing_record),
             failed_lookups: shows_missing_record,
         }
     }

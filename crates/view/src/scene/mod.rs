@@ -12,7 +12,7 @@ mod value_subject;
 
 use std::cmp::Reverse;
 
-pub use commands::look::{ContrastMeasure, Layer, Layers, SceneSubject};
+pub use commands::look::{ContrastMeasure, Layer, Layers, Omission, Omissions, SceneSubject};
 use sim::region::Key;
 use sim::{EventKind, RegionId, StoreId, TableId};
 
@@ -42,6 +42,8 @@ pub struct Scene {
     pub zoom: ZoomLevel,
     /// The optional parts of the picture that are shown.
     pub layers: Layers,
+    /// The stores and parts that only keep their place.
+    pub omitted: Omissions,
     /// The measure shown above each compared cluster. By default, the first in which they differ.
     pub measure: Option<ContrastMeasure>,
     /// The service that the visitor has made fail. The large value then says whether it works.
@@ -147,6 +149,7 @@ impl Scene {
             stores: Vec::new(),
             zoom,
             layers,
+            omitted: Omissions::default(),
             measure: None,
             failed_service: None,
             has_value: true,
@@ -181,6 +184,20 @@ impl Scene {
     pub fn open_layers_for_faults(&mut self, views: &[&ClusterView], before: &[&ClusterView]) {
         for layer in faults::layers_for_new_faults(views, before) {
             self.layers = self.layers.with(layer, true);
+        }
+    }
+
+    /// Draws the omitted stores that have been switched, or have gained or lost a replica, since
+    /// `before`, and PD if it is in trouble. Otherwise an action would seem to have no effect.
+    pub fn reveal_changes(&mut self, view: &ClusterView, before: &ClusterView) {
+        let state = |view: &ClusterView, id: StoreId| {
+            let matrix = &view.matrix;
+            let rows = matrix.rows.iter().filter(|row| matrix.has_member(row.region, id));
+            (matrix.store(id).map(StoreView::is_stopped), rows.count())
+        };
+        self.omitted.stores.retain(|id| state(view, *id) == state(before, *id));
+        if view.pd.is_troubled() {
+            self.omitted.parts.retain(|part| !matches!(part, Omission::Pd | Omission::PdMembers));
         }
     }
 
@@ -338,6 +355,7 @@ impl SceneOverrides {
         {
             let is_same_distance = zoom.is_key_ranges() && scene.zoom.is_key_ranges();
             scene.zoom = zoom;
+            scene.omitted = Omissions::default();
             // Raft logs are shown by default in a close-up only.
             scene.layers = scene.layers.with(Layer::Logs, zoom.is_close_up());
             if scene.region().is_none() && !is_same_distance {

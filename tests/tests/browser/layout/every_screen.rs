@@ -48,12 +48,26 @@ fn of_the_stories() -> Result<()> {
     })
 }
 
+#[test]
+fn of_the_introduction() -> Result<()> {
+    Survey::run(|browser, survey| {
+        for folder in survey.folders() {
+            let page = format!("{folder}basics");
+            browser.visit(&format!("../{page}.html"))?;
+            browser.execute(NO_SIMULATION, &[])?;
+            browser.without_waiting(|| walk_story(browser, survey, &page))?;
+        }
+        Ok(())
+    })
+}
+
 /// Looks at each step of the open story, and at each part of a long procedure. The causes and
 /// cures stand below every step.
 fn walk_story(browser: &Browser, survey: &mut Survey, page: &str) -> Result<()> {
     let next = ".story.live .steps .go";
     let is_last = "const next = document.querySelector(arguments[0]);
-        return [next.dataset.summary, next.dataset.dial].includes(next.textContent);";
+        return [next.dataset.summary, next.dataset.dial, next.dataset.tour]
+            .includes(next.textContent);";
     for screen in 0..MAX_SCREENS {
         survey.look(browser, &format!("{page}-{screen}"), &[next])?;
         if browser.execute(is_last, &[json!(next)])? == true {

@@ -3,8 +3,7 @@
 
 use course::drill::{DrillKey, FINAL_DRILLS};
 use course::{Drill, OutlineEntry, ProgressStatus};
-use figure::page_parts::header::language_folder;
-use scenario::library;
+use figure::page_parts::header::{INTRODUCTION_PAGE, language_folder};
 use text::text;
 use yew::{Callback, Html, classes, html};
 
@@ -17,8 +16,8 @@ use page_model::Model;
 use page_model::choices::classroom::hand_in_all::HandInAllMsg;
 use page_model::messages::Msg;
 
-/// The lessons by part, with the student's progress. The built-in course also has the drills, the
-/// trainer's links, the own lessons, and further reading.
+/// The lessons by part, with the student's progress. The built-in course also has the introduction,
+/// the drills, the trainer's links and the own lessons.
 pub(super) fn overview(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.choices.lang;
     let classroom = &model.choices.classroom;
@@ -37,6 +36,7 @@ pub(super) fn overview(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <main class="course-page overview">
             <h1 id="course-title" tabindex="-1">{ title }</h1>
+            if is_on_site { { introduction_link(model) } }
             if has_intro { <p class="lead">{ intro }</p> }
             { problems(model, send) }
             { continue_row(model, send) }
@@ -51,18 +51,17 @@ pub(super) fn overview(model: &Model, send: &Callback<Msg>) -> Html {
                         }) }</ol>
                     </section>
                 }) }
-                if !classroom.is_own_course { { final_drills(model) } }
             </div>
-            <div class="parts">
-                if !classroom.is_own_course { { practice_drills(model) } }
+            if !classroom.is_own_course {
+                <div class="parts">{ final_drills(model) }{ practice_drills(model) }</div>
+            }
+            <div class="parts boxed">
                 if classroom.platform_score().is_none() {
                     { progress::progress_section(model, send) }
                 }
                 if is_on_site { { trainer_links(model) } }
             </div>
-            if is_on_site {
-                { own_lessons::own_lessons_section(model, send) }{ further_reading(model) }
-            }
+            if is_on_site { { own_lessons::own_lessons_section(model, send) } }
         </main>
     }
 }
@@ -229,23 +228,19 @@ fn trainer_links(model: &Model) -> Html {
     }
 }
 
-/// Links to the incidents' story pages. A site that was built for one scenario does not have them.
-fn further_reading(model: &Model) -> Html {
+/// The link to the introduction. A site that was built for one scenario does not have that page.
+fn introduction_link(model: &Model) -> Html {
     let lang = model.choices.lang;
     let Some(root) = library_root(model) else {
         return Html::default();
     };
     html! {
-        <section class="reading">
-            <h2>{ lang.text("overview-reading") }</h2>
-            <p>{ lang.text("incidents-description") }</p>
-            <ul>{ for library::incident_titles().map(|(id, title)| html! {
-                <li>
-                    <a href={format!("{root}{}incidents/{id}.html", language_folder(lang))}>
-                        { with_inline_code(title.get(lang)) }
-                    </a>
-                </li>
-            }) }</ul>
-        </section>
+        <p class="lead">
+            { lang.text("overview-new") }{ " " }
+            <a href={format!("{root}{}{INTRODUCTION_PAGE}", language_folder(lang))}
+                data-testid="introduction">
+                { lang.text("overview-introduction") }
+            </a>
+        </p>
     }
 }

@@ -336,7 +336,9 @@ fn footer_notes(pen: &Pen<'_>) -> Vec<(ItemName, Color, String)> {
                 lang.text("picture-writes-fail").to_owned(),
             ));
         } else if notes.is_empty() {
-            notes.push((REGION_NOTE, Color::Soft, replica_labels::region_name(&detail.row, lang)));
+            if let Some(name) = replica_labels::region_name(&detail.row, lang) {
+                notes.push((REGION_NOTE, Color::Soft, name));
+            }
             // PD's remark has taken the place of the application's box.
             if !pen.is_contrast() && pen.panel.pd_activity.is_some() {
                 let (color, label) = application::one_line_label(pen, detail);

@@ -11,6 +11,7 @@ use std::rc::Rc;
 use view::Lang;
 use view::export::sanitize_name;
 use view::picture::{ClickTarget, Column, Grid, Panel, PanelLayout, Part, Picture, Span};
+use view::scene::Omission;
 use view::words::names::Naming;
 
 use super::curve::straight_curve;
@@ -161,6 +162,16 @@ impl<'a> Pen<'a> {
     /// Whether the picture shows several clusters side by side.
     pub(crate) fn is_contrast(&self) -> bool {
         self.picture.grid.is_side_by_side()
+    }
+
+    /// Whether the scene leaves this part out.
+    pub(crate) fn omits(&self, part: Omission) -> bool {
+        self.picture.scene.omitted.has(part)
+    }
+
+    /// Whether the scene leaves out the stores of this card.
+    pub(crate) fn omits_card(&self, column: &Column) -> bool {
+        self.picture.scene.omitted.has_stores(&column.stores)
     }
 
     /// Each column (one store, or several merged) with its index and the span of its card.

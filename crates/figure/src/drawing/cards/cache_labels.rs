@@ -52,10 +52,11 @@ pub(crate) fn cache_entry(entry: &CacheEntry, lang: Lang) -> Vec<String> {
 }
 
 /// The wordings of an address lookup's request, and those of PD's response. With `with_count`, a
-/// repeated error says how often it came.
+/// repeated error says how often it came. A request that `is_plain` says "server" for "store".
 pub(crate) fn lookup(
     lookup: &ShownLookup,
     with_count: bool,
+    is_plain: bool,
     naming: Naming<'_>,
 ) -> [Vec<String>; 2] {
     let lang = naming.lang;
@@ -79,8 +80,13 @@ pub(crate) fn lookup(
         answers.insert(0, text!(lang, "picture-answered-times", answer, count = lookup.failures));
     }
 
+    let in_full = if is_plain {
+        text!(naming, "picture-plain-where", store = lookup.target)
+    } else {
+        text!(naming, "picture-where", store = lookup.target)
+    };
     let requests = vec![
-        text!(naming, "picture-where", store = lookup.target),
+        in_full,
         text!(naming, "picture-where-short", store = lookup.target),
         format!("{}?", lookup.target),
     ];

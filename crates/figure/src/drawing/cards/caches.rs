@@ -14,7 +14,7 @@ use view::picture::{
     Band, CacheEntry, CacheState, ClickTarget, Column, Grid, LookupLogLine, PanelLayout, Part,
     ShownLookup, Span,
 };
-use view::scene::{Amount, ContrastMeasure, SceneSubject};
+use view::scene::{Amount, ContrastMeasure, Omission, SceneSubject};
 use view::state::cluster_view::StatusInPd;
 
 use super::cache_labels;
@@ -269,8 +269,9 @@ fn draw_lookup(pen: &mut Pen<'_>, lookup: &ShownLookup) {
 
     // A scene about lookups has the number of failures in the gutter, so the label omits it.
     let with_count = !is_about_lookups(pen);
+    let is_plain = pen.omits(Omission::Jargon);
     for (index, wordings) in
-        cache_labels::lookup(lookup, with_count, pen.naming()).iter().enumerate()
+        cache_labels::lookup(lookup, with_count, is_plain, pen.naming()).iter().enumerate()
     {
         let other_path = paths[1 - index];
         draw_arrow_label(pen, index as u64, wordings, paths[index], other_path, colors[index]);

@@ -4,6 +4,7 @@
 use sim::store::StoreStatus;
 use view::judgement::ReplicaState;
 use view::picture::{Band, Column, Part, RegionDetail, Span};
+use view::scene::Omission;
 use view::state::cluster_view::StatusInPd;
 
 use super::stores::card_id;
@@ -26,6 +27,9 @@ pub(crate) fn draw(pen: &mut Pen<'_>, detail: &RegionDetail) {
         }
     }
 
+    if pen.omits(Omission::Jargon) {
+        return;
+    }
     for (index, column, card) in pen.cards().filter(|(_, column, _)| !column.is_lost_zone) {
         let is_subject = pen.picture.scene.is_authored && !column.is_dimmed;
         if is_subject && refusal_color(column).is_none() && needs_snapshot(detail, index) {

@@ -48,6 +48,9 @@ pub(crate) fn draw(pen: &mut Pen<'_>) {
 fn draw_store(pen: &mut Pen<'_>, index: usize, is_in_stopped_zone: bool) {
     let column = &pen.panel.columns[index];
     let card = pen.layout.cards[index];
+    if pen.omits_card(column) {
+        return;
+    }
     if column.presence != Presence::Deployed {
         draw_faint_place(pen, column, card, is_in_stopped_zone);
         return;
@@ -76,7 +79,8 @@ fn draw_zone(pen: &mut Pen<'_>, first: usize, last: usize) -> bool {
     let Pen { em, layout, .. } = *pen;
     let columns = &pen.panel.columns[first..=last];
     // Stores without a zone get no background, and a lost zone is drawn as a card.
-    if columns[0].zone.is_empty() || columns[0].is_lost_zone {
+    let is_omitted = columns.iter().all(|column| pen.omits_card(column));
+    if columns[0].zone.is_empty() || columns[0].is_lost_zone || is_omitted {
         return false;
     }
 

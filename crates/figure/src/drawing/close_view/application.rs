@@ -171,7 +171,8 @@ fn draw_notes(pen: &mut Pen<'_>, detail: &RegionDetail, area: Area, body: Replic
     if !pen.picture.scene.shows_both_pd_lists() {
         let scene = &pen.picture.scene;
         let font = Font::small_label(if scene.is_other_region { Color::Ink } else { Color::Soft });
-        lines.push((font, vec![replica_labels::region_name(&detail.row, lang)]));
+        // An omitted name has no wording, and keeps its line.
+        lines.push((font, replica_labels::region_name(&detail.row, lang).into_iter().collect()));
         // Lost writes are listed here only if no replica's card shows them.
         let shows_losses = region_detail::lost_writes_member(pen, detail, body).is_none();
         // Skip the first status, about writes, which is in the box.

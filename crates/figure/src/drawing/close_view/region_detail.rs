@@ -12,7 +12,7 @@ use text::text;
 use view::EntityRef;
 use view::judgement::ReplicaState;
 use view::picture::{Band, ClickTarget, PanelLayout, RegionDetail, RowMember};
-use view::scene::{Grade, Layer};
+use view::scene::{Grade, Layer, Omission};
 use view::state::links::LinkFault;
 use view::words::faults::link_fault;
 
@@ -482,7 +482,7 @@ fn draw_block_label(
     let area = block_area(pen, member, body, indexes.len() as u64 - 1, pitch);
     let shows_indexes = pen.picture.scene.layers.has(Layer::Raft);
     let has_room = area.band.height >= 1.12 * pen.em && !shows_indexes;
-    if !has_room || pen.is_contrast() {
+    if !has_room || pen.is_contrast() || pen.omits(Omission::Jargon) {
         return;
     }
 

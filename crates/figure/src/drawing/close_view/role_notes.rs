@@ -4,7 +4,7 @@ use sim::store::Engine;
 use text::text;
 use view::Lang;
 use view::judgement::ReplicaState;
-use view::picture::{Row, RowMember};
+use view::picture::{RoleLabel, Row, RowMember};
 use view::state::links::LinkFault;
 use view::state::participation::Participation;
 use view::words::faults::texts;
@@ -24,6 +24,15 @@ pub(crate) fn role_note(
 ) -> Option<(bool, Vec<String>)> {
     if shows_terms && let Some(wordings) = term_note(member, lang) {
         return Some((false, wordings));
+    }
+
+    match member.role_label {
+        RoleLabel::Exact => {}
+        RoleLabel::Plain => {
+            let key = plain_note(row, member, log_offset)?;
+            return Some((log_offset.is_some(), texts(&[key], lang)));
+        }
+        RoleLabel::Omitted => return None,
     }
 
     if only_thinks_it_leads(member) {
@@ -92,6 +101,28 @@ pub(crate) fn role_note(
     };
     let is_warning = log_offset.is_some();
     Some((is_warning, texts(keys, lang)))
+}
+
+/// The text key of the note in a scene that leaves out jargon.
+fn plain_note(
+    row: &Row,
+    member: &RowMember,
+    log_offset: Option<LogOffset>,
+) -> Option<&'static str> {
+    Some(match member.state {
+        _ if log_offset == Some(LogOffset::Ahead) => "picture-ahead-short",
+        _ if log_offset.is_some() => "picture-behind-short",
+        _ if member.is_candidate => "picture-candidate-means",
+        ReplicaState::Leader if row.accepts_writes => "picture-leader-means",
+        ReplicaState::StrandedLeader if !member.is_stalled => "picture-stranded-means",
+        ReplicaState::ForceLeader => "picture-force-leader-means",
+        ReplicaState::Follower => "picture-plain-follower-means",
+        ReplicaState::Leaderless | ReplicaState::CutOff => "picture-leaderless-means",
+        ReplicaState::Learner if member.engine == Engine::TiFlash => "picture-learner-means",
+        ReplicaState::Pending => "picture-pending-means",
+        ReplicaState::Down | ReplicaState::Dead => "picture-down-means",
+        _ => return None,
+    })
 }
 
 /// The note for the other replicas that the symbol of `member` stands for, if its card has any.

@@ -6,7 +6,7 @@ use std::ops::Range;
 
 use text::text;
 use view::picture::{RegionDetail, ReplicaLog, RowMember};
-use view::scene::Layer;
+use view::scene::{Layer, Omission};
 
 use super::log_summary::{LogOffset, LogSummary, MAX_STRANDED_BLOCKS};
 use super::log_window::INIT_LOG_INDEX;
@@ -85,7 +85,8 @@ impl StillLog {
 
         // The number takes the top places of the stack, if that leaves two for blocks.
         let label_places = (0.85 * pen.em / pitch).ceil() as u64;
-        let has_label = log.own_uncommitted > 0 && capacity >= label_places + 2;
+        let has_label =
+            log.own_uncommitted > 0 && capacity >= label_places + 2 && !pen.omits(Omission::Jargon);
         let missing = if log.own_uncommitted > 0 {
             0
         } else {
@@ -190,7 +191,7 @@ impl StillLog {
         {
             let gap = Area::new(lowest.span, highest.band.through(lowest.band));
             areas = vec![gap];
-            if gap.band.height >= 0.95 * pen.em {
+            if gap.band.height >= 0.95 * pen.em && !pen.omits(Omission::Jargon) {
                 let entries = text!(pen.lang, "picture-entries", count = self.behind);
                 let count = [entries, format!("−{}", self.behind)];
                 let name = ("block-label", member.store.0, 2);

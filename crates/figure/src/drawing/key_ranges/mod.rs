@@ -12,6 +12,7 @@ use sim::fault::Node;
 use text::text;
 use view::EntityRef;
 use view::picture::{Band, ClickTarget, Column, CutLabel, KeyRanges, Part, Presence, Span};
+use view::scene::Omission;
 
 use super::canvas::item::{Area, Color, ControlRole, Depth, Paint, Stroke};
 use super::canvas::pen::{Font, Pen, equal_ranges};
@@ -30,7 +31,9 @@ const TWO_LINES: f64 = 1.95;
 
 pub(super) fn draw(pen: &mut Pen<'_>, ranges: &KeyRanges) {
     draw_axis(pen, ranges);
-    draw_pd_lane(pen, ranges);
+    if !pen.omits(Omission::Pd) {
+        draw_pd_lane(pen, ranges);
+    }
     for (first, last) in equal_ranges(&pen.panel.columns, |column| column.zone.clone()) {
         let weight = pen.shared_weight((first..=last).map(Part::Card));
         pen.with_weight(weight, |pen| draw_zone(pen, ranges, first, last));
@@ -39,6 +42,9 @@ pub(super) fn draw(pen: &mut Pen<'_>, ranges: &KeyRanges) {
     // The first fault that has no room in its lane goes into the footer.
     let mut fault_without_room = None;
     for ((index, column, span), lane) in pen.cards().zip(&ranges.lanes) {
+        if pen.omits_card(column) {
+            continue;
+        }
         let band = inset(lane.band, (0.06 * lane.band.height).min(0.17 * pen.em));
         let is_status_drawn = pen
             .draw_part(Part::Card(index), |pen| draw_store_lane(pen, index, Area::new(span, band)));
@@ -65,7 +71,9 @@ fn inset(band: Band, margin: f64) -> Band {
 /// Draws the table's name, which opens its menu, and the row of each cut.
 fn draw_axis(pen: &mut Pen<'_>, ranges: &KeyRanges) {
     let Pen { em, layout, lang, .. } = *pen;
-    let y = layout.pd_caption.top + 0.45 * em;
+    // Without PD's lane, the axis would be far from the bars that it labels.
+    let first_lane = if pen.omits(Omission::Pd) { layout.body } else { layout.pd };
+    let y = first_lane.top - layout.pd_caption.height + 0.45 * em;
     let (table, name) = &ranges.table;
     let font = Font::small(Color::Ink).bold().align_left();
     let wordings = words::table_title(name, lang);
@@ -90,7 +98,7 @@ fn draw_axis(pen: &mut Pen<'_>, ranges: &KeyRanges) {
         pen.draw_text(("cut", place, 0), &label, (x, y), font);
         if matches!(cut, CutLabel::Row(_)) {
             let paint = Paint::outline(Color::Dim, Stroke::Thin);
-            pen.draw_line(("cut", place, 1), (x, y + 0.55 * em), (x, layout.pd.top), paint);
+            pen.draw_line(("cut", place, 1), (x, y + 0.55 * em), (x, first_lane.top), paint);
         }
     }
 }
@@ -129,7 +137,8 @@ fn name_margin(pen: &Pen<'_>) -> f64 {
 fn draw_zone(pen: &mut Pen<'_>, ranges: &KeyRanges, first: usize, last: usize) {
     let Pen { em, layout, lang, panel, .. } = *pen;
     let column = &panel.columns[first];
-    if column.zone.is_empty() {
+    let is_omitted = panel.columns[first..=last].iter().all(|column| pen.omits_card(column));
+    if column.zone.is_empty() || is_omitted {
         return;
     }
     let band = inset(ranges.lanes[first].band.through(ranges.lanes[last].band), 0.03 * em);

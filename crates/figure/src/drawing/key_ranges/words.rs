@@ -4,7 +4,7 @@
 use sim::store::StoreStatus;
 use text::text;
 use view::Lang;
-use view::picture::{BarNote, Column, CutLabel, KeyRanges, Panel, RangeBar, fault_badge};
+use view::picture::{BarNote, Column, CutLabel, KeyRanges, Panel, Presence, RangeBar, fault_badge};
 use view::scene::Grade;
 use view::state::cluster_view::{StatusInPd, short_table_name};
 use view::words::faults::texts;
@@ -59,6 +59,9 @@ pub(super) fn bar_names(bar: &RangeBar, lang: Lang) -> Vec<String> {
     let Some(region) = bar.region else {
         return vec![text!(lang, "ranges-no-region"), text!(lang, "ranges-none"), "✕".to_owned()];
     };
+    if bar.is_id_omitted {
+        return vec!["Region".to_owned()];
+    }
     let mut names = match bar.version {
         Some(version) => vec![
             format!("Region {region} · version {version}"),
@@ -137,13 +140,15 @@ pub(crate) fn describe_bar(
 pub(crate) fn describe(panel: &Panel, ranges: &KeyRanges, lang: Lang) -> Vec<String> {
     let (_, table) = &ranges.table;
     let mut parts = vec![text!(lang, "ranges-rows-of", table)];
-    if !panel.pd_activity.is_some_and(|activity| activity.is_outage()) {
+    let is_pd_silent = panel.pd_activity.is_some_and(|activity| activity.is_outage());
+    if !is_pd_silent && !ranges.pd_bars.is_empty() {
         parts.push(text!(lang, "ranges-pd-lists"));
         parts.extend(
             ranges.pd_bars.iter().map(|bar| describe_bar(ranges, bar, &panel.columns, lang)),
         );
     }
-    for (column, lane) in panel.columns.iter().zip(&ranges.lanes) {
+    let lanes = panel.columns.iter().zip(&ranges.lanes);
+    for (column, lane) in lanes.filter(|(column, _)| column.presence != Presence::Absent) {
         parts.push(store_labels::describe_store(column, panel.hosts.naming(lang)));
         for bar in &lane.bars {
             let is_plain = bar.version.is_none() && bar.note.is_none();

@@ -7,7 +7,7 @@ use sim::traffic::TrafficContent;
 use text::text;
 use view::Lang;
 use view::picture::{Band, Dot, DotMotion, DotRoute, Grid, PanelLayout};
-use view::scene::Layer;
+use view::scene::{Layer, Omission};
 
 use super::clear_path;
 use super::clear_path::BlockedPieces;
@@ -124,6 +124,7 @@ pub(crate) struct MessagePaths {
     /// The column whose address lookup is drawn, with the curves of its request and response.
     lookup_paths: Option<(usize, [[Point; 3]; 2])>,
     shows_indexes: bool,
+    omits_jargon: bool,
 }
 
 impl MessagePaths {
@@ -143,6 +144,7 @@ impl MessagePaths {
             partitions: pen.panel.columns.iter().map(|column| column.partition).collect(),
             lookup_paths: lookup.map(|lookup| (lookup.column, caches::lookup_paths(pen, lookup))),
             shows_indexes: pen.picture.scene.layers.has(Layer::Raft),
+            omits_jargon: pen.omits(Omission::Jargon),
         }
     }
 
@@ -246,7 +248,12 @@ pub(crate) fn draw(
         let is_close_view = is_arc || matches!(dot.route, DotRoute::FromApp(_));
         let mut curve = in_drawing(path);
         let mut label = None;
-        if let Some(text) = message_label(dot.content, paths.shows_indexes && is_close_view, lang)
+        let text = if paths.omits_jargon {
+            plain_message_label(dot.content, lang)
+        } else {
+            message_label(dot.content, paths.shows_indexes && is_close_view, lang)
+        };
+        if let Some(text) = text
             && let pill = pill_area(&text, paths.em)
             && let Some(clear_part) = clear_path::longest_clear_part(drawing, label_path, pill)
         {
@@ -375,4 +382,14 @@ fn message_label(content: TrafficContent, with_indexes: bool, lang: Lang) -> Opt
         TrafficContent::TransferLeader => text!(lang, "picture-transfer"),
         _ => return None,
     })
+}
+
+/// The label of a message in a scene that leaves out jargon. A pre-vote is a vote there.
+fn plain_message_label(content: TrafficContent, lang: Lang) -> Option<String> {
+    let with_indexes = false;
+    match content {
+        TrafficContent::RequestPreVote => Some(text!(lang, "picture-vote")),
+        TrafficContent::Snapshot => Some(text!(lang, "picture-plain-copy")),
+        _ => message_label(content, with_indexes, lang),
+    }
 }

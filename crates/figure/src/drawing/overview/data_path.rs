@@ -4,7 +4,7 @@
 
 use text::text;
 use view::picture::{Band, PanelLayout, Span};
-use view::scene::Grade;
+use view::scene::{Grade, Omission};
 
 use crate::drawing::canvas::item::{Area, Color, Depth, Paint, Point, Shape, Stroke};
 use crate::drawing::canvas::pen::{BOX_ROUNDING, Font, Pen};
@@ -35,7 +35,9 @@ pub(crate) fn draw(pen: &mut Pen<'_>) {
     let x = span.middle();
     let paint = Paint::outline(Color::Kv, Stroke::Thick);
     pen.draw_line(("app-link", 0, 0), (x, tidb.band.bottom()), (x, app.band.top), paint);
-    draw_link_to_pd(pen, tidb);
+    if !pen.omits(Omission::Pd) {
+        draw_link_to_pd(pen, tidb);
+    }
     draw_links_to_leaders(pen, tidb);
 }
 

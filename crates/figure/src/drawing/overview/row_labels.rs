@@ -80,7 +80,7 @@ impl RowLabels {
     /// Draws a row's label. Its tooltip says it in full, and a click on it opens the close view.
     pub(crate) fn draw(self, pen: &mut Pen<'_>, row: &Row, band: Band) {
         let RowLabels { width, has_units, has_counts } = self;
-        if width == 0.0 {
+        if width == 0.0 || (row.is_id_omitted && !is_counted(row)) {
             return;
         }
         let region = row.regions[0];

@@ -6,6 +6,7 @@
 use text::text;
 use view::Lang;
 use view::picture::{Band, Components, Span};
+use view::scene::Omission;
 use view::state::cluster_view::{MemberRole, PdMember};
 
 use crate::drawing::canvas::item::{Area, Color, Depth, Paint, Stroke};
@@ -36,6 +37,10 @@ pub(crate) fn draw(pen: &mut Pen<'_>) {
         draw_tidb_and_link(pen, components, band)
     };
 
+    if pen.omits(Omission::PdMembers) {
+        return;
+    }
+
     // The members share the remaining width, but none gets more than a third of it.
     let slots = components.members.len().max(3) as f64;
     let margin = FRAME_MARGIN * em;
@@ -65,7 +70,7 @@ fn draw_tidb_and_link(pen: &mut Pen<'_>, components: &Components, band: Band) ->
 
     // Without its label, the link would read as the way of the rows. A narrow panel has no room for
     // the label, so it gets no link.
-    if content.width < 36.0 * em {
+    if content.width < 36.0 * em || pen.omits(Omission::PdMembers) {
         return tidb.right() + em;
     }
     let link = Span { left: tidb.right(), width: 7.0 * em };

@@ -12,7 +12,7 @@ use view::EntityRef;
 use view::picture::{
     ClickTarget, Panel, Part, PdActivity, PdEntry, PdEntryStatus, RegionDetail, Span, ids_or_count,
 };
-use view::scene::SceneSubject;
+use view::scene::{Omission, SceneSubject};
 
 use super::{pd_caption, pd_labels, pd_lists, pd_missing_record, pd_records};
 use crate::drawing::canvas::item::{
@@ -25,6 +25,9 @@ use crate::drawing::replicas::replica_symbols::engine_color;
 
 /// Draws PD's bar, with the contents that the scene calls for. It is dark if PD does not answer.
 pub(crate) fn draw(pen: &mut Pen<'_>) {
+    if pen.omits(Omission::Pd) {
+        return;
+    }
     let Pen { layout, lang, .. } = *pen;
     let scene = &pen.picture.scene;
 

@@ -6,7 +6,7 @@
 use sim::RegionId;
 use text::{Lang, text};
 use view::picture::{Band, Span};
-use view::scene::SceneSubject;
+use view::scene::{Omission, SceneSubject};
 use view::state::missing_record::MissingRecord;
 
 use super::pd_list_names::ListRows;
@@ -27,19 +27,35 @@ struct Caption {
 impl Caption {
     /// The caption for what the panel's bar lists.
     fn new(pen: &Pen<'_>) -> Caption {
-        if let Some(detail) = &pen.panel.region_detail {
+        if pen.omits(Omission::Jargon) {
+            Caption::in_plain_words(pen)
+        } else if let Some(detail) = &pen.panel.region_detail {
             let region = detail.row.regions[0];
             // The bar then shows another Region, so it has no room to say that this one is missing.
             if let Some(MissingRecord::RejectedFor(_)) = detail.missing_record {
                 Caption::for_missing_region(region, pen.lang)
             } else {
-                Caption::for_members(region, pen.panel.heading.is_some(), pen.lang)
+                let names_region = pen.panel.heading.is_some() && !detail.row.is_id_omitted;
+                Caption::for_members(region, names_region, pen.lang)
             }
         } else if pen.picture.scene.subject == SceneSubject::Lookups {
             Caption::for_addresses(pen.lang)
         } else {
             Caption::for_stores(pen.lang)
         }
+    }
+
+    /// "lists the copies", "lists the addresses" or "lists the servers"
+    fn in_plain_words(pen: &Pen<'_>) -> Caption {
+        let listed = if pen.panel.region_detail.is_some() {
+            "picture-plain-pd-copies"
+        } else if pen.picture.scene.subject == SceneSubject::Lookups {
+            "picture-plain-pd-addresses"
+        } else {
+            "picture-plain-pd-servers"
+        };
+        let in_gutter = ["picture-pd-lists-verb", listed].map(|key| pen.lang.text(key).to_owned());
+        Caption { wordings: vec![in_gutter.join(" ")], in_gutter }
     }
 
     /// "has no record of Region 60"
@@ -50,12 +66,12 @@ impl Caption {
         Caption { in_gutter, wordings }
     }
 
-    /// "the scheduler, lists the members". In a panel that `has_release`, the line above the bar
-    /// is "lists the members of Region 60": an earlier panel has introduced PD, and this one's
-    /// footer has the release in place of the Region's name.
-    fn for_members(region: RegionId, has_release: bool, lang: Lang) -> Caption {
+    /// "the scheduler, lists the members". If it `names_region`, the line above the bar is "lists
+    /// the members of Region 60". That is for a panel with a release: an earlier one has introduced
+    /// PD, and this one's footer has the release in place of the Region's name.
+    fn for_members(region: RegionId, names_region: bool, lang: Lang) -> Caption {
         let in_gutter = [text!(lang, "picture-pd-is"), text!(lang, "picture-pd-lists")];
-        let longest = if has_release {
+        let longest = if names_region {
             text!(lang, "picture-pd-lists-members-of", region)
         } else {
             in_gutter.join(" ")

@@ -29,6 +29,7 @@ pub(crate) fn pd_remark(activity: PdActivity, naming: Naming<'_>) -> (Color, Vec
                 vec![text!(lang, "picture-pd-recovery", stage), stage.to_owned()],
             );
         }
+        PdActivity::Recovering => (Color::Warn, &["picture-plain-recovery"]),
         PdActivity::AwaitsReport(store) => {
             let long = text!(naming, "picture-pd-awaits-report", store);
             return (

@@ -45,11 +45,13 @@ impl ListRows {
 /// the stores' states for which their entries have no room, the most important first.
 pub(crate) fn draw(pen: &mut Pen<'_>, detail: &RegionDetail, available: Span, states: &[String]) {
     let lang = pen.lang;
+    let members = if detail.row.is_id_omitted {
+        text!(lang, "picture-list-members-short")
+    } else {
+        text!(lang, "picture-list-members", region = detail.row.regions[0])
+    };
     let names = ListNames {
-        long: [
-            text!(lang, "picture-list-members", region = detail.row.regions[0]),
-            text!(lang, "picture-list-stores"),
-        ],
+        long: [members, text!(lang, "picture-list-stores")],
         short: [
             text!(lang, "picture-list-members-short"),
             text!(lang, "picture-list-stores-short"),

@@ -5,7 +5,7 @@
 
 use sim::store::Engine;
 use view::judgement::ReplicaState;
-use view::picture::RowMember;
+use view::picture::{RoleLabel, RowMember};
 
 use crate::drawing::canvas::item::{
     Area, Color, Depth, ExitAnimation, Glyph, Paint, Point, Shape, Stroke,
@@ -57,6 +57,7 @@ pub(crate) fn draw(
     outer_radius: f64,
     opacity: f64,
 ) {
+    let member = &without_omitted_role(*member);
     let color = color(pen, member);
     // With a thick stroke, small symbols would be mostly outline.
     let stroke = if outer_radius > 0.9 * pen.em { Stroke::Thick } else { Stroke::Thin };
@@ -111,6 +112,15 @@ pub(crate) fn draw(
         _ => return,
     };
     pen.draw_glyph(name, glyph, center, radius, paint).opacity = opacity;
+}
+
+/// In a scene that leaves out the roles, each replica on TiKV that works looks like a follower.
+fn without_omitted_role(member: RowMember) -> RowMember {
+    let is_working_on_tikv = member.engine == Engine::TiKv && !member.state.is_unresponsive();
+    if member.role_label != RoleLabel::Omitted || !is_working_on_tikv {
+        return member;
+    }
+    RowMember { state: ReplicaState::Follower, is_learner: false, is_candidate: false, ..member }
 }
 
 /// The paint of a replica's symbol, and the factor by which its state shrinks the symbol.

@@ -58,7 +58,7 @@ pub enum Edit {
     MoveDown,
     JoinWithPrevious,
     Delete,
-    SetView(SceneSpec),
+    SetView(Box<SceneSpec>),
     /// The words of the step at this index also hold for its new outcome.
     ConfirmWords(usize),
     SetReleases(Releases),

@@ -123,7 +123,7 @@ fn card_prefetch_links(place: PageContext<'_>) -> Html {
 fn parameter_problems(lang: Lang) -> Html {
     let scenarios: Vec<_> = library::cluster_titles()
         .map(|(id, _)| id)
-        .chain(library::incident_ids())
+        .chain(library::story_ids())
         .chain(library::tour_ids())
         .collect();
     html! {

@@ -18,7 +18,7 @@ use crate::layout::context::PageContext;
 pub const SCENES: [(&str, &str, usize); 5] = [
     ("cause.svg", "tour-replica", 1),
     ("contrast.svg", "tour-replica", 3),
-    ("cluster.svg", "cluster-parts", 0),
+    ("cluster.svg", library::PLAYGROUND, 0),
     ("ranges.svg", "regions-and-replicas", 0),
     ("lookups.svg", "tour-lookups", 1),
 ];

@@ -2,6 +2,7 @@
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
+use figure::page_parts::header::INTRODUCTION_PAGE;
 use pulldown_cmark::{CowStr, Event, Tag, TagEnd};
 use text::Lang;
 use yew::{Html, html};
@@ -73,8 +74,11 @@ impl<'a> Article<'a> {
     }
 
     /// The link on the site for `target`, a path in the repository, and an anchor in it. `None` if
-    /// `target` is not a page of the manual.
+    /// `target` is neither a page of the manual nor the introduction.
     fn address(&self, target: &str, anchor: &str) -> Option<String> {
+        if target == "crates/scenario/introduction/basics.scn" && self.place.has_library {
+            return Some(self.place.link_to(self.place.lang, INTRODUCTION_PAGE));
+        }
         let original = self.sources.original_of(target)?;
         let is_link_to_translation = target != original;
         let lang = if is_link_to_translation {

@@ -39,14 +39,19 @@ pub(crate) fn check(bundle: &Bundle) -> Result<()> {
 }
 
 /// All pages of the manual, by their paths in the site.
-pub(crate) fn pages(bundle: &Bundle, assets: &Assets, address: Option<&str>) -> Result<Files> {
+pub(crate) fn pages(
+    bundle: &Bundle,
+    assets: &Assets,
+    address: Option<&str>,
+    has_library: bool,
+) -> Result<Files> {
     let places = [(Lang::En, "../"), (Lang::Zh, "../../")].map(|(lang, root)| PageContext {
         lang,
         assets,
         root,
         address,
         has_site: true,
-        has_library: true,
+        has_library,
         is_embedded: false,
     });
     let sources = ManualSources::from_bundle(bundle)?;

@@ -65,7 +65,7 @@ fn opening_blocks(story: &Story, lang: Lang) -> Vec<String> {
         format!("# {}", inline_text(story.title.get(lang))),
         inline_text(story.opening.get(lang)),
         inline_text(&origin.join(" ")),
-        format!("[{}]({})", inline_text(lang.text("story-page-live")), story_path(&story.id)),
+        format!("[{}]({})", inline_text(lang.text("story-page-live")), story_path(&story.scenario)),
     ]
 }
 

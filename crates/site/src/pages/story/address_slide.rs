@@ -5,13 +5,14 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use qrcode::QrCode;
 use qrcode::render::svg;
+use scenario::Scenario;
 use yew::{Html, html};
 
 use crate::layout::context::PageContext;
 
-/// The slide, or nothing if the address of the story `id` is unknown.
-pub(super) fn address_slide(id: &str, place: PageContext<'_>) -> Html {
-    let Some(address) = place.story_address(id) else { return Html::default() };
+/// The slide, or nothing if the address of the story is unknown.
+pub(super) fn address_slide(story: &Scenario, place: PageContext<'_>) -> Html {
+    let Some(address) = place.story_address(story) else { return Html::default() };
     let lang = place.lang;
     html! {
         <div class="closing-address">

@@ -17,7 +17,7 @@ use yew::{Html, html};
 use super::address_slide::address_slide;
 use super::ending::{cure_result, is_prevention};
 use super::fix::{fix_status, release_name};
-use super::real_cluster;
+use super::{introduction, real_cluster};
 use crate::layout::context::PageContext;
 use crate::results::evidence::{ClaimSubject, Evidence};
 use crate::results::sides;
@@ -39,6 +39,8 @@ pub(super) fn closing_slides(
     }
     if !story.cures.is_empty() {
         slides.push(cures_slide(story, lang));
+    } else if story.scenario.is_introduction() {
+        slides.push(introduction::terms_slide(story, place));
     } else if story.causes.is_empty() {
         slides.push(outcome(story, lang));
     }
@@ -50,11 +52,12 @@ pub(super) fn closing_slides(
         fixed_in = release.map(|release| text!(lang, "figure-fixed", release));
     }
     let last_slide = slides.pop();
+    let action = story.scenario.is_introduction().then(|| lang.text("basics-review"));
     html! {
         <div class="ending" tabindex="0">
             { for slides.into_iter().map(|slide| html! { <div>{ slide }</div> }) }
-            <div>{ last_slide }{ footnote(story, fixed_in, place) }</div>
-            { address_slide(&story.id, place) }
+            <div data-action={action}>{ last_slide }{ footnote(story, fixed_in, place) }</div>
+            { address_slide(&story.scenario, place) }
         </div>
     }
 }

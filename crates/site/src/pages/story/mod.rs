@@ -8,6 +8,7 @@ mod closing_slides;
 pub(crate) mod dial;
 mod ending;
 mod fix;
+mod introduction;
 mod procedure;
 mod real_cluster;
 mod small_frame;
@@ -28,6 +29,7 @@ use crate::layout::glossary;
 use crate::results::sides;
 use ending::ending;
 pub(crate) use ending::{cure_result, cures_heading};
+use figure::page_parts::header::SiteSection;
 use figure::page_parts::release_chart::{ReleaseChart, ReleaseClick};
 use figure::page_parts::terms;
 use figure::{PlayedStep, Story};
@@ -89,7 +91,7 @@ pub(crate) fn standalone_content(
             if !place.is_embedded { { fix_section(story, fix_messages.as_ref(), place) } }
             { ending(story, place) }
             if !place.is_embedded { { real_cluster::section(story, place) } }
-            if !place.has_site {
+            if !place.has_site && !story.scenario.is_introduction() {
                 <section>
                     <h2>{ place.lang.text("glossary") }</h2>
                     { glossary::list(glossary_entries, place.lang) }
@@ -146,8 +148,21 @@ pub(crate) fn story_document(
     name: &str,
     place: PageContext<'_>,
 ) -> String {
-    let main = full_content(story, sections, results, place);
-    let body = layout::with_header_and_footer(main, name, Some(story), place);
+    let body = if story.scenario.is_introduction() {
+        // Nothing stands below the introduction's steps.
+        html! {
+            <>
+                { layout::header(SiteSection::Course, name, place) }
+                <main>
+                    { steps(story, sections, &results.comparison, place) }
+                    { layout::embedding::story_dialog(story, place) }
+                </main>
+            </>
+        }
+    } else {
+        let main = full_content(story, sections, results, place);
+        layout::with_header_and_footer(main, name, Some(story), place)
+    };
     let sides = sides::sides_json(&story.scenario, &results.comparison);
     html_document(place, title_and_description(story, place.lang), name, Some(&sides), body)
 }

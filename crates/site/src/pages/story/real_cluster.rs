@@ -18,8 +18,11 @@ pub(super) fn label(story: &Story, place: PageContext<'_>) -> Option<Html> {
     let evidence = Evidence::from_scenario(&story.scenario)?;
     let lang = place.lang;
     // A frame has no room for the section, so its label opens the story's own page.
-    let page =
-        if place.is_embedded { place.link_to(lang, &story_path(&story.id)) } else { String::new() };
+    let page = if place.is_embedded {
+        place.link_to(lang, &story_path(&story.scenario))
+    } else {
+        String::new()
+    };
     Some(html! {
         <a class="real-label" href={format!("{page}#{SECTION_ID}")}
             target={place.is_embedded.then_some("_blank")}>

@@ -13,7 +13,7 @@ use text::{Lang, text};
 use yew::{Html, classes, html};
 
 use super::closing_slides::closing_slides;
-use super::{procedure, real_cluster, small_frame};
+use super::{introduction, procedure, real_cluster, small_frame};
 use crate::layout::context::PageContext;
 use crate::layout::document::render_html;
 use crate::layout::embedding;
@@ -67,12 +67,14 @@ pub(super) fn steps(
         "story",
         story.is_comparison().then_some("opening"),
         story.is_runbook().then_some("runbook"),
-        story.is_talk().then_some("talk")
+        story.is_talk().then_some("talk"),
+        story.scenario.is_introduction().then_some("introduction")
     );
     html! {
         <article {class}
             data-story={story.id.clone()} data-first={first_step}
             data-start={place.lab_link(&story.start_address)}
+            data-tour={introduction::tour_link(story, place)}
             data-setup-steps={story.setup_step_count.to_string()}
             data-search={search_link(story, place)} data-heights={format!("{wide} {narrow}")}
             data-line-notes={line_notes_json(&story.scenario, comparison, lang)}
@@ -106,7 +108,9 @@ pub(super) fn steps(
             <div class="moments">
                 { for sections.iter().zip(1..).map(|(section, number)| html! {
                     <div class={classes!("step", (number == 1).then_some("now"))}
-                        data-panels={story.steps[number - 1].shown_panels().to_word()}>
+                        data-panels={story.steps[number - 1].shown_panels().to_word()}
+                        data-action={introduction::action(story, number - 1, lang)}
+                        data-switches={introduction::switches(story, number - 1)}>
                         { section.clone() }
                         { small_frame::step_parts(story, &story.steps[number - 1], place) }
                         { step_links(story, number - 1, place) }
@@ -141,8 +145,11 @@ pub(super) fn steps(
 fn frame_notes(story: &Story, place: PageContext<'_>) -> Html {
     let lang = place.lang;
     // A single file is its own page.
-    let href =
-        if place.has_site { place.link_to(lang, &story_path(&story.id)) } else { String::new() };
+    let href = if place.has_site {
+        place.link_to(lang, &story_path(&story.scenario))
+    } else {
+        String::new()
+    };
     html! {
         <>
             <p class="whole-story">
@@ -169,13 +176,17 @@ fn search_link(story: &Story, place: PageContext<'_>) -> Option<String> {
 /// filled button comes first, as on the tour, so that its place is the same in every story.
 fn controls(story: &Story, lang: Lang) -> Html {
     let count = story.steps.len();
+    let usual_label = lang.text(if story.is_comparison() { "figure-begin" } else { "figure-next" });
+    let first_label =
+        introduction::action(story, 1, lang).unwrap_or_else(|| usual_label.to_owned());
+    let tour_label = story.scenario.is_introduction().then(|| lang.text("basics-tour"));
     html! {
         <nav class="steps" aria-label={lang.text("figure-steps")}>
             <button type="button" class="go" data-begin={lang.text("figure-begin")}
                 data-next={lang.text("figure-next")} data-summary={lang.text("site-what-helps")}
-                data-dial={lang.text("dial-heading")}
+                data-dial={lang.text("dial-heading")} data-tour={tour_label}
                 data-search={lang.text("figure-search")} data-skip={lang.text("tour-skip")}>
-                { lang.text(if story.is_comparison() { "figure-begin" } else { "figure-next" }) }
+                { first_label }
             </button>
             <button type="button" class="back" disabled=true>{ lang.text("figure-back") }</button>
             <button type="button" class="replay" aria-disabled="true" aria-keyshortcuts="R"

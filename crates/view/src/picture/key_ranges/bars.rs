@@ -23,6 +23,8 @@ use crate::state::missing_record::MissingRecord;
 pub struct RangeBar {
     /// `None` for rows that PD has in no Region.
     pub region: Option<RegionId>,
+    /// Whether the scene leaves out the Region's ID.
+    pub is_id_omitted: bool,
     /// The parts of the window that it covers.
     pub parts: Range<usize>,
     /// The version of its epoch, if the lanes disagree about any of its rows.
@@ -147,6 +149,7 @@ impl<'a> BarSource<'a> {
             let disputed = held.filter(|region| self.is_disputed(region));
             bars.push(RangeBar {
                 region: region.map(|region| region.id),
+                is_id_omitted: false,
                 parts: part..part + 1,
                 version: disputed.map(|region| region.epoch.version),
                 member,

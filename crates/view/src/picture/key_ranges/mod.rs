@@ -181,7 +181,7 @@ pub(super) fn add_to_panels(
             lanes: panel_lanes,
             regions,
             hidden_parts: axis.hidden_parts(&window, view),
-            hidden_stores: count_hidden_stores(&lanes, source, &inputs.stores[index]),
+            hidden_stores: count_hidden_stores(&lanes, source, &inputs.stores[index], scene),
         });
     }
     Some(RangeArrangement { zoom: scene.zoom, grid: grid.clone(), pinned, window, lanes })
@@ -309,10 +309,12 @@ fn count_hidden_stores(
     lanes: &[Vec<StoreId>],
     source: &BarSource<'_>,
     stores: &PanelStores<'_>,
+    scene: &Scene,
 ) -> HiddenStores {
     let mut hidden = HiddenStores::default();
     for (store, faults) in source.view.matrix.stores.iter().zip(&stores.faults) {
-        if store.is_destroyed || lanes.iter().any(|lane| lane.contains(&store.id)) {
+        let has_lane = lanes.iter().any(|lane| lane.contains(&store.id));
+        if store.is_destroyed || has_lane || scene.omitted.has_stores(&[store.id]) {
             continue;
         }
         let is_faulty =
