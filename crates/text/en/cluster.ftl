@@ -118,6 +118,7 @@ instead-learner-there = A TiFlash store can only have learners.
 
 ## Headings of menus
 
+menu-pd-repair = Repair PD
 menu-process = Process, disk and clock
 
 ## Tabs of the side panel

@@ -118,6 +118,7 @@ instead-learner-there = TiFlash store 上只能有 learner。
 
 ## Headings of menus
 
+menu-pd-repair = 修复 PD
 menu-process = 进程、磁盘与时钟
 menu-look = 查询
 

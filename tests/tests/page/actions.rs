@@ -109,10 +109,20 @@ mod slow {
             // Guides have them, but they change little or nothing here.
             "config placement-rules enable",
             "config set enable-placement-rules true",
+            // PD's menu leaves limits and merge settings to the console.
             "config set high-space-ratio",
             "config set hot-region-schedule-limit",
+            "config set leader-schedule-limit",
+            "config set low-space-ratio",
+            "config set max-merge-region-keys",
+            "config set max-merge-region-size",
             "config set max-pending-peer-count",
             "config set max-snapshot-count",
+            "config set merge-schedule-limit",
+            "config set region-schedule-limit",
+            "config set replica-schedule-limit",
+            "config set split-merge-interval",
+            "store limit",
         ];
         let missing = syntaxes().filter(|syntax| !is_offered(syntax)).map(|syntax| syntax.words);
         // Nor is there a menu for what only TiKV's own tests can do.
@@ -182,7 +192,7 @@ mod slow {
         ] {
             assert!(grave.iter().any(|line| line.starts_with(start)), "{start} is not marked");
         }
-        for start in ["stop store", "start store", "pd-ctl store limit", "pd-ctl operator add"] {
+        for start in ["stop store", "start store", "pd-ctl config show", "pd-ctl operator add"] {
             assert!(offered.iter().any(|line| line.starts_with(start)), "{start} is not offered");
             assert!(!grave.iter().any(|line| line.starts_with(start)), "{start} is marked");
         }

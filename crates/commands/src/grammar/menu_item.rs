@@ -34,6 +34,8 @@ pub enum Care {
 /// The topic of an action. Menus keep the actions of a group together, in this order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum MenuGroup {
+    /// The commands that bring PD back after a failure.
+    PdRepair,
     /// Processes, disks and clocks.
     Process,
     /// Replicas of a Region or a table.
@@ -54,6 +56,7 @@ impl MenuGroup {
     /// The heading above its actions.
     pub fn title(self, lang: Lang) -> &'static str {
         match self {
+            MenuGroup::PdRepair => lang.text("menu-pd-repair"),
             MenuGroup::Process => lang.text("menu-process"),
             MenuGroup::Replicas => lang.text("menu-replicas"),
             MenuGroup::Ranges => lang.text("menu-ranges"),

@@ -76,13 +76,13 @@ pub(crate) const OFFERS: &[MenuItemSpec] = &[
         |_| run(PdCommand::LosePdLeader)),
     offer(&[MenuKind::Pd], MenuGroup::Process, "command-resign-pd-leader", when::always,
         |_| run(PdCommand::ResignPdLeader)),
-    offer(&[MenuKind::Pd], MenuGroup::Process, "command-force-new-cluster", when::always,
+    offer(&[MenuKind::Pd], MenuGroup::PdRepair, "command-force-new-cluster", when::always,
         |_| run(PdCommand::ForceNewPdCluster)).dangerous(),
-    offer(&[MenuKind::Pd], MenuGroup::Process, "command-pd-recover", when::always,
+    offer(&[MenuKind::Pd], MenuGroup::PdRepair, "command-pd-recover", when::always,
         |_| run(PdCommand::RecoverPd)).dangerous(),
     offer(&[MenuKind::Pd], MenuGroup::Process, "command-lose-pd-disks", when::always,
         |_| run(PdCommand::LosePdDisks)).dangerous(),
-    offer(&[MenuKind::Pd], MenuGroup::Process, "command-pd-rebuild", when::always, |_| {
+    offer(&[MenuKind::Pd], MenuGroup::PdRepair, "command-pd-rebuild", when::always, |_| {
         let (cluster_id, alloc_id) = (7_000_000_000_000_000_001, 100_000);
         run(PdCommand::RebuildPd { cluster_id, alloc_id })
     }).edit(Slot::Number).dangerous(),

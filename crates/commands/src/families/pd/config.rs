@@ -1,7 +1,7 @@
 //! `pd-ctl config set …`: the settings of PD.
 
 use sim::command::{ReplicationMode, ReplicationOption};
-use sim::ids::{HOUR, MINUTE};
+use sim::ids::MINUTE;
 use sim::{Halt, PdCommand, Setting};
 
 use crate::families::pd::operands::{expect_no_more, next_argument};
@@ -99,6 +99,7 @@ pub(crate) const SYNTAX: &[Syntax] = &[
         }),
 ];
 
+/// Limits and merge settings are left to the console, so that the menu's repairs stay easy to find.
 #[rustfmt::skip]
 pub(crate) const OFFERS: &[MenuItemSpec] = &[
     offer(&[MenuKind::Pd], Pd, "set-max-replicas", when::always,
@@ -111,22 +112,6 @@ pub(crate) const OFFERS: &[MenuItemSpec] = &[
         |_| run(PdCommand::Set(Setting::StrictlyMatchLabel(true)))).edit_choice(),
     offer(&[MenuKind::Pd], Pd, "set-max-store-down-time", when::always,
         |_| run(PdCommand::Set(Setting::MaxStoreDownTime(10 * MINUTE)))).edit(Slot::Span),
-    offer(&[MenuKind::Pd], Pd, "set-max-merge-region-size", when::always,
-        |_| run(PdCommand::Set(Setting::MaxMergeRegionSize(54)))).edit(Slot::Mebibytes),
-    offer(&[MenuKind::Pd], Pd, "set-max-merge-region-keys", when::always,
-        |_| run(PdCommand::Set(Setting::MaxMergeRegionKeys(200_000)))).edit(Slot::Count),
-    offer(&[MenuKind::Pd], Pd, "set-split-merge-interval", when::always,
-        |_| run(PdCommand::Set(Setting::SplitMergeInterval(HOUR)))).edit(Slot::Span),
-    offer(&[MenuKind::Pd], Pd, "set-merge-schedule-limit", when::always,
-        |_| run(PdCommand::Set(Setting::MergeScheduleLimit(0)))).edit(Slot::Count),
-    offer(&[MenuKind::Pd], Pd, "set-leader-schedule-limit", when::always,
-        |_| run(PdCommand::Set(Setting::LeaderScheduleLimit(0)))).edit(Slot::Count),
-    offer(&[MenuKind::Pd], Pd, "set-region-schedule-limit", when::always,
-        |_| run(PdCommand::Set(Setting::RegionScheduleLimit(0)))).edit(Slot::Count),
-    offer(&[MenuKind::Pd], Pd, "set-replica-schedule-limit", when::always,
-        |_| run(PdCommand::Set(Setting::ReplicaScheduleLimit(0)))).edit(Slot::Count),
-    offer(&[MenuKind::Pd], Pd, "set-low-space-ratio", when::always,
-        |_| run(PdCommand::Set(Setting::LowSpaceRatio(900)))).edit(Slot::Ratio),
     offer(&[MenuKind::Pd], Pd, "menu-halt-scheduling", when::always,
         |_| run(PdCommand::SetHaltScheduling(Halt::Halted))),
     offer(&[MenuKind::Pd], Pd, "menu-resume-scheduling", when::always,

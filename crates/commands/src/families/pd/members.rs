@@ -40,11 +40,11 @@ pub(crate) const SYNTAX: &[Syntax] = &[
 pub(crate) const OFFERS: &[MenuItemSpec] = &[
     offer(&[MenuKind::Pd], MenuGroup::Process, "command-stop-pd", when::always,
         |_| run(PdCommand::StopPd)),
-    offer(&[MenuKind::Pd], MenuGroup::Process, "command-start-pd", when::always,
+    offer(&[MenuKind::Pd], MenuGroup::PdRepair, "command-start-pd", when::always,
         |_| run(PdCommand::StartPd)),
     offer(&[MenuKind::Pd], MenuGroup::Process, "command-stop-pd-member", when::always,
         |_| run(PdCommand::StopMembers(vec![PdMemberId(1)]))).edit(Slot::Member),
-    offer(&[MenuKind::Pd], MenuGroup::Process, "command-start-pd-member", when::always,
+    offer(&[MenuKind::Pd], MenuGroup::PdRepair, "command-start-pd-member", when::always,
         |_| run(PdCommand::StartMembers(vec![PdMemberId(1)]))).edit(Slot::Member),
     offer(&[MenuKind::Pd], MenuGroup::Pd, "command-delete-member", when::always,
         |_| run(PdCommand::DeleteMember(MemberKey::Name(PdMemberId(3)))))

@@ -108,8 +108,6 @@ pub(crate) const OFFERS: &[MenuItemSpec] = &[
         |_| show(Query::RegionsByKey)),
     offer(&[MenuKind::Pd], Inspect, "command-region-topsize", when::always,
         |_| show(Query::TopRegions(TopRegionsBy::Size, 10))).edit(Slot::Count),
-    offer(&[MenuKind::Pd], Inspect, "command-store-limit", when::always,
-        |_| show(Query::StoreLimits)),
     offer(&[MenuKind::Pd], Inspect, "menu-miss-peer", when::always,
         |_| show(Query::RegionsWith(RegionCheck::MissPeer))),
     offer(&[MenuKind::Pd], Inspect, "menu-down-peer", when::always,
