@@ -28,6 +28,7 @@ pub mod sequence;
 pub mod settings;
 pub mod share;
 pub mod sheet;
+pub mod shortcuts;
 pub mod state;
 pub mod story_frame;
 pub mod tab_view;

@@ -454,6 +454,7 @@ mod replica_stages;
 mod screen;
 mod sequence;
 mod sharing;
+mod shortcuts;
 mod stored;
 mod story_play;
 mod suspended;

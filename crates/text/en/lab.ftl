@@ -262,6 +262,7 @@ key-find = Find Regions
 key-let-go = Clear the selection or close the panel
 key-history = Branches and bookmarks
 key-command-before = Previous command (presentation remotes)
+key-story-step = Previous or next step of the story
 key-tab = Next control
 key-keys = Keyboard shortcuts
 

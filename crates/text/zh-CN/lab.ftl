@@ -250,6 +250,7 @@ key-find = 查找 Region
 key-let-go = 取消选择或关闭面板
 key-history = 分支与书签
 key-command-before = 上一条命令（翻页器）
+key-story-step = 故事的上一步或下一步
 key-tab = 下一个控件
 key-keys = 键盘快捷键
 

@@ -73,13 +73,16 @@ impl Activity<'_> {
         }
         let is_allowed = match msg {
             // In the course, these two controls act on the open lesson or drill.
-            Msg::PlayStep(None) => return Some(LessonMsg::Continue.into()),
+            Msg::PlayStep(None) if matches!(self, Activity::Lesson(..)) => {
+                return Some(LessonMsg::Continue.into());
+            }
             Msg::Restart if matches!(self, Activity::Lesson(..)) => {
                 return Some(LessonMsg::Restart.into());
             }
             Msg::Restart => return Some(DrillMsg::Restart.into()),
             // These would skip a lesson's steps, or change the run from outside the course.
-            Msg::PlayAll
+            Msg::PlayStep(None)
+            | Msg::PlayAll
             | Msg::SetRelease(..)
             | Msg::Bookmark(_)
             | Msg::Sheet(Some(SheetKind::History | SheetKind::Build))

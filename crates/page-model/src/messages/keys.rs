@@ -40,6 +40,8 @@ pub fn key_msg(stroke: &Keystroke, mode: LayoutMode, has_shortcuts: bool) -> Opt
         "PageUp" | "PageDown" if mode == LayoutMode::Embed => Some(ScreenMsg::Leave.into()),
         // An embedded cluster has no steps, bookmarks, history or filter.
         "n" | "b" | "h" | "/" if mode == LayoutMode::Embed => None,
+        // Nor has the course a filter.
+        "/" if mode == LayoutMode::Course => None,
         "PageUp" | "PageDown" | "Home" | "End" if may_scroll => None,
         "ArrowLeft" => step_msg(StepUnit::Event, TimeDirection::Back),
         "ArrowRight" => step_msg(StepUnit::Event, TimeDirection::Forward),

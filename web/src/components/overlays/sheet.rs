@@ -18,6 +18,7 @@ use page_model::choices::notice::SavingMsg;
 use page_model::choices::screen::LayoutMode;
 use page_model::choices::settings::Preference;
 use page_model::choices::sheet::SheetKind;
+use page_model::choices::shortcuts::ListedShortcut;
 use page_model::messages::{BranchMsg, Msg, SeekTarget};
 use page_model::runs::StoredRun;
 use page_model::runs::bookmarks::{Bookmark, BookmarkMsg};
@@ -47,36 +48,15 @@ pub(crate) fn sheet(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// The keys of each shortcut, and the text key of its description, in the order shown.
-const SHORTCUTS: [(&[&str], &str); 18] = [
-    (&["Space"], "key-play"),
-    (&["←", "→"], "key-event"),
-    (&[",", "."], "key-tick"),
-    (&["[", "]"], "key-command"),
-    (&["F"], "key-failure"),
-    (&["D"], "key-divergence"),
-    (&["Home", "End"], "key-now"),
-    (&["1", "…", "8"], "key-speed"),
-    (&["N", "PageDown"], "key-step"),
-    (&["B"], "key-bookmark"),
-    (&["H"], "key-history"),
-    (&["Ctrl Z"], "key-undo"),
-    (&["↑", "↓"], "key-walk"),
-    (&["/"], "key-find"),
-    (&["Esc"], "key-let-go"),
-    (&["?"], "key-keys"),
-    (&["PageUp"], "key-command-before"),
-    (&["Tab"], "key-tab"),
-];
-
 /// The list of shortcuts, the switch for the single-character ones, and the glossary.
 fn shortcuts_sheet(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.choices.lang;
     let is_enabled = model.choices.settings.shortcuts;
+    let shortcuts = model.state().listed_shortcuts(effects::screen::is_full_screen());
     html! {
         <>
             <dl class="keys">
-                { for SHORTCUTS.iter().map(|(keys, description_key)| html! {
+                { for shortcuts.iter().map(|ListedShortcut { keys, description_key }| html! {
                     <div>
                         <dt>{ for keys.iter().map(|key| html! { <kbd>{ *key }</kbd> }) }</dt>
                         <dd>{ lang.text(description_key) }</dd>
