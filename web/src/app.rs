@@ -226,7 +226,8 @@ impl Component for App {
 
     /// Does what needs the new elements in the document, such as moving the focus.
     fn rendered(&mut self, ctx: &Context<Self>, is_first_render: bool) {
-        self.drawing = None;
+        // Redraws for the running clock cannot remove the focused control.
+        let may_have_removed_focus = self.drawing.take().is_some();
         // An open menu has the focus. Its action may replace the part that it returns the focus to.
         if self.model.choices.overlays.menu.is_none()
             && let Some(part) = self.focused_part.take()
@@ -270,6 +271,9 @@ impl Component for App {
         self.request_frame(ctx);
         if self.model.choices.sheet.is_some() {
             effects::show_sheet();
+        }
+        if may_have_removed_focus {
+            effects::keep_focus_in_dialog();
         }
     }
 }

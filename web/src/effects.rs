@@ -221,8 +221,9 @@ fn is_key_used_by_target(event: &Event, key: &str) -> bool {
     let Some(target) = event.target().and_then(|target| target.dyn_into::<Element>().ok()) else {
         return false;
     };
-    // An open dialog or popover takes all keys.
-    if target.closest("dialog, [popover]").ok().flatten().is_some() {
+    // An open dialog or popover takes all keys, and a modal one even if nothing has the focus.
+    if target.closest("dialog, [popover]").ok().flatten().is_some() || document_has("dialog:modal")
+    {
         return true;
     }
 
@@ -262,6 +263,14 @@ pub(crate) fn show_sheet() {
 pub(crate) fn close_sheet() {
     if let Some(dialog) = sheet_dialog() {
         dialog.close();
+    }
+}
+
+/// Moves the focus to the first button of the open modal dialog, if a redraw has removed the
+/// control that had it. Otherwise keys would reach the page behind the dialog.
+pub(crate) fn keep_focus_in_dialog() {
+    if let Some(button) = screen::query_selector("dialog:modal:not(:focus-within) button") {
+        scrolling::focus_element(&button);
     }
 }
 
