@@ -75,8 +75,8 @@ impl Model {
         }
     }
 
-    /// Lets the lab's tab explain the headline again. Elsewhere, this closes the card, which would
-    /// cover the picture.
+    /// Lets the lab's tab explain the headline again. Elsewhere, this closes the card, which takes
+    /// room from the picture.
     pub(crate) fn forget_question(&mut self) {
         self.choices.viewing.why_topic = WhyTopic::Headline;
         if self.choices.mode != LayoutMode::Lab {
