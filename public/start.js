@@ -14,7 +14,7 @@ const { dataset } = document.documentElement;
 
 // A click elsewhere closes a panel that lies over the page. The app does the same for Escape.
 addEventListener("click", ({ target }) => {
-  for (const panel of document.querySelectorAll(".knobs[open], .layers[open], .ran[open]")) {
+  for (const panel of document.querySelectorAll(".knobs[open], .dropdown[open], .ran[open]")) {
     if (!panel.contains(target)) panel.open = false;
   }
 });

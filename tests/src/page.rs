@@ -2,6 +2,7 @@
 
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
+use view::Lang;
 
 use crate::browser::Browser;
 use crate::keys;
@@ -39,9 +40,43 @@ pub fn click_in_menu(browser: &Browser, menu: &str, item: &str) -> Result<()> {
     browser.test_id(item)?.click()
 }
 
+/// The button of the action bar's menu More.
+pub const MORE: &str = "[data-touch='action:more']";
+
+/// Clicks the item of the open menu that has this text key as its label, in the page's language.
+pub fn click_menu_item(browser: &Browser, label_key: &'static str) -> Result<()> {
+    let find = "const labels = [...document.querySelectorAll('.menu-label')];
+        return labels.find(label => arguments[0].includes(label.textContent))?.parentNode.id";
+    browser.find("#menu")?;
+    let labels = Lang::ALL.map(|lang| lang.text(label_key));
+    let id = browser.execute(find, &[json!(labels)])?;
+    let id = id.as_str().with_context(|| format!("the menu has no {labels:?}"))?;
+    browser.click_at(&format!("#{id}"))
+}
+
+/// Chooses an item under More. On the tour, the actions are unfolded first.
+pub fn choose_under_more(browser: &Browser, label_key: &'static str) -> Result<()> {
+    let unfold = "[data-testid=live] .unfold";
+    if browser.count(unfold)? > 0 {
+        browser.click_at(unfold)?;
+    }
+    browser.click_at(MORE)?;
+    click_menu_item(browser, label_key)
+}
+
+/// Shows both releases side by side, unless the visitor has asked for that already.
+pub fn show_both_releases(browser: &Browser) -> Result<()> {
+    choose_under_more(browser, "view-layers")?;
+    if browser.count(".menu-group:last-child > [aria-checked=false]")? > 0 {
+        click_menu_item(browser, "layer-both")?;
+    }
+    browser.press(keys::ESCAPE)?;
+    browser.find("[data-world='1']").map(drop)
+}
+
 /// Chooses Start over, the last item under More, by keyboard.
 pub fn start_over(browser: &Browser) -> Result<()> {
-    browser.find("[data-touch='action:more']")?.send_keys(ENTER)?;
+    browser.find(MORE)?.send_keys(ENTER)?;
     browser.press(keys::UP)?;
     browser.press(keys::ENTER)
 }
@@ -123,10 +158,8 @@ pub const DRAWN: &str = "[data-testid=live] .p-shapes";
 /// Chooses the whole cluster, with all releases side by side.
 pub fn show_whole_clusters(browser: &Browser) -> Result<()> {
     browser.find("[data-testid=live] svg.picture")?;
-    let choose = "document.querySelector(\"[data-touch='distance:cluster']\").click();
-        document.querySelector('[data-testid=show-both]:not(:checked)')?.click();";
-    browser.run(choose, &[])?;
-    browser.find("[data-world='1']").map(drop)
+    browser.click_at("[data-touch='distance:cluster']")?;
+    show_both_releases(browser)
 }
 
 /// Errors if the page has logged an error.

@@ -22,6 +22,11 @@ pub fn open(browser: &Browser) -> Result<()> {
     browser.find("[data-testid=live] svg.picture").map(drop)
 }
 
+/// Clicks "Do something else", which shows all controls and stays on the tour.
+pub fn unfold(browser: &Browser) -> Result<()> {
+    browser.click_at("[data-testid=live] .unfold")
+}
+
 /// Pauses the running clock.
 pub fn pause(browser: &Browser) -> Result<()> {
     browser.click_at("[data-testid=play][aria-label=Pause]")?;

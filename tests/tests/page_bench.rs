@@ -273,14 +273,14 @@ fn opening_of_debrief(browser: &Browser, button: &str) -> Result<f64> {
 /// Opens the front page with both releases side by side.
 fn open_playground_with_both(browser: &Browser) -> Result<()> {
     playground::open(browser)?;
-    show_both(browser)?;
+    tests::page::show_both_releases(browser)?;
     wait_for_offline_copy(browser)
 }
 
 /// Starts to play all steps of tikv-18440 in the lab, in both releases and at a constant speed.
 fn play_incident(browser: &Browser) -> Result<()> {
     tests::page::open_lab(browser)?;
-    show_both(browser)?;
+    tests::page::show_both_releases(browser)?;
     wait_for_offline_copy(browser)?;
     browser.test_id("skip-quiet")?.click()?;
     browser.test_id("play-all")?.click()?;
@@ -314,11 +314,6 @@ fn idle(browser: &Browser) -> Result<()> {
     let [busy, end] = seconds()?;
     println!("idle\t{:.1}%", 100.0 * (busy - busy_before) / (end - begin));
     Ok(())
-}
-
-fn show_both(browser: &Browser) -> Result<()> {
-    browser.execute("document.querySelector('[data-testid=show-both]').click()", &[])?;
-    browser.find("[data-world='1']").map(drop)
 }
 
 /// Zooms in and out for as long as [`frames`] watches. That is the largest movement: every shape

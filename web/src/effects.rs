@@ -186,11 +186,11 @@ fn document_has(selector: &str) -> bool {
 /// were any. If the focus was inside a panel, it moves to that panel's summary.
 fn close_open_details() -> bool {
     // The behaviors, the dropdowns, the last action's commands, and folds such as the solutions.
-    close_details("details:is(.knobs, .layers, .ran, .to-try)[open]")
+    close_details("details:is(.knobs, .dropdown, .ran, .to-try)[open]")
 }
 
 pub(crate) fn close_dropdowns() {
-    close_details("details.layers[open]");
+    close_details("details.dropdown[open]");
 }
 
 fn close_details(selector: &str) -> bool {
@@ -209,7 +209,7 @@ fn close_details(selector: &str) -> bool {
 /// Closes the open dropdown, unless `event` happened in it.
 pub(crate) fn close_dropdown_outside(event: &Event) {
     let Some(document) = document() else { return };
-    let Ok(Some(dropdown)) = document.query_selector("details.layers[open]") else { return };
+    let Ok(Some(dropdown)) = document.query_selector("details.dropdown[open]") else { return };
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     if !dropdown.contains(target.as_deref()) {
         let _ = dropdown.remove_attribute("open");

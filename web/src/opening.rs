@@ -156,6 +156,7 @@ fn apply_document_attributes(choices: &mut Choices, lang: Lang) {
         .unwrap_or_default();
     choices.screen.site_root = root_attribute("data-root");
     choices.screen.story = root_attribute("data-story");
+    choices.screen.has_introduction = root_attribute("data-introduction").is_some();
     choices.settings.theme = Theme::from_name(&root_attribute("data-theme").unwrap_or_default());
 
     // A lesson in a frame has the embedded layout, but is a page of the course, too.

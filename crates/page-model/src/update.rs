@@ -22,6 +22,7 @@ mod inputs;
 mod lesson;
 pub mod library;
 mod linked_view;
+mod more_menu;
 mod overlays;
 mod pace;
 mod panels;

@@ -6,7 +6,7 @@
 // parameter `still` keeps it across a change of language.
 (() => {
   const { dataset } = document.documentElement;
-  // The app links to the playground's story only on a site that has it.
+  // The app links to the playground's story and to the introduction only on a site that has them.
   Object.assign(dataset, document.currentScript?.dataset);
   const CONTROLS = ".poster [data-target], .poster [data-touch]";
   const earlierStill = Number(history.state?.still ?? new URLSearchParams(location.search).get("still"));
@@ -64,6 +64,8 @@
     }
     dataset.still = still.dataset.still;
     still.remove();
+    document.querySelector(".poster")?.classList.remove("before-first-click");
+    document.querySelector(".poster .to-basics")?.remove();
 
     if (simulation !== "loaded") rememberStill(dataset.still);
     const translation = document.querySelector(".poster header a[hreflang]");

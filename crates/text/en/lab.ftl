@@ -24,7 +24,6 @@ lab-story = The real incident
 lab-close = Close the lab
 lab-open = Open the lab
 lab-tools = Tools
-lab-compare = Compare
 lab-first-difference = Go to the first difference
 lab-tool-behaviors = Clusters and their behaviors
 lab-tool-filter = Filter, heatmap and table

@@ -24,7 +24,6 @@ lab-story = 查看真实故障
 lab-close = 收起实验室
 lab-open = 打开实验室
 lab-tools = 工具
-lab-compare = 比较
 lab-first-difference = 跳到第一处差异
 lab-tool-behaviors = 集群及其行为差异
 lab-tool-filter = 筛选、热力图和表格

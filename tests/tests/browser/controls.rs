@@ -5,10 +5,10 @@ use std::fs;
 
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
-use tests::keys::{DOWN, ENTER, TAB, UP};
+use tests::keys::{DOWN, ENTER, ESCAPE, HOME, TAB, UP};
 use tests::page::{
-    STORES, STORY_END_MS, choose, elapsed, ensure_no_errors, open_incident, open_story_end,
-    pause_after, set_language, show_whole_clusters, state, three_seconds,
+    MORE, STORES, STORY_END_MS, choose, click_menu_item, elapsed, ensure_no_errors, open_incident,
+    open_story_end, pause_after, set_language, show_whole_clusters, state, three_seconds,
 };
 use tests::{browser::Browser, engine::Engine, project};
 
@@ -166,9 +166,11 @@ fn a_cluster_is_given_another_behaviour_and_another_release() -> Result<()> {
         page.press("[data-testid='knobs-0'] .knob button[aria-pressed=false]")?;
         page.browser.wait_until("a release of one's own", || Ok(release()?.is_none()))?;
         page.press("[data-testid='knobs-0'] summary")?;
+        page.press_id("releases")?;
         page.choose("release-0", "8.5.7")?;
         page.browser
             .wait_until("another release", || Ok(release()?.as_deref() == Some("8.5.7")))?;
+        page.browser.press(ESCAPE)?;
         page.press_id("copy-world-0")?;
         page.wait_for("[data-testid=release-2]")?;
         page.press_id("copy-world-1")?;
@@ -200,8 +202,15 @@ fn inspectors_are_opened_pinned_and_drawn() -> Result<()> {
         page.focus("[data-testid=pin]")?;
         page.browser.press(' ')?;
         page.wait_for("[data-testid=pin]:checked")?;
-        page.press_id("layers")?;
-        page.wait_for(".layers[open]")
+        page.press(MORE)?;
+        click_menu_item(&page.browser, "view-layers")?;
+        let disks = "#menu-item-4[role=menuitemcheckbox]";
+        page.wait_for(&format!("{disks}[aria-checked=false]"))?;
+        // Home, because the pointer has highlighted the item below it.
+        for key in [HOME, DOWN, DOWN, DOWN, DOWN, ENTER] {
+            page.browser.press(key)?;
+        }
+        page.wait_for(&format!("{disks}[aria-checked=true]"))
     })
 }
 
@@ -332,21 +341,19 @@ fn tab_reaches_every_part_of_the_page_in_its_order_and_leaves_it() -> Result<()>
     let parts = [
         "skip",
         "open-settings",
-        "layers",
         "picture",
         "drawer-log",
         "console-input",
         "next-step",
         "action:fail",
+        "action:more",
         "open-share",
         "play",
         "scrubber",
         "speed",
         "bookmark",
         "history",
-        "release-0",
-        "release-1",
-        "compare",
+        "releases",
         "incident",
         "tools",
         "inspect-steps",

@@ -105,7 +105,7 @@ fn an_incident_ends_in_free_play_and_its_exercise_survives_a_reload() -> Result<
     reload(&browser)?;
     browser.wait_until("the hint again", || Ok(browser.count(".turn ol li")? == 1))?;
 
-    browser.test_id("compare")?.click()?;
+    browser.test_id("releases")?.click()?;
     browser.test_id("first-difference")?.click()?;
     wait_for_text(&browser, "[data-testid=headline]", "The releases diverge")?;
     ensure_no_errors(&browser)

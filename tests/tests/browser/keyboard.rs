@@ -51,6 +51,7 @@ fn a_live_picture_is_one_tab_stop_and_the_arrow_keys_reach_all_of_it() -> Result
     ensure_one_tab_stop(&browser, LIVE_PICTURE)?;
     ensure_arrows_reach_every_part(&browser, LIVE_PICTURE)?;
 
+    playground::unfold(&browser)?;
     browser.click_at("[data-touch='distance:cluster']")?;
     ensure_arrows_reach_every_part(&browser, LIVE_PICTURE)
 }
@@ -106,6 +107,7 @@ fn the_focus_stays_in_the_picture_when_a_menu_changes_the_distance() -> Result<(
     let browser = Browser::blank()?;
     playground::open(&browser)?;
     playground::pause(&browser)?;
+    playground::unfold(&browser)?;
     browser.find("[data-testid=live] [data-touch='distance:ranges']")?.click()?;
     browser.focus(&format!("{LIVE_PICTURE} [data-target^='table:']"))?;
 

@@ -21,6 +21,7 @@ mod exercise;
 mod exploring;
 mod exported;
 mod failures;
+mod few_controls;
 mod header;
 mod input;
 mod introduction;

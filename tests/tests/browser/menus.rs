@@ -48,6 +48,7 @@ fn right_click_on_a_store_stops_it_and_says_which_command_did() -> Result<()> {
 fn keyboard_walks_the_picture_opens_a_menu_and_comes_back() -> Result<()> {
     let browser = Browser::blank()?;
     tests::playground::open(&browser)?;
+    tests::playground::unfold(&browser)?;
     browser.click_at("[data-touch='distance:cluster']")?;
     browser.focus(&part(0, "region:30"))?;
     for (key, target) in [(RIGHT, "peer:30:1"), (RIGHT, "peer:30:2"), (DOWN, "peer:40:2")] {

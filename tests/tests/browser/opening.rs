@@ -42,29 +42,27 @@ pub(crate) fn visit_poster(browser: &Browser, page: &str) -> Result<()> {
 }
 
 #[test]
-fn the_front_page_explains_its_terms_before_and_after_it_goes_live() -> Result<()> {
+fn the_front_page_explains_its_one_term_before_and_after_it_goes_live() -> Result<()> {
     let browser = Browser::blank()?;
     if browser.engine() != Engine::Chromium {
         eprintln!("left out: only Chromium runs a test's script before the page's");
         return Ok(());
     }
-    let read_terms = |app: &str| -> Result<()> {
+    let read_term = |app: &str| -> Result<()> {
         let sentence = browser.find(&format!("{app} .screen-sentence"))?.text()?;
-        ensure!(sentence.starts_with("A simulation of TiKV, a distributed database"), "{sentence}");
-        for (id, words) in [("tikv", "key-value"), ("tiflash-engine", "columnar"), ("pd", "Driver")]
-        {
-            browser.find(&format!("{app} [popovertarget=meaning-{id}]"))?.send_keys(ENTER)?;
-            wait_for_text(&browser, ":popover-open", words)?;
-            browser.press(ESCAPE)?;
-            browser.wait_for_count(":popover-open", 0)?;
-        }
-        Ok(())
+        ensure!(sentence.starts_with("This is a simulation of TiKV, a database"), "{sentence}");
+        let term = format!("{app} .screen-sentence .explained-term");
+        ensure!(browser.count(&term)? == 1, "TiKV is not the only term in {sentence:?}");
+        browser.find(&term)?.send_keys(ENTER)?;
+        wait_for_text(&browser, ":popover-open", "key-value")?;
+        browser.press(ESCAPE)?;
+        browser.wait_for_count(":popover-open", 0)
     };
 
     visit_poster(&browser, "../")?;
-    browser.without_waiting(|| read_terms(".poster"))?;
+    browser.without_waiting(|| read_term(".poster"))?;
     browser.execute("release()", &[])?;
-    read_terms("[data-testid=live]")
+    read_term("[data-testid=live]")
 }
 
 #[test]

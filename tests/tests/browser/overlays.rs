@@ -193,9 +193,13 @@ fn look_at_playground(browser: &Browser, setting: &Setting, look_at: LookAt<'_>)
         browser.press(ESCAPE)?;
         browser.wait_for_count(opened, 0)?;
     }
+    playground::unfold(browser)?;
     browser.click_at("[data-touch='distance:cluster']")?;
-    browser.click_at("[data-testid=layers]")?;
-    look_at("the whole cluster, and the layers");
+    browser.click_at("[data-testid=releases]")?;
+    look_at("the whole cluster, and the menu of releases");
+    browser.press(ESCAPE)?;
+    tests::page::choose_under_more(browser, "view-layers")?;
+    look_at("the layers");
     Ok(())
 }
 

@@ -4,8 +4,8 @@ use anyhow::{Result, bail, ensure};
 use serde_json::json;
 use tests::keys::{ENTER, ESCAPE, TAB};
 use tests::page::{
-    DRAWN, STORES, choose, elapsed, ensure_no_errors, part, state, text_of, wait_for_switch,
-    wait_for_text,
+    DRAWN, STORES, choose, choose_under_more, click_in_menu, elapsed, ensure_no_errors, part,
+    state, text_of, wait_for_switch, wait_for_text,
 };
 use tests::playground::{self, SUGGESTION, SUGGESTIONS};
 use tests::{browser::Browser, engine::Engine};
@@ -125,7 +125,10 @@ fn ending_names_three_causes_and_leads_through_the_other_acts() -> Result<()> {
     wait_for_text(&browser, ".tour-ending .says-yes mark", "avoid 8.5.7")?;
     wait_for_text(&browser, ".tour-ending .strip-avoid", "can cause an outage")?;
 
-    browser.test_id("without-slow-link")?.click()?;
+    let other_controls = browser.roles_and_names(".tour-links > *")?;
+    ensure!(other_controls == [["link", "The real incident"], ["link", "Take the course"]]);
+
+    choose_under_more(&browser, "tour-without-link")?;
     playground::skip_to_contrast(&browser)?;
     wait_for_text(&browser, HEADLINE, "the bug did not strike")?;
     ensure_no_errors(&browser)
@@ -156,7 +159,8 @@ fn the_replay_of_a_found_difference_shows_one_region_and_leads_back() -> Result<
     let browser = Browser::blank()?;
     playground::open(&browser)?;
     playground::skip_to_ending(&browser)?;
-    browser.find(".tour-links > button")?.click()?;
+    playground::unfold(&browser)?;
+    click_in_menu(&browser, "releases", "find-difference")?;
     browser.find("#hunt-next")?.click()?;
     let next = "[data-testid=next-step]";
     wait_for_text(&browser, next, "Back to the tour")?;
@@ -191,7 +195,7 @@ fn share_has_one_picture_and_shows_the_link_only_without_a_clipboard() -> Result
 }
 
 #[test]
-fn journey_free_play_own_action_leaves_the_tour_and_one_click_returns() -> Result<()> {
+fn journey_free_play_own_action_leaves_the_tour_and_more_leads_back() -> Result<()> {
     let browser = Browser::blank()?;
     playground::open(&browser)?;
     playground::take_step(&browser, SUGGESTIONS[0])?;
@@ -199,7 +203,7 @@ fn journey_free_play_own_action_leaves_the_tour_and_one_click_returns() -> Resul
     browser.click_at(&part(0, "switch:5"))?;
     wait_for_switch(&browser, 5, false)?;
     browser.wait_until("another headline", || Ok(text_of(&browser, HEADLINE)? != on_tour))?;
-    browser.test_id("tour-return")?.click()?;
+    choose_under_more(&browser, "tour-return")?;
     wait_for_switch(&browser, 5, true)?;
     wait_for_text(&browser, HEADLINE, &on_tour)?;
 
@@ -209,11 +213,11 @@ fn journey_free_play_own_action_leaves_the_tour_and_one_click_returns() -> Resul
     browser.find("[data-touch='action:fail']:focus")?;
     browser.test_id("release-0")?;
 
-    // Escape closes the list of layers, and nothing below it.
-    browser.test_id("layers")?.send_keys(tests::page::ENTER)?;
-    browser.find(".layers[open]")?;
+    // Escape closes the menu of releases, and nothing below it.
+    browser.test_id("releases")?.send_keys(tests::page::ENTER)?;
+    browser.find(".release-menu[open]")?;
     browser.press(ESCAPE)?;
-    browser.find(".layers:not([open]) summary:focus")?;
+    browser.find(".release-menu:not([open]) summary:focus")?;
     browser.find("[data-touch='distance:region'][aria-pressed=true]")?;
     ensure_no_errors(&browser)
 }
@@ -354,7 +358,7 @@ fn the_press_that_closes_a_note_also_reaches_the_filled_button() -> Result<()> {
     playground::open(&browser)?;
     browser.click_at("[data-testid=live] [id='action:others']")?;
     browser.click_at("[id='action:recovery']")?;
-    wait_for_text(&browser, "[data-testid=note]", "Every store is running")?;
+    wait_for_text(&browser, "[data-testid=note]", "nothing needs unsafe recovery")?;
     browser.click_at("[data-testid=note]")?;
     ensure!(browser.count("[data-testid=note]")? == 1, "a press on the note closes it");
 

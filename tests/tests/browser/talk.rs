@@ -219,26 +219,29 @@ fn a_remote_works_whatever_is_left_open_in_the_live_cluster() -> Result<()> {
     let browser = open_on_stage(folder.path())?;
     let font_size =
         "return parseFloat(getComputedStyle(document.querySelector(arguments[0])).fontSize)";
+    let releases = "[data-testid=releases]";
     let mut overlays = vec![
-        ("[data-target='store:1']", ".menu-box"),
-        ("[data-touch='action:fail']", ".menu-box"),
-        ("[data-testid=layers]", ".layers[open] > div"),
-        ("#why-sentence", "[data-testid=why]"),
+        (vec!["[data-target='store:1']"], ".menu-box"),
+        (vec!["[data-touch='action:fail']"], ".menu-box"),
+        (vec![releases], ".dropdown[open] > div"),
+        (vec!["#why-sentence"], "[data-testid=why]"),
     ];
     // Otherwise the list is the browser's own, and the page gets no key while it is open.
     if browser.execute("return CSS.supports('appearance', 'base-select')", &[])? == true {
-        overlays.push(("[data-testid=release-0]", "select:open"));
+        overlays.push((vec![releases, "[data-testid=release-0]"], "select:open"));
     }
 
-    for (opener, overlay) in overlays {
+    for (openers, overlay) in overlays {
         go_live(&browser)?;
         let size = browser.within(".detour-frame", || {
-            browser.find(opener)?.click()?;
+            for opener in &openers {
+                browser.find(opener)?.click()?;
+            }
             browser.find(overlay)?;
             browser.execute(font_size, &[json!(overlay)])
         })?;
         ensure!(size.as_f64() >= Some(20.0), "{overlay} has text of {size} px");
-        ensure_remote_works(&browser).context(opener)?;
+        ensure_remote_works(&browser).context(openers.join(", "))?;
         browser.within(".detour-frame", || browser.wait_for_count(overlay, 0))?;
     }
 

@@ -84,8 +84,10 @@ fn a_finger_moves_along_the_time_line_and_opens_the_layers() -> Result<()> {
     browser.wait_until("a moment in between", || Ok((1_000..19_000).contains(&shown()?)))?;
     browser.tap("[data-touch=suggestion]")?;
     browser.wait_until("the newest moment", || Ok(shown()? == 20_000))?;
-    browser.tap("[data-testid=layers]")?;
-    browser.center("[data-testid=layer-caches]")?;
+    browser.tap(tests::page::MORE)?;
+    tests::page::click_menu_item(&browser, "view-layers")?;
+    browser.tap("#menu-item-3[aria-checked=false]")?;
+    browser.find("#menu-item-3[aria-checked=true]")?;
     let fits = "return document.documentElement.scrollWidth <= innerWidth";
     ensure!(browser.execute(fits, &[])? == true, "the page is wider than the phone");
     Ok(())

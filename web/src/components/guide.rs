@@ -5,6 +5,7 @@
 pub(super) mod ending;
 pub(super) mod links;
 pub(super) mod release_comparison;
+pub(super) mod release_menu;
 pub(super) mod tour;
 
 use std::rc::Rc;
@@ -18,7 +19,7 @@ use view::narrator::TroubleElsewhere;
 use view::words::clock::format_minutes;
 use yew::{Callback, Html, html};
 
-use super::links::region_link;
+use super::links::{introduction_root, region_link};
 use super::panel::steps::has_next_step_button;
 use super::send_on_event;
 use super::wrappers::memo::memo;
@@ -129,9 +130,11 @@ fn sentence_with_labels(narration: &ShownNarration) -> Html {
 /// The action bar: the suggested action, and the other buttons unless they are collapsed.
 pub(crate) fn quick_actions(model: &Model, send: &Callback<Msg>) -> Html {
     let state = model.state();
+    let link_root = if state.is_before_first_click() { introduction_root(model) } else { None };
     let props = ActionBarProps {
+        introduction_root: link_root.map(str::to_owned),
         filled: if has_next_step_button(model) { None } else { model.shown.filled_button(state) },
-        others: (!state.has_folded_actions()).then(|| model.shown.action_bar().buttons.clone()),
+        others: model.shown.unfolded_buttons(state).map(<[_]>::to_vec),
         lang: model.choices.lang,
         send: send.clone(),
     };
@@ -141,13 +144,16 @@ pub(crate) fn quick_actions(model: &Model, send: &Callback<Msg>) -> Html {
 #[derive(PartialEq)]
 struct ActionBarProps {
     filled: Option<SuggestedButton>,
+    /// The path to the site's root, while the bar links to the introduction.
+    introduction_root: Option<String>,
     /// `None` while one button stands for them.
     others: Option<Vec<BarButton>>,
     lang: Lang,
     send: Callback<Msg>,
 }
 
-fn draw_action_bar(ActionBarProps { filled, others, lang, send }: &ActionBarProps) -> Html {
+fn draw_action_bar(props: &ActionBarProps) -> Html {
+    let ActionBarProps { filled, introduction_root, others, lang, send } = props;
     let filled_label = filled.as_ref().map(|button| button.label.clone());
     let press = send.reform(move |name| match &filled_label {
         Some(label) if name == SUGGESTION_BUTTON => {
@@ -155,7 +161,13 @@ fn draw_action_bar(ActionBarProps { filled, others, lang, send }: &ActionBarProp
         }
         _ => Msg::Guide(GuideMsg::ClickButton(name, None)),
     });
-    action_bar(filled.as_ref(), others.as_deref(), *lang, Some(&press))
+    action_bar(
+        filled.as_ref(),
+        introduction_root.as_deref(),
+        others.as_deref(),
+        *lang,
+        Some(&press),
+    )
 }
 
 /// The main command of the last action. It expands to all commands of the action.

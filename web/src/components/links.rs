@@ -28,6 +28,12 @@ pub(crate) fn library_root(model: &Model) -> Option<&str> {
     if has_stories { model.choices.screen.site_root.as_deref() } else { None }
 }
 
+/// The path to the root of the site, if that has the introduction.
+pub(crate) fn introduction_root(model: &Model) -> Option<&str> {
+    let screen = &model.choices.screen;
+    if screen.has_introduction { screen.site_root.as_deref() } else { None }
+}
+
 /// Whether the page can link to the rest of the site. An embedded frame or a single HTML file holds
 /// only one lesson.
 pub(crate) fn can_link_to_site(model: &Model) -> bool {

@@ -8,15 +8,15 @@ mod notices;
 use std::rc::Rc;
 
 use figure::page_parts::screen::{Screen, screen};
-use figure::story::staging::ShownPanels;
 use yew::{Callback, Html, MouseEvent, PointerEvent, classes, html};
 
 use self::header::header;
 use self::lab_history::LabHistory;
 use self::notices::notices;
 use super::drawer::drawer;
-use super::guide::links::{compare_menu, link_row};
+use super::guide::links::link_row;
 use super::guide::release_comparison::release_comparison;
+use super::guide::release_menu::release_menu;
 use super::guide::{self, ending, tour};
 use super::overlays::difference_search::search_dialog;
 use super::overlays::glossary::Glossary;
@@ -26,7 +26,7 @@ use super::overlays::{key_hint, overlays};
 use super::panel::steps::{has_next_step_button, next_step_button};
 use super::panel::{has_side_panel, instruments};
 use super::picture::live_picture::SceneFeed;
-use super::picture::{cluster_display, release_pickers, view_choices};
+use super::picture::{cluster_display, view_choices};
 use super::time_bar::time_bar;
 use super::wrappers::deferred::Deferred;
 use super::wrappers::memo::memo;
@@ -50,7 +50,7 @@ pub(crate) fn page(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) ->
         is_embedded.then_some("embedded"),
         (has_side_panel(model) || editor.is_some()).then_some("with-panel"),
         model.runs.is_told_story().then_some("telling"),
-        (model.shown.focus().sides == ShownPanels::All).then_some("comparing"),
+        model.state().is_before_first_click().then_some("before-first-click"),
         model.choices.screen.story_frame.is_some().then_some("over-story"),
         model.state().activity().is_course().then_some("in-course"),
         model.choices.classroom.lesson().is_some().then_some("in-lesson"),
@@ -152,8 +152,8 @@ fn screen_rows(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) -> Scr
             Some(editor) => classroom::acting_hint(model, editor),
             None => time_bar(model, send),
         },
-        tour_return: tour::return_link(model, send),
-        releases: html! { <>{ release_pickers(model, send) }{ compare_menu(model, send) }</> },
+        story_return: tour::story_return_link(model, send),
+        releases: release_menu(model, send),
     }
 }
 

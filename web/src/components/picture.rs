@@ -1,5 +1,5 @@
-//! The clusters on the screen: their picture, heatmap or table, the controls of the view, and each
-//! cluster's release. Start at [`cluster_display`]. The picture's shapes come from `figure`.
+//! The clusters on the screen: their picture, heatmap or table, and the controls of the view.
+//! Start at [`cluster_display`]. The picture's shapes come from `figure`.
 
 mod heatmap;
 mod heatmap_symbols;
@@ -10,11 +10,10 @@ mod region_table;
 
 use std::rc::Rc;
 
-use figure::page_parts::action_bar::{release_caption, zoom_switch};
-use scenario::ClusterConfig;
-use sim::Release;
+use figure::page_parts::action_bar::{layers_button, zoom_switch};
+use view::guide::BarButton;
 use view::picture::compared_values;
-use view::scene::{Layer, Layers, Measurement, ZoomLevel};
+use view::scene::{Layer, Measurement, ZoomLevel};
 use view::{EntityRef, Lang};
 use yew::{Callback, Html, html};
 
@@ -23,14 +22,12 @@ use self::live_picture::{LivePicture, SceneFeed};
 use self::message_card::message_card;
 use self::region_table::RegionTable;
 use super::drawer::monitoring::monitoring;
+use super::send_on_event;
 use super::wrappers::memo::memo;
-use super::{send_if_some, send_on_event};
-use crate::effects;
 use page_model::Model;
 use page_model::choices::settings::RegionDisplay;
 use page_model::choices::viewing::ViewMsg;
 use page_model::messages::{GuideMsg, Msg};
-use page_model::runs::names::{cluster_letter, release_name};
 
 /// The height that a heatmap's heading and legend take, in pixels.
 const HEATMAP_MARGIN: f64 = 76.0;
@@ -94,7 +91,6 @@ pub(crate) fn cluster_display(model: &Model, feed: &Rc<SceneFeed>, send: &Callba
 /// The controls above the scene: which cluster is shown, the layers, and the zoom level.
 pub(crate) fn view_choices(model: &Model, send: &Callback<Msg>) -> Html {
     let focus = model.shown.focus();
-    let is_pair = model.runs.frame.clusters.len() == 2;
     let mut values = Vec::new();
     if focus.has_cluster_switch {
         let views: Vec<_> = model.runs.frame.clusters.iter().collect();
@@ -103,8 +99,7 @@ pub(crate) fn view_choices(model: &Model, send: &Callback<Msg>) -> Html {
     let props = ViewProps {
         values,
         switch: focus.has_cluster_switch.then(|| (model.state().cluster_names(), focus.panels[0])),
-        layers: focus.scene.layers,
-        wants_both: is_pair.then_some(model.choices.viewing.wants_both),
+        bar_buttons: model.shown.unfolded_buttons(model.state()).map(<[_]>::to_vec),
         zoom: focus.scene.zoom,
         lang: model.choices.lang,
         send: send.clone(),
@@ -118,9 +113,8 @@ struct ViewProps {
     switch: Option<(Vec<String>, usize)>,
     /// The large value for each cluster's button in that switch. Empty if there is none.
     values: Vec<Measurement>,
-    layers: Layers,
-    /// Whether the visitor has asked for both clusters; `None` unless there are two.
-    wants_both: Option<bool>,
+    /// The buttons that the action bar shows. One of them may lead to the layers.
+    bar_buttons: Option<Vec<BarButton>>,
     zoom: ZoomLevel,
     lang: Lang,
     send: Callback<Msg>,
@@ -140,7 +134,7 @@ fn draw_view_choices(props: &ViewProps) -> Html {
             </button>
         }
     };
-    let on_zoom = send.reform(|name| Msg::Guide(GuideMsg::ClickButton(name, None)));
+    let on_press = send.reform(|name| Msg::Guide(GuideMsg::ClickButton(name, None)));
     html! {
         <>
             if let Some((names, shown)) = switch {
@@ -150,130 +144,8 @@ fn draw_view_choices(props: &ViewProps) -> Html {
                     }) }
                 </div>
             }
-            { layer_menu(props) }
-            { zoom_switch(zoom, lang, Some(&on_zoom)) }
+            { layers_button(props.bar_buttons.as_deref(), lang, Some(&on_press)) }
+            { zoom_switch(zoom, lang, Some(&on_press)) }
         </>
     }
-}
-
-/// A collapsible list with a checkbox for each layer of the picture. When two clusters are
-/// compared, a further checkbox shows both at once.
-fn layer_menu(props: &ViewProps) -> Html {
-    let ViewProps { layers, wants_both, lang, ref send, .. } = *props;
-    let checkbox = |test_id: &'static str, label_key, is_on: bool, msg: ViewMsg| {
-        let disabled = !props.zoom.has_layers() && msg != ViewMsg::ToggleBoth;
-        html! {
-            <label>
-                <input type="checkbox" checked={is_on} {disabled} data-testid={test_id}
-                    onchange={send.reform(move |_| msg.clone().into())} />
-                { lang.text(label_key) }
-            </label>
-        }
-    };
-
-    let layer_checkbox = |layer: Layer| {
-        let key = match layer {
-            Layer::Messages => "layer-messages",
-            Layer::Logs => "layer-logs",
-            Layer::Raft => "layer-raft",
-            Layer::Caches => "layer-caches",
-            Layer::Disks => "layer-disks",
-            Layer::Counts => "layer-counts",
-            Layer::Components => "layer-components",
-            // Only a step puts the monitoring in the picture's place. The visitor has the drawer.
-            Layer::Monitoring => return Html::default(),
-        };
-        checkbox(key, key, layers.has(layer), ViewMsg::ToggleLayer(layer))
-    };
-    html! {
-        <details class="layers">
-            <summary data-testid="layers">{ lang.text("view-layers") }</summary>
-            <div>
-                { for Layer::ALL.map(layer_checkbox) }
-                if let Some(wants_both) = wants_both {
-                    { checkbox("show-both", "layer-both", wants_both, ViewMsg::ToggleBoth) }
-                }
-            </div>
-        </details>
-    }
-}
-
-/// A dropdown for each cluster's release. A lesson's release is fixed, and is only named. The
-/// dropdowns are hidden while the action bar is collapsed to its suggested action.
-pub(crate) fn release_pickers(model: &Model, send: &Callback<Msg>) -> Html {
-    if model.state().activity().is_course() {
-        return html! { <span>{ "TiKV " }{ model.state().cluster_name(0) }</span> };
-    }
-    // The editor's form has the releases.
-    if model.state().has_folded_actions() || model.choices.classroom.editor().is_some() {
-        return Html::default();
-    }
-    let lang = model.choices.lang;
-    let session = model.runs.on_screen();
-    let picker = |(index, config): (usize, &ClusterConfig)| {
-        let name = release_name(session.run().scenario(), config, lang);
-        let props = ReleaseProps { lang, index, chosen: config.release, name, send: send.clone() };
-        memo(release_picker, props)
-    };
-    let configs = session.behaviors();
-    html! {
-        <>
-            { release_caption(configs.len(), lang) }
-            { for configs.iter().enumerate().map(picker) }
-        </>
-    }
-}
-
-#[derive(PartialEq)]
-struct ReleaseProps {
-    lang: Lang,
-    index: usize,
-    /// `None` for behaviors that no release has.
-    chosen: Option<Release>,
-    name: String,
-    send: Callback<Msg>,
-}
-
-/// The release's short name, under a transparent dropdown whose options name ranges of releases.
-fn release_picker(props: &ReleaseProps) -> Html {
-    let ReleaseProps { lang, index, chosen, ref name, ref send } = *props;
-    let onchange = send_if_some(send, move |event: yew::Event| {
-        let release = Release::from_name(&effects::target_value(&event))?;
-        Some(Msg::SetRelease(index, release))
-    });
-    html! {
-        <span class="release-choice">
-            <span aria-hidden="true">{ name }</span>
-            <select {onchange}
-                aria-label={format!("{} {}", lang.text("release"), cluster_letter(index))}
-                data-testid={format!("release-{index}")} data-release={chosen.map(Release::name)}>
-                { release_options(chosen, lang) }
-                if chosen.is_none() {
-                    <option value="" selected=true>{ name }</option>
-                }
-            </select>
-        </span>
-    }
-}
-
-/// The releases by line, newest first. Previews and branches belong to no line, and come last.
-fn release_options(chosen: Option<Release>, lang: Lang) -> Html {
-    let newest_first = || Release::ALL.into_iter().rev();
-    let mut lines: Vec<&str> = newest_first().filter_map(Release::line).collect();
-    lines.dedup();
-    let group = |line: Option<&'static str>| {
-        html! {
-            <optgroup label={line.unwrap_or(lang.text("release-others"))}>
-                // A browser ignores `selected` on an option that the user has once picked. The key
-                // changes with the selection, so that Yew recreates the option.
-                { for newest_first().filter(|release| release.line() == line).map(|release| html! {
-                    <option key={format!("{release} {}", chosen == Some(release))}
-                        value={release.name()} selected={chosen == Some(release)}>
-                        { format!("TiKV {}", release.range()) }
-                    </option>
-                }) }
-            </optgroup>
-        }
-    };
-    lines.into_iter().map(Some).chain([None]).map(group).collect()
 }

@@ -209,8 +209,8 @@ const SELECTION_MENU_BUTTON_ID: &str = "tools";
 /// Positions the popup element `id` inside the window. It takes the first position that exists:
 ///
 /// 1. beside the clicked `point`,
-/// 2. above the element with the ID `button`,
-/// 3. beside `entity` in the picture or, without an entity, above the selection's menu button,
+/// 2. above or below the element with the ID `button`,
+/// 3. beside `entity` in the picture or, without an entity, at the selection's menu button,
 /// 4. in the center of the window.
 ///
 /// A popup about one `cluster` then moves sideways, until it is over that cluster's panel.
@@ -239,12 +239,12 @@ pub(crate) fn position_popup(
         |(x, y)| (start_beside(x, width, screen_right), start_beside(y, height, window_height));
     let near_entity = || match entity {
         Some(entity) => center_of_target(&ClickTarget::Entity(entity)).map(beside),
-        None => point_above(SELECTION_MENU_BUTTON_ID, height),
+        None => point_at_button(SELECTION_MENU_BUTTON_ID, height, window_height),
     };
     let centered = ((window_width - width) / 2, (window_height - height) / 2);
     let (mut x, y) = point
         .map(beside)
-        .or_else(|| point_above(button?, height))
+        .or_else(|| point_at_button(button?, height, window_height))
         .or_else(near_entity)
         .unwrap_or(centered);
     if let Some(cluster) = cluster
@@ -269,11 +269,14 @@ fn start_beside(point: i32, length: i32, limit: i32) -> i32 {
     if fits_after { after } else { point - CLEARANCE_PX - length }
 }
 
-/// The upper left corner of a popup of this height that ends just above the element `button_id`.
-fn point_above(button_id: &str, height: i32) -> Option<(i32, i32)> {
+/// The upper left corner of a popup of this height at the element `button_id`: below it in the
+/// upper half of the window, and otherwise above it.
+fn point_at_button(button_id: &str, height: i32, window_height: i32) -> Option<(i32, i32)> {
     const GAP_PX: i32 = 6;
     let button = element_by_id(button_id)?.get_bounding_client_rect();
-    Some((button.x() as i32, button.y() as i32 - height - GAP_PX))
+    let (top, bottom) = (button.top() as i32, button.bottom() as i32);
+    let y = if bottom < window_height / 2 { bottom + GAP_PX } else { top - height - GAP_PX };
+    Some((button.x() as i32, y))
 }
 
 /// The element that had the focus. The picture reuses and replaces its elements, so a part of it is

@@ -9,11 +9,16 @@ use view::guide::BarButton;
 use view::scene::ZoomLevel;
 use yew::{Callback, Html, classes, html};
 
+use super::header::{INTRODUCTION_PAGE, language_folder};
+
 /// The name of the filled button, which offers the suggested next action.
 pub const SUGGESTION_BUTTON: &str = "suggestion";
 
 /// The name of the button that unfolds the other actions, which are hidden during the tour.
 pub const OTHER_ACTIONS_BUTTON: &str = "action:others";
+
+/// The name of the button that opens the menu of layers, where *More* is not in sight.
+pub const LAYERS_BUTTON: &str = "layers";
 
 /// The names of the zoom buttons: for one Region, key ranges, the whole cluster and messages.
 pub const ZOOM_BUTTONS: [&str; 4] =
@@ -28,9 +33,11 @@ pub struct SuggestedButton {
 }
 
 /// Renders the suggested action and the other `buttons`. If `buttons` is `None`, a button that
-/// unfolds them takes their place. `on_press` receives the name of the clicked button.
+/// unfolds them takes their place. With an `introduction_root`, the path to the site's root, a link
+/// to the introduction stands between them. `on_press` receives the name of the clicked button.
 pub fn action_bar(
     suggested: Option<&SuggestedButton>,
+    introduction_root: Option<&str>,
     buttons: Option<&[BarButton]>,
     lang: Lang,
     on_press: Option<&Callback<String>>,
@@ -45,6 +52,12 @@ pub fn action_bar(
                     aria-label={format!("{} {label}", lang.text("bar-next"))}
                     aria-disabled={is_waiting.then_some("true")}
                     onclick={click(SUGGESTION_BUTTON)}>{ label }</button>
+            }
+            if let Some(root) = introduction_root {
+                <a class="screen-link to-basics"
+                    href={format!("{root}{}{INTRODUCTION_PAGE}", language_folder(lang))}>
+                    { lang.text("tour-basics") }
+                </a>
             }
             <div class="action-others">
                 if buttons.is_none() {
@@ -88,6 +101,23 @@ pub fn zoom_switch(zoom: ZoomLevel, lang: Lang, on_press: Option<&Callback<Strin
     }
 }
 
+/// Renders the button for the menu of layers, unless *More* is among the shown `buttons` of the
+/// action bar and leads there.
+pub fn layers_button(
+    buttons: Option<&[BarButton]>,
+    lang: Lang,
+    on_press: Option<&Callback<String>>,
+) -> Html {
+    if buttons.is_some_and(|buttons| buttons.contains(&BarButton::More)) {
+        return Html::default();
+    }
+    let onclick = on_press.map(|callback| callback.reform(|_| LAYERS_BUTTON.to_owned()));
+    html! {
+        <button type="button" class="menu-opener" id={LAYERS_BUTTON} data-touch={LAYERS_BUTTON}
+            aria-haspopup="menu" {onclick}>{ lang.text("view-layers") }</button>
+    }
+}
+
 /// Renders a dash for each of the `count` steps of a tour's act, filled up to the index `current`.
 pub fn tour_progress(current: usize, count: usize, lang: Lang) -> Html {
     let dash = |step| html! { <i class={classes!((step <= current).then_some("done"))}></i> };
@@ -99,7 +129,15 @@ pub fn tour_progress(current: usize, count: usize, lang: Lang) -> Html {
     }
 }
 
-/// The word before the numbers of `count` releases, which alone could be anything.
-pub fn release_caption(count: usize, lang: Lang) -> Html {
-    html! { <span class="release-caption">{ text!(lang, "release-pickers", count) }</span> }
+/// Renders the label of the menu of releases: their `names`, after a word that says what they are.
+pub fn releases_label(names: &[impl AsRef<str>], lang: Lang) -> Html {
+    let names: Vec<&str> = names.iter().map(AsRef::as_ref).collect();
+    html! {
+        <>
+            <span class="release-caption">
+                { text!(lang, "release-pickers", count = names.len()) }
+            </span>
+            { " " }{ names.join(" · ") }
+        </>
+    }
 }

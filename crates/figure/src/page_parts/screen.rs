@@ -20,8 +20,8 @@ pub struct Screen {
     pub actions: Html,
     pub links: Html,
     pub time: Html,
-    /// The link that returns to the tour.
-    pub tour_return: Html,
+    /// The link that returns to a story which its reader has left.
+    pub story_return: Html,
     pub releases: Html,
 }
 
@@ -46,7 +46,7 @@ pub fn screen(parts: Screen) -> Html {
             </div>
             <div class="screen-foot">
                 <div class="screen-time">{ parts.time }</div>
-                <div class="screen-return">{ parts.tour_return }</div>
+                <div class="screen-return">{ parts.story_return }</div>
                 <div class="screen-releases">{ parts.releases }</div>
             </div>
         </main>

@@ -11,12 +11,14 @@ use view::control::zones;
 use view::guide::{
     ActionKind, Experiment, QuickAction, range_actions, store_group_actions, top_actions,
 };
+use view::scene::Layer;
 use view::words::names::zone_or_store_names;
 use view::{ClusterView, EntityRef, Lang};
 
 use super::action::InputSubmission;
 use super::console::ConsoleEntry;
 use super::overlays::{HighlightMove, OverlayContext, Overlays};
+use super::tour::TourMsg;
 use crate::runs::advice::WhyQuestion;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -38,12 +40,15 @@ pub enum MenuMsg {
     Explain(WhyQuestion),
 }
 
-/// The request to the rest of the page after a menu's message. The last seven close the menu.
+/// The request to the rest of the page after a menu's message. `Close` and the later ones close it.
 pub enum MenuRequest {
     /// The message has changed nothing.
     Ignore,
     Redraw,
     Select(EntityRef),
+    ShowLayers(MenuAnchor),
+    ToggleLayer(Layer),
+    ToggleBothClusters,
     Close,
     Explain(WhyQuestion),
     OpenRegion(RegionId),
@@ -53,6 +58,7 @@ pub enum MenuRequest {
     StartOver,
     CheckOwnCluster,
     ShowBranches,
+    Tour(TourMsg),
 }
 
 /// Where the visitor clicked, and so where a menu or a note opens.
@@ -135,6 +141,18 @@ pub enum MenuItem {
     CheckOwnCluster(&'static str),
     /// Opens the list of branches and bookmarks.
     Branches(&'static str),
+    /// Returns to the tour, or opens a part of it.
+    Tour(TourMsg, &'static str),
+    /// Opens the menu of the picture's layers.
+    Layers(&'static str),
+    /// Shows or hides a layer.
+    Layer {
+        layer: Layer,
+        label: &'static str,
+        disabled_reason: Option<&'static str>,
+    },
+    /// Shows both clusters even while they look alike, or stops doing so.
+    BothClusters(&'static str),
 }
 
 impl MenuItem {
@@ -149,6 +167,10 @@ impl MenuItem {
             | MenuItem::StartOver(label)
             | MenuItem::CheckOwnCluster(label)
             | MenuItem::Branches(label)
+            | MenuItem::Tour(_, label)
+            | MenuItem::Layers(label)
+            | MenuItem::Layer { label, .. }
+            | MenuItem::BothClusters(label)
             | MenuItem::Edit(_, label) => label,
             MenuItem::Related(_, name) => name,
         }
@@ -160,6 +182,7 @@ impl MenuItem {
             MenuItem::Quick(action)
             | MenuItem::InZone(action)
             | MenuItem::Experiment(Experiment { action, .. }) => action.disabled_reason,
+            MenuItem::Layer { disabled_reason, .. } => *disabled_reason,
             MenuItem::OtherFailures(..)
             | MenuItem::Edit(..)
             | MenuItem::OpenRegion(..)
@@ -167,6 +190,9 @@ impl MenuItem {
             | MenuItem::StartOver(_)
             | MenuItem::CheckOwnCluster(_)
             | MenuItem::Branches(_)
+            | MenuItem::Tour(..)
+            | MenuItem::Layers(_)
+            | MenuItem::BothClusters(_)
             | MenuItem::Related(..) => None,
         }
     }
@@ -187,6 +213,10 @@ impl MenuItem {
             | MenuItem::StartOver(_)
             | MenuItem::CheckOwnCluster(_)
             | MenuItem::Branches(_)
+            | MenuItem::Tour(..)
+            | MenuItem::Layers(_)
+            | MenuItem::Layer { .. }
+            | MenuItem::BothClusters(_)
             | MenuItem::Related(..) => return None,
         };
         zones::names_zone(request).then_some(request)
@@ -313,8 +343,15 @@ impl Overlays {
         self.menu = Some(ContextMenu { title, place, note: Some(note), ..ContextMenu::default() });
     }
 
+    /// Puts a sentence above the items of the open menu.
+    pub(crate) fn explain_menu(&mut self, sentence: &str) {
+        if let Some(menu) = &mut self.menu {
+            menu.note = Some(MenuNote::plain(sentence));
+        }
+    }
+
     /// Shows a menu in place of any open overlay. An empty menu says that nothing can be done.
-    fn show_menu(
+    pub(crate) fn show_menu(
         &mut self,
         entity: Option<EntityRef>,
         title: String,
@@ -416,6 +453,10 @@ impl Overlays {
             MenuItem::StartOver(_) => MenuRequest::StartOver,
             MenuItem::CheckOwnCluster(_) => MenuRequest::CheckOwnCluster,
             MenuItem::Branches(_) => MenuRequest::ShowBranches,
+            MenuItem::Tour(msg, _) => MenuRequest::Tour(msg),
+            MenuItem::Layers(_) => MenuRequest::ShowLayers(place),
+            MenuItem::Layer { layer, .. } => MenuRequest::ToggleLayer(layer),
+            MenuItem::BothClusters(_) => MenuRequest::ToggleBothClusters,
             MenuItem::More(_) => {
                 self.show_menu(entity, title, all_items(entity, context), place, context.lang);
                 MenuRequest::Redraw

@@ -81,13 +81,17 @@ impl OverlayContext {
         }
     }
 
-    /// All actions on an entity in the targeted clusters. `None` stands for the whole cluster.
-    pub(crate) fn actions_on(&self, entity: Option<EntityRef>) -> Vec<MenuAction> {
-        let views = match self.target {
+    /// The views of the clusters that commands go to.
+    pub(crate) fn targeted_views(&self) -> Vec<&ClusterView> {
+        match self.target {
             ClusterTarget::All => self.frame.clusters.iter().collect(),
             ClusterTarget::One(cluster) => vec![self.view(cluster)],
-        };
-        merged_actions(&views, entity, self.lang)
+        }
+    }
+
+    /// All actions on an entity in the targeted clusters. `None` stands for the whole cluster.
+    pub(crate) fn actions_on(&self, entity: Option<EntityRef>) -> Vec<MenuAction> {
+        merged_actions(&self.targeted_views(), entity, self.lang)
     }
 }
 

@@ -101,14 +101,14 @@ impl State<'_> {
         self.choices.comparison.is_open && self.offers_comparison()
     }
 
-    /// Whether the page has the Compare menu. The front page hides it during the tour, until the
-    /// run has an action of the visitor's own, whichever moment is shown.
+    /// Whether the menu of releases offers to compare them. The front page folds that away with the
+    /// other actions, unless the run has an action of the visitor's own, whichever moment is shown.
     pub fn offers_comparison(self) -> bool {
         let mut actions = self.runs.on_screen().actions().list.iter();
         match self.choices.mode {
             LayoutMode::Lab => true,
             LayoutMode::Playground => {
-                !self.is_on_tour() || actions.any(|action| action.step.is_none())
+                !self.has_folded_actions() || actions.any(|action| action.step.is_none())
             }
             LayoutMode::Course | LayoutMode::Embed => false,
         }

@@ -77,6 +77,8 @@ pub struct Screen {
     pub site_root: Option<String>,
     /// The incident that the playground reproduces, if the site has its story page.
     pub story: Option<String>,
+    /// Whether the site has the introduction's page. A site for some chosen stories has not.
+    pub has_introduction: bool,
     /// The size of the scene's box; `None` until the page is laid out.
     pub scene_box: Option<Size>,
     /// The state of a frame that lies over a story's scene.

@@ -1,7 +1,7 @@
 //! The tour of the front page. It has several *acts*, each of one or more *parts*; a part is a
 //! scenario file. Each click plays the next step. Any other action leaves the tour for free play,
-//! and one click returns to it. Below the picture, the *ending* sums up the acts that were seen.
-//! It also offers the *experiment*, a part outside the acts that leaves the bug's trigger out.
+//! and *More* leads back to it. Below the picture, the *ending* sums up the acts that were seen.
+//! The *experiment* is a part outside the acts that leaves the bug's trigger out.
 //! The *filled button* is the action bar's highlighted one, which continues the tour.
 //!
 //! A story that arrives as a link is *told* by the same stepping, as a tour of one part.
@@ -9,6 +9,7 @@
 use std::cell::OnceCell;
 
 use scenario::{Scenario, library};
+use view::scene::SceneOverrides;
 
 use super::screen::LayoutMode;
 use super::state::State;
@@ -48,6 +49,8 @@ pub struct Tour {
     pub(crate) has_left: bool,
     /// Whether the visitor has asked for the other actions during this act.
     pub(crate) is_unfolded: bool,
+    /// Whether the visitor has taken a step or acted, even if that was undone since.
+    pub(crate) has_begun: bool,
 }
 
 impl Default for Tour {
@@ -58,6 +61,7 @@ impl Default for Tour {
             seen_acts: Vec::new(),
             has_left: false,
             is_unfolded: false,
+            has_begun: false,
         }
     }
 }
@@ -178,6 +182,15 @@ impl State<'_> {
             LayoutMode::Lab | LayoutMode::Course => false,
         };
         may_fold && self.is_on_tour() && !self.choices.tour.is_unfolded
+    }
+
+    /// Whether the front page still waits for its first click. Until then it hides the controls
+    /// that a newcomer has no use for, and offers the introduction.
+    pub fn is_before_first_click(self) -> bool {
+        !self.choices.tour.has_begun
+            && self.runs.tour_part() == Some(0)
+            && self.has_folded_actions()
+            && self.choices.viewing.overrides == SceneOverrides::default()
     }
 
     /// Whether the ending stands below the cluster. Once it is there, it stays.

@@ -6,16 +6,24 @@ use scenario::{ClusterTarget, ConsoleOutcome};
 use sim::Millis;
 use view::Lang;
 use view::guide::{
-    ActionBar, ActionKind, AllowedActions, CureCache, Experiment, ExperimentKind, QuickAction,
-    Suggestion,
+    ActionBar, ActionKind, AllowedActions, BarButton, CureCache, Experiment, ExperimentKind,
+    QuickAction, Suggestion,
 };
 
+use super::Shown;
 use super::focus::Focus;
 use super::inputs::FocusInputs;
 use super::narration::ShownNarration;
 use crate::choices::state::State;
 use crate::runs::actions::PastAction;
 use crate::runs::pace::MAX_OPEN_WAIT_MS;
+
+impl Shown {
+    /// The buttons beside the filled one. `None` while one button stands for them.
+    pub fn unfolded_buttons(&self, state: State<'_>) -> Option<&[BarButton]> {
+        if state.has_folded_actions() { None } else { Some(&self.action_bar().buttons) }
+    }
+}
 
 /// All that [`build_action_bar`] reads.
 #[derive(Clone, PartialEq)]

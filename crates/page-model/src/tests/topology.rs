@@ -105,6 +105,21 @@ fn more_leads_to_the_visitors_own_cluster() {
 }
 
 #[test]
+fn more_does_not_lead_from_the_visitors_own_cluster_to_the_tour() {
+    let scenario = scenario::Scenario::parse("my-topology", FILE).expect("it is valid");
+    let link = scenario::SavedRun::at_start(scenario).to_link();
+    let mut model = super::tour::at_the_contrast();
+    let address = Address { page: String::new(), query: String::new(), fragment: link };
+    send(&mut model, Msg::Address(AddressMsg::Open(address)));
+    replay(&mut model);
+    assert!(model.state().saved_tour_run().is_some());
+
+    send(&mut model, Msg::Guide(GuideMsg::ClickButton("action:more".into(), None)));
+
+    assert!(!labels(&model).contains(&"Back to the tour".to_owned()), "{:?}", labels(&model));
+}
+
+#[test]
 fn the_verdict_names_a_store_by_its_host() {
     let mut model = playground();
     type_line(&mut model, "fill disk of 1");

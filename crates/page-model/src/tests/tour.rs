@@ -1,6 +1,6 @@
 //! The tour as a visitor clicks through it, leaves it and returns.
 
-use view::picture::Size;
+use view::picture::{ClickTarget, Size};
 use view::scene::{Amount, Grade, ZoomLevel};
 
 use super::guide::watch;
@@ -331,6 +331,29 @@ fn the_other_actions_are_folded_until_the_visitor_asks_or_leaves() {
     assert!(model.state().has_folded_actions());
     send(&mut model, TourMsg::Leave.into());
     assert!(!model.state().has_folded_actions());
+}
+
+#[test]
+fn the_front_page_is_quiet_until_any_first_click_and_never_again() {
+    let switch = ClickTarget::Switch(vec![sim::StoreId(5)]);
+    for first_click in [
+        Msg::Guide(GuideMsg::ClickButton("suggestion".to_owned(), None)),
+        Msg::Guide(GuideMsg::ClickButton("action:others".to_owned(), None)),
+        ScreenMsg::ClickPicture(switch, 0, None).into(),
+        ViewMsg::KeyRanges.into(),
+    ] {
+        let mut model = front_page();
+        frame(&mut model);
+        assert!(model.state().is_before_first_click());
+
+        send(&mut model, first_click.clone());
+        assert!(!model.state().is_before_first_click(), "{first_click:?}");
+
+        frame(&mut model);
+        send(&mut model, Msg::Branch(BranchMsg::Undo));
+        replay(&mut model);
+        assert!(!model.state().is_before_first_click(), "{first_click:?}, and Undo");
+    }
 }
 
 #[test]

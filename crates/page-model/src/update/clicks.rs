@@ -1,13 +1,15 @@
 //! Handles clicks on the picture and on the action bar below it. A click submits an action, opens
 //! a menu, or explains what was clicked.
 
-use figure::page_parts::action_bar::{OTHER_ACTIONS_BUTTON, SUGGESTION_BUTTON, ZOOM_BUTTONS};
+use figure::page_parts::action_bar::{
+    LAYERS_BUTTON, OTHER_ACTIONS_BUTTON, SUGGESTION_BUTTON, ZOOM_BUTTONS,
+};
 use figure::story::staging::ShownPanels;
 use scenario::ClusterTarget;
 use sim::{StoreId, TableId};
 use text::text;
 use view::EntityRef;
-use view::guide::{ActionKind, BarButton, Suggestion, restore_links, toggle_stores};
+use view::guide::{ActionKind, BarButton, QuickAction, Suggestion, restore_links, toggle_stores};
 use view::picture::ClickTarget;
 use view::scene::ZoomLevel;
 use view::state::cluster_view::LookupState;
@@ -149,9 +151,7 @@ impl Model {
             place,
             self.choices.lang,
         );
-        if let Some(menu) = &mut self.choices.overlays.menu {
-            menu.note = Some(MenuNote::plain(self.choices.lang.text("guide-slow-link")));
-        }
+        self.choices.overlays.explain_menu(self.choices.lang.text("guide-slow-link"));
         Update::redraw()
     }
 
@@ -185,6 +185,10 @@ impl Model {
         match name {
             SUGGESTION_BUTTON => return self.follow_suggestion(place),
             OTHER_ACTIONS_BUTTON => return self.unfold_actions(),
+            LAYERS_BUTTON => {
+                self.open_layer_menu(place);
+                return Update::redraw();
+            }
             _ if name == one_region => return self.handle_view(ViewMsg::OneRegion),
             _ if name == key_ranges => return self.handle_view(ViewMsg::KeyRanges),
             _ if name == whole_cluster => return self.handle_view(ViewMsg::WholeCluster),
@@ -199,13 +203,21 @@ impl Model {
             return Update::nothing();
         };
         let label = button.label(self.choices.lang);
-        let view = self.runs.cluster_view(place.cluster);
-        match button.actions(
-            view,
+        let actions = button.actions(
+            self.runs.cluster_view(place.cluster),
             self.shown.focus().scene.region(),
             self.choices.allowed_actions,
             self.choices.lang,
-        ) {
+        );
+        if let Some(warning) = button.needless_warning(&context.targeted_views(), self.choices.lang)
+        {
+            self.show_warning(label, warning, actions.unwrap_or_default(), place);
+            return Update::redraw();
+        }
+        match actions {
+            _ if button == BarButton::More => {
+                self.open_more_menu(actions.unwrap_or_default(), place);
+            }
             Err(reason) => {
                 self.choices.overlays.show_note(label.to_owned(), MenuNote::plain(reason), place)
             }
@@ -221,11 +233,6 @@ impl Model {
             }
             Ok(actions) if button.has_menu() => {
                 self.choices.overlays.show_quick_actions(label, actions, place, self.choices.lang);
-                if button == BarButton::More {
-                    self.offer_branches();
-                    self.offer_own_cluster();
-                    self.offer_start_over();
-                }
             }
             // A button without a menu performs its first action directly.
             Ok(mut actions) => {
@@ -237,6 +244,22 @@ impl Model {
             }
         }
         Update::redraw()
+    }
+
+    /// Says why nothing needs a button's `actions`, and offers them below that sentence.
+    fn show_warning(
+        &mut self,
+        title: &str,
+        warning: &str,
+        mut actions: Vec<QuickAction>,
+        place: MenuAnchor,
+    ) {
+        let lang = self.choices.lang;
+        for action in &mut actions {
+            action.label = text!(lang, "bar-anyway", action = action.label);
+        }
+        self.choices.overlays.show_quick_actions(title, actions, place, lang);
+        self.choices.overlays.explain_menu(warning);
     }
 
     /// Handles a click on the filled button, unless it no longer has the clicked `label`. On a slow

@@ -2,15 +2,15 @@
 
 use sim::StoreId;
 use view::EntityRef;
-use view::guide::Suggestion;
 
 use crate::Model;
 use crate::choices::action::InputSubmission;
-use crate::choices::menu::{MenuAnchor, MenuItem, MenuRequest};
+use crate::choices::menu::{MenuAnchor, MenuRequest};
 use crate::choices::overlays::{OverlayContext, OverlayMsg};
 use crate::choices::palette::{PaletteContext, PaletteMsg, PaletteRequest};
 use crate::choices::screen::LayoutMode;
 use crate::choices::sheet::SheetKind;
+use crate::choices::viewing::ViewMsg;
 use crate::messages::{Effect, Update};
 
 impl Model {
@@ -52,46 +52,6 @@ impl Model {
         Update::redraw()
     }
 
-    /// Adds "Start over" to the open menu, unless the filled button offers it. The playground has
-    /// it only once the visitor has done something.
-    pub(super) fn offer_start_over(&mut self) {
-        let can_restart = self.choices.mode == LayoutMode::Lab
-            || (self.choices.mode == LayoutMode::Playground && self.state().can_undo());
-        if !can_restart
-            || matches!(
-                self.shown.action_bar().suggestion,
-                Some(Suggestion::StartOver | Suggestion::NoRepair)
-            )
-        {
-            return;
-        }
-        if let Some(menu) = &mut self.choices.overlays.menu {
-            let item = MenuItem::StartOver(self.choices.lang.text("start-again"));
-            menu.items = menu.items.iter().cloned().chain([item]).collect();
-        }
-    }
-
-    /// Adds the way to the visitor's own cluster to the open menu.
-    pub(super) fn offer_own_cluster(&mut self) {
-        if self.state().own_cluster_page().is_some()
-            && let Some(menu) = &mut self.choices.overlays.menu
-        {
-            let item = MenuItem::CheckOwnCluster(self.choices.lang.text("choice-own-cluster"));
-            menu.items = menu.items.iter().cloned().chain([item]).collect();
-        }
-    }
-
-    /// Adds the way to the run's other branches to the open menu. The lab has a button for them.
-    pub(super) fn offer_branches(&mut self) {
-        if self.choices.mode != LayoutMode::Playground || self.runs.branches().next().is_none() {
-            return;
-        }
-        if let Some(menu) = &mut self.choices.overlays.menu {
-            let item = MenuItem::Branches(self.choices.lang.text("history"));
-            menu.items = menu.items.iter().cloned().chain([item]).collect();
-        }
-    }
-
     /// Opens "Check your cluster" in another tab, so that the run stays.
     pub(super) fn check_own_cluster(&self) -> Update {
         let open_tab = self.state().own_cluster_page().map(crate::messages::Effect::OpenTab);
@@ -104,6 +64,11 @@ impl Model {
             MenuRequest::Ignore => return Update::nothing(),
             MenuRequest::Redraw => {}
             MenuRequest::Select(entity) => self.select(Some(entity)),
+            MenuRequest::ShowLayers(place) => self.open_layer_menu(place),
+            MenuRequest::ToggleLayer(layer) => {
+                return self.handle_view(ViewMsg::ToggleLayer(layer));
+            }
+            MenuRequest::ToggleBothClusters => return self.handle_view(ViewMsg::ToggleBoth),
             MenuRequest::Close => self.close_menu(),
             MenuRequest::Prepare(action) => {
                 let place = self.choices.overlays.menu.as_ref().map(|menu| menu.place.clone());
@@ -133,6 +98,10 @@ impl Model {
             MenuRequest::ShowBranches => {
                 self.close_menu();
                 return self.show_sheet(Some(SheetKind::History));
+            }
+            MenuRequest::Tour(msg) => {
+                self.close_menu();
+                return self.handle_tour(msg);
             }
             MenuRequest::StartOver => {
                 self.close_menu();

@@ -22,6 +22,7 @@ impl Model {
         self.shown.derive(State { runs: &self.runs, choices: &self.choices });
 
         self.update_advice();
+        self.mark_tour_begun();
         self.mark_act_seen();
         // A zoom that has lost its Regions must not return with them.
         self.choices.filter.zoom_range = self.shown.regions().zoom_range;

@@ -20,6 +20,13 @@ impl Model {
         Update { redraw: true, effects: focus.into_iter().collect() }
     }
 
+    /// Remembers the first step or action, so that Undo does not hide the controls again.
+    pub(crate) fn mark_tour_begun(&mut self) {
+        if !self.choices.tour.has_begun && self.state().can_undo() {
+            self.choices.tour.has_begun = true;
+        }
+    }
+
     /// Marks the current act as seen once the visitor has reached its end.
     pub(crate) fn mark_act_seen(&mut self) {
         if let (Some(TourNext::Ending), Some(part)) =

@@ -28,7 +28,7 @@ pub enum BarButton {
     Recovery,
     /// The menu of TiFlash replica counts.
     Tiflash,
-    /// The menu that writes a row or adds a store.
+    /// The menu that writes a row or adds a store. The page appends its rarely used controls.
     More,
 }
 
@@ -73,6 +73,14 @@ impl BarButton {
     /// Whether the button opens a menu. Otherwise it runs its only action directly.
     pub fn has_menu(self) -> bool {
         self != BarButton::Recovery
+    }
+
+    /// The warning to show before unsafe recovery, if no Region of these clusters needs it.
+    /// Otherwise users would learn to run it for any stopped store.
+    pub fn needless_warning(self, views: &[&ClusterView], lang: Lang) -> Option<&'static str> {
+        let is_needless = self == BarButton::Recovery
+            && !views.iter().any(|view| quick_action::may_need_recovery(view));
+        is_needless.then(|| lang.text("bar-recovery-needless"))
     }
 
     /// The actions that the button offers in the cluster's current state. `open_region` is the

@@ -15,7 +15,7 @@ use super::quick_action::{
     self, QuickAction, command_request, matching_stores, tiflash_store_count,
 };
 use super::repairs::action_for_repair;
-use crate::judgement::Repair;
+use crate::judgement::{Explanation, Repair, Subject};
 use crate::state::cluster_view::{CellRole, StatusInPd, StoreView};
 use crate::state::links::LinkFault;
 use crate::{ClusterView, EntityRef, Lang};
@@ -130,18 +130,31 @@ fn cluster_actions(view: &ClusterView, lang: Lang) -> Vec<QuickAction> {
     actions
 }
 
-/// The actions in PD's menu. Unsafe recovery comes first if a store has failed and PD can run it.
+/// The actions in PD's menu: what repairs PD, then unsafe recovery if a Region needs it, and last
+/// the failures.
 fn pd_actions(view: &ClusterView, lang: Lang) -> Vec<QuickAction> {
     let mut actions = Vec::new();
-    // A store that can return is stopped, and has not been removed from the cluster for good.
-    let has_failed_store = view.matrix.stores.iter().any(StoreView::can_return);
-    if has_failed_store && view.pd.is_serving && !view.is_recovering() {
-        actions.extend(quick_action::unsafe_recovery(view, lang));
-    }
     if view.pd.has_wrong_cluster_id() {
         actions.extend(action_for_repair(&Repair::RebuildPd, view, lang));
     }
-    actions.push(quick_action::toggle_pd(view, lang));
+    if Explanation::all_repairs(view, Subject::Cluster).contains(&Repair::RestartPdFromSurvivor) {
+        actions.extend(action_for_repair(&Repair::RestartPdFromSurvivor, view, lang));
+    }
+    let is_pd_complete = view.pd.are_all_members_running();
+    if !is_pd_complete {
+        actions.push(quick_action::toggle_pd(view, lang));
+    }
+
+    // A store that can return is stopped, and has not been removed from the cluster for good.
+    let has_failed_store = view.matrix.stores.iter().any(StoreView::can_return);
+    let can_recover = has_failed_store && view.pd.is_serving && !view.is_recovering();
+    if can_recover && quick_action::may_need_recovery(view) {
+        actions.extend(quick_action::unsafe_recovery(view, lang));
+    }
+
+    if is_pd_complete {
+        actions.push(quick_action::toggle_pd(view, lang));
+    }
     actions.extend(quick_action::stop_pd_member(view, lang));
     actions.extend(quick_action::lose_store_records(view, lang));
     actions

@@ -6,6 +6,7 @@
 use commands::{ClusterMeasure, Condition, Request, Wait};
 use sim::command::MachineCommand;
 use sim::fault::{Fault, Links, Node};
+use sim::health::Code;
 use sim::ids::{MINUTE, SECOND};
 use sim::pd::membership::leader::LEASE_MS;
 use sim::store::{Engine, StoreMeta, StoreStatus};
@@ -296,6 +297,12 @@ pub(super) fn stop_pd_member(view: &ClusterView, lang: Lang) -> Option<QuickActi
         view.pd.running_members().min_by_key(|member| member.role != MemberRole::Leader)?;
     let label = text!(lang, "choice-stop-pd-member", member = member.name);
     Some(QuickAction::from_command(label, ActionKind::Pd, PdCommand::StopMembers(vec![member.id])))
+}
+
+/// Whether the cluster has a fault of the kind that unsafe recovery repairs: a Region without its
+/// majority, or rows that have lost their Region.
+pub(super) fn may_need_recovery(view: &ClusterView) -> bool {
+    !view.matrix.has_majorities() || view.findings.get(Code::RowsWithoutRegion).is_some()
 }
 
 /// The action that runs unsafe recovery to remove the stopped stores. `None` if none is stopped.

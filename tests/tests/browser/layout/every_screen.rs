@@ -7,7 +7,7 @@ use anyhow::{Result, ensure};
 use scenario::library;
 use serde_json::json;
 use tests::browser::Browser;
-use tests::page::{STORY_END_MS, enter};
+use tests::page::{STORY_END_MS, choose_under_more, enter};
 use tests::playground::{self, SUGGESTION};
 
 use super::survey::Survey;
@@ -21,11 +21,10 @@ const WIDE_QUERY: &str = "tiup cluster display regionscope";
 const MAX_SCREENS: usize = 60;
 
 /// The tour's acts: the button of the ending that begins each, and words of its suggestions.
-const ACTS: [(Option<&str>, &[&str]); 4] = [
+const ACTS: [(Option<&str>, &[&str]); 3] = [
     (None, &["Fail zone dc1", "unsafe recovery", "TiFlash replica", "Repair 8.5.2"]),
     (Some("act-1"), &["Remove store 502", "newest release", "proposed fix", "Restart TiKV 5"]),
     (Some("act-3"), &["Rebuild PD", "Ask for a TiFlash replica", "Remove the members"]),
-    (Some("without-slow-link"), &playground::SUGGESTIONS),
 ];
 
 /// Clicks by script, so that the survey also gets past a button that is out of view.
@@ -86,15 +85,22 @@ fn of_the_tour() -> Result<()> {
             if let Some(opener) = opener {
                 browser.test_id(opener)?.click()?;
             }
-            survey.look_live(browser, &format!("tour-{act}"), &[SUGGESTION])?;
-            for words in suggestions {
-                playground::take_step(browser, words)?;
-                browser.wait_for_rest()?;
-                survey.look_live(browser, &format!("tour-{act}-{words}"), &[SUGGESTION])?;
-            }
+            walk_act(browser, survey, &format!("tour-{act}"), suggestions)?;
         }
-        Ok(())
+        choose_under_more(browser, "tour-without-link")?;
+        walk_act(browser, survey, "tour-experiment", &playground::SUGGESTIONS)
     })
+}
+
+/// Looks at the beginning of the open act, and at the end of each of its steps.
+fn walk_act(browser: &Browser, survey: &mut Survey, act: &str, suggestions: &[&str]) -> Result<()> {
+    survey.look_live(browser, act, &[SUGGESTION])?;
+    for words in suggestions {
+        playground::take_step(browser, words)?;
+        browser.wait_for_rest()?;
+        survey.look_live(browser, &format!("{act}-{words}"), &[SUGGESTION])?;
+    }
+    Ok(())
 }
 
 #[test]

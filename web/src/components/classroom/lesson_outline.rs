@@ -40,7 +40,7 @@ pub(super) fn outline(model: &Model, stage: LessonStage, send: &Callback<Msg>) -
     html! {
         <div class="outline">
             if count > 1 { { tour_progress(finished_count.min(count - 1), count, lang) } }
-            <details class="layers">
+            <details class="dropdown">
                 <summary data-testid="lesson-steps">{ lang.text("tab-steps") }</summary>
                 <div>
                     <ol>

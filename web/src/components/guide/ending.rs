@@ -9,16 +9,15 @@ use text::text;
 use view::Lang;
 use yew::{Callback, Html, classes, html};
 
-use crate::components::overlays::difference_search::search_button;
 use crate::components::wrappers::fold::Fold;
 use crate::components::wrappers::memo::memo;
 use crate::components::{links, send_on_event};
 use page_model::Model;
 use page_model::choices::release_comparison::ComparisonMsg;
-use page_model::choices::tour::{ENDING_ID, NEXT_CARD_ID, Tour, TourMsg};
+use page_model::choices::tour::{ENDING_ID, NEXT_CARD_ID, TourMsg};
 use page_model::messages::Msg;
 
-/// A card for each act, the sentence on the releases, and links that lead further.
+/// A card for each act, the sentence on the releases, and links to the incident and the course.
 pub(crate) fn tour_ending(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.choices.lang;
     let tour = &model.choices.tour;
@@ -43,20 +42,15 @@ pub(crate) fn tour_ending(model: &Model, send: &Callback<Msg>) -> Html {
             <ol>{ for tour.acts().enumerate().map(card) }</ol>
             { memo(first_act_releases, chart) }
             <div class="tour-links">
-                { search_button(model, if next_unseen.is_none() { "primary" } else { "" }, send) }
-                <button type="button" data-testid="without-slow-link"
-                    onclick={send_on_event(send, TourMsg::Open(Tour::experiment()).into())}>
-                    { lang.text("tour-without-link") }
-                </button>
-                if let Some(root) = root {
-                    <a href={format!("{root}{}", SiteSection::Course.path(lang))}>
-                        { lang.text("tour-course") }
-                    </a>
-                }
                 if let Some((root, story)) = root.zip(model.choices.screen.story.as_ref()) {
                     <a data-testid="open-story"
                         href={format!("{root}{}incidents/{story}.html", language_folder(lang))}>
                         { lang.text("lab-story") }
+                    </a>
+                }
+                if let Some(root) = root {
+                    <a href={format!("{root}{}", SiteSection::Course.path(lang))}>
+                        { lang.text("tour-course") }
                     </a>
                 }
             </div>

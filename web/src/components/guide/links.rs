@@ -1,20 +1,18 @@
-//! The links beside the action bar, and the menu that compares releases.
+//! The links beside the action bar.
 
 use view::Lang;
 use view::guide::AllowedActions;
 use yew::{Callback, Html, html};
 
 use crate::components::overlays::share::share_button;
+use crate::components::send_on_event;
 use crate::components::wrappers::memo::memo;
-use crate::components::{send_from_dropdown, send_on_event};
 use crate::effects;
 use page_model::Model;
-use page_model::choices::difference_search::SearchMsg;
 use page_model::choices::panel::{NARRATOR_WHY_ID, SidePanelMsg};
-use page_model::choices::release_comparison::ComparisonMsg;
 use page_model::choices::screen::{LayoutMode, ScreenMsg};
 use page_model::choices::tour::TourMsg;
-use page_model::messages::{BranchMsg, Msg, SeekTarget};
+use page_model::messages::{BranchMsg, Msg};
 
 /// The links beside the actions: *Why?*, Undo, Share, and a navigation link. That one opens
 /// the lab, or returns to the story page around an embedded frame.
@@ -112,48 +110,5 @@ fn draw_links(props: &LinkProps) -> Html {
                 </button>
             }
         </>
-    }
-}
-
-/// The menu that goes to where this run's releases diverge, plays the run in all releases, or
-/// searches for another run in which two differ.
-pub(crate) fn compare_menu(model: &Model, send: &Callback<Msg>) -> Html {
-    if !model.state().offers_comparison() {
-        return Html::default();
-    }
-    let has_divergence = model.runs.on_screen().divergence().is_some();
-    let lang = model.choices.lang;
-    memo(draw_compare_menu, CompareProps { has_divergence, lang, send: send.clone() })
-}
-
-#[derive(PartialEq)]
-struct CompareProps {
-    has_divergence: bool,
-    lang: Lang,
-    send: Callback<Msg>,
-}
-
-fn draw_compare_menu(props: &CompareProps) -> Html {
-    let CompareProps { has_divergence, lang, ref send } = *props;
-    html! {
-        <details class="layers compare-menu">
-            <summary data-testid="compare">{ lang.text("lab-compare") }</summary>
-            <div>
-                if has_divergence {
-                    <button type="button" data-testid="first-difference"
-                        onclick={send_from_dropdown(send, Msg::Seek(SeekTarget::Divergence))}>
-                        { lang.text("lab-first-difference") }
-                    </button>
-                }
-                <button type="button" data-testid="all-releases"
-                    onclick={send_from_dropdown(send, ComparisonMsg::Open.into())}>
-                    { lang.text("releases-open") }
-                </button>
-                <button type="button" data-testid="find-difference"
-                    onclick={send_from_dropdown(send, SearchMsg::Begin.into())}>
-                    { lang.text("hunt-open") }
-                </button>
-            </div>
-        </details>
     }
 }

@@ -1,4 +1,4 @@
-//! The tour's progress, and in free play the link back to the tour.
+//! The tour's progress, and the link back to a story that its reader has left.
 
 use figure::page_parts::action_bar::tour_progress;
 use yew::{Callback, Html, html};
@@ -17,16 +17,13 @@ pub(crate) fn progress(model: &Model) -> Html {
     tour_progress(current, count, model.choices.lang)
 }
 
-pub(crate) fn return_link(model: &Model, send: &Callback<Msg>) -> Html {
-    let is_story = model.runs.is_told_story();
-    let has_tour =
-        is_story || model.runs.is_tour_scenario() || model.state().saved_tour_run().is_some();
-    let label_key = if is_story { "tour-story-return" } else { "tour-return" };
+/// The link back to a told story. The way back to the front page's tour is under *More*.
+pub(crate) fn story_return_link(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
-        if has_tour && !model.state().is_on_tour() {
-            <button type="button" class="screen-link" data-testid="tour-return"
+        if model.runs.is_told_story() && !model.state().is_on_tour() {
+            <button type="button" class="screen-link" data-testid="story-return"
                 onclick={send_on_event(send, TourMsg::Return.into())}>
-                { model.choices.lang.text(label_key) }
+                { model.choices.lang.text("tour-story-return") }
             </button>
         }
     }

@@ -16,15 +16,6 @@ use page_model::choices::difference_search::{
 use page_model::messages::Msg;
 use page_model::runs::search_worker::FoundDifference;
 
-pub(crate) fn search_button(model: &Model, class: &'static str, send: &Callback<Msg>) -> Html {
-    html! {
-        <button type="button" {class} data-testid="find-difference"
-            onclick={send_on_event(send, SearchMsg::Begin.into())}>
-            { model.choices.lang.text("hunt-open") }
-        </button>
-    }
-}
-
 pub(crate) fn search_dialog(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <dialog id={SEARCH_DIALOG_ID} class="hunt" aria-labelledby={SEARCH_TITLE_ID}

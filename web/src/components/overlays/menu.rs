@@ -2,6 +2,7 @@
 
 use scenario::Request;
 use view::control::actions::Care;
+use view::scene::Layers;
 use view::{EntityRef, Lang};
 use yew::{
     Callback, Component, Context, Html, KeyboardEvent, PointerEvent, Properties, classes, html,
@@ -24,6 +25,10 @@ pub(crate) struct Props {
     pub(crate) target: String,
     /// The author's name for the cluster in TiUP's commands.
     pub(crate) tiup_name: Option<String>,
+    /// The layers that the picture shows, for the menu's checkboxes.
+    pub(crate) layers: Layers,
+    /// Whether the visitor has asked for both clusters side by side.
+    pub(crate) wants_both: bool,
     /// Whether the page has the lab's inspectors.
     pub(crate) is_lab: bool,
     pub(crate) send: Callback<Msg>,
@@ -48,7 +53,7 @@ impl Component for MenuBox {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let Props { lang, menu, target, tiup_name, is_lab, send } = ctx.props();
+        let Props { lang, menu, target, is_lab, send, .. } = ctx.props();
         let show_inspector = send.reform(|_| {
             // The closing menu first returns the focus to the picture.
             effects::defer(0, || effects::focus("side"));
@@ -84,13 +89,16 @@ impl Component for MenuBox {
                         { menu_note(note, &menu.title, *lang, send) }
                     } else {
                         if let Some(note) = &menu.note {
-                            <p class="menu-note" data-testid="note">{ &note.text }</p>
+                            <p class="menu-note" id="menu-note" data-testid="note">
+                                { &note.text }
+                            </p>
                         }
                         <div class="menu" id="menu" role="menu" tabindex="0" aria-label={label}
+                            aria-describedby={menu.note.is_some().then_some("menu-note")}
                             aria-activedescendant={item_id(menu.highlighted)}
                             onkeydown={send_if_some(send, handle_key)}>
                             { for group_ranges(menu).into_iter().map(|group| {
-                                menu_group(menu, group, tiup_name.as_deref(), *lang, send)
+                                menu_group(ctx.props(), group)
                             }) }
                         </div>
                     }
@@ -133,6 +141,14 @@ fn group_ranges(menu: &ContextMenu) -> Vec<std::ops::Range<usize>> {
         (MenuItem::Action(a), MenuItem::Action(b)) => a.group == b.group,
         // "Open the Region" is listed together with the quick actions before it.
         (MenuItem::Quick(_), MenuItem::OpenRegion(..)) => true,
+        // Under "More", the page's own controls follow the actions as one group.
+        (
+            MenuItem::Layers(_)
+            | MenuItem::Branches(_)
+            | MenuItem::CheckOwnCluster(_)
+            | MenuItem::Tour(..),
+            _,
+        ) => true,
         _ => std::mem::discriminant(a) == std::mem::discriminant(b),
     };
     let mut start = 0;
@@ -145,13 +161,8 @@ fn group_ranges(menu: &ContextMenu) -> Vec<std::ops::Range<usize>> {
 }
 
 /// The menu's items in the range `group`, under a heading if their kind has one.
-fn menu_group(
-    menu: &ContextMenu,
-    group: std::ops::Range<usize>,
-    tiup_name: Option<&str>,
-    lang: Lang,
-    send: &Callback<Msg>,
-) -> Html {
+fn menu_group(props: &Props, group: std::ops::Range<usize>) -> Html {
+    let Props { ref menu, lang, .. } = *props;
     let title = match &menu.items[group.start] {
         MenuItem::Action(action) => Some(action.group.title(lang)),
         MenuItem::Related(..) => Some(lang.text("menu-also")),
@@ -160,20 +171,22 @@ fn menu_group(
     html! {
         <div class="menu-group" role="group" aria-label={title} key={group.start}>
             if let Some(title) = title { <div class="menu-head" aria-hidden="true">{ title }</div> }
-            { for group.map(|index| menu_item(menu, index, tiup_name, lang, send)) }
+            { for group.map(|index| menu_item(props, index)) }
         </div>
     }
 }
 
-/// The menu's item at `index`. It is marked if it is highlighted, disabled, or cannot be undone.
-fn menu_item(
-    menu: &ContextMenu,
-    index: usize,
-    tiup_name: Option<&str>,
-    lang: Lang,
-    send: &Callback<Msg>,
-) -> Html {
+/// The menu's item at `index`. It is marked if it is highlighted, checked, disabled, or cannot be
+/// undone.
+fn menu_item(props: &Props, index: usize) -> Html {
+    let Props { ref menu, ref tiup_name, lang, ref send, .. } = *props;
     let item = &menu.items[index];
+    let is_checked = match item {
+        MenuItem::Layer { layer, .. } => Some(props.layers.has(*layer)),
+        MenuItem::BothClusters(_) => Some(props.wants_both),
+        _ => None,
+    };
+    let role = if is_checked.is_some() { "menuitemcheckbox" } else { "menuitem" };
     let is_active = menu.highlighted == index;
     let is_disabled = item.disabled_reason().is_some();
     let is_dangerous = matches!(item, MenuItem::Action(action) if action.care == Care::Dangerous);
@@ -184,13 +197,14 @@ fn menu_item(
         is_dangerous.then_some("severe"),
     );
     html! {
-        <div {class} id={item_id(index)} role="menuitem" key={index} tabindex="-1"
+        <div {class} id={item_id(index)} {role} key={index} tabindex="-1"
+            aria-checked={is_checked.map(|is_checked| is_checked.to_string())}
             title={is_dangerous.then(|| lang.text("cannot-be-undone"))}
             aria-disabled={is_disabled.then_some("true")}
             onmouseenter={send_on_event(send, MenuMsg::Highlight(index).into())}
             onclick={send_on_event(send, MenuMsg::Choose(Some(index)).into())}>
             <span class="menu-label">{ item.label().to_owned() }</span>
-            { item_detail(item, tiup_name, lang) }
+            { item_detail(item, tiup_name.as_deref(), lang) }
         </div>
     }
 }
@@ -220,8 +234,14 @@ fn item_detail(item: &MenuItem, tiup_name: Option<&str>, lang: Lang) -> Html {
         | MenuItem::Edit(..)
         | MenuItem::StartOver(_)
         | MenuItem::CheckOwnCluster(_)
-        | MenuItem::Branches(_) => Html::default(),
-        MenuItem::More(_) | MenuItem::OtherFailures(..) | MenuItem::Related(..) => {
+        | MenuItem::Branches(_)
+        | MenuItem::Tour(..)
+        | MenuItem::Layer { .. }
+        | MenuItem::BothClusters(_) => Html::default(),
+        MenuItem::More(_)
+        | MenuItem::OtherFailures(..)
+        | MenuItem::Layers(_)
+        | MenuItem::Related(..) => {
             html! { <b aria-hidden="true">{ "›" }</b> }
         }
     }

@@ -101,7 +101,7 @@ fn draw_tool_menu(props: &ToolMenuProps) -> Html {
         ScreenMsg::ToggleLab.into()
     });
     html! {
-        <details class="layers tool-menu">
+        <details class="dropdown tool-menu">
             <summary id="tools" data-testid="tools">{ lang.text("lab-tools") }</summary>
             <div>
                 { item(Tool::Behaviors, "lab-tool-behaviors") }

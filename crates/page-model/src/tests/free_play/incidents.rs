@@ -38,7 +38,7 @@ fn an_action_ends_a_decision_line_unless_the_same_is_decided_again() {
 #[test]
 fn a_recovery_that_found_nothing_is_not_blamed_for_a_later_failure() {
     let mut visitor = Visitor::at_end_of("tikv-12644");
-    visitor.act("Unsafe recovery");
+    visitor.act("Unsafe recovery > Run");
 
     visitor.act("switch 1");
 

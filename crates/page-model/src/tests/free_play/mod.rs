@@ -6,6 +6,7 @@ mod experiments;
 mod incidents;
 mod inspectors;
 mod key_ranges;
+mod menus;
 mod repairs;
 mod second_actions;
 mod visitor;

@@ -54,7 +54,7 @@ fn the_narrator_gives_no_advice_during_a_task() {
 
 #[test]
 fn a_slow_undo_does_not_tell_the_moments_that_it_replays() {
-    let mut model = after(&["switch 5", "Unsafe recovery"]).model;
+    let mut model = after(&["switch 5", "Unsafe recovery > Run"]).model;
     let outcome = model.shown.narration().headline.clone();
     type_line(&mut model, "stop store 2");
     send(&mut model, Msg::Branch(BranchMsg::Undo));

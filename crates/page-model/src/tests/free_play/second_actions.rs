@@ -66,7 +66,7 @@ fn a_change_that_pd_or_tikv_holds_back_is_not_told_as_progress() {
     let kept = "PD keeps an extra TiFlash replica of table stock for now.";
     assert_headlines(&[
         (&["switch 2", fewer], kept),
-        (&["switch 2", "Unsafe recovery", fewer], kept),
+        (&["switch 2", "Unsafe recovery > Run", fewer], kept),
         (&["switch 2", "replica 1 > Remove this"], "TiKV refuses to remove Region 60 from TiKV 1."),
         (
             &["store 503 > Isolate", "TiFlash replicas > Set TiFlash replicas of stock again"],
@@ -173,7 +173,8 @@ fn a_store_out_of_reach_is_named_as_what_holds_an_action_up() {
         &["store 2 > Isolate", "replica 2 > Make it the leader"],
         "TiKV 2 cannot take the lead of Region 60.",
     )]);
-    let visitor = after(&["store 503 > Isolate", "store 1 > Lose the disk", "Unsafe recovery"]);
+    let visitor =
+        after(&["store 503 > Isolate", "store 1 > Lose the disk", "Unsafe recovery > Run"]);
     let sentence = &visitor.model.shown.narration().sentence;
     assert!(sentence.starts_with("TiFlash 503 is cut off from"), "{sentence}");
     assert!(visitor.transcript.contains("Unsafe recovery is waiting for TiFlash 503."));
@@ -268,7 +269,7 @@ fn a_slow_link_is_still_slow_after_it_was_cut_and_restored() {
 #[test]
 fn why_explains_a_needless_recovery_and_a_down_store_that_cannot_be_replaced() {
     let mechanism = |visitor: &Visitor| visitor.model.shown.narration().why.as_ref()?.mechanism;
-    let visitor = after(&["switch 2", "Unsafe recovery"]);
+    let visitor = after(&["switch 2", "Unsafe recovery > Run"]);
     assert_eq!(
         visitor.model.shown.narration().headline,
         "Recovery has finished, and gave up TiKV 2."

@@ -101,6 +101,7 @@ impl LivePage<'_> {
                 }
                 <script src={place.asset("framed.js")}></script>
                 <script src={place.asset("poster.js")}
+                    data-introduction={place.has_library.then_some("true")}
                     data-story={story.map(str::to_owned)}></script>
             </>
         }

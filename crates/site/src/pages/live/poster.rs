@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use figure::drawing::{self, Drawing, SceneView};
 use figure::page_parts::action_bar::{
-    SuggestedButton, action_bar, release_caption, tour_progress, zoom_switch,
+    SuggestedButton, action_bar, layers_button, releases_label, tour_progress, zoom_switch,
 };
 use figure::page_parts::header::{SiteHeader, SiteSection, other_language};
 use figure::page_parts::screen::Screen;
@@ -47,7 +47,7 @@ pub(crate) fn incident_start_file(start: &PlayedStep, lang: Lang) -> String {
 /// The sizes of the scene's box on common screens. `poster.css` chooses by these names.
 fn scene_sizes(mode: AppMode) -> [(&'static str, Size); 6] {
     let [phone, tablet, laptop, desktop] = match mode {
-        AppMode::Playground => [(364, 513), (956, 519), (1276, 472), (1345, 570)],
+        AppMode::Playground => [(364, 508), (956, 519), (1276, 472), (1345, 570)],
         AppMode::Lab | AppMode::Course => [(366, 476), (620, 500), (932, 474), (984, 594)],
         AppMode::Embed => [(296, 480), (676, 520), (940, 400), (1100, 560)],
     };
@@ -194,7 +194,8 @@ impl Poster {
         let is_embed = mode == AppMode::Embed;
         html! {
             <div lang={lang.tag()} class={classes!("app", "poster",
-                is_lab.then_some("with-panel"), is_embed.then_some("embedded"))}>
+                is_lab.then_some("with-panel"), is_embed.then_some("embedded"),
+                self.is_front_page(mode).then_some("before-first-click"))}>
                 if !is_embed {
                     <SiteHeader {lang} {root} {current} {translation}>
                         // Invisible placeholders that reserve space for the app's controls.
@@ -218,6 +219,11 @@ impl Poster {
         }
     }
 
+    /// Whether the poster shows the opening of the tour, which has few controls.
+    fn is_front_page(&self, mode: AppMode) -> bool {
+        self.run.scenario().is_tour() && mode == AppMode::Playground
+    }
+
     /// The parts of the screen that the tour's step at `index` changes, for `poster.js` to put in
     /// place. Being part of the page, they arrive before the simulation is even requested.
     /// `data-end` tells the script that the still has been downloaded in full.
@@ -231,7 +237,7 @@ impl Poster {
             sentence: html! { <p>{ terms::with_tooltips(&step.sentence(lang), lang) }</p> },
             scene: scene_in_all_sizes(mode, |size| step.drawing(size, lang)),
             tour: tour_progress(index, scenario.steps.len(), lang),
-            actions: action_bar(suggested.as_ref(), None, lang, None),
+            actions: action_bar(suggested.as_ref(), None, None, lang, None),
             ..Screen::default()
         });
         html! {
@@ -258,15 +264,14 @@ impl Poster {
             terms::with_code(&sentence)
         };
         let suggested = suggestion.map(|label| SuggestedButton { label, is_waiting: false });
-        let release_chip = |release: sim::Release| {
-            html! { <span class="release-choice"><span>{ release.name() }</span></span> }
-        };
-        let caption = release_caption(scenario.releases.len(), lang);
-        let releases = [caption].into_iter().chain(scenario.releases.into_iter().map(release_chip));
+        let release_names: Vec<_> = scenario.releases.into_iter().map(sim::Release::name).collect();
+        let releases = releases_label(&release_names, lang);
         let buttons = ActionBar::new(&[view], AllowedActions::ALL).buttons;
         // The tour begins with only its suggested action: no other buttons, and no releases.
-        let is_folded = scenario.is_tour() && mode == AppMode::Playground;
+        let is_folded = self.is_front_page(mode);
         let shown_buttons = if is_folded { None } else { Some(&buttons[..]) };
+        // Only a site with the library's stories has the introduction.
+        let introduction_root = (is_folded && place.has_library).then_some(place.root);
 
         screen::screen(Screen {
             // A still replaces both texts, while the focus stays on the filled button.
@@ -274,7 +279,7 @@ impl Poster {
             sentence: html! { <p aria-live="polite">{ sentence }</p> },
             view: html! {
                 <>
-                    <span class="layers"><span>{ lang.text("view-layers") }</span></span>
+                    { layers_button(shown_buttons, lang, None) }
                     { zoom_switch(scene.zoom, lang, None) }
                 </>
             },
@@ -282,10 +287,10 @@ impl Poster {
             tour: html! {
                 if scenario.is_tour() { { tour_progress(0, scenario.steps.len(), lang) } }
             },
-            actions: action_bar(suggested.as_ref(), shown_buttons, lang, None),
+            actions: action_bar(suggested.as_ref(), introduction_root, shown_buttons, lang, None),
             links: lab_link(page),
             time: loading_status(mode, place),
-            releases: if is_folded { Html::default() } else { releases.collect() },
+            releases: html! { if !is_folded { <span class="menu-opener">{ releases }</span> } },
             ..Screen::default()
         })
     }

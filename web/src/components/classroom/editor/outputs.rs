@@ -56,7 +56,7 @@ fn share_menu(
     });
     let copy = |address: &str| Msg::from(OutputMsg::Copy(address.to_owned()));
     html! {
-        <details class="layers share-story" {ontoggle}>
+        <details class="dropdown share-story" {ontoggle}>
             <summary data-testid="share-story">{ lang.text("share") }</summary>
             <div>
                 if let Some(address) = address {
