@@ -26,7 +26,7 @@ fn served_site_shows_the_bug_beside_its_fix_and_plans() -> Result<()> {
     playground::skip_to_contrast(&browser)?;
     browser.go(&format!("{site}plan.html"))?;
     browser.find("[data-do=example]")?.click()?;
-    let advice = browser.find(".result h1")?.text()?;
+    let advice = browser.find(".result .first-step")?.text()?;
     ensure!(advice.contains("Start store 4 or store 8"), "the plan says {advice:?}");
     let errors = browser.console_errors()?;
     ensure!(errors.is_empty(), "on the console: {errors:#?}");

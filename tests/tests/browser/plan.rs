@@ -16,10 +16,11 @@ fn example_path() -> Result<Value> {
     Ok(serde_json::from_slice::<Value>(&manifest)?["files"]["plan-example.txt"].take())
 }
 
-/// The headline of the plan, once it says this.
+/// Waits until the report's headline or its next step says this.
 fn wait_for(browser: &Browser, headline: &str) -> Result<()> {
-    let said = "return document.querySelector('.result h1')?.textContent ?? \
-                document.querySelector('[role=status]').textContent";
+    let said = "const opening = [...document.querySelectorAll('.result h1, .result .first-step')];
+        return opening.map(line => line.textContent).join('\\n') ||
+            document.querySelector('[role=status]').textContent";
     browser.wait_until(headline, || {
         Ok(browser.execute(said, &[])?.as_str().is_some_and(|said| said.contains(headline)))
     })

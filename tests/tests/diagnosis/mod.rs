@@ -3,6 +3,7 @@
 
 mod plan_advice;
 mod plan_commands;
+mod plan_gate;
 mod plan_page;
 #[cfg(unix)]
 mod plan_scripts;

@@ -11,7 +11,7 @@ use diagnosis::cure::region_list::RegionCondition;
 use diagnosis::cure::waits::StepWait;
 use diagnosis::recovery::warning::PlanWarning;
 use diagnosis::report::lines;
-use diagnosis::{FailurePlan, Forecast, MajorityVerdict, PlanReport, Report, ReportOptions};
+use diagnosis::{FailurePlan, Forecast, PlanReport, Report, ReportOptions};
 use scenario::{ClusterConfig, Run, Scenario};
 use sim::health::HealthScope;
 use sim::health::recovery::RecoveryObstacle;
@@ -358,7 +358,7 @@ fn nothing_is_to_be_typed_where_pd_would_refuse_it_or_no_region_needs_it() {
         []
     );
     let what_if = FailurePlan::new(&snapshot, Some(&[1, 2].map(StoreId).into()));
-    assert_eq!(what_if.verdict(&snapshot), MajorityVerdict::MajorityLost);
+    assert!(what_if.regions.lost() > 0);
     assert_eq!(PlannedCommand::for_recovery(&snapshot, &what_if, None), []);
     let answer = type_line(&mut run, "pd-ctl unsafe remove-failed-stores 1,2");
     assert!(answer.contains("store 2 is up and connected"), "{answer}");
@@ -488,7 +488,7 @@ fn recover(run: &mut Run) -> Vec<PlannedCommand> {
 fn recover_without(run: &mut Run, failed: Option<&BTreeSet<StoreId>>) -> Vec<PlannedCommand> {
     let before = snapshot(run);
     let plan = FailurePlan::new(&before, failed);
-    assert_eq!(plan.verdict(&before), MajorityVerdict::MajorityLost);
+    assert!(plan.regions.lost() > 0);
     let release = run.clusters()[0].release.expect("it runs a release");
     let forecast = Forecast::simulate(&before, &plan, release);
     let steps = PlannedCommand::for_recovery(&before, &plan, forecast.as_ref());

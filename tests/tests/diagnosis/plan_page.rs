@@ -200,11 +200,13 @@ fn log_alone_gets_an_explanation_and_the_next_command() {
 }
 
 #[test]
-fn headline_says_what_to_do_first() {
+fn the_verdict_is_followed_by_what_to_do_first() {
     let snapshot = cluster("01-8.5.7");
-    let heading = "<h1>Start store 1 or store 4, and nothing is lost, provided that no tikv-ctl \
-        repair has left that store out</h1>";
-    assert!(html(&snapshot, None).contains(heading));
+    let page = html(&snapshot, None);
+    let heading = format!("<strong>{}</strong></h1>", report(&snapshot, None).headline());
+    let next_step = "Next step</b> Start store 1 or store 4, and nothing is lost, provided that no \
+        tikv-ctl repair has left that store out";
+    assert!(page.contains(&heading) && page.contains(next_step), "{page}");
     let without_4 = BTreeSet::from([1, 6, 8].map(StoreId));
     let text = html(&snapshot, Some(&without_4));
     assert!(text.contains("<h1>With store 4 back: Every Region has its majority</h1>"), "{text}");

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use cluster_files::Snapshot;
 use diagnosis::before::Safety;
 use diagnosis::report::lines;
-use diagnosis::{FailurePlan, MajorityVerdict, Report};
+use diagnosis::{MajorityVerdict, Report, ReportOptions};
 use sim::StoreId;
 use sim::health::{Code, Health};
 use tests::exam::{codes, report};
@@ -106,11 +106,14 @@ fn the_second_line_says_to_keep_a_tombstone_with_the_last_voters() {
 #[test]
 fn no_further_failure_is_called_harmless_while_a_store_may_be_dead() {
     let files = files("just-died-852", 2);
-    let with_failed = |id| FailurePlan::new(&files, Some(&[StoreId(id)].into()));
+    let with_failed = |id| {
+        let failed = Some([StoreId(id)].into());
+        Report::new(&files, &ReportOptions { failed, ..ReportOptions::default() })
+    };
 
-    assert!(report(&files).plan.tolerance(&files).is_empty());
-    assert_eq!(with_failed(4).verdict(&files), MajorityVerdict::NotEnoughData);
-    assert!(!with_failed(1).tolerance(&files).is_empty());
+    assert!(report(&files).tolerance().is_empty());
+    assert_eq!(with_failed(4).plan_verdict(), MajorityVerdict::NotEnoughData);
+    assert!(!with_failed(1).tolerance().is_empty());
 }
 
 mod slow {

@@ -9,6 +9,7 @@ use clap::{ArgGroup, Args};
 use cluster_files::{Reader, Snapshot, to_printable};
 use diagnosis::report::lines::{self, PrintedCures};
 use diagnosis::report::plan_json::PlanJson;
+use diagnosis::report::plan_report::advice;
 use diagnosis::report::survival::{TopologyJson, topology_lines};
 use diagnosis::survival::TopologyCheck;
 use diagnosis::{MajorityVerdict, Report};
@@ -85,11 +86,7 @@ pub(crate) fn plan(options: &Options) -> Result<ExitReason> {
         writeln!(out)?;
     } else {
         print_lines(&mut out, &lines::plan(&report))?;
-        // If no recovery is needed, print the cluster's other faults. In the other cases, the plan
-        // already names the next step: a recovery, or more input files.
-        if report.plan_verdict() == MajorityVerdict::NoMajorityLost
-            && report.faults().next().is_some()
-        {
+        if advice::is_followed_by_findings(&report) {
             print_lines(&mut out, &lines::findings(&report, PrintedCures::All))?;
         }
     }

@@ -19,6 +19,14 @@ const REMOVED_FIELDS: [(&str, Option<&str>); 4] = [
     (".mend", None),
 ];
 
+/// The recorded plans that gave good news despite a doubt, each with its folder. In the first, a
+/// file is damaged. In the second, a given-up store runs. Both now exit with 2, and have no
+/// `tolerance`, which is a field that may be absent.
+const PLANS_IN_DOUBT: [(&str, &str); 2] = [
+    ("66e96601", "regionscope plan masked.txt --json"),
+    ("98c86afc", "regionscope plan masked-named.txt --json"),
+];
+
 /// Collects `PATH TYPE` for each value. Keys that are data, such as store IDs, become `*`.
 fn fields(value: &Value, path: &str, found: &mut BTreeSet<String>) {
     let kind = match value {
@@ -124,7 +132,7 @@ fn run_command_table(folder: &Path, table: &str) -> Result<Value> {
     let rows: Vec<Vec<&str>> = table.lines().skip(1).map(|row| row.split('\t').collect()).collect();
     let mut facts = json!({ "calls": rows.len() });
     for row in rows {
-        let [command, status, file] = row[..] else { bail!("not three columns: {row:?}") };
+        let [command, mut status, file] = row[..] else { bail!("not three columns: {row:?}") };
         // `figure` needs a built site, so `site.rs` runs it.
         if command.contains("regionscope figure ") {
             continue;
@@ -133,6 +141,11 @@ fn run_command_table(folder: &Path, table: &str) -> Result<Value> {
         // Text for people may change.
         if file.ends_with(".txt") {
             promised.clear();
+        }
+        if PLANS_IN_DOUBT.iter().any(|(commit, plan)| folder.ends_with(commit) && command == *plan)
+        {
+            status = "2";
+            promised.retain(|field| !field.starts_with(".tolerance"));
         }
         promised.insert(format!("exit {status}"));
         let line = command.strip_prefix("regionscope ").context("it calls the program")?;

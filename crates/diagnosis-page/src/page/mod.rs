@@ -142,11 +142,12 @@ impl<'a> ReportPage<'a> {
         }
     }
 
-    /// The verdict and the next step. Advice on a recovery takes the place of the heading.
+    /// The verdict and the next step, as `regionscope diagnose` gives them. Once the user has
+    /// switched a store off or on, the heading says what that would change.
     fn verdict(&self) -> Html {
         let ReportPage { report, lang, .. } = *self;
         let (health, verdict) = (report.health.name(), report.headline());
-        if let Some(headline) = advice::headline(report) {
+        if let Some(headline) = advice::answer_for_chosen_stores(report) {
             return html! {
                 <>
                     <p class="verdict" data-verdict={health}><strong>{ verdict }</strong></p>
@@ -182,6 +183,7 @@ impl<'a> ReportPage<'a> {
                 if let Some(warning) = report.needless_recovery_warning() {
                     <p class="aside">{ terms::with_code(warning) }</p>
                 }
+                if self.plan.regions.lost() > 0 { { self.failed_stores() } }
             </>
         }
     }
@@ -199,11 +201,10 @@ impl<'a> ReportPage<'a> {
         }
     }
 
-    /// The progress of a recovery that PD shows. If it is under way, its first line is the page's
-    /// headline, and is not repeated.
+    /// The progress of a recovery that PD shows, unless it is over and no Region is lost.
     fn recovery_progress(&self) -> Html {
         let lines = match advice::ongoing_recovery(self.report) {
-            Some(begun) => begun.lines(self.lang).split_off(1),
+            Some(begun) => begun.lines(self.lang),
             None if self.plan.regions.lost() == 0 => Vec::new(),
             None => RecoveryProgress::from_snapshot(self.snapshot)
                 .map(|progress| progress.lines(self.lang))

@@ -62,7 +62,7 @@ impl ReportPage<'_> {
                         <b class="broken">
                             { text!(*lang, "plan-page-unavailable", count = lost) }
                         </b>
-                    } else if advice::has_majorities(self.report) {
+                    } else if self.report.has_majorities() {
                         <b>{ lang.text("plan-page-available") }</b>
                     }
                 </figcaption>

@@ -19,7 +19,6 @@ use crate::facts::start_obstacles::can_come_back;
 use crate::recovery::bring_back::{BringBack, NoSetReason, ShortagePatterns};
 use crate::recovery::tables::{OutsideLoss, TableLoss};
 use crate::recovery::tolerance::FailureLevel;
-use crate::recovery::warning::PlanWarning;
 use crate::recovery::{tables, tolerance};
 
 /// The consequences of some failed stores, and of an unsafe recovery that gives them up.
@@ -49,7 +48,7 @@ pub struct FailurePlan {
     /// The failed stores that PD would take back, but that cannot or must not be started.
     pub unstartable: Vec<StoreId>,
     /// The stores that the plan counts as alive, although they may have just died.
-    possibly_dead: Vec<StoreId>,
+    pub(crate) possibly_dead: Vec<StoreId>,
     /// Whether a Region has no majority without those.
     pub(crate) needs_possibly_dead_stores: bool,
     /// How many Regions are in each state.
@@ -105,8 +104,7 @@ pub struct RegionCounts {
 pub enum MajorityVerdict {
     NoMajorityLost,
     MajorityLost,
-    /// Stores, Regions or leaders are missing from the files, or dead stores were not named, so a
-    /// loss cannot be ruled out.
+    /// The files leave a doubt, or dead stores were not named, so a loss cannot be ruled out.
     NotEnoughData,
 }
 
@@ -394,41 +392,9 @@ impl FailurePlan {
         all.into_iter().collect()
     }
 
-    /// Whether a majority is lost. The verdict is `NoMajorityLost` only if the files are complete,
-    /// and the plan does not count on the return of a silent store.
-    pub fn verdict(&self, snapshot: &Snapshot) -> MajorityVerdict {
-        if snapshot.stores.is_empty() || snapshot.regions.is_empty() {
-            MajorityVerdict::NotEnoughData
-        } else if self.regions.lost() > 0 {
-            MajorityVerdict::MajorityLost
-        } else if self.assumed_to_return.is_empty() && self.has_full_evidence(snapshot) {
-            MajorityVerdict::NoMajorityLost
-        } else {
-            MajorityVerdict::NotEnoughData
-        }
-    }
-
-    /// Whether every Region has its majority once the stores in [`FailurePlan::assumed_to_return`]
-    /// are back. Until then the verdict is [`MajorityVerdict::NotEnoughData`].
-    pub fn has_majorities_after_return(&self, snapshot: &Snapshot) -> bool {
-        !self.assumed_to_return.is_empty()
-            && self.regions.lost() == 0
-            && self.has_full_evidence(snapshot)
-    }
-
-    /// Whether the cost of further failures can be told: every Region is known to have its
-    /// majority, and the other stores are known to be alive.
-    pub(crate) fn knows_tolerance(&self, snapshot: &Snapshot) -> bool {
-        self.regions.lost() == 0
-            && self.possibly_dead.is_empty()
-            && self.has_full_evidence(snapshot)
-    }
-
-    /// The cost of further failures; empty if it cannot be told.
+    /// The cost of further failures, if the files are right. A report asks
+    /// [`Report::tolerance`](crate::Report::tolerance), which checks that.
     pub fn tolerance(&self, snapshot: &Snapshot) -> Vec<FailureLevel> {
-        if !self.knows_tolerance(snapshot) {
-            return Vec::new();
-        }
         tolerance::failure_levels(snapshot, &|store| self.recovery.is_alive(store))
     }
 
@@ -437,13 +403,6 @@ impl FailurePlan {
     pub(crate) fn unnamed_tables(&self, snapshot: &Snapshot) -> Vec<TableId> {
         let hit = self.tables.iter().filter(|table| table.hit > 0).map(|table| table.id);
         hit.filter(|id| !snapshot.table_names.contains_key(id)).collect()
-    }
-
-    /// Whether the files are complete, and nothing suggests a failure that the plan overlooks.
-    fn has_full_evidence(&self, snapshot: &Snapshot) -> bool {
-        snapshot.is_complete()
-            && !self.needs_possibly_dead_stores
-            && !PlanWarning::all(snapshot, self).iter().any(PlanWarning::may_hide_failures)
     }
 }
 

@@ -11,6 +11,7 @@ use sim::{RegionId, StoreId};
 use text::{Lang, short_list, text};
 
 use super::plan::FailurePlan;
+use crate::facts::given_up::running_stores;
 use crate::facts::recovery_account::{RecoveryAccount, RegionActions};
 
 /// Stores send a heartbeat every 10 s, and report with the one after they have done what PD wants.
@@ -79,20 +80,40 @@ impl RecoveryProgress {
         // In a Region that needs a force leader, PD destroys a TiFlash peer that is ahead of TiKV.
         self.tiflash_ahead = (&actions.destroyed & &needs_force_leader).into_iter().collect();
 
-        let is_gone = |store: &StoreId| snapshot.is_store_removed(*store);
-        // PD makes named stores Tombstone at once, so files that show one as alive are older.
-        self.has_given_up = self.failed.iter().any(|store| !is_gone(store));
+        self.has_given_up = self.is_newer_than_store_list(snapshot);
         self.record_awaited_stores(snapshot);
 
         // Files that were saved after the recovery began do not show what was lost before, so the
         // force leaders cannot be compared with them. In such files, all named stores are gone, or
         // all Regions that got a force leader have a majority.
         let all_recovered = !actions.forced.is_empty() && actions.forced.is_disjoint(&lost);
-        let are_files_newer =
-            !snapshot.stores.is_empty() && (all_recovered || self.failed.iter().all(is_gone));
+        let are_files_newer = !snapshot.stores.is_empty() && (all_recovered || !self.has_given_up);
         if !are_files_newer {
             self.compare_force_leaders(snapshot, actions, &lost, &needs_force_leader);
         }
+    }
+
+    /// Whether the recovery began after the list of stores was saved. PD makes the named stores
+    /// Tombstone at once, so a list that has one in service is older. The exception is a store that
+    /// has registered again, after its Tombstone was erased.
+    fn is_newer_than_store_list(&self, snapshot: &Snapshot) -> bool {
+        // Each store's own heartbeat decides, because the files may mix an old list with a new one.
+        let finished_ms_ago = RecoveryAccount::finished_ms_ago(snapshot);
+        let has_reported_since = |id: &StoreId| {
+            let heartbeat_ms = snapshot.stores.get(id).and_then(|store| store.last_heartbeat);
+            match (heartbeat_ms, finished_ms_ago, snapshot.now_ms) {
+                (Some(heartbeat_ms), Some(ago_ms), Some(now_ms)) => now_ms < heartbeat_ms + ago_ms,
+                _ => false,
+            }
+        };
+        let mut in_service = self.failed.clone();
+        in_service.retain(|id| !snapshot.is_store_removed(*id) && !has_reported_since(id));
+        if in_service.is_empty() {
+            return false;
+        }
+
+        let running = running_stores(snapshot, RecoveryAccount::facts(snapshot).as_ref());
+        in_service.iter().any(|store| !running.contains(store))
     }
 
     /// Records a deviation for the Regions that got a force leader although the plan does not count
@@ -143,6 +164,8 @@ impl RecoveryProgress {
     /// Describes the current stage in a sentence.
     pub fn stage_text(&self, lang: Lang) -> String {
         let error = self.error.as_deref().unwrap_or_default();
+        // PD follows these words with the deadline as Go prints a time. PD: `checkTimeout`.
+        let has_timed_out = error.to_ascii_lowercase().starts_with("exceeds timeout");
         match self.stage {
             Stage::Idle => lang.text("progress-idle").to_owned(),
             Stage::CollectReport => lang.text("progress-collect").to_owned(),
@@ -153,8 +176,10 @@ impl RecoveryProgress {
             Stage::DemoteFailedVoter => lang.text("progress-demote").to_owned(),
             Stage::CreateEmptyRegion => lang.text("progress-create").to_owned(),
             Stage::ExitForceLeader if self.error.is_none() => lang.text("progress-exit").to_owned(),
+            Stage::ExitForceLeader if has_timed_out => text!(lang, "progress-stopping-late"),
             Stage::ExitForceLeader => text!(lang, "progress-stopping", error),
             Stage::Finished => lang.text("progress-finished").to_owned(),
+            Stage::Failed if has_timed_out => text!(lang, "progress-timed-out"),
             Stage::Failed => text!(lang, "progress-failed", error),
         }
     }

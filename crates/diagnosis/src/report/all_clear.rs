@@ -1,16 +1,19 @@
-//! The one gate for good news. A report is `healthy`, and a command is *safe*, only if the files
-//! leave no [`Doubt`]. A fault or a danger that they show counts all the same. The one exception
-//! is the stop of a given-up store, which is the way out of the doubts that may concern it.
+//! The one gate for good news. A report is `healthy`, a command is *safe*, and a plan says that the
+//! Regions have their majorities or survive a further failure, only if the files leave no
+//! [`Doubt`]. A fault or a danger that they show counts all the same. The one exception is the stop
+//! of a given-up store, which is the way out of the doubts that may concern it.
 
 use std::collections::BTreeSet;
 
 use cluster_snapshot::{MAX_AGE_MS, Problem, Snapshot};
 use sim::StoreId;
-use sim::health::{Code, Health};
+use sim::health::{CheckSubject, Code, Health};
 use text::{Lang, short_list, text};
 
 use super::{Report, UncheckedSubject};
 use crate::facts::given_up::GivenUpStores;
+use crate::recovery::plan::MajorityVerdict;
+use crate::recovery::warning::PlanWarning;
 
 /// A reason to distrust the files.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,6 +31,8 @@ pub(crate) enum Doubt {
     RemovedStoreMayRun,
     /// These given-up stores run, so PD may list only one of a Region's two majorities.
     GivenUpStoresRun(Vec<StoreId>),
+    /// A store or a peer that the plan counts on may have failed. The plan's warnings say which.
+    OverlookedFailure,
     /// They are older than [`MAX_AGE_MS`].
     Old,
     /// They have no time, or one in the future.
@@ -38,6 +43,10 @@ pub(crate) enum Doubt {
 #[derive(Clone, Copy)]
 pub(crate) enum GoodNews<'a> {
     Healthy,
+    /// That every Region has its majority without the plan's failed stores.
+    Majorities,
+    /// That the Regions would survive further failures, on top of those of the plan.
+    Survival,
     /// That a command is safe. `stopped_stores` is empty unless it does nothing but stop stores.
     Safe {
         stopped_stores: &'a [StoreId],
@@ -48,17 +57,51 @@ impl Report<'_> {
     /// The doubts that rule out the `news`. It may be given only if there is none.
     pub(crate) fn doubts_against(&self, news: GoodNews<'_>) -> Vec<Doubt> {
         let mut doubts = self.doubts_about_content();
-        let GoodNews::Safe { stopped_stores } = news else { return doubts };
-
-        // Stopping a store that must not run is the way out of the doubts about it.
-        let suspects = self.stores_that_must_stop();
-        if !stopped_stores.is_empty() && stopped_stores.iter().all(|store| suspects.contains(store))
-        {
-            doubts.retain(|doubt| !doubt.may_concern_given_up_store());
+        match news {
+            GoodNews::Healthy => {}
+            GoodNews::Majorities | GoodNews::Survival => {
+                doubts.retain(Doubt::may_concern_majorities);
+                if self.may_overlook_failure(news) {
+                    doubts.push(Doubt::OverlookedFailure);
+                }
+            }
+            GoodNews::Safe { stopped_stores } => {
+                // Stopping a store that must not run is the way out of the doubts about it.
+                let suspects = self.stores_that_must_stop();
+                let stops_only_suspects = !stopped_stores.is_empty()
+                    && stopped_stores.iter().all(|store| suspects.contains(store));
+                if stops_only_suspects {
+                    doubts.retain(|doubt| !doubt.may_concern_given_up_store());
+                }
+                // A verdict is about the time of the files, but a command runs now.
+                doubts.extend(self.doubt_about_age());
+            }
         }
-        // A verdict is about the time of the files, but a command runs now.
-        doubts.extend(self.doubt_about_age());
         doubts
+    }
+
+    /// Whether a majority is lost now. A plan that counts on the return of a silent store does not
+    /// show that none is.
+    pub fn plan_verdict(&self) -> MajorityVerdict {
+        let Report { snapshot, plan, .. } = self;
+        if plan.regions.lost() > 0 && !snapshot.stores.is_empty() {
+            MajorityVerdict::MajorityLost
+        } else if plan.assumed_to_return.is_empty() && self.has_majorities() {
+            MajorityVerdict::NoMajorityLost
+        } else {
+            MajorityVerdict::NotEnoughData
+        }
+    }
+
+    /// Whether every Region is known to have its majority, once the stores are back that the plan
+    /// assumes to return.
+    pub fn has_majorities(&self) -> bool {
+        self.plan.regions.lost() == 0 && self.doubts_against(GoodNews::Majorities).is_empty()
+    }
+
+    /// Whether the report may say which further failures the cluster would survive.
+    pub(super) fn knows_survival(&self) -> bool {
+        self.plan.regions.lost() == 0 && self.doubts_against(GoodNews::Survival).is_empty()
     }
 
     /// The verdict for a cluster in which the findings alone give this health.
@@ -107,6 +150,20 @@ impl Report<'_> {
         doubts
     }
 
+    /// Whether the `news` may rest on a store or a peer that has failed.
+    fn may_overlook_failure(&self, news: GoodNews<'_>) -> bool {
+        let Report { snapshot, plan, .. } = self;
+        // A store that may have just died matters now only if a Region needs it. After a further
+        // failure, any Region may.
+        let counts_on_possibly_dead_store = if matches!(news, GoodNews::Survival) {
+            !plan.possibly_dead.is_empty()
+        } else {
+            plan.needs_possibly_dead_stores
+        };
+        counts_on_possibly_dead_store
+            || PlanWarning::all(snapshot, plan).iter().any(PlanWarning::may_hide_failures)
+    }
+
     /// `None` if the files are fresh, or are judged as of their own time.
     fn doubt_about_age(&self) -> Option<Doubt> {
         if self.judges_as_saved {
@@ -135,6 +192,13 @@ impl Doubt {
         matches!(self, Doubt::DamagedLog | Doubt::RemovedStoreMayRun | Doubt::GivenUpStoresRun(_))
     }
 
+    /// Whether it may hide a lost majority. The replicas that tables and rules ask for do not: a
+    /// majority is counted among the voters that a Region has.
+    fn may_concern_majorities(&self) -> bool {
+        let Doubt::Missing(missing) = self else { return true };
+        !matches!(missing.subject, CheckSubject::Tiflash | CheckSubject::Placement)
+    }
+
     pub(crate) fn stores(&self) -> &[StoreId] {
         if let Doubt::GivenUpStoresRun(stores) = self { stores } else { &[] }
     }
@@ -158,6 +222,7 @@ impl Doubt {
                 let stores = snapshot.describe_stores(stores, lang);
                 text!(lang, "before-given-up-stores-run", stores)
             }
+            Doubt::OverlookedFailure => text!(lang, "plan-overlooked-failure"),
             Doubt::Old => text!(lang, "before-old"),
             Doubt::Undated => text!(lang, "before-undated"),
         }

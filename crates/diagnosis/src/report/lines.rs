@@ -411,6 +411,9 @@ pub fn plan(report: &Report<'_>) -> Vec<Line> {
     if let Some(warning) = report.keep_data_warning() {
         lines.add(NO_INDENT, LineStyle::Heading, warning);
     }
+    if let Some(warning) = advice::running_stores_warning(report) {
+        lines.add(NO_INDENT, LineStyle::Heading, warning);
+    }
     if let Some(notice) = report.may_still_run_notice() {
         lines.add(NO_INDENT, LineStyle::Prose, notice);
     }

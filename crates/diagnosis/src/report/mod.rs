@@ -3,7 +3,7 @@
 //! [`json`] and [`plan_json`] as JSON, and [`script`] a cure as a Bash script. A *finding* is one
 //! thing that the health rules found; a *fault* is a finding that is more than a note.
 //!
-//! `all_clear` decides whether the files are good enough for "healthy" and "safe".
+//! `all_clear` decides whether the files are good enough for any good news.
 
 pub(crate) mod all_clear;
 mod columns;
@@ -46,6 +46,7 @@ use crate::findings::{CodeTraits, ExplainContext, Finding, outlook};
 use crate::recovery::forecast::Forecast;
 use crate::recovery::plan::{FailurePlan, MajorityVerdict};
 use crate::recovery::steps::{draft_plan, start_cures};
+use crate::recovery::tolerance::FailureLevel;
 use crate::words::Wording;
 
 /// The user's choices for a report.
@@ -456,16 +457,12 @@ impl<'a> Report<'a> {
         cures
     }
 
-    /// Whether a majority is lost. A file that could not be read may have shown that one is.
-    pub fn plan_verdict(&self) -> MajorityVerdict {
-        let verdict = self.plan.verdict(self.snapshot);
-        let has_unread_file =
-            self.has_unread_input || self.snapshot.problems.iter().any(Problem::is_unread_file);
-        if verdict == MajorityVerdict::NoMajorityLost && has_unread_file {
-            MajorityVerdict::NotEnoughData
-        } else {
-            verdict
+    /// The cost of further failures; empty if the files do not tell.
+    pub fn tolerance(&self) -> Vec<FailureLevel> {
+        if !self.knows_survival() {
+            return Vec::new();
         }
+        self.plan.tolerance(self.snapshot)
     }
 
     /// The warning against an unsafe recovery, if someone might think of one although every Region
@@ -483,9 +480,7 @@ impl<'a> Report<'a> {
             return None;
         }
 
-        // While a given-up store runs, PD's list may show only one of a Region's two majorities.
         let keeps_majorities = self.faults().any(|finding| !finding.regions.is_empty())
-            && self.faults().all(|finding| finding.code != Code::GivenUpStoreRuns)
             && self.plan_verdict() == MajorityVerdict::NoMajorityLost;
         if !keeps_majorities {
             None

@@ -252,11 +252,7 @@ impl PlanJson<'_> {
                 .map(|step| CommandJson { command: step.command(), note: step.note(lang) })
                 .collect(),
             withheld: withheld.chain(report.withheld_cures()).collect(),
-            tolerance: plan
-                .tolerance(snapshot)
-                .into_iter()
-                .map(ToleranceJson::from_level)
-                .collect(),
+            tolerance: report.tolerance().into_iter().map(ToleranceJson::from_level).collect(),
         }
     }
 }

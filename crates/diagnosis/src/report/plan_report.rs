@@ -122,7 +122,7 @@ impl PlanReport {
         // in a what-if.
         let mut afterwards = None;
         if plan.regions.lost() == 0 {
-            sections.extend(builder.no_loss_sections());
+            sections.extend(builder.no_loss_sections(report));
         } else if advice::is_only_what_if(report) {
             sections.push(builder.losses_section());
         } else {
@@ -213,7 +213,7 @@ pub fn tolerance_summary(report: &Report<'_>) -> Vec<String> {
         }
         builder.level_summary(level)
     };
-    report.plan.tolerance(report.snapshot).iter().map(worst).collect()
+    report.tolerance().iter().map(worst).collect()
 }
 
 /// The sections that the HTML page shows beside a recovery's losses: the remarks on TiFlash
@@ -266,6 +266,31 @@ fn what_if_section(report: &Report<'_>) -> Option<PlanSection> {
         heading: text!(lang, "report-what-if", stores = short_list(lang, &living)),
         lines,
     })
+}
+
+/// The text key of the heading for a plan without known losses. It says how certain it is that
+/// every Region has its majority.
+fn no_loss_heading(report: &Report<'_>) -> &'static str {
+    let Report { snapshot, plan, .. } = report;
+    if report.plan_verdict() == MajorityVerdict::NoMajorityLost {
+        "report-no-loss"
+    } else if report.has_majorities() {
+        "report-no-loss-then"
+    } else if !plan.majority_in_doubt.is_empty() {
+        "report-loss-in-doubt"
+    } else if !plan.without_leader.is_empty() {
+        "report-no-leader"
+    } else if !report.running_given_up_stores.is_empty() {
+        "report-two-majorities"
+    } else if snapshot.is_complete()
+        || snapshot.problems.iter().any(Problem::may_hide_failed_stores)
+    {
+        // The verdict is open because it is not certain which stores have failed.
+        "report-loss-in-doubt"
+    } else {
+        // The files are incomplete, and the Regions that they do show have their majority.
+        "report-no-loss-seen"
+    }
 }
 
 /// Sentences on whether the recovery as a whole succeeds on each release, and what decides that.
@@ -708,7 +733,7 @@ impl SectionBuilder<'_> {
     }
 
     /// The sections for a plan in which no Region is known to have lost its majority.
-    fn no_loss_sections(&self) -> Vec<PlanSection> {
+    fn no_loss_sections(&self, report: &Report<'_>) -> Vec<PlanSection> {
         let SectionBuilder { snapshot, plan, lang, .. } = *self;
         if snapshot.stores.is_empty() || snapshot.regions.is_empty() {
             let no_data = self.section("report-no-data", Vec::new());
@@ -717,9 +742,9 @@ impl SectionBuilder<'_> {
             return [no_data].into_iter().chain(afterwards).collect();
         }
 
-        let heading = self.no_loss_heading();
+        let heading = no_loss_heading(report);
         let is_after_recovery = self.finished_recovery().is_some();
-        let mut lines = Vec::new();
+        let mut lines = advice::doubts_about_files(report);
         // After a recovery, the advice for afterwards takes the place of this count.
         if plan.regions.degraded > 0 && !is_after_recovery {
             lines.push(text!(lang, "report-degraded", count = plan.regions.degraded));
@@ -733,29 +758,6 @@ impl SectionBuilder<'_> {
         sections.extend(self.tiflash_section(no_repair_notes).map(PlanSection::in_capitals));
         sections.extend(self.labels_section().map(PlanSection::in_capitals));
         sections
-    }
-
-    /// The text key of the heading for a plan without known losses. It says how certain it is that
-    /// every Region has its majority.
-    fn no_loss_heading(&self) -> &'static str {
-        let SectionBuilder { snapshot, plan, .. } = *self;
-        if !plan.majority_in_doubt.is_empty() {
-            "report-loss-in-doubt"
-        } else if plan.has_majorities_after_return(snapshot) {
-            "report-no-loss-then"
-        } else if plan.verdict(snapshot) == MajorityVerdict::NoMajorityLost {
-            "report-no-loss"
-        } else if !plan.without_leader.is_empty() {
-            "report-no-leader"
-        } else if snapshot.is_complete()
-            || snapshot.problems.iter().any(Problem::may_hide_failed_stores)
-        {
-            // The verdict is open because it is not certain which stores have failed.
-            "report-loss-in-doubt"
-        } else {
-            // The files are incomplete, and the Regions that they do show have their majority.
-            "report-no-loss-seen"
-        }
     }
 
     /// The section on mistakes in the location labels, if there are any.

@@ -16,7 +16,10 @@ impl Report<'_> {
     /// every Region is known to have its majority.
     pub fn survival(&self) -> Option<(Survival, Vec<String>)> {
         let Report { snapshot, plan, lang, .. } = self;
-        let survival = Survival::from_running_cluster(snapshot, plan)?;
+        if !self.knows_survival() {
+            return None;
+        }
+        let survival = Survival::from_running_cluster(snapshot, plan);
         let mut notes = Vec::new();
         if !plan.with_down_voter.is_empty() {
             let regions = short_list(*lang, &plan.with_down_voter);

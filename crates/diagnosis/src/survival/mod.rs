@@ -77,16 +77,12 @@ pub struct Failure {
 }
 
 impl Survival {
-    /// The table for a running cluster, on top of the failures in `plan`. `None` unless every
-    /// Region is known to have its majority.
-    pub fn from_running_cluster(snapshot: &Snapshot, plan: &FailurePlan) -> Option<Survival> {
-        if !plan.knows_tolerance(snapshot) {
-            return None;
-        }
+    /// The table for a running cluster, on top of the failures in `plan`.
+    pub(crate) fn from_running_cluster(snapshot: &Snapshot, plan: &FailurePlan) -> Survival {
         let is_alive = |store| plan.recovery.is_alive(store);
         let nodes = Nodes::from_snapshot(snapshot, &is_alive);
         let rows = RowBuilder::new(snapshot, &nodes, &is_alive).rows();
-        Some(Survival { rows, nodes, is_of_examples: false })
+        Survival { rows, nodes, is_of_examples: false }
     }
 
     pub fn has_tiflash(&self) -> bool {

@@ -61,7 +61,10 @@ fn a_failed_recovery_names_its_error() {
         {"info":"Unsafe recovery Failed: Exceeds timeout 10:45","time":"2026-12-17 10:47:29.067",
          "details":["no newly created empty regions"]}]"#;
     let progress = RecoveryProgress::from_snapshot(&pasted(&[shown])).expect("it was shown");
-    assert_eq!(progress.lines(Lang::En), ["The recovery has failed: Exceeds timeout 10:45"]);
+    assert_eq!(
+        progress.lines(Lang::En),
+        ["The recovery has failed: it did not finish before its timeout"]
+    );
 }
 
 /// PD 6.1 gives the error without a word before it.
@@ -73,7 +76,7 @@ fn a_recovery_that_is_being_stopped_is_not_taken_for_a_success() {
         {"info":"Unsafe recovery enters exit force leader stage","time":"2026-12-17 10:55:07.924",
          "details":["Exceeds timeout 2026-12-17 10:55"]}]"#;
     let progress = RecoveryProgress::from_snapshot(&pasted(&[shown])).expect("it was shown");
-    let stopped = "The recovery is being stopped: Exceeds timeout 2026-12-17 10:55";
+    let stopped = "The recovery did not finish before its timeout, so PD is stopping it";
     assert_eq!(progress.lines(Lang::En), [stopped]);
 }
 

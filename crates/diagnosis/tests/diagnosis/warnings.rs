@@ -39,10 +39,14 @@ fn snapshot(stores: &[(&str, u64)]) -> Snapshot {
 /// What is warned of, and what the plan comes to.
 fn plan(stores: &[(&str, u64)], failed: Option<&[u64]>) -> (Vec<PlanWarning>, MajorityVerdict) {
     let snapshot = snapshot(stores);
+    let report = report(&snapshot, failed);
+    (PlanWarning::all(&snapshot, &report.plan), report.plan_verdict())
+}
+
+fn report<'a>(snapshot: &'a Snapshot, failed: Option<&[u64]>) -> Report<'a> {
     let failed: Option<BTreeSet<StoreId>> =
         failed.map(|failed| failed.iter().copied().map(StoreId).collect());
-    let plan = FailurePlan::new(&snapshot, failed.as_ref());
-    (PlanWarning::all(&snapshot, &plan), plan.verdict(&snapshot))
+    Report::new(snapshot, &ReportOptions { failed, ..ReportOptions::default() })
 }
 
 #[test]
@@ -102,9 +106,8 @@ fn what_is_named_is_compared_with_what_pd_knows() {
 fn a_dead_store_that_is_not_named_is_assumed_to_return() {
     let two_down = snapshot(&[("Down", 9_000), ("Disconnected", 60), ("Up", 0), ("Up", 0)]);
     let plan = |snapshot: &Snapshot, failed: &[u64]| {
-        let failed = failed.iter().copied().map(StoreId).collect();
-        let plan = FailurePlan::new(snapshot, Some(&failed));
-        (plan.has_majorities_after_return(snapshot), plan.assumed_to_return)
+        let report = report(snapshot, Some(failed));
+        (report.has_majorities(), report.plan.assumed_to_return)
     };
     assert_eq!(plan(&two_down, &[1]), (true, vec![StoreId(2)]));
     assert_eq!(plan(&two_down, &[1, 2]), (false, vec![]));
@@ -212,9 +215,9 @@ fn a_peer_that_is_down_on_a_living_store_may_cost_the_majority() {
     ] {
         let mut snapshot = snapshot(&stores);
         snapshot.down_peers = [PeerId(12)].into_iter().collect();
-        let plan = FailurePlan::new(&snapshot, None);
+        let report = report(&snapshot, None);
         assert_eq!(
-            (PlanWarning::all(&snapshot, &plan), plan.verdict(&snapshot)),
+            (PlanWarning::all(&snapshot, &report.plan), report.plan_verdict()),
             (warnings, verdict)
         );
     }

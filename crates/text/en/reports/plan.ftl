@@ -115,6 +115,7 @@ report-no-data = NOT ENOUGH DATA
 report-no-loss-seen = NOT ENOUGH DATA. The Regions that were read have their majority. Others may have lost it
 report-loss-in-doubt = NOT ENOUGH DATA. Some Regions may have lost their majority
 report-no-leader = NOT ENOUGH DATA. Regions without a known leader may be unavailable
+report-two-majorities = NOT ENOUGH DATA. A Region may have a second majority that PD does not show
 report-degraded = { $count ->
     [one] One Region has a member on a dead store
    *[other] { $count } Regions have members on dead stores
@@ -231,8 +232,10 @@ progress-demote = The new leaders are turning the replicas on failed stores into
 progress-create = Empty Regions are being created where no TiKV store has a replica
 progress-exit = All Regions have leaders. They are returning to normal operation
 progress-stopping = The recovery is being stopped: { $error }
+progress-stopping-late = The recovery did not finish before its timeout, so PD is stopping it
 progress-finished = The recovery has finished
 progress-failed = The recovery has failed: { $error }
+progress-timed-out = The recovery has failed: it did not finish before its timeout
 progress-meta = PD names these Regions outside the tables as affected: { $regions }. TiDB may keep the definitions of tables in these Regions
 progress-save-again = The other files were saved before the recovery. To see what is left to do, save them again
 progress-waits = PD is waiting for these stores: { $stores }. A stage usually takes 10 to 30 seconds
@@ -262,6 +265,8 @@ plan-page-how-to-add-names = Drop here what this prints: `{ $command }`
 plan-page-add-logs = Add log positions
 plan-page-how-to-add-logs = They decide what a recovery loses. For each running store, drop here what this prints: `{ $command }`
 plan-page-not-enough = These files are not enough to say what is lost
+plan-split-brain = A store that was given up is running, which can cause split brain
+plan-overlooked-failure = A store or a replica that this plan counts on may have failed
 plan-page-no-leader = { $count ->
     [one] { $count } Region has
    *[other] { $count } Regions have

@@ -14,12 +14,12 @@ use text::{Lang, text};
 use crate::cure::commands::PlannedCommand;
 use crate::cure::safeguards::Cure;
 use crate::recovery::bring_back::BringBack;
-use crate::recovery::plan::MajorityVerdict;
 use crate::recovery::progress::RecoveryProgress;
 use crate::recovery::simulation::Chance;
 use crate::recovery::steps::{is_retry, retry_step, start_cures};
 use crate::recovery::warning::PlanWarning;
 use crate::report::Report;
+use crate::report::all_clear::{Doubt, GoodNews};
 
 /// How many sets of stores the advice names.
 const MAX_NAMED_SETS: usize = 3;
@@ -61,8 +61,50 @@ pub fn headline(report: &Report<'_>) -> Option<String> {
 
 /// The first line of a plan: the advice on a recovery, or else whether a majority is lost.
 pub(crate) fn answer(report: &Report<'_>) -> String {
-    let key = if has_majorities(report) { "plan-page-healthy" } else { "plan-page-not-enough" };
-    headline(report).unwrap_or_else(|| report.lang.text(key).to_owned())
+    let lang = report.lang;
+    if let Some(advice) = headline(report) {
+        advice
+    } else if report.has_majorities() {
+        text!(lang, "plan-page-healthy")
+    } else if report.running_given_up_stores.is_empty() {
+        text!(lang, "plan-page-not-enough")
+    } else {
+        text!(lang, "plan-split-brain")
+    }
+}
+
+/// The [`headline`], if the operator has chosen other failed stores than the silent ones. It then
+/// answers a question that the diagnosis does not.
+pub fn answer_for_chosen_stores(report: &Report<'_>) -> Option<String> {
+    let is_actual_state = report.snapshot.silent_stores().iter().eq(&report.plan.failed);
+    if is_actual_state || ongoing_recovery(report).is_some() { None } else { headline(report) }
+}
+
+/// The warning for a plan's first lines, if given-up stores run. They have to stop before anything
+/// else is done.
+pub(crate) fn running_stores_warning(report: &Report<'_>) -> Option<String> {
+    let mut doubts = report.doubts_against(GoodNews::Majorities).into_iter();
+    let doubt = doubts.find(|doubt| matches!(doubt, Doubt::GivenUpStoresRun(_)))?;
+    Some(doubt.text(report.snapshot, report.lang))
+}
+
+/// Why the files do not show that the Regions have their majorities, and what to do about it. It
+/// leaves out the doubts that the plan's first lines and its problems explain in full.
+pub(super) fn doubts_about_files(report: &Report<'_>) -> Vec<String> {
+    let mut doubts = report.doubts_against(GoodNews::Majorities);
+    doubts.retain(|doubt| {
+        !matches!(doubt, Doubt::Incomplete | Doubt::OverlookedFailure | Doubt::GivenUpStoresRun(_))
+    });
+    doubts.iter().map(|doubt| doubt.text(report.snapshot, report.lang)).collect()
+}
+
+/// Whether the cluster's faults are printed after its plan. They are not if the plan already names
+/// the next step: a recovery, or more input files.
+pub fn is_followed_by_findings(report: &Report<'_>) -> bool {
+    report.plan.regions.lost() == 0
+        && report.snapshot.is_complete()
+        && report.faults().next().is_some()
+        && report.faults().all(|finding| finding.code != Code::NoMajority)
 }
 
 /// The warnings about a recovery. Without a lost majority, only those that may hide one.
@@ -87,13 +129,6 @@ pub fn ongoing_recovery(report: &Report<'_>) -> Option<RecoveryProgress> {
 /// Whether the recovery fails in every simulated case on the cluster's release.
 pub fn recovery_always_fails(report: &Report<'_>) -> bool {
     report.forecasts.first().is_some_and(|forecast| forecast.fails == Chance::Always)
-}
-
-/// Whether every Region is known to have its majority, once the stores are back that the plan
-/// assumes to return.
-pub fn has_majorities(report: &Report<'_>) -> bool {
-    report.plan_verdict() == MajorityVerdict::NoMajorityLost
-        || report.plan.has_majorities_after_return(report.snapshot)
 }
 
 /// The alternatives to a recovery: each starts one of the smallest sets of stores that suffice.
@@ -143,7 +178,7 @@ fn advice_sentence(report: &Report<'_>, living: &[StoreId]) -> String {
     let lost_regions = plan.regions.lost();
 
     // No Region is known to be lost, but the files cannot rule that out.
-    if lost_regions == 0 && !has_majorities(report) {
+    if lost_regions == 0 && !report.has_majorities() {
         if !plan.without_leader.is_empty() && report.snapshot.is_complete() {
             return text!(lang, "plan-page-no-leader", count = plan.without_leader.len());
         }
