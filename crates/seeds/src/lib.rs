@@ -33,7 +33,12 @@ pub fn range(count: u64) -> Range<u64> {
 /// Like [`range`], for a sweep of `all` seeds that takes too long for `.ci/run`: it tries only the
 /// first `count`, unless `ALL_SEEDS` is set.
 pub fn sample(count: u64, all: u64) -> Range<u64> {
-    range(if env_number("ALL_SEEDS").is_some_and(|value| value > 0) { all } else { count })
+    range(if wants_whole_sweeps() { all } else { count })
+}
+
+/// Whether `ALL_SEEDS` asks for whole sweeps in place of their samples.
+pub fn wants_whole_sweeps() -> bool {
+    env_number("ALL_SEEDS").is_some_and(|value| value > 0)
 }
 
 /// Whether `seeds` include `0..all`. Only then may a test assert that they reach every case.

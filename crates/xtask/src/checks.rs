@@ -1,7 +1,9 @@
 //! `cargo xtask quick` and `cargo xtask test`. A *check* is one named step, such as a linter or a
 //! group of tests. [`USUAL`] and [`REMAINING`] list the checks that run by default and in CI.
 
+use std::cmp::Reverse;
 use std::sync::OnceLock;
+use std::time::Duration;
 use std::{env, thread};
 
 use anyhow::{Context, Result, bail, ensure};
@@ -10,7 +12,7 @@ use crate::browser_tests::{BrowserRun, JOURNEYS, SMOKE};
 use crate::bundle::{self, Profile};
 use crate::chromium::{BrowserMissing, Chromium};
 use crate::page::{self, BuildOptions};
-use crate::stopwatch::Stopwatch;
+use crate::stopwatch::{Stopwatch, minutes_and_seconds};
 use crate::test_program::{TestCounts, TestProgram};
 use crate::workspace::{WASM, Workspace};
 use crate::zig::ZigToolchain;
@@ -144,12 +146,15 @@ pub(crate) fn run(workspace: &Workspace, arguments: &[&str]) -> Result<()> {
     };
     let stopwatch = Stopwatch::start();
     let mut total = TestCounts::default();
+    let mut times = Vec::new();
     for group in select_checks(&names)?.chunk_by(run_in_parallel) {
         thread::scope(|scope| {
             let due = group.iter().filter(|check| !checks.skips(check));
             let threads: Vec<_> = due.map(|check| scope.spawn(|| check.run(&checks))).collect();
             for thread in threads {
-                total.add(thread.join().expect("a check does not panic")?);
+                let (counts, time) = thread.join().expect("a check does not panic")?;
+                total.add(counts);
+                times.push(time);
             }
             anyhow::Ok(())
         })?;
@@ -158,6 +163,9 @@ pub(crate) fn run(workspace: &Workspace, arguments: &[&str]) -> Result<()> {
         }
     }
 
+    if times.len() > 1 {
+        print!("\n{}", time_table(times));
+    }
     println!("\nThat took {stopwatch}.");
     if total != TestCounts::default() {
         println!("{} passed, {} failed", total.passed, total.failed.len());
@@ -171,6 +179,22 @@ pub(crate) fn run(workspace: &Workspace, arguments: &[&str]) -> Result<()> {
     ensure!(total.failed.is_empty(), "not all tests pass");
     ensure!(total.passed > 0 || checks.filters.is_empty(), "no test has such a name");
     Ok(())
+}
+
+/// How long a check took.
+struct CheckTime {
+    name: &'static str,
+    time: Duration,
+}
+
+/// A table of the checks' times, the longest first.
+fn time_table(mut times: Vec<CheckTime>) -> String {
+    times.sort_by_key(|check| Reverse(check.time));
+    let mut table = "The time of each check (some run side by side):\n".to_owned();
+    for CheckTime { name, time } in times {
+        table += &format!("   {name:<10} {:>5}\n", minutes_and_seconds(time));
+    }
+    table
 }
 
 /// Whether a run may pass without a browser. It may outside CI, if it names no check or test.
@@ -195,7 +219,7 @@ fn select_checks(names: &[&str]) -> Result<Vec<&'static Check>> {
 
 impl Check {
     /// Runs the check, and prints its heading and the time it took.
-    fn run(&self, checks: &CheckRun) -> Result<TestCounts> {
+    fn run(&self, checks: &CheckRun) -> Result<(TestCounts, CheckTime)> {
         let name = self.name;
         let stopwatch = Stopwatch::start();
         println!("== {name}: {}", self.claim);
@@ -211,7 +235,7 @@ impl Check {
                 println!("   {name} took {stopwatch}, and {} of {all} tests passed", counts.passed);
             }
         }
-        Ok(counts)
+        Ok((counts, CheckTime { name, time: stopwatch.elapsed() }))
     }
 }
 
@@ -388,7 +412,18 @@ fn access(checks: &CheckRun) -> Result<TestCounts> {
 
 #[cfg(test)]
 mod tests {
-    use super::may_skip_browser;
+    use super::*;
+
+    #[test]
+    fn the_table_of_times_begins_with_the_longest_check() {
+        let times = [("format", 3), ("details", 725), ("lint", 61)]
+            .map(|(name, seconds)| CheckTime { name, time: Duration::from_secs(seconds) });
+
+        let table = time_table(times.into());
+
+        let rows: Vec<&str> = table.lines().skip(1).collect();
+        assert_eq!(rows, ["   details    12:05", "   lint        1:01", "   format      0:03"]);
+    }
 
     #[test]
     fn a_missing_browser_fails_ci_and_whatever_is_asked_for_by_name() {

@@ -19,7 +19,12 @@ impl Stopwatch {
 
 impl Display for Stopwatch {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let seconds = self.elapsed().as_secs();
-        write!(f, "{}:{:02}", seconds / 60, seconds % 60)
+        f.write_str(&minutes_and_seconds(self.elapsed()))
     }
+}
+
+/// A time as `12:05`.
+pub(crate) fn minutes_and_seconds(time: Duration) -> String {
+    let seconds = time.as_secs();
+    format!("{}:{:02}", seconds / 60, seconds % 60)
 }

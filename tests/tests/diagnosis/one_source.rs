@@ -36,7 +36,7 @@ mod random {
     #[test]
     fn a_simulated_cluster_gets_the_cures_of_its_files() {
         const SEEDS: u64 = 120;
-        let seeds = seeds::range(SEEDS);
+        let seeds = seeds::sample(20, SEEDS);
         let mut compared = Vec::new();
         for seed in seeds.clone() {
             let case = Case::from_seed(seed);

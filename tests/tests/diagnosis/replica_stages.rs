@@ -154,7 +154,7 @@ mod random {
     #[test]
     fn precheck_passes_no_table_to_which_before_objects() {
         const SEEDS: u64 = 120;
-        let seeds = seeds::range(SEEDS);
+        let seeds = seeds::sample(20, SEEDS);
         let (mut passed, mut refused) = (0, 0);
         for seed in seeds.clone() {
             let case = Case::from_seed(seed);

@@ -1,8 +1,8 @@
 //! No sequence of commands panics: random sessions from the whole grammar, in every release, with
 //! the answers and projections that the console and the lab make of them.
 //!
-//! `no_panic/sessions.txt` describes the sessions. CI plays a sample; `FUZZ_SEEDS` and `FUZZ_FROM`
-//! in the environment choose another range. Each distinct panic is reported, shortened.
+//! `no_panic/sessions.txt` describes the sessions. `.ci/run` plays a sample; the crate `seeds` says
+//! how to choose others. Each distinct panic is reported, shortened.
 
 mod generator;
 mod session;
@@ -20,7 +20,7 @@ use sim::{Cluster, Release};
 use generator::{Generator, Rules};
 use session::{Session, Start};
 
-/// The size of the sample.
+/// The size of the whole sweep.
 const SEEDS: u64 = 100;
 
 /// Each file of `no_panic/found` is a session as the search reports it.
@@ -162,7 +162,7 @@ mod random {
     #[test]
     fn random_sessions_do_not_panic() {
         let rules = Rules::read();
-        let seeds = seeds::range(SEEDS);
+        let seeds = seeds::sample(20, SEEDS);
         let mut reached = BTreeSet::new();
         let mut panics: BTreeMap<String, (Vec<u64>, String)> = BTreeMap::new();
         for seed in seeds.clone() {

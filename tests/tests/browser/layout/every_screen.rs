@@ -1,5 +1,5 @@
 //! Leads the survey through every screen of the site. Its parts are tests of their own, so that
-//! they run side by side.
+//! they run side by side. Of the stories, the lessons and the manual, `.ci/run` visits a sample.
 
 use std::collections::BTreeSet;
 
@@ -36,7 +36,7 @@ fn click(browser: &Browser, selector: &str) -> Result<()> {
 fn of_the_stories() -> Result<()> {
     Survey::run(|browser, survey| {
         for folder in survey.folders() {
-            for incident in library::incident_ids() {
+            for incident in Survey::sample(library::incident_ids()) {
                 let page = format!("{folder}incidents/{incident}");
                 browser.visit(&format!("../{page}.html"))?;
                 browser.execute(NO_SIMULATION, &[])?;
@@ -106,7 +106,7 @@ fn walk_act(browser: &Browser, survey: &mut Survey, act: &str, suggestions: &[&s
 #[test]
 fn of_the_lessons() -> Result<()> {
     Survey::run(|browser, survey| {
-        for lesson in library::LESSONS {
+        for lesson in Survey::sample(library::LESSONS) {
             browser.visit(&format!("../course/?lesson={lesson}"))?;
             walk_steps(browser, survey, lesson)?;
 
@@ -207,7 +207,7 @@ fn of_the_manual() -> Result<()> {
             let pages: BTreeSet<String> =
                 serde_json::from_value(browser.execute(linked_pages, &[])?)?;
             ensure!(pages.contains("playground.html"), "the contents list only {pages:?}");
-            for page in pages {
+            for page in Survey::sample(pages) {
                 let page = format!("{folder}docs/{page}");
                 browser.visit(&format!("../{page}"))?;
                 survey.look(browser, &page, &[])?;

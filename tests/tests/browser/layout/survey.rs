@@ -12,6 +12,9 @@ const USUAL_SIZES: [(u32, u32); 2] = [LAPTOP, (390, 844)];
 pub(super) const LAPTOP: (u32, u32) = (1366, 768);
 const OTHER_SIZES: [(u32, u32); 4] = [(1920, 1080), (1440, 900), (1280, 720), (1024, 768)];
 
+/// A sample has the first item, and every fourth after it.
+const SAMPLE_STEP: usize = 4;
+
 /// The widest of the usual fallback fonts. On the laptop, each screen is also looked at in it.
 const WIDE_FONT: &str = "DejaVu Sans";
 
@@ -72,6 +75,13 @@ impl Survey {
         }
         ensure!(survey.faults.is_empty(), "{}", survey.faults.join("\n"));
         Ok(())
+    }
+
+    /// The stories, lessons or pages to visit: all of them with `ALL_SEEDS` or `ALL_SCREENS`, and
+    /// otherwise a sample. Those of one kind share their templates and styles.
+    pub(super) fn sample<T>(items: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
+        let visits_all = seeds::wants_whole_sweeps() || env::var_os("ALL_SCREENS").is_some();
+        items.into_iter().step_by(if visits_all { 1 } else { SAMPLE_STEP })
     }
 
     /// The site's folder for each language. A static page has a copy in each.
