@@ -425,3 +425,41 @@ mod slow {
         }
     }
 }
+
+#[test]
+fn config_set_takes_a_name_with_its_section() {
+    for (with_section, short) in [
+        ("replication.location-labels dc,rack", "location-labels dc,rack"),
+        ("replication.max-replicas 5", "max-replicas 5"),
+        ("schedule.leader-schedule-limit 7", "leader-schedule-limit 7"),
+        ("replication-mode.replication-mode dr-auto-sync", "replication-mode dr-auto-sync"),
+        ("replication-mode.dr-auto-sync.dr south", "replication-mode dr-auto-sync dr south"),
+    ] {
+        let request = parse(&format!("pd-ctl config set {short}")).expect(short);
+        assert_eq!(parse(&format!("pd-ctl config set {with_section}")).as_ref(), Ok(&request));
+
+        let (name, value) = with_section.split_once(' ').expect("it has a value");
+        let curl = format!(r#"curl http://pd:2379/pd/api/v1/config -d '{{"{name}":"{value}"}}'"#);
+        assert_eq!(parse(&curl), Ok(request), "{curl}");
+    }
+}
+
+#[test]
+fn a_name_in_the_wrong_section_gets_the_error_of_pd() {
+    for (name, error) in [
+        ("schedule.max-replicas", "config item max-replicas not found"),
+        ("replication.leader-schedule-limit", "config item leader-schedule-limit not found"),
+        ("schedule.nothing", "config item nothing not found"),
+        ("replication-mode.label-key", "config item [label-key] not found"),
+        ("replica.max-replicas", "config prefix replica not found"),
+    ] {
+        let problem = parse(&format!("pd-ctl config set {name} 5")).expect_err(name).problem;
+        assert_eq!(problem, Problem::PdAnswer(format!("Failed to set config: [400] \"{error}\"")));
+    }
+    for name in
+        ["log.level", "schedule.enable-witness", "replication-mode.dr-auto-sync.pause-region-split"]
+    {
+        let problem = parse(&format!("pd-ctl config set {name} true")).expect_err(name).problem;
+        assert!(matches!(problem, Problem::NotModelled(_)), "{name}: {problem:?}");
+    }
+}

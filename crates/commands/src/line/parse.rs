@@ -3,6 +3,7 @@
 
 use crate::families::host::{self, launchers, tikv_ctl};
 use crate::families::pd::abbreviations::SubcommandMatching;
+use crate::families::pd::config_path;
 use crate::families::pd::prefix::skip_pd_ctl;
 use crate::families::sql::tables;
 use crate::grammar::not_modelled;
@@ -153,6 +154,7 @@ pub(crate) fn parse_by_grammar(
     if !is_for_pd_ctl && let Some(request) = host::parse_local(words) {
         return request;
     }
+    config_path::remove_section(words)?;
 
     // If a real command that is not simulated matches more words than any row of the grammar, say
     // that it is not simulated instead of misreading the line.

@@ -232,6 +232,13 @@ impl<'a> Words<'a> {
         Some(word)
     }
 
+    /// Replaces the unread word with this `index` by the `texts`, which get its position.
+    pub(crate) fn replace(&mut self, index: usize, texts: &[&'a str]) {
+        let index = self.next + index;
+        let word = self.words[index];
+        self.words.splice(index..=index, texts.iter().map(|text| Word { text, ..word }));
+    }
+
     pub(crate) fn rest_mut(&mut self) -> &mut [Word<'a>] {
         &mut self.words[self.next..]
     }

@@ -133,7 +133,7 @@ fn finish_set(change: PdCommand, words: &Words<'_>) -> Result<Request, ParseErro
 }
 
 /// PD's error for an invalid option or value.
-fn config_error(word: Word<'_>, why: String) -> ParseError {
+pub(super) fn config_error(word: Word<'_>, why: String) -> ParseError {
     word.error(Problem::PdAnswer(format!("Failed to set config: [400] \"{why}\"")))
 }
 
@@ -167,11 +167,14 @@ fn parse_span(words: &mut Words<'_>) -> Result<u64, ParseError> {
     }
 }
 
+/// pd-ctl's answer to `config set` with too few or too many arguments.
+pub(super) fn usage_error(words: &Words<'_>) -> ParseError {
+    words.error_at_end(Problem::Usage { message: None, usage: USAGE.to_owned() })
+}
+
 /// The error for `config set` with a missing, unknown or unsimulated option.
 pub(crate) fn unknown_option_error(words: &Words<'_>) -> ParseError {
-    let Some(option) = words.peek() else {
-        return words.error_at_end(Problem::Usage { message: None, usage: USAGE.to_owned() });
-    };
+    let Some(option) = words.peek() else { return usage_error(words) };
     let is_real = UNSIMULATED_OPTIONS.split(' ').any(|name| name == option.text);
     if is_real {
         option.error(Problem::NotModelled("pd-ctl config show".to_owned()))

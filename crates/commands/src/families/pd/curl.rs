@@ -321,7 +321,6 @@ impl ApiCall<'_> {
         let [(key, value)] = &self.body.entries()?[..] else {
             return Err(self.not_modelled("pd-ctl config set … …"));
         };
-        let key = key.trim_start_matches("schedule.").trim_start_matches("replication.");
         self.parse_as_pd_ctl(&format!("config set {key} {}", value.value))
     }
 

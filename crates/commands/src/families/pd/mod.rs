@@ -8,6 +8,7 @@ pub(crate) mod abbreviations;
 pub(crate) mod admin;
 pub(crate) mod config;
 pub(crate) mod config_change;
+pub(crate) mod config_path;
 pub(crate) mod config_queries;
 pub(crate) mod curl;
 pub(crate) mod members;
