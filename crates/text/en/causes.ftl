@@ -90,6 +90,7 @@ effect-limit-zero = Until you raise `replica-schedule-limit`, PD adds no missing
 effect-few-stores = Each replica of a Region needs a store of its own.
 rule-recovery = Recovery needs a report from each store that it does not give up.
 rule-stalled = No write completes. Heartbeats still pass, so no new leader is elected.
+rule-other-site = With DR Auto-Sync, a write must also reach the other site. It waits until PD lets one site go on alone.
 rule-queries = A query on TiFlash fails if no replica answers, or if one lags for too long. Writes need only TiKV.
 rule-tiflash-replica = A TiFlash replica is a learner in each Region of its table, and serves only once TiDB has counted them all.
 rule-scale-in = A store that is being scaled in becomes a Tombstone once PD has moved all its replicas.

@@ -78,6 +78,7 @@ effect-limit-zero = 在你调高 `replica-schedule-limit` 之前，PD 不会补�
 effect-few-stores = 一个 Region 的每个副本都需要单独的 store。
 rule-recovery = 恢复需要每个未被放弃的 store 都上报。
 rule-stalled = 写入无法完成。心跳仍然畅通，所以也不会选出新的 Leader。
+rule-other-site = 使用 DR Auto-Sync 时，写入还必须到达另一个站点。在 PD 允许一个站点单独提交之前，写入只能等待。
 rule-queries = 没有 TiFlash 副本应答，或有副本落后太久时，TiFlash 上的查询就会失败。写入只需要 TiKV。
 rule-tiflash-replica = 表的一个 TiFlash 副本，由该表每个 Region 的一个 Learner 组成，TiDB 确认全部就绪后才能使用。
 rule-scale-in = 正在缩容的 store 要等 PD 迁走全部副本后，才会变为 Tombstone。

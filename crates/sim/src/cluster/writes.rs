@@ -1,17 +1,19 @@
 //! Whether writes work. The page, the condition `writable` and the judge of exercises all ask here,
-//! and the health rules decide.
+//! and the health rules decide. They know nothing of DR Auto-Sync, whose rule is added here.
 
 use super::Cluster;
 use crate::base::ids::{RegionId, TableId};
 use crate::base::region::Key;
 use crate::base::sorted::SortedMap;
-use crate::health::{Code, Diagnosis};
+use crate::health::quorum::spans_commit_groups;
+use crate::health::{Code, Diagnosis, Facts, LeaderState, gets_entries};
 use crate::proto::event::RecoveryStage;
 use crate::proto::request::ReadFrom;
 
 impl Cluster {
     /// The Regions that take no writes, each with the finding that says why. The caller has to
-    /// check that PD gives timestamps, which a write also needs.
+    /// check that PD gives timestamps, which a write also needs. [`Code::StoreDown`] stands for a
+    /// Region that has its majority, but waits for the other site of DR Auto-Sync.
     pub fn outages(&self) -> SortedMap<RegionId, Code> {
         self.outages_in(&Diagnosis::from_facts(&self.facts()))
     }
@@ -24,6 +26,12 @@ impl Cluster {
         if self.pd.recovery().stage() == RecoveryStage::Finished {
             for region in self.clients.regions_without_route(&self.pd) {
                 outages.entry(region).or_insert(Code::RegionUnreported);
+            }
+        }
+        if self.stores().any(|store| store.replication_state() != 0) {
+            let facts = self.facts_of_regions(self.pd.regions());
+            for region in self.regions_awaiting_other_site(&facts) {
+                outages.entry(region).or_insert(Code::StoreDown);
             }
         }
         outages
@@ -39,5 +47,25 @@ impl Cluster {
         let (start, end) = Key::row_range(table);
         let facts = self.facts_of_regions(self.pd.regions_in(&start, &end));
         Diagnosis::from_facts(&facts).outages().is_empty()
+            && self.regions_awaiting_other_site(&facts).is_empty()
+    }
+
+    /// The Regions among the `facts` whose leader cannot commit, because group commit needs a voter
+    /// at another site.
+    fn regions_awaiting_other_site(&self, facts: &Facts<'_>) -> Vec<RegionId> {
+        let mut regions = Vec::new();
+        for listed in &facts.regions {
+            let region = listed.region;
+            let LeaderState::Elected(store) = listed.leader else { continue };
+            let leader = self.store(store).and_then(|store| store.peer(region.id));
+            let Some(leader) = leader.filter(|leader| leader.uses_group_commit()) else { continue };
+
+            let confirms =
+                |peer| !leader.is_paused_by_dr(peer) && gets_entries(facts, region, store, peer);
+            if !spans_commit_groups(region, |peer| leader.commit_group(peer), confirms) {
+                regions.push(region.id);
+            }
+        }
+        regions
     }
 }

@@ -31,3 +31,4 @@ pub use facts::{
 pub use finding::{CheckSubject, Code, Diagnosis, Health, HealthFinding, Severity};
 pub use losses::MessageLosses;
 pub use quorum::has_pd_majority;
+pub(crate) use rules::gets_entries;

@@ -3,7 +3,7 @@
 
 use crate::base::ids::StoreId;
 use crate::base::region::{Peer, PeerRole, Region};
-use crate::base::sorted::StableSort;
+use crate::base::sorted::{SortedSet, StableSort};
 
 /// How badly dead stores affect a Region's majority.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -49,6 +49,23 @@ pub fn quorum_state(
 /// Whether the peers that answer are enough to elect a leader and to commit.
 pub fn has_majority(region: &Region, is_answering: impl Fn(Peer) -> bool) -> bool {
     voter_configurations(region).all(|voters| missing_votes(voters, &is_answering) == 0)
+}
+
+/// Whether the peers that confirm an entry meet the further condition of group commit: they are in
+/// two groups, unless all voters are in the same one. Failing that, every voter has to confirm.
+/// raft-rs: `majority.rs:committed_index`.
+pub(crate) fn spans_commit_groups(
+    region: &Region,
+    group_of: impl Fn(Peer) -> Option<u64>,
+    confirms: impl Fn(Peer) -> bool,
+) -> bool {
+    voter_configurations(region).all(|voters| {
+        let confirming = voters.clone().filter(|peer| confirms(*peer));
+        let confirming_groups: SortedSet<u64> = confirming.filter_map(&group_of).collect();
+        let all_groups: SortedSet<Option<u64>> = voters.clone().map(&group_of).collect();
+        let is_single_group = all_groups.len() == 1 && !all_groups.contains(&None);
+        confirming_groups.len() > 1 || is_single_group || voters.clone().all(&confirms)
+    })
 }
 
 /// Whether PD can elect a leader while `up` of `all` its members run. Exactly half is too few.

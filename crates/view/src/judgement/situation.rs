@@ -45,6 +45,8 @@ pub enum OutageKind {
     /// It has a leader, which hears a majority, and yet no write completes. Heartbeats still pass,
     /// so no election ends that.
     Stalled,
+    /// It has a leader and a majority, but DR Auto-Sync also needs a voter at the other site.
+    AwaitsOtherSite,
     /// It has a majority, which has yet to elect a leader.
     Election,
     /// Any other finding about the Region.
@@ -140,6 +142,7 @@ impl OutageKind {
             Code::WritesRefused => OutageKind::NoSpace,
             Code::NoLeader if view.matrix.stalled_leader(row).is_some() => OutageKind::Stalled,
             Code::NoLeader => OutageKind::Election,
+            Code::StoreDown => OutageKind::AwaitsOtherSite,
             Code::RegionUnreported => OutageKind::Unreported,
             code => OutageKind::Other(code),
         })

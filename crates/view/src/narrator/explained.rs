@@ -137,6 +137,7 @@ fn rule(harm: &Harm, lang: Lang) -> &'static str {
             OutageKind::NoMajority => "now-no-majority",
             OutageKind::NoSpace => "now-no-space",
             OutageKind::Stalled => "rule-stalled",
+            OutageKind::AwaitsOtherSite => "rule-other-site",
             OutageKind::Election => "now-election",
             OutageKind::Unreported => "now-unreported",
             OutageKind::Other(code) => return code_meaning(code, lang),

@@ -128,7 +128,7 @@ impl Mechanism {
                 OutageKind::NoSpace => Mechanism::DiskSpace,
                 OutageKind::Election => Mechanism::Election,
                 OutageKind::Unreported => Mechanism::Heartbeats,
-                OutageKind::Other(_) => return None,
+                OutageKind::AwaitsOtherSite | OutageKind::Other(_) => return None,
             },
             _ if of_cause.is_some() => return of_cause,
             Harm::Outage(Outage::NoTimestamps) => Mechanism::Timestamps,

@@ -229,7 +229,7 @@ fn unwritable_regions(cluster: &Cluster) -> impl Iterator<Item = (Arc<Region>, R
         let region = cluster.leader_of(id)?.region().clone();
         if matches!(code, Code::NoMajority | Code::NoLeader) {
             Some((region, RemainingService::Nothing))
-        } else if code == Code::WritesRefused {
+        } else if matches!(code, Code::WritesRefused | Code::StoreDown) {
             Some((region, RemainingService::Reads))
         } else {
             None

@@ -9,6 +9,7 @@ mod notes;
 mod regions;
 mod replicas;
 
+pub(crate) use self::regions::gets_entries;
 use super::facts::{Facts, RegionFacts};
 use super::finding::Code;
 use super::log::LogMatch;

@@ -118,7 +118,12 @@ fn can_lead(cluster: &Facts<'_>, region: &Region, leader: StoreId) -> bool {
 }
 
 /// Whether a peer receives and confirms the log entries of the `leader` store, as far as is known.
-fn gets_entries(cluster: &Facts<'_>, region: &Region, leader: StoreId, peer: Peer) -> bool {
+pub(crate) fn gets_entries(
+    cluster: &Facts<'_>,
+    region: &Region,
+    leader: StoreId,
+    peer: Peer,
+) -> bool {
     is_reachable(cluster, region, leader, peer)
         && !cluster.message_losses.drops_entries(region.id, leader, peer.store)
 }

@@ -30,7 +30,7 @@ pub(super) struct PeerReplication {
 
 impl Store {
     /// The id of the DR Auto-Sync state that the store is in, for its heartbeats; 0 for none.
-    pub(super) fn replication_state(&self) -> u64 {
+    pub(crate) fn replication_state(&self) -> u64 {
         self.replication.as_ref().map_or(0, |status| status.state_id)
     }
 
@@ -113,6 +113,23 @@ impl PeerFsm {
             node.raft.clear_commit_group();
             node.raft.assign_commit_groups(&groups);
         });
+    }
+
+    /// Whether an entry needs a voter in a second data centre, besides a majority.
+    pub(crate) fn uses_group_commit(&self) -> bool {
+        self.node.raft.group_commit()
+    }
+
+    /// The data centre in which raft-rs counts a member; `None` if its store lacks the label.
+    pub(crate) fn commit_group(&self, peer: Peer) -> Option<u64> {
+        let group = self.node.raft.prs().get(peer.id.0)?.commit_group_id;
+        if group == 0 { None } else { Some(group) }
+    }
+
+    /// Whether PD's status forbids messages to a member's store.
+    pub(crate) fn is_paused_by_dr(&self, peer: Peer) -> bool {
+        let Some(status) = &self.replication.status else { return false };
+        !status.available_stores.is_empty() && !status.available_stores.contains(&peer.store)
     }
 
     /// Whether the leader has yet to see that each data centre has all committed entries. It does

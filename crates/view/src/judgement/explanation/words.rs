@@ -47,7 +47,9 @@ impl Harm {
             Harm::Outage(Outage::Regions(FailingRegions { kind, count, .. })) => match kind {
                 OutageKind::NoMajority => text!(lang, "verdict-no-majority", count),
                 OutageKind::NoSpace => text!(lang, "verdict-no-space", count),
-                OutageKind::Stalled => text!(lang, "verdict-stalled", count),
+                OutageKind::Stalled | OutageKind::AwaitsOtherSite => {
+                    text!(lang, "verdict-stalled", count)
+                }
                 OutageKind::Election => text!(lang, "verdict-no-leader", count),
                 OutageKind::Other(code) => code_name(*code, lang).to_owned(),
                 OutageKind::Unreported => text!(lang, "verdict-unreported", count),
