@@ -105,7 +105,7 @@ pub struct Snapshot {
     pub tiflash_tables_from_rules: BTreeSet<TableId>,
     /// The `LOCATION LABELS` of the tables that have any.
     pub tiflash_labels: BTreeMap<TableId, Vec<String>>,
-    /// Whether an uncut result of `information_schema.tiflash_replica` was read.
+    /// Whether a result of `information_schema.tiflash_replica` is known to have all its rows.
     pub has_tiflash_replicas: bool,
     /// The progress of each table in that result, by the row's `TABLE_ID`.
     pub tiflash_progress: BTreeMap<TableId, TiflashProgress>,

@@ -264,6 +264,34 @@ fn an_empty_list_of_regions_is_an_outage_only_if_the_stores_have_none() {
 }
 
 #[test]
+fn a_list_of_tiflash_replicas_without_a_closing_line_may_lack_rows() {
+    let mut situation = sound();
+    let boxed = type_line(&mut situation.run, "SELECT * FROM information_schema.tiflash_replica;");
+    let rows = boxed.lines().filter(|line| line.starts_with('|'));
+    let csv: String = rows
+        .map(|row| {
+            row.trim_matches('|').split('|').map(str::trim).collect::<Vec<_>>().join(",") + "\n"
+        })
+        .collect();
+    let with = |replicas: &str| {
+        let mut situation = sound();
+        situation.files.retain(|(_, text)| !text.contains("REPLICA_COUNT"));
+        situation.with("replicas", replicas)
+    };
+
+    assert_eq!(with(&boxed).without("rules.json").health(), Health::Healthy);
+    for unproven in [with(&csv).without("rules.json"), with(&csv).without("rules.json").masked()] {
+        assert_eq!(unproven.health(), Health::Unknown);
+        assert_says(&unproven, "the placement rules (needed for a verdict)");
+    }
+
+    assert_eq!(with(&csv).health(), Health::Healthy);
+    assert!(with(&csv).short().contains("further rows of `tiflash_replica`"));
+    let header = csv.split_inclusive('\n').next().expect("it has a header");
+    assert!(!with(header).printed().contains(Code::LeftoverRule.name()));
+}
+
+#[test]
 fn no_missing_row_of_peers_invents_an_outage() {
     let mut situation = Situation::after(THREE, "stop store 1; wait 2m");
     let [stores, ranges, peers] = ["store_status", "region_status", "region_peers"].map(|table| {

@@ -131,7 +131,8 @@ fn a_tiflash_rule_is_left_over_only_if_no_listed_table_can_own_it() {
     let listing = |rows: &str| {
         let header = "TABLE_SCHEMA\tTABLE_NAME\tTABLE_ID\tREPLICA_COUNT\n";
         let without_names = sound().without("tiflash_replica.txt").without("names.txt");
-        without_names.with("tiflash_replica.txt", &format!("{header}{rows}"))
+        let count = rows.lines().count();
+        without_names.with("tiflash_replica.txt", &format!("{header}{rows}{count} rows in set\n"))
     };
     assert!(listing("").short().contains("tiflash/table-45-r"));
     assert!(listing("").masked().short().contains("tiflash/table-45-r"));

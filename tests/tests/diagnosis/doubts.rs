@@ -127,7 +127,8 @@ fn an_old_log_is_not_checked_and_its_faults_count() {
     assert_eq!(old.health(), Health::Healthy);
     assert!(old.short().contains(NOT_CHECKED), "{}", old.short());
     let files = operator::read(&old.files);
-    assert_eq!(check_safety(&report(&files), STOP).not_checked[0].code(), "old-logs");
+    let not_checked = check_safety(&report(&files), STOP).not_checked;
+    assert!(not_checked.iter().any(|subject| subject.code() == "old-logs"), "{not_checked:?}");
     assert!(old.masked().short().contains("newer logs (file 1 ended"));
 
     assert!(!later().with("tikv.log", &log(&[(2, READY)])).short().contains("Not checked"));

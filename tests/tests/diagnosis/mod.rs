@@ -59,6 +59,7 @@ mod script_results;
 mod script_retries;
 mod script_trials;
 mod versions;
+mod side_effects;
 mod situation;
 mod waiting;
 mod whole_lists;

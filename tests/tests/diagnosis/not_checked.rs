@@ -42,13 +42,17 @@ fn answer(situation: &Situation, command: &str) -> String {
 fn each_command_names_what_no_file_shows() {
     let cluster = complete();
     for (command, expected) in [
-        ("tiup cluster stop prod -N tikv-1:20160", "safe []"),
-        ("tiup cluster:v1.16.5 stop prod -N tikv-1:20160", "safe [tool-version]"),
-        ("tiup cluster patch prod a.tar.gz -R tikv", "safe [package]"),
+        ("tiup cluster stop prod -N tikv-1:20160", "safe [follower-links]"),
+        ("stop store 6", "safe []"),
+        ("tiup cluster:v1.16.5 stop prod -N tikv-1:20160", "safe [tool-version, follower-links]"),
+        ("tiup cluster patch prod a.tar.gz -R tikv", "safe [package, follower-links]"),
         ("tiup cluster patch prod a.tar.gz -R tikv --offline", "safe [package]"),
-        ("tiup cluster upgrade prod v8.5.8", "safe [release-notes, tidb-servers]"),
+        ("tiup cluster upgrade prod v8.5.8", "safe [release-notes, tidb-servers, follower-links]"),
         ("tiup cluster upgrade prod v8.5.1", "unsafe []"),
-        ("tiup cluster reload prod -R tikv,tidb", "safe [new-configuration, tidb-servers]"),
+        (
+            "tiup cluster reload prod -R tikv,tidb",
+            "safe [new-configuration, tidb-servers, follower-links]",
+        ),
         ("ALTER TABLE shop.items SET TIFLASH REPLICA 1", "safe [table-definition, store-load]"),
     ] {
         assert_eq!(answer(&cluster, command), expected, "{command}");
@@ -58,9 +62,9 @@ fn each_command_names_what_no_file_shows() {
 #[test]
 fn a_missing_file_is_named_only_where_it_matters() {
     let no_settings = complete().without("config.json");
-    assert_eq!(answer(&no_settings, RELOAD), "safe [new-configuration, settings]");
+    assert_eq!(answer(&no_settings, RELOAD), "safe [new-configuration, follower-links, settings]");
     assert_eq!(answer(&no_settings, "pd-ctl store delete 5"), "safe [store-load, settings]");
-    assert_eq!(answer(&no_settings, "stop store 5"), "safe []");
+    assert_eq!(answer(&no_settings, "stop store 5"), "safe [follower-links]");
 
     let no_rules = complete().without("rules.json");
     let add_replica = "ALTER TABLE shop.items SET TIFLASH REPLICA 1";
@@ -70,7 +74,10 @@ fn a_missing_file_is_named_only_where_it_matters() {
     );
 
     let no_schedulers = complete().without("scheduler.json").without("evict-leader.json");
-    assert_eq!(answer(&no_schedulers, RELOAD), "safe [new-configuration, schedulers]");
+    assert_eq!(
+        answer(&no_schedulers, RELOAD),
+        "safe [new-configuration, follower-links, schedulers]"
+    );
     for (file, code) in [
         ("display.txt", "cluster-name"),
         ("paused.json", "paused-schedulers"),
@@ -78,7 +85,7 @@ fn a_missing_file_is_named_only_where_it_matters() {
     ] {
         assert_eq!(
             answer(&complete().without(file), RELOAD),
-            format!("safe [new-configuration, {code}]")
+            format!("safe [new-configuration, follower-links, {code}]")
         );
     }
 }

@@ -28,7 +28,10 @@ fn saved_forms_give_what_the_clean_files_give() {
     assert_eq!(summary(&saved("stores.csv region.json")), summary(&clean));
     assert_eq!(summary(&saved("tables-gbk.txt")), "table 101 shop.orders\ntable 102 shop.订单明细");
     assert_eq!(saved("tables-gbk.txt"), saved("tables.md"));
-    assert_eq!(saved("tiflash_replica.csv"), saved("tiflash_replica-rows.json"));
+    // Unlike the CSV, the JSON shows that no row is missing.
+    let mut from_json = saved("tiflash_replica-rows.json");
+    assert!(std::mem::take(&mut from_json.has_tiflash_replicas));
+    assert_eq!(saved("tiflash_replica.csv"), from_json);
     assert_eq!(saved("tiflash_replica.csv").tiflash_replicas, [(TableId(101), 2)].into());
     let shown = saved("store.json region.json display.txt");
     assert!(shown.problems.is_empty() && shown.stores.values().all(|store| store.node.is_some()));
@@ -135,7 +138,8 @@ fn csv_from_spreadsheets_and_editors_is_read() {
     let clean = "TABLE_SCHEMA,TABLE_NAME,TABLE_ID,REPLICA_COUNT,AVAILABLE,PROGRESS\n\
         shop,\"a,b\",45,2,0,0.25\n";
     let expected = read(&[("it", clean.as_bytes())]);
-    assert!(expected.has_tiflash_replicas && expected.table_names[&TableId(45)] == "shop.a,b");
+    assert_eq!(expected.tiflash_replicas[&TableId(45)], 2);
+    assert_eq!(expected.table_names[&TableId(45)], "shop.a,b");
     for text in [
         clean.replace('\n', "\r"),
         clean.replace('\n', ",\n"),

@@ -108,7 +108,8 @@ fn an_empty_answer_needs_its_question() {
             false,
             false,
         ),
-        ("it", "TABLE_ID,REPLICA_COUNT\n", false, true),
+        ("it", "TABLE_ID,REPLICA_COUNT\n45,1\n1 row in set\n", false, true),
+        ("it", "TABLE_ID,REPLICA_COUNT\n", false, false),
         ("it", "TABLE_ID,REPLICA_COUNT", false, false),
         ("it", "SELECT\n  TABLE_ID, REPLICA_COUNT\nFROM tiflash_replica;\n", false, false),
     ] {

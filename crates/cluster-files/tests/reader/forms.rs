@@ -28,7 +28,7 @@ fn sql_in_any_form_and_order_gives_the_snapshot_of_pd_ctl() {
         let mut texts = results.map(|rows| saved::printed(&rows, FORMS[prng.below(FORMS.len())]));
         shuffle(&mut texts, &mut prng);
         let files = texts.each_ref().map(|text| saved::encoded(text, &mut prng));
-        let found = match prng.below(4) {
+        let mut found = match prng.below(4) {
             0 => read_all(&[saved::encoded(&texts.concat(), &mut prng)]),
             1 => {
                 read_all(&[saved::packed(&files.each_ref().map(|it| ("a/b", &it[..])), &mut prng)])
@@ -36,6 +36,8 @@ fn sql_in_any_form_and_order_gives_the_snapshot_of_pd_ctl() {
             2 => read_all(&files.map(|bytes| saved::gzip(&bytes))),
             _ => read_all(&files),
         };
+        // Only some forms show that `tiflash_replica` has all its rows.
+        found.has_tiflash_replicas = true;
         assert!(found == expected, "seed {seed}\n{}\n{:?}", texts.concat(), found.problems);
     }
 }
@@ -186,11 +188,8 @@ mod slow {
                         files[which] = part;
                         let cut = read_all(&files);
                         assert!(!cut.is_complete() || members(&cut) == members(&whole), "{part}");
-                        // Only these forms have an end that shows whether rows are missing.
-                        let has_end =
-                            matches!(form, Form::Boxed | Form::JsonRows | Form::JsonByQuery);
                         let is_whole = cut.tiflash_replicas == whole.tiflash_replicas;
-                        assert!(!cut.has_tiflash_replicas || is_whole || !has_end, "{part}");
+                        assert!(!cut.has_tiflash_replicas || is_whole, "{part}");
                     }
                 }
             }

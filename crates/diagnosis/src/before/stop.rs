@@ -3,13 +3,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use sim::health::StoreFacts;
+use sim::health::{LeaderState, StoreFacts};
 use sim::region::{Peer, PeerRole};
 use sim::store::Engine;
 use sim::{RegionId, StoreId};
 use text::{short_list, text};
 
-use super::{NO_REGIONS, Safety, SafetyCheck};
+use super::{NO_REGIONS, Safety, SafetyCheck, Unchecked};
 use crate::facts::stop_harm::{StopHarm, harm_to_region, harms_by_single_store, is_healthy};
 
 /// Checks a command that stops all `stores` at the same time.
@@ -25,6 +25,7 @@ pub(super) fn check_stop(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
     }
     check_last_tikv(check, stores);
     check_unreported_regions(check, stores);
+    mention_follower_links(check, stores);
 
     // This reason is dropped from the verdict if there is a worse one.
     let text = text!(check.lang, "before-keeps-majority", stores = check.describe_stores(stores));
@@ -49,6 +50,7 @@ pub(super) fn check_rolling_restart(check: &mut SafetyCheck<'_>, stores: &[Store
         check_last_tikv(check, &[*store]);
     }
     check_unreported_regions(check, stores);
+    mention_follower_links(check, stores);
 
     // This reason is dropped from the verdict if there is a worse one.
     let text =
@@ -86,6 +88,16 @@ fn check_unreported_regions(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
     if !ids.is_empty() {
         let text = text!(check.lang, "before-unreported", regions = short_list(check.lang, &ids));
         check.add_reason_about(Safety::Unknown, text, stores, &ids);
+    }
+}
+
+/// Lists the links between followers as not checked, if one of the `stores` leads a Region.
+fn mention_follower_links(check: &mut SafetyCheck<'_>, stores: &[StoreId]) {
+    let stops_leader = check.facts.regions.iter().any(
+        |region| matches!(region.leader, LeaderState::Reported(store) if stores.contains(&store)),
+    );
+    if stops_leader {
+        check.not_checked.insert(Unchecked::FollowerLinks);
     }
 }
 

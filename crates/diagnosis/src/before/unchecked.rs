@@ -17,6 +17,9 @@ pub enum Unchecked {
     TidbOperator,
     /// The filters of PD's `SelectStoreToAdd` that hold a store back only for a while.
     StoreLoad,
+    /// Whether the followers of a leader that stops can reach each other to elect the next one. PD
+    /// only hears from leaders, which report their own links.
+    FollowerLinks,
 
     // The following are missing inputs.
     ClusterName,
@@ -65,6 +68,7 @@ impl Unchecked {
             Self::PdMembers => ("pd-members", "unseen-pd-members"),
             Self::Settings => ("settings", "unseen-settings"),
             Self::StoreLoad => ("store-load", "unseen-store-load"),
+            Self::FollowerLinks => ("follower-links", "unseen-follower-links"),
             Self::PlacementRules => ("placement-rules", "unseen-placement-rules"),
             Self::PdVersion => ("pd-version", "unseen-pd-version"),
             Self::Schedulers => ("schedulers", "unseen-schedulers"),

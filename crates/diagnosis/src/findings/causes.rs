@@ -75,6 +75,11 @@ pub enum Cause {
     CannotReachPd,
     NoHeartbeatSince(Vec<StoreId>),
 
+    // What a fault of stores does to Regions that have their majority.
+    DrAutoSyncMayStall,
+    LostIsolation { label: String, locations: Vec<String>, regions: usize },
+    NoRoomToIsolate(Vec<StoreId>),
+
     // Lost majorities, and recoveries.
     MayStillServe,
     MaybeStaleRegion,
@@ -293,6 +298,14 @@ impl Cause {
             Self::CannotReachPd => text!(lang, "cause-pd-works"),
             Self::NoHeartbeatSince(stores) => {
                 text!(lang, "cause-no-heartbeat-since", stores = wording.stores(stores))
+            }
+            Self::DrAutoSyncMayStall => text!(lang, "cause-dr-auto-sync"),
+            Self::LostIsolation { label, locations, regions } => {
+                let locations = short_list(lang, locations);
+                text!(lang, "cause-lost-isolation", label, locations, count = regions)
+            }
+            Self::NoRoomToIsolate(stores) => {
+                text!(lang, "cause-no-room-to-isolate", stores = wording.stores(stores))
             }
             Self::MayStillServe => text!(lang, "cause-may-serve"),
             Self::MaybeStaleRegion => text!(lang, "cause-maybe-stale"),

@@ -40,7 +40,7 @@ use self::regions::{key_gaps, outages, recovery_damage, replicas};
 use self::stores::rebuild::RebuildOutlook;
 use self::stores::{
     disks, down_nodes, failed_starts, given_up_stores, lack_of_room, network, rebuild,
-    refused_starts, silent_stores, states, unusable_stores,
+    refused_starts, side_effects, silent_stores, states, unusable_stores,
 };
 use self::tiflash::stages::ReplicaStages;
 use self::tiflash::{compute_nodes, missing_tiflash};
@@ -273,11 +273,12 @@ impl<'a> ExplainContext<'a> {
     pub(crate) fn explain_all(self) -> Vec<Finding> {
         let explain = |observation: &HealthFinding| {
             // Only files show this damage. Explaining it here keeps its code out of the lab.
-            let finding = if observation.code == Code::RecoveryDamage {
+            let mut finding = if observation.code == Code::RecoveryDamage {
                 self.build_finding(observation, recovery_damage::explain(self.snapshot))
             } else {
                 self.explain_without_evidence(observation)
             };
+            finding.causes.extend(side_effects::causes(self, observation));
             Finding {
                 evidence: evidence::collect_evidence(self, observation),
                 rebuild: rebuild::outlook(self, observation),

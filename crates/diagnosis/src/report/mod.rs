@@ -107,7 +107,7 @@ pub struct Report<'a> {
     pub muted: Vec<Code>,
 }
 
-/// A subject that could not be checked because its file is missing.
+/// A subject that could not be checked, mostly because its file is missing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct UncheckedSubject {
     pub subject: CheckSubject,
@@ -522,6 +522,17 @@ fn unchecked_subjects(
     if !snapshot.old_logs.is_empty() {
         subjects.insert(CheckSubject::Logs, false);
     }
+    if may_lack_tiflash_rows(snapshot) {
+        // The same query may give the same rows again, but the placement rules name every table
+        // whose TiFlash replicas PD keeps.
+        let was_essential = subjects.insert(CheckSubject::Tiflash, false) == Some(true);
+        if was_essential {
+            subjects.insert(CheckSubject::Placement, true);
+        }
+    }
+    if snapshot.config.is_dr_auto_sync == Some(true) {
+        subjects.insert(CheckSubject::DrAutoSync, false);
+    }
     if !missing.needs_regions {
         subjects.remove(&CheckSubject::Regions);
     }
@@ -529,6 +540,13 @@ fn unchecked_subjects(
         .into_iter()
         .map(|(subject, is_essential)| UncheckedSubject { subject, is_essential })
         .collect()
+}
+
+/// Whether the files have rows of `tiflash_replica`, but do not show that those are all.
+fn may_lack_tiflash_rows(snapshot: &Snapshot) -> bool {
+    let mut tables = snapshot.tiflash_replicas.keys();
+    !snapshot.has_tiflash_replicas
+        && tables.any(|table| !snapshot.tiflash_tables_from_rules.contains(table))
 }
 
 /// The given-up stores of which neither PD nor a log shows whether they run.
@@ -569,6 +587,7 @@ impl UncheckedSubject {
         let name = lang.text(match self.subject {
             CheckSubject::Stores => "subject-stores",
             CheckSubject::Regions => "subject-regions",
+            CheckSubject::Tiflash if may_lack_tiflash_rows(snapshot) => "subject-tiflash-rows",
             CheckSubject::Tiflash => "subject-tiflash",
             CheckSubject::Placement => "subject-placement",
             CheckSubject::Disks => "subject-disks",
@@ -576,6 +595,7 @@ impl UncheckedSubject {
             CheckSubject::Schedulers => "subject-schedulers",
             CheckSubject::PdMembers => "subject-pd-members",
             CheckSubject::Logs => "subject-logs",
+            CheckSubject::DrAutoSync => "subject-dr-auto-sync",
         });
         name.to_owned()
     }
@@ -598,6 +618,9 @@ impl UncheckedSubject {
         let name = lang.text(match self.subject {
             CheckSubject::Stores if !snapshot.stores.is_empty() => "short-subject-all-stores",
             CheckSubject::Regions if !snapshot.regions.is_empty() => "short-subject-all-regions",
+            CheckSubject::Tiflash if may_lack_tiflash_rows(snapshot) => {
+                "short-subject-tiflash-rows"
+            }
             CheckSubject::Logs if has_logs => "short-subject-tikv-logs",
             CheckSubject::Stores => "short-subject-stores",
             CheckSubject::Regions => "short-subject-regions",
@@ -608,6 +631,7 @@ impl UncheckedSubject {
             CheckSubject::Schedulers => "short-subject-schedulers",
             CheckSubject::PdMembers => "short-subject-pd-members",
             CheckSubject::Logs => "short-subject-logs",
+            CheckSubject::DrAutoSync => "short-subject-dr-auto-sync",
         });
         name.to_owned()
     }
@@ -630,6 +654,9 @@ impl UncheckedSubject {
             CheckSubject::Schedulers => "pd-ctl scheduler show",
             CheckSubject::PdMembers => "pd-ctl health",
             CheckSubject::Logs => "tail -n 10000 tikv.log",
+            CheckSubject::DrAutoSync => {
+                "curl http://PD_HOST:2379/pd/api/v1/replication_mode/status"
+            }
         }
     }
 }

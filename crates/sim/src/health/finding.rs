@@ -231,6 +231,8 @@ pub enum CheckSubject {
     PdMembers,
     /// The logs, which alone show failing address lookups.
     Logs,
+    /// The state of DR Auto-Sync, in a cluster that uses it. No rule judges that.
+    DrAutoSync,
 }
 
 /// All cases with one code, and the stores, Regions and tables that they concern.
@@ -297,6 +299,7 @@ impl CheckSubject {
             CheckSubject::Schedulers => "schedulers",
             CheckSubject::PdMembers => "pd-members",
             CheckSubject::Logs => "logs",
+            CheckSubject::DrAutoSync => "dr-auto-sync",
         }
     }
 }

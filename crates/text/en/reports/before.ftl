@@ -90,6 +90,7 @@ unseen-settings = PD’s settings (add the output of `pd-ctl config show`)
 unseen-pd-version = PD’s release (add the output of `pd-ctl member`)
 unseen-placement-rules = the placement rules and their groups (add the output of `pd-ctl config placement-rules rule-bundle load --out=""`)
 unseen-store-load = delays at the receiving stores (store limits, a busy state, many snapshots or pending peers)
+unseen-follower-links = whether the remaining stores can reach each other to elect new leaders
 unseen-schedulers = PD’s schedulers (add the output of `pd-ctl scheduler show`)
 unseen-paused-schedulers = paused schedulers (add the output of `pd-ctl scheduler show --status paused`)
 unseen-slow-store-eviction = whether PD keeps leaders off a slow store

@@ -57,11 +57,13 @@ severity-note = Note
 subject-stores = the stores and their states
 subject-regions = the Regions with their members
 subject-tiflash = the TiFlash replicas that tables ask for
+subject-tiflash-rows = further rows of `tiflash_replica`. Only an unfiltered result with a closing line shows that it has all rows, so save it with `mysql -t` rather than as CSV
 subject-placement = the placement rules
 subject-disks = disk space
 subject-limits = the schedule limits
 subject-schedulers = the schedulers
 subject-logs = address lookups and connections, which only TiKV’s logs show
+subject-dr-auto-sync = DR Auto-Sync, which the cluster uses. RegionScope does not judge its state, so read that yourself
 subject-old-logs = newer logs ({ $files } ended over ten minutes before PD’s answers)
 
 subject-pd-members = PD’s own members
@@ -159,6 +161,12 @@ cause-few-stores = Too few { $engine } stores: each replica needs a store of its
 cause-constraints = Rule { $rule } asks for { $count } replicas on stores with { $constraints }, and too few stores meet these constraints
 cause-isolation = Rule { $rule } has `isolation-level` { $level }: each of its { $count } replicas needs a { $level } of its own, and no other { $level } has a store that can take one
 cause-low-space = The only stores that could take the replicas are past `low-space-ratio`: { $stores }
+cause-dr-auto-sync = The cluster uses DR Auto-Sync, so a majority may not be enough. If a Region has lost all its voters at one site, its writes wait until PD has switched to the state `async`
+cause-lost-isolation = { $count ->
+    [one] One Region now has
+   *[other] { $count } Regions now have
+} too many voters in one `{ $label }`. Losing any of these would cost a majority: { $locations }
+cause-no-room-to-isolate = PD cannot spread those voters to these stores, because they are past `low-space-ratio`: { $stores }
 cause-likely-low-space = The scale-in may be stuck for lack of space. It needs the following stores, which are past `low-space-ratio` and so get only a few Regions: { $stores }
 cause-no-room = The remaining data does not fit. About { $needed } GiB can go only to these stores: { $stores }. They have room for { $room } GiB below `low-space-ratio`, and PD keeps filling them. New stores must be large enough for the rest
 cause-checker = There is a store that meets rule { $rule }, but PD’s rule checker in this release does not choose that store ({ $issues })

@@ -84,6 +84,7 @@ unseen-settings = PD 的配置（请补充 `pd-ctl config show` 的输出）
 unseen-pd-version = PD 的版本（请提供 `pd-ctl member` 的输出）
 unseen-placement-rules = 放置规则及其规则组（请提供 `pd-ctl config placement-rules rule-bundle load --out=""` 的输出）
 unseen-store-load = 接收方 store 造成的延迟（store limit、繁忙状态、快照或 pending peer 过多）
+unseen-follower-links = 其余 store 之间是否互通，能否选出新的 leader
 unseen-schedulers = PD 的调度器（请补充 `pd-ctl scheduler show` 的输出）
 unseen-paused-schedulers = 已暂停的调度器（请补充 `pd-ctl scheduler show --status paused` 的输出）
 unseen-slow-store-eviction = PD 是否正在驱逐慢 store 上的 Leader

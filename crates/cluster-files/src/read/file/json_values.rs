@@ -508,7 +508,8 @@ impl FileParser<'_> {
         }
 
         self.current_answer.has_rows = true;
-        self.note_tiflash_replica_result(row);
+        // A row outside any list is one of JSON Lines, which has no closing bracket.
+        self.note_tiflash_replica_result(row, !value.is_outermost());
         let has_cut_member = complete_members().count() < value.children().count();
         if !value.is_complete() || !value.has_beginning() || has_cut_member {
             self.note_cut(value.line());

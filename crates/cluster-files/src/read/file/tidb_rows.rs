@@ -92,30 +92,32 @@ impl FileParser<'_> {
                 Some(kind) => self.note_unreadable(kind.list_kind(), line),
                 None => self.note_unused(ContentKind::Table),
             },
-            TableEvent::End { header, is_complete } => {
+            TableEvent::End { header, is_complete, has_closing_line } => {
                 match SqlResultKind::from_columns(header) {
                     Some(kind) if !is_complete => {
                         self.current_list = Some(kind.list_kind());
                         self.note_cut(line);
                     }
-                    Some(_) => self.note_tiflash_replica_result(header),
+                    Some(_) => self.note_tiflash_replica_result(header, has_closing_line),
                     None => self.note_unused(ContentKind::Table),
                 }
-                // Even a `tiflash_replica` without rows is of use: no table has replicas.
-                self.is_used |= self.has_tiflash_replicas;
             }
         }
     }
 
     /// Notes whether these columns are those of an unfiltered result of `tiflash_replica`. Whether
-    /// the result is complete is known only at the end of the file.
-    pub(crate) fn note_tiflash_replica_result(&mut self, row: PrintedRow<'_>) {
-        self.has_tiflash_replicas |= row.has_column("TABLE_ID")
+    /// the result is complete is known only at the end of the file, and only if its form
+    /// `shows_end`: no other answer tells how many rows it has.
+    pub(crate) fn note_tiflash_replica_result(&mut self, row: PrintedRow<'_>, shows_end: bool) {
+        let is_result = row.has_column("TABLE_ID")
             && row.has_column("REPLICA_COUNT")
             && !self.origin.is_filtered_query()
             // A masked file has these columns even if the original input had no such result. It is
             // recognised by `PARTITION_NAME`, which TiDB's `tiflash_replica` lacks.
             && !row.has_column("PARTITION_NAME");
+        // A result without rows is no unknown content.
+        self.is_used |= is_result;
+        self.has_tiflash_replicas |= is_result && shows_end;
     }
 
     /// Adds what a row's columns give, or notes that it is cut or unreadable. Returns whether it

@@ -218,6 +218,8 @@ fn parse_config(value: Value<'_>) -> Config {
     let mode = value
         .get("replication-mode")
         .map(|section| section.get("replication-mode").unwrap_or(section));
+    // The answer of `replication_mode/status` has the mode beside the state of DR Auto-Sync.
+    let mode = mode.or_else(|| value.get("dr-auto-sync").and(value.get("mode")));
 
     Config {
         is_dr_auto_sync: mode.and_then(Value::string).map(|mode| mode == "dr-auto-sync"),

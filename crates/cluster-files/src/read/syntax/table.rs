@@ -94,6 +94,9 @@ pub(crate) enum TableEvent<'a> {
     End {
         header: PrintedRow<'a>,
         is_complete: bool,
+        /// Whether a border or a count follows the last row. Without one, a table that was cut
+        /// between two rows looks complete.
+        has_closing_line: bool,
     },
 }
 
@@ -258,8 +261,10 @@ impl TableParser {
         // The client's row count is better evidence than the format, if there is one.
         let is_complete =
             !self.is_cut && row_count.map_or(has_end, |count| count == self.row_count);
+        let has_closing_line =
+            row_count.is_some() || matches!(self.format, TableFormat::Drawn { is_boxed: true, .. });
         let header = PrintedRow { columns: &self.columns, cells: &[] };
-        emit(TableEvent::End { header, is_complete });
+        emit(TableEvent::End { header, is_complete, has_closing_line });
         *self = TableParser::default();
     }
 

@@ -12,6 +12,7 @@ pub(crate) mod readmit;
 pub mod rebuild;
 pub(crate) mod refused_starts;
 pub(crate) mod shortfalls;
+pub(crate) mod side_effects;
 pub(crate) mod silent_stores;
 pub(crate) mod states;
 pub(crate) mod unusable_stores;
