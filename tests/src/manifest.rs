@@ -13,7 +13,7 @@ pub const MANIFEST: &str = "manifest.toml";
 
 /// Each kind of entry, with its keys besides `from` and `expect`. Any other word is refused, so
 /// that a misspelled entry cannot go untested.
-const KINDS: [(&str, &[&str]); 21] = [
+const KINDS: [(&str, &[&str]); 22] = [
     // tests/tests/saved/compat.rs
     ("scenario", &[]),
     ("run", &["copy"]),
@@ -36,6 +36,7 @@ const KINDS: [(&str, &[&str]); 21] = [
     ("learner", &["course", "name"]),
     ("trainer", &["course", "session", "saved_table"]),
     ("own_texts", &["files", "editor"]),
+    ("platform_visit", &["course", "storage"]),
     // tests/tests/browser/compat.rs
     ("page", &["session"]),
     // Files that a test of one migration or of one subcommand reads by name.

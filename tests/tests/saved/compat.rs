@@ -13,12 +13,16 @@ use tests::manifest::{self, MANIFEST, Manifest, check_each, differences, fixture
 use view::export::summary::ClusterSummary;
 
 /// Opens a run file, or the link in a line of another file.
-fn open_run(commit: &str, name: &str) -> Result<SavedRun> {
+fn open(commit: &str, name: &str) -> Result<OpenedRun> {
     let text = fixture(commit, name);
     if name.ends_with(".scn") {
-        return Ok(SavedRun::from_file(name, &text)?);
+        return Ok(OpenedRun::from_file(name, &text)?);
     }
-    Ok(OpenedRun::from_address(&text).context("the line is no link")?.expect(name).saved)
+    Ok(OpenedRun::from_address(&text).context("the line is no link")?.expect(name))
+}
+
+fn open_run(commit: &str, name: &str) -> Result<SavedRun> {
+    Ok(open(commit, name)?.saved)
 }
 
 /// Plays a run up to the moment that it shows.
@@ -177,8 +181,10 @@ fn scenario_files_open_whole() {
 #[test]
 fn runs_open_and_equal_their_copies() {
     check_each("run", |entry| {
-        let run = open_run(&entry.commit, &entry.from)?;
+        let OpenedRun { saved: run, screen, .. } = open(&entry.commit, &entry.from)?;
         let mut facts = scenario_facts(&run.scenario);
+        facts["view"] = json!(screen.view);
+        facts["screen"] = json!(screen.to_string());
         facts["names_a_moment"] = json!(run.viewed_at.is_some());
         if let Some(last) = run.record.inputs.last()
             && let RunInput::StartStep(index) = last.action

@@ -3,7 +3,7 @@
 
 use std::convert::Infallible;
 
-use course::ProgressStatus;
+use course::{Course, ProgressStatus, stable_hash};
 use serde_json::{Value, json};
 use view::words::clock::Elapsed;
 
@@ -15,6 +15,7 @@ use super::*;
 use crate::choices::classroom::CoursePage;
 use crate::choices::classroom::answers::ReplayBudget;
 use crate::choices::classroom::hand_in_all::HandInAllMsg;
+use crate::choices::classroom::package::Enrollment;
 use crate::choices::classroom::progress::ProgressMsg;
 use crate::choices::classroom::trainer::TrainerMsg;
 
@@ -201,6 +202,50 @@ fn progress_opens_from_storage_and_from_its_file() {
             "begun": with_status(ProgressStatus::Begun),
             "drills": drills.collect::<Value>(),
         })
+    });
+}
+
+/// The keys that a SCORM package has stored below `prefix`, as its page sees them.
+fn package_storage(storage: &str, prefix: &str) -> MemoryArea {
+    let all: serde_json::Map<String, Value> = serde_json::from_str(storage).expect("it is JSON");
+    let own =
+        all.iter().filter_map(|(key, value)| Some((key.strip_prefix(prefix)?, value.clone())));
+    MemoryArea::from_json(&own.collect::<Value>().to_string())
+}
+
+#[test]
+fn a_learning_platform_gets_its_results_back_and_the_student_the_runs() {
+    check_each("platform_visit", |entry| {
+        let cmi: Value = serde_json::from_str(&entry.text()).expect("it is JSON");
+        let value = |name: &str| cmi[name].as_str().expect("the platform has it").to_owned();
+        let suspend_data = value("cmi.suspend_data");
+        let (attempt, record) = suspend_data.split_once(';').expect("it names its attempt");
+        let course_file = entry.text_of("course").unwrap_or_default();
+
+        let mut model = opened("", "");
+        let student = value("cmi.core.student_name");
+        let enrollment = Enrollment { student, pass_mark: 60, record: record.to_owned() };
+        model.choices.classroom.open_package(&course_file, Some(enrollment));
+        let report = model.choices.classroom.platform_report("").expect("it has a platform");
+        let report: Value = serde_json::from_str(&report).expect("it is JSON");
+
+        let objectives = report["objectives"].as_array().expect("it is a list");
+        let saved_objectives = (0..).map_while(|index| {
+            let id = cmi.get(format!("cmi.objectives.{index}.id"))?;
+            Some(json!({ "id": id, "status": cmi[format!("cmi.objectives.{index}.status")] }))
+        });
+        let lost: Value = saved_objectives.filter(|saved| !objectives.contains(saved)).collect();
+
+        let course = Course::from_file_or_link(&course_file).and_then(Result::ok);
+        let course_id = course.map_or(0, |course| stable_hash(&course.to_part().title.en));
+        let student_id = value("cmi.core.student_id").replace('/', "%2F");
+        let prefix = format!("scorm/{course_id:016x}/{student_id}/{attempt}/");
+        let storage = entry.text_of("storage").expect("it has a `storage`");
+
+        let mut facts = open_each_run(&mut Tab::new(&package_storage(&storage, &prefix)));
+        facts["lost_objectives"] = lost;
+        facts["report"] = report;
+        facts
     });
 }
 
