@@ -29,6 +29,7 @@ mod source;
 mod story;
 mod subcommands;
 mod terminal;
+mod topology_files;
 mod transcript;
 mod wrap;
 

@@ -247,7 +247,15 @@ fn read_text(input: impl io::Read) -> Result<String> {
     let bytes = limited::read(input)?;
     let is_image = bytes.starts_with(b"\x89PNG") || bytes.starts_with(b"GIF89a");
     ensure!(!is_image, "it is an image, and holds no run. Open it in a browser");
-    Ok(limited::decode(&bytes)?)
+
+    // Only the comments of a topology have other characters than ASCII, so their encoding does not
+    // matter. A scenario may quote a topology, and has texts of its own.
+    let is_topology_file =
+        |text: &String| is_topology(text) && FileKind::from_text(text).may_be_cluster_data();
+    match cluster_files::decode_ascii(&bytes).filter(is_topology_file) {
+        Some(topology) => Ok(topology),
+        None => Ok(limited::decode(&bytes)?),
+    }
 }
 
 /// Whether `name` stands for an existing file. An incident of that name comes first.
@@ -314,7 +322,8 @@ pub(crate) fn parse_file(name: &str, text: &str) -> Result<OpenedRun> {
 
 /// Opens a topology of TiUP as a scenario. Prints what the simulation leaves out of it.
 fn open_topology(name: &str, text: &str) -> Result<OpenedRun> {
-    let topology = Topology::parse(text).map_err(|error| anyhow!(error.text(name, Lang::En)))?;
+    let topology = Topology::parse(text)
+        .map_err(|error| anyhow!(to_printable(&error.text(name, Lang::En))))?;
     let check = TopologyCheck::from_file(topology);
     let unsimulated = check.unsimulated_texts(Lang::En);
     if !unsimulated.is_empty() {

@@ -15,5 +15,7 @@ pub use cluster_snapshot::{
     Config, LastError, LogMatch, LogMessage, LogPosition, PartialList, Problem, RecoveryStage,
     Snapshot, Store, TiflashProgress, errors, problem, topology,
 };
-pub use read::{PdAnswer, Reader, decode, decode_beginning, is_unprintable, to_printable};
+pub use read::{
+    PdAnswer, Reader, decode, decode_ascii, decode_beginning, is_unprintable, to_printable,
+};
 pub use write::write;

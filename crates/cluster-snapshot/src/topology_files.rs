@@ -11,13 +11,22 @@ pub struct TopologyFiles {
 }
 
 impl TopologyFiles {
-    /// The file that counts: the last one. A file for `scale-out` counts only if there is no other.
+    /// The file that counts: the last one. A file for `scale-out` or for TiDB Operator counts only
+    /// if there is no other.
     pub fn chosen(&self) -> Option<&TopologyFile> {
-        let is_for_scale_out = |file: &TopologyFile| match &file.content {
-            Err(error) => matches!(error.cause, ErrorCause::NoCluster(_)),
+        let has_no_cluster = |file: &TopologyFile| match &file.content {
+            Err(error) => {
+                matches!(error.cause, ErrorCause::NoCluster(_) | ErrorCause::OperatorManifest)
+            }
             Ok(_) => false,
         };
-        self.files.iter().rfind(|file| !is_for_scale_out(file)).or(self.files.last())
+        self.files.iter().rfind(|file| !has_no_cluster(file)).or(self.files.last())
+    }
+
+    /// The files whose content differs from that of the chosen one.
+    pub fn unused(&self) -> Vec<&TopologyFile> {
+        let Some(chosen) = self.chosen() else { return Vec::new() };
+        self.files.iter().filter(|file| !file.has_same_content(chosen)).collect()
     }
 
     /// The chosen file, if the input has nothing of a running cluster.

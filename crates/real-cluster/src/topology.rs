@@ -126,7 +126,7 @@ fn add_nodes(setup: &mut Setup, check: &TopologyCheck) {
         setup.stores.push(store);
     }
 
-    setup.pd_members = Some(pd_members.len() as u64);
+    setup.pd_members = (!pd_members.is_empty()).then_some(pd_members.len() as u64);
     for (number, member) in (1..).zip(pd_members) {
         let place =
             PdPlace { address: Some(member.address.clone()), labels: member.location.clone() };

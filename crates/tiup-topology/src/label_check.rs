@@ -11,7 +11,7 @@ use crate::yaml::{Node, Value};
 pub enum LabelRefusal {
     /// A member of PD has `replication.location-labels` in its own `config`.
     SetOnMember,
-    /// YAML reads a value of this label as a number or a truth value.
+    /// YAML reads a value of this label as a number, a date, a truth value or null.
     NotText(String),
     /// TiKV stores have this label, and `replication.location-labels` lacks it.
     NotLocationLabel(String),
@@ -48,7 +48,7 @@ pub(crate) fn check_tikv_labels(
     for (address, config) in stores {
         let labels = config.below("server.labels");
         for (key, value) in &labels {
-            if is_number_or_truth_value(value) {
+            if !is_string(value) {
                 add(LabelRefusal::NotText((*key).to_owned()));
             }
             if !location_labels.iter().any(|label| label == key) {
@@ -69,9 +69,36 @@ pub(crate) fn check_tikv_labels(
     refusals
 }
 
-fn is_number_or_truth_value(node: &Node) -> bool {
-    let Value::Scalar { text, is_quoted: false } = &node.value else { return false };
-    // Rust would also parse `inf` and `nan`, which are text in YAML.
-    let is_number = text.contains(|c: char| c.is_ascii_digit()) && text.parse::<f64>().is_ok();
-    is_number || ["true", "True", "TRUE", "false", "False", "FALSE"].contains(&text.as_str())
+/// Whether Go's YAML library reads a value as a string. go-yaml: `resolve`.
+fn is_string(node: &Node) -> bool {
+    let Value::Scalar { text, is_string: false } = &node.value else { return !node.is_null() };
+    let is_word = ["true", "True", "TRUE", "false", "False", "FALSE"].contains(&text.as_str())
+        || [".nan", ".NaN", ".NAN"].contains(&text.as_str())
+        || [".inf", ".Inf", ".INF"].contains(&text.strip_prefix('-').unwrap_or(text));
+    !(is_word || node.is_null() || is_number(text) || is_date(text))
+}
+
+/// Whether a text is a number such as `7`, `1_1`, `0x1f` or `1e3`.
+fn is_number(text: &str) -> bool {
+    if !text.starts_with(|c: char| c.is_ascii_digit() || "-.".contains(c)) {
+        return false;
+    }
+    let plain = text.replace('_', "").to_ascii_lowercase();
+    let unsigned = plain.strip_prefix('-').unwrap_or(&plain);
+    let has_radix = [("0x", 16), ("0o", 8), ("0b", 2)].into_iter().any(|(prefix, radix)| {
+        let digits = unsigned.strip_prefix(prefix);
+        digits.is_some_and(|digits| u64::from_str_radix(digits, radix).is_ok())
+    });
+    // Rust also parses `-inf` and `-nan`, which are text in YAML.
+    has_radix || plain.parse().is_ok_and(f64::is_finite)
+}
+
+/// Whether a text is a date such as `2024-01-02`. A label cannot have the colons of a time.
+fn is_date(text: &str) -> bool {
+    let parts: Vec<&str> = text.split('-').collect();
+    let [year, month, day] = parts[..] else { return false };
+    let is_up_to = |part: &str, most: u8| {
+        part.len() <= 2 && part.parse().is_ok_and(|number| (1..=most).contains(&number))
+    };
+    year.len() == 4 && year.parse::<u16>().is_ok() && is_up_to(month, 12) && is_up_to(day, 31)
 }

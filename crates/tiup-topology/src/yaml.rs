@@ -1,11 +1,13 @@
 //! Turns a YAML document into a tree whose nodes know their lines.
 //!
-//! The library `saphyr-parser` reads the syntax. This module collects its events, and resolves
+//! The library `granit-parser` reads the syntax. This module collects its events, and resolves
 //! aliases and merge keys (`<<`) as Go's YAML library does for TiUP. Every scalar stays text, so
 //! that the rack `010` keeps its name.
 
-use saphyr_parser::{Event, Parser, ScalarStyle, ScanError, StrInput};
-use sim::sorted::{SortedMap, SortedSet};
+use std::collections::BTreeSet;
+
+use granit_parser::{Event, Parser, ScalarStyle, ScanError, StrInput};
+use sim::sorted::SortedMap;
 use text::{Lang, text};
 
 const MAX_DEPTH: usize = 32;
@@ -16,9 +18,11 @@ const MAX_BYTES: usize = 32 << 20;
 /// The estimated size of a node without its text.
 const NODE_BYTES: usize = 64;
 
+const EMPTY_DOCUMENT: Node = Node { line: 1, value: Value::Empty };
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Node {
-    /// The line on which it begins, from 1.
+    /// The line of its key, or else the line on which it begins, from 1.
     pub line: usize,
     pub value: Value,
 }
@@ -29,7 +33,8 @@ pub enum Value {
     Empty,
     Scalar {
         text: String,
-        is_quoted: bool,
+        /// Whether quotation marks or the tag `!!str` make it a string, whatever it looks like.
+        is_string: bool,
     },
     List(Vec<Node>),
     Map(Vec<(String, Node)>),
@@ -51,6 +56,8 @@ pub enum YamlCause {
     DuplicateKey(String),
     /// A key is a list or a map, or a merge key names something other than maps.
     BadKey,
+    SecondDocument,
+    TooDeep,
     TooLarge,
 }
 
@@ -62,7 +69,9 @@ impl YamlCause {
             YamlCause::NoBreakSpace => text!(lang, "yaml-no-break-space"),
             YamlCause::DuplicateKey(key) => text!(lang, "yaml-duplicate-key", key),
             YamlCause::BadKey => text!(lang, "yaml-bad-key"),
-            YamlCause::TooLarge => text!(lang, "yaml-too-large"),
+            YamlCause::SecondDocument => text!(lang, "yaml-second-document"),
+            YamlCause::TooDeep => text!(lang, "yaml-too-deep", most = MAX_DEPTH),
+            YamlCause::TooLarge => text!(lang, "yaml-too-large", most = MAX_BYTES >> 20),
         }
     }
 }
@@ -70,9 +79,13 @@ impl YamlCause {
 impl Node {
     /// The value of a key, if this is a map that has it and the value is not null.
     pub fn get(&self, key: &str) -> Option<&Node> {
-        let Value::Map(entries) = &self.value else { return None };
-        let (_, node) = entries.iter().find(|(other, _)| other == key)?;
+        let (_, node) = self.entries().iter().find(|(other, _)| other == key)?;
         (!node.is_null()).then_some(node)
+    }
+
+    /// The keys and values of a map. Other nodes have none.
+    pub(crate) fn entries(&self) -> &[(String, Node)] {
+        if let Value::Map(entries) = &self.value { entries } else { &[] }
     }
 
     /// The text of a scalar.
@@ -86,8 +99,37 @@ impl Node {
     pub fn is_null(&self) -> bool {
         match &self.value {
             Value::Empty => true,
-            Value::Scalar { text, is_quoted } => !is_quoted && text == "null",
+            Value::Scalar { text, is_string } => {
+                !is_string && ["null", "Null", "NULL"].contains(&text.as_str())
+            }
             Value::List(_) | Value::Map(_) => false,
+        }
+    }
+
+    /// Whether it is more than null, `[]` or `{}`.
+    pub(crate) fn has_content(&self) -> bool {
+        match &self.value {
+            Value::Empty | Value::Scalar { .. } => !self.is_null(),
+            Value::List(items) => !items.is_empty(),
+            Value::Map(entries) => !entries.is_empty(),
+        }
+    }
+
+    /// Whether two nodes are equal apart from their lines and quotation marks.
+    pub(crate) fn has_same_value(&self, other: &Node) -> bool {
+        match (&self.value, &other.value) {
+            (Value::List(own), Value::List(others)) => {
+                own.len() == others.len()
+                    && own.iter().zip(others).all(|(own, other)| own.has_same_value(other))
+            }
+            (Value::Map(own), Value::Map(others)) => {
+                let is_same = |(own, other): (&(String, Node), &(String, Node))| {
+                    own.0 == other.0 && own.1.has_same_value(&other.1)
+                };
+                own.len() == others.len() && own.iter().zip(others).all(is_same)
+            }
+            (Value::Scalar { text: own, .. }, Value::Scalar { text: other, .. }) => own == other,
+            _ => self.is_null() && other.is_null(),
         }
     }
 }
@@ -97,16 +139,21 @@ impl Node {
 /// # Errors
 /// The first mistake, with its line.
 pub fn parse(text: &str) -> Result<Node, YamlError> {
-    let mut builder = TreeBuilder {
-        text,
-        parser: Parser::new_from_str(text),
-        anchors: SortedMap::new(),
-        used_bytes: 0,
-    };
-    let root = builder.next_node(0)?;
-    // The parser finds some mistakes only when it looks for the document's end.
-    builder.next_event()?;
-    Ok(root.unwrap_or(Node { line: 1, value: Value::Empty }))
+    let document = TreeBuilder::new(text).next_document()?;
+    Ok(document.unwrap_or(EMPTY_DOCUMENT))
+}
+
+/// Reads a text that may have only one document with content.
+pub(crate) fn parse_single(text: &str) -> Result<Node, YamlError> {
+    let mut builder = TreeBuilder::new(text);
+    let mut found = None;
+    while let Some(document) = builder.next_document()? {
+        let line = document.line;
+        if !document.is_null() && found.replace(document).is_some() {
+            return Err(YamlError { line, cause: YamlCause::SecondDocument });
+        }
+    }
+    Ok(found.unwrap_or(EMPTY_DOCUMENT))
 }
 
 struct TreeBuilder<'a> {
@@ -118,40 +165,54 @@ struct TreeBuilder<'a> {
 }
 
 impl<'a> TreeBuilder<'a> {
+    fn new(text: &'a str) -> TreeBuilder<'a> {
+        let parser = Parser::new_from_str(text);
+        TreeBuilder { text, parser, anchors: SortedMap::new(), used_bytes: 0 }
+    }
+
     fn next_event(&mut self) -> Result<(Event<'a>, usize), YamlError> {
         match self.parser.next_event() {
             Some(Ok((event, span))) => Ok((event, span.start.line())),
             Some(Err(error)) => Err(syntax_error(&error, self.text)),
-            None => Ok((Event::StreamEnd, 1)),
+            None => Ok((Event::stream_end(), 1)),
         }
     }
 
+    fn next_document(&mut self) -> Result<Option<Node>, YamlError> {
+        let root = self.next_node(0)?;
+        // The parser finds some mistakes only when it looks for the document's end.
+        self.next_event()?;
+        Ok(root)
+    }
+
     /// The next node; `None` at the end of the list, map or document that is being read.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "the library may add events")]
     fn next_node(&mut self, depth: usize) -> Result<Option<Node>, YamlError> {
         let (event, line) = self.next_event()?;
         self.spend(NODE_BYTES, depth, line)?;
         let (value, anchor) = match event {
-            Event::Nothing | Event::StreamStart | Event::DocumentStart(_) => {
-                return self.next_node(depth);
-            }
-            Event::SequenceEnd | Event::MappingEnd | Event::DocumentEnd | Event::StreamEnd => {
-                return Ok(None);
-            }
-            Event::Alias(anchor) => {
+            Event::SequenceEnd { .. }
+            | Event::MappingEnd { .. }
+            | Event::DocumentEnd { .. }
+            | Event::StreamEnd { .. } => return Ok(None),
+            Event::Alias { anchor_id, .. } => {
                 // An alias within its own anchor's node would have no end.
-                let too_large = YamlError { line, cause: YamlCause::TooLarge };
-                let node = self.anchors.get(&anchor).cloned().ok_or(too_large)?;
+                let too_deep = YamlError { line, cause: YamlCause::TooDeep };
+                let node = self.anchors.get(&anchor_id).cloned().ok_or(too_deep)?;
                 self.spend_on_copy(&node, depth, line)?;
                 return Ok(Some(node));
             }
-            Event::Scalar(text, style, anchor, _) => {
-                let is_quoted = style != ScalarStyle::Plain;
-                let is_empty = !is_quoted && (text.is_empty() || text == "~");
-                let text = text.into_owned();
-                (if is_empty { Value::Empty } else { Value::Scalar { text, is_quoted } }, anchor)
+            Event::Scalar { value, style, anchor_id, tag, .. } => {
+                let is_string = !matches!(style, ScalarStyle::Plain { .. })
+                    || tag.is_some_and(|tag| tag.is_yaml_core_schema_tag("str"));
+                let is_empty = !is_string && (value.is_empty() || value == "~");
+                let text = value.into_owned();
+                (if is_empty { Value::Empty } else { Value::Scalar { text, is_string } }, anchor_id)
             }
-            Event::SequenceStart(anchor, _) => (self.read_list(depth)?, anchor),
-            Event::MappingStart(anchor, _) => (self.read_map(depth)?, anchor),
+            Event::SequenceStart { anchor_id, .. } => (self.read_list(depth)?, anchor_id),
+            Event::MappingStart { anchor_id, .. } => (self.read_map(depth)?, anchor_id),
+            // The starts of the stream and of a document are no nodes.
+            _ => return self.next_node(depth),
         };
 
         let node = Node { line, value };
@@ -173,7 +234,7 @@ impl<'a> TreeBuilder<'a> {
 
     fn read_map(&mut self, depth: usize) -> Result<Value, YamlError> {
         let mut entries = Vec::new();
-        let mut keys = SortedSet::new();
+        let mut keys = BTreeSet::new();
         let mut merged = Vec::new();
         while let Some(key) = self.next_node(depth + 1)?
             && let Some(value) = self.next_node(depth + 1)?
@@ -183,7 +244,7 @@ impl<'a> TreeBuilder<'a> {
             if name == "<<" {
                 merged.extend(merged_entries(value).ok_or(error(YamlCause::BadKey))?);
             } else if keys.insert(name.to_owned()) {
-                entries.push((name.to_owned(), value));
+                entries.push((name.to_owned(), Node { line: key.line, ..value }));
             } else {
                 return Err(error(YamlCause::DuplicateKey(name.to_owned())));
             }
@@ -216,7 +277,10 @@ impl<'a> TreeBuilder<'a> {
 
     fn spend(&mut self, bytes: usize, depth: usize, line: usize) -> Result<(), YamlError> {
         self.used_bytes += bytes;
-        if self.used_bytes > MAX_BYTES || depth > MAX_DEPTH {
+        if depth > MAX_DEPTH {
+            return Err(YamlError { line, cause: YamlCause::TooDeep });
+        }
+        if self.used_bytes > MAX_BYTES {
             return Err(YamlError { line, cause: YamlCause::TooLarge });
         }
         Ok(())
@@ -251,5 +315,5 @@ fn syntax_error(error: &ScanError, text: &str) -> YamlError {
     if let Some(index) = text.lines().take(line).position(has_no_break_space) {
         return YamlError { line: index + 1, cause: YamlCause::NoBreakSpace };
     }
-    YamlError { line, cause: YamlCause::Syntax(error.info().to_owned()) }
+    YamlError { line, cause: YamlCause::Syntax(error.info()) }
 }

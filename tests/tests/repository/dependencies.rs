@@ -63,6 +63,7 @@ const MAY_KNOW: [(&str, &[&str]); 27] = [
             "sim-checks",
             "real-cluster",
             "site",
+            "text",
             "tiup-topology",
             "tool-output",
             "view",

@@ -1,10 +1,12 @@
 //! A TiUP topology: how it is read, what the table says of it, and that its scenario agrees.
 
 mod answers;
+mod damage;
 mod page;
 mod random;
 mod reading;
 mod scenarios;
+mod settings;
 
 use commands::{Request, Wait};
 use diagnosis::survival::{Failure, TopologyCheck};

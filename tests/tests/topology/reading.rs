@@ -22,7 +22,8 @@ fn keys_may_be_dotted_nested_merged_or_shared() {
         "config: { server: { labels: { zone: a, rack: r1 } } }",
         "config: { server.labels.zone: a, server: { labels.rack: r1 } }",
         "<<: { config: { server.labels: { zone: a, rack: r1 } }, host: other }",
-        "x: &in-a { zone: a, rack: r9 }\n    config: { server.labels: { <<: *in-a, rack: r1 } }",
+        "config: { server.labels: { <<: { zone: a, rack: r9 }, rack: r1 } }",
+        "config:\n      server.labels: {\n        zone: a,\n        rack: r1\n      }",
         "config: { server.labels.rack: r1 }\nserver_configs: { tikv: { server.labels.zone: a } }",
     ] {
         let topology = parse(&format!("{PD}tikv_servers:\n  - host: kv\n    {rest}"));
@@ -46,13 +47,17 @@ fn files_as_people_save_them_give_the_same_topology() {
     let utf16 = format!("\u{feff}{file}").encode_utf16().flat_map(u16::to_le_bytes).collect();
     let shown = "[tidb@ops ~]$ tiup cluster show-config prod\n\
                  Starting component `cluster`: /home/tidb/tiup-cluster show-config prod\n";
-    let forms: [Vec<u8>; 7] = [
+    let forms: [Vec<u8>; 10] = [
         file.replace('\n', "\r").into(),
         file.replace('\n', "\r\n").into(),
         format!("\u{feff}{file}").into(),
         utf16,
         [b"# \xc9\xfa\xb2\xfa\xbc\xaf\xc8\xba\n", file.as_bytes()].concat(),
+        // One character of GBK, and a comment in Latin-1.
+        [b"# \xb1\xed\n", file.as_bytes()].concat(),
+        [b"# caf\xe9 \n", file.as_bytes()].concat(),
         format!("---\n{file}...\n").into(),
+        format!("---\n{file}---\n").into(),
         format!("{shown}{file}").into(),
     ];
     for (index, bytes) in forms.iter().enumerate() {
@@ -92,9 +97,30 @@ fn an_error_names_its_line_and_its_cause() {
             format!("{kv}server_configs: {{ pd: {{ replication.isolation-level: dc }} }}"),
             "line 5: `replication.iso",
         ),
-        (format!("{kv}{laughs}"), "its aliases make it too large"),
+        (format!("{kv}{laughs}"), "with its aliases expanded, it needs more than 32 MiB"),
+        (format!("{kv}x: {}{}", "[".repeat(40), "]".repeat(40)), "more than 32 levels deep"),
+        (
+            format!("{kv}server_config:\n  pd: {{}}"),
+            "line 5: TiUP 1.17 knows no key `server_config`",
+        ),
+        (format!("{kv}server_configs: {{ PD: {{}} }}"), "line 5: TiUP 1.17 knows no key `PD`"),
+        (format!("{kv}    configs: {{}}"), "line 5: TiUP 1.17 knows no key `configs`"),
+        (
+            format!("{kv}    config:\n      tiflash_servers:"),
+            "line 6: `tiflash_servers` is indented",
+        ),
+        (format!("{kv}---\nserver_configs: {{}}"), "line 6: a second YAML document"),
+        (
+            format!("{kv}server_configs: {{ pd: {{ Replication.max-replicas: 1 }} }}"),
+            "line 5: write `Replication.max-replicas` in lowercase",
+        ),
+        (
+            format!("{kv}    config:\n      a.b: 1\n      a: {{ b: 2 }}"),
+            "`a.b` has different values in lines 6 and 7",
+        ),
+        (format!("{kv}---\nkind: TidbCluster"), "it is a manifest of TiDB Operator"),
         (format!("{kv}x: {}", "[".repeat(200)), "line 5: "),
-        (String::new(), "it has no `tikv_servers`, so it is a file for `tiup cluster scale-out`"),
+        (String::new(), "it has no `tikv_servers`, so it is an excerpt or a file for"),
     ] {
         let error = Topology::parse(&format!("{PD}{rest}")).expect_err(&rest);
         let message = error.text("t.yaml", Lang::En);
@@ -112,6 +138,57 @@ fn more_than_300_stores_are_refused() {
 }
 
 #[test]
+fn a_refusal_at_a_limit_names_that_limit() {
+    let list =
+        |count, item: &dyn Fn(usize) -> String| (0..count).map(item).collect::<Vec<_>>().join(", ");
+    let store = |rest: String| format!("{PD}tikv_servers: [{{ host: kv, config: {{ {rest} }} }}]");
+    let long = "k".repeat(101);
+    for (file, expected) in [
+        (format!("{PD}tikv_servers: [{{ host: {long} }}]"), "at most 100 characters in a host"),
+        (store(format!("server.labels.zone: {long}")), "at most 100 characters in a host"),
+        (store(format!("{long}: {{ {long}: 1 }}")), "at most 200 characters in the full name"),
+        (store(list(33, &|n| format!("server.labels.l{n}: v"))), "at most 32 labels"),
+        (store(list(1_001, &|n| format!("log.k{n}: v"))), "at most 1000 settings"),
+        (
+            format!("{PD}tikv_servers: [{}]", list(1_001, &|n| format!("{{ host: kv{n} }}"))),
+            "`tikv_servers` has too many nodes",
+        ),
+        (three_zones(1) + &"# padding\n".repeat(420_000), "at most 4 MiB"),
+    ] {
+        let mut reader = Reader::default();
+        reader.read("t.yaml", file.as_bytes()).expect("it is in memory");
+        let snapshot = reader.finish();
+        let content = &snapshot.topology_files.alone().expect(expected).content;
+        let message = content.as_ref().expect_err(expected).text("t.yaml", Lang::En);
+        assert!(message.contains(expected), "{message}");
+    }
+}
+
+#[test]
+fn meta_yaml_may_have_no_unknown_key_either() {
+    for (rest, key) in [("topolgy: {}", "topolgy"), ("topology:\n  pd: {}", "pd")] {
+        let error = Topology::parse(&format!("user: tidb\ntidb_version: v8.5.2\n{rest}"));
+        let message = error.expect_err(rest).text("meta.yaml", Lang::En);
+        assert!(message.contains(&format!("knows no key `{key}`")), "{message}");
+    }
+}
+
+#[test]
+fn a_label_is_a_string_as_in_the_yaml_library_of_tiup() {
+    let is_string = |value: &str| {
+        let config = format!("{{ server.labels.zone: {value} }}");
+        let topology = parse(&format!("{PD}tikv_servers: [{{ host: kv, config: {config} }}]"));
+        !topology.label_refusals.contains(&LabelRefusal::NotText("zone".into()))
+    };
+    for value in ["1_1", "0x1f", "0o7", "-0b1", "1e3", ".5", ".inf", "2024-01-02", "True", "null"] {
+        assert!(!is_string(value), "{value}");
+    }
+    for value in ["'1'", "!!str 1", "_1", "1-1", "10.0.1.1", "0xg", "-inf", "2024-13-02", "yes"] {
+        assert!(is_string(value), "{value}");
+    }
+}
+
+#[test]
 fn what_tiup_would_refuse_is_said_and_read_anyway() {
     let topology = parse(
         "pd_servers:
@@ -123,8 +200,8 @@ tikv_servers:
     );
     let expected = [
         LabelRefusal::SetOnMember,
-        LabelRefusal::NotText("zone".into()),
         LabelRefusal::NotLocationLabel("disk".into()),
+        LabelRefusal::NotText("zone".into()),
         LabelRefusal::UnlabeledOnSharedHosts(vec!["n2".into()]),
     ];
     assert_eq!(topology.label_refusals, expected);

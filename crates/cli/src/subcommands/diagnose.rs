@@ -20,7 +20,7 @@ use view::Lang;
 use crate::diagnosis_output::print_lines;
 use crate::pd::PdConnection;
 use crate::source::Language;
-use crate::{ExitReason, input, terminal};
+use crate::{ExitReason, input, terminal, topology_files};
 
 /// Where the cluster is read from, and what is asked.
 #[derive(Args)]
@@ -95,7 +95,10 @@ pub(crate) fn diagnose(options: &Options) -> Result<ExitReason> {
     let reader = earlier.as_ref().map_or_else(Reader::default, Reader::for_later_sample);
     let (snapshot, mut unread) =
         input::read_cluster(reader, &options.files, Some(&options.connection))?;
-    unread.extend(snapshot.topology_files.alone().map(|file| file.lack_of_state(lang)));
+    match snapshot.topology_files.alone() {
+        Some(file) => unread.push(topology_files::lack_of_state(file, lang)),
+        None => topology_files::note_unused(&snapshot, lang),
+    }
 
     // `failed: None` leaves it to the diagnosis to decide which stores have failed.
     let releases = own_release_if_simulated(&snapshot, lang);

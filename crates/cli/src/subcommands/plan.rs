@@ -7,20 +7,21 @@ use std::path::PathBuf;
 use anyhow::{Result, anyhow, ensure};
 use clap::{ArgGroup, Args};
 use cluster_files::{Reader, Snapshot, to_printable};
-use diagnosis::report::lines::{self, PrintedCures};
+use diagnosis::report::lines::{self, Line, LineStyle, PrintedCures};
 use diagnosis::report::plan_json::PlanJson;
 use diagnosis::report::plan_report::advice;
 use diagnosis::report::survival::{TopologyJson, topology_lines};
 use diagnosis::survival::TopologyCheck;
 use diagnosis::{MajorityVerdict, Report};
 use sim::{Release, StoreId};
+use text::text;
 use tiup_topology::TopologyFile;
 use view::Lang;
 
 use crate::diagnosis_output::print_lines;
 use crate::pd::PdConnection;
 use crate::source::{self, Language};
-use crate::{ExitReason, input, output, terminal};
+use crate::{ExitReason, input, output, terminal, topology_files};
 
 /// What is known of the cluster, and which stores have failed.
 #[derive(Args)]
@@ -65,11 +66,12 @@ pub(crate) fn plan(options: &Options) -> Result<ExitReason> {
     // `unread` has a message for each input that could not be read.
     let (snapshot, unread) =
         input::read_cluster(Reader::default(), &options.files, Some(&options.connection))?;
-    if let Some(file) = snapshot.topology_files.alone()
-        && unread.is_empty()
+    if unread.is_empty()
+        && let Some(file) = topology_files::only_topology(&snapshot, lang)?
     {
         return plan_topology(file, options);
     }
+    topology_files::note_unused(&snapshot, lang);
     if let Some(path) = &options.save_masked {
         output::create(path, |file| write_masked(&snapshot, file, lang))?;
     }
@@ -118,6 +120,11 @@ fn plan_topology(file: &TopologyFile, options: &Options) -> Result<ExitReason> {
         writeln!(out)?;
     } else {
         print_lines(&mut out, &topology_lines(&check, &file.name, lang))?;
+        if let Some(argument) = topology_files::shell_argument(file) {
+            let text = text!(lang, "topology-try-console", file = argument);
+            writeln!(out)?;
+            print_lines(&mut out, &[Line { indent: 0, style: LineStyle::Command, text }])?;
+        }
     }
     out.flush()?;
     Ok(ExitReason::AsExpected)

@@ -62,3 +62,61 @@ fn each_command_names_the_line_of_a_mistake() {
         assert!(status != Some(0) && text.contains("t.yaml, line 3: the key"), "{line}: {text}");
     }
 }
+
+/// The exit status and the output of a command line in a folder with these files.
+fn with_files(files: &[(&str, &str)], line: &str) -> (Option<i32>, String) {
+    let folder = tempfile::tempdir().expect("a folder can be made");
+    for (name, content) in files {
+        fs::write(folder.path().join(name), content).expect("it can be written");
+    }
+    let (status, text) = outcome(&mut command(folder.path(), line));
+    (status, text.split_whitespace().collect::<Vec<_>>().join(" "))
+}
+
+#[test]
+fn topologies_that_differ_are_refused_alone_and_named_beside_a_cluster() {
+    let other = TOPOLOGY.replace("n3", "n4");
+    let copy = format!("# A copy\n{TOPOLOGY}");
+    let files = [
+        ("a.yaml", TOPOLOGY),
+        ("b.yaml", &other),
+        ("copy.yaml", &copy),
+        ("scale-out.yaml", "tidb_servers: [{ host: n4 }]"),
+        ("store.json", include_str!("../../../../tests/compat/2424c481/cluster/store.json")),
+    ];
+    for (line, names) in [
+        ("plan a.yaml b.yaml", "a.yaml, b.yaml"),
+        ("plan a.yaml scale-out.yaml", "scale-out.yaml, a.yaml"),
+    ] {
+        let (status, text) = with_files(&files, line);
+        assert!(status == Some(64) && text.contains(&format!("differ: {names}.")), "{text}");
+    }
+    assert_eq!(with_files(&files, "plan a.yaml copy.yaml").0, Some(0));
+
+    for line in ["plan store.json a.yaml b.yaml", "diagnose store.json a.yaml b.yaml"] {
+        let (_, text) = with_files(&files, line);
+        assert!(text.contains("a.yaml is not used, because it differs from"), "{line}: {text}");
+    }
+}
+
+#[test]
+fn a_printed_command_has_the_file_as_one_word() {
+    let files = [("t;(1).yaml", TOPOLOGY)];
+    let (_, text) = with_files(&files, "plan t;(1).yaml");
+    assert!(text.contains("regionscope console 't;(1).yaml'"), "{text}");
+    let (_, text) = with_files(&files, "diagnose t;(1).yaml");
+    assert!(text.contains("regionscope plan 't;(1).yaml'"), "{text}");
+
+    let (status, text) = with_topology(TOPOLOGY, "plan - < t.yaml");
+    assert!(status == Some(0) && !text.contains("regionscope console"), "{text}");
+}
+
+#[test]
+fn a_manifest_of_tidb_operator_gets_the_files_to_give_instead() {
+    let manifest = "kind: Secret\n---\napiVersion: pingcap.com/v1alpha1\nkind: TidbCluster\n";
+    for line in ["plan t.yaml", "diagnose t.yaml", "run t.yaml"] {
+        let (status, text) = with_topology(manifest, line);
+        let has_advice = text.contains("TiDB Operator") && text.contains("pd-ctl store");
+        assert!(status != Some(0) && has_advice, "{line}: {text}");
+    }
+}

@@ -45,7 +45,7 @@ pub use pd_answer::PdAnswer;
 use pd_ctl::rules::RuleMerger;
 pub(crate) use pd_ctl::settings::ParsedSettings;
 use pd_ctl::settings::SettingsMerger;
-pub use syntax::encoding::{decode, decode_beginning};
+pub use syntax::encoding::{decode, decode_ascii, decode_beginning};
 use tikv_ctl::RaftLogDump;
 
 /// Reads files and pastes, in any order, and merges them into a snapshot of one cluster.

@@ -88,8 +88,6 @@ pub fn topology_lines(check: &TopologyCheck, name: &str, lang: Lang) -> Vec<Line
             lines.add(BODY_INDENT, LineStyle::Prose, entry);
         }
     }
-    lines.blank();
-    lines.add(NO_INDENT, LineStyle::Prose, text!(lang, "topology-try-console", file = name));
     lines.lines
 }
 

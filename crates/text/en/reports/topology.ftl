@@ -75,7 +75,7 @@ topology-unsimulated-count = { $count ->
 } not simulated
 topology-setting = `{ $name }` (line { $line })
 topology-try-console = To break this cluster: regionscope console { $file }
-topology-no-state = { $file } is a topology, which describes no state of a cluster. To see which failures it survives: regionscope plan { $file }
+topology-no-state = { $file } is a topology, which describes no state of a cluster. To see which failures it survives: regionscope plan { $argument }
 
 ## Its scenario
 
@@ -98,18 +98,33 @@ topology-refuses-unlabeled = TiKV stores without labels share a machine: { $host
 
 topology-error = { $file }: { $cause }
 topology-error-in-line = { $file }, line { $line }: { $cause }
+topology-operator = it is a manifest of TiDB Operator, which does not say on which nodes Kubernetes puts the Pods. `regionscope plan` and “Check your cluster” learn that from the running cluster's output of `pd-ctl store` and `pd-ctl region`
+topology-unknown-key = TiUP 1.17 knows no key `{ $key }` in this place. Check its spelling and its indentation
+topology-indented-key = `{ $key }` is indented too far, so it belongs to the key above it
+topology-not-lowercase = write `{ $name }` in lowercase. With capital letters, PD follows some settings and ignores others
+topology-two-values = `{ $name }` has different values in lines { $first } and { $second }, and TiUP may take either. Remove one
+topology-members-disagree = the members of PD get different values of `{ $name }` (lines { $first } and { $second }), and the member that starts the cluster decides. Set it only in `server_configs`
 topology-not-map = `{ $key }` has to be a map of keys and values
 topology-not-list = `{ $key }` has to be a list
 topology-bad-host = each entry of `{ $section }` needs a `host`: a name or an IP address, without a port
+topology-bad-manage-host = `manage_host` has to be a name or an IP address, without a port
 topology-bad-port = `{ $key }` has to be a number up to 65535
 topology-bad-label = PD would refuse the label `{ $key }`. Keys and values may have only ASCII letters, digits and `-_./`
 topology-bad-replicas = `replication.max-replicas` has to be a number from 1 to { $most }
 topology-bad-isolation = `replication.isolation-level` has to be one of the `replication.location-labels`, or PD does not start
 topology-same-address = a second node has the address { $address }
-topology-no-cluster = it has no `{ $section }`, so it is a file for `tiup cluster scale-out` and not a whole cluster. `tiup cluster show-config NAME` prints the whole topology
+topology-no-cluster = it has no `{ $section }`, so it is an excerpt or a file for `tiup cluster scale-out`, and not a whole cluster. `tiup cluster show-config NAME` prints the whole topology
 topology-no-usable-store = every TiKV store has a label that keeps ordinary Regions away, such as `specialUse`
 topology-many-stores = RegionScope takes at most { $most } stores, and this cluster has { $count }
 topology-many-members = RegionScope takes at most { $most } members of PD, and this cluster has { $count }
+topology-many-nodes = `{ $section }` has too many nodes. RegionScope takes at most { $most } in a section, and { $stores } stores in all
+topology-many-labels = RegionScope takes at most { $most } labels for a node, and as many `location-labels`
+topology-many-settings = RegionScope takes at most { $most } settings for a component
+topology-long-name = RegionScope takes at most { $most } characters in a host, and in the key or value of a label
+topology-long-setting = RegionScope takes at most { $most } characters in the full name of a setting
+topology-large-file = RegionScope takes a topology of at most { $most } MiB, and this file is larger
+topology-several = these topologies differ: { $files }. Give one of them. For a cluster after `scale-out`, `tiup cluster show-config NAME` prints the whole topology
+topology-not-used = { $file } is not used, because it differs from the topology { $used }
 
 ## The form
 

@@ -57,7 +57,7 @@ topology-unsimulated = 以下配置可能影响副本或 leader 的位置，但�
 topology-unsimulated-count = 该文件中有 { $count } 项配置未被模拟
 topology-setting = `{ $name }`（第 { $line } 行）
 topology-try-console = 在该集群上制造故障：regionscope console { $file }
-topology-no-state = { $file } 是拓扑文件，不包含集群的状态。查看它能承受哪些故障：regionscope plan { $file }
+topology-no-state = { $file } 是拓扑文件，不包含集群的状态。查看它能承受哪些故障：regionscope plan { $argument }
 
 ## Its scenario
 
@@ -80,18 +80,33 @@ topology-refuses-unlabeled = 没有标签的 TiKV store 共用一台机器：{ $
 
 topology-error = { $file }：{ $cause }
 topology-error-in-line = { $file } 第 { $line } 行：{ $cause }
+topology-operator = 这是 TiDB Operator 的清单，它没有说明 Kubernetes 会把 Pod 放在哪些节点上。`regionscope plan` 和“检查你的集群”要从运行中集群的 `pd-ctl store` 和 `pd-ctl region` 输出得知这些信息
+topology-unknown-key = TiUP 1.17 在此处没有 `{ $key }` 这个键。请检查拼写和缩进
+topology-indented-key = `{ $key }` 缩进过多，因此成了上方键的内容
+topology-not-lowercase = 请用小写字母书写 `{ $name }`。名称含大写字母时，PD 会采用部分配置而忽略其他配置
+topology-two-values = `{ $name }` 在第 { $first } 行和第 { $second } 行的值不同，TiUP 可能采用其中任意一个。请删除一个
+topology-members-disagree = 各 PD 成员得到的 `{ $name }` 不同（第 { $first } 行和第 { $second } 行），最终取决于由哪个成员启动集群。请只在 `server_configs` 中设置
 topology-not-map = `{ $key }` 必须是由键和值组成的映射
 topology-not-list = `{ $key }` 必须是列表
 topology-bad-host = `{ $section }` 的每一项都需要 `host`：主机名或 IP 地址，不带端口
+topology-bad-manage-host = `manage_host` 必须是主机名或 IP 地址，不带端口
 topology-bad-port = `{ $key }` 必须是不超过 65535 的数字
 topology-bad-label = PD 会拒绝标签 `{ $key }`。键和值只能包含 ASCII 字母、数字和 `-_./`
 topology-bad-replicas = `replication.max-replicas` 必须是 1 到 { $most } 之间的数字
 topology-bad-isolation = `replication.isolation-level` 必须是 `replication.location-labels` 之一，否则 PD 无法启动
 topology-same-address = 有两个节点的地址都是 { $address }
-topology-no-cluster = 其中没有 `{ $section }`，因此它是用于 `tiup cluster scale-out` 的文件，而不是完整的集群。`tiup cluster show-config NAME` 会输出完整的拓扑
+topology-no-cluster = 其中没有 `{ $section }`，因此它是节选或用于 `tiup cluster scale-out` 的文件，而不是完整的集群。`tiup cluster show-config NAME` 会输出完整的拓扑
 topology-no-usable-store = 每个 TiKV store 都带有排斥普通 Region 的标签，如 `specialUse`
 topology-many-stores = RegionScope 最多支持 { $most } 个 store，而该集群有 { $count } 个
 topology-many-members = RegionScope 最多支持 { $most } 个 PD 成员，而该集群有 { $count } 个
+topology-many-nodes = `{ $section }` 的节点过多。RegionScope 每部分最多支持 { $most } 个节点，总共最多支持 { $stores } 个 store
+topology-many-labels = RegionScope 最多支持每个节点 { $most } 个标签，`location-labels` 的上限相同
+topology-many-settings = RegionScope 最多支持每个组件 { $most } 项配置
+topology-long-name = 主机名以及标签的键或值，RegionScope 最多支持 { $most } 个字符
+topology-long-setting = 配置项的完整名称，RegionScope 最多支持 { $most } 个字符
+topology-large-file = RegionScope 最多支持 { $most } MiB 的拓扑文件，而该文件更大
+topology-several = 这些拓扑互不相同：{ $files }。请只提供其中一个。对于执行过 `scale-out` 的集群，`tiup cluster show-config NAME` 会输出完整的拓扑
+topology-not-used = 未使用 { $file }，因为它与拓扑 { $used } 不同
 
 ## The form
 

@@ -23,6 +23,14 @@ pub fn decode(bytes: &[u8]) -> Option<String> {
     (!is_garbled).then(|| text.replace(BYTE_ORDER_MARK, ""))
 }
 
+/// Decodes a file in which only the ASCII matters, such as a topology, so that its comments may be
+/// in any encoding. `None` if it is no text, or if some of its ASCII would be lost.
+pub fn decode_ascii(bytes: &[u8]) -> Option<String> {
+    let (text, encoding, _has_errors) = UTF_8.decode(bytes);
+    let is_garbled = text.contains('\0') || ends_with_appended_line(encoding, bytes);
+    (!is_garbled).then(|| text.replace(BYTE_ORDER_MARK, ""))
+}
+
 /// Decodes the beginning of a file, which may end within a character.
 pub fn decode_beginning(head: &[u8]) -> String {
     detect(head).decode(head).0.into_owned()
