@@ -51,7 +51,7 @@ impl<'a> InstanceReader<'a> {
         let mut instances = Vec::new();
         for node in nodes {
             let instance = self.read_instance(node, section)?;
-            // In `meta.yaml`, TiUP marks a store that is being scaled in. PD is moving its data away.
+            // `meta.yaml` marks a store that is being scaled in. PD is moving its data away.
             let offline = node.get("offline").and_then(Node::text).unwrap_or_default();
             if !TRUE_WORDS.iter().any(|word| word.eq_ignore_ascii_case(offline)) {
                 instances.push(instance);

@@ -123,7 +123,8 @@ fn disguise(lines: &mut Vec<String>, prng: &mut Prng) {
         ("PS C:\\Users\\dba> type topology.yaml", "PS C:\\Users\\dba>"),
         ("$ cat > topology.yaml <<EOF", "EOF"),
         (
-            "$ tiup cluster show-config prod\n\nA new version of cluster is available: v1 -> v2\n\n    \
+            "$ tiup cluster show-config prod\n\n\
+             A new version of cluster is available: v1 -> v2\n\n    \
              To update this component:   tiup update cluster\n",
             "$ tiup cluster list",
         ),
