@@ -4,6 +4,7 @@
 use crate::base::ids::{EventId, TableId};
 use crate::base::region::{Key, PeerRole};
 use crate::base::store::{Engine, SPECIAL_USE, StoreMeta};
+use crate::proto::config_error::ConfigError;
 
 /// The role that a rule requires of its peers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -261,6 +262,32 @@ impl Rule {
     /// Whether the store's labels let PD add a peer for the rule there.
     pub fn admits_new_peer(&self, store: &StoreMeta) -> bool {
         self.admits(store) && !store.has_special_use()
+    }
+
+    /// The check of `strictly-match-label`: a store must have each of the rule's location labels,
+    /// and no other label. PD: `cluster.go:checkStoreLabels`.
+    ///
+    /// # Errors
+    /// The first label that is missing or foreign.
+    pub fn check_strict_labels(
+        &self,
+        store: &StoreMeta,
+        is_engine_checked: impl FnOnce() -> bool,
+    ) -> Result<(), ConfigError> {
+        let wanted = &self.location_labels;
+        if let Some(key) = wanted.iter().find(|key| store.label(key).is_empty()) {
+            return Err(ConfigError::MissingLocationLabel(key.clone()));
+        }
+
+        // Some releases take TiFlash's label `engine` for a foreign one, too.
+        let mut keys: Vec<&str> = store.labels.keys().map(String::as_str).collect();
+        if store.engine == Engine::TiFlash && is_engine_checked() {
+            keys.push("engine");
+        }
+        match keys.into_iter().find(|key| !wanted.iter().any(|label| label == key)) {
+            Some(key) => Err(ConfigError::ForeignLabel(key.to_owned())),
+            None => Ok(()),
+        }
     }
 
     /// The label that keeps the rule's new peers off a store that meets its constraints.

@@ -5,7 +5,7 @@ use crate::base::ids::{EventId, Millis, StoreId};
 use crate::base::location::{is_label_key, is_label_value};
 use crate::base::release::{EngineLabel, PdCommands, RestartLabels};
 use crate::base::sorted::SortedMap;
-use crate::base::store::{Engine, StoreMeta};
+use crate::base::store::StoreMeta;
 use crate::pd::Pd;
 use crate::proto::config_error::{ConfigError, Unsupported};
 use crate::proto::setting::LabelChange;
@@ -47,9 +47,8 @@ impl Pd {
         Ok(labels)
     }
 
-    /// Checks `strictly-match-label`, if it is set: a store must have every location label and no
-    /// other label. PD checks only when it writes labels, so running stores are not affected.
-    /// PD: `cluster.go:checkStoreLabels`.
+    /// Checks `strictly-match-label`, if it is set. PD checks only when it writes labels, so
+    /// running stores are not affected.
     pub(in crate::pd) fn check_location_labels(
         &self,
         store: &StoreMeta,
@@ -57,20 +56,8 @@ impl Pd {
         if !self.config.strictly_match_label {
             return Ok(());
         }
-        let wanted = &self.default_rule().location_labels;
-        if let Some(key) = wanted.iter().find(|key| store.label(key).is_empty()) {
-            return Err(ConfigError::MissingLocationLabel(key.clone()));
-        }
-
-        // Some releases take TiFlash's label `engine` for a foreign one, too.
-        let mut keys: Vec<&str> = store.labels.keys().map(String::as_str).collect();
-        if store.engine == Engine::TiFlash && self.behaviors.is(EngineLabel::Checked) {
-            keys.push("engine");
-        }
-        match keys.into_iter().find(|key| !wanted.iter().any(|label| label == key)) {
-            Some(key) => Err(ConfigError::ForeignLabel(key.to_owned())),
-            None => Ok(()),
-        }
+        let is_engine_checked = || self.behaviors.is(EngineLabel::Checked);
+        self.default_rule().check_strict_labels(store, is_engine_checked)
     }
 
     /// The labels of a known store that registers again. Those of its configuration replace the
