@@ -83,9 +83,20 @@ fn with_full_stop(text: &str, lang: Lang) -> String {
     text!(lang, "sentence-ended", text)
 }
 
-/// What a group of a location label is called: `zone` is translated, and any other label is not.
+/// The words that name something else in a sentence about a cluster.
+const TERMS: [&str; 7] = ["region", "store", "replica", "peer", "leader", "table", "row"];
+
+/// What a group of a location label is called. Only `zone` is translated. A label such as `Region`
+/// gets quotation marks, so that nobody takes it for TiKV's term.
 pub fn label_name(label: &str, lang: Lang) -> String {
-    if label == "zone" { text!(lang, "label-zone") } else { text!(lang, "label-other", label) }
+    let label = label.to_ascii_lowercase();
+    if label == "zone" {
+        text!(lang, "label-zone")
+    } else if TERMS.contains(&label.as_str()) {
+        text!(lang, "label-quoted", label)
+    } else {
+        text!(lang, "label-other", label)
+    }
 }
 
 /// Makes a clause the start of a sentence. In Chinese, the English terms keep their case.

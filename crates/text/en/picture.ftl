@@ -341,6 +341,7 @@ picture-zone = Zone { $name }
 group-name = { $kind } { $name }
 label-zone = zone
 label-other = { $label }
+label-quoted = “{ $label }”
 label-machine = machine
 picture-zone-off = off
 picture-zone-lost = lost

@@ -316,6 +316,7 @@ picture-zone = 可用区 { $name }
 group-name = { $kind } { $name }
 label-zone = 可用区
 label-other = “{ $label }”
+label-quoted = “{ $label }”
 label-machine = 机器
 picture-zone-off = 停机
 picture-zone-lost = 丢失
