@@ -38,6 +38,21 @@ const MIN_KEY_DIGITS: usize = 18;
 /// The bytes that stay of a key in a keyspace: `x`, the keyspace's ID, and the first byte in it.
 const KEYSPACE_PREFIX_BYTES: usize = 5;
 
+/// The label's name with the number of its `value` among all its `values`, such as `zone-2`.
+///
+/// PD takes `east` and `East` for one place, while a rule's constraint tells them apart. So they
+/// get one number, and still differ in case: `zone-2` and `ZONE-2`.
+fn masked_label_value(label: &str, value: &str, values: &BTreeSet<String>) -> String {
+    let places: BTreeSet<String> = values.iter().map(|other| other.to_ascii_lowercase()).collect();
+    let number = places.range(..value.to_ascii_lowercase()).count() + 1;
+    let last_spelling = values.iter().rfind(|other| other.eq_ignore_ascii_case(value));
+    if last_spelling.is_some_and(|last| last != value) {
+        format!("{}-{number}", label.to_ascii_uppercase())
+    } else {
+        format!("{label}-{number}")
+    }
+}
+
 /// The masked address of each store, in the order of their IDs. Stores on one machine keep a
 /// common host, named after the first of them, since their labels may not show that.
 fn masked_addresses(stores: &BTreeMap<StoreId, Store>) -> Vec<String> {
@@ -276,9 +291,7 @@ impl Snapshot {
                 return;
             }
             if let Some(values) = label_values.get(label) {
-                // Number the values in their sorted order.
-                let index = values.range(..value.clone()).count();
-                *value = format!("{label}-{}", index + 1);
+                *value = masked_label_value(label, value, values);
             }
         };
 
