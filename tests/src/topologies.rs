@@ -23,3 +23,25 @@ pub fn three_zones(stores_per_zone: usize) -> String {
     }
     file
 }
+
+/// A cluster with DR Auto-Sync, two of three replicas in the site `north`, and one in `south`. The
+/// sites have these numbers of TiKV stores.
+pub fn two_sites(north: usize, south: usize) -> String {
+    let mut file = "server_configs:
+  pd:
+    replication.location-labels: [site, host]
+    replication-mode:
+      replication-mode: dr-auto-sync
+      dr-auto-sync:
+        { label-key: site, primary: north, dr: south, primary-replicas: 2, dr-replicas: 1 }
+pd_servers: [{ host: north1 }, { host: north2 }, { host: south1 }]
+tikv_servers:\n"
+        .to_owned();
+    for (site, count) in [("north", north), ("south", south)] {
+        for host in (1..=count).map(|number| format!("{site}{number}")) {
+            let labels = format!("server.labels: {{ site: {site}, host: {host} }}");
+            let _ = writeln!(file, "  - {{ host: {host}, config: {{ {labels} }} }}");
+        }
+    }
+    file
+}

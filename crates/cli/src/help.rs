@@ -75,6 +75,10 @@ pub(crate) const PLAN: Examples = &[
     ),
     ("regionscope plan cluster --failed 4,7", "Read a folder, and treat stores 4 and 7 as failed"),
     ("regionscope plan cluster --tikv 8.5.2,8.5.8", "Compare the recovery in two releases"),
+    (
+        "regionscope plan topology.yaml --set max-replicas=5",
+        "See which failures a topology would survive with five replicas",
+    ),
     ("regionscope plan - --json < region.json", "Read standard input, and print JSON"),
 ];
 pub(crate) const SNAPSHOT: Examples = &[

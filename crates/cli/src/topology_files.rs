@@ -4,32 +4,30 @@ use std::path::Path;
 
 use anyhow::{Result, bail};
 use cluster_files::{Snapshot, to_printable};
+use diagnosis::survival::TopologyInput;
 use text::{Lang, text};
 use tiup_topology::{ErrorCause, TopologyFile};
 
 use crate::terminal;
 
-/// The topology that is the whole input, if there is nothing of a running cluster.
+/// The topology that is judged by itself, if the input has no state of a running cluster.
 ///
 /// # Errors
 /// If the input has topologies that differ. One answer cannot be true of them all.
-pub(crate) fn only_topology(snapshot: &Snapshot, lang: Lang) -> Result<Option<&TopologyFile>> {
-    let files = &snapshot.topology_files;
-    let Some(chosen) = files.alone() else { return Ok(None) };
-    let unused = files.unused();
+pub(crate) fn only_topology(snapshot: &Snapshot, lang: Lang) -> Result<Option<TopologyInput<'_>>> {
+    let Some(input) = TopologyInput::from_snapshot(snapshot) else { return Ok(None) };
+    let unused = snapshot.topology_files.unused();
     if !unused.is_empty() {
-        let names: Vec<&str> = unused.into_iter().chain([chosen]).map(|file| &*file.name).collect();
+        let names: Vec<&str> =
+            unused.into_iter().chain([input.file]).map(|file| &*file.name).collect();
         bail!(text!(lang, "topology-several", files = names.join(", ")));
     }
-    Ok(Some(chosen))
+    Ok(Some(input))
 }
 
 /// Names the topologies beside a running cluster's files that are not used, on standard error.
 pub(crate) fn note_unused(snapshot: &Snapshot, lang: Lang) {
-    let files = &snapshot.topology_files;
-    let Some(chosen) = files.chosen() else { return };
-    for file in files.unused() {
-        let note = text!(lang, "topology-not-used", file = file.name, used = chosen.name);
+    for note in snapshot.topology_files.unused_texts(lang) {
         terminal::print_note(&note);
     }
 }

@@ -1,5 +1,6 @@
 //! The topology files among the input. They hold the plan of a cluster, and nothing of its state.
 
+use text::{Lang, text};
 use tiup_topology::{ErrorCause, Topology, TopologyFile};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -27,6 +28,15 @@ impl TopologyFiles {
     pub fn unused(&self) -> Vec<&TopologyFile> {
         let Some(chosen) = self.chosen() else { return Vec::new() };
         self.files.iter().filter(|file| !file.has_same_content(chosen)).collect()
+    }
+
+    /// A sentence for each of the [unused](Self::unused) files.
+    pub fn unused_texts(&self, lang: Lang) -> Vec<String> {
+        let Some(chosen) = self.chosen() else { return Vec::new() };
+        let unused = self.unused().into_iter();
+        unused
+            .map(|file| text!(lang, "topology-not-used", file = file.name, used = chosen.name))
+            .collect()
     }
 
     /// The chosen file, if the input has nothing of a running cluster.

@@ -6,6 +6,7 @@
 
 #![allow(clippy::wildcard_enum_match_arm, reason = "it only decides how a report is shown")]
 
+mod failure_id;
 pub mod page;
 mod survival;
 mod survival_table;
@@ -57,6 +58,11 @@ impl Planner {
         self.reader.used_file_count() > used_before
     }
 
+    /// Whether one of the files so far is a topology.
+    pub fn has_read_topology(&self) -> bool {
+        self.reader.has_topology()
+    }
+
     /// The kinds of PD's answers in the files since the last call, with one bit for each kind.
     pub fn take_pd_answers(&mut self) -> u32 {
         self.reader.take_pd_answers().into_iter().map(|kind| 1 << kind as u32).sum()
@@ -87,10 +93,13 @@ impl Planner {
 
     /// The report as HTML.
     pub async fn html(&self) -> String {
-        let page = self.topology_page().unwrap_or_else(|| {
-            let report = self.report(&self.snapshot, self.earlier.as_ref());
-            ReportPage::new(&report).with_files(self.files.clone()).html()
-        });
+        let page = match self.topology_page() {
+            Some(page) => page.html(false),
+            None => {
+                let report = self.report(&self.snapshot, self.earlier.as_ref());
+                ReportPage::new(&report).with_files(self.files.clone()).html()
+            }
+        };
         figure::render(page).await
     }
 

@@ -2,15 +2,14 @@
 //! cluster, and opens a failure in the playground.
 
 use cluster_files::Snapshot;
-use diagnosis::survival::TopologyCheck;
+use diagnosis::survival::TopologyInput;
 use real_cluster::KeptNames;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen::prelude::wasm_bindgen;
-use yew::Html;
 
 use crate::Planner;
-use crate::survival_table::FailureId;
-use crate::topology::{FormValues, Source};
+use crate::failure_id::FailureId;
+use crate::topology::{Answer, FormValues, TopologyPage};
 
 /// The user's choices beside the files.
 #[derive(Default)]
@@ -39,19 +38,27 @@ impl Planner {
         self.choices.keeps_names = keeps_names;
     }
 
+    /// Whether the page is about a topology or a described cluster, and not about a running one.
+    pub fn is_about_topology(&self) -> bool {
+        self.topology_page().is_some()
+    }
+
+    /// The page about a topology with its advice, which `html` leaves out for a large cluster.
+    pub async fn html_with_advice(&self) -> String {
+        let page = self.topology_page().map(|page| page.html(true));
+        figure::render(page.unwrap_or_default()).await
+    }
+
     /// The file that opens the cluster in the playground, with the failure that a button names in
     /// `data-try`. A topology also opens without a failure. Empty if the cluster cannot be played.
     pub fn failure_run(&self, id: &str) -> String {
         let id = FailureId::parse(id);
-        if let Some(source) = self.topology_source() {
-            let play = |check: TopologyCheck| {
+        if let Some(page) = self.topology_page() {
+            let play = |Answer { check, .. }| {
                 let failure = id.and_then(|id| id.failure(&check.survival));
                 real_cluster::topology_scenario(&check, failure.as_ref())
             };
-            return source
-                .check(self.choices.form.as_ref(), self.lang)
-                .map(play)
-                .unwrap_or_default();
+            return page.answer().map(play).unwrap_or_default();
         }
 
         // The failure is looked up before masking, which could change the order of the groups.
@@ -67,16 +74,19 @@ impl Planner {
 }
 
 impl Planner {
-    /// The whole page, if it is about a topology and not about a running cluster.
-    pub(crate) fn topology_page(&self) -> Option<Html> {
-        Some(self.topology_source()?.page(self.choices.form.as_ref(), self.lang))
-    }
-
-    fn topology_source(&self) -> Option<Source<'_>> {
-        if self.choices.describes_cluster {
-            return Some(Source::Form);
+    /// The page, if it is about a topology and not about a running cluster.
+    pub(crate) fn topology_page(&self) -> Option<TopologyPage<'_>> {
+        let mut input = None;
+        if !self.choices.describes_cluster {
+            input = Some(TopologyInput::from_snapshot(&self.snapshot)?);
         }
-        self.snapshot.topology_files.alone().map(Source::File)
+        Some(TopologyPage {
+            input,
+            form: self.choices.form.as_ref(),
+            files: &self.files,
+            unused: self.snapshot.topology_files.unused_texts(self.lang),
+            lang: self.lang,
+        })
     }
 
     /// The snapshot from which a run is made. Its keys are masked in any case.

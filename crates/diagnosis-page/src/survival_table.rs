@@ -1,132 +1,139 @@
 //! The table "What does it survive?" as HTML, for a topology and for a running cluster alike.
 
-use std::fmt;
-
-use diagnosis::survival::{Failure, Outcome, Survival, SurvivalRow};
+use diagnosis::survival::{Component, Outcome, Survival, SurvivalRow, UnknownCause};
 use diagnosis::words::sentence;
 use figure::page_parts::terms;
 use text::{Lang, text};
 use yew::{Html, html};
 
-/// Names a failure in a button's attribute `data-try`. All numbers are indexes.
-#[derive(Clone, Copy)]
-pub(crate) enum FailureId {
-    /// The example of a row.
-    Row(usize),
-    /// The worst case of a red cell.
-    Cell { row: usize, column: usize },
-    /// A group of the widest level.
-    Group(usize),
+use crate::failure_id::FailureId;
+
+pub(crate) struct SurvivalTable<'a> {
+    pub(crate) survival: &'a Survival,
+    /// The table before the user changed PD's settings, if they did.
+    pub(crate) original: Option<&'a Survival>,
+    /// For each row, what would help its cell of TiKV. Empty for a running cluster.
+    pub(crate) advice: Vec<Option<Html>>,
+    pub(crate) lang: Lang,
 }
 
-impl FailureId {
-    /// Parses the text that `Display` writes.
-    pub(crate) fn parse(text: &str) -> Option<FailureId> {
-        match text.split(':').collect::<Vec<_>>()[..] {
-            ["row", row] => Some(FailureId::Row(row.parse().ok()?)),
-            ["cell", row, column] => {
-                Some(FailureId::Cell { row: row.parse().ok()?, column: column.parse().ok()? })
-            }
-            ["group", group] => Some(FailureId::Group(group.parse().ok()?)),
-            _ => None,
-        }
-    }
-
-    pub(crate) fn failure(self, survival: &Survival) -> Option<Failure> {
-        match self {
-            FailureId::Row(row) => Some(survival.rows.get(row)?.example.clone()),
-            FailureId::Cell { row, column } => {
-                Some(survival.rows.get(row)?.cells().get(column)?.loss()?.failure.clone())
-            }
-            FailureId::Group(group) => {
-                let level = survival.nodes.widest_level()?;
-                let (name, _size) = survival.nodes.groups(&level).into_iter().nth(group)?;
-                Some(survival.nodes.failure(&level, vec![name]))
-            }
-        }
-    }
-}
-
-impl fmt::Display for FailureId {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            FailureId::Row(row) => write!(f, "row:{row}"),
-            FailureId::Cell { row, column } => write!(f, "cell:{row}:{column}"),
-            FailureId::Group(group) => write!(f, "group:{group}"),
-        }
-    }
-}
-
-/// The table with its heading, and the `notes` below it.
-pub(crate) fn survival_table(survival: &Survival, notes: &[String], lang: Lang) -> Html {
-    let headings = survival.headings(lang);
+/// The notes below the table.
+pub(crate) fn notes(notes: &[String], lang: Lang) -> Html {
     html! {
-        <section class="survival" data-testid="survival">
-            <h2>{ lang.text("survival-heading") }</h2>
-            <table>
-                <thead>
-                    <tr>
-                        { for headings.iter().map(|name| html! { <th scope="col">{ *name }</th> }) }
+        { for notes.iter().map(|note| html! {
+            <p class="aside">{ terms::with_code(&sentence(note, lang)) }</p>
+        }) }
+    }
+}
+
+impl SurvivalTable<'_> {
+    /// The table with its heading.
+    pub(crate) fn html(&self) -> Html {
+        let SurvivalTable { survival, lang, .. } = *self;
+        html! {
+            <section class="survival" data-testid="survival">
+                <h2>{ lang.text("survival-heading") }</h2>
+                <table>
+                    <thead>
+                        <tr>
+                            <th scope="col">{ lang.text("survival-if") }</th>
+                            { for survival.columns().into_iter().map(|column| html! {
+                                <th scope="col">{ column.name() }</th>
+                            }) }
+                            <td></td>
+                        </tr>
+                    </thead>
+                    { for (0..survival.rows.len()).map(|index| self.row(index)) }
+                </table>
+                <output></output>
+            </section>
+        }
+    }
+
+    /// A row of cells. Its advice is too long for TiKV's column, and has a line of its own.
+    fn row(&self, index: usize) -> Html {
+        let lang = self.lang;
+        let row = &self.survival.rows[index];
+        let cell_count = row.cells().len();
+        let failure = row.example.name(lang);
+        html! {
+            <tbody>
+                <tr>
+                    <th scope="row">{ row.title(lang) }</th>
+                    { for (0..cell_count).map(|column| self.cell(index, column)) }
+                    <td class="try">
+                        if !row.example.groups.is_empty() {
+                            <button type="button" data-try={FailureId::Row(index).to_string()}
+                                title={text!(lang, "topology-fail", failure)}>
+                                { lang.text("survival-play") }
+                            </button>
+                        }
+                    </td>
+                </tr>
+                if let Some(Some(advice)) = self.advice.get(index) {
+                    <tr class="helps">
                         <td></td>
+                        <td colspan={(cell_count + 1).to_string()}>{ advice.clone() }</td>
                     </tr>
-                </thead>
-                <tbody>
-                    { for survival.rows.iter().enumerate().map(|(index, row)| {
-                        table_row(survival, index, row, lang)
-                    }) }
-                </tbody>
-            </table>
-            <output></output>
-            { for notes.iter().map(|note| html! {
-                <p class="aside">{ terms::with_code(&sentence(note, lang)) }</p>
-            }) }
-        </section>
-    }
-}
-
-fn table_row(survival: &Survival, index: usize, row: &SurvivalRow, lang: Lang) -> Html {
-    let headings = survival.headings(lang);
-    let texts = survival.cell_texts(row, lang);
-    let cell = |(column, (outcome, text)): (usize, (&Outcome, String))| {
-        // On a phone, the cells stand below each other, and each repeats its heading.
-        let heading = headings[column + 1];
-        match outcome {
-            Outcome::Survives => {
-                html! { <td class="survives" data-heading={heading}>{ text }</td> }
-            }
-            Outcome::Unknown => html! {
-                <td data-heading={heading}>
-                    { text }
-                    if heading == "PD" && survival.is_of_examples {
-                        { " " }
-                        <button type="button" data-form="place-pd">
-                            { lang.text("topology-place-members") }
-                        </button>
-                    }
-                </td>
-            },
-            Outcome::Lost(_) => html! {
-                <td class="lost" data-heading={heading}>
-                    <button type="button"
-                        data-try={FailureId::Cell { row: index, column }.to_string()}>
-                        { text }
-                    </button>
-                </td>
-            },
-        }
-    };
-    html! {
-        <tr>
-            <th scope="row">{ row.title(lang) }</th>
-            { for row.cells().into_iter().zip(texts).enumerate().map(cell) }
-            <td class="try">
-                if !row.example.groups.is_empty() {
-                    <button type="button" data-try={FailureId::Row(index).to_string()}
-                        title={text!(lang, "topology-fail", failure = row.example.name(lang))}>
-                        { lang.text("survival-try") }
-                    </button>
                 }
+            </tbody>
+        }
+    }
+
+    fn cell(&self, row_index: usize, column_index: usize) -> Html {
+        let SurvivalTable { survival, lang, .. } = *self;
+        let row = &survival.rows[row_index];
+        let (column, outcome) = row.cells()[column_index];
+        let cell = survival.cell_text(column, outcome, &row.level, lang);
+        let verdict = format!("{} {}", cell.mark, cell.verdict);
+
+        let class = match outcome {
+            Outcome::Survives => "survives",
+            Outcome::Unknown(_) => "not-known",
+            Outcome::Lost(_) => "lost",
+        };
+        let is_played = outcome.loss().is_some_and(|loss| loss.component.is_played());
+        let worst_case = FailureId::Cell { row: row_index, column: column_index };
+        let can_place_pd = survival.is_of_examples
+            && *outcome == Outcome::Unknown(UnknownCause::Unplaced(Component::Pd));
+        // On a phone, the cells stand below each other, and each repeats its heading.
+        html! {
+            <td {class} data-heading={column.name()}>
+                <div>
+                    if is_played {
+                        <button type="button" data-try={worst_case.to_string()}>{ verdict }</button>
+                    } else {
+                        <b>{ verdict }</b>
+                    }
+                    if let Some(detail) = &cell.detail {
+                        <small>{ terms::with_code(detail) }</small>
+                    }
+                    if let Some(verdict) = self.original_verdict(row, column_index, &cell.verdict) {
+                        <small class="was">{ text!(lang, "survival-was", verdict) }</small>
+                    }
+                    if can_place_pd {
+                        <small>
+                            <button type="button" data-form="place-pd">
+                                { lang.text("topology-place-members") }
+                            </button>
+                        </small>
+                    }
+                </div>
             </td>
-        </tr>
+        }
+    }
+
+    /// What a cell said before the settings were changed, unless it still says the same.
+    fn original_verdict(
+        &self,
+        row: &SurvivalRow,
+        column_index: usize,
+        verdict: &str,
+    ) -> Option<String> {
+        let original = self.original?;
+        let row = original.row_like(row)?;
+        let (column, outcome) = *row.cells().get(column_index)?;
+        let was = original.cell_text(column, outcome, &row.level, self.lang).verdict;
+        (was != verdict).then_some(was)
     }
 }

@@ -9,7 +9,6 @@ use std::io::{self, BufReader, BufWriter, Write};
 use std::time::Instant;
 
 use cluster_files::Reader;
-use diagnosis::report::survival::topology_lines;
 use diagnosis::survival::TopologyCheck;
 use diagnosis::{Report, ReportOptions};
 use serde_json::{Value, json};
@@ -27,14 +26,18 @@ fn main() -> io::Result<()> {
     println!("plan-memory\t{} MB", peak_kib() / 1024);
     println!("plan-growth\t{:.1} x", time / tenth);
     for stores in [30, 300] {
-        println!("topology-{stores}\t{:.2} s", check_topology(stores)?);
+        let (table, with_advice) = check_topology(stores)?;
+        println!("topology-{stores}\t{table:.2} s");
+        println!("topology-advice-{stores}\t{with_advice:.2} s");
     }
     Ok(())
 }
 
-/// The seconds from a topology's file to its table. Each machine has two of the stores.
-fn check_topology(stores: usize) -> io::Result<f64> {
-    let mut file = "server_configs: { pd: { replication.location-labels: [zone, rack, host] } }
+/// The seconds from a topology's file to its table, and to the advice. Each machine has two of
+/// the stores, and `isolation-level` makes single changes useless, so that pairs are tried too.
+fn check_topology(stores: usize) -> io::Result<(f64, f64)> {
+    let mut file = "server_configs:
+  pd: { replication: { location-labels: [zone, rack, host], isolation-level: zone } }
 pd_servers: [{ host: n0 }, { host: n1 }, { host: n2 }]
 tikv_servers:\n"
         .to_owned();
@@ -50,8 +53,10 @@ tikv_servers:\n"
     reader.read("topology.yaml", file.as_bytes())?;
     let topology = reader.finish().topology_files.topology().cloned();
     let check = TopologyCheck::from_file(topology.ok_or(io::ErrorKind::InvalidData)?);
-    std::hint::black_box(topology_lines(&check, "topology.yaml", text::Lang::En));
-    Ok(begin.elapsed().as_secs_f64())
+    std::hint::black_box(check.survival.headline(text::Lang::En));
+    let table = begin.elapsed().as_secs_f64();
+    std::hint::black_box(check.advice());
+    Ok((table, begin.elapsed().as_secs_f64()))
 }
 
 /// The seconds from the files to the JSON, and the number of Regions without a majority.

@@ -82,7 +82,9 @@ fn outline(check: &TopologyCheck, to_try: Option<&Failure>, regions_per_table: u
     file += "step\n";
     file += &in_both_languages("title", &|lang| text!(lang, "topology-clients-write"));
     file.extend(check.setting_commands().into_iter().map(indented));
-    file.extend(["load all 1/s", "wait 15s"].map(|line| indented(line.to_owned())));
+    // DR Auto-Sync reaches its state `sync` only after PD's first minute.
+    let wait = if check.has_dr_auto_sync() { "wait 90s" } else { "wait 15s" };
+    file.extend(["load all 1/s", wait].map(|line| indented(line.to_owned())));
 
     if let Some(failure) = to_try {
         let label = |lang: Lang| text!(lang, "topology-fail", failure = failure.name(lang));

@@ -147,7 +147,9 @@ pub mod tidb;
 pub mod health;
 mod cluster;
 
-pub use base::{calendar, disk, ids, limits, location, prng, region, release, sorted, store};
+pub use base::{
+    calendar, disk, ids, label_levels, limits, location, prng, region, release, sorted, store,
+};
 pub use cluster::{invariants, monitor};
 pub use proto::{
     command, config_error, decision, event, fault, file, host, message, placement, policy,

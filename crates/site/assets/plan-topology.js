@@ -1,5 +1,6 @@
 // The part of "Check your cluster" that is about what a cluster survives: the form that describes a cluster, and the
 // buttons that open a failure in the playground.
+import { saveForm } from "./plan-session.js";
 
 /**
  * What this module needs of the page.
@@ -18,15 +19,10 @@ let keepsNames = false;
 /**
  * The values of some fields, by their names.
  * @param {Iterable<Element>} fields
- * @returns {Record<string, string | boolean>}
+ * @returns {Record<string, string>}
  */
 const valuesOf = (fields) =>
-  Object.fromEntries(
-    /** @type {HTMLInputElement[]} */ ([...fields]).map((field) => [
-      field.name,
-      field.type === "checkbox" ? field.checked : field.value,
-    ]),
-  );
+  Object.fromEntries(/** @type {HTMLInputElement[]} */ ([...fields]).map((field) => [field.name, field.value]));
 
 /**
  * The form as the JSON that the worker reads. Each table of fields becomes a list of rows.
@@ -47,12 +43,38 @@ const formJson = (form) => {
  * @returns {void}
  */
 const sendForm = (page) => {
-  const form = page.result.querySelector(".describe form");
+  const form = page.result.querySelector(".describe");
   if (!form) return;
+  const json = formJson(form);
+  saveForm(json);
   isOutdated = isAsking;
   if (isAsking) return;
   isAsking = true;
-  page.send("form", { form: formJson(form) });
+  page.send("form", { form: json });
+};
+
+/**
+ * Asks what would help, if the table of a large cluster has come without that.
+ * @param {Page} page
+ * @returns {void}
+ */
+const askForAdvice = (page) => {
+  if (!page.result.querySelector("[data-searching]")) return;
+  isAsking = true;
+  page.send("advice", {});
+};
+
+/**
+ * Replaces the content of a part of the page. The focus stays on a button that the new content has too.
+ * @param {Element} shown
+ * @param {Element} part
+ * @returns {void}
+ */
+const replacePart = (shown, part) => {
+  const focused = shown.contains(document.activeElement) ? document.activeElement?.getAttribute("data-try") : null;
+  shown.replaceChildren(...part.childNodes);
+  const successor = typeof focused === "string" ? shown.querySelector(`[data-try="${focused}"]`) : null;
+  if (successor instanceof HTMLElement) successor.focus();
 };
 
 /**
@@ -67,10 +89,11 @@ export const showFormAnswer = (page, html) => {
   for (const part of template.content.querySelectorAll("[data-part]")) {
     const shown = page.result.querySelector(`[data-part="${part.getAttribute("data-part")}"]`);
     // An unchanged headline is not read out again.
-    if (shown && shown.innerHTML !== part.innerHTML) shown.replaceChildren(...part.childNodes);
+    if (shown && shown.innerHTML !== part.innerHTML) replacePart(shown, part);
   }
   isAsking = false;
   if (isOutdated) sendForm(page);
+  else askForAdvice(page);
 };
 
 /**
@@ -83,6 +106,7 @@ export const restoreChoices = (page) => {
   isOutdated = false;
   const checkbox = page.result.querySelector("#keep-names");
   if (checkbox instanceof HTMLInputElement) checkbox.checked = keepsNames;
+  askForAdvice(page);
 };
 
 /** @returns {boolean} Whether runs of a real cluster should have its real names. */
@@ -116,6 +140,21 @@ const removeRow = (row) => {
 };
 
 /**
+ * Fills fields of the form, and moves the focus to the first one that has changed. The button that asked for it is
+ * about to disappear.
+ * @param {Page} page
+ * @param {Record<string, string>} values By the fields' names.
+ * @returns {void}
+ */
+const setFields = (page, values) => {
+  const fields = /** @type {NodeListOf<HTMLInputElement>} */ (page.result.querySelectorAll(".settings [name]"));
+  const changed = [...fields].filter((field) => field.name in values && field.value !== values[field.name]);
+  for (const field of changed) field.value = values[field.name] ?? "";
+  changed[0]?.focus();
+  sendForm(page);
+};
+
+/**
  * Handles a button of the form, or one that leads into it.
  * @param {Page} page
  * @param {Element} button
@@ -133,8 +172,11 @@ const handleFormButton = (page, button) => {
       sendForm(page);
       break;
     case "place-pd":
-      page.result.querySelector(".describe")?.setAttribute("open", "");
-      page.result.querySelector("select")?.focus();
+      page.result.querySelector(".describe details")?.setAttribute("open", "");
+      /** @type {HTMLElement | null} */ (page.result.querySelector("[name=place]"))?.focus();
+      break;
+    case "set":
+      setFields(page, JSON.parse(button.getAttribute("data-values") ?? "{}"));
       break;
   }
 };
@@ -147,7 +189,7 @@ const handleFormButton = (page, button) => {
 export const connectTopology = (page) => {
   page.result.addEventListener("input", ({ target }) => {
     if (target instanceof HTMLInputElement && target.id === "keep-names") keepsNames = target.checked;
-    else if (target instanceof Element && target.closest(".describe form")) sendForm(page);
+    else if (target instanceof Element && target.closest(".describe")) sendForm(page);
   });
   page.result.addEventListener("submit", (event) => event.preventDefault());
   page.result.addEventListener("click", ({ target }) => {

@@ -46,9 +46,15 @@ const take = async (added, again, lang) => {
   // A second answer of one kind is from another time, so it begins a new sample.
   if (pdAnswersIn(dropped) & pdAnswersIn(samples.current)) return usePlanner(next, dropped, samples.current, lang);
 
-  // What was saved again replaces what it was before. Pastes have no names of their own.
-  const isOutdated = (file) => file.name !== "paste" && added.some(({ name }) => name === file.name);
+  // What was saved again replaces what it was before.
+  const isOutdated = (file) => added.some(({ name }) => name === file.name);
   const kept = samples.current.filter((file) => !isOutdated(file));
+  // Of several topologies, the one that is read last counts. That has to be the new one.
+  if (next.has_read_topology() && kept.length > 0) {
+    next.free();
+    const all = [...kept, ...dropped];
+    return usePlanner(readAll(new Planner(lang), all), all, samples.earlier, lang);
+  }
   usePlanner(readAll(next, kept), [...dropped, ...kept], samples.earlier, lang);
 };
 
@@ -69,6 +75,7 @@ const carryOut = async ({ task, lang, added, again, removed, failed, cure, descr
   if (form !== undefined) planner.set_form(form);
   planner.set_keeps_names(Boolean(keepsNames));
   if (task === "form") return planner.html();
+  if (task === "advice") return planner.html_with_advice();
   if (task === "failure") return planner.failure_run(failure);
   planner.set_now(Date.now());
   if (failed !== undefined) planner.set_failed(failed);
@@ -76,11 +83,17 @@ const carryOut = async ({ task, lang, added, again, removed, failed, cure, descr
   return { html: () => planner.html(), live: () => planner.live(), ticket: () => planner.ticket() }[task]();
 };
 
+// What the page saves for a reload, if the answer to this request is a whole page about a topology.
+const planToSave = ({ task, form }) => {
+  if (task !== "html" || !planner?.is_about_topology()) return undefined;
+  return { files: samples.current.map(({ name, bytes }) => ({ name, bytes: [...bytes] })), form };
+};
+
 // One after the other: each may change what the next one finds.
 self.onmessage = ({ data }) => {
   const { id, task } = data;
   turn = turn
     .then(() => carryOut(data))
-    .then((text) => self.postMessage({ id, task, text }))
+    .then((text) => self.postMessage({ id, task, text, plan: planToSave(data) }))
     .catch((error) => self.postMessage({ id, task: "error", text: String(error) }));
 };

@@ -1,6 +1,7 @@
 // The page "Check your cluster": takes files, and shows what the worker makes of them.
 import { download } from "./download.js";
 import { keepOffline } from "./offline.js";
+import { requestForSavedPlan, savePlan } from "./plan-session.js";
 import { connectTopology, restoreChoices, shouldKeepNames, showFormAnswer } from "./plan-topology.js";
 
 const page = document.querySelector(".plan");
@@ -18,6 +19,8 @@ let hasNewFiles = false;
 let failed;
 // The position of the button that has removed a file. The one that takes its place gets the focus.
 let removedFrom;
+// Pastes are numbered, so that the list of files and the report can tell them apart.
+let pasteCount = 0;
 // Where it is said what came of the last click: beside its button, if there is a place.
 let said = status;
 
@@ -30,7 +33,7 @@ const startWorker = () => {
     return;
   }
   worker.onmessage = ({ data }) => {
-    if (data.task !== "html" || data.id === planned) answer[data.task](data.text);
+    if (data.task !== "html" || data.id === planned) answer[data.task](data.text, data.plan);
   };
   worker.onerror = (event) => (event.message ? answer.error(event.message) : answer.notLoaded());
 };
@@ -99,7 +102,8 @@ const answer = {
     worker = undefined;
     answer.error(page.dataset.notLoaded);
   },
-  html(text) {
+  html(text, plan) {
+    savePlan(plan);
     const focused = document.activeElement?.getAttribute("data-target");
     result.innerHTML = text;
     // Without files there is no report, and the page is as it began.
@@ -126,6 +130,7 @@ const answer = {
   cure: (text) => openRun(text, new URL("playground.html", location)),
   failure: (text) => openRun(text, new URL("playground.html", location)),
   form: (text) => showFormAnswer(topologyPage, text),
+  advice: (text) => showFormAnswer(topologyPage, text),
   ticket: copy,
   error(error) {
     removedFrom = undefined;
@@ -155,6 +160,9 @@ const remove = (button) => {
   failed = undefined;
   send("html", { removed: { sample: button.dataset.sample, index: button.dataset.index } });
 };
+
+const savedRequest = requestForSavedPlan();
+if (savedRequest) send("html", savedRequest);
 
 page.addEventListener("change", ({ target }) => {
   if (target.type === "file") {
@@ -227,9 +235,21 @@ addEventListener("drop", (event) => {
   const entries = [...event.dataTransfer.items].map((item) => item.webkitGetAsEntry()).filter(Boolean);
   Promise.all(entries.map(filesIn)).then((files) => add(files.flat()), answer.error);
 });
+/**
+ * A name that no listed file has: `paste`, `paste 2`, and so on.
+ * @returns {string}
+ */
+const nameOfNextPaste = () => {
+  const listed = [...result.querySelectorAll(".file-list li")].map((item) => item.firstChild.textContent);
+  for (;;) {
+    pasteCount += 1;
+    const name = pasteCount === 1 ? "paste" : `paste ${pasteCount}`;
+    if (!listed.includes(name)) return name;
+  }
+};
 addEventListener("paste", ({ clipboardData, target }) => {
   // What is pasted into a field of the form is no file.
   if (target.closest?.(".describe input")) return;
   const text = clipboardData.getData("text");
-  add(clipboardData.files.length ? clipboardData.files : text ? [new File([text], "paste")] : []);
+  add(clipboardData.files.length ? clipboardData.files : text ? [new File([text], nameOfNextPaste())] : []);
 });

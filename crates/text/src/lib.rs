@@ -68,6 +68,7 @@ macro_rules! report_files {
             include_str!(concat!("../", $folder, "/reports/plan.ftl")),
             include_str!(concat!("../", $folder, "/reports/stages.ftl")),
             include_str!(concat!("../", $folder, "/reports/summary.ftl")),
+            include_str!(concat!("../", $folder, "/reports/survival.ftl")),
             include_str!(concat!("../", $folder, "/reports/topology.ftl")),
             include_str!(concat!("../", $folder, "/reports/logs.ftl")),
         )

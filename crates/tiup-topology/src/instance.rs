@@ -1,6 +1,6 @@
 //! Reads the nodes of a topology's sections. TiUP calls a node an instance.
 
-use sim::sorted::SortedMap;
+use sim::location::Spellings;
 
 use crate::error::{ErrorCause, TopologyError};
 use crate::schema::Section;
@@ -26,8 +26,8 @@ pub(crate) struct Instance<'a> {
 pub(crate) struct InstanceReader<'a> {
     root: &'a Node,
     global_ssh_port: u16,
-    /// The first spelling of each host, by its lowercase form. `kv-1` and `KV-1` are one host.
-    spellings: SortedMap<String, String>,
+    /// `kv-1` and `KV-1` are one host.
+    spellings: Spellings,
 }
 
 impl<'a> InstanceReader<'a> {
@@ -36,7 +36,7 @@ impl<'a> InstanceReader<'a> {
             Some(global) => read_port(global, "ssh_port", DEFAULT_SSH_PORT)?,
             None => DEFAULT_SSH_PORT,
         };
-        Ok(InstanceReader { root, global_ssh_port, spellings: SortedMap::new() })
+        Ok(InstanceReader { root, global_ssh_port, spellings: Spellings::default() })
     }
 
     pub(crate) fn read(&mut self, section: &Section) -> Result<Vec<Instance<'a>>, TopologyError> {
@@ -94,7 +94,7 @@ impl<'a> InstanceReader<'a> {
         }
 
         let host = if host.contains(':') { format!("[{host}]") } else { host.to_owned() };
-        Ok(self.spellings.entry(host.to_ascii_lowercase()).or_insert(host).clone())
+        Ok(self.spellings.host(&host))
     }
 }
 

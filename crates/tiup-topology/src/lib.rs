@@ -39,7 +39,7 @@ pub const MAX_FILE_BYTES: usize = 4 << 20;
 const MAX_NODES: usize = 1_000;
 
 /// The most labels of a node, and the most `location-labels`.
-const MAX_LABELS: usize = 32;
+pub const MAX_LABELS: usize = 32;
 
 /// The most characters in a host's name, and in a label's key or value.
 const MAX_NAME_CHARS: usize = 100;
@@ -95,7 +95,7 @@ pub struct Setting {
     /// The value that the first node with this setting gets. `None` for a list, and for a
     /// misplaced key without a value.
     pub value: Option<String>,
-    /// The line of that value.
+    /// The line of that value; 0 if it is not from the file.
     pub line: usize,
     /// Whether another node of the component gets another value, or none.
     pub differs_among_nodes: bool,

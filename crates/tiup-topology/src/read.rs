@@ -2,8 +2,8 @@
 
 use sim::StoreId;
 use sim::limits::MAX_PD_MEMBERS;
-use sim::location::Labels;
-use sim::sorted::{SortedMap, SortedSet};
+use sim::location::{Labels, Spellings};
+use sim::sorted::SortedSet;
 use sim::store::{Engine, StoreMeta};
 
 use crate::config::MergedConfig;
@@ -168,13 +168,10 @@ impl<'a> Groups<'a> {
         let tikv = self.tikv.servers()?.into_iter().map(|server| (Engine::TiKv, server));
 
         // PD compares labels without regard to case, so the zones `a` and `A` get one spelling.
-        let mut spellings: SortedMap<(String, String), String> = SortedMap::new();
+        let mut spellings = Spellings::default();
         let mut stores = Vec::new();
-        for (id, (engine, Server { address, mut labels })) in (1..).zip(tikv.chain(tiflash)) {
-            for (key, value) in labels.iter_mut() {
-                let lowercase = (key.to_ascii_lowercase(), value.to_ascii_lowercase());
-                *value = spellings.entry(lowercase).or_insert(value.clone()).clone();
-            }
+        for (id, (engine, Server { address, labels })) in (1..).zip(tikv.chain(tiflash)) {
+            let labels = spellings.labels(&labels);
             stores.push(StoreMeta { id: StoreId(id), engine, address, labels });
         }
         Ok(stores)

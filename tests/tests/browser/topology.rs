@@ -3,11 +3,13 @@
 use anyhow::{Result, ensure};
 use serde_json::json;
 use tests::browser::Browser;
-use tests::topologies::three_zones;
+use tests::page::reload;
+use tests::topologies::{three_zones, two_sites};
 
 use crate::access::Axe;
 
 const PAGE: &str = "../plan.html";
+const SURVIVES_ZONE: &str = "The cluster survives the loss of any one zone.";
 
 fn wait_for_text(browser: &Browser, text: &str) -> Result<()> {
     browser.wait_until(text, || {
@@ -16,17 +18,26 @@ fn wait_for_text(browser: &Browser, text: &str) -> Result<()> {
     })
 }
 
+fn paste(browser: &Browser, text: &str) -> Result<()> {
+    let script = "const clipboardData = new DataTransfer();
+        clipboardData.setData('text', arguments[0]);
+        dispatchEvent(new ClipboardEvent('paste', { clipboardData }));";
+    browser.execute(script, &[json!(text)]).map(drop)
+}
+
+/// The value of a field of the form.
+fn value_of(browser: &Browser, name: &str) -> Result<serde_json::Value> {
+    browser.execute("return document.getElementsByName(arguments[0])[0].value", &[json!(name)])
+}
+
 #[test]
 fn a_zone_of_a_pasted_topology_fails_in_the_playground() -> Result<()> {
     let browser = Browser::blank()?;
     browser.visit(PAGE)?;
     // Without a second tab, the page opens the playground in its own.
-    let paste = "window.open = () => null;
-        const clipboardData = new DataTransfer();
-        clipboardData.setData('text', arguments[0]);
-        dispatchEvent(new ClipboardEvent('paste', { clipboardData }));";
-    browser.execute(paste, &[json!(three_zones(2))])?;
-    wait_for_text(&browser, "It survives the loss of any one zone.")?;
+    browser.execute("window.open = () => null", &[])?;
+    paste(&browser, &three_zones(2))?;
+    wait_for_text(&browser, SURVIVES_ZONE)?;
 
     browser.find("[data-try='group:1']")?.click()?;
     wait_for_text(&browser, "Fail zone b")?;
@@ -39,15 +50,45 @@ fn a_zone_of_a_pasted_topology_fails_in_the_playground() -> Result<()> {
 }
 
 #[test]
-fn the_form_answers_while_it_keeps_the_focus() -> Result<()> {
+fn the_newest_topology_counts_and_survives_a_reload_with_its_settings() -> Result<()> {
+    let browser = Browser::blank()?;
+    browser.visit(PAGE)?;
+    paste(&browser, &two_sites(2, 1))?;
+    wait_for_text(&browser, "If site north fails")?;
+    // With this many stores, the advice comes after the table.
+    paste(&browser, &three_zones(21))?;
+    wait_for_text(&browser, "With 5 replicas")?;
+
+    browser.find(".helps [data-form=set]")?.click()?;
+    wait_for_text(&browser, "was: Some rows unavailable")?;
+    ensure!(browser.execute("return document.activeElement.name", &[])? == "max-replicas");
+
+    reload(&browser)?;
+    wait_for_text(&browser, "was: Some rows unavailable")?;
+    ensure!(value_of(&browser, "max-replicas")? == "5");
+
+    browser.find("[data-do=remove][data-index='1']")?.click()?;
+    wait_for_text(&browser, "If site north fails")
+}
+
+#[test]
+fn the_form_answers_while_it_keeps_the_focus_and_survives_a_reload() -> Result<()> {
     let browser = Browser::blank()?;
     browser.visit(PAGE)?;
     browser.find("[data-do=describe]")?.click()?;
-    wait_for_text(&browser, "It survives the loss of any one zone.")?;
+    wait_for_text(&browser, SURVIVES_ZONE)?;
 
-    browser.find("[name=keeps_apart]")?.click()?;
-    wait_for_text(&browser, "It survives the loss of any one machine.")?;
-    ensure!(browser.execute("return document.activeElement.name", &[])? == "keeps_apart");
+    let clear_labels = "const field = document.getElementsByName('location-labels')[0];
+        field.focus();
+        field.value = '';
+        field.dispatchEvent(new Event('input', { bubbles: true }));";
+    browser.execute(clear_labels, &[])?;
+    wait_for_text(&browser, "PD ignores the label")?;
+    ensure!(browser.execute("return document.activeElement.name", &[])? == "location-labels");
+
+    reload(&browser)?;
+    wait_for_text(&browser, "PD ignores the label")?;
+    ensure!(value_of(&browser, "location-labels")? == "");
 
     let axe = Axe::load()?;
     for (width, height) in [(1280, 800), (390, 844)] {

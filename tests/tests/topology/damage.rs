@@ -2,6 +2,7 @@
 //! surroundings. Each is read like the clean file, or the damage is named.
 
 use cluster_files::Reader;
+use diagnosis::survival::{Outcome, TopologyCheck};
 use sim::prng::Prng;
 use tiup_topology::Topology;
 use view::Lang;
@@ -172,7 +173,8 @@ fn change_indentation(lines: &mut [String], prng: &mut Prng) {
     }
 }
 
-/// Checks that a damaged file is read like the clean one, or that the result names `culprit`.
+/// Checks that a damaged file is read like the clean one, or that the result names `culprit` and
+/// is no greener.
 fn assert_not_silent(text: &str, culprit: &str, clean: &Topology) {
     let topology = match Topology::parse(text) {
         Ok(topology) => topology,
@@ -189,6 +191,16 @@ fn assert_not_silent(text: &str, culprit: &str, clean: &Topology) {
     let is_named =
         names(&topology).iter().any(|name| name.contains(culprit) && !names(clean).contains(name));
     assert!(is_named || essence(&topology) == essence(clean), "{culprit}\n{text}\n{topology:#?}");
+
+    let [damaged, clean] =
+        [&topology, clean].map(|one| TopologyCheck::from_file(one.clone()).survival);
+    for row in &damaged.rows {
+        let Some(clean_row) = clean.row_like(row) else { continue };
+        for cell @ (_, outcome) in row.cells() {
+            let is_greener = *outcome == Outcome::Survives && !clean_row.cells().contains(&cell);
+            assert!(!is_greener, "{cell:?} in {row:?}\n{text}");
+        }
+    }
 }
 
 /// Checks that the two parts of a file are not taken for one of them.

@@ -1,21 +1,40 @@
 //! A TiUP topology: how it is read, what the table says of it, and that its scenario agrees.
 
+mod advice;
 mod answers;
 mod damage;
 mod page;
 mod random;
 mod reading;
+mod running;
 mod scenarios;
+mod setting_effects;
 mod settings;
 
 use commands::{Request, Wait};
-use diagnosis::survival::{Failure, TopologyCheck};
+use diagnosis::survival::{Failure, Survival, TopologyCheck};
 use scenario::Scenario;
 use sim::Cluster;
 use tiup_topology::Topology;
+use view::Lang;
 
 fn check(file: &str) -> TopologyCheck {
     TopologyCheck::from_file(Topology::parse(file).expect("the topology is valid"))
+}
+
+/// Each row of a table with its cells, such as `Any one zone | ✓ All rows available | ✓ Works`.
+fn table(survival: &Survival) -> Vec<String> {
+    let mut lines = Vec::new();
+    for row in &survival.rows {
+        let mut line = row.title(Lang::En);
+        for (column, outcome) in row.cells() {
+            let cell = survival.cell_text(column, outcome, &row.level, Lang::En);
+            line += &format!(" | {} {}", cell.mark, cell.verdict);
+            line.extend(cell.detail.map(|detail| format!(", {detail}")));
+        }
+        lines.push(line);
+    }
+    lines
 }
 
 fn scenario(check: &TopologyCheck, to_try: Option<&Failure>) -> Scenario {

@@ -1,6 +1,6 @@
 //! Random topologies: the table against all placements, and against the simulation.
 
-use diagnosis::survival::{Failure, Outcome, SurvivalRow, TopologyCheck};
+use diagnosis::survival::{Advice, Failure, Outcome, SurvivalRow, TopologyCheck};
 use sim::prng::Prng;
 use sim::store::{Engine, StoreMeta};
 use sim::{ClientRequest, Cluster, Command, StoreId, TikvTest};
@@ -102,7 +102,7 @@ fn the_regions_cell_holds_for_every_placement() {
                 failures_of(&check, row).iter().filter(|failure| count_lost(failure) > 0).count();
             let holds = match &row.regions {
                 Outcome::Survives => fatal == 0,
-                Outcome::Unknown => false,
+                Outcome::Unknown(_) => false,
                 Outcome::Lost(loss) => {
                     let lost = count_lost(&loss.failure);
                     lost > 0
@@ -113,6 +113,33 @@ fn the_regions_cell_holds_for_every_placement() {
             assert!(holds, "seed {seed}: {row:?}\n{file}");
         }
     }
+}
+
+#[test]
+fn advice_holds_for_every_placement_and_turns_no_cell_red() {
+    let mut changes = 0;
+    for seed in seeds::range(150) {
+        let file = random_topology(&mut Prng::new(seed));
+        let before = check(&file);
+        for (row, advice) in before.survival.rows.iter().zip(before.advice()) {
+            assert_eq!(advice.is_some(), row.regions.loss().is_some(), "seed {seed}");
+            let Some(Advice::Change(change)) = advice else { continue };
+            changes += 1;
+            let mut topology = before.topology.clone();
+            change.settings.apply_to(&mut topology, view::Lang::En).expect("PD accepts it");
+            let placements = best_placements(&TopologyCheck::from_file(topology));
+
+            let green = before.survival.rows.iter().filter(|row| row.regions == Outcome::Survives);
+            for failure in green.chain([row]).flat_map(|row| failures_of(&before, row)) {
+                let keeps_majority = |voters: &Vec<StoreId>| {
+                    2 * voters.iter().filter(|store| failure.stores.contains(store)).count()
+                        < voters.len()
+                };
+                assert!(placements.iter().all(keeps_majority), "seed {seed}: {change:?}\n{file}");
+            }
+        }
+    }
+    assert!(changes > 0, "no topology got advice");
 }
 
 /// What a failure has cost in the simulation, in the order of the table's cells: the Regions
@@ -139,7 +166,7 @@ fn no_green_cell_is_contradicted_and_each_red_one_happens() {
         let file = random_topology(&mut prng);
         let check = check(&file);
         for row in &check.survival.rows {
-            let worst_cases = row.cells().into_iter().filter_map(Outcome::loss);
+            let worst_cases = row.losses();
             let mut failures: Vec<Failure> = worst_cases.map(|loss| loss.failure.clone()).collect();
             failures.push(row.example.clone());
             failures.extend(prng.some_of(&failures_of(&check, row), 1));
@@ -157,7 +184,7 @@ fn no_green_cell_is_contradicted_and_each_red_one_happens() {
                 }
                 perform(&mut cluster, "wait 1m");
                 let region_count = cluster.setup().regions.len();
-                for (column, (cell, lost)) in
+                for (column, ((_, cell), lost)) in
                     row.cells().into_iter().zip(losses(&cluster)).enumerate()
                 {
                     let holds = match cell {
@@ -166,7 +193,7 @@ fn no_green_cell_is_contradicted_and_each_red_one_happens() {
                             // Under "some", PD's balancer may move away the Region that survives.
                             lost > 0 && (column > 0 || !loss.is_total || lost == region_count)
                         }
-                        Outcome::Lost(_) | Outcome::Unknown => true,
+                        Outcome::Lost(_) | Outcome::Unknown(_) => true,
                     };
                     assert!(
                         holds,

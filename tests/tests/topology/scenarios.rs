@@ -3,7 +3,7 @@
 use scenario::Scenario;
 use sim::store::Engine;
 use sim::{PdMemberId, StoreId};
-use tests::topologies::three_zones;
+use tests::topologies::{three_zones, two_sites};
 
 use super::{check, perform, play, scenario};
 
@@ -85,4 +85,17 @@ fn a_large_topology_stays_settled() {
             Some(&setup.region.peers)
         );
     }
+}
+
+#[test]
+fn dr_auto_sync_of_a_topology_stalls_writes_until_its_timeout() {
+    let mut cluster = play(&scenario(&check(&two_sites(2, 1)), None));
+    let table = cluster.setup().tables[0].id;
+    assert!(cluster.is_writable(table));
+
+    perform(&mut cluster, "stop store 3");
+    perform(&mut cluster, "wait 40s");
+    assert!(!cluster.is_writable(table), "the second site is needed for a minute");
+    perform(&mut cluster, "wait 1m");
+    assert!(cluster.is_writable(table), "the primary goes on alone");
 }

@@ -10,12 +10,12 @@ use cluster_files::{Reader, Snapshot, to_printable};
 use diagnosis::report::lines::{self, Line, LineStyle, PrintedCures};
 use diagnosis::report::plan_json::PlanJson;
 use diagnosis::report::plan_report::advice;
-use diagnosis::report::survival::{TopologyJson, topology_lines};
-use diagnosis::survival::TopologyCheck;
+use diagnosis::report::survival::TopologyReport;
+use diagnosis::report::topology_json::TopologyJson;
+use diagnosis::survival::{ReplicationSettings, TopologyCheck, TopologyInput};
 use diagnosis::{MajorityVerdict, Report};
 use sim::{Release, StoreId};
 use text::text;
-use tiup_topology::TopologyFile;
 use view::Lang;
 
 use crate::diagnosis_output::print_lines;
@@ -47,6 +47,10 @@ pub(crate) struct Options {
         value_parser = source::parse_release
     )]
     tikv: Vec<Release>,
+    /// Judge a topology with another value of PD's `max-replicas`, `location-labels` or
+    /// `isolation-level`. Can be repeated
+    #[arg(long, value_name = "NAME=VALUE", value_parser = parse_setting)]
+    set: Vec<(String, String)>,
     /// The language of the output
     #[arg(long, value_enum, default_value = "en")]
     lang: Language,
@@ -67,10 +71,14 @@ pub(crate) fn plan(options: &Options) -> Result<ExitReason> {
     let (snapshot, unread) =
         input::read_cluster(Reader::default(), &options.files, Some(&options.connection))?;
     if unread.is_empty()
-        && let Some(file) = topology_files::only_topology(&snapshot, lang)?
+        && let Some(input) = topology_files::only_topology(&snapshot, lang)?
     {
-        return plan_topology(file, options);
+        return plan_topology(input, options);
     }
+    ensure!(
+        options.set.is_empty(),
+        "--set needs a topology, without the stores and Regions of a running cluster"
+    );
     topology_files::note_unused(&snapshot, lang);
     if let Some(path) = &options.save_masked {
         output::create(path, |file| write_masked(&snapshot, file, lang))?;
@@ -103,24 +111,33 @@ pub(crate) fn plan(options: &Options) -> Result<ExitReason> {
 
 /// Prints what the cluster of a topology would survive. That is no verdict on a running cluster, so
 /// the exit code is 0 whatever the table says.
-fn plan_topology(file: &TopologyFile, options: &Options) -> Result<ExitReason> {
+fn plan_topology(input: TopologyInput<'_>, options: &Options) -> Result<ExitReason> {
     ensure!(
         options.failed.is_none() && options.save_masked.is_none() && options.tikv.is_empty(),
         "--failed, --tikv and --save-masked need the files of a running cluster, not a topology"
     );
     let lang = options.lang.lang();
-    let topology = file.content.clone();
-    let topology =
-        topology.map_err(|error| anyhow!(to_printable(&error.text(&file.name, lang))))?;
+    let refuse = |message: String| anyhow!(to_printable(&message));
+    let mut topology = input.topology(lang).map_err(refuse)?;
+    let original = ReplicationSettings::from_topology(&topology);
+    let mut settings = original.clone();
+    for (name, value) in &options.set {
+        settings.set(name, value, lang).map_err(refuse)?;
+    }
+    settings.apply_to(&mut topology, lang).map_err(refuse)?;
     let check = TopologyCheck::from_file(topology);
+    let report = TopologyReport { input, check: &check, original: &original, lang };
 
     let mut out = terminal::stdout();
     if options.json {
-        serde_json::to_writer(&mut out, &TopologyJson::from_check(&check, lang))?;
+        serde_json::to_writer(&mut out, &TopologyJson::from_report(&report))?;
         writeln!(out)?;
     } else {
-        print_lines(&mut out, &topology_lines(&check, &file.name, lang))?;
-        if let Some(argument) = topology_files::shell_argument(file) {
+        // For a large cluster, the advice takes seconds. The table need not wait for it.
+        print_lines(&mut out, &report.table_lines())?;
+        out.flush()?;
+        print_lines(&mut out, &report.detail_lines(&check.advice()))?;
+        if let Some(argument) = topology_files::shell_argument(input.file) {
             let text = text!(lang, "topology-try-console", file = argument);
             writeln!(out)?;
             print_lines(&mut out, &[Line { indent: 0, style: LineStyle::Command, text }])?;
@@ -135,6 +152,13 @@ fn plan_topology(file: &TopologyFile, options: &Options) -> Result<ExitReason> {
 fn write_masked(snapshot: &Snapshot, mut file: &mut dyn Write, lang: Lang) -> io::Result<()> {
     writeln!(file, "# {}", lang.text("plan-masked"))?;
     cluster_files::write(&snapshot.clone().masked(), &mut file)
+}
+
+/// Splits `NAME=VALUE`, for clap.
+fn parse_setting(text: &str) -> Result<(String, String), String> {
+    let (name, value) =
+        text.split_once('=').ok_or("expected NAME=VALUE, such as max-replicas=5")?;
+    Ok((name.trim().to_owned(), value.to_owned()))
 }
 
 /// Parses a store's ID, for clap.

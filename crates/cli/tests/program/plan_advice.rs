@@ -115,7 +115,7 @@ fn tiflash_is_reset_where_the_release_is_unknown() {
 fn only_tables_with_dead_tiflash_replicas_are_named() {
     let files = "store.json region.json tiflash_replica.txt show.json";
     let healthy = Case::new("healthy-tiflash").plan(files, 0);
-    healthy.omits("lack TiFlash").says("✓ Keep their majority");
+    healthy.omits("lack TiFlash").says("✓ All rows available");
     assert_eq!(healthy.json["tiflash_missing"], json!([]));
     assert_eq!(healthy.json["verdict"], "no-majority-lost");
     let dead = Case::new("dead-tiflash").plan(files, 0);
@@ -198,8 +198,8 @@ fn a_recovery_names_a_dead_offline_store_or_is_withheld() {
 fn a_down_voter_counts_when_more_fails() {
     let case = Case::new("down-peer");
     let plan = case.plan(BOTH, 0);
-    plan.omits("Keep their majority").says("its store is alive: 1012");
-    plan.says("One loses it: for example tikv-1");
+    plan.omits("All rows available").says("its store is alive: 1012");
+    plan.says("for example tikv-1, one Region becomes unavailable");
     assert_eq!(plan.json["tolerance"][0]["one"].as_array().map(Vec::len), Some(2));
     assert_eq!(plan.json["with_down_voter"], json!([1012]));
     let case = case.edit("region.json", "down_peers", "pending_peers");

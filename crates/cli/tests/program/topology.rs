@@ -27,9 +27,9 @@ fn with_topology(file: &str, line: &str) -> (Option<i32>, String) {
 fn plan_prints_the_table_and_succeeds_whatever_it_says() {
     let (status, text) = with_topology(TOPOLOGY, "plan t.yaml");
     assert_eq!(status, Some(0), "{text}");
-    assert!(text.starts_with("Losing one machine can stop writes: only n2."), "{text}");
+    assert!(text.starts_with("If n2 fails, some rows become unavailable."), "{text}");
     assert!(
-        text.contains("Any one machine ✕ Some lose it: only n2") && text.contains("--no-labels"),
+        text.contains("Any one machine ✕ Some rows unavailable") && text.contains("--no-labels"),
         "{text}"
     );
 
@@ -119,4 +119,46 @@ fn a_manifest_of_tidb_operator_gets_the_files_to_give_instead() {
         let has_advice = text.contains("TiDB Operator") && text.contains("pd-ctl store");
         assert!(status != Some(0) && has_advice, "{line}: {text}");
     }
+}
+
+#[test]
+fn set_changes_a_setting_and_a_red_cell_names_the_flags_that_help() {
+    let file = "pd_servers: [{ host: n1 }, { host: n2 }, { host: n3 }]
+tikv_servers: [{ host: n1 }, { host: n2 }, { host: n3 }, { host: n4 }, { host: n5 }]";
+    let (_, text) = with_topology(file, "plan t.yaml");
+    assert!(text.contains("Any two machines ✕ Some rows unavailable"), "{text}");
+    assert!(text.contains("67% more disk space. To try that: `--set max-replicas=5`"), "{text}");
+    assert!(text.contains("from t.yaml") && text.contains("config show replication"), "{text}");
+
+    let (status, text) = with_topology(file, "plan t.yaml --set max-replicas=5");
+    assert!(status == Some(0) && text.contains("Any two machines ✓ All rows available"), "{text}");
+    assert!(text.contains("max-replicas 5 (changed by --set, was 3)"), "{text}");
+
+    let (_, json) = with_topology(file, "plan t.yaml --json");
+    let json: Value = serde_json::from_str(&json).expect("it is JSON");
+    assert_eq!(json["rows"][1]["tikv"], "lost");
+    assert_eq!(json["rows"][1]["helps"]["max_replicas"], 5);
+
+    for (flag, message) in [
+        ("max-replicas", "expected NAME=VALUE"),
+        ("max-replicas=0", "a number from 1 to 9"),
+        ("replicas=5", "`replicas` cannot be set"),
+        ("location-labels=a;b", "refuse the label `a;b`"),
+        ("isolation-level=zone", "has to be one of the `location-labels`"),
+    ] {
+        let (status, text) = with_topology(file, &format!("plan t.yaml --set {flag}"));
+        assert!(status == Some(64) && text.contains(message), "{flag}: {text}");
+    }
+}
+
+#[test]
+fn the_settings_in_an_answer_of_pd_win_over_the_topology() {
+    let answer = r#"{"max-replicas": 1, "location-labels": "", "isolation-level": ""}"#;
+    let file = "pd_servers: [{ host: n1 }, { host: n2 }, { host: n3 }]
+tikv_servers: [{ host: n1 }, { host: n2 }, { host: n3 }]";
+    let files = [("t.yaml", file), ("replication.json", answer)];
+    let (status, text) = with_files(&files, "plan t.yaml replication.json");
+    assert!(status == Some(0) && text.contains("Any one machine ✕"), "{text}");
+    assert!(text.contains("from PD's own answer"), "{text}");
+    assert!(text.contains("`pd-ctl config set max-replicas 3`"), "{text}");
 }

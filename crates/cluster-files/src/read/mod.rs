@@ -115,6 +115,11 @@ impl Reader {
         self.used_files + self.snapshot.topology_files.files.len()
     }
 
+    /// Whether one of the files so far is a topology.
+    pub fn has_topology(&self) -> bool {
+        !self.snapshot.topology_files.files.is_empty()
+    }
+
     /// Merges everything that was read into a snapshot, whose `problems` say what is missing.
     pub fn finish(mut self) -> Snapshot {
         // Stores and Regions depend on each other. Merging Regions needs the stores' engines and

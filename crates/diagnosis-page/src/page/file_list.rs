@@ -12,7 +12,7 @@ pub struct SampleFiles {
 }
 
 impl SampleFiles {
-    pub(super) fn html(&self, lang: Lang) -> Html {
+    pub(crate) fn html(&self, lang: Lang) -> Html {
         html! {
             <>
                 { sample("current", lang.text("plan-page-files"), &self.current, lang) }

@@ -21,6 +21,7 @@ use sim::health::Health;
 use text::{Lang, rough_duration, text};
 use yew::{Html, html};
 
+use crate::survival_table::{self, SurvivalTable};
 pub use file_list::SampleFiles;
 use rows::TableGrid;
 
@@ -68,6 +69,7 @@ impl<'a> ReportPage<'a> {
         // With incomplete or damaged files, their problems may hide a failure, so they come right
         // after the verdict. Otherwise they come near the end.
         let is_complete = self.snapshot.is_complete() && self.report.health != Health::Unknown;
+        let unused_topologies = self.snapshot.topology_files.unused_texts(self.lang);
         html! {
             <>
                 { self.verdict() }
@@ -88,6 +90,9 @@ impl<'a> ReportPage<'a> {
                 <div class="report-input">
                     { self.input_summary() }
                     { self.files.html(self.lang) }
+                    { for unused_topologies.iter().map(|note| html! {
+                        <p class="unused-file">{ sentence(note, self.lang) }</p>
+                    }) }
                 </div>
                 if has_picture {
                     { self.cluster_figure() }
@@ -97,7 +102,13 @@ impl<'a> ReportPage<'a> {
                 if has_plan { { self.recovery_plan() } }
                 { self.findings() }
                 if let Some((survival, notes)) = self.report.survival() {
-                    { crate::survival_table::survival_table(&survival, &notes, self.lang) }
+                    { SurvivalTable {
+                        survival: &survival,
+                        original: None,
+                        advice: Vec::new(),
+                        lang: self.lang,
+                    }.html() }
+                    { survival_table::notes(&notes, self.lang) }
                 }
                 if !has_plan { { self.good_to_know_section() } }
                 if is_complete && !self.report.problems.is_empty() {

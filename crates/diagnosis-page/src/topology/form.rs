@@ -1,52 +1,44 @@
-//! Draws the form with its first values. A field's `name` is its key in [`FormValues`], and
-//! `data-rows` names the list of a table's rows.
+//! Draws the form with its values. A field's `name` is its key in the form's JSON, and `data-rows`
+//! names the list of a table's rows.
 
 use std::collections::BTreeMap;
 
-use diagnosis::survival::{Level, Nodes, TopologyCheck};
-use sim::Release;
+use diagnosis::survival::{Level, Nodes, TopologyInput};
 use sim::limits::MAX_PD_MEMBERS;
 use sim::location::Labels;
 use text::{Lang, text};
-use tiup_topology::{MAX_REPLICAS, MAX_STORES};
+use tiup_topology::MAX_STORES;
 use yew::{Html, html};
 
-use super::Source;
+use super::FilledForm;
 use super::nodes::machine_name;
-use super::values::{FormValues, MAX_NAME_CHARS, ZoneRow, place_value};
+use super::settings::settings;
+use super::values::{Answer, MAX_NAME_CHARS, MemberRow, TableRow, ZoneRow, place_value};
 
-/// The form. For a file it is folded, and has the places of PD in place of the zones.
-pub(super) fn form(source: Source<'_>, check: &TopologyCheck, lang: Lang) -> Html {
-    let example = FormValues::example();
-    let is_described = matches!(source, Source::Form);
-    let summary = if is_described { "topology-describe" } else { "topology-change" };
+/// The form. Without a file as `input`, it begins with the zones. With one, it can place PD.
+pub(super) fn form(
+    input: Option<TopologyInput<'_>>,
+    form: &FilledForm,
+    answer: Option<&Answer>,
+    lang: Lang,
+) -> Html {
+    let values = &form.values;
+    let nodes = input.and(form.topology.as_ref().ok()).map(Nodes::from_topology);
+    let to_place =
+        nodes.filter(|nodes| !nodes.label_levels.is_empty() && !nodes.pd_members.is_empty());
+    let summary = if to_place.is_some() { "form-more" } else { "form-more-tables" };
     html! {
-        <details class="describe" open={is_described}>
-            <summary>{ lang.text(summary) }</summary>
-            <form>
-                if is_described {
-                    { zone_rows(&example.zones, lang) }
-                } else if !check.survival.nodes.labels.is_empty() {
-                    { member_rows(&check.survival.nodes, lang) }
-                }
-                { table_rows(check, lang) }
-                <div class="settings">
-                    if is_described {
-                        <label>
-                            { lang.text("form-replicas") }
-                            <input type="number" name="replicas" min="1"
-                                max={MAX_REPLICAS.to_string()} value={example.replicas.clone()} />
-                        </label>
-                        <label class="tick">
-                            <input type="checkbox" name="keeps_apart"
-                                checked={example.keeps_apart} />
-                            { lang.text("form-keeps-apart") }
-                        </label>
-                    }
-                    { release_choice(check.release, lang) }
+        <form class="describe">
+            if input.is_none() { { zone_rows(&values.zones, lang) } }
+            { settings(input, form, answer, lang) }
+            <details>
+                <summary>{ lang.text(summary) }</summary>
+                <div>
+                    { table_rows(&values.tables, lang) }
+                    if let Some(nodes) = &to_place { { member_rows(nodes, &values.members, lang) } }
                 </div>
-            </form>
-        </details>
+            </details>
+        </form>
     }
 }
 
@@ -66,15 +58,14 @@ fn zone_rows(zones: &[ZoneRow], lang: Lang) -> Html {
     row_list("zones", &headings, zones.iter().map(row).collect(), Some(lang.text("form-add-zone")))
 }
 
-fn table_rows(check: &TopologyCheck, lang: Lang) -> Html {
+fn table_rows(tables: &[TableRow], lang: Lang) -> Html {
     let headings @ [name, replicas] =
         ["form-table", "form-tiflash-replicas"].map(|key| lang.text(key));
-    let rows = check.tables.iter().map(|table| {
-        let count = table.tiflash_replicas.to_string();
+    let rows = tables.iter().map(|table| {
         html! {
             <tr>
                 { name_field(name, &table.name) }
-                { number_field("tiflash", replicas, &count, MAX_STORES) }
+                { number_field("tiflash", replicas, &table.tiflash, MAX_STORES) }
                 { remove_button(lang) }
             </tr>
         }
@@ -83,23 +74,24 @@ fn table_rows(check: &TopologyCheck, lang: Lang) -> Html {
 }
 
 /// A row for each member of PD, with a choice of all groups of all levels.
-fn member_rows(nodes: &Nodes, lang: Lang) -> Html {
+fn member_rows(nodes: &Nodes, chosen: &[MemberRow], lang: Lang) -> Html {
     let mut places: BTreeMap<String, Labels> = BTreeMap::new();
-    for (depth, label) in nodes.labels.iter().enumerate() {
+    for level in &nodes.label_levels {
         for store in nodes.tikv.values().chain(nodes.tiflash.values()) {
-            if let Some(name) = nodes.group_of(store, &Level::Label(label.clone())) {
+            if let Some(name) = level.group_of(&store.location) {
                 let mut labels = store.location.clone();
-                labels.retain(|key, _| nodes.labels[..=depth].contains(key));
-                places.insert(name, labels);
+                labels.retain(|key, _| level.path().contains(key));
+                places.insert(format!("{} {name}", level.label()), labels);
             }
         }
     }
 
-    let rows = nodes.pd_members.iter().map(|member| {
+    let rows = nodes.pd_members.iter().enumerate().map(|(index, member)| {
+        let chosen = chosen.get(index).map_or("", |row| &row.place);
         let name = machine_name(nodes, member);
         // The first option leaves the member where the file has it.
-        let known =
-            nodes.levels().into_iter().skip(1).find_map(|level| nodes.group_of(member, &level));
+        let mut levels = nodes.levels().into_iter().filter(|level| *level != Level::Machine);
+        let known = levels.find_map(|level| nodes.group_of(member, &level));
         let as_in_file = match known {
             Some(place) => text!(lang, "form-as-in-file", place),
             None => text!(lang, "survival-unknown"),
@@ -111,7 +103,10 @@ fn member_rows(nodes: &Nodes, lang: Lang) -> Html {
                     <select name="place" aria-label={text!(lang, "form-place-of", name)}>
                         <option value="">{ as_in_file }</option>
                         { for places.iter().map(|(name, labels)| html! {
-                            <option value={place_value(labels)}>{ name }</option>
+                            <option value={place_value(labels)}
+                                selected={place_value(labels) == chosen}>
+                                { name }
+                            </option>
                         }) }
                     </select>
                 </td>
@@ -170,21 +165,5 @@ fn remove_button(lang: Lang) -> Html {
                 { "✕" }
             </button>
         </td>
-    }
-}
-
-fn release_choice(chosen: Release, lang: Lang) -> Html {
-    let is_offered = |release: &Release| *release == chosen || *release != Release::Proposed;
-    html! {
-        <label>
-            { lang.text("form-release") }
-            <select name="release">
-                { for Release::ALL.into_iter().rev().filter(is_offered).map(|release| html! {
-                    <option value={release.name()} selected={release == chosen}>
-                        { release.range() }
-                    </option>
-                }) }
-            </select>
-        </label>
     }
 }

@@ -1,147 +1,121 @@
 //! The page for the plan of a cluster: a topology file, or what the user describes in the form.
 //!
-//! Start at [`Source::page`]. `values` turns the form's values into a topology, `form` draws the
-//! form, and `nodes` the cluster. While the user types, the page's script replaces only the
-//! elements with `data-part`, so that the form keeps its focus.
+//! Start at [`TopologyPage::html`]. `values` turns the form's values into an [`Answer`], `form` and
+//! `settings` draw the form, `answer` the table with all around it, and `nodes` the cluster. While
+//! the user types, the page's script replaces only the elements with `data-part`, so that the form
+//! keeps its focus.
 
+mod answer;
 mod form;
 mod nodes;
+mod settings;
 mod values;
 
-use diagnosis::survival::TopologyCheck;
+use diagnosis::survival::TopologyInput;
 use diagnosis::words::sentence;
 use figure::page_parts::terms;
-use text::{Lang, text};
-use tiup_topology::TopologyFile;
+use text::Lang;
+use tiup_topology::Topology;
 use yew::{Html, html};
 
-use crate::survival_table::survival_table;
-pub(crate) use values::FormValues;
+use crate::page::SampleFiles;
+pub(crate) use values::{Answer, FormValues};
 
-/// Where the stores come from.
-#[derive(Clone, Copy)]
-pub(crate) enum Source<'a> {
-    File(&'a TopologyFile),
-    Form,
+pub(crate) struct TopologyPage<'a> {
+    /// `None` if the user describes the cluster in the form.
+    pub(crate) input: Option<TopologyInput<'a>>,
+    /// The form, once the user has changed it.
+    pub(crate) form: Option<&'a FormValues>,
+    pub(crate) files: &'a SampleFiles,
+    /// The sentences that name the other topologies among the files.
+    pub(crate) unused: Vec<String>,
+    pub(crate) lang: Lang,
 }
 
-impl Source<'_> {
-    /// The answer for this source. `form` has the user's changes, if there are any.
-    ///
+/// The form's values, and the topology that they are applied to.
+struct FilledForm {
+    values: FormValues,
+    /// The error is a mistake in the zones of a described cluster.
+    topology: Result<Topology, String>,
+}
+
+impl TopologyPage<'_> {
     /// # Errors
     /// The message that says what is wrong with the file or the form.
-    pub(crate) fn check(
-        self,
-        form: Option<&FormValues>,
-        lang: Lang,
-    ) -> Result<TopologyCheck, String> {
-        match self {
-            Source::File(file) => {
-                let topology =
-                    file.content.clone().map_err(|error| error.text(&file.name, lang))?;
-                match form {
-                    Some(form) => form.check(topology, lang),
-                    None => Ok(TopologyCheck::from_file(topology)),
-                }
-            }
-            Source::Form => {
-                let form = form.cloned().unwrap_or_else(FormValues::example);
-                form.check(form.described_topology(lang)?, lang)
-            }
-        }
+    pub(crate) fn answer(&self) -> Result<Answer, String> {
+        self.filled_form()?.answer(self.lang)
     }
 
-    pub(crate) fn page(self, form: Option<&FormValues>, lang: Lang) -> Html {
-        let check = self.check(form, lang);
-        let (file_name, failure_heading) = match self {
-            Source::File(file) if file.content.is_err() => {
-                (Some(&file.name), "topology-unreadable")
-            }
-            Source::File(file) => (Some(&file.name), "topology-describe"),
-            Source::Form => (None, "topology-describe"),
+    /// # Errors
+    /// The message that says what is wrong with the file.
+    fn filled_form(&self) -> Result<FilledForm, String> {
+        let Some(input) = self.input else {
+            let values = self.form.cloned().unwrap_or_else(FormValues::example);
+            return Ok(FilledForm { topology: values.described_topology(self.lang), values });
         };
+        let topology = input.topology(self.lang)?;
+        let values = self.form.cloned().unwrap_or_else(|| FormValues::from_topology(&topology));
+        Ok(FilledForm { values, topology: Ok(topology) })
+    }
+
+    /// The whole page. For a large cluster, it has the advice only if it `waits_for_advice`.
+    pub(crate) fn html(&self, waits_for_advice: bool) -> Html {
+        let lang = self.lang;
+        let form = self.filled_form();
+        let answer = form.as_ref().map_err(String::clone).and_then(|form| form.answer(lang));
+        let failure_heading =
+            if form.is_ok() { "topology-correct-form" } else { "topology-unreadable" };
         html! {
             <div class="topology">
                 <div data-part="verdict" aria-live="polite">
-                    { match &check {
-                        Ok(check) => verdict(check, lang),
+                    { match &answer {
+                        Ok(answer) => answer::verdict(answer, lang),
                         Err(_) => html! { <h1>{ lang.text(failure_heading) }</h1> },
                     } }
                 </div>
-                // The page's script adds its controls for choosing files to this element.
-                <div class="report-input">
-                    <div class="facts" data-part="facts">
-                        if let Some(name) = file_name { <span>{ name }</span> }
-                        if let Ok(check) = &check {
-                            { for check.facts(lang).into_iter().map(|fact| html! {
-                                <span>{ fact }</span>
-                            }) }
-                        }
-                    </div>
-                </div>
-                if let Ok(check) = &check { { form::form(self, check, lang) } }
-                <div data-part="answer">
-                    { match &check {
-                        Ok(check) => answer(check, lang),
+                { self.input_summary(answer.as_ref().ok()) }
+                if let Ok(form) = &form {
+                    { form::form(self.input, form, answer.as_ref().ok(), lang) }
+                }
+                <div data-part="table">
+                    { match &answer {
+                        Ok(answer) => answer::table(answer, waits_for_advice, lang),
                         Err(message) => html! {
                             <p class="mistake" role="alert">{ with_code(message, lang) }</p>
                         },
                     } }
                 </div>
+                <div data-part="details">
+                    if let Ok(answer) = &answer { { answer::details(&answer.check, lang) } }
+                </div>
             </div>
         }
     }
-}
 
-fn verdict(check: &TopologyCheck, lang: Lang) -> Html {
-    html! {
-        <>
-            <h1>{ check.survival.headline(lang) }</h1>
-            <p class="first-step">
-                if let Some(limit) = check.survival.limit(lang) { { limit }{ " " } }
-                { lang.text("topology-is-plan") }
-            </p>
-        </>
-    }
-}
-
-/// The picture, the table, the way to the playground, and what the file has beyond all that.
-fn answer(check: &TopologyCheck, lang: Lang) -> Html {
-    let refusals = check.refusal_texts(lang);
-    let unsimulated = check.unsimulated_texts(lang);
-    let list = |entries: &[String]| {
+    /// What the answer is about: the nodes, and the files.
+    fn input_summary(&self, answer: Option<&Answer>) -> Html {
+        let lang = self.lang;
         html! {
-            <ul class="points">
-                { for entries.iter().map(|entry| html! { <li>{ terms::with_code(entry) }</li> }) }
-            </ul>
-        }
-    };
-    html! {
-        <>
-            { nodes::picture(&check.survival.nodes, lang) }
-            { survival_table(&check.survival, &check.notes(lang), lang) }
-            <div class="actions">
-                <button type="button" class="go" data-try="">
-                    { lang.text("topology-break") }
-                </button>
-                <output></output>
+            // The page's script adds its controls for choosing files to this element.
+            <div class="report-input">
+                <div class="facts" data-part="facts">
+                    if let Some(answer) = answer {
+                        <span>{ answer.check.node_counts(lang) }</span>
+                        <span>{ lang.text("topology-is-plan") }</span>
+                    }
+                </div>
+                { self.files.html(lang) }
+                { for self.unused.iter().map(|note| html! {
+                    <p class="unused-file">{ sentence(note, lang) }</p>
+                }) }
             </div>
-            if !refusals.is_empty() {
-                <section class="left-out">
-                    <h3>{ terms::with_code(lang.text("topology-refused")) }</h3>
-                    { list(&refusals) }
-                </section>
-            }
-            if !unsimulated.is_empty() {
-                <details class="left-out">
-                    <summary>
-                        { text!(lang, "topology-unsimulated-count", count = unsimulated.len()) }
-                    </summary>
-                    <p class="aside">{ lang.text("topology-unsimulated") }</p>
-                    { list(&unsimulated) }
-                </details>
-            }
-        </>
+        }
+    }
+}
+
+impl FilledForm {
+    fn answer(&self, lang: Lang) -> Result<Answer, String> {
+        self.values.answer(self.topology.clone()?, lang)
     }
 }
 

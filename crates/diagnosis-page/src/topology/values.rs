@@ -1,30 +1,46 @@
 //! The values of the form as the user has typed them, and the cluster that they describe.
 
 use commands::words::{self, Words};
-use diagnosis::survival::{PlannedTable, TopologyCheck};
+use diagnosis::survival::{PlannedTable, ReplicationSettings, TopologyCheck};
 use serde::Deserialize;
 use sim::limits::MAX_PD_MEMBERS;
 use sim::location::{HOST_LABEL, Labels};
 use sim::store::{Engine, StoreMeta};
 use sim::{Release, StoreId};
 use text::{Lang, text};
-use tiup_topology::{MAX_REPLICAS, MAX_STORES, Server, Topology};
+use tiup_topology::{MAX_STORES, Server, Topology};
 
 pub(super) const MAX_TABLES: usize = 10;
 
 /// The most characters in the name of a zone or a table.
 pub(super) const MAX_NAME_CHARS: usize = 60;
 
+/// The labels of a described cluster's stores, which PD has as `location-labels` at first.
+pub(super) const DESCRIBED_LABELS: [&str; 2] = ["zone", HOST_LABEL];
+
+/// PD's default.
+const DESCRIBED_REPLICAS: u64 = 3;
+
+/// The answer for a topology with the form's values.
+pub(crate) struct Answer {
+    pub(crate) check: TopologyCheck,
+    /// The answer with the topology's own settings of PD, if the user has changed them.
+    pub(super) original: Option<TopologyCheck>,
+}
+
 /// The fields of the form. For a file, it lacks those that describe the stores.
 #[derive(Clone, Default, Deserialize)]
 #[serde(default)]
 pub(crate) struct FormValues {
     pub(super) zones: Vec<ZoneRow>,
+    #[serde(rename = "max-replicas")]
     pub(super) replicas: String,
-    /// Whether PD has `location-labels`.
-    pub(super) keeps_apart: bool,
+    #[serde(rename = "location-labels")]
+    pub(super) labels: String,
+    #[serde(rename = "isolation-level")]
+    pub(super) isolation: String,
     pub(super) tables: Vec<TableRow>,
-    pub(super) release: String,
+    release: String,
     /// For a file, one for each member of PD.
     pub(super) members: Vec<MemberRow>,
 }
@@ -67,30 +83,53 @@ impl FormValues {
         };
         FormValues {
             zones: [("a", "1"), ("b", "1"), ("c", "0")].map(zone).into(),
-            replicas: "3".to_owned(),
-            keeps_apart: true,
+            replicas: DESCRIBED_REPLICAS.to_string(),
+            labels: DESCRIBED_LABELS.join(", "),
+            isolation: String::new(),
             tables: [("shop.orders", "2"), ("shop.stock", "0")].map(table).into(),
             release: Release::latest().name().to_owned(),
             members: Vec::new(),
         }
     }
 
+    /// The values that change nothing in a topology.
+    pub(super) fn from_topology(topology: &Topology) -> FormValues {
+        let [replicas, labels, isolation] =
+            field_values(&ReplicationSettings::from_topology(topology));
+        let table = PlannedTable::example(topology);
+        FormValues {
+            replicas,
+            labels,
+            isolation,
+            tables: vec![TableRow {
+                name: table.name,
+                tiflash: table.tiflash_replicas.to_string(),
+            }],
+            release: TopologyCheck::release_of(topology).name().to_owned(),
+            ..FormValues::default()
+        }
+    }
+
+    pub(super) fn release(&self) -> Release {
+        Release::from_name(&self.release).unwrap_or_else(Release::latest)
+    }
+
     /// The topology in which each node has a machine of its own, such as `kv-a1`.
     pub(super) fn described_topology(&self, lang: Lang) -> Result<Topology, String> {
-        let max_replicas = count(&self.replicas, MAX_REPLICAS as usize, lang)?;
-        if max_replicas == 0 {
-            return Err(text!(lang, "form-no-replicas"));
-        }
-        let mut topology = Topology { max_replicas: max_replicas as u64, ..Topology::default() };
-        if self.keeps_apart {
-            topology.location_labels = ["zone", HOST_LABEL].map(str::to_owned).into();
-        }
+        let mut topology = Topology {
+            max_replicas: DESCRIBED_REPLICAS,
+            location_labels: DESCRIBED_LABELS.map(str::to_owned).into(),
+            ..Topology::default()
+        };
 
         let mut zone_names: Vec<&str> = Vec::new();
         for zone in &self.zones {
             let name = zone.name.trim();
             if name.is_empty() {
-                continue;
+                if [&zone.tikv, &zone.tiflash, &zone.pd].into_iter().all(|typed| is_zero(typed)) {
+                    continue;
+                }
+                return Err(text!(lang, "form-nameless-zone"));
             }
             let is_valid = name.chars().all(|c| c.is_ascii_alphanumeric() || "-_".contains(c));
             if !is_valid || name.len() > MAX_NAME_CHARS {
@@ -110,27 +149,39 @@ impl FormValues {
         Ok(topology)
     }
 
-    /// Checks a topology with the form's tables, release and places of PD.
-    pub(super) fn check(
-        &self,
-        mut topology: Topology,
-        lang: Lang,
-    ) -> Result<TopologyCheck, String> {
+    /// Judges a topology with the form's settings, tables, release and places of PD.
+    pub(super) fn answer(&self, mut topology: Topology, lang: Lang) -> Result<Answer, String> {
         for (member, row) in topology.pd_members.iter_mut().zip(&self.members) {
             if !row.place.is_empty() {
                 member.labels = parse_place(&row.place);
             }
         }
         let tables = self.planned_tables(&topology, lang)?;
-        let release = Release::from_name(&self.release).unwrap_or_else(Release::latest);
-        Ok(TopologyCheck::new(topology, tables, release))
+
+        let mut settings = ReplicationSettings::from_topology(&topology);
+        let typed = [&self.replicas, &self.labels, &self.isolation];
+        for (name, value) in ReplicationSettings::NAMES.into_iter().zip(typed) {
+            settings.set(name, value, lang)?;
+        }
+        let mut changed = topology.clone();
+        settings.apply_to(&mut changed, lang)?;
+
+        let judge = |topology| TopologyCheck::new(topology, tables.clone(), self.release());
+        let original = (changed != topology).then(|| judge(topology));
+        Ok(Answer { check: judge(changed), original })
     }
 
     fn planned_tables(&self, topology: &Topology, lang: Lang) -> Result<Vec<PlannedTable>, String> {
         let tiflash_stores = topology.stores_of(Engine::TiFlash).len();
         let mut tables: Vec<PlannedTable> = Vec::new();
-        for row in self.tables.iter().filter(|row| !row.name.trim().is_empty()) {
+        for row in &self.tables {
             let typed = row.name.trim();
+            if typed.is_empty() {
+                if is_zero(&row.tiflash) {
+                    continue;
+                }
+                return Err(text!(lang, "form-nameless-table"));
+            }
             let name =
                 table_name(typed).ok_or_else(|| text!(lang, "form-bad-table", name = typed))?;
             if tables.iter().any(|other| other.name == name) {
@@ -174,6 +225,21 @@ fn add_zone(topology: &mut Topology, name: &str, row: &ZoneRow, lang: Lang) -> R
         topology.pd_members.push(Server { address, labels: [zone_label.clone()].into() });
     }
     Ok(())
+}
+
+/// The texts of the three fields for PD's settings.
+fn field_values(settings: &ReplicationSettings) -> [String; 3] {
+    settings.values().map(|value| value.replace(',', ", "))
+}
+
+/// The fields for PD's settings as a JSON object, from which a button fills them.
+pub(super) fn settings_json(settings: &ReplicationSettings) -> String {
+    let fields = ReplicationSettings::NAMES.into_iter().zip(field_values(settings));
+    fields.collect::<serde_json::Value>().to_string()
+}
+
+fn is_zero(typed: &str) -> bool {
+    matches!(typed.trim(), "" | "0")
 }
 
 /// The number in a field. An empty field counts as 0.

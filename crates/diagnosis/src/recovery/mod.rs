@@ -15,6 +15,8 @@ pub mod bring_back;
 pub mod tables;
 pub mod simulation;
 pub mod forecast;
+pub(crate) mod locations;
+pub mod mislabeled;
 pub mod tolerance;
 pub mod warning;
 pub(crate) mod tiflash;

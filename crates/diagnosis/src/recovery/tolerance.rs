@@ -1,4 +1,4 @@
-//! How many more failures a cluster tolerates, and which of its location labels are wrong.
+//! How many more failures a cluster tolerates.
 //!
 //! A *level* divides the stores into *groups* that can fail together: by zone, by host, or each
 //! store alone. For each level, this finds the Regions that would lose their majority with one
@@ -6,15 +6,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use cluster_snapshot::Snapshot;
 use sim::health::quorum;
-use sim::location::{USUAL_LABELS, group_name};
+use sim::label_levels::label_levels;
+use sim::location::machine_of;
 use sim::region::{Peer, PeerRole, Region};
 use sim::sorted::StableSort;
-use sim::store::{Engine, StoreStatus};
+use sim::store::{Engine, StoreMeta};
 use sim::{StoreId, TableId};
-use text::{Lang, short_list, text};
 
-use cluster_snapshot::{Snapshot, Store};
+use super::locations::{Locations, pd_location_labels};
 
 /// The [`FailureLevel::label`] of stores that are grouped by the host in their address.
 pub const MACHINE: &str = "machine";
@@ -44,26 +45,6 @@ pub struct GroupLoss {
     pub regions: usize,
     /// The tables that these Regions begin in.
     pub tables: Vec<TableId>,
-}
-
-/// A mistake in the stores' location labels.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Mislabeled {
-    /// These stores lack a location label that others have.
-    Missing {
-        /// The label's key.
-        label: String,
-        stores: Vec<StoreId>,
-    },
-    /// These stores run on the same machine, and a label says otherwise: PD may put two replicas
-    /// of a Region on it.
-    OneMachine {
-        /// The label's key.
-        label: String,
-        /// The machine's address, without a port.
-        machine: String,
-        stores: Vec<StoreId>,
-    },
 }
 
 /// All Regions that have the same voters: on the same stores, in the same roles, and down alike.
@@ -101,19 +82,25 @@ impl VoterPattern<'_> {
 /// comes first, and single stores last.
 pub(crate) fn failure_levels(snapshot: &Snapshot, is_alive: IsAlive<'_>) -> Vec<FailureLevel> {
     let patterns = voter_patterns(snapshot);
+    let locations = Locations::from_snapshot(snapshot);
+    let stores = locations.stores();
+    // Only TiKV stores have voters.
+    let group_by = |name_group: &dyn Fn(&StoreMeta) -> Option<String>| {
+        let live = stores.iter().filter(|store| store.engine == Engine::TiKv && is_alive(store.id));
+        live.filter_map(|store| Some((store.id, name_group(store)?))).collect::<BTreeMap<_, _>>()
+    };
 
-    // Each grouping is a label's name and the group of each store. First, one for each location
-    // label, with the wider labels as its path: `zone`, then `zone/rack`, and so on.
-    let labels = location_labels(snapshot);
-    let paths = (1..=labels.len()).map(|count| &labels[..count]);
-    let mut groupings: Vec<(Option<String>, BTreeMap<StoreId, String>)> =
-        paths.map(|path| (path.last().cloned(), group_stores(snapshot, is_alive, path))).collect();
+    // Each grouping is a label's name and the group of each store. First, one for each label.
+    let mut groupings = Vec::new();
+    for level in label_levels(&pd_location_labels(snapshot).unwrap_or_default(), &stores) {
+        let groups = group_by(&|store| level.group_of(&store.labels));
+        groupings.push((Some(level.label().to_owned()), groups));
+    }
 
     // Then one by machine, unless a label gives the same groups. The last has no label, and makes
     // each store its own group.
-    let singles = group_stores(snapshot, is_alive, &[]);
-    let machine = |id: &StoreId| Some((*id, host_of(&snapshot.stores[id])?.to_owned()));
-    let machines: BTreeMap<StoreId, String> = singles.keys().filter_map(machine).collect();
+    let singles = group_by(&|store| Some(store.id.to_string()));
+    let machines = group_by(&|store| machine_of(&store.address, &store.labels).map(str::to_owned));
     if groupings.iter().all(|(_, groups)| partition(groups) != partition(&machines)) {
         groupings.push((Some(MACHINE.to_owned()), machines));
     }
@@ -157,11 +144,6 @@ pub(crate) fn voter_patterns(snapshot: &Snapshot) -> Vec<VoterPattern<'_>> {
     patterns.into_values().collect()
 }
 
-/// The host in a store's address.
-fn host_of(store: &Store) -> Option<&str> {
-    store.meta.address.rsplit_once(':').map(|(host, _)| host)
-}
-
 /// The stores of each group without the groups' names, so that groupings can be compared.
 fn partition(groups: &BTreeMap<StoreId, String>) -> BTreeSet<Vec<StoreId>> {
     let mut members: BTreeMap<&str, Vec<StoreId>> = BTreeMap::new();
@@ -169,29 +151,6 @@ fn partition(groups: &BTreeMap<StoreId, String>) -> BTreeSet<Vec<StoreId>> {
         members.entry(group).or_default().push(*store);
     }
     members.into_values().collect()
-}
-
-/// Names the group of each live TiKV store; only they have voters. Stores share a group if they
-/// agree in all labels of `path`: rack `r1` of another zone is another rack. With an empty `path`,
-/// each store is its own group. PD: `CompareLocation`.
-fn group_stores(
-    snapshot: &Snapshot,
-    is_alive: IsAlive<'_>,
-    path: &[String],
-) -> BTreeMap<StoreId, String> {
-    let mut groups = BTreeMap::new();
-    for (&id, store) in &snapshot.stores {
-        let is_tombstone = store.status == Some(StoreStatus::Tombstone);
-        if store.meta.engine != Engine::TiKv || is_tombstone || !is_alive(id) {
-            continue;
-        }
-        if path.is_empty() {
-            groups.insert(id, id.to_string());
-        } else if let Some(group) = group_name(&store.meta.labels, path) {
-            groups.insert(id, group);
-        }
-    }
-    groups
 }
 
 /// Finds the Regions that lose their majority with each group, and with each pair of groups.
@@ -294,77 +253,4 @@ fn worst_first(losses: BTreeMap<Vec<&String>, GroupLoss>) -> Vec<GroupLoss> {
     }
     losses.stable_sort_by_key(|loss| std::cmp::Reverse(loss.regions));
     losses
-}
-
-/// The location labels that some store has, the widest first. They are taken from the placement
-/// rules, or else from the usual names.
-pub(crate) fn location_labels(snapshot: &Snapshot) -> Vec<String> {
-    let mut labels: Vec<String> = Vec::new();
-    for label in snapshot.rules.iter().flat_map(|rule| &rule.location_labels) {
-        if !labels.contains(label) {
-            labels.push(label.clone());
-        }
-    }
-    if labels.is_empty() {
-        labels = USUAL_LABELS.map(str::to_owned).into();
-    }
-    let is_used =
-        |label: &String| snapshot.stores.values().any(|store| !store.meta.label(label).is_empty());
-    labels.retain(is_used);
-    labels
-}
-
-/// Finds the TiKV stores that lack a location label, or share a machine but differ in one.
-pub fn find_mislabeled_stores(snapshot: &Snapshot) -> Vec<Mislabeled> {
-    let is_tikv = |store: &&Store| {
-        store.meta.engine == Engine::TiKv
-            && store.status.is_some_and(|status| status != StoreStatus::Tombstone)
-    };
-    let stores = || snapshot.stores.values().filter(is_tikv);
-    let mut machines: BTreeMap<&str, Vec<&Store>> = BTreeMap::new();
-    for store in stores() {
-        if let Some(machine) = host_of(store) {
-            machines.entry(machine).or_default().push(store);
-        }
-    }
-
-    let mut mistakes = Vec::new();
-    for label in location_labels(snapshot) {
-        let unlabeled = stores().filter(|store| store.meta.label(&label).is_empty());
-        let unlabeled: Vec<StoreId> = unlabeled.map(|store| store.meta.id).collect();
-        if !unlabeled.is_empty() {
-            mistakes.push(Mislabeled::Missing { label: label.clone(), stores: unlabeled });
-        }
-        for (machine, stores) in &machines {
-            let values: BTreeSet<&str> = stores
-                .iter()
-                .map(|store| store.meta.label(&label))
-                .filter(|value| !value.is_empty())
-                .collect();
-            if values.len() > 1 {
-                let stores = stores.iter().map(|store| store.meta.id).collect();
-                let machine = (*machine).to_owned();
-                mistakes.push(Mislabeled::OneMachine { label: label.clone(), machine, stores });
-            }
-        }
-    }
-    mistakes
-}
-
-impl Mislabeled {
-    /// The sentence that the operator reads.
-    pub fn text(&self, lang: Lang) -> String {
-        let (Mislabeled::Missing { stores, .. } | Mislabeled::OneMachine { stores, .. }) = self;
-        self.text_with_names(&short_list(lang, stores), lang)
-    }
-
-    /// The same sentence, with another list in place of the stores' IDs.
-    pub(crate) fn text_with_names(&self, stores: &str, lang: Lang) -> String {
-        match self {
-            Mislabeled::Missing { label, .. } => text!(lang, "report-label-missing", label, stores),
-            Mislabeled::OneMachine { label, machine, .. } => {
-                text!(lang, "report-one-machine", label, machine, stores)
-            }
-        }
-    }
 }

@@ -17,6 +17,7 @@ mod problems;
 mod replica_stages;
 pub mod summary;
 pub mod survival;
+pub mod topology_json;
 pub mod plan_json;
 pub mod script;
 mod script_results;

@@ -171,8 +171,9 @@ fn opening_sections(report: &Report<'_>) -> Vec<PlanSection> {
     if !problems.is_empty() {
         // Put the problems first if they may hide a failure: if they leave the verdict open, or the
         // report has some that the snapshot lacks, such as a file that could not be read.
-        let may_hide_failure =
-            |problem: &&ReportProblem| !matches!(problem, ReportProblem::LowCounts(_));
+        let may_hide_failure = |problem: &&ReportProblem| {
+            !matches!(problem, ReportProblem::LowCounts(_) | ReportProblem::TopologyDiffers(_))
+        };
         let comes_first = report.plan_verdict() == MajorityVerdict::NotEnoughData
             || report.problems.iter().filter(may_hide_failure).count() > snapshot.problems.len();
         let index = if comes_first { 0 } else { sections.len() };
@@ -762,7 +763,7 @@ impl SectionBuilder<'_> {
 
     /// The section on mistakes in the location labels, if there are any.
     fn labels_section(&self) -> Option<PlanSection> {
-        let mistakes = tolerance::find_mislabeled_stores(self.snapshot);
+        let mistakes = crate::recovery::mislabeled::find_mislabeled_stores(self.snapshot);
         let lines: Vec<String> = mistakes.iter().map(|mistake| mistake.text(self.lang)).collect();
         (!lines.is_empty()).then(|| self.section("report-labels", lines))
     }

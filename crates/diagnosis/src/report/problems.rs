@@ -11,6 +11,7 @@ use crate::facts::store_contents::UndercountedStores;
 use crate::facts::tombstone_logs::LogWithoutStop;
 use crate::recovery::plan::FailurePlan;
 use crate::releases::not_simulated_reason;
+use crate::survival::SettingDifference;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ReportProblem {
@@ -30,6 +31,8 @@ pub enum ReportProblem {
     DisputedPdNodes(Vec<String>),
     /// A store that must not run may still do so, and only another copy of its log can tell.
     NoLoggedStop(LogWithoutStop),
+    /// A topology among the files has another value of a setting than PD.
+    TopologyDiffers(SettingDifference),
 }
 
 impl ReportProblem {
@@ -38,6 +41,7 @@ impl ReportProblem {
             Self::Unread(reason) => reason.clone(),
             Self::NotSimulated(release) => not_simulated_reason(*release, lang).unwrap_or_default(),
             Self::InFiles(problem) => problem.text(lang),
+            Self::TopologyDiffers(difference) => difference.text(lang),
             Self::Old => text!(lang, "diagnosis-old"),
             Self::SamplesIncomparable => text!(lang, "motion-none"),
             Self::SameGaps => text!(lang, "motion-same-gaps"),
@@ -101,5 +105,7 @@ pub(super) fn find_problems(
     if !undercounted.is_empty() {
         problems.push(ReportProblem::LowCounts(undercounted));
     }
+    let differences = SettingDifference::find_all(snapshot);
+    problems.extend(differences.into_iter().map(ReportProblem::TopologyDiffers));
     problems
 }

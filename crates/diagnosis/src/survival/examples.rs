@@ -16,6 +16,7 @@ use sim::{PeerId, RegionId, StoreId};
 use tiup_topology::Topology;
 
 use super::nodes::{Node, Nodes};
+use crate::recovery::locations::Locations;
 
 /// Preferences for a store in [`SettledPlacer::place`]. The other stores have 0.
 const PREFERRED: i64 = 1;
@@ -51,9 +52,10 @@ pub(super) fn example_snapshot(
     let without_learners = voter_sets.iter().map(|voters| example_region(voters, &[]));
     let with_learners =
         learner_sets.iter().map(|learners: &Vec<StoreId>| example_region(&any_voters, learners));
+    let locations = Locations::from_topology(topology);
     let store = |meta| Store { status: Some(StoreStatus::Up), ..Store::new(meta) };
     Snapshot {
-        stores: topology.stores.iter().map(|meta| (meta.id, store(meta.clone()))).collect(),
+        stores: locations.stores().into_iter().map(|meta| (meta.id, store(meta.clone()))).collect(),
         regions: without_learners.chain(with_learners).collect(),
         rules: vec![rule],
         ..Snapshot::default()
@@ -71,19 +73,29 @@ fn voter_examples(
     if 2 * failed.len() < voter_count {
         return Vec::new();
     }
-    let place = |preference_for_failed| {
-        let mut preferences = vec![0; placer.stores().len()];
-        for store in failed {
-            if let Ok(index) = placer.stores().binary_search(store) {
-                preferences[index] = preference_for_failed;
-            }
-        }
-        sorted(placer.place(&preferences))
-    };
-
-    let worst = place(PREFERRED);
+    let worst = place(placer, failed, PREFERRED);
     let lost = worst.iter().filter(|voter| failed.contains(voter)).count();
-    if 2 * lost < worst.len() { Vec::new() } else { vec![worst, place(AVOIDED)] }
+    if 2 * lost < worst.len() { Vec::new() } else { vec![worst, place(placer, failed, AVOIDED)] }
+}
+
+/// The voters of a settled Region, for which these `stores` have this preference.
+fn place(placer: &SettledPlacer, stores: &[StoreId], preference: i64) -> Vec<StoreId> {
+    let mut preferences = vec![0; placer.stores().len()];
+    for store in stores {
+        if let Ok(index) = placer.stores().binary_search(store) {
+            preferences[index] = preference;
+        }
+    }
+    sorted(placer.place(&preferences))
+}
+
+/// Whether every settled Region has exactly `count` voters on these `stores`.
+pub(super) fn always_have_voters(topology: &Topology, stores: &[StoreId], count: usize) -> bool {
+    let placer = SettledPlacer::new(&topology.default_rule(), &topology.stores_of(Engine::TiKv));
+    [PREFERRED, AVOIDED].into_iter().all(|preference| {
+        let voters = place(&placer, stores, preference);
+        voters.iter().filter(|voter| stores.contains(voter)).count() == count
+    })
 }
 
 /// Calls `visit` with those of the `stores` that are in each group, and in each pair of groups, of

@@ -1,38 +1,44 @@
 //! The nodes of a cluster, and the groups in which they fail together.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
+use cluster_snapshot::topology::TSO_ROLE;
 use cluster_snapshot::{PartialList, Snapshot};
-use sim::location::{self, HostNames, Labels, host_and_port};
+use sim::label_levels::{LabelLevel, dividing_levels};
+use sim::location::{self, HostNames, Labels, host_and_port, is_host_label, machine_of};
 use sim::sorted::StableSort;
-use sim::store::{Engine, StoreMeta, StoreStatus};
+use sim::store::{Engine, StoreMeta};
 use sim::tiup::TiupRole;
 use sim::{PdMemberId, StoreId};
 use tiup_topology::{Server, Topology};
 
 use super::Failure;
-use crate::recovery::tolerance::{self, IsAlive};
+use crate::recovery::locations::{Locations, pd_location_labels};
+use crate::recovery::tolerance::IsAlive;
 
 /// A way to divide the nodes into groups that fail together.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Level {
     Machine,
-    /// By this location label.
-    Label(String),
+    Label(LabelLevel),
 }
 
-/// A store, a member of PD, or a TiDB server.
+/// A store, a member of PD, or a TSO or TiDB server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Node {
     pub address: String,
-    /// Its values of [`Nodes::labels`], as far as they are known.
+    /// `None` if it is not known, as for a Pod without labels.
+    machine: Option<String>,
+    /// Its values of the labels that divide the stores, as far as they are known.
     pub location: Labels,
     pub is_up: bool,
 }
 
 pub struct Nodes {
-    /// The location labels that divide the stores, the widest first.
-    pub labels: Vec<String>,
+    /// The levels of the labels that divide the stores, the widest first.
+    pub label_levels: Vec<LabelLevel>,
+    /// The same, and also the label `host` where its groups are the machines.
+    pub(super) levels_with_host: Vec<LabelLevel>,
     /// The stores that are alive.
     pub tikv: BTreeMap<StoreId, Node>,
     pub tiflash: BTreeMap<StoreId, Node>,
@@ -40,107 +46,166 @@ pub struct Nodes {
     pub pd_members: Vec<Node>,
     /// Whether no file gives the health of some members of PD. They count as running.
     pub assumes_pd_is_up: bool,
+    /// `None` if PD gives out the timestamps itself.
+    pub tso_servers: Option<Vec<Node>>,
     /// Empty if the servers are not all known.
     pub tidb_servers: Vec<Node>,
     host_names: HostNames,
 }
 
-/// A member of PD or a TiDB server, and whether it runs.
+/// A node that is no store, and whether it runs.
 type ServerState = (Server, bool);
 
+/// The nodes that are no stores, as in [`Nodes`].
+struct Servers {
+    pd: Vec<ServerState>,
+    tso: Option<Vec<ServerState>>,
+    tidb: Vec<ServerState>,
+}
+
+impl Level {
+    /// `None` for the machines.
+    pub fn label(&self) -> Option<&str> {
+        match self {
+            Level::Machine => None,
+            Level::Label(level) => Some(level.label()),
+        }
+    }
+
+    /// Whether each of its groups lies in one group of the `wider` level.
+    pub(super) fn is_inside(&self, wider: &Level) -> bool {
+        match (self, wider) {
+            (Level::Machine, Level::Machine) => false,
+            (Level::Machine, Level::Label(wider)) => !wider.is_inside_machine(),
+            (Level::Label(own), Level::Machine) => own.is_inside_machine(),
+            (Level::Label(own), Level::Label(wider)) => own.is_inside(wider),
+        }
+    }
+}
+
 impl Nodes {
-    pub(super) fn from_topology(topology: &Topology) -> Nodes {
-        let running = |servers: &[Server]| -> Vec<ServerState> {
-            servers.iter().map(|server| (server.clone(), true)).collect()
+    pub fn from_topology(topology: &Topology) -> Nodes {
+        let servers = Servers {
+            pd: all_running(&topology.pd_members),
+            tso: topology.tso_servers.as_deref().map(all_running),
+            tidb: all_running(&topology.tidb_servers),
         };
-        Nodes::new(
-            &topology.location_labels,
-            &topology.stores.iter().collect::<Vec<_>>(),
-            &|_| true,
-            &running(&topology.pd_members),
-            &running(&topology.tidb_servers),
-        )
+        let locations = Locations::from_topology(topology);
+        Nodes::new(&topology.location_labels, locations, &|_| true, &servers)
     }
 
     pub(super) fn from_snapshot(snapshot: &Snapshot, is_alive: IsAlive<'_>) -> Nodes {
-        let stores = snapshot.stores.values();
-        let stores = stores
-            .filter(|store| store.status != Some(StoreStatus::Tombstone) && !store.is_compute);
-        let stores: Vec<&StoreMeta> = stores.map(|store| &store.meta).collect();
-
-        let mut tidb_servers = Vec::new();
-        if !snapshot.topology.is_partial_in(TiupRole::Tidb) {
-            for (address, node) in snapshot.topology.nodes_of(TiupRole::Tidb) {
-                let server = Server { address: address.clone(), labels: Labels::new() };
-                tidb_servers.push((server, node.is_up()));
-            }
-        }
-
-        let labels = tolerance::location_labels(snapshot);
-        let members = pd_members(snapshot);
+        let servers = Servers {
+            pd: pd_members(snapshot),
+            tso: tso_servers(snapshot),
+            tidb: tidb_servers(snapshot),
+        };
         let has_health = |server: &Server| {
             server.address.is_empty() || snapshot.pd_members.contains_key(&server.address)
         };
+        let labels = pd_location_labels(snapshot).unwrap_or_default();
         Nodes {
-            assumes_pd_is_up: !members.iter().all(|(server, _)| has_health(server)),
-            ..Nodes::new(&labels, &stores, is_alive, &members, &tidb_servers)
+            assumes_pd_is_up: !servers.pd.iter().all(|(server, _)| has_health(server)),
+            ..Nodes::new(&labels, Locations::from_snapshot(snapshot), is_alive, &servers)
         }
     }
 
     fn new(
         location_labels: &[String],
-        stores: &[&StoreMeta],
+        mut locations: Locations,
         is_alive: IsAlive<'_>,
-        pd_members: &[ServerState],
-        tidb_servers: &[ServerState],
+        servers: &Servers,
     ) -> Nodes {
-        let labels = location::dividing_labels(location_labels, stores);
-        let node = |address: &str, own: &Labels, is_up| {
-            let location = location::locate(host_of(address), own, &labels, stores);
-            Node { address: address.to_owned(), location, is_up }
-        };
-        let store_nodes = |engine| {
-            let stores = stores.iter().filter(|store| store.engine == engine && is_alive(store.id));
-            stores.map(|store| (store.id, node(&store.address, &store.labels, true))).collect()
-        };
-        let server_node =
-            |(server, is_up): &ServerState| node(&server.address, &server.labels, *is_up);
+        let stores: Vec<StoreMeta> = locations.stores().into_iter().cloned().collect();
+        let stores: Vec<&StoreMeta> = stores.iter().collect();
+        let levels_with_host = dividing_levels(location_labels, &stores);
 
-        let store_hosts = stores.iter().map(|store| host_of(&store.address));
-        let hosts: Vec<&str> =
-            store_hosts.chain(pd_members.iter().map(|(member, _)| member.host())).collect();
-        Nodes {
+        // A node may have a `host` that no store has, which says nothing of its zone.
+        let labels = levels_with_host.iter().map(|level| level.label().to_owned());
+        let (host_labels, other_labels): (Vec<String>, Vec<String>) =
+            labels.partition(|label| is_host_label(label));
+        let place = |address: &str, own: &Labels| {
+            let locate = |labels| location::locate(host_of(address), own, labels, &stores);
+            let mut location = locate(&other_labels);
+            location.extend(locate(&host_labels));
+            let machine = machine_of(address, own).map(str::to_owned);
+            Node { address: address.to_owned(), machine, location, is_up: true }
+        };
+        let store_nodes = |engine| -> BTreeMap<StoreId, Node> {
+            let stores = stores.iter().filter(|store| store.engine == engine && is_alive(store.id));
+            stores.map(|store| (store.id, place(&store.address, &store.labels))).collect()
+        };
+        let mut server_nodes = |servers: &[ServerState]| -> Vec<Node> {
+            let node = |(server, is_up): &ServerState| {
+                let (on_machine, own) = locations.normalize(&server.address, &server.labels);
+                Node { address: server.address.clone(), is_up: *is_up, ..place(&on_machine, &own) }
+            };
+            servers.iter().map(node).collect()
+        };
+        let pd_members = server_nodes(&servers.pd);
+
+        let of_stores = stores.iter().filter_map(|store| machine_of(&store.address, &store.labels));
+        let of_members = pd_members.iter().filter_map(|member| member.machine.as_deref());
+        let host_names = HostNames::new(&of_stores.chain(of_members).collect::<Vec<_>>());
+        let mut nodes = Nodes {
+            label_levels: Vec::new(),
+            levels_with_host,
             tikv: store_nodes(Engine::TiKv),
             tiflash: store_nodes(Engine::TiFlash),
-            pd_members: pd_members.iter().map(server_node).collect(),
+            pd_members,
             assumes_pd_is_up: false,
-            tidb_servers: tidb_servers.iter().map(server_node).collect(),
-            host_names: HostNames::new(&hosts),
-            labels,
-        }
+            tso_servers: servers.tso.as_deref().map(&mut server_nodes),
+            tidb_servers: server_nodes(&servers.tidb),
+            host_names,
+        };
+        let levels = nodes.levels_with_host.iter().filter(|level| !nodes.are_machines(level));
+        nodes.label_levels = levels.cloned().collect();
+        nodes
+    }
+
+    /// Whether a level would only repeat that of the machines. It does not if nodes with different
+    /// addresses have one `host`, as virtual machines can.
+    fn are_machines(&self, level: &LabelLevel) -> bool {
+        let stores = self.tikv.values().chain(self.tiflash.values());
+        let servers = self.pd_members.iter().chain(self.tso_servers.iter().flatten());
+        let nodes = stores.chain(servers).chain(&self.tidb_servers);
+        level.repeats_machines(
+            nodes.filter_map(|node| Some((node.machine.as_deref()?, &node.location))),
+        )
     }
 
     /// The levels, the narrowest first.
     pub fn levels(&self) -> Vec<Level> {
-        let labels = self.labels.iter().rev().cloned().map(Level::Label);
-        [Level::Machine].into_iter().chain(labels).collect()
+        let mut levels: Vec<Level> =
+            self.label_levels.iter().rev().cloned().map(Level::Label).collect();
+        let below_machine = levels.iter().take_while(|level| level.is_inside(&Level::Machine));
+        levels.insert(below_machine.count(), Level::Machine);
+        levels
     }
 
-    /// The level of the widest location label, if one divides the stores.
+    /// The level of the widest label that divides the stores, unless it is narrower than a machine.
     pub fn widest_level(&self) -> Option<Level> {
-        self.labels.first().cloned().map(Level::Label)
+        let widest = self.label_levels.first().filter(|level| !level.is_inside_machine());
+        widest.cloned().map(Level::Label)
     }
 
     /// The name of a node's group; `None` if that is not known.
     pub fn group_of(&self, node: &Node, level: &Level) -> Option<String> {
         match level {
-            Level::Machine if node.address.is_empty() => None,
-            Level::Machine => Some(self.host_names.shorten(host_of(&node.address)).to_owned()),
-            Level::Label(label) => {
-                let depth = self.labels.iter().position(|other| other == label)?;
-                location::group_name(&node.location, &self.labels[..=depth])
+            Level::Machine => Some(self.host_names.shorten(node.machine.as_ref()?).to_owned()),
+            // Without its zone, the rack `r1` could be that of any zone.
+            Level::Label(level)
+                if level.path().iter().all(|key| node.location.contains_key(key)) =>
+            {
+                level.group_of(&node.location)
             }
+            Level::Label(_) => None,
         }
+    }
+
+    /// How many groups of a level have a TiKV store.
+    pub(super) fn count_tikv_groups(&self, level: &Level) -> usize {
+        self.groups_by_store(&self.tikv, level).into_values().collect::<BTreeSet<_>>().len()
     }
 
     /// The group of each of these stores whose group is known.
@@ -185,6 +250,40 @@ fn host_of(address: &str) -> &str {
     host
 }
 
+fn all_running(servers: &[Server]) -> Vec<ServerState> {
+    servers.iter().map(|server| (server.clone(), true)).collect()
+}
+
+/// A server of a running cluster, with the labels that a topology gives the server on its host.
+fn with_planned_labels(address: &str, planned: &[Server]) -> Server {
+    let in_topology =
+        planned.iter().find(|other| other.host().eq_ignore_ascii_case(host_of(address)));
+    let labels = in_topology.map(|server| server.labels.clone()).unwrap_or_default();
+    Server { address: address.to_owned(), labels }
+}
+
+/// The nodes of a role in `tiup cluster display`. `planned` are those of a topology.
+fn displayed_servers(snapshot: &Snapshot, role: &str, planned: &[Server]) -> Vec<ServerState> {
+    let nodes = snapshot.topology.nodes.iter().filter(|(_, node)| node.role_name == role);
+    nodes.map(|(address, node)| (with_planned_labels(address, planned), node.is_up())).collect()
+}
+
+/// Empty if TiUP's list may be incomplete.
+fn tidb_servers(snapshot: &Snapshot) -> Vec<ServerState> {
+    if snapshot.topology.is_partial_in(TiupRole::Tidb) {
+        return Vec::new();
+    }
+    let planned = snapshot.topology_files.topology().map_or(&[][..], |file| &file.tidb_servers);
+    displayed_servers(snapshot, TiupRole::Tidb.name(), planned)
+}
+
+/// The TSO servers that TiUP lists, or else those of a topology among the files.
+fn tso_servers(snapshot: &Snapshot) -> Option<Vec<ServerState>> {
+    let planned = snapshot.topology_files.topology().and_then(|file| file.tso_servers.as_deref());
+    let displayed = displayed_servers(snapshot, TSO_ROLE, planned.unwrap_or_default());
+    if displayed.is_empty() { planned.map(all_running) } else { Some(displayed) }
+}
+
 /// PD's members as the cluster's files list them, or else as a topology among the files does. The
 /// topology also gives their labels. Empty if the list may be incomplete.
 fn pd_members(snapshot: &Snapshot) -> Vec<ServerState> {
@@ -204,9 +303,7 @@ fn pd_members(snapshot: &Snapshot) -> Vec<ServerState> {
 
     let mut members = Vec::new();
     for (address, is_up) in health {
-        let in_topology = planned.iter().find(|member| member.host() == host_of(&address));
-        let labels = in_topology.map(|member| member.labels.clone()).unwrap_or_default();
-        members.push((Server { address, labels }, is_up));
+        members.push((with_planned_labels(&address, planned), is_up));
     }
     // A member that has never started has no address, and counts for the majority all the same.
     let unstarted = Server { address: String::new(), labels: Labels::new() };

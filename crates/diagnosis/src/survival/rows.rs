@@ -11,7 +11,7 @@ use sim::sorted::StableSort;
 use sim::store::Engine;
 
 use super::nodes::{Level, Node, Nodes};
-use super::{Loss, Outcome, SurvivalRow};
+use super::{Component, Loss, Outcome, SurvivalRow, UnknownCause};
 use crate::recovery::tolerance::{self, FailureLevel, IsAlive, LossTally, VoterPattern};
 
 pub(super) struct RowBuilder<'a> {
@@ -23,14 +23,50 @@ pub(super) struct RowBuilder<'a> {
     tiflash_copies: BTreeMap<Vec<StoreId>, usize>,
 }
 
-/// What the groups of one level cost one component: the Regions, PD, TiFlash or TiDB.
+/// What the groups of one level cost one component.
 struct Costs {
+    component: Component,
     /// Only its lists of losses are used, so it gets no label, number of groups or tables.
     losses: FailureLevel,
-    /// How many Regions there are to lose. PD counts as one, and so does TiDB.
+    /// How many Regions there are to lose. A component of servers counts as one.
     total: usize,
-    /// Whether `losses` is complete: the component works now, and each node's group is known.
-    is_complete: bool,
+    /// Why `losses` may lack some. `None` if it is complete.
+    unknown_cause: Option<UnknownCause>,
+}
+
+/// Turns a cell green if only the place of a node is unknown, and a wider row is green. A member of
+/// PD is in some rack of its zone: so if PD survives any zone, it survives any rack.
+pub(super) fn complete_from_wider_rows(rows: &mut [SurvivalRow]) {
+    let counted = rows.to_vec();
+    for row in rows {
+        let is_wider = |other: &&SurvivalRow| {
+            other.is_pair == row.is_pair && row.level.is_inside(&other.level)
+        };
+        let wider_rows: Vec<&SurvivalRow> = counted.iter().filter(is_wider).collect();
+        for (column, wider_outcome) in wider_rows.into_iter().flat_map(SurvivalRow::cells) {
+            if let Some(outcome @ Outcome::Unknown(UnknownCause::Unplaced(_))) =
+                row.cell_mut(column)
+                && *wider_outcome == Outcome::Survives
+            {
+                *outcome = Outcome::Survives;
+            }
+        }
+    }
+}
+
+/// The cell of PD, which needs both its own majority and a TSO server.
+fn with_tso(pd: Outcome, tso: Outcome) -> Outcome {
+    match (pd, tso) {
+        (Outcome::Survives, outcome) | (outcome, Outcome::Survives) => outcome,
+        (Outcome::Lost(mut loss), Outcome::Lost(other)) => {
+            loss.is_only_group &= other.is_only_group && other.failure == loss.failure;
+            Outcome::Lost(loss)
+        }
+        (Outcome::Lost(loss), Outcome::Unknown(_)) | (Outcome::Unknown(_), Outcome::Lost(loss)) => {
+            Outcome::Lost(Loss { is_only_group: false, ..loss })
+        }
+        (unknown @ Outcome::Unknown(_), Outcome::Unknown(_)) => unknown,
+    }
 }
 
 impl<'a> RowBuilder<'a> {
@@ -50,24 +86,26 @@ impl<'a> RowBuilder<'a> {
         for level in self.nodes.levels() {
             let regions = self.region_costs(&level);
             let pd = self.pd_costs(&level);
-            let tiflash = self.tiflash_costs(&level);
+            let tso = self.tso_costs(&level);
             let tidb = self.tidb_costs(&level);
+            let tiflash = self.tiflash_costs(&level);
             let row = |is_pair| {
                 let outcome = |costs| self.outcome(costs, &level, is_pair);
                 let mut row = SurvivalRow {
                     level: level.clone(),
                     is_pair,
                     regions: outcome(&regions),
-                    pd: outcome(&pd),
-                    tiflash: tiflash.as_ref().map(outcome),
+                    pd: with_tso(outcome(&pd), tso.as_ref().map_or(Outcome::Survives, outcome)),
                     tidb: tidb.as_ref().map(outcome),
+                    tiflash: tiflash.as_ref().map(outcome),
                     example: self.nodes.failure(&level, self.largest_groups(&level, is_pair)),
                 };
                 if let Outcome::Lost(loss) = &mut row.regions {
                     self.recount_regions(loss);
                 }
-                if let Some(loss) = row.cells().into_iter().find_map(Outcome::loss) {
-                    row.example = loss.failure.clone();
+                let played = row.losses().find(|loss| loss.component.is_played()).cloned();
+                if let Some(loss) = played {
+                    row.example = loss.failure;
                 }
                 row
             };
@@ -85,26 +123,38 @@ impl<'a> RowBuilder<'a> {
 
     fn region_costs(&self, level: &Level) -> Costs {
         let groups = self.nodes.groups_by_store(&self.nodes.tikv, level);
+        let is_placed = groups.len() == self.nodes.tikv.len();
         Costs {
+            component: Component::Tikv,
             losses: tolerance::evaluate_level(None, 0, &groups, self.is_alive, &self.voters),
             total: self.region_count,
-            is_complete: groups.len() == self.nodes.tikv.len(),
+            unknown_cause: (!is_placed).then_some(UnknownCause::Unplaced(Component::Tikv)),
         }
     }
 
     fn pd_costs(&self, level: &Level) -> Costs {
         let members = &self.nodes.pd_members;
-        self.server_costs(members, level, |running| has_pd_majority(running, members.len()))
+        let are_enough = |running| has_pd_majority(running, members.len());
+        self.server_costs(Component::Pd, members, level, are_enough)
+    }
+
+    fn tso_costs(&self, level: &Level) -> Option<Costs> {
+        let servers = self.nodes.tso_servers.as_ref()?;
+        Some(self.server_costs(Component::Tso, servers, level, |running| running > 0))
     }
 
     fn tidb_costs(&self, level: &Level) -> Option<Costs> {
         let servers = &self.nodes.tidb_servers;
-        (!servers.is_empty()).then(|| self.server_costs(servers, level, |running| running > 0))
+        if servers.is_empty() {
+            return None;
+        }
+        Some(self.server_costs(Component::Tidb, servers, level, |running| running > 0))
     }
 
     /// The costs for a component that works as long as enough of its `servers` run.
     fn server_costs(
         &self,
+        component: Component,
         servers: &[Node],
         level: &Level,
         are_enough: impl Fn(usize) -> bool,
@@ -117,11 +167,17 @@ impl<'a> RowBuilder<'a> {
             let stopped = groups.iter().filter(|group| lost.contains(group)).count();
             !are_enough(running.len() - stopped)
         });
-        Costs {
-            losses: tally.into_level(None, 0),
-            total: 1,
-            is_complete: are_enough(running.len()) && groups.len() == running.len(),
-        }
+
+        let unknown_cause = if servers.is_empty() {
+            Some(UnknownCause::Unlisted(component))
+        } else if !are_enough(running.len()) {
+            Some(UnknownCause::FailsAlready(component))
+        } else if groups.len() < running.len() {
+            Some(UnknownCause::Unplaced(component))
+        } else {
+            None
+        };
+        Costs { component, losses: tally.into_level(None, 0), total: 1, unknown_cause }
     }
 
     fn tiflash_costs(&self, level: &Level) -> Option<Costs> {
@@ -137,12 +193,17 @@ impl<'a> RowBuilder<'a> {
                 stores.iter().all(is_lost)
             });
         }
-        Some(Costs {
-            losses: tally.into_level(None, 0),
-            total: self.tiflash_copies.values().sum(),
-            is_complete: groups.len() == self.nodes.tiflash.len()
-                && !self.tiflash_copies.contains_key(&Vec::new()),
-        })
+
+        let component = Component::Tiflash;
+        let unknown_cause = if self.tiflash_copies.contains_key(&Vec::new()) {
+            Some(UnknownCause::FailsAlready(component))
+        } else if groups.len() < self.nodes.tiflash.len() {
+            Some(UnknownCause::Unplaced(component))
+        } else {
+            None
+        };
+        let total = self.tiflash_copies.values().sum();
+        Some(Costs { component, losses: tally.into_level(None, 0), total, unknown_cause })
     }
 
     fn outcome(&self, costs: &Costs, level: &Level, is_pair: bool) -> Outcome {
@@ -154,19 +215,19 @@ impl<'a> RowBuilder<'a> {
         };
         match worst {
             Some((groups, regions)) => Outcome::Lost(Loss {
+                component: costs.component,
                 failure: self.nodes.failure(level, groups),
                 regions: regions.min(costs.total),
                 is_total: regions >= costs.total,
-                is_only_group: !is_pair && singles.len() == 1 && costs.is_complete,
+                is_only_group: !is_pair && singles.len() == 1 && costs.unknown_cause.is_none(),
             }),
-            None if costs.is_complete => Outcome::Survives,
-            None => Outcome::Unknown,
+            None => costs.unknown_cause.clone().map_or(Outcome::Survives, Outcome::Unknown),
         }
     }
 
     /// The two groups that cost the most together, and that cost. It includes what each of them
-    /// costs alone, which `pair_losses` leaves out. Where voters are down, the sum can be too high,
-    /// so that a pair wins which is fatal, but not quite the worst.
+    /// costs alone, which `pair_losses` leaves out. With voters that are down, a Region can count
+    /// twice. The pair is then still fatal, but may not be the worst.
     fn worst_pair(&self, losses: &FailureLevel, level: &Level) -> Option<(Vec<String>, usize)> {
         let singles = losses.single_losses.iter();
         let alone: BTreeMap<&String, usize> =

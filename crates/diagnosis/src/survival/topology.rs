@@ -1,18 +1,21 @@
 //! What a topology would survive, with the tables and the release that the user has chosen.
 
 use cluster_snapshot::Snapshot;
-use commands::Request;
+use sim::Release;
 use sim::location::has_gaps_in_labels;
 use sim::region::PeerRole;
 use sim::store::Engine;
-use sim::{Command, PdCommand, Release};
 use tiup_topology::{Setting, Topology};
 
 use super::examples::example_snapshot;
 use super::nodes::Nodes;
-use super::rows::RowBuilder;
-use super::{Outcome, Survival, SurvivalRow};
-use crate::recovery::tolerance::{self, FailureLevel, Mislabeled};
+use super::rows::{RowBuilder, complete_from_wider_rows};
+use super::settings::commands::{setting_commands, simulated_command};
+use super::settings::dr_auto_sync::DrAutoSync;
+use super::settings::effects::find_doubts;
+use super::{Outcome, Survival, SurvivalRow, UnknownCause};
+use crate::recovery::mislabeled::{Mislabeled, find_mislabeled_stores};
+use crate::recovery::tolerance::{self, FailureLevel};
 
 /// The TiFlash replicas of the table that stands for all, if there are enough stores.
 const USUAL_TIFLASH_REPLICAS: usize = 2;
@@ -42,6 +45,11 @@ impl PlannedTable {
         let replicas = topology.stores_of(Engine::TiFlash).len().min(USUAL_TIFLASH_REPLICAS);
         PlannedTable { name: "shop.orders".to_owned(), tiflash_replicas: replicas as u64 }
     }
+
+    /// The count of the table that is the first to lose TiFlash. `None` if no table has any.
+    pub(super) fn fewest_tiflash_replicas(tables: &[PlannedTable]) -> Option<u64> {
+        tables.iter().map(|table| table.tiflash_replicas).filter(|count| *count > 0).min()
+    }
 }
 
 impl TopologyCheck {
@@ -59,19 +67,11 @@ impl TopologyCheck {
     }
 
     pub fn new(topology: Topology, tables: Vec<PlannedTable>, release: Release) -> TopologyCheck {
-        let counts = tables.iter().map(|table| table.tiflash_replicas as usize);
-        let fewest_tiflash_replicas = counts.filter(|count| *count > 0).min().unwrap_or(0);
         let nodes = Nodes::from_topology(&topology);
-        let examples = example_snapshot(&topology, &nodes, fewest_tiflash_replicas);
-        let rows = RowBuilder::new(&examples, &nodes, &|_| true).rows();
-
-        let survival = Survival { rows, nodes, is_of_examples: true };
-        let mut check = TopologyCheck { topology, tables, release, survival, examples };
-        let Topology { location_labels, .. } = &check.topology;
-        if has_gaps_in_labels(location_labels, &check.topology.stores_of(Engine::TiKv)) {
-            check.withdraw_unproven_answers();
-        }
-        check
+        let Judgement { rows, examples } = Judgement::new(&topology, &nodes, &tables, release);
+        let location_labels = Some(topology.location_labels.clone());
+        let survival = Survival { rows, nodes, is_of_examples: true, location_labels };
+        TopologyCheck { topology, tables, release, survival, examples }
     }
 
     /// The cost of failures, counted in example Regions.
@@ -80,50 +80,80 @@ impl TopologyCheck {
     }
 
     pub fn mislabeled_stores(&self) -> Vec<Mislabeled> {
-        tolerance::find_mislabeled_stores(&self.examples)
+        find_mislabeled_stores(&self.examples)
     }
 
     /// How many voters PD can give a Region. That may be fewer than `max-replicas`.
     pub fn voter_count(&self) -> usize {
-        let peers = self.examples.regions[0].peers.iter();
-        peers.filter(|peer| peer.role == PeerRole::Voter).count()
+        count_voters(&self.examples)
+    }
+
+    pub fn has_dr_auto_sync(&self) -> bool {
+        DrAutoSync::from_topology(&self.topology).is_some()
     }
 
     /// The commands that give a simulated PD the topology's further settings.
     pub fn setting_commands(&self) -> Vec<String> {
-        let mut commands: Vec<String> =
-            self.topology.settings.iter().filter_map(setting_command).collect();
-        if !self.topology.isolation_level.is_empty() {
-            commands.push(format!(
-                "pd-ctl config set isolation-level {}",
-                self.topology.isolation_level
-            ));
-        }
-        commands
+        setting_commands(&self.topology)
     }
 
-    /// The settings that would move replicas or leaders, and that neither the table nor the
-    /// simulation follows.
+    /// The settings that the simulation does not follow.
     pub fn unsimulated_settings(&self) -> Vec<&Setting> {
         let settings = self.topology.settings.iter();
-        settings.filter(|setting| setting_command(setting).is_none()).collect()
+        settings.filter(|setting| simulated_command(setting).is_none()).collect()
+    }
+}
+
+/// The table's rows for one set of PD's settings, with the Regions from which they were counted.
+pub(super) struct Judgement {
+    pub(super) rows: Vec<SurvivalRow>,
+    examples: Snapshot,
+}
+
+impl Judgement {
+    pub(super) fn new(
+        topology: &Topology,
+        nodes: &Nodes,
+        tables: &[PlannedTable],
+        release: Release,
+    ) -> Judgement {
+        let tiflash_replicas = PlannedTable::fewest_tiflash_replicas(tables).unwrap_or(0);
+        let examples = example_snapshot(topology, nodes, tiflash_replicas as usize);
+        let mut rows = RowBuilder::new(&examples, nodes, &|_| true).rows();
+
+        if has_gaps_in_labels(&topology.location_labels, &topology.stores_of(Engine::TiKv)) {
+            mark_unproven_cells_unknown(&mut rows, nodes, count_voters(&examples));
+        }
+        complete_from_wider_rows(&mut rows);
+        for doubt in find_doubts(topology, release) {
+            doubt.mark_cells_unknown(&mut rows);
+        }
+        if let Some(mode) = DrAutoSync::from_topology(topology) {
+            mode.mark_cells_unknown(&mut rows, topology);
+        }
+        Judgement { rows, examples }
     }
 
-    /// With gaps in the labels, the examples are placements on which PD can settle, but there may
-    /// be worse ones. "Survives" then holds only where too few stores fail to cost a majority.
-    fn withdraw_unproven_answers(&mut self) {
-        let voter_count = self.voter_count();
-        let Survival { rows, nodes, .. } = &mut self.survival;
-        for row in rows {
-            let can_cost_majority = 2 * most_failed_stores(nodes, row) >= voter_count;
-            match &mut row.regions {
-                Outcome::Survives if can_cost_majority => row.regions = Outcome::Unknown,
-                Outcome::Lost(loss) => {
-                    loss.is_total = false;
-                    loss.is_only_group = false;
-                }
-                Outcome::Survives | Outcome::Unknown => {}
-            }
+    pub(super) fn voter_count(&self) -> usize {
+        count_voters(&self.examples)
+    }
+}
+
+/// How many voters each of the example Regions has.
+fn count_voters(examples: &Snapshot) -> usize {
+    examples.regions[0].peers.iter().filter(|peer| peer.role == PeerRole::Voter).count()
+}
+
+/// With gaps in the labels, the examples are placements on which PD can settle, but there may be
+/// worse ones. "Survives" then holds only where too few stores fail to cost a majority.
+fn mark_unproven_cells_unknown(rows: &mut [SurvivalRow], nodes: &Nodes, voter_count: usize) {
+    for row in rows {
+        if 2 * most_failed_stores(nodes, row) >= voter_count {
+            row.regions.mark_unknown_if_green(&UnknownCause::GapsInLabels);
+        }
+        if let Outcome::Lost(loss) = &mut row.regions {
+            loss.is_total = false;
+            loss.is_only_group = false;
         }
     }
 }
@@ -134,25 +164,4 @@ fn most_failed_stores(nodes: &Nodes, row: &SurvivalRow) -> usize {
     let size = |group: &String| groups.values().filter(|other| *other == group).count();
     let largest = groups.values().map(size).max().unwrap_or(0);
     if row.is_pair { 2 * largest } else { largest }
-}
-
-/// The command that gives the simulated PD a setting. `None` if the simulation lacks the setting.
-fn setting_command(setting: &Setting) -> Option<String> {
-    let (section, option) = setting.name.split_once('.')?;
-    let value = setting.value.as_ref()?;
-    let is_plain = |text: &str| text.chars().all(|c| c.is_ascii_alphanumeric() || "-.".contains(c));
-    if !["schedule", "replication"].contains(&section) || !is_plain(option) || !is_plain(value) {
-        return None;
-    }
-    let line = format!("pd-ctl config set {option} {value}");
-    let Ok(Request::Command(Command::Pd(PdCommand::Set(parsed)))) = commands::parse(&line) else {
-        return None;
-    };
-    let is_only_stored = matches!(
-        parsed,
-        sim::Setting::HotRegionScheduleLimit(_)
-            | sim::Setting::MaxPendingPeerCount(_)
-            | sim::Setting::MaxSnapshotCount(_)
-    );
-    (!is_only_stored).then_some(line)
 }

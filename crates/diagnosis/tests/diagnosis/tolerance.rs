@@ -5,7 +5,8 @@ use std::collections::BTreeSet;
 
 use cluster_files::Snapshot;
 use diagnosis::FailurePlan;
-use diagnosis::recovery::tolerance::{self, GroupLoss, Mislabeled};
+use diagnosis::recovery::mislabeled::{Mislabeled, find_mislabeled_stores};
+use diagnosis::recovery::tolerance::GroupLoss;
 use sim::StoreId;
 
 /// Nine TiKV in two zones.
@@ -74,7 +75,7 @@ fn in_rack(zone: &GroupLoss) -> GroupLoss {
 #[test]
 fn labels_that_do_not_fit_are_found() {
     let mut snapshot = snapshot();
-    assert_eq!(tolerance::find_mislabeled_stores(&snapshot), []);
+    assert_eq!(find_mislabeled_stores(&snapshot), []);
     let two = snapshot.stores.get_mut(&StoreId(2)).expect("it was recorded");
     two.meta.address = "10.0.1.1:20161".to_owned();
     let three = snapshot.stores.get_mut(&StoreId(3)).expect("it was recorded");
@@ -87,6 +88,6 @@ fn labels_that_do_not_fit_are_found() {
         stores: vec![one, two],
     };
     let missing = Mislabeled::Missing { label: "zone".to_owned(), stores: vec![three] };
-    let found = tolerance::find_mislabeled_stores(&snapshot);
+    let found = find_mislabeled_stores(&snapshot);
     assert_eq!(found, [missing, on_machine("zone"), on_machine("host")]);
 }

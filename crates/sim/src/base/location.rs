@@ -3,18 +3,24 @@
 //! A *location label*, such as `zone`, divides the nodes into *groups*. As in PD, a group is its
 //! whole path of labels: rack `r1` of another zone is another rack.
 
-use crate::base::sorted::{SortedMap, SortedSet};
+use crate::base::sorted::SortedMap;
 use crate::base::store::StoreMeta;
 
 /// A node's labels, by their keys.
 pub type Labels = SortedMap<String, String>;
 
-/// The labels that tell where a store is if PD has no `location-labels`: those of TiDB's
-/// documentation, the widest first.
-pub const USUAL_LABELS: [&str; 6] = ["region", "zone", "dc", "idc", "rack", HOST_LABEL];
+/// The location labels of TiDB's documentation, the widest first.
+pub const USUAL_LABELS: [&str; 7] = ["region", "zone", "dc", "idc", "rack", HOST_LABEL, "disk"];
 
 /// The usual label for a machine.
 pub const HOST_LABEL: &str = "host";
+
+/// The labels that name a machine. TiDB Operator gives a store those of its Kubernetes node.
+const HOST_LABELS: [&str; 2] = [HOST_LABEL, "kubernetes.io/hostname"];
+
+pub fn is_host_label(label: &str) -> bool {
+    HOST_LABELS.iter().any(|name| name.eq_ignore_ascii_case(label))
+}
 
 /// Splits `host:port`. The port is empty if the address has none.
 pub fn host_and_port(address: &str) -> (&str, &str) {
@@ -50,37 +56,44 @@ pub fn group_name(labels: &Labels, path: &[String]) -> Option<String> {
     Some(values.filter(|value| !value.is_empty()).collect::<Vec<_>>().join("/"))
 }
 
-/// The labels that are worth telling apart: each divides the stores further than the wider ones do.
-/// They are taken from PD's `location_labels` or, if it has none, from [`USUAL_LABELS`]. The label
-/// `host` is left out if it only repeats the stores' machines.
-pub fn dividing_labels(location_labels: &[String], stores: &[&StoreMeta]) -> Vec<String> {
-    let usual = USUAL_LABELS.map(str::to_owned);
-    let candidates = if location_labels.is_empty() { &usual[..] } else { location_labels };
-
-    let mut path: Vec<String> = Vec::new();
-    let mut wider_count = 1;
-    for label in candidates {
-        path.push(label.clone());
-        let mut groups = SortedSet::new();
-        let mut machines = SortedSet::new();
-        let mut combinations = SortedSet::new();
-        for store in stores {
-            let Some(group) = group_name(&store.labels, &path) else { continue };
-            let (machine, _port) = host_and_port(&store.address);
-            groups.insert(group.clone());
-            machines.insert(machine);
-            combinations.insert((group, machine));
-        }
-
-        let is_one_per_machine =
-            combinations.len() == groups.len() && combinations.len() == machines.len();
-        if groups.len() <= wider_count || (label == HOST_LABEL && is_one_per_machine) {
-            path.pop();
-        } else {
-            wider_count = groups.len();
-        }
+/// The name of a node's machine; `None` if that is not known. Several Pods can run on one machine,
+/// and only their labels tell which.
+pub fn machine_of<'a>(address: &'a str, labels: &'a Labels) -> Option<&'a str> {
+    let (host, _port) = address.rsplit_once(':')?;
+    if !is_pod(host) {
+        return Some(host);
     }
-    path
+    HOST_LABELS.iter().map(|key| label_value(labels, key)).find(|value| !value.is_empty())
+}
+
+/// Whether a host is a Pod of Kubernetes, such as `db-tikv-0.db-tikv-peer.prod.svc`. TiDB Operator
+/// names the Service in the second part `CLUSTER-COMPONENT-peer`.
+pub fn is_pod(host: &str) -> bool {
+    let parts: Vec<&str> = host.split('.').collect();
+    parts.get(1).is_some_and(|service| service.ends_with("-peer")) || parts.get(3) == Some(&"svc")
+}
+
+/// Gives names that differ only in case the spelling that came first. DNS ignores the case of
+/// hosts, and PD that of labels (`CompareLocation`).
+#[derive(Default)]
+pub struct Spellings {
+    /// By the label's key and the name, both in lowercase. Hosts have an empty key.
+    first: SortedMap<(String, String), String>,
+}
+
+impl Spellings {
+    pub fn host(&mut self, host: &str) -> String {
+        self.spell("", host)
+    }
+
+    pub fn labels(&mut self, labels: &Labels) -> Labels {
+        labels.iter().map(|(key, value)| (key.clone(), self.spell(key, value))).collect()
+    }
+
+    fn spell(&mut self, key: &str, name: &str) -> String {
+        let lowercase = (key.to_ascii_lowercase(), name.to_ascii_lowercase());
+        self.first.entry(lowercase).or_insert_with(|| name.to_owned()).clone()
+    }
 }
 
 /// Whether some of the stores lack one of these labels that others have.
@@ -161,7 +174,7 @@ fn is_name(host: &str) -> bool {
 }
 
 #[cfg(test)]
-mod tests {
+pub(crate) mod tests {
     use super::*;
     use crate::base::ids::StoreId;
     use crate::base::store::Engine;
@@ -171,12 +184,12 @@ mod tests {
         pairs.map(|(key, value)| (key.to_owned(), value.to_owned())).collect()
     }
 
-    fn store(host: &str, text: &str) -> StoreMeta {
+    pub(crate) fn store(host: &str, text: &str) -> StoreMeta {
         let address = format!("{host}:20160");
         StoreMeta { id: StoreId(1), engine: Engine::TiKv, address, labels: labels(text) }
     }
 
-    fn two_cities() -> [StoreMeta; 4] {
+    pub(crate) fn two_cities() -> [StoreMeta; 4] {
         [
             store("n1", "region=cn zone=bj dc=bja rack=r1 host=h1"),
             store("n2", "region=cn zone=bj dc=bja rack=r1 host=h2"),
@@ -186,8 +199,11 @@ mod tests {
     }
 
     #[test]
-    fn only_labels_that_divide_the_stores_further_count() {
-        assert_eq!(dividing_labels(&[], &two_cities().each_ref()), ["zone", "dc"]);
+    fn a_pod_is_on_the_machine_of_its_label() {
+        let pod = "db-tikv-0.db-tikv-peer.prod.svc:20160";
+        assert_eq!(machine_of(pod, &labels("host=node-a")), Some("node-a"));
+        assert_eq!(machine_of(pod, &labels("zone=a")), None);
+        assert_eq!(machine_of("kv-1.example:20160", &labels("host=h1")), Some("kv-1.example"));
     }
 
     #[test]

@@ -8,6 +8,7 @@ pub mod limits;
 pub mod region;
 pub mod store;
 pub mod location;
+pub mod label_levels;
 pub mod disk;
 pub mod release;
 pub(crate) mod version;

@@ -2,6 +2,7 @@
 //! this. The screen names the nodes by it, and offers to fail them together.
 
 use crate::base::ids::PdMemberId;
+use crate::base::label_levels::{LabelLevel, dividing_levels};
 use crate::base::location::{self, HOST_LABEL, HostNames, Labels, host_and_port};
 use crate::base::sorted::{SortedMap, SortedSet};
 use crate::base::store::StoreMeta;
@@ -12,7 +13,7 @@ use crate::proto::setup::{PdPlace, Setup};
 #[derive(Clone, Debug)]
 pub struct Places {
     /// Never empty.
-    labels: Vec<String>,
+    levels: Vec<LabelLevel>,
     /// The places of PD's members, with the labels that follow from the stores.
     pd: SortedMap<PdMemberId, PdPlace>,
     /// `None` unless the nodes are called by their hosts.
@@ -36,16 +37,22 @@ impl Places {
         hosts.extend(setup.pd_places.values().filter_map(PdPlace::host));
 
         // A setup that says nothing of locations has only zones.
-        let mut labels = Vec::new();
+        let mut levels = Vec::new();
         if setup.names_hosts || !setup.location_labels.is_empty() {
-            labels = location::dividing_labels(&setup.location_labels, &stores);
+            levels = dividing_levels(&setup.location_labels, &stores);
+            // A node's machine is one of its groups anyway. So the label `host` stays only if it
+            // names narrower groups: disk `d1` of another host is another disk.
+            if !levels.iter().any(LabelLevel::is_inside_machine) {
+                levels.retain(|level| !level.repeats_machines_of(&stores));
+            }
         }
-        if labels.is_empty() {
+        if levels.is_empty() {
             let groups_by_host = !shared_hosts.is_empty()
                 && setup.location_labels.iter().any(|label| label == HOST_LABEL);
-            labels.push(if groups_by_host { HOST_LABEL } else { "zone" }.to_owned());
+            levels.push(LabelLevel::widest(if groups_by_host { HOST_LABEL } else { "zone" }));
         }
 
+        let labels: Vec<String> = levels.iter().map(|level| level.label().to_owned()).collect();
         let locate = |(member, place): (&PdMemberId, &PdPlace)| {
             let host = place.host().unwrap_or_default();
             let labels = location::locate(host, &place.labels, &labels, &stores);
@@ -53,7 +60,7 @@ impl Places {
         };
         Places {
             pd: setup.pd_places.iter().map(locate).collect(),
-            labels,
+            levels,
             host_names: setup.names_hosts.then(|| HostNames::new(&hosts)),
             shared_hosts,
         }
@@ -61,16 +68,13 @@ impl Places {
 
     /// The widest label that divides the stores. Its groups are drawn as frames.
     pub fn widest_label(&self) -> &str {
-        &self.labels[0]
+        self.levels[0].label()
     }
 
     /// The groups of a node with these labels, the widest first: each as its label and its name.
     pub fn groups(&self, labels: &Labels) -> Vec<(&str, String)> {
-        let group_at = |depth: usize| {
-            let name = location::group_name(labels, &self.labels[..=depth])?;
-            Some((self.labels[depth].as_str(), name))
-        };
-        (0..self.labels.len()).filter_map(group_at).collect()
+        let levels = self.levels.iter();
+        levels.filter_map(|level| Some((level.label(), level.group_of(labels)?))).collect()
     }
 
     pub fn of_pd_member(&self, member: PdMemberId) -> Option<&PdPlace> {

@@ -85,6 +85,7 @@ const STATIC_ASSETS: &[(&str, &str)] = &[
     ("packed-picture.js", include_str!("../../assets/packed-picture.js")),
     ("picture-keys.js", include_str!("../../assets/picture-keys.js")),
     ("plan.js", include_str!("../../assets/plan.js")),
+    ("plan-session.js", include_str!("../../assets/plan-session.js")),
     ("plan-topology.js", include_str!("../../assets/plan-topology.js")),
     ("plan-worker.js", include_str!("../../assets/plan-worker.js")),
     ("poster.js", include_str!("../../assets/poster.js")),

@@ -1,79 +1,19 @@
-## The table "What does it survive?"
-
-survival-heading = What does it survive?
-survival-if = If this fails
-survival-regions = Regions
-survival-any-one = Any one { $kind }
-survival-any-two = Two { $kind }s, at worst
-survival-regions-keep = Keep their majority
-survival-all-lose = All lose it: { $groups }
-survival-some-lose = Some lose it: { $groups }
-survival-count-lose = { $count ->
-    [one] One loses it
-   *[other] { $count } lose it
-}: { $groups }
-survival-pd-keeps = Keeps its majority
-survival-pd-loses = Loses it: { $groups }
-survival-copy-left = A copy is left
-survival-no-copy = Can lose all copies: { $groups }
-survival-count-no-copy = { $count ->
-    [one] One Region loses
-   *[other] { $count } Regions lose
-} all copies: { $groups }
-survival-only = only { $group }
-survival-for-example = for example { $group }
-survival-unknown = Not known
-survival-try = Try it
-survival-headline = It survives the loss of any one { $kind }.
-survival-headline-regions = Its Regions survive the loss of any one { $kind }.
-survival-headline-machine = Losing one machine can stop writes: { $machine }.
-survival-headline-tidb = Losing one machine leaves no TiDB server: { $machine }.
-survival-headline-unknown = It is not known whether it survives the loss of one machine.
-survival-limit = Losing { $failure } can stop writes.
-survival-no-tidb = Without { $failure }, no TiDB server is left. The playground does not show that
-survival-no-members = The files do not list all members of PD. Add the output of `pd-ctl health`
-survival-place-pd = The { $kind } of some members of PD is not known. To place a member in a topology, give it `labels` in its `config`
-survival-pd-assumed = No file says whether the members of PD run. The table assumes that they do
-survival-place-tidb = It is not known in which { $kind } each TiDB server is, so one { $kind } may have them all
-survival-place-tiflash = A TiFlash store lacks a location label, or a Region has no working TiFlash replica now
-
 ## A topology
 
 topology-ask = What happens if a zone fails?
 topology-ask-how = Give this page the `topology.yaml` from which TiUP deploys your cluster, or describe the cluster in a small form.
 topology-choose = Choose a topology…
 topology-describe = Describe a cluster
-topology-change = Change the example tables, the release or PD's places…
+topology-correct-form = The form has a mistake.
+topology-nodes = Where the nodes are
 topology-unreadable = This topology cannot be used.
 topology-is-plan = This judges the topology, not a running cluster.
-topology-replicas-apart = { $count ->
-    [one] 1 replica
-   *[other] { $count } replicas
-}, kept apart by { $labels }
-topology-replicas-anywhere = { $count ->
-    [one] 1 replica
-   *[other] { $count } replicas
-}, no location-labels
-topology-few-voters = PD can place only { $count } of the { $wanted } replicas of a Region: there are too few stores, or too few groups for `isolation-level`
-topology-labels-unused = PD ignores the stores' labels, because `replication.location-labels` is not set. It may put several replicas of a Region into one { $kind }
-topology-two-groups = With only two { $kind }s, one of them has at least half of each Region's replicas. To survive the loss of either, the cluster needs a third
-topology-tiflash-tables = The column TiFlash is about a table with { $count ->
-    [one] one TiFlash replica
-   *[other] { $count } TiFlash replicas
-}. Without `LOCATION LABELS`, PD may choose any TiFlash stores for it
-topology-other-release = The file's release { $version } is simulated as { $release }
 topology-unplaced = Place not known
 topology-select-group = Select the name of a { $kind } to fail it in the playground.
 topology-more-stores = { $count } more
 topology-place-members = Place them…
 topology-break = Break it in the playground →
 topology-keep-names = Keep my names
-topology-unsimulated = These settings can move replicas or leaders, and are not simulated:
-topology-unsimulated-count = { $count ->
-    [one] One setting of this file is
-   *[other] { $count } settings of this file are
-} not simulated
-topology-setting = `{ $name }` (line { $line })
 topology-try-console = To break this cluster: regionscope console { $file }
 topology-no-state = { $file } is a topology, which describes no state of a cluster. To see which failures it survives: regionscope plan { $argument }
 
@@ -134,8 +74,6 @@ form-table = Table
 form-tiflash-replicas = TiFlash replicas
 form-add-table = Add a table
 form-remove-row = Remove this row
-form-replicas = Replicas
-form-keeps-apart = PD spreads replicas over the zones
 form-release = Release
 form-place = Place
 form-place-of = Place of { $name }
@@ -144,7 +82,10 @@ form-bad-zone = The name of a zone may have only ASCII letters, digits, `-` and 
 form-bad-table = Write a table with its database, such as `shop.orders`: `{ $name }`
 form-bad-number = `{ $typed }` is not a whole number from 0 to { $most }
 form-twice = `{ $name }` is listed twice
-form-no-replicas = A Region needs at least one replica
 form-no-nodes = A cluster needs at least one TiKV store and one member of PD
 form-few-tiflash = `{ $name }` cannot have { $wanted } TiFlash replicas. Each needs a TiFlash store of its own, and the cluster has { $count }
 form-table-count = Name from 1 to { $most } tables
+form-more = Tables and PD's places…
+form-more-tables = Tables…
+form-nameless-zone = Give each zone a name
+form-nameless-table = Give each table a name

@@ -1,0 +1,131 @@
+## The answer above the table "What does it survive?"
+
+survival-if-fails = If { $failure } fails, { $consequence }.
+survival-if-one-fails = If one { $kind } fails, for example { $failure }, { $consequence }.
+survival-if-two-fail = If two { $kind }s fail, for example { $failure }, { $consequence }.
+survival-then-all-rows = all rows become unavailable
+survival-then-some-rows = some rows become unavailable
+survival-then-regions = { $count ->
+    [one] one Region becomes
+   *[other] { $count } Regions become
+} unavailable
+survival-then-pd = PD stops, and so do all transactions
+survival-then-tso = no TSO server is left, and all transactions stop
+survival-then-tidb = no TiDB server is left to run SQL
+survival-then-tiflash = some queries can no longer use TiFlash
+survival-cluster-survives = The cluster survives the loss of any one { $kind }.
+survival-some-survive = { $components } { $count ->
+    [one] survives
+   *[other] survive
+} the loss of any one { $kind }.
+survival-some-unknown = It is not known whether { $components } { $count ->
+    [one] survives
+   *[other] survive
+} the loss of one { $kind }.
+survival-headline-unknown = It is not known which failures the cluster survives.
+
+## The table
+
+survival-heading = What does it survive?
+survival-if = If this fails
+survival-any-one = Any one { $kind }
+survival-any-two = Any two { $kind }s
+survival-rows-available = All rows available
+survival-all-unavailable = All rows unavailable
+survival-some-unavailable = Some rows unavailable
+survival-regions-unavailable = { $count ->
+    [one] One Region
+   *[other] { $count } Regions
+} unavailable
+survival-works = Works
+survival-stops = Stops
+survival-stops-for-regions = Stops for { $count ->
+    [one] one Region
+   *[other] { $count } Regions
+}
+survival-no-tso = No TSO server left
+survival-only-if = only if { $failure } fails
+survival-for-example-if = for example if { $failure } { $count ->
+    [one] fails
+   *[other] fail
+}
+survival-unknown = Not known
+survival-unknown-because = { $component } has cells that are not known, because { $cause }.
+survival-unplaced = the { $kind } of some { $component } nodes is not given
+survival-unlisted = the { $component } nodes are not listed
+survival-fails-already = too few { $component } nodes run even now
+survival-tiflash-fails-already = a Region has no working TiFlash replica even now
+survival-gaps-in-labels = some stores lack a location label
+survival-dr-may-stall = DR Auto-Sync may stall writes
+survival-depends-on = the table cannot judge `{ $name }`
+survival-was = was: { $verdict }
+survival-play = Play it
+
+## What would help
+
+survival-would-help = With { $changes }, all rows would stay available.
+survival-change-replicas = { $count } replicas
+survival-change-label = `{ $label }` added to `location-labels`
+survival-change-isolation = no `isolation-level`
+survival-more-disk = TiKV then needs { $percent }% more disk space.
+survival-same-disk = TiKV then needs no more disk space.
+survival-less-disk = TiKV then needs { $percent }% less disk space.
+survival-needs-groups = No setting helps. The cluster would need TiKV in at least { $needed } { $kind }s, and has it in { $count }.
+survival-nothing-helps = No tried setting prevents this without making another cell worse. The trials had up to 7 replicas, further location labels, and no `isolation-level`.
+survival-searching = Looking for a setting that helps…
+survival-try-that = Try that
+survival-try-flags = To try that: `{ $flags }`
+
+## The notes below the table
+
+survival-label-ignored = PD ignores the label `{ $label }`, because it is not in `location-labels`. So PD may put several replicas of a Region into one { $kind }
+survival-pods = The stores run in Pods, and several Pods can share a machine. A store's machine is known only from its label `host` or `kubernetes.io/hostname`
+survival-how-to-place = A PD or TiDB node takes the labels of the stores on its machine. If it has a machine of its own, give it `labels` in its `config` in the topology
+survival-no-members = The files do not list all members of PD. Add the output of `pd-ctl health`
+survival-pd-assumed = No file says whether the members of PD run. The table assumes that they do
+survival-not-played = The playground has no TiDB or TSO servers, so it does not show their loss
+survival-refused-stores = PD refuses these stores, because `strictly-match-label` is on and their labels are not exactly the `location-labels`: { $stores }
+survival-dr-pause = DR Auto-Sync is on, so each write needs a replica in { $label } { $dr }. If a Region loses all its replicas there, its writes stop until `wait-store-timeout` ({ $timeout }) has passed
+survival-dr-needs-rules = DR Auto-Sync is on, so a failure can stop writes until `wait-store-timeout` ({ $timeout }) has passed. They can stop for longer if a Region's replicas differ from `primary-replicas` and `dr-replicas`, or if the primary lacks the majority. This topology does not rule that out
+survival-few-voters = PD can place only { $count } of the { $wanted } replicas of a Region: there are too few stores, or too few groups for `isolation-level`
+survival-tiflash-tables = The column TiFlash is about a table with { $count ->
+    [one] one TiFlash replica
+   *[other] { $count } TiFlash replicas
+}. Without `LOCATION LABELS`, PD may choose any TiFlash stores for it
+survival-other-release = The file's release { $version } is simulated as { $release }
+
+## What the table does not judge
+
+survival-unjudged = Not judged
+survival-unjudged-summary = Not judged: placement rules and full disks
+survival-unjudged-summary-with = Not judged: placement rules, full disks, and { $count ->
+    [one] one setting or section
+   *[other] { $count } settings or sections
+} of this file
+survival-unjudged-rules = Placement rules and placement policies. A topology does not have them, and they can put replicas elsewhere than the table assumes
+survival-unjudged-disks = Full disks. If the stores of one place lack room, PD may keep replicas closer together
+survival-unjudged-doubt = { $setting }. This setting may change where replicas go or whether writes commit, so the cells that it could turn red say “Not known”
+survival-unjudged-harmless = Settings for leaders, timing, balance and disk space, which change no cell: { $settings }
+survival-unjudged-sections = Other sections of the file: { $sections }
+survival-setting = `{ $name }` (line { $line })
+
+## PD's settings
+
+settings-from-file = PD's settings, from { $file }
+settings-from-pd = PD's settings, from PD's own answer
+settings-described = PD's settings
+settings-first-start = PD reads them from the file only at its first start. For a deployed cluster, compare them with `pd-ctl config show replication`.
+settings-differ = `{ $name }` is { $in_pd } in PD, but { $in_file } in the topology. PD's value is in effect. Correct the file, or give PD the file's value with `{ $commands }`.
+settings-no-value = empty
+settings-replicas = Replicas
+settings-labels = Kept apart by
+settings-isolation = At most one replica per
+settings-was = was { $value }
+settings-set-by-flag = (changed by --set, was { $value })
+settings-apply = To change a running cluster:
+settings-reset = Back to the original settings
+settings-unknown-name = `{ $name }` cannot be set. The names are `max-replicas`, `location-labels` and `isolation-level`
+settings-bad-replicas = `max-replicas` has to be a number from 1 to { $most }
+settings-many-labels = RegionScope takes at most { $most } `location-labels`
+settings-bad-label = PD would refuse the label `{ $label }`. It may have only ASCII letters, digits and `-_./`
+settings-bad-isolation = The `isolation-level` `{ $level }` has to be one of the `location-labels`, or PD refuses it

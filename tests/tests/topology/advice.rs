@@ -1,0 +1,76 @@
+//! What a red cell of TiKV says would help.
+
+use tests::topologies::three_zones;
+use view::Lang;
+
+use super::check;
+
+/// The advice in the row with this title.
+fn advice(file: &str, title: &str) -> Option<String> {
+    let check = check(file);
+    let mut rows = check.survival.rows.iter().zip(check.advice());
+    let (row, advice) =
+        rows.find(|(row, _)| row.title(Lang::En) == title).expect("it has that row");
+    Some(check.advice_text(&advice?, row, Lang::En))
+}
+
+fn with_setting(file: &str, setting: &str) -> String {
+    file.replace("  pd:\n", &format!("  pd:\n    replication.{setting}\n"))
+}
+
+#[test]
+fn a_green_cell_has_none() {
+    assert_eq!(advice(&three_zones(2), "Any one zone"), None);
+}
+
+#[test]
+fn more_replicas_come_with_their_cost() {
+    assert_eq!(
+        advice(&three_zones(2), "Any two machines").as_deref(),
+        Some(
+            "With 5 replicas, all rows would stay available. TiKV then needs 67% more disk space."
+        )
+    );
+}
+
+#[test]
+fn a_missing_label_is_added_in_its_place_and_costs_nothing() {
+    let file = three_zones(3).replace("[zone, host]", "[host]");
+    assert_eq!(
+        advice(&file, "Any one zone").as_deref(),
+        Some(
+            "With `zone` added to `location-labels`, all rows would stay available. \
+             TiKV then needs no more disk space."
+        )
+    );
+    let Some(diagnosis::survival::Advice::Change(change)) = &check(&file).advice()[1] else {
+        panic!("a change helps");
+    };
+    assert_eq!(change.settings.location_labels, ["zone", "host"]);
+}
+
+#[test]
+fn two_changes_are_named_if_one_is_not_enough() {
+    let file = with_setting(&three_zones(2), "isolation-level: zone");
+    let advice = advice(&file, "Any two machines").expect("the cell is red");
+    assert!(advice.starts_with("With 5 replicas and no `isolation-level`, all rows"), "{advice}");
+}
+
+#[test]
+fn too_few_groups_are_named_as_the_obstacle() {
+    assert_eq!(
+        advice(&three_zones(2), "Any two zones").as_deref(),
+        Some("No setting helps. The cluster would need TiKV in at least 5 zones, and has it in 3.")
+    );
+}
+
+/// Five replicas on five machines survive any two of them. But three would be in one zone.
+#[test]
+fn a_change_that_turns_another_cell_red_is_not_advised() {
+    let file = three_zones(1)
+        + "  - { host: kv-a2, config: { server.labels: { zone: a, host: a2 } } }
+  - { host: kv-a3, config: { server.labels: { zone: a, host: a3 } } }";
+    assert_eq!(advice(&file, "Any one zone"), None);
+    let advice = advice(&file, "Any two machines").expect("the cell is red");
+    assert!(advice.starts_with("No tried setting prevents this"), "{advice}");
+}
