@@ -120,12 +120,20 @@ fn topology(browser: &Browser) -> Result<()> {
         dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
         return new Promise(done => new MutationObserver(() => done(performance.now() - begun))
             .observe(document.querySelector('.result'), { childList: true }));";
+    let wait_for_advice = "const begun = performance.now();
+        const look = done => document.querySelector('[data-searching]')
+            ? setTimeout(look, 10, done) : done(performance.now() - begun);
+        return new Promise(look);";
     for stores in [300, 30] {
         browser.visit("../plan.html")?;
         wait_for_offline_copy(browser)?;
         let file = tests::topologies::three_zones(stores / 3);
         let ms = number(&browser.execute(paste, &[json!(file)])?)?;
         println!("topology-page-{stores}\t{:.2} s", ms / 1_000.0);
+        if stores == 300 {
+            let ms = number(&browser.execute(wait_for_advice, &[])?)?;
+            println!("topology-page-advice\t{:.2} s", ms / 1_000.0);
+        }
     }
 
     // Without a second tab, the page opens the playground in its own.

@@ -35,7 +35,7 @@ struct Budget {
 /// How often each measurement is taken. The table shows the median.
 const RUNS: usize = 3;
 
-const BUDGETS: [Budget; 49] = [
+const BUDGETS: [Budget; 52] = [
     Budget { row: sizes::FRONT, description: "until the first picture, brotli", limit: "100 KB" },
     Budget {
         row: sizes::INTRODUCTION,
@@ -147,11 +147,22 @@ const BUDGETS: [Budget; 49] = [
     },
     Budget { row: "topology-300", description: "the same for 300 stores", limit: "3 s" },
     Budget {
+        row: "topology-advice-30",
+        description: "that table and its advice, 30 stores",
+        limit: "",
+    },
+    Budget { row: "topology-advice-300", description: "the same for 300 stores", limit: "" },
+    Budget {
         row: "topology-page-30",
         description: "the table in the page, 30 stores",
         limit: "0.5 s",
     },
     Budget { row: "topology-page-300", description: "the same for 300 stores", limit: "3 s" },
+    Budget {
+        row: "topology-page-advice",
+        description: "its advice in the page, 300 stores",
+        limit: "",
+    },
     Budget {
         row: "frame-topology",
         description: "a frame of a topology with 30 stores, p95",
