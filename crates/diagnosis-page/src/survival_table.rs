@@ -46,6 +46,7 @@ impl SurvivalTable<'_> {
                     { for (0..survival.rows.len()).map(|index| self.row(index)) }
                 </table>
                 <output></output>
+                <p class="aside">{ sentence(lang.text("survival-legend"), lang) }</p>
             </section>
         }
     }

@@ -40,7 +40,7 @@ fn a_missing_label_is_added_in_its_place_and_costs_nothing() {
         advice(&file, "Any one zone").as_deref(),
         Some(
             "With `zone` added to `location-labels`, all rows would stay available. \
-             TiKV then needs no more disk space."
+             TiKV then needs no extra disk space."
         )
     );
     let Some(diagnosis::survival::Advice::Change(change)) = &check(&file).advice()[1] else {
@@ -60,7 +60,7 @@ fn two_changes_are_named_if_one_is_not_enough() {
 fn too_few_groups_are_named_as_the_obstacle() {
     assert_eq!(
         advice(&three_zones(2), "Any two zones").as_deref(),
-        Some("No setting helps. The cluster would need TiKV in at least 5 zones, and has it in 3.")
+        Some("No setting helps. TiKV would need at least 5 zones, and is spread over only 3.")
     );
 }
 

@@ -135,8 +135,8 @@ fn tidb_has_a_column_and_stops_the_cluster_like_the_others() {
     let unplaced = three_zones(2) + "tidb_servers: [{ host: sql-1 }, { host: sql-2 }]";
     assert!(answer(&unplaced).starts_with(
         "TiKV and PD survive the loss of any one zone. \
-         The cluster survives the loss of any one machine. \
-         It is not known whether TiDB survives the loss of one zone."
+         It is not known whether TiDB survives the loss of one zone. \
+         The cluster survives the loss of any one machine."
     ));
 }
 

@@ -147,7 +147,7 @@ fn changes(answer: &Answer, lang: Lang) -> Html {
                 { disk_cost_text(original.voter_count(), check.voter_count(), lang) }{ " " }
                 { lang.text("settings-apply") }
                 { for commands.into_iter().map(|command| html! {
-                    <>{ " " }<code>{ command }</code></>
+                    <code>{ command }</code>
                 }) }
             </p>
             <button type="button" data-form="set" data-values={settings_json(&before)}>

@@ -68,9 +68,9 @@ survival-change-replicas = { $count } replicas
 survival-change-label = `{ $label }` added to `location-labels`
 survival-change-isolation = no `isolation-level`
 survival-more-disk = TiKV then needs { $percent }% more disk space.
-survival-same-disk = TiKV then needs no more disk space.
+survival-same-disk = TiKV then needs no extra disk space.
 survival-less-disk = TiKV then needs { $percent }% less disk space.
-survival-needs-groups = No setting helps. The cluster would need TiKV in at least { $needed } { $kind }s, and has it in { $count }.
+survival-needs-groups = No setting helps. TiKV would need at least { $needed } { $kind }s, and is spread over only { $count }.
 survival-nothing-helps = No tried setting prevents this without making another cell worse. The trials had up to 7 replicas, further location labels, and no `isolation-level`.
 survival-searching = Looking for a setting that helps…
 survival-try-that = Try that
@@ -78,6 +78,7 @@ survival-try-flags = To try that: `{ $flags }`
 
 ## The notes below the table
 
+survival-legend = Each cell is about one component. SQL needs TiKV, PD and TiDB together. Unavailable rows come back when the failed nodes do, if their disks are intact
 survival-label-ignored = PD ignores the label `{ $label }`, because it is not in `location-labels`. So PD may put several replicas of a Region into one { $kind }
 survival-pods = The stores run in Pods, and several Pods can share a machine. A store's machine is known only from its label `host` or `kubernetes.io/hostname`
 survival-how-to-place = A PD or TiDB node takes the labels of the stores on its machine. If it has a machine of its own, give it `labels` in its `config` in the topology
@@ -88,10 +89,10 @@ survival-refused-stores = PD refuses these stores, because `strictly-match-label
 survival-dr-pause = DR Auto-Sync is on, so each write needs a replica in { $label } { $dr }. If a Region loses all its replicas there, its writes stop until `wait-store-timeout` ({ $timeout }) has passed
 survival-dr-needs-rules = DR Auto-Sync is on, so a failure can stop writes until `wait-store-timeout` ({ $timeout }) has passed. They can stop for longer if a Region's replicas differ from `primary-replicas` and `dr-replicas`, or if the primary lacks the majority. This topology does not rule that out
 survival-few-voters = PD can place only { $count } of the { $wanted } replicas of a Region: there are too few stores, or too few groups for `isolation-level`
-survival-tiflash-tables = The column TiFlash is about a table with { $count ->
+survival-tiflash-tables = The answers for TiFlash assume a table with { $count ->
     [one] one TiFlash replica
    *[other] { $count } TiFlash replicas
-}. Without `LOCATION LABELS`, PD may choose any TiFlash stores for it
+}, which PD may put on any TiFlash nodes
 survival-other-release = The file's release { $version } is simulated as { $release }
 
 ## What the table does not judge
@@ -114,12 +115,12 @@ survival-setting = `{ $name }` (line { $line })
 settings-from-file = PD's settings, from { $file }
 settings-from-pd = PD's settings, from PD's own answer
 settings-described = PD's settings
-settings-first-start = PD reads them from the file only at its first start. For a deployed cluster, compare them with `pd-ctl config show replication`.
+settings-first-start = PD uses the file only when the cluster first starts. For a deployed cluster, compare with `pd-ctl config show replication`.
 settings-differ = `{ $name }` is { $in_pd } in PD, but { $in_file } in the topology. PD's value is in effect. Correct the file, or give PD the file's value with `{ $commands }`.
 settings-no-value = empty
 settings-replicas = Replicas
 settings-labels = Kept apart by
-settings-isolation = At most one replica per
+settings-isolation = Strictly apart by
 settings-was = was { $value }
 settings-set-by-flag = (changed by --set, was { $value })
 settings-apply = To change a running cluster:

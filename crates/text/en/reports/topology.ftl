@@ -11,7 +11,7 @@ topology-is-plan = This judges the topology, not a running cluster.
 topology-unplaced = Place not known
 topology-select-group = Select the name of a { $kind } to fail it in the playground.
 topology-more-stores = { $count } more
-topology-place-members = Place them…
+topology-place-members = Say where they are…
 topology-break = Break it in the playground →
 topology-keep-names = Keep my names
 topology-try-console = To break this cluster: regionscope console { $file }
@@ -28,7 +28,7 @@ topology-fail-two = Fail those two { $kind }s
 
 ## TiUP's check of the labels
 
-topology-refused = TiUP would not deploy this without `--no-labels`:
+topology-refused = TiUP checks the labels before it deploys, and would refuse these (`--no-labels` skips the check):
 topology-refuses-member = A member of PD has `replication.location-labels` in its own `config`. Move it to `server_configs`
 topology-refuses-number = A value of the label `{ $label }` is not a string. Put it in quotation marks
 topology-refuses-label = Stores have the label `{ $label }`. Add it to `replication.location-labels`
@@ -85,7 +85,7 @@ form-twice = `{ $name }` is listed twice
 form-no-nodes = A cluster needs at least one TiKV store and one member of PD
 form-few-tiflash = `{ $name }` cannot have { $wanted } TiFlash replicas. Each needs a TiFlash store of its own, and the cluster has { $count }
 form-table-count = Name from 1 to { $most } tables
-form-more = Tables and PD's places…
-form-more-tables = Tables…
+form-more = Example tables, and where PD's members are…
+form-more-tables = Example tables…
 form-nameless-zone = Give each zone a name
 form-nameless-table = Give each table a name

@@ -69,6 +69,7 @@ survival-try-flags = 试一试：`{ $flags }`
 
 ## The notes below the table
 
+survival-legend = 每个单元格只针对一个组件。执行 SQL 同时需要 TiKV、PD 和 TiDB。只要磁盘完好，故障节点恢复后，不可用的数据也会恢复
 survival-label-ignored = 标签 `{ $label }` 不在 `location-labels` 中，PD 会忽略它，因此可能把一个 Region 的多个副本放在同一个{ $kind }
 survival-pods = store 运行在 Pod 中，多个 Pod 可能位于同一台机器。只有标签 `host` 或 `kubernetes.io/hostname` 能说明 store 所在的机器
 survival-how-to-place = PD 或 TiDB 节点的位置取自同一台机器上的 store。如果它独占一台机器，请在拓扑中该节点的 `config` 里设置 `labels`
@@ -79,7 +80,7 @@ survival-refused-stores = 已开启 `strictly-match-label`，而以下 store 的
 survival-dr-pause = 已开启 DR Auto-Sync，每次写入都需要 { $label } { $dr } 中的一个副本。如果某个 Region 在那里的副本全部丢失，它的写入会中断，直到超过 `wait-store-timeout`（{ $timeout }）
 survival-dr-needs-rules = 已开启 DR Auto-Sync，故障可能中断写入，直到超过 `wait-store-timeout`（{ $timeout }）。如果 Region 的副本分布与 `primary-replicas` 和 `dr-replicas` 不符，或主中心不占多数，写入可能中断更久。该拓扑无法排除这种情况
 survival-few-voters = PD 只能放置 Region 的 { $wanted } 个副本中的 { $count } 个：store 太少，或满足 `isolation-level` 的分组太少
-survival-tiflash-tables = TiFlash 一列针对有 { $count } 个 TiFlash 副本且未设置 `LOCATION LABELS` 的表，PD 可以把这些副本放在任意 TiFlash store 上
+survival-tiflash-tables = TiFlash 的结论假定表有 { $count } 个 TiFlash 副本，且 PD 可以把它们放在任意 TiFlash 节点上
 survival-other-release = 文件中的版本 { $version } 按 { $release } 模拟
 
 ## What the table does not judge

@@ -28,7 +28,7 @@ topology-fail-two = 让这两个{ $kind }发生故障
 
 ## TiUP's check of the labels
 
-topology-refused = 不加 `--no-labels` 时，TiUP 会拒绝部署：
+topology-refused = TiUP 部署前会检查标签，并会拒绝以下情况（`--no-labels` 可跳过该检查）：
 topology-refuses-member = 有 PD 成员在自己的 `config` 中设置了 `replication.location-labels`。请将其移到 `server_configs`
 topology-refuses-number = 标签 `{ $label }` 的值不是字符串。请加上引号
 topology-refuses-label = store 带有标签 `{ $label }`。请将其加入 `replication.location-labels`
@@ -85,7 +85,7 @@ form-twice = `{ $name }` 出现了两次
 form-no-nodes = 集群至少需要一个 TiKV store 和一个 PD 成员
 form-few-tiflash = `{ $name }` 不能有 { $wanted } 个 TiFlash 副本：每个副本需要单独的 TiFlash store，而集群只有 { $count } 个
 form-table-count = 请填写 1 到 { $most } 张表
-form-more = 表与 PD 的位置…
-form-more-tables = 表…
+form-more = 示例表，以及 PD 成员的位置…
+form-more-tables = 示例表…
 form-nameless-zone = 请为每个可用区填写名称
 form-nameless-table = 请为每张表填写名称

@@ -27,7 +27,11 @@ impl Survival {
 
         // The headline has the widest.
         sentences.pop();
-        sentences.extend(self.single_rows().rev().find_map(|row| unknown_sentence(row, lang)));
+        if let Some(unknown) = self.single_rows().rev().find_map(|row| unknown_sentence(row, lang))
+        {
+            // The headline sounds safe, so what it leaves open comes right after it.
+            sentences.insert(0, unknown);
+        }
         let pair_loss = self.rows.iter().flat_map(SurvivalRow::losses).next();
         sentences.extend(pair_loss.map(|loss| self.loss_sentence(loss, lang)));
         sentences
