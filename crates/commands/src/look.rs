@@ -143,13 +143,13 @@ impl Omissions {
         self.stores.is_empty() && self.parts.is_empty()
     }
 
-    pub fn has(&self, part: Omission) -> bool {
+    pub fn includes(&self, part: Omission) -> bool {
         let is_part_of_pd = part == Omission::PdMembers && self.parts.contains(&Omission::Pd);
         is_part_of_pd || self.parts.contains(&part)
     }
 
     /// Whether all these stores are left out, such as those of one card.
-    pub fn has_stores(&self, stores: &[StoreId]) -> bool {
+    pub fn includes_stores(&self, stores: &[StoreId]) -> bool {
         stores.iter().all(|store| self.stores.contains(store))
     }
 }

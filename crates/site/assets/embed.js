@@ -17,7 +17,7 @@
    */
   const frameAddress = (link) => {
     // Some hosts leave out `.html`.
-    const parts = /^(.*\/)(?:(incidents|embed|live)\/([a-z0-9-]+)|(basics)|live)(?:\.html)?$/.exec(link.origin + link.pathname);
+    const parts = /^(.*\/)(?:(incidents|embed|live)\/([a-z0-9-]+)|(?<!\/(?:incidents|embed|live)\/)(basics)|live)(?:\.html)?$/.exec(link.origin + link.pathname);
     if (!parts) return undefined;
     // The introduction's page is in no folder.
     const [, root, folder, idInFolder, introduction] = parts;

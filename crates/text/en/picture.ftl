@@ -86,8 +86,11 @@ picture-summary = Stores: { $stores }. Regions: { $regions }
 
 picture-data = Your data
 picture-data-short = Data
+picture-plain-ahead = is ahead
+picture-plain-behind = is behind
 picture-plain-copy = Copy
 picture-plain-follower-means = keeps a copy
+picture-plain-pd-lists = lists { $listed }
 picture-plain-pd-copies = the copies
 picture-plain-pd-addresses = the addresses
 picture-plain-pd-servers = the servers

@@ -254,20 +254,21 @@ site-plan = Check your cluster
 ## The ending of the introduction
 
 basics-review = Review the terms
-basics-ending = You know enough to cause a real bug.
-basics-ending-hint = The tour shows one that TiKV had. Select a term to see its step again.
+basics-ending = You can now follow a real TiKV bug.
+basics-ending-hint = A short tour replays it next. Select a term to see its step again.
 basics-tour = Take the tour
 basics-store = Store
-basics-store-means = TiKV's own word for a server
+basics-store-means = What the other pages call a server
 basics-replica = Replica
-basics-replica-means = TiKV's own word for a copy
+basics-replica-means = What the other pages call a copy
 basics-leader-means = The copy that takes the writes
+basics-follower-means = A copy that gets each write from the leader, and votes
 basics-majority = Majority
-basics-majority-means = Two of three copies. Every write and election needs one
+basics-majority-means = More than half of the voting copies. Writes and elections need it
 basics-region = Region
 basics-region-means = A part of a table, with its own copies and leader
 basics-pd = PD
 basics-pd-means = The coordinator. It lists copies and replaces lost ones
 basics-cache-means = The addresses that a server got from PD
 basics-learner-means = A copy that has no vote and cannot lead
-basics-recovery-means = A command that replaces a lost majority. It can lose writes
+basics-recovery-means = A last resort to go on without a majority. It can lose writes

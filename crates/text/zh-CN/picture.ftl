@@ -77,8 +77,11 @@ picture-summary = { $stores } 个 store，{ $regions } 个 Region
 
 picture-data = 你的数据
 picture-data-short = 数据
+picture-plain-ahead = 进度领先
+picture-plain-behind = 进度落后
 picture-plain-copy = 拷贝
 picture-plain-follower-means = 保存一份拷贝
+picture-plain-pd-lists = 记录{ $listed }
 picture-plain-pd-copies = 拷贝的位置
 picture-plain-pd-addresses = 服务器的地址
 picture-plain-pd-servers = 所有服务器

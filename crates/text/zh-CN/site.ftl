@@ -231,20 +231,21 @@ site-plan = 检查你的集群
 ## The ending of the introduction
 
 basics-review = 回顾术语
-basics-ending = 你已经可以亲手触发一个真实的 bug 了。
-basics-ending-hint = 导览会演示 TiKV 出现过的一个 bug。选择术语可以回看对应的步骤。
+basics-ending = 现在你可以看懂一个真实的 TiKV bug 了。
+basics-ending-hint = 接下来的导览会重现它。选择术语可以回看对应的步骤。
 basics-tour = 开始导览
 basics-store = Store
-basics-store-means = TiKV 对服务器的称呼
+basics-store-means = 其他页面对服务器的称呼
 basics-replica = 副本
-basics-replica-means = TiKV 对拷贝的称呼
+basics-replica-means = 其他页面对拷贝的称呼
 basics-leader-means = 接收写入的那份拷贝
+basics-follower-means = 从 Leader 接收写入、并参与投票的拷贝
 basics-majority = 多数派
-basics-majority-means = 三份拷贝中的两份，写入和选举都离不开它
+basics-majority-means = 超过半数的有投票权的拷贝，写入和选举都离不开它
 basics-region = Region
 basics-region-means = 表的一部分，有自己的拷贝和 Leader
 basics-pd = PD
 basics-pd-means = 协调者，记录拷贝的位置，并补上丢失的拷贝
 basics-cache-means = 服务器从 PD 得到的地址
 basics-learner-means = 不投票、也不能当 Leader 的拷贝
-basics-recovery-means = 多数派丢失后用来恢复的命令，可能丢失写入
+basics-recovery-means = 多数派丢失后的最后手段，可能丢失写入

@@ -30,8 +30,9 @@ pub(crate) const MODULES: [&str; 3] = [LAB_MODULE, "planner", "jq"];
 pub(crate) const PROBES: &str = "probes";
 
 /// The folders of `library.txt`, below `crates/`.
-const LIBRARY: [&str; 5] = [
+const LIBRARY: [&str; 6] = [
     "text/zh-CN",
+    "scenario/introduction",
     "scenario/incidents",
     "scenario/course/lessons",
     "scenario/course/drills",

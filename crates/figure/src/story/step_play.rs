@@ -5,8 +5,8 @@
 //! recovery. The *spare* time goes to watching the clusters, and to the other lines. When it is
 //! used up, the simulation runs at full speed from one essential line to the next.
 //!
-//! The introduction has eight seconds, and is *silent*: its lines would use terms that it has yet to
-//! explain. Where another story shows a line, it only pauses for a glance at the picture.
+//! A step of the introduction has eight seconds, and is *silent*: it shows no lines, which would
+//! use terms that are not explained yet. In place of a line, it pauses for a glance at the picture.
 //!
 //! Times of type `f64` are wall-clock milliseconds.
 

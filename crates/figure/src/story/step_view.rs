@@ -57,6 +57,11 @@ impl SceneFormat {
             return Size::new(334, 310);
         }
 
+        // The introduction's reader needs the switches in sight, above the filled button.
+        if self == SceneFormat::Narrow && story.scenario.is_introduction() {
+            return Size { height: 400, ..self.size() };
+        }
+
         // A medium scene shrinks only in a talk, whose box has a fixed height.
         let max_lines_height = match self {
             SceneFormat::Wide | SceneFormat::Narrow => MAX_LINES_HEIGHT,
@@ -95,7 +100,7 @@ pub fn step_section(
 ) -> Html {
     let title_id = format!("{id}-title");
     let lang = glossary.lang;
-    let sentence = if step.scene.omitted.has(Omission::Jargon) {
+    let sentence = if step.scene.omitted.includes(Omission::Jargon) {
         with_code(&step.sentence(lang))
     } else {
         glossary.link_text_with_code(&step.sentence(lang))

@@ -6,6 +6,7 @@ use figure::story::small_scene;
 use figure::story::step_view::SceneFormat;
 use scenario::{Request, Run, Scenario, library};
 use sim::ids::{MINUTE, SECOND};
+use sim::sorted::StableSort;
 use view::Lang;
 
 use super::story_play::{lines_until_ready, playing_step};
@@ -70,14 +71,15 @@ fn texts_of_step(story: &Story, index: usize) -> Vec<String> {
     }
     for lang in Lang::ALL {
         texts.extend(words_of_step(story, index, lang));
-        for size in SceneFormat::ALL.map(SceneFormat::size).into_iter().chain([small_scene::SIZE]) {
+        let sizes = SceneFormat::ALL.map(|format| format.size_in_story(story, lang));
+        for size in sizes.into_iter().chain([small_scene::SIZE]) {
             texts.extend(texts_of(&story.steps[index].drawing(size, lang)));
         }
         for picture in lines.iter().flat_map(|line| &line.pictures) {
             texts.extend(texts_of(&Drawing::from_picture(picture, lang)));
         }
     }
-    texts.sort_unstable();
+    texts.stable_sort();
     texts.dedup();
     texts
 }
@@ -155,7 +157,15 @@ fn each_step_ends_with_the_copies_that_its_words_tell_of() {
         |index: usize| story.steps[index].drawing(SceneFormat::Wide.size(), Lang::En).summary;
     let close_views = [2, 3, 4, 6, 8, 9].map(summary).join("\n");
 
-    expect_test::expect![[""]].assert_eq(&close_views);
+    let expected = expect_test::expect![[r#"
+        Leader on TiKV 1, Follower on TiKV 2, Follower on TiKV 3.
+        stopped on TiKV 1, Leader on TiKV 2, Follower on TiKV 3.
+        stopped on TiKV 1, stopped on TiKV 2, Follower on TiKV 3.
+        Region 30: Leader on TiKV 1, Follower on TiKV 2, Follower on TiKV 4.
+        Region 30: Leader on TiKV 1, Follower on TiKV 2, Follower on TiKV 4, Learner on TiFlash 5.
+        Region 30: Copy on TiKV 1, Copy on TiKV 2, Leader on TiKV 4, Learner on TiFlash 5."#]];
+    expected.assert_eq(&close_views);
+
     let ranges = story.steps[5].picture(SceneFormat::Wide.size(), Lang::En);
     let leaders = ranges.panels[0]
         .rows()

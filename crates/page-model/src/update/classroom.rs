@@ -152,6 +152,7 @@ impl Model {
         let source = lesson.to_string();
         // The ID identifies a built-in lesson. Unrelated own lessons may share an ID, so their
         // titles have to match as well.
+        // The introduction is no lesson, so a lesson with its ID is an author's own.
         let is_built_in =
             lesson.id != library::INTRODUCTION && library::source_text(&lesson.id).is_some();
         let is_attempt = |run: &StoredRun| {

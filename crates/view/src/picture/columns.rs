@@ -267,7 +267,7 @@ impl<'a> PanelStores<'a> {
     /// no status in PD, and counts as part of the largest partition (0).
     fn column(&self, card: &Card, indexes: &[usize]) -> Column {
         let absent = Column::from_card(card, self.scene);
-        if indexes.is_empty() || self.scene.omitted.has_stores(&card.stores) {
+        if indexes.is_empty() || self.scene.omitted.includes_stores(&card.stores) {
             return absent;
         }
 
@@ -318,7 +318,7 @@ impl<'a> PanelStores<'a> {
             badges.extend(not_up.map(|store| FaultBadge::PdStatus(store.pd_status)));
         }
         let omitted = &self.scene.omitted;
-        if omitted.has(Omission::Pd) || omitted.has(Omission::Jargon) {
+        if omitted.includes(Omission::Pd) || omitted.includes(Omission::Jargon) {
             badges.retain(|badge| !matches!(badge, FaultBadge::PdStatus(_)));
         }
         badges.stable_sort();

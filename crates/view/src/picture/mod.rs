@@ -300,7 +300,7 @@ impl Picture {
     /// Whether a card or a row only keeps the place of something that no panel has.
     pub fn has_vacant_place(&self) -> bool {
         let is_vacant_card = |index: usize| {
-            !self.scene.omitted.has_stores(&self.panels[0].columns[index].stores)
+            !self.scene.omitted.includes_stores(&self.panels[0].columns[index].stores)
                 && self.panels.iter().all(|panel| panel.columns[index].presence == Presence::Absent)
         };
         let is_vacant_row = |index: usize| {

@@ -28,7 +28,7 @@ pub(super) fn apply(panel: &mut Panel, omitted: &Omissions) {
         column.cache.retain(|entry| !omitted.stores.contains(&entry.target));
     }
 
-    if omitted.has(Omission::OtherRegions) {
+    if omitted.includes(Omission::OtherRegions) {
         panel.hidden_regions = None;
     }
     if omits_tiflash(&panel.columns, omitted) {
@@ -38,7 +38,7 @@ pub(super) fn apply(panel: &mut Panel, omitted: &Omissions) {
 }
 
 fn apply_to_row(row: &mut Row, omitted: &Omissions) {
-    row.is_id_omitted = omitted.has(Omission::RegionIds);
+    row.is_id_omitted = omitted.includes(Omission::RegionIds);
     row.members.retain(|member| !omitted.stores.contains(&member.store));
     for member in &mut row.members {
         apply_to_member(member, omitted);
@@ -46,13 +46,13 @@ fn apply_to_row(row: &mut Row, omitted: &Omissions) {
 }
 
 fn apply_to_member(member: &mut RowMember, omitted: &Omissions) {
-    if omitted.has(Omission::Roles) {
+    if omitted.includes(Omission::Roles) {
         member.role_label = RoleLabel::Omitted;
         // In a row of several Regions, the symbol would show the share that it leads.
         if member.state == ReplicaState::Follower {
             member.leader_count = 0;
         }
-    } else if omitted.has(Omission::Jargon) {
+    } else if omitted.includes(Omission::Jargon) {
         member.role_label = RoleLabel::Plain;
     }
 }
@@ -62,18 +62,18 @@ fn apply_to_ranges(ranges: &mut KeyRanges, columns: &[Column], omitted: &Omissio
         apply_to_row(row, omitted);
     }
     for (lane, column) in ranges.lanes.iter_mut().zip(columns) {
-        if omitted.has_stores(&column.stores) {
+        if omitted.includes_stores(&column.stores) {
             lane.bars.clear();
         }
     }
     let store_bars = ranges.lanes.iter_mut().flat_map(|lane| &mut lane.bars);
     for bar in store_bars.chain(&mut ranges.pd_bars) {
-        bar.is_id_omitted = omitted.has(Omission::RegionIds);
+        bar.is_id_omitted = omitted.includes(Omission::RegionIds);
         if let Some(member) = &mut bar.member {
             apply_to_member(member, omitted);
         }
     }
-    if omitted.has(Omission::Pd) {
+    if omitted.includes(Omission::Pd) {
         ranges.pd_bars.clear();
     }
 }
@@ -82,7 +82,7 @@ fn apply_to_ranges(ranges: &mut KeyRanges, columns: &[Column], omitted: &Omissio
 fn omits_tiflash(columns: &[Column], omitted: &Omissions) -> bool {
     let mut on_tiflash =
         columns.iter().filter(|column| column.engine == Some(Engine::TiFlash)).peekable();
-    on_tiflash.peek().is_some() && on_tiflash.all(|column| omitted.has_stores(&column.stores))
+    on_tiflash.peek().is_some() && on_tiflash.all(|column| omitted.includes_stores(&column.stores))
 }
 
 fn remove_tiflash_status(panel: &mut Panel) {
@@ -96,19 +96,19 @@ fn remove_tiflash_status(panel: &mut Panel) {
 }
 
 fn apply_to_pd(panel: &mut Panel, omitted: &Omissions) {
-    if omitted.has(Omission::PdMembers)
+    if omitted.includes(Omission::PdMembers)
         && let Some(components) = &mut panel.components
     {
         components.members.clear();
     }
-    if omitted.has(Omission::Pd) {
+    if omitted.includes(Omission::Pd) {
         panel.pd_activity = None;
         panel.lookup = None;
         for column in &mut panel.columns {
             column.pd_status = None;
             column.pd_belief = None;
         }
-    } else if omitted.has(Omission::Jargon) {
+    } else if omitted.includes(Omission::Jargon) {
         panel.pd_activity = panel.pd_activity.and_then(plain_activity);
         for column in &mut panel.columns {
             column.pd_belief = None;

@@ -148,7 +148,7 @@ impl ShownMessages {
     /// While a step plays, a message about anything but its subject would draw the eye away: votes
     /// in a step about PD's records, or address lookups in a step about a Region's replicas.
     pub(super) fn for_scene(scene: &Scene, close_up: Option<&RegionDetail>) -> ShownMessages {
-        let has_pd = !scene.omitted.has(Omission::Pd);
+        let has_pd = !scene.omitted.includes(Omission::Pd);
         if !scene.awaits_result {
             return ShownMessages { between_stores: true, with_pd: has_pd, failed_lookups: false };
         }

@@ -187,8 +187,8 @@ impl Scene {
         }
     }
 
-    /// Draws the omitted stores that have been switched, or have gained or lost a replica, since
-    /// `before`, and PD if it is in trouble. Otherwise an action would seem to have no effect.
+    /// Stops hiding a store that has stopped or started since `before`, or has gained or lost a
+    /// replica, and PD if it is in trouble. Otherwise an action would seem to have no effect.
     pub fn reveal_changes(&mut self, view: &ClusterView, before: &ClusterView) {
         let state = |view: &ClusterView, id: StoreId| {
             let matrix = &view.matrix;

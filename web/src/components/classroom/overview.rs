@@ -10,7 +10,7 @@ use yew::{Callback, Html, classes, html};
 use super::hand_in_all::hand_in_panel;
 use super::progress::{self, student_line};
 use super::{own_lessons, problems};
-use crate::components::links::library_root;
+use crate::components::links::introduction_root;
 use crate::components::{send_on_event, with_inline_code};
 use page_model::Model;
 use page_model::choices::classroom::hand_in_all::HandInAllMsg;
@@ -231,7 +231,7 @@ fn trainer_links(model: &Model) -> Html {
 /// The link to the introduction. A site that was built for one scenario does not have that page.
 fn introduction_link(model: &Model) -> Html {
     let lang = model.choices.lang;
-    let Some(root) = library_root(model) else {
+    let Some(root) = introduction_root(model) else {
         return Html::default();
     };
     html! {

@@ -166,12 +166,17 @@ impl<'a> Pen<'a> {
 
     /// Whether the scene leaves this part out.
     pub(crate) fn omits(&self, part: Omission) -> bool {
-        self.picture.scene.omitted.has(part)
+        self.picture.scene.omitted.includes(part)
     }
 
     /// Whether the scene leaves out the stores of this card.
     pub(crate) fn omits_card(&self, column: &Column) -> bool {
-        self.picture.scene.omitted.has_stores(&column.stores)
+        self.picture.scene.omitted.includes_stores(&column.stores)
+    }
+
+    /// Whether the scene leaves out all of these cards, such as those of a zone.
+    pub(crate) fn omits_cards(&self, columns: &[Column]) -> bool {
+        columns.iter().all(|column| self.omits_card(column))
     }
 
     /// Each column (one store, or several merged) with its index and the span of its card.

@@ -13,7 +13,7 @@ use view::picture::{
     Band, ClickTarget, Column, FaultBadge, NameLayout, PanelLayout, Part, Presence, Span,
     fault_badge,
 };
-use view::scene::Layer;
+use view::scene::{Layer, Omission};
 use view::state::cluster_view::SpaceState;
 use view::state::flags::StoreFault;
 use view::words::names::frame_name;
@@ -79,8 +79,7 @@ fn draw_zone(pen: &mut Pen<'_>, first: usize, last: usize) -> bool {
     let Pen { em, layout, .. } = *pen;
     let columns = &pen.panel.columns[first..=last];
     // Stores without a zone get no background, and a lost zone is drawn as a card.
-    let is_omitted = columns.iter().all(|column| pen.omits_card(column));
-    if columns[0].zone.is_empty() || columns[0].is_lost_zone || is_omitted {
+    if columns[0].zone.is_empty() || columns[0].is_lost_zone || pen.omits_cards(columns) {
         return false;
     }
 
@@ -431,12 +430,13 @@ pub(crate) fn add_store_button(pen: &mut Pen<'_>, column: &Column, area: Area) {
         [store] => ClickTarget::Entity(EntityRef::Store(store)),
         _ => ClickTarget::Stores(column.stores.clone()),
     };
-    pen.add_control(
-        ControlRole::Button,
-        target,
-        store_labels::describe_store(column, pen.naming()),
-        area,
-    );
+    // PD's states, such as Tombstone, are jargon.
+    let label = if pen.omits(Omission::Jargon) {
+        store_labels::describe_store(&Column { pd_status: None, ..column.clone() }, pen.naming())
+    } else {
+        store_labels::describe_store(column, pen.naming())
+    };
+    pen.add_control(ControlRole::Button, target, label, area);
 }
 
 /// Draws a card's power switch. All of `click_span` is clickable, so that a finger can hit it.

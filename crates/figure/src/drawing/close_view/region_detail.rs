@@ -337,7 +337,7 @@ fn draw_role(
         pen.draw_first_fitting(name, full_wording, position, normal, max_width - 0.3 * pen.em);
     if !fits_in_full {
         let small = Font::small(color).bold();
-        pen.draw_first_fitting(name, &wordings, position, small, max_width + 0.3 * pen.em);
+        pen.draw_first_fitting(name, &wordings, position, small, max_width + 0.35 * pen.em);
     }
 }
 

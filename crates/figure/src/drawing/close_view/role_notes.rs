@@ -110,8 +110,8 @@ fn plain_note(
     log_offset: Option<LogOffset>,
 ) -> Option<&'static str> {
     Some(match member.state {
-        _ if log_offset == Some(LogOffset::Ahead) => "picture-ahead-short",
-        _ if log_offset.is_some() => "picture-behind-short",
+        _ if log_offset == Some(LogOffset::Ahead) => "picture-plain-ahead",
+        _ if log_offset.is_some() => "picture-plain-behind",
         _ if member.is_candidate => "picture-candidate-means",
         ReplicaState::Leader if row.accepts_writes => "picture-leader-means",
         ReplicaState::StrandedLeader if !member.is_stalled => "picture-stranded-means",

@@ -137,8 +137,7 @@ fn name_margin(pen: &Pen<'_>) -> f64 {
 fn draw_zone(pen: &mut Pen<'_>, ranges: &KeyRanges, first: usize, last: usize) {
     let Pen { em, layout, lang, panel, .. } = *pen;
     let column = &panel.columns[first];
-    let is_omitted = panel.columns[first..=last].iter().all(|column| pen.omits_card(column));
-    if column.zone.is_empty() || is_omitted {
+    if column.zone.is_empty() || pen.omits_cards(&panel.columns[first..=last]) {
         return;
     }
     let band = inset(ranges.lanes[first].band.through(ranges.lanes[last].band), 0.03 * em);

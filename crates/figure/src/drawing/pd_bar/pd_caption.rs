@@ -55,7 +55,8 @@ impl Caption {
             "picture-plain-pd-servers"
         };
         let in_gutter = ["picture-pd-lists-verb", listed].map(|key| pen.lang.text(key).to_owned());
-        Caption { wordings: vec![in_gutter.join(" ")], in_gutter }
+        let one_line = text!(pen.lang, "picture-plain-pd-lists", listed = in_gutter[1]);
+        Caption { wordings: vec![one_line], in_gutter }
     }
 
     /// "has no record of Region 60"

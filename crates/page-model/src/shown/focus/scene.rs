@@ -303,7 +303,9 @@ fn last_step_scene(state: State<'_>) -> Option<Scene> {
         SceneSubject::Tables(_) | SceneSubject::States | SceneSubject::Lookups => look,
     };
     scene.open_layers_for_faults(&runs.frame.clusters.iter().collect::<Vec<_>>(), &before);
-    scene.reveal_changes(runs.cluster_view(0), before[0]);
+    for (view, before) in runs.frame.clusters.iter().zip(before) {
+        scene.reveal_changes(view, before);
+    }
     Some(scene)
 }
 

@@ -13,19 +13,21 @@ use crate::layout::context::PageContext;
 
 /// The ID of each term in the steps' `term` lines, with the text keys of its name and its meaning.
 /// The glossary's own meanings are for readers who know the other terms.
-const TERMS: [(&str, &str, &str); 9] = [
-    ("store", "basics-store", "basics-store-means"),
-    ("replica", "basics-replica", "basics-replica-means"),
+const TERMS: [(&str, &str, &str); 10] = [
     ("leader", "picture-leader", "basics-leader-means"),
+    ("follower", "picture-follower", "basics-follower-means"),
     ("quorum", "basics-majority", "basics-majority-means"),
     ("region", "basics-region", "basics-region-means"),
     ("pd", "basics-pd", "basics-pd-means"),
     ("address-cache", "picture-cache", "basics-cache-means"),
     ("learner", "picture-learner", "basics-learner-means"),
     ("unsafe-recovery", "picture-plain-recovery", "basics-recovery-means"),
+    ("store", "basics-store", "basics-store-means"),
+    ("replica", "basics-replica", "basics-replica-means"),
 ];
 
-/// The step with this index, if the story is the introduction. That has no setup steps.
+/// The step with this index, if the story is the introduction. The introduction has no setup steps,
+/// so the story and its scenario count alike.
 fn step_at(story: &Story, index: usize) -> Option<&Step> {
     if story.scenario.is_introduction() { story.scenario.steps.get(index) } else { None }
 }

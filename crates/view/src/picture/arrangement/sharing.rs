@@ -122,7 +122,9 @@ impl<'a> CardSharing<'a> {
         if zones != [None, None] {
             return zones[0] == zones[1];
         }
-        if self.scene.omitted.has_stores(&[first]) != self.scene.omitted.has_stores(&[second]) {
+        if self.scene.omitted.includes_stores(&[first])
+            != self.scene.omitted.includes_stores(&[second])
+        {
             return false;
         }
         self.panels.iter().all(|panel| match (panel.index_of(first), panel.index_of(second)) {

@@ -314,7 +314,7 @@ fn count_hidden_stores(
     let mut hidden = HiddenStores::default();
     for (store, faults) in source.view.matrix.stores.iter().zip(&stores.faults) {
         let has_lane = lanes.iter().any(|lane| lane.contains(&store.id));
-        if store.is_destroyed || has_lane || scene.omitted.has_stores(&[store.id]) {
+        if store.is_destroyed || has_lane || scene.omitted.includes_stores(&[store.id]) {
             continue;
         }
         let is_faulty =
