@@ -1,4 +1,4 @@
-//! What the program says about the topologies among a cluster's files.
+//! The program's errors and notes about the topologies among a cluster's files.
 
 use std::path::Path;
 

@@ -124,7 +124,7 @@ impl SurvivalTable<'_> {
         }
     }
 
-    /// What a cell said before the settings were changed, unless it still says the same.
+    /// A cell's verdict before the settings were changed; `None` if it is still the same.
     fn original_verdict(
         &self,
         row: &SurvivalRow,

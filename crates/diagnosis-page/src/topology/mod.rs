@@ -92,7 +92,7 @@ impl TopologyPage<'_> {
         }
     }
 
-    /// What the answer is about: the nodes, and the files.
+    /// The line with the counts of the nodes, and the list of the files.
     fn input_summary(&self, answer: Option<&Answer>) -> Html {
         let lang = self.lang;
         html! {

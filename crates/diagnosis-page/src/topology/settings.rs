@@ -136,7 +136,7 @@ fn release_choice(chosen: Release, lang: Lang) -> Html {
     }
 }
 
-/// What the changed settings cost, the commands that make them, and the way back.
+/// The disk cost of the changed settings, their pd-ctl commands, and the button that resets them.
 fn changes(answer: &Answer, lang: Lang) -> Html {
     let Answer { check, original: Some(original) } = answer else { return Html::default() };
     let before = ReplicationSettings::from_topology(&original.topology);

@@ -13,7 +13,7 @@ use super::{Outcome, SurvivalRow, TopologyCheck};
 /// below it.
 const TRIED_REPLICAS: [u64; 3] = [3, 5, 7];
 
-/// What would help against the failure of a row.
+/// The advice for a red cell of TiKV.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Advice {
     Change(HelpfulChange),

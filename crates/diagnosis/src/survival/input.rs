@@ -66,8 +66,8 @@ impl<'a> TopologyInput<'a> {
         }
     }
 
-    /// What the reader has to know about the settings: why the file's may not be PD's, or else
-    /// where they are not.
+    /// The notes below that heading: each difference between PD and the file or, without PD's
+    /// answer, the warning that there may be some.
     pub fn settings_notes(self, lang: Lang) -> Vec<String> {
         if !self.has_pd_settings() {
             return vec![text!(lang, "settings-first-start")];

@@ -23,7 +23,7 @@ pub(super) struct RowBuilder<'a> {
     tiflash_copies: BTreeMap<Vec<StoreId>, usize>,
 }
 
-/// What the groups of one level cost one component.
+/// The losses of one component when groups of one level fail.
 struct Costs {
     component: Component,
     /// Only its lists of losses are used, so it gets no label, number of groups or tables.

@@ -1,4 +1,4 @@
-//! What a fault of stores does to Regions that still have their majority: their writes may wait for
+//! The side effects of a store's fault on Regions that keep their majority. Writes may wait for
 //! DR Auto-Sync, and PD may have put their voters closer together than the labels allow. Neither
 //! has a code of its own, so each is told with the finding about those stores.
 
