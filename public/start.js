@@ -35,10 +35,17 @@ if (window.name === "stage") {
   };
   addEventListener("keydown", leave, true);
 
+  // A <select> has no method that closes its list, but inserting the element anew does that.
+  // `:is` keeps the selector valid in browsers that do not know `:open`.
+  const closeOpenLists = () => {
+    for (const select of document.querySelectorAll("select:is(:open)")) select.replaceWith(select);
+  };
+
   // The story tells this frame whether it is being presented. If so, menus are larger, and the
   // remote's key for a blank screen is forwarded to the story.
   addEventListener("message", ({ data, source }) => {
     if (source !== parent || data?.type !== "presented") return;
+    if (!data.isPresented && document.documentElement.matches(".presented")) closeOpenLists();
     document.documentElement.classList.toggle("presented", data.isPresented);
   });
   parent.postMessage({ type: "listening" }, "*");

@@ -193,6 +193,12 @@ fn go_live(browser: &Browser) -> Result<()> {
     browser.find("[data-detour=shown]").map(drop)
 }
 
+/// Whether the page draws the list of a `<select>`. Otherwise the list is the browser's own, and
+/// the page gets no key while it is open.
+fn has_styled_lists(browser: &Browser) -> Result<bool> {
+    Ok(browser.execute("return CSS.supports('appearance', 'base-select')", &[])? == true)
+}
+
 /// Errors unless a remote leads from the live cluster to the story, to its next step, and back.
 fn ensure_remote_works(browser: &Browser) -> Result<()> {
     browser.press(PAGE_DOWN)?;
@@ -226,8 +232,7 @@ fn a_remote_works_whatever_is_left_open_in_the_live_cluster() -> Result<()> {
         (vec![releases], ".dropdown[open] > div"),
         (vec!["#why-sentence"], "[data-testid=why]"),
     ];
-    // Otherwise the list is the browser's own, and the page gets no key while it is open.
-    if browser.execute("return CSS.supports('appearance', 'base-select')", &[])? == true {
+    if has_styled_lists(&browser)? {
         overlays.push((vec![releases, "[data-testid=release-0]"], "select:open"));
     }
 
@@ -250,6 +255,28 @@ fn a_remote_works_whatever_is_left_open_in_the_live_cluster() -> Result<()> {
     browser.within(".detour-frame", || browser.wait_for_count("dialog[open]", 1))?;
     ensure_remote_works(&browser).context("the list of keys")?;
     browser.within(".detour-frame", || browser.wait_for_count("dialog[open]", 0))
+}
+
+/// Chromium keeps the list of a `<select>` open if the menu around it closes first.
+#[test]
+fn going_back_to_the_story_closes_a_list_whose_menu_has_closed() -> Result<()> {
+    let folder = tempfile::tempdir()?;
+    let browser = open_on_stage(folder.path())?;
+    if !has_styled_lists(&browser)? {
+        return Ok(());
+    }
+    go_live(&browser)?;
+    browser.within(".detour-frame", || {
+        browser.find(".presented [data-testid=releases]")?.click()?;
+        browser.find("[data-testid=release-0]")?.click()?;
+        browser.find("select:open")?;
+        browser.execute("document.querySelector('.release-menu').open = false", &[])
+    })?;
+
+    browser.press(PAGE_DOWN)?;
+
+    browser.find(".story:not([data-detour])")?;
+    browser.within(".detour-frame", || browser.wait_for_count("select:open", 0))
 }
 
 #[test]
