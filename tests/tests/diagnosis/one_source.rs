@@ -44,7 +44,7 @@ mod random {
             let (_, findings) = exam::diagnose(&mut run);
             let all = [StoppedStores::Return, StoppedStores::Lost]
                 .map(|stopped| playable_cures(cluster(&run), stopped));
-            for cure in all.concat().into_iter().filter(|cure| !cure.steps.is_empty()) {
+            for cure in all.concat() {
                 let Some(finding) = findings.iter().find(|finding| finding.code == cure.code)
                 else {
                     assert!(ONLY_IN_LOGS.contains(&cure.code), "{}: no {:?}", case.name, cure.code);

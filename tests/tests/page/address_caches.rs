@@ -1,12 +1,11 @@
 //! An address cache explains itself in free play, and a failing lookup gets the simplest cure.
 
-use diagnosis::simulated::Advice;
 use figure::drawing::Drawing;
 use sim::StoreId;
 use sim::health::HealthScope;
 use tests::screen::Screen;
 use view::Lang;
-use view::guide::{Remedy, Suggestion};
+use view::guide::{Advice, Remedy, Suggestion};
 use view::picture::Size;
 use view::scene::{Layer, Scene};
 

@@ -5,7 +5,6 @@
 use std::collections::BTreeSet;
 
 use commands::{ConditionStatus, Request, Wait, wait_status};
-use diagnosis::simulated::Advice;
 use scenario::{Run, library};
 use sim::health::HealthScope;
 use sim::ids::{MINUTE, SECOND};
@@ -14,7 +13,7 @@ use sim::store::StoreState;
 use sim::{Cluster, Command, EventKind, Millis, PdCommand, RegionId, Release, Setup, StoreId};
 use sim_checks::sweep::{RandomPlan, ScriptAction};
 use tests::console::enter;
-use view::guide::Remedy;
+use view::guide::{Advice, Remedy};
 use view::{Lang, Projector};
 
 /// So many moments of each incident, each twice as late as the one before: most happens early.

@@ -5,8 +5,8 @@ use sim::EventKind;
 use sim::health::HealthScope;
 use tests::console::{ask, enter};
 use tests::operator::cluster;
-use tool_output::answer::{Advice, AdviceText};
 use view::Lang;
+use view::guide::Advice;
 use view::words::narration::{TableNames, describe};
 
 const RUNBOOK: &str = "\
@@ -50,7 +50,7 @@ fn advice_names_the_cluster_as_its_author_does() {
     let table = cluster(&run).tidb().table("shop.orders").expect("the file has it").id;
 
     let advice = Advice::all(cluster(&run), HealthScope::Table(table));
-    let lines = advice.iter().flat_map(|advice| AdviceText::from_advice(advice, Lang::En).lines);
+    let lines = advice.iter().flat_map(|advice| advice.text(Lang::En).lines);
     let tiup_lines: Vec<String> = lines.filter(|line| line.starts_with("tiup cluster")).collect();
     assert!(!tiup_lines.is_empty());
     assert!(tiup_lines.iter().all(|line| line.split(' ').nth(3) == Some("prod")), "{tiup_lines:?}");

@@ -135,7 +135,7 @@ fn the_narrator_does_not_advise_starting_a_store_that_a_recovery_has_replaced() 
 #[test]
 fn the_filled_button_starts_no_store_that_a_recovery_has_replaced() {
     let offers_start = |commands: &str| {
-        let repairs = Explanation::all_repairs(&project(&play(commands).0), Subject::Cluster);
+        let repairs = Explanation::all_repairs(&project(&play(commands).0), &[], Subject::Cluster);
         repairs.iter().any(|repair| matches!(repair, Repair::Start(_)))
     };
     assert!(offers_start(STOP_TWO));

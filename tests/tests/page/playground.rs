@@ -1,5 +1,5 @@
-//! Free play: its suggestions lead to the bug and to the cures, and after any offered actions the
-//! picture, the verdict and the narrator agree with the simulation.
+//! Free play: its actions lead to the bug, and its suggestions to the cures. After any offered
+//! actions, the picture, the verdict and the narrator agree with the simulation.
 
 use figure::drawing::{Color, Drawing};
 use scenario::{Request, Scenario, library, parse};
@@ -110,12 +110,21 @@ impl Visit {
                 return None;
             }
             choice = experiments.pop()?.action;
-        } else if Explanation::all_repairs(view, Subject::Cluster).contains(&Repair::Recover) {
+        } else if Explanation::all_repairs(view, &[], Subject::Cluster).contains(&Repair::Recover) {
             let recovery = BarButton::Recovery.actions(view, None, AllowedActions::ALL, Lang::En);
             choice = recovery.expect("stores are stopped").remove(0);
         }
         assert!(self.choose(&choice), "refused: {}\n{}", choice.label, self.lines());
         Some(choice.label)
+    }
+
+    /// Sets the TiFlash replicas anew, as the operator in tikv#18440 did. Returns the menu's label.
+    fn reset_tiflash(&mut self) -> String {
+        let menu =
+            BarButton::Tiflash.actions(&self.views()[0], None, AllowedActions::ALL, Lang::En);
+        let reset = menu.expect("a TiFlash store runs").remove(0);
+        assert!(self.choose(&reset), "refused: {}", self.lines());
+        reset.label
     }
 
     fn verdicts(&self) -> Vec<String> {
@@ -202,7 +211,7 @@ fn the_finding_of_the_fix_says_why_tiflash_is_not_ready() {
     visit.suggestion();
     visit.wait(10 * SECOND);
     assert_eq!(visit.verdicts(), [BLOCKED, "degraded: only 1 TiFlash store for 2 replicas"]);
-    visit.follow();
+    visit.reset_tiflash();
     let mut seen = Vec::new();
     for _ in 0..120 {
         seen.push(visit.verdicts());
@@ -215,7 +224,9 @@ fn the_finding_of_the_fix_says_why_tiflash_is_not_ready() {
 
 fn at_the_bug() -> Visit {
     let mut visit = Visit::of(library::PLAYGROUND);
-    (0..3).for_each(|_| drop(visit.follow()));
+    (0..2).for_each(|_| drop(visit.follow()));
+    visit.suggestion();
+    visit.reset_tiflash();
     visit.wait(MINUTE);
     visit
 }
@@ -847,15 +858,14 @@ mod slow {
         for pause in [0, 333, 1_900, 7_050, 25_000, 2 * MINUTE, 11 * MINUTE, 31 * MINUTE] {
             let mut visit = Visit::of(library::PLAYGROUND);
             assert_eq!(visit.verdicts(), [HEALTHY; 2]);
-            for label in [
-                "Fail zone dc1",
-                "Run unsafe recovery",
-                "Reset TiFlash replicas of orders, stock to 1",
-            ] {
+            for label in ["Fail zone dc1", "Run unsafe recovery"] {
                 visit.suggestion();
                 visit.wait(pause);
                 assert_eq!(visit.follow().as_deref(), Some(label), "pause {pause}");
             }
+            visit.suggestion();
+            visit.wait(pause);
+            assert_eq!(visit.reset_tiflash(), "Reset TiFlash replicas of orders, stock to 1");
             visit.wait(MINUTE);
             assert_eq!(visit.verdicts(), [BLOCKED, ONE_COPY], "pause {pause}");
             assert!(

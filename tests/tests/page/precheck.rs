@@ -1,7 +1,7 @@
 //! The health check: each issue is found where it is and not where it is not, and the advice, when
 //! carried out, makes the table healthy and gives up no store that can return.
 
-use diagnosis::simulated::{Advice, StoppedStores, playable_cures};
+use diagnosis::simulated::{StoppedStores, playable_cures};
 use scenario::{ConsoleOutcome, Run, Scenario, library};
 use sim::event::{OperatorName, RecoveryStage};
 use sim::health::{HealthIssue, HealthScope};
@@ -10,8 +10,8 @@ use sim::store::StoreStatus;
 use sim::{EventKind, Millis, PeerId, RegionId, Release, StoreId, TableId};
 use tests::console::{enter, issue};
 use tests::named_stores;
-use tool_output::answer::AdviceText;
 use view::Lang;
+use view::guide::Advice;
 
 const TABLE: RegionId = RegionId(20);
 
@@ -57,7 +57,7 @@ fn advice(run: &Run) -> Vec<Advice> {
 
 /// What an operator types who follows the advice, a line each.
 fn lines(advice: &[Advice]) -> Vec<Vec<String>> {
-    advice.iter().map(|advice| AdviceText::from_advice(advice, Lang::En).lines).collect()
+    advice.iter().map(|advice| advice.text(Lang::En).lines).collect()
 }
 
 /// Types the advice, a command a second.
@@ -89,9 +89,7 @@ fn advice_that_creates_a_region_empty_says_which_table_loses_rows() {
     enter(&mut run, "stop store 1,2,3");
     pass(&mut run, MINUTE);
     let found = advice(&run);
-    let warnings = |index: usize| {
-        AdviceText::from_advice(&found[index], Lang::En).warnings(None, Lang::En).concat()
-    };
+    let warnings = |index: usize| found[index].text(Lang::En).warnings(None, Lang::En).concat();
     assert_eq!(warnings(0), "");
     assert!(warnings(1).contains("Rows of test.t"), "{found:?}");
 }
@@ -121,9 +119,8 @@ fn a_stopped_store_is_named_and_starting_it_mends() {
     assert!(found.iter().any(stale), "{found:?}");
     assert_eq!(store_not_up(&found), Some((StoreId(2), Some(StoreStatus::Disconnected))));
     let found = advice(&run);
-    let start = ["start store 2", "wait until running 2"];
     let delete = ["pd-ctl store delete 2", "wait until store 2 is Tombstone"];
-    assert_eq!(lines(&found), [start, delete]);
+    assert_eq!(lines(&found), [&["start store 2"][..], &delete]);
     assert_eq!(found[1].gives_up, [StoreId(2)], "PD replaces its peers");
     follow(&mut run, &found[0]);
 }
@@ -144,7 +141,7 @@ fn a_lost_leader_waits_for_an_election_and_a_lost_quorum_for_its_stores() {
     // PD takes a store for failed after 20 s.
     let recovery =
         ["wait 20s", "pd-ctl unsafe remove-failed-stores 1,2", "wait until recovery finished"];
-    assert_eq!(lines(&found), [&["start store 1,2", "wait until running 1,2"][..], &recovery]);
+    assert_eq!(lines(&found), [&["start store 1,2"][..], &recovery]);
     follow(&mut run, &found[0]);
 }
 

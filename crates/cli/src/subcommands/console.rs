@@ -279,7 +279,7 @@ impl Console {
             Err(refusal) => return self.print_failure(out, &refusal),
         };
         let mut progress = ProgressLine::new();
-        precheck.add_advice(cluster, || progress.show_advice_search());
+        view::guide::add_advice(&mut precheck, cluster, || progress.show_advice_search());
         drop(progress);
         writeln!(out, "{}", precheck.text(Lang::En))
     }

@@ -44,7 +44,7 @@ pub(crate) fn precheck(options: &Options) -> Result<ExitReason> {
     let mut precheck = Precheck::new(cluster, table, Lang::En)
         .map_err(|_| anyhow!("there is no table {table}; {}", list_tables(cluster)))?;
     let mut progress = ProgressLine::new();
-    precheck.add_advice(cluster, || progress.show_advice_search());
+    view::guide::add_advice(&mut precheck, cluster, || progress.show_advice_search());
     // Dropping the progress line erases it, before the result is printed.
     drop(progress);
 

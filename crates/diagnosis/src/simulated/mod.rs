@@ -2,36 +2,26 @@
 //! *Why?* and the playground offer them.
 //!
 //! Nothing here chooses a cure for a finding: [`crate::findings`] does, as for a real cluster. This
-//! module adds only what a simulation alone can do, such as `heal`. Start at [`playable_cures`]. An
-//! [`Advisor`] tries those cures in a copy of the cluster. [`awaited_replicas`] and [`TableCheck`]
-//! ask the judgements on TiFlash replicas about a simulated cluster.
+//! module only translates its steps. Start at [`playable_cures`]. [`awaited_replicas`] and
+//! [`TableCheck`] ask the judgements on TiFlash replicas about a simulated cluster.
 
-mod advisor;
-mod attempt;
-mod ending;
-mod goal;
 mod input;
 mod replica_stages;
 mod requests;
 mod table_check;
 
 use ::commands::Request;
-pub use advisor::{Advice, Advisor};
 use cluster_snapshot::Snapshot;
-pub use ending::Ending;
-pub use goal::{CureGoal, needs_repair};
 pub use replica_stages::awaited_replicas;
-use sim::command::MachineCommand;
-use sim::health::{Code, Diagnosis, Facts, ProcessState, Severity};
+use sim::health::{Code, Diagnosis, Facts, Severity};
 use sim::sorted::StableSort;
-use sim::{Cluster, Command, PdCommand, RegionId, StoreId};
+use sim::{Cluster, RegionId, StoreId};
 pub use table_check::TableCheck;
 use text::Lang;
 
 use crate::cure::commands::PlannedCommand;
 use crate::cure::drafts::CureKind;
 use crate::findings::tiflash::stages::from_files::JudgedFiles;
-use crate::findings::tiflash::stages::{ReplicaStage, StageCause};
 use crate::findings::{CodeTraits, ExplainContext, Finding, order_by_cause};
 use crate::recovery::give_up;
 use crate::recovery::plan::FailurePlan;
@@ -46,7 +36,7 @@ pub struct PlayableCure {
     pub regions: Vec<RegionId>,
     /// The stores that it takes out of the cluster for good.
     pub gives_up: Vec<StoreId>,
-    /// The steps as `diagnose` prints them; none if only a simulation has this cure.
+    /// The steps as `diagnose` prints them.
     pub steps: Vec<PlannedCommand>,
     /// The same as commands and waits.
     pub requests: Vec<Request>,
@@ -63,26 +53,14 @@ pub enum StoppedStores {
 
 /// The first cure of each finding that can be carried out, the most urgent first.
 pub fn playable_cures(cluster: &Cluster, stopped: StoppedStores) -> Vec<PlayableCure> {
-    // TiUP stops and starts stores by itself, and a command would race with it.
-    if cluster.tiup().is_busy() {
+    // The cures go through PD. TiUP stops and starts stores by itself, and they would race with it.
+    if !cluster.pd().is_serving() || cluster.tiup().is_busy() {
         return Vec::new();
-    }
-    // Most cures go through PD, so a PD without a majority has to be started first.
-    if !cluster.pd().members().has_majority() {
-        return vec![PlayableCure::simulation_only(
-            Code::PdUnavailable,
-            Vec::new(),
-            PdCommand::StartPd.into(),
-        )];
-    }
-    let mut facts = cluster.facts();
-    let mut playable_cures: Vec<_> = resume_cure(&facts).into_iter().collect();
-    if !cluster.pd().is_serving() {
-        return playable_cures;
     }
 
     // The cures were written for a real cluster, and read a snapshot of its files. Add to the facts
     // what those files would say about an earlier recovery, and build such a snapshot.
+    let mut facts = cluster.facts();
     let destroyed = regions_with_destroyed_peers(&facts);
     if let Some(recovery) = &mut facts.recovery {
         recovery.named_stores = cluster.replaced_stores().collect();
@@ -93,7 +71,7 @@ pub fn playable_cures(cluster: &Cluster, stopped: StoppedStores) -> Vec<Playable
     // Of each finding's cures, take the first that translates into commands of the simulation.
     let translator = requests::CureTranslator { cluster, snapshot: &snapshot, stopped };
     let diagnosis = Diagnosis::from_facts(&facts);
-    playable_cures.extend(dropped_data_cure(&translator, &facts, &diagnosis));
+    let mut playable_cures = Vec::new();
     for Finding { code, stores, regions, cures, .. } in
         findings_with_cures(&snapshot, &facts, &diagnosis)
     {
@@ -158,59 +136,7 @@ fn regions_with_destroyed_peers(facts: &Facts<'_>) -> Vec<RegionId> {
     ids
 }
 
-/// The cure that resumes paused processes, or else a store that does not apply its log. The health
-/// rules count both as down, but no real command ends these faults.
-fn resume_cure(facts: &Facts<'_>) -> Option<PlayableCure> {
-    let in_state = |process| {
-        let stores = facts.stores.values().filter(|store| store.process == Some(process));
-        stores.map(|store| store.meta.id).collect::<Vec<_>>()
-    };
-    let paused = in_state(ProcessState::Paused);
-    if !paused.is_empty() {
-        let command = Command::Machine(MachineCommand::Resume(paused.clone()));
-        return Some(PlayableCure::simulation_only(Code::StoreDown, paused, command));
-    }
-
-    let not_applying = *in_state(ProcessState::NotApplying).first()?;
-    let command = Command::Machine(MachineCommand::ResumeApply(not_applying));
-    Some(PlayableCure::simulation_only(Code::StoreDown, vec![not_applying], command))
-}
-
-/// The cure that restores the links which drop the data for TiFlash learners. No health rule finds
-/// dropped snapshots, but the stages of the replica do.
-fn dropped_data_cure(
-    translator: &requests::CureTranslator<'_>,
-    facts: &Facts<'_>,
-    diagnosis: &Diagnosis,
-) -> Option<PlayableCure> {
-    awaited_replicas(translator.cluster, facts, diagnosis).iter().find_map(|stages| {
-        let Some(StageCause::MessagesDropped(stores)) = &stages.status(ReplicaStage::Data).cause
-        else {
-            return None;
-        };
-        let requests = translator.heal_requests(stores);
-        Some(PlayableCure::from_requests(Code::NetworkFault, stores.clone(), requests))
-    })
-}
-
 impl PlayableCure {
-    /// A cure that ends an injected fault, and so has no counterpart in a real cluster.
-    pub fn from_requests(code: Code, stores: Vec<StoreId>, requests: Vec<Request>) -> PlayableCure {
-        PlayableCure {
-            code,
-            stores,
-            regions: Vec::new(),
-            gives_up: Vec::new(),
-            steps: Vec::new(),
-            requests,
-        }
-    }
-
-    /// Such a cure of one command.
-    fn simulation_only(code: Code, stores: Vec<StoreId>, command: Command) -> PlayableCure {
-        PlayableCure::from_requests(code, stores, vec![Request::Command(command)])
-    }
-
     /// Whether it only brings processes, links or disk space back. That may be all that it takes.
     pub fn restores(&self) -> bool {
         self.gives_up.is_empty() && CodeTraits::from_code(self.code).cure_restores

@@ -132,7 +132,7 @@ impl CureTranslator<'_> {
 
     /// The commands that heal the cut links of these stores or, if there are none, their delays and
     /// message faults.
-    pub(super) fn heal_requests(&self, stores: &[StoreId]) -> Vec<Request> {
+    fn heal_requests(&self, stores: &[StoreId]) -> Vec<Request> {
         let mut cuts = Vec::new();
         let mut others = Vec::new();
         for fault in self.cluster.faults() {

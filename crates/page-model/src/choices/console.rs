@@ -12,7 +12,7 @@ use scenario::{ClusterTarget, ConsoleOutcome, LineFilter, Request, Run, RunInput
 use sim::StoreId;
 use sim::raftstore::Store;
 use text::text;
-use tool_output::answer::{AdviceText, advice_text};
+use tool_output::answer::advice_text;
 use view::why::refused::{command_hint, full_width_hint};
 use view::words::clock::format_minutes;
 use view::{ClusterView, Lang};
@@ -224,8 +224,7 @@ impl Console {
         };
         if let Some(entry) = Rc::make_mut(&mut self.entries).iter_mut().find(announces_it) {
             let advice = search.advisor.advice().iter();
-            let texts: Vec<_> =
-                advice.map(|advice| AdviceText::from_advice(advice, lang)).collect();
+            let texts: Vec<_> = advice.map(|advice| advice.text(lang)).collect();
             entry.text = advice_text(&texts, lang);
             entry.awaits_advice = false;
         }

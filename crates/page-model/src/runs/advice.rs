@@ -8,11 +8,11 @@ use std::rc::Rc;
 use scenario::{ConsoleOutcome, IssuedRequest, Query, Request, Run};
 use sim::health::HealthScope;
 use sim::{Cluster, Millis};
-use tool_output::answer::{Advice, Advisor};
+use view::Projector;
+use view::guide::{Advice, Advisor};
 use view::judgement::Subject;
 use view::state::cluster_view::ClusterView;
 use view::why::{self, Question};
-use view::{Projector, guide};
 
 /// The most scheduled items that a copy of the cluster simulates in one slice.
 const SLICE_ITEMS: usize = 150;
@@ -125,7 +125,7 @@ impl AdviceQueue {
         let cluster = |index: usize| &run.clusters()[index].cluster;
         let project = |index: usize| Projector::default().project(cluster(index));
         let advisor = |index: &usize| {
-            guide::advisor(cluster(*index), &project(*index), fault.subject, fault.scope)
+            Advisor::for_subject(cluster(*index), &project(*index), fault.subject, fault.scope)
         };
         let advisors = fault.clusters.iter().map(advisor).collect();
         let view = Rc::new(project(fault.asked.cluster));

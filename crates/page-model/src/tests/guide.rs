@@ -48,8 +48,8 @@ pub(super) fn watch(model: &mut Model, done: impl Fn(&Model) -> bool) -> Vec<Str
     sentences
 }
 
-/// Takes the way to the bug: fails the zone, gives up its stores, and then follows the filled
-/// button.
+/// Takes the way to the bug: fails the zone, gives up its stores, and resets the TiFlash replicas.
+/// Then follows the filled button.
 fn follow(model: &mut Model) -> Vec<String> {
     match model.runs.on_screen().actions().list.len() {
         0 => {
@@ -59,6 +59,10 @@ fn follow(model: &mut Model) -> Vec<String> {
             send(model, MenuMsg::Choose(index).into());
         }
         1 => press(model, "action:recovery"),
+        2 => {
+            press(model, "action:tiflash");
+            send(model, MenuMsg::Choose(Some(0)).into());
+        }
         _ => press(model, "suggestion"),
     }
     watch(model, |model| model.shown.action_bar().suggestion != Some(Suggestion::Watch))

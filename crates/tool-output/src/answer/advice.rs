@@ -1,12 +1,8 @@
 //! Advice as text: the commands that repair a cluster, and their result when they were tried on a
 //! copy of the simulated cluster.
 
-use diagnosis::simulated::{Advice, Ending};
-use diagnosis::words::code_name;
 use serde::Serialize;
-use sim::ids::{MINUTE, SECOND};
-use text::Lang;
-use text::{rough_duration, short_list, text};
+use text::{Lang, short_list, text};
 
 /// Advice as an operator reads it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -30,21 +26,6 @@ pub struct AdviceText {
 }
 
 impl AdviceText {
-    pub fn from_advice(advice: &Advice, lang: Lang) -> AdviceText {
-        let name = advice.cluster_name.as_deref();
-        let lines = advice.steps.iter().map(ToString::to_string);
-        AdviceText {
-            lines: lines.map(|line| commands::with_cluster_name(&line, name)).collect(),
-            gives_up: advice.gives_up.iter().map(|store| store.0).collect(),
-            takes_ms: advice.takes_ms,
-            lost_writes: advice.lost_writes,
-            emptied_tables: advice.emptied_tables.clone(),
-            ends_healthy: advice.ending.healthy_after_ms.is_some(),
-            result: result_clause(advice, lang),
-            still_broken: broken_clauses(&advice.ending, lang),
-        }
-    }
-
     /// The sentence on what worked. It names the `releases` in which the advice was tried, if any.
     pub fn result_sentence(&self, releases: Option<&str>, lang: Lang) -> String {
         let result = &self.result;
@@ -85,35 +66,6 @@ impl AdviceText {
         let stores: Vec<String> = self.gives_up.iter().map(u64::to_string).collect();
         text!(lang, "advice-if-lost", stores = stores.join(","), count = stores.len())
     }
-}
-
-/// Words the best result that the copy reached: healthy, else writable, else cured in its scope.
-fn result_clause(advice: &Advice, lang: Lang) -> String {
-    // Typing a command takes a second. From a minute on, round up to whole minutes.
-    let rounded = |ms: u64| {
-        rough_duration(if ms < MINUTE { ms.max(SECOND) } else { ms.next_multiple_of(MINUTE) })
-    };
-    if let Some(ms) = advice.ending.healthy_after_ms {
-        text!(lang, "advice-ends-healthy", time = rounded(ms))
-    } else if let Some(ms) = advice.ending.writable_after_ms {
-        text!(lang, "advice-ends-writable", time = rounded(ms))
-    } else {
-        text!(lang, "advice-ends-cured", time = rounded(advice.takes_ms))
-    }
-}
-
-fn broken_clauses(ending: &Ending, lang: Lang) -> Vec<String> {
-    let mut clauses = Vec::new();
-    if !ending.unwritable_tables.is_empty() {
-        let tables = short_list(lang, &ending.unwritable_tables);
-        clauses.push(text!(lang, "advice-unwritable", tables));
-    }
-    if let count @ 1.. = ending.tables_without_tiflash.len() {
-        let tables = short_list(lang, &ending.tables_without_tiflash);
-        clauses.push(text!(lang, "advice-no-tiflash", tables, count));
-    }
-    clauses.extend(ending.faults.iter().map(|code| code_name(*code, lang).to_owned()));
-    clauses
 }
 
 /// Each piece of advice as a heading, indented commands and their result, or a note that there is

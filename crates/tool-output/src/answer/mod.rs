@@ -38,7 +38,6 @@ use text::Lang;
 use crate::alerts::Alerts;
 
 pub use advice::{AdviceText, text as advice_text};
-pub use diagnosis::simulated::{Advice, Advisor};
 pub use faults::faults;
 pub use pd::{
     metrics, operator, operators, pd_unavailable_error, placement_rules, recovery, recovery_json,

@@ -3,18 +3,15 @@
 
 use diagnosis::facts::table_objections::TableObjection;
 use diagnosis::findings::tiflash::stages::StageStatus;
-use diagnosis::simulated::{Advisor, TableCheck};
+use diagnosis::simulated::TableCheck;
 use diagnosis::words::{self, issue_text};
 use serde::Serialize;
+use sim::health::HealthIssue;
 use sim::health::recovery::RecoveryObstacle;
-use sim::health::{HealthIssue, HealthScope};
 use sim::{Cluster, Refusal, StoreId};
 use text::{Lang, short_list, text};
 
 use super::advice::{self, AdviceText};
-
-/// How many items a copy of the cluster simulates between two progress callbacks.
-const SLICE_ITEMS: usize = 10_000;
 
 /// The result of `precheck` for a table.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -27,7 +24,7 @@ pub struct Precheck {
     /// Whether the table fails even the health check, which is only a part of `precheck`.
     #[serde(skip)]
     has_health_issues: bool,
-    /// How to repair the issues. `None` until [`Precheck::add_advice`] has run.
+    /// How to repair the issues. `None` until `view::guide::add_advice` has tried the repairs.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub advice: Option<Vec<AdviceText>>,
     /// Why unsafe recovery is not among the advice, although Regions have lost their majority.
@@ -90,22 +87,6 @@ impl Precheck {
             advice: None,
             withheld,
         }
-    }
-
-    /// Adds advice for a table that fails. Trying it on copies of the cluster may take seconds, so
-    /// `on_progress` is called regularly.
-    pub fn add_advice(&mut self, cluster: &Cluster, mut on_progress: impl FnMut()) {
-        if self.healthy {
-            return;
-        }
-        let Some(table) = cluster.tidb().table(&self.table) else { return };
-        let mut advisor = Advisor::new(cluster, HealthScope::Table(table.id));
-        while advisor.work(SLICE_ITEMS) {
-            on_progress();
-        }
-
-        let to_text = |advice| AdviceText::from_advice(advice, Lang::En);
-        self.advice = Some(advisor.advice().iter().map(to_text).collect());
     }
 
     /// The verdict, followed by the issues, the advice, and the reasons against unsafe recovery.
@@ -225,14 +206,13 @@ mod tests {
     }
 
     #[test]
-    fn a_lost_learner_is_reported_with_its_store_and_what_helps() {
+    fn a_lost_learner_is_reported_with_its_store() {
         let cluster = test_clusters::learner_lost();
-        let mut found = Precheck::new(&cluster, "test.t", Lang::En).expect("there is such a table");
-        found.add_advice(&cluster, || {});
+        let found = Precheck::new(&cluster, "test.t", Lang::En).expect("there is such a table");
         let printed = found.text(Lang::En);
         let printed: Vec<&str> = printed.lines().collect();
         assert_eq!(
-            printed[..4],
+            printed,
             [
                 "test.t is not healthy: 3 findings",
                 "  The TiFlash replicas of test.t are stuck at stage 4 of 5, \
@@ -241,10 +221,6 @@ mod tests {
                 "  Learner 24 of Region 20 on store 4: that store is Disconnected",
             ]
         );
-        assert_eq!(printed[4], "What helps:");
-        assert_eq!(printed[5..7], ["  start store 4", "  wait until running 4"]);
-        assert!(printed[7].starts_with("Tried in a copy: the cluster is healthy"), "{printed:?}");
-        assert!(printed[9].starts_with("Only if store 4 can never return"), "{printed:?}");
     }
 
     #[test]

@@ -1,11 +1,11 @@
 //! The texts of "What helps": the advice for several clusters, grouped into remedies. What the
 //! clusters share is said once, and a release is named only where they differ.
 
-use diagnosis::simulated::PlayableCure;
 use text::text;
-use tool_output::answer::{Advice, AdviceText};
+use tool_output::answer::AdviceText;
 
-use super::cures::labels_for_cure;
+use super::trial::Advice;
+use crate::judgement::Repair;
 use crate::words::names::zone_or_store_names;
 use crate::{ClusterView, Lang};
 
@@ -55,7 +55,7 @@ impl Remedy {
         let mut trials = Vec::new();
         for (found, release) in advice.iter().zip(releases) {
             for advice in found {
-                trials.push(Trial { release, advice, text: AdviceText::from_advice(advice, lang) });
+                trials.push(Trial { release, advice, text: advice.text(lang) });
             }
         }
         let trials: Vec<&Trial<'_>> = trials.iter().collect();
@@ -101,27 +101,28 @@ impl Remedy {
     }
 }
 
-/// The cures that the title names, and those after them. The title begins with the first, as the
+/// The repairs that the title names, and those after them. The title begins with the first, as the
 /// filled button does, and goes on to the one that gives stores up, if any.
-fn split_cures(advice: &Advice) -> (&[PlayableCure], &[PlayableCure]) {
-    let last_in_title = advice.cures.iter().position(|cure| !cure.gives_up.is_empty()).unwrap_or(0);
-    advice.cures.split_at_checked(last_in_title + 1).unwrap_or_default()
+fn split_repairs<'a>(advice: &'a Advice, view: &ClusterView) -> (&'a [Repair], &'a [Repair]) {
+    let gives_up = |repair: &Repair| !repair.given_up_stores(view).is_empty();
+    let last_in_title = advice.repairs.iter().position(gives_up).unwrap_or(0);
+    advice.repairs.split_at_checked(last_in_title + 1).unwrap_or_default()
 }
 
-/// Names the cures as their buttons do. `None` if there is none.
-fn labels(cures: &[PlayableCure], view: &ClusterView, lang: Lang) -> Option<String> {
-    let labels = cures.iter().flat_map(|cure| labels_for_cure(cure, view, lang));
+/// Names the repairs as their buttons do. `None` if there is none.
+fn labels(repairs: &[Repair], view: &ClusterView, lang: Lang) -> Option<String> {
+    let labels = repairs.iter().map(|repair| repair.label(view, lang));
     labels.reduce(|first, next| text!(lang, "advice-and", first, next))
 }
 
 fn other_repairs(advice: &Advice, view: &ClusterView, lang: Lang) -> Option<String> {
-    let (_, others) = split_cures(advice);
+    let (_, others) = split_repairs(advice, view);
     let repairs = labels(others, view, lang)?;
     Some(text!(lang, "advice-also-takes", repairs))
 }
 
 fn title(advice: &Advice, view: &ClusterView, lang: Lang) -> String {
-    let (in_title, _) = split_cures(advice);
+    let (in_title, _) = split_repairs(advice, view);
     let Some(repair) = labels(in_title, view, lang) else { return text!(lang, "advice-wait") };
     if advice.assumed_lost.is_empty() {
         return repair;

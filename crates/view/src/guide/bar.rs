@@ -6,6 +6,7 @@ use sim::store::Engine;
 use super::allowed::{ActionKind, AllowedActions};
 use super::quick_action::{self, QuickAction, matching_stores, tiflash_store_count};
 use super::suggestion::Suggestion;
+use crate::judgement::Repair;
 use crate::state::cluster_view::StoreView;
 use crate::{ClusterView, Lang};
 
@@ -98,7 +99,10 @@ impl BarButton {
         let mut actions = match self {
             BarButton::Fail => failure_menu(view, lang),
             BarButton::Recovery => {
-                vec![quick_action::unsafe_recovery(view, lang).ok_or(lang.text("bar-no-failure"))?]
+                vec![
+                    QuickAction::from_repair(&Repair::Recover, view, lang)
+                        .ok_or(lang.text("bar-no-failure"))?,
+                ]
             }
             BarButton::Tiflash => tiflash_menu(view, lang),
             BarButton::More => more_menu(view, open_region, lang),
@@ -128,7 +132,7 @@ fn failure_menu(view: &ClusterView, lang: Lang) -> Vec<QuickAction> {
     if let Some(ids) = matching_stores(view, StoreView::can_start_with_data) {
         actions.push(as_failure(quick_action::start_stores(view, ids, lang)));
     }
-    actions.extend(quick_action::reconnect(view, lang));
+    actions.extend(QuickAction::from_repair(&Repair::Reconnect, view, lang));
     actions
 }
 
@@ -152,7 +156,6 @@ fn more_menu(view: &ClusterView, open_region: Option<RegionId>, lang: Lang) -> V
     if let Some(row) = target {
         actions.push(quick_action::write_row(view, row.region, lang));
     }
-    actions.push(quick_action::add_stores(view, Engine::TiKv, 1, lang));
-    actions.push(quick_action::add_stores(view, Engine::TiFlash, 1, lang));
+    actions.extend(quick_action::add_store_of_each_engine(view, lang));
     actions
 }

@@ -4,7 +4,7 @@
 use sim::command::MachineCommand;
 use sim::fault::{Links, Node};
 use sim::region::Key;
-use sim::store::{Engine, StoreStatus};
+use sim::store::StoreStatus;
 use sim::tiup::{NodeSelector, TiupAction, node_id};
 use sim::{AddOperator, Command, PdCommand, RegionId, StoreId, TableId};
 use text::text;
@@ -14,7 +14,6 @@ use super::groups::{fail_group, fail_groups_of, start_group};
 use super::quick_action::{
     self, QuickAction, command_request, matching_stores, tiflash_store_count,
 };
-use super::repairs::action_for_repair;
 use crate::judgement::{Explanation, Repair, Subject};
 use crate::state::cluster_view::{CellRole, StatusInPd, StoreView};
 use crate::state::links::LinkFault;
@@ -112,7 +111,7 @@ pub fn store_group_actions(
     }
     if allowed.contains(ActionKind::Fail) {
         if ids.iter().any(|id| view.matrix.link_faults_of(*id).any(LinkFault::is_blocking)) {
-            actions.extend(quick_action::reconnect(view, lang));
+            actions.extend(QuickAction::from_repair(&Repair::Reconnect, view, lang));
         }
         if view.matrix.stores.iter().any(|store| ids.contains(&store.id) && !store.is_stopped()) {
             actions.push(isolate_stores(view, ids, lang));
@@ -122,11 +121,8 @@ pub fn store_group_actions(
 }
 
 fn cluster_actions(view: &ClusterView, lang: Lang) -> Vec<QuickAction> {
-    let mut actions = vec![
-        quick_action::add_stores(view, Engine::TiKv, 1, lang),
-        quick_action::add_stores(view, Engine::TiFlash, 1, lang),
-    ];
-    actions.extend(quick_action::reconnect(view, lang));
+    let mut actions = quick_action::add_store_of_each_engine(view, lang);
+    actions.extend(QuickAction::from_repair(&Repair::Reconnect, view, lang));
     actions
 }
 
@@ -135,10 +131,12 @@ fn cluster_actions(view: &ClusterView, lang: Lang) -> Vec<QuickAction> {
 fn pd_actions(view: &ClusterView, lang: Lang) -> Vec<QuickAction> {
     let mut actions = Vec::new();
     if view.pd.has_wrong_cluster_id() {
-        actions.extend(action_for_repair(&Repair::RebuildPd, view, lang));
+        actions.extend(QuickAction::from_repair(&Repair::RebuildPd, view, lang));
     }
-    if Explanation::all_repairs(view, Subject::Cluster).contains(&Repair::RestartPdFromSurvivor) {
-        actions.extend(action_for_repair(&Repair::RestartPdFromSurvivor, view, lang));
+    if Explanation::all_repairs(view, &[], Subject::Cluster)
+        .contains(&Repair::RestartPdFromSurvivor)
+    {
+        actions.extend(QuickAction::from_repair(&Repair::RestartPdFromSurvivor, view, lang));
     }
     let is_pd_complete = view.pd.are_all_members_running();
     if !is_pd_complete {
@@ -149,7 +147,7 @@ fn pd_actions(view: &ClusterView, lang: Lang) -> Vec<QuickAction> {
     let has_failed_store = view.matrix.stores.iter().any(StoreView::can_return);
     let can_recover = has_failed_store && view.pd.is_serving && !view.is_recovering();
     if can_recover && quick_action::may_need_recovery(view) {
-        actions.extend(quick_action::unsafe_recovery(view, lang));
+        actions.extend(QuickAction::from_repair(&Repair::Recover, view, lang));
     }
 
     if is_pd_complete {
@@ -175,7 +173,7 @@ fn store_actions(view: &ClusterView, id: StoreId, lang: Lang) -> Vec<QuickAction
     actions.push(if_running(quick_action::restart_store(view, id, lang)));
     actions.extend(fail_groups_of(view, store, lang));
     if view.matrix.link_faults_of(id).any(LinkFault::is_blocking) {
-        actions.extend(quick_action::reconnect(view, lang));
+        actions.extend(QuickAction::from_repair(&Repair::Reconnect, view, lang));
     }
     actions.push(if_running(isolate_stores(view, &[id], lang)));
     actions.push(unless_gone(lose_disk(store, lang)));

@@ -3,7 +3,8 @@
 //! The [`ActionBar`] and the menus offer [`QuickAction`]s, each of which takes one click, and
 //! [`Suggestion`] picks the one to try next. [`Awaited`] and [`Highlight`] tell the page when to
 //! let time run and when to pause. All are derived from the cluster's state and events, so they
-//! hold after any order of actions. Start reading at `quick_action.rs`.
+//! hold after any order of actions. An [`Advisor`] tries repairs in a copy of the cluster.
+//! Start reading at `quick_action.rs`.
 
 mod advice;
 mod allowed;
@@ -13,10 +14,10 @@ mod click_target;
 mod groups;
 mod quick_action;
 mod cures;
-mod repairs;
 mod context_menu;
 mod experiment;
 mod suggestion;
+mod trial;
 
 pub use advice::{CommandListing, Remedy, TrialResult};
 pub use allowed::{ActionKind, AllowedActions};
@@ -29,5 +30,5 @@ pub use experiment::{Experiment, ExperimentKind, layer_for_experiment};
 pub use quick_action::{
     QuickAction, continues_action, restore_links, toggle_stores, written_region,
 };
-pub use repairs::advisor;
 pub use suggestion::Suggestion;
+pub use trial::{Advice, Advisor, add_advice};

@@ -5,11 +5,9 @@
 
 use commands::{ClusterMeasure, Condition, Request, Wait};
 use sim::command::MachineCommand;
-use sim::fault::{Fault, Links, Node};
+use sim::fault::{Links, Node};
 use sim::health::Code;
-use sim::ids::{MINUTE, SECOND};
-use sim::pd::membership::leader::LEASE_MS;
-use sim::store::{Engine, StoreMeta, StoreStatus};
+use sim::store::Engine;
 use sim::{
     AddOperator, ClientRequest, Command, PdCommand, RegionId, StoreId, TableId, TableScope,
     TikvTest,
@@ -18,9 +16,10 @@ use text::text;
 
 use super::allowed::ActionKind;
 use super::groups::{fail_group, start_group};
-use crate::judgement::{dead_learners, usable_store_count};
-use crate::state::cluster_view::{MemberRole, StatusInPd, StoreView, TableView};
-use crate::state::links::{LONG_DELAY_MS, LinkFault, group_links};
+use crate::judgement::{Priority, Repair, dead_learners, usable_store_count};
+pub(super) use crate::judgement::{command_request, matching_stores, pd_recover_requests};
+use crate::state::cluster_view::{MemberRole, TableView};
+use crate::state::links::LinkFault;
 use crate::words::names::zone_or_store_names;
 use crate::{ClusterView, Lang};
 
@@ -61,6 +60,25 @@ impl QuickAction {
         command: impl Into<Command>,
     ) -> QuickAction {
         QuickAction::new(label, kind, vec![command_request(command)])
+    }
+
+    /// The action that carries out a repair. `None` if the cluster has nothing for it to act on.
+    pub(super) fn from_repair(
+        repair: &Repair,
+        view: &ClusterView,
+        lang: Lang,
+    ) -> Option<QuickAction> {
+        // Final waits would delay the next action, and the picture shows the progress.
+        let mut requests = repair.requests(view);
+        while let Some(Request::Wait(_)) = requests.last() {
+            requests.pop();
+        }
+        let kind = if repair.priority() == Priority::Recovery {
+            ActionKind::Recovery
+        } else {
+            requests.iter().find_map(ActionKind::from_request)?
+        };
+        (!requests.is_empty()).then(|| QuickAction::new(repair.label(view, lang), kind, requests))
     }
 }
 
@@ -155,20 +173,6 @@ fn continues_commands(before: &Command, next: &Command) -> bool {
         || (frees_disk(before) && frees_disk(next))
 }
 
-pub(super) fn command_request(command: impl Into<Command>) -> Request {
-    Request::Command(command.into())
-}
-
-/// The IDs of the stores that satisfy `predicate`, or `None` if no store does.
-pub(super) fn matching_stores(
-    view: &ClusterView,
-    predicate: impl Fn(&StoreView) -> bool,
-) -> Option<Vec<StoreId>> {
-    let matching = view.matrix.stores.iter().filter(|store| predicate(store));
-    let ids: Vec<_> = matching.map(|store| store.id).collect();
-    if ids.is_empty() { None } else { Some(ids) }
-}
-
 /// The number of TiFlash stores, also those that are out of service.
 pub(super) fn tiflash_store_count(view: &ClusterView) -> u64 {
     view.matrix.stores.iter().filter(|store| store.engine == Engine::TiFlash).count() as u64
@@ -235,58 +239,13 @@ pub(super) fn fail_zone(view: &ClusterView, zone: &str, lang: Lang) -> Option<Qu
     (!zone.is_empty()).then(|| fail_group(view, &view.matrix.zone_group(zone), lang))
 }
 
-/// The action that restores all cut links, or `None` if none is cut.
-pub(super) fn reconnect(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
-    // The links of stopped stores are restored too, or they would still be cut when those return.
-    let blocking = view.matrix.faulty_links.iter().filter(|link| link.fault.is_blocking());
-    let groups = group_links(blocking.map(|link| link.ends).collect(), true);
-    if groups.is_empty() {
-        return None;
-    }
-    let requests = heal_requests(view, groups);
-    Some(QuickAction::new(text!(lang, "choice-reconnect"), ActionKind::Fail, requests))
-}
-
-/// The commands that end the faults of some links. A short delay is no fault, and stays.
-pub(super) fn heal_requests(view: &ClusterView, groups: Vec<Links>) -> Vec<Request> {
-    let joins = |links: &Links, from: &Node, to: &Node| {
-        let leads = |from, to| links.from.contains(from) && links.to.contains(to);
-        leads(from, to) || (links.both_ways && leads(to, from))
-    };
-    let mut requests: Vec<Request> =
-        groups.iter().map(|links| command_request(Command::Heal(Some(links.clone())))).collect();
-
-    // `heal` also ends the delay of a link, which therefore has to be set again. `faults` lists
-    // each link by itself.
-    for fault in view.matrix.faults.iter() {
-        if let Fault::Delay(links, by_ms @ ..LONG_DELAY_MS) = fault
-            && groups.iter().any(|group| {
-                let (from, to) = (&links.from[0], &links.to[0]);
-                joins(group, from, to) || (links.both_ways && joins(group, to, from))
-            })
-        {
-            requests.push(command_request(Command::Delay { links: links.clone(), by_ms: *by_ms }));
-        }
-    }
-    requests
-}
-
 /// The action that stops PD if all its members are running, and starts it otherwise.
 pub(super) fn toggle_pd(view: &ClusterView, lang: Lang) -> QuickAction {
     if view.pd.are_all_members_running() {
         QuickAction::from_command(text!(lang, "choice-stop-pd"), ActionKind::Pd, PdCommand::StopPd)
     } else {
-        QuickAction::from_command(start_pd_label(view, lang), ActionKind::Pd, PdCommand::StartPd)
-    }
-}
-
-/// "Start PD", or the name of its only stopped member.
-pub(super) fn start_pd_label(view: &ClusterView, lang: Lang) -> String {
-    let members = view.pd.members.iter();
-    let stopped: Vec<_> = members.filter(|member| member.role == MemberRole::Stopped).collect();
-    match stopped[..] {
-        [only] if view.pd.members.len() > 1 => text!(lang, "choice-start", stores = only.name),
-        _ => text!(lang, "choice-start-pd"),
+        let label = Repair::StartPd.label(view, lang);
+        QuickAction::from_command(label, ActionKind::Pd, PdCommand::StartPd)
     }
 }
 
@@ -303,35 +262,6 @@ pub(super) fn stop_pd_member(view: &ClusterView, lang: Lang) -> Option<QuickActi
 /// majority, or rows that have lost their Region.
 pub(super) fn may_need_recovery(view: &ClusterView) -> bool {
     !view.matrix.has_majorities() || view.findings.get(Code::RowsWithoutRegion).is_some()
-}
-
-/// The action that runs unsafe recovery to remove the stopped stores. `None` if none is stopped.
-pub(super) fn unsafe_recovery(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
-    if !view.matrix.stores.iter().any(StoreView::is_stopped) {
-        return None;
-    }
-    let mut requests = Vec::new();
-
-    // PD refuses the recovery until it considers the failed stores disconnected.
-    let not_yet_disconnected = matching_stores(view, |store| {
-        store.is_stopped()
-            && matches!(store.pd_status, StatusInPd::Known(StoreStatus::Up | StoreStatus::Offline))
-    });
-    if let Some(ids) = not_yet_disconnected {
-        let condition = Condition::Disconnected(ids);
-        requests.push(Request::Wait(Wait::Until { condition, at_most_ms: MINUTE }));
-    }
-
-    // Name the stopped stores that PD has a record of. If there is none, let PD detect them.
-    let known_to_pd =
-        matching_stores(view, |store| store.is_stopped() && store.pd_status != StatusInPd::Unknown);
-    requests.push(command_request(PdCommand::RemoveFailedStores {
-        auto_detect: known_to_pd.is_none(),
-        stores: known_to_pd.unwrap_or_default(),
-        timeout_s: None,
-        options: sim::RecoveryOptions::default(),
-    }));
-    Some(QuickAction::new(text!(lang, "choice-recover"), ActionKind::Recovery, requests))
 }
 
 /// The tables that the action bar's TiFlash actions change: those that have TiFlash replicas, or
@@ -399,30 +329,10 @@ pub(super) fn reset_tiflash(view: &ClusterView, lang: Lang) -> Option<QuickActio
     Some(QuickAction::new(label, ActionKind::Tiflash, requests))
 }
 
-/// The action that adds `count` stores to the last zone that has a running store.
-pub(super) fn add_stores(
-    view: &ClusterView,
-    engine: Engine,
-    count: u64,
-    lang: Lang,
-) -> QuickAction {
-    let stores = &view.matrix.stores;
-    let zone_label = &view.matrix.zone_label;
-    let neighbor = stores.iter().rfind(|store| !store.is_stopped() && !store.zone.is_empty());
-
-    // The new IDs follow the engine's highest ID, skipping those that the other engine uses.
-    let same_engine = stores.iter().filter(|store| store.engine == engine);
-    let highest_id = same_engine.map(|store| store.id.0).max().unwrap_or(0);
-    let free_ids = (highest_id + 1..).map(StoreId).filter(|id| view.matrix.store(*id).is_none());
-    let new_stores = free_ids.take(count as usize).map(|id| StoreMeta {
-        id,
-        engine,
-        address: StoreMeta::default_address(id, engine),
-        labels: neighbor.iter().map(|store| (zone_label.clone(), store.zone.clone())).collect(),
-    });
-
-    let label = text!(lang, "choice-add", count, engine = engine.name());
-    QuickAction::from_command(label, ActionKind::Scale, Command::AddStores(new_stores.collect()))
+/// The actions that add a TiKV store, and a TiFlash store.
+pub(super) fn add_store_of_each_engine(view: &ClusterView, lang: Lang) -> Vec<QuickAction> {
+    let add = |engine| QuickAction::from_repair(&Repair::AddStores(engine, 1), view, lang);
+    [Engine::TiKv, Engine::TiFlash].into_iter().filter_map(add).collect()
 }
 
 /// The action that rebuilds PD without its store records. It then restarts the running stores, so
@@ -431,25 +341,6 @@ pub(super) fn lose_store_records(view: &ClusterView, lang: Lang) -> Option<Quick
     let requests = pd_recover_requests(view, PdCommand::RecoverPd, None)?;
     let action = QuickAction::new(text!(lang, "choice-lose-records"), ActionKind::Pd, requests);
     Some(action.disabled_if(!view.pd.is_serving, lang.text("disabled-pd-silent")))
-}
-
-/// A command of `pd-recover`, and the restarts that have to follow it. The store `left_out` is
-/// not restarted. `None` if no other store runs.
-pub(super) fn pd_recover_requests(
-    view: &ClusterView,
-    command: PdCommand,
-    left_out: Option<StoreId>,
-) -> Option<Vec<Request>> {
-    let running = matching_stores(view, |store| !store.is_stopped() && Some(store.id) != left_out)?;
-    Some(vec![
-        // As on a real cluster, PD has to be restarted after `pd-recover`.
-        command_request(command),
-        command_request(PdCommand::StopPd),
-        command_request(PdCommand::StartPd),
-        // Give PD time to elect a leader.
-        Request::Wait(Wait::For(LEASE_MS + SECOND)),
-        command_request(Command::Machine(MachineCommand::Restart(running))),
-    ])
 }
 
 /// The action that removes the destroyed learners of `table`, or of all tables, from their Regions.

@@ -1,19 +1,15 @@
-//! Picks the action that free play suggests next. A cluster with a fault gets a [`Repair`] of its
-//! explanations, or else a cure from the diagnosis. Only a healthy one gets an [`Experiment`].
+//! Picks the action that free play suggests next. A cluster with a fault gets the first possible
+//! one of its explanation's repairs. Only a healthy one gets an [`Experiment`].
 
 use commands::Request;
-use diagnosis::simulated::PlayableCure;
-use sim::health::Code;
-use sim::store::Engine;
-use sim::{Cluster, Command};
+use sim::Cluster;
+use sim::sorted::StableSort;
 
 use super::allowed::AllowedActions;
-use super::cures::{CureCache, upgrades_and_recovers};
+use super::cures::CureCache;
 use super::experiment::Experiment;
 use super::quick_action::QuickAction;
-use super::repairs::action_for_repair;
-use crate::judgement::{Explanation, Health, Repair, Setback, Subject, Verdict};
-use crate::state::cluster_view::StoreView;
+use crate::judgement::{Explanation, Health, Setback, Subject, Verdict};
 use crate::{ClusterView, Lang};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -47,60 +43,43 @@ impl Suggestion {
         if cures.iter().any(CureCache::is_tiup_busy) {
             return Suggestion::Watch;
         }
-        let repairs =
-            views.iter().map(|view| Explanation::all_repairs(view, Subject::Cluster)).collect();
-        let candidates =
-            Candidates { views, repairs, clusters, cures, allowed, is_busy, setbacks, lang };
 
-        if let Some(action) = candidates.first_repair(Repair::comes_first) {
-            return Suggestion::Do(action);
+        // Each repair of each cluster, with that cluster's index and with its action.
+        let mut candidates = Vec::new();
+        for (index, view) in views.iter().enumerate() {
+            let cures = cures.get(index).map_or(&[][..], CureCache::cures);
+            for repair in Explanation::all_repairs(view, cures, Subject::Cluster) {
+                let Some(action) = QuickAction::from_repair(&repair, view, lang) else { continue };
+                if !setbacks.iter().any(|setback| setback.is_repeated_by(&action.requests, index)) {
+                    candidates.push((index, repair, action));
+                }
+            }
         }
+        candidates.stable_sort_by_key(|(_, repair, _)| repair.priority());
 
-        // A recovery has not had its effect until clients can find the Regions again.
-        let is_unreported = |code: &Code| *code == Code::RegionUnreported;
-        if is_busy && views.iter().any(|view| view.matrix.outages.values().any(is_unreported)) {
-            return Suggestion::Watch;
-        }
-        if let Some(action) = candidates.first_cure(PlayableCure::restores) {
-            return Suggestion::Do(action);
-        }
-
-        // No other step can be taken during a recovery or without PD.
-        if views.iter().any(|view| view.is_recovering() || !view.pd.is_serving) {
-            return if is_busy { Suggestion::Watch } else { Suggestion::NoRepair };
-        }
-
-        // Where a bug makes the recovery fail, *What helps* upgrades first, and so does this.
-        let mut urgent_action = candidates
-            .first_cure(upgrades_and_recovers)
-            .or_else(|| candidates.first_repair(|repair| *repair == Repair::Recover));
-        // The playground leads to tikv#18440. Its operator set the replicas again right after the
-        // recovery had given a TiFlash store up.
-        if urgent_action.is_none() && views.iter().any(|view| has_given_tiflash_up(view)) {
-            urgent_action = candidates.first_repair(Repair::gives_up);
-        }
-        if let Some(action) = urgent_action {
-            return Suggestion::Do(action);
+        let first_possible = candidates.iter().find(|(index, repair, action)| {
+            let must_wait = is_busy && views.iter().any(|view| repair.is_premature(view));
+            !must_wait
+                && allowed.contains(action.kind)
+                && clusters.get(*index).is_none_or(|cluster| is_accepted(action, cluster))
+        });
+        if let Some((index, _, action)) = first_possible {
+            // Unless all clusters need the action, apply it only to this one. Another could refuse
+            // the same commands, or lose working replicas by them.
+            let is_needed_in = |cluster| {
+                candidates.iter().any(|(index, _, other)| *index == cluster && other == action)
+            };
+            let only_cluster = if (0..views.len()).all(is_needed_in) { None } else { Some(*index) };
+            return Suggestion::Do(QuickAction { only_cluster, ..action.clone() });
         }
 
-        // Dead learners never go away by themselves, so their cure is suggested even while busy.
-        if let Some(action) = candidates.first_cure(|cure| cure.code == Code::DeadLearner) {
-            let must_wait = is_busy && views.iter().any(|view| must_wait_to_remove_learners(view));
-            return if must_wait { Suggestion::Watch } else { Suggestion::Do(action) };
-        }
-
-        // Everything else waits until the clusters have settled.
         if is_busy {
-            return Suggestion::Watch;
+            Suggestion::Watch
+        } else if are_all_healthy(views) {
+            Suggestion::StartOver
+        } else {
+            Suggestion::NoRepair
         }
-        if are_all_healthy(views) {
-            return Suggestion::StartOver;
-        }
-        let action = candidates
-            .first_repair(|repair| !repair.gives_up())
-            .or_else(|| candidates.first_cure(|_| true))
-            .or_else(|| candidates.first_repair(Repair::gives_up));
-        action.map_or(Suggestion::NoRepair, Suggestion::Do)
     }
 
     /// Lets healthy clusters go through the `experiments` that are not tried yet, before they start
@@ -124,107 +103,8 @@ fn are_all_healthy(views: &[&ClusterView]) -> bool {
     views.iter().all(|view| view.findings.health == Health::Healthy)
 }
 
-/// Finds actions that can be suggested for the clusters on screen. The lists of views, repairs,
-/// clusters and cures are in the same order.
-struct Candidates<'a> {
-    views: &'a [&'a ClusterView],
-    repairs: Vec<Vec<Repair>>,
-    clusters: &'a [&'a Cluster],
-    cures: &'a [CureCache],
-    allowed: AllowedActions,
-    is_busy: bool,
-    setbacks: &'a [Setback<'a>],
-    lang: Lang,
-}
-
-impl Candidates<'_> {
-    /// Whether the action is allowed, would be accepted by a cluster, and repeats no setback.
-    fn is_possible(&self, action: &QuickAction, cluster_index: usize) -> bool {
-        // Later commands depend on the effect of the first, so only that one can be checked.
-        let is_accepted = match (self.clusters.get(cluster_index), action.requests.first()) {
-            (Some(cluster), Some(Request::Command(command))) => {
-                cluster.resolve(command).and_then(|command| cluster.check_command(&command)).is_ok()
-            }
-            _ => true,
-        };
-        self.allowed.contains(action.kind)
-            && is_accepted
-            && !self.repeats_setback(action, cluster_index)
-    }
-
-    fn repeats_setback(&self, action: &QuickAction, cluster_index: usize) -> bool {
-        self.setbacks.iter().any(|setback| setback.is_repeated_by(&action.requests, cluster_index))
-    }
-
-    /// Whether a request treats a fault that the picture does not show. The diagnosis knows only
-    /// what PD knows, which lags behind.
-    fn is_needless(&self, request: &Request, cluster_index: usize) -> bool {
-        let matrix = &self.views[cluster_index].matrix;
-        match request {
-            Request::Command(Command::StartStores(ids)) => {
-                // A cure may first erase a Tombstone's record, so such a store is not ruled out.
-                let mut stores = ids.iter().filter_map(|id| matrix.store(*id));
-                stores
-                    .any(|store| !store.is_stopped() || store.has_lost_disk || store.waits_for_pd())
-            }
-            // Replicas behind a slow link catch up by themselves.
-            Request::Command(Command::Heal(_)) => self.is_busy,
-            Request::Command(_) | Request::Query(_) | Request::Wait(_) => false,
-        }
-    }
-
-    /// The first possible repair that satisfies `predicate`, in any cluster.
-    fn first_repair(&self, predicate: fn(&Repair) -> bool) -> Option<QuickAction> {
-        let mut actions_by_cluster = Vec::new();
-        for (view, repairs) in self.views.iter().zip(&self.repairs) {
-            let matching = repairs.iter().filter(|repair| predicate(repair));
-            let actions = matching.filter_map(|repair| action_for_repair(repair, view, self.lang));
-            actions_by_cluster.push(actions.collect());
-        }
-        self.first_possible(&actions_by_cluster)
-    }
-
-    /// The first possible cure that satisfies `predicate` and is not needless, in any cluster.
-    fn first_cure(&self, predicate: fn(&PlayableCure) -> bool) -> Option<QuickAction> {
-        let mut actions_by_cluster = Vec::new();
-        for (index, (view, cures)) in self.views.iter().zip(self.cures).enumerate() {
-            let mut actions = cures.actions(view, predicate, self.lang);
-            actions.retain(|action| {
-                !action.requests.iter().any(|request| self.is_needless(request, index))
-            });
-            actions_by_cluster.push(actions);
-        }
-        self.first_possible(&actions_by_cluster)
-    }
-
-    /// The first possible action in the lists of the clusters.
-    fn first_possible(&self, actions_by_cluster: &[Vec<QuickAction>]) -> Option<QuickAction> {
-        for (cluster_index, actions) in actions_by_cluster.iter().enumerate() {
-            let Some(action) =
-                actions.iter().find(|action| self.is_possible(action, cluster_index))
-            else {
-                continue;
-            };
-            // Unless all clusters need the action, apply it only to this one. Another could refuse
-            // the same commands, or lose working replicas by them.
-            let is_needed_by_all = actions_by_cluster.iter().enumerate().all(|(index, others)| {
-                others.contains(action) && !self.repeats_setback(action, index)
-            });
-            let only_cluster = if is_needed_by_all { None } else { Some(cluster_index) };
-            return Some(QuickAction { only_cluster, ..action.clone() });
-        }
-        None
-    }
-}
-
-/// Whether it is too early to remove dead learners: PD is still running an operator, or would
-/// refuse a new one because the Region's leader has not reported since the recovery.
-fn must_wait_to_remove_learners(view: &ClusterView) -> bool {
-    !view.pd.operators.is_empty()
-        || view.matrix.rows.iter().any(|row| row.dead_peers > 0 && row.pd_leader.is_none())
-}
-
-fn has_given_tiflash_up(view: &ClusterView) -> bool {
-    let is_given_up = |store: &StoreView| store.is_replaced_by_recovery;
-    view.matrix.stores.iter().filter(|store| store.engine == Engine::TiFlash).any(is_given_up)
+/// Whether the cluster accepts an action's first command. Later ones depend on its effect.
+fn is_accepted(action: &QuickAction, cluster: &Cluster) -> bool {
+    let Some(Request::Command(command)) = action.requests.first() else { return true };
+    cluster.resolve(command).and_then(|command| cluster.check_command(&command)).is_ok()
 }

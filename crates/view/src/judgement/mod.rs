@@ -14,7 +14,7 @@ mod situation;
 mod verdict;
 
 pub use explanation::{
-    Cause, Explanation, Harm, LinkTrouble, Repair, StoreTrouble, Subject, TiflashHarm,
+    Cause, Explanation, Harm, LinkTrouble, Priority, Repair, StoreTrouble, Subject, TiflashHarm,
 };
 pub use replica_state::{RegionHealth, ReplicaState, region_health};
 pub use setback::{Setback, has_same_faults};
@@ -22,7 +22,8 @@ pub use situation::{FailingRegions, Outage, OutageKind, Situation, WaitReason};
 pub use verdict::{Health, Verdict, health_text, short_reason};
 
 pub(crate) use explanation::{
-    listed_causes, pd_causes, placement_cause, recovery_causes, stage_causes,
+    command_request, listed_causes, matching_stores, pd_causes, pd_recover_requests,
+    placement_cause, recovery_causes, stage_causes,
 };
 pub(crate) use placement::{
     are_replicas_coming, can_replace_member, dead_learners, is_being_changed, is_placing_replicas,

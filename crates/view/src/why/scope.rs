@@ -1,10 +1,10 @@
 //! Finds the broken part of the cluster (a table, a Region or a store) behind a *Why?* question, so
 //! that the page can search for a fix.
 
-use diagnosis::simulated::needs_repair;
+use diagnosis::simulated::TableCheck;
 use sim::event::EventKind as E;
 use sim::fault::Node;
-use sim::health::HealthScope;
+use sim::health::{HealthIssue, HealthScope};
 use sim::{Cluster, Event, EventId};
 
 use super::Question as Q;
@@ -78,4 +78,14 @@ fn event_scope(events: &[Event], event: EventId) -> Option<HealthScope> {
         | E::HeartbeatRefused { region, .. } => Some(HealthScope::Region(*region)),
         _ => None,
     }
+}
+
+/// Whether something within `scope` is broken. A running operator is PD's normal work.
+fn needs_repair(cluster: &Cluster, scope: HealthScope) -> bool {
+    let is_fault = |issue: &HealthIssue| !matches!(issue, HealthIssue::OperatorUnderWay { .. });
+    if cluster.health_of(scope).iter().any(is_fault) {
+        return true;
+    }
+    let HealthScope::Table(table) = scope else { return false };
+    TableCheck::new(cluster, table).stuck.is_some()
 }

@@ -3,12 +3,12 @@
 
 use diagnosis::findings::tiflash::stages::{ReplicaStage, StageState};
 use diagnosis::report::json;
-use diagnosis::simulated::Advice;
 use sim::health::HealthScope;
 use sim::{Release, TableId};
 use tests::script::cluster_of;
 use tests::{console, exam, operator};
 use tool_output::answer::Precheck;
+use view::guide::Advice;
 use view::narrator::{stage_list_for, stage_lists};
 use view::why::{CausePath, Question, WhySummary};
 use view::words::narration::TableNames;

@@ -9,9 +9,9 @@ use sim::ids::SECOND;
 use sim::store::Engine;
 use tests::screen::Screen;
 use tests::script::cluster_of;
-use tool_output::answer::{Advice, AdviceText};
+use tool_output::answer::Precheck;
 use view::Lang;
-use view::guide::Suggestion;
+use view::guide::{Advice, Suggestion};
 use view::judgement::{Cause, Explanation, Subject, Verdict};
 use view::narrator::{Mechanism, stage_lists};
 
@@ -172,7 +172,32 @@ fn what_helps_begins_with_the_repair_of_the_filled_button() {
 
     assert_eq!(filled_button(&mut screen).as_deref(), Some("Start PD"));
     screen.ask_why();
-    assert_eq!(screen.what_helps(), ["If the data of TiKV 1 is lost: Start PD; Add a TiKV store"]);
+    assert_eq!(
+        screen.what_helps(),
+        ["If the data of TiKV 1 is lost: Start PD; Add a TiKV store; Give up TiKV 1"]
+    );
+}
+
+#[test]
+fn after_the_recovery_with_the_bug_everything_points_to_the_dead_learner() {
+    let mut screen = after("stop store 1,2,502; wait 30s");
+    screen.enter("pd-ctl unsafe remove-failed-stores 1,2,502; wait 2m");
+
+    assert_explained(&mut screen, "dead learner", "Remove the dead learners");
+}
+
+#[test]
+fn precheck_begins_with_the_repair_of_the_filled_button() {
+    let mut screen = after("stop store 503; unmount disk of 503; wait 1m");
+    let mut precheck = Precheck::new(screen.cluster(0), "shop.stock", Lang::En).expect("it exists");
+
+    view::guide::add_advice(&mut precheck, screen.cluster(0), || {});
+
+    assert_eq!(filled_button(&mut screen).as_deref(), Some("Mount the disk and start"));
+    let text = precheck.text(Lang::En);
+    let advice =
+        "What helps:\n  mount disk of 503\n  start store 503\nTried in a copy: the cluster";
+    assert!(text.contains(advice) && text.contains("Only if store 503 can never return"), "{text}");
 }
 
 #[test]
@@ -247,17 +272,17 @@ fn a_stuck_scale_in_is_not_why_a_store_is_out_of_reach() {
 fn a_remedy_that_adds_stores_of_both_engines_names_both() {
     let mut screen = after("stop store 2,503; wait 2m");
 
-    assert_eq!(
-        screen.what_helps()[1],
-        "If the data of TiKV 2 and TiFlash 503 is lost: Add a TiKV store; Add a TiFlash store"
-    );
+    let title = &screen.what_helps()[1];
+    let start =
+        "If the data of TiKV 2 and TiFlash 503 is lost: Add a TiFlash store; Add a TiKV store";
+    assert!(title.starts_with(start), "{title}");
 }
 
 #[test]
 fn a_repair_that_works_at_once_takes_the_second_in_which_it_is_typed() {
     let mut screen = after("pd-ctl config set halt-scheduling true; wait 2m");
 
-    let text = AdviceText::from_advice(&first_advice(&mut screen), Lang::En);
+    let text = first_advice(&mut screen).text(Lang::En);
 
     assert_eq!(text.result, "the cluster is healthy after 1 s");
 }

@@ -5,7 +5,6 @@
 mod oracle;
 
 use anyhow::{Context, Result, bail, ensure};
-use diagnosis::simulated::{StoppedStores, playable_cures};
 use explore::Settling;
 use scenario::{ClusterTarget, Condition, Request, Run, holds, library};
 use sim::ids::SECOND;
@@ -14,7 +13,9 @@ use sim::{Cluster, Release};
 use tests::console::{enter, issue_unchecked};
 use view::control::actions::actions;
 use view::guide::{AllowedActions, CureCache, Suggestion, top_actions};
-use view::judgement::{Health, Outage, OutageKind, Situation, WaitReason};
+use view::judgement::{
+    Explanation, Health, Outage, OutageKind, Priority, Repair, Situation, Subject, WaitReason,
+};
 use view::scene::{Amount, ContrastMeasure, Grade, Measurement, Scene};
 use view::state::cluster_view::RegionRow;
 use view::{ClusterView, EntityRef, Lang, Projector};
@@ -364,7 +365,7 @@ fn a_full_leader_accepts_writes_only_if_its_successor_can_commit() -> Result<()>
 }
 
 #[test]
-fn conditions_and_cures_know_of_a_leader_that_is_heard_but_cannot_commit() -> Result<()> {
+fn conditions_and_repairs_know_of_a_leader_that_is_heard_but_cannot_commit() -> Result<()> {
     for fault in [
         "drop 100% MsgAppend region 60 1 <-> 2,5",
         "drop 100% MsgAppendResponse region 60 2,5 -> 1",
@@ -375,8 +376,8 @@ fn conditions_and_cures_know_of_a_leader_that_is_heard_but_cannot_commit() -> Re
         check_writable(&views(&run)[0], cluster, &WriteTrial::run(cluster)).context(fault)?;
         assert!(!holds(&Condition::Writable("shop.stock".to_owned()), cluster), "{fault}");
         assert!(!holds(&Condition::Healthy("shop.stock".to_owned()), cluster), "{fault}");
-        let cures = playable_cures(cluster, StoppedStores::Return);
-        assert!(cures.first().is_some_and(|cure| cure.restores()), "{fault}: {cures:?}");
+        let repairs = Explanation::all_repairs(&views(&run)[0], &[], Subject::Cluster);
+        assert_eq!(repairs.first().map(Repair::priority), Some(Priority::Undo), "{fault}");
     }
     Ok(())
 }

@@ -2,7 +2,6 @@
 
 use std::fmt;
 
-use diagnosis::simulated::Advisor;
 use figure::drawing::{self, Drawing, svg_file};
 use page_model::messages::Msg;
 use scenario::{ClusterTarget, Request, Run, parse};
@@ -14,6 +13,7 @@ use tool_output::{Answer, AnswerStatus};
 use view::control::actions;
 use view::export::summary::ClusterSummary;
 use view::export::{itf::itf, mermaid::mermaid, shiviz::shiviz};
+use view::guide::Advisor;
 use view::inspect::{InspectorFocus, Summary, Tab, inspect};
 use view::picture::{self, PanelInput, RaftDetail, Size, Traffic, heat};
 use view::scene::{Scene, ZoomLevel};

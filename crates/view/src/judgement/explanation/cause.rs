@@ -113,7 +113,11 @@ impl Cause {
                 .matrix
                 .store(store)
                 .is_some_and(|store| store.engine == *engine && needs_replacement(store, view)),
-            _ => false,
+            Cause::PdLostIdentity | Cause::PdMembersLost(_) | Cause::PdMembersStopped(_) => false,
+            Cause::StoredRegion(_) | Cause::Setting(_) | Cause::Stage(_) | Cause::Finding(_) => {
+                false
+            }
+            Cause::NoSpareStore(_) | Cause::NoLocationLabels { .. } => false,
         }
     }
 
@@ -125,11 +129,14 @@ impl Cause {
     /// Whether it only takes voters out of their Regions, which an election makes up for.
     pub(crate) fn is_absence(&self) -> bool {
         use StoreTrouble::{DiskLost, Paused, Removed, Stopped};
-        match self {
-            Cause::Store(trouble, _) => matches!(trouble, DiskLost | Removed | Stopped | Paused),
-            Cause::Link(LinkTrouble::Dropped(faults, 100), _) => faults.kind.is_none(),
-            _ => matches!(self, Cause::Link(LinkTrouble::Cut, _)),
+        if let Cause::Link(LinkTrouble::Dropped(faults, 100), _) = self {
+            return faults.kind.is_none();
         }
+        matches!(
+            self,
+            Cause::Store(DiskLost | Removed | Stopped | Paused, _)
+                | Cause::Link(LinkTrouble::Cut, _)
+        )
     }
 
     /// Whether it cuts stores off from PD, and from nothing else.

@@ -12,6 +12,7 @@ use crate::state::participation::Replica;
 const HARMFUL_DROP_PERCENT: u64 = 50;
 
 /// The troubles of all links, the gravest first. Links with the same trouble are grouped.
+#[expect(clippy::wildcard_enum_match_arm, reason = "the other faults are those of stores")]
 pub(super) fn link_troubles(matrix: &ReplicaMatrix) -> Vec<(LinkTrouble, Links)> {
     let mut pairs_by_trouble: SortedMap<(LinkTrouble, bool), Vec<(Node, Node)>> = SortedMap::new();
     for fault in matrix.faults.iter() {

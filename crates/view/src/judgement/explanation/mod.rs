@@ -7,6 +7,8 @@
 //! the [`Cause`]s by a `search` of the `stores` and `links`, `repair` decides what ends them, and
 //! `words` has the texts.
 
+#![warn(clippy::wildcard_enum_match_arm, reason = "a new cause must not go without a repair")]
+
 mod cause;
 mod causes;
 mod harm;
@@ -17,7 +19,9 @@ mod stores;
 mod tiflash;
 mod words;
 
+use diagnosis::simulated::PlayableCure;
 use sim::health::HealthScope;
+use sim::sorted::StableSort;
 use sim::{RegionId, StoreId, TableId};
 
 use super::situation::{FailingRegions, Outage, OutageKind};
@@ -27,7 +31,8 @@ pub use cause::{Cause, LinkTrouble, StoreTrouble};
 pub(crate) use causes::{pd_causes, placement_cause, recovery_causes};
 pub(super) use harm::most_important_finding;
 pub use harm::{Harm, TiflashHarm};
-pub use repair::Repair;
+pub use repair::{Priority, Repair};
+pub(crate) use repair::{command_request, matching_stores, pd_recover_requests};
 pub(crate) use tiflash::stage_causes;
 pub(crate) use words::listed_causes;
 
@@ -47,8 +52,7 @@ pub struct Explanation {
     /// Those of stores, the gravest first, and then the others. Empty if the harm only has yet to
     /// pass, as an election after a restart.
     pub causes: Vec<Cause>,
-    /// In the order in which to try them: those that give up data or replicas come last. Whatever
-    /// they leave, such as a dead learner, takes a cure of the diagnosis.
+    /// Those that need no diagnosis. [`Explanation::all_repairs`] adds its cures, and ranks all.
     pub repairs: Vec<Repair>,
 }
 
@@ -77,14 +81,15 @@ impl Explanation {
                     return None;
                 }
             }
-            let repairs = Repair::all(&harm, &causes, view);
+            let repairs = Repair::for_harm(&harm, &causes, view);
             Some(Explanation { harm, causes, repairs })
         })
     }
 
     /// The causes up to the one that the filled button takes back first, or else all.
     pub(super) fn causes_up_to_repair(&self, view: &ClusterView) -> &[Cause] {
-        let is_taken_back = |cause| Repair::for_cause(cause, view).iter().any(Repair::comes_first);
+        let undoes = |repair: &Repair| repair.priority() == Priority::Undo;
+        let is_taken_back = |cause| Repair::for_cause(cause, view).iter().any(undoes);
         let first = self.causes.iter().position(is_taken_back);
         first.map_or(&self.causes, |index| &self.causes[..=index])
     }
@@ -102,12 +107,24 @@ impl Explanation {
         causes
     }
 
-    /// The repairs of all the subject's harms, each once.
-    pub fn all_repairs(view: &ClusterView, subject: Subject) -> Vec<Repair> {
-        let explanations = Explanation::all(view, subject);
+    /// The repairs of all the subject's harms and the diagnosis's `cures`, each once, in the order
+    /// in which to try them. The filled button, "What helps" and `precheck` all follow this list.
+    pub fn all_repairs(
+        view: &ClusterView,
+        cures: &[PlayableCure],
+        subject: Subject,
+    ) -> Vec<Repair> {
         // Without PD, or during a recovery, nothing else can be repaired.
-        let count = if view.is_recovering() || !view.pd.is_serving { 1 } else { usize::MAX };
-        without_repeats(explanations.take(count).flat_map(|found| found.repairs))
+        let is_held_up = view.is_recovering() || !view.pd.is_serving;
+        let explanations =
+            Explanation::all(view, subject).take(if is_held_up { 1 } else { usize::MAX });
+        let cures = cures.iter().filter_map(|cure| Repair::from_cure(cure, view));
+        let mut repairs =
+            without_repeats(explanations.flat_map(|found| found.repairs).chain(cures));
+        repairs.retain(|repair| !is_held_up || repair.priority() <= Priority::Restore);
+        // The diagnosis's recovery precedes the plain one, because it also prepares the cluster.
+        repairs.stable_sort_by_key(|repair| (repair.priority(), *repair == Repair::Recover));
+        repairs
     }
 }
 

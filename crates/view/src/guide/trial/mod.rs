@@ -1,15 +1,28 @@
-//! Finds *advice* for a simulated cluster: commands that have cured one part of a copy. One
-//! *attempt* assumes that stopped stores can be started again, and a second that they are lost.
+//! Finds *advice* for "What helps" and `precheck`: repairs that have cured one part of a copy of
+//! the cluster. One `attempt` assumes that stopped stores can be started again, and a second that
+//! they are lost. Start at [`Advisor`].
 
-use ::commands::Request;
+mod attempt;
+mod ending;
+mod goal;
+mod words;
+
+use commands::Request;
+use diagnosis::simulated::StoppedStores;
 use sim::health::HealthScope;
 use sim::{Cluster, Command, Replay, StoreId};
+use tool_output::answer::Precheck;
 
-use super::attempt::CureAttempt;
-use super::goal::CureGoal;
-use super::{Ending, PlayableCure, StoppedStores};
+use crate::judgement::{Repair, Subject};
+use crate::{ClusterView, Lang};
+use attempt::CureAttempt;
+use ending::Ending;
+use goal::CureGoal;
 
-/// The steps that made a copy of the cluster reach a [`CureGoal`], and their cost.
+/// How many items a copy of the cluster simulates between two progress callbacks.
+const SLICE_ITEMS: usize = 10_000;
+
+/// The steps that made a copy of the cluster reach its goal, and their cost.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Advice {
     /// The commands and waits; empty if time alone helps. Typing a command takes a second, which is
@@ -17,8 +30,8 @@ pub struct Advice {
     pub steps: Vec<Request>,
     /// The name with which the steps' TiUP commands are displayed: see [`Cluster::name`].
     pub cluster_name: Option<String>,
-    /// The cures that the steps carry out.
-    pub cures: Vec<PlayableCure>,
+    /// The repairs that the steps carry out.
+    pub repairs: Vec<Repair>,
     /// How long it took until the goal was reached, in simulated milliseconds.
     pub takes_ms: u64,
     /// The stores that can never return afterwards.
@@ -59,26 +72,32 @@ impl Advice {
 impl Advisor {
     /// Starts a search for advice on the issues within `scope` that the cluster has now.
     pub fn new(cluster: &Cluster, scope: HealthScope) -> Advisor {
-        Advisor::with_repairs(cluster, CureGoal::new(cluster, scope), Vec::new())
+        Advisor::with_goal(cluster, scope.into(), CureGoal::new(cluster, scope))
     }
 
-    /// Like [`Advisor::new`], for a caller that knows the faults. Its `repairs` are tried first,
-    /// and the cures of the diagnosis only for what they leave broken. Without a `goal`, there is
-    /// nothing to try.
-    pub fn with_repairs(
+    /// Starts a search for what helps a `subject`. `scope` is the part that has to become healthy,
+    /// if the harm lies in one. `view` shows the `cluster` as it is now.
+    pub fn for_subject(
         cluster: &Cluster,
-        goal: Option<CureGoal>,
-        repairs: Vec<PlayableCure>,
+        view: &ClusterView,
+        subject: Subject,
+        scope: Option<HealthScope>,
     ) -> Advisor {
+        let health_goal = scope.and_then(|scope| CureGoal::new(cluster, scope));
+        let goal = health_goal.or_else(|| CureGoal::from_finding(view, subject));
+        Advisor::with_goal(cluster, subject, goal)
+    }
+
+    /// Without a `goal`, there is nothing to try.
+    fn with_goal(cluster: &Cluster, subject: Subject, goal: Option<CureGoal>) -> Advisor {
         let replay = Replay::from_cluster(cluster);
         // A stopped store may be lost or not, unless its disk is gone or it was replaced already.
         let is_loss_possible = cluster.stores().any(|store| {
             let is_replaced = cluster.replaced_stores().any(|id| id == store.id());
             !store.has_process() && !store.has_lost_disk() && !is_replaced
         });
-        let attempt = goal.map(|goal| {
-            CureAttempt::new(replay.clone(), goal, StoppedStores::Return).starting_with(repairs)
-        });
+        let attempt =
+            goal.map(|goal| CureAttempt::new(replay.clone(), subject, goal, StoppedStores::Return));
         Advisor { replay, is_loss_possible, attempt, advice: Vec::new() }
     }
 
@@ -104,11 +123,26 @@ impl Advisor {
         // If all advice so far relies on starting stores, or there is none, try again as if they
         // were lost.
         let is_first = attempt.stopped == StoppedStores::Return;
-        let goal = attempt.goal;
+        let (subject, goal) = (attempt.subject, attempt.goal);
         self.attempt = None;
         if is_first && self.is_loss_possible && self.advice.iter().all(Advice::starts_stores) {
-            self.attempt = Some(CureAttempt::new(self.replay.clone(), goal, StoppedStores::Lost));
+            self.attempt =
+                Some(CureAttempt::new(self.replay.clone(), subject, goal, StoppedStores::Lost));
         }
         self.has_more_to_try()
     }
+}
+
+/// Adds advice to the `precheck` of a table that fails. The trials may take seconds, so
+/// `on_progress` is called regularly.
+pub fn add_advice(precheck: &mut Precheck, cluster: &Cluster, mut on_progress: impl FnMut()) {
+    if precheck.healthy {
+        return;
+    }
+    let Some(table) = cluster.tidb().table(&precheck.table) else { return };
+    let mut advisor = Advisor::new(cluster, HealthScope::Table(table.id));
+    while advisor.work(SLICE_ITEMS) {
+        on_progress();
+    }
+    precheck.advice = Some(advisor.advice.iter().map(|advice| advice.text(Lang::En)).collect());
 }

@@ -1,17 +1,21 @@
-//! One attempt to cure a copy of a simulated cluster: diagnose it, type the whole *cure* (the steps
-//! that end one finding), and diagnose again, until its goal is reached or time is up. Then watch
-//! how the whole copy ends.
+//! One attempt to cure a copy of a cluster: explain it, type the first of its repairs, and explain
+//! it again, until its goal is reached or time is up. Then watch how the whole copy ends.
 
 use std::collections::{BTreeSet, VecDeque};
+use std::rc::Rc;
 
-use ::commands::{ConditionStatus, Request, Wait, wait_status};
+use commands::{ConditionStatus, Request, Wait, wait_status};
+use diagnosis::simulated::{PlayableCure, StoppedStores, playable_cures};
 use sim::health::{Code, HealthIssue};
 use sim::ids::{MINUTE, SECOND};
 use sim::store::StoreState;
 use sim::{Cluster, Command, Millis, PdCommand, Replay, StoreId};
 
+use super::Advice;
+use super::ending::Ending;
 use super::goal::CureGoal;
-use super::{Advice, Ending, PlayableCure, StoppedStores, playable_cures};
+use crate::judgement::{Explanation, Priority, Repair, Subject};
+use crate::{ClusterView, Projector};
 
 /// How often the copy is diagnosed, in simulated milliseconds.
 const DIAGNOSE_EVERY_MS: u64 = 5 * SECOND;
@@ -33,20 +37,21 @@ pub(super) struct CureAttempt {
     pub(super) advice: Option<Advice>,
     /// Tracks whether writes work until `advice` is set. From then on, its own `ending` is updated.
     ending: Ending,
+    /// The part of the cluster whose repairs are tried.
+    pub(super) subject: Subject,
     pub(super) goal: CureGoal,
     replay: Replay,
     cluster: Cluster,
+    projector: Projector,
     /// The state before the first step, once the copy has reached it.
     baseline: Option<Baseline>,
     /// The stores that have run since.
     stores_that_ran: BTreeSet<StoreId>,
     /// The commands typed so far, with the waits between them.
     steps: Vec<Request>,
-    /// The cures so far. One that has not helped once does not help a second time.
-    tried_cures: Vec<PlayableCure>,
-    /// The caller's repairs that have yet to begin. They come before any diagnosis.
-    repairs: VecDeque<PlayableCure>,
-    /// The rest of the present cure.
+    /// The repairs so far, with their requests. What has not helped once does not a second time.
+    tried: Vec<(Repair, Vec<Request>)>,
+    /// The rest of the present repair.
     pending_requests: VecDeque<Request>,
     /// When the next step or diagnosis is due.
     next_due: Millis,
@@ -68,30 +73,30 @@ struct Baseline {
 }
 
 impl CureAttempt {
-    pub(super) fn new(replay: Replay, goal: CureGoal, stopped: StoppedStores) -> CureAttempt {
+    pub(super) fn new(
+        replay: Replay,
+        subject: Subject,
+        goal: CureGoal,
+        stopped: StoppedStores,
+    ) -> CureAttempt {
         CureAttempt {
             stopped,
             advice: None,
             ending: Ending::default(),
+            subject,
             goal,
             cluster: replay.start(),
+            projector: Projector::default(),
             replay,
             baseline: None,
             stores_that_ran: BTreeSet::new(),
             steps: Vec::new(),
-            tried_cures: Vec::new(),
-            repairs: VecDeque::new(),
+            tried: Vec::new(),
             pending_requests: VecDeque::new(),
             next_due: Millis::ZERO,
             last_step_at: Millis::ZERO,
             next_cure_at: Millis::ZERO,
         }
-    }
-
-    /// Lets the attempt carry out these repairs before its first diagnosis.
-    pub(super) fn starting_with(mut self, repairs: Vec<PlayableCure>) -> CureAttempt {
-        self.repairs = repairs.into();
-        self
     }
 
     /// Continues the attempt, and deducts the simulation events from `budget`. Returns whether the
@@ -131,18 +136,24 @@ impl CureAttempt {
         if let Some(request) = self.pending_requests.pop_front() {
             return self.carry_out(request);
         }
-        if let Some(repair) = self.repairs.pop_front() {
-            // Skip a repair that the copy refuses, as the filled button does.
-            if self.can_begin(&repair) {
-                self.begin_cure(repair);
-            }
-            return true;
+
+        // While a recovery makes progress, keep postponing the next repair. The end of a recovery
+        // clears PD's Region cache, and the leaders need time to report again.
+        let now = self.cluster.now();
+        self.next_due = now.after(DIAGNOSE_EVERY_MS);
+        if self.cluster.pd().recovery().stage().is_running() && self.awaits_only_running_stores() {
+            self.next_cure_at = now.after(SETTLE_MS);
         }
 
         let issues = self.goal.issues(&self.cluster);
         let fails_extra_check = self.goal.fails_extra_check(&self.cluster);
+        if let Some((repair, requests)) = self.next_repair(&issues, fails_extra_check) {
+            if self.is_due(&repair) && self.can_begin(&requests) {
+                self.begin(repair, requests);
+            }
+            return true;
+        }
         if !issues.is_empty() || fails_extra_check || self.is_about_to_change() {
-            self.start_next_cure(&issues, fails_extra_check);
             return true;
         }
 
@@ -173,77 +184,69 @@ impl CureAttempt {
         now
     }
 
-    /// Queues the most urgent untried cure for these issues, or for the goal's
-    /// [extra check](CureGoal::fails_extra_check), unless the previous cure still needs time.
-    fn start_next_cure(&mut self, issues: &[HealthIssue], fails_extra_check: bool) {
-        let now = self.cluster.now();
-        self.next_due = now.after(DIAGNOSE_EVERY_MS);
-        // While a recovery makes progress, keep postponing the next cure. The end of a recovery
-        // clears PD's Region cache, and the leaders need time to report again.
-        if self.cluster.pd().recovery().stage().is_running() && self.awaits_only_running_stores() {
-            self.next_cure_at = now.after(SETTLE_MS);
+    /// The first untried repair of the subject, with its requests. Of the diagnosis's cures, only
+    /// those count that are for these issues, or for the goal's
+    /// [extra check](CureGoal::fails_extra_check).
+    fn next_repair(
+        &mut self,
+        issues: &[HealthIssue],
+        fails_extra_check: bool,
+    ) -> Option<(Repair, Vec<Request>)> {
+        let mut view = self.projector.project(&self.cluster);
+        if self.stopped == StoppedStores::Lost {
+            view = assuming_lost(view);
         }
-        if now < self.next_cure_at || (issues.is_empty() && !fails_extra_check) {
-            return;
-        }
-
-        let mut cures = self
-            .cure_for_forgotten_stores()
-            .into_iter()
-            .chain(playable_cures(&self.cluster, self.stopped));
-        let is_next = |cure: &PlayableCure| {
-            self.tried_cures.iter().all(|tried| tried.requests != cure.requests)
-                && (self.concerns(cure, issues)
-                    || (fails_extra_check && self.goal.helps_with_extra_check(cure)))
-        };
-        let Some(cure) = cures.find(is_next) else { return };
-
-        // A cure whose first command is refused now may be accepted at a later diagnosis.
-        if !self.can_begin(&cure) {
-            return;
+        let mut cures = Vec::new();
+        if !issues.is_empty() || fails_extra_check {
+            cures = playable_cures(&self.cluster, self.stopped);
+            cures.retain(|cure| {
+                self.concerns(cure, issues)
+                    || (fails_extra_check && self.goal.helps_with_extra_check(cure))
+            });
         }
 
+        Explanation::all_repairs(&view, &cures, self.subject).into_iter().find_map(|repair| {
+            let requests = repair.requests(&view);
+            let is_tried = self.tried.iter().any(|(_, tried)| *tried == requests);
+            // A cure or a recovery that is refused now may be accepted later, and is waited for.
+            let is_possible =
+                matches!(repair, Repair::Cure(_) | Repair::Recover) || self.can_begin(&requests);
+            (!requests.is_empty() && !is_tried && is_possible).then_some((repair, requests))
+        })
+    }
+
+    /// Whether the previous repair has had its time. Faults can be taken back all at once, and
+    /// different nodes can be added together.
+    fn is_due(&self, repair: &Repair) -> bool {
+        let adds_nodes = |repair: &Repair| repair.priority() == Priority::AddNodes;
+        let follows_other_nodes =
+            self.tried.last().is_some_and(|(last, _)| adds_nodes(last) && last != repair);
+        self.cluster.now() >= self.next_cure_at
+            || repair.priority() == Priority::Undo
+            || (adds_nodes(repair) && follows_other_nodes)
+    }
+
+    /// Whether the copy is ready for the first of a repair's requests. Later ones depend on it.
+    fn can_begin(&self, requests: &[Request]) -> bool {
+        match requests.first() {
+            Some(Request::Command(command)) => self.cluster.check_command(command).is_ok(),
+            Some(Request::Wait(wait @ Wait::Until { .. })) => {
+                wait_status(wait, &self.cluster) == ConditionStatus::Holds
+            }
+            Some(Request::Wait(Wait::For(_)) | Request::Query(_)) | None => true,
+        }
+    }
+
+    fn begin(&mut self, repair: Repair, requests: Vec<Request>) {
         // Record the time since the last step as a wait: whoever follows the advice has to let it
         // pass too.
+        let now = self.cluster.now();
         if now > self.last_step_at {
             self.steps.push(Request::Wait(Wait::For(now.since(self.last_step_at))));
         }
-        self.begin_cure(cure);
-    }
-
-    /// Whether the copy accepts the first command of a cure. Later ones depend on its effect.
-    fn can_begin(&self, cure: &PlayableCure) -> bool {
-        let Some(Request::Command(first)) = cure.requests.first() else { return true };
-        self.cluster.check_command(first).is_ok()
-    }
-
-    fn begin_cure(&mut self, cure: PlayableCure) {
-        self.pending_requests = cure.requests.iter().cloned().collect();
-        self.tried_cures.push(cure);
-        self.next_due = self.cluster.now();
-    }
-
-    /// The cure that starts stopped members of which a rebuilt PD has no record. The diagnosis has
-    /// no such cure: a real cluster's files do not tell these stores from removed ones.
-    fn cure_for_forgotten_stores(&self) -> Option<PlayableCure> {
-        let cluster = &self.cluster;
-        if self.stopped == StoppedStores::Lost || !cluster.pd().is_serving() {
-            return None;
-        }
-        let startable =
-            cluster.stores().filter(|store| !store.has_process() && !store.has_lost_disk());
-        let mut stores: Vec<StoreId> = startable.map(|store| store.id()).collect();
-        stores.retain(|id| {
-            !cluster.pd().stores().contains_key(id)
-                && cluster.given_up_stores().all(|given_up| given_up != *id)
-                && cluster.stores().any(|other| other.has_member_on(*id))
-        });
-
-        let command = Command::StartStores(stores.clone());
-        if stores.is_empty() || cluster.check_command(&command).is_err() {
-            return None;
-        }
-        Some(PlayableCure::simulation_only(Code::StoreDown, stores, command))
+        self.pending_requests = requests.iter().cloned().collect();
+        self.tried.push((repair, requests));
+        self.next_due = now;
     }
 
     /// Whether the running recovery waits for no stopped store. One that does needs a cure itself.
@@ -302,7 +305,7 @@ impl CureAttempt {
                 if self.cluster.apply(command).is_err() {
                     return matches!(command, Command::Pd(PdCommand::AddOperator(_)));
                 }
-                let is_last = self.pending_requests.is_empty() && self.repairs.is_empty();
+                let is_last = self.pending_requests.is_empty();
                 self.next_due = if is_last { now } else { now.after(TYPING_MS) };
             }
             Request::Wait(Wait::For(ms)) => {
@@ -394,7 +397,7 @@ impl CureAttempt {
         Advice {
             steps: self.steps.clone(),
             cluster_name: self.cluster.name().map(str::to_owned),
-            cures: self.tried_cures.clone(),
+            repairs: self.tried.iter().map(|(repair, _)| repair.clone()).collect(),
             takes_ms: self.cluster.now().since(start.at),
             assumed_lost: gives_up.difference(&start.leaving).copied().collect(),
             gives_up: gives_up.into_iter().collect(),
@@ -403,4 +406,12 @@ impl CureAttempt {
             ending: self.ending.clone(),
         }
     }
+}
+
+/// The view as it would be if no stopped store could bring its data back.
+fn assuming_lost(mut view: ClusterView) -> ClusterView {
+    for store in Rc::make_mut(&mut Rc::make_mut(&mut view.matrix).stores) {
+        store.has_lost_disk |= store.is_stopped();
+    }
+    view
 }

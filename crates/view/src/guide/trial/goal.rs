@@ -1,12 +1,14 @@
 //! The goal of a search for advice: the state in which a copy of the cluster counts as cured.
 
+use diagnosis::simulated::{PlayableCure, TableCheck};
 use sim::health::{Code, Diagnosis, HealthIssue, HealthScope};
 use sim::{Cluster, TableId};
 
-use super::{PlayableCure, TableCheck};
+use crate::ClusterView;
+use crate::judgement::{Explanation, Subject};
 
 #[derive(Clone, Copy)]
-pub enum CureGoal {
+pub(super) enum CureGoal {
     /// The scope passes the health check.
     Healthy(HealthScope),
     /// A table that is healthy already passes the rest of `precheck` too.
@@ -18,12 +20,22 @@ pub enum CureGoal {
 
 impl CureGoal {
     /// The goal for a `scope` of the `cluster`. `None` if nothing is wrong with it.
-    pub fn new(cluster: &Cluster, scope: HealthScope) -> Option<CureGoal> {
+    pub(super) fn new(cluster: &Cluster, scope: HealthScope) -> Option<CureGoal> {
         if !cluster.health_of(scope).is_empty() {
             return Some(CureGoal::Healthy(scope));
         }
         let HealthScope::Table(table) = scope else { return None };
         (!TableCheck::new(cluster, table).passes()).then_some(CureGoal::PassesPrecheck(table))
+    }
+
+    /// The goal for a harm that the health check misses, such as a slow link: the end of the
+    /// finding that names one of its causes. If no cause has a finding, as with dropped messages,
+    /// it is the end of the cluster's first finding.
+    pub(super) fn from_finding(view: &ClusterView, subject: Subject) -> Option<CureGoal> {
+        let causes = Explanation::gravest(view, subject)?.causes;
+        let own_finding = causes.iter().find_map(|cause| view.findings.get(cause.code()));
+        let finding = own_finding.or(view.findings.faults.first())?;
+        Some(CureGoal::EndsFinding(finding.code))
     }
 
     /// The issues that the health check finds in the goal's part of the `cluster`.
@@ -55,14 +67,4 @@ impl CureGoal {
             CureGoal::EndsFinding(code) => cure.code == code,
         }
     }
-}
-
-/// Whether something within `scope` is broken. A running operator is PD's normal work.
-pub fn needs_repair(cluster: &Cluster, scope: HealthScope) -> bool {
-    let is_fault = |issue: &HealthIssue| !matches!(issue, HealthIssue::OperatorUnderWay { .. });
-    if cluster.health_of(scope).iter().any(is_fault) {
-        return true;
-    }
-    let HealthScope::Table(table) = scope else { return false };
-    TableCheck::new(cluster, table).stuck.is_some()
 }

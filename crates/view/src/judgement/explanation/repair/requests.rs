@@ -1,0 +1,192 @@
+//! The commands and waits that carry out a [`Repair`].
+
+use commands::{Condition, Request, Wait};
+use sim::command::MachineCommand;
+use sim::fault::{Fault, Links, Node};
+use sim::ids::{MINUTE, SECOND};
+use sim::pd::membership::identity::CLUSTER_ID;
+use sim::pd::membership::leader::LEASE_MS;
+use sim::store::{Engine, StoreMeta, StoreStatus};
+use sim::{Command, PdCommand, StoreId};
+
+use super::Repair;
+use crate::ClusterView;
+use crate::state::cluster_view::{StatusInPd, StoreView};
+use crate::state::flags::StoreFault;
+use crate::state::links::{LONG_DELAY_MS, group_links};
+
+/// The `--alloc-id` for `pd-recover`, which has to be above every ID in the cluster.
+const SAFE_ALLOC_ID: u64 = 100_000_000;
+
+impl Repair {
+    /// Empty if the cluster has nothing for the repair to act on.
+    pub fn requests(&self, view: &ClusterView) -> Vec<Request> {
+        let machine = |command: MachineCommand| vec![command_request(Command::Machine(command))];
+        match self {
+            Repair::StartPd => vec![command_request(PdCommand::StartPd)],
+            Repair::RebuildPd => {
+                let command =
+                    PdCommand::RebuildPd { cluster_id: CLUSTER_ID, alloc_id: SAFE_ALLOC_ID };
+                pd_recover_requests(view, command, None).unwrap_or_default()
+            }
+            Repair::RestartPdFromSurvivor => survivor_requests(view).unwrap_or_default(),
+            Repair::Start(stores) => start_requests(stores, view),
+            Repair::Resume(stores) => machine(MachineCommand::Resume(stores.clone())),
+            Repair::ResumeApply(store) => machine(MachineCommand::ResumeApply(*store)),
+            Repair::FreeDisks(stores) => stores
+                .iter()
+                .flat_map(|&store| machine(MachineCommand::FillDisk { store, percent: 0 }))
+                .collect(),
+            Repair::SpeedUpDisk(store) => {
+                machine(MachineCommand::SlowDisk { store: *store, by_ms: 0 })
+            }
+            Repair::Reconnect => {
+                // The links of stopped stores are restored too, or they would still be cut when
+                // those return.
+                let cut = view.matrix.faulty_links.iter().filter(|link| link.fault.is_blocking());
+                heal_requests(view, group_links(cut.map(|link| link.ends).collect(), true))
+            }
+            Repair::RestoreLinks(links) => heal_requests(view, vec![links.clone()]),
+            Repair::AddStores(engine, count) => vec![add_stores_request(view, *engine, *count)],
+            Repair::Recover => recovery_requests(view),
+            Repair::LowerTiflashReplicas { tables, count } => {
+                let lower = |table| Command::SetTiflashReplica { table, count: *count };
+                tables.iter().map(|table| command_request(lower(table.to_string()))).collect()
+            }
+            Repair::Cure(cure) => cure.requests.clone(),
+        }
+    }
+}
+
+pub(crate) fn command_request(command: impl Into<Command>) -> Request {
+    Request::Command(command.into())
+}
+
+/// The IDs of the stores that satisfy `predicate`, or `None` if no store does.
+pub(crate) fn matching_stores(
+    view: &ClusterView,
+    predicate: impl Fn(&StoreView) -> bool,
+) -> Option<Vec<StoreId>> {
+    let matching = view.matrix.stores.iter().filter(|store| predicate(store));
+    let ids: Vec<_> = matching.map(|store| store.id).collect();
+    if ids.is_empty() { None } else { Some(ids) }
+}
+
+fn start_requests(stores: &[StoreId], view: &ClusterView) -> Vec<Request> {
+    let mut unmounted = stores.to_vec();
+    unmounted.retain(|id| {
+        view.matrix.store(*id).is_some_and(|store| store.faults.contains(&StoreFault::Unmounted))
+    });
+
+    let mut requests = Vec::new();
+    if !unmounted.is_empty() {
+        requests.push(command_request(Command::Machine(MachineCommand::MountDisks(unmounted))));
+    }
+    requests.push(command_request(Command::StartStores(stores.to_vec())));
+    requests
+}
+
+/// The first method of TiDB's "PD Recover User Guide". The survivor may lack the latest IDs that PD
+/// has handed out, so `pd-recover` has to follow.
+fn survivor_requests(view: &ClusterView) -> Option<Vec<Request>> {
+    let running: Vec<_> = view.pd.running_members().map(|member| member.id).collect();
+    let mut requests = Vec::new();
+    if !running.is_empty() {
+        requests.push(command_request(PdCommand::StopMembers(running)));
+    }
+    requests.push(command_request(PdCommand::ForceNewPdCluster));
+    requests.push(Request::Wait(Wait::For(LEASE_MS + SECOND)));
+    requests.extend(pd_recover_requests(view, PdCommand::RecoverPd, None)?);
+    Some(requests)
+}
+
+/// A command of `pd-recover`, and the restarts that have to follow it. The store `left_out` is
+/// not restarted. `None` if no other store runs.
+pub(crate) fn pd_recover_requests(
+    view: &ClusterView,
+    command: PdCommand,
+    left_out: Option<StoreId>,
+) -> Option<Vec<Request>> {
+    let running = matching_stores(view, |store| !store.is_stopped() && Some(store.id) != left_out)?;
+    Some(vec![
+        // As on a real cluster, PD has to be restarted after `pd-recover`.
+        command_request(command),
+        command_request(PdCommand::StopPd),
+        command_request(PdCommand::StartPd),
+        // Give PD time to elect a leader.
+        Request::Wait(Wait::For(LEASE_MS + SECOND)),
+        command_request(Command::Machine(MachineCommand::Restart(running))),
+    ])
+}
+
+/// The commands that end the faults of some links. A short delay is no fault, and stays.
+fn heal_requests(view: &ClusterView, groups: Vec<Links>) -> Vec<Request> {
+    let joins = |links: &Links, from: &Node, to: &Node| {
+        let leads = |from, to| links.from.contains(from) && links.to.contains(to);
+        leads(from, to) || (links.both_ways && leads(to, from))
+    };
+    let mut requests: Vec<Request> =
+        groups.iter().map(|links| command_request(Command::Heal(Some(links.clone())))).collect();
+
+    // `heal` also ends the delay of a link, which therefore has to be set again. `faults` lists
+    // each link by itself.
+    for fault in view.matrix.faults.iter() {
+        if let Fault::Delay(links, by_ms @ ..LONG_DELAY_MS) = fault
+            && groups.iter().any(|group| {
+                let (from, to) = (&links.from[0], &links.to[0]);
+                joins(group, from, to) || (links.both_ways && joins(group, to, from))
+            })
+        {
+            requests.push(command_request(Command::Delay { links: links.clone(), by_ms: *by_ms }));
+        }
+    }
+    requests
+}
+
+/// Unsafe recovery of the stopped stores. Empty if none is stopped.
+fn recovery_requests(view: &ClusterView) -> Vec<Request> {
+    let mut requests = Vec::new();
+    if !view.matrix.stores.iter().any(StoreView::is_stopped) {
+        return requests;
+    }
+
+    // PD refuses the recovery until it considers the failed stores disconnected.
+    let not_yet_disconnected = matching_stores(view, |store| {
+        store.is_stopped()
+            && matches!(store.pd_status, StatusInPd::Known(StoreStatus::Up | StoreStatus::Offline))
+    });
+    if let Some(ids) = not_yet_disconnected {
+        let condition = Condition::Disconnected(ids);
+        requests.push(Request::Wait(Wait::Until { condition, at_most_ms: MINUTE }));
+    }
+
+    // Name the stopped stores that PD has a record of. If there is none, let PD detect them.
+    let known_to_pd =
+        matching_stores(view, |store| store.is_stopped() && store.pd_status != StatusInPd::Unknown);
+    requests.push(command_request(PdCommand::RemoveFailedStores {
+        auto_detect: known_to_pd.is_none(),
+        stores: known_to_pd.unwrap_or_default(),
+        timeout_s: None,
+        options: sim::RecoveryOptions::default(),
+    }));
+    requests
+}
+
+/// Adds `count` stores to the last zone that has a running store.
+fn add_stores_request(view: &ClusterView, engine: Engine, count: u64) -> Request {
+    let stores = &view.matrix.stores;
+    let zone_label = &view.matrix.zone_label;
+    let neighbor = stores.iter().rfind(|store| !store.is_stopped() && !store.zone.is_empty());
+
+    // The new IDs follow the engine's highest ID, skipping those that the other engine uses.
+    let same_engine = stores.iter().filter(|store| store.engine == engine);
+    let highest_id = same_engine.map(|store| store.id.0).max().unwrap_or(0);
+    let free_ids = (highest_id + 1..).map(StoreId).filter(|id| view.matrix.store(*id).is_none());
+    let new_stores = free_ids.take(count as usize).map(|id| StoreMeta {
+        id,
+        engine,
+        address: StoreMeta::default_address(id, engine),
+        labels: neighbor.iter().map(|store| (zone_label.clone(), store.zone.clone())).collect(),
+    });
+    command_request(Command::AddStores(new_stores.collect()))
+}
