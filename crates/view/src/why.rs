@@ -19,14 +19,15 @@ use sim::sorted::SortedMap;
 
 use petgraph::algo::astar;
 use petgraph::graph::{DiGraph, NodeIndex};
-use sim::{Event, EventId, EventKind};
+use sim::{Event, EventId};
 
 pub use path::{Cause, CausePath, CauseRole, DecidedBy};
 pub use question::Question;
 pub use scope::{broken_scope, harmed_scope};
 pub use summary::{WhySummary, past_event_clause};
 
-use crate::words::narration::{EventFailure, Importance, significance};
+use crate::judgement::trouble_left_by;
+use crate::words::narration::{Importance, significance};
 
 /// The events that led to one event, with their causes as edges from effect to cause.
 #[derive(Clone, Debug)]
@@ -72,8 +73,9 @@ impl WhyGraph {
     /// left a dead member behind is among the causes, the chain leads through that bug.
     pub fn chain(&self, events: &[Event]) -> Vec<EventId> {
         // First walk to the bug, if there is one. Otherwise stay at the root event.
-        let is_bug =
-            |node: NodeIndex| leaves_dead_member(&events[event_index(self.graph[node])].kind);
+        let is_bug = |node: NodeIndex| {
+            trouble_left_by(&events[event_index(self.graph[node])].kind).is_some()
+        };
         let mut path = self.cheapest_path(self.root, &is_bug).unwrap_or_else(|| vec![self.root]);
 
         // Continue from the last node. Causes precede their effects, so the graph has no cycle and
@@ -104,12 +106,6 @@ impl WhyGraph {
     pub fn is_empty(&self) -> bool {
         self.graph.edge_count() == 0
     }
-}
-
-/// Whether the event is an unsafe recovery leaving behind a member that it should have removed.
-pub fn leaves_dead_member(kind: &EventKind) -> bool {
-    let failure = significance(kind).failure;
-    failure == Some(EventFailure::LearnerSkipped) || failure == Some(EventFailure::OrphanIgnored)
 }
 
 fn event_index(event: EventId) -> usize {

@@ -15,6 +15,7 @@ mod verdict;
 
 pub use explanation::{
     Cause, Explanation, Harm, LinkTrouble, Priority, Repair, StoreTrouble, Subject, TiflashHarm,
+    trouble_left_by,
 };
 pub use replica_state::{RegionHealth, ReplicaState, region_health};
 pub use setback::{Setback, has_same_faults};
@@ -23,7 +24,7 @@ pub use verdict::{Health, Verdict, health_text, short_reason};
 
 pub(crate) use explanation::{
     command_request, listed_causes, matching_stores, pd_causes, pd_recover_requests,
-    placement_cause, recovery_causes, stage_causes,
+    placement_cause, recovery_causes, setting_cause, stage_causes,
 };
 pub(crate) use placement::{
     are_replicas_coming, can_replace_member, dead_learners, is_being_changed, is_placing_replicas,

@@ -5,7 +5,7 @@ use sim::RegionId;
 use sim::health::{Code, Severity};
 
 use crate::ClusterView;
-use crate::state::cluster_view::{RegionRow, RepairsOff};
+use crate::state::cluster_view::RegionRow;
 
 /// The situation of a *subject*: one Region, or the whole cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -65,8 +65,8 @@ pub enum WaitReason {
     Reports,
     /// PD's operators are changing Regions.
     Operators,
-    /// PD places no replica until the user takes this setting back.
-    Setting(RepairsOff),
+    /// PD places no replica until the user takes a setting back.
+    Setting,
 }
 
 impl Situation {
@@ -171,6 +171,6 @@ fn wait_reason(view: &ClusterView, outage: Option<Outage>) -> Option<WaitReason>
         Some(_) => None,
         // An operator that exists already runs under any setting.
         None if view.pd.is_changing_regions() => Some(WaitReason::Operators),
-        None => view.pd.repairs_off.map(WaitReason::Setting),
+        None => view.pd.repairs_off.map(|_| WaitReason::Setting),
     }
 }

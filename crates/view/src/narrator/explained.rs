@@ -122,7 +122,9 @@ pub(super) fn effect(cause: &Cause, lang: Lang) -> Option<String> {
         Cause::Setting(RepairsOff::LimitZero) => "effect-limit-zero",
         Cause::TooFewStores { .. } | Cause::NoSpareStore(_) => "effect-few-stores",
         Cause::Finding(code) => code.meaning_key(),
-        _ => return None,
+        Cause::PdMembersLost(_) | Cause::PdMembersStopped(_) | Cause::Stage(_) => return None,
+        Cause::Store(..) | Cause::Link(..) => return None,
+        Cause::StoredRegion(_) | Cause::NoLocationLabels { .. } => return None,
     };
     Some(lang.text(key).to_owned())
 }

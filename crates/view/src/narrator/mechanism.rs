@@ -162,7 +162,9 @@ impl Mechanism {
                 Mechanism::Scheduling
             }
             Cause::Finding(Code::RuleUnmet) => Mechanism::Rules,
-            _ => return None,
+            Cause::Store(..) | Cause::Link(..) | Cause::StoredRegion(_) => return None,
+            Cause::TooFewStores { .. } | Cause::NoSpareStore(_) => return None,
+            Cause::NoLocationLabels { .. } | Cause::Stage(_) | Cause::Finding(_) => return None,
         })
     }
 }

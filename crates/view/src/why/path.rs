@@ -4,8 +4,9 @@
 use sim::event::Event;
 use sim::{EventId, EventKind, Millis, ReleaseBehaviors};
 
-use super::{WhyGraph, event_index, leaves_dead_member};
+use super::{WhyGraph, event_index};
 use crate::Lang;
+use crate::judgement::trouble_left_by;
 use crate::words::behavior::{self, BehaviorValueText};
 use crate::words::narration::{Importance, TableNames, describe, significance};
 
@@ -97,15 +98,10 @@ impl CausePath {
             causes.push(describe_cause(step, others.collect()));
         }
         let is_bug =
-            |cause: &&mut Cause| leaves_dead_member(&events[event_index(cause.event)].kind);
+            |cause: &&mut Cause| trouble_left_by(&events[event_index(cause.event)].kind).is_some();
         if let Some(bug) = causes.iter_mut().find(is_bug) {
             bug.role = CauseRole::RootCause;
         }
         CausePath { causes, event_count: graph.len() }
-    }
-
-    /// The bug that the chain leads through, if any.
-    pub fn root_cause(&self) -> Option<&Cause> {
-        self.causes.iter().find(|cause| cause.role == CauseRole::RootCause)
     }
 }

@@ -8,6 +8,7 @@ use sim::{Event, EventKind as E};
 use text::text;
 
 use super::{CausePath, Question, event_index};
+use crate::judgement::{Explanation, StoreTrouble, trouble_left_by};
 use crate::words::clock::format_minutes;
 use crate::words::names::store_hosts;
 use crate::words::narration::{TableNames, describe, describe_blocked_reason};
@@ -45,12 +46,14 @@ impl WhySummary {
                 .unwrap_or_else(|| event_clause(answer, names, lang))
         };
 
-        // If the chain leads through a bug of unsafe recovery, that bug is the root cause: the
-        // recovery ignored a learner that it had destroyed, or skipped one on a failed store.
-        // Otherwise only the chain's last event is named, unless that is the answer itself.
+        // A bug in the chain explains the present only while the explanation blames its store.
+        // Otherwise only the chain's last event is told, unless that is the answer itself.
         let last = chain[chain.len() - 1];
-        let bug = path.root_cause().map(|cause| &events[event_index(cause.event)].kind);
-        let root = if let Some(E::OrphanIgnored { .. }) = bug {
+        let bug =
+            chain.iter().find_map(|event| trouble_left_by(&event.kind)).filter(|(_, store)| {
+                question.is_about_past(view) || !Explanation::store_faults(view, *store).is_empty()
+            });
+        let root = if let Some((StoreTrouble::DeadLearners, _)) = bug {
             text!(lang, "why-root-destroyed-learner")
         } else if bug.is_some() {
             text!(lang, "why-root-failed-learner")

@@ -43,7 +43,7 @@ fn exact_span(ms: u64) -> String {
 }
 
 /// Names one end of some links, such as `TiKV 1 and PD`.
-pub(crate) fn node_names(nodes: &[Node], names: StoreNames<'_>, lang: Lang) -> String {
+fn node_names(nodes: &[Node], names: StoreNames<'_>, lang: Lang) -> String {
     let stores: Vec<StoreId> = nodes
         .iter()
         .filter_map(|node| match node {
@@ -67,6 +67,15 @@ fn route(links: &Links, names: StoreNames<'_>, lang: Lang) -> String {
         text!(lang, "fault-route-between", from, to)
     } else {
         text!(lang, "fault-route", from, to)
+    }
+}
+
+pub(crate) fn cut_clause(links: &Links, names: StoreNames<'_>, lang: Lang) -> String {
+    let [from, to] = [&links.from, &links.to].map(|end| node_names(end, names, lang));
+    if links.both_ways {
+        text!(lang, "cause-cut-off", from, to, count = links.from.len())
+    } else {
+        text!(lang, "cause-cut", from, to)
     }
 }
 

@@ -5,9 +5,10 @@ use sim::EventKind;
 use text::text;
 use view::EntityRef;
 use view::control::actions::entity_name;
+use view::judgement::trouble_left_by;
 use view::scene::dead_learner_stores;
 use view::state::entity::event_subject;
-use view::why::{Question, leaves_dead_member, past_event_clause};
+use view::why::{Question, past_event_clause};
 use view::words::clock::format_minutes;
 use view::words::names::zone_or_store_names;
 use view::words::narration::TableNames;
@@ -148,7 +149,7 @@ impl Narrator<'_> {
             |event: ClusterEvent| past_event_clause(event.in_run(session.run()), &names, lang);
         let event = clause(diverging);
         // A release that avoids a bug has no event for that, and merely goes on with its work.
-        let other_event = if leaves_dead_member(kind) { None } else { instead.map(clause) };
+        let other_event = if trouble_left_by(kind).is_some() { None } else { instead.map(clause) };
         if other_event.as_ref() == Some(&event) {
             return LandmarkWords {
                 headline,

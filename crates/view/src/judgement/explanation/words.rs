@@ -10,7 +10,7 @@ use text::text;
 use super::cause::{Cause, LinkTrouble, StoreTrouble};
 use super::harm::{Harm, TiflashHarm};
 use crate::judgement::situation::{FailingRegions, Outage, OutageKind};
-use crate::words::faults::{delay_clause, message_fault_clause, node_names};
+use crate::words::faults::{cut_clause, delay_clause, message_fault_clause};
 use crate::words::names::{Naming, listed_stores, table_names};
 use crate::{ClusterView, Lang};
 
@@ -95,14 +95,7 @@ impl Cause {
             Cause::Store(trouble, ids) => {
                 lang.format(trouble.key(), &[("stores", &names(ids)), ("count", &ids.len())])
             }
-            Cause::Link(LinkTrouble::Cut, links) => {
-                let [from, to] = [&links.from, &links.to].map(|end| node_names(end, names, lang));
-                if links.both_ways {
-                    text!(lang, "cause-cut-off", from, to, count = links.from.len())
-                } else {
-                    text!(lang, "cause-cut", from, to)
-                }
-            }
+            Cause::Link(LinkTrouble::Cut, links) => cut_clause(links, names, lang),
             Cause::Link(LinkTrouble::Dropped(faults, percent), links) => {
                 message_fault_clause(links, *faults, *percent, names, lang)
             }

@@ -11,8 +11,8 @@ use sim::{
 use text::text;
 
 use super::other_commands;
-use crate::judgement::{Cause, LinkTrouble};
 use crate::state::cluster_view::{StatusInPd, StoreView, TableView, TiupState};
+use crate::words::faults::cut_clause;
 use crate::words::names::{listed_stores, store_name};
 use crate::{ClusterView, Lang};
 
@@ -274,7 +274,7 @@ impl Action {
                 {
                     std::mem::swap(&mut links.from, &mut links.to);
                 }
-                Cause::Link(LinkTrouble::Cut, links).clause(&names, lang)
+                cut_clause(&links, &names, lang)
             }
             Action::Pause(ids) => text!(lang, "done-paused", stores = names(ids)),
             Action::ScaleInByForce(ids) => {

@@ -6,7 +6,7 @@ use text::text;
 
 use super::replicas::has_data;
 use super::{Episode, Mechanism, Statement};
-use crate::judgement::{Cause, WaitReason, moves_replicas};
+use crate::judgement::{Cause, WaitReason, moves_replicas, setting_cause};
 use crate::narrator::explained::{effect, headline_with_cause};
 use crate::state::cluster_view::RegionRow;
 
@@ -65,12 +65,15 @@ impl Episode<'_> {
         sentence: String,
         mechanism: Mechanism,
     ) -> Statement {
-        match self.situation.waits_for {
-            Some(WaitReason::Setting(setting)) => {
-                self.held_back_stage(&Cause::Setting(setting), mechanism)
-            }
-            _ => Statement::under_way(clause, sentence, mechanism),
-        }
+        self.held_back_by_setting(mechanism)
+            .unwrap_or_else(|| Statement::under_way(clause, sentence, mechanism))
+    }
+
+    /// `None` unless a setting is all that keeps PD from going on.
+    pub(super) fn held_back_by_setting(&self, mechanism: Mechanism) -> Option<Statement> {
+        let cause = setting_cause(self.view)?;
+        let is_awaited = self.situation.waits_for == Some(WaitReason::Setting);
+        is_awaited.then(|| self.held_back_stage(&cause, mechanism))
     }
 
     /// Says what was done, and which `cause` keeps PD from going on. The headline names the cause,

@@ -8,9 +8,7 @@ use text::text;
 use super::pd_work::WorkClauses;
 use super::replicas::has_member_on;
 use super::{Episode, Mechanism, Statement};
-use crate::judgement::{
-    Cause, Health, WaitReason, can_replace_member, is_placing_replicas, placement_cause,
-};
+use crate::judgement::{Health, can_replace_member, is_placing_replicas, placement_cause};
 use crate::state::cluster_view::{RegionRow, StatusInPd, StoreView};
 use crate::why::Question;
 
@@ -27,9 +25,9 @@ pub(super) fn scale_out_stage(episode: &Episode<'_>, stores: &[StoreId]) -> Opti
     let members = rows.iter().flat_map(|row| view.matrix.members(row));
     let replicas = members.filter(|(_, store)| stores.contains(&store.id)).count();
     if replicas == 0
-        && let Some(WaitReason::Setting(setting)) = episode.situation.waits_for
+        && let Some(stage) = episode.held_back_by_setting(Mechanism::Balance)
     {
-        return Some(episode.held_back_stage(&Cause::Setting(setting), Mechanism::Balance));
+        return Some(stage);
     }
 
     let names = episode.store_names(stores);
