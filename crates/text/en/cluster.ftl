@@ -338,6 +338,7 @@ command-delete-member = Delete a PD member by its name
 command-delete-member-id = Delete a PD member by its ID
 command-health = Show which PD members respond
 command-lose-pd-leader = Let the PD leader lose its lease
+command-lose-machine = Lose the machine for good, with every store on it
 command-lose-pd-disks = Lose the disks of all PD members
 command-force-new-cluster = Start a new PD cluster from one member
 command-force-new-cluster-on = Start a new PD cluster from the member on this host
@@ -538,7 +539,8 @@ actions = Actions
 # Why an action makes no sense
 idle-store-stopped = The process is not running
 idle-store-running = The process is running
-idle-all-running = All stores are running
+idle-machine-lost = The machine is gone for good
+idle-all-running = No stopped store can be started
 idle-store-unknown = PD has no record of the store
 idle-store-not-up = The store is not Up
 idle-store-not-offline = The store is not Offline
@@ -575,6 +577,10 @@ store-started = Started store { $stores }
 store-added = Store added: { $stores } ({ $engine })
 store-paused = Paused store { $stores }
 store-resumed = Resumed store { $stores }
+machines-lost = { $count ->
+    [one] The machine of store { $stores } was lost
+   *[other] The machines of stores { $stores } were lost
+}
 disk-lost = Store { $store } lost its disk
 disk-slow = Disk writes on store { $store } take { $span }
 disk-normal = Disk writes on store { $store } are back to normal

@@ -6,6 +6,11 @@
 done-stopped = { $stores } stopped
 done-down = PD has marked { $stores } as Down
 done-zone-failed = { $kind } { $zone } failed
+done-zone-lost = { $kind } { $zone } is gone for good
+done-lost-for-good = { $count ->
+    [one] { $stores } is gone for good
+   *[other] { $stores } are gone for good
+}
 done-lost-disk = { $store } lost its disk
 done-isolated = { $store } is cut off
 done-muted = no store hears { $store } any more
@@ -370,6 +375,7 @@ episode-still-has = { $done }: Region { $region } still has { $working } of { $t
 episode-writes-go-on = { $done }: writes go on, with { $working } of { $total } voters
 episode-majority-left = That is a majority, so writes go on. PD tries to replace a store only after a long silence.
 episode-majority-left-noticed = That is a majority, so writes go on. PD lists { $stores } as Disconnected, and tries to replace replicas only much later.
+episode-machines-gone = That is a majority, so writes go on. But the lost replicas never return, and PD has to build new ones on other stores.
 episode-data-gone = That is a majority, so writes go on. But the data on that disk is gone, and the store cannot start as it was.
 episode-falls-behind = That is a majority, so writes go on. The store that is out of reach gets none of them, and falls behind.
 episode-no-vote = The replicas there are learners. They have no vote, so writes do not wait for them.

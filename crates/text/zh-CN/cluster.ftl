@@ -327,6 +327,7 @@ command-delete-member = 按名称删除 PD 成员
 command-delete-member-id = 按 ID 删除 PD 成员
 command-health = 查看各 PD 成员是否健康
 command-lose-pd-leader = 让 PD leader 失去租约
+command-lose-machine = 永久失去所在的机器及其上的所有 store
 command-lose-pd-disks = 丢失所有 PD 成员的磁盘
 command-force-new-cluster = 由单个成员强制启动新的 PD 集群
 command-force-new-cluster-on = 由这台主机上的成员强制启动新的 PD 集群
@@ -526,7 +527,8 @@ actions = 操作
 # Why an action makes no sense
 idle-store-stopped = 进程未运行
 idle-store-running = 进程正在运行
-idle-all-running = 所有 store 都在运行
+idle-machine-lost = 机器已永久丢失
+idle-all-running = 没有可以启动的已停止 store
 idle-store-unknown = PD 中没有该 store 的记录
 idle-store-not-up = 该 store 不是 Up 状态
 idle-store-not-offline = 该 store 不是 Offline 状态
@@ -563,6 +565,9 @@ store-started = store 启动：{ $stores }
 store-added = 新增 store { $stores }（{ $engine }）
 store-paused = store 暂停：{ $stores }
 store-resumed = store 恢复运行：{ $stores }
+machines-lost = { $count ->
+   *[other] store { $stores } 所在的机器永久失联
+}
 disk-lost = store { $store } 的磁盘丢失
 disk-slow = store { $store } 的磁盘写入耗时 { $span }
 disk-normal = store { $store } 的磁盘写入恢复正常

@@ -6,6 +6,10 @@
 done-stopped = { $stores } 已停止
 done-down = PD 已把 { $stores } 标记为 Down
 done-zone-failed = { $kind } { $zone } 发生故障
+done-zone-lost = { $kind } { $zone } 已永久丢失
+done-lost-for-good = { $count ->
+   *[other] { $stores } 已永久丢失
+}
 done-lost-disk = { $store } 的磁盘已丢失
 done-isolated = { $store } 已被隔离
 done-muted = 其他 store 都收不到 { $store } 的消息了
@@ -332,6 +336,7 @@ episode-still-has = { $done }：Region { $region } 的 { $total } 个 Voter 还�
 episode-writes-go-on = { $done }：{ $total } 个 Voter 还剩 { $working } 个，写入继续
 episode-majority-left = 剩下的仍是多数派，所以写入继续。store 长时间没有响应，PD 才会尝试替换它。
 episode-majority-left-noticed = 剩下的仍是多数派，所以写入继续。PD 把 { $stores } 列为 Disconnected，但要等很久才会尝试补副本。
+episode-machines-gone = 剩下的仍是多数派，所以写入继续。但丢失的副本不会再回来，PD 必须在其他 store 上重建它们。
 episode-data-gone = 剩下的仍是多数派，所以写入继续。但那块磁盘上的数据已丢失，这个 store 无法按原样启动。
 episode-falls-behind = 剩下的仍是多数派，所以写入继续。联系不上的 store 收不到这些写入，会逐渐落后。
 episode-no-vote = 那里的副本是 Learner，没有投票权，所以写入不需要等待它们。

@@ -26,6 +26,7 @@ pub struct StoreFacts<'a> {
     pub zone: &'a str,
     pub address: &'a str,
     pub is_running: bool,
+    pub has_lost_machine: bool,
     /// Its status in PD; `None` where PD has no record of it.
     pub status: Option<StoreStatus>,
 }
@@ -95,9 +96,10 @@ impl ClusterFacts<'_> {
         non_empty(failed.map(|store| store.id))
     }
 
-    /// The stores whose process does not run, if there are any.
+    /// The stores whose process does not run and whose machine is left, if there are any.
     pub(crate) fn stopped_stores(&self) -> Option<Vec<StoreId>> {
-        let stopped = self.stores.iter().filter(|store| !store.is_running);
+        let stopped =
+            self.stores.iter().filter(|store| !store.is_running && !store.has_lost_machine);
         non_empty(stopped.map(|store| store.id))
     }
 }

@@ -24,6 +24,14 @@ pub(crate) fn stopped(ctx: &MenuContext<'_>) -> Reason {
     unless(ctx.store.is_some_and(|store| !store.is_running), "idle-store-running")
 }
 
+pub(crate) fn has_machine(ctx: &MenuContext<'_>) -> Reason {
+    unless(ctx.store.is_some_and(|store| !store.has_lost_machine), "idle-machine-lost")
+}
+
+pub(crate) fn startable(ctx: &MenuContext<'_>) -> Reason {
+    stopped(ctx).or_else(|| has_machine(ctx))
+}
+
 pub(crate) fn some_stopped(ctx: &MenuContext<'_>) -> Reason {
     unless(ctx.cluster.stopped_stores().is_some(), "idle-all-running")
 }

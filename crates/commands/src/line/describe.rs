@@ -70,6 +70,9 @@ fn quote_command(command: &Command, lang: Lang) -> String {
 fn describe_machine_command(command: &MachineCommand, naming: Naming<'_>) -> String {
     match command {
         MachineCommand::Restart(stores) => text!(naming, "store-restarted", stores = List(stores)),
+        MachineCommand::Lose(stores) => {
+            text!(naming, "machines-lost", stores = List(stores), count = stores.len())
+        }
         MachineCommand::Pause(stores) => text!(naming, "store-paused", stores = List(stores)),
         MachineCommand::Resume(stores) => text!(naming, "store-resumed", stores = List(stores)),
         MachineCommand::PauseApply(store) => text!(naming, "apply-paused", store),

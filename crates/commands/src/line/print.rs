@@ -83,6 +83,7 @@ pub(crate) fn machine_line(command: &MachineCommand, path: Option<&str>) -> Stri
     let directory = |store: StoreId| path.map_or_else(|| data_dir(store), str::to_owned);
     match command {
         MachineCommand::Restart(stores) => format!("restart store {}", List(stores)),
+        MachineCommand::Lose(stores) => format!("lose machine of {}", List(stores)),
         MachineCommand::Pause(stores) => format!("pause store {}", List(stores)),
         MachineCommand::Resume(stores) => format!("resume store {}", List(stores)),
         MachineCommand::PauseApply(store) => format!("pause apply of {store}"),

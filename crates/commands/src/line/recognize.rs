@@ -84,6 +84,7 @@ fn command_key(command: &Command) -> Option<&'static str> {
 fn machine_key(command: &MachineCommand) -> Option<&'static str> {
     Some(match command {
         MachineCommand::Restart(_) => "command-restart-store",
+        MachineCommand::Lose(_) => "command-lose-machine",
         MachineCommand::Pause(_) => "command-pause-store",
         MachineCommand::Resume(_) => "command-resume-store",
         MachineCommand::PauseApply(_) => "command-pause-apply",

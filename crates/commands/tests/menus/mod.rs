@@ -16,6 +16,7 @@ fn edited_lines() -> Vec<String> {
         zone: "z1",
         address: "tikv:20160",
         is_running: true,
+        has_lost_machine: false,
         status: Some(StoreStatus::Up),
     };
     let peer = |id| Peer { id: PeerId(id), store: StoreId(id), role: PeerRole::Voter };

@@ -55,6 +55,7 @@ fn faults() -> Vec<Command> {
     let (region, store) = (RegionId(52973), StoreId(503));
     vec![
         Command::Machine(MachineCommand::Restart(stores(&[5, 6]))),
+        Command::Machine(MachineCommand::Lose(stores(&[5, 6]))),
         Command::Machine(MachineCommand::Pause(stores(&[5, 6]))),
         Command::Machine(MachineCommand::Resume(stores(&[5]))),
         Command::Machine(MachineCommand::PauseApply(store)),

@@ -58,6 +58,7 @@ fn in_machine_command(command: &MachineCommand, id: StoreId) -> bool {
         | MachineCommand::RecreateRegion { store, .. }
         | MachineCommand::Tombstone { store, .. } => *store == id,
         MachineCommand::Restart(stores)
+        | MachineCommand::Lose(stores)
         | MachineCommand::Pause(stores)
         | MachineCommand::Resume(stores)
         | MachineCommand::MountDisks(stores) => stores.contains(&id),

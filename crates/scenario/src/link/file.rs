@@ -163,6 +163,14 @@ pub(super) fn has_screen(text: &str) -> bool {
     run_section_lines(text).any(|line| matches!(line.split_whitespace().next(), Some(VIEW | THEN)))
 }
 
+/// Whether a scenario or a run has the command `lose machine of`.
+pub(super) fn loses_machine(text: &str) -> bool {
+    text.lines().any(|line| {
+        let words: Vec<&str> = line.split_whitespace().collect();
+        words.windows(3).any(|phrase| phrase == ["lose", "machine", "of"])
+    })
+}
+
 fn run_section_lines(text: &str) -> impl Iterator<Item = &str> {
     text.lines().skip_while(|line| line.trim_end() != RUN)
 }

@@ -78,6 +78,7 @@ impl Cluster {
     pub(super) fn check_machine_command(&self, command: &MachineCommand) -> Result<(), Refusal> {
         match command {
             MachineCommand::Restart(stores) => self.check_stop(stores),
+            MachineCommand::Lose(stores) => self.check_lose_machines(stores),
             MachineCommand::Pause(stores) | MachineCommand::Resume(stores) => {
                 let is_pause = matches!(command, MachineCommand::Pause(_));
                 self.check_pause(stores, is_pause)
@@ -142,6 +143,7 @@ impl Cluster {
     pub(super) fn execute_machine_command(&mut self, command: &MachineCommand, cause: EventId) {
         match command {
             MachineCommand::Restart(stores) => self.restart_stores(stores, cause),
+            MachineCommand::Lose(stores) => self.lose_machines(stores, cause),
             MachineCommand::Pause(stores) => {
                 stores.iter().for_each(|store| self.pause_store(*store, cause));
             }

@@ -94,13 +94,16 @@ impl Cluster {
             HostSelector::Exec(nodes) => nodes,
         };
 
-        // Every host that the command names has to exist, and must not be that of a lost PD node.
+        // Every host that the command names has to exist, and must not be lost.
         let members = self.pd.members();
         let is_gone = |node| !members.is_reachable(node) || members.lost().any(|lost| lost == node);
         let (names, _roles) = selector.filters();
         for name in names {
             if self.pd_member_on(host_of(name)).is_some_and(is_gone) {
                 return Err(HostError::Unreachable(name.clone()).into());
+            }
+            if matches!(selected, HostSelector::Ssh(_)) {
+                self.check_machine_exists(name)?;
             }
             if hosts.iter().all(|host| host.name != self.machine_of(name)) {
                 return Err(HostError::Unknown(name.clone()).into());
@@ -316,6 +319,7 @@ impl Cluster {
     /// Checks that a store's disk can be unmounted: it is still its own, and no process uses it.
     pub(super) fn check_unmount(&self, id: StoreId) -> Result<(), Refusal> {
         let store = self.require_store(id)?;
+        self.check_machine_exists(&store.meta().address)?;
         if let Some(by) = store.replaced_by() {
             return Err(StartError::Replaced { store: id, by }.into());
         }

@@ -19,6 +19,7 @@ mod history;
 mod hosts;
 pub mod invariants;
 mod leaderless;
+mod lost_machines;
 mod message_replay;
 pub mod monitor;
 mod names;
@@ -809,7 +810,8 @@ impl Cluster {
         let is_failure = matches!(
             self.events()[index as usize].kind,
             EventKind::Commanded(
-                Command::StopStores(_) | Command::Machine(MachineCommand::Restart(_))
+                Command::StopStores(_)
+                    | Command::Machine(MachineCommand::Restart(_) | MachineCommand::Lose(_))
             )
         );
         if is_failure { StopKind::Abrupt } else { StopKind::Signal }

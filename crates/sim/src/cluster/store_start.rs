@@ -24,6 +24,7 @@ impl Cluster {
             if let Some(by) = store.replaced_by() {
                 return Err(StartError::Replaced { store: *id, by }.into());
             }
+            self.check_machine_exists(&store.meta().address)?;
 
             let mut meta = store.meta().clone();
             // A store's ID is kept on its disk, so on an empty one it registers under a new ID.
@@ -53,6 +54,7 @@ impl Cluster {
         if self.stores.contains_key(&meta.id) || self.pd.stores().contains_key(&meta.id) {
             return Err(StartError::Exists(meta.id).into());
         }
+        self.check_machine_exists(&meta.address)?;
         // A store that cannot reach PD is not refused: it starts, and waits.
         if self.reaches_pd(meta.id) {
             self.check_register(meta)?;

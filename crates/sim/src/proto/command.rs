@@ -529,6 +529,9 @@ pub struct RecoveryOptions {
 pub enum MachineCommand {
     /// Stops the processes and starts them again at once, with empty caches.
     Restart(Vec<StoreId>),
+    /// `lose machine of …`: the machines of these stores are gone for good, with every store on
+    /// them. Nothing starts there again, and neither SSH nor TiUP reaches them.
+    Lose(Vec<StoreId>),
     /// `pause store …`: the processes stall, as after SIGSTOP. Incoming messages are queued until
     /// they resume.
     Pause(Vec<StoreId>),

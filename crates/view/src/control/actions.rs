@@ -172,6 +172,7 @@ fn store_facts(store: &StoreView) -> StoreFacts<'_> {
         zone: &store.zone,
         address: &store.address,
         is_running: store.process == ProcessState::Running,
+        has_lost_machine: store.has_lost_machine,
         status: match store.pd_status {
             StatusInPd::Known(status) => Some(status),
             StatusInPd::Unknown => None,

@@ -11,6 +11,7 @@ use text::text;
 
 use super::allowed::{ActionKind, AllowedActions};
 use super::groups::{fail_group, fail_groups_of, start_group};
+use super::lose_for_good::lose_for_good;
 use super::quick_action::{
     self, QuickAction, command_request, matching_stores, tiflash_store_count,
 };
@@ -80,7 +81,7 @@ pub fn range_actions(
 }
 
 /// The actions for a group of stores, such as a zone or a merged card: stop those that are running,
-/// start those that are stopped, and cut the group off or restore its links.
+/// start those that are stopped, cut the group off or restore its links, and lose it for good.
 pub fn store_group_actions(
     view: &ClusterView,
     ids: &[StoreId],
@@ -101,9 +102,9 @@ pub fn store_group_actions(
             None => quick_action::stop_stores(view, running, lang),
         });
     }
-    if let Some(stopped) =
-        matching_stores(view, |store| ids.contains(&store.id) && store.can_return())
-    {
+    if let Some(stopped) = matching_stores(view, |store| {
+        ids.contains(&store.id) && store.can_return() && !store.has_lost_machine
+    }) {
         actions.push(match whole_group {
             Some(group) => start_group(view, group, stopped, lang),
             None => quick_action::start_stores(view, stopped, lang),
@@ -116,6 +117,7 @@ pub fn store_group_actions(
         if view.matrix.stores.iter().any(|store| ids.contains(&store.id) && !store.is_stopped()) {
             actions.push(isolate_stores(view, ids, lang));
         }
+        actions.push(lose_for_good(view, ids, whole_group, lang));
     }
     actions
 }
@@ -165,8 +167,11 @@ fn store_actions(view: &ClusterView, id: StoreId, lang: Lang) -> Vec<QuickAction
         action.disabled_if(store.is_stopped(), lang.text("disabled-store-stopped"))
     };
     let has_left = store.is_stopped() && !store.can_return();
-    let unless_gone =
-        |action: QuickAction| action.disabled_if(has_left, lang.text("disabled-store-gone"));
+    let unless_gone = |action: QuickAction| {
+        action
+            .disabled_if(store.has_lost_machine, lang.text("disabled-machine-lost"))
+            .disabled_if(has_left, lang.text("disabled-store-gone"))
+    };
 
     let mut actions = Vec::new();
     actions.extend(quick_action::toggle_stores(view, &[id], lang).map(unless_gone));
@@ -177,6 +182,7 @@ fn store_actions(view: &ClusterView, id: StoreId, lang: Lang) -> Vec<QuickAction
     }
     actions.push(if_running(isolate_stores(view, &[id], lang)));
     actions.push(unless_gone(lose_disk(store, lang)));
+    actions.push(unless_gone(lose_for_good(view, &[id], None, lang)));
     actions.push(scale_in_step(store, lang));
     actions.push(if_running(fill_or_free_disk(store, lang)));
     actions

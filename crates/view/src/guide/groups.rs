@@ -5,7 +5,7 @@ use text::text;
 
 use super::allowed::ActionKind;
 use super::quick_action::{QuickAction, command_request, matching_stores, start_stores};
-use crate::state::cluster_view::{MemberRole, StoreView};
+use crate::state::cluster_view::StoreView;
 use crate::state::groups::Group;
 use crate::words::names::group_kind;
 use crate::{ClusterView, Lang};
@@ -41,7 +41,7 @@ pub(super) fn start_group(
     lang: Lang,
 ) -> QuickAction {
     let mut action = start_stores(view, stores, lang);
-    let stopped = view.pd.members.iter().filter(|member| member.role == MemberRole::Stopped);
+    let stopped = view.pd.members.iter().filter(|member| member.can_start);
     let member_ids: Vec<_> =
         stopped.filter(|member| member.groups.contains(group)).map(|member| member.id).collect();
     if !member_ids.is_empty() {

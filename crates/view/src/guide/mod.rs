@@ -12,6 +12,7 @@ mod awaited;
 mod bar;
 mod click_target;
 mod groups;
+mod lose_for_good;
 mod quick_action;
 mod cures;
 mod context_menu;

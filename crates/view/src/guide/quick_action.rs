@@ -132,10 +132,10 @@ pub fn continues_action(before: &Request, next: &Request) -> bool {
 /// same command for several targets.
 fn continues_commands(before: &Command, next: &Command) -> bool {
     use Command::{Delay, Heal, LoseDisk, Machine, Pd, StartStores, StopStores};
-    use MachineCommand::{FillDisk, MountDisks, ResizeDisk};
+    use MachineCommand::{FillDisk, Lose, MountDisks, ResizeDisk};
     use PdCommand::{
-        CancelDeleteStore, DeleteStore, ForceNewPdCluster, RebuildPd, RecoverPd,
-        RemoveFailedStores, RemoveTombstone, StartMembers, StartPd, StopMembers, StopPd,
+        CancelDeleteStore, DeleteStore, ForceNewPdCluster, LoseMemberMachines, RebuildPd,
+        RecoverPd, RemoveFailedStores, RemoveTombstone, StartMembers, StartPd, StopMembers, StopPd,
     };
     let removes_peer = |command: &Command| {
         matches!(command, Pd(PdCommand::AddOperator(AddOperator::RemovePeer { .. })))
@@ -152,6 +152,7 @@ fn continues_commands(before: &Command, next: &Command) -> bool {
         (StopStores(_), LoseDisk(_) | Pd(StopMembers(_) | RecoverPd))
             | (Pd(RecoverPd | RebuildPd { .. }), Pd(StopPd))
             | (StartStores(_), Pd(StartMembers(_)))
+            | (Machine(Lose(_)), Pd(LoseMemberMachines(_)))
             | (Pd(StopPd), Pd(StartPd))
             | (Heal(_), Delay { .. })
             | (Pd(StopMembers(_)), Pd(ForceNewPdCluster))

@@ -46,6 +46,7 @@ fn process_block(cluster: &Cluster, store: &Store, lang: Lang) -> InspectorBlock
     let (state_key, tone) = match (store.is_running(), cluster.is_paused(id)) {
         (true, true) => ("inspect-stalled", Tone::Bad),
         (true, false) => ("inspect-running", Tone::Good),
+        (false, _) if store.has_lost_machine() => ("inspect-machine-lost", Tone::Bad),
         (false, _) if store.has_lost_disk() => ("inspect-disk-lost", Tone::Bad),
         (false, _) => ("inspect-stopped", Tone::Bad),
     };

@@ -85,6 +85,8 @@ fn store_summary(cluster: &Cluster, view: &ClusterView, id: StoreId, lang: Lang)
 
     let process = lang.text(if store.waits_for_pd() {
         "summary-store-waits"
+    } else if store.has_lost_machine {
+        "summary-store-lost-machine"
     } else if store.is_stopped() && store.has_lost_disk {
         "summary-store-lost-disk"
     } else if store.is_stopped() {
@@ -113,7 +115,8 @@ fn store_summary(cluster: &Cluster, view: &ClusterView, id: StoreId, lang: Lang)
     // addresses, so those are left to the table.
     let mut badges = badges_of(view, id);
     badges.retain(|badge| {
-        !matches!(badge, FaultBadge::PdStatus(_) | FaultBadge::DiskLost | FaultBadge::NoAddress(_))
+        use FaultBadge::{DiskLost, MachineLost, NoAddress, PdStatus};
+        !matches!(badge, PdStatus(_) | MachineLost | DiskLost | NoAddress(_))
     });
     if !badges.is_empty() {
         let hosts = store_hosts(view);

@@ -22,6 +22,7 @@ use crate::words::names::Naming;
 /// A fault of a store, the worst first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum FaultBadge {
+    MachineLost,
     DiskLost,
     /// It is on the smaller side of a partition.
     CutOff,
@@ -54,7 +55,8 @@ impl FaultBadge {
     /// Red for a fault that stops the store's work, and amber for the other faults.
     pub fn grade(self) -> Grade {
         match self {
-            FaultBadge::DiskLost
+            FaultBadge::MachineLost
+            | FaultBadge::DiskLost
             | FaultBadge::CutOff
             | FaultBadge::DiskFull
             | FaultBadge::Machine(
@@ -200,6 +202,10 @@ fn has_labeled_arc(
 
 /// The badges for a store's own faults, as opposed to those of its links.
 fn machine_badges(store: &StoreView, view: &ClusterView, scene: &Scene) -> Vec<FaultBadge> {
+    // No other fault of a lost machine matters any more.
+    if store.has_lost_machine {
+        return vec![FaultBadge::MachineLost];
+    }
     let mut badges = Vec::new();
     // A lost disk no longer matters once PD has removed the store.
     if store.has_lost_disk && !store.is_gone() {
@@ -301,6 +307,9 @@ fn partitions(matrix: &ReplicaMatrix) -> Vec<usize> {
 pub fn fault_badge(badge: FaultBadge, naming: Naming<'_>) -> Vec<String> {
     let lang = naming.lang;
     match badge {
+        FaultBadge::MachineLost => {
+            texts(&["picture-machine-lost", "picture-machine-lost-short"], lang)
+        }
         FaultBadge::DiskLost => texts(&["picture-disk-lost", "picture-disk-lost-short"], lang),
         FaultBadge::CutOff => texts(&["picture-cut-off", "picture-cut-off-short"], lang),
         FaultBadge::DiskFull => texts(&["picture-disk-full", "picture-disk-full-short"], lang),

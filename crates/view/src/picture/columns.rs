@@ -123,6 +123,11 @@ impl Column {
         self.presence == Presence::Deployed && !self.is_running
     }
 
+    /// Whether the card has a store whose machine is gone. No switch could start it.
+    pub fn has_lost_machine(&self) -> bool {
+        self.badges.contains(&FaultBadge::MachineLost)
+    }
+
     /// `TiKV 5` for one store, and `TiKV 1,2`, `TiKV ×4` or `×4` for several. If the picture names
     /// stores by their hosts, this is the host: `tikv-5`. The store's ID follows unless the host
     /// ends with it: `tikv-6 (2001)`. A host that does not tell the engine follows the usual name:

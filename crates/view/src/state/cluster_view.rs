@@ -149,6 +149,8 @@ pub struct StoreView {
     pub address: String,
     pub process: ProcessState,
     pub has_lost_disk: bool,
+    /// Whether its machine is gone for good. Then its disk is lost too.
+    pub has_lost_machine: bool,
     /// Whether TiUP has pruned or destroyed its node, so that there is no process to start.
     pub is_destroyed: bool,
     /// Whether an unsafe recovery has gone on without it. Its old data could split the cluster.

@@ -44,6 +44,7 @@ const FAULT_KINDS: &[FaultKind] = &[
         STORES,
         &["lost its disk", "lost their disks"],
     ),
+    kind("lose machine of", "lose machine of TARGET", STORES, &["for good"]),
     kind("unmount disk of", "stop store TARGET; unmount disk of TARGET", STORES, &["mounted"]),
     kind("fill disk of", "fill disk of TARGET", STORES, &["full", "low on"]),
     kind("resize disk of", "resize disk of TARGET to 1GiB", STORES, &["full", "low on"]),

@@ -1,4 +1,4 @@
-//! Stores as machines: they join, stop, start, stall, and lose their disks.
+//! Stores as machines: they join, stop, start, stall, and lose their disks or machines.
 
 use sim::command::MachineCommand;
 use sim::sorted::SortedMap;
@@ -26,6 +26,8 @@ pub(crate) const SYNTAX: &[Syntax] = &[
         |words| ok_command(Command::AddStores(parse_add_stores(words)?))),
     other("lose disk of", "STORE", "command-lose-disk",
         |words| ok_command(Command::LoseDisk(parse_store(words)?))),
+    other("lose machine of", "STORE,…", "command-lose-machine",
+        |words| ok_machine(MachineCommand::Lose(parse_stores(words)?))),
     other("unmount disk of", "STORE", "command-unmount-disk",
         |words| ok_machine(MachineCommand::UnmountDisk(parse_store(words)?))),
     other("mount disk of", "STORE,…", "command-mount-disk",
@@ -71,7 +73,7 @@ pub(crate) const SYNTAX: &[Syntax] = &[
 pub(crate) const OFFERS: &[MenuItemSpec] = &[
     offer(&[MenuKind::Store], Process, "command-stop-store", when::running,
         |ctx| run(Command::StopStores(vec![ctx.store()?]))),
-    offer(&[MenuKind::Store], Process, "command-start-store", when::stopped,
+    offer(&[MenuKind::Store], Process, "command-start-store", when::startable,
         |ctx| run(Command::StartStores(vec![ctx.store()?]))),
     offer(&[MenuKind::Store], Process, "command-restart-store", when::running,
         |ctx| run(Command::Machine(MachineCommand::Restart(vec![ctx.store()?])))),
@@ -107,6 +109,8 @@ pub(crate) const OFFERS: &[MenuItemSpec] = &[
         |ctx| run(Command::Machine(MachineCommand::MountDisks(vec![ctx.store()?])))),
     offer(&[MenuKind::Store], Process, "command-lose-disk", when::stopped,
         |ctx| run(Command::LoseDisk(ctx.store()?))).dangerous(),
+    offer(&[MenuKind::Store], Process, "command-lose-machine", when::has_machine,
+        |ctx| run(Command::Machine(MachineCommand::Lose(vec![ctx.store()?])))).dangerous(),
     offer(&[MenuKind::Cluster], Process, "menu-add-tikv-in-zone", when::always, |ctx| {
         let zone = ctx.cluster.stores.iter().find(|store| !store.zone.is_empty())?.zone;
         new_store(ctx, Engine::TiKv, Some(zone))

@@ -443,7 +443,7 @@ pub(crate) fn add_store_button(pen: &mut Pen<'_>, column: &Column, area: Area) {
 pub(crate) fn draw_switch(pen: &mut Pen<'_>, column: &Column, (x, y): Point, click_span: Span) {
     // A store that a real cluster has removed cannot be switched on again.
     let is_removed = pen.picture.is_from_files && !store_labels::can_return(column);
-    if is_removed || !pen.picture.scene.has_switches {
+    if is_removed || column.has_lost_machine() || !pen.picture.scene.has_switches {
         return;
     }
 
@@ -517,7 +517,7 @@ fn draw_fault_badge(pen: &mut Pen<'_>, column: &Column, card: Span) {
 /// Draws a gauge of how full a store's disk is, with the percentage below it.
 fn draw_disk(pen: &mut Pen<'_>, column_index: usize, card: Span) {
     let column = &pen.panel.columns[column_index];
-    let has_lost_disk = column.badges.contains(&FaultBadge::DiskLost);
+    let has_lost_disk = column.badges.contains(&FaultBadge::DiskLost) || column.has_lost_machine();
     if !pen.picture.scene.layers.has(Layer::Disks) || has_lost_disk {
         return;
     }

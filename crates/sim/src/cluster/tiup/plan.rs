@@ -17,7 +17,8 @@ use crate::proto::command::{Command, PdCommand};
 use crate::proto::config_error::{ConfigError, Unsupported};
 use crate::proto::refusal::Refusal;
 use crate::proto::tiup::{
-    NewNode, NodeSelector, Rolling, TiupAction, TiupCommand, TiupError, TiupRole, is_whole_pd,
+    NewNode, NodeSelector, Rolling, TiupAction, TiupCommand, TiupError, TiupRole, host_and_port,
+    is_whole_pd,
 };
 
 /// Each running job holds steps for every store, so their number is limited.
@@ -357,6 +358,10 @@ impl Cluster {
                     address.clone(),
                 )
                 .into());
+            }
+            if self.is_machine_lost(address) {
+                let (host, _port) = host_and_port(address);
+                return Err(TiupError::Unreachable(host.to_owned()).into());
             }
             used_addresses.push(address);
         }

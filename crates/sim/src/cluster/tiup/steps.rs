@@ -230,8 +230,12 @@ impl Cluster {
 
     /// Checks that TiUP reaches the machines of these stores. It runs next to PD.
     pub(in crate::cluster) fn check_ssh_reachable(&self, ids: &[StoreId]) -> Result<(), Refusal> {
-        match ids.iter().find(|id| !self.ctx.network.is_open_both_ways(**id, Node::Pd)) {
-            Some(cut_off) => Err(TiupError::Unreachable(self.host_name(*cut_off)).into()),
+        let is_reached = |id: StoreId| {
+            !self.current_store(id).has_lost_machine()
+                && self.ctx.network.is_open_both_ways(id, Node::Pd)
+        };
+        match ids.iter().find(|id| !is_reached(**id)) {
+            Some(unreached) => Err(TiupError::Unreachable(self.host_name(*unreached)).into()),
             None => Ok(()),
         }
     }

@@ -82,6 +82,7 @@ pub struct Store {
     /// Set while a started process has not reached PD yet: the event that began the wait.
     pub(crate) waiting_for_pd: Option<EventId>,
     disk_lost: bool,
+    machine_lost: bool,
     /// The disk is not mounted, so the data directory is an empty one on the root disk.
     pub(crate) unmounted: bool,
     /// The new store id that the machine got when it started on an empty disk.
@@ -145,6 +146,7 @@ impl Store {
             running: false,
             waiting_for_pd: None,
             disk_lost: false,
+            machine_lost: false,
             unmounted: false,
             replaced_by: None,
             peers: SortedMap::new(),
@@ -345,6 +347,17 @@ impl Store {
         self.tombstones.clear();
         self.disk_lost = true;
         self.unmounted = false;
+    }
+
+    /// Records that the machine is gone, after its disk.
+    pub(crate) fn lose_machine(&mut self) {
+        assert!(self.disk_lost, "store {} still has its disk", self.id());
+        self.machine_lost = true;
+    }
+
+    /// Whether its machine is gone: nothing can start there again, even under another id.
+    pub fn has_lost_machine(&self) -> bool {
+        self.machine_lost
     }
 
     /// Records that the machine has started on an empty disk and registered as `store`.
@@ -684,7 +697,8 @@ impl Store {
         let process = u64::from(self.waits_for_pd()) << 1 | u64::from(self.running);
         fold(process << 32 | self.incarnation);
         let disk = u64::from(self.disk_lost) << 63 | u64::from(self.unmounted) << 62;
-        fold(disk | self.replaced_by.map_or(0, |store| store.0));
+        let machine = u64::from(self.machine_lost) << 61;
+        fold(disk | machine | self.replaced_by.map_or(0, |store| store.0));
 
         for peer in self.peers() {
             fold(peer.region_id().0);

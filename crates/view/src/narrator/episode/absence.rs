@@ -214,6 +214,7 @@ fn fewer_voters_stage(
     let sentence = match episode.action {
         _ if total == 1 => text!(lang, "episode-commits-alone"),
         Action::LoseDisk(_) | Action::ScaleInByForce(_) => text!(lang, "episode-data-gone"),
+        Action::LoseMachines(_) => text!(lang, "episode-machines-gone"),
         Action::Isolate(..) | Action::Pause(_) => text!(lang, "episode-falls-behind"),
         // While PD's bar still says "Up" of one of the stores, this would seem to contradict it.
         _ if episode.stores(stores).into_iter().all(is_disconnected) => {
@@ -251,7 +252,8 @@ fn learners_stage(episode: &Episode<'_>, affected: &[&RegionRow]) -> Statement {
 /// Only a leader that is awake checks its quorum.
 pub(super) fn with_hibernated_leaders(episode: &Episode<'_>, stage: Statement) -> Statement {
     let Episode { view, lang, .. } = *episode;
-    let is_failure = matches!(episode.action, Action::Stop(_) | Action::Isolate(..));
+    let is_failure =
+        matches!(episode.action, Action::Stop(_) | Action::LoseMachines(_) | Action::Isolate(..));
     if !is_failure || episode.elapsed_ms() < STEP_DOWN_MS || view.is_recovering() {
         return stage;
     }

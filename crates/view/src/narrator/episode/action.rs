@@ -21,6 +21,8 @@ use crate::{ClusterView, Lang};
 pub(super) enum Action {
     Stop(Vec<StoreId>),
     LoseDisk(StoreId),
+    /// Holds every store on the machines that are gone.
+    LoseMachines(Vec<StoreId>),
     /// Cuts the links between one store and all other stores.
     Isolate(StoreId, CutDirection),
     CutLinks(Links),
@@ -102,6 +104,9 @@ impl Action {
             Command::StopStores(stores) if !matches!(commands.last()?, Command::LoseDisk(_)) => {
                 Action::Stop(stores.clone())
             }
+            Command::Machine(MachineCommand::Lose(stores)) => {
+                Action::LoseMachines(stores_on_machines_of(stores, view))
+            }
             // The commands that follow may only set the links' delays again.
             Command::Heal(_) => Action::RestoreLinks(store_on_all_healed_links(&commands)),
             Command::Tiup(command) => {
@@ -135,6 +140,9 @@ impl Action {
                 Action::Restart(commands.iter().flat_map(|other| restarted_stores(other)).collect())
             }
             Command::LoseDisk(store) => Action::LoseDisk(*store),
+            Command::Machine(MachineCommand::Lose(stores)) => {
+                Action::LoseMachines(stores_on_machines_of(stores, view))
+            }
             Command::AddStores(stores) => {
                 Action::AddStores(stores.iter().map(|store| store.id).collect())
             }
@@ -254,6 +262,15 @@ impl Action {
                 None => text!(lang, "done-stopped", stores = names(ids)),
             },
             Action::LoseDisk(id) => text!(lang, "done-lost-disk", store = name(id)),
+            Action::LoseMachines(ids) => match failed_zone(ids, view) {
+                Some(zone) if is_zone_lost(zone, view) => {
+                    let kind = diagnosis::words::label_name(&view.matrix.zone_label, lang);
+                    text!(lang, "done-zone-lost", kind, zone)
+                }
+                Some(_) | None => {
+                    text!(lang, "done-lost-for-good", stores = names(ids), count = ids.len())
+                }
+            },
             Action::Isolate(id, CutDirection::Both) => {
                 text!(lang, "done-isolated", store = name(id))
             }
@@ -360,6 +377,18 @@ fn failed_zone<'a>(ids: &[StoreId], view: &'a ClusterView) -> Option<&'a str> {
         if store.zone == zone { store.is_stopped() } else { !ids.contains(&store.id) }
     });
     (ids.len() > 1 && !zone.is_empty() && has_failed).then_some(zone)
+}
+
+fn is_zone_lost(zone: &str, view: &ClusterView) -> bool {
+    view.matrix.stores.iter().all(|store| store.zone != zone || store.has_lost_machine)
+}
+
+/// The stores `ids`, and those that share a machine with one of them.
+fn stores_on_machines_of(ids: &[StoreId], view: &ClusterView) -> Vec<StoreId> {
+    let hosts: Vec<&str> =
+        ids.iter().filter_map(|id| Some(view.matrix.store(*id)?.host())).collect();
+    let on_hosts = view.matrix.stores.iter().filter(|store| hosts.contains(&store.host()));
+    on_hosts.map(|store| store.id).collect()
 }
 
 /// The store that `links` separate from all other running stores, if there is one.

@@ -206,9 +206,10 @@ impl<'a> Episode<'a> {
             _ if no_effect.is_some() => no_effect,
 
             Action::MarkDown(stores) => Some(absence::down_stage(self, stores)),
-            Action::Stop(stores) | Action::Pause(stores) | Action::ScaleInByForce(stores) => {
-                absence::stage(self, stores)
-            }
+            Action::Stop(stores)
+            | Action::LoseMachines(stores)
+            | Action::Pause(stores)
+            | Action::ScaleInByForce(stores) => absence::stage(self, stores),
             Action::LoseDisk(store) | Action::Isolate(store, _) => absence::stage(self, &[*store]),
             Action::Start(stores) | Action::Restart(stores) => comeback::stage(self, stores),
             Action::Reload(stores) => comeback::reload_stage(self, stores),

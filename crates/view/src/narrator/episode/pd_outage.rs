@@ -33,7 +33,7 @@ pub(super) fn stage(episode: &Episode<'_>, found: &Explanation) -> Statement {
         {
             text!(lang, "episode-cannot-start", stores = episode.store_names(ids))
         }
-        Action::StopPd | Action::PdMembers { are_started: false, .. } => {
+        Action::StopPd | Action::PdMembers { are_started: false, .. } | Action::LoseMachines(_) => {
             text!(lang, "episode-pd-silent", done)
         }
         _ => text!(lang, "episode-pd-still-silent", done),

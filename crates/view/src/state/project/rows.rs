@@ -124,6 +124,7 @@ fn store_view(cluster: &Cluster, store: &Store, faults: &[Fault]) -> StoreView {
         address: address.clone(),
         process: if store.is_running() { ProcessState::Running } else { ProcessState::Stopped },
         has_lost_disk: store.has_lost_disk(),
+        has_lost_machine: store.has_lost_machine(),
         is_destroyed: cluster.tiup().has_removed(store.id()) && !store.is_running(),
         is_replaced_by_recovery: cluster.replaced_stores().any(|id| id == store.id()),
         pd_status,
