@@ -342,6 +342,7 @@ command-lose-machine = Lose the machine for good, with every store on it
 command-lose-pd-disks = Lose the disks of all PD members
 command-force-new-cluster = Start a new PD cluster from one member
 command-force-new-cluster-on = Start a new PD cluster from the member on this host
+command-deploy-pd = Deploy a new PD with empty disks, in place of the stopped one
 command-lose-pd-machine = Lose the machines of single PD members for good
 command-pd-recover = Recover PD from a running old member; deletes all store records
 command-pd-rebuild = Recover a PD that has lost all its disks
@@ -614,6 +615,7 @@ pd-machines-lost = { $count ->
    *[other] The machines of PD members { $members } were lost
 }
 pd-leader-lost = The PD leader lost its lease
+pd-deployed = A new PD was deployed
 pd-disks-lost = All PD members lost their disks
 command-ran = Ran { $command }
 command-tiup-restart = Restart nodes all at once

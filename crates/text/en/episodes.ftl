@@ -97,6 +97,7 @@ done-pd-member-deleted = a member was deleted from PD
 done-pd-recover = `pd-recover` ran, and takes effect when PD restarts
 done-recovery-aborted = the recovery was aborted
 done-pd-new-cluster = PD was started from one member
+done-pd-deployed = a new PD was deployed
 done-pd-disks-lost = PD's disks are lost
 done-merge = Region { $source } is being merged into Region { $target }
 done-setting = PD now has `{ $setting }`

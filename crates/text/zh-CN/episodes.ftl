@@ -88,6 +88,7 @@ done-pd-member-deleted = PD 的一个成员已被删除
 done-pd-recover = `pd-recover` 已执行，PD 重启后生效
 done-recovery-aborted = 恢复已中止
 done-pd-new-cluster = PD 已从单个成员启动
+done-pd-deployed = 新的 PD 已部署
 done-pd-disks-lost = PD 的磁盘已丢失
 done-merge = Region { $source } 正在合并到 Region { $target }
 done-setting = PD 的配置已改为 `{ $setting }`

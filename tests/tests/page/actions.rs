@@ -97,7 +97,9 @@ mod slow {
             "region topconfver",
             "region topversion",
             "config placement-rules rule-bundle get",
-            // It sets up a lesson: no repair of free play brings a machine back.
+            // The filled button offers it when PD has lost every member.
+            "deploy pd",
+            // **Lose for good** gives it for the members in a group.
             "lose pd machine",
             // They need a file, or only shorten what is typed next.
             "echo",

@@ -136,6 +136,7 @@ const SENTENCES: &[(PdCommand, &str)] = &[
     (PdCommand::StartPd, "pd-started"),
     (PdCommand::LosePdLeader, "pd-leader-lost"),
     (PdCommand::LosePdDisks, "pd-disks-lost"),
+    (PdCommand::DeployPd, "pd-deployed"),
 ];
 
 /// A sentence about a fault or restart of PD's processes. `None` for all other commands.

@@ -144,6 +144,7 @@ fn pd_key(command: &PdCommand) -> &'static str {
         PdCommand::LoseMemberMachines(_) => "command-lose-pd-machine",
         PdCommand::LosePdLeader => "command-lose-pd-leader",
         PdCommand::LosePdDisks => "command-lose-pd-disks",
+        PdCommand::DeployPd => "command-deploy-pd",
         PdCommand::RebuildPd { .. } => "command-pd-rebuild",
         PdCommand::ResignPdLeader => "command-resign-pd-leader",
         PdCommand::RecoverPd => "command-pd-recover",

@@ -315,6 +315,7 @@ fn commands_of_pd() -> Vec<Command> {
         Command::Pd(PdCommand::ResignPdLeader),
         Command::Pd(PdCommand::RecoverPd),
         Command::Pd(PdCommand::LosePdDisks),
+        Command::Pd(PdCommand::DeployPd),
         Command::Pd(PdCommand::Set(Setting::MaxMergeRegionSize(20))),
         Command::Pd(PdCommand::Set(Setting::MaxMergeRegionKeys(200_000))),
         Command::Pd(PdCommand::Set(Setting::SplitMergeInterval(3_600_000))),

@@ -98,6 +98,7 @@ fn in_pd_command(command: &PdCommand, id: StoreId) -> bool {
         | PdCommand::LoseMemberMachines(..)
         | PdCommand::LosePdLeader
         | PdCommand::LosePdDisks
+        | PdCommand::DeployPd
         | PdCommand::RebuildPd { .. }
         | PdCommand::ResignPdLeader
         | PdCommand::RecoverPd

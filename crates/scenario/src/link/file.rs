@@ -163,11 +163,12 @@ pub(super) fn has_screen(text: &str) -> bool {
     run_section_lines(text).any(|line| matches!(line.split_whitespace().next(), Some(VIEW | THEN)))
 }
 
-/// Whether a scenario or a run has the command `lose machine of`.
-pub(super) fn loses_machine(text: &str) -> bool {
+/// Whether a scenario or a run has a command that came with version 7 of links.
+pub(super) fn has_new_command(text: &str) -> bool {
     text.lines().any(|line| {
         let words: Vec<&str> = line.split_whitespace().collect();
-        words.windows(3).any(|phrase| phrase == ["lose", "machine", "of"])
+        let has_phrase = |phrase: &[&str]| words.windows(phrase.len()).any(|part| part == phrase);
+        has_phrase(&["lose", "machine", "of"]) || has_phrase(&["deploy", "pd"])
     })
 }
 

@@ -237,7 +237,7 @@ pub fn course_from_link(link: &str) -> Option<Result<String, LinkError>> {
 
 /// Encodes a run file as a link, with the oldest version that can hold it.
 fn encode_run_link(text: &str) -> String {
-    let version = if has_omissions(text) || file::loses_machine(text) {
+    let version = if has_omissions(text) || file::has_new_command(text) {
         OMISSIONS_VERSION
     } else if file::has_screen(text) {
         SCREEN_VERSION

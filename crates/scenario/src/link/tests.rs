@@ -81,6 +81,19 @@ fn links_and_files_are_read_as_they_were_written() {
 }
 
 #[test]
+fn a_run_that_loses_a_machine_or_deploys_pd_needs_version_7() {
+    for line in ["lose machine of 5,6", "deploy pd"] {
+        let mut saved = incident();
+        action(&mut saved, 0, line, ClusterTarget::All);
+
+        let link = saved.to_link();
+
+        assert!(link.starts_with("v7."), "{line}: {link}");
+        assert_same(&SavedRun::from_link(&link).expect("it was just written"), &saved);
+    }
+}
+
+#[test]
 fn a_run_that_states_its_exercise_keeps_that_and_needs_version_5() {
     for (status, mark) in
         [(None, "v2."), (Some(ExerciseStatus::Open), "v5."), (Some(ExerciseStatus::Closed), "v5.")]

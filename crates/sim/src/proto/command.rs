@@ -283,6 +283,8 @@ pub enum PdCommand {
     LosePdLeader,
     /// `lose pd disks`: a stopped PD loses the disks of all its members.
     LosePdDisks,
+    /// `deploy pd`: a new PD with empty disks starts on new machines, in place of the stopped one.
+    DeployPd,
     /// `pd-recover --cluster-id … --alloc-id …`: gives a new PD the identity of the old one, and
     /// nothing else. It takes effect when PD is started again.
     RebuildPd {

@@ -111,6 +111,10 @@ impl PdDisk {
                 self.cluster_id = None;
                 self.last_reserved_id = 0;
             }
+            PdCommand::DeployPd => {
+                self.follow_command(&PdCommand::LosePdDisks, at);
+                return self.start_lines(at, NEW_CLUSTER_ID);
+            }
             PdCommand::RebuildPd { cluster_id, alloc_id } => {
                 self.cluster_id = Some(cluster_id);
                 self.last_reserved_id = alloc_id;

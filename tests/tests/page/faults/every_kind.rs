@@ -109,7 +109,7 @@ const NO_FAULTS: &[(&str, &str)] = &[
     ("it drives clients or tests", "load *, read *, query *, tikv-test *"),
     (
         "it ends a fault, or belongs to a cure",
-        "start *, add *, mount *, resume *, heal *, store cancel-delete, store \
+        "start *, add *, deploy *, mount *, resume *, heal *, store cancel-delete, store \
          remove-tombstone, unsafe remove-failed-stores *, member delete *, tiup cluster start, \
          tiup cluster scale-out, tiup cluster prune",
     ),

@@ -26,6 +26,8 @@ pub(crate) const SYNTAX: &[Syntax] = &[
         words.expect_end()?;
         ok_command(PdCommand::LoseMemberMachines(members))
     }),
+    other("deploy pd", "", "command-deploy-pd",
+        |words| without_arguments(PdCommand::DeployPd, words)),
     other("pd-server --force-new-cluster", "", "command-force-new-cluster", |words| {
         // The server's other flags are accepted, and have no effect here.
         while let Some(word) = words.next() {

@@ -18,6 +18,7 @@ pub(crate) fn pd_line(command: &PdCommand) -> String {
         PdCommand::DeleteMember(key) => members::delete_line(*key),
         PdCommand::LosePdLeader => "lose pd leader".to_owned(),
         PdCommand::LosePdDisks => "lose pd disks".to_owned(),
+        PdCommand::DeployPd => "deploy pd".to_owned(),
         PdCommand::ForceNewPdCluster => "pd-server --force-new-cluster".to_owned(),
         PdCommand::ForceNewPdClusterOn(member) => {
             format!("ssh {} pd-server --force-new-cluster", member.name())

@@ -21,7 +21,7 @@ use crate::base::region::{Peer, PeerRole};
 use crate::base::release::PdCommands;
 use crate::base::store::{Engine, StoreState};
 use crate::proto::command::{AddOperator, PdCommand, RecoveryOptions, Scheduler, StoreLimitType};
-use crate::proto::config_error::ConfigError;
+use crate::proto::config_error::{ConfigError, Unsupported};
 use crate::proto::event::{EventKind, EventLog, OperatorEnd, OperatorName};
 use crate::proto::refusal::{OperatorBuildError, PdError, Refusal};
 use crate::proto::setting::SchedulerKind;
@@ -53,6 +53,11 @@ impl Pd {
             PdCommand::ForceNewPdClusterOn(member) => {
                 self.members.check_machine(*member)?;
                 self.check_stopped()
+            }
+            PdCommand::DeployPd => {
+                self.check_stopped()?;
+                let no_name = ConfigError::NotSimulated(Unsupported::PdMember);
+                self.members.unused_names().next().map(drop).ok_or_else(|| no_name.into())
             }
             PdCommand::LosePdDisks if self.state != PdState::Stopped => {
                 Err(Refusal::Pd(PdError::DisksInUse))
@@ -182,6 +187,7 @@ impl Pd {
             }
             PdCommand::RecoverPd => self.recover_from_old_member(cause),
             PdCommand::LosePdDisks => self.lose_disks(cause),
+            PdCommand::DeployPd => self.deploy_anew(now, cause, events),
             // `pd-recover` only writes to PD's storage. PD reads it at its next start. PD:
             // `tools/pd-recover/main.go:recoverFromNewPDCluster`.
             PdCommand::RebuildPd { cluster_id, alloc_id } => {

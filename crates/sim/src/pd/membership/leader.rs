@@ -174,6 +174,7 @@ impl Pd {
                 | PdCommand::ForceNewPdClusterOn(_)
                 | PdCommand::LoseMemberMachines(_)
                 | PdCommand::LosePdDisks
+                | PdCommand::DeployPd
         );
         let stops_running_pd = *command == PdCommand::StopPd && self.state != PdState::Stopped;
         // `pd-recover` is meant for a leader with the wrong cluster id, which serves nothing else.

@@ -3,7 +3,7 @@
 //!
 //! That Raft group is not simulated: a member runs or it does not, and all have the same disk.
 
-use super::leader::{FAILOVER_MS, LEASE_MS, PdState};
+use super::leader::{FAILOVER_MS, LEASE_MS, PdState, PdStorage};
 use crate::base::ids::{EventId, Millis, PdMemberId};
 use crate::base::sorted::StableSort;
 use crate::pd::Pd;
@@ -100,6 +100,12 @@ impl PdMembers {
         let most = initial + MAX_ADDED_MEMBERS;
         let numbers = (initial + 1..=most).chain(1..=initial).chain(most + 1..=most + SPARE_NAMES);
         numbers.map(PdMemberId).filter(|member| self.is_reachable(*member)).take(most as usize)
+    }
+
+    /// The names that neither PD nor TiUP lists, in the order in which new members get them.
+    pub fn unused_names(&self) -> impl Iterator<Item = PdMemberId> {
+        let lists = [&self.all, &self.deployed, &self.lost];
+        self.usable_names().filter(move |name| lists.iter().all(|list| !list.contains(name)))
     }
 
     /// Checks that TiUP reaches the machines of `nodes`.
@@ -258,6 +264,25 @@ impl Pd {
         members.deployed = vec![member];
         members.candidate = member;
         self.start_members(now, &[member], cause, events);
+    }
+
+    /// Starts as many new members as a stopped PD has, with empty disks. They take the places of all
+    /// its nodes in TiUP's topology.
+    pub(in crate::pd) fn deploy_anew(
+        &mut self,
+        now: Millis,
+        cause: EventId,
+        events: &mut EventLog,
+    ) {
+        let members = &mut self.members;
+        let mut new: Vec<_> = members.unused_names().take(members.all.len()).collect();
+        new.stable_sort();
+        members.lost.clear();
+        for list in [&mut members.all, &mut members.deployed, &mut members.stopped] {
+            list.clone_from(&new);
+        }
+        self.storage = PdStorage::lost_by(cause);
+        self.start_members(now, &new, cause, events);
     }
 
     /// Takes the machines of members away, with the processes that run on them. The members count

@@ -119,6 +119,7 @@ fn pd_clause(command: &PdCommand, view: &ClusterView, lang: Lang) -> Option<Stri
         PdCommand::ResignPdLeader => text!(lang, "done-pd-resigned"),
         PdCommand::DeleteMember(_) => text!(lang, "done-pd-member-deleted"),
         PdCommand::LosePdDisks => text!(lang, "done-pd-disks-lost"),
+        PdCommand::DeployPd => text!(lang, "done-pd-deployed"),
         PdCommand::ForceNewPdCluster | PdCommand::ForceNewPdClusterOn(_) => {
             text!(lang, "done-pd-new-cluster")
         }
