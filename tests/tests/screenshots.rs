@@ -26,22 +26,20 @@ const INSPECTORS: [&str; 8] =
     ["region", "store", "pd", "recovery", "tables", "metrics", "invariants", "story"];
 
 /// Views of the lab, each with the `data-testid` of the button that leads there.
-const LAB_VIEWS: [(&str, &str); 17] = [
+const LAB_VIEWS: [(&str, &str); 15] = [
     ("why", "inspect-why"),
     ("steps", "inspect-steps"),
     ("exercise", "open-exercise"),
     ("log", "drawer-log"),
     ("monitoring", "drawer-monitoring"),
     ("folded", "drawer-fold"),
-    ("heatmap", "form-heat"),
-    ("table", "form-table"),
-    ("picture", "form-picture"),
+    ("table", "show-as-table"),
+    ("picture", "show-as-picture"),
     ("share", "open-share"),
     ("keys", "keys"),
     ("history", "history"),
     ("settings", "open-settings"),
     ("palette", "palette-open"),
-    ("build", "open-build"),
     ("three-clusters", "copy-world-0"),
     ("four-clusters", "copy-world-1"),
 ];

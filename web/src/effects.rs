@@ -12,7 +12,7 @@ use view::Lang;
 use wasm_bindgen::prelude::{Closure, wasm_bindgen};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{
-    Element, Event, HtmlDialogElement, HtmlElement, HtmlInputElement, HtmlSelectElement, MouseEvent,
+    Element, Event, HtmlDialogElement, HtmlElement, HtmlInputElement, HtmlSelectElement,
 };
 
 use page_model::choices::settings::Theme;
@@ -276,13 +276,6 @@ pub(crate) fn keep_focus_in_dialog() {
 
 fn sheet_dialog() -> Option<HtmlDialogElement> {
     element_by_id("keys-sheet")?.dyn_into().ok()
-}
-
-/// The pointer's position in pixels from the upper left corner of the element `id`.
-pub(crate) fn pointer_position_in(event: &MouseEvent, id: &str) -> Option<(f64, f64)> {
-    let area = element_by_id(id)?.get_bounding_client_rect();
-    let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
-    Some((x - area.left(), y - area.top()))
 }
 
 /// The value of the `<input>` or `<select>` that fired `event`. Empty for any other target.

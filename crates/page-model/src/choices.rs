@@ -7,14 +7,12 @@
 
 pub mod action;
 pub mod activity;
-pub mod build_forms;
 pub mod classroom;
 pub mod console;
 pub mod difference_search;
 pub mod drawer;
 pub mod exercise;
 pub mod file;
-pub mod filter;
 pub(crate) mod linked_view;
 pub mod menu;
 pub mod notice;
@@ -42,13 +40,11 @@ use view::guide::AllowedActions;
 use view::{EntityRef, Lang};
 
 use action::ActionInProgress;
-use build_forms::BuildForms;
 use classroom::Classroom;
 use console::Console;
 use difference_search::DifferenceSearch;
 use drawer::Drawer;
 use exercise::ExerciseState;
-use filter::FilterAndZoom;
 use linked_view::LinkedView;
 use notice::{Notice, SavingStatus};
 use overlays::Overlays;
@@ -77,7 +73,6 @@ pub struct Choices {
     pub viewing: ViewChoices,
     /// The view that an opened link asks for, until its run has been replayed.
     pub(crate) linked_view: Option<LinkedView>,
-    pub filter: FilterAndZoom,
     pub panel: PanelChoices,
     pub drawer: Drawer,
     pub console: Console,
@@ -85,7 +80,6 @@ pub struct Choices {
 
     pub overlays: Overlays,
     pub sheet: Option<SheetKind>,
-    pub build_forms: BuildForms,
     pub share: ShareDialog,
     pub comparison: ReleaseComparison,
     /// The search for a difference, while its dialog is open.
@@ -136,7 +130,6 @@ impl Choices {
         self.panel.choose(PanelTab::Steps);
         self.panel.pinned_region = None;
         self.console.last_answer_start = None;
-        self.filter = FilterAndZoom::default();
         self.viewing = ViewChoices::default();
         self.exercise = ExerciseState::default();
         self.opening_count += 1;

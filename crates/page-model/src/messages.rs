@@ -9,7 +9,6 @@ use sim::{Millis, RegionId, Release};
 use view::EntityRef;
 use view::words::behavior::ReleaseBehavior;
 
-use crate::choices::build_forms::BuildMsg;
 use crate::choices::classroom::ClassroomMsg;
 use crate::choices::classroom::debrief::DebriefMsg;
 use crate::choices::classroom::drill::DrillMsg;
@@ -22,7 +21,6 @@ use crate::choices::console::ConsoleMsg;
 use crate::choices::difference_search::SearchMsg;
 use crate::choices::drawer::DrawerMsg;
 use crate::choices::exercise::ExerciseMsg;
-use crate::choices::filter::FilterMsg;
 use crate::choices::menu::MenuMsg;
 use crate::choices::notice::SavingMsg;
 use crate::choices::overlays::OverlayMsg;
@@ -73,7 +71,6 @@ pub enum Msg {
     SetStepUnit(StepUnit),
     /// Open this sheet, or close the open one.
     Sheet(Option<SheetKind>),
-    Build(BuildMsg),
     Console(ConsoleMsg),
     Drawer(DrawerMsg),
     Overlays(OverlayMsg),
@@ -83,7 +80,8 @@ pub enum Msg {
     Select(Option<EntityRef>),
     /// The mouse is over this entity, or over none.
     Hover(Option<EntityRef>),
-    Filter(FilterMsg),
+    /// Give the keyboard's focus to the picture.
+    FocusPicture,
     SetPreference(Preference),
     SidePanel(SidePanelMsg),
     Screen(ScreenMsg),

@@ -1,9 +1,8 @@
 //! The third layer: what the screen shows. It is a function of the runs, the choices, and a small
 //! `Memory` of what must not flicker. It knows nothing of messages and effects.
 //!
-//! [`Shown::derive`] computes the parts in their order: the listed Regions, the focus, the
-//! narration, the action bar, the timeline's track, the messages and the panel.
-//! [`Shown::draw`] adds the picture
+//! [`Shown::derive`] computes the parts in their order: the focus, the narration, the action bar,
+//! the timeline's track, the messages and the panel. [`Shown::draw`] adds the picture
 //! for each animation frame. Each part is cached by comparing its inputs, so no handler has to say
 //! what it has changed. If a part reads something new, add that to its inputs, and add a message
 //! that changes it to `random_choice` in `tests/focus/recomputing.rs`.
@@ -19,7 +18,6 @@ mod inputs;
 pub mod narration;
 pub mod panel;
 pub mod picture;
-pub mod regions;
 pub mod sequence;
 pub mod track;
 
@@ -29,12 +27,9 @@ use figure::drawing::Drawing;
 use view::guide::{ActionBar, CureCache, Experiment};
 use view::narrator::Narration;
 use view::picture::Size;
-use view::picture::filter::Filter;
-use view::picture::heat::RowRange;
 use view::scene::Scene;
 use view::state::timeline::Frame;
 
-use crate::choices::filter::FilterAndZoom;
 use crate::choices::state::State;
 use action_bar::{ActionBarInputs, build_action_bar, experiments};
 use cache::Cached;
@@ -43,7 +38,6 @@ use inputs::FocusInputs;
 use narration::{NarrationInputs, Narrator, Reading, ShownNarration};
 use panel::{Panel, PanelCaches, PanelMemory, PanelSources};
 use picture::{Composer, KeptArrangement, SceneFrame, ShownPicture};
-use regions::ListedRegions;
 use sequence::{SequenceInputs, ShownSequence};
 use track::{TimelineTrack, TrackInputs};
 
@@ -52,7 +46,6 @@ use track::{TimelineTrack, TrackInputs};
 pub struct Shown {
     /// The frame that the parts were derived from.
     frame: Option<Rc<Frame>>,
-    regions: Rc<ListedRegions>,
     focus: Rc<Focus>,
     track: Rc<TimelineTrack>,
     sequence: Rc<ShownSequence>,
@@ -81,7 +74,6 @@ struct Memory {
 /// Dropping these changes nothing on the screen.
 #[derive(Default)]
 struct Caches {
-    regions: Cached<(Rc<Frame>, Filter, Option<RowRange>), ListedRegions>,
     focus: Cached<FocusInputs, Focus>,
     narration: Cached<NarrationInputs, ShownNarration>,
     action_bar: Cached<ActionBarInputs, ActionBar>,
@@ -109,22 +101,14 @@ impl Shown {
     }
 
     fn update_focus(&mut self, state: State<'_>, inputs: FocusInputs) {
-        let State { runs, choices } = state;
+        let choices = state.choices;
         if self.memory.opening_count != choices.opening_count {
             self.memory.opening_count = choices.opening_count;
             self.memory.scene = SceneMemory::default();
             self.memory.arrangement = None;
         }
 
-        let FilterAndZoom { last_valid: filter, zoom_range, .. } = &choices.filter;
-        self.regions =
-            self.caches.regions.get((runs.frame.clone(), filter.clone(), *zoom_range), || {
-                ListedRegions::derive(&runs.frame, filter, *zoom_range)
-            });
-        self.focus = self
-            .caches
-            .focus
-            .get(inputs, || Focus::derive(state, &self.regions.differing, &mut self.memory.scene));
+        self.focus = self.caches.focus.get(inputs, || Focus::derive(state, &mut self.memory.scene));
     }
 
     /// Brings all parts but the picture up to date. Later parts depend on earlier ones.
@@ -165,9 +149,8 @@ impl Shown {
     /// Advances the picture by `wall_ms`, and returns what to draw. Without `has_motion`, one still
     /// picture follows another.
     pub fn draw(&mut self, state: State<'_>, wall_ms: f64, has_motion: bool) -> SceneFrame {
-        let Shown { focus, regions, sequence, memory, picture, .. } = self;
-        let composer =
-            Composer { state, focus, regions, sequence, narration: &memory.reading.narration };
+        let Shown { focus, sequence, memory, picture, .. } = self;
+        let composer = Composer { state, focus, sequence, narration: &memory.reading.narration };
         picture.draw(&composer, &mut memory.arrangement, wall_ms, has_motion)
     }
 
@@ -179,9 +162,8 @@ impl Shown {
 
     /// The current scene in another size, for a file.
     pub(crate) fn still_drawing(&self, state: State<'_>, size: Size) -> Drawing {
-        let Shown { focus, regions, sequence, .. } = self;
-        Composer { state, focus, regions, sequence, narration: self.narration() }
-            .still_drawing(size)
+        let Shown { focus, sequence, .. } = self;
+        Composer { state, focus, sequence, narration: self.narration() }.still_drawing(size)
     }
 
     /// The experiments that the menu of failures offers for a cluster.
@@ -202,10 +184,6 @@ impl Shown {
         focus.chosen_region = scene.region();
         focus.scene = scene;
         Narrator { state, focus: &focus }.narration().1
-    }
-
-    pub fn regions(&self) -> &Rc<ListedRegions> {
-        &self.regions
     }
 
     pub fn focus(&self) -> &Focus {

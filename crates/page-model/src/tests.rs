@@ -16,13 +16,11 @@ use crate::Model;
 use crate::choices::classroom::ClassroomMsg;
 use crate::choices::console::{self, ConsoleMsg};
 use crate::choices::exercise::ExerciseMsg;
-use crate::choices::filter::FilterMsg;
 use crate::choices::notice::{Notice, SavingMsg};
 use crate::choices::panel::{PanelTab, SidePanelMsg, Tool};
 use crate::choices::screen::{LayoutMode, ScreenMsg};
 use crate::choices::settings::{Preference, RegionDisplay, StoredValue};
 use crate::choices::share::{Address, AddressMsg, ShareMsg};
-use crate::choices::sheet::SheetKind;
 use crate::messages::{BranchMsg, ClusterMsg, Effect, GuideMsg, Msg, SeekTarget, Update};
 use crate::runs::advice::WhyQuestion;
 use crate::runs::bookmarks::BookmarkMsg;
@@ -101,7 +99,7 @@ fn it_opens_on_the_incident_ready_to_play() {
     assert_eq!(model.runs.cluster_view(0).matrix.rows.len(), 30);
     assert_eq!(model.runs.cluster_view(0).matrix.stores.len(), 8);
     assert!(!model.wants_frames());
-    assert!(model.shown.regions().differing.is_empty());
+    assert!(crate::runs::comparison::differing_regions(&model.runs.frame).is_empty());
 }
 
 #[test]
@@ -323,13 +321,13 @@ fn holding_a_thing_opens_its_inspector_and_letting_go_the_one_before() {
 }
 
 #[test]
-fn the_lab_opens_without_its_tools_and_the_key_of_the_filter_shows_them() {
+fn the_lab_opens_without_its_tools() {
     let mut model = page();
-    assert!(!model.choices.panel.shows(Tool::Filter));
-    send(&mut model, Msg::Filter(FilterMsg::FocusFilter));
-    assert!(model.choices.panel.shows(Tool::Filter));
-    send(&mut model, Msg::SidePanel(SidePanelMsg::ToggleTool(Tool::Filter)));
-    assert!(!model.choices.panel.shows(Tool::Filter));
+    assert!(model.choices.panel.open_tools.is_empty());
+    for is_open in [true, false] {
+        send(&mut model, Msg::SidePanel(SidePanelMsg::ToggleTool(Tool::Time)));
+        assert_eq!(model.choices.panel.shows(Tool::Time), is_open);
+    }
 }
 
 #[test]
@@ -434,7 +432,6 @@ mod editor;
 mod exercise;
 mod exploring;
 mod fading;
-mod filter;
 mod focus;
 mod free_play;
 mod game_day;

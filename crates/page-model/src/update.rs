@@ -33,7 +33,6 @@ mod saving;
 mod screen;
 mod sequence;
 mod sharing;
-mod sheets;
 mod story_frame;
 mod story_play;
 mod time;
@@ -125,7 +124,6 @@ impl Model {
                 Update::redraw()
             }
             Msg::Sheet(sheet) => self.show_sheet(sheet),
-            Msg::Build(msg) => self.handle_build_form(msg),
             Msg::Console(msg) => self.handle_console(msg),
             Msg::Drawer(msg) => self.handle_drawer(msg),
             Msg::Overlays(msg) => self.handle_overlay(msg),
@@ -136,7 +134,7 @@ impl Model {
                 self.choices.hovered = entity;
                 Update { redraw, effects: Vec::new() }
             }
-            Msg::Filter(msg) => self.handle_filter(msg),
+            Msg::FocusPicture => Update { redraw: false, effects: vec![Effect::FocusPicture] },
             Msg::SidePanel(msg) => self.handle_side_panel(msg),
             Msg::SetPreference(preference) => self.set_preference(preference),
             Msg::Screen(msg) => self.handle_screen(msg),
@@ -192,8 +190,8 @@ impl Model {
             }
             Preference::RegionDisplay(display) => {
                 self.choices.settings.region_display = display;
-                // Only the lab has the heatmap and the table.
-                if display != RegionDisplay::Picture {
+                // Only the lab has the table.
+                if display == RegionDisplay::Table {
                     self.open_lab();
                 }
                 vec![Effect::PersistValue(StoredValue::RegionDisplay, display.name().to_owned())]

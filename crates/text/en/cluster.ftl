@@ -898,27 +898,10 @@ term-knob = A way in which releases differ, with the pull request that changed i
 term-divergence = The first moment at which clusters that received the same commands behave differently.
 term-lost-write = A write that was acknowledged to the client but no longer exists after unsafe recovery.
 
-## Forms
+## The choice of a zone
 
-build-store = Add a store
-build-table = Create a table
-build-split = Split a Region
-build-replicas = Set TiFlash replicas
-build-spread = Split a table into Regions
-build-drop = Drop a table
-field-id = ID
-field-engine = Engine
-field-zone = Zone (optional)
 zone-new = A new zone, { $zone }
 zone-edit = Edit the command…
-field-address = Address
-field-name = Name
-field-region = Region
-field-policy = Policy
-field-table = Table
-field-replica-count = Replicas
-field-rows = Rows
-field-region-count = Regions
 
 ## Comparing branches
 
@@ -959,15 +942,6 @@ region-short = TiFlash replica missing
 region-down = down peer
 region-pending = pending peer
 region-joint = joint state
-
-## Errors of the filter
-
-filter-store-wanted = “{ $word }”: enter a store ID, such as store:5
-filter-regions-wanted = “{ $word }”: enter a Region ID or a range, such as 1004 or 1000-1040
-filter-order-wanted = “{ $word }”: the second ID must be larger than the first
-filter-word-unknown = “{ $word }” is neither a state nor a table. Try { $known }
-filter-found = { $found } of { $all } Regions
-filter-more = … and { $count } more: narrow the filter to see them
 
 ## Limits of the simulation
 

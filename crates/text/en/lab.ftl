@@ -26,7 +26,6 @@ lab-open = Open the lab
 lab-tools = Tools
 lab-first-difference = Go to the first difference
 lab-tool-behaviors = Clusters and their behaviors
-lab-tool-filter = Filter, heatmap and table
 lab-tool-time = Speed, branches and bookmarks
 settings = Settings
 contrast = Contrast
@@ -100,7 +99,7 @@ exercise-solved = { $count ->
 exercise-link = The link contains every command that you used.
 recovery = unsafe recovery
 matrix = Regions by store
-show-as-picture = Show as a picture (map, matrix, replicas)
+show-as-picture = Show as a picture
 show-as-table = Show as a table
 region = Region
 table = Table
@@ -257,7 +256,6 @@ key-bookmark = Add or remove a bookmark
 key-undo = Undo the last command. With Shift: redo
 key-walk = Enter the picture. There, the arrow keys move and Enter selects
 key-hint-picture = Arrow keys move through the picture. Enter selects.
-key-find = Find Regions
 key-let-go = Clear the selection or close the panel
 key-history = Branches and bookmarks
 key-command-before = Previous command (presentation remotes)
@@ -477,7 +475,6 @@ peer-stray = not a member
 peer-empty = no data
 peer-incoming = incoming voter
 peer-demoting = demoting voter
-region-differs = differs between clusters
 region-pd-differs = outdated in PD
 region-merging = merging
 region-splitting = splitting
@@ -488,16 +485,7 @@ store-mark-apply-paused = apply paused
 store-mark-slow-disk = slow disk
 store-mark-disturbed = network faults
 store-mark-clock = clock skew
-filter = Filter Regions
-filter-hint = ID, store:5, table name, dead, down, differs … Prefix with - to exclude
-filter-clear = Show all
-filter-no-region = No Regions match
-filter-none-runs = No running store has a Region
 view = View
-view-picture = Picture
-view-heat = Heatmap
-view-table = Table
-heat-keys = Regions by their most severe state. Use the arrow keys to select, Enter to zoom in, 0 to show all
 
 ## Sharing
 
@@ -538,14 +526,6 @@ share-nothing-pasted = Paste a link or a scenario first
 share-not-opened = Cannot open: { $reason }
 share-link-length = { $characters } characters
 share-link-too-long = { $characters } characters. Some mail and chat programs cut off links after { $limit } characters. Save the run as a file instead.
-
-## Building a cluster
-
-build = Change the cluster
-build-command = Command
-build-do = Run
-build-any-address = automatic
-build-hint = Each form creates a command, which runs in the clusters selected in the console.
 
 ## Why
 

@@ -876,27 +876,10 @@ term-knob = 不同版本之间的行为差异，并注明引入该变化的 pull
 term-divergence = 执行相同命令的集群首次出现不同行为的时刻。
 term-lost-write = 已向客户端确认、但在 unsafe recovery 之后不复存在的写入。
 
-## Forms
+## The choice of a zone
 
-build-store = 扩容 store
-build-table = 创建表
-build-split = 分裂 Region
-build-replicas = 设置 TiFlash 副本
-build-spread = 将表切分为多个 Region
-build-drop = 删除表
-field-id = ID
-field-engine = 引擎
-field-zone = 可用区（可选）
 zone-new = 新的可用区 { $zone }
 zone-edit = 编辑命令…
-field-address = 地址
-field-name = 表名
-field-region = Region
-field-policy = 策略
-field-table = 表
-field-replica-count = TiFlash 副本数
-field-rows = 行数
-field-region-count = Region 数
 
 ## Comparing branches
 
@@ -937,15 +920,6 @@ region-short = 缺少 TiFlash 副本
 region-down = down peer
 region-pending = pending peer
 region-joint = joint 状态
-
-## Errors of the filter
-
-filter-store-wanted = “{ $word }”：请输入 store ID，例如 store:5
-filter-regions-wanted = “{ $word }”：请输入 Region ID 或范围，例如 1004 或 1000-1040
-filter-order-wanted = “{ $word }”：第二个 ID 必须大于第一个
-filter-word-unknown = “{ $word }”既不是状态也不是表。可用：{ $known }
-filter-found = { $found } / { $all } 个 Region
-filter-more = ……还有 { $count } 个：缩小筛选范围后可见
 
 ## Limits of the simulation
 

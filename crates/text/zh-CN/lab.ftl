@@ -26,7 +26,6 @@ lab-open = 打开实验室
 lab-tools = 工具
 lab-first-difference = 跳到第一处差异
 lab-tool-behaviors = 集群及其行为差异
-lab-tool-filter = 筛选、热力图和表格
 lab-tool-time = 速度、分支和书签
 settings = 设置
 contrast = 对比度
@@ -94,7 +93,7 @@ exercise-solved = 已完成，共使用 { $count } 条命令
 exercise-link = 链接包含你使用的所有命令。
 recovery = unsafe recovery
 matrix = Region 分布
-show-as-picture = 显示为图示（拓扑图、矩阵、副本）
+show-as-picture = 显示为图示
 show-as-table = 显示为表格
 region = Region
 table = 表
@@ -245,7 +244,6 @@ key-bookmark = 添加或移除书签
 key-undo = 撤销上一条命令。按住 Shift：重做
 key-walk = 进入图示，然后用方向键移动，按 Enter 选择
 key-hint-picture = 用方向键在图中移动，按 Enter 选择。
-key-find = 查找 Region
 key-let-go = 取消选择或关闭面板
 key-history = 分支与书签
 key-command-before = 上一条命令（翻页器）
@@ -450,7 +448,6 @@ peer-stray = 非成员
 peer-empty = 无数据
 peer-incoming = incoming voter
 peer-demoting = demoting voter
-region-differs = 集群之间有差异
 region-pd-differs = PD 信息过时
 region-merging = 合并中
 region-splitting = 分裂中
@@ -461,16 +458,7 @@ store-mark-apply-paused = apply 已暂停
 store-mark-slow-disk = 慢盘
 store-mark-disturbed = 网络故障
 store-mark-clock = 时钟偏差
-filter = 筛选 Region
-filter-hint = ID、store:5、表名、dead、down、differs……加前缀 - 表示排除
-filter-clear = 显示全部
-filter-no-region = 没有匹配的 Region
-filter-none-runs = 没有正在运行的 store 持有 Region
 view = 视图
-view-picture = 图示
-view-heat = 热力图
-view-table = 表格
-heat-keys = 按最严重状态着色的 Region。方向键选择，Enter 放大，0 显示全部
 
 ## Sharing
 
@@ -511,14 +499,6 @@ share-nothing-pasted = 请先粘贴链接或场景
 share-not-opened = 无法打开：{ $reason }
 share-link-length = { $characters } 个字符
 share-link-too-long = { $characters } 个字符。部分邮件与聊天软件会截断超过 { $limit } 个字符的链接，请改为保存文件。
-
-## Building a cluster
-
-build = 变更集群
-build-command = 对应命令
-build-do = 执行
-build-any-address = 自动分配
-build-hint = 每个表单生成一条命令，在控制台所选的集群中执行。
 
 ## Why
 

@@ -8,7 +8,7 @@
 //! 4. [`scene`] selects what a picture shows, [`sequence`] folds a Region's messages into rows,
 //!    and [`picture`] lays both out.
 //! 5. [`why`] traces an event back to its cause.
-//! 6. [`guide`] offers the quick actions of free play, and [`control`] the full menus and forms.
+//! 6. [`guide`] offers the quick actions of free play, and [`control`] the full menus.
 //! 7. [`narrator`] tells what has happened since the user's last action.
 //! 8. [`inspect`], [`monitoring`] and [`export`] have the inspectors, the charts and the files.
 //!

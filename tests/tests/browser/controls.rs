@@ -124,25 +124,14 @@ fn steps_are_taken_one_by_one_and_begun_again() -> Result<()> {
 }
 
 #[test]
-fn where_the_clusters_part_is_found_and_what_differs_is_filtered() -> Result<()> {
+fn where_the_clusters_part_is_found_and_asked_about() -> Result<()> {
     in_the_lab(|page| {
         open_story_end(&page.browser)?;
         page.press(".mark-label.divergence")?;
-        page.wait_for("[data-testid='chip-differs']:not(.none)")?;
         page.press("#suggestion")?;
         page.wait_for_time(STORY_END_MS)?;
         show_whole_clusters(&page.browser)?;
-        let replicas = || page.browser.count("[data-target^='peer:']");
-        let (now, all) = (state(&page.browser)?, replicas()?);
-        for chip in ["chip-differs", "chip-dead", "chip-missing", "chip-learner"] {
-            page.press_id(chip)?;
-            page.wait_for(&format!("[data-testid='{chip}'][aria-pressed=true]"))?;
-            let (found, said) = (replicas()?, page.browser.test_id("filter-said")?.text()?);
-            ensure!(found > 0 && said.contains("30"), "{chip}: {found} replicas, {said}");
-            page.press_id(chip)?;
-            let shown = || Ok(replicas()? == all);
-            page.browser.wait_until(format!("all rows after {chip}"), shown)?;
-        }
+        let now = state(&page.browser)?;
         // What the first inspector tells can be gone to and asked about.
         page.press_id("inspect-story")?;
         page.press("[data-testid=happened] .ask")?;
@@ -359,8 +348,6 @@ fn tab_reaches_every_part_of_the_page_in_its_order_and_leaves_it() -> Result<()>
         "inspect-steps",
         "inspector",
         "play-all",
-        "filter",
-        "form-picture",
     ];
     let places = parts.into_iter().map(place).collect::<Result<Vec<_>>>()?;
     ensure!(places.is_sorted(), "the order of Tab is not that of the page: {order:?}");

@@ -72,11 +72,10 @@ const VIEWS: &[(&str, &str)] = &[
     ("monitoring", "click('[data-testid=drawer-monitoring]')"),
     ("log", "click('[data-testid=drawer-log]')"),
     ("story and causes", "inspect('story'); later(() => click('#sheet .ask'))"),
-    ("heat strip", "click('[data-testid=form-heat]')"),
-    ("table", "click('[data-testid=form-table]')"),
+    ("table", "click('[data-testid=show-as-table]')"),
     (
         "picture, with everything that folds open",
-        "click('[data-testid=form-picture]');
+        "click('[data-testid=show-as-picture]');
          later(() => document.querySelectorAll('details').forEach(it => { it.open = true; }))",
     ),
     ("three clusters", "click('[data-testid=copy-world-0]')"),
@@ -93,7 +92,6 @@ const OVERLAYS: &[(&str, &str, &str)] = &[
     ("share", "click('[data-testid=open-share]')", "click('[data-testid=close-share]')"),
     ("keys", "click('[data-testid=keys]')", "click('[data-testid=close-sheet]')"),
     ("history", "click('[data-testid=history]')", "click('[data-testid=close-sheet]')"),
-    ("forms", "click('[data-testid=open-build]')", "click('[data-testid=close-sheet]')"),
     ("settings", "click('[data-testid=open-settings]')", ""),
     ("glossary", "click('[data-testid=open-glossary]')", "hide('#glossary'); hide('#settings')"),
     (

@@ -1,9 +1,11 @@
-//! The picture in the lab: selection, an opened Region, the filter and the heatmap.
+//! The picture in the lab: selection, an opened Region, and the table in its place.
 
 use anyhow::{Result, ensure};
 use tests::browser::Browser;
-use tests::keys::{ENTER, ESCAPE, RIGHT};
-use tests::page::{DRAWN, part, regions, reload, show_whole_clusters, wait_for_text};
+use tests::keys::{ENTER, ESCAPE};
+use tests::page::{
+    DRAWN, click_in_menu, part, regions, reload, show_whole_clusters, wait_for_text,
+};
 
 /// The button of the close distance, while that is shown.
 const CLOSE_BY: &str = "[data-touch='distance:region'][aria-pressed=true]";
@@ -37,42 +39,19 @@ fn a_store_a_peer_and_a_region_are_selected_in_both_clusters() -> Result<()> {
 }
 
 #[test]
-fn filter_folds_the_rows_and_says_how_many_there_are() -> Result<()> {
+fn the_table_is_remembered_and_a_stored_heatmap_opens_the_whole_cluster() -> Result<()> {
     let browser = Browser::open()?;
-    let (all, drawn) = (30, regions(&browser, 0)?);
-    browser.press('/')?;
-    for key in "stock".chars() {
-        browser.press(key)?;
-    }
-    let said = || browser.test_id("filter-said")?.text();
-    browser.wait_until("a count", || Ok(said()?.contains(&format!("of {all}"))))?;
-    browser.wait_until("fewer rows", || Ok(regions(&browser, 0)? < drawn))?;
-    let found = regions(&browser, 0)?;
-    ensure!(found > 0, "no row is left");
-    ensure!(said()?.starts_with(&format!("{found} ")), "{}", said()?);
-    for key in " deda".chars() {
-        browser.press(key)?;
-    }
-    browser.wait_until("what would be right", || Ok(said()?.contains("Try dead")))?;
-    browser.press(ESCAPE)?;
-    browser.wait_until("all rows again", || Ok(regions(&browser, 0)? == drawn))
-}
-
-#[test]
-fn the_heatmap_is_walked_by_keys_and_remembered() -> Result<()> {
-    let browser = Browser::open()?;
-    browser.test_id("form-heat")?.click()?;
+    let drawn = regions(&browser, 0)?;
+    click_in_menu(&browser, "tools", "show-as-table")?;
     reload(&browser)?;
-    browser.focus("#heat-0")?;
-    browser.press(RIGHT)?;
-    browser.press(ENTER)?;
-    browser
-        .wait_until("a region", || Ok(browser.count(".heat-cursor[aria-selected='true']")? >= 1))?;
-    // But for the names, which only cells as few and as large as these have.
-    let named = browser.count("#heat-0 .heat-name, #heat-0 .heat-name *")?;
-    ensure!(browser.count("#heat-0 *")? < 60 + named, "cells of a kind are one element");
-    ensure!(browser.count("#heat-0 .heat-name")? == 30, "each of so few cells has its name");
-    Ok(())
+    browser.wait_for_count("[data-testid=world-0] .twin:first-child tbody tr", 30)?;
+    browser.test_id("show-as-picture")?.click()?;
+    browser.wait_for_count(".twin", 0)?;
+
+    browser.execute("localStorage.setItem('regionscope.form', 'heat')", &[])?;
+    reload(&browser)?;
+    browser.find("[data-touch='distance:cluster'][aria-pressed=true]")?;
+    browser.wait_until("the picture's Regions", || Ok(regions(&browser, 0)? == drawn))
 }
 
 /// With `*` after `:has()`, Chromium styles the whole page again whenever a shape is added to the

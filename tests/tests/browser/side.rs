@@ -70,7 +70,7 @@ fn the_lab_shows_one_tab_and_cuts_nothing_off_on_a_laptop() -> Result<()> {
         ensure!(browser.execute(tabs_top, &[])? == top, "{button} moves the tabs");
     }
     browser.test_id("happened")?;
-    let tools = ".knobs, .filter, .time-tools";
+    let tools = ".knobs, .time-tools";
     ensure!(browser.count(tools)? == 0, "tools are shown unasked");
     ensure!(browser.count("#sheet .panel")? == 1, "the inspector has several parts");
     for tab in ["region", "store", "pd", "recovery", "tables", "metrics", "invariants"] {
@@ -81,7 +81,7 @@ fn the_lab_shows_one_tab_and_cuts_nothing_off_on_a_laptop() -> Result<()> {
         })?;
     }
     show_tools(&browser)?;
-    browser.wait_for_count(tools, 4)
+    browser.wait_for_count(tools, 3)
 }
 
 #[test]

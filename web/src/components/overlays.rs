@@ -2,7 +2,6 @@
 //! answer to *Why?*, a sheet (modal dialog), the command palette or the menu of actions. `page`
 //! places the others, such as Share and the settings.
 
-pub(super) mod build;
 pub(super) mod difference_search;
 pub(super) mod glossary;
 mod menu;

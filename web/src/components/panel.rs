@@ -6,7 +6,6 @@ mod advice;
 mod behaviors;
 pub(super) mod exercise;
 pub(super) mod exercise_status;
-mod filter;
 mod inspector_blocks;
 mod inspector_rows;
 pub(super) mod inspectors;

@@ -1,8 +1,6 @@
-//! The clusters on the screen: their picture, heatmap or table, and the controls of the view.
+//! The clusters on the screen: their picture or table, and the controls of the view.
 //! Start at [`cluster_display`]. The picture's shapes come from `figure`.
 
-mod heatmap;
-mod heatmap_symbols;
 pub(crate) mod live_picture;
 mod message_card;
 mod messages;
@@ -17,7 +15,6 @@ use view::scene::{Layer, Measurement, ZoomLevel};
 use view::{EntityRef, Lang};
 use yew::{Callback, Html, html};
 
-use self::heatmap::Heatmap;
 use self::live_picture::{LivePicture, SceneFeed};
 use self::message_card::message_card;
 use self::region_table::RegionTable;
@@ -29,15 +26,12 @@ use page_model::choices::settings::RegionDisplay;
 use page_model::choices::viewing::ViewMsg;
 use page_model::messages::{GuideMsg, Msg};
 
-/// The height that a heatmap's heading and legend take, in pixels.
-const HEATMAP_MARGIN: f64 = 76.0;
-/// The pixels between clusters that are shown side by side.
-const CLUSTER_GAP: f64 = 12.0;
-
-/// The clusters as a picture, heatmaps or tables, or else their monitoring. Empty until the
-/// available space has been measured.
+/// The clusters as a picture or as tables, or else their monitoring. Empty until the available
+/// space has been measured.
 pub(crate) fn cluster_display(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) -> Html {
-    let Some(room) = model.choices.screen.scene_box else { return Html::default() };
+    if model.choices.screen.scene_box.is_none() {
+        return Html::default();
+    }
     if model.shown.focus().scene.layers.has(Layer::Monitoring) {
         return monitoring(model);
     }
@@ -50,42 +44,25 @@ pub(crate) fn cluster_display(model: &Model, feed: &Rc<SceneFeed>, send: &Callba
         };
     }
 
-    // Heatmaps or tables: one section for each shown cluster, side by side.
+    // A table for each shown cluster, side by side.
     let lang = model.choices.lang;
     let shown = &model.shown.focus().panels;
-    let width = f64::from(room.width) / shown.len() as f64 - CLUSTER_GAP;
-    let (matching_count, _) = model.shown.regions().matches_and_total;
     let cluster_section = |index: usize| {
         let view = model.runs.cluster_view(index);
-        let rows = model.shown.regions().rows[index].clone();
         let heading = model.state().cluster_name(index);
         html! {
             <section key={index} aria-label={heading.clone()}
                 data-testid={format!("world-{index}")}>
                 <h2>{ heading }</h2>
-                if model.state().region_display() == RegionDisplay::Heatmap {
-                    <Heatmap {index} {lang} {rows} stretch={model.choices.filter.zoom_range}
-                        all={matching_count} differing={model.shown.regions().differing.clone()}
-                        selected={model.choices.selected()} send={send.clone()}
-                        size={(width, f64::from(room.height) - HEATMAP_MARGIN)} />
-                } else {
-                    <div class="twin-box" tabindex="0">
-                        <RegionTable {lang} matrix={view.matrix.clone()} {rows}
-                            resolvers={view.resolvers.clone()}
-                            selected={model.choices.selected().and_then(EntityRef::region)} />
-                    </div>
-                }
+                <div class="twin-box" tabindex="0">
+                    <RegionTable {lang} matrix={view.matrix.clone()}
+                        resolvers={view.resolvers.clone()}
+                        selected={model.choices.selected().and_then(EntityRef::region)} />
+                </div>
             </section>
         }
     };
-    html! {
-        <div class="twins">
-            <div class="twin-row">{ for shown.iter().copied().map(cluster_section) }</div>
-            if model.state().region_display() == RegionDisplay::Heatmap {
-                { heatmap::legend(lang) }
-            }
-        </div>
-    }
+    html! { <div class="twin-row">{ for shown.iter().copied().map(cluster_section) }</div> }
 }
 
 /// The controls above the scene: which cluster is shown, the layers, and the zoom level.

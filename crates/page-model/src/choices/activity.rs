@@ -85,15 +85,15 @@ impl Activity<'_> {
             | Msg::PlayAll
             | Msg::SetRelease(..)
             | Msg::Bookmark(_)
-            | Msg::Sheet(Some(SheetKind::History | SheetKind::Build))
+            | Msg::Sheet(Some(SheetKind::History))
             | Msg::Overlays(OverlayMsg::Palette(_))
             | Msg::Branch(BranchMsg::Switch(_) | BranchMsg::Delete(_)) => false,
             // These would replace the run that the debrief is about.
             Msg::Branch(_) | Msg::PlayStep(Some(_)) if self.has_open_debrief() => false,
             // Undo and Redo are only for the student's own repair.
             Msg::Branch(_) => !self.hides_cluster() && is_in_exercise(),
-            // The timeline, panels, menus and filters all show the cluster's state.
-            Msg::Seek(_) | Msg::SidePanel(_) | Msg::Overlays(_) | Msg::Filter(_) => {
+            // The timeline, the panels, the menus and the picture all show the cluster's state.
+            Msg::Seek(_) | Msg::SidePanel(_) | Msg::Overlays(_) | Msg::FocusPicture => {
                 !self.hides_cluster()
             }
             _ => true,
@@ -264,7 +264,7 @@ fn filter_in_editor(msg: Msg) -> Option<Msg> {
         | Msg::SetRelease(..)
         | Msg::Branch(_)
         | Msg::Bookmark(_)
-        | Msg::Sheet(Some(SheetKind::History | SheetKind::Build))
+        | Msg::Sheet(Some(SheetKind::History))
         | Msg::Overlays(OverlayMsg::Palette(_)) => None,
         _ => Some(msg),
     }

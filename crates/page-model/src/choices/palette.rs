@@ -386,11 +386,6 @@ impl PaletteContext<'_> {
                 "show-as-picture",
                 Msg::SetPreference(Preference::RegionDisplay(RegionDisplay::Picture)),
             ),
-            (
-                "view",
-                "view-heat",
-                Msg::SetPreference(Preference::RegionDisplay(RegionDisplay::Heatmap)),
-            ),
             ("theme", "theme-system", Msg::SetPreference(Preference::Theme(Theme::Auto))),
             ("theme", "theme-light", Msg::SetPreference(Preference::Theme(Theme::Light))),
             ("theme", "theme-dark", Msg::SetPreference(Preference::Theme(Theme::Dark))),
@@ -400,7 +395,6 @@ impl PaletteContext<'_> {
                 Msg::SetPreference(Preference::MoreContrast(!more_contrast)),
             ),
             ("motion", "motion-less", Msg::SetPreference(Preference::LessMotion(!less_motion))),
-            ("more", "build", Msg::Sheet(Some(SheetKind::Build))),
             ("more", "history", Msg::Sheet(Some(SheetKind::History))),
             ("more", "shortcuts", Msg::Sheet(Some(SheetKind::Shortcuts))),
         ] {

@@ -39,8 +39,6 @@ pub enum SidePanelMsg {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Tool {
     Behaviors,
-    /// The filter, the heatmap and the table.
-    Filter,
     /// The speed, branches and bookmarks.
     Time,
 }

@@ -137,7 +137,7 @@ impl State<'_> {
         Some(format!("{root}{}", SiteSection::Plan.path(self.choices.lang)))
     }
 
-    /// How the Regions are shown. The table and the heatmap are instruments.
+    /// How the Regions are shown. The table is an instrument.
     pub fn region_display(self) -> RegionDisplay {
         if self.choices.mode == LayoutMode::Lab {
             self.choices.settings.region_display

@@ -38,8 +38,7 @@ pub enum LogFilter {
 pub enum RegionDisplay {
     #[default]
     Picture,
-    /// A heatmap whose cells stand for several Regions each.
-    Heatmap,
+    /// The picture's content as text, for screen readers.
     Table,
 }
 
@@ -103,31 +102,22 @@ impl StoredValue {
 }
 
 impl RegionDisplay {
-    /// All of them, in the order of the switch.
-    pub const ALL: [RegionDisplay; 3] =
-        [RegionDisplay::Picture, RegionDisplay::Heatmap, RegionDisplay::Table];
-
     /// Its name in the browser's storage.
     pub fn name(self) -> &'static str {
         match self {
             RegionDisplay::Picture => "picture",
-            RegionDisplay::Heatmap => "heat",
             RegionDisplay::Table => "table",
         }
     }
 
-    /// The text key of its label.
-    pub fn label_key(self) -> &'static str {
-        match self {
-            RegionDisplay::Picture => "view-picture",
-            RegionDisplay::Heatmap => "view-heat",
-            RegionDisplay::Table => "view-table",
-        }
-    }
-
-    /// Reads a stored name. Earlier versions stored `replicas`, `matrix` and `map` for pictures.
+    /// Reads a stored name. `replicas`, `matrix`, `map` and `heat`, which earlier versions have
+    /// stored, all mean the picture.
     pub fn from_name(name: &str) -> RegionDisplay {
-        RegionDisplay::ALL.into_iter().find(|form| form.name() == name).unwrap_or_default()
+        if name == RegionDisplay::Table.name() {
+            RegionDisplay::Table
+        } else {
+            RegionDisplay::Picture
+        }
     }
 }
 

@@ -6,6 +6,4 @@ pub enum SheetKind {
     Shortcuts,
     /// The branches, bookmarks and saved runs.
     History,
-    /// The forms that change the cluster.
-    Build,
 }

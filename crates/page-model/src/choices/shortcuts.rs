@@ -7,7 +7,7 @@ use crate::messages::keys::{Keystroke, key_msg, story_key_msg};
 
 /// The keys of each shortcut, and the text key of its description, in the order shown. The
 /// descriptions say what the keys do in the lab.
-const SHORTCUTS: [(&[&str], &str); 17] = [
+const SHORTCUTS: [(&[&str], &str); 16] = [
     (&["Space"], "key-play"),
     (&["←", "→"], "key-event"),
     (&[",", "."], "key-tick"),
@@ -21,7 +21,6 @@ const SHORTCUTS: [(&[&str], &str); 17] = [
     (&["H"], "key-history"),
     (&["Ctrl Z"], "key-undo"),
     (&["↑", "↓"], "key-walk"),
-    (&["/"], "key-find"),
     (&["Esc"], "key-let-go"),
     (&["?"], "key-keys"),
     (&["PageUp"], "key-command-before"),

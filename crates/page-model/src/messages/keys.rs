@@ -1,7 +1,6 @@
 //! The keyboard shortcuts.
 
 use super::{BranchMsg, Msg, SeekTarget};
-use crate::choices::filter::FilterMsg;
 use crate::choices::screen::{LayoutMode, ScreenMsg};
 use crate::choices::sheet::SheetKind;
 use crate::choices::tour::TourMsg;
@@ -38,14 +37,12 @@ pub fn key_msg(stroke: &Keystroke, mode: LayoutMode, has_shortcuts: bool) -> Opt
     match key {
         // In an embed, the paging keys return to the page around it.
         "PageUp" | "PageDown" if mode == LayoutMode::Embed => Some(ScreenMsg::Leave.into()),
-        // An embedded cluster has no steps, bookmarks, history or filter.
-        "n" | "b" | "h" | "/" if mode == LayoutMode::Embed => None,
-        // Nor has the course a filter.
-        "/" if mode == LayoutMode::Course => None,
+        // An embedded cluster has no steps, bookmarks or history.
+        "n" | "b" | "h" if mode == LayoutMode::Embed => None,
         "PageUp" | "PageDown" | "Home" | "End" if may_scroll => None,
         "ArrowLeft" => step_msg(StepUnit::Event, TimeDirection::Back),
         "ArrowRight" => step_msg(StepUnit::Event, TimeDirection::Forward),
-        "ArrowUp" | "ArrowDown" if !may_scroll => Some(Msg::Filter(FilterMsg::FocusPicture)),
+        "ArrowUp" | "ArrowDown" if !may_scroll => Some(Msg::FocusPicture),
         // Presentation remotes send these two.
         "PageDown" => Some(Msg::PlayStep(None)),
         "PageUp" => step_msg(StepUnit::Command, TimeDirection::Back),
@@ -81,7 +78,6 @@ fn character_msg(key: &str) -> Option<Msg> {
         "n" => Some(Msg::PlayStep(None)),
         "b" => Some(Msg::Bookmark(BookmarkMsg::Toggle)),
         "h" => Some(Msg::Sheet(Some(SheetKind::History))),
-        "/" => Some(Msg::Filter(FilterMsg::FocusFilter)),
         "?" => Some(Msg::Sheet(Some(SheetKind::Shortcuts))),
         "1" | "2" | "3" | "4" | "5" | "6" | "7" | "8" => {
             key.parse().ok().map(|digit: usize| Msg::SetSpeed(digit - 1))

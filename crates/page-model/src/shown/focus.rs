@@ -14,7 +14,6 @@ mod step;
 use std::ops::Range;
 
 use figure::story::staging::ShownPanels;
-use sim::sorted::SortedSet;
 use sim::{Millis, RegionId, TableId};
 use view::EntityRef;
 use view::inspect::InspectorFocus;
@@ -64,12 +63,8 @@ pub struct Focus {
 }
 
 impl Focus {
-    /// The focus for the shown moment. `differing` has the Regions in which the clusters differ.
-    pub(super) fn derive(
-        state: State<'_>,
-        differing: &SortedSet<RegionId>,
-        memory: &mut SceneMemory,
-    ) -> Focus {
+    /// The focus for the shown moment.
+    pub(super) fn derive(state: State<'_>, memory: &mut SceneMemory) -> Focus {
         let State { runs, choices } = state;
         let step = choose_step(state);
         let landmark = choose_landmark(state, step);
@@ -112,7 +107,7 @@ impl Focus {
             suggested_region,
             inspected: InspectorFocus::default(),
         };
-        Focus { inspected: choose_inspected(state, &focus, differing), ..focus }
+        Focus { inspected: choose_inspected(state, &focus), ..focus }
     }
 
     /// The step that writes the headline, if one does.

@@ -5,7 +5,6 @@ use view::picture::Size;
 use super::tour::{click, front_page};
 use super::*;
 use crate::choices::difference_search::SearchMsg;
-use crate::choices::filter::FilterMsg;
 use crate::choices::notice::SavingMsg;
 use crate::choices::release_comparison::ComparisonMsg;
 use crate::choices::viewing::ViewMsg;
@@ -76,7 +75,7 @@ fn only_the_visitors_input_ends_a_scrub() {
 #[test]
 fn each_way_into_the_lab_waits_for_the_library_and_survives_a_failed_download() {
     let table = Msg::SetPreference(Preference::RegionDisplay(RegionDisplay::Table));
-    for way in [ScreenMsg::ToggleLab.into(), Msg::Filter(FilterMsg::FocusFilter), table] {
+    for way in [ScreenMsg::ToggleLab.into(), table] {
         let mut model = front_page();
         model.awaiting_library = Some(Vec::new());
         // An impatient second click must not close the lab again.

@@ -1,9 +1,6 @@
-//! Refusals say what makes them so and what would be right; forms come to lines that can be typed.
-
-use view::control::forms::FORMS;
+//! Refusals say what makes them so and what would be right.
 
 use super::*;
-use crate::choices::build_forms::BuildMsg;
 use crate::choices::console::answer_entries;
 use crate::choices::menu::MenuNote;
 
@@ -64,51 +61,6 @@ fn several_pasted_lines_are_several_commands() {
     let lines: Vec<&str> = entries.map(|entry| entry.line.as_str()).collect();
     let select = "SELECT STORE_ID FROM information_schema.tikv_store_status;";
     assert_eq!(lines, ["nonsense", "stop store 5", select], "what cannot be read is told first");
-}
-
-#[test]
-fn every_form_makes_a_command_that_is_accepted() {
-    send_each_form("own-cluster");
-    send_each_form("tikv-18440");
-}
-
-fn send_each_form(scenario: &str) {
-    let mut model = page();
-    send(&mut model, Msg::OpenScenario(scenario.into()));
-    replay(&mut model);
-    for _ in 0..3 {
-        send(&mut model, TICK);
-    }
-    for (at, form) in FORMS.iter().enumerate() {
-        send(&mut model, Msg::Sheet(Some(SheetKind::Build)));
-        let line =
-            model.state().form_request(at, form).expect("it begins with what it needs").to_string();
-        let update = model.update(Msg::Build(BuildMsg::Submit(at)));
-        assert_eq!(update.effects.first(), Some(&Effect::CloseSheet), "{line}");
-        for effect in update.effects {
-            if let Effect::Send(msg) = effect {
-                send(&mut model, msg);
-            }
-        }
-        let entry = model.choices.console.entries.last().expect("each line is answered");
-        assert_eq!(entry.line, line);
-        assert_eq!(entry.kind, console::EntryKind::Done, "{line}: {}", entry.text);
-        assert_eq!(model.choices.sheet, None);
-    }
-}
-
-#[test]
-fn a_form_with_something_wrong_says_so_and_stays() {
-    let mut model = page();
-    send(&mut model, Msg::Sheet(Some(SheetKind::Build)));
-    send(&mut model, Msg::Build(BuildMsg::SetField(0, 0, "many".to_owned())));
-    assert!(model.state().form_request(0, &FORMS[0]).is_err());
-    send(&mut model, Msg::Build(BuildMsg::Submit(0)));
-    assert_eq!(model.choices.build_forms.error.as_ref().map(|(form, _)| *form), Some(0));
-    assert_eq!(model.choices.sheet, Some(SheetKind::Build));
-    assert!(model.choices.console.entries.is_empty());
-    send(&mut model, Msg::Build(BuildMsg::SetField(0, 0, "600".to_owned())));
-    assert_eq!(model.choices.build_forms.error, None, "what was wrong is being mended");
 }
 
 #[test]

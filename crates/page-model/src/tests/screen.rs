@@ -126,14 +126,13 @@ fn clusters_stay_apart_after_a_command_for_one_of_them() {
 }
 
 #[test]
-fn the_lab_keeps_run_and_picture_and_takes_its_filter_with_it() {
+fn the_lab_keeps_run_and_picture_and_takes_its_table_with_it() {
     let mut model = playground(LayoutMode::Playground);
     let first = picture(&mut model);
     send(&mut model, ScreenMsg::ToggleLab.into());
     assert!(model.choices.mode == LayoutMode::Lab && first == picture(&mut model));
-    send(&mut model, Msg::Filter(FilterMsg::SetText("stock".into())));
-    assert!(first != picture(&mut model));
     send(&mut model, Msg::SetPreference(Preference::RegionDisplay(RegionDisplay::Table)));
+    assert_eq!(model.state().region_display(), RegionDisplay::Table);
     send(&mut model, ScreenMsg::ToggleLab.into());
     assert!(first == picture(&mut model));
 }
@@ -326,13 +325,10 @@ fn another_release_suspends_the_exercise_with_a_way_back() {
 #[test]
 fn stored_names_of_earlier_views_lead_to_the_picture() {
     assert_eq!(
-        ["replicas", "matrix", "map"].map(RegionDisplay::from_name),
-        [RegionDisplay::Picture; 3]
+        ["replicas", "matrix", "map", "heat"].map(RegionDisplay::from_name),
+        [RegionDisplay::Picture; 4]
     );
-    assert_eq!(
-        ["heat", "table"].map(RegionDisplay::from_name),
-        [RegionDisplay::Heatmap, RegionDisplay::Table]
-    );
+    assert_eq!(RegionDisplay::from_name("table"), RegionDisplay::Table);
 }
 
 #[test]

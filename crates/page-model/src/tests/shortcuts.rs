@@ -19,7 +19,7 @@ fn unlisted_keys(model: &Model, is_full_screen: bool) -> Vec<&'static str> {
 #[test]
 fn the_lab_lists_every_shortcut() {
     let rows = page().state().listed_shortcuts(false);
-    assert_eq!((rows.len(), listed_keys(&page(), false).len()), (18, 26), "{rows:?}");
+    assert_eq!((rows.len(), listed_keys(&page(), false).len()), (17, 25), "{rows:?}");
 }
 
 #[test]
@@ -33,7 +33,7 @@ fn the_front_page_lists_the_keys_that_scroll_only_in_full_screen() {
 fn an_embed_does_not_list_the_keys_that_it_ignores_or_that_leave_it() {
     let mut model = page();
     model.choices.mode = LayoutMode::Embed;
-    assert_eq!(unlisted_keys(&model, false), ["N", "PageDown", "B", "H", "/", "PageUp"]);
+    assert_eq!(unlisted_keys(&model, false), ["N", "PageDown", "B", "H", "PageUp"]);
 }
 
 #[test]

@@ -8,7 +8,6 @@ use scenario::library;
 use view::Lang;
 
 use crate::Model;
-use crate::choices::filter::FilterMsg;
 use crate::choices::notice::Notice;
 use crate::choices::overlays::OverlayMsg;
 use crate::choices::screen::ScreenMsg;
@@ -44,12 +43,10 @@ impl Msg {
             Msg::Screen(msg) => {
                 matches!(msg, ScreenMsg::ToggleLab | ScreenMsg::OpenInLab | ScreenMsg::MakeStory)
             }
-            Msg::Filter(msg) => *msg == FilterMsg::FocusFilter,
             Msg::Sheet(sheet) => sheet.is_some(),
             Msg::OpenScenario(_)
             | Msg::Address(_)
             | Msg::Share(_)
-            | Msg::Build(_)
             | Msg::Search(_)
             | Msg::Classroom(_) => true,
             Msg::Frame(_)
@@ -61,6 +58,7 @@ impl Msg {
             | Msg::PlayStep(_)
             | Msg::PlayAll
             | Msg::Restart
+            | Msg::FocusPicture
             | Msg::CheckOwnCluster
             | Msg::Exercise(_)
             | Msg::SetRelease(..)

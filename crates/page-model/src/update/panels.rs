@@ -1,12 +1,10 @@
-//! Handles the side panel, *Why?*, the drawer, and the filter for Regions.
-
-use view::picture::{filter, heat};
+//! Handles the side panel, *Why?*, the drawer and the sheets.
 
 use crate::Model;
 use crate::choices::drawer::{DRAWER_ID, Drawer, DrawerMsg, DrawerTab};
-use crate::choices::filter::{FILTER_FIELD_ID, FilterMsg};
-use crate::choices::panel::{NARRATOR_WHY_ID, PanelTab, SidePanelMsg, Tool};
+use crate::choices::panel::{NARRATOR_WHY_ID, PanelTab, SidePanelMsg};
 use crate::choices::screen::LayoutMode;
+use crate::choices::sheet::SheetKind;
 use crate::choices::viewing::WhyTopic;
 use crate::messages::{Effect, Update};
 use crate::runs::advice::WhyQuestion;
@@ -105,42 +103,13 @@ impl Model {
         }
     }
 
-    /// Handles the filter's field and chips, and the zooming and panning of the heatmap.
-    pub(crate) fn handle_filter(&mut self, msg: FilterMsg) -> Update {
-        let (match_count, _) = self.shown.regions().matches_and_total;
-        match msg {
-            FilterMsg::FocusPicture => {
-                return Update { redraw: false, effects: vec![Effect::FocusPicture] };
-            }
-            FilterMsg::SetText(text) => {
-                self.choices.filter.set_text(text, self.runs.cluster_view(0))
-            }
-            FilterMsg::ToggleChip(word) => {
-                let text = filter::toggle_word(&self.choices.filter.text, word);
-                self.choices.filter.set_text(text, self.runs.cluster_view(0));
-            }
-            FilterMsg::FocusFilter => {
-                // The field is among the lab's tools, which have to be open to take the focus.
-                self.open_lab();
-                self.choices.panel.open_tools.insert(Tool::Filter);
-                return Update {
-                    redraw: true,
-                    effects: vec![Effect::Focus(FILTER_FIELD_ID.to_owned())],
-                };
-            }
-            FilterMsg::ZoomHeatmap(center, factor) => {
-                self.choices.filter.zoom_range =
-                    heat::zoomed(self.choices.filter.zoom_range, match_count, center, factor);
-            }
-            FilterMsg::PanHeatmap(offset) => {
-                self.choices.filter.zoom_range = self
-                    .choices
-                    .filter
-                    .zoom_range
-                    .map(|range| heat::panned(range, match_count, offset));
-            }
-            FilterMsg::SetRange(range) => self.choices.filter.zoom_range = range,
+    /// Opens a sheet in place of the open one. `None` closes it.
+    pub fn show_sheet(&mut self, sheet: Option<SheetKind>) -> Update {
+        if self.choices.sheet == sheet {
+            return Update::nothing();
         }
-        Update::redraw()
+        let effects = if sheet.is_none() { vec![Effect::CloseSheet] } else { Vec::new() };
+        self.choices.sheet = sheet;
+        Update { redraw: true, effects }
     }
 }

@@ -24,8 +24,6 @@ impl Model {
         self.update_advice();
         self.mark_tour_begun();
         self.mark_act_seen();
-        // A zoom that has lost its Regions must not return with them.
-        self.choices.filter.zoom_range = self.shown.regions().zoom_range;
         self.needs_redraw |= self.shown.drawn_parts() != old_parts;
     }
 

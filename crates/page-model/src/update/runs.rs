@@ -34,7 +34,7 @@ impl Model {
         self.choices.earlier_run = None;
         self.choices.tour.has_left = false;
         self.choices.exercise.answer_link = None;
-        // The selection, the filter and the exercise survive a change to another branch.
+        // The selection and the exercise survive a change to another branch.
         if !Rc::ptr_eq(&old_scenario, &self.runs.current.scenario) {
             self.choices.forget_scenario();
         }

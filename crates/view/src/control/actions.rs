@@ -155,7 +155,7 @@ fn peer_actions(
 }
 
 /// The facts about the whole cluster that menus need.
-pub(crate) fn cluster_facts(view: &ClusterView) -> ClusterFacts<'_> {
+fn cluster_facts(view: &ClusterView) -> ClusterFacts<'_> {
     ClusterFacts {
         stores: view.matrix.stores.iter().map(store_facts).collect(),
         tables: view.tables.iter().map(|table| &*table.name).collect(),

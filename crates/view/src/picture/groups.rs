@@ -91,8 +91,8 @@ pub(super) struct RegionGrouper<'a, 'b> {
 }
 
 impl<'a, 'b> RegionGrouper<'a, 'b> {
-    /// Collects the Regions in the order of their first appearance. Filtered Regions and that of a
-    /// close-up are left out.
+    /// Collects the Regions in the order of their first appearance. That of a close-up is left
+    /// out.
     pub(super) fn new(
         views: &'b [&'a ClusterView],
         cards: &'b [Card],
@@ -102,10 +102,7 @@ impl<'a, 'b> RegionGrouper<'a, 'b> {
     ) -> Self {
         let mut indexes: BTreeMap<RegionId, usize> = BTreeMap::new();
         let mut regions = Vec::new();
-        let is_shown = |region| {
-            scene.region() != Some(region)
-                && focus.filtered_regions.as_ref().is_none_or(|matches| matches.contains(&region))
-        };
+        let is_shown = |region| scene.region() != Some(region);
 
         for (panel, view) in views.iter().enumerate() {
             for row in view.matrix.rows.iter().filter(|row| is_shown(row.region)) {

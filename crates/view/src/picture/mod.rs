@@ -20,9 +20,7 @@ mod components;
 mod decisions;
 mod differences;
 pub mod files;
-pub mod filter;
 mod groups;
-pub mod heat;
 mod key_ranges;
 mod layout;
 mod omissions;
@@ -40,7 +38,7 @@ mod traffic;
 
 use std::rc::Rc;
 
-use sim::sorted::{SortedMap, SortedSet};
+use sim::sorted::SortedMap;
 use sim::traffic::TrafficMessage;
 use sim::{Cluster, Millis, RegionId, StoreId};
 
@@ -177,7 +175,7 @@ pub struct PanelInput<'a> {
     pub heading: Option<Heading>,
 }
 
-/// The user's selection, filter and other highlights in a scene. The default has none.
+/// The user's selection and other highlights in a scene. The default has none.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PictureFocus {
     /// The part that is outlined, and never hidden.
@@ -186,10 +184,6 @@ pub struct PictureFocus {
     pub hovered: Option<EntityRef>,
     /// The Region that the headline names, which is never hidden.
     pub headline_region: Option<RegionId>,
-    /// The Regions that a filter has found.
-    pub filtered_regions: Option<Rc<SortedSet<RegionId>>>,
-    /// The filter as the user has set it. Unlike its Regions, it does not change by itself.
-    pub filter_query: String,
     /// The scene that the current step's `look` lines describe. Another one gets new rows.
     pub look: Option<Scene>,
     /// The replicas that an exercise wants changed, in the first cluster.

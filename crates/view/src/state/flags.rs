@@ -1,4 +1,4 @@
-//! The faults of stores and the flags of Regions, which badges, filters and the heatmap show.
+//! The faults of stores and the flags of Regions, which the picture shows.
 
 use sim::StoreId;
 use sim::fault::{Fault, Links, Node};
@@ -96,22 +96,6 @@ impl RegionFlag {
         RegionFlag::Joint,
         RegionFlag::Learner,
     ];
-
-    /// The word for it in a filter.
-    pub fn name(self) -> &'static str {
-        match self {
-            RegionFlag::Leaderless => "leaderless",
-            RegionFlag::DeadPeer => "dead",
-            RegionFlag::LacksTiFlashReplica => "missing",
-            RegionFlag::DownPeer => "down",
-            RegionFlag::PendingPeer => "pending",
-            RegionFlag::StaleInPd => "misbelieved",
-            RegionFlag::Merging => "merging",
-            RegionFlag::Splitting => "splitting",
-            RegionFlag::Joint => "joint",
-            RegionFlag::Learner => "learner",
-        }
-    }
 }
 
 /// A set of Region flags, one bit each.

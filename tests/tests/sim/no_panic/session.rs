@@ -15,7 +15,7 @@ use view::export::summary::ClusterSummary;
 use view::export::{itf::itf, mermaid::mermaid, shiviz::shiviz};
 use view::guide::Advisor;
 use view::inspect::{InspectorFocus, Summary, Tab, inspect};
-use view::picture::{self, PanelInput, RaftDetail, Size, Traffic, heat};
+use view::picture::{self, PanelInput, RaftDetail, Size, Traffic};
 use view::scene::{Scene, ZoomLevel};
 use view::state::replicas::ReplicasByTable;
 use view::why::{self, Question};
@@ -109,7 +109,7 @@ impl Session {
 
     fn look(&mut self) {
         let view = self.screen.view(0).clone();
-        let (cluster, lang, matrix) = (self.screen.cluster(0), self.lang, &view.matrix);
+        let (cluster, lang) = (self.screen.cluster(0), self.lang);
         let (events, names) = (cluster.events(), TableNames::from_cluster(cluster));
         for event in &events[self.described..] {
             describe(event, &names, lang);
@@ -124,10 +124,6 @@ impl Session {
             self.screen.narrate(&[0], open_region);
         }
         ReplicasByTable::from_view(&view);
-        heat::cells(&matrix.rows, &Default::default());
-        for form in view::control::forms::FORMS {
-            drop(form.request(&form.initial_values(&view), &view));
-        }
         self.select(&view);
     }
 

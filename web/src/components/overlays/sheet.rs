@@ -8,7 +8,6 @@ use view::state::branches::describe_differences;
 use view::words::clock::Elapsed;
 use yew::{Callback, Event, Html, classes, html};
 
-use super::build::build_forms;
 use super::glossary;
 use crate::components::cluster_names::cluster_prefix;
 use crate::components::send_on_event;
@@ -33,7 +32,6 @@ pub(crate) fn sheet(model: &Model, send: &Callback<Msg>) -> Html {
     let (title, content) = match sheet {
         SheetKind::Shortcuts => (lang.text("shortcuts"), shortcuts_sheet(model, send)),
         SheetKind::History => (lang.text("history"), history_sheet(model, send)),
-        SheetKind::Build => (lang.text("build"), build_forms(model, send)),
     };
     html! {
         <dialog id="keys-sheet" class="sheet" aria-labelledby="sheet-title"

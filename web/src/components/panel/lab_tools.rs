@@ -6,10 +6,9 @@ use figure::issue_link;
 use scenario::{ClusterTarget, MAX_CLUSTERS, Text};
 use sim::sorted::SortedSet;
 use view::Lang;
-use yew::{Callback, Event, Html, classes, html};
+use yew::{Callback, Event, Html, html};
 
 use super::behaviors::BehaviorPanel;
-use super::filter::filter_bar;
 use crate::components::cluster_names::joined_names;
 use crate::components::wrappers::memo::memo;
 use crate::components::{send_from_dropdown, send_on_event};
@@ -21,7 +20,6 @@ use page_model::choices::palette::PaletteMsg;
 use page_model::choices::panel::{SidePanelMsg, Tool};
 use page_model::choices::screen::ScreenMsg;
 use page_model::choices::settings::{Preference, RegionDisplay};
-use page_model::choices::sheet::SheetKind;
 use page_model::messages::{ClusterMsg, Msg};
 
 pub(super) fn scenario_and_tools(model: &Model, send: &Callback<Msg>) -> Html {
@@ -35,10 +33,7 @@ pub(super) fn scenario_and_tools(model: &Model, send: &Callback<Msg>) -> Html {
 
 /// The tools that the visitor has opened. They stand below the tab's content, so no tab moves.
 pub(super) fn open_tools(model: &Model, send: &Callback<Msg>) -> Html {
-    // The filter bar stays visible without the tools while a filter hides Regions, or while the
-    // heatmap or table is shown: the bar has the switch back to the picture.
-    let is_view_changed = !model.choices.filter.text.is_empty()
-        || model.state().region_display() != RegionDisplay::Picture;
+    let show_picture = Msg::SetPreference(Preference::RegionDisplay(RegionDisplay::Picture));
     html! {
         <div class="setup">
             if model.choices.panel.shows(Tool::Behaviors) {
@@ -48,8 +43,15 @@ pub(super) fn open_tools(model: &Model, send: &Callback<Msg>) -> Html {
                     }) }
                 </div>
             }
-            if model.choices.panel.shows(Tool::Filter) || is_view_changed {
-                { filter_bar(model, view_switch(model, send), send) }
+            if model.state().region_display() == RegionDisplay::Table {
+                <button type="button" data-testid="show-as-picture"
+                    onclick={send.reform(move |_| {
+                        // The button disappears with the table, so move the keyboard's focus first.
+                        effects::focus("tools");
+                        show_picture.clone()
+                    })}>
+                    { model.choices.lang.text("show-as-picture") }
+                </button>
             }
         </div>
     }
@@ -81,7 +83,8 @@ struct ToolMenuProps {
     send: Callback<Msg>,
 }
 
-/// The menu with the tools, Pin, Run in, the actions on the selection, and the way out of the lab.
+/// The menu with the tools, Pin, Run in, the table, the actions on the selection, and the way out
+/// of the lab.
 fn draw_tool_menu(props: &ToolMenuProps) -> Html {
     let ToolMenuProps { lang, ref send, .. } = *props;
     let item = |tool: Tool, label_key: &'static str| {
@@ -95,6 +98,7 @@ fn draw_tool_menu(props: &ToolMenuProps) -> Html {
         }
     };
     let toggle_pin = send_from_dropdown(send, Msg::SidePanel(SidePanelMsg::TogglePin));
+    let show_table = Msg::SetPreference(Preference::RegionDisplay(RegionDisplay::Table));
     let close_lab = send.reform(|_| {
         // The menu disappears with the lab, so move the keyboard's focus first.
         effects::focus("screen");
@@ -105,7 +109,6 @@ fn draw_tool_menu(props: &ToolMenuProps) -> Html {
             <summary id="tools" data-testid="tools">{ lang.text("lab-tools") }</summary>
             <div>
                 { item(Tool::Behaviors, "lab-tool-behaviors") }
-                { item(Tool::Filter, "lab-tool-filter") }
                 { item(Tool::Time, "lab-tool-time") }
                 <hr />
                 <label>
@@ -115,9 +118,9 @@ fn draw_tool_menu(props: &ToolMenuProps) -> Html {
                 </label>
                 if props.cluster_names.len() > 1 { { target_picker(props) } }
                 <hr />
-                <button type="button" aria-haspopup="dialog" data-testid="open-build"
-                    onclick={send_from_dropdown(send, Msg::Sheet(Some(SheetKind::Build)))}>
-                    { lang.text("build") }
+                <button type="button" data-testid="show-as-table"
+                    onclick={send_from_dropdown(send, show_table)}>
+                    { lang.text("show-as-table") }
                 </button>
                 { palette_button(lang, send) }
                 <button type="button" data-testid="held-menu" aria-haspopup="menu"
@@ -264,26 +267,6 @@ fn invariant_lamp(model: &Model, cluster_index: usize) -> Html {
         }
     };
     html! { <span {class} role="img" aria-label={title.clone()} {title}>{ symbol }</span> }
-}
-
-/// The buttons that show the Regions as a picture, a heatmap or a table.
-fn view_switch(model: &Model, send: &Callback<Msg>) -> Html {
-    let button = |display: RegionDisplay| {
-        let is_on = display == model.state().region_display();
-        let choose = Msg::SetPreference(Preference::RegionDisplay(display));
-        html! {
-            <button type="button" class={classes!(is_on.then_some("on"))}
-                aria-pressed={is_on.to_string()} data-testid={format!("form-{}", display.name())}
-                onclick={send_on_event(send, choose)}>
-                { model.choices.lang.text(display.label_key()) }
-            </button>
-        }
-    };
-    html! {
-        <div class="segments" role="group" aria-label={model.choices.lang.text("view")}>
-            { for RegionDisplay::ALL.map(button) }
-        </div>
-    }
 }
 
 /// The button that opens the command palette. It shows the platform's keyboard shortcut.

@@ -15,7 +15,6 @@ use yew::{Component, Context, Html, Properties, classes, html};
 pub(crate) struct Props {
     pub(crate) lang: Lang,
     pub(crate) matrix: Rc<ReplicaMatrix>,
-    pub(crate) rows: Rc<[Rc<RegionRow>]>,
     pub(crate) resolvers: Rc<[Rc<ResolverView>]>,
     pub(crate) selected: Option<RegionId>,
 }
@@ -39,7 +38,7 @@ impl Component for RegionTable {
         let lang = props.lang;
         let columns = store_columns(&props.matrix);
         let stores = columns.iter().map(|index| &props.matrix.stores[*index]);
-        let hidden_count = props.rows.len().saturating_sub(MAX_ROWS);
+        let hidden_count = props.matrix.rows.len().saturating_sub(MAX_ROWS);
         html! {
             <>
             <table class="twin">
@@ -57,7 +56,7 @@ impl Component for RegionTable {
                         </tr>
                     </thead>
                     <tbody>
-                        { for props.rows.iter().take(MAX_ROWS).map(|row| html! {
+                        { for props.matrix.rows.iter().take(MAX_ROWS).map(|row| html! {
                             <RegionTableRow key={row.region.0} {lang} row={row.clone()}
                                 columns={columns.clone()}
                                 is_selected={props.selected == Some(row.region)} />
@@ -66,7 +65,7 @@ impl Component for RegionTable {
                     if hidden_count > 0 {
                         // The note spans the stores' columns, and those of Region and table.
                         <tfoot><tr><td colspan={(columns.len() + 2).to_string()}>
-                            { text!(lang, "filter-more", count = hidden_count) }
+                            { text!(lang, "inspect-more-rows", more = hidden_count) }
                         </td></tr></tfoot>
                     }
             </table>

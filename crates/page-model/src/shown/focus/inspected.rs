@@ -3,24 +3,20 @@
 
 use scenario::{Query, Request, Scenario};
 use sim::RegionId;
-use sim::sorted::SortedSet;
 use view::EntityRef;
 use view::inspect::InspectorFocus;
 use view::state::cluster_view::RegionRow;
 
 use super::Focus;
 use crate::choices::state::State;
+use crate::runs::comparison::differing_regions;
 
 /// The Region, store and table that the inspectors show. Each is the subject or belongs to it,
 /// or else is the one in the scene that is most likely to be in trouble.
-pub(super) fn choose_inspected(
-    state: State<'_>,
-    focus: &Focus,
-    differing: &SortedSet<RegionId>,
-) -> InspectorFocus {
+pub(super) fn choose_inspected(state: State<'_>, focus: &Focus) -> InspectorFocus {
     let view = focus.first_view(state.runs);
     let entity = focus.subject;
-    let region = inspected_region(state, focus, differing);
+    let region = inspected_region(state, focus);
 
     let failed_lookups = view.matrix.failed_lookups.iter();
     let most_failing = failed_lookups.max_by_key(|lookup| lookup.count).map(|lookup| lookup.from);
@@ -48,11 +44,7 @@ pub(super) fn choose_inspected(
 
 /// The Region that is pinned, selected or enlarged. Otherwise one of the scene that differs
 /// between the clusters, is queried by the scenario, is unavailable, or simply comes first.
-fn inspected_region(
-    state: State<'_>,
-    focus: &Focus,
-    differing: &SortedSet<RegionId>,
-) -> Option<RegionId> {
+fn inspected_region(state: State<'_>, focus: &Focus) -> Option<RegionId> {
     let scene = &focus.scene;
     let of_subject = focus.subject.and_then(EntityRef::region);
     if let Some(region) = state.choices.panel.pinned_region.or(of_subject).or(scene.region()) {
@@ -67,6 +59,7 @@ fn inspected_region(
     let rows = &view.matrix.rows;
     let regions = || rows.iter().filter(|row| is_in_focus(row)).map(|row| row.region);
     let exists = |wanted: &RegionId| regions().any(|region| region == *wanted);
+    let differing = differing_regions(&state.runs.frame);
     let differs = |region: &RegionId| differing.contains(region);
     let queried = queried_region(state.runs.run().scenario()).filter(exists);
     // Of several differing Regions, the one that the scenario is about comes first.

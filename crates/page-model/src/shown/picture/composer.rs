@@ -19,7 +19,6 @@ use crate::choices::state::State;
 use crate::runs::names::cluster_suffix;
 use crate::shown::focus::{Focus, SceneStep};
 use crate::shown::narration::ShownNarration;
-use crate::shown::regions::ListedRegions;
 use crate::shown::sequence::ShownSequence;
 
 /// The picture's inputs whose change takes effect at once, even during a movement.
@@ -49,7 +48,6 @@ pub(crate) struct Composer<'a> {
     pub state: State<'a>,
     pub focus: &'a Focus,
     pub narration: &'a ShownNarration,
-    pub regions: &'a ListedRegions,
     pub sequence: &'a ShownSequence,
 }
 
@@ -167,7 +165,7 @@ impl Composer<'_> {
         Drawing::with_still_messages(&picture, self.state.choices.lang)
     }
 
-    /// The picture's focus: the parts that it highlights, filters and keeps unfolded.
+    /// The picture's focus: the parts that it highlights and keeps unfolded.
     fn picture_focus(&self) -> PictureFocus {
         let is_lab = self.state.choices.mode == LayoutMode::Lab;
         let mut marks = PictureFocus::default();
@@ -178,10 +176,6 @@ impl Composer<'_> {
             let subject = self.focus.subject.filter(|subject| Some(*subject) != enlarged);
             marks.selected = self.state.choices.selected().or(subject);
             marks.hovered = self.state.choices.hovered;
-        }
-        if is_lab {
-            marks.filtered_regions = self.regions.shown_regions.clone();
-            marks.filter_query = self.state.choices.filter.query();
         }
         if let Some(step) = self.focus.step {
             marks.look =

@@ -156,7 +156,8 @@ fn the_incident_ends_with_its_last_step_and_diverges_in_one_region_of_both_relea
     let marked = markers.filter(|marker| marker.kind == MarkerKind::Divergence);
     assert_eq!(marked.map(|marker| marker.at.0 / 1_000).collect::<Vec<_>>(), [125]);
     assert_eq!(model.shown.focus().scene.region(), Some(RegionId(52894)));
-    assert!(model.shown.regions().differing.contains(&RegionId(52894)));
+    let differing = crate::runs::comparison::differing_regions(&model.runs.frame);
+    assert!(differing.contains(&RegionId(52894)));
     assert_eq!(amounts(&mut model), [Amount::DeadLearners(2), Amount::DeadLearners(0)]);
 
     send(&mut model, Msg::SidePanel(SidePanelMsg::OpenWhy));

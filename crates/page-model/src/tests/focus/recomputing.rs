@@ -95,7 +95,6 @@ fn play(seed: u64) -> usize {
 /// A message that changes what is shown, and is not among those of [`random_move`].
 fn random_choice(model: &Model, random: &mut Prng) -> Msg {
     let suggestion = figure::page_parts::action_bar::SUGGESTION_BUTTON.to_owned();
-    let filter = random.one_of(&["", "dead", "learner"]).to_owned();
     if model.state().activity().is_course() && random.once_in(2) {
         return random.one_of(&[
             LessonMsg::Continue.into(),
@@ -118,7 +117,7 @@ fn random_choice(model: &Model, random: &mut Prng) -> Msg {
         7 => Msg::SidePanel(SidePanelMsg::ToggleTool(Tool::Time)),
         8 => Msg::SidePanel(SidePanelMsg::Open(Tab::Story)),
         9 => Msg::Drawer(DrawerMsg::Open(DrawerTab::Log)),
-        10 => Msg::Filter(FilterMsg::SetText(filter)),
+        10 => Msg::FocusPicture,
         11 => Msg::Branch(random.one_of(&[BranchMsg::Undo, BranchMsg::Redo])),
         12 => Msg::Hover(Some(random_entity(model, random))),
         13 => Msg::Guide(GuideMsg::Skip),
@@ -142,7 +141,7 @@ fn check_caches(model: &mut Model, moves: &str) -> bool {
         let drawing = model.draw_scene(0.0, false).drawing;
         let shown = &model.shown;
         let texts = (shown.narration().clone(), shown.action_bar().clone(), shown.panel().clone());
-        let others = (shown.drawn_parts(), shown.regions().clone(), shown.track().clone());
+        let others = (shown.drawn_parts(), shown.track().clone());
         (texts, others, drawing)
     };
     let (texts, others, drawing) = all_parts(model);

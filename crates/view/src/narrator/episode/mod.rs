@@ -316,7 +316,7 @@ impl<'a> Episode<'a> {
             Some(open) => open.region == row.region,
             // Key ranges draw each Region with rows of their table, even if it begins in another.
             None if self.cluster.ranges_table.is_some() => is_in_shown_ranges(self.cluster, row),
-            // The whole cluster draws the tables that a step or the filter has chosen, or else all.
+            // The whole cluster draws the tables that a step has chosen, or else all.
             None => {
                 tables.is_empty()
                     || tables.iter().any(|name| row.table.as_deref() == Some(name.as_str()))

@@ -7,7 +7,7 @@
 //!
 //! - It is **made anew** when the size or the number of panels changes, a scene about lookups
 //!   begins or ends, a store of a folded zone starts, or it cannot grow any further.
-//! - It gets **new rows** when the distance, the filter or the step's `look` changes.
+//! - It gets **new rows** when the distance or the step's `look` changes.
 //! - It **grows** when a store, a Region or a placement is added, or the stores on a shared card
 //!   begin to differ. So it does when a hidden Region is selected, or the headline names it.
 //! - Otherwise it **stays**.

@@ -75,9 +75,8 @@ struct RowChoices {
     /// Only the whole cluster has rows, unless the scene is about address lookups.
     has_region_rows: bool,
     tables: Vec<String>,
-    /// Whether the visitor has asked for all Regions, or for all that match a filter.
+    /// Whether the visitor has asked for all Regions.
     wants_all: bool,
-    filter_query: String,
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -104,8 +103,8 @@ pub(in crate::picture) struct PlannedBlock<'a> {
 }
 
 impl RowArrangement {
-    /// Whether these rows were arranged for the same distance, filter and `look`. Free play has no
-    /// `look`, so it keeps the rows of the last step.
+    /// Whether these rows were arranged for the same distance and `look`. Free play has no `look`,
+    /// so it keeps the rows of the last step.
     pub(in crate::picture) fn suits(&self, scene: &Scene, focus: &PictureFocus) -> bool {
         self.choices == RowChoices::new(scene, focus)
             && (focus.look.is_none() || focus.look == self.look)
@@ -243,8 +242,7 @@ impl RowChoices {
         RowChoices {
             has_region_rows: scene.has_region_rows(),
             tables: scene.tables().to_vec(),
-            wants_all: focus.shows_all_regions || focus.filtered_regions.is_some(),
-            filter_query: focus.filter_query.clone(),
+            wants_all: focus.shows_all_regions,
         }
     }
 }

@@ -644,8 +644,7 @@ fn peer_in_pd(info: &RegionInfo, store: StoreId, is_startup_over: bool) -> Optio
     })
 }
 
-/// The flags of a Region's row, for filters and the heatmap. A missing leader counts only after
-/// startup.
+/// The flags of a Region's row. A missing leader counts only after startup.
 fn region_flags(row: &RegionRow, survey: &RegionSurvey<'_>, is_startup_over: bool) -> RegionFlags {
     let any_cell = |predicate: fn(&Cell) -> bool| row.cells.iter().any(predicate);
     let has_role = |cell: &Cell, roles: &[PeerRole]| {
