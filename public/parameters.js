@@ -20,14 +20,52 @@
   const lang = query.get("lang");
   if (lang === "en" || lang === "zh") dataset.lang = lang;
 
+  /**
+   * Whether the address has a link. The app also reads one that a mail or chat program has wrapped or
+   * escaped: see crates/scenario/src/link/address.rs.
+   * @returns {boolean}
+   */
+  const hasLink = () => /v\d+(\.|%2e)/i.test(location.hash);
+
+  /** @returns {boolean} Whether the query names another run than the poster's. */
+  const namesOtherRun = () =>
+    [...query].some(([written, value]) => {
+      const name = written.toLowerCase().replace(/^(amp;)+/, "");
+      // The playground's own page begins with the tour.
+      if (name === "incident") return value !== "playground" || dataset.mode === "playground";
+      return ["a", "b", "c", "d", "at", "cure", "rev", "seed"].includes(name);
+    });
+
+  /**
+   * Whether the app will take its run from the tab's storage: see `open_with_storage` in web/src/opening.rs.
+   * @returns {boolean}
+   */
+  const hasStoredRun = () => {
+    if (dataset.mode === "embed") return false;
+    // The lab continues the tab's last run. The playground does so only after a reload.
+    const continuesRun = dataset.mode === "lab" || history.state?.crashes !== undefined;
+    try {
+      // "Check your cluster" passes its run under the first key.
+      return Boolean(sessionStorage.getItem("regionscope.open") || (continuesRun && sessionStorage.getItem("regionscope.v2.tab")));
+    } catch {
+      // Where storage is forbidden, the app finds no run in it either.
+      return false;
+    }
+  };
+
   // The poster shows the start of the playground, and must not stand in for another run.
-  const isOtherRun =
-    /^#v\d+\./.test(address.hash) ||
-    (query.get("incident") ?? "playground") !== "playground" ||
-    ["a", "at", "seed"].some((name) => query.has(name));
-  if (isOtherRun) dataset.asked = "";
+  const isOtherRun = hasLink() || (dataset.run ? query.has("incident") : namesOtherRun());
+  if (isOtherRun || hasStoredRun()) dataset.asked = "";
   // Nor must it stand in for another view of its own run.
   else if (/^(\d+|ranges)$/.test(dataset.sequence ?? dataset.open ?? "")) dataset.asked ??= "view";
+
+  // A link may be pasted into the address bar while the app loads. Earlier clicks were not meant for its run.
+  addEventListener("hashchange", () => {
+    if (!hasLink()) return;
+    dataset.asked = "";
+    delete dataset.touch;
+    delete dataset.still;
+  });
 
   // A page that was made from a scenario file has its run in itself, and a poster of that run.
   if (dataset.run && !isOtherRun) {

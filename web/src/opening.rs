@@ -133,6 +133,7 @@ fn configure_and_open(mut model: Model, mode: LayoutMode, lang: Lang) -> Started
     } else {
         open_with_storage(model)
     };
+    opened.model.finish_opening();
     opened.send(Msg::SetPreference(Preference::Lang(lang)));
 
     let cluster = root_attribute("data-side").and_then(|side| side.parse().ok()).unwrap_or(0);
@@ -176,6 +177,7 @@ fn open_embedded(model: Model) -> StartedPage {
 }
 
 /// Restores the stored runs and preferences, then opens the run that the page's address asks for.
+/// `parameters.js` hides the static picture whenever this will open a run from storage.
 fn open_with_storage(mut model: Model) -> StartedPage {
     let mut storage = RunStorage::new(storage::local(), storage::session());
     let (runs, stored_exit) = storage.load();

@@ -524,6 +524,8 @@ share-paste = Or paste a link, a scenario or a saved run
 share-open-pasted = Open
 share-nothing-pasted = Paste a link or a scenario first
 share-not-opened = Cannot open: { $reason }
+opening-failed = This run cannot be opened
+opening-other-cluster = Continue with another cluster
 share-link-length = { $characters } characters
 share-link-too-long = { $characters } characters. Some mail and chat programs cut off links after { $limit } characters. Save the run as a file instead.
 

@@ -497,6 +497,8 @@ share-paste = 或粘贴链接、场景或已保存的运行
 share-open-pasted = 打开
 share-nothing-pasted = 请先粘贴链接或场景
 share-not-opened = 无法打开：{ $reason }
+opening-failed = 无法打开此运行
+opening-other-cluster = 改用其他集群继续
 share-link-length = { $characters } 个字符
 share-link-too-long = { $characters } 个字符。部分邮件与聊天软件会截断超过 { $limit } 个字符的链接，请改为保存文件。
 

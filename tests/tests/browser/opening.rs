@@ -119,6 +119,57 @@ fn the_lab_says_what_it_waits_for_until_it_shows_the_run() -> Result<()> {
     browser.find("[data-testid=live] svg.picture").map(drop)
 }
 
+#[test]
+fn no_poster_stands_in_for_a_run_that_arrives_in_the_address_or_in_storage() -> Result<()> {
+    let browser = Browser::blank()?;
+    if browser.engine() != Engine::Chromium {
+        eprintln!("left out: only Chromium runs a test's script before the page's");
+        return Ok(());
+    }
+    let shows_poster = || -> Result<bool> {
+        let script = "return [...document.querySelectorAll('.poster .screen')]
+            .some(screen => screen.checkVisibility())";
+        Ok(browser.execute(script, &[])? == true)
+    };
+    let ensure_covered = |way: &str| {
+        browser.wait_until(format!("a cover for {way}"), || Ok(!shows_poster()?))?;
+        wait_for_text(&browser, ".poster-cover", "Loading the simulator")
+    };
+
+    visit_poster(&browser, "../")?;
+    browser.without_waiting(|| {
+        ensure!(shows_poster()?, "the front page has no poster");
+        browser.execute("location.hash = 'v7.A'", &[])?;
+        ensure_covered("a link that is pasted meanwhile")?;
+        for page in ["../playground.html#%28v2.A", "../?amp;Incident=pd-9624", "?x&b=8.5.8"] {
+            browser.visit(page)?;
+            ensure_covered(page)?;
+        }
+
+        // "Check your cluster" passes a run in this way.
+        let run = scenario::library::source_text("pd-9624").context("it is in the library")?;
+        browser
+            .execute("sessionStorage.setItem('regionscope.open', arguments[0])", &[json!(run)])?;
+        browser.visit("../playground.html")?;
+        ensure_covered("a passed run")?;
+        browser.click_at(".poster-cover")
+    })?;
+    browser.execute("release()", &[])?;
+    browser.find("[data-testid=live] svg.picture")?;
+    ensure!(browser.count(".tour-progress")? == 0, "the tour plays in place of the passed run");
+
+    // A reload continues that run, and so does the lab.
+    browser.without_waiting(|| {
+        browser.execute("window.isOld = true; location.reload()", &[])?;
+        browser.wait_until("the reload", || {
+            Ok(browser.execute("return !window.isOld", &[])? == true)
+        })?;
+        ensure_covered("a reload")?;
+        browser.visit("")?;
+        ensure_covered("the lab")
+    })
+}
+
 fn has_native_fingerprints(browser: &Browser) -> Result<()> {
     let scenario = scenario::library::load("tikv-18440").context("it is in the library")?;
     let releases = [sim::Release::V8_5_2, sim::Release::V8_5_8];

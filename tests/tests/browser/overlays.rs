@@ -243,7 +243,7 @@ fn look_at_overlays(browser: &Browser, setting: &Setting, look_at: LookAt<'_>) -
     // Notices: of a link that is wrong, and of a run that goes on.
     browser.press('.')?;
     browser.visit("#v8.A")?;
-    browser.test_id("share-notice")?;
+    browser.test_id("opening-error")?;
     look_at("a wrong link");
     browser.run("location.hash = ''", &[])?;
     tests::page::reload(browser)?;

@@ -35,7 +35,10 @@ fn addresses_and_links_open_the_same_run() -> Result<()> {
 fn what_is_wrong_is_reported_and_opens_nothing() -> Result<()> {
     let browser = Browser::blank()?;
     browser.visit("?incident=<b>x")?;
-    tests::page::wait_for_text(&browser, "[data-testid=share-notice]", "Unknown incident")?;
+    tests::page::wait_for_text(&browser, "[data-testid=opening-error]", "Unknown incident")?;
+    ensure!(browser.count("svg.picture")? == 0, "another cluster stands in for the link's");
+    browser.test_id("other-cluster")?.click()?;
+    browser.find("svg.picture")?;
     let shown = browser.test_id("incident")?.property("value")?;
     ensure!(shown == "playground", "it has opened {shown}");
     Ok(())

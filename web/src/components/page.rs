@@ -1,6 +1,7 @@
 //! The whole page, with its header and its notices. Playground, lab, course and embedded cluster
 //! share one layout. Start at [`page`], which arranges the other parts of the screen.
 
+mod failed_opening;
 mod header;
 mod lab_history;
 mod notices;
@@ -10,6 +11,7 @@ use std::rc::Rc;
 use figure::page_parts::screen::{Screen, screen};
 use yew::{Callback, Html, MouseEvent, PointerEvent, classes, html};
 
+use self::failed_opening::failed_opening;
 use self::header::header;
 use self::lab_history::LabHistory;
 use self::notices::notices;
@@ -42,8 +44,8 @@ use page_model::messages::Msg;
 pub(crate) fn page(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) -> Html {
     let lang = model.choices.lang;
     let is_embedded = model.choices.mode == LayoutMode::Embed;
-    let shows_cluster =
-        model.state().activity().shows_run() && !model.state().activity().hides_cluster();
+    let shows_run = model.state().activity().shows_run();
+    let shows_cluster = shows_run && !model.state().activity().hides_cluster();
     let editor = model.choices.classroom.editor();
     let class = classes!(
         "app",
@@ -67,8 +69,11 @@ pub(crate) fn page(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) ->
         <>
         <div {class} data-testid="live" {onpointerdown}>
             // In the course, that button is in the panel, which comes before the picture.
-            if !is_embedded && model.choices.classroom.page.is_none() { { skip_link(model) } }
+            if shows_run && !is_embedded && model.choices.classroom.page.is_none() {
+                { skip_link(model) }
+            }
             if !is_embedded { { header(model, send) } }
+            { failed_opening(model, send) }
             { classroom::current_page(model, send) }
             if model.state().activity().hides_cluster() { { classroom::terminal(model, send) } }
             { screen(
@@ -97,8 +102,8 @@ pub(crate) fn page(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) ->
             </p>
             <div class="unseen" aria-hidden="true">{ fingerprints(model) }</div>
         </div>
-        if model.state().shows_comparison() { { release_comparison(model, send) } }
-        if model.state().shows_ending() { { ending::tour_ending(model, send) } }
+        if shows_run && model.state().shows_comparison() { { release_comparison(model, send) } }
+        if shows_run && model.state().shows_ending() { { ending::tour_ending(model, send) } }
         </>
     }
 }

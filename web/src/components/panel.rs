@@ -37,7 +37,8 @@ const TAB_BUTTONS: usize = 4;
 
 /// Whether the page has the side panel. An exercise keeps it when the lab is closed.
 pub(crate) fn has_side_panel(model: &Model) -> bool {
-    model.choices.mode == LayoutMode::Lab || model.state().has_exercise_in_panel()
+    model.state().activity().shows_run()
+        && (model.choices.mode == LayoutMode::Lab || model.state().has_exercise_in_panel())
 }
 
 /// The side panel. It takes room from the clusters instead of covering them.

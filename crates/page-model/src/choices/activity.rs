@@ -32,6 +32,8 @@ pub enum Activity<'a> {
     Editor,
     /// A page of the course that shows no run, such as the overview.
     CoursePage,
+    /// The page says why the run that it was opened for cannot be opened, and shows no other.
+    FailedOpening,
 }
 
 /// An activity's decision on the inputs that the visitor has submitted.
@@ -53,6 +55,7 @@ impl<'a> State<'a> {
             Some(CoursePage::Drill(drill)) => Activity::Drill(drill, session),
             Some(CoursePage::Editor(_)) => Activity::Editor,
             Some(_) => Activity::CoursePage,
+            None if self.choices.share.has_opening_failed => Activity::FailedOpening,
             None if self.choices.screen.is_driven_by_story() => Activity::Story,
             None if self.is_on_tour() => Activity::Tour,
             None => Activity::Free,
@@ -67,6 +70,12 @@ impl Activity<'_> {
     pub fn filter(self, msg: Msg, is_in_exercise: impl FnOnce() -> bool) -> Option<Msg> {
         if matches!(self, Activity::Editor) {
             return filter_in_editor(msg);
+        }
+        if matches!(self, Activity::FailedOpening) {
+            // Nothing may act on the run that the visitor cannot see.
+            let is_about_page =
+                matches!(msg, Msg::Address(_) | Msg::SetPreference(_) | Msg::Library(_));
+            return (is_about_page || msg.is_background()).then_some(msg);
         }
         if !self.is_course() {
             return Some(msg);
@@ -123,7 +132,8 @@ impl Activity<'_> {
             | Activity::Tour
             | Activity::Story
             | Activity::Editor
-            | Activity::CoursePage => Admission::Accept,
+            | Activity::CoursePage
+            | Activity::FailedOpening => Admission::Accept,
             // The lesson's own rules come first, and then those of a hidden cluster.
             Activity::Lesson(lesson, session) => match lesson.admit(&requests, session) {
                 Admission::Accept => self.admit_while_hidden(&requests, session),
@@ -151,13 +161,17 @@ impl Activity<'_> {
     /// Whether this is a lesson, a drill or another page of the course.
     pub fn is_course(self) -> bool {
         match self {
-            Activity::Free | Activity::Tour | Activity::Story | Activity::Editor => false,
+            Activity::Free
+            | Activity::Tour
+            | Activity::Story
+            | Activity::Editor
+            | Activity::FailedOpening => false,
             Activity::Lesson(..) | Activity::Drill(..) | Activity::CoursePage => true,
         }
     }
 
     pub fn shows_run(self) -> bool {
-        !matches!(self, Activity::CoursePage)
+        !matches!(self, Activity::CoursePage | Activity::FailedOpening)
     }
 
     /// Whether the picture, the timeline and the inspectors are hidden, so that the student has to
@@ -168,7 +182,8 @@ impl Activity<'_> {
             | Activity::Tour
             | Activity::Story
             | Activity::Editor
-            | Activity::CoursePage => false,
+            | Activity::CoursePage
+            | Activity::FailedOpening => false,
             Activity::Lesson(..) => self.is_find_out_task(),
             Activity::Drill(drill, _) => drill.debrief.is_none(),
         }
@@ -181,7 +196,8 @@ impl Activity<'_> {
             | Activity::Tour
             | Activity::Story
             | Activity::Editor
-            | Activity::CoursePage => false,
+            | Activity::CoursePage
+            | Activity::FailedOpening => false,
             Activity::Lesson(_, session) => {
                 self.is_find_out_task() || session.scenario.input_mode == InputMode::Commands
             }
@@ -213,7 +229,8 @@ impl Activity<'_> {
             | Activity::Tour
             | Activity::Story
             | Activity::Editor
-            | Activity::CoursePage => false,
+            | Activity::CoursePage
+            | Activity::FailedOpening => false,
             Activity::Lesson(_, session) => {
                 session.scenario.exercise.as_ref().is_some_and(|task| task.has_debrief)
             }
@@ -227,7 +244,8 @@ impl Activity<'_> {
             | Activity::Tour
             | Activity::Story
             | Activity::Editor
-            | Activity::CoursePage => false,
+            | Activity::CoursePage
+            | Activity::FailedOpening => false,
             Activity::Lesson(lesson, _) => lesson.debrief.is_some(),
             Activity::Drill(drill, _) => drill.debrief.is_some(),
         }

@@ -110,6 +110,8 @@ pub struct ShareDialog {
     pub open_error: Option<Text>,
     /// Why the page's address was not opened.
     pub address_error: Option<Text>,
+    /// Whether that error has struck as the page was loaded, so that it takes the cluster's place.
+    pub(crate) has_opening_failed: bool,
     /// Notices about the run that was opened: of migration, or of another outcome.
     pub run_notices: Vec<Text>,
 }

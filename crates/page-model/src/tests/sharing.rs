@@ -110,6 +110,41 @@ fn a_wrong_address_is_reported_and_changes_nothing() {
     assert_eq!(model.choices.share.address_error, None);
 }
 
+/// The lab, after it was loaded with a link that was cut off.
+fn page_with_broken_link() -> Model {
+    let mut model = page();
+    drop(model.update(address("", "v1.AAAA")));
+    model.finish_opening();
+    model
+}
+
+#[test]
+fn a_page_whose_link_is_broken_shows_no_cluster_until_the_visitor_asks_for_one() {
+    let mut model = page_with_broken_link();
+    assert!(!model.state().activity().shows_run());
+    let before = model.runs.saved_run();
+    for msg in [Msg::PlayStep(None), Msg::PlayAll, Msg::TogglePlay] {
+        send(&mut model, msg);
+        send(&mut model, TICK);
+    }
+    assert_eq!(model.runs.saved_run(), before);
+    send(&mut model, Msg::Address(AddressMsg::CloseNotice));
+    assert!(model.state().activity().shows_run());
+
+    let mut model = page_with_broken_link();
+    drop(model.update(address("?incident=pd-9624", "")));
+    assert!(model.state().activity().shows_run(), "a sound link takes the error's place");
+}
+
+#[test]
+fn a_broken_link_that_comes_later_leaves_the_visitors_run_on_the_screen() {
+    let mut model = page();
+    model.finish_opening();
+    drop(model.update(address("", "v1.AAAA")));
+    assert!(model.choices.share.address_error.is_some());
+    assert!(model.state().activity().shows_run());
+}
+
 #[test]
 fn what_is_pasted_is_opened_or_refused_with_its_place() {
     let mut model = page();

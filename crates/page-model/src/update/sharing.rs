@@ -107,10 +107,17 @@ impl Model {
             }
             AddressMsg::CloseNotice => {
                 self.choices.share.address_error = None;
+                self.choices.share.has_opening_failed = false;
                 self.choices.share.run_notices.clear();
             }
         }
         Update { redraw: true, effects }
+    }
+
+    /// Ends the loading of the page. If the run that it was loaded for could not be opened, the
+    /// model has another one, which would be mistaken for it. So the page shows only the error.
+    pub fn finish_opening(&mut self) {
+        self.choices.share.has_opening_failed = self.choices.share.address_error.is_some();
     }
 
     /// Opens the run that an address names. If the address is invalid, the page stays as it is and
@@ -177,6 +184,7 @@ impl Model {
     /// Opens the run of a link or a file: replays it, and then shows the moment that it names.
     pub(super) fn open_shared_run(&mut self, mut opened: OpenedRun, kind: RunKind) -> Update {
         self.choices.share.address_error = None;
+        self.choices.share.has_opening_failed = false;
         if self.choices.mode == LayoutMode::Embed {
             self.choices.share.embedded_run = Some(opened.saved.clone());
             self.choices.share.embedded_screen = opened.screen.clone();

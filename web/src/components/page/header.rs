@@ -22,11 +22,12 @@ pub(crate) fn header(model: &Model, send: &Callback<Msg>) -> Html {
         LayoutMode::Course => SiteSection::Course,
         LayoutMode::Playground | LayoutMode::Embed => SiteSection::Playground,
     };
+    let keeps_run = current != SiteSection::Course && model.state().activity().shows_run();
     // A SCORM package has none of the other sections.
     let has_site = model.choices.classroom.package.is_none();
     let root =
         if has_site { model.choices.screen.site_root.clone().map(AttrValue::from) } else { None };
-    memo(draw_header, Props { lang, current, is_playground, root, send: send.clone() })
+    memo(draw_header, Props { lang, current, is_playground, keeps_run, root, send: send.clone() })
 }
 
 #[derive(PartialEq)]
@@ -34,20 +35,22 @@ struct Props {
     lang: Lang,
     current: SiteSection,
     is_playground: bool,
+    /// Whether the page has a run to take along to another section. The course's runs stay there.
+    keeps_run: bool,
     root: Option<AttrValue>,
     send: Callback<Msg>,
 }
 
 /// The header. Its links between playground and lab switch the mode in place, to keep the run.
 fn draw_header(props: &Props) -> Html {
-    let Props { lang, current, is_playground, ref root, ref send } = *props;
+    let Props { lang, current, is_playground, keeps_run, ref root, ref send } = *props;
     let onsection = send_if_some(send, move |(section, event): (SiteSection, MouseEvent)| {
         // The browser follows a link as usual if the mode cannot be switched in place: the target
-        // section cannot show this run, the page is in the course, or a new tab is wanted.
+        // section cannot show this run, there is no run to keep, or a new tab is wanted.
         let can_show_run =
             section == SiteSection::Lab || (section == SiteSection::Playground && is_playground);
         let opens_new_tab = event.ctrl_key() || event.meta_key() || event.shift_key();
-        if !can_show_run || current == SiteSection::Course || opens_new_tab {
+        if !can_show_run || !keeps_run || opens_new_tab {
             return None;
         }
         event.prevent_default();
