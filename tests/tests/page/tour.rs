@@ -322,6 +322,34 @@ fn frames_lead_from_one_scene_to_the_next_without_a_jump() {
 }
 
 #[test]
+fn a_text_that_gives_way_to_a_longer_or_shorter_one_stays_in_its_place() {
+    let [short, _] = around_the_recovery();
+    let mut long = short.clone();
+    for item in &mut long.items {
+        if let Shape::Text(text) = &mut item.shape {
+            text.content += " and more words";
+        }
+    }
+    let placed_texts = |drawing: &Drawing| -> Vec<String> {
+        let texts = drawing.items.iter().filter_map(|item| {
+            let Shape::Text(text) = &item.shape else { return None };
+            Some(format!("{} at {:.3?}", text.content, text.position))
+        });
+        texts.collect()
+    };
+    let at_rest = [placed_texts(&short), placed_texts(&long)].concat();
+    assert!(!at_rest.is_empty());
+
+    for (before, after) in [(&short, &long), (&long, &short)] {
+        for progress in [0.1, 0.4, 0.6] {
+            for text in placed_texts(&Movement::between(before, after).frame(progress)) {
+                assert!(at_rest.contains(&text), "{text} has moved at {progress}");
+            }
+        }
+    }
+}
+
+#[test]
 fn tracks_show_what_the_frames_show_unless_a_shape_changes_its_form() {
     let [before, recovered] = around_the_recovery();
     assert_eq!(Movement::between(&before, &recovered).tracks(), None);

@@ -499,10 +499,15 @@ impl Shape {
                 Shape::Tear(area.interpolated_from(*old, share))
             }
             (Shape::Text(old), Shape::Text(text)) => {
-                // The texts may be aligned differently, so interpolate between their centers.
+                // Texts that are aligned alike share their anchor. Around a shared center, the
+                // longer one would reach beyond the edge at which both are aligned.
+                let (old_x, old_y) = old.position;
                 let (anchor_x, _) = text.position;
-                let (_, old_y) = old.position;
-                let start_x = anchor_x + old.area().span.middle() - text.area().span.middle();
+                let start_x = if old.anchor == text.anchor {
+                    old_x
+                } else {
+                    anchor_x + old.area().span.middle() - text.area().span.middle()
+                };
                 let position = lerp_points((start_x, old_y), text.position, share);
                 // The size changes in whole pixels, because each distinct size makes the browser
                 // prepare the font again.
