@@ -70,8 +70,8 @@ fn outline(check: &TopologyCheck, to_try: Option<&Failure>, regions_per_table: u
     };
 
     let mut file = format!("scenario {TOPOLOGY}\nend 2h\nreleases {}\n", check.release.name());
-    file += &in_both_languages("title", &|lang| title(&check.survival.nodes, lang));
-    file += &in_both_languages("opening", &|lang| text!(lang, "topology-opening"));
+    file += &in_both_languages("title", &|lang| text!(lang, "live-title"));
+    file += &in_both_languages("opening", &|lang| opening(&check.survival.nodes, lang));
     file += "store 1 tikv\n";
     for table in &check.tables {
         let (name, replicas) = (&table.name, table.tiflash_replicas);
@@ -95,17 +95,17 @@ fn outline(check: &TopologyCheck, to_try: Option<&Failure>, regions_per_table: u
     file
 }
 
-/// The scenario's title. It warns if members of PD will survive every zone only because their place
-/// is not known.
-fn title(nodes: &Nodes, lang: Lang) -> String {
-    match nodes.widest_level() {
-        Some(level)
-            if nodes.pd_members.iter().any(|node| nodes.group_of(node, &level).is_none()) =>
-        {
-            text!(lang, "topology-title-unplaced", kind = level.name(lang))
+/// The sentence below the scenario's title. It warns if members of PD will survive every zone only
+/// because their place is not known.
+fn opening(nodes: &Nodes, lang: Lang) -> String {
+    if let Some(level) = nodes.widest_level() {
+        let members = nodes.pd_members.iter();
+        let count = members.filter(|node| nodes.group_of(node, &level).is_none()).count();
+        if count > 0 {
+            return text!(lang, "topology-opening-unplaced", count, kind = level.name(lang));
         }
-        Some(_) | None => text!(lang, "live-title"),
     }
+    text!(lang, "topology-opening")
 }
 
 /// Gives the setup the topology's stores, members of PD and settings.

@@ -36,6 +36,25 @@ fn with_location_labels_thirty_stores_get_settled_and_even_regions() {
 }
 
 #[test]
+fn the_opening_warns_of_members_of_pd_whose_zone_is_not_known() {
+    let texts = |file: &str| {
+        let scenario = scenario(&check(file), None);
+        (scenario.title.en, scenario.opening.en)
+    };
+    let (title, opening) = texts(&three_zones(1));
+    assert!(!opening.contains("PD"), "{opening}");
+
+    for (hosts, warning) in [
+        ("  - host: p1\n", "One member of PD has no known zone, so here it keeps"),
+        ("  - host: p1\n  - host: p2\n", "2 members of PD have no known zone, so here they keep"),
+    ] {
+        let file = three_zones(1).replace("pd_servers:\n", &format!("pd_servers:\n{hosts}"));
+        let warned = format!("{warning} running whichever zone fails.");
+        assert_eq!(texts(&file), (title.clone(), warned));
+    }
+}
+
+#[test]
 fn pd_has_one_to_seven_members_and_new_ones_take_the_next_numbers() {
     let with_members = |count| {
         Scenario::parse("pd", &format!("scenario pd\npd-members {count}\nstore 1,2,3 tikv\n"))

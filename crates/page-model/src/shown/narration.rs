@@ -10,6 +10,7 @@ use std::ops::Range;
 
 use figure::story::staging;
 use scenario::ConsoleOutcome;
+use sim::health::Health;
 use sim::{RegionId, Release};
 use text::text;
 use view::Lang;
@@ -19,7 +20,7 @@ use view::narrator::{
     LastAction, Mechanism, NarratedCluster, Narration, Symptom, SymptomHistory, TroubleElsewhere,
     explain_unchanged_lookup,
 };
-use view::scene::Scene;
+use view::scene::{Scene, ZoomLevel};
 use view::state::cluster_view::TiupState;
 use view::why::Question;
 use view::words::names::zone_or_store_names;
@@ -129,11 +130,21 @@ impl Narrator<'_> {
         {
             // Before the first action, the headline introduces the scenario.
             let scenario = self.state.runs.on_screen().run().scenario();
-            let is_playground =
-                scenario.warm_up_end().is_some() && scenario.id != scenario::library::TOPOLOGY;
+            let is_topology = scenario.id == scenario::library::TOPOLOGY;
+            let is_playground = scenario.warm_up_end().is_some() && !is_topology;
             let intro =
                 if is_playground { lang.text("guide-intro") } else { scenario.title.get(lang) };
             headline = intro.into();
+            // A topology's opening says what is assumed of the cluster. Trouble matters more, and
+            // the other views have sentences of their own.
+            let opening = scenario.opening.get(lang);
+            if is_topology
+                && !opening.is_empty()
+                && self.focus.scene.zoom == ZoomLevel::Cluster
+                && self.state.runs.verdict(cluster).health == Health::Healthy
+            {
+                sentence = opening.to_owned();
+            }
         }
 
         if self.state.is_on_tour() {

@@ -8,6 +8,7 @@ use crate::choices::menu::{MenuItem, MenuMsg};
 
 const FILE: &str = "scenario my-topology
 title en Your cluster
+opening en All your stores.
 releases 8.5.8
 location-labels dc,rack
 names hosts
@@ -55,6 +56,17 @@ fn stopped(model: &Model) -> (Vec<u64>, Vec<u64>) {
     let cluster = &model.runs.run().clusters()[0].cluster;
     let stores = cluster.stores().filter(|store| !store.is_running()).map(|store| store.id().0);
     (stores.collect(), cluster.pd().members().stopped().map(|PdMemberId(id)| id).collect())
+}
+
+#[test]
+fn the_opening_stands_below_the_title_until_the_first_action() {
+    let mut model = playground();
+    let narration = model.shown.narration();
+    assert_eq!((&*narration.headline, &*narration.sentence), ("Your cluster", "All your stores."));
+
+    type_line(&mut model, "stop store 5");
+    frame(&mut model);
+    assert_ne!(model.shown.narration().sentence, "All your stores.");
 }
 
 #[test]
