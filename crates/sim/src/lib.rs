@@ -176,4 +176,5 @@ pub use proto::setup::{Setup, SetupError};
 pub use runtime::client_stats::{ClientStats, DiscardedWrites};
 pub use runtime::recorder::{MAX_RECORDED_MESSAGES, Recording};
 pub use runtime::traffic;
+pub use runtime::write_outages::{SLOW_WRITE_MS, WriteOutage};
 pub use tidb::clients::Clients;

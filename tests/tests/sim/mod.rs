@@ -31,3 +31,4 @@ mod tikv_names;
 mod tikv_raft_client;
 mod tikv_replay;
 mod tikv_unsafe_recovery;
+mod write_outages;

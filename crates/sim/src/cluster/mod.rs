@@ -32,6 +32,7 @@ mod tables;
 mod tikv_ctl;
 mod tikv_test;
 mod tiup;
+mod write_outages;
 mod writes;
 
 pub use hosts::{Host, NodeLog};
@@ -99,6 +100,8 @@ pub struct Cluster {
     delivered_messages: u64,
     /// How many events the invariants have been checked against.
     checked_events: usize,
+    /// How many events the log of write outages has taken into account.
+    watched_events: usize,
     given_up: given_up::GiveUpHistory,
     /// Events that only log a refused start or heartbeat. The fingerprint leaves them out.
     logged_refusals: usize,
@@ -157,6 +160,7 @@ impl Cluster {
             pd_due: None,
             delivered_messages: 0,
             checked_events: 0,
+            watched_events: 0,
             given_up: given_up::GiveUpHistory::default(),
             logged_refusals: 0,
             refused_start_events: Vec::new(),
@@ -518,12 +522,14 @@ impl Cluster {
         while *budget > 0 {
             let Some((due_at, item)) = self.ctx.queue.pop(until) else {
                 self.scrape_before(until);
+                self.watch_writes_before(until);
                 self.ctx.now = self.ctx.now.max(until);
                 return true;
             };
             *budget -= 1;
             // The simulated Prometheus takes its due samples before the clock moves on.
             self.scrape_before(due_at);
+            self.watch_writes_before(due_at);
             self.ctx.now = due_at;
             self.dispatch(item);
             self.meter_history();

@@ -7,6 +7,7 @@ use crate::base::region::Key;
 use crate::base::sorted::SortedMap;
 use crate::health::quorum::spans_commit_groups;
 use crate::health::{Code, Diagnosis, Facts, LeaderState, gets_entries};
+use crate::pd::records::region_tree::RegionInfo;
 use crate::proto::event::RecoveryStage;
 use crate::proto::request::ReadFrom;
 
@@ -45,7 +46,15 @@ impl Cluster {
             return false;
         }
         let (start, end) = Key::row_range(table);
-        let facts = self.facts_of_regions(self.pd.regions_in(&start, &end));
+        self.do_leaders_take_writes(self.pd.regions_in(&start, &end))
+    }
+
+    /// Whether none of these Regions has an outage. The cost does not grow with the other Regions.
+    pub(super) fn do_leaders_take_writes<'a>(
+        &'a self,
+        regions: impl Iterator<Item = &'a RegionInfo>,
+    ) -> bool {
+        let facts = self.facts_of_regions(regions);
         Diagnosis::from_facts(&facts).outages().is_empty()
             && self.regions_awaiting_other_site(&facts).is_empty()
     }

@@ -4,6 +4,7 @@
 
 use std::ops::RangeInclusive;
 
+use super::write_outages::WriteOutageLog;
 use crate::base::ids::{Millis, PeerId, RegionId, StoreId, TableId};
 use crate::base::region::{Key, PeerRole, Region};
 use crate::base::sorted::{SortedMap, SortedSet};
@@ -30,6 +31,7 @@ pub struct ClientStats {
     /// The TiFlash queries that were answered.
     queries: SortedMap<TableId, u64>,
     refused_queries: SortedMap<(TableId, SqlError), u64>,
+    pub(crate) outages: WriteOutageLog,
 }
 
 /// The acknowledged writes to a table in a region, without those that recovery has lost.
@@ -193,6 +195,7 @@ impl ClientStats {
         self.count(region.id, RequestKind::Write, RequestOutcome::Answered);
         if self.is_abandoned(region) {
             *self.lost.entry((region.id, table)).or_default() += 1;
+            self.outages.record_lost_writes(region.id, 1);
             return;
         }
         let no_writes = || AcknowledgedWrites { key: region.start.clone(), runs: Vec::new() };
@@ -222,6 +225,7 @@ impl ClientStats {
             // A run that was lost entirely now ends before it starts.
             acknowledged.runs.retain(|(first, last)| first <= last);
             *self.lost.entry(key).or_default() += lost;
+            self.outages.record_lost_writes(region, lost);
         }
     }
 
@@ -237,7 +241,10 @@ impl ClientStats {
         for region in lost_regions {
             let first_index = 1;
             self.count_lost_from(region, first_index);
+            self.outages.record_emptied(region);
         }
+        // The old Region has lost its rows even if no client has written to it.
+        self.outages.record_emptied(empty.id);
         self.empty_regions.push(empty.clone());
     }
 }

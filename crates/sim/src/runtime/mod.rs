@@ -9,6 +9,7 @@ mod time_queue;
 pub(crate) mod machines;
 pub(crate) mod checker;
 pub(crate) mod client_stats;
+pub(crate) mod write_outages;
 pub(crate) mod meters;
 pub mod traffic;
 pub(crate) mod recorder;

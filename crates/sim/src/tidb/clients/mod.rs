@@ -50,6 +50,8 @@ struct ClientRegion {
     table: TableId,
     key: Key,
     route: Option<Route>,
+    /// The Region that last accepted a write for the key. A recovery can replace the first one.
+    written_region: RegionId,
     /// The backoffs of the current write and read, indexed by [`RequestKind`].
     backoffs: [Backoff; 2],
     timestamp_backoffs: [Backoff; 2],
@@ -72,6 +74,14 @@ impl Clients {
     /// Requests per minute and Region, by kind and table.
     pub fn rates(&self) -> impl Iterator<Item = (RequestKind, TableId, u64)> {
         self.rates.iter().map(|((kind, table), rate)| (*kind, *table, *rate))
+    }
+
+    /// The Regions that clients write to. One may be listed twice.
+    pub(crate) fn written_regions(&self) -> impl Iterator<Item = RegionId> {
+        let targets = self.targets.values();
+        targets
+            .filter(|target| self.rates.contains_key(&(RequestKind::Write, target.table)))
+            .map(|target| target.written_region)
     }
 
     /// The Regions whose writes cannot be sent: clients have no route to them, and PD has none to
@@ -118,7 +128,7 @@ impl Clients {
         }
 
         for (region, key) in targets {
-            self.targets.insert(region, ClientRegion::new(table, key));
+            self.targets.insert(region, ClientRegion::new(region, table, key));
             // A request that is already in the queue picks up the new rate when it is due.
             if self.scheduled_requests.insert((kind, region)) {
                 // A random phase spreads the Regions' requests over the interval.
@@ -138,7 +148,7 @@ impl Clients {
         }
         for kind in RequestKind::ALL {
             let Some(rate) = self.rates.get(&(kind, table)) else { continue };
-            let target = ClientRegion::new(table, region.start.clone());
+            let target = ClientRegion::new(region.id, table, region.start.clone());
             self.targets.insert(region.id, target);
             if self.scheduled_requests.insert((kind, region.id)) {
                 ctx.schedule(interval_ms(*rate), Scheduled::Request(kind, region.id));
@@ -238,11 +248,12 @@ fn interval_ms(per_minute: u64) -> u64 {
 }
 
 impl ClientRegion {
-    fn new(table: TableId, key: Key) -> ClientRegion {
+    fn new(region: RegionId, table: TableId, key: Key) -> ClientRegion {
         ClientRegion {
             table,
             key,
             route: None,
+            written_region: region,
             backoffs: Default::default(),
             timestamp_backoffs: Default::default(),
             began: [None; 2],
@@ -260,6 +271,9 @@ impl ClientRegion {
         ctx: &mut Context,
     ) -> Option<u64> {
         let began = *self.began[kind as usize].get_or_insert(ctx.now);
+        if kind == RequestKind::Write {
+            ctx.client_stats.outages.record_attempt(self.written_region, ctx.now);
+        }
         if !pd.gives_timestamps() {
             ctx.client_stats.count(region, kind, RequestOutcome::NoTimestamp);
             return self.back_off_for_timestamp(kind, ctx);
@@ -277,6 +291,10 @@ impl ClientRegion {
             };
             let Err(error) = route.send(kind, self.table, began, stores, ctx) else {
                 // The leader has accepted the request.
+                if kind == RequestKind::Write && route.region != self.written_region {
+                    ctx.client_stats.outages.record_answer(self.written_region, ctx.now, ctx.now);
+                    self.written_region = route.region;
+                }
                 self.backoffs[kind as usize] = Backoff::default();
                 return None;
             };
@@ -333,7 +351,7 @@ impl ClientRegion {
             self.timestamp_backoffs[kind as usize] = Backoff::default();
             self.backoffs[kind as usize] = Backoff::default();
             ctx.client_stats.count_error(kind, SqlError::PdServerTimeout);
-            self.record_failed_duration(kind, ctx);
+            self.record_failed_statement(kind, SqlError::PdServerTimeout, ctx);
         }
         delay
     }
@@ -355,13 +373,16 @@ impl ClientRegion {
             // The next statement starts with a fresh budget.
             *backoff = Backoff::default();
             ctx.client_stats.count_given_up(kind, error);
-            self.record_failed_duration(kind, ctx);
+            self.record_failed_statement(kind, error, ctx);
         }
         delay
     }
 
-    /// Records, for the monitor, how long the statement took that has just failed.
-    fn record_failed_duration(&self, kind: RequestKind, ctx: &mut Context) {
+    /// Records the error of the statement that has just failed, and for the monitor its duration.
+    fn record_failed_statement(&self, kind: RequestKind, error: SqlError, ctx: &mut Context) {
+        if kind == RequestKind::Write {
+            ctx.client_stats.outages.record_error(self.written_region, error);
+        }
         if let Some(began) = self.began[kind as usize] {
             ctx.meters.record_duration(DurationMetric::Statement, ctx.now.since(began));
         }

@@ -235,6 +235,7 @@ impl PeerFsm {
                     ctx.now.since(write.since),
                 );
                 ctx.client_stats.record_acknowledged(self.region(), write.table, index);
+                ctx.client_stats.outages.record_answer(self.region_id(), write.since, ctx.now);
             } else {
                 ctx.client_stats.count(
                     self.region_id(),
@@ -257,6 +258,7 @@ impl PeerFsm {
             record_statement_duration(write.began, ctx);
             self.pending_requests.writes.pop_front();
             ctx.client_stats.count(region, RequestKind::Write, RequestOutcome::TimedOut);
+            ctx.client_stats.outages.record_timeout(region);
         }
         while let Some(read) = self.pending_requests.reads.front()
             && is_expired(read.since)
@@ -272,6 +274,7 @@ impl PeerFsm {
         let waiting = std::mem::take(&mut self.pending_requests);
         for _ in &waiting.writes {
             ctx.client_stats.count(self.region_id(), RequestKind::Write, outcome);
+            ctx.client_stats.outages.record_dropped_writes(self.region_id());
         }
         for _ in &waiting.reads {
             ctx.client_stats.count(self.region_id(), RequestKind::Read, outcome);
