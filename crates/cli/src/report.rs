@@ -23,7 +23,7 @@ pub(crate) type ReportFact = (String, String);
 /// The name of the fact that reports a defect of the simulation.
 pub(crate) const BROKEN_INVARIANT: &str = "broken invariant";
 
-/// Prints a cluster's heading, such as `TiKV 8.5.2`, and a line for each of its facts.
+/// Prints a cluster's heading, such as `TiKV 8.5.2`, a line for each of its facts, and its outages.
 pub(crate) fn print_facts(summary: &ClusterSummary, out: &mut impl Write) -> io::Result<()> {
     let release = summary.release.unwrap_or("with changed behavior");
     writeln!(out, "\n{BOLD}TiKV {release}{BOLD:#}")?;
@@ -31,6 +31,13 @@ pub(crate) fn print_facts(summary: &ClusterSummary, out: &mut impl Write) -> io:
     let name_width = facts.iter().map(|(name, _)| name.chars().count()).max().unwrap_or(0);
     for (name, value) in &facts {
         writeln!(out, "  {name:<name_width$}  {value}")?;
+    }
+
+    if !summary.write_outages.is_empty() {
+        writeln!(out, "\n{BOLD}{}{BOLD:#}", Lang::En.text("cost-heading"))?;
+    }
+    for outage in &summary.write_outages {
+        writeln!(out, "  {}", outage.text)?;
     }
     Ok(())
 }

@@ -38,6 +38,7 @@ macro_rules! common_files {
             include_str!(concat!("../", $folder, "/classroom.ftl")),
             include_str!(concat!("../", $folder, "/cluster.ftl")),
             include_str!(concat!("../", $folder, "/console.ftl")),
+            include_str!(concat!("../", $folder, "/cost.ftl")),
             include_str!(concat!("../", $folder, "/course.ftl")),
             include_str!(concat!("../", $folder, "/embed.ftl")),
             include_str!(concat!("../", $folder, "/episodes.ftl")),

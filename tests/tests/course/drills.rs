@@ -369,6 +369,8 @@ fn a_debrief_compares_a_slow_repair_with_the_known_one() {
         debrief.solution_score.downtime_ms + 280_000 < debrief.student_score.downtime_ms,
         "{debrief:?}"
     );
+    let [outage] = &debrief.outages[..] else { panic!("{:?}", debrief.outages) };
+    assert!(outage.en.contains(" failed for ") && outage.en.contains("error 9005"), "{outage:?}");
 }
 
 /// The row of an answer in a trainer's table.

@@ -26,6 +26,7 @@ mod review;
 
 use scenario::{Hazard, Run, Scenario, Text, library};
 use text::text;
+use view::words::cost;
 
 use crate::check::play_as_attempt;
 use crate::lesson::is_drill;
@@ -61,6 +62,9 @@ pub struct Debrief {
     pub student_score: RepairScore,
     /// The result of the first known solution.
     pub solution_score: RepairScore,
+    /// What each outage of writes has cost in the student's run, including one that began before
+    /// the exercise.
+    pub outages: Vec<Text>,
     pub solutions: Vec<KnownSolution>,
 }
 
@@ -148,6 +152,13 @@ impl Debrief {
             }
         }
 
+        let cluster = &run.clusters()[0].cluster;
+        let start = run.exercise_start()?;
+        let outages = cluster
+            .write_outages(None)
+            .filter(|outage| outage.lasts_beyond(start))
+            .map(|outage| Text::from_fn(|lang| cost::list_entry(outage, cluster.now(), lang)));
+
         let first_solution = &scenario.steps[scenario.solution_step()?];
         Some(Debrief {
             diagnosis_failure: diagnosis_failure(run),
@@ -158,6 +169,7 @@ impl Debrief {
             explanation: Text::from_fn(explanation),
             student_score: RepairScore::from_run(run)?,
             solution_score: RepairScore::from_run(&play_as_attempt(scenario, first_solution))?,
+            outages: outages.collect(),
             solutions: solutions.collect(),
         })
     }

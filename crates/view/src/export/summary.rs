@@ -7,14 +7,14 @@ use commands::{Condition, holds, live_tiflash_replicas};
 use serde::Serialize;
 use sim::pd::records::region_check::RegionCheck;
 use sim::tidb::Table;
-use sim::{Cluster, Release};
+use sim::{Cluster, Millis, Release, WriteOutage};
 use tool_output::WallClock;
 use tool_output::log;
 
 use crate::Lang;
 use crate::state::affected::AffectedTable;
 use crate::words::behavior::{self, ReleaseBehavior};
-use crate::words::phrases;
+use crate::words::{cost, phrases};
 
 /// The state of one cluster at the end of a run.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -50,8 +50,51 @@ pub struct ClusterSummary {
     pub resolves: BTreeMap<u64, ResolveSummary>,
     /// The outcomes of client requests in one line. Empty if no client has sent a request.
     pub clients: String,
+    /// The stretches of time in which writes have failed, oldest first.
+    pub write_outages: Vec<WriteOutageSummary>,
     pub log_lines: u64,
     pub invariants: InvariantSummary,
+}
+
+/// What one [`WriteOutage`] has cost.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct WriteOutageSummary {
+    pub start_ms: u64,
+    pub length_ms: u64,
+    pub ended: bool,
+    /// The number of Regions that have failed.
+    pub regions: usize,
+    /// Whether clients were writing.
+    pub had_clients: bool,
+    /// The numbers of TiDB's errors.
+    pub errors: Vec<u64>,
+    pub timed_out: bool,
+    pub lost_writes: u64,
+    /// Whether a Region was created empty.
+    pub lost_regions: bool,
+    pub includes_copying: bool,
+    /// All of that in words.
+    pub text: String,
+}
+
+impl WriteOutageSummary {
+    fn new(outage: &WriteOutage, now: Millis) -> WriteOutageSummary {
+        let mut errors: Vec<u64> = outage.errors.iter().map(|error| error.code()).collect();
+        errors.dedup();
+        WriteOutageSummary {
+            start_ms: outage.start.0,
+            length_ms: outage.length_ms(now),
+            ended: outage.end.is_some(),
+            regions: outage.region_count,
+            had_clients: outage.has_clients,
+            errors,
+            timed_out: outage.has_timeouts,
+            lost_writes: outage.lost_writes,
+            lost_regions: outage.has_empty_region,
+            includes_copying: outage.includes_copying,
+            text: cost::list_entry(outage, now, Lang::En),
+        }
+    }
 }
 
 /// The state of PD's own members.
@@ -172,6 +215,10 @@ impl ClusterSummary {
             regions: region_counts(cluster),
             resolves: resolve_summaries(cluster),
             clients: phrases::describe_client_stats(cluster.client_stats(), Lang::En),
+            write_outages: cluster
+                .write_outages(None)
+                .map(|outage| WriteOutageSummary::new(outage, cluster.now()))
+                .collect(),
             log_lines: cluster
                 .events()
                 .iter()

@@ -17,6 +17,7 @@ mod change;
 mod cluster_work;
 mod comparison;
 mod condition;
+mod cost;
 mod elsewhere;
 mod episode;
 mod explained;
@@ -147,7 +148,7 @@ impl Narration {
 
         let kind = HeadlineKind::decide(&accounts);
         let is_shared = wording::is_headline_shared(&kind, &accounts);
-        let (headline, sentence) = wording::words(&kind, &accounts, cluster_index, lang);
+        let (headline, mut sentence) = wording::words(&kind, &accounts, cluster_index, lang);
 
         // After an action, *Why?* can at least show the action's command.
         let events = &cluster.events[..cluster.view.event_count];
@@ -161,9 +162,11 @@ impl Narration {
             elsewhere = TroubleElsewhere::in_any_cluster(&accounts, &sentence, lang);
         }
 
+        sentence.text = with_lost_writes(&sentence.text, clusters, cluster, lang);
+        let sentence = cost::with_outage_length(sentence, &accounts, lang);
         Narration {
             headline,
-            sentence: with_lost_writes(&sentence.text, clusters, cluster, lang),
+            sentence: sentence.text,
             release_labels: sentence.release_labels,
             elsewhere,
             kind,

@@ -14,7 +14,7 @@ use crate::releases::has_reverted_fix;
 
 /// The length that fits into the two lines below the headline. It is in bytes, because a Chinese
 /// character is wider than a letter.
-const MAX_SENTENCE_BYTES: usize = 175;
+pub(super) const MAX_SENTENCE_BYTES: usize = 175;
 
 /// The text below the headline.
 pub(super) struct Sentence {

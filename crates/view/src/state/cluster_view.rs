@@ -38,6 +38,7 @@ use crate::state::groups::Group;
 use crate::state::held_ranges::HeldRange;
 use crate::state::links::FaultyLink;
 use crate::state::participation::Participation;
+use crate::state::write_counts::WriteOutages;
 
 /// One cluster at one moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -74,6 +75,8 @@ pub struct ClusterView {
     pub writes: WriteCounts,
     /// The outcomes of the writes to each Region. Empty if clients have used many Regions.
     pub writes_by_region: Rc<[(RegionId, WriteCounts)]>,
+    /// The stretches of time in which writes have failed.
+    pub write_outages: Rc<WriteOutages>,
     /// Whether clients are writing to a Region that takes no writes.
     pub has_hanging_writes: bool,
     /// The Regions that clients write to, and that have answered no write since their outage ended.

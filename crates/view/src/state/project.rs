@@ -33,7 +33,7 @@ use crate::state::findings::Findings;
 use crate::state::flags::RegionFlag;
 use crate::state::held_ranges::HeldRange;
 use crate::state::write_counts::{
-    WriteCounts, has_hanging_writes, writes_by_region, written_tables,
+    WriteCounts, WriteOutages, has_hanging_writes, writes_by_region, written_tables,
 };
 
 /// The number of replica counts that a table's view keeps: enough for a change such as 2, 0, 1.
@@ -69,6 +69,7 @@ impl Projector {
         let violations: Vec<String> =
             cluster.violations().iter().map(ToString::to_string).collect();
         let totals = totals(cluster, &matrix.rows);
+        let writes_by_region = writes_by_region(cluster.client_stats());
 
         let view = ClusterView {
             at: cluster.now(),
@@ -96,7 +97,11 @@ impl Projector {
             replica_stages,
             totals,
             writes: WriteCounts::from_stats(cluster.client_stats()),
-            writes_by_region: writes_by_region(cluster.client_stats()),
+            write_outages: reuse_if_equal(
+                previous.as_ref().map(|view| &view.write_outages),
+                WriteOutages::new(cluster, &writes_by_region),
+            ),
+            writes_by_region,
             has_hanging_writes: has_hanging_writes(cluster, &matrix),
             awaiting_first_write: reuse_if_equal(
                 previous.as_ref().map(|view| &view.awaiting_first_write),

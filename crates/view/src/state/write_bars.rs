@@ -1,9 +1,10 @@
 //! The bars of the timeline, which show when writes succeeded and when they failed. They are
-//! computed from the counts of answered and refused writes in the recorded frames.
+//! computed from the counts of answered and refused writes in the recorded frames, and from the
+//! outages.
 
 use sim::health::Health;
 use sim::ids::SECOND;
-use sim::{Millis, RegionId};
+use sim::{Millis, RegionId, SLOW_WRITE_MS};
 
 use super::cluster_view::ClusterView;
 use super::timeline::Timeline;
@@ -14,10 +15,6 @@ const BAR_COUNT: u64 = 100;
 
 /// A bar looks back at least this far, or it could fall between two writes and look empty.
 const MIN_SPAN_MS: u64 = SECOND;
-
-/// A Region that takes writes may answer none for this long, while clients retry after a change of
-/// its leader or wait for a slow link. The application sees a slow write then, and no error.
-const SLOW_WRITE_MS: u64 = 10 * SECOND;
 
 /// The outcome of the writes during the time that one bar covers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -86,9 +83,19 @@ impl<'a> ClusterFrames<'a> {
         let regions = self.view(end).written_regions();
         let region_bars = regions.map(|region| self.region_bar(region, start, end));
         region_bars.reduce(WriteBar::join).unwrap_or_else(|| {
-            let start = start.min(self.frame_before(end, MIN_SPAN_MS));
-            WriteBar::from_totals(self.view(start), self.view(end), self.recent_views(end))
+            let first = start.min(self.frame_before(end, MIN_SPAN_MS));
+            let mut bar = WriteBar::from_totals(self.view(first), self.view(end));
+            bar.has_failed |= self.has_outage_between(start, end);
+            bar
         })
+    }
+
+    /// Whether any Region has failed between two frames. The newest view knows that best, because
+    /// unanswered writes are noticed late.
+    fn has_outage_between(self, start: usize, end: usize) -> bool {
+        let outages = self.view(self.timeline.len() - 1).write_outages_of(None);
+        let next = outages.partition_point(|outage| !outage.lasts_beyond(self.view(start).at));
+        outages.get(next).is_some_and(|outage| outage.start <= self.view(end).at)
     }
 
     fn region_bar(self, region: RegionId, start: usize, end: usize) -> WriteBar {
@@ -114,37 +121,21 @@ impl WriteBar {
     }
 
     /// The bar for all writes between two views, if no Region has counts of its own: clients write
-    /// to none, or to too many. `recent` are the views of the last `SLOW_WRITE_MS` before `last`.
-    fn from_totals<'a>(
-        first: &ClusterView,
-        last: &ClusterView,
-        mut recent: impl Iterator<Item = &'a ClusterView>,
-    ) -> WriteBar {
+    /// to none, or to too many. A refusal is no failure here, since a change of leader causes one.
+    fn from_totals(first: &ClusterView, last: &ClusterView) -> WriteBar {
         let has_clients = last.tables.iter().any(|table| table.is_written);
         if has_clients && !last.pd.gives_timestamps {
             return WriteBar::FAILED;
         }
-        // Refusals during an outage that has just ended say nothing about the present.
-        let is_failing =
-            |view: &ClusterView| view.has_hanging_writes || !view.awaiting_first_write.is_empty();
-        let is_available = has_clients && last.matrix.outages.is_empty() && !is_failing(last);
-        if is_available && recent.any(|view| is_failing(view) || !view.pd.gives_timestamps) {
-            // In a long run, the whole outage can lie within this bar.
-            let has_failed = last.at.since(first.at) > SLOW_WRITE_MS;
-            return WriteBar { has_succeeded: true, has_failed };
-        }
 
         let has_succeeded = last.writes.answered > first.writes.answered;
-        let has_refusal = last.writes.refused > first.writes.refused;
-        // While a write waits for a leader, it is neither answered nor refused. So a hanging write
-        // counts as failing, too, and so does an unavailable cluster that answers nothing.
         let is_silent = last.findings.health == Health::Unavailable && !has_succeeded;
         // Without clients, the bar shows what writes would meet: an outage may spare some Regions.
         if is_silent && !has_clients && !last.matrix.outages.is_empty() {
             let is_partial = last.matrix.rows.iter().any(|row| !is_blocked(last, row.region));
             return WriteBar { has_succeeded: is_partial, has_failed: true };
         }
-        WriteBar { has_succeeded, has_failed: has_refusal || is_failing(last) || is_silent }
+        WriteBar { has_succeeded, has_failed: last.has_hanging_writes || is_silent }
     }
 
     /// The bar for a Region's writes at the view `now`. `recent` are the views of the last

@@ -1,10 +1,10 @@
-//! The totals of clients' writes at a recorded moment, from which the time bar draws its bars.
+//! The totals and the outages of clients' writes at a recorded moment, which the time bar draws.
 
 use std::rc::Rc;
 
 use sim::clients::{RequestKind, RequestOutcome};
 use sim::sorted::SortedSet;
-use sim::{ClientStats, Cluster, RegionId, TableId};
+use sim::{ClientStats, Cluster, RegionId, TableId, WriteOutage};
 
 use crate::state::cluster_view::{ClusterView, ReplicaMatrix};
 
@@ -32,7 +32,32 @@ impl WriteCounts {
     }
 }
 
+/// The stretches of time in which writes have failed, oldest first.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct WriteOutages {
+    of_cluster: Vec<WriteOutage>,
+    /// Only for the Regions whose writes are counted.
+    by_region: Vec<(RegionId, Vec<WriteOutage>)>,
+}
+
+impl WriteOutages {
+    pub(super) fn new(cluster: &Cluster, counted: &[(RegionId, WriteCounts)]) -> WriteOutages {
+        let outages = |region| cluster.write_outages(region).cloned().collect::<Vec<_>>();
+        WriteOutages {
+            of_cluster: outages(None),
+            by_region: counted.iter().map(|(id, _)| (*id, outages(Some(*id)))).collect(),
+        }
+    }
+}
+
 impl ClusterView {
+    /// The outages of `region` if its writes are counted, and otherwise those of the whole cluster.
+    pub fn write_outages_of(&self, region: Option<RegionId>) -> &[WriteOutage] {
+        let WriteOutages { of_cluster, by_region } = &*self.write_outages;
+        let counted = by_region.iter().find(|(id, _)| Some(*id) == region);
+        counted.map_or(of_cluster, |(_, outages)| outages)
+    }
+
     /// Whether clients write to the table of a Region.
     pub fn is_written(&self, region: RegionId) -> bool {
         let table_id = self.matrix.row(region).and_then(|row| row.table_id);

@@ -4,6 +4,7 @@
 //! The wording itself is in the crate `text`; the strings here are mostly its keys.
 
 pub mod clock;
+pub mod cost;
 pub mod glossary;
 pub mod behavior;
 pub mod names;

@@ -37,6 +37,10 @@ pub(super) fn debrief(model: &Model, state: &DebriefState, send: &Callback<Msg>)
             }
             <p>{ with_inline_code(debrief.explanation.get(lang)) }</p>
             { score_table(model, debrief) }
+            if !debrief.outages.is_empty() {
+                <h2>{ lang.text("cost-heading") }</h2>
+                { for debrief.outages.iter().map(|outage| html! { <p>{ outage.get(lang) }</p> }) }
+            }
             { for debrief.solutions.iter().enumerate().map(|(index, solution)| html! {
                 <>
                     <h2>{ lang.text(if index == 0 { "oncall-known" } else { "oncall-other" }) }</h2>

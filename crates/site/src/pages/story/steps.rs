@@ -10,6 +10,7 @@ use figure::story::{PlayedStep, step_view};
 use figure::{FrameHeights, Story};
 use scenario::{SavedRun, Text};
 use text::{Lang, text};
+use view::words::cost;
 use yew::{Html, classes, html};
 
 use super::closing_slides::closing_slides;
@@ -214,6 +215,26 @@ fn controls(story: &Story, lang: Lang) -> Html {
     }
 }
 
+/// What each outage has cost that lasts or has ended during a step, for each of the step's panels.
+fn outage_entries(story: &Story, index: usize, lang: Lang) -> Vec<String> {
+    let previous = story.steps[..index].last().or(story.start.as_ref());
+    let step_start = previous.map(|step| step.at).unwrap_or_default();
+    let mut entries = Vec::new();
+    for panel in &story.steps[index].panels {
+        let outages = panel.view.write_outages_of(None).iter();
+        for outage in outages.filter(|outage| outage.lasts_beyond(step_start)) {
+            let mut text = cost::list_entry(outage, panel.view.at, lang);
+            // A panel that stands for both releases has the figures of the first.
+            if let Some(release) = panel.releases.first().filter(|_| story.is_comparison()) {
+                let release = figure::release_label_in(&story.scenario, *release, lang);
+                text = text!(lang, "cost-in-release", release, text);
+            }
+            entries.push(text);
+        }
+    }
+    entries
+}
+
 /// The row below a step: an expandable explanation, and links to the same moment live or in the
 /// lab.
 fn step_links(story: &Story, index: usize, place: PageContext<'_>) -> Html {
@@ -230,10 +251,11 @@ fn step_links(story: &Story, index: usize, place: PageContext<'_>) -> Html {
     let causes = step.panels.iter().map(|panel| &panel.cause_chain).find(|why| !why.is_empty());
     // While no time has passed since the first step, there is nothing to ask "Why?" about.
     let has_reasons = causes.is_some() || story.steps[0].at < step.at;
+    let outages = outage_entries(story, index, lang);
     let cause = |cause: &Text| html! { <li>{ cause.get(lang) }</li> };
     html! {
         <div class="doors">
-            if !explanation.is_empty() || has_commands || causes.is_some() {
+            if !explanation.is_empty() || has_commands || causes.is_some() || !outages.is_empty() {
                 <details>
                     <summary>
                         { lang.text(if has_reasons { "figure-why" } else { "figure-more" }) }
@@ -243,6 +265,10 @@ fn step_links(story: &Story, index: usize, place: PageContext<'_>) -> Html {
                             <p>{ place.glossary().link_text_with_code(explanation) }</p>
                             if has_commands {
                                 { procedure::list(step.procedure.lines(lang), lang) }
+                            }
+                            if !outages.is_empty() {
+                                <h3>{ lang.text("cost-heading") }</h3>
+                                { for outages.iter().map(|entry| html! { <p>{ entry }</p> }) }
                             }
                         </div>
                         if let Some(causes) = causes {

@@ -1,0 +1,43 @@
+# What an outage of writes has cost: on the timeline, in the narrator's words, and in lists.
+
+cost-one-region = Region { $region }
+cost-some-regions = { $count } of { $total } Regions
+cost-all-regions = all { $count } Regions
+cost-ended = { $effect ->
+    [impossible] Writes to { $regions } were impossible for { $length }
+    [stalled] Writes to { $regions } stalled for { $length }
+   *[failed] Writes to { $regions } failed for { $length }
+}
+cost-lasting = { $effect ->
+    [impossible] Writes to { $regions } have been impossible for { $length }
+    [stalled] Writes to { $regions } have been stalled for { $length }
+   *[failed] Writes to { $regions } have been failing for { $length }
+}
+cost-several = Writes were interrupted { $count } times, for { $length } in all
+cost-short = The outage lasted { $length }
+
+cost-brief = For { $count } of them, it lasted at most { $length }.
+cost-no-clients = No client was writing.
+cost-delay = TiDB retried, so the app saw a delay and no error.
+cost-delay-so-far = The app sees a delay, and no error yet.
+cost-timeouts = Writes got no answer, and timed out.
+cost-errors = The app saw error { $errors }.
+cost-lost = { $count ->
+    [one] { $count } acknowledged write was lost.
+   *[other] { $count } acknowledged writes were lost.
+}
+cost-empty-region = Some rows were lost with their Region.
+cost-none-lost = No write was lost.
+cost-copying = Copying real data takes longer.
+cost-simulated = { $details } Times are simulated.
+
+cost-outcome = { $clause } (simulated).
+cost-outcome-copying = { $clause } (simulated; copying real data takes longer).
+cost-heading = What it cost (times are simulated)
+cost-entry = From { $time }: { $clause }. { $details }
+cost-in-release = { $release }: { $text }
+
+cost-so-far = { $length } so far
+cost-select = Show what this outage cost
+cost-select-key = Enter shows what the last outage cost, and then the one before
+key-outage = On the timeline: show what the last outage cost, and then the one before
