@@ -542,6 +542,11 @@ fn large(browser: &Browser) -> Result<()> {
     enter(browser, "load bench.hot 1/s")?;
     browser.run("document.querySelector('[data-testid=play][aria-label=Play]')?.click()", &[])?;
     println!("large-page\t{}", frames(browser, MESSAGES_FLY)?);
+
+    // Store 8 leads a hundred Regions, and clients write to one of them.
+    enter(browser, "stop store 8")?;
+    browser.test_id("outage")?;
+    println!("large-outage\t{}", frames(browser, MESSAGES_FLY)?);
     Ok(())
 }
 

@@ -34,7 +34,7 @@ use crate::choices::sheet::SheetKind;
 use crate::choices::tour::TourMsg;
 use crate::choices::viewing::ViewMsg;
 use crate::runs::bookmarks::BookmarkMsg;
-use crate::runs::landmark::ClusterEvent;
+use crate::runs::landmark::{ClusterEvent, OutageId};
 use crate::runs::playback::{StepUnit, TimeDirection};
 pub use effects::{Effect, Update};
 
@@ -167,6 +167,9 @@ pub enum SeekTarget {
     /// The place at which the clusters diverge.
     Divergence,
     Event(ClusterEvent),
+    Outage(OutageId),
+    /// The outage before the visited one, or else the last that has begun by the shown moment.
+    PreviousOutage,
 }
 
 #[derive(Clone, Debug, PartialEq)]

@@ -121,6 +121,7 @@ const BUDGETS: [Budget; 52] = [
         limit: "100 x real time",
     },
     Budget { row: "large-page", description: "the same live in the lab", limit: "30 fps" },
+    Budget { row: "large-outage", description: "the same during an outage", limit: "30 fps" },
     Budget { row: "figures", description: "twenty figures on a page, scrolled", limit: "30 fps" },
     Budget {
         row: "growth",

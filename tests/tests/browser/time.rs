@@ -4,6 +4,8 @@ use anyhow::{Context, Result, ensure};
 use tests::browser::Browser;
 use tests::keys::{ESCAPE, RIGHT};
 use tests::page::{ENTER, elapsed, open_story_end, pause_after, scrub, state, three_seconds};
+use tests::page::{part, wait_for_text};
+use tests::playground;
 
 /// The clusters as drawn. The order of attributes depends on what was drawn before.
 fn picture(browser: &Browser) -> Result<serde_json::Value> {
@@ -87,4 +89,22 @@ fn keys_of_one_character_can_be_switched_off() -> Result<()> {
     ensure!(elapsed(&browser)? == "0", "a key that is off lets time pass");
     browser.press(RIGHT)?;
     browser.wait_until("an event after the beginning", || Ok(elapsed(&browser)? != "0"))
+}
+
+#[test]
+fn an_outage_is_selected_by_its_length_and_by_enter_on_the_timeline() -> Result<()> {
+    let browser = Browser::blank()?;
+    playground::open(&browser)?;
+    browser.click_at(&part(0, "switch:1"))?;
+    browser.click_at(&part(0, "switch:2"))?;
+    wait_for_text(&browser, "[data-testid=outage]", "so far")?;
+
+    browser.test_id("scrubber")?.send_keys(ENTER)?;
+    wait_for_text(&browser, "[data-testid=headline]", "Writes to Region 60 have been")?;
+    browser.test_id("play")?.click()?;
+    browser.wait_for_count("[data-testid=outage].on", 0)?;
+
+    browser.click_at("[data-testid=outage]")?;
+    browser.find("[data-testid=outage].on")?;
+    wait_for_text(&browser, ".screen-sentence", "Times are simulated.")
 }

@@ -39,7 +39,7 @@ fn led_by(cluster: &Cluster, store: u64) -> Vec<RegionId> {
 
 #[test]
 fn elections_are_one_outage_from_the_failure_to_the_last_new_leader_although_writes_are_rare() {
-    for (seed, failure) in [(1, "stop store 1"), (2, "stop store 1"), (3, "isolate store 1")] {
+    for (seed, failure) in [(1, "stop store 1"), (2, "stop store 1"), (3, "cut 1 2,3,4")] {
         let mut rig = started(MANY_REGIONS, RARE_WRITES, seed);
         let (failed_at, led) = (rig.cluster.now(), led_by(&rig.cluster, 1));
         assert!(led.len() > 1, "{led:?}");

@@ -1,6 +1,7 @@
 //! The time bar: the play button, the clock, the timeline, and what the clusters are waiting for.
 //! Start at [`time_bar`].
 
+mod outage_labels;
 mod time_tools;
 mod timeline;
 mod timeline_buttons;

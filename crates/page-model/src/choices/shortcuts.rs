@@ -4,6 +4,7 @@
 use super::screen::LayoutMode;
 use super::state::State;
 use crate::messages::keys::{Keystroke, key_msg, story_key_msg};
+use crate::messages::{Msg, SeekTarget};
 
 /// The keys of each shortcut, and the text key of its description, in the order shown. The
 /// descriptions say what the keys do in the lab.
@@ -47,6 +48,10 @@ impl State<'_> {
             }
         }
 
+        let select_outage = Msg::Seek(SeekTarget::PreviousOutage);
+        if self.activity().filter(select_outage, || self.is_in_exercise()).is_some() {
+            rows.push(ListedShortcut { keys: vec!["Enter"], description_key: "key-outage" });
+        }
         if self.runs.is_told_story() {
             let keys = vec!["PageUp", "PageDown"];
             rows.push(ListedShortcut { keys, description_key: "key-story-step" });

@@ -1,9 +1,9 @@
-//! A *landmark* is a place in the run that has a subject and words of its own: a step, an event, or
-//! the place at which the clusters diverge. Sending the cursor there *visits* it, until the visitor
-//! acts, moves in time or looks at another Region.
+//! A *landmark* is a place in the run that has a subject and words of its own: a step, an event, an
+//! outage of writes, or the place at which the clusters diverge. Sending the cursor there *visits*
+//! it, until the visitor acts, moves in time or looks at another Region.
 
 use scenario::{Request, Run};
-use sim::{Event, EventId, Millis};
+use sim::{Event, EventId, Millis, RegionId, WriteOutage};
 use view::EntityRef;
 use view::state::entity::event_subject;
 
@@ -17,6 +17,25 @@ pub enum Landmark {
     Step(usize),
     Event(ClusterEvent),
     Divergence(DivergenceCause),
+    Outage(OutageId),
+}
+
+/// A red stretch of the timeline.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct OutageId {
+    pub cluster: usize,
+    /// The Region whose writes the timeline shows; `None` for all.
+    pub region: Option<RegionId>,
+    pub start: Millis,
+}
+
+impl OutageId {
+    /// The outage as the newest frame has it, and the time of that frame.
+    pub(crate) fn in_session(self, session: &Session) -> Option<(&WriteOutage, Millis)> {
+        let view = session.timeline().newest()?.clusters.get(self.cluster)?;
+        let mut outages = view.write_outages_of(self.region).iter();
+        Some((outages.find(|outage| outage.lasts_beyond(self.start))?, view.at))
+    }
 }
 
 /// An event of one cluster. Each cluster numbers its events by itself.
@@ -70,7 +89,9 @@ impl Runs {
         match self.playback.visited? {
             Landmark::Event(event)
             | Landmark::Divergence(DivergenceCause::Release { event, .. }) => Some(event),
-            Landmark::Step(_) | Landmark::Divergence(DivergenceCause::Command) => None,
+            Landmark::Step(_)
+            | Landmark::Outage(_)
+            | Landmark::Divergence(DivergenceCause::Command) => None,
         }
     }
 

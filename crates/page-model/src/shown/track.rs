@@ -1,9 +1,12 @@
 //! The timeline's track: a row of bars for each cluster that show when writes succeeded and failed,
-//! the quiet periods, and the markers. Moving the cursor changes it only if the focus changes.
+//! the outages, the quiet periods, and the markers. Moving the cursor changes it only if the focus
+//! changes.
 
 use std::ops::Range;
 use std::rc::Rc;
 
+use sim::ids::SECOND;
+use sim::sorted::StableSort;
 use sim::{Millis, RegionId};
 use text::text;
 use view::state::timeline::{Frame, MarkerKind, QuietPeriod, Timeline};
@@ -11,6 +14,7 @@ use view::state::write_bars::{WriteBar, write_bars};
 
 use super::focus::Focus;
 use crate::choices::state::State;
+use crate::runs::landmark::OutageId;
 
 /// The track's width in the unit of its x coordinates, however long the run is.
 pub const TRACK_WIDTH: u64 = 10_000;
@@ -25,9 +29,20 @@ pub struct TimelineTrack {
     pub label: String,
     /// The index of each cluster that has a panel, with its bars.
     pub rows: Vec<(usize, Vec<WriteBar>)>,
+    /// The outages of all rows, by their start.
+    pub outages: Vec<TrackOutage>,
     /// The x coordinates that each long quiet period spans, and its length in milliseconds.
     pub quiet_periods: Vec<(Range<u64>, u64)>,
     pub markers: Vec<(MarkerKind, u64)>,
+}
+
+#[derive(Debug, PartialEq, Eq)]
+pub struct TrackOutage {
+    pub id: OutageId,
+    /// The x coordinate of its start.
+    pub x: u64,
+    pub length_ms: u64,
+    pub is_over: bool,
 }
 
 /// All that [`TimelineTrack::derive`] reads.
@@ -70,10 +85,37 @@ impl TimelineTrack {
             region,
             label: timeline_label(state, region),
             rows: focus.panels.iter().map(row).collect(),
+            outages: track_outages(timeline, &focus.panels, region),
             quiet_periods: timeline.waits().map(quiet_period).collect(),
             markers: timeline.markers().iter().map(|marker| (marker.kind, x(marker.at))).collect(),
         }
     }
+}
+
+/// The outages of these `clusters`. One that they have alike is listed once.
+fn track_outages(
+    timeline: &Timeline,
+    clusters: &[usize],
+    region: Option<RegionId>,
+) -> Vec<TrackOutage> {
+    let Some(newest) = timeline.newest() else { return Vec::new() };
+    let mut outages = Vec::new();
+    for &cluster in clusters {
+        for outage in newest.clusters[cluster].write_outages_of(region) {
+            // A Region's own bars are gray while nobody writes to it.
+            if region.is_none() || outage.has_clients {
+                outages.push(TrackOutage {
+                    id: OutageId { cluster, region, start: outage.start },
+                    x: x_on_track(outage.start, timeline),
+                    length_ms: outage.length_ms(newest.at),
+                    is_over: outage.end.is_some(),
+                });
+            }
+        }
+    }
+    outages.stable_sort_by_key(|outage| outage.id.start);
+    outages.dedup_by_key(|outage| (outage.id.start, outage.length_ms / SECOND, outage.is_over));
+    outages
 }
 
 /// A moment's distance from the track's left end. Long quiet periods are compressed, so it is not

@@ -19,7 +19,7 @@ fn unlisted_keys(model: &Model, is_full_screen: bool) -> Vec<&'static str> {
 #[test]
 fn the_lab_lists_every_shortcut() {
     let rows = page().state().listed_shortcuts(false);
-    assert_eq!((rows.len(), listed_keys(&page(), false).len()), (17, 25), "{rows:?}");
+    assert_eq!((rows.len(), listed_keys(&page(), false).len()), (18, 26), "{rows:?}");
 }
 
 #[test]

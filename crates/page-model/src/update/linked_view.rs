@@ -20,12 +20,14 @@ impl Model {
     pub(crate) fn saved_screen(&self) -> SavedScreen {
         let focus = self.shown.focus();
         let viewing = &self.choices.viewing;
-        let landmark = self.runs.playback.visited.map(|landmark| match landmark {
-            Landmark::Step(step) => LinkedLandmark::Step(step),
+        let landmark = self.runs.playback.visited.and_then(|landmark| match landmark {
+            Landmark::Step(step) => Some(LinkedLandmark::Step(step)),
             Landmark::Event(event) => {
-                LinkedLandmark::Event(event, event.in_run(self.runs.run()).at)
+                Some(LinkedLandmark::Event(event, event.in_run(self.runs.run()).at))
             }
-            Landmark::Divergence(_) => LinkedLandmark::Divergence,
+            Landmark::Divergence(_) => Some(LinkedLandmark::Divergence),
+            // The link has the moment, at which the timeline offers the outage again.
+            Landmark::Outage(_) => None,
         });
         let view = LinkedView {
             zoom: Some(focus.scene.zoom),

@@ -12,7 +12,7 @@ use crate::choices::exercise::turn_start;
 use crate::choices::notice::Notice;
 use crate::messages::{Effect, SeekTarget, Update};
 use crate::runs::clock::PlayMode;
-use crate::runs::landmark::{ClusterEvent, Landmark, moment_of_result};
+use crate::runs::landmark::{ClusterEvent, Landmark, OutageId, moment_of_result};
 use crate::runs::playback::{StepUnit, TimeDirection};
 
 impl Model {
@@ -94,11 +94,18 @@ impl Model {
             SeekTarget::Moment(moment) => moment,
             SeekTarget::Newest => old_now,
             // The run on the screen is about to be replaced, and its landmarks with it.
-            SeekTarget::Divergence | SeekTarget::Event(_) if self.runs.previous.is_some() => {
+            SeekTarget::Divergence
+            | SeekTarget::Event(_)
+            | SeekTarget::Outage(_)
+            | SeekTarget::PreviousOutage
+                if self.runs.previous.is_some() =>
+            {
                 return Update::nothing();
             }
             SeekTarget::Divergence => return self.visit_divergence(),
             SeekTarget::Event(event) => return self.visit_event(event),
+            SeekTarget::Outage(outage) => return self.visit_outage(outage),
+            SeekTarget::PreviousOutage => return self.visit_previous_outage(),
             SeekTarget::Step(unit @ StepUnit::Divergence, direction)
                 if self.runs.recorded_moment(unit, direction).is_some() =>
             {
@@ -151,6 +158,36 @@ impl Model {
         };
         self.choices.viewing.single_cluster = event.cluster;
         self.visit(Landmark::Event(event), moment)
+    }
+
+    /// Shows the beginning of an outage, or the present if it lasts. The picture keeps its subject.
+    fn visit_outage(&mut self, id: OutageId) -> Update {
+        let session = &self.runs.current;
+        let Some((outage, _)) = id.in_session(session) else { return Update::nothing() };
+        let moment = match outage.end {
+            Some(_) => {
+                let mut times = session.timeline().frames().iter().map(|frame| frame.at);
+                times.find(|at| *at >= outage.start).unwrap_or(outage.start)
+            }
+            None => session.run().now(),
+        };
+        let update = self.seek(SeekTarget::Moment(moment));
+        self.runs.playback.visited = Some(Landmark::Outage(id));
+        update
+    }
+
+    /// Goes back through the timeline's outages, and from the first one to the last.
+    fn visit_previous_outage(&mut self) -> Update {
+        let outages = &self.shown.track().outages;
+        let visited = self.runs.playback.visited;
+        let earlier_count = outages
+            .iter()
+            .position(|outage| visited == Some(Landmark::Outage(outage.id)))
+            .unwrap_or_else(|| outages.partition_point(|it| it.id.start <= self.runs.shown_at()));
+        match outages[..earlier_count].last().or(outages.last()) {
+            Some(outage) => self.visit_outage(outage.id),
+            None => Update::nothing(),
+        }
     }
 
     /// Moves the focus to a step or an event, which is shown at `moment`.

@@ -13,6 +13,7 @@ use view::state::write_bars::{WriteBar, do_writes_succeed_at};
 use view::words::clock::Elapsed;
 use yew::{Callback, Html, classes, html};
 
+use super::outage_labels::outage_labels;
 use crate::components::send_if_some;
 use crate::components::wrappers::memo::memo;
 use crate::effects;
@@ -32,6 +33,10 @@ pub(crate) fn timeline_slider(model: &Model, send: &Callback<Msg>) -> Html {
         let position = effects::target_value(&event).parse().ok()?;
         Some(Msg::Seek(SeekTarget::SliderPosition(position)))
     });
+    let onkeydown = send_if_some(send, |event: yew::KeyboardEvent| {
+        (event.key() == "Enter").then_some(Msg::Seek(SeekTarget::PreviousOutage))
+    });
+    let key_hint = (!track.outages.is_empty()).then(|| lang.text("cost-select-key"));
     // The thumb hides the bar of the shown moment. Just after an outage, that is the only green
     // one, so the thumb is green in its place.
     let mut clusters = track.rows.iter().map(|(cluster, _)| *cluster);
@@ -52,7 +57,9 @@ pub(crate) fn timeline_slider(model: &Model, send: &Callback<Msg>) -> Html {
             <input type="range" min="0" max={track.length.max(1).to_string()} step="1"
                 value={timeline.position_of(moment).to_string()} {oninput} data-testid="scrubber"
                 class={classes!(do_writes_succeed.then_some("writes-succeed"))}
+                {onkeydown} aria-description={key_hint}
                 aria-label={lang.text("time-line")} aria-valuetext={Elapsed(moment).to_string()} />
+            { outage_labels(model, send) }
         </div>
     }
 }

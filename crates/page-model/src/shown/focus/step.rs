@@ -51,7 +51,7 @@ pub(super) fn choose_step(state: State<'_>) -> Option<SceneStep> {
     let visited_step = match state.runs.playback.visited {
         Some(Landmark::Step(step)) => Some(step),
         Some(Landmark::Event(_) | Landmark::Divergence(_)) => return None,
-        None => None,
+        Some(Landmark::Outage(_)) | None => None,
     };
     // A lesson knows its step and whether it is done. The `None` arms are outside of lessons.
     let step = match state.lesson_stage() {
@@ -81,8 +81,12 @@ pub(super) fn choose_step(state: State<'_>) -> Option<SceneStep> {
     Some(SceneStep { step, is_done: end.is_some_and(|end| end <= state.runs.shown_at()) })
 }
 
-/// The step or event that writes the headline, given the `step` that selects the scene.
+/// The landmark that writes the headline, given the `step` that selects the scene.
 pub(super) fn choose_landmark(state: State<'_>, step: Option<SceneStep>) -> Option<Landmark> {
+    // An outage leaves the scene to the step.
+    if let outage @ Some(Landmark::Outage(_)) = state.runs.playback.visited {
+        return outage;
+    }
     match step {
         Some(step) => does_step_describe_screen(state, step).then_some(Landmark::Step(step.step)),
         None => state.runs.playback.visited.filter(|visited| !matches!(visited, Landmark::Step(_))),

@@ -1,6 +1,7 @@
-//! The headline and the sentence for a visited event, and for the place at which the clusters
-//! diverge.
+//! The headline and the sentence for a visited event or outage, and for the place at which the
+//! clusters diverge.
 
+use figure::story::staging::ShownPanels;
 use sim::EventKind;
 use text::text;
 use view::EntityRef;
@@ -10,13 +11,14 @@ use view::scene::dead_learner_stores;
 use view::state::entity::event_subject;
 use view::why::{Question, past_event_clause};
 use view::words::clock::format_minutes;
+use view::words::cost;
 use view::words::names::zone_or_store_names;
 use view::words::narration::TableNames;
 
 use super::Narrator;
 use crate::runs::advice::WhyQuestion;
 use crate::runs::comparison::{DivergenceCause, SeparateCommand};
-use crate::runs::landmark::{ClusterEvent, Landmark};
+use crate::runs::landmark::{ClusterEvent, Landmark, OutageId};
 use crate::shown::events::{trace_causes, with_refusals};
 
 pub(crate) struct LandmarkWords {
@@ -31,6 +33,7 @@ impl Narrator<'_> {
         match self.focus.landmark? {
             Landmark::Step(_) => None,
             Landmark::Event(event) => Some(self.event_words(event)),
+            Landmark::Outage(outage) => self.outage_words(outage),
             Landmark::Divergence(DivergenceCause::Command) => self.separate_command_words(),
             Landmark::Divergence(DivergenceCause::Release { event, other, instead }) => {
                 let words = self.dead_learner_words(event.cluster, other);
@@ -39,6 +42,19 @@ impl Narrator<'_> {
                 Some(self.with_both_times(words, event))
             }
         }
+    }
+
+    /// Says what an outage has cost.
+    fn outage_words(&self, id: OutageId) -> Option<LandmarkWords> {
+        let lang = self.state.choices.lang;
+        let (outage, now) = id.in_session(self.state.runs.on_screen())?;
+        let mut text = text!(lang, "headline", clause = cost::clause(outage, now, lang));
+        if self.focus.sides == ShownPanels::All && self.focus.clusters.len() > 1 {
+            let release = self.state.cluster_name(id.cluster);
+            text = text!(lang, "cost-in-release", release, text);
+        }
+        let sentence = text!(lang, "cost-simulated", details = cost::details(outage, lang));
+        Some(LandmarkWords { headline: text, sentence: Some(sentence) })
     }
 
     /// Names both times if the picture shows a later one than that of the `diverging` event.

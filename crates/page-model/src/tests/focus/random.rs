@@ -263,6 +263,7 @@ fn check_headline(model: &Model, panels: &[Panel], coverage: &mut Coverage) {
             assert_eq!(Some(focus.moment), model.runs.current.diverged_at());
             None
         }
+        Some(Landmark::Outage(_)) => None,
         None => narration.why.and_then(|why| {
             assert!(focus.clusters.contains(&why.asked.cluster), "the headline's cluster");
             why.asked.question.subject(model.runs.events_so_far(why.asked.cluster))

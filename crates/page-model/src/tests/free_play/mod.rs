@@ -7,6 +7,7 @@ mod incidents;
 mod inspectors;
 mod key_ranges;
 mod menus;
+mod outages;
 mod repairs;
 mod second_actions;
 mod visitor;
