@@ -28,7 +28,7 @@ const OTHER_DISTANCE: &str = "[data-touch^=distance]:not([data-touch$=ranges])[a
 type Measurement = fn(&Browser) -> Result<()>;
 
 /// Each part starts in a new browser, so that its figures do not depend on the parts before it.
-const PARTS: [(&str, Measurement); 16] = [
+const PARTS: [(&str, Measurement); 17] = [
     ("tour-clicks", tour_on_slow_network),
     ("idle", idle),
     ("frame", frames_in_playground),
@@ -45,6 +45,7 @@ const PARTS: [(&str, Measurement); 16] = [
     ("large-page", large),
     ("figures", figures),
     ("topology", topology),
+    ("map", maps_of_topologies),
 ];
 
 fn main() -> Result<()> {
@@ -113,36 +114,53 @@ fn frames_in_playground(browser: &Browser) -> Result<()> {
     Ok(())
 }
 
-/// The time from a pasted topology until its table is in the page, and the frames of its cluster.
-fn topology(browser: &Browser) -> Result<()> {
+/// Pastes a topology into "Check your cluster". Returns the milliseconds until its table is there.
+fn paste_topology(browser: &Browser, stores: usize) -> Result<f64> {
     let paste = "const clipboardData = new DataTransfer(), begun = performance.now();
         clipboardData.setData('text', arguments[0]);
         dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
         return new Promise(done => new MutationObserver(() => done(performance.now() - begun))
             .observe(document.querySelector('.result'), { childList: true }));";
+    browser.visit("../plan.html")?;
+    wait_for_offline_copy(browser)?;
+    let file = tests::topologies::three_zones(stores / 3);
+    number(&browser.execute(paste, &[json!(file)])?)
+}
+
+/// The time from a pasted topology until its table is in the page.
+fn topology(browser: &Browser) -> Result<()> {
     let wait_for_advice = "const begun = performance.now();
         const look = done => document.querySelector('[data-searching]')
             ? setTimeout(look, 10, done) : done(performance.now() - begun);
         return new Promise(look);";
     for stores in [300, 30] {
-        browser.visit("../plan.html")?;
-        wait_for_offline_copy(browser)?;
-        let file = tests::topologies::three_zones(stores / 3);
-        let ms = number(&browser.execute(paste, &[json!(file)])?)?;
+        let ms = paste_topology(browser, stores)?;
         println!("topology-page-{stores}\t{:.2} s", ms / 1_000.0);
         if stores == 300 {
             let ms = number(&browser.execute(wait_for_advice, &[])?)?;
             println!("topology-page-advice\t{:.2} s", ms / 1_000.0);
         }
     }
-
-    // Without a second tab, the page opens the playground in its own.
-    let play = "window.open = () => null; document.querySelector(\"[data-try='']\").click()";
-    browser.execute(play, &[])?;
-    browser.test_id("elapsed")?;
-    wait_for_offline_copy(browser)?;
-    println!("frame-topology\t{}", frames(browser, MESSAGES_FLY)?);
     Ok(())
+}
+
+fn maps_of_topologies(browser: &Browser) -> Result<()> {
+    for stores in [30, 300] {
+        paste_topology(browser, stores)?;
+        // Without a second tab, the page opens the playground in its own.
+        let play = "window.open = () => null; document.querySelector(\"[data-try='']\").click()";
+        browser.execute(play, &[])?;
+        browser.test_id("elapsed")?;
+        wait_for_offline_copy(browser)?;
+        println!("map-{stores}\t{}", frames_of_map(browser)?);
+    }
+    Ok(())
+}
+
+/// Selects a Region of the first table, because only a drawn Region's messages fly on a map.
+fn frames_of_map(browser: &Browser) -> Result<FrameTimes> {
+    browser.without_waiting(|| browser.click_at("[data-target^='cell:2:']"))?;
+    frames(browser, MESSAGES_FLY)
 }
 
 fn zooming_in_playground(browser: &Browser) -> Result<()> {
@@ -541,7 +559,9 @@ fn large(browser: &Browser) -> Result<()> {
     browser.type_all("speed", "1")?;
     enter(browser, "load bench.hot 1/s")?;
     browser.run("document.querySelector('[data-testid=play][aria-label=Play]')?.click()", &[])?;
-    println!("large-page\t{}", frames(browser, MESSAGES_FLY)?);
+    let times = frames_of_map(browser)?;
+    println!("large-page\t{:.0} fps", times.rate);
+    println!("map-regions\t{times}");
 
     // Store 8 leads a hundred Regions, and clients write to one of them.
     enter(browser, "stop store 8")?;

@@ -555,3 +555,42 @@ ranges-broken-elsewhere = { $count ->
 }
 ranges-broken-elsewhere-short = ✕ { $count } elsewhere
 ranges-next-table = Next table: { $table } →
+
+## The map of a large cluster
+
+map-healthy = healthy
+map-lacks-replica = lacks a working replica
+map-rows-lost = has lost its rows
+map-dead-member = has a dead member
+map-no-writes = takes no writes
+map-count-healthy = { $count } healthy
+map-count-lacks-replica = { $count ->
+    [one] 1 lacks a replica
+   *[other] { $count } lack a replica
+}
+map-count-rows-lost = { $count ->
+    [one] 1 has lost its rows
+   *[other] { $count } have lost their rows
+}
+map-count-dead-member = { $count ->
+    [one] 1 has a dead member
+   *[other] { $count } have a dead member
+}
+map-count-no-writes = { $count ->
+    [one] 1 takes no writes
+   *[other] { $count } take no writes
+}
+map-cell = Region { $region } of { $table }: { $state }
+map-cell-of-several = { $count } Regions of { $table }: { $state }. Select Region { $region }
+map-cell-hint = Each cell is a Region
+map-cells-hint = Each cell stands for up to { $count } Regions
+map-dot-hint = Each dot is a replica, and a filled circle a leader
+map-tile-hint = Each tile is a store
+map-member = PD { $name }: { $role }
+map-no-majority = { $working } of { $total }: no majority
+map-open = Open Region { $region } →
+map-open-rows = Region { $region } of { $table }, { $rows }. Open it →
+map-open-rows-short = Region { $region }, { $rows } →
+map-rows-before = rows before { $to }
+map-all-rows = all rows
+map-index = an index

@@ -491,3 +491,30 @@ ranges-count-and-problem = { $counted }，{ $problem }
 ranges-broken-elsewhere = 其他 { $count } 个 Region 异常
 ranges-broken-elsewhere-short = ✕ 别处 { $count } 个
 ranges-next-table = 下一张表：{ $table } →
+
+## The map of a large cluster
+
+map-healthy = 正常
+map-lacks-replica = 缺少一个可用副本
+map-rows-lost = 数据行已丢失
+map-dead-member = 有残留成员
+map-no-writes = 无法写入
+map-count-healthy = { $count } 个正常
+map-count-lacks-replica = { $count } 个缺少副本
+map-count-rows-lost = { $count } 个数据行已丢失
+map-count-dead-member = { $count } 个有残留成员
+map-count-no-writes = { $count } 个无法写入
+map-cell = { $table } 的 Region { $region }：{ $state }
+map-cell-of-several = { $table } 的 { $count } 个 Region：{ $state }。选择 Region { $region }
+map-cell-hint = 每格是一个 Region
+map-cells-hint = 每格代表最多 { $count } 个 Region
+map-dot-hint = 每个点是一个副本，实心圆是 Leader
+map-tile-hint = 每个方块是一个 store
+map-member = PD { $name }：{ $role }
+map-no-majority = { $working }/{ $total }：没有多数派
+map-open = 打开 Region { $region } →
+map-open-rows = { $table } 的 Region { $region }，{ $rows }。打开 →
+map-open-rows-short = Region { $region }，{ $rows } →
+map-rows-before = 从首行到 { $to } 之前
+map-all-rows = 所有行
+map-index = 索引

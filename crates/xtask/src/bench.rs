@@ -164,11 +164,9 @@ const BUDGETS: [Budget; 52] = [
         description: "its advice in the page, 300 stores",
         limit: "",
     },
-    Budget {
-        row: "frame-topology",
-        description: "a frame of a topology with 30 stores, p95",
-        limit: "16 ms",
-    },
+    Budget { row: "map-30", description: "a frame of the map of 30 stores, p95", limit: "16 ms" },
+    Budget { row: "map-300", description: "the same with 300 stores", limit: "33 ms" },
+    Budget { row: "map-regions", description: "the same with 10,000 Regions", limit: "33 ms" },
 ];
 
 /// Builds the programs, measures them and prints the table. Exceeding a budget is not an error.

@@ -23,6 +23,7 @@ mod host_names;
 mod judgement;
 mod key_ranges;
 mod labels;
+mod map;
 mod message_labels;
 mod messages;
 mod omissions;

@@ -189,6 +189,8 @@ fn entity_at((x, y): (i32, i32)) -> Option<EntityRef> {
         ClickTarget::Entity(entity) => Some(entity),
         ClickTarget::Switch(stores) if stores.len() == 1 => Some(EntityRef::Store(stores[0])),
         ClickTarget::Cache(store, _) | ClickTarget::Link(store) => Some(EntityRef::Store(store)),
+        ClickTarget::Cell { region, .. } => Some(EntityRef::Region(region)),
+        ClickTarget::PdMember(_) => Some(EntityRef::Pd),
         ClickTarget::Switch(_)
         | ClickTarget::Stores(_)
         | ClickTarget::MoreRegions

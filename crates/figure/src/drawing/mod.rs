@@ -23,6 +23,7 @@ mod pd_bar;
 mod overview;
 mod annotations;
 mod key_ranges;
+mod map;
 mod sequence;
 mod motion;
 mod summary;
@@ -107,9 +108,13 @@ impl Drawing {
                 continue;
             }
             margins::draw_head(&mut pen);
-            match &pen.panel.key_ranges {
-                Some(ranges) => key_ranges::draw(&mut pen, ranges),
-                None => draw_cards(&mut pen),
+            if let Some(ranges) = &pen.panel.key_ranges {
+                key_ranges::draw(&mut pen, ranges);
+            } else if let Some(map) = &pen.panel.map {
+                map::draw(&mut pen, map);
+                margins::draw_notes(&mut pen);
+            } else {
+                draw_cards(&mut pen);
             }
             decisions::draw(&mut pen);
             let paths = messages::MessagePaths::new(&pen);

@@ -129,7 +129,13 @@ fn draw_lane(pen: &mut Pen<'_>, page: &SequencePage, lane: &Lane, index: u64) {
         None => Color::Ink,
     };
     let font = Font::small(color).bold();
-    let name = pen.fitting_or_ellipsized(&lane.names, font, lane.span.width - 0.6 * em);
+    let max_width = lane.span.width - 0.6 * em;
+    // A store that goes by its host keeps that name, because no card shows its ID.
+    let name = if lane.stores.len() == 1 && !pen.panel.hosts.0.is_empty() {
+        pen.shortened_name(&lane.names[0], font, max_width)
+    } else {
+        pen.fitting_or_ellipsized(&lane.names, font, max_width)
+    };
     let width = (pen.text_width(&name, font) + 1.4 * em).min(lane.span.width - 0.2 * em);
     let x = lane.span.middle();
     let area = Area::centered_at((x, page.names.middle()), width, 1.5 * em);

@@ -8,7 +8,7 @@ use super::cards::{cache_labels, store_labels};
 use super::close_view::mechanisms::FailedDelivery;
 use super::pd_bar::{components, pd_labels};
 use super::replicas::replica_labels;
-use super::{decisions, key_ranges, sequence, table_labels};
+use super::{decisions, key_ranges, map, sequence, table_labels};
 
 /// The most differences that are told for one side, before the whole picture is described.
 const MAX_DIFFERENCES: usize = 8;
@@ -145,8 +145,13 @@ fn describe_part(part: Part, panel: &Panel, lang: Lang) -> Option<String> {
 fn describe_size(panel: &Panel, lang: Lang) -> String {
     let deployed = panel.columns.iter().filter(|column| column.presence == Presence::Deployed);
     let without_lane = panel.key_ranges.as_ref().map_or(0, |ranges| ranges.hidden_stores.count);
-    let stores = deployed.map(|column| column.stores.len()).sum::<usize>() + without_lane;
-    let shown: usize = panel.rows().map(|row| row.regions.len()).sum();
+    let without_card = panel.undrawn_stores.iter().filter(|store| !store.is_destroyed).count();
+    let drawn: usize = deployed.map(|column| column.stores.len()).sum();
+    let stores = drawn + without_lane + without_card;
+    let shown: usize = match &panel.map {
+        Some(map) => map.counts().values().sum(),
+        None => panel.rows().map(|row| row.regions.len()).sum(),
+    };
     let regions = shown + panel.hidden_regions.map_or(0, |hidden| hidden.regions);
     text!(lang, "picture-summary", stores, regions)
 }
@@ -168,6 +173,9 @@ fn describe_contents(panel: &Panel, lang: Lang) -> Vec<String> {
     }
     if let Some(ranges) = &panel.key_ranges {
         parts.extend(key_ranges::describe(panel, ranges, lang));
+    }
+    if let Some(map) = &panel.map {
+        parts.extend(map::describe(panel, map, lang));
     }
     if let Some(verdict) = &panel.verdict {
         parts.push(verdict.text(lang));

@@ -20,6 +20,7 @@ use view::inspect::InspectorFocus;
 use view::picture::Size;
 use view::scene::{Scene, ZoomLevel};
 use view::state::cluster_view::ClusterView;
+use view::state::timeline::Frame;
 
 use crate::choices::state::State;
 use crate::runs::Runs;
@@ -113,6 +114,12 @@ impl Focus {
     /// The step that writes the headline, if one does.
     pub(crate) fn headline_step(&self) -> Option<SceneStep> {
         self.step.filter(|step| self.landmark == Some(Landmark::Step(step.step)))
+    }
+
+    /// Whether the picture is a map.
+    pub(crate) fn is_map(&self, frame: &Frame) -> bool {
+        let views: Vec<_> = self.panels.iter().map(|cluster| &frame.clusters[*cluster]).collect();
+        self.scene.is_map(&views)
     }
 
     /// The table whose key ranges the picture shows, if it does.

@@ -66,6 +66,10 @@ impl Model {
             ClickTarget::Decision(line) => self.show_decision(cluster, line),
             ClickTarget::Link(store) => self.explain_link(store, place),
             ClickTarget::Entity(entity) => self.open_menu(entity, place),
+            ClickTarget::Cell { region, .. } => {
+                self.toggle_selection(Some(EntityRef::Region(region)))
+            }
+            ClickTarget::PdMember(_) => self.open_menu(EntityRef::Pd, place),
             ClickTarget::Stores(stores) => self.open_group_menu(&stores, place),
             ClickTarget::Cache(from, to) => self.explain_cache(from, to, place),
         }

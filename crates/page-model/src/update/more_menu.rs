@@ -3,6 +3,7 @@
 
 use scenario::library::TOPOLOGY;
 use view::guide::{BarButton, QuickAction, Suggestion};
+use view::picture::LAYERS_WITHOUT_MAP;
 use view::scene::Layer;
 
 use crate::Model;
@@ -67,7 +68,7 @@ impl Model {
     pub(super) fn open_layer_menu(&mut self, place: MenuAnchor) {
         let lang = self.choices.lang;
         let has_layers = self.shown.focus().scene.zoom.has_layers();
-        let disabled_reason = (!has_layers).then(|| lang.text("disabled-no-layers"));
+        let is_map = self.shown.focus().is_map(&self.runs.frame);
 
         let mut items = Vec::new();
         for layer in Layer::ALL {
@@ -82,6 +83,8 @@ impl Model {
                 // Only a step shows the monitoring in the picture. The visitor has the drawer.
                 Layer::Monitoring => continue,
             });
+            let is_drawn = has_layers && !(is_map && LAYERS_WITHOUT_MAP.contains(&layer));
+            let disabled_reason = (!is_drawn).then(|| lang.text("disabled-no-layers"));
             items.push(MenuItem::Layer { layer, label, disabled_reason });
         }
         if self.runs.frame.clusters.len() == 2 {

@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 
 use petgraph::unionfind::UnionFind;
 use sim::fault::Node;
-use sim::sorted::StableSort;
+use sim::sorted::{SortedMap, StableSort};
 use sim::store::StoreStatus;
 use sim::{RegionId, StoreId};
 use text::text;
@@ -133,8 +133,10 @@ pub(crate) fn badges_of(view: &ClusterView, id: StoreId) -> Vec<FaultBadge> {
 /// Adds a badge for each faulty link, at the end with more faulty links: that is the likely cause.
 fn add_link_badges(faults: &mut [StoreFaults], matrix: &ReplicaMatrix, scene: &Scene) {
     // Each link as the store indexes of its ends, where `None` is PD, and its fault.
+    let mut indexes = SortedMap::new();
+    indexes.extend(matrix.stores.iter().enumerate().map(|(index, store)| (store.id, index)));
     let store_index = |node| match node {
-        Node::Store(id) => matrix.stores.iter().position(|store| store.id == id),
+        Node::Store(id) => indexes.get(&id).copied(),
         Node::Pd => None,
     };
     let links: Vec<_> = matrix

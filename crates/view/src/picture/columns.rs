@@ -197,10 +197,22 @@ impl Column {
     }
 }
 
+/// A store that has no card.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct UndrawnStore {
+    pub id: StoreId,
+    pub zone: String,
+    pub is_running: bool,
+    /// Whether it is stopped or has a fault, and still belongs to the cluster.
+    pub is_faulty: bool,
+    pub is_destroyed: bool,
+}
+
 /// The cards of a cluster.
 pub(super) struct PanelColumns {
     pub(super) list: Vec<Column>,
-    /// The index in `list` of each store's card, by store index.
+    /// The index in `list` of each store's card, by store index. A store without a card has the
+    /// length of `list`.
     pub(super) column_of_store: Vec<usize>,
 }
 
@@ -253,10 +265,30 @@ impl<'a> PanelStores<'a> {
         self.index_of(id).map(|index| &self.view.matrix.stores[index])
     }
 
-    /// A column for each card. The cards have to include every store of this cluster.
+    /// The stores that none of the `columns` has, unless the scene leaves them out.
+    pub(super) fn undrawn(&self, columns: &PanelColumns) -> Vec<UndrawnStore> {
+        let mut undrawn = Vec::new();
+        for (index, store) in self.view.matrix.stores.iter().enumerate() {
+            let has_card = columns.column_of_store[index] < columns.list.len();
+            if has_card || self.scene.omitted.includes_stores(&[store.id]) {
+                continue;
+            }
+            let has_badge = !self.faults[index].badges.is_empty();
+            undrawn.push(UndrawnStore {
+                id: store.id,
+                zone: store.zone.clone(),
+                is_running: !store.is_stopped(),
+                is_faulty: if store.is_stopped() { store.can_return() } else { has_badge },
+                is_destroyed: store.is_destroyed,
+            });
+        }
+        undrawn
+    }
+
+    /// A column for each card.
     pub(super) fn columns(&self, cards: &[Card]) -> PanelColumns {
         let mut list = Vec::new();
-        let mut column_of_store = vec![0; self.view.matrix.stores.len()];
+        let mut column_of_store = vec![cards.len(); self.view.matrix.stores.len()];
         for (column, card) in cards.iter().enumerate() {
             let indexes: Vec<usize> =
                 card.stores.iter().filter_map(|id| self.index_of(*id)).collect();
@@ -283,6 +315,8 @@ impl<'a> PanelStores<'a> {
         let disk_space = stores.iter().map(|store| store.live_disk_space()).max();
         let disk_percent = indexes.iter().map(|&index| view.matrix.disk_percent[index]).max();
         let is_destroyed = stores.iter().all(|store| store.is_destroyed);
+        // A tile has no room for its cache, which in a large cluster takes long to judge.
+        let is_tile = self.scene.is_map(&[view]);
         Column {
             presence: if is_destroyed { Presence::Destroyed } else { Presence::Deployed },
             // Running and stopped stores never share a card, so the first store stands for all.
@@ -297,7 +331,7 @@ impl<'a> PanelStores<'a> {
                 .unwrap_or(0),
             pd_belief: indexes.iter().find_map(|&index| self.pd_beliefs[index]),
             is_report_overdue: view.overdue_reports().any(|store| card.stores.contains(&store)),
-            cache: CacheEntry::for_stores(view, &card.stores),
+            cache: if is_tile { Vec::new() } else { CacheEntry::for_stores(view, &card.stores) },
             replicas: indexes.iter().map(|&index| self.counts[index].members).sum(),
             leaders: indexes.iter().map(|&index| self.counts[index].leaders).sum(),
             ..absent
@@ -345,8 +379,7 @@ impl<'a> PanelStores<'a> {
 
 /// The IDs of stores, as in "5,6,8", or their number if that is too long, as in "×4".
 pub fn ids_or_count(stores: &[StoreId]) -> String {
-    // Four IDs are already too long, so the rest need not be formatted.
-    let ids = List(&stores[..stores.len().min(4)]).to_string();
+    let ids = List(stores).to_string();
     if stores.len() == 1 || ids.len() <= "5,6,8".len() {
         ids
     } else {

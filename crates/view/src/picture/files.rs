@@ -75,34 +75,9 @@ pub fn compose_from_files(
     let columns: Vec<Column> = cards.iter().map(card_column).collect();
     let has_badges = columns.iter().any(|column| !column.badges.is_empty());
     let bands = OptionalBands { has_badges, has_lookup: false, decision_lines: 0 };
-    let panel = Panel {
-        cluster: 0,
-        heading: None,
-        measurement: None,
-        value_subject: Default::default(),
-        tint: None,
-        verdict: None,
-        layout: PanelLayout::new(&grid, &scene, &columns, bands),
-        components: None,
-        has_timestamps: true,
-        pd_activity: None,
-        decisions: Vec::new(),
-        parts: Vec::new(),
-        hosts: Default::default(),
-        columns,
-        lookup: None,
-        region_detail: None,
-        blocks: rows
-            .iter()
-            .enumerate()
-            .map(|(index, tables)| table_block(index, tables, cards))
-            .collect(),
-        key_ranges: None,
-        sequence: None,
-        hidden_regions: None,
-        shown_messages: super::ShownMessages::for_scene(&scene, None),
-        messages: Vec::new(),
-    };
+    let layout = PanelLayout::new(&grid, &scene, &columns, bands);
+    let blocks = rows.iter().enumerate().map(|(index, tables)| table_block(index, tables, cards));
+    let panel = Panel { columns, blocks: blocks.collect(), ..Panel::blank(layout, &scene) };
     Picture {
         scene,
         grid,

@@ -217,10 +217,10 @@ impl<'a, 'b> RegionGrouper<'a, 'b> {
         let mut members = Vec::new();
         for (panel, appearance) in appearance_by_panel.iter().enumerate() {
             for (column, state) in &appearance.replicas {
-                let is_member = !state.is_stray();
-                if is_member {
-                    let first_store = self.cards[*column].stores[0];
-                    members.push((panel, first_store));
+                if let Some(card) = self.cards.get(*column)
+                    && !state.is_stray()
+                {
+                    members.push((panel, card.stores[0]));
                 }
             }
         }

@@ -240,6 +240,18 @@ impl Span {
     pub fn through(self, last: Span) -> Span {
         Span { left: self.left, width: last.right() - self.left }
     }
+
+    /// This stripe without a margin on each side.
+    pub fn inset(self, margin: f64) -> Span {
+        Span { left: self.left + margin, width: self.width - 2.0 * margin }
+    }
+}
+
+/// The rectangle in which two stripes cross.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Place {
+    pub span: Span,
+    pub band: Band,
 }
 
 /// The arrangement of a store's name and switch, by the room that its card has.

@@ -6,6 +6,8 @@
 //! short, several stores share a card and Regions are hidden, but their faults are still counted.
 //! At the distance *Key ranges*, the columns are *lanes* instead: see `key_ranges`.
 //! The view *Messages* has lanes too, and arrows in place of rows: see `sequence`.
+//! The whole of a large cluster is a *map*, whose columns are tiles: see `map`. At the other
+//! distances, such a cluster has columns only for the stores that take part.
 //! The next picture of the same clusters comes from [`recompose`], which keeps the [`Arrangement`].
 //!
 //! Lengths in *ems* are multiples of the font size. A *scene* says what to show: its subject, zoom
@@ -23,7 +25,9 @@ pub mod files;
 mod groups;
 mod key_ranges;
 mod layout;
+mod map;
 mod omissions;
+mod participants;
 mod range_axis;
 mod range_grade;
 mod region_detail;
@@ -51,14 +55,14 @@ use crate::sequence::Sequence;
 use crate::state::cluster_view::RepairsOff;
 use crate::words::names::{StoreHosts, store_hosts};
 use crate::{ClusterView, EntityRef};
-pub use arrangement::Arrangement;
-use arrangement::{CardArrangement, CardSharing, RowArrangement};
+pub use arrangement::{Arrangement, FramePlace, MapLayout, TileDetail};
+use arrangement::{CardArrangement, CardSharing, CardsAndRows, RowArrangement};
 pub(crate) use badges::badges_of;
 pub use badges::{FaultBadge, fault_badge};
 pub use beliefs::PdBelief;
 pub(crate) use caches::drawn_blacklisting;
 pub use caches::{CacheEntry, CacheState, LookupLogLine, ShownLookup};
-pub use columns::{Column, Presence, ids_or_count};
+pub use columns::{Column, Presence, UndrawnStore, ids_or_count};
 use columns::{PanelColumns, PanelStores};
 pub use components::Components;
 pub use decisions::DecisionLine;
@@ -67,7 +71,8 @@ use groups::RegionGrouper;
 use key_ranges::RangeInputs;
 pub use key_ranges::{BarNote, HiddenStores, KeyRanges, RangeBar, StoreLane};
 use layout::OptionalBands;
-pub use layout::{Band, Grid, NameLayout, PanelLayout, Size, Span};
+pub use layout::{Band, Grid, NameLayout, PanelLayout, Place, Size, Span};
+pub use map::{CellState, ClusterMap, LAYERS_WITHOUT_MAP, MapRegion, Strip, StripCell};
 pub use pd::PdActivity;
 pub use range_axis::{CutLabel, HiddenParts};
 pub use region_detail::{OldLearner, PdEntry, PdEntryStatus, RegionDetail, ReplicaLog};
@@ -134,12 +139,16 @@ pub struct Panel {
     pub hosts: StoreHosts,
     /// The stores, from left to right.
     pub columns: Vec<Column>,
+    /// The stores of a large cluster that have no card, because they take no part in the scene.
+    pub undrawn_stores: Vec<UndrawnStore>,
     /// The address lookup that is drawn with its request and answer.
     pub lookup: Option<ShownLookup>,
     /// The Region of a close-up.
     pub region_detail: Option<RegionDetail>,
     /// The rows of the whole cluster, by table.
     pub blocks: Vec<TableBlock>,
+    /// The tiles and strips, in place of the rows of a large cluster.
+    pub map: Option<ClusterMap>,
     /// The lanes and bars, at the distance Key ranges.
     pub key_ranges: Option<KeyRanges>,
     /// The lanes and arrows, in the view Messages.
@@ -291,6 +300,10 @@ impl Picture {
         panel_top + self.panels[last].layout.body.top
     }
 
+    fn cards_and_rows(&self) -> Option<&CardsAndRows> {
+        self.arrangement.as_ref()?.cards_and_rows()
+    }
+
     /// Whether a card or a row only keeps the place of something that no panel has.
     pub fn has_vacant_place(&self) -> bool {
         let is_vacant_card = |index: usize| {
@@ -307,11 +320,43 @@ impl Picture {
 }
 
 impl Panel {
-    /// All rows from top to bottom. A close-up has only the row of its Region.
+    /// The panel of the first cluster, with nothing in it.
+    fn blank(layout: PanelLayout, scene: &Scene) -> Panel {
+        Panel {
+            cluster: 0,
+            heading: None,
+            measurement: None,
+            value_subject: ValueSubject::default(),
+            tint: None,
+            verdict: None,
+            layout,
+            components: None,
+            has_timestamps: true,
+            pd_activity: None,
+            decisions: Vec::new(),
+            parts: Vec::new(),
+            hosts: StoreHosts::default(),
+            columns: Vec::new(),
+            undrawn_stores: Vec::new(),
+            lookup: None,
+            region_detail: None,
+            blocks: Vec::new(),
+            map: None,
+            key_ranges: None,
+            sequence: None,
+            hidden_regions: None,
+            shown_messages: ShownMessages::for_scene(scene, None),
+            messages: Vec::new(),
+        }
+    }
+
+    /// All rows from top to bottom. A close-up or a map has only the row of its Region.
     pub fn rows(&self) -> impl Iterator<Item = &Row> {
         let close_up = self.region_detail.iter().map(|detail| &detail.row);
         let in_ranges = self.key_ranges.iter().flat_map(|ranges| &ranges.regions);
-        close_up.chain(in_ranges).chain(self.blocks.iter().flat_map(|block| &block.rows))
+        let on_map = self.map.iter().flat_map(|map| &map.region).map(|region| &region.row);
+        let in_blocks = self.blocks.iter().flat_map(|block| &block.rows);
+        close_up.chain(in_ranges).chain(on_map).chain(in_blocks)
     }
 }
 
@@ -340,24 +385,29 @@ pub fn recompose(
         let mut picture = recompose(previous, inputs, &close_up, focus, size);
         picture.scene.zoom = scene.zoom;
         picture.scene.close_layers();
-        sequence::replace_panels(&mut picture, region, focus.sequence.as_ref(), size);
+        let shares_lanes = inputs.iter().all(|input| !input.view.matrix.is_large());
+        sequence::replace_panels(&mut picture, region, focus.sequence.as_ref(), size, shares_lanes);
         return picture;
     }
 
     let views: Vec<&ClusterView> = inputs.iter().map(|input| input.view).collect();
-    let compose = |previous: Option<&_>| {
-        compose_fitting(previous, inputs, adapt_scene(scene, &views), focus, size)
-    };
+    let scene = adapt_scene(scene, &views);
+    if scene.is_map(&views) {
+        return map::compose(previous.and_then(Arrangement::map), inputs, scene, focus, size);
+    }
+    let previous = previous.and_then(Arrangement::cards_and_rows);
+    let compose =
+        |previous: Option<&_>| compose_fitting(previous, inputs, scene.clone(), focus, size);
     let picture = compose(previous);
 
     // Before a change of the panels' room regroups the rows, the text shrinks. In the same room,
     // the text keeps its size.
-    if let (Some(previous), Some(new)) = (previous, &picture.arrangement)
+    if let (Some(previous), Some(new)) = (previous, picture.cards_and_rows())
         && new.rows.is_replacement
         && !new.cards.has_same_room_as(&previous.cards)
     {
         let smaller = compose(Some(&previous.with_smallest_text(&new.cards, &picture.scene)));
-        if smaller.arrangement.as_ref().is_some_and(|smaller| !smaller.rows.is_replacement) {
+        if smaller.cards_and_rows().is_some_and(|smaller| !smaller.rows.is_replacement) {
             return smaller;
         }
     }
@@ -367,7 +417,7 @@ pub fn recompose(
 /// Lays out a scene that `adapt_scene` has already adapted. If the replicas get too little height,
 /// it drops an optional layer and calls itself again.
 fn compose_fitting(
-    previous: Option<&Arrangement>,
+    previous: Option<&CardsAndRows>,
     inputs: &[PanelInput<'_>],
     scene: Scene,
     focus: &PictureFocus,
@@ -379,7 +429,9 @@ fn compose_fitting(
     // how many Regions get a row.
     let stores: Vec<PanelStores> =
         views.iter().map(|view| PanelStores::new(view, &scene)).collect();
-    let sharing = CardSharing::new(&stores, &scene, focus);
+    let is_large = views.iter().any(|view| view.matrix.is_large());
+    let participants = is_large.then(|| participants::find(&views, &scene, focus));
+    let sharing = CardSharing::new(&stores, &scene, focus, participants.as_ref());
     let (cards, kept) = match previous.and_then(|previous| previous.cards.continued(&sharing, size))
     {
         Some(cards) => (cards, previous),
@@ -441,58 +493,34 @@ fn compose_fitting(
         layout = PanelLayout::new(&grid, &scene, &columns[0].list, bands);
     }
 
-    let measurements = measurements(inputs, &views, &scene);
-    let value_subject =
-        measurements.first().map(|value| ValueSubject::new(value.measure, &views, &scene));
-    let mut panels = Vec::new();
-    for (index, input) in inputs.iter().enumerate() {
-        let PanelInput { cluster, view, detail, .. } = *input;
-        let lookup = if bands.has_lookup {
-            ShownLookup::for_scene(view, &columns[index].list, &scene)
+    let mut panels = empty_panels(inputs, &scene, &grid, &layout);
+    for (index, panel) in panels.iter_mut().enumerate() {
+        let PanelInput { view, detail, .. } = inputs[index];
+        let columns = &columns[index];
+        panel.columns = columns.list.clone();
+        if !scene.zoom.is_key_ranges() {
+            panel.undrawn_stores = stores[index].undrawn(columns);
+        }
+        panel.components = scene.layers.has(Layer::Components).then(|| Components::from_view(view));
+        panel.lookup = if bands.has_lookup {
+            ShownLookup::for_scene(view, &columns.list, &scene)
         } else {
-            ShownLookup::behind_blacklist(view, &columns[index].list, &scene)
+            ShownLookup::behind_blacklist(view, &columns.list, &scene)
         };
-        let source =
-            rows::RowSource { view, detail, panel_index: index, columns: &columns[index], focus };
+
+        let source = rows::RowSource { view, detail, panel_index: index, columns, focus };
+        panel.blocks = plan.blocks.iter().map(|block| source.block(block)).collect();
+        if !scene.is_tour {
+            panel.hidden_regions = source.count_hidden(&plan.hidden);
+        }
+
         let region =
             scene.region().map(|region| region_detail::region_in_panel(region, view, &views));
-        let region_detail = region.and_then(|region| RegionDetail::new(&source, region, &views));
-        let measurement = measurements.get(index).copied();
-        let tint = match measurement {
-            Some(value) => Some(value.panel_grade),
-            None => grid.is_side_by_side().then(|| panel_grade(Grade::Neutral, view, &scene)),
-        };
-        let panel = Panel {
-            cluster,
-            heading: input.heading.clone(),
-            measurement,
-            value_subject: value_subject.clone().unwrap_or_default(),
-            tint,
-            verdict: panel_verdict(view, &scene, grid.is_side_by_side()),
-            layout: layout.clone(),
-            components: scene.layers.has(Layer::Components).then(|| Components::from_view(view)),
-            has_timestamps: view.pd.gives_timestamps,
-            pd_activity: PdActivity::for_scene(
-                view,
-                &scene,
-                region_detail.as_ref(),
-                grid.is_side_by_side(),
-                focus,
-            ),
-            decisions: Vec::new(),
-            parts: Vec::new(),
-            hosts: store_hosts(view),
-            columns: columns[index].list.clone(),
-            lookup,
-            blocks: plan.blocks.iter().map(|block| source.block(block)).collect(),
-            key_ranges: None,
-            sequence: None,
-            hidden_regions: if scene.is_tour { None } else { source.count_hidden(&plan.hidden) },
-            shown_messages: ShownMessages::for_scene(&scene, region_detail.as_ref()),
-            region_detail,
-            messages: Vec::new(),
-        };
-        panels.push(panel);
+        panel.region_detail = region.and_then(|region| RegionDetail::new(&source, region, &views));
+        let close_up = panel.region_detail.as_ref();
+        panel.pd_activity =
+            PdActivity::for_scene(view, &scene, close_up, grid.is_side_by_side(), focus);
+        panel.shown_messages = ShownMessages::for_scene(&scene, close_up);
     }
     let range_inputs = RangeInputs {
         panels: inputs,
@@ -504,6 +532,59 @@ fn compose_fitting(
     };
     let previous_ranges = previous.and_then(|previous| previous.ranges.as_ref());
     let ranges = key_ranges::add_to_panels(&mut panels, &range_inputs, previous_ranges);
+    let arrangement = Arrangement::Cards(Box::new(CardsAndRows {
+        cards,
+        rows,
+        ranges,
+        has_badge_room: bands.has_badges,
+        decision_lines: bands.decision_lines,
+    }));
+    finish_picture(panels, inputs, scene, focus, arrangement)
+}
+
+/// A panel for each input, with its heading, its large value and its verdict, and no stores yet.
+fn empty_panels(
+    inputs: &[PanelInput<'_>],
+    scene: &Scene,
+    grid: &Grid,
+    layout: &PanelLayout,
+) -> Vec<Panel> {
+    let views: Vec<&ClusterView> = inputs.iter().map(|input| input.view).collect();
+    let measurements = measurements(inputs, &views, scene);
+    let value_subject =
+        measurements.first().map(|value| ValueSubject::new(value.measure, &views, scene));
+
+    let mut panels = Vec::new();
+    for (index, PanelInput { cluster, view, heading, .. }) in inputs.iter().enumerate() {
+        let measurement = measurements.get(index).copied();
+        let tint = match measurement {
+            Some(value) => Some(value.panel_grade),
+            None => grid.is_side_by_side().then(|| panel_grade(Grade::Neutral, view, scene)),
+        };
+        panels.push(Panel {
+            cluster: *cluster,
+            heading: heading.clone(),
+            measurement,
+            value_subject: value_subject.clone().unwrap_or_default(),
+            tint,
+            verdict: panel_verdict(view, scene, grid.is_side_by_side()),
+            has_timestamps: view.pd.gives_timestamps,
+            hosts: store_hosts(view),
+            ..Panel::blank(layout.clone(), scene)
+        });
+    }
+    panels
+}
+
+/// Applies the scene's omissions to the filled panels, compares them, and adds their messages.
+fn finish_picture(
+    mut panels: Vec<Panel>,
+    inputs: &[PanelInput<'_>],
+    scene: Scene,
+    focus: &PictureFocus,
+    arrangement: Arrangement,
+) -> Picture {
+    let views: Vec<&ClusterView> = inputs.iter().map(|input| input.view).collect();
     for panel in &mut panels {
         omissions::apply(panel, &scene.omitted);
     }
@@ -515,16 +596,10 @@ fn compose_fitting(
     }
     Picture {
         scene,
-        grid,
+        grid: arrangement.grid().clone(),
         panels,
         selected: focus.hovered.or(focus.selected),
-        arrangement: Some(Rc::new(Arrangement {
-            cards,
-            rows,
-            ranges,
-            has_badge_room: bands.has_badges,
-            decision_lines: bands.decision_lines,
-        })),
+        arrangement: Some(Rc::new(arrangement)),
         is_from_files: false,
         links_decisions: focus.links_decisions,
     }

@@ -5,7 +5,7 @@
 
 use sim::store::Engine;
 
-use super::{Column, KeyRanges, Panel, PdActivity, RoleLabel, Row, RowMember};
+use super::{ClusterMap, Column, KeyRanges, Panel, PdActivity, RoleLabel, Row, RowMember};
 use crate::judgement::ReplicaState;
 use crate::scene::{Omission, Omissions};
 
@@ -20,6 +20,9 @@ pub(super) fn apply(panel: &mut Panel, omitted: &Omissions) {
     }
     for row in panel.blocks.iter_mut().flat_map(|block| &mut block.rows) {
         apply_to_row(row, omitted);
+    }
+    if let Some(map) = &mut panel.map {
+        apply_to_map(map, omitted);
     }
     if let Some(ranges) = &mut panel.key_ranges {
         apply_to_ranges(ranges, &panel.columns, omitted);
@@ -57,6 +60,15 @@ fn apply_to_member(member: &mut RowMember, omitted: &Omissions) {
     }
 }
 
+fn apply_to_map(map: &mut ClusterMap, omitted: &Omissions) {
+    if let Some(region) = &mut map.region {
+        apply_to_row(&mut region.row, omitted);
+    }
+    if omitted.includes(Omission::Pd) || omitted.includes(Omission::PdMembers) {
+        map.members.fill(None);
+    }
+}
+
 fn apply_to_ranges(ranges: &mut KeyRanges, columns: &[Column], omitted: &Omissions) {
     for row in &mut ranges.regions {
         apply_to_row(row, omitted);
@@ -88,6 +100,9 @@ fn omits_tiflash(columns: &[Column], omitted: &Omissions) -> bool {
 fn remove_tiflash_status(panel: &mut Panel) {
     for block in &mut panel.blocks {
         block.tiflash = None;
+    }
+    for strip in panel.map.iter_mut().flat_map(|map| &mut map.strips) {
+        strip.tables.tiflash = None;
     }
     if let Some(detail) = &mut panel.region_detail {
         detail.table.tiflash = None;

@@ -78,14 +78,12 @@ impl PdActivity {
         }
 
         let is_shown = |region| view.matrix.row(region).is_some_and(|row| scene.is_about(row));
-        let operators: Vec<_> = pd
-            .operators
-            .iter()
-            .filter(|operator| is_shown(operator.region) && view.matrix.can_proceed(operator))
-            .collect();
+        let mut operators = pd.operators.iter();
+        let operator = operators
+            .find(|operator| is_shown(operator.region) && view.matrix.can_proceed(operator));
         // A failed recovery is reported while Regions lack a leader, or nothing removes dead peers.
         let is_unrepaired = view.totals.leaderless_regions > 0
-            || (view.totals.dead_peers > 0 && operators.is_empty());
+            || (view.totals.dead_peers > 0 && operator.is_none());
         if pd.recovery.stage == RecoveryStage::Failed && is_unrepaired {
             if pd.recovery.has_timed_out {
                 return Some(PdActivity::RecoveryTimedOut);
@@ -135,8 +133,8 @@ impl PdActivity {
         if let Some(store) = close_up.and_then(|detail| detail.replaced_on) {
             return Some(PdActivity::LearnerAdded(store));
         }
-        if let Some(first) = operators.first() {
-            return Some(PdActivity::Operator(first.name, first.store));
+        if let Some(operator) = operator {
+            return Some(PdActivity::Operator(operator.name, operator.store));
         }
         if pd.repairs_off == Some(RepairsOff::Halted) {
             return Some(PdActivity::Halted);

@@ -371,7 +371,8 @@ impl RowSource<'_> {
     /// For each column, the number of `regions` whose leader is on one of its stores.
     fn count_leaders_by_column(&self, regions: &[&RegionRow]) -> Vec<usize> {
         let matrix = &self.view.matrix;
-        let mut leaders_by_column = vec![0; self.columns.list.len()];
+        // The last count is that of the stores without a card.
+        let mut leaders_by_column = vec![0; self.columns.list.len() + 1];
         for (index, state) in regions.iter().flat_map(|row| ReplicaState::all_in_row(row, matrix)) {
             leaders_by_column[self.columns.column_of_store[index]] +=
                 usize::from(state == ReplicaState::Leader);

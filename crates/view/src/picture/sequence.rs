@@ -150,12 +150,13 @@ impl Size {
 }
 
 /// Turns the picture of a Region from close by into that of its messages. The panels keep their
-/// headings and colors.
+/// headings and colors. Without `shares_lanes`, each stopped store has a lane of its own.
 pub(super) fn replace_panels(
     picture: &mut Picture,
     region: RegionId,
     sequence: Option<&Rc<Sequence>>,
     size: Size,
+    shares_lanes: bool,
 ) {
     let grid = grid_for(picture, size);
     let em = grid.em;
@@ -168,8 +169,8 @@ pub(super) fn replace_panels(
     let body = head.next_below(height - padding - head.bottom());
 
     for panel in &mut picture.panels {
-        let page =
-            sequence.and_then(|sequence| lay_out(sequence, panel.cluster, content, body, em));
+        let page = sequence
+            .and_then(|sequence| lay_out(sequence, panel.cluster, content, body, em, shares_lanes));
         panel.sequence = Some(SequencePanel { region, page });
         panel.layout.content = content;
         panel.layout.head = head;
@@ -199,6 +200,7 @@ fn lay_out(
     content: Span,
     body: Band,
     em: f64,
+    shares_lanes: bool,
 ) -> Option<SequencePage> {
     let side = sequence.side_of(cluster)?;
     let time_width = TIME_WIDTH * em;
@@ -228,7 +230,7 @@ fn lay_out(
     // the lanes of the shown rows may still fit.
     let page = page_with(NAMES_HEIGHT, ARROW_HEIGHT);
     for rows in [&sequence.rows[..], &sequence.rows[page.rows.clone()]] {
-        let mut lanes = lanes_for(sequence, rows, cluster);
+        let mut lanes = lanes_for(sequence, rows, cluster, shares_lanes);
         let lane_width = (room.width / lanes.len() as f64).min(LANE_WIDTH.end * em);
         if room.width < MIN_WIDTH_OF_LANES * em || lane_width < LANE_WIDTH.start * em {
             continue;
@@ -242,13 +244,19 @@ fn lay_out(
 }
 
 /// The lanes that these rows need, without their places. PD always has the first.
-fn lanes_for(sequence: &Sequence, rows: &[SequenceRow], cluster: usize) -> Vec<Lane> {
+fn lanes_for(
+    sequence: &Sequence,
+    rows: &[SequenceRow],
+    cluster: usize,
+    shares_lanes: bool,
+) -> Vec<Lane> {
     let legs = || rows.iter().flatten().flatten().flat_map(|arrow| &arrow.legs);
     let has_sent = |store: &SequenceStore| legs().any(|leg| leg.from == store.id.into());
     let was_sent_to = |store: &SequenceStore| legs().any(|leg| leg.to == store.id.into());
     // Stores that are stopped everywhere, and only fail to receive, need not be told apart.
     let may_share = |store: &SequenceStore| {
-        !store.zone.is_empty() && store.stopped_in.len() == sequence.sides.len() && !has_sent(store)
+        let is_stopped = store.stopped_in.len() == sequence.sides.len();
+        shares_lanes && !store.zone.is_empty() && is_stopped && !has_sent(store)
     };
     let stores: Vec<&SequenceStore> =
         sequence.stores.iter().filter(|store| has_sent(store) || was_sent_to(store)).collect();

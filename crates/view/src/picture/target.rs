@@ -4,7 +4,7 @@ use std::fmt;
 
 use commands::words::List;
 use sim::recorded::MessageId;
-use sim::{RegionId, StoreId, TableId};
+use sim::{PdMemberId, RegionId, StoreId, TableId};
 
 use crate::EntityRef;
 
@@ -20,6 +20,13 @@ pub enum ClickTarget {
     Cache(StoreId, StoreId),
     /// The slow or unreliable links of a store.
     Link(StoreId),
+    /// The cell at this place among all strips of a map, with the worst of its Regions.
+    Cell {
+        place: usize,
+        region: RegionId,
+    },
+    /// A member of PD on a map.
+    PdMember(PdMemberId),
     /// The count of the hidden Regions.
     MoreRegions,
     /// The key ranges of a table, from this row on or else from its first.
@@ -54,6 +61,10 @@ impl ClickTarget {
             ["switch", ids] => ClickTarget::Switch(stores(ids)?),
             ["stores", ids] => ClickTarget::Stores(stores(ids)?),
             ["link", id] => ClickTarget::Link(store(id)?),
+            ["cell", place, id] => {
+                ClickTarget::Cell { place: place.parse().ok()?, region: region(id)? }
+            }
+            ["member", id] => ClickTarget::PdMember(PdMemberId(id.parse().ok()?)),
             ["more"] => ClickTarget::MoreRegions,
             ["ranges", id] => ClickTarget::KeyRanges(table(id)?, None),
             ["ranges", id, row] => ClickTarget::KeyRanges(table(id)?, Some(row.parse().ok()?)),
@@ -81,6 +92,8 @@ impl fmt::Display for ClickTarget {
             ClickTarget::Switch(stores) => write!(f, "switch:{}", List(stores)),
             ClickTarget::Stores(stores) => write!(f, "stores:{}", List(stores)),
             ClickTarget::Link(store) => write!(f, "link:{store}"),
+            ClickTarget::Cell { place, region } => write!(f, "cell:{place}:{region}"),
+            ClickTarget::PdMember(member) => write!(f, "member:{}", member.0),
             ClickTarget::MoreRegions => f.write_str("more"),
             ClickTarget::KeyRanges(table, None) => write!(f, "ranges:{table}"),
             ClickTarget::KeyRanges(table, Some(row)) => write!(f, "ranges:{table}:{row}"),

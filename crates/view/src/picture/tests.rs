@@ -21,7 +21,7 @@ fn started(setup: &Setup) -> Cluster {
     cluster
 }
 
-/// 40 stores in three zones, and 300 Regions.
+/// The largest cluster without a map: ten stores in three zones, and 200 Regions.
 fn large() -> Setup {
     let mut setup = two_tables();
     let store = |id: u64| {
@@ -29,13 +29,13 @@ fn large() -> Setup {
         (store.meta.id, store.meta.address) = (StoreId(id), format!("10.0.0.{id}:20160"));
         store
     };
-    setup.stores = (1..=40).map(store).collect();
+    setup.stores = (1..=10).map(store).collect();
     let one = |n: u64| {
         let key = |n: u64| Key::record(TableId(1), n);
-        let stores = [1 + n % 13, 14 + n % 11, 25 + n % 16];
+        let stores = [1 + n % 3, 4 + n % 4, 8 + n / 12 % 3];
         region(100 + 10 * n, &stores, key(n), key(n + 1))
     };
-    setup.regions = (0..300).map(one).collect();
+    setup.regions = (0..200).map(one).collect();
     setup
 }
 
@@ -109,9 +109,9 @@ fn each_side_of_a_partition_is_a_group_and_a_single_cut_link_is_named() {
 }
 
 #[test]
-fn a_large_cluster_is_folded_without_losing_or_mixing_regions() {
+fn many_regions_are_folded_without_losing_or_mixing_regions() {
     let mut cluster = started(&large());
-    stop(&mut cluster, &[1, 14]);
+    stop(&mut cluster, &[1, 4]);
     let view = Projector::default().project(&cluster);
     let rows = view.matrix.rows.iter();
     let broken =
@@ -119,11 +119,10 @@ fn a_large_cluster_is_folded_without_losing_or_mixing_regions() {
     assert!(broken > 0);
     for size in [PAGE, FRAME, Size::new(0, 0)] {
         let panel = panel(&cluster, &Scene::default(), size);
-        assert!(panel.columns.len() <= 16);
-        assert_eq!(panel.columns.iter().map(|one| one.stores.len()).sum::<usize>(), 40);
+        assert_eq!(panel.columns.iter().map(|one| one.stores.len()).sum::<usize>(), 10);
         let rest = panel.hidden_regions.unwrap_or_default();
         let shown: usize = panel.rows().map(|row| row.regions.len()).sum();
-        assert_eq!(shown + rest.regions, 300);
+        assert_eq!(shown + rest.regions, 200);
         let shown_broken = panel.rows().filter(|row| row.health == RegionHealth::Broken);
         let shown_broken: usize = shown_broken.map(|row| row.regions.len()).sum();
         assert!(shown_broken > 0, "broken Regions come forward");
@@ -144,7 +143,7 @@ fn a_large_cluster_is_folded_without_losing_or_mixing_regions() {
 #[test]
 fn a_contrast_compares_row_by_row_and_by_the_value_that_differs() {
     let (healthy, mut broken) = (started(&large()), started(&large()));
-    stop(&mut broken, &[1, 14]);
+    stop(&mut broken, &[1, 4]);
     let views = [&healthy, &broken].map(|cluster| Projector::default().project(cluster));
     assert!(look_alike(&views[0], &views[0]) && !look_alike(&views[0], &views[1]));
     let detail = RaftDetail::default();
@@ -313,8 +312,8 @@ fn the_visitors_distance_and_layers_hold_in_every_scene() {
 
 #[test]
 fn targets_are_read_as_they_are_written() {
-    let all =
-        "switch:5 switch:1,2 store:5 stores:1,2 pd table:1 region:3 peer:3:5 cache:5:2 link:5 more";
+    let all = "switch:5 switch:1,2 store:5 stores:1,2 pd table:1 region:3 peer:3:5 cache:5:2 \
+        link:5 more cell:7:3 member:2";
     for text in all.split(' ') {
         assert_eq!(
             ClickTarget::parse(text).map(|target| target.to_string()).as_deref(),
@@ -375,7 +374,7 @@ fn a_stopped_member_of_pd_is_shown_and_writes_stop_with_its_majority() {
 fn cards_count_their_replicas_and_leaders_even_when_folded() {
     let cluster = started(&large());
     let columns = panel(&cluster, &Scene::default(), FRAME).columns;
-    assert!(columns.len() < 40, "the stores are folded");
-    assert_eq!(columns.iter().map(|column| column.replicas).sum::<usize>(), 900);
-    assert_eq!(columns.iter().map(|column| column.leaders).sum::<usize>(), 300);
+    assert!(columns.len() < 10, "the stores are folded");
+    assert_eq!(columns.iter().map(|column| column.replicas).sum::<usize>(), 600);
+    assert_eq!(columns.iter().map(|column| column.leaders).sum::<usize>(), 200);
 }

@@ -162,6 +162,11 @@ impl ShownMessages {
             failed_lookups: shows_missing_record,
         }
     }
+
+    /// A map shows only the messages of the Region that is drawn on it.
+    pub(super) fn for_map(scene: &Scene) -> ShownMessages {
+        ShownMessages { with_pd: false, ..ShownMessages::for_scene(scene, None) }
+    }
 }
 
 impl Traffic {

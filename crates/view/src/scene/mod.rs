@@ -88,7 +88,7 @@ pub struct Scene {
 pub enum ZoomLevel {
     /// One Region fills the stores' cards, and PD lists its members.
     Region(RegionId),
-    /// Regions are rows. In a large cluster, those that look alike share a row.
+    /// Regions are rows, which those that look alike may share. A large cluster is a map instead.
     Cluster,
     /// The rows of a table run from left to right, and each replica is a bar over its range.
     KeyRanges {
@@ -170,10 +170,10 @@ impl Scene {
 
     /// The scene of free play, in which a layer appears while it explains a fault.
     pub fn for_free_play(views: &[&ClusterView], zoom: ZoomLevel) -> Scene {
-        // In a large cluster a row stands for many Regions, so the stores' replica counts are shown
-        // as numbers.
-        let has_groups = views.iter().any(|view| view.matrix.rows.len() > MANY_REGIONS);
+        // Where a row stands for many Regions, the stores' replica counts are shown as numbers.
         let mut scene = Scene::with_zoom(zoom);
+        let has_groups =
+            views.iter().any(|view| view.matrix.rows.len() > MANY_REGIONS) && !scene.is_map(views);
         scene.layers = scene.layers.with(Layer::Counts, has_groups && zoom == ZoomLevel::Cluster);
         scene.open_layers_for_faults(views, &[]);
         scene
@@ -262,6 +262,11 @@ impl Scene {
     /// Whether the picture has a row for each Region, or for each group of them.
     pub fn has_region_rows(&self) -> bool {
         self.zoom == ZoomLevel::Cluster && self.subject != SceneSubject::Lookups
+    }
+
+    /// Whether the picture of these clusters is a map, in place of those rows.
+    pub fn is_map(&self, views: &[&ClusterView]) -> bool {
+        self.has_region_rows() && views.iter().any(|view| view.matrix.is_large())
     }
 
     /// The table whose key ranges are shown. If that was dropped, it is the cluster's first. `None`

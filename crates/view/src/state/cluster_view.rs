@@ -240,6 +240,11 @@ impl StoreView {
         self.faults.contains(&StoreFault::WaitsForPd)
     }
 
+    /// Whether it runs, or only waits for PD.
+    pub(crate) fn is_started(&self) -> bool {
+        !self.is_stopped() || self.waits_for_pd()
+    }
+
     /// Whether starting the store brings its replicas back.
     pub fn can_start_with_data(&self) -> bool {
         self.can_return() && !self.has_lost_disk && !self.waits_for_pd()
@@ -701,6 +706,16 @@ impl TableView {
 }
 
 impl ReplicaMatrix {
+    /// Beyond these numbers, a column for each store or a row for each Region cannot be read.
+    pub const MAX_STORES_WITHOUT_MAP: usize = 10;
+    pub const MAX_REGIONS_WITHOUT_MAP: usize = 200;
+
+    /// Whether the whole cluster is drawn as a map.
+    pub fn is_large(&self) -> bool {
+        self.stores.len() > ReplicaMatrix::MAX_STORES_WITHOUT_MAP
+            || self.rows.len() > ReplicaMatrix::MAX_REGIONS_WITHOUT_MAP
+    }
+
     pub fn store(&self, id: StoreId) -> Option<&StoreView> {
         self.stores.iter().find(|store| store.id == id)
     }

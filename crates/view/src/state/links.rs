@@ -1,10 +1,10 @@
 //! Faults of the network, link by link.
 
 use sim::fault::{Fault, Links, MessageFault, MessageFaults, Node};
-use sim::sorted::StableSort;
+use sim::sorted::{SortedSet, StableSort};
 use sim::{RegionId, StoreId};
 
-use crate::state::cluster_view::{RegionRow, ReplicaMatrix};
+use crate::state::cluster_view::{RegionRow, ReplicaMatrix, StoreView};
 use crate::state::participation::Replica;
 
 /// A delay of this many milliseconds is a fault. A follower waits no longer for its leader.
@@ -184,15 +184,21 @@ impl ReplicaMatrix {
 
     /// The faulty links that matter: those between two nodes that have been started.
     pub fn live_links(&self) -> impl Iterator<Item = &FaultyLink> {
+        // Cutting off a zone of 100 stores makes thousands of links, so each store is judged once.
+        let mut started = SortedSet::from([Node::Pd]);
+        if !self.faulty_links.is_empty() {
+            let stores = self.stores.iter().filter(|store| store.is_started());
+            started.extend(stores.map(|store| Node::Store(store.id)));
+        }
         let links = self.faulty_links.iter();
-        links.filter(|link| self.is_started(link.ends.0) && self.is_started(link.ends.1))
+        links.filter(move |link| started.contains(&link.ends.0) && started.contains(&link.ends.1))
     }
 
     /// Whether a node is no stopped store. A store that waits for PD has been started, and a cut
     /// link may be the reason why it waits.
     pub(crate) fn is_started(&self, node: impl Into<Node>) -> bool {
         let Node::Store(id) = node.into() else { return true };
-        self.store(id).is_some_and(|store| !store.is_stopped() || store.waits_for_pd())
+        self.store(id).is_some_and(StoreView::is_started)
     }
 
     /// Whether messages between two started nodes take so long that this is a fault.

@@ -164,11 +164,13 @@ fn draw_gutter(pen: &mut Pen<'_>) {
     let left = layout.gutter.left;
     let max_width = layout.gutter.width - 0.4 * em;
 
-    // From the bottom up: the worst problem of the hidden Regions, their number, and the release.
+    // From the bottom up: the worst problem of the hidden Regions, their number, the same for the
+    // stores without a card, and the release.
     let mut y = layout.names.through(layout.zones).bottom() - 0.7 * em;
     if let Some(hidden) = mentioned_hidden_regions(pen) {
         y = draw_hidden_regions_in_gutter(pen, hidden, y, max_width);
     }
+    y = draw_undrawn_stores(pen, y, max_width);
     if let Some(release) = single_panel_release(pen) {
         let font = Font::small(Color::Ink).bold().align_left();
         pen.draw_text(
@@ -178,6 +180,28 @@ fn draw_gutter(pen: &mut Pen<'_>) {
             font,
         );
     }
+}
+
+/// Counts the stores that have no card, and below that those of them with a fault. The last line is
+/// at `y`. Returns the y of the next line above.
+fn draw_undrawn_stores(pen: &mut Pen<'_>, mut y: f64, max_width: f64) -> f64 {
+    let Pen { em, layout, lang, panel, .. } = *pen;
+    let stores = panel.undrawn_stores.iter().filter(|store| !store.is_destroyed);
+    let count = stores.clone().count();
+    let faulty = stores.filter(|store| store.is_faulty).count();
+    let lines = [
+        (faulty, Color::Warn, text!(lang, "ranges-faulty-stores", count = faulty)),
+        (count, Color::Soft, text!(lang, "ranges-more-stores", count)),
+    ];
+    for (index, (number, color, line)) in (0..).zip(lines) {
+        if number > 0 {
+            let position = (layout.gutter.left, y);
+            let font = Font::small(color).align_left();
+            pen.draw_first_fitting(("more-stores", index, 0), &[line], position, font, max_width);
+            y -= PanelLayout::LINE_HEIGHT * em;
+        }
+    }
+    y
 }
 
 /// Draws the worst problem of the hidden Regions at `y`, if they have one, and their number above

@@ -22,7 +22,16 @@ const LIFTS: [f64; 7] = [0.0, 0.5, 1.0, 1.5, 2.0, 2.5, 3.0];
 impl Drawing {
     /// Points at `target`, if the drawing has such a control.
     pub fn point_at(&mut self, target: &ClickTarget, lang: Lang) {
-        let Some(outline) = self.outline_around(target) else { return };
+        let Some(outline) = self.outline_around(target) else {
+            // A small tile of a map has no switch, but its menu stops and starts the store.
+            if let ClickTarget::Switch(stores) = target
+                && let [store] = stores[..]
+                && self.items.iter().any(|item| item.key.part == "frame")
+            {
+                self.point_at(&ClickTarget::Entity(EntityRef::Store(store)), lang);
+            }
+            return;
+        };
         for control in Rc::make_mut(&mut self.controls) {
             control.is_pointed_at = control.target == *target;
         }

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use view::judgement::ReplicaState;
-use view::picture::{Band, ClickTarget, Prominence, Span};
+use view::picture::{Band, ClickTarget, Place, Prominence, Span};
 use view::scene::Grade;
 
 /// A point as (x, y), with y growing downwards.
@@ -36,6 +36,12 @@ impl Area {
             && other.span.left < self.span.right()
             && self.band.top < other.band.bottom()
             && other.band.top < self.band.bottom()
+    }
+}
+
+impl From<Place> for Area {
+    fn from(Place { span, band }: Place) -> Area {
+        Area { span, band }
     }
 }
 
@@ -155,7 +161,17 @@ pub enum Glyph {
     Sector(f64),
     /// The n-th quarter of a diamond that breaks.
     Shard(usize),
+    /// The places `first..end` of two lines of dots. As one shape, they keep a map's SVG small.
+    Dots {
+        first: usize,
+        end: usize,
+        is_diamond: bool,
+    },
 }
+
+/// The number of [`Glyph::Dots`] in a line, and their distance as a multiple of their radius.
+pub(crate) const DOTS_PER_LINE: usize = 6;
+pub(crate) const DOT_PITCH: f64 = 2.7;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct TextShape {

@@ -318,6 +318,12 @@ impl<'a> Pen<'a> {
         items.any(|item| matches!(&item.shape, Shape::Text(text) if text.area().overlaps(area)))
     }
 
+    /// Whether this panel has an item of this kind already.
+    pub(crate) fn has_item(&self, part: &str) -> bool {
+        let mut keys = self.drawing.items.iter().map(|item| item.key);
+        keys.any(|key| key.panel_index == self.panel_index && key.part == part)
+    }
+
     pub(crate) fn text_width(&self, text: &str, font: Font) -> f64 {
         width_in_ems(text, font.is_bold) * font.ems * self.em
     }
@@ -359,6 +365,35 @@ impl<'a> Pen<'a> {
             prefix.pop();
         }
         format!("{}…", prefix.trim_end())
+    }
+
+    /// The name of a node or a group, shortened to `max_width`. Such names differ at their ends, so
+    /// a host loses its domain first, and then its beginning: `…kv-07:20161`.
+    pub(crate) fn shortened_name(&self, name: &str, font: Font, max_width: f64) -> String {
+        if self.text_width(name, font) <= max_width {
+            return name.to_owned();
+        }
+        let (host, port) = name.split_at(name.rfind(':').unwrap_or(name.len()));
+        let is_ip_address = host.starts_with(|c: char| c.is_ascii_digit());
+        let machine = match host.split_once('.') {
+            Some((machine, _domain)) if !is_ip_address => machine,
+            Some(_) | None => host,
+        };
+        let name = [machine, port].concat();
+        if self.text_width(&name, font) <= max_width {
+            return name;
+        }
+
+        let mut room = max_width - self.text_width("…", font);
+        let mut start = name.len();
+        for (index, character) in name.char_indices().rev() {
+            room -= self.text_width(&name[index..index + character.len_utf8()], font);
+            if room < 0.0 && start < name.len() {
+                break;
+            }
+            start = index;
+        }
+        format!("…{}", &name[start..])
     }
 
     /// Wraps `text` into lines of `max_width`. Returns `None` if it does not fit into `max_lines`.

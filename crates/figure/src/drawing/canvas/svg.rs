@@ -10,7 +10,8 @@ use yew::virtual_dom::{AttributeOrProperty, Attributes, VNode, VTag};
 use yew::{AttrValue, Component, Context, Html, Properties, classes, html};
 
 use super::item::{
-    Anchor, Area, Control, ControlRole, DrawingItem, Glyph, Point, Shape, Stroke, TextShape, Weight,
+    Anchor, Area, Control, ControlRole, DOT_PITCH, DOTS_PER_LINE, DrawingItem, Glyph, Point, Shape,
+    Stroke, TextShape, Weight,
 };
 use crate::drawing::Drawing;
 
@@ -133,9 +134,10 @@ fn control_element(control: &Control, is_tab_stop: bool) -> Html {
         ControlRole::Switch(is_on) => ("switch", Some(is_on.to_string()), None),
     };
     let target = control.target.to_string();
-    // A row's message changes with each write, and its control must keep the focus.
+    // A row's message and a cell's worst Region change, and their controls must keep the focus.
     let key = match control.target {
         ClickTarget::Message { row, .. } => format!("message:{row}"),
+        ClickTarget::Cell { place, .. } => format!("cell:{place}"),
         _ => target.clone(),
     };
     let Area { span, band } = control.area;
@@ -331,6 +333,17 @@ impl PathData {
                 let right = if quarter < 2 { r } else { -r };
                 let down = if quarter == 1 || quarter == 2 { r } else { -r };
                 self.add('M', &[x, y, x + right, y, x, y + down]).add('z', &[])
+            }
+            Glyph::Dots { first, end, is_diamond } => {
+                let (dot, dot_radius) =
+                    if is_diamond { (Glyph::Diamond, 1.15 * r) } else { (Glyph::Circle, r) };
+                for index in first..end {
+                    let right = (index % DOTS_PER_LINE) as f64 - (DOTS_PER_LINE - 1) as f64 / 2.0;
+                    let down = (index / DOTS_PER_LINE) as f64 - 0.5;
+                    let center = (x + right * DOT_PITCH * r, y + down * DOT_PITCH * r);
+                    self.glyph(dot, center, dot_radius);
+                }
+                self
             }
         };
     }

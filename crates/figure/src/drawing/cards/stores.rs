@@ -8,7 +8,6 @@
 
 use sim::store::Engine;
 use text::text;
-use view::EntityRef;
 use view::picture::{
     Band, ClickTarget, Column, FaultBadge, NameLayout, PanelLayout, Part, Presence, Span,
     fault_badge,
@@ -17,6 +16,7 @@ use view::scene::{Layer, Omission};
 use view::state::cluster_view::SpaceState;
 use view::state::flags::StoreFault;
 use view::words::names::frame_name;
+use view::{EntityRef, Lang};
 
 use super::store_labels;
 use crate::drawing::canvas::item::{
@@ -64,7 +64,7 @@ fn draw_store(pen: &mut Pen<'_>, index: usize, is_in_stopped_zone: bool) {
         draw_counts(pen, index, card);
         draw_undrawn_replicas(pen, index, card);
     }
-    draw_fault_badge(pen, column, card);
+    draw_fault_badge(pen, column, card, pen.layout.badges.middle());
 }
 
 /// The ID in the keys of a card's items. A merged card has that of its first store, so that the
@@ -95,8 +95,11 @@ fn draw_zone(pen: &mut Pen<'_>, first: usize, last: usize) -> bool {
         layout.body.top - padding.min(0.3 * em)
     };
     let area = Area::new(span, Band { top, height: layout.zones.bottom() - top });
-    let is_stopped =
-        columns.iter().any(Column::is_dark) && columns.iter().all(|column| !column.is_running);
+    // In a large cluster, the zone has more stores than cards.
+    let undrawn = pen.panel.undrawn_stores.iter().filter(|store| store.zone == columns[0].zone);
+    let is_stopped = columns.iter().any(Column::is_dark)
+        && columns.iter().all(|column| !column.is_running)
+        && undrawn.clone().all(|store| !store.is_running);
     let (background, text_color) = if is_stopped {
         (Paint::stopped(), Color::OnDark)
     } else {
@@ -116,8 +119,9 @@ fn draw_zone(pen: &mut Pen<'_>, first: usize, last: usize) -> bool {
 
     // The zone's name is a button that selects its stores. A zone that is a single card of several
     // stores needs none, because that card has the same button.
-    let stores: Vec<_> = columns.iter().flat_map(|column| column.stores.clone()).collect();
-    if columns.len() > 1 || stores.len() == 1 {
+    let mut stores: Vec<_> = columns.iter().flat_map(|column| column.stores.clone()).collect();
+    stores.extend(undrawn.map(|store| store.id));
+    if stores.len() > columns[0].stores.len() || stores.len() == 1 {
         pen.add_control(
             ControlRole::Button,
             ClickTarget::Stores(stores),
@@ -128,13 +132,22 @@ fn draw_zone(pen: &mut Pen<'_>, first: usize, last: usize) -> bool {
     is_stopped
 }
 
-/// A zone's name with the word "Zone" before it, unless a real cluster's zone already begins with
-/// that word: "zone-a" does not become "Zone zone-a".
+/// A zone's name with the word "Zone" before it.
 fn full_zone_name(pen: &Pen<'_>, column: &Column) -> String {
     let Column { zone, zone_label, .. } = column;
     let is_real = pen.picture.is_from_files || column.own_label.is_some();
-    let has_prefix = is_real && zone.to_lowercase().starts_with(zone_label);
-    if has_prefix { zone.clone() } else { frame_name(zone_label, zone, pen.lang) }
+    if is_real {
+        frame_title(zone_label, zone, pen.lang)
+    } else {
+        frame_name(zone_label, zone, pen.lang)
+    }
+}
+
+/// A label with a value that a user has chosen, unless the value already begins with the label:
+/// "zone-a" does not become "Zone zone-a".
+pub(crate) fn frame_title(label: &str, value: &str, lang: Lang) -> String {
+    let has_prefix = value.to_lowercase().starts_with(label);
+    if has_prefix { value.to_owned() } else { frame_name(label, value, lang) }
 }
 
 fn draw_card(pen: &mut Pen<'_>, column: &Column, card: Span, is_in_stopped_zone: bool) {
@@ -338,13 +351,12 @@ fn draw_name_above_switch(pen: &mut Pen<'_>, column: &Column, card: Span, color:
             }
         }
         wordings.push(number);
-        match pen.first_fitting(&wordings, small, max_width.max(1.5 * em)) {
-            Some(name) => {
-                pen.draw_text(name_item, name, (x, y), small);
-                pen.text_width(name, small)
-            }
-            None => card.width,
-        }
+        let name = match pen.first_fitting(&wordings, small, max_width.max(1.5 * em)) {
+            Some(name) => name.to_owned(),
+            None => pen.shortened_name(&column.id_label(), small, max_width),
+        };
+        pen.draw_text(name_item, &name, (x, y), small);
+        pen.text_width(&name, small)
     };
     let name_end = x + name_width / 2.0;
     if shows_menu_arrows(pen) && name_end + MENU_ARROW_WIDTH * em <= card.right() {
@@ -487,7 +499,7 @@ pub(crate) fn draw_switch(pen: &mut Pen<'_>, column: &Column, (x, y): Point, cli
 }
 
 /// Draws a badge with a store's worst fault, and the number of its others if there is room.
-fn draw_fault_badge(pen: &mut Pen<'_>, column: &Column, card: Span) {
+pub(crate) fn draw_fault_badge(pen: &mut Pen<'_>, column: &Column, card: Span, y: f64) {
     let Some((worst, others)) = column.badges.split_first() else { return };
     let mut wordings = fault_badge(*worst, pen.naming());
     if !others.is_empty() {
@@ -500,7 +512,7 @@ fn draw_fault_badge(pen: &mut Pen<'_>, column: &Column, card: Span) {
     let color = Color::from(worst.grade());
     let font = Font::small(color).bold();
     let text = pen.first_fitting(&wordings, font, card.width - 0.35 * em).unwrap_or("!");
-    let center = (card.middle(), pen.layout.badges.middle());
+    let center = (card.middle(), y);
     let width = (pen.text_width(text, font) + 0.9 * em).min(card.width - 0.2 * em);
     let area = Area::centered_at(center, width, 1.25 * em);
     pen.draw_rect(("sign", card_id(column), 0), Depth::Mark, area, 0.35, Paint::fill(color.tint()));
@@ -521,22 +533,11 @@ fn draw_disk(pen: &mut Pen<'_>, column_index: usize, card: Span) {
     if !pen.picture.scene.layers.has(Layer::Disks) || has_lost_disk {
         return;
     }
-    let color = match column.disk_space {
-        SpaceState::Enough => Color::Soft,
-        SpaceState::Low => Color::Warn,
-        SpaceState::Full => Color::Broken,
-    };
-    let color = pen.color_on_card(column_index, color);
-
-    // The gauge is a track with the used share drawn over it.
     let em = pen.em;
     let band = pen.layout.disks;
     let percent = column.disk_percent;
     let track = Area::centered_at((card.middle(), band.top + 0.3 * em), 0.8 * card.width, 0.4 * em);
-    let used_width = track.span.width * percent.min(100) as f64 / 100.0;
-    let used = Area::new(Span { width: used_width, ..track.span }, track.band);
-    pen.draw_rect(("disk", card_id(column), 0), Depth::Line, track, 0.2, Paint::fill(Color::Line));
-    pen.draw_rect(("disk", card_id(column), 1), Depth::Mark, used, 0.2, Paint::fill(color));
+    let color = draw_disk_gauge(pen, column_index, track);
 
     // A store that holds data is not empty.
     let percent =
@@ -555,6 +556,23 @@ fn draw_disk(pen: &mut Pen<'_>, column_index: usize, card: Span) {
         font,
         card.width + 0.2 * em,
     );
+}
+
+/// Draws a `track` with the used share of a store's disk over it. Returns that share's color.
+pub(crate) fn draw_disk_gauge(pen: &mut Pen<'_>, column_index: usize, track: Area) -> Color {
+    let column = &pen.panel.columns[column_index];
+    let color = match column.disk_space {
+        SpaceState::Enough => Color::Soft,
+        SpaceState::Low => Color::Warn,
+        SpaceState::Full => Color::Broken,
+    };
+    let color = pen.color_on_card(column_index, color);
+
+    let used_width = track.span.width * column.disk_percent.min(100) as f64 / 100.0;
+    let used = Area::new(Span { width: used_width, ..track.span }, track.band);
+    pen.draw_rect(("disk", card_id(column), 0), Depth::Line, track, 0.2, Paint::fill(Color::Line));
+    pen.draw_rect(("disk", card_id(column), 1), Depth::Mark, used, 0.2, Paint::fill(color));
+    color
 }
 
 /// Says that a card which looks empty has replicas of Regions that the picture does not show.
@@ -611,9 +629,7 @@ fn draw_counts(pen: &mut Pen<'_>, column_index: usize, card: Span) {
     for (line, (number, with_unit, heading_key)) in (0_u64..).zip(lines) {
         let y = layout.counts.middle() + (line as f64 - 0.5) * PanelLayout::LINE_HEIGHT * em;
         let bare = number.to_string();
-        let in_thousands = format!("{}k", number / 1_000);
-        let wordings: &[String] =
-            if shows_units { &[with_unit, bare, in_thousands] } else { &[bare, in_thousands] };
+        let wordings: &[String] = if shows_units { &[with_unit, bare] } else { &[bare] };
         let position = (card.middle(), y);
         pen.draw_first_fitting(("count", card_id, line), wordings, position, font, card.width);
 

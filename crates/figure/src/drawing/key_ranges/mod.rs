@@ -214,7 +214,12 @@ fn draw_name(pen: &mut Pen<'_>, column: &Column, position: (f64, f64), color: Co
     if column.stores.len() > 1 {
         wordings.push(format!("×{}", column.stores.len()));
     }
-    let name = pen.fitting_or_ellipsized(&wordings, font, width + 0.15 * pen.em);
+    let max_width = width + 0.15 * pen.em;
+    let name = if column.has_own_name() {
+        pen.shortened_name(&column.name(), font, max_width)
+    } else {
+        pen.fitting_or_ellipsized(&wordings, font, max_width)
+    };
     pen.draw_text(("name", card_id(column), 0), &name, position, font);
     let name_width = pen.text_width(&name, font);
     let (left, y) = position;

@@ -22,6 +22,7 @@ use crate::drawing::canvas::pen::{Font, Pen, width_in_ems};
 use crate::drawing::cards::caches;
 use crate::drawing::close_view::application;
 use crate::drawing::close_view::region_detail::{self, ReplicaLayout};
+use crate::drawing::map;
 use crate::drawing::overview::rows;
 
 /// The number of straight segments that approximate a flight's curve.
@@ -119,6 +120,8 @@ pub(crate) struct MessagePaths {
     app: Option<Area>,
     /// The band of each Region's row.
     row_bands: Vec<Band>,
+    /// On a map, the place of a replica's symbol on each tile.
+    map_symbols: Option<Vec<Point>>,
     /// The network partition of each card.
     partitions: Vec<usize>,
     /// The column whose address lookup is drawn, with the curves of its request and response.
@@ -141,6 +144,7 @@ impl MessagePaths {
             body,
             app: application::box_area(pen, body),
             row_bands: rows.collect(),
+            map_symbols: pen.panel.map.as_ref().map(|drawn| map::symbol_places(pen, drawn)),
             partitions: pen.panel.columns.iter().map(|column| column.partition).collect(),
             lookup_paths: lookup.map(|lookup| (lookup.column, caches::lookup_paths(pen, lookup))),
             shows_indexes: pen.picture.scene.layers.has(Layer::Raft),
@@ -167,6 +171,9 @@ impl MessagePaths {
             (DotRoute::Arc(from, to), _) => has_column(from.max(to))
                 .then(|| region_detail::replica_path(layout, *body, *em, from, to)),
             (DotRoute::Row(from, to, row), _) => {
+                if let Some(symbols) = &self.map_symbols {
+                    return Some(map::path_between(*symbols.get(from)?, *symbols.get(to)?));
+                }
                 let band = *self.row_bands.get(row)?;
                 has_column(from.max(to))
                     .then(|| rows::row_path(layout, &self.partitions, band, from, to))

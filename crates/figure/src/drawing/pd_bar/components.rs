@@ -180,7 +180,7 @@ fn draw_label(
     pen.draw_text((part, id, 1), name, (x, name_y), name_font);
 }
 
-fn role(role: MemberRole, lang: Lang) -> &'static str {
+pub(crate) fn role(role: MemberRole, lang: Lang) -> &'static str {
     lang.text(match role {
         MemberRole::Leader => "picture-pd-leader",
         MemberRole::Follower => "picture-pd-follower",

@@ -169,8 +169,9 @@ impl Composer<'_> {
     fn picture_focus(&self) -> PictureFocus {
         let is_lab = self.state.choices.mode == LayoutMode::Lab;
         let mut marks = PictureFocus::default();
-        // Outside the lab, a selection matters only while its menu is open.
-        if is_lab || self.state.choices.overlays.menu.is_some() {
+        // Outside the lab, a selection matters only while its menu is open, and on a map.
+        let is_map = self.focus.is_map(&self.state.runs.frame);
+        if is_lab || is_map || self.state.choices.overlays.menu.is_some() {
             // An enlarged Region needs no outline to be recognized as the subject.
             let enlarged = self.focus.scene.region().map(EntityRef::Region);
             let subject = self.focus.subject.filter(|subject| Some(*subject) != enlarged);

@@ -7,14 +7,11 @@ use sim::sorted::SortedSet;
 use super::sharing::{CardSharing, SharingLevel};
 use crate::picture::columns::{Card, common_value};
 use crate::picture::{Column, Grid, Size};
-use crate::scene::{Scene, SceneSubject};
+use crate::scene::{Scene, SceneSubject, ZoomLevel};
+use crate::state::cluster_view::ReplicaMatrix;
 
-/// More cards than this are hard to tell apart, however wide the picture is.
-pub(super) const MAX_CARDS: usize = 16;
-
-/// The most cards for which the text shrinks, in a close-up and in a view of the whole cluster.
+/// The most cards for which the text shrinks in a close-up.
 const MAX_SIZED_CARDS_CLOSE_UP: usize = 8;
-const MAX_SIZED_CARDS: usize = MAX_CARDS - 4;
 
 /// The comfortable widths of a card in a close-up, of any other card, and of the gutter.
 const CLOSE_UP_CARD_WIDTH: f64 = 5.6;
@@ -34,6 +31,8 @@ pub(in crate::picture) struct CardArrangement {
     gutter_width: f64,
     /// In a scene about lookups, the stores that it names. Their cards are wider.
     cache_owners: Option<Vec<StoreId>>,
+    /// In a large cluster, the distance and the Region whose stores have the cards.
+    scope: Option<ZoomLevel>,
     /// The level at which the cards fitted. A shared card stays whole while this level allows it.
     level: SharingLevel,
     /// Whether cards show hosts instead of IDs.
@@ -46,7 +45,7 @@ impl CardArrangement {
     /// Arranges the cards anew. The text first shrinks as far as `size` allows, and then stores
     /// share cards until they fit.
     pub(in crate::picture) fn new(sharing: &CardSharing<'_>, size: Size) -> CardArrangement {
-        let ids: Vec<StoreId> = sharing.stores.iter().map(|store| store.id).collect();
+        let ids: Vec<StoreId> = sharing.on_cards.iter().map(|store| store.id).collect();
         let names_hosts = uses_any_host(sharing);
         let at_level = |level| {
             let groups = sharing.group_stores(&ids, level).into_iter();
@@ -76,6 +75,7 @@ impl CardArrangement {
         let has_same_conditions = self.size == size
             && self.grid.corners.len() == sharing.panels.len()
             && self.cache_owners == cache_owners(scene)
+            && self.scope == scope(sharing)
             && self.gutter_width == self.grid.gutter_width(scene);
         if !has_same_conditions {
             return None;
@@ -131,11 +131,14 @@ impl CardArrangement {
         names_hosts: bool,
     ) -> CardArrangement {
         // The text has one size at both distances, so that zooming moves no card. It is sized as
-        // if no running stores shared a card.
-        let count: usize =
-            list.iter().map(|card| if card.is_lost_zone { 1 } else { card.stores.len() }).sum();
+        // if no running stores shared a card. A large cluster has one size for all its Regions.
+        let count = if sharing.is_large {
+            ReplicaMatrix::MAX_STORES_WITHOUT_MAP
+        } else {
+            list.iter().map(|card| if card.is_lost_zone { 1 } else { card.stores.len() }).sum()
+        };
         let for_close_up = CLOSE_UP_CARD_WIDTH * count.min(MAX_SIZED_CARDS_CLOSE_UP) as f64;
-        let for_cluster = GUTTER_WIDTH + CARD_WIDTH * count.min(MAX_SIZED_CARDS) as f64;
+        let for_cluster = GUTTER_WIDTH + CARD_WIDTH * count as f64;
         let grid = Grid::new(size, sharing.panels.len(), for_close_up.max(for_cluster))
             .for_scene(sharing.scene);
         CardArrangement {
@@ -144,6 +147,7 @@ impl CardArrangement {
             grid,
             size,
             cache_owners: cache_owners(sharing.scene),
+            scope: scope(sharing),
             level,
             names_hosts,
             has_smallest_text: false,
@@ -152,8 +156,7 @@ impl CardArrangement {
 
     fn fits(&self, scene: &Scene) -> bool {
         let width = |card| Column::from_card(card, scene).min_width(scene) + CARD_GAP;
-        self.list.len() <= MAX_CARDS
-            && self.list.iter().map(width).sum::<f64>() <= self.grid.room_for_cards(scene)
+        self.list.iter().map(width).sum::<f64>() <= self.grid.room_for_cards(scene)
     }
 }
 
@@ -223,13 +226,20 @@ impl Card {
     }
 }
 
+/// A card for each store of all panels.
+pub(super) fn card_per_store(sharing: &CardSharing<'_>) -> Vec<Card> {
+    let names_hosts = uses_any_host(sharing);
+    let card = |id| Card::new(vec![id], sharing, SharingLevel::Minimal, names_hosts);
+    sharing.stores.iter().map(|store| card(store.id)).collect()
+}
+
 /// Gives each store that has no card one of its own, after the card of its left neighbor.
 fn add_new_stores(list: &mut Vec<Card>, sharing: &CardSharing<'_>, names_hosts: bool) {
     let mut placed = SortedSet::new();
     placed.extend(list.iter().flat_map(|card| card.stores.iter().copied()));
 
     let mut neighbor = None;
-    for store in &sharing.stores {
+    for store in &sharing.on_cards {
         if !placed.contains(&store.id) {
             let left =
                 neighbor.and_then(|id| list.iter().position(|card| card.stores.contains(&id)));
@@ -244,6 +254,10 @@ fn add_new_stores(list: &mut Vec<Card>, sharing: &CardSharing<'_>, names_hosts: 
 /// "TiFlash 11" beside "tiflash-12" would look like a mistake.
 fn uses_any_host(sharing: &CardSharing<'_>) -> bool {
     sharing.stores.iter().any(|store| sharing.scene.uses_host(store))
+}
+
+fn scope(sharing: &CardSharing<'_>) -> Option<ZoomLevel> {
+    sharing.is_large.then_some(sharing.scene.zoom)
 }
 
 fn cache_owners(scene: &Scene) -> Option<Vec<StoreId>> {

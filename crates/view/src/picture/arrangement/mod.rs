@@ -22,22 +22,66 @@
 //!
 //! `cards.rs` and `rows.rs` apply these rules. `sharing.rs` says which stores may share a card.
 //! `ranges.rs` has what stays at the distance Key ranges.
+//!
+//! `map.rs` arranges the map of a large cluster, which has tiles in place of cards and rows. It
+//! asks `tiles.rs` for their size, which tries `packing.rs` on the nested groups of `frames.rs`.
 
 mod cards;
+mod frames;
+mod map;
+mod packing;
 mod ranges;
 mod rows;
 mod sharing;
+mod tiles;
 
+use std::rc::Rc;
+
+use crate::picture::Grid;
 use crate::scene::Scene;
 pub(super) use cards::CardArrangement;
+pub use map::MapLayout;
+pub(super) use map::{MapArrangement, MapRoom};
+pub use packing::FramePlace;
 pub(super) use ranges::RangeArrangement;
 pub(super) use rows::{PlannedBlock, RowArrangement};
 pub(super) use sharing::CardSharing;
+pub use tiles::TileDetail;
 
-/// The places of a picture's cards and rows. Pass it to [`recompose`](super::recompose), so that
-/// the next picture keeps them.
+/// The places of a picture's parts. Pass it to [`recompose`](super::recompose), so that the next
+/// picture keeps them.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Arrangement {
+pub enum Arrangement {
+    Cards(Box<CardsAndRows>),
+    Map(Rc<MapArrangement>),
+}
+
+impl Arrangement {
+    pub(super) fn cards_and_rows(&self) -> Option<&CardsAndRows> {
+        match self {
+            Arrangement::Cards(cards_and_rows) => Some(cards_and_rows),
+            Arrangement::Map(_) => None,
+        }
+    }
+
+    pub(super) fn map(&self) -> Option<&Rc<MapArrangement>> {
+        match self {
+            Arrangement::Map(map) => Some(map),
+            Arrangement::Cards(_) => None,
+        }
+    }
+
+    pub(super) fn grid(&self) -> &Grid {
+        match self {
+            Arrangement::Cards(cards_and_rows) => &cards_and_rows.cards.grid,
+            Arrangement::Map(map) => &map.grid,
+        }
+    }
+}
+
+/// The places of any picture but a map.
+#[derive(Clone, Debug, PartialEq)]
+pub struct CardsAndRows {
     pub(super) cards: CardArrangement,
     pub(super) rows: RowArrangement,
     /// The lanes and the cuts, at the distance Key ranges.
@@ -48,7 +92,7 @@ pub struct Arrangement {
     pub(super) decision_lines: usize,
 }
 
-impl Arrangement {
+impl CardsAndRows {
     /// Whether these rows may go on beside newly arranged `cards`. A row of one Region always may.
     /// A row of several stands for certain cards, and a higher picture may have room for more rows.
     pub(super) fn has_rows_for(&self, cards: &CardArrangement) -> bool {
@@ -56,7 +100,11 @@ impl Arrangement {
     }
 
     /// These rows, with the `cards` of a new picture at the smallest text.
-    pub(super) fn with_smallest_text(&self, cards: &CardArrangement, scene: &Scene) -> Arrangement {
-        Arrangement { cards: cards.with_smallest_text(scene), ..self.clone() }
+    pub(super) fn with_smallest_text(
+        &self,
+        cards: &CardArrangement,
+        scene: &Scene,
+    ) -> CardsAndRows {
+        CardsAndRows { cards: cards.with_smallest_text(scene), ..self.clone() }
     }
 }

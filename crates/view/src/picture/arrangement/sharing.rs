@@ -7,7 +7,6 @@
 use sim::StoreId;
 use sim::sorted::SortedSet;
 
-use super::cards::MAX_CARDS;
 use crate::EntityRef;
 use crate::picture::PictureFocus;
 use crate::picture::columns::PanelStores;
@@ -39,6 +38,10 @@ pub(in crate::picture) struct CardSharing<'a> {
     pub(super) scene: &'a Scene,
     /// The stores of all panels, from left to right.
     pub(in crate::picture) stores: Vec<&'a StoreView>,
+    /// Those of them that get a card.
+    pub(super) on_cards: Vec<&'a StoreView>,
+    /// Whether one of the clusters is large. No zone is then folded, because it is not drawn whole.
+    pub(in crate::picture) is_large: bool,
     subjects: SortedSet<StoreId>,
     lost_zones: Vec<LostZone<'a>>,
 }
@@ -52,12 +55,16 @@ struct LostZone<'a> {
 }
 
 impl<'a> CardSharing<'a> {
+    /// If there are `participants`, no other store gets a card.
     pub(in crate::picture) fn new(
         panels: &'a [PanelStores<'a>],
         scene: &'a Scene,
         focus: &PictureFocus,
+        participants: Option<&SortedSet<StoreId>>,
     ) -> Self {
         let stores = stores_of_all_panels(panels);
+        let mut on_cards = stores.clone();
+        on_cards.retain(|store| participants.is_none_or(|ids| ids.contains(&store.id)));
         let selected = focus.selected.and_then(EntityRef::store);
 
         let mut subjects = SortedSet::new();
@@ -70,8 +77,10 @@ impl<'a> CardSharing<'a> {
             }
         }
 
-        let lost_zones = lost_zones(&stores, panels, scene, selected);
-        CardSharing { panels, scene, stores, subjects, lost_zones }
+        let is_large = panels.iter().any(|panel| panel.view.matrix.is_large());
+        let lost_zones =
+            if is_large { Vec::new() } else { lost_zones(&stores, panels, scene, selected) };
+        CardSharing { panels, scene, stores, on_cards, is_large, subjects, lost_zones }
     }
 
     /// The states of a store in the panels whose clusters have it.
@@ -104,11 +113,7 @@ impl<'a> CardSharing<'a> {
     pub(super) fn group_stores(&self, ids: &[StoreId], level: SharingLevel) -> Vec<Vec<StoreId>> {
         let mut cards: Vec<Vec<StoreId>> = Vec::new();
         for &id in ids {
-            // Try only the last cards, or a thousand stores would be compared with each other.
-            // More cards than this never fit anyway.
-            let first_candidate = cards.len().saturating_sub(MAX_CARDS + 1);
-            let mut candidates = cards[first_candidate..].iter_mut();
-            match candidates.find(|card| self.can_share_card(card[0], id, level)) {
+            match cards.iter_mut().find(|card| self.can_share_card(card[0], id, level)) {
                 Some(card) => card.push(id),
                 None => cards.push(vec![id]),
             }

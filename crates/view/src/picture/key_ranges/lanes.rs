@@ -16,6 +16,8 @@ pub(super) struct LaneChoice<'a> {
     pub(super) panels: &'a [BarSource<'a>],
     /// The stores that the scene names, or that are selected.
     pub(super) subjects: Vec<StoreId>,
+    /// Whether stores may share a lane. In a large cluster, each goes by its own name.
+    pub(super) shares_lanes: bool,
     /// How many lanes fit with two lines of text each, and how many fit at all.
     pub(super) roomy_count: usize,
     pub(super) max_count: usize,
@@ -62,7 +64,8 @@ impl LaneChoice<'_> {
             let is_stopped = |id| panel.view.matrix.store(id).is_some_and(StoreView::is_stopped);
             ids.into_iter().all(is_stopped) && panel.have_same_bars(first.id, second.id)
         };
-        first.zone == second.zone
+        self.shares_lanes
+            && first.zone == second.zone
             && first.engine == second.engine
             && self.subjects.contains(&first.id) == self.subjects.contains(&second.id)
             && self.panels.iter().all(are_alike)

@@ -16,7 +16,7 @@ use sim::region::Key;
 use sim::{RegionId, StoreId, TableId};
 
 use super::arrangement::{CardArrangement, CardSharing, RangeArrangement};
-use super::columns::{Card, PanelStores};
+use super::columns::{Card, PanelColumns, PanelStores, UndrawnStore};
 use super::range_axis::{CutLabel, HiddenParts, RowAxis};
 use super::range_grade::grade_of;
 use super::rows::RowSource;
@@ -119,17 +119,8 @@ pub(super) fn add_to_panels(
     let table = scene.table_of_ranges(&views)?;
     let previous = previous.filter(|previous| previous.zoom == scene.zoom);
 
-    // From left to right: the zones, the stores' names, and as many parts as fit.
-    let has_zones = sharing.stores.iter().any(|store| !store.zone.is_empty());
-    let mut layout = panels[0].layout.clone();
-    let span = divide_width(&mut layout, has_zones, grid.em);
-    let axis = RowAxis::for_table(table.id, &views);
-    let size = (span.width / grid.em / min_part_width(&axis, &views)) as usize;
-    let pinned = focus.selected.and_then(EntityRef::region).or(focus.headline_region);
-    let window = choose_window(&axis, size.clamp(1, MAX_PARTS), pinned, previous, inputs);
-
     // From top to bottom: the axis, PD, and as many lanes as fit.
-    let sources: Vec<BarSource> = views.iter().map(|view| BarSource::new(view, &window)).collect();
+    let mut layout = panels[0].layout.clone();
     let around_lanes = (AXIS_HEIGHT + REMARK_HEIGHT + FOOTER_HEIGHT) * grid.em;
     let padding = layout.head.top;
     let mut top = layout.head.bottom();
@@ -138,12 +129,28 @@ pub(super) fn add_to_panels(
     }
     let room = layout.decisions.top - padding - top - around_lanes;
     let fitting_lanes = |height: f64| (room / grid.em / height - PD_LANE_FACTOR) as usize;
+
+    // From left to right: the zones, the stores' names, and as many parts as fit.
+    let has_zones = sharing.stores.iter().any(|store| !store.zone.is_empty());
+    let span = divide_width(&mut layout, has_zones, grid.em);
+    let axis = RowAxis::for_table(table.id, &views);
+    let mut size = (span.width / grid.em / min_part_width(&axis, &views)) as usize;
+    // In a large cluster, each part may be on other stores, and all of those need a lane.
+    if sharing.is_large && sharing.stores.len() > fitting_lanes(MIN_LANE_HEIGHT) {
+        let replicas = views[0].matrix.max_replicas + table.replica_count;
+        size = size.min(fitting_lanes(MIN_LANE_HEIGHT) / replicas.max(1) as usize);
+    }
+    let pinned = focus.selected.and_then(EntityRef::region).or(focus.headline_region);
+    let window = choose_window(&axis, size.clamp(1, MAX_PARTS), pinned, previous, inputs);
+
+    let sources: Vec<BarSource> = views.iter().map(|view| BarSource::new(view, &window)).collect();
     let mut subjects = scene.stores.clone();
     subjects.extend(focus.selected.and_then(EntityRef::store));
     let choice = LaneChoice {
         stores: &sharing.stores,
         panels: &sources,
         subjects,
+        shares_lanes: !sharing.is_large,
         roomy_count: fitting_lanes(ROOMY_LANE_HEIGHT),
         max_count: fitting_lanes(MIN_LANE_HEIGHT).max(1),
     };
@@ -152,10 +159,14 @@ pub(super) fn add_to_panels(
     let lane_height = (room / (lanes.len() as f64 + PD_LANE_FACTOR)).min(MAX_LANE_HEIGHT * grid.em);
     stack_bands(&mut layout, top, lanes.len(), lane_height, grid.em);
 
-    let lane_cards = cards_for_lanes(&lanes, inputs);
+    let lane_cards: Vec<Card> =
+        lanes.iter().map(|lane| cards.card_for(lane.clone(), sharing)).collect();
     for (index, (panel, source)) in panels.iter_mut().zip(&sources).enumerate() {
         let view = source.view;
-        let regions = fill_columns(panel, index, &lane_cards, source, inputs);
+        let columns = inputs.stores[index].columns(&lane_cards);
+        let regions = rows_in_window(index, &columns, source, inputs);
+        let hidden_stores = count_hidden_stores(inputs.stores[index].undrawn(&columns), source);
+        panel.columns = columns.list;
         let mut panel_lanes = Vec::new();
         let mut band = Band { top: layout.body.top, height: lane_height };
         for column in &panel.columns {
@@ -181,7 +192,7 @@ pub(super) fn add_to_panels(
             lanes: panel_lanes,
             regions,
             hidden_parts: axis.hidden_parts(&window, view),
-            hidden_stores: count_hidden_stores(&lanes, source, &inputs.stores[index], scene),
+            hidden_stores,
         });
     }
     Some(RangeArrangement { zoom: scene.zoom, grid: grid.clone(), pinned, window, lanes })
@@ -261,37 +272,20 @@ fn stack_bands(layout: &mut PanelLayout, top: f64, lane_count: usize, lane_heigh
         vec![Span { left, width: layout.content.right() - zone_margin - left }; lane_count];
 }
 
-/// A card for each lane, and a last one for all stores without a lane.
-fn cards_for_lanes(lanes: &[Vec<StoreId>], inputs: &RangeInputs<'_>) -> Vec<Card> {
-    let mut others: Vec<StoreId> = inputs.sharing.stores.iter().map(|store| store.id).collect();
-    others.retain(|id| lanes.iter().all(|lane| !lane.contains(id)));
-    let mut cards: Vec<Card> =
-        lanes.iter().map(|lane| inputs.cards.card_for(lane.clone(), inputs.sharing)).collect();
-    cards.push(Card { stores: others, ..Card::default() });
-    cards
-}
-
-/// Gives the panel with this `index` a column for each lane. Returns the rows of the Regions in the
-/// window, with their members in those columns.
-fn fill_columns(
-    panel: &mut Panel,
+/// The rows of the Regions in the window of the panel with this `index`. They have only the members
+/// whose stores have a lane.
+fn rows_in_window(
     index: usize,
-    cards: &[Card],
+    columns: &PanelColumns,
     source: &BarSource<'_>,
     inputs: &RangeInputs<'_>,
 ) -> Vec<Row> {
-    let mut columns = inputs.stores[index].columns(cards);
     let PanelInput { view, detail, .. } = inputs.panels[index];
-    let row_source =
-        RowSource { view, detail, panel_index: index, columns: &columns, focus: inputs.focus };
+    let row_source = RowSource { view, detail, panel_index: index, columns, focus: inputs.focus };
     let mut rows: Vec<Row> = source.regions.iter().map(|&row| row_source.row(&[row])).collect();
-
-    // The last card has no lane.
-    columns.list.pop();
     for row in &mut rows {
         row.members.retain(|member| member.column < columns.list.len());
     }
-    panel.columns = columns.list;
     rows
 }
 
@@ -305,23 +299,11 @@ fn count_other_regions(source: &BarSource<'_>, axis: &RowAxis) -> Option<HiddenR
     (regions > 0).then_some(HiddenRegions { regions, broken, at_risk: 0 })
 }
 
-fn count_hidden_stores(
-    lanes: &[Vec<StoreId>],
-    source: &BarSource<'_>,
-    stores: &PanelStores<'_>,
-    scene: &Scene,
-) -> HiddenStores {
-    let mut hidden = HiddenStores::default();
-    for (store, faults) in source.view.matrix.stores.iter().zip(&stores.faults) {
-        let has_lane = lanes.iter().any(|lane| lane.contains(&store.id));
-        if store.is_destroyed || has_lane || scene.omitted.includes_stores(&[store.id]) {
-            continue;
-        }
-        let is_faulty =
-            if store.is_stopped() { store.can_return() } else { !faults.badges.is_empty() };
-        hidden.count += 1;
-        hidden.has_replica_in_window |= source.has_replica_on(store.id);
-        hidden.faulty += usize::from(is_faulty);
+fn count_hidden_stores(mut stores: Vec<UndrawnStore>, source: &BarSource<'_>) -> HiddenStores {
+    stores.retain(|store| !store.is_destroyed);
+    HiddenStores {
+        count: stores.len(),
+        has_replica_in_window: stores.iter().any(|store| source.has_replica_on(store.id)),
+        faulty: stores.iter().filter(|store| store.is_faulty).count(),
     }
-    hidden
 }
