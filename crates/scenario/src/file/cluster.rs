@@ -9,6 +9,7 @@
 //! store ID,… tikv|tiflash [zone Z] [address HOST:PORT] [heartbeat SPAN] [label KEY VALUE]…
 //!     [capacity SIZE] [offline|tombstone] [stopped]
 //! table [ID] DB.NAME,… [tiflash COUNT] [available] [regions COUNT] [size MIB]
+//! sample
 //! region ID RANGE [leader STORE] [version N] [conf_ver N] [size MIB]
 //!     voters PEERS [learners PEERS] [missing STORES] [destroyed PEER@STORE…]
 //!     [ahead WRITES@STORE…]
@@ -78,6 +79,11 @@ fn parse_single_setting(
     let number = words.quantity(expected)?;
     words.expect_end()?;
     Ok(number)
+}
+
+/// Whether the text of a scenario or run file has the line `sample`.
+pub(crate) fn is_sample(text: &str) -> bool {
+    text.lines().any(|line| line.split_whitespace().next() == Some("sample"))
 }
 
 impl SetupParser {
@@ -151,6 +157,19 @@ impl SetupParser {
         }
         words.expect_keywords("hosts", "names hosts")?;
         self.setup.names_hosts = true;
+        words.expect_end()
+    }
+
+    /// Parses the rest of `sample`.
+    pub(super) fn parse_sample(
+        &mut self,
+        keyword: Word<'_>,
+        words: Words<'_>,
+    ) -> Result<(), ParseError> {
+        if self.setup.is_sample {
+            return Err(duplicate_error(keyword));
+        }
+        self.setup.is_sample = true;
         words.expect_end()
     }
 

@@ -74,6 +74,7 @@ use commands::{Condition, ParseError, Request};
 use crate::bilingual::Text;
 use crate::file_error::FileError;
 use crate::migration;
+pub(crate) use cluster::is_sample;
 pub use dial::{CauseStep, Dial};
 pub use dial_mistake::{DialMistake, GoalName};
 pub use exercise::{Ban, ConditionalHint, Exercise, ExerciseRules, KeptReplicas, ReplicaKind};

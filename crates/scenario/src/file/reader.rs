@@ -329,6 +329,7 @@ impl ScenarioParser {
             "pd" => return self.cluster.parse_pd(keyword, words),
             "store" => return self.cluster.parse_store(words),
             "table" => return self.cluster.parse_table(words),
+            "sample" => return self.cluster.parse_sample(keyword, words),
             "region" => return self.cluster.parse_region(words),
             _ => return Err(keyword.expected(EXPECT_HEADER)),
         };

@@ -140,6 +140,9 @@ fn write_setup(f: &mut fmt::Formatter<'_>, setup: &Setup) -> fmt::Result {
     }
     setup.stores.iter().try_for_each(|store| write_store(f, setup, store))?;
     setup.tables.iter().try_for_each(|table| write_table(f, table))?;
+    if setup.is_sample {
+        writeln!(f, "sample")?;
+    }
     setup.regions.iter().try_for_each(|region| write_region(f, setup, region))
 }
 

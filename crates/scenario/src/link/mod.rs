@@ -9,7 +9,8 @@
 //! earlier versions open too: see `docs/compatibility.md`. A `#v3.` link holds a course file
 //! instead. A `#v4.` link holds a run in which the student has named a drill's cause, and a `#v5.`
 //! link a run that says whether its exercise is open. A `#v6.` link also holds its sender's view
-//! and waiting commands (`screen`). A `#v7.` link holds a scenario whose `look` lines use `hide`.
+//! and waiting commands (`screen`). A `#v7.` link holds a scenario whose `look` lines use `hide`,
+//! or that has the line `sample`.
 
 mod address;
 mod error;
@@ -27,7 +28,7 @@ use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_zlib_with_limit};
 use sim::Millis;
 
 use crate::bilingual::Text;
-use crate::file::{Scenario, has_omissions};
+use crate::file::{Scenario, has_omissions, is_sample};
 use crate::migration;
 use crate::run::Run;
 use crate::run::record::{ClusterConfig, RecordedInput, RunInput, RunRecord};
@@ -237,7 +238,7 @@ pub fn course_from_link(link: &str) -> Option<Result<String, LinkError>> {
 
 /// Encodes a run file as a link, with the oldest version that can hold it.
 fn encode_run_link(text: &str) -> String {
-    let version = if has_omissions(text) || file::has_new_command(text) {
+    let version = if has_omissions(text) || is_sample(text) || file::has_new_command(text) {
         OMISSIONS_VERSION
     } else if file::has_screen(text) {
         SCREEN_VERSION

@@ -36,6 +36,9 @@ pub struct Setup {
     pub pd_places: SortedMap<PdMemberId, PdPlace>,
     /// Whether the screen calls the stores and the members of PD by their hosts.
     pub names_hosts: bool,
+    /// Whether the Regions only stand for the many more of a real cluster. The simulation does not
+    /// use this. The screen then says when a failure is survived only by luck.
+    pub is_sample: bool,
 }
 
 /// Where a member of PD is. The tools' output still calls it `pd-N`.
