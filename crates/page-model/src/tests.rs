@@ -443,6 +443,7 @@ mod introduction;
 mod lesson_guidance;
 mod limits;
 mod linked_view;
+mod luck;
 mod overlays;
 mod panels;
 mod refused;

@@ -11,6 +11,7 @@
 mod cures;
 mod failure;
 mod names;
+mod sample;
 mod state;
 mod topology;
 

@@ -7,6 +7,7 @@ mod page;
 mod random;
 mod reading;
 mod running;
+mod sample;
 mod scenarios;
 mod setting_effects;
 mod settings;

@@ -7,14 +7,17 @@ use sim::{ClientRequest, Cluster, Command, StoreId, TikvTest};
 
 use super::{check, perform, play, scenario};
 
-/// Up to twelve TiKV stores in uneven zones and racks, on machines that they may share with each
-/// other, with TiFlash and with PD.
-fn random_topology(prng: &mut Prng) -> String {
+/// TiKV stores in uneven zones and racks, on up to `most_machines` machines that they may share
+/// with each other, with TiFlash and with PD. There are at most 30 stores.
+pub(super) fn random_topology(prng: &mut Prng, most_machines: u64) -> String {
     let mut hosts = Vec::new();
     let mut tikv = String::new();
-    for number in 0..prng.between(3, 6) {
+    let mut room = 30;
+    for number in 0..prng.between(3, most_machines) {
         let labels = format!("zone: z{}, rack: r{}, host: n{number}", prng.below(4), prng.below(2));
-        for port in 20_160..20_160 + prng.one_of(&[1, 1, 2]) {
+        let store_count = prng.one_of(&[1, 1, 2]).min(room);
+        room -= store_count;
+        for port in 20_160..20_160 + store_count {
             tikv += &format!("  - host: n{number}\n    port: {port}\n");
             tikv += &format!("    config: {{ server.labels: {{ {labels} }} }}\n");
         }
@@ -39,7 +42,7 @@ fn random_topology(prng: &mut Prng) -> String {
 }
 
 /// Every failure that a row stands for.
-fn failures_of(check: &TopologyCheck, row: &SurvivalRow) -> Vec<Failure> {
+pub(super) fn failures_of(check: &TopologyCheck, row: &SurvivalRow) -> Vec<Failure> {
     let nodes = &check.survival.nodes;
     let groups: Vec<String> = nodes.groups(&row.level).into_iter().map(|(name, _)| name).collect();
     let mut failures = Vec::new();
@@ -57,37 +60,41 @@ fn failures_of(check: &TopologyCheck, row: &SurvivalRow) -> Vec<Failure> {
 
 /// Tries all sets of stores, and returns those that PD scores highest: first by their number of
 /// replicas, then by `isolationScore`.
-fn best_placements(check: &TopologyCheck) -> Vec<Vec<StoreId>> {
+pub(super) fn best_placements(check: &TopologyCheck) -> Vec<Vec<StoreId>> {
     let topology = &check.topology;
     let stores = topology.stores_of(Engine::TiKv);
-    let mut scored = Vec::new();
-    for set in 1..1_u32 << stores.len() {
-        let chosen: Vec<&StoreMeta> = (0..stores.len())
-            .filter(|index| set >> index & 1 == 1)
-            .map(|index| stores[index])
-            .collect();
-        let pairs = || {
-            chosen
-                .iter()
-                .flat_map(|a| chosen.iter().map(move |b| (a, b)))
-                .filter(|(a, b)| a.id < b.id)
-        };
-        let is_isolated = topology.isolation_level.is_empty()
-            || pairs().all(|(a, b)| a.label("zone") != b.label("zone"));
-        if chosen.len() as u64 <= topology.max_replicas && is_isolated {
-            let distance: u64 =
-                pairs().map(|(a, b)| a.distance(b, &topology.location_labels)).sum();
-            scored.push(((chosen.len(), distance), chosen.iter().map(|store| store.id).collect()));
+    let distance = |a: &StoreMeta, b: &StoreMeta| {
+        let is_isolated = topology.isolation_level.is_empty() || a.label("zone") != b.label("zone");
+        is_isolated.then(|| a.distance(b, &topology.location_labels))
+    };
+    let distances: Vec<Vec<Option<u64>>> =
+        stores.iter().map(|a| stores.iter().map(|b| distance(a, b)).collect()).collect();
+
+    // Each set has ascending indexes of stores, and its score. Each round adds a store to each.
+    let mut sets: Vec<(Vec<usize>, u64)> = vec![(Vec::new(), 0)];
+    for _ in 0..topology.max_replicas {
+        let mut larger = Vec::new();
+        for (set, score) in &sets {
+            let first = set.last().map_or(0, |last| last + 1);
+            for (new, from_new) in distances.iter().enumerate().skip(first) {
+                if let Some(added) = set.iter().map(|old| from_new[*old]).sum::<Option<u64>>() {
+                    larger.push(([&set[..], &[new]].concat(), score + added));
+                }
+            }
+        }
+        if !larger.is_empty() {
+            sets = larger;
         }
     }
-    let best = scored.iter().map(|(score, _)| *score).max();
-    scored.into_iter().filter(|(score, _)| Some(*score) == best).map(|(_, ids)| ids).collect()
+    let best = sets.iter().map(|(_, score)| *score).max();
+    sets.retain(|(_, score)| Some(*score) == best);
+    sets.iter().map(|(set, _)| set.iter().map(|index| stores[*index].id).collect()).collect()
 }
 
 #[test]
 fn the_regions_cell_holds_for_every_placement() {
     for seed in seeds::range(150) {
-        let file = random_topology(&mut Prng::new(seed));
+        let file = random_topology(&mut Prng::new(seed), 6);
         let check = check(&file);
         let placements = best_placements(&check);
         let count_lost = |failure: &Failure| {
@@ -119,7 +126,7 @@ fn the_regions_cell_holds_for_every_placement() {
 fn advice_holds_for_every_placement_and_turns_no_cell_red() {
     let mut changes = 0;
     for seed in seeds::range(150) {
-        let file = random_topology(&mut Prng::new(seed));
+        let file = random_topology(&mut Prng::new(seed), 6);
         let before = check(&file);
         for (row, advice) in before.survival.rows.iter().zip(before.advice()) {
             assert_eq!(advice.is_some(), row.regions.loss().is_some(), "seed {seed}");
@@ -163,7 +170,7 @@ fn losses(cluster: &Cluster) -> [usize; 3] {
 fn no_green_cell_is_contradicted_and_each_red_one_happens() {
     for seed in seeds::range(20) {
         let mut prng = Prng::new(seed);
-        let file = random_topology(&mut prng);
+        let file = random_topology(&mut prng, 6);
         let check = check(&file);
         for row in &check.survival.rows {
             let worst_cases = row.losses();
@@ -174,6 +181,7 @@ fn no_green_cell_is_contradicted_and_each_red_one_happens() {
 
             for failure in &failures {
                 let mut cluster = play(&scenario(&check, Some(failure)));
+                perform(&mut cluster, "load off");
                 // A hibernated Region can take minutes to notice that its leader is gone. A leader
                 // notices the loss of the majority only when it has a write to replicate.
                 perform(&mut cluster, "wait 12m");
@@ -201,20 +209,6 @@ fn no_green_cell_is_contradicted_and_each_red_one_happens() {
                     );
                 }
             }
-        }
-    }
-}
-
-/// Otherwise the worst case could be gone by the time that the visitor tries it.
-#[test]
-fn pd_moves_no_replica_of_the_scenario() {
-    for seed in seeds::range(30) {
-        let file = random_topology(&mut Prng::new(seed));
-        let mut cluster = play(&scenario(&check(&file), None));
-        perform(&mut cluster, "wait 3m");
-        for setup in &cluster.setup().regions {
-            let now = cluster.newest_region(setup.region.id).map(|region| &region.peers);
-            assert_eq!(now, Some(&setup.region.peers), "seed {seed}\n{file}");
         }
     }
 }

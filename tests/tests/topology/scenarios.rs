@@ -93,20 +93,6 @@ fn tiup_and_ssh_take_the_hosts_of_a_topology() {
 }
 
 #[test]
-fn a_large_topology_stays_settled() {
-    let mut cluster = play(&scenario(&check(&three_zones(20)), None));
-    let leaders = cluster.setup().regions.iter().filter_map(|setup| setup.leader);
-    assert!(leaders.filter(|store| store.0 > 40).count() >= 6, "the last zone has its share");
-    perform(&mut cluster, "wait 5m");
-    for setup in &cluster.setup().regions {
-        assert_eq!(
-            cluster.newest_region(setup.region.id).map(|region| &region.peers),
-            Some(&setup.region.peers)
-        );
-    }
-}
-
-#[test]
 fn dr_auto_sync_of_a_topology_stalls_writes_until_its_timeout() {
     let mut cluster = play(&scenario(&check(&two_sites(2, 1)), None));
     let table = cluster.setup().tables[0].id;

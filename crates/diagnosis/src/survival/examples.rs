@@ -5,7 +5,7 @@
 //! If some stores lack a location label, there may be worse Regions than these. `topology.rs` then
 //! turns "survives" into "not known".
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use cluster_snapshot::{Snapshot, Store};
 use sim::pd::checkers::settled::SettledPlacer;
@@ -15,7 +15,7 @@ use sim::store::{Engine, StoreStatus};
 use sim::{PeerId, RegionId, StoreId};
 use tiup_topology::Topology;
 
-use super::nodes::{Node, Nodes};
+use super::nodes::Nodes;
 use crate::recovery::locations::Locations;
 
 /// Preferences for a store in [`SettledPlacer::place`]. The other stores have 0.
@@ -34,7 +34,7 @@ pub(super) fn example_snapshot(
     let any_voters = placer.place(&vec![0; placer.stores().len()]);
 
     let mut voter_sets = BTreeSet::from([sorted(any_voters.clone())]);
-    for_each_failure(nodes, &nodes.tikv, |failed| {
+    nodes.for_each_failure(&nodes.tikv, |failed| {
         voter_sets.extend(voter_examples(&placer, failed, any_voters.len()));
     });
 
@@ -42,7 +42,7 @@ pub(super) fn example_snapshot(
     let mut learner_sets = BTreeSet::new();
     if tiflash_replicas > 0 {
         learner_sets.insert(nodes.tiflash.keys().copied().take(tiflash_replicas).collect());
-        for_each_failure(nodes, &nodes.tiflash, |failed| {
+        nodes.for_each_failure(&nodes.tiflash, |failed| {
             if failed.len() >= tiflash_replicas {
                 learner_sets.insert(sorted(failed[..tiflash_replicas].to_vec()));
             }
@@ -74,8 +74,10 @@ fn voter_examples(
         return Vec::new();
     }
     let worst = place(placer, failed, PREFERRED);
-    let lost = worst.iter().filter(|voter| failed.contains(voter)).count();
-    if 2 * lost < worst.len() { Vec::new() } else { vec![worst, place(placer, failed, AVOIDED)] }
+    if !placer.is_lost(&worst, failed) {
+        return Vec::new();
+    }
+    vec![worst, place(placer, failed, AVOIDED)]
 }
 
 /// The voters of a settled Region, for which these `stores` have this preference.
@@ -96,33 +98,6 @@ pub(super) fn always_have_voters(topology: &Topology, stores: &[StoreId], count:
         let voters = place(&placer, stores, preference);
         voters.iter().filter(|voter| stores.contains(voter)).count() == count
     })
-}
-
-/// Calls `visit` with those of the `stores` that are in each group, and in each pair of groups, of
-/// every level. Each single store counts as a group too.
-fn for_each_failure(
-    nodes: &Nodes,
-    stores: &BTreeMap<StoreId, Node>,
-    mut visit: impl FnMut(&[StoreId]),
-) {
-    let single_stores: Vec<Vec<StoreId>> = stores.keys().map(|store| vec![*store]).collect();
-    let mut partitions = BTreeSet::from([single_stores]);
-    for level in nodes.levels() {
-        let mut members: BTreeMap<String, Vec<StoreId>> = BTreeMap::new();
-        for (store, group) in nodes.groups_by_store(stores, &level) {
-            members.entry(group).or_default().push(store);
-        }
-        partitions.insert(sorted(members.into_values().collect()));
-    }
-
-    for groups in partitions {
-        for (index, first) in groups.iter().enumerate() {
-            visit(first);
-            for second in &groups[index + 1..] {
-                visit(&[&first[..], second].concat());
-            }
-        }
-    }
 }
 
 /// A Region of which only the stores and roles of its peers mean anything.

@@ -231,6 +231,35 @@ impl Nodes {
         groups
     }
 
+    /// Calls `visit` with those of the `stores` that are in each group, and in each pair of groups,
+    /// of every level. Each single store counts as a group too.
+    pub fn for_each_failure(
+        &self,
+        stores: &BTreeMap<StoreId, Node>,
+        mut visit: impl FnMut(&[StoreId]),
+    ) {
+        let single_stores: Vec<Vec<StoreId>> = stores.keys().map(|store| vec![*store]).collect();
+        let mut partitions = BTreeSet::from([single_stores]);
+        for level in self.levels() {
+            let mut members: BTreeMap<String, Vec<StoreId>> = BTreeMap::new();
+            for (store, group) in self.groups_by_store(stores, &level) {
+                members.entry(group).or_default().push(store);
+            }
+            let mut groups: Vec<Vec<StoreId>> = members.into_values().collect();
+            groups.stable_sort();
+            partitions.insert(groups);
+        }
+
+        for groups in partitions {
+            for (index, first) in groups.iter().enumerate() {
+                visit(first);
+                for second in &groups[index + 1..] {
+                    visit(&[&first[..], second].concat());
+                }
+            }
+        }
+    }
+
     /// The failure of some groups of a level.
     pub fn failure(&self, level: &Level, groups: Vec<String>) -> Failure {
         let is_hit = |node: &Node| {

@@ -19,7 +19,7 @@ topology-no-state = { $file } is a topology, which describes no state of a clust
 
 ## Its scenario
 
-topology-opening = All your stores, with a few Regions. Fail a zone or a machine, and see what happens.
+topology-opening = All your stores, with a sample of Regions. Fail a zone or a machine, and see what happens.
 topology-opening-unplaced = { $count ->
     [one] One member of PD has no known { $kind }, so here it keeps running whichever { $kind } fails.
    *[other] { $count } members of PD have no known { $kind }, so here they keep running whichever { $kind } fails.

@@ -19,7 +19,7 @@ topology-no-state = { $file } 是拓扑文件，不包含集群的状态。查�
 
 ## Its scenario
 
-topology-opening = 你的全部 store 和少量 Region。让一个可用区或一台机器发生故障，看看结果如何。
+topology-opening = 你的全部 store 和一批样本 Region。让一个可用区或一台机器发生故障，看看结果如何。
 topology-opening-unplaced = 有 { $count } 个 PD 成员所在的{ $kind }未知，因此无论哪个{ $kind }故障，都假定其继续运行。
 topology-clients-write = 客户端写入
 topology-fail = 制造故障：{ $failure }

@@ -23,6 +23,7 @@ mod episode;
 mod explained;
 mod fact;
 mod key_ranges;
+mod luck;
 mod mechanism;
 mod recent_event;
 mod release_fix;
@@ -187,6 +188,7 @@ impl<'a> Account<'a> {
         let statement = condition::vanished_region(cluster, lang)
             .or_else(|| episode::stage(cluster, lang))
             .unwrap_or_else(|| condition::gravest_harm(cluster, lang));
+        let statement = luck::with_luck(statement, cluster, lang);
         let action = episode::summary(cluster, lang);
         let stage = Stage::new(cluster, &statement, action.as_ref().and_then(|done| done.region));
         Account { cluster, action, statement, stage }

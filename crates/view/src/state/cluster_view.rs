@@ -37,6 +37,7 @@ use crate::state::flags::{RegionFlags, StoreFault};
 use crate::state::groups::Group;
 use crate::state::held_ranges::HeldRange;
 use crate::state::links::FaultyLink;
+use crate::state::luck::Luck;
 use crate::state::participation::Participation;
 use crate::state::write_counts::WriteOutages;
 
@@ -70,6 +71,8 @@ pub struct ClusterView {
     pub discarded_writes: Rc<SortedMap<(RegionId, StoreId), DiscardedWrites>>,
     /// The result of the health rules.
     pub findings: Rc<Findings>,
+    /// A failure that these Regions survive, and those of a real cluster would not.
+    pub luck: Option<Luck>,
     pub totals: ClusterTotals,
     /// The outcomes of clients' writes so far.
     pub writes: WriteCounts,

@@ -21,6 +21,7 @@ pub mod flags;
 pub mod groups;
 pub mod held_ranges;
 pub mod links;
+pub mod luck;
 pub mod missing_record;
 mod obstacles;
 pub mod participation;

@@ -32,6 +32,7 @@ use crate::state::cluster_view::{
 use crate::state::findings::Findings;
 use crate::state::flags::RegionFlag;
 use crate::state::held_ranges::HeldRange;
+use crate::state::luck::LuckJudge;
 use crate::state::write_counts::{
     WriteCounts, WriteOutages, has_hanging_writes, writes_by_region, written_tables,
 };
@@ -45,6 +46,7 @@ pub struct Projector {
     counts: EventCounts,
     row_cache: rows::RowCache,
     first_writes: first_writes::FirstWrites,
+    luck: LuckJudge,
     previous: Option<ClusterView>,
 }
 
@@ -95,6 +97,7 @@ impl Projector {
             ),
             findings,
             replica_stages,
+            luck: self.luck.judge(cluster, &matrix, &tables),
             totals,
             writes: WriteCounts::from_stats(cluster.client_stats()),
             write_outages: reuse_if_equal(
