@@ -28,7 +28,7 @@ const OTHER_DISTANCE: &str = "[data-touch^=distance]:not([data-touch$=ranges])[a
 type Measurement = fn(&Browser) -> Result<()>;
 
 /// Each part starts in a new browser, so that its figures do not depend on the parts before it.
-const PARTS: [(&str, Measurement); 17] = [
+const PARTS: [(&str, Measurement); 18] = [
     ("tour-clicks", tour_on_slow_network),
     ("idle", idle),
     ("frame", frames_in_playground),
@@ -45,6 +45,7 @@ const PARTS: [(&str, Measurement); 17] = [
     ("large-page", large),
     ("figures", figures),
     ("topology", topology),
+    ("topology-run", run_of_topology),
     ("map", maps_of_topologies),
 ];
 
@@ -161,6 +162,51 @@ fn maps_of_topologies(browser: &Browser) -> Result<()> {
 fn frames_of_map(browser: &Browser) -> Result<FrameTimes> {
     browser.without_waiting(|| browser.click_at("[data-target^='cell:2:']"))?;
     frames(browser, MESSAGES_FLY)
+}
+
+/// The time from the arrival of the module until a topology of 30 stores is live, and the time to
+/// skip the 30 minutes until PD gives up a failed machine.
+fn run_of_topology(browser: &Browser) -> Result<()> {
+    let wait_until_live = "const find = id => document.querySelector(`[data-testid=${id}]`);
+        window.untilLive = (async () => {
+            do await new Promise(requestAnimationFrame);
+            while (!find('live')?.innerHTML.includes('kv-a1') || find('replaying'));
+            await painted();
+            const isModule = ({ name }) => /regionscope_bg.*wasm$/.test(name);
+            const module = performance.getEntriesByType('resource').find(isModule);
+            return [performance.now() - module.responseEnd];
+        })();";
+    paste_topology(browser, 30)?;
+    let source = format!("{{ {TIMING} {wait_until_live} }}");
+    browser.devtools("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": source }))?;
+
+    // Without a second tab, the page opens the playground in its own.
+    browser.execute("window.open = () => null", &[])?;
+    browser.find("[data-try='row:0']")?.click()?;
+    browser.test_id("elapsed")?;
+    let [ms] = measure(browser, "return window.untilLive")?;
+    println!("topology-live\t{:.2} s", ms / 1_000.0);
+
+    // The shorter waits come first: the elections, and the time until the store is Disconnected.
+    let skip = "const find = id => document.querySelector(`[data-testid=${id}]`);
+        const frame = () => new Promise(requestAnimationFrame);
+        const isLongWait = () => /\\d+ min/.test(find('skip')?.textContent ?? '');
+        return (async () => {
+            document.querySelector('#suggestion').click();
+            do {
+                find('skip')?.click();
+                await new Promise(done => setTimeout(done, 500));
+            } while (!isLongWait());
+            const start = performance.now(), from = find('elapsed').dataset.ms;
+            find('skip').click();
+            do await frame(); while (isLongWait());
+            await painted();
+            return [performance.now() - start, find('elapsed').dataset.ms - from];
+        })();";
+    wait_for_offline_copy(browser)?;
+    let [ms, skipped_ms] = measure(browser, skip)?;
+    println!("topology-skip\t{:.2} s for {:.1} min", ms / 1_000.0, skipped_ms / 60_000.0);
+    Ok(())
 }
 
 fn zooming_in_playground(browser: &Browser) -> Result<()> {

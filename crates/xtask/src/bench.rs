@@ -35,7 +35,7 @@ struct Budget {
 /// How often each measurement is taken. The table shows the median.
 const RUNS: usize = 3;
 
-const BUDGETS: [Budget; 52] = [
+const BUDGETS: [Budget; 57] = [
     Budget { row: sizes::FRONT, description: "until the first picture, brotli", limit: "100 KB" },
     Budget {
         row: sizes::INTRODUCTION,
@@ -159,6 +159,12 @@ const BUDGETS: [Budget; 52] = [
         limit: "0.5 s",
     },
     Budget { row: "topology-page-300", description: "the same for 300 stores", limit: "3 s" },
+    Budget {
+        row: "topology-live",
+        description: "30 stores, from the module's arrival until live",
+        limit: "1 s",
+    },
+    Budget { row: "topology-skip", description: "skipping 30 minutes there", limit: "3 s" },
     Budget {
         row: "topology-page-advice",
         description: "its advice in the page, 300 stores",
