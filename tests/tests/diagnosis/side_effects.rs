@@ -101,6 +101,16 @@ fn replicas_that_were_rebuilt_in_other_data_centers_are_named_with_the_full_disk
 }
 
 #[test]
+fn data_centers_that_differ_only_in_case_are_one() {
+    let setup = THREE_DATA_CENTERS
+        .replace("3,4 tikv label dc hill", "3 tikv label dc hill\nstore 4 tikv label dc Hill")
+        .replace("5,6 tikv label dc lake", "5 tikv label dc lake\nstore 6 tikv label dc LAKE");
+    let commands = "fill disk of 2 to 85%; stop store 1; wait 50m";
+    let report = Situation::after(&setup, commands).short();
+    assert!(report.contains("Losing any of these would cost a majority: hill, lake"), "{report}");
+}
+
+#[test]
 fn isolation_that_was_kept_or_never_possible_is_not_called_lost() {
     let two_zones = format!("location-labels zone\n{TWO_SITES}");
     for setup in [THREE_DATA_CENTERS, &two_zones] {

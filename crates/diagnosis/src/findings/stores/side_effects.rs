@@ -6,12 +6,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use sim::StoreId;
 use sim::health::{Code, Facts, HealthFinding, SpaceState, quorum};
-use sim::location::group_name;
+use sim::label_levels::{LabelLevel, label_levels};
 use sim::placement::{Rule, RuleRole};
 use sim::region::{PeerRole, Region};
-use sim::store::Engine;
+use sim::store::{Engine, StoreMeta};
 
 use crate::findings::{Cause, ExplainContext};
+use crate::recovery::locations::Locations;
 
 /// The findings that make PD move replicas. The first that a report has tells of lost isolation.
 const MOVES_REPLICAS: [Code; 4] =
@@ -32,33 +33,41 @@ pub(crate) fn causes(context: ExplainContext<'_>, observation: &HealthFinding) -
 
     let first_mover = MOVES_REPLICAS.into_iter().find(|code| context.has_finding(*code));
     if first_mover == Some(observation.code) {
-        causes.extend(lost_isolation(facts));
+        causes.extend(lost_isolation(facts, &Locations::from_snapshot(snapshot)));
     }
     causes
 }
 
 /// The isolation that Regions have lost at the widest location label at which any has.
-fn lost_isolation(facts: &Facts<'_>) -> Vec<Cause> {
+fn lost_isolation(facts: &Facts<'_>, locations: &Locations) -> Vec<Cause> {
     // Label constraints can put a majority into one location on purpose.
     let Some(rule) = facts.rules.main_voter_rule().filter(|rule| rule.constraints.is_empty())
     else {
         return Vec::new();
     };
-    let paths = (1..=rule.location_labels.len()).map(|count| &rule.location_labels[..count]);
-    let mut causes = paths.map(|path| lost_isolation_at(facts, rule, path));
+    let stores = locations.stores();
+    // PD has never kept replicas apart by its other labels, so no fault has cost that.
+    let mut levels = label_levels(&rule.location_labels, &stores);
+    levels.retain(|level| rule.location_labels.iter().any(|label| label == level.label()));
+    let mut causes = levels.iter().map(|level| lost_isolation_at(facts, rule, level, &stores));
     causes.find(|causes| !causes.is_empty()).unwrap_or_default()
 }
 
-/// Names the locations of the labels in `path` that have a Region's majority to lose, and the
-/// stores elsewhere that have no room. Empty if there are too few locations to avoid that.
-fn lost_isolation_at(facts: &Facts<'_>, rule: &Rule, path: &[String]) -> Vec<Cause> {
+/// Names the locations of a `level` that have a Region's majority to lose, and the stores elsewhere
+/// that have no room. Empty if there are too few locations to avoid that.
+fn lost_isolation_at(
+    facts: &Facts<'_>,
+    rule: &Rule,
+    level: &LabelLevel,
+    stores: &[&StoreMeta],
+) -> Vec<Cause> {
     let mut location_of: BTreeMap<StoreId, String> = BTreeMap::new();
-    for store in facts.stores.values() {
-        if store.meta.engine == Engine::TiKv
-            && !store.is_removed()
-            && let Some(location) = group_name(&store.meta.labels, path)
+    for store in stores {
+        if store.engine == Engine::TiKv
+            && facts.stores.get(&store.id).is_some_and(|known| !known.is_removed())
+            && let Some(location) = level.group_of(&store.labels)
         {
-            location_of.insert(store.meta.id, location);
+            location_of.insert(store.id, location);
         }
     }
     let location_count = location_of.values().collect::<BTreeSet<_>>().len() as u64;
@@ -90,7 +99,7 @@ fn lost_isolation_at(facts: &Facts<'_>, rule: &Rule, path: &[String]) -> Vec<Cau
         return Vec::new();
     }
 
-    let label = path[path.len() - 1].clone();
+    let label = level.label().to_owned();
     let locations = critical.into_iter().cloned().collect();
     let mut causes = vec![Cause::LostIsolation { label, locations, regions }];
     let lacks_room = |id: &StoreId| {
