@@ -9,7 +9,7 @@ use tests::topologies::{three_zones, two_sites};
 use crate::access::Axe;
 
 const PAGE: &str = "../plan.html";
-const SURVIVES_ZONE: &str = "The cluster survives the loss of any one zone.";
+const SURVIVES_ZONE: &str = "TiKV and PD survive the loss of any one zone.";
 
 fn wait_for_text(browser: &Browser, text: &str) -> Result<()> {
     browser.wait_until(text, || {

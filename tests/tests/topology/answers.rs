@@ -39,7 +39,7 @@ fn three_zones_survive_any_one() {
   - { host: kv-b1.pay.example }";
     assert_eq!(
         answer(&file),
-        "The cluster survives the loss of any one zone. \
+        "TiKV, PD and TiFlash survive the loss of any one zone. \
          If two machines fail, for example kv-a1 and kv-b1, some rows become unavailable."
     );
     let expected = [
@@ -62,7 +62,7 @@ fn a_label_that_pd_ignores_has_a_red_row() {
         assert_eq!(
             answer(&file),
             "If one zone fails, for example zone a, some rows become unavailable. \
-             The cluster survives the loss of any one machine."
+             TiKV and PD survive the loss of any one machine."
         );
         assert!(check(&file).notes(Lang::En)[0].starts_with("PD ignores the label `zone`"));
     }
@@ -113,7 +113,7 @@ tikv_servers:\n"
     assert_eq!(
         answer(&file),
         "If zone east fails, all rows become unavailable. \
-         The cluster survives the loss of any one machine."
+         TiKV and PD survive the loss of any one machine."
     );
     let expected = [
         "Any one machine | ✓ All rows available | ✓ Works",
@@ -141,6 +141,19 @@ fn tidb_has_a_column_and_stops_the_cluster_like_the_others() {
 }
 
 #[test]
+fn the_whole_cluster_survives_only_if_tidb_was_judged() {
+    let tidb = "tidb_servers: [{ host: kv-a1.pay.example }, { host: kv-b1.pay.example }]";
+    for (tidb, survivors) in [
+        (tidb, "The cluster survives"),
+        ("tidb_servers: []", "TiKV and PD survive"),
+        ("", "TiKV and PD survive"),
+    ] {
+        let headline = check(&(three_zones(2) + tidb)).survival.headline(Lang::En);
+        assert_eq!(headline, format!("{survivors} the loss of any one zone."));
+    }
+}
+
+#[test]
 fn the_loss_of_tiflash_does_not_hide_that_of_the_rows() {
     let tiflash = "tiflash_servers: [{ host: kv-a1.pay.example }]";
     assert_eq!(
@@ -159,7 +172,7 @@ fn separate_tso_servers_count_in_the_column_of_pd() {
     let one = with_tso("{ host: kv-a1.pay.example }");
     assert!(answer(&one).starts_with("If kv-a1 fails, no TSO server is left"), "{}", answer(&one));
     let two = with_tso("{ host: kv-a1.pay.example }, { host: kv-b1.pay.example }");
-    assert!(answer(&two).starts_with("The cluster survives the loss of any one zone."));
+    assert!(answer(&two).starts_with("TiKV and PD survive the loss of any one zone."));
     assert!(rows(&with_tso(""))[0].ends_with("? Not known, the TSO nodes are not listed"));
 }
 
@@ -167,7 +180,7 @@ fn separate_tso_servers_count_in_the_column_of_pd() {
 fn a_store_of_unknown_place_leaves_the_answer_open() {
     let file = three_zones(2) + "  - host: stray.pay.example\n";
     assert!(answer(&file).starts_with(
-        "The cluster survives the loss of any one machine. \
+        "TiKV and PD survive the loss of any one machine. \
          It is not known whether TiKV survives the loss of one zone."
     ));
 }

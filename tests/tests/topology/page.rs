@@ -65,7 +65,7 @@ fn running_cluster() -> String {
 fn the_form_describes_a_cluster_and_says_what_is_wrong_with_it() {
     let mut planner = planner(&[]);
     planner.describe_cluster();
-    assert!(html(&planner).contains("The cluster survives the loss of any one zone."));
+    assert!(html(&planner).contains("TiKV, PD and TiFlash survive the loss of any one zone."));
     assert_eq!(
         last_step(&failure_scenario(&planner, "group:1")),
         ["Fail zone b", "stop store 5,6,7,8", "stop pd 2"]

@@ -86,12 +86,12 @@ impl Survival {
         }
     }
 
-    /// Says which failure the whole cluster survives, and then which wider one only some of its
-    /// components are known to survive. Either sentence may be missing.
+    /// Says which failure all components of the table survive, and then which wider one only some
+    /// of them are known to survive. Either sentence may be missing.
     fn survival_sentences(&self, lang: Lang) -> Vec<String> {
         let columns = self.columns();
         let mut survivors = columns.clone();
-        let mut of_cluster = None;
+        let mut of_all = None;
         let mut of_some = None;
         // A row counts only together with all narrower ones, which need not lie inside it.
         for row in self.single_rows() {
@@ -100,15 +100,20 @@ impl Survival {
             }
             survivors.retain(|column| row.cells().contains(&(*column, &Outcome::Survives)));
             let kind = row.level.name(lang);
-            if survivors == columns {
-                of_cluster = Some(text!(lang, "survival-cluster-survives", kind));
+            // Without TiDB's column, the cluster may have no TiDB, or the files may leave it out.
+            let sentence = if survivors == columns && columns.contains(&Component::Tidb) {
+                text!(lang, "survival-cluster-survives", kind)
             } else {
                 let components = component_names(&survivors, lang);
-                let count = survivors.len();
-                of_some = Some(text!(lang, "survival-some-survive", components, count, kind));
+                text!(lang, "survival-some-survive", components, count = survivors.len(), kind)
+            };
+            if survivors == columns {
+                of_all = Some(sentence);
+            } else {
+                of_some = Some(sentence);
             }
         }
-        of_cluster.into_iter().chain(of_some).collect()
+        of_all.into_iter().chain(of_some).collect()
     }
 }
 
