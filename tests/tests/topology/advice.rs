@@ -34,13 +34,15 @@ fn more_replicas_come_with_their_cost() {
 }
 
 #[test]
-fn a_missing_label_is_added_in_its_place_and_costs_nothing() {
+fn a_missing_label_is_added_in_its_place_and_names_the_loss_that_it_widens() {
     let file = three_zones(3).replace("[zone, host]", "[host]");
     assert_eq!(
         advice(&file, "Any one zone").as_deref(),
         Some(
             "With `zone` added to `location-labels`, all rows would stay available. \
-             TiKV then needs no extra disk space."
+             TiKV then needs no extra disk space. \
+             But the loss of zone a and zone b would then make all rows unavailable, \
+             and not only some."
         )
     );
     let Some(diagnosis::survival::Advice::Change(change)) = &check(&file).advice()[1] else {

@@ -134,7 +134,16 @@ fn advice_holds_for_every_placement_and_turns_no_cell_red() {
             changes += 1;
             let mut topology = before.topology.clone();
             change.settings.apply_to(&mut topology, view::Lang::En).expect("PD accepts it");
-            let placements = best_placements(&TopologyCheck::from_file(topology));
+            let after = TopologyCheck::from_file(topology);
+            let placements = best_placements(&after);
+
+            // A loss becomes total only where the advice says so.
+            let is_total = |row: &SurvivalRow| row.regions.loss().is_some_and(|loss| loss.is_total);
+            let widened =
+                before.survival.rows.iter().filter(|row| {
+                    !is_total(row) && after.survival.row_like(row).is_some_and(is_total)
+                });
+            assert_eq!(widened.count(), change.widened_losses.len(), "seed {seed}\n{file}");
 
             let green = before.survival.rows.iter().filter(|row| row.regions == Outcome::Survives);
             for failure in green.chain([row]).flat_map(|row| failures_of(&before, row)) {

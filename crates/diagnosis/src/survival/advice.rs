@@ -7,7 +7,7 @@ use sim::sorted::StableSort;
 
 use super::settings::replication::ReplicationSettings;
 use super::topology::Judgement;
-use super::{Outcome, SurvivalRow, TopologyCheck};
+use super::{Failure, Outcome, SurvivalRow, TopologyCheck};
 
 /// The values of `max-replicas` that are tried. An even count survives no more than the odd one
 /// below it.
@@ -19,11 +19,11 @@ pub enum Advice {
     Change(HelpfulChange),
     /// No setting can help, because that takes TiKV stores in this many groups.
     MoreGroups(usize),
-    /// Each change that was tried leaves the cell red, or makes another one worse.
+    /// Each change that was tried leaves the cell red, or gives another one a worse color.
     Nothing,
 }
 
-/// A change that turns a cell green, and no other cell worse.
+/// A change that turns a cell green, and gives no other cell a worse color.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HelpfulChange {
     /// One or two.
@@ -32,6 +32,9 @@ pub struct HelpfulChange {
     pub settings: ReplicationSettings,
     /// How many voters each Region has then.
     pub voter_count: usize,
+    /// The failures that cost only some rows now, and would then cost all. With a replica in each
+    /// of three zones, for example, no Region survives the loss of two.
+    pub widened_losses: Vec<Failure>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -42,6 +45,23 @@ pub enum SettingChange {
     ClearIsolationLevel,
 }
 
+impl Advice {
+    /// Whether a larger change could be better advice.
+    fn can_improve(&self) -> bool {
+        match self {
+            Advice::Change(change) => !change.widened_losses.is_empty(),
+            Advice::MoreGroups(_) => false,
+            Advice::Nothing => true,
+        }
+    }
+
+    /// Whether a `larger` change that helps too is better advice. One that widens a loss is better
+    /// only than nothing.
+    fn yields_to(&self, larger: &HelpfulChange) -> bool {
+        *self == Advice::Nothing || (self.can_improve() && larger.widened_losses.is_empty())
+    }
+}
+
 impl TopologyCheck {
     /// The advice for each row of the table; `None` where TiKV's cell is not red.
     pub fn advice(&self) -> Vec<Option<Advice>> {
@@ -50,20 +70,23 @@ impl TopologyCheck {
             rows.iter().map(|row| self.advice_before_search(row)).collect();
 
         for changes in self.candidates() {
-            if !advice.contains(&Some(Advice::Nothing)) {
+            if !advice.iter().flatten().any(Advice::can_improve) {
                 break;
             }
             let Some((change, tried_rows)) = self.try_changes(changes) else { continue };
             for (row_advice, tried) in advice.iter_mut().zip(&tried_rows) {
-                if *row_advice == Some(Advice::Nothing) && tried.regions == Outcome::Survives {
-                    *row_advice = Some(Advice::Change(change.clone()));
+                if let Some(row_advice) = row_advice
+                    && tried.regions == Outcome::Survives
+                    && row_advice.yields_to(&change)
+                {
+                    *row_advice = Advice::Change(change.clone());
                 }
             }
         }
         advice
     }
 
-    /// The advice for a row before any change is tried. The search can replace only `Nothing`.
+    /// The advice for a row before any change is tried.
     fn advice_before_search(&self, row: &SurvivalRow) -> Option<Advice> {
         row.regions.loss()?;
         // The failed groups have to hold less than half of the voters, whichever groups they are.
@@ -128,8 +151,8 @@ impl TopologyCheck {
         labels.insert(position, new.to_owned());
     }
 
-    /// The table's rows after the changes. `None` if a cell would get worse, or if PD could not
-    /// place all replicas.
+    /// The table's rows after the changes. `None` if a cell would get a worse color, or if PD
+    /// could not place all replicas.
     fn try_changes(
         &self,
         changes: Vec<SettingChange>,
@@ -146,12 +169,21 @@ impl TopologyCheck {
         if harms_a_cell || (voter_count as u64) < settings.max_replicas {
             return None;
         }
-        Some((HelpfulChange { changes, settings, voter_count }, tried.rows))
+
+        let mut widened_losses = Vec::new();
+        for (now, then) in self.survival.rows.iter().zip(&tried.rows) {
+            if let (Outcome::Lost(now), Outcome::Lost(then)) = (&now.regions, &then.regions)
+                && then.is_total
+                && !now.is_total
+            {
+                widened_losses.push(then.failure.clone());
+            }
+        }
+        Some((HelpfulChange { changes, settings, voter_count, widened_losses }, tried.rows))
     }
 }
 
-/// Ranks the colors of a cell. Partial and total losses rank alike: spreading the replicas over
-/// three zones makes the loss of two zones total, and is still an improvement.
+/// Ranks the colors of a cell.
 fn severity(outcome: &Outcome) -> u8 {
     match outcome {
         Outcome::Survives => 0,

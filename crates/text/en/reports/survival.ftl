@@ -64,6 +64,7 @@ survival-play = Play it
 ## What would help
 
 survival-would-help = With { $changes }, all rows would stay available.
+survival-would-widen = But the loss of { $failure } would then make all rows unavailable, and not only some.
 survival-change-replicas = { $count } replicas
 survival-change-label = `{ $label }` added to `location-labels`
 survival-change-isolation = no `isolation-level`

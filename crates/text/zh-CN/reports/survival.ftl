@@ -55,6 +55,7 @@ survival-play = 演示
 ## What would help
 
 survival-would-help = 如果{ $changes }，全部数据都能保持可用。
+survival-would-widen = 但这样一来，如果 { $failure } 发生故障，不可用的将是全部数据，而不只是一部分。
 survival-change-replicas = 使用 { $count } 副本
 survival-change-label = 将 `{ $label }` 加入 `location-labels`
 survival-change-isolation = 清除 `isolation-level`

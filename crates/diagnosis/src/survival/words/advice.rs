@@ -8,7 +8,7 @@ use crate::survival::{Advice, SettingChange, SurvivalRow, TopologyCheck};
 use crate::words::{few_names, join_sentences};
 
 impl TopologyCheck {
-    /// The advice for a `row`, in one or two sentences.
+    /// The advice for a `row`, with all that it costs.
     pub fn advice_text(&self, advice: &Advice, row: &SurvivalRow, lang: Lang) -> String {
         match advice {
             Advice::Change(helpful) => {
@@ -17,7 +17,12 @@ impl TopologyCheck {
                 let effect =
                     text!(lang, "survival-would-help", changes = few_names(&changes, lang));
                 let cost = disk_cost_text(self.voter_count(), helpful.voter_count, lang);
-                join_sentences(&effect, &cost, lang)
+                let mut sentences = join_sentences(&effect, &cost, lang);
+                for failure in &helpful.widened_losses {
+                    let price = text!(lang, "survival-would-widen", failure = failure.name(lang));
+                    sentences = join_sentences(&sentences, &price, lang);
+                }
+                sentences
             }
             Advice::MoreGroups(needed) => {
                 let count = self.survival.nodes.count_tikv_groups(&row.level);
