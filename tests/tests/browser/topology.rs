@@ -61,6 +61,7 @@ fn the_newest_topology_counts_and_survives_a_reload_with_its_settings() -> Resul
 
     browser.find(".helps [data-form=set]")?.click()?;
     wait_for_text(&browser, "was: Some rows unavailable")?;
+    wait_for_text(&browser, "settings, changed from those in")?;
     ensure!(browser.execute("return document.activeElement.name", &[])? == "max-replicas");
 
     reload(&browser)?;

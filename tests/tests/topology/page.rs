@@ -155,6 +155,7 @@ fn changed_settings_say_what_the_cells_were_and_reach_the_playground() {
     for text in ["was 3", "was: Some rows unavailable", "67% more", "config set max-replicas 5"] {
         assert!(page.contains(text), "{text}: {page}");
     }
+    assert!(page.contains("changed from those in file-0") && !page.contains("from file-0"));
     assert_eq!(failure_scenario(&planner, "").setup.max_replicas, 5);
 }
 

@@ -133,6 +133,7 @@ tikv_servers: [{ host: n1 }, { host: n2 }, { host: n3 }, { host: n4 }, { host: n
     let (status, text) = with_topology(file, "plan t.yaml --set max-replicas=5");
     assert!(status == Some(0) && text.contains("Any two machines ✓ All rows available"), "{text}");
     assert!(text.contains("max-replicas 5 (changed by --set, was 3)"), "{text}");
+    assert!(text.contains("changed from those in t.yaml"), "{text}");
 
     let (_, json) = with_topology(file, "plan t.yaml --json");
     let json: Value = serde_json::from_str(&json).expect("it is JSON");

@@ -21,8 +21,9 @@ pub(super) fn settings(
     answer: Option<&Answer>,
     lang: Lang,
 ) -> Html {
-    let heading = match input {
-        Some(input) => input.settings_heading(lang),
+    // Without an answer, the form has a mistake, which may be in the settings.
+    let heading = match input.zip(answer) {
+        Some((input, answer)) => input.settings_heading(answer.original.is_some(), lang),
         None => text!(lang, "settings-described"),
     };
     let notes = input.map(|input| input.settings_notes(lang)).unwrap_or_default();
@@ -43,9 +44,9 @@ pub(super) fn settings(
         field(lang.text("settings-isolation"), isolation, isolation_choice, old_isolation, lang),
     ];
     html! {
-        <section class="pd-settings" aria-label={heading.clone()}>
+        <section class="pd-settings" aria-labelledby="settings-heading">
             <header>
-                <b>{ heading }</b>
+                <b id="settings-heading" data-part="settings-heading">{ heading }</b>
                 { for notes.iter().map(|note| html! { <p>{ terms::with_code(note) }</p> }) }
             </header>
             <div class="settings">

@@ -168,7 +168,7 @@ impl TopologyReport<'_> {
             rows.push(vec![name.to_owned(), shown(value), change]);
         }
 
-        add_heading(lines, &input.settings_heading(lang));
+        add_heading(lines, &input.settings_heading(settings.values() != original.values(), lang));
         for line in aligned(&rows) {
             lines.add(BODY_INDENT, LineStyle::Command, line);
         }

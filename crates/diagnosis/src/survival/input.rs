@@ -57,12 +57,14 @@ impl<'a> TopologyInput<'a> {
         Ok(topology)
     }
 
-    /// A heading that says where the settings come from.
-    pub fn settings_heading(self, lang: Lang) -> String {
-        if self.has_pd_settings() {
-            text!(lang, "settings-from-pd")
-        } else {
-            text!(lang, "settings-from-file", file = self.file.name)
+    /// A heading that says where the settings come from, and whether the user has changed them.
+    pub fn settings_heading(self, are_changed: bool, lang: Lang) -> String {
+        let file = &self.file.name;
+        match (self.has_pd_settings(), are_changed) {
+            (true, false) => text!(lang, "settings-from-pd"),
+            (true, true) => text!(lang, "settings-changed-from-pd"),
+            (false, false) => text!(lang, "settings-from-file", file),
+            (false, true) => text!(lang, "settings-changed-from-file", file),
         }
     }
 

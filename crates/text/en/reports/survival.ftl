@@ -115,6 +115,8 @@ survival-setting = `{ $name }` (line { $line })
 
 settings-from-file = PD's settings, from { $file }
 settings-from-pd = PD's settings, from PD's own answer
+settings-changed-from-file = PD's settings, changed from those in { $file }
+settings-changed-from-pd = PD's settings, changed from those in PD's own answer
 settings-described = PD's settings
 settings-first-start = PD reads these settings from the file only when the cluster first starts. For a deployed cluster, compare with `pd-ctl config show replication`.
 settings-differ = `{ $name }` is { $in_pd } in PD, but { $in_file } in the topology. PD's value is in effect. Correct the file, or give PD the file's value with `{ $commands }`.

@@ -100,6 +100,8 @@ survival-setting = `{ $name }`（第 { $line } 行）
 
 settings-from-file = PD 的配置，来自 { $file }
 settings-from-pd = PD 的配置，来自 PD 自己的输出
+settings-changed-from-file = PD 的配置，已修改，与 { $file } 不同
+settings-changed-from-pd = PD 的配置，已修改，与 PD 自己的输出不同
 settings-described = PD 的配置
 settings-first-start = PD 只在首次启动时从文件读取这些配置。对于已部署的集群，请与 `pd-ctl config show replication` 的输出核对。
 settings-differ = `{ $name }` 在 PD 中为 { $in_pd }，在拓扑中却为 { $in_file }。生效的是 PD 的值。请修改文件，或用 `{ $commands }` 让 PD 采用文件中的值。
