@@ -26,8 +26,7 @@ pub use placeholder::{NEW_HOST, Placeholder};
 pub use problem::Problem;
 pub use sim::health::log::{LogMatch, LogMessage};
 pub use snapshot::{
-    Config, DEFAULT_MAX_REPLICAS, LastError, LogPosition, MAX_AGE_MS, RecoveryStage, Snapshot,
-    Store, TiflashProgress,
+    Config, LastError, LogPosition, MAX_AGE_MS, RecoveryStage, Snapshot, Store, TiflashProgress,
 };
 
 /// Stands in a log message for a store whose ID the text does not give. No real store has this ID.

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 use sim::disk::DiskSpace;
 use sim::ids::MINUTE;
-use sim::placement::Rule;
+use sim::placement::{DEFAULT_MAX_REPLICAS, Rule};
 use sim::region::{Peer, PeerRole, Region};
 use sim::sorted::{SortedMap, SortedSet};
 use sim::store::{Engine, StoreMeta, StoreStatus};
@@ -14,9 +14,6 @@ use sim::{PeerId, RegionId, StoreId, TableId};
 use crate::topology::Topology;
 use crate::topology_files::TopologyFiles;
 use crate::{LogMatch, PartialList, Problem};
-
-/// PD's default, used if there is neither a rule nor a Region to go by.
-pub const DEFAULT_MAX_REPLICAS: u64 = 3;
 
 /// Evidence that is older than this does not show the present state of a cluster.
 pub const MAX_AGE_MS: u64 = 10 * MINUTE;

@@ -12,7 +12,7 @@ use scenario::Request;
 use sim::disk::DiskUsage;
 use sim::health::Code;
 use sim::limits::{MAX_CUSTOM_RULES, MAX_TABLES};
-use sim::placement::{Rule, RuleBundle, RuleChange};
+use sim::placement::{DEFAULT_MAX_REPLICAS, Rule, RuleBundle, RuleChange};
 use sim::region::{Peer, PeerRole, Region};
 use sim::setup::{RegionSetup, TableSetup};
 use sim::sorted::{SortedMap, SortedSet};
@@ -60,7 +60,7 @@ pub(super) fn setup(report: &Report<'_>, regions: &[&Region], names: &KeptNames)
         regions: regions.iter().map(|real_region| region_setup(report, real_region)).collect(),
         tables: table_setups(report, names),
         max_replicas: default_rule
-            .map_or(input.config.max_replicas.unwrap_or(3), |rule| rule.count),
+            .map_or(input.config.max_replicas.unwrap_or(DEFAULT_MAX_REPLICAS), |rule| rule.count),
         capacities_mib: full_disks(report).map(|(id, disk)| (id, disk.capacity_mib)).collect(),
         ..Setup::default()
     }

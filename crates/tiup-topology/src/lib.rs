@@ -24,6 +24,7 @@ use sim::store::{Engine, StoreMeta};
 
 pub use error::{ErrorCause, TopologyError};
 pub use label_check::LabelRefusal;
+pub use settings::timing_settings;
 pub use surroundings::is_topology;
 
 /// The most TiKV and TiFlash stores that a topology may have.

@@ -1,6 +1,7 @@
 //! Reads the three settings of which PD makes its default placement rule.
 
 use sim::location::is_label_key;
+use sim::placement::DEFAULT_MAX_REPLICAS;
 
 use crate::config::MergedConfig;
 use crate::error::{ErrorCause, TopologyError};
@@ -10,9 +11,6 @@ use crate::{MAX_LABELS, MAX_NAME_CHARS, MAX_REPLICAS};
 pub(crate) const MAX_REPLICAS_KEY: &str = "replication.max-replicas";
 pub(crate) const LOCATION_LABELS_KEY: &str = "replication.location-labels";
 pub(crate) const ISOLATION_LEVEL_KEY: &str = "replication.isolation-level";
-
-/// PD's default.
-const DEFAULT_MAX_REPLICAS: u64 = 3;
 
 pub(crate) struct Replication {
     pub(crate) max_replicas: u64,

@@ -22,6 +22,8 @@ pub(crate) struct Component {
     pub(crate) labels: Option<&'static str>,
     /// The settings that decide, and the sections of which all settings do.
     deciding: &'static [&'static str],
+    /// Further settings that decide, but only who leads, and how soon a failure is noticed.
+    timing: &'static [&'static str],
     /// The top-level keys that are known, where the component's other keys are worth naming.
     known_sections: Option<&'static [&'static str]>,
 }
@@ -35,13 +37,10 @@ pub(crate) const PD: Component = Component {
         "replication-mode",
         "label-property",
         "micro-service",
-        "lease",
-        "tick-interval",
-        "election-interval",
-        "enable-prevote",
         "enable-local-tso",
         "force-new-cluster",
     ],
+    timing: &["election-interval", "enable-prevote", "lease", "tick-interval"],
     known_sections: Some(&[
         "advertise-client-urls",
         "advertise-peer-urls",
@@ -81,10 +80,15 @@ pub(crate) const PD: Component = Component {
 pub(crate) const TIKV: Component = Component {
     labels: Some("server.labels"),
     deciding: &[
-        "raftstore.allow-remove-leader",
         "raftstore.allow-unsafe-vote-after-start",
         "raftstore.capacity",
         "raftstore.disk-hang-timeout",
+        "raftstore.unsafe-disable-check-quorum",
+        "storage.reserve-raft-space",
+        "storage.reserve-space",
+    ],
+    timing: &[
+        "raftstore.allow-remove-leader",
         "raftstore.hibernate-regions",
         "raftstore.leader-transfer-max-log-lag",
         "raftstore.max-peer-down-duration",
@@ -97,9 +101,6 @@ pub(crate) const TIKV: Component = Component {
         "raftstore.raft-max-election-timeout-ticks",
         "raftstore.raft-min-election-timeout-ticks",
         "raftstore.raft-store-max-leader-lease",
-        "raftstore.unsafe-disable-check-quorum",
-        "storage.reserve-raft-space",
-        "storage.reserve-space",
     ],
     known_sections: Some(&[
         "abort-on-panic",
@@ -155,11 +156,15 @@ pub(crate) const TIFLASH: Component = Component {
 pub(crate) const TIDB: Component = Component { labels: Some("labels"), ..Component::other("tidb") };
 pub(crate) const TSO: Component = Component {
     labels: Some("labels"),
-    deciding: &["lease", "enable-local-tso"],
+    deciding: &["enable-local-tso"],
+    timing: &["lease"],
     ..Component::other("tso")
 };
-pub(crate) const SCHEDULING: Component =
-    Component { deciding: &["schedule", "replication", "lease"], ..Component::other("scheduling") };
+pub(crate) const SCHEDULING: Component = Component {
+    deciding: &["schedule", "replication"],
+    timing: &["lease"],
+    ..Component::other("scheduling")
+};
 
 /// A name with one of these parts was meant for another component, or for TiUP.
 const MISPLACED_PARTS: &[&str] = &[
@@ -176,6 +181,11 @@ const MISPLACED_PARTS: &[&str] = &[
     "ssh_port",
 ];
 
+/// The settings of PD and TiKV that decide only who leads, and how soon a failure is noticed.
+pub fn timing_settings() -> impl Iterator<Item = &'static str> {
+    PD.timing.iter().chain(TIKV.timing).copied()
+}
+
 /// The configurations of a component and of its nodes.
 pub(crate) struct ComponentConfigs<'a> {
     component: &'a Component,
@@ -187,7 +197,18 @@ pub(crate) struct ComponentConfigs<'a> {
 impl Component {
     /// A component of which no setting decides.
     pub(crate) const fn other(name: &'static str) -> Component {
-        Component { name, own_key: "config", labels: None, deciding: &[], known_sections: None }
+        Component {
+            name,
+            own_key: "config",
+            labels: None,
+            deciding: &[],
+            timing: &[],
+            known_sections: None,
+        }
+    }
+
+    fn all_deciding(&self) -> impl Iterator<Item = &'static str> {
+        self.deciding.iter().chain(self.timing).copied()
     }
 
     fn chooses(&self, name: &str, location_labels: &[String]) -> bool {
@@ -196,7 +217,7 @@ impl Component {
         let is_in_known_section =
             self.known_sections.is_some_and(|sections| sections.contains(&parts[0]));
 
-        let decides = self.deciding.iter().any(|deciding| resembles(&parts, deciding));
+        let decides = self.all_deciding().any(|deciding| resembles(&parts, deciding));
         let unexplained = if is_in_known_section { &parts[1..] } else { &parts[..] };
         let is_misplaced = unexplained.iter().any(|part| MISPLACED_PARTS.contains(part));
         if label.is_some() {
@@ -214,7 +235,7 @@ impl Component {
 
     /// Whether a name is exactly that of a deciding setting, or is in a deciding section.
     fn is_deciding(&self, name: &str) -> bool {
-        self.deciding.iter().any(|own| name == *own || name_below(name, own).is_some())
+        self.all_deciding().any(|own| name == own || name_below(name, own).is_some())
     }
 
     /// The name that a [`Setting`] has.
@@ -281,7 +302,7 @@ impl<'a> ComponentConfigs<'a> {
         for (name, node) in self.entries() {
             let section = name.split('.').next().unwrap_or(name);
             let is_section = |known: &str| known.eq_ignore_ascii_case(section);
-            let decides = self.component.deciding.iter().copied().any(is_section);
+            let decides = self.component.all_deciding().any(is_section);
             // The keys of the labels are the user's own.
             let fixed_part = if decides { name } else { section };
             if (decides || self.component.labels.is_some_and(is_section))

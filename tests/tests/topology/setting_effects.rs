@@ -24,6 +24,21 @@ fn a_harmless_setting_is_named_and_changes_no_cell() {
 }
 
 #[test]
+fn each_setting_for_timing_is_named_and_changes_no_cell() {
+    assert!(tiup_topology::timing_settings().any(|name| name == "raftstore.raft-heartbeat-ticks"));
+    for name in tiup_topology::timing_settings() {
+        let file = if name.starts_with("raftstore.") {
+            three_zones(2).replace("  pd:\n", &format!("  tikv:\n    {name}: 1\n  pd:\n"))
+        } else {
+            with_setting(&format!("{name}: 1"))
+        };
+        let check = check(&file);
+        assert_eq!(table(&check.survival)[0], GREEN, "{name}");
+        assert_eq!(check.unjudged_names(), [name]);
+    }
+}
+
+#[test]
 fn a_setting_that_could_turn_a_cell_red_makes_it_unknown_and_leaves_red_cells_red() {
     for setting in [
         "schedule.replica-schedule-limit: 0",

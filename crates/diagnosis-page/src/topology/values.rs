@@ -5,6 +5,7 @@ use diagnosis::survival::{PlannedTable, ReplicationSettings, TopologyCheck};
 use serde::Deserialize;
 use sim::limits::MAX_PD_MEMBERS;
 use sim::location::{HOST_LABEL, Labels};
+use sim::placement::DEFAULT_MAX_REPLICAS;
 use sim::store::{Engine, StoreMeta};
 use sim::{Release, StoreId};
 use text::{Lang, text};
@@ -17,9 +18,6 @@ pub(super) const MAX_NAME_CHARS: usize = 60;
 
 /// The labels of a described cluster's stores, which PD has as `location-labels` at first.
 pub(super) const DESCRIBED_LABELS: [&str; 2] = ["zone", HOST_LABEL];
-
-/// PD's default.
-const DESCRIBED_REPLICAS: u64 = 3;
 
 /// The answer for a topology with the form's values.
 pub(crate) struct Answer {
@@ -83,7 +81,7 @@ impl FormValues {
         };
         FormValues {
             zones: [("a", "1"), ("b", "1"), ("c", "0")].map(zone).into(),
-            replicas: DESCRIBED_REPLICAS.to_string(),
+            replicas: DEFAULT_MAX_REPLICAS.to_string(),
             labels: DESCRIBED_LABELS.join(", "),
             isolation: String::new(),
             tables: [("shop.orders", "2"), ("shop.stock", "0")].map(table).into(),
@@ -117,7 +115,7 @@ impl FormValues {
     /// The topology in which each node has a machine of its own, such as `kv-a1`.
     pub(super) fn described_topology(&self, lang: Lang) -> Result<Topology, String> {
         let mut topology = Topology {
-            max_replicas: DESCRIBED_REPLICAS,
+            max_replicas: DEFAULT_MAX_REPLICAS,
             location_labels: DESCRIBED_LABELS.map(str::to_owned).into(),
             ..Topology::default()
         };

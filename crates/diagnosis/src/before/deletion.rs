@@ -1,9 +1,9 @@
 //! Asks the simulated PD's rule whether PD would refuse to delete stores of a real cluster.
 
-use cluster_snapshot::DEFAULT_MAX_REPLICAS;
 use sim::StoreId;
 use sim::health::{Facts, StoreFacts};
 use sim::pd::records::store_deletion::{RegisteredStore, StoreDeletionMode, deletion_error};
+use sim::placement::DEFAULT_MAX_REPLICAS;
 use sim::refusal::StoreStateError;
 use sim::release::StoreDeleteCheck;
 use sim::sorted::StableSort;

@@ -30,6 +30,7 @@ use sim::sorted::SortedMap;
 
 use sim::limits::{Limit, MAX_PD_MEMBERS, MAX_WRITES_AHEAD};
 use sim::location::{Labels, is_label_key};
+use sim::placement::DEFAULT_MAX_REPLICAS;
 use sim::region::{Key, Peer, PeerRole, Region};
 use sim::setup::{PdPlace, RegionSetup, StoreSetup, TableSetup};
 use sim::store::{Engine, StoreMeta, StoreState};
@@ -505,9 +506,6 @@ impl SetupParser {
 
 /// The default ID of the first table. TiDB's own tables have lower IDs.
 const FIRST_TABLE: TableId = TableId(101);
-
-/// PD's default.
-const DEFAULT_MAX_REPLICAS: u64 = 3;
 
 const MAX_NAME_CHARS: usize = 120;
 

@@ -9,6 +9,7 @@ use crate::base::ids::{RegionId, StoreId, TableId};
 use crate::base::region::PeerRole;
 use crate::base::sorted::{SortedMap, StableSort};
 use crate::base::store::Engine;
+use crate::proto::placement::DEFAULT_MAX_REPLICAS;
 
 /// Declares each code once, with its stable name and its severity.
 macro_rules! codes {
@@ -409,9 +410,6 @@ impl FindingBuilder {
     }
 }
 
-/// PD's default `max-replicas`. With fewer voters, a Region survives no failure.
-const DEFAULT_MAX_REPLICAS: usize = 3;
-
 /// The subjects that the facts do not cover, each with whether it is essential: without an
 /// essential subject, the cluster cannot be called healthy.
 fn unchecked_subjects(cluster: &Facts<'_>) -> Vec<(CheckSubject, bool)> {
@@ -438,7 +436,7 @@ fn unchecked_subjects(cluster: &Facts<'_>) -> Vec<(CheckSubject, bool)> {
         // configured, or may have lost some. The rules are essential to tell which.
         let has_few_voters = |facts: &RegionFacts<'_>| {
             let voters = facts.region.peers.iter().filter(|peer| peer.role != PeerRole::Learner);
-            voters.count() < DEFAULT_MAX_REPLICAS
+            (voters.count() as u64) < DEFAULT_MAX_REPLICAS
         };
         let may_lack_voters =
             cluster.max_replicas.is_none() && cluster.regions.iter().any(has_few_voters);

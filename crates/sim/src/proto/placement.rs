@@ -6,6 +6,9 @@ use crate::base::region::{Key, PeerRole};
 use crate::base::store::{Engine, SPECIAL_USE, StoreMeta};
 use crate::proto::config_error::ConfigError;
 
+/// The `max-replicas` of a new PD. PD: `defaultMaxReplicas`.
+pub const DEFAULT_MAX_REPLICAS: u64 = 3;
+
 /// The role that a rule requires of its peers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum RuleRole {

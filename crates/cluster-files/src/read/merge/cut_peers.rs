@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use cluster_snapshot::DEFAULT_MAX_REPLICAS;
+use sim::placement::DEFAULT_MAX_REPLICAS;
 use sim::region::{PeerRole, Region};
 use sim::{PeerId, RegionId};
 

@@ -6,33 +6,20 @@
 use sim::Release;
 use sim::release::EngineLabel;
 use sim::store::Engine;
-use tiup_topology::{Setting, Topology};
+use tiup_topology::{Setting, Topology, timing_settings};
 
 use super::{dr_auto_sync, value_of};
 use crate::survival::{Component, SurvivalRow, UnknownCause};
 
 const STRICT_LABELS: &str = "replication.strictly-match-label";
 
-/// The beginnings of the names of the settings that are harmless whatever their value.
+/// The beginnings of the names of the settings that are harmless whatever their value. So are all
+/// [`timing_settings`].
 const HARMLESS: &[&str] = &[
     // These decide which replica leads, and how soon another one takes over.
-    "election-interval",
-    "enable-prevote",
     "label-property.",
-    "lease",
-    "raftstore.allow-remove-leader",
-    "raftstore.hibernate-regions",
-    "raftstore.leader-transfer-max-log-lag",
-    "raftstore.prevote",
-    "raftstore.raft-base-tick-interval",
-    "raftstore.raft-election-timeout-ticks",
-    "raftstore.raft-heartbeat-ticks",
-    "raftstore.raft-max-election-timeout-ticks",
-    "raftstore.raft-min-election-timeout-ticks",
-    "raftstore.raft-store-max-leader-lease",
     "schedule.leader-schedule-",
     "schedule.slow-store-",
-    "tick-interval",
     // These even out the load, and PD never gives up isolation for that.
     "schedule.hot-region",
     "schedule.max-movable-hot-peer-size",
@@ -49,9 +36,6 @@ const HARMLESS: &[&str] = &[
     "schedule.split-merge-interval",
     // These decide when and how fast PD moves a replica, and not where to.
     "micro-service.enable-scheduling-fallback",
-    "raftstore.max-peer-down-duration",
-    "raftstore.pd-heartbeat-tick-interval",
-    "raftstore.pd-store-heartbeat-tick-interval",
     "replication.enable-placement-rules-cache",
     "schedule.enable-joint-consensus",
     "schedule.enable-remove-down-replica",
@@ -119,7 +103,9 @@ impl SettingEffect {
     pub(in crate::survival) fn from_setting(setting: &Setting) -> SettingEffect {
         let of_service = SERVICES.iter().find_map(|service| setting.name.strip_prefix(service));
         let name = of_service.unwrap_or(&setting.name);
-        if HARMLESS.iter().any(|beginning| name.starts_with(beginning)) {
+        if timing_settings().any(|timing| timing == name)
+            || HARMLESS.iter().any(|beginning| name.starts_with(beginning))
+        {
             return SettingEffect::Harmless;
         }
         let (Some(value), false) = (setting.value.as_deref(), setting.differs_among_nodes) else {

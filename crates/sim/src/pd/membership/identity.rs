@@ -10,11 +10,11 @@ use crate::base::limits::Limit;
 use crate::pd::Pd;
 use crate::pd::checkers::merge_checker::MergeChecker;
 use crate::pd::lost_stores::LostStores;
-use crate::pd::placement::rules::{DEFAULT_MAX_REPLICAS, RuleSet};
+use crate::pd::placement::rules::RuleSet;
 use crate::pd::records::scheduler_config::Schedulers;
 use crate::pd::replication::Replication;
 use crate::proto::command::{Halt, PdCommand};
-use crate::proto::placement::Rule;
+use crate::proto::placement::{DEFAULT_MAX_REPLICAS, Rule};
 use crate::proto::refusal::{PdError, Refusal, StartError};
 use crate::proto::setting::ScheduleConfig;
 

@@ -8,10 +8,7 @@ use crate::base::limits::MAX_CUSTOM_RULES;
 use crate::base::region::{Key, Region};
 use crate::base::sorted::{SortedMap, StableSort};
 use crate::proto::config_error::ConfigError;
-use crate::proto::placement::{Rule, RuleChange, RuleGroup, RuleRole};
-
-/// How many replicas a new PD wants. PD: `defaultMaxReplicas`.
-pub(in crate::pd) const DEFAULT_MAX_REPLICAS: u64 = 3;
+use crate::proto::placement::{DEFAULT_MAX_REPLICAS, Rule, RuleChange, RuleGroup, RuleRole};
 
 /// The rules in the order in which they are applied, and for each range of keys those that hold
 /// there.
