@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::slice;
 
+use sim::location::is_pod;
 use sim::region::Key;
 use sim::store::{SPECIAL_USE, SPECIAL_USES};
 use sim::tiup::host_and_port;
@@ -53,17 +54,54 @@ fn masked_label_value(label: &str, value: &str, values: &BTreeSet<String>) -> St
     }
 }
 
-/// The masked address of each store, in the order of their IDs. Stores on one machine keep a
+fn is_of_pod(address: &str) -> bool {
+    is_pod(host_and_port(address).0)
+}
+
+/// The part of an address that one placeholder stands for: the host, or all of a Pod's address. It
+/// is in lowercase, because DNS ignores case.
+fn replaced_part(address: &str) -> String {
+    let part = if is_of_pod(address) { address } else { host_and_port(address).0 };
+    part.to_ascii_lowercase()
+}
+
+/// A masked address. A Pod's has no port: like the real one, it then names no machine, and several
+/// Pods are not taken for as many machines.
+fn masked_address(address: &str, placeholder: &Placeholder) -> String {
+    if is_of_pod(address) {
+        return placeholder.to_string();
+    }
+    format!("{placeholder}:{}", host_and_port(address).1.parse::<u16>().unwrap_or_default())
+}
+
+/// The placeholder for the [`replaced_part`] of each store's address. Stores on one machine keep a
 /// common host, named after the first of them, since their labels may not show that.
+fn store_placeholders(stores: &BTreeMap<StoreId, Store>) -> BTreeMap<String, Placeholder> {
+    let mut placeholders = BTreeMap::new();
+    for (id, store) in stores.iter().filter(|(_, store)| has_port(&store.meta.address)) {
+        let address = &store.meta.address;
+        let placeholder = if is_of_pod(address) {
+            Placeholder::StoreAddress(*id)
+        } else {
+            Placeholder::StoreHost(*id)
+        };
+        placeholders.entry(replaced_part(address)).or_insert(placeholder);
+    }
+    placeholders
+}
+
+fn has_port(address: &str) -> bool {
+    host_and_port(address).1.parse::<u16>().is_ok()
+}
+
+/// The masked address of each store, in the order of their IDs.
 fn masked_addresses(stores: &BTreeMap<StoreId, Store>) -> Vec<String> {
-    let mut first_store_on: BTreeMap<&str, StoreId> = BTreeMap::new();
+    let placeholders = store_placeholders(stores);
     let mut masked = Vec::new();
     for (id, store) in stores {
-        if let Some((host, port)) = store.meta.address.rsplit_once(':')
-            && let Ok(port) = port.parse::<u16>()
-        {
-            let first_store = first_store_on.entry(host).or_insert(*id);
-            masked.push(format!("{}:{port}", Placeholder::StoreHost(*first_store)));
+        let address = &store.meta.address;
+        if has_port(address) {
+            masked.push(masked_address(address, &placeholders[&replaced_part(address)]));
         } else {
             // Without a valid `host:port`, there is no host to share.
             masked.push(Placeholder::StoreAddress(*id).to_string());
@@ -72,14 +110,11 @@ fn masked_addresses(stores: &BTreeMap<StoreId, Store>) -> Vec<String> {
     masked
 }
 
-/// The placeholder for each host. A store's machine is named after its first store. The others are
-/// numbered in their sorted order, as in `HOST_OF_PD_2` and `HOST_OF_NODE_1`.
+/// The placeholder for the [`replaced_part`] of each address. Hosts without a store are numbered in
+/// their sorted order, as in `HOST_OF_PD_2` and `HOST_OF_NODE_1`.
 fn masked_hosts(snapshot: &Snapshot) -> BTreeMap<String, Placeholder> {
-    let host = |address: &String| host_and_port(address).0.to_owned();
-    let mut masked = BTreeMap::new();
-    for (id, store) in &snapshot.stores {
-        masked.entry(host(&store.meta.address)).or_insert(Placeholder::StoreHost(*id));
-    }
+    let host = |address: &String| replaced_part(address);
+    let mut masked = store_placeholders(&snapshot.stores);
 
     let members = snapshot.pd_members.keys().chain(&snapshot.listed_pd_members);
     let mut pd_hosts: BTreeSet<String> =
@@ -179,10 +214,7 @@ impl Snapshot {
     /// TiUP's other nodes. Nodes on one machine keep a common host.
     fn mask_nodes(&mut self) {
         let hosts = masked_hosts(self);
-        let mask = |address: &String| {
-            let (host, port) = host_and_port(address);
-            format!("{}:{}", hosts[host], port.parse::<u16>().unwrap_or_default())
-        };
+        let mask = |address: &String| masked_address(address, &hosts[&replaced_part(address)]);
 
         let members = self.pd_members.iter().map(|(id, is_up)| (mask(id), *is_up)).collect();
         let listed = self.listed_pd_members.iter().map(mask).collect();

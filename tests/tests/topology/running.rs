@@ -42,6 +42,13 @@ fn answers(stores: [(&str, &str); 3]) -> String {
     )
 }
 
+/// The snapshot as it is read from its masked file.
+fn masked(snapshot: Snapshot) -> Snapshot {
+    let mut file = Vec::new();
+    cluster_files::write(&snapshot.masked(), &mut file).expect("it is in memory");
+    read(&[str::from_utf8(&file).expect("it is text")])
+}
+
 fn rows(snapshot: &Snapshot) -> Vec<String> {
     let report = Report::new(snapshot, &ReportOptions::default());
     table(&report.survival().expect("every Region has its majority").0)
@@ -56,6 +63,8 @@ fn hosts_and_labels_compare_without_case() {
     }
     let snapshot = read(&[&answers([("kv-1", ""), ("KV-1", ""), ("kv-2", "")])]);
     assert!(rows(&snapshot)[0].contains("only if kv-1 fails"), "{:?}", rows(&snapshot));
+    let rows = rows(&masked(snapshot));
+    assert!(rows[0].contains("only if HOST_OF_STORE_1 fails"), "{rows:?}");
 }
 
 #[test]
@@ -68,6 +77,31 @@ fn a_pod_is_no_machine() {
     assert!(first_row(["host=a", "host=a", "host=b"]).contains("only if a fails"));
     assert!(first_row(["host=a", "host=b", "host=c"]).starts_with("Any one machine | ✓"));
     assert!(first_row(["", "", ""]).starts_with("Any one machine | ? Not known"));
+}
+
+#[test]
+fn a_masked_pod_is_no_machine_either() {
+    let pod = |role, number| format!("db-{role}-{number}.db-{role}-peer.prod.svc");
+    let pods = [0, 1, 2].map(|number| pod("tikv", number));
+    let member = |number| {
+        let url = format!("http://{}:2379", pod("pd", number));
+        json!({ "name": "pd", "member_id": number + 1, "client_urls": [url], "health": true })
+    };
+    let health = format!("{:#}", json!([0, 1, 2].map(member)));
+    let masked_rows = |labels: [&str; 3]| {
+        let stores = [0, 1, 2].map(|index| (&*pods[index], labels[index]));
+        let snapshot = masked(read(&[&answers(stores), &health]));
+        assert_eq!(snapshot.pd_members.len(), 3);
+        rows(&snapshot)
+    };
+
+    let unlabeled = masked_rows(["", "", ""]);
+    assert_eq!(unlabeled[0].matches("| ? Not known").count(), 2, "{unlabeled:?}");
+    let shared = masked_rows(["host=a", "host=a", "host=b"]);
+    assert!(shared[0].starts_with("Any one machine | ? Not known"), "{shared:?}");
+    assert!(shared[1].contains("| ✕ All rows unavailable"), "{shared:?}");
+    let apart = masked_rows(["host=a", "host=b", "host=c"]);
+    assert!(apart[0].starts_with("Any one machine | ✓ All rows available | ?"), "{apart:?}");
 }
 
 #[test]

@@ -164,14 +164,18 @@ impl Nodes {
     }
 
     /// Whether a level would only repeat that of the machines. It does not if nodes with different
-    /// addresses have one `host`, as virtual machines can.
+    /// addresses have one `host`, as virtual machines can, or if only that label places a node, as
+    /// for a masked Pod.
     fn are_machines(&self, level: &LabelLevel) -> bool {
         let stores = self.tikv.values().chain(self.tiflash.values());
         let servers = self.pd_members.iter().chain(self.tso_servers.iter().flatten());
         let nodes = stores.chain(servers).chain(&self.tidb_servers);
-        level.repeats_machines(
-            nodes.filter_map(|node| Some((node.machine.as_deref()?, &node.location))),
-        )
+        let has_only_label =
+            |node: &Node| node.machine.is_none() && level.group_of(&node.location).is_some();
+        !nodes.clone().any(has_only_label)
+            && level.repeats_machines(
+                nodes.filter_map(|node| Some((node.machine.as_deref()?, &node.location))),
+            )
     }
 
     /// The levels, the narrowest first.
