@@ -25,7 +25,7 @@ pub(crate) const BROKEN_INVARIANT: &str = "broken invariant";
 
 /// Prints a cluster's heading, such as `TiKV 8.5.2`, a line for each of its facts, and its outages.
 pub(crate) fn print_facts(summary: &ClusterSummary, out: &mut impl Write) -> io::Result<()> {
-    let release = summary.release.unwrap_or("with changed behavior");
+    let release = summary.release.as_deref().unwrap_or("with changed behavior");
     writeln!(out, "\n{BOLD}TiKV {release}{BOLD:#}")?;
     let facts = facts(summary);
     let name_width = facts.iter().map(|(name, _)| name.chars().count()).max().unwrap_or(0);

@@ -60,8 +60,6 @@ impl Transcript {
         let mut known_stores = store_ids(&run.clusters()[0].cluster);
         run.set_observer(Box::new(move |issued, clusters: &[SimulatedCluster]| {
             let mut exchange = Exchange::new(issued, &clusters[0].cluster, &checks);
-            // Show TiUP commands with the name that the scenario gives its cluster.
-            exchange.command = scenario.with_cluster_name(&exchange.command);
             exchange.written = written_command(&scenario, issued.origin);
 
             // An author needs the ID of a new store for `look` lines. `add store` names the ID
@@ -124,7 +122,7 @@ impl Exchange {
         let has_console = true;
         Exchange {
             at_ms: issued.at.0,
-            command: request.to_string(),
+            command: scenario::print_for_cluster(request, cluster),
             written: None,
             hint: hint.map(|hint| hint.text(has_console, lang)),
             checks: checks.evaluate_after(issued, &answer, failed, cluster),

@@ -10,6 +10,7 @@
 //! The folders are layers, and each imports only those before it:
 //!
 //! - `naming`: the names of hosts in texts about stores;
+//! - `nodes`: the nodes that a name, a host or a group stands for;
 //! - `read`: words, flags, a shell's quoting, JSON, YAML and errors;
 //! - `request`: the parsed form of a line, as data;
 //! - `grammar`: the types of the tables that describe commands, such as [`Syntax`];
@@ -34,6 +35,7 @@
 //! for its row in `line::recognize`. List a new module's tables in `line::catalog`.
 
 mod naming;
+mod nodes;
 mod read;
 mod request;
 mod grammar;
@@ -55,15 +57,17 @@ pub use families::files::rule_json::{bundle_json, rule_json};
 pub use families::pd::abbreviations::SubcommandMatching;
 pub use families::pd::config_change::ConfigChange;
 pub use families::simulator::waits::parse_condition;
-pub use families::tiup::{cluster_name, with_cluster_name};
+pub use families::tiup::{cluster_name, is_plain_name, with_cluster_name};
 pub use grammar::arguments;
 pub use grammar::pattern::Slot;
 pub use grammar::syntax::{CommandTool, Syntax, is_real};
 pub use line::catalog::{all_syntaxes, syntaxes};
 pub use line::describe::{describe_command, reply};
+pub use line::named::print_for_cluster;
 pub use line::parse::{parse, parse_for_releases, parse_line};
 pub use line::pasted::{is_commented_command, split_pasted, without_prompt};
 pub use naming::{Naming, StoreHosts};
+pub use nodes::NodeNames;
 pub use read::error::{Expected, ParseError, Problem};
 pub use read::words;
 pub use request::filter::LineFilter;

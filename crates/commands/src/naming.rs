@@ -1,30 +1,48 @@
-//! Puts the names of hosts into texts about stores, for a scenario with the line `names hosts`.
+//! Puts the user's names of stores and of PD's members into texts, for a scenario with the line
+//! `names hosts`.
 
 use std::fmt::Display;
 use std::rc::Rc;
 
-use sim::StoreId;
+use sim::raftstore::Store;
+use sim::{Cluster, PdMemberId, PdNames, StoreId};
 use text::Lang;
 
 /// The placeholders in which each number is the ID of a store.
 const STORE_PLACEHOLDERS: [&str; 6] = ["store", "stores", "target", "voters", "learners", "links"];
 
-/// The name of each store's host. Empty unless the cluster calls its stores by their hosts.
+/// What a cluster's nodes are called.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct StoreHosts(pub Vec<(StoreId, Rc<str>)>);
+pub struct StoreHosts {
+    /// The name of each store's host. Empty unless the cluster calls its stores by their hosts.
+    pub stores: Vec<(StoreId, Rc<str>)>,
+    pub pd: PdNames,
+}
 
 impl StoreHosts {
+    pub fn from_cluster(cluster: &Cluster) -> StoreHosts {
+        let places = cluster.places();
+        let host =
+            |store: &Store| Some((store.id(), places.store_name(&store.meta().address)?.into()));
+        StoreHosts {
+            stores: cluster.stores().filter_map(host).collect(),
+            pd: places.pd_names().clone(),
+        }
+    }
+
     pub fn naming(&self, lang: Lang) -> Naming<'_> {
-        Naming { lang, hosts: &self.0 }
+        Naming { lang, hosts: &self.stores, pd: (!self.pd.is_empty()).then_some(&self.pd) }
     }
 }
 
-/// A language, with the names of a cluster's stores. It takes the place of the language in
+/// A language, with the names of a cluster's nodes. It takes the place of the language in
 /// [`text::text!`], and turns "store 3" into "store kv-b1".
 #[derive(Clone, Copy, Debug)]
 pub struct Naming<'a> {
     pub lang: Lang,
     hosts: &'a [(StoreId, Rc<str>)],
+    /// `None` if all members of PD are called `pd-N`.
+    pub(crate) pd: Option<&'a PdNames>,
 }
 
 impl Naming<'_> {
@@ -32,6 +50,20 @@ impl Naming<'_> {
     pub fn store(self, id: StoreId) -> String {
         let host = self.hosts.iter().find(|(store, _)| *store == id);
         host.map_or_else(|| id.to_string(), |(_, name)| name.to_string())
+    }
+
+    /// The names of members of PD as a list in a sentence, such as `pd-1, pd-2`.
+    pub fn pd_members(self, ids: &[PdMemberId]) -> String {
+        let name = |id: &PdMemberId| self.pd.map_or_else(|| id.name(), |names| names.name(*id));
+        self.lang.list(&ids.iter().map(name).collect::<Vec<_>>())
+    }
+
+    /// What follows the words "PD member" in a text: the names, or else only numbers such as `1,2`.
+    pub fn pd_names_or_numbers(self, ids: &[PdMemberId]) -> String {
+        if self.pd.is_some() {
+            return self.pd_members(ids);
+        }
+        ids.iter().map(PdMemberId::to_string).collect::<Vec<_>>().join(",")
     }
 
     /// Like [`Lang::format`], but names the stores in placeholders such as `$store`.
@@ -63,9 +95,9 @@ impl Naming<'_> {
     }
 }
 
-/// Calls all stores by their IDs.
+/// Calls all nodes by their IDs.
 impl From<Lang> for Naming<'_> {
     fn from(lang: Lang) -> Self {
-        Naming { lang, hosts: &[] }
+        Naming { lang, hosts: &[], pd: None }
     }
 }

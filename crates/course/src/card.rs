@@ -78,6 +78,6 @@ fn as_written(request: &Request, lesson: &Scenario) -> String {
     let mut lines = lesson.steps.iter().flat_map(|step| &step.lines);
     match lines.find(|line| line.request == *request && is_real(&line.written)) {
         Some(line) => line.written.clone(),
-        None => lesson.with_cluster_name(request),
+        None => lesson.node_names().print(request),
     }
 }

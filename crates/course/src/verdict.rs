@@ -108,7 +108,7 @@ pub(crate) fn warnings(run: &Run) -> Vec<RepairWarning> {
     let harms = run.attempt(0).map(|attempt| attempt.harms).unwrap_or_default();
     let blamed: Vec<usize> = harms.iter().chain(&tolerated).filter_map(blamed_request).collect();
     for index in run.leftover_changes(0).into_iter().filter(|index| !blamed.contains(index)) {
-        let command = run.scenario().with_cluster_name(&run.issued()[index].request);
+        let command = run.command_text(&run.issued()[index].request);
         let text = Text::from_fn(|lang| text!(lang, "class-leftover-setting", command));
         warnings.push(RepairWarning { text, request_index: Some(index) });
     }

@@ -40,7 +40,7 @@ pub fn failure_run_file(
         }
         if names.is_wanted() && !member.address.is_empty() {
             let address = Some(member.address.clone());
-            let place = PdPlace { address, labels: member.location.clone() };
+            let place = PdPlace { address, name: None, labels: member.location.clone() };
             setup.pd_places.insert(PdMemberId(number), place);
         }
     }

@@ -173,6 +173,11 @@ fn run_file(
         "store 1 tikv".to_owned(),
     ];
     let mut scenario = Scenario::parse(id, &(head.join("\n") + "\n" + steps)).ok()?;
+    scenario.versions.extend(report.snapshot.version().and_then(Release::later_patch));
+    if setup.names_hosts {
+        let name = report.snapshot.cluster_name.clone();
+        scenario.cluster_name = name.filter(|name| commands::is_plain_name(name));
+    }
     scenario.setup = setup;
 
     let clusters = names.iter().map(|name| format!("cluster {name}"));

@@ -18,6 +18,7 @@ pub fn topology_scenario(check: &TopologyCheck, to_try: Option<&Failure>) -> Str
     let sample = Sample::new(check, to_try);
     let outline = outline(check, to_try, &sample);
     let mut scenario = Scenario::parse(TOPOLOGY, &outline).expect("all names have been checked");
+    scenario.versions.extend(check.version);
     add_nodes(&mut scenario.setup, check);
     sample.place_regions(&mut scenario.setup);
     scenario.to_string()
@@ -97,11 +98,20 @@ fn add_nodes(setup: &mut Setup, check: &TopologyCheck) {
 
     setup.pd_members = (!pd_members.is_empty()).then_some(pd_members.len() as u64);
     for (number, member) in (1..).zip(pd_members) {
-        let place =
-            PdPlace { address: Some(member.address.clone()), labels: member.location.clone() };
+        let address = Some(member.address.clone());
+        let name = member_name(check, &member.address);
+        let place = PdPlace { address, name, labels: member.location.clone() };
         setup.pd_places.insert(PdMemberId(number), place);
     }
     for table in &mut setup.tables {
         table.available = table.tiflash_replicas > 0;
     }
+}
+
+/// The `name` of the member of PD at an address, if it is its own and a scenario can hold it.
+fn member_name(check: &TopologyCheck, address: &str) -> Option<String> {
+    let members = &check.topology.pd_members;
+    let name = members.iter().find(|member| member.address == address)?.name.as_ref()?;
+    let is_unique = members.iter().filter(|member| member.name.as_ref() == Some(name)).count() == 1;
+    (is_unique && commands::is_plain_name(name)).then(|| name.clone())
 }

@@ -32,8 +32,8 @@ mod link;
 
 pub use commands::{
     Bound, Candidate, ClusterMeasure, Completion, CompletionNames, Condition, DEFAULT_LIMIT_MS,
-    LineFilter, ParseError, Problem, Query, Request, Wait, complete, is_commented_command, is_real,
-    lesson_help, parse, split_pasted, with_cluster_name,
+    LineFilter, NodeNames, ParseError, Problem, Query, Request, Wait, complete,
+    is_commented_command, is_real, lesson_help, parse, print_for_cluster, split_pasted,
 };
 pub use divergence::{Divergence, DivergenceFinder};
 pub mod story {

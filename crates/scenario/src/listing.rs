@@ -94,7 +94,7 @@ impl Scenario {
         if is_real(&line.written) {
             line.written.clone()
         } else {
-            self.with_cluster_name(&line.request)
+            self.node_names().print(&line.request)
         }
     }
 

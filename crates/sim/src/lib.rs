@@ -163,7 +163,7 @@ pub use base::ids::{EventId, Millis, PdMemberId, PeerId, RegionId, StoreId, Tabl
 pub use base::release::{Release, ReleaseBehaviors};
 pub use base::version::Version;
 pub use cluster::{
-    Cluster, DeadReason, Host, MessageReplay, NodeLog, Places, Replay, Tiup, TiupJob,
+    Cluster, DeadReason, Host, MessageReplay, NodeLog, PdNames, Places, Replay, Tiup, TiupJob,
 };
 pub use proto::command::{
     AddOperator, Command, Halt, PdCommand, RecoveryOptions, Scheduler, SplitPoints, TableCommand,

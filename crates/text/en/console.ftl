@@ -34,6 +34,7 @@ instead-empty-dir = PD refuses a second store at the same address. If this node 
 help-here = Real commands that are used here
 help-real = Real commands, which work on a real cluster too
 help-simulator = Only in the simulator
+help-groups = `stop` and `start` also take a host or a group: `stop kv-b3`, `stop zone b`.
 help-more = For details, add words: `help store`, `help scale-in`, `help simulator`, `help all`.
 help-pipes = Output can be piped into jq, grep, head, tail, sort, uniq and wc -l. `clear` empties the console.
 help-messages = MSG is one of these: { $kinds }.

@@ -34,6 +34,7 @@ instead-empty-dir = PD 不允许同一地址上有第二个 store。如果这个
 help-here = 此处用到的真实命令
 help-real = 真实命令（在真实集群上同样可用）
 help-simulator = 仅限模拟器
+help-groups = `stop` 和 `start` 也接受主机或分组：`stop kv-b3`、`stop zone b`。
 help-more = 查看详情请加上关键词：`help store`、`help scale-in`、`help simulator`、`help all`。
 help-pipes = 输出可通过管道交给 jq、grep、head、tail、sort、uniq 和 wc -l。`clear` 可清空控制台。
 help-messages = MSG 可以是：{ $kinds }。

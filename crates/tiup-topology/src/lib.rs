@@ -83,6 +83,8 @@ pub struct Topology {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Server {
     pub address: String,
+    /// Its `name`, if the file gives one.
+    pub name: Option<String>,
     /// The `labels` in its configuration.
     pub labels: Labels,
 }

@@ -127,7 +127,8 @@ impl Group<'_> {
                 Some(name) => config.labels(name)?,
                 None => Labels::new(),
             };
-            servers.push(Server { address: instance.address.clone(), labels });
+            let name = instance.node.get("name").and_then(Node::text).map(str::to_owned);
+            servers.push(Server { address: instance.address.clone(), name, labels });
         }
         Ok(servers)
     }
@@ -170,7 +171,7 @@ impl<'a> Groups<'a> {
         // PD compares labels without regard to case, so the zones `a` and `A` get one spelling.
         let mut spellings = Spellings::default();
         let mut stores = Vec::new();
-        for (id, (engine, Server { address, labels })) in (1..).zip(tikv.chain(tiflash)) {
+        for (id, (engine, Server { address, labels, .. })) in (1..).zip(tikv.chain(tiflash)) {
             let labels = spellings.labels(&labels);
             stores.push(StoreMeta { id: StoreId(id), engine, address, labels });
         }

@@ -71,15 +71,16 @@ const PAGE_LAYERS: [(&str, &[&str]); 5] = [
 ];
 
 /// The same for the console's grammar.
-const COMMAND_LAYERS: [(&str, &[&str]); 8] = [
+const COMMAND_LAYERS: [(&str, &[&str]); 9] = [
     ("look", &[]),
     ("naming", &[]),
-    ("read", &[]),
+    ("nodes", &[]),
+    ("read", &["nodes"]),
     ("request", &["read"]),
     ("grammar", &["naming", "read", "request"]),
     ("families", &["read", "request", "grammar"]),
-    ("line", &["naming", "read", "request", "grammar", "families"]),
-    ("console", &["read", "request", "grammar", "families", "line"]),
+    ("line", &["naming", "nodes", "read", "request", "grammar", "families"]),
+    ("console", &["naming", "read", "request", "grammar", "families", "line"]),
 ];
 
 /// The modules of the diagnosis in their order. Each may import only earlier ones, and the last two

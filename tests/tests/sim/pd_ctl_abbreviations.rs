@@ -71,7 +71,8 @@ fn every_release_that_gets_the_line_has_to_accept_it() {
     let run = Run::from_releases(scenario, &[Release::V8_2_0, Release::V8_3_0], None)
         .expect("its cluster is valid");
     let targets = [ClusterTarget::One(0), ClusterTarget::One(1), ClusterTarget::All];
-    let accepted = targets.map(|target| run.parse_typed("store del 1", target).is_ok());
+    let accepted = targets
+        .map(|target| run.parse_typed("store del 1", target, &run.node_names(target)).is_ok());
     assert_eq!(accepted, [true, false, false]);
 }
 

@@ -58,7 +58,7 @@ pub(crate) fn overlays(model: &Model, send: &Callback<Msg>) -> Html {
             }
             if let Some(menu) = &model.choices.overlays.menu {
                 <MenuBox {lang} menu={menu.clone()} target={target.clone()}
-                    tiup_name={model.runs.on_screen().run().scenario().cluster_name.clone()}
+                    names={model.runs.run().node_names(model.state().target_clusters())}
                     layers={model.shown.focus().scene.layers}
                     wants_both={model.choices.viewing.wants_both}
                     is_lab={model.choices.mode == LayoutMode::Lab} send={send.clone()} />

@@ -138,7 +138,9 @@ impl Console {
     /// Greets the user, and then executes the lines typed at the prompt until the user leaves.
     fn run_interactively(&mut self) -> Result<ExitReason> {
         let mut out = terminal::stdout();
-        let release = self.run.clusters()[0].release.map_or("", Release::name);
+        let release = self.run.clusters()[0].release;
+        let release =
+            release.map(|release| self.run.scenario().release_name(release)).unwrap_or_default();
         let title = self.run.scenario().title.get(Lang::En);
         writeln!(out, "{BOLD}{title}{BOLD:#}  TiKV {release}")?;
         let hint =
@@ -240,8 +242,8 @@ impl Console {
                 self.save(&mut out, file, true)?;
             }
             ["save", file] => self.save(&mut out, file, false)?,
-            _ => match self.run.parse_typed(line, ClusterTarget::All) {
-                Ok(request) => self.issue_request(&mut out, request)?,
+            _ => match self.parse_typed(line) {
+                Ok(requests) => self.issue_requests(&mut out, requests)?,
                 Err(error) => {
                     // Point a caret at the error's column in the line above, and add a hint.
                     let padding =
@@ -258,6 +260,15 @@ impl Console {
         }
         out.flush()?;
         Ok(AfterLine::Continue)
+    }
+
+    /// Parses a line for the cluster. The user's own cluster takes its name from a TiUP command.
+    fn parse_typed(&mut self, line: &str) -> Result<Vec<Request>, scenario::ParseError> {
+        if let Some(named) = self.run.scenario_named_by(line) {
+            self.run.reword(named);
+        }
+        let target = ClusterTarget::All;
+        self.run.parse_typed(line, target, &self.run.node_names(target))
     }
 
     /// Saves the run in `file`, and says how that went.
@@ -284,16 +295,18 @@ impl Console {
         writeln!(out, "{}", precheck.text(Lang::En))
     }
 
-    /// Sends a request to the simulation, and prints its answer. The answer to `help` is framed by
-    /// the scenario's own commands and those of this console.
-    fn issue_request(&mut self, out: &mut impl Write, request: Request) -> Result<()> {
-        let is_help = request == Request::Query(scenario::Query::Help);
-        let is_wait = matches!(request, Request::Wait(_));
+    /// Sends a line's requests to the simulation, and prints the answers. That to `help` is framed
+    /// by the scenario's own commands and those of this console.
+    fn issue_requests(&mut self, out: &mut impl Write, requests: Vec<Request>) -> Result<()> {
+        let is_help = requests == [Request::Query(scenario::Query::Help)];
+        let is_wait = matches!(requests[..], [Request::Wait(_)]);
         if is_help {
             write!(out, "{}", lesson_help(&self.run.scenario().real_commands(), Lang::En))?;
         }
 
-        self.run.issue(request, ClusterTarget::All);
+        for request in requests {
+            self.run.issue(request, ClusterTarget::All);
+        }
         self.advance_until_idle();
         // Time passes while a command is typed on a real cluster. A wait has its own duration.
         if !is_wait {

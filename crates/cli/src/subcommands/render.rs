@@ -319,8 +319,9 @@ fn render_moment(saved: SavedRun, options: &Options) -> Result<ExitReason> {
     let events = simulated.cluster.events();
     let names = TableNames::from_cluster(&simulated.cluster);
     let until = run.now();
-    let release =
-        simulated.release.map_or_else(String::new, |release| format!(" · TiKV {release}"));
+    let release = simulated.release.map_or_else(String::new, |release| {
+        format!(" · TiKV {}", run.scenario().release_name(release))
+    });
     let title = format!("{}{release}", run.scenario().title.get(lang));
     let view = views.last().context("a run has a beginning")?;
 

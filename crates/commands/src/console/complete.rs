@@ -14,6 +14,7 @@ use sim::{RegionId, StoreId};
 use crate::grammar::pattern::{Alternative, ArgWord, DEFAULT_PD_URL, Slot, SlotWord, is_keyword};
 use crate::grammar::syntax::{CommandTool, Syntax};
 use crate::line::catalog::{all_syntaxes, is_visible_for, patterns};
+use crate::naming::StoreHosts;
 
 /// The IDs and names that exist in the cluster now, which completion offers as arguments.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -23,6 +24,8 @@ pub struct CompletionNames {
     /// The tables, `db.name`.
     pub tables: Vec<String>,
     pub zones: Vec<String>,
+    /// The names that the simulator's own commands take in place of IDs.
+    pub hosts: StoreHosts,
 }
 
 /// The result of completing the last word of a line.
@@ -71,7 +74,7 @@ pub fn complete(line: &str, names: &CompletionNames) -> Completion {
         let next_words = pattern.next_words(&typed);
         let mut texts = Vec::new();
         for expected in &next_words {
-            add_candidates(expected, partial, names, &mut texts);
+            add_candidates(expected, syntax.tool(), partial, names, &mut texts);
         }
         let fits = |word: &&ArgWord| partial.is_empty() || word.accepts(partial, syntax.tool());
         if !texts.is_empty() || next_words.iter().any(fits) {
@@ -116,6 +119,7 @@ fn strip_pd_ctl(typed: &mut Vec<&str>) -> bool {
 /// `expected`. The case of keywords is ignored.
 fn add_candidates(
     expected: &ArgWord,
+    tool: CommandTool,
     partial: &str,
     names: &CompletionNames,
     texts: &mut Vec<String>,
@@ -126,7 +130,7 @@ fn add_candidates(
             Alternative::Url(path) => format!("{DEFAULT_PD_URL}{path}"),
             Alternative::Anything => continue,
             Alternative::Slot(slot_word) => {
-                add_slot_candidates(slot_word, partial, names, texts);
+                add_slot_candidates(slot_word, tool, partial, names, texts);
                 continue;
             }
         };
@@ -139,6 +143,7 @@ fn add_candidates(
 /// Adds to `texts` the words that begin with `partial` and have a value in the slot of `expected`.
 fn add_slot_candidates(
     expected: &SlotWord,
+    tool: CommandTool,
     partial: &str,
     names: &CompletionNames,
     texts: &mut Vec<String>,
@@ -151,7 +156,7 @@ fn add_slot_candidates(
     let prefix = expected.prefix.completion();
     let typed_value = last_item.strip_prefix(&prefix).unwrap_or(last_item);
 
-    for value in slot_values(expected.slot, names, typed_value) {
+    for value in slot_values(expected.slot, tool, names, typed_value) {
         let text = format!("{earlier_items}{prefix}{value}{}", expected.suffix);
         let is_listed = earlier_items.split(',').any(|item| item == value);
         if text.starts_with(partial) && !is_listed {
@@ -162,9 +167,14 @@ fn add_slot_candidates(
 
 /// The values to offer for a slot: those that exist in the cluster, or typical ones. Regions are
 /// many, so only those whose ID begins with `typed` are returned.
-fn slot_values(slot: Slot, names: &CompletionNames, typed: &str) -> Vec<String> {
+fn slot_values(slot: Slot, tool: CommandTool, names: &CompletionNames, typed: &str) -> Vec<String> {
     let owned = |texts: &[&str]| texts.iter().map(|text| (*text).to_owned()).collect();
+    let takes_names = tool == CommandTool::Simulator;
     match slot {
+        Slot::Store if takes_names && !names.hosts.stores.is_empty() => {
+            names.hosts.stores.iter().map(|(_, name)| name.to_string()).collect()
+        }
+        Slot::Member if takes_names && !names.hosts.pd.is_empty() => names.hosts.pd.names(),
         Slot::Store | Slot::FromStore | Slot::ToStore => {
             names.stores.iter().map(ToString::to_string).collect()
         }

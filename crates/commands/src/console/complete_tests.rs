@@ -8,6 +8,7 @@ fn names() -> CompletionNames {
         regions: [52_894, 52_973, 61].map(RegionId).to_vec(),
         tables: vec!["tpcc.stock".to_owned(), "tpcc.item".to_owned()],
         zones: vec!["dc1".to_owned()],
+        hosts: crate::StoreHosts::default(),
     }
 }
 

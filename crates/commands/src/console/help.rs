@@ -26,7 +26,7 @@ pub fn help(lang: Lang) -> String {
     }
     lines.push(lang.text("help-simulator").to_owned());
     lines.push(format!("  {}", first_words(CommandTool::Simulator)));
-    lines.extend(["help-more", "help-pipes"].map(|key| lang.text(key).to_owned()));
+    lines.extend(["help-groups", "help-more", "help-pipes"].map(|key| lang.text(key).to_owned()));
     lines.join("\n")
 }
 

@@ -67,7 +67,10 @@ impl MenuAction {
     /// overwrite. `None` if the action has no argument to edit.
     pub fn edited_part(&self, line: &str) -> Option<Range<usize>> {
         let words: Vec<&str> = line.split(' ').collect();
-        let index = self.edited_word(&words)?;
+        // The user's names change no word's position, except that `display` gains the cluster's.
+        let with_ids = self.request.to_string();
+        let with_ids: Vec<&str> = with_ids.split(' ').collect();
+        let index = self.edited_word(&with_ids)? + words.len().saturating_sub(with_ids.len());
         let word = words.get(index)?;
         let word_start: usize = words[..index].iter().map(|earlier| earlier.len() + 1).sum();
 

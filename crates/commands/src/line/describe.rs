@@ -4,8 +4,9 @@
 use sim::command::MachineCommand;
 use sim::fault::{Links, MessageFault, MessageFaults};
 use sim::{Command, PdCommand, StoreId};
-use text::{Lang, text};
+use text::text;
 
+use crate::line::named::with_member_names;
 use crate::line::print::{command_line, machine_line};
 use crate::naming::Naming;
 use crate::read::words::{List, Size, Span};
@@ -49,21 +50,21 @@ pub fn describe_command(command: &Command, naming: Naming<'_>) -> String {
             lang.text("queries-stopped").to_owned()
         }
         Command::SetQueries { .. } => lang.text("queries-started").to_owned(),
-        Command::Pd(pd_command) => {
-            describe_pd_command(pd_command, lang).unwrap_or_else(|| quote_command(command, lang))
-        }
+        Command::Pd(pd_command) => describe_pd_command(pd_command, naming)
+            .unwrap_or_else(|| quote_command(command, naming)),
         Command::SetBehaviors(_) => lang.text("behavior-changed").to_owned(),
         Command::SetTiflashReplica { .. }
         | Command::ChangeTiflashReplicas(_)
         | Command::Table(_)
         | Command::Tiup(_)
-        | Command::File(_) => quote_command(command, lang),
-        Command::TikvTest(_) | Command::Invalid(_) => quote_command(command, lang),
+        | Command::File(_) => quote_command(command, naming),
+        Command::TikvTest(_) | Command::Invalid(_) => quote_command(command, naming),
     }
 }
 
-fn quote_command(command: &Command, lang: Lang) -> String {
-    text!(lang, "command-ran", command = command_line(command))
+fn quote_command(command: &Command, naming: Naming<'_>) -> String {
+    let line = naming.pd.map_or_else(|| command_line(command), |pd| with_member_names(command, pd));
+    text!(naming, "command-ran", command = line)
 }
 
 /// The effect of a command on a machine, in a sentence.
@@ -140,18 +141,27 @@ const SENTENCES: &[(PdCommand, &str)] = &[
 ];
 
 /// A sentence about a fault or restart of PD's processes. `None` for all other commands.
-fn describe_pd_command(command: &PdCommand, lang: Lang) -> Option<String> {
+fn describe_pd_command(command: &PdCommand, naming: Naming<'_>) -> Option<String> {
+    let lang = naming.lang;
     if let PdCommand::StopMembers(members) = command {
-        return Some(text!(lang, "pd-members-stopped", members = List(members)));
+        return Some(text!(
+            lang,
+            "pd-members-stopped",
+            members = naming.pd_names_or_numbers(members)
+        ));
     }
     if let PdCommand::StartMembers(members) = command {
-        return Some(text!(lang, "pd-members-started", members = List(members)));
+        return Some(text!(
+            lang,
+            "pd-members-started",
+            members = naming.pd_names_or_numbers(members)
+        ));
     }
     if let PdCommand::LoseMemberMachines(members) = command {
         return Some(text!(
             lang,
             "pd-machines-lost",
-            members = List(members),
+            members = naming.pd_names_or_numbers(members),
             count = members.len()
         ));
     }

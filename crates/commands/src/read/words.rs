@@ -12,6 +12,7 @@ use sim::limits::{MAX_COUNT, MAX_ID, MAX_SPAN_MS};
 use sim::region::Key;
 use sim::setting::RATIO_ONE;
 
+use crate::nodes::NodeNames;
 use crate::read::error::{Expected, ParseError, Problem};
 use crate::read::shell;
 
@@ -98,6 +99,8 @@ pub struct Words<'a> {
     end_line: usize,
     /// The column after the last character of the last line.
     end_column: usize,
+    /// The names that may stand for the IDs of stores and of PD's members.
+    names: Option<&'a NodeNames>,
 }
 
 impl<'a> Words<'a> {
@@ -121,9 +124,14 @@ impl<'a> Words<'a> {
 
     /// Splits `text` at whitespace. `line` is its line number.
     pub fn new(line: usize, text: &'a str) -> Words<'a> {
-        let mut words = Words { words: Vec::new(), next: 0, text, end_line: line, end_column: 1 };
+        let mut words =
+            Words { words: Vec::new(), next: 0, text, end_line: line, end_column: 1, names: None };
         words.extend(line, text);
         words
+    }
+
+    pub(crate) fn with_names(self, names: &'a NodeNames) -> Words<'a> {
+        Words { names: Some(names), ..self }
     }
 
     /// Takes the quotation marks around words away, as a shell does.
@@ -305,7 +313,7 @@ impl<'a> Words<'a> {
     pub fn store(&mut self) -> Result<StoreId, ParseError> {
         let expected_key = "expect-store";
         let word = self.next_word(expected_key)?;
-        id(word, word.text, expected_key).map(StoreId)
+        store_id(self.names, word, word.text, expected_key)
     }
 
     /// `52973`.
@@ -329,29 +337,30 @@ impl<'a> Words<'a> {
 
     /// Parses a list such as `1,2,9,502`: at least one store, and none twice.
     pub fn stores(&mut self) -> Result<Vec<StoreId>, ParseError> {
-        let expected_key = "expect-stores";
+        let (names, expected_key) = (self.names, "expect-stores");
         self.comma_list(expected_key, |word, part| {
-            let store = StoreId(id(word, part, expected_key)?);
+            let store = store_id(names, word, part, expected_key)?;
             Ok((store, format!("store {store}")))
         })
     }
 
     /// Parses a list of PD's members such as `1,3`, with none twice.
     pub fn pd_members(&mut self) -> Result<Vec<PdMemberId>, ParseError> {
-        let expected_key = "expect-pd-members";
+        let (names, expected_key) = (self.names, "expect-pd-members");
         self.comma_list(expected_key, |word, part| {
             let known = PdMemberId::possible().find(|member| member.to_string() == part);
+            let known = known.or_else(|| names?.member(part));
             Ok((known.ok_or_else(|| word.expected(expected_key))?, format!("pd {part}")))
         })
     }
 
     /// Parses a list of stores that may include PD, such as `1,2,pd`.
     pub fn nodes(&mut self) -> Result<Vec<Node>, ParseError> {
-        let expected_key = "expect-nodes";
+        let (names, expected_key) = (self.names, "expect-nodes");
         self.comma_list(expected_key, |word, part| match part {
             "pd" => Ok((Node::Pd, "pd".to_owned())),
             _ => {
-                let store = StoreId(id(word, part, expected_key)?);
+                let store = store_id(names, word, part, expected_key)?;
                 Ok((Node::Store(store), format!("store {store}")))
             }
         })
@@ -480,6 +489,18 @@ pub(crate) fn digits(
         return Err(word.expected(expected_key));
     }
     Ok(text.parse().ok())
+}
+
+/// Parses `text`, a part of `word`, as a store's ID, or as its name among `names`.
+fn store_id(
+    names: Option<&NodeNames>,
+    word: Word<'_>,
+    text: &str,
+    expected_key: &'static str,
+) -> Result<StoreId, ParseError> {
+    id(word, text, expected_key)
+        .map(StoreId)
+        .or_else(|error| names.and_then(|names| names.store(text)).ok_or(error))
 }
 
 /// Parses the ID of a store, Region, peer or table. 0 is refused, because PD counts from 1 and Raft

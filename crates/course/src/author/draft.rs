@@ -267,8 +267,12 @@ impl StoryDraft {
         Some(Releases::two(first, named.next().unwrap_or(Some(first))?))
     }
 
+    /// Sets the releases. One that stays keeps the patch release that the author has written.
     pub fn set_releases(&mut self, releases: Releases) {
-        self.set_setting("releases", Some(&releases.names().join(" ")));
+        let line = self.head.find("releases").map_or("", |index| self.head.lines[index].as_str());
+        let versions: Vec<_> = line.split_whitespace().filter_map(Release::later_patch).collect();
+        let names: Vec<_> = releases.iter().map(|release| release.name_among(&versions)).collect();
+        self.set_setting("releases", Some(&names.join(" ")));
     }
 
     /// Replaces, adds or removes the head's line that begins with `word`.

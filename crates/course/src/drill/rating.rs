@@ -178,7 +178,7 @@ impl StudentCommand {
                 undone_goals: run.goals_broken_by(0, request_index),
                 precedent: precedent.cloned(),
                 at: issued.at,
-                printed: scenario.with_cluster_name(&issued.request),
+                printed: run.command_text(&issued.request),
                 // A spare recovery may have blocked the needed one until it timed out. Its trial
                 // cannot show that delay, because the later commands keep their times.
                 may_be_precaution: follows_solution

@@ -9,7 +9,7 @@ use tiup_topology::{MAX_REPLICAS, Topology};
 use yew::{Html, html};
 
 use super::FilledForm;
-use super::values::{Answer, DESCRIBED_LABELS, settings_json};
+use super::values::{Answer, DESCRIBED_LABELS, FormValues, settings_json};
 
 /// Stands for an empty value.
 const NO_VALUE: &str = "–";
@@ -51,7 +51,7 @@ pub(super) fn settings(
             </header>
             <div class="settings">
                 { for fields }
-                { release_choice(values.release(), lang) }
+                { release_choice(values, lang) }
             </div>
             <div data-part="changes">{ for answer.map(|answer| changes(answer, lang)) }</div>
         </section>
@@ -119,17 +119,19 @@ fn known_labels(topology: &Topology) -> Vec<String> {
     labels
 }
 
-fn release_choice(chosen: Release, lang: Lang) -> Html {
-    let is_offered = |release: &Release| *release == chosen || *release != Release::Proposed;
+/// Offers every patch release, so that the playground shows the one that the user runs.
+fn release_choice(values: &FormValues, lang: Lang) -> Html {
+    let release = values.release();
+    let chosen = release.name_among(Release::later_patch(&values.release).as_slice());
+    let is_offered = |other: &Release| *other == release || *other != Release::Proposed;
+    let names = Release::ALL.into_iter().filter(is_offered).flat_map(Release::patches).rev();
     html! {
         <div>
             <label>
                 <span>{ lang.text("form-release") }</span>
                 <select name="release">
-                    { for Release::ALL.into_iter().rev().filter(is_offered).map(|release| html! {
-                        <option value={release.name()} selected={release == chosen}>
-                            { release.range() }
-                        </option>
+                    { for names.map(|name| html! {
+                        <option value={name.clone()} selected={name == chosen}>{ &name }</option>
                     }) }
                 </select>
             </label>

@@ -38,7 +38,7 @@ pub(crate) struct FormValues {
     #[serde(rename = "isolation-level")]
     pub(super) isolation: String,
     pub(super) tables: Vec<TableRow>,
-    release: String,
+    pub(super) release: String,
     /// For a file, one for each member of PD.
     pub(super) members: Vec<MemberRow>,
 }
@@ -95,6 +95,7 @@ impl FormValues {
         let [replicas, labels, isolation] =
             field_values(&ReplicationSettings::from_topology(topology));
         let table = PlannedTable::example(topology);
+        let version = topology.version.as_deref().and_then(Release::later_patch);
         FormValues {
             replicas,
             labels,
@@ -103,7 +104,7 @@ impl FormValues {
                 name: table.name,
                 tiflash: table.tiflash_replicas.to_string(),
             }],
-            release: TopologyCheck::release_of(topology).name().to_owned(),
+            release: TopologyCheck::release_of(topology).name_among(version.as_slice()),
             ..FormValues::default()
         }
     }
@@ -166,7 +167,9 @@ impl FormValues {
 
         let judge = |topology| TopologyCheck::new(topology, tables.clone(), self.release());
         let original = (changed != topology).then(|| judge(topology));
-        Ok(Answer { check: judge(changed), original })
+        let mut check = judge(changed);
+        check.version = Release::later_patch(&self.release);
+        Ok(Answer { check, original })
     }
 
     fn planned_tables(&self, topology: &Topology, lang: Lang) -> Result<Vec<PlannedTable>, String> {
@@ -220,7 +223,11 @@ fn add_zone(topology: &mut Topology, name: &str, row: &ZoneRow, lang: Lang) -> R
     }
     for number in 1..=count(&row.pd, MAX_PD_MEMBERS as usize, lang)? {
         let address = format!("{}:2379", host("pd", number));
-        topology.pd_members.push(Server { address, labels: [zone_label.clone()].into() });
+        topology.pd_members.push(Server {
+            address,
+            name: None,
+            labels: [zone_label.clone()].into(),
+        });
     }
     Ok(())
 }

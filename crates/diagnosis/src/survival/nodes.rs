@@ -292,7 +292,7 @@ fn with_planned_labels(address: &str, planned: &[Server]) -> Server {
     let in_topology =
         planned.iter().find(|other| other.host().eq_ignore_ascii_case(host_of(address)));
     let labels = in_topology.map(|server| server.labels.clone()).unwrap_or_default();
-    Server { address: address.to_owned(), labels }
+    Server { address: address.to_owned(), name: None, labels }
 }
 
 /// The nodes of a role in `tiup cluster display`. `planned` are those of a topology.
@@ -339,7 +339,7 @@ fn pd_members(snapshot: &Snapshot) -> Vec<ServerState> {
         members.push((with_planned_labels(&address, planned), is_up));
     }
     // A member that has never started has no address, and counts for the majority all the same.
-    let unstarted = Server { address: String::new(), labels: Labels::new() };
+    let unstarted = Server { address: String::new(), name: None, labels: Labels::new() };
     members.extend(snapshot.unstarted_pd_members.iter().map(|_| (unstarted.clone(), false)));
     members
 }

@@ -1,10 +1,10 @@
 //! What a topology would survive, with the tables and the release that the user has chosen.
 
 use cluster_snapshot::Snapshot;
-use sim::Release;
 use sim::location::has_gaps_in_labels;
 use sim::region::PeerRole;
 use sim::store::Engine;
+use sim::{Release, Version};
 use tiup_topology::{Setting, Topology};
 
 use super::examples::example_snapshot;
@@ -34,6 +34,8 @@ pub struct TopologyCheck {
     /// Never empty.
     pub tables: Vec<PlannedTable>,
     pub release: Release,
+    /// The patch release that the user runs, if `release` only stands for it.
+    pub version: Option<Version>,
     pub survival: Survival,
     /// The topology's stores, with the example Regions.
     examples: Snapshot,
@@ -57,7 +59,8 @@ impl TopologyCheck {
     pub fn from_file(topology: Topology) -> TopologyCheck {
         let tables = vec![PlannedTable::example(&topology)];
         let release = TopologyCheck::release_of(&topology);
-        TopologyCheck::new(topology, tables, release)
+        let version = topology.version.as_deref().and_then(Release::later_patch);
+        TopologyCheck { version, ..TopologyCheck::new(topology, tables, release) }
     }
 
     /// The simulated release that is closest to the topology's, or else the latest.
@@ -71,7 +74,7 @@ impl TopologyCheck {
         let Judgement { rows, examples } = Judgement::new(&topology, &nodes, &tables, release);
         let location_labels = Some(topology.location_labels.clone());
         let survival = Survival { rows, nodes, is_of_examples: true, location_labels };
-        TopologyCheck { topology, tables, release, survival, examples }
+        TopologyCheck { topology, tables, release, version: None, survival, examples }
     }
 
     /// The cost of failures, counted in example Regions.

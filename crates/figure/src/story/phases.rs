@@ -248,6 +248,6 @@ fn with_refusal(clause: String, requests: &[&IssuedRequest], run: &Run, lang: La
     }
 
     let releases = refusing.iter().filter_map(|cluster| run.clusters()[*cluster].release);
-    let names: Vec<String> = releases.map(|release| release.name().to_owned()).collect();
+    let names: Vec<String> = releases.map(|release| run.scenario().release_name(release)).collect();
     text!(lang, "running-refused-in", clause, releases = lang.list(&names))
 }

@@ -221,20 +221,21 @@ pub fn step_sentence<'a>(specs: impl Iterator<Item = &'a SceneSpec>, lang: Lang)
 /// The name of a release on the screen: `TiKV 8.5.2`, or a description if it has no version number.
 /// A release named `before-X` is described by the release X that follows it.
 pub fn release_label(release: Release, lang: Lang) -> String {
-    program_label("TiKV", release, lang)
+    program_label("TiKV", release, release.name(), lang)
 }
 
-/// Like [`release_label`], but names the program that has the scenario's bug: `PD 6.5.0`.
+/// Like [`release_label`], but names the program that has the scenario's bug, as in `PD 6.5.0`,
+/// and the patch release that its author has written.
 pub fn release_label_in(scenario: &Scenario, release: Release, lang: Lang) -> String {
-    program_label(scenario.faulty_program(), release, lang)
+    program_label(scenario.faulty_program(), release, &scenario.release_name(release), lang)
 }
 
-fn program_label(program: &str, release: Release, lang: Lang) -> String {
-    match (release, release.name().strip_prefix("before-")) {
+fn program_label(program: &str, release: Release, name: &str, lang: Lang) -> String {
+    match (release, name.strip_prefix("before-")) {
         (Release::Proposed, _) => lang.text("figure-proposed").to_owned(),
         (Release::Master, _) => lang.text("figure-master").to_owned(),
         (_, Some(next)) => text!(lang, "figure-before", program, next),
-        (_, None) => format!("{program} {}", release.name()),
+        (_, None) => format!("{program} {name}"),
     }
 }
 

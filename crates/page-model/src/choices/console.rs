@@ -8,7 +8,7 @@ mod transcript;
 
 use std::rc::Rc;
 
-use scenario::{ClusterTarget, ConsoleOutcome, LineFilter, Request, Run, RunInput};
+use scenario::{ClusterTarget, ConsoleOutcome, LineFilter, NodeNames, Request, Run, RunInput};
 use sim::StoreId;
 use sim::raftstore::Store;
 use text::text;
@@ -150,6 +150,7 @@ impl Console {
         text: &str,
         run: &Run,
         target: ClusterTarget,
+        names: &NodeNames,
         lang: Lang,
     ) -> Vec<RunInput> {
         let mut inputs = Vec::new();
@@ -166,8 +167,12 @@ impl Console {
                 self.clear();
                 continue;
             }
-            match run.parse_typed(&line, target) {
-                Ok(request) => inputs.push(RunInput::Issue { request, target }),
+            match run.parse_typed(&line, target, names) {
+                Ok(requests) => {
+                    inputs.extend(
+                        requests.into_iter().map(|request| RunInput::Issue { request, target }),
+                    );
+                }
                 Err(error) => self.show_answer([ConsoleEntry {
                     error_column: Some(error.column),
                     hint: full_width_hint(&line).or(error.problem.hint_key().map(command_hint)),
@@ -190,12 +195,8 @@ impl Console {
     }
 
     /// Shows that a request was taken, although it has no answer yet.
-    pub(crate) fn echo(&mut self, request: &Request) {
-        self.push_entry(ConsoleEntry::from_page(
-            &request.to_string(),
-            EntryKind::Done,
-            String::new(),
-        ));
+    pub(crate) fn echo(&mut self, line: &str) {
+        self.push_entry(ConsoleEntry::from_page(line, EntryKind::Done, String::new()));
     }
 
     /// Shows entries as one new answer.
@@ -364,7 +365,7 @@ impl Console {
             return;
         };
 
-        let line = wait.to_string();
+        let line = run.command_text(&wait);
         let mut entries = Vec::new();
         for (cluster, outcome) in issued.outcomes.iter().enumerate() {
             let answer = match outcome {
@@ -416,7 +417,9 @@ impl Console {
         if run.is_idle() {
             return;
         }
-        let Some(wait) = self.pending_wait.as_ref().map(ToString::to_string) else { return };
+        let Some(wait) = self.pending_wait.as_ref().map(|wait| run.command_text(wait)) else {
+            return;
+        };
         let text = text!(lang, "console-wait-unfinished", time = format_minutes(run.now().0));
         self.push_entry(ConsoleEntry::from_page(&wait, EntryKind::Done, text));
     }

@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use scenario::ClusterTarget;
+use scenario::{ClusterTarget, NodeNames};
 use sim::{RegionId, TableId};
 use view::control::actions::{MenuAction, merged_actions};
 use view::guide::AllowedActions;
@@ -58,6 +58,8 @@ pub struct OverlayContext {
     pub frame: Rc<Frame>,
     /// The clusters that commands go to.
     pub target: ClusterTarget,
+    /// The names with which commands are shown and typed.
+    pub names: NodeNames,
     pub selected: Option<EntityRef>,
     /// The Region that the picture shows enlarged.
     pub(crate) open_region: Option<RegionId>,
@@ -75,10 +77,7 @@ impl OverlayContext {
 
     /// The index of the first cluster that commands go to.
     pub fn cluster(&self) -> usize {
-        match self.target {
-            ClusterTarget::All => 0,
-            ClusterTarget::One(cluster) => cluster,
-        }
+        self.target.first_index()
     }
 
     /// The views of the clusters that commands go to.
@@ -111,7 +110,7 @@ impl Overlays {
         action: MenuAction,
         context: &OverlayContext,
     ) -> Option<InputSubmission> {
-        let line = action.request.to_string();
+        let line = context.names.print(&action.request);
         let Some(part) = action.edited_part(&line) else {
             return Some(InputSubmission::Request(action.request));
         };

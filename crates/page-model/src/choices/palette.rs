@@ -5,8 +5,8 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use scenario::{Completion, CompletionNames, Text, complete};
-use sim::RegionId;
 use sim::sorted::StableSort;
+use sim::{RegionId, Release};
 use view::control::actions::{Care, MenuAction, MenuGroup, entity_name};
 use view::{EntityRef, Lang};
 
@@ -213,7 +213,7 @@ impl Overlays {
     ) -> PaletteRequest {
         let Some(palette) = &mut self.palette else { return PaletteRequest::Ignore };
         let entry = index.or(palette.highlighted).and_then(|index| palette.entries.get(index));
-        let Some(entry) = entry.cloned() else { return self.submit_form(context.page.lang) };
+        let Some(entry) = entry.cloned() else { return self.submit_form(&context.page) };
         if entry.disabled_reason.is_some() {
             return PaletteRequest::Ignore;
         }
@@ -236,13 +236,13 @@ impl Overlays {
     }
 
     /// Closes the form and returns its line. If the line does not parse, shows the error instead.
-    fn submit_form(&mut self, lang: Lang) -> PaletteRequest {
+    fn submit_form(&mut self, page: &OverlayContext) -> PaletteRequest {
         let Some(Palette { typed, form: Some(form), .. }) = &mut self.palette else {
             return PaletteRequest::Ignore;
         };
         let line = typed.trim().to_owned();
-        if let Err(error) = scenario::parse(&line) {
-            form.error = Some((error.column, error.problem.text(lang)));
+        if let Err(error) = page.names.parse(1, &line, &[Release::latest()]) {
+            form.error = Some((error.column, error.problem.text(page.lang)));
             return PaletteRequest::Redraw;
         }
         self.palette = None;
@@ -283,7 +283,15 @@ impl PaletteContext<'_> {
 
         // A typed text that is a valid command comes before all matches.
         let typed_command = PaletteEntry::for_typed_command(typed, self.page.lang).into_iter();
-        typed_command.chain(matches.into_iter().map(|(_, entry)| entry)).take(MAX_SHOWN).collect()
+        let entries = typed_command.chain(matches.into_iter().map(|(_, entry)| entry));
+        let mut shown: Vec<PaletteEntry> = entries.take(MAX_SHOWN).collect();
+        // There can be thousands of matches, so only those that are shown get the nodes' names.
+        for entry in &mut shown {
+            if let PaletteAction::Perform(action) = &entry.action {
+                entry.line = self.page.names.print(&action.request);
+            }
+        }
+        shown
     }
 
     /// The entries that match the typed `words`, each with its score: the actions on each entity,
@@ -478,6 +486,10 @@ impl PaletteEntry {
 
     /// The text that identifies the entry among the recent choices.
     fn key(&self) -> String {
-        if self.line.is_empty() { self.label.clone() } else { self.line.clone() }
+        match &self.action {
+            PaletteAction::Perform(action) => action.request.to_string(),
+            _ if self.line.is_empty() => self.label.clone(),
+            _ => self.line.clone(),
+        }
     }
 }

@@ -135,7 +135,7 @@ fn visitor_action(
 fn action_lines(run: &Run, requests: &[IssuedRequest]) -> Vec<ActionLine> {
     let line = |issued: &IssuedRequest| ActionLine {
         request: issued.request.clone(),
-        text: run.scenario().with_cluster_name(&issued.request),
+        text: run.command_text(&issued.request),
     };
     succeeded(requests).map(line).collect()
 }

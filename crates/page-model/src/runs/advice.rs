@@ -111,7 +111,7 @@ impl AdviceQueue {
             };
             let advisor = Advisor::new(&simulated.cluster, scope);
             if advisor.has_more_to_try() {
-                let line = run.scenario().with_cluster_name(request);
+                let line = run.command_text(request);
                 self.requests.push_back(RequestSearch { cluster: index, line, advisor });
                 searched.push(index);
             }

@@ -208,9 +208,7 @@ impl BranchHistory<'_> {
                 let title = self.runs.current.scenario.steps.get(*step).map(|step| &step.title);
                 title.map_or("", |title| title.get(lang)).to_owned()
             }
-            RunInput::Issue { request, target: _ } => {
-                self.runs.current.scenario.with_cluster_name(request)
-            }
+            RunInput::Issue { request, target: _ } => self.runs.run().command_text(request),
             RunInput::NameCause(_) => lang.text("oncall-cause").to_owned(),
             RunInput::SetBehaviors { .. } => lang.text("behaviors").to_owned(),
         }

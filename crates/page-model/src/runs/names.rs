@@ -1,9 +1,49 @@
-//! The names of a run's clusters.
+//! The names of a run's clusters, and of their nodes.
+
+use std::rc::Rc;
 
 use explore::Fix;
-use scenario::{ClusterConfig, Run, Scenario};
+use scenario::{ClusterConfig, ClusterTarget, NodeNames, Run, SavedRun, Scenario};
 use sim::Release;
 use view::Lang;
+use view::state::cluster_view::MemberRole;
+
+use super::Runs;
+
+impl Runs {
+    /// The nodes that a typed line can name. At an earlier moment, they are those on the screen,
+    /// because the line begins a branch there.
+    pub(crate) fn shown_node_names(&self, target: ClusterTarget) -> NodeNames {
+        let mut names = self.current.run().node_names(target);
+        if self.playback.cursor.is_some() {
+            let view = self.cluster_view(target.first_index());
+            let stores = view.matrix.stores.iter().map(|store| (store.id, !store.is_stopped()));
+            let members = view.pd.members.iter();
+            let members = members.map(|member| (member.id, member.role != MemberRole::Stopped));
+            names.rewind(&stores.collect::<Vec<_>>(), &members.collect::<Vec<_>>());
+        }
+        names
+    }
+
+    /// Gives the user's own cluster the name that it has in a typed text, in all its branches.
+    pub(crate) fn adopt_cluster_name(&mut self, text: &str) {
+        let lines = scenario::split_pasted(text.lines());
+        let run = self.current.run();
+        let Some(named) = lines.iter().find_map(|line| run.scenario_named_by(line)) else { return };
+
+        let unnamed = self.current.scenario.clone();
+        self.current.reword(named.clone());
+        for branch in self.saved.iter_mut().filter(|run| Rc::ptr_eq(&run.scenario, &unnamed)) {
+            let saved = SavedRun {
+                scenario: named.clone(),
+                record: branch.record.clone(),
+                viewed_at: None,
+            };
+            branch.file = saved.to_file().into();
+            branch.scenario = self.current.scenario.clone();
+        }
+    }
+}
 
 pub fn cluster_name(run: &Run, cluster: usize, lang: Lang) -> String {
     let configs: Vec<_> = run.clusters().iter().map(|simulated| simulated.config()).collect();
@@ -26,7 +66,10 @@ pub(crate) fn name_from_configs(
 pub fn release_name(scenario: &Scenario, config: &ClusterConfig, lang: Lang) -> String {
     match Fix::from_mixture(config, scenario) {
         Some(fix) => fix.patched_name(lang),
-        None => config.release.map_or(lang.text("release-custom"), Release::name).to_owned(),
+        None => match config.release {
+            Some(release) => scenario.release_name(release),
+            None => lang.text("release-custom").to_owned(),
+        },
     }
 }
 

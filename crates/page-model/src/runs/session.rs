@@ -557,7 +557,7 @@ impl Session {
                 self.timeline.add_marker(TimelineMarker {
                     at: *at,
                     kind,
-                    label: self.run.scenario().with_cluster_name(request),
+                    label: self.run.command_text(request),
                     event: None,
                 });
             }

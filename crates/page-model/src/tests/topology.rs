@@ -143,3 +143,18 @@ fn the_verdict_names_a_store_by_its_host() {
     let verdict = view::judgement::Verdict::from_view(model.runs.cluster_view(0)).text(Lang::En);
     assert!(verdict.contains("store kv-a1"), "{verdict}");
 }
+
+#[test]
+fn a_typed_group_is_resolved_at_the_moment_on_the_screen() {
+    let mut model = playground();
+    type_line(&mut model, "stop kv-b2");
+    frame(&mut model);
+    assert_eq!(stopped(&model), (vec![3], vec![]));
+
+    send(&mut model, Msg::Seek(SeekTarget::Moment(Millis(12_000))));
+    type_line(&mut model, "stop dc b");
+    replay(&mut model);
+    frame(&mut model);
+
+    assert_eq!(stopped(&model), (vec![2, 3, 4], vec![2]));
+}

@@ -95,8 +95,8 @@ impl Model {
         if requests.is_empty() {
             return Update::nothing();
         }
-        let scenario = &self.runs.current.scenario;
-        let script = requests.iter().map(|request| scenario.with_cluster_name(request)).collect();
+        let names = self.runs.current.scenario.node_names();
+        let script = requests.iter().map(|request| names.print(request)).collect();
         self.handle_editor(EditorMsg::Edit(Edit::InsertStep(script)))
     }
 

@@ -163,7 +163,7 @@ impl Model {
         );
         for &issued in queries {
             let clusters = self.runs.advice.start_for_request(run, issued);
-            let line = run.scenario().with_cluster_name(&run.issued()[issued].request);
+            let line = run.command_text(&run.issued()[issued].request);
             self.choices.console.announce_advice(&line, clusters, lang);
         }
     }

@@ -94,17 +94,17 @@ impl Model {
                 }
                 (inputs, Some(place))
             }
-            InputSubmission::Text(text) => (
-                self.choices.console.parse_lines(
-                    &text,
-                    self.runs.current.run(),
-                    target,
-                    self.choices.lang,
-                ),
-                None,
-            ),
+            InputSubmission::Text(text) => {
+                // A lesson's cluster is its author's, so a student does not name it.
+                if !self.state().activity().is_course() {
+                    self.runs.adopt_cluster_name(&text);
+                }
+                let (run, names) = (self.runs.current.run(), self.runs.shown_node_names(target));
+                let lang = self.choices.lang;
+                (self.choices.console.parse_lines(&text, run, target, &names, lang), None)
+            }
             InputSubmission::Request(request) => {
-                self.choices.console.add_to_history(&request.to_string());
+                self.choices.console.add_to_history(&self.runs.run().command_text(&request));
                 (vec![RunInput::Issue { request, target }], None)
             }
             InputSubmission::Inputs(inputs) => (inputs, None),
@@ -125,7 +125,7 @@ impl Model {
                 self.choices.overlays.show_note(title, MenuNote::plain(reason), place);
             }
             None => {
-                let line = self.runs.current.scenario.with_cluster_name(request);
+                let line = self.runs.run().command_text(request);
                 self.choices.console.refuse(&line, reason);
             }
         }
@@ -171,7 +171,7 @@ impl Model {
             });
         }
         for request in inputs.iter().filter_map(request_of) {
-            self.choices.console.add_to_history(&request.to_string());
+            self.choices.console.add_to_history(&self.runs.run().command_text(request));
         }
 
         let mut action = ActionInProgress::new(inputs, place);
@@ -269,7 +269,7 @@ impl Model {
         if is_wait && let Some(wait) = request {
             self.choices.console.pending_wait = Some(wait.clone());
             // A wait is answered only at its end, so its echo is the sign that it was taken.
-            self.choices.console.echo(wait);
+            self.choices.console.echo(&self.runs.run().command_text(wait));
         }
 
         if is_command {
@@ -339,7 +339,7 @@ impl Model {
         if !is_hidden {
             let run = self.runs.current.run();
             let clusters = self.runs.advice.start_for_request(run, issued);
-            let line = run.scenario().with_cluster_name(&run.issued()[issued].request);
+            let line = run.command_text(&run.issued()[issued].request);
             self.choices.console.announce_advice(&line, clusters, self.choices.lang);
         }
     }

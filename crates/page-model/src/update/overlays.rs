@@ -30,6 +30,7 @@ impl Model {
         OverlayContext {
             frame: self.runs.frame.clone(),
             target: self.state().target_clusters(),
+            names: self.runs.shown_node_names(self.state().target_clusters()),
             selected: self.choices.selected(),
             open_region: self.shown.focus().scene.region(),
             ranges_table: self.shown.focus().ranges_table(),

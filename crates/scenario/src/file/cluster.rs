@@ -5,7 +5,7 @@
 //! location-labels KEY,…
 //! names hosts
 //! pd-members COUNT
-//! pd MEMBER,… [zone Z] [label KEY VALUE]… [address HOST:PORT]
+//! pd MEMBER,… [zone Z] [label KEY VALUE]… [address HOST:PORT] [name NAME]
 //! store ID,… tikv|tiflash [zone Z] [address HOST:PORT] [heartbeat SPAN] [label KEY VALUE]…
 //!     [capacity SIZE] [offline|tombstone] [stopped]
 //! table [ID] DB.NAME,… [tiflash COUNT] [available] [regions COUNT] [size MIB]
@@ -37,9 +37,10 @@ use sim::store::{Engine, StoreMeta, StoreState};
 use sim::{PeerId, RegionId, Setup, SetupError, StoreId, TableId};
 
 use super::layout::{INITIAL_EPOCH, generate_regions, healthy_region, region_size_mib};
+use super::names::MEMBER_NAME;
 use super::reader::duplicate_error;
 use commands::words::{self, Word, Words, number, table_name};
-use commands::{ParseError, Problem};
+use commands::{NodeNames, ParseError, Problem};
 
 /// The setup parsed so far. The `…_at` fields remember where each item was defined, for errors.
 #[derive(Default)]
@@ -88,6 +89,11 @@ pub(crate) fn is_sample(text: &str) -> bool {
 }
 
 impl SetupParser {
+    /// The names of the nodes that have been defined so far.
+    pub(super) fn node_names(&self) -> NodeNames {
+        NodeNames::for_file(&self.setup, None)
+    }
+
     /// Parses the rest of `max-replicas COUNT`.
     pub(super) fn parse_max_replicas(
         &mut self,
@@ -211,11 +217,23 @@ impl SetupParser {
                     let address = parse_name(&mut words, "expect-file-address")?;
                     place.address = Some(address.text.to_owned());
                 }
+                MEMBER_NAME => {
+                    let name = words.next_word("expect-member-name")?;
+                    if !commands::is_plain_name(name.text) {
+                        return Err(name.expected("expect-member-name"));
+                    }
+                    place.name = Some(name.text.to_owned());
+                }
                 _ => return Err(word.expected(expected)),
             }
         }
 
         for member in members {
+            if let Some(name) = &place.name
+                && self.setup.pd_places.values().any(|other| other.name == place.name)
+            {
+                return Err(keyword.error(Problem::Twice(name.clone())));
+            }
             let mut others = self.setup.pd_places.values();
             if let Some(address) = &place.address
                 && others.any(|other| other.address == place.address)

@@ -57,6 +57,7 @@ mod dial_mistake;
 mod exercise;
 mod layout;
 pub(crate) mod lesson;
+pub(crate) mod names;
 pub(crate) mod reader;
 mod releases;
 mod setup_steps;
@@ -66,10 +67,10 @@ mod writer;
 
 use std::fmt;
 
-use sim::{Millis, Release, Setup};
+use sim::{Millis, Release, Setup, Version};
 
 use commands::words::Words;
-use commands::{Condition, ParseError, Request};
+use commands::{Condition, NodeNames, ParseError, Request};
 
 use crate::bilingual::Text;
 use crate::file_error::FileError;
@@ -101,8 +102,10 @@ pub struct Scenario {
     /// How a student is expected to act.
     pub input_mode: InputMode,
     pub layout: StoryLayout,
-    /// The cluster name in the file's TiUP commands, if the author chose one.
+    /// The cluster's name in TiUP: that of the `cluster-name` line, or else of the first command.
     pub cluster_name: Option<String>,
+    /// The patch releases on the `releases` line for which others stand, such as 7.5.6.
+    pub versions: Vec<Version>,
     /// Release names in the file that the simulator does not know, each with its line number.
     pub unknown_releases: Vec<(usize, String)>,
     /// The cluster at the start.
@@ -140,6 +143,7 @@ impl Scenario {
             input_mode: InputMode::default(),
             layout: StoryLayout::default(),
             cluster_name: None,
+            versions: Vec::new(),
             unknown_releases: Vec::new(),
             setup,
             steps: Vec::new(),
@@ -185,6 +189,23 @@ impl Scenario {
         commands::with_cluster_name(&commands.to_string(), self.cluster_name.as_deref())
     }
 
+    /// The names by which the lines of its steps can refer to nodes.
+    pub fn node_names(&self) -> NodeNames {
+        NodeNames::for_file(&self.setup, self.cluster_name.clone())
+    }
+
+    /// The name of a release as the author has written it.
+    pub fn release_name(&self, release: Release) -> String {
+        release.name_among(&self.versions)
+    }
+
+    /// The `releases` line for these releases, without its line break.
+    pub fn releases_line(&self, releases: Releases) -> String {
+        let names: Vec<String> =
+            releases.into_iter().map(|release| self.release_name(release)).collect();
+        format!("releases {}", names.join(" "))
+    }
+
     /// The index of the first step that solves the exercise.
     pub fn solution_step(&self) -> Option<usize> {
         self.steps.iter().position(Step::is_solution)
@@ -212,6 +233,7 @@ impl Scenario {
             opening: Text::default(),
             minutes: None,
             cluster_name: None,
+            versions: Vec::new(),
             unknown_releases: Vec::new(),
             input_mode: InputMode::default(),
             layout: StoryLayout::default(),

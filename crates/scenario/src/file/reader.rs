@@ -6,10 +6,11 @@
 
 use sim::ids::HOUR;
 use sim::sorted::StableSort;
-use sim::{Millis, Release};
+use sim::{Millis, Release, Version};
 
 use super::cluster::SetupParser;
 use super::dial::CheckedValues;
+use super::names::CLUSTER_NAME;
 use super::releases::{EXPECT_RELEASE, Releases};
 use super::story::{self, IncidentCause, SceneSpec, StoryLayout};
 use super::{
@@ -20,7 +21,7 @@ use crate::bilingual::Text;
 use crate::file_error::MAX_FILE_BYTES;
 use commands::parse_condition;
 use commands::words::{Word, Words, number};
-use commands::{ParseError, Problem};
+use commands::{NodeNames, ParseError, Problem};
 
 /// Rejects a scenario file or run file that is too large, or whose lines end in a bare CR and so
 /// would be read as a single line.
@@ -113,10 +114,13 @@ struct ScenarioParser {
     end: Option<Millis>,
     minutes: Option<u64>,
     cluster_name: Option<String>,
+    versions: Vec<Version>,
     unknown_releases: Vec<(usize, String)>,
     input: Option<InputMode>,
     layout: Option<StoryLayout>,
     cluster: SetupParser,
+    /// The names of the cluster's nodes, once a step has needed them.
+    node_names: Option<NodeNames>,
     releases: Option<Releases>,
     /// Each step with the number of the line on which it begins.
     steps: Vec<(usize, Step)>,
@@ -170,7 +174,15 @@ impl ScenarioParser {
                 ("cause", _) => self.parse_cause(words),
                 ("solution" | "mistake", _) => Err(keyword.expected("expect-exercise-first")),
                 (_, Some((_, step))) => {
-                    parse_step_line(step, keyword, line, words, self.releases.unwrap_or_default())
+                    let names = self.node_names.get_or_insert_with(|| self.cluster.node_names());
+                    parse_step_line(
+                        step,
+                        keyword,
+                        line,
+                        words,
+                        self.releases.unwrap_or_default(),
+                        names,
+                    )
                 }
             },
         }
@@ -251,7 +263,15 @@ impl ScenarioParser {
             ("title", Some(step)) => append_text(&mut step.title, line, words),
             ("text", Some(step)) => append_text(&mut step.text, line, words),
             (_, Some(step)) => {
-                parse_step_line(step, keyword, line, words, self.releases.unwrap_or_default())
+                let names = self.node_names.get_or_insert_with(|| self.cluster.node_names());
+                parse_step_line(
+                    step,
+                    keyword,
+                    line,
+                    words,
+                    self.releases.unwrap_or_default(),
+                    names,
+                )
             }
             (_, None) => exercise.parse_line(keyword, line, words),
         }
@@ -276,13 +296,16 @@ impl ScenarioParser {
     }
 
     /// Records the names that parsing drops from a line: the cluster name of a TiUP command, and
-    /// unknown releases, which are replaced by known ones.
+    /// releases for which others are simulated.
     fn record_written_names(&mut self, line_number: usize, line: &str) {
         let line = without_prompt(line);
         if self.cluster_name.is_none() {
             self.cluster_name = commands::cluster_name(line).map(str::to_owned);
         }
         let words: Vec<_> = line.split_whitespace().collect();
+        if let ["releases", names @ ..] = &words[..] {
+            self.versions = names.iter().filter_map(|name| Release::later_patch(name)).collect();
+        }
         // Releases are named by `releases NAME…` and by `tiup cluster upgrade CLUSTER NAME`.
         if let ["releases", names @ ..] | ["tiup", "cluster", "upgrade", _, names @ ..] = &words[..]
         {
@@ -317,6 +340,7 @@ impl ScenarioParser {
             "input" => self.input.replace(parse_input_mode(&mut words)?).is_none(),
             "layout" => self.layout.replace(StoryLayout::parse(&mut words)?).is_none(),
             "releases" => self.releases.replace(Releases::parse(&mut words)?).is_none(),
+            CLUSTER_NAME => self.cluster_name.replace(parse_cluster_name(&mut words)?).is_none(),
             // The cluster's parser checks for duplicates and for the end of the line itself.
             "max-replicas" => return self.cluster.parse_max_replicas(keyword, words),
             "cores" => return self.cluster.parse_cores(keyword, words),
@@ -382,6 +406,7 @@ impl ScenarioParser {
             variant: 0,
             minutes: self.minutes,
             cluster_name: self.cluster_name,
+            versions: self.versions,
             unknown_releases: self.unknown_releases,
             input_mode: self.input.unwrap_or_default(),
             layout: self.layout.unwrap_or_default(),
@@ -433,6 +458,7 @@ fn parse_step_line(
     line: &str,
     mut words: Words<'_>,
     releases: Releases,
+    names: &NodeNames,
 ) -> Result<(), ParseError> {
     match keyword.text {
         // A command that is only shown, not simulated. Its text is kept as written.
@@ -450,15 +476,15 @@ fn parse_step_line(
         }
         _ => {
             let line = without_prompt(line);
-            let releases: Vec<_> = releases.into_iter().collect();
-            let request = commands::parse_for_releases(keyword.line, line, &releases)?;
-            let written = line.trim().to_owned();
-            step.lines.push(StepLine {
-                line_number: keyword.line,
-                written,
-                request,
-                checks: Vec::new(),
-            });
+            // A line such as `stop zone b` has one request for the stores, and one for PD.
+            for request in names.parse(keyword.line, line, &releases)? {
+                step.lines.push(StepLine {
+                    line_number: keyword.line,
+                    written: line.trim().to_owned(),
+                    request,
+                    checks: Vec::new(),
+                });
+            }
         }
     }
     Ok(())
@@ -469,6 +495,16 @@ fn parse_step_line(
 fn without_prompt(line: &str) -> &str {
     let command = commands::without_prompt(line.trim_start());
     if command == line.trim_start() { line } else { command }
+}
+
+fn parse_cluster_name(words: &mut Words<'_>) -> Result<String, ParseError> {
+    let expected = "expect-own-cluster-name";
+    let word = words.next_word(expected)?;
+    if commands::is_plain_name(word.text) {
+        Ok(word.text.to_owned())
+    } else {
+        Err(word.expected(expected))
+    }
 }
 
 fn parse_input_mode(words: &mut Words<'_>) -> Result<InputMode, ParseError> {

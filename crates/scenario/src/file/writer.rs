@@ -9,6 +9,7 @@ use sim::setup::{RegionSetup, StoreSetup, TableSetup};
 use sim::store::{Engine, StoreState};
 use sim::{Setup, StoreId, TableId};
 
+use super::names::{CLUSTER_NAME, MEMBER_NAME};
 use super::{InputMode, Scenario, StatedHealth, Step, StepRole, StoryLayout, lesson};
 use crate::bilingual::Text;
 use commands::words::{List, Span};
@@ -20,7 +21,7 @@ impl fmt::Display for Scenario {
         write_text(f, "opening", &self.opening)?;
         writeln!(f, "seed {}", self.seed)?;
         writeln!(f, "end {}", Span(self.end.0))?;
-        writeln!(f, "releases {}", self.releases.names().join(" "))?;
+        writeln!(f, "{}", self.releases_line(self.releases))?;
         // These settings are printed only if they differ from the defaults.
         if self.variant != 0 {
             writeln!(f, "variant {}", self.variant)?;
@@ -37,6 +38,11 @@ impl fmt::Display for Scenario {
         }
 
         writeln!(f)?;
+        if let Some(name) = &self.cluster_name
+            && !has_name_in_commands(self)
+        {
+            writeln!(f, "{CLUSTER_NAME} {name}")?;
+        }
         write_setup(f, &self.setup)?;
 
         // The story's steps and its causes, which name a step by its number from 1.
@@ -67,6 +73,12 @@ impl fmt::Display for Scenario {
         }
         Ok(())
     }
+}
+
+/// Whether a printed command of a step has the cluster's name, so that no other line needs it.
+fn has_name_in_commands(scenario: &Scenario) -> bool {
+    let mut lines = scenario.steps.iter().flat_map(|step| &step.lines);
+    lines.any(|line| commands::cluster_name(&scenario.with_cluster_name(&line.request)).is_some())
 }
 
 /// Prints one line, `KEYWORD LANGUAGE TEXT`, for each language that `text` has.
@@ -135,6 +147,9 @@ fn write_setup(f: &mut fmt::Formatter<'_>, setup: &Setup) -> fmt::Result {
         write_labels(f, &place.labels)?;
         if let Some(address) = &place.address {
             write!(f, " address {address}")?;
+        }
+        if let Some(name) = &place.name {
+            write!(f, " {MEMBER_NAME} {name}")?;
         }
         writeln!(f)?;
     }

@@ -10,7 +10,7 @@
 //! instead. A `#v4.` link holds a run in which the student has named a drill's cause, and a `#v5.`
 //! link a run that says whether its exercise is open. A `#v6.` link also holds its sender's view
 //! and waiting commands (`screen`). A `#v7.` link holds a scenario whose `look` lines use `hide`,
-//! or that has the line `sample`.
+//! that has the line `sample`, or that has the user's names (`file::names`).
 
 mod address;
 mod error;
@@ -28,6 +28,7 @@ use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_zlib_with_limit};
 use sim::Millis;
 
 use crate::bilingual::Text;
+use crate::file::names::{gives_names, uses_names};
 use crate::file::{Scenario, has_omissions, is_sample};
 use crate::migration;
 use crate::run::Run;
@@ -50,9 +51,9 @@ const CAUSE_VERSION: u64 = 4;
 const EXERCISE_VERSION: u64 = 5;
 /// The version of links with a [`SavedScreen`].
 const SCREEN_VERSION: u64 = 6;
-/// The version of links to runs whose scenario hides parts of a picture. The next format of any
-/// kind is 8.
-const OMISSIONS_VERSION: u64 = 7;
+/// The version of links to runs whose scenario hides parts of a picture, or has the user's names.
+/// The next format of any kind is 8.
+const NEWEST_VERSION: u64 = 7;
 /// The maximum length of a link. Browsers accept longer ones, but e-mail does not.
 pub const MAX_LINK_CHARS: usize = 131_072;
 /// The maximum size of a link's decompressed text. A few kilobytes could expand to gigabytes.
@@ -213,7 +214,11 @@ impl OpenedRun {
 /// # Errors
 /// If the link could not be opened again.
 pub fn file_to_link(text: &str) -> Result<String, LinkError> {
-    OpenedRun::validate_link(encode_run_link(text))
+    // A printed scenario has IDs in its steps, so only a verbatim one can have names there.
+    let has_names = SavedRun::from_file("", text).is_ok_and(|saved| uses_names(&saved.scenario));
+    let link =
+        if has_names { compress_to_link(NEWEST_VERSION, text) } else { encode_run_link(text) };
+    OpenedRun::validate_link(link)
 }
 
 /// The text of the file in a link.
@@ -238,8 +243,10 @@ pub fn course_from_link(link: &str) -> Option<Result<String, LinkError>> {
 
 /// Encodes a run file as a link, with the oldest version that can hold it.
 fn encode_run_link(text: &str) -> String {
-    let version = if has_omissions(text) || is_sample(text) || file::has_new_command(text) {
-        OMISSIONS_VERSION
+    let is_newest =
+        has_omissions(text) || is_sample(text) || gives_names(text) || file::has_new_command(text);
+    let version = if is_newest {
+        NEWEST_VERSION
     } else if file::has_screen(text) {
         SCREEN_VERSION
     } else if file::states_exercise(text) {
@@ -264,7 +271,7 @@ fn decode_run_link(link: &str) -> Result<String, LinkError> {
     match version {
         // Versions start at 1.
         0 => Err(LinkError::NotALink),
-        1..=VERSION | CAUSE_VERSION | EXERCISE_VERSION | SCREEN_VERSION | OMISSIONS_VERSION => {
+        1..=VERSION | CAUSE_VERSION | EXERCISE_VERSION | SCREEN_VERSION | NEWEST_VERSION => {
             decompress_link(version, &code)
         }
         COURSE_VERSION => Err(LinkError::Course),

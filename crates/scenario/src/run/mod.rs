@@ -17,6 +17,7 @@ mod judge;
 mod limit;
 pub(crate) mod record;
 mod interrupt;
+mod typed;
 
 use sim::sorted::{SortedMap, SortedSet};
 use std::collections::VecDeque;
@@ -28,7 +29,7 @@ use crate::divergence::{Divergence, DivergenceFinder};
 use crate::file::{ConditionCheck, Expectation, Scenario, Step, StepLine};
 use commands::{ConditionStatus, wait_status};
 pub use commands::{ConsoleOutcome, holds, measure_value};
-use commands::{ParseError, Problem, Request, Wait};
+use commands::{Problem, Request, Wait};
 use judge::JudgeState;
 pub use judge::{
     Attempt, AttemptSettler, Blame, Harm, Hazard, PdSettings, StartMismatch, begins_repair,
@@ -110,6 +111,14 @@ pub enum ClusterTarget {
 }
 
 impl ClusterTarget {
+    /// The index of the first of its clusters.
+    pub fn first_index(self) -> usize {
+        match self {
+            ClusterTarget::All => 0,
+            ClusterTarget::One(index) => index,
+        }
+    }
+
     fn includes(self, cluster_index: usize) -> bool {
         self == ClusterTarget::All || self == ClusterTarget::One(cluster_index)
     }
@@ -216,10 +225,10 @@ impl Run {
         };
 
         let build = |&ClusterConfig { release, behaviors }: &ClusterConfig| {
-            Cluster::new(&scenario.setup, behaviors, seed)
-                .map(|cluster| cluster.with_name(scenario.cluster_name.clone()))
-                .map(|cluster| SimulatedCluster { release, cluster })
-                .map_err(Problem::Setup)
+            let mut cluster =
+                Cluster::new(&scenario.setup, behaviors, seed).map_err(Problem::Setup)?;
+            cluster.set_names(scenario.cluster_name.clone(), scenario.versions.clone());
+            Ok(SimulatedCluster { release, cluster })
         };
         let clusters =
             clusters.iter().map(build).collect::<Result<Vec<SimulatedCluster>, Problem>>()?;
@@ -302,6 +311,9 @@ impl Run {
     /// the exercise and the requests of each step have to be the same.
     pub fn reword(&mut self, scenario: Scenario) {
         self.record.scenario_id.clone_from(&scenario.id);
+        for SimulatedCluster { cluster, .. } in &mut self.clusters {
+            cluster.set_names(scenario.cluster_name.clone(), scenario.versions.clone());
+        }
         self.scenario = scenario;
     }
 
@@ -522,20 +534,6 @@ impl Run {
     /// Appends a step's lines to the script. The step may be optional, or have run before.
     pub fn start_step(&mut self, step: usize) {
         self.perform(RunInput::StartStep(step));
-    }
-
-    /// Parses a line that the user has typed for the `target` clusters. It may abbreviate pd-ctl's
-    /// subcommands if all their releases allow that.
-    ///
-    /// # Errors
-    /// As [`commands::parse`].
-    pub fn parse_typed(&self, line: &str, target: ClusterTarget) -> Result<Request, ParseError> {
-        let targeted =
-            self.clusters.iter().enumerate().filter(|(index, _)| target.includes(*index));
-        let releases = targeted.map(|(_, SimulatedCluster { release, cluster })| {
-            release.unwrap_or_else(|| Release::closest_to_behaviors(&cluster.behaviors()))
-        });
-        commands::parse_for_releases(1, line, &releases.collect::<Vec<_>>())
     }
 
     /// Issues a request of the user: see [`Run::perform`].

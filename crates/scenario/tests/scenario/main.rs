@@ -4,4 +4,5 @@ mod dial;
 mod files;
 #[path = "../../../commands/tests/requests/mod.rs"]
 mod requests;
+mod names;
 mod run;

@@ -1204,6 +1204,32 @@ impl Release {
         Release::ALL.into_iter().rfind(|other| other.line() == Some(line))
     }
 
+    /// The version of this name, if it is a later patch release that behaves like one of the table,
+    /// as 7.5.6 does like 7.5.5. A name whose behaviors are only a guess is none.
+    pub fn later_patch(name: &str) -> Option<Version> {
+        let version = Version::parse_plain(name)?;
+        let (release, release_match) = Release::closest(name)?;
+        let is_later = Version::parse_plain(release.name()).is_some_and(|first| first < version);
+        (is_later && release_match == ReleaseMatch::Same).then_some(version)
+    }
+
+    /// Its name for a user who has named these `versions`: the one that it stands for, if any.
+    pub fn name_among(self, versions: &[Version]) -> String {
+        let mut names = versions.iter().map(Version::to_string);
+        let own = names.find(|name| Release::from_name(name) == Some(self));
+        own.unwrap_or_else(|| self.name().to_owned())
+    }
+
+    /// The names of the patch releases that it stands for, oldest first.
+    pub fn patches(self) -> Vec<String> {
+        match [self.name(), self.last_patch()].map(Version::parse_plain) {
+            [Some(first), Some(last)] => (first.patch..=last.patch)
+                .map(|patch| Version { patch, ..first }.to_string())
+                .collect(),
+            _ => vec![self.name().to_owned()],
+        }
+    }
+
     /// The range of patch releases that behave the same: `8.5.2–8.5.3`.
     pub fn range(self) -> String {
         match self.last_equivalent_patch() {

@@ -170,10 +170,8 @@ impl Cluster {
         }
         for member in self.pd.members().deployed() {
             let is_running = self.pd.members().is_running(member);
-            let place = self.setup().pd_places.get(&member);
-            let address = place.and_then(|place| place.address.clone());
             services.push(Service {
-                id: address.unwrap_or_else(|| member.address()),
+                id: self.setup().pd_address(member),
                 role: TiupRole::Pd,
                 is_running,
                 store: None,

@@ -37,7 +37,7 @@ mod writes;
 
 pub use hosts::{Host, NodeLog};
 pub use message_replay::MessageReplay;
-pub use places::Places;
+pub use places::{PdNames, Places};
 pub use replay::Replay;
 pub use tiup::{Tiup, TiupJob};
 
@@ -54,8 +54,9 @@ use crate::base::behavior_reader::{BehaviorReader, EquivalentBehaviors};
 use crate::base::fingerprint::Fingerprint;
 use crate::base::ids::{EventId, Millis, RegionId, StoreId, TableId};
 use crate::base::region::{Peer, Region};
-use crate::base::release::ReleaseBehaviors;
+use crate::base::release::{Release, ReleaseBehaviors};
 use crate::base::store::StoreState;
+use crate::base::version::Version;
 use crate::pd::Pd;
 use crate::proto::command::{Command, Halt, MachineCommand};
 use crate::proto::decision::Decision;
@@ -147,7 +148,13 @@ impl Cluster {
         setup.check()?;
         let reader = BehaviorReader::new(behaviors);
         let mut cluster = Cluster {
-            origin: Origin { setup: Arc::new(setup.clone()), behaviors, seed, name: None },
+            origin: Origin {
+                setup: Arc::new(setup.clone()),
+                behaviors,
+                seed,
+                name: None,
+                versions: Vec::new(),
+            },
             places: Places::from_setup(setup),
             ctx: Context { recorder, ..Context::new(reader.clone(), setup, seed) },
             stores: SortedMap::new(),
@@ -244,14 +251,32 @@ impl Cluster {
         }
     }
 
-    pub fn with_name(mut self, name: Option<String>) -> Cluster {
+    /// Sets [`Cluster::name`] and [`Cluster::versions`].
+    pub fn set_names(&mut self, name: Option<String>, versions: Vec<Version>) {
         self.origin.name = name;
-        self
+        self.origin.versions = versions;
     }
 
-    /// The cluster's name in TiUP, if a scenario's author has chosen one. It is only displayed.
+    /// The cluster's name in TiUP, if the user has given it one. It is only displayed.
     pub fn name(&self) -> Option<&str> {
         self.origin.name.as_deref()
+    }
+
+    /// The patch releases that the user has named, such as 7.5.6, although others stand for them in
+    /// the table of behaviors. They are only displayed.
+    pub fn versions(&self) -> &[Version] {
+        &self.origin.versions
+    }
+
+    /// The version that the nodes report: the user's if the cluster behaves like it, and otherwise
+    /// that of the release that behaves most alike.
+    pub fn reported_version(&self) -> String {
+        let behaviors = self.behaviors();
+        let behaves_alike = |name: &String| {
+            Release::from_name(name).is_some_and(|release| release.behaviors() == behaviors)
+        };
+        let own = self.versions().iter().map(Version::to_string).find(behaves_alike);
+        own.unwrap_or_else(|| Release::closest_to_behaviors(&behaviors).name().to_owned())
     }
 
     pub fn setup(&self) -> &Setup {

@@ -7,6 +7,7 @@ use super::Cluster;
 use crate::proto::command::{Command, MachineCommand, TableCommand, TableScope};
 use crate::proto::file::FileCommand;
 use crate::proto::refusal::Refusal;
+use crate::proto::tiup::NodeSelector;
 
 impl Cluster {
     /// Rewrites a command so that it stands alone: a file name becomes the file's content, a host
@@ -24,7 +25,7 @@ impl Cluster {
             return self.resolve_on_hosts(hosts, action).map(Cow::Owned);
         }
         if let Command::Tiup(tiup) = command {
-            let nodes = tiup.nodes.with_ids(|id| self.resolve_pd_address(id));
+            let nodes = self.resolve_nodes(&tiup.nodes);
             if nodes != tiup.nodes {
                 return Ok(Cow::Owned(tiup.action.clone().on(nodes)));
             }
@@ -52,6 +53,11 @@ impl Cluster {
             *table = self.tidb.qualified_name(table)?;
         }
         Ok(Cow::Owned(command))
+    }
+
+    /// The same nodes of TiUP, with the node ID `pd-N:2379` for each member of PD.
+    pub fn resolve_nodes(&self, nodes: &NodeSelector) -> NodeSelector {
+        nodes.with_ids(|id| self.resolve_pd_address(id))
     }
 
     /// The node ID `pd-N:2379` of the member of PD at an address. Any other address is unchanged.

@@ -1,6 +1,8 @@
 //! Where the nodes of a cluster are, as far as its setup says. The simulation itself does not use
 //! this. The screen names the nodes by it, and offers to fail them together.
 
+use std::sync::Arc;
+
 use crate::base::ids::PdMemberId;
 use crate::base::label_levels::{LabelLevel, dividing_levels};
 use crate::base::location::{self, HOST_LABEL, HostNames, Labels, host_and_port};
@@ -16,14 +18,84 @@ pub struct Places {
     levels: Vec<LabelLevel>,
     /// The places of PD's members, with the labels that follow from the stores.
     pd: SortedMap<PdMemberId, PdPlace>,
+    pd_names: PdNames,
     /// `None` unless the nodes are called by their hosts.
     host_names: Option<HostNames>,
     /// The hosts that have several stores.
     shared_hosts: SortedSet<String>,
 }
 
+/// The names and addresses that a setup gives the members of PD. Any other member is `pd-N`.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct PdNames(Arc<[NamedMember]>);
+
+#[derive(Debug, PartialEq, Eq)]
+struct NamedMember {
+    id: PdMemberId,
+    name: String,
+    address: String,
+}
+
+impl PdNames {
+    /// A member without a name of its own is called by its host, if all nodes are. On a machine
+    /// with several members, the port tells them apart.
+    fn from_setup(setup: &Setup, host_names: Option<&HostNames>) -> PdNames {
+        let name_from_host = |place: &PdPlace| {
+            let (host, port) = host_and_port(place.address.as_ref()?);
+            let machine = host_names?.shorten(host);
+            let on_host = setup.pd_places.values().filter(|other| other.host() == Some(host));
+            Some(if on_host.count() > 1 { format!("{machine}:{port}") } else { machine.to_owned() })
+        };
+
+        let mut members = Vec::new();
+        for (id, place) in &setup.pd_places {
+            if place.name.is_some() || place.address.is_some() {
+                let name = place.name.clone().or_else(|| name_from_host(place));
+                let name = name.unwrap_or_else(|| id.name());
+                members.push(NamedMember { id: *id, name, address: setup.pd_address(*id) });
+            }
+        }
+        PdNames(members.into())
+    }
+
+    /// Whether all members are called `pd-N`, and are on hosts of these names.
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    pub fn names(&self) -> Vec<String> {
+        self.0.iter().map(|member| member.name.clone()).collect()
+    }
+
+    /// A member's name on the screen and in the tools' output.
+    pub fn name(&self, id: PdMemberId) -> String {
+        self.find(id).map_or_else(|| id.name(), |member| member.name.clone())
+    }
+
+    pub fn address(&self, id: PdMemberId) -> String {
+        self.find(id).map_or_else(|| id.address(), |member| member.address.clone())
+    }
+
+    pub fn host(&self, id: PdMemberId) -> String {
+        let address = self.address(id);
+        let (host, _port) = host_and_port(&address);
+        host.to_owned()
+    }
+
+    /// The member to which the setup gives this name or address, or else the first on this host.
+    pub fn member_called(&self, word: &str) -> Option<PdMemberId> {
+        let named = self.0.iter().find(|member| member.name == word || member.address == word);
+        let on_host = || self.0.iter().find(|member| host_and_port(&member.address).0 == word);
+        named.or_else(on_host).map(|member| member.id)
+    }
+
+    fn find(&self, id: PdMemberId) -> Option<&NamedMember> {
+        self.0.iter().find(|member| member.id == id)
+    }
+}
+
 impl Places {
-    pub(super) fn from_setup(setup: &Setup) -> Places {
+    pub fn from_setup(setup: &Setup) -> Places {
         let stores: Vec<&StoreMeta> = setup.stores.iter().map(|store| &store.meta).collect();
         let mut hosts = Vec::new();
         let mut shared_hosts = SortedSet::new();
@@ -56,12 +128,14 @@ impl Places {
         let locate = |(member, place): (&PdMemberId, &PdPlace)| {
             let host = place.host().unwrap_or_default();
             let labels = location::locate(host, &place.labels, &labels, &stores);
-            (*member, PdPlace { labels, address: place.address.clone() })
+            (*member, PdPlace { labels, ..place.clone() })
         };
+        let host_names = setup.names_hosts.then(|| HostNames::new(&hosts));
         Places {
             pd: setup.pd_places.iter().map(locate).collect(),
+            pd_names: PdNames::from_setup(setup, host_names.as_ref()),
             levels,
-            host_names: setup.names_hosts.then(|| HostNames::new(&hosts)),
+            host_names,
             shared_hosts,
         }
     }
@@ -79,6 +153,10 @@ impl Places {
 
     pub fn of_pd_member(&self, member: PdMemberId) -> Option<&PdPlace> {
         self.pd.get(&member)
+    }
+
+    pub fn pd_names(&self) -> &PdNames {
+        &self.pd_names
     }
 
     /// The short name of the machine at an address, if the nodes are called by their hosts.

@@ -10,6 +10,7 @@ use std::sync::Arc;
 use super::Cluster;
 use crate::base::ids::Millis;
 use crate::base::release::ReleaseBehaviors;
+use crate::base::version::Version;
 use crate::proto::command::Command;
 use crate::proto::event::EventKind;
 use crate::proto::setup::Setup;
@@ -22,6 +23,8 @@ pub(super) struct Origin {
     pub(super) seed: u64,
     /// See [`Cluster::name`].
     pub(super) name: Option<String>,
+    /// See [`Cluster::versions`].
+    pub(super) versions: Vec<Version>,
 }
 
 /// The recipe for a copy of a cluster at one moment.
@@ -55,9 +58,10 @@ impl Replay {
     /// A copy at the start, for [`Replay::catch_up`].
     pub fn start(&self) -> Cluster {
         let origin = &self.origin;
-        Cluster::new(&origin.setup, origin.behaviors, origin.seed)
-            .expect("the original began with it")
-            .with_name(origin.name.clone())
+        let mut copy = Cluster::new(&origin.setup, origin.behaviors, origin.seed)
+            .expect("the original began with it");
+        copy.set_names(origin.name.clone(), origin.versions.clone());
+        copy
     }
 
     /// Replays more of the run on `copy`, dispatching at most `budget` items of its event queue.

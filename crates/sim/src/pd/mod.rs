@@ -163,7 +163,7 @@ impl Pd {
             behaviors: behaviors.clone(),
             config: ScheduleConfig::default(),
             state: PdState::Serving,
-            members: PdMembers::new(setup.pd_member_count()),
+            members: PdMembers::from_setup(setup),
             cluster_id: membership::identity::CLUSTER_ID,
             storage,
             is_synced: false,

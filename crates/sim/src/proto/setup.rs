@@ -41,11 +41,13 @@ pub struct Setup {
     pub is_sample: bool,
 }
 
-/// Where a member of PD is. The tools' output still calls it `pd-N`.
+/// Where a member of PD is, and what it is called. Recorded commands still call it `pd-N`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PdPlace {
-    /// The `host:port` that commands may use in place of `pd-N:2379`.
+    /// The `host:port` that takes the place of `pd-N:2379`.
     pub address: Option<String>,
+    /// Its `name` in PD, if the user has given it one.
+    pub name: Option<String>,
     pub labels: Labels,
 }
 
@@ -152,6 +154,12 @@ impl Setup {
     /// The members of PD at the start.
     pub fn pd_member_ids(&self) -> Vec<PdMemberId> {
         (1..=self.pd_member_count()).map(PdMemberId).collect()
+    }
+
+    /// The address of a member of PD for clients, by which TiUP knows it.
+    pub fn pd_address(&self, member: PdMemberId) -> String {
+        let address = self.pd_places.get(&member).and_then(|place| place.address.clone());
+        address.unwrap_or_else(|| member.address())
     }
 
     /// The stores of an engine that can take replicas at the start.

@@ -229,7 +229,8 @@ impl NodeSelector {
     }
 
     /// The same selection, with each node ID replaced by what `translate` makes of it.
-    pub(crate) fn with_ids(&self, translate: impl Fn(&str) -> String) -> NodeSelector {
+    #[must_use]
+    pub fn with_ids(&self, translate: impl Fn(&str) -> String) -> NodeSelector {
         let mut translated = self.clone();
         if let NodeSelector::At(ids) | NodeSelector::Both(ids, _) = &mut translated {
             for id in ids {

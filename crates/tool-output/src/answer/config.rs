@@ -28,9 +28,7 @@ pub(super) fn answer(cluster: &Cluster, query: &ConfigQuery) -> Result<String, S
         }
         ConfigQuery::Schedule => schedule_json(cluster),
         ConfigQuery::ReplicationMode => replication_mode_json(cluster),
-        ConfigQuery::ClusterVersion => {
-            json!(sim::Release::closest_to_behaviors(&cluster.behaviors()).name())
-        }
+        ConfigQuery::ClusterVersion => json!(cluster.reported_version()),
         // PD writes `max_peer_count` when the cluster is bootstrapped, and does not update it.
         ConfigQuery::Cluster => {
             json!({"id": pd.cluster_id(), "max_peer_count": cluster.setup().max_replicas})

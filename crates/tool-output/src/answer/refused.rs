@@ -1,7 +1,7 @@
 //! Error messages for refused commands. Where a real tool has a message, it is used, always in
 //! English. Refusals that exist only in the simulation are translated into the reader's language.
 
-use commands::Problem;
+use commands::{Naming, Problem, StoreHosts};
 use sim::config_error::{ConfigError, Unsupported};
 use sim::fault::{FaultError, Node};
 use sim::host::HostError;
@@ -17,7 +17,7 @@ pub fn refused(cluster: &Cluster, refusal: &Refusal, lang: Lang) -> String {
     {
         return config_error_text(error);
     }
-    simulation_refusal_text(refusal, lang)
+    simulation_refusal_text(refusal, StoreHosts::from_cluster(cluster).naming(lang))
         .unwrap_or_else(|| refusal.text(cluster.behaviors().answer_words))
 }
 
@@ -53,17 +53,18 @@ fn config_error_text(error: &ConfigError) -> String {
 
 /// The translated message of a refusal that only the simulation makes. `None` if a real tool has a
 /// message for it.
-fn simulation_refusal_text(refusal: &Refusal, lang: Lang) -> Option<String> {
+fn simulation_refusal_text(refusal: &Refusal, naming: Naming<'_>) -> Option<String> {
     use Refusal as R;
+    let lang = naming.lang;
     Some(match refusal {
-        R::UnknownStore(store) => text!(lang, "refused-unknown-store", store),
+        R::UnknownStore(store) => text!(naming, "refused-unknown-store", store),
         R::UnknownAddress(address) => text!(lang, "refused-unknown-address", address),
-        R::StoreNotRunning(store) => text!(lang, "refused-stopped", store),
-        R::StoreRunning(store) => text!(lang, "refused-running", store),
-        R::StoreBuried(store) => text!(lang, "refused-tombstone", store),
-        R::DiskInUse(store) => text!(lang, "refused-disk-in-use", store),
+        R::StoreNotRunning(store) => text!(naming, "refused-stopped", store),
+        R::StoreRunning(store) => text!(naming, "refused-running", store),
+        R::StoreBuried(store) => text!(naming, "refused-tombstone", store),
+        R::DiskInUse(store) => text!(naming, "refused-disk-in-use", store),
         R::RecoveryNotModelled => lang.text("refused-experiment").to_owned(),
-        R::VoterOnTiflash(store) => text!(lang, "refused-voter-on-tiflash", store),
+        R::VoterOnTiflash(store) => text!(naming, "refused-voter-on-tiflash", store),
         R::Limit(limit) => {
             text!(lang, "refused-limit", excess = Problem::ClusterLimit(*limit).text(lang))
         }
@@ -86,12 +87,18 @@ fn simulation_refusal_text(refusal: &Refusal, lang: Lang) -> Option<String> {
         R::Config(ConfigError::TooManyRules) => {
             text!(lang, "refused-too-many-rules", most = sim::limits::MAX_CUSTOM_RULES)
         }
-        R::Fault(error) => fault_error_text(error, lang),
-        R::Start(error) => return start_error_text(error, lang),
+        R::Fault(error) => fault_error_text(error, naming),
+        R::Start(error) => return start_error_text(error, naming),
         R::Pd(PdError::Running) => lang.text("refused-pd-running").to_owned(),
-        R::Pd(PdError::MemberRunning(member)) => text!(lang, "refused-member-running", member),
-        R::Pd(PdError::MemberStopped(member)) => text!(lang, "refused-member-stopped", member),
-        R::Pd(PdError::NoSuchMember(member)) => text!(lang, "refused-no-member", member),
+        R::Pd(PdError::MemberRunning(member)) => {
+            text!(lang, "refused-member-running", member = naming.pd_names_or_numbers(&[*member]))
+        }
+        R::Pd(PdError::MemberStopped(member)) => {
+            text!(lang, "refused-member-stopped", member = naming.pd_names_or_numbers(&[*member]))
+        }
+        R::Pd(PdError::NoSuchMember(member)) => {
+            text!(lang, "refused-no-member", member = naming.pd_names_or_numbers(&[*member]))
+        }
         R::Pd(PdError::DisksInUse) => lang.text("refused-pd-disks").to_owned(),
         R::Pd(PdError::OtherCluster) => lang.text("refused-other-cluster").to_owned(),
         R::Pd(PdError::AllocIdTooSmall { least }) => text!(lang, "refused-alloc-id", least),
@@ -100,30 +107,34 @@ fn simulation_refusal_text(refusal: &Refusal, lang: Lang) -> Option<String> {
 }
 
 /// Explains why a fault cannot be injected or removed.
-fn fault_error_text(error: &FaultError, lang: Lang) -> String {
+fn fault_error_text(error: &FaultError, naming: Naming<'_>) -> String {
+    let lang = naming.lang;
     match error {
         FaultError::SameNodeOnBothSides(Node::Store(store)) => {
-            text!(lang, "refused-both-sides", store)
+            text!(naming, "refused-both-sides", store)
         }
         FaultError::SameNodeOnBothSides(Node::Pd) => lang.text("refused-pd-twice").to_owned(),
         FaultError::NoRaftWithPd => lang.text("refused-raft-with-pd").to_owned(),
         FaultError::RateTooHigh { percent } => text!(lang, "refused-rate", percent),
-        FaultError::DiskOverfull(store) => text!(lang, "refused-overfull", store),
-        FaultError::StorePaused(store) => text!(lang, "refused-paused", store),
-        FaultError::StoreNotPaused(store) => text!(lang, "refused-not-paused", store),
-        FaultError::ApplyPaused(store) => text!(lang, "refused-apply-paused", store),
-        FaultError::ApplyNotPaused(store) => text!(lang, "refused-apply-runs", store),
+        FaultError::DiskOverfull(store) => text!(naming, "refused-overfull", store),
+        FaultError::StorePaused(store) => text!(naming, "refused-paused", store),
+        FaultError::StoreNotPaused(store) => text!(naming, "refused-not-paused", store),
+        FaultError::ApplyPaused(store) => text!(naming, "refused-apply-paused", store),
+        FaultError::ApplyNotPaused(store) => text!(naming, "refused-apply-runs", store),
     }
 }
 
 /// Explains why the simulation does not start a store. `None` for tikv-server's own errors.
-fn start_error_text(error: &StartError, lang: Lang) -> Option<String> {
+fn start_error_text(error: &StartError, naming: Naming<'_>) -> Option<String> {
     Some(match error {
-        StartError::NoVoter { store, region } => text!(lang, "refused-no-voter", store, region),
-        StartError::WouldBootstrap(store) => text!(lang, "refused-bootstrap", store),
-        StartError::AddressInUse { address, by } => text!(lang, "refused-address", address, by),
-        StartError::Exists(store) => text!(lang, "refused-exists", store),
-        StartError::Replaced { store, by } => text!(lang, "refused-replaced", store, by),
+        StartError::NoVoter { store, region } => text!(naming, "refused-no-voter", store, region),
+        StartError::WouldBootstrap(store) => text!(naming, "refused-bootstrap", store),
+        StartError::AddressInUse { address, by } => {
+            text!(naming, "refused-address", address, by = naming.store(*by))
+        }
+        StartError::Exists(store) => text!(naming, "refused-exists", store),
+        // Both stores have the same host, so only their IDs tell them apart.
+        StartError::Replaced { store, by } => text!(naming.lang, "refused-replaced", store, by),
         StartError::DuplicatedAddress { .. }
         | StartError::Labels(_)
         | StartError::ClusterIdMismatch { .. } => return None,
@@ -186,13 +197,16 @@ mod tests {
             Limit::Ids,
         ];
         for refusal in own.into_iter().chain(limits.map(Refusal::Limit)) {
-            assert_eq!(simulation_refusal_text(&refusal, Lang::En), Some(refusal.to_string()));
-            let chinese = simulation_refusal_text(&refusal, Lang::Zh)
+            assert_eq!(
+                simulation_refusal_text(&refusal, Lang::En.into()),
+                Some(refusal.to_string())
+            );
+            let chinese = simulation_refusal_text(&refusal, Lang::Zh.into())
                 .expect("it has words in both languages");
             assert!(!chinese.is_ascii(), "{chinese}");
         }
         for of_a_tool in [Refusal::StoreNotInPd(store), Refusal::Pd(PdError::NoLeader)] {
-            assert_eq!(simulation_refusal_text(&of_a_tool, Lang::Zh), None);
+            assert_eq!(simulation_refusal_text(&of_a_tool, Lang::Zh.into()), None);
         }
     }
 }

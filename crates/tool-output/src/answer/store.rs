@@ -122,7 +122,7 @@ pub(super) struct StoreStatistics {
 pub(super) struct AllStoreStatistics {
     pub(super) now: Millis,
     /// The release that the stores run.
-    version: &'static str,
+    version: String,
     fields: StoreFields,
     by_store: SortedMap<StoreId, StoreStatistics>,
     /// When each store last started, if it did so during the run.
@@ -157,7 +157,7 @@ impl AllStoreStatistics {
         let stores = cluster.pd().stores().keys().copied();
         AllStoreStatistics {
             now: cluster.now(),
-            version: sim::Release::closest_to_behaviors(&cluster.behaviors()).name(),
+            version: cluster.reported_version(),
             fields: cluster.behaviors().store_fields,
             by_store,
             started: starts.collect(),

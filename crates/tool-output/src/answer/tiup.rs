@@ -1,5 +1,6 @@
 //! The output of `tiup cluster`: the table of `display`, and the main lines of its other commands.
 
+use commands::StoreHosts;
 use commands::words::List;
 use sim::sorted::StableSort;
 use sim::store::{Engine, StoreMeta, StoreStatus};
@@ -7,7 +8,7 @@ use sim::tiup::{NodeSelector, TIDB_ID, TiupAction, TiupRole, host_and_port, node
 use sim::{Cluster, PdMemberId, Refusal};
 use text::{Lang, text};
 
-use super::members::deploy_dir;
+use super::members::{deploy_dir, ports};
 use super::refused;
 use super::store::status_address;
 
@@ -27,7 +28,9 @@ pub(super) fn accepted(cluster: &Cluster, lang: Lang) -> Result<String, Refusal>
 /// TiUP: `pkg/cluster/operation/action.go:StartComponent`.
 pub(crate) fn not_started_note(cluster: &Cluster, lang: Lang) -> Option<String> {
     let stores = &cluster.tiup().latest_job()?.left_stopped;
-    (stores.len() > 1).then(|| text!(lang, "tiup-left-stopped", stores = List(stores)))
+    let hosts = StoreHosts::from_cluster(cluster);
+    (stores.len() > 1)
+        .then(|| text!(hosts.naming(lang), "tiup-left-stopped", stores = List(stores)))
 }
 
 /// `tiup cluster audit`: what the latest command has printed so far.
@@ -35,10 +38,12 @@ pub(super) fn output(cluster: &Cluster, lang: Lang) -> String {
     let Some(job) = cluster.tiup().latest_job() else { return lang.text("tiup-unused").to_owned() };
     let mut lines = job.output.clone();
     if !job.skipped.is_empty() {
-        lines.insert(0, text!(lang, "tiup-skipped", stores = List(&job.skipped)));
+        let hosts = StoreHosts::from_cluster(cluster);
+        lines.insert(0, text!(hosts.naming(lang), "tiup-skipped", stores = List(&job.skipped)));
     }
     if !job.skipped_pd.is_empty() {
-        let nodes: Vec<String> = job.skipped_pd.iter().map(|node| node.address()).collect();
+        let nodes: Vec<String> =
+            job.skipped_pd.iter().map(|node| cluster.setup().pd_address(*node)).collect();
         lines.insert(0, text!(lang, "tiup-skipped-pd", nodes = lang.list(&nodes)));
     }
     // The last line says how the command has ended, or that it still runs.
@@ -56,6 +61,7 @@ pub(super) fn output(cluster: &Cluster, lang: Lang) -> String {
 
 /// `tiup cluster display`. TiUP: `pkg/cluster/manager/display.go`.
 pub(super) fn display(cluster: &Cluster, selected: &NodeSelector) -> String {
+    let selected = &cluster.resolve_nodes(selected);
     let heading = ["ID", "Role", "Host", "Ports", "Status", "Data Dir", "Deploy Dir"];
     let mut rows = vec![heading.map(str::to_owned)];
     let members =
@@ -98,10 +104,12 @@ fn member_row(cluster: &Cluster, member: PdMemberId) -> [String; 7] {
         Some(_) if cluster.pd().members().is_running(member) => "Up",
         Some(_) | None => "Down",
     };
-    let id = member.address();
-    let host = member.name();
+    let names = cluster.places().pd_names();
+    let (id, host) = (names.address(member), names.host(member));
+    let [client_port, peer_port] = ports(member, names);
+    let ports = format!("{client_port}/{peer_port}");
     let deploy = deploy_dir(member);
-    [id.as_str(), "pd", &host, "2379/2380", status, &format!("{deploy}/data"), &deploy]
+    [id.as_str(), "pd", &host, &ports, status, &format!("{deploy}/data"), &deploy]
         .map(str::to_owned)
 }
 

@@ -20,7 +20,7 @@ use crate::words::{cost, phrases};
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct ClusterSummary {
     /// The release whose behaviors the cluster has; `None` for a mixture of releases.
-    pub release: Option<&'static str>,
+    pub release: Option<String>,
     /// The value of each behavior, by its name.
     #[serde(rename = "knobs")]
     pub behaviors: BTreeMap<&'static str, BehaviorSummary>,
@@ -191,8 +191,9 @@ impl ClusterSummary {
     pub fn new(cluster: &Cluster, release: Option<Release>) -> ClusterSummary {
         let behaviors = cluster.behaviors();
         let violations: Vec<_> = cluster.violations().iter().map(ToString::to_string).collect();
+        let member_name = |member| cluster.places().pd_names().name(member);
         ClusterSummary {
-            release: release.map(Release::name),
+            release: release.map(|release| release.name_among(cluster.versions())),
             behaviors: ReleaseBehavior::ALL
                 .iter()
                 .map(|behavior| behavior_summary(*behavior, cluster))
@@ -204,8 +205,8 @@ impl ClusterSummary {
             unwritable: unwritable_tables(cluster),
             split_brain: cluster.split_brain().map(|region| region.0).collect(),
             pd: PdSummary {
-                leader: cluster.pd().leader().map(sim::PdMemberId::name),
-                stopped: cluster.pd().members().stopped().map(sim::PdMemberId::name).collect(),
+                leader: cluster.pd().leader().map(member_name),
+                stopped: cluster.pd().members().stopped().map(member_name).collect(),
                 gives_timestamps: cluster.pd().gives_timestamps(),
             },
             recovery: recovery_summary(cluster),

@@ -49,7 +49,7 @@ fn service_block(cluster: &Cluster, lang: Lang) -> InspectorBlock {
         } else {
             plain_cell("follower")
         };
-        block.add_fact(member.name(), state);
+        block.add_fact(cluster.places().pd_names().name(member), state);
     }
 
     let checkers = if pd.is_scheduling_halted() {

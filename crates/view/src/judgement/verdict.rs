@@ -165,7 +165,7 @@ impl Verdict {
             _ => text!(lang, "guide-stores", count = ids.len()),
         };
         match (&self.cause, &self.harm, self.code) {
-            (Some(cause), ..) => cause.clause(&names, lang),
+            (Some(cause), ..) => cause.clause(&names, naming),
             (None, Some(harm), _) => harm.clause(naming),
             (None, None, Some(code)) => diagnosis::words::code_name(code, lang).to_owned(),
             (None, None, None) => text!(lang, "verdict-no-findings"),

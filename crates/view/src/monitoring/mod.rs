@@ -8,6 +8,7 @@ mod chart;
 
 use std::sync::Arc;
 
+use commands::StoreHosts;
 use sim::ids::{HOUR, MINUTE};
 use sim::monitor::{AbnormalStore, AlertValue, DurationMetric, Sample};
 use sim::pd::records::region_check::RegionCheck;
@@ -38,6 +39,7 @@ const REGION_CHECKS: [RegionCheck; 5] = [
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Window {
     samples: Vec<Arc<Sample>>,
+    hosts: StoreHosts,
 }
 
 /// The alerts and the charts of one cluster.
@@ -62,7 +64,7 @@ impl Window {
         let recent = earlier.take_while(|sample| moment.since(sample.at) <= MAX_SPAN_MS);
         let mut samples: Vec<Arc<Sample>> = recent.cloned().collect();
         samples.reverse();
-        Window { samples }
+        Window { samples, hosts: StoreHosts::from_cluster(cluster) }
     }
 
     /// Builds the alerts and lays out the charts for the window's samples.
@@ -127,6 +129,12 @@ impl Window {
         stores
     }
 
+    /// A store's name in a legend.
+    fn store_label(&self, id: StoreId) -> String {
+        let host = self.hosts.stores.iter().find(|(store, _)| *store == id);
+        host.map_or_else(|| format!("store {id}"), |(_, name)| name.to_string())
+    }
+
     /// A series for each abnormal store state, with the number of stores that PD counts in it.
     fn abnormal_stores(&self) -> Vec<Series> {
         let series_for = |kind| {
@@ -158,7 +166,7 @@ impl Window {
     fn leaders(&self, stores: &SortedSet<StoreId>) -> Vec<Series> {
         let series_for = |store: &StoreId| {
             let count = |sample: &Sample| sample.pd.as_ref()?.leaders.get(store).copied();
-            self.series(format!("store {store}"), count)
+            self.series(self.store_label(*store), count)
         };
         stores.iter().map(series_for).collect()
     }
@@ -168,7 +176,7 @@ impl Window {
         let series_for = |store: &StoreId| {
             let ms =
                 |sample: &Sample| sample.percentiles.get(&DurationMetric::Write(*store)).copied();
-            self.series(format!("store {store}"), ms)
+            self.series(self.store_label(*store), ms)
         };
         stores.iter().map(series_for).collect()
     }

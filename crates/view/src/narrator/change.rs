@@ -161,7 +161,7 @@ impl ObservedChange {
                 text!(lang, "change-leader-of", store = name(id), region)
             }
             C::AllRegionsLed => text!(lang, "change-all-led"),
-            C::PdLeader(id) => text!(lang, "change-pd-leader", leader = id.name()),
+            C::PdLeader(id) => text!(lang, "change-pd-leader", leader = view.pd_names.name(id)),
             C::WritesResumed => text!(lang, "change-writes-resumed"),
             C::LeaderForced => text!(lang, "change-leader-forced"),
             C::RegionRecreated => text!(lang, "change-recreated"),

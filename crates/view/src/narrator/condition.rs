@@ -77,9 +77,9 @@ fn outage_statement(found: &Explanation, cluster: &NarratedCluster<'_>, lang: La
                 }
                 _ => text!(lang, "state-no-leader-elsewhere", count = failing.count),
             },
-            _ => found.harm.clause(lang.into()),
+            _ => found.harm.clause(store_hosts(view).naming(lang)),
         },
-        _ => found.harm.clause(lang.into()),
+        _ => found.harm.clause(store_hosts(view).naming(lang)),
     };
 
     let mut statement = explained::statement(clause, found, cluster, lang);

@@ -14,7 +14,7 @@ use crate::judgement::{
 };
 use crate::state::cluster_view::RepairsOff;
 use crate::why::Question;
-use crate::words::names::listed_stores;
+use crate::words::names::{listed_stores, store_hosts};
 use crate::{ClusterView, Lang};
 
 /// The sentence below a headline has room for so many causes. *Why?* lists more.
@@ -33,8 +33,11 @@ pub(super) fn headline_with_cause(
     lang: Lang,
 ) -> String {
     let fits = |clause: &str| clause.chars().count() < MAX_HEADLINE_CHARS;
-    let named = words(cause.clause(&|ids| listed_stores(view, ids, lang), lang));
-    let counted = words(cause.clause(&|ids| text!(lang, "guide-stores", count = ids.len()), lang));
+    let hosts = store_hosts(view);
+    let naming = hosts.naming(lang);
+    let named = words(cause.clause(&|ids| listed_stores(view, ids, lang), naming));
+    let counted =
+        words(cause.clause(&|ids| text!(lang, "guide-stores", count = ids.len()), naming));
     if !fits(&named) && fits(&counted) { counted } else { named }
 }
 

@@ -12,7 +12,7 @@ use crate::judgement::{
     short_reason,
 };
 use crate::state::participation::VoterCount;
-use crate::words::names::listed_stores;
+use crate::words::names::{listed_stores, store_hosts};
 use crate::{ClusterView, Lang};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -123,6 +123,6 @@ fn failing_regions_clause(view: &ClusterView, failing: FailingRegions, lang: Lan
     // A stopped store is stopped in each release, and so does not set this one apart.
     let is_stop = |cause: &&Cause| matches!(cause, Cause::Store(StoreTrouble::Stopped, _));
     let Some(cause) = causes.iter().min_by_key(is_stop) else { return harm };
-    let cause = cause.clause(&|ids| listed_stores(view, ids, lang), lang);
+    let cause = cause.clause(&|ids| listed_stores(view, ids, lang), store_hosts(view).naming(lang));
     text!(lang, "symptom-because", clause = harm, cause)
 }

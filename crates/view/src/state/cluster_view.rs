@@ -85,8 +85,10 @@ pub struct ClusterView {
     /// The Regions that clients write to, and that have answered no write since their outage ended.
     pub awaiting_first_write: Rc<SortedSet<RegionId>>,
     pub tiup: TiupState,
-    /// The cluster's name in TiUP, if a scenario's author has chosen one.
+    /// The cluster's name in TiUP, if the user has given it one.
     pub cluster_name: Option<Rc<str>>,
+    /// The names of PD's members, including those that it no longer has.
+    pub pd_names: sim::PdNames,
     /// The stores, the Regions and their peers.
     pub matrix: Rc<ReplicaMatrix>,
     /// PD's records and the replicas whose range the matrix does not tell, such as a replica that
@@ -551,7 +553,7 @@ pub struct PdMember {
     pub zone: Rc<str>,
     /// All groups that it fails with, the widest first.
     pub groups: Vec<Group>,
-    /// `pd-N`, or its host if the scenario calls the nodes by their hosts.
+    /// The name that the user has given it or its host, or else `pd-N`.
     pub name: String,
 }
 

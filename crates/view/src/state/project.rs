@@ -112,6 +112,7 @@ impl Projector {
             ),
             tiup: tiup_state(cluster),
             cluster_name: cluster.name().map(Rc::from),
+            pd_names: cluster.places().pd_names().clone(),
             pd: pd::pd_view(cluster, &self.counts, previous.as_ref().map(|view| &view.pd)),
             resolvers: resolvers::resolver_views(
                 cluster,

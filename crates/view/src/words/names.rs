@@ -20,10 +20,11 @@ pub(crate) fn store_name(view: &ClusterView, id: StoreId, lang: Lang) -> String 
     }
 }
 
-/// The hosts by which a cluster calls its stores, for the texts that say "store 5".
+/// The names by which a cluster calls its nodes, for the texts that say "store 5" or "pd-1".
 pub fn store_hosts(view: &ClusterView) -> StoreHosts {
     let stores = view.matrix.stores.iter();
-    StoreHosts(stores.filter_map(|store| Some((store.id, store.host_name.clone()?))).collect())
+    let stores = stores.filter_map(|store| Some((store.id, store.host_name.clone()?))).collect();
+    StoreHosts { stores, pd: view.pd_names.clone() }
 }
 
 /// A store's name in a list, after `previous`. The engine is not repeated: `TiKV 1 and 2`.
@@ -48,6 +49,7 @@ pub(crate) fn store_name_after(
 pub(crate) fn is_node_name(view: &ClusterView, word: &str) -> bool {
     let word = word.strip_suffix("'s").unwrap_or(word);
     view.pd.members.iter().any(|member| member.name == word)
+        || view.pd_names.member_called(word).is_some()
         || view.matrix.stores.iter().any(|store| store.host_name.as_deref() == Some(word))
 }
 

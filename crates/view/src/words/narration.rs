@@ -10,7 +10,6 @@ use std::rc::Rc;
 
 use sim::event::{BlockedReason, DestroyReason, ForceLeaderRefusal, OperatorEnd, ResolveVerdict};
 use sim::message::{GetStoreError, PeerChange};
-use sim::raftstore::Store;
 use sim::release::{LearnersOnDemotion, OrphanedPeers};
 use sim::{Cluster, Event, EventKind as E, ReleaseBehaviors, TableId};
 use text::text;
@@ -49,10 +48,7 @@ impl TableNames {
     pub fn from_cluster(cluster: &Cluster) -> TableNames {
         let tables = cluster.tidb().tables();
         let tables = tables.map(|table| (table.id, table.name.as_str().into()));
-        let host = |store: &Store| {
-            Some((store.id(), cluster.places().store_name(&store.meta().address)?.into()))
-        };
-        let hosts = StoreHosts(cluster.stores().filter_map(host).collect());
+        let hosts = StoreHosts::from_cluster(cluster);
         TableNames { tables: tables.collect(), hosts, cluster: cluster.name().map(Rc::from) }
     }
 

@@ -1,6 +1,6 @@
 //! The context menu: its actions, each with the commands that it runs, or a note such as a refusal.
 
-use scenario::Request;
+use scenario::{NodeNames, Request};
 use view::control::actions::Care;
 use view::scene::Layers;
 use view::{EntityRef, Lang};
@@ -23,8 +23,8 @@ pub(crate) struct Props {
     pub(crate) menu: ContextMenu,
     /// The names of the clusters that the commands are sent to.
     pub(crate) target: String,
-    /// The author's name for the cluster in TiUP's commands.
-    pub(crate) tiup_name: Option<String>,
+    /// The names of the cluster and of its nodes in commands.
+    pub(crate) names: NodeNames,
     /// The layers that the picture shows, for the menu's checkboxes.
     pub(crate) layers: Layers,
     /// Whether the visitor has asked for both clusters side by side.
@@ -179,7 +179,7 @@ fn menu_group(props: &Props, group: std::ops::Range<usize>) -> Html {
 /// The menu's item at `index`. It is marked if it is highlighted, checked, disabled, or cannot be
 /// undone.
 fn menu_item(props: &Props, index: usize) -> Html {
-    let Props { ref menu, ref tiup_name, lang, ref send, .. } = *props;
+    let Props { ref menu, ref names, lang, ref send, .. } = *props;
     let item = &menu.items[index];
     let is_checked = match item {
         MenuItem::Layer { layer, .. } => Some(props.layers.has(*layer)),
@@ -204,14 +204,14 @@ fn menu_item(props: &Props, index: usize) -> Html {
             onmouseenter={send_on_event(send, MenuMsg::Highlight(index).into())}
             onclick={send_on_event(send, MenuMsg::Choose(Some(index)).into())}>
             <span class="menu-label">{ item.label().to_owned() }</span>
-            { item_detail(item, tiup_name.as_deref(), lang) }
+            { item_detail(item, names, lang) }
         </div>
     }
 }
 
 /// The text after an item's label: an arrow if it opens a submenu, the reason if it is disabled,
 /// an experiment's question, or else the commands that it runs.
-fn item_detail(item: &MenuItem, tiup_name: Option<&str>, lang: Lang) -> Html {
+fn item_detail(item: &MenuItem, names: &NodeNames, lang: Lang) -> Html {
     if let Some(reason) = item.disabled_reason() {
         return html! { <em>{ reason.to_owned() }</em> };
     }
@@ -226,9 +226,9 @@ fn item_detail(item: &MenuItem, tiup_name: Option<&str>, lang: Lang) -> Html {
                 <span class="menu-question">{ experiment.question }</span>
             </>
         },
-        MenuItem::Action(action) => command_lines(std::slice::from_ref(&action.request), tiup_name),
+        MenuItem::Action(action) => command_lines(std::slice::from_ref(&action.request), names),
         MenuItem::Quick(action) | MenuItem::InZone(action) => {
-            command_lines(&action.requests, tiup_name)
+            command_lines(&action.requests, names)
         }
         MenuItem::OpenRegion(..)
         | MenuItem::Edit(..)
@@ -248,9 +248,8 @@ fn item_detail(item: &MenuItem, tiup_name: Option<&str>, lang: Lang) -> Html {
 }
 
 /// The first few commands of an action, followed by the number of the others.
-fn command_lines(requests: &[Request], tiup_name: Option<&str>) -> Html {
-    let shown = requests.iter().take(MAX_COMMANDS_SHOWN).map(Request::to_string);
-    let shown = shown.map(|line| scenario::with_cluster_name(&line, tiup_name));
+fn command_lines(requests: &[Request], names: &NodeNames) -> Html {
+    let shown = requests.iter().take(MAX_COMMANDS_SHOWN).map(|request| names.print(request));
     let hidden_count = requests.len().saturating_sub(MAX_COMMANDS_SHOWN);
     let rest = (hidden_count > 0).then(|| format!("+{hidden_count}"));
     shown.chain(rest).map(|line| html! { <code>{ line }</code> }).collect()

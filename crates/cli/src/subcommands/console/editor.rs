@@ -14,6 +14,7 @@ use reedline::{
 };
 use scenario::{Completion, CompletionNames, complete};
 use sim::Cluster;
+use view::words::names::StoreHosts;
 
 use crate::terminal::DIM;
 
@@ -98,6 +99,7 @@ fn completion_names(cluster: &Cluster) -> CompletionNames {
         regions: cluster.region_ids().collect(),
         tables: cluster.tidb().tables().map(|table| table.name.clone()).collect(),
         zones: zones.cloned().collect::<BTreeSet<_>>().into_iter().collect(),
+        hosts: StoreHosts::from_cluster(cluster),
     }
 }
 

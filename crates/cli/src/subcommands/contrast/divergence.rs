@@ -136,7 +136,7 @@ fn describe_event(run: &Run, cluster_index: usize, EventId(event_index): EventId
     let cluster = &run.clusters()[cluster_index].cluster;
     let event = &cluster.events()[event_index as usize];
     if let EventKind::Commanded(command) = &event.kind {
-        return run.scenario().with_cluster_name(Request::Command(command.clone()));
+        return run.command_text(&Request::Command(command.clone()));
     }
     describe(event, &TableNames::from_cluster(cluster), Lang::En).text
 }

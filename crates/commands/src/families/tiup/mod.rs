@@ -147,10 +147,17 @@ const NAMED: [&str; 9] =
 pub fn cluster_name(line: &str) -> Option<&str> {
     let words: Vec<_> = line.split_whitespace().take(4).collect();
     let ["tiup", "cluster", action, name] = words[..] else { return None };
-    let is_plain = name.starts_with(|c: char| c.is_ascii_alphanumeric())
-        && name.chars().all(|c| c.is_ascii_alphanumeric() || "._-".contains(c));
     let takes_name = action == "display" || NAMED.contains(&action);
-    (takes_name && is_plain && name != "regionscope").then_some(name)
+    (takes_name && is_plain_name(name) && name != "regionscope").then_some(name)
+}
+
+const MAX_NAME_BYTES: usize = 120;
+
+/// Whether the name of a cluster or of a member of PD is short, and needs no quoting in a command.
+pub fn is_plain_name(name: &str) -> bool {
+    name.len() <= MAX_NAME_BYTES
+        && name.starts_with(|c: char| c.is_ascii_alphanumeric())
+        && name.chars().all(|c| c.is_ascii_alphanumeric() || "._-".contains(c))
 }
 
 /// Puts `name` as the cluster's name into all printed TiUP commands in `text`. Without a name, the

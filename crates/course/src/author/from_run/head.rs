@@ -23,7 +23,7 @@ pub(super) fn write_head(run: &Run, id: &str, releases: Releases, lang: Lang) ->
     if scenario.layout == StoryLayout::Talk {
         head += "layout talk\n";
     }
-    head += &format!("releases {}\nseed {}\n\n", releases.names().join(" "), run.seed());
+    head += &format!("{}\nseed {}\n\n", scenario.releases_line(releases), run.seed());
 
     // A printed scenario lists every Region with its keys and peers, which is exact but long.
     let printed = cluster_lines(&scenario.to_string());

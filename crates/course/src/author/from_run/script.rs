@@ -37,12 +37,13 @@ struct RecordedLine {
 impl RecordedStep {
     /// The lines of a scenario file, without indentation.
     pub(super) fn script(&self, scenario: &Scenario) -> Vec<String> {
+        let names = scenario.node_names();
         let mut script = Vec::new();
         for line in &self.lines {
-            script.push(scenario.with_cluster_name(&line.request));
+            script.push(names.print(&line.request));
             // Without this line, `figure` would take the refusal for a mistake.
             if let Some(release) = line.refused_in {
-                script.push(format!("check in {} refused", release.name()));
+                script.push(format!("check in {} refused", scenario.release_name(release)));
             }
         }
         script

@@ -207,7 +207,7 @@ fn cure_line(line: &StepLine, scenario: &Scenario, lang: Lang) -> ProcedureLine 
         Request::Command(_) | Request::Query(_) => {
             let request = scenario.as_real_request(&line.request);
             if request.is_real() {
-                let typed = scenario.with_cluster_name(request);
+                let typed = scenario.node_names().print(&request);
                 return ProcedureLine::Command { typed, answer: None };
             }
             request.to_string()

@@ -78,7 +78,7 @@ fn closing_query(run: &Run) -> Option<(String, String)> {
     // The query is answered in English, as by the real tools. A drill has one cluster, and so there
     // is one entry.
     let answer = answer_entries(run, run.issued().len() - 1, Lang::En).pop()?;
-    Some((run.scenario().with_cluster_name(&last.request), answer.text))
+    Some((run.command_text(&last.request), answer.text))
 }
 
 /// A query that TiFlash cannot answer, and its error, for the drill's ticket. It is built here

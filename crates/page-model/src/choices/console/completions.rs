@@ -57,5 +57,6 @@ pub(crate) fn completion_names(view: &ClusterView) -> CompletionNames {
         regions: view.matrix.rows.iter().map(|row| row.region).collect(),
         tables: view.tables.iter().map(|table| table.name.to_string()).collect(),
         zones: zones.into_iter().map(str::to_owned).collect(),
+        hosts: view::words::names::store_hosts(view),
     }
 }

@@ -89,7 +89,7 @@ impl ConsoleEntry {
 /// single one if their answers are the same.
 pub(crate) fn answer_entries(run: &Run, issued: usize, lang: Lang) -> Vec<ConsoleEntry> {
     let issued = &run.issued()[issued];
-    let line = run.scenario().with_cluster_name(&issued.request);
+    let line = run.command_text(&issued.request);
     let mut entries: Vec<ConsoleEntry> = Vec::new();
     for (cluster_index, outcome) in issued.outcomes.iter().enumerate() {
         if let Some(outcome) = outcome {

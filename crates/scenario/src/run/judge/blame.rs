@@ -178,7 +178,7 @@ impl Run {
 
         // The description becomes part of a longer sentence, so it loses its period.
         let harm = description.trim_end_matches(['.', '。']);
-        let command = self.scenario.with_cluster_name(&self.issued[blame.request_index].request);
+        let command = self.command_text(&self.issued[blame.request_index].request);
         match blame.disruption {
             None => text!(lang, "blame-command", harm, command),
             Some(Disruption::Pd) => text!(lang, "blame-pd", harm, command),

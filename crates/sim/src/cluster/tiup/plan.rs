@@ -325,15 +325,16 @@ impl Cluster {
             let named = members.usable_names().find(|member| member.name() == *host);
             let free = members.usable_names().find(|member| !taken.contains(member));
             let member = named.or(free).ok_or(ConfigError::NotSimulated(Unsupported::PdMember))?;
+            let address = self.setup().pd_address(member);
 
             // The member must be neither deployed already, nor planned earlier in this command.
             let is_deployed = members.deployed().any(|deployed| deployed == member);
             if is_deployed || steps.contains(&TiupStep::JoinPd(member)) {
-                return Err(TiupError::PortConflict(TiupRole::Pd, member.address()).into());
+                return Err(TiupError::PortConflict(TiupRole::Pd, address).into());
             }
             // etcd adds a member only while all others answer. etcd: `server.go:mayAddMember`.
             if !self.pd.has_leader() || members.stopped().next().is_some() {
-                return Err(TiupError::StartTimeout(member.address()).into());
+                return Err(TiupError::StartTimeout(address).into());
             }
             taken.push(member);
             steps.push(TiupStep::JoinPd(member));

@@ -122,7 +122,8 @@ impl Cluster {
             }
             // Without a majority no election can succeed, so there is nothing to wait for.
             TiupStep::AwaitPd if self.pd.members().has_majority() && !self.pd.has_leader() => {
-                return await_start(self.pd.members().running().next().map(PdMemberId::address));
+                let member = self.pd.members().running().next();
+                return await_start(member.map(|member| self.setup().pd_address(member)));
             }
             // A pause lasts for one poll.
             TiupStep::Pause if waited_ms == 0 => return Ok(StepStatus::Waiting),
@@ -133,7 +134,7 @@ impl Cluster {
             }
             TiupStep::StartPd(members) => self.start_pd(members, job)?,
             TiupStep::JoinPd(member) => {
-                job.output.push(format!("Starting instance {}", member.address()));
+                job.output.push(format!("Starting instance {}", self.setup().pd_address(*member)));
                 self.pd.add_member(*member);
             }
             TiupStep::DeletePd(member) => return self.delete_pd(*member, waited_ms, cause),
@@ -278,7 +279,7 @@ impl Cluster {
             self.run_subcommand(PdCommand::ResignPdLeader, job.cause)?;
         }
         for member in &leaving {
-            job.output.push(format!("Stopping instance {}", member.address()));
+            job.output.push(format!("Stopping instance {}", self.setup().pd_address(*member)));
         }
         self.run_subcommand(PdCommand::StopMembers(leaving), job.cause)
     }
@@ -289,7 +290,7 @@ impl Cluster {
         stopped
             .retain(|member| members.contains(member) && self.pd.members().is_reachable(*member));
         for member in &stopped {
-            job.output.push(format!("Starting instance {}", member.address()));
+            job.output.push(format!("Starting instance {}", self.setup().pd_address(*member)));
         }
         if !stopped.is_empty() {
             self.run_subcommand(PdCommand::StartMembers(stopped), job.cause)?;
@@ -297,7 +298,7 @@ impl Cluster {
         self.pd.members().check_tiup_reaches(members.iter().copied())?;
         // A member that PD has deleted exits at once.
         match members.iter().find(|member| !self.pd.members().is_running(**member)) {
-            Some(deleted) => Err(TiupError::StartTimeout(deleted.address()).into()),
+            Some(deleted) => Err(TiupError::StartTimeout(self.setup().pd_address(*deleted)).into()),
             None => Ok(()),
         }
     }
@@ -312,7 +313,7 @@ impl Cluster {
             return Err(error);
         }
         self.stop_pd(&[member], job)?;
-        job.output.push(format!("Destroying instance {}", member.address()));
+        job.output.push(format!("Destroying instance {}", self.setup().pd_address(member)));
         self.pd.undeploy_member(member);
         Ok(())
     }

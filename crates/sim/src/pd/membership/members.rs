@@ -5,12 +5,13 @@
 
 use super::leader::{FAILOVER_MS, LEASE_MS, PdState, PdStorage};
 use crate::base::ids::{EventId, Millis, PdMemberId};
-use crate::base::sorted::StableSort;
+use crate::base::sorted::{SortedMap, StableSort};
 use crate::pd::Pd;
 use crate::proto::command::MemberKey;
 use crate::proto::event::EventLog;
 use crate::proto::host::HostError;
 use crate::proto::refusal::{PdError, Refusal};
+use crate::proto::setup::Setup;
 use crate::proto::tiup::TiupError;
 
 /// How many members a simulated PD can have beyond its initial number.
@@ -23,6 +24,8 @@ const SPARE_NAMES: u64 = 2;
 pub struct PdMembers {
     /// How many there were at the start.
     initial_count: u64,
+    /// The hosts that the setup names, for errors.
+    hosts: SortedMap<PdMemberId, String>,
     /// Those that count for the majority, ascending.
     all: Vec<PdMemberId>,
     /// Those that TiUP operates, ascending. PD and TiUP can each lose a member without the other.
@@ -38,10 +41,17 @@ pub struct PdMembers {
 }
 
 impl PdMembers {
-    pub(in crate::pd) fn new(initial_count: u64) -> PdMembers {
+    pub(in crate::pd) fn from_setup(setup: &Setup) -> PdMembers {
+        let places = setup.pd_places.iter();
+        let hosts = places.filter_map(|(member, place)| Some((*member, place.host()?.to_owned())));
+        PdMembers::new(setup.pd_member_count(), hosts.collect())
+    }
+
+    fn new(initial_count: u64, hosts: SortedMap<PdMemberId, String>) -> PdMembers {
         let all: Vec<PdMemberId> = (1..=initial_count).map(PdMemberId).collect();
         PdMembers {
             initial_count,
+            hosts,
             deployed: all.clone(),
             all,
             lost: Vec::new(),
@@ -117,9 +127,13 @@ impl PdMembers {
         nodes: impl IntoIterator<Item = PdMemberId>,
     ) -> Result<(), Refusal> {
         match nodes.into_iter().find(|node| !self.is_reachable(*node)) {
-            Some(node) => Err(TiupError::Unreachable(node.name()).into()),
+            Some(node) => Err(TiupError::Unreachable(self.host(node)).into()),
             None => Ok(()),
         }
+    }
+
+    fn host(&self, member: PdMemberId) -> String {
+        self.hosts.get(&member).cloned().unwrap_or_else(|| member.name())
     }
 
     /// The stopped members that still have their machines, and that TiUP has not destroyed.
@@ -135,7 +149,7 @@ impl PdMembers {
     /// Checks that a member exists, and that its machine answers.
     pub(in crate::pd) fn check_machine(&self, member: PdMemberId) -> Result<(), Refusal> {
         if !self.is_reachable(member) {
-            return Err(HostError::Unreachable(member.name()).into());
+            return Err(HostError::Unreachable(self.host(member)).into());
         }
         if !self.all.contains(&member) || !self.deployed.contains(&member) {
             return Err(Refusal::Pd(PdError::NoSuchMember(member)));
@@ -194,7 +208,7 @@ impl PdMembers {
 
     /// Resets to a newly deployed PD: it has all members and machines again, and none runs yet.
     pub(in crate::pd) fn deploy(&mut self) {
-        *self = PdMembers::new(self.initial_count);
+        *self = PdMembers::new(self.initial_count, self.hosts.clone());
         self.stopped = self.all.clone();
     }
 

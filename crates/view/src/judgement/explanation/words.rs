@@ -2,16 +2,16 @@
 
 use diagnosis::findings::tiflash::stages::StoreNames;
 use diagnosis::words::code_name;
+use sim::StoreId;
 use sim::health::Code;
 use sim::store::Engine;
-use sim::{PdMemberId, StoreId};
 use text::text;
 
 use super::cause::{Cause, LinkTrouble, StoreTrouble};
 use super::harm::{Harm, TiflashHarm};
 use crate::judgement::situation::{FailingRegions, Outage, OutageKind};
 use crate::words::faults::{cut_clause, delay_clause, message_fault_clause};
-use crate::words::names::{Naming, listed_stores, table_names};
+use crate::words::names::{Naming, listed_stores, store_hosts, table_names};
 use crate::{ClusterView, Lang};
 
 /// Joins the clauses of the first `max_count` causes, and counts the others. Stores are called what
@@ -23,7 +23,9 @@ pub(crate) fn listed_causes(
     lang: Lang,
 ) -> String {
     let names = |ids: &[StoreId]| listed_stores(view, ids, lang);
-    let clauses = causes.iter().take(max_count).map(|cause| cause.clause(&names, lang));
+    let hosts = store_hosts(view);
+    let clauses =
+        causes.iter().take(max_count).map(|cause| cause.clause(&names, hosts.naming(lang)));
     let causes_text = clauses.reduce(|first, next| text!(lang, "advice-and", first, next));
     let listed = causes_text.unwrap_or_default();
     match causes.len().saturating_sub(max_count) {
@@ -80,17 +82,20 @@ impl Harm {
 }
 
 impl Cause {
-    pub fn clause(&self, names: StoreNames<'_>, lang: Lang) -> String {
-        let members = |ids: &[PdMemberId]| {
-            lang.list(&ids.iter().map(|member| member.name()).collect::<Vec<_>>())
-        };
+    pub fn clause(&self, names: StoreNames<'_>, naming: Naming<'_>) -> String {
+        let lang = naming.lang;
         match self {
             Cause::PdLostIdentity => text!(lang, "cause-pd-identity"),
             Cause::PdMembersLost(ids) => {
-                text!(lang, "cause-pd-lost", members = members(ids), count = ids.len())
+                text!(lang, "cause-pd-lost", members = naming.pd_members(ids), count = ids.len())
             }
             Cause::PdMembersStopped(ids) => {
-                text!(lang, "stage-held-by-stopped", stores = members(ids), count = ids.len())
+                text!(
+                    lang,
+                    "stage-held-by-stopped",
+                    stores = naming.pd_members(ids),
+                    count = ids.len()
+                )
             }
             Cause::Store(trouble, ids) => {
                 lang.format(trouble.key(), &[("stores", &names(ids)), ("count", &ids.len())])

@@ -13,7 +13,7 @@ use text::text;
 use super::other_commands;
 use crate::state::cluster_view::{StatusInPd, StoreView, TableView, TiupState};
 use crate::words::faults::cut_clause;
-use crate::words::names::{listed_stores, store_name};
+use crate::words::names::{listed_stores, store_hosts, store_name};
 use crate::{ClusterView, Lang};
 
 /// An action, with the stores, Regions or tables that it has touched.
@@ -319,7 +319,7 @@ impl Action {
             Action::StopPd => text!(lang, "done-stopped", stores = "PD"),
             Action::StartPd => text!(lang, "done-started", stores = "PD", count = 1),
             Action::PdMembers { ids, are_started } => {
-                let members = lang.list(&ids.iter().map(|id| id.name()).collect::<Vec<_>>());
+                let members = store_hosts(view).naming(lang).pd_members(ids);
                 if *are_started {
                     text!(lang, "done-started", stores = members, count = ids.len())
                 } else {

@@ -9,7 +9,7 @@ use super::{RepairCost, Symptom, Trend};
 use crate::judgement::Cause;
 use crate::narrator::full_sentence;
 use crate::narrator::stage::Progress;
-use crate::words::names::{listed_stores, table_names};
+use crate::words::names::{listed_stores, store_hosts, table_names};
 use crate::{ClusterView, Lang};
 
 impl Symptom {
@@ -81,7 +81,10 @@ impl Symptom {
                 // The lookup is the symptom itself.
                 Some(Cause::LookupFails { .. }) => text!(lang, "symptom-retries", clause),
                 Some(cause) => {
-                    let cause = cause.clause(&|ids| listed_stores(view, ids, lang), lang);
+                    let cause = cause.clause(
+                        &|ids| listed_stores(view, ids, lang),
+                        store_hosts(view).naming(lang),
+                    );
                     text!(lang, "symptom-because", clause, cause)
                 }
                 None => clause,

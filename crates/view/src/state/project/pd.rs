@@ -119,14 +119,13 @@ fn member_view(cluster: &Cluster, id: PdMemberId) -> PdMember {
     let places = cluster.places();
     let place = places.of_pd_member(id).cloned().unwrap_or_default();
     let address = place.address.as_deref();
-    let host_name = address.and_then(|address| places.machine_name(address));
     PdMember {
         id,
         role,
         can_start: cluster.pd().members().startable().any(|member| member == id),
         zone: label_value(&place.labels, places.widest_label()).into(),
         groups: Group::all_of_node(places, &place.labels, address),
-        name: host_name.map_or_else(|| id.name(), str::to_owned),
+        name: places.pd_names().name(id),
     }
 }
 

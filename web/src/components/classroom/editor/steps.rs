@@ -2,7 +2,7 @@
 //! unfolded into its fields.
 
 use course::author::DraftField;
-use scenario::Releases;
+use scenario::{Releases, Scenario};
 use sim::Release;
 use text::text;
 use yew::{Callback, Html, html};
@@ -32,7 +32,7 @@ pub(super) fn story_form(model: &Model, editor: &StoryEditor, send: &Callback<Ms
     html! {
         <>
             <div class="story-title">{ fields.line(DraftField::Title, "editor-story-title") }</div>
-            { release_fields(fields, draft_releases(model, editor)) }
+            { release_fields(fields, draft_releases(model, editor), &model.runs.current.scenario) }
             <ol class="draft-steps" aria-label={lang.text("editor-steps")}
                 data-testid="draft-steps">
                 { for (0..editor.draft.steps().len()).map(step) }
@@ -47,7 +47,11 @@ pub(super) fn draft_releases(model: &Model, editor: &StoryEditor) -> Releases {
 }
 
 /// The dropdowns for the story's release, and for the one that it is compared with.
-fn release_fields(Fields { lang, send, .. }: Fields<'_>, releases: Releases) -> Html {
+fn release_fields(
+    Fields { lang, send, .. }: Fields<'_>,
+    releases: Releases,
+    story: &Scenario,
+) -> Html {
     let first = releases[0];
     let second = releases.get(1).copied();
     let set_releases = |first: Release, second: Option<Release>| -> Msg {
@@ -56,7 +60,7 @@ fn release_fields(Fields { lang, send, .. }: Fields<'_>, releases: Releases) -> 
     let on_first = send.reform(move |first| set_releases(first, second));
     let on_second = send.reform(move |second| set_releases(first, second));
 
-    let named = Release::ALL.map(|release| (release, release.name().to_owned()));
+    let named = Release::ALL.map(|release| (release, story.release_name(release)));
     let mut others = vec![(None, text!(lang, "editor-no-release"))];
     for (release, name) in named.iter().filter(|(release, _)| *release != first) {
         others.push((Some(*release), name.clone()));

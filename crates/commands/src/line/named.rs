@@ -1,0 +1,252 @@
+//! Reads and prints lines with the user's names for a cluster's nodes, such as `stop store kv-b3`
+//! or `stop zone b`. The names are resolved as a line is read. A [`Request`] has only IDs, so a
+//! saved run needs no names to be played.
+
+use sim::command::MemberKey;
+use sim::location::HOST_LABEL;
+use sim::{Cluster, Command, PdCommand, PdMemberId, PdNames, Release, StoreId};
+
+use crate::families::tiup::with_cluster_name;
+use crate::grammar::syntax::{CommandTool, is_real};
+use crate::line::catalog::syntaxes_for;
+use crate::line::lookup;
+use crate::line::parse::{parse, parse_for_releases};
+use crate::line::print::command_line;
+use crate::nodes::{Node, NodeId, NodeNames, Process};
+use crate::read::error::{Expected, ParseError};
+use crate::read::words::{Word, Words};
+use crate::request::Request;
+
+/// An error about an unknown group lists at most this many others.
+const MAX_LISTED_GROUPS: usize = 12;
+
+impl NodeNames {
+    /// Parses a line as the tools of these `releases` read it. `stop` and `start` with a host or a
+    /// group give one request for its stores, and one for its members of PD.
+    ///
+    /// # Errors
+    /// As [`parse`].
+    pub fn parse(
+        &self,
+        line_number: usize,
+        line: &str,
+        releases: &[Release],
+    ) -> Result<Vec<Request>, ParseError> {
+        let line = self.with_member_number(line);
+        let error = match parse_for_releases(line_number, &line, releases) {
+            Ok(request) => return Ok(vec![request]),
+            Err(error) => error,
+        };
+        Words::check_line(line_number, &line)?;
+
+        // Only the simulator's own commands take names, because the real tools need IDs.
+        let mut words = Words::new(line_number, &line).with_names(self);
+        match lookup::longest_match(&words, syntaxes_for(&line)) {
+            Some((_, syntax)) if syntax.tool() == CommandTool::Simulator => {
+                match lookup::parse_command(&mut words, &[syntax], false) {
+                    Ok(request) => Ok(vec![request]),
+                    Err(later) if later.column > error.column => Err(later),
+                    Err(_) => Err(error),
+                }
+            }
+            Some(_) => Err(error),
+            None => self.parse_stop_or_start(words)?.ok_or(error),
+        }
+    }
+
+    /// Prints a request with the names that the screen shows. [`NodeNames::parse`] reads it back.
+    pub fn print(&self, request: &Request) -> String {
+        let line = request.to_string();
+        let named = match request {
+            Request::Command(command @ Command::Tiup(_)) => self.print_tiup(command),
+            Request::Command(command) if is_real(&line) => {
+                let named = with_member_names(command, &self.pd);
+                if named != line && self.means(&named, request) { named } else { line }
+            }
+            Request::Command(_) | Request::Wait(_) => self.with_node_names(&line, request),
+            Request::Query(_) => line,
+        };
+        with_cluster_name(&named, self.cluster_name.as_deref())
+    }
+
+    /// Puts names in place of the IDs in a printed line of the simulator. Other text is unchanged.
+    pub fn with_names_in(&self, line: &str) -> String {
+        match parse(line) {
+            Ok(request) => self.with_node_names(line, &request),
+            Err(_) => line.to_owned(),
+        }
+    }
+
+    /// Prints a command of TiUP as it was issued, when a member's own address has not yet been
+    /// replaced by `pd-N:2379`.
+    fn print_tiup(&self, command: &Command) -> String {
+        with_node_ids(command, |id| match self.pd.member_called(id) {
+            Some(_) => id.to_owned(),
+            None => own_address(id, &self.pd),
+        })
+    }
+
+    /// Puts names in place of the IDs in a `line` of the simulator. A number is a node's ID if the
+    /// line still means `request` with that node's name.
+    fn with_node_names(&self, line: &str, request: &Request) -> String {
+        let mut words: Vec<String> = line.split(' ').map(str::to_owned).collect();
+        for index in 0..words.len() {
+            let ids = words[index].clone();
+            let stores = self.name_list(&ids, |id| NodeId::Store(StoreId(id)));
+            let members = self.name_list(&ids, |id| NodeId::Pd(PdMemberId(id)));
+            for names in [stores, members].into_iter().filter(|names| *names != ids) {
+                words[index] = names;
+                if self.means(&words.join(" "), request) {
+                    break;
+                }
+                words[index].clone_from(&ids);
+            }
+        }
+        words.join(" ")
+    }
+
+    /// A list such as `1,2,pd`, with the user's name for each number that is a node's.
+    fn name_list(&self, list: &str, node_id: fn(u64) -> NodeId) -> String {
+        let name = |item: &str| {
+            let id = node_id(item.parse().ok()?);
+            if matches!(id, NodeId::Pd(_)) && self.pd.is_empty() {
+                return None;
+            }
+            self.nodes.iter().find(|node| node.id == id)?.name.as_deref()
+        };
+        list.split(',').map(|item| name(item).unwrap_or(item)).collect::<Vec<_>>().join(",")
+    }
+
+    fn means(&self, line: &str, request: &Request) -> bool {
+        self.parse(1, line, &[Release::latest()])
+            .is_ok_and(|read| read == std::slice::from_ref(request))
+    }
+
+    /// Puts `pd-N` in place of the user's word for a member of PD, in the two commands of real
+    /// tools that name one: `member delete name NAME`, and `ssh HOST pd-server …`.
+    fn with_member_number(&self, line: &str) -> String {
+        let words: Vec<Word<'_>> = Words::new(1, line).rest().collect();
+        let word = match words[..] {
+            [.., delete, name, word] if [delete.text, name.text] == ["delete", "name"] => word,
+            [ssh, host, ..] if ssh.text == "ssh" && line.contains("pd-server") => host,
+            _ => return line.to_owned(),
+        };
+        let word = word.unquoted();
+        let name = word.text.rsplit_once('@').map_or(word.text, |(_user, host)| host);
+        let keeps_meaning = self.is_for_file && PdMemberId::from_name(name).is_some();
+        match self.pd.member_called(name) {
+            Some(member) if !keeps_meaning => {
+                let before: String = line.chars().take(word.column - 1).collect();
+                let after = &line[before.len() + word.text.len()..];
+                format!("{before}{}{after}", member.name())
+            }
+            Some(_) | None => line.to_owned(),
+        }
+    }
+
+    /// Parses `stop|start HOST,…` or `stop|start LABEL VALUE,…`. `None` for any other line.
+    fn parse_stop_or_start(
+        &self,
+        mut words: Words<'_>,
+    ) -> Result<Option<Vec<Request>>, ParseError> {
+        let is_stop = words.skip("stop");
+        if words.is_empty() || !(is_stop || words.skip("start")) {
+            return Ok(None);
+        }
+        let mut nodes = self.parse_hosts_or_groups(&mut words)?;
+        words.expect_end()?;
+
+        // A node that is in the wanted state already would have the command refused. If that goes
+        // for all of them, the refusal is the answer.
+        let before = Some(if is_stop { Process::Running } else { Process::Stopped });
+        if nodes.iter().any(|node| node.process == before) {
+            nodes.retain(|node| node.process == before);
+        }
+
+        let (mut stores, mut members) = (Vec::new(), Vec::new());
+        for node in nodes {
+            match node.id {
+                NodeId::Store(store) => stores.push(store),
+                NodeId::Pd(member) => members.push(member),
+            }
+        }
+        let mut commands = Vec::new();
+        if !stores.is_empty() {
+            commands.push(if is_stop {
+                Command::StopStores(stores)
+            } else {
+                Command::StartStores(stores)
+            });
+        }
+        if !members.is_empty() {
+            let command = if is_stop { PdCommand::StopMembers } else { PdCommand::StartMembers };
+            commands.push(command(members).into());
+        }
+        Ok(Some(commands.into_iter().map(Request::Command).collect()))
+    }
+
+    /// Parses `HOST,…` or `LABEL VALUE,…` into the nodes there, each once.
+    fn parse_hosts_or_groups(&self, words: &mut Words<'_>) -> Result<Vec<&Node>, ParseError> {
+        let expected = "expect-host-or-group";
+        let first = words.next_word(expected)?;
+        let groups = self.group_names(first.text);
+        let is_label = first.text == HOST_LABEL || !groups.is_empty();
+        let list = if is_label { words.next_word("expect-label-value")? } else { first };
+
+        let mut selected = Vec::new();
+        for item in list.text.split(',') {
+            let nodes = if is_label { self.in_group(first.text, item) } else { self.on_host(item) };
+            if nodes.is_empty() {
+                let word = Word { text: if item.is_empty() { list.text } else { item }, ..list };
+                return Err(match groups.first() {
+                    Some(example) if groups.len() <= MAX_LISTED_GROUPS => {
+                        let names = groups.iter().map(|name| (*name).to_owned()).collect();
+                        word.expected(Expected::OneOf(names, format!("{} {example}", first.text)))
+                    }
+                    _ if is_label => word.expected("expect-known-place"),
+                    _ => word.expected(expected),
+                });
+            }
+            selected.extend(nodes.iter().map(|node| node.id));
+        }
+        Ok(self.nodes.iter().filter(|node| selected.contains(&node.id)).collect())
+    }
+}
+
+/// Like [`NodeNames::print`], but quick for a cluster whose nodes have no names.
+pub fn print_for_cluster(request: &Request, cluster: &Cluster) -> String {
+    if cluster.setup().names_hosts || !cluster.places().pd_names().is_empty() {
+        NodeNames::from_cluster(cluster).print(request)
+    } else {
+        with_cluster_name(&request.to_string(), cluster.name())
+    }
+}
+
+/// Prints a command that a cluster has resolved, with the user's names in place of `pd-N`.
+pub(crate) fn with_member_names(command: &Command, names: &PdNames) -> String {
+    let line = with_node_ids(command, |id| own_address(id, names));
+    match command {
+        Command::Pd(PdCommand::DeleteMember(MemberKey::Name(member))) => {
+            line.replacen(&member.name(), &names.name(*member), 1)
+        }
+        Command::Pd(PdCommand::ForceNewPdClusterOn(member)) => {
+            line.replacen(&member.name(), &names.host(*member), 1)
+        }
+        _ => line,
+    }
+}
+
+/// Prints a command. If it is one of TiUP, `translate` gives the IDs of its nodes.
+fn with_node_ids(command: &Command, translate: impl Fn(&str) -> String) -> String {
+    let mut command = command.clone();
+    if let Command::Tiup(tiup) = &mut command {
+        tiup.nodes = tiup.nodes.with_ids(translate);
+    }
+    command_line(&command)
+}
+
+/// The address of the member of PD that the node ID `pd-N:2379` stands for. Any other is unchanged.
+fn own_address(node_id: &str, names: &PdNames) -> String {
+    let member = PdMemberId::possible().find(|member| member.address() == node_id);
+    member.map_or_else(|| node_id.to_owned(), |member| names.address(member))
+}

@@ -1,0 +1,50 @@
+//! Reads the lines that a user types, and prints requests, with the names of the run's nodes.
+
+use commands::{NodeNames, ParseError, Request};
+use sim::Release;
+
+use super::{ClusterTarget, Run, SimulatedCluster};
+use crate::file::Scenario;
+
+impl Run {
+    /// The names of the nodes in the first of the `target` clusters.
+    pub fn node_names(&self, target: ClusterTarget) -> NodeNames {
+        let simulated = self.clusters.get(target.first_index()).unwrap_or(&self.clusters[0]);
+        NodeNames::from_cluster(&simulated.cluster)
+    }
+
+    /// Parses a line that the user has typed for the `target` clusters, whose nodes have these
+    /// `names`. It may abbreviate pd-ctl's subcommands if all their releases allow that.
+    ///
+    /// # Errors
+    /// As [`commands::parse`].
+    pub fn parse_typed(
+        &self,
+        line: &str,
+        target: ClusterTarget,
+        names: &NodeNames,
+    ) -> Result<Vec<Request>, ParseError> {
+        let targeted =
+            self.clusters.iter().enumerate().filter(|(index, _)| target.includes(*index));
+        let releases = targeted.map(|(_, SimulatedCluster { release, cluster })| {
+            release.unwrap_or_else(|| Release::closest_to_behaviors(&cluster.behaviors()))
+        });
+        names.parse(1, line, &releases.collect::<Vec<_>>())
+    }
+
+    /// A request as the user would type it, with the names that the screen shows.
+    pub fn command_text(&self, request: &Request) -> String {
+        commands::print_for_cluster(request, &self.clusters[0].cluster)
+    }
+
+    /// The scenario with the cluster's name from a typed TiUP command, for [`Run::reword`]. A
+    /// topology does not say what its cluster is called, so the user's first command does. `None`
+    /// if the cluster has a name already, or is not the user's own.
+    pub fn scenario_named_by(&self, line: &str) -> Option<Scenario> {
+        if !self.scenario.setup.names_hosts || self.scenario.cluster_name.is_some() {
+            return None;
+        }
+        let name = commands::cluster_name(line).filter(|_| commands::parse(line).is_ok())?;
+        Some(Scenario { cluster_name: Some(name.to_owned()), ..self.scenario.clone() })
+    }
+}
