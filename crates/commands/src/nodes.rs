@@ -105,7 +105,8 @@ impl NodeNames {
             let record = cluster.pd().stores().get(&store.id());
             let is_tombstone =
                 record.is_some_and(|record| record.status(cluster.now()) == StoreStatus::Tombstone);
-            let can_start = deployed.contains(&store.id()) && !is_tombstone;
+            let can_start =
+                deployed.contains(&store.id()) && !is_tombstone && !store.has_lost_machine();
             let process = process(store.has_process(), can_start);
             nodes.push(Node { process, ..Node::from_store(store.meta(), places) });
         }

@@ -2,7 +2,7 @@
 //! or `stop zone b`. The names are resolved as a line is read. A [`Request`] has only IDs, so a
 //! saved run needs no names to be played.
 
-use sim::command::MemberKey;
+use sim::command::{MachineCommand, MemberKey};
 use sim::location::HOST_LABEL;
 use sim::{Cluster, Command, PdCommand, PdMemberId, PdNames, Release, StoreId};
 
@@ -20,9 +20,54 @@ use crate::request::Request;
 /// An error about an unknown group lists at most this many others.
 const MAX_LISTED_GROUPS: usize = 12;
 
+/// The commands that take whole hosts and groups.
+#[derive(Clone, Copy)]
+enum GroupVerb {
+    Stop,
+    Start,
+    Lose,
+}
+
+impl GroupVerb {
+    /// Reads the verb, if at least one word follows it.
+    fn parse(words: &mut Words<'_>) -> Option<GroupVerb> {
+        let verb = match words.next()?.text {
+            "stop" => GroupVerb::Stop,
+            "start" => GroupVerb::Start,
+            "lose" if words.skip("machine") && words.skip("of") => GroupVerb::Lose,
+            _ => return None,
+        };
+        (!words.is_empty()).then_some(verb)
+    }
+
+    fn changes(self, process: Process) -> bool {
+        match self {
+            GroupVerb::Stop => process == Process::Running,
+            GroupVerb::Start => process == Process::Stopped,
+            GroupVerb::Lose => process != Process::Gone,
+        }
+    }
+
+    fn for_stores(self, stores: Vec<StoreId>) -> Command {
+        match self {
+            GroupVerb::Stop => Command::StopStores(stores),
+            GroupVerb::Start => Command::StartStores(stores),
+            GroupVerb::Lose => Command::Machine(MachineCommand::Lose(stores)),
+        }
+    }
+
+    fn for_members(self, members: Vec<PdMemberId>) -> PdCommand {
+        match self {
+            GroupVerb::Stop => PdCommand::StopMembers(members),
+            GroupVerb::Start => PdCommand::StartMembers(members),
+            GroupVerb::Lose => PdCommand::LoseMemberMachines(members),
+        }
+    }
+}
+
 impl NodeNames {
-    /// Parses a line as the tools of these `releases` read it. `stop` and `start` with a host or a
-    /// group give one request for its stores, and one for its members of PD.
+    /// Parses a line as the tools of these `releases` read it. A command for a host or a group
+    /// gives one request for its stores, and one for its members of PD.
     ///
     /// # Errors
     /// As [`parse`].
@@ -40,17 +85,21 @@ impl NodeNames {
         Words::check_line(line_number, &line)?;
 
         // Only the simulator's own commands take names, because the real tools need IDs.
-        let mut words = Words::new(line_number, &line).with_names(self);
+        let words = Words::new(line_number, &line).with_names(self);
         match lookup::longest_match(&words, syntaxes_for(&line)) {
             Some((_, syntax)) if syntax.tool() == CommandTool::Simulator => {
-                match lookup::parse_command(&mut words, &[syntax], false) {
+                match lookup::parse_command(&mut words.clone(), &[syntax], false) {
                     Ok(request) => Ok(vec![request]),
                     Err(later) if later.column > error.column => Err(later),
+                    // `lose machine of` has a row for stores, and takes groups as well.
+                    Err(_) if syntax.words == "lose machine of" => {
+                        self.parse_group_command(words)?.ok_or(error)
+                    }
                     Err(_) => Err(error),
                 }
             }
             Some(_) => Err(error),
-            None => self.parse_stop_or_start(words)?.ok_or(error),
+            None => self.parse_group_command(words)?.ok_or(error),
         }
     }
 
@@ -144,23 +193,20 @@ impl NodeNames {
         }
     }
 
-    /// Parses `stop|start HOST,…` or `stop|start LABEL VALUE,…`. `None` for any other line.
-    fn parse_stop_or_start(
+    /// Parses a [`GroupVerb`] with `HOST,…` or `LABEL VALUE,…`. `None` for any other line.
+    fn parse_group_command(
         &self,
         mut words: Words<'_>,
     ) -> Result<Option<Vec<Request>>, ParseError> {
-        let is_stop = words.skip("stop");
-        if words.is_empty() || !(is_stop || words.skip("start")) {
-            return Ok(None);
-        }
+        let Some(verb) = GroupVerb::parse(&mut words) else { return Ok(None) };
         let mut nodes = self.parse_hosts_or_groups(&mut words)?;
         words.expect_end()?;
 
         // A node that is in the wanted state already would have the command refused. If that goes
         // for all of them, the refusal is the answer.
-        let before = Some(if is_stop { Process::Running } else { Process::Stopped });
-        if nodes.iter().any(|node| node.process == before) {
-            nodes.retain(|node| node.process == before);
+        let is_changed = |node: &&Node| node.process.is_some_and(|process| verb.changes(process));
+        if nodes.iter().any(is_changed) {
+            nodes.retain(is_changed);
         }
 
         let (mut stores, mut members) = (Vec::new(), Vec::new());
@@ -170,19 +216,14 @@ impl NodeNames {
                 NodeId::Pd(member) => members.push(member),
             }
         }
-        let mut commands = Vec::new();
+        let mut requests = Vec::new();
         if !stores.is_empty() {
-            commands.push(if is_stop {
-                Command::StopStores(stores)
-            } else {
-                Command::StartStores(stores)
-            });
+            requests.push(Request::Command(verb.for_stores(stores)));
         }
         if !members.is_empty() {
-            let command = if is_stop { PdCommand::StopMembers } else { PdCommand::StartMembers };
-            commands.push(command(members).into());
+            requests.push(Request::Command(verb.for_members(members).into()));
         }
-        Ok(Some(commands.into_iter().map(Request::Command).collect()))
+        Ok(Some(requests))
     }
 
     /// Parses `HOST,…` or `LABEL VALUE,…` into the nodes there, each once.

@@ -40,6 +40,7 @@ fn hosts_and_groups_are_recorded_as_ids() {
         ("stop kv-b1", "stop store 2; stop pd 2"),
         ("stop host KV-B2", "stop store 3,4"),
         ("stop kv-b2:20161,kv-a1", "stop store 1,4"),
+        ("lose machine of zone b", "lose machine of 2,3,4; lose pd machine 2,3"),
         ("stop store kv-b1", "stop store 2"),
         ("cut kv-a1 kv-b1,pd", "cut 1 2,pd"),
         // The user's name wins, and `pd-N` stands for a member unless another has that name.

@@ -191,7 +191,7 @@ fn draw_faint_place(pen: &mut Pen<'_>, column: &Column, card: Span, is_in_stoppe
     let font = Font::small(if is_in_stopped_zone { Color::OnDark } else { Color::Soft });
     let name = if column.is_lost_zone { column.zone.clone() } else { column.name() };
     let names = if column.has_own_name() {
-        name_and_its_ends(&name)
+        vec![pen.shortened_name(&name, font, card.width - 0.4 * em)]
     } else {
         vec![name, column.id_label()]
     };
@@ -355,10 +355,12 @@ fn draw_name_above_switch(pen: &mut Pen<'_>, column: &Column, card: Span, color:
                 wordings.insert(0, column.name());
             }
         }
+        // Hosts differ at their ends, so their names are shortened at the beginning, below.
         if column.has_own_name() {
-            wordings = name_and_its_ends(&column.name());
+            wordings = vec![column.name()];
+        } else {
+            wordings.push(number);
         }
-        wordings.push(number);
         let name = match pen.first_fitting(&wordings, small, max_width.max(1.5 * em)) {
             Some(name) => name.to_owned(),
             None => pen.shortened_name(&column.id_label(), small, max_width),
@@ -374,12 +376,6 @@ fn draw_name_above_switch(pen: &mut Pen<'_>, column: &Column, card: Span, color:
     let name_band = Band { top: band.top, height: y + 0.55 * em - band.top };
     add_store_button(pen, column, Area::new(card, name_band));
     draw_switch(pen, column, (x, switch_y), card);
-}
-
-/// A host's name, and then ever shorter ends of it, as in `…ams-01`. The end tells it from others.
-fn name_and_its_ends(name: &str) -> Vec<String> {
-    let ends = name.char_indices().skip(1).map(|(index, _)| format!("…{}", &name[index..]));
-    std::iter::once(name.to_owned()).chain(ends).collect()
 }
 
 /// The distance from a name down to the switch below it; 0 without switches.

@@ -396,7 +396,10 @@ impl CureAttempt {
 
         Advice {
             steps: self.steps.clone(),
-            cluster_name: self.cluster.name().map(str::to_owned),
+            names: commands::NodeNames::for_file(
+                self.cluster.setup(),
+                self.cluster.name().map(str::to_owned),
+            ),
             repairs: self.tried.iter().map(|(repair, _)| repair.clone()).collect(),
             takes_ms: self.cluster.now().since(start.at),
             assumed_lost: gives_up.difference(&start.leaving).copied().collect(),

@@ -28,8 +28,8 @@ pub struct Advice {
     /// The commands and waits; empty if time alone helps. Typing a command takes a second, which is
     /// not part of any wait.
     pub steps: Vec<Request>,
-    /// The name with which the steps' TiUP commands are displayed: see [`Cluster::name`].
-    pub cluster_name: Option<String>,
+    /// The names of the cluster and of its nodes, with which the steps are displayed.
+    pub names: commands::NodeNames,
     /// The repairs that the steps carry out.
     pub repairs: Vec<Repair>,
     /// How long it took until the goal was reached, in simulated milliseconds.

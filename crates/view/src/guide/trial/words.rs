@@ -10,10 +10,8 @@ use super::ending::Ending;
 
 impl Advice {
     pub fn text(&self, lang: Lang) -> AdviceText {
-        let name = self.cluster_name.as_deref();
-        let lines = self.steps.iter().map(ToString::to_string);
         AdviceText {
-            lines: lines.map(|line| commands::with_cluster_name(&line, name)).collect(),
+            lines: self.steps.iter().map(|step| self.names.print(step)).collect(),
             gives_up: self.gives_up.iter().map(|store| store.0).collect(),
             takes_ms: self.takes_ms,
             lost_writes: self.lost_writes,
