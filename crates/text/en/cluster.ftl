@@ -936,12 +936,7 @@ invariant-recovery-ends = Unsafe recovery ends
 
 ## States of a Region
 
-region-leaderless = no leader
-region-dead = dead peer
 region-short = TiFlash replica missing
-region-down = down peer
-region-pending = pending peer
-region-joint = joint state
 
 ## Limits of the simulation
 

@@ -914,12 +914,7 @@ invariant-recovery-ends = unsafe recovery 会结束
 
 ## States of a Region
 
-region-leaderless = 无 leader
-region-dead = 失效 peer
 region-short = 缺少 TiFlash 副本
-region-down = down peer
-region-pending = pending peer
-region-joint = joint 状态
 
 ## Limits of the simulation
 

@@ -20,7 +20,7 @@ pub enum InputSubmission {
     },
     /// Typed or pasted lines.
     Text(String),
-    /// A line that the palette, a menu or a form has built. It counts as typed.
+    /// A line that the palette or a menu has built. It counts as typed.
     Request(Request),
     /// Inputs that have no console line: steps of the scenario, or the naming of a cause.
     Inputs(Vec<RunInput>),

@@ -33,7 +33,7 @@ use crate::state::affected::AffectedTable;
 use crate::state::findings::Findings;
 use crate::state::write_counts::WriteCounts;
 
-use crate::state::flags::{RegionFlags, StoreFault};
+use crate::state::flags::StoreFault;
 use crate::state::groups::Group;
 use crate::state::held_ranges::HeldRange;
 use crate::state::links::FaultyLink;
@@ -342,7 +342,8 @@ pub struct RegionRow {
     /// How many members are dead.
     pub dead_peers: usize,
     pub merging_into: Option<RegionId>,
-    pub flags: RegionFlags,
+    /// Whether it has no leader, although the cluster's first elections are over.
+    pub is_leaderless: bool,
 }
 
 /// One Region on one store, according to the Region's configuration, PD and the store's disk.

@@ -1,4 +1,4 @@
-//! The faults of stores and the flags of Regions, which the picture shows.
+//! The faults of stores, which their badges show.
 
 use sim::StoreId;
 use sim::fault::{Fault, Links, Node};
@@ -58,67 +58,6 @@ fn involves_store(links: &Links, store: StoreId) -> bool {
     links.from.iter().chain(&links.to).any(|end| *end == Node::Store(store))
 }
 
-/// A notable fact about a Region, the worst first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum RegionFlag {
-    /// No peer leads it.
-    Leaderless,
-    /// A member cannot answer unless someone intervenes.
-    DeadPeer,
-    /// It lacks a TiFlash replica.
-    LacksTiFlashReplica,
-    /// The leader has not heard from a member for ten minutes.
-    DownPeer,
-    /// A member can only catch up through a snapshot.
-    PendingPeer,
-    /// PD's cache has other members, or another leader, than the leader's configuration.
-    StaleInPd,
-    /// It is being merged into another.
-    Merging,
-    /// It is being split.
-    Splitting,
-    /// Its configuration is joint.
-    Joint,
-    /// It has a learner.
-    Learner,
-}
-
-impl RegionFlag {
-    pub const ALL: [RegionFlag; 10] = [
-        RegionFlag::Leaderless,
-        RegionFlag::DeadPeer,
-        RegionFlag::LacksTiFlashReplica,
-        RegionFlag::DownPeer,
-        RegionFlag::PendingPeer,
-        RegionFlag::StaleInPd,
-        RegionFlag::Merging,
-        RegionFlag::Splitting,
-        RegionFlag::Joint,
-        RegionFlag::Learner,
-    ];
-}
-
-/// A set of Region flags, one bit each.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct RegionFlags(u16);
-
-impl RegionFlags {
-    /// Adds `flag` if `is_set`.
-    #[must_use]
-    pub fn with(self, flag: RegionFlag, is_set: bool) -> RegionFlags {
-        RegionFlags(self.0 | u16::from(is_set) << flag as u16)
-    }
-
-    pub fn has(self, flag: RegionFlag) -> bool {
-        self.0 >> flag as u16 & 1 == 1
-    }
-
-    /// The worst flag. Having a learner is not a problem, so that flag does not count.
-    pub fn worst(self) -> Option<RegionFlag> {
-        RegionFlag::ALL.into_iter().find(|flag| *flag != RegionFlag::Learner && self.has(*flag))
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -139,14 +78,5 @@ mod tests {
         assert_eq!(of(a), [StoreFault::Cut, StoreFault::SlowDisk(30), StoreFault::UnreliableLink]);
         assert_eq!(of(b), [StoreFault::Paused, StoreFault::UnreliableLink]);
         assert_eq!(of(StoreId(4)), []);
-    }
-
-    #[test]
-    fn the_worst_of_several_states_is_the_gravest_and_a_learner_is_no_trouble() {
-        let learner = RegionFlags::default().with(RegionFlag::Learner, true);
-        assert_eq!(learner.worst(), None);
-        let both = learner.with(RegionFlag::Joint, true).with(RegionFlag::DeadPeer, true);
-        assert_eq!(both.with(RegionFlag::Leaderless, false).worst(), Some(RegionFlag::DeadPeer));
-        assert!(both.has(RegionFlag::Joint) && !both.has(RegionFlag::DownPeer));
     }
 }

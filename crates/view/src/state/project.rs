@@ -30,7 +30,6 @@ use crate::state::cluster_view::{
     ClusterTotals, ClusterView, RegionRow, ReplicaMatrix, TableView, TiupState,
 };
 use crate::state::findings::Findings;
-use crate::state::flags::RegionFlag;
 use crate::state::held_ranges::HeldRange;
 use crate::state::luck::LuckJudge;
 use crate::state::write_counts::{
@@ -353,7 +352,7 @@ fn totals(cluster: &Cluster, rows: &[Rc<RegionRow>]) -> ClusterTotals {
     ClusterTotals {
         failed_resolves: cluster.failed_resolves(),
         dead_peers: rows.iter().map(|row| row.dead_peers).sum(),
-        leaderless_regions: rows.iter().filter(|row| row.flags.has(RegionFlag::Leaderless)).count(),
+        leaderless_regions: rows.iter().filter(|row| row.is_leaderless).count(),
         failed_writes: cluster.client_stats().failed_write_attempts(),
         lost_writes: cluster.client_stats().lost(),
     }

@@ -13,7 +13,6 @@ use crate::state::cluster_view::{
     Cell, CellRole, ClusterView, LookupState, PeerCondition, ProcessState, RegionRow,
     ReplicaMatrix, StatusInPd, StoreView, TableView,
 };
-use crate::state::flags::RegionFlag;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReplicasByTable {
@@ -297,7 +296,7 @@ fn replica_status(row: &RegionRow, cell: &Cell, store: &StoreView) -> ReplicaSta
         ReplicaStatus::AwaitedTiFlash
     } else if is_tiflash {
         ReplicaStatus::TiFlash
-    } else if row.flags.has(RegionFlag::Leaderless) || has_force_leader {
+    } else if row.is_leaderless || has_force_leader {
         ReplicaStatus::Leaderless
     } else if is_behind {
         ReplicaStatus::Behind

@@ -1,9 +1,9 @@
-//! The names of store faults and Region flags, as the picture shows them.
+//! The names of store faults, as the picture shows them.
 
 use text::rough_duration;
 
 use crate::Lang;
-use crate::state::flags::{RegionFlag, StoreFault};
+use crate::state::flags::StoreFault;
 
 /// The name of a store's fault. A slow disk and a wrong clock also show by how much.
 pub fn store_fault_name(fault: StoreFault, lang: Lang) -> String {
@@ -30,22 +30,6 @@ pub fn store_fault_name(fault: StoreFault, lang: Lang) -> String {
         | StoreFault::HeldApplier
         | StoreFault::UnreliableLink => name.to_owned(),
     }
-}
-
-/// The name of a Region's flag.
-pub fn region_flag_name(flag: RegionFlag, lang: Lang) -> &'static str {
-    lang.text(match flag {
-        RegionFlag::Leaderless => "region-leaderless",
-        RegionFlag::DeadPeer => "region-dead",
-        RegionFlag::LacksTiFlashReplica => "region-short",
-        RegionFlag::DownPeer => "region-down",
-        RegionFlag::PendingPeer => "region-pending",
-        RegionFlag::StaleInPd => "region-pd-differs",
-        RegionFlag::Merging => "region-merging",
-        RegionFlag::Splitting => "region-splitting",
-        RegionFlag::Joint => "region-joint",
-        RegionFlag::Learner => "peer-learner",
-    })
 }
 
 #[cfg(test)]

@@ -1,6 +1,6 @@
-//! The *sheet*, a modal dialog that shows the keyboard shortcuts, the history (branches, bookmarks
-//! and other saved runs), or the forms that build a cluster. A *branch* is another continuation of
-//! the run, which forks from it at some moment.
+//! The *sheet*, a modal dialog that shows the keyboard shortcuts, or the history (branches,
+//! bookmarks and other saved runs). A *branch* is another continuation of the run, which forks from
+//! it at some moment.
 
 use view::Lang;
 use view::judgement::Verdict;

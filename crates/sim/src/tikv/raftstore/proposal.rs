@@ -110,10 +110,6 @@ impl Proposal {
         bytes.first().is_none_or(|kind| *kind == WRITE)
     }
 
-    pub(crate) fn is_split(bytes: &[u8]) -> bool {
-        bytes.first() == Some(&SPLIT)
-    }
-
     pub(crate) fn is_commit_merge(bytes: &[u8]) -> bool {
         bytes.first() == Some(&COMMIT_MERGE)
     }

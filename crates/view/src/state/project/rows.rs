@@ -23,7 +23,7 @@ use crate::state::cluster_view::{
     Cell, CellRole, FailedLookups, LookupState, PeerCondition, PeerInPd, PeerOnDisk, ProcessState,
     RegionRow, ReplicaMatrix, SpaceState, StatusInPd, StoreView, TableView,
 };
-use crate::state::flags::{RegionFlag, RegionFlags, StoreFault};
+use crate::state::flags::StoreFault;
 use crate::state::groups::Group;
 use crate::state::links::FaultyLink;
 use crate::state::obstacles::MessageObstacles;
@@ -350,7 +350,6 @@ struct RegionSurvey<'a> {
     /// The leader's configuration; without a leader, the one with the newest epoch.
     newest: &'a Arc<Region>,
     merging_into: Option<RegionId>,
-    is_splitting: bool,
     running_peers: usize,
     /// A digest of the peers' states, to detect changes.
     digest: u64,
@@ -447,7 +446,6 @@ impl<'a> RegionSurvey<'a> {
             leader: None,
             newest: region,
             merging_into: None,
-            is_splitting: false,
             running_peers: 0,
             digest: FNV_OFFSET_BASIS,
         }
@@ -464,7 +462,6 @@ impl<'a> RegionSurvey<'a> {
         let is_leader = peer.is_leader();
         if is_leader && self.leader.is_none_or(|leader| peer.term() >= leader.term()) {
             self.leader = Some(peer);
-            self.is_splitting = peer.is_splitting();
         }
         let region = peer.region();
         if region.epoch >= self.newest.epoch {
@@ -472,12 +469,11 @@ impl<'a> RegionSurvey<'a> {
         }
         self.merging_into = self.merging_into.or(peer.merging_into());
 
-        // Add everything about the peer that its row shows to the digest. The four booleans are
+        // Add everything about the peer that its row shows to the digest. The three booleans are
         // packed into the bits of one number, and 0 stands for a value that the row does not show.
         let flags = u64::from(is_leader)
-            | u64::from(is_leader && peer.is_splitting()) << 1
-            | u64::from(peer.force_leader().is_some()) << 2
-            | u64::from(peer.is_initialized()) << 3;
+            | u64::from(peer.force_leader().is_some()) << 1
+            | u64::from(peer.is_initialized()) << 2;
         let term = if is_leader { peer.term() } else { 0 };
         let merge_target = peer.merging_into().map_or(0, |region| region.0);
         let epoch = region.epoch;
@@ -586,10 +582,9 @@ impl RowBuilder<'_> {
             cells: cells.into(),
             lacks_tiflash_replica: self.regions_lacking_tiflash.contains(&region),
             merging_into: survey.merging_into,
-            flags: RegionFlags::default(),
+            is_leaderless: self.is_startup_over && survey.leader.is_none(),
         };
         judge_links(&mut row, self.obstacles);
-        row.flags = region_flags(&row, survey, self.is_startup_over);
         row
     }
 
@@ -642,32 +637,6 @@ fn peer_in_pd(info: &RegionInfo, store: StoreId, is_startup_over: bool) -> Optio
         down: info.down_peers.iter().any(|(down, _)| down.id == peer.id),
         pending: is_startup_over && info.pending_peers.iter().any(|pending| pending.id == peer.id),
     })
-}
-
-/// The flags of a Region's row. A missing leader counts only after startup.
-fn region_flags(row: &RegionRow, survey: &RegionSurvey<'_>, is_startup_over: bool) -> RegionFlags {
-    let any_cell = |predicate: fn(&Cell) -> bool| row.cells.iter().any(predicate);
-    let has_role = |cell: &Cell, roles: &[PeerRole]| {
-        cell.member.is_some_and(|peer| roles.contains(&peer.role))
-    };
-    let joint = [PeerRole::IncomingVoter, PeerRole::DemotingVoter];
-    let has_other_leader_in_pd =
-        row.leader.zip(row.pd_leader).is_some_and(|(leader, pd_leader)| leader != pd_leader);
-
-    RegionFlags::default()
-        .with(RegionFlag::Leaderless, is_startup_over && row.leader.is_none())
-        .with(RegionFlag::DeadPeer, row.dead_peers > 0)
-        .with(RegionFlag::LacksTiFlashReplica, row.lacks_tiflash_replica)
-        .with(RegionFlag::DownPeer, any_cell(|cell| cell.condition == PeerCondition::Down))
-        .with(RegionFlag::PendingPeer, any_cell(|cell| cell.condition == PeerCondition::Pending))
-        .with(RegionFlag::StaleInPd, any_cell(Cell::is_stale_in_pd) || has_other_leader_in_pd)
-        .with(RegionFlag::Merging, row.merging_into.is_some())
-        .with(RegionFlag::Splitting, survey.is_splitting)
-        .with(RegionFlag::Joint, row.cells.iter().any(|cell| has_role(cell, &joint)))
-        .with(
-            RegionFlag::Learner,
-            row.cells.iter().any(|cell| has_role(cell, &[PeerRole::Learner])),
-        )
 }
 
 fn cell_role(role: PeerRole) -> CellRole {

@@ -7,7 +7,7 @@ use sim::{Cluster, Millis, RegionId, Release, StoreId};
 
 use super::Projector;
 use super::testing::two_tables;
-use crate::state::flags::{RegionFlag, StoreFault};
+use crate::state::flags::StoreFault;
 
 fn cluster() -> Cluster {
     Cluster::new(&two_tables(), Release::V8_5_2.behaviors(), 1).expect("the setup is sound")
@@ -66,5 +66,5 @@ fn what_was_taken_over_is_what_would_have_been_made() {
     let paused = last.stores.iter().find(|lane| lane.id == StoreId(2)).expect("it is a lane");
     assert_eq!(*paused.faults, [StoreFault::Paused]);
     let row = last.row(RegionId(10)).expect("its peers run still");
-    assert!(row.flags.has(RegionFlag::DeadPeer) && row.flags.has(RegionFlag::Leaderless));
+    assert!(row.dead_peers > 0 && row.is_leaderless);
 }
