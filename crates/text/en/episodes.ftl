@@ -83,6 +83,8 @@ done-max-replicas = { $count ->
 done-halted = PD has halted all scheduling
 done-resumed-scheduling = PD resumed scheduling
 done-evict = PD is asked to move all leaders off { $store }
+done-pd-rebuilt-from = PD was rebuilt from { $member }
+done-pd-members-replaced = PD has new members
 done-pd-members-back = PD has its stopped members back
 done-scheduler-runs = PD runs `{ $scheduler }` now
 done-scheduler-stopped = PD has stopped `{ $scheduler }`
@@ -553,6 +555,14 @@ episode-learner-unlisted = { $count ->
 episode-bug-did-not-strike = { $change }, and the bug did not strike
 episode-no-learner-ahead = The bug tikv#18440 needs a TiFlash learner that is ahead of the last voter. None was, so recovery destroyed none.
 episode-recovered = { $change }, with { $working } of { $wanted } replicas
+given-up-pd-majority = PD gave up its other members, and its records of the stores.
+given-up-pd-members = PD gave up its lost members, and TiUP has removed the nodes on lost machines. PD has kept all its data.
+given-up-pd-data = The old PD is given up, with its settings, placement rules and records.
+given-up-stores = The recovery gave up { $stores } for good.
+given-up-stores-and-writes = { $count ->
+    [one] The recovery gave up { $stores } for good, and { $count } acknowledged write is lost.
+   *[other] The recovery gave up { $stores } for good, and { $count } acknowledged writes are lost.
+}
 episode-survivors-lead = The failed stores are given up for good, and the surviving voters are a majority by themselves.
 episode-recovery-idle = recovery has finished, and found nothing to do
 episode-no-store-failed = No store had to be given up, and every Region has its majority.

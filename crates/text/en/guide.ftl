@@ -240,6 +240,11 @@ choice-add = { $count ->
 choice-lose-records = Make PD lose its records
 choice-rebuild-pd = Rebuild PD with the old cluster ID
 choice-pd-from-survivor = Rebuild PD from its surviving member
+choice-deploy-pd = Deploy a new PD
+choice-replace-pd-members = { $count ->
+    [one] Replace PD's lost member
+   *[other] Replace PD's { $count } lost members
+}
 choice-remove-learners = Remove the dead learners
 choice-write = Write a row
 choice-isolate = Isolate from the network

@@ -74,6 +74,8 @@ done-max-replicas = PD 现在要求每个 Region 有 { $count } 个副本
 done-halted = PD 已暂停全部调度
 done-resumed-scheduling = PD 已恢复调度
 done-evict = 已要求 PD 把所有 Leader 迁出 { $store }
+done-pd-rebuilt-from = PD 已从 { $member } 重建
+done-pd-members-replaced = PD 有了新成员
 done-pd-members-back = PD 中停止的成员已重新启动
 done-scheduler-runs = PD 已开始运行 `{ $scheduler }`
 done-scheduler-stopped = PD 已停止 `{ $scheduler }`
@@ -471,6 +473,13 @@ episode-learner-unlisted = { $stores } 上的 { $count } 个 Learner 领先于�
 episode-bug-did-not-strike = { $change }，bug 没有触发
 episode-no-learner-ahead = 只有 TiFlash Learner 领先于幸存的 Voter，才会触发 tikv#18440。这次没有，所以没有 Learner 被销毁。
 episode-recovered = { $change }，{ $wanted } 个副本还剩 { $working } 个
+given-up-pd-majority = PD 放弃了其他成员，以及各个 store 的记录。
+given-up-pd-members = PD 放弃了丢失的成员，TiUP 也移除了丢失机器上的节点。PD 的数据完好无损。
+given-up-pd-data = 旧的 PD 已被放弃，连同它的配置、放置规则和记录。
+given-up-stores = 恢复永久放弃了 { $stores }。
+given-up-stores-and-writes = { $count ->
+   *[other] 恢复永久放弃了 { $stores }，有 { $count } 次已确认的写入丢失。
+}
 episode-survivors-lead = 故障的 store 已被永久放弃，幸存的 Voter 自己构成多数派。
 episode-recovery-idle = 恢复已完成，没有需要处理的内容
 episode-no-store-failed = 没有需要放弃的 store，每个 Region 都有多数派。

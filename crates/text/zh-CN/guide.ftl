@@ -182,6 +182,10 @@ choice-add = 扩容 { $count } 个 { $engine } store
 choice-lose-records = 让 PD 丢失记录
 choice-rebuild-pd = 用原来的集群 ID 重建 PD
 choice-pd-from-survivor = 用幸存的成员重建 PD
+choice-deploy-pd = 部署新的 PD
+choice-replace-pd-members = { $count ->
+   *[other] 替换 PD 丢失的 { $count } 个成员
+}
 choice-remove-learners = 移除残留的 Learner
 choice-write = 写入一行
 choice-isolate = 隔离网络

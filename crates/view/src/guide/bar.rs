@@ -125,7 +125,7 @@ fn failure_menu(view: &ClusterView, lang: Lang) -> Vec<QuickAction> {
     if let Some(ids) = running_tikv {
         actions.push(as_failure(quick_action::stop_stores(view, vec![ids[0]], lang)));
     }
-    actions.push(quick_action::toggle_pd(view, lang));
+    actions.extend(quick_action::toggle_pd(view, lang));
     // Rebuilding PD loses its store records.
     actions.extend(quick_action::lose_store_records(view, lang));
 

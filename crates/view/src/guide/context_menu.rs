@@ -135,14 +135,15 @@ fn pd_actions(view: &ClusterView, lang: Lang) -> Vec<QuickAction> {
     if view.pd.has_wrong_cluster_id() {
         actions.extend(QuickAction::from_repair(&Repair::RebuildPd, view, lang));
     }
-    if Explanation::all_repairs(view, &[], Subject::Cluster)
-        .contains(&Repair::RestartPdFromSurvivor)
-    {
-        actions.extend(QuickAction::from_repair(&Repair::RestartPdFromSurvivor, view, lang));
+    for repair in Explanation::all_repairs(view, &[], Subject::Cluster) {
+        use Repair::{DeployPd, ReplacePdMembers, RestartPdFromSurvivor};
+        if matches!(repair, RestartPdFromSurvivor | DeployPd | ReplacePdMembers(_)) {
+            actions.extend(QuickAction::from_repair(&repair, view, lang));
+        }
     }
-    let is_pd_complete = view.pd.are_all_members_running();
-    if !is_pd_complete {
-        actions.push(quick_action::toggle_pd(view, lang));
+    let can_start = view.pd.members.iter().any(|member| member.can_start);
+    if can_start {
+        actions.extend(quick_action::toggle_pd(view, lang));
     }
 
     // A store that can return is stopped, and has not been removed from the cluster for good.
@@ -152,8 +153,8 @@ fn pd_actions(view: &ClusterView, lang: Lang) -> Vec<QuickAction> {
         actions.extend(QuickAction::from_repair(&Repair::Recover, view, lang));
     }
 
-    if is_pd_complete {
-        actions.push(quick_action::toggle_pd(view, lang));
+    if !can_start {
+        actions.extend(quick_action::toggle_pd(view, lang));
     }
     actions.extend(quick_action::stop_pd_member(view, lang));
     actions.extend(quick_action::lose_store_records(view, lang));

@@ -6,7 +6,7 @@ use text::text;
 
 use super::allowed::ActionKind;
 use super::quick_action::{QuickAction, command_request};
-use crate::state::cluster_view::{MemberRole, PdMember};
+use crate::state::cluster_view::PdMember;
 use crate::state::groups::Group;
 use crate::{ClusterView, Lang};
 
@@ -28,8 +28,7 @@ pub(super) fn lose_for_good(
     }
 
     let is_hit = |member: &&PdMember| {
-        let has_machine = member.role != MemberRole::Stopped || member.can_start;
-        has_machine && member.groups.iter().any(|group| places.contains(&group))
+        !member.is_lost() && member.groups.iter().any(|group| places.contains(&group))
     };
     let members: Vec<_> = view.pd.members.iter().filter(is_hit).map(|member| member.id).collect();
 

@@ -8,6 +8,7 @@ use sim::command::MachineCommand;
 use sim::fault::{Links, Node};
 use sim::health::Code;
 use sim::store::Engine;
+use sim::tiup::TiupAction;
 use sim::{
     AddOperator, ClientRequest, Command, PdCommand, RegionId, StoreId, TableId, TableScope,
     TikvTest,
@@ -75,6 +76,8 @@ impl QuickAction {
         }
         let kind = if repair.priority() == Priority::Recovery {
             ActionKind::Recovery
+        } else if matches!(repair, Repair::RestartPdFromSurvivor | Repair::ReplacePdMembers(_)) {
+            ActionKind::Pd
         } else {
             requests.iter().find_map(ActionKind::from_request)?
         };
@@ -88,9 +91,12 @@ impl QuickAction {
 /// actions. The pairs listed here are those that occur within a quick action or a cure.
 pub fn continues_action(before: &Request, next: &Request) -> bool {
     use Command::{ChangeTiflashReplicas, Machine, Pd, SetTiflashReplica, StartStores, Tiup};
-    use Condition::{NoLearners, RecoveryFinished, Running, TiupFinished, Within};
+    use Condition::{NoLearners, PdHasLeader, RecoveryFinished, Running, TiupFinished, Within};
     use MachineCommand::Restart;
-    use PdCommand::{ForceNewPdCluster, RecoverPd, RemoveFailedStores, StartPd};
+    use PdCommand::{
+        ForceNewPdCluster, ForceNewPdClusterOn, RecoverPd, RemoveFailedStores, StartMembers,
+        StartPd,
+    };
 
     match (before, next) {
         (Request::Command(before), Request::Command(next)) => continues_commands(before, next),
@@ -101,6 +107,7 @@ pub fn continues_action(before: &Request, next: &Request) -> bool {
                 | (Pd(PdCommand::AddOperator(_)), Within(ClusterMeasure::Operators, _))
                 | (Tiup(_), TiupFinished)
                 | (StartStores(_), Running(_))
+                | (Pd(ForceNewPdClusterOn(_) | StartMembers(_)), PdHasLeader)
                 | (Pd(RemoveFailedStores { .. }), RecoveryFinished)
         ),
         // A wait, then the command that needed it.
@@ -108,6 +115,7 @@ pub fn continues_action(before: &Request, next: &Request) -> bool {
             (condition, next),
             (NoLearners(_), SetTiflashReplica { .. } | ChangeTiflashReplicas(_))
                 | (Within(ClusterMeasure::Operators, _), Pd(PdCommand::AddOperator(_)))
+                | (PdHasLeader, Pd(RecoverPd) | Tiup(_))
                 | (TiupFinished, Tiup(_))
                 | (Running(_), Machine(Restart(_)))
                 | (_, Pd(RemoveFailedStores { .. }))
@@ -118,7 +126,9 @@ pub fn continues_action(before: &Request, next: &Request) -> bool {
         }
         // Fixed pauses around restarts.
         (
-            Request::Command(Pd(StartPd | ForceNewPdCluster) | Machine(Restart(_))),
+            Request::Command(
+                Pd(StartPd | StartMembers(_) | ForceNewPdCluster) | Machine(Restart(_)),
+            ),
             Request::Wait(Wait::For(_)),
         )
         | (Request::Wait(Wait::For(_)), Request::Command(Machine(Restart(_)) | Pd(RecoverPd))) => {
@@ -134,8 +144,9 @@ fn continues_commands(before: &Command, next: &Command) -> bool {
     use Command::{Delay, Heal, LoseDisk, Machine, Pd, StartStores, StopStores};
     use MachineCommand::{FillDisk, Lose, MountDisks, ResizeDisk};
     use PdCommand::{
-        CancelDeleteStore, DeleteStore, ForceNewPdCluster, LoseMemberMachines, RebuildPd,
-        RecoverPd, RemoveFailedStores, RemoveTombstone, StartMembers, StartPd, StopMembers, StopPd,
+        CancelDeleteStore, DeleteMember, DeleteStore, ForceNewPdCluster, ForceNewPdClusterOn,
+        LoseMemberMachines, RebuildPd, RecoverPd, RemoveFailedStores, RemoveTombstone,
+        StartMembers, StartPd, StopMembers, StopPd,
     };
     let removes_peer = |command: &Command| {
         matches!(command, Pd(PdCommand::AddOperator(AddOperator::RemovePeer { .. })))
@@ -146,16 +157,22 @@ fn continues_commands(before: &Command, next: &Command) -> bool {
     let frees_disk = |command: &Command| {
         matches!(command, Machine(FillDisk { percent: 0, .. } | ResizeDisk { .. }))
     };
+    let replaces_nodes = |command: &Command| match command {
+        Command::Tiup(tiup) => {
+            matches!(tiup.action, TiupAction::ScaleIn { force: true } | TiupAction::ScaleOutPd(_))
+        }
+        _ => matches!(command, Pd(DeleteMember(_))),
+    };
 
     let is_next_step = matches!(
         (before, next),
-        (StopStores(_), LoseDisk(_) | Pd(StopMembers(_) | RecoverPd))
+        (StopStores(_), LoseDisk(_) | Pd(StopMembers(_) | ForceNewPdClusterOn(_) | RecoverPd))
             | (Pd(RecoverPd | RebuildPd { .. }), Pd(StopPd))
             | (StartStores(_), Pd(StartMembers(_)))
             | (Machine(Lose(_)), Pd(LoseMemberMachines(_)))
-            | (Pd(StopPd), Pd(StartPd))
+            | (Pd(StopPd), Pd(StartPd | StartMembers(_)))
             | (Heal(_), Delay { .. })
-            | (Pd(StopMembers(_)), Pd(ForceNewPdCluster))
+            | (Pd(StopMembers(_)), Pd(ForceNewPdCluster | ForceNewPdClusterOn(_)))
             | (Pd(RemoveTombstone) | Machine(MountDisks(_)), StartStores(_))
             | (Pd(CancelDeleteStore(_)), Pd(RemoveFailedStores { .. }))
     );
@@ -170,6 +187,8 @@ fn continues_commands(before: &Command, next: &Command) -> bool {
         );
     is_next_step
         || is_next_target
+        || (replaces_nodes(before)
+            && matches!(next, Command::Tiup(_) | StartStores(_) | Pd(DeleteMember(_))))
         || (removes_peer(before) && removes_peer(next))
         || (frees_disk(before) && frees_disk(next))
 }
@@ -240,14 +259,14 @@ pub(super) fn fail_zone(view: &ClusterView, zone: &str, lang: Lang) -> Option<Qu
     (!zone.is_empty()).then(|| fail_group(view, &view.matrix.zone_group(zone), lang))
 }
 
-/// The action that stops PD if all its members are running, and starts it otherwise.
-pub(super) fn toggle_pd(view: &ClusterView, lang: Lang) -> QuickAction {
-    if view.pd.are_all_members_running() {
-        QuickAction::from_command(text!(lang, "choice-stop-pd"), ActionKind::Pd, PdCommand::StopPd)
-    } else {
-        let label = Repair::StartPd.label(view, lang);
-        QuickAction::from_command(label, ActionKind::Pd, PdCommand::StartPd)
-    }
+/// The action that starts PD's stopped members, or stops PD if it has none that can be started.
+/// `None` if all members are lost.
+pub(super) fn toggle_pd(view: &ClusterView, lang: Lang) -> Option<QuickAction> {
+    QuickAction::from_repair(&Repair::StartPd, view, lang).or_else(|| {
+        view.pd.running_members().next()?;
+        let label = text!(lang, "choice-stop-pd");
+        Some(QuickAction::from_command(label, ActionKind::Pd, PdCommand::StopPd))
+    })
 }
 
 /// The action that stops PD's leader or, if there is none, the first running member.

@@ -224,7 +224,7 @@ impl Verdict {
 /// The cause that the verdict states in place of the harm, because there is room for only one. It
 /// never passes over the cause that the filled button repairs.
 fn telling_cause<'a>(explanation: &'a Explanation, view: &ClusterView) -> Option<&'a Cause> {
-    use StoreTrouble::{ApplyPaused, DiskLost, Paused, SlowDisk, Unmounted};
+    use StoreTrouble::{ApplyPaused, DiskLost, MachineLost, Paused, SlowDisk, Unmounted};
     let mut causes = explanation.causes_up_to_repair(view).iter();
     match explanation.harm {
         Harm::Degraded(code) => {
@@ -241,7 +241,8 @@ fn telling_cause<'a>(explanation: &'a Explanation, view: &ClusterView) -> Option
         _ => causes.find(|cause| {
             matches!(
                 cause,
-                Cause::Store(DiskLost | Unmounted | Paused | ApplyPaused | SlowDisk, _)
+                Cause::Store(MachineLost | DiskLost | Unmounted, _)
+                    | Cause::Store(Paused | ApplyPaused | SlowDisk, _)
                     | Cause::Link(..)
                     | Cause::TooFewStores { engine: Engine::TiFlash, .. }
             )

@@ -506,6 +506,10 @@ pub struct PdView {
     pub has_empty_disks: bool,
     /// The PD servers, by ascending ID.
     pub members: Rc<[PdMember]>,
+    /// The nodes of PD in TiUP's topology, which may also have former members.
+    pub tiup_nodes: Vec<PdMemberId>,
+    /// The names that new members would get, in their order.
+    pub unused_names: Vec<PdMemberId>,
     pub recovery: RecoveryView,
     pub operators: Rc<[OperatorView]>,
     /// Regions that violate their placement rules, and for which PD can create no operator.
@@ -556,6 +560,13 @@ pub struct PdMember {
     pub groups: Vec<Group>,
     /// The name that the user has given it or its host, or else `pd-N`.
     pub name: String,
+}
+
+impl PdMember {
+    /// Whether it is stopped, and can never start again.
+    pub fn is_lost(&self) -> bool {
+        self.role == MemberRole::Stopped && !self.can_start
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -34,7 +34,9 @@ impl Question {
     /// The question whose chain of events leads to an explanation's gravest cause, or else to its
     /// harm.
     pub(crate) fn about_explanation(found: &Explanation, view: &ClusterView) -> Option<Question> {
-        use StoreTrouble::{DeadLearners, DiskLost, Paused, Stopped, Unmounted, WaitsForPd};
+        use StoreTrouble::{
+            DeadLearners, DiskLost, MachineLost, Paused, Stopped, Unmounted, WaitsForPd,
+        };
         let about_cause = match found.causes.first() {
             Some(Cause::Store(DeadLearners, _)) => {
                 let Harm::Tiflash(_, tables) = &found.harm else { return None };
@@ -42,9 +44,10 @@ impl Question {
                 dead.find(|(row, _)| row.table.as_ref() == tables.first())
                     .map(|(row, store)| Q::Member(row.region, store))
             }
-            Some(Cause::Store(DiskLost | Unmounted | Stopped | WaitsForPd | Paused, stores)) => {
-                stores.last().map(|store| Q::Process(*store))
-            }
+            Some(Cause::Store(
+                MachineLost | DiskLost | Unmounted | Stopped | WaitsForPd | Paused,
+                stores,
+            )) => stores.last().map(|store| Q::Process(*store)),
             Some(Cause::Blacklisted { from, to } | Cause::LookupFails { from, to }) => {
                 Some(Q::Resolve(*from, *to))
             }

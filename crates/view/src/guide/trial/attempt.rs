@@ -13,6 +13,7 @@ use sim::{Cluster, Command, Millis, PdCommand, Replay, StoreId};
 
 use super::Advice;
 use super::ending::Ending;
+use super::failed_groups::lose_failed_groups;
 use super::goal::CureGoal;
 use crate::judgement::{Explanation, Priority, Repair, Subject};
 use crate::{ClusterView, Projector};
@@ -67,6 +68,8 @@ struct Baseline {
     given_up: BTreeSet<StoreId>,
     /// The running stores that the operator is scaling in.
     leaving: BTreeSet<StoreId>,
+    /// The stores whose machines the attempt takes for lost, with the members of PD beside them.
+    in_failed_groups: Vec<StoreId>,
     lost_writes: u64,
     /// See [`CureAttempt::empty_region_counts`].
     empty_regions: Vec<usize>,
@@ -174,8 +177,14 @@ impl CureAttempt {
         let now = self.cluster.now();
         self.next_due = now;
         self.last_step_at = now;
+        let mut in_failed_groups = Vec::new();
+        if self.stopped == StoppedStores::Lost {
+            let view = self.projector.project(&self.cluster);
+            in_failed_groups = lose_failed_groups(&mut self.cluster, &view);
+        }
         self.baseline = Some(Baseline {
             at: now,
+            in_failed_groups,
             given_up: self.cluster.given_up_stores().collect(),
             leaving: self.leaving_stores(),
             lost_writes: self.cluster.client_stats().lost(),
@@ -382,6 +391,7 @@ impl CureAttempt {
         // Also list every store that a recovery command names, even one that was a Tombstone
         // before: until the recovery, its data could still have been saved.
         let mut gives_up: BTreeSet<_> = self.newly_given_up().collect();
+        gives_up.extend(&start.in_failed_groups);
         for step in &self.steps {
             if let Request::Command(Command::Pd(PdCommand::RemoveFailedStores { stores, .. })) =
                 step

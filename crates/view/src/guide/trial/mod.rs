@@ -4,6 +4,7 @@
 
 mod attempt;
 mod ending;
+mod failed_groups;
 mod goal;
 mod words;
 

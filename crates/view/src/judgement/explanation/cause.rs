@@ -59,6 +59,7 @@ pub enum StoreTrouble {
     OldLearners,
     /// It has destroyed TiFlash learners that their Regions still list.
     DeadLearners,
+    MachineLost,
     DiskLost,
     /// It has left the cluster for good, and Regions still list members on it.
     Removed,
@@ -128,13 +129,13 @@ impl Cause {
 
     /// Whether it only takes voters out of their Regions, which an election makes up for.
     pub(crate) fn is_absence(&self) -> bool {
-        use StoreTrouble::{DiskLost, Paused, Removed, Stopped};
+        use StoreTrouble::{DiskLost, MachineLost, Paused, Removed, Stopped};
         if let Cause::Link(LinkTrouble::Dropped(faults, 100), _) = self {
             return faults.kind.is_none();
         }
         matches!(
             self,
-            Cause::Store(DiskLost | Removed | Stopped | Paused, _)
+            Cause::Store(MachineLost | DiskLost | Removed | Stopped | Paused, _)
                 | Cause::Link(LinkTrouble::Cut, _)
         )
     }
@@ -154,7 +155,9 @@ impl Cause {
             Cause::Store(trouble, _) => match trouble {
                 T::OldLearners | T::DeadLearners | T::AwaitedLearner => Code::DeadLearner,
                 T::Removed | T::DeadReplicas => Code::DeadPeer,
-                T::DiskLost | T::Unmounted | T::Stopped | T::WaitsForPd => Code::StoreDown,
+                T::MachineLost | T::DiskLost | T::Unmounted | T::Stopped | T::WaitsForPd => {
+                    Code::StoreDown
+                }
                 T::Paused | T::ReportOverdue | T::Unheard => Code::StoreDown,
                 T::ApplyPaused | T::SnapshotMissing => Code::PendingPeer,
                 T::DiskFull => Code::DiskFull,

@@ -32,9 +32,8 @@ impl Need {
     fn is_hit_by(self, trouble: T) -> bool {
         match trouble {
             _ if self == Need::Everything => true,
-            T::DiskLost | T::Removed | T::Unmounted | T::Stopped | T::WaitsForPd | T::Paused => {
-                true
-            }
+            T::MachineLost | T::DiskLost | T::Removed | T::Unmounted => true,
+            T::Stopped | T::WaitsForPd | T::Paused => true,
             T::OldLearners | T::DeadLearners | T::DeadReplicas => self != Need::Reports,
             T::SnapshotsCanceled | T::SnapshotMissing => self != Need::Reports,
             // Only TiKV refuses writes before its disk is entirely full.

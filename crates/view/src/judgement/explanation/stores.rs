@@ -71,6 +71,8 @@ pub(super) fn absence(store: &StoreView, view: &ClusterView) -> Option<T> {
         T::WaitsForPd
     } else if store.is_replaced_by_recovery || store.is_destroyed || is_erased {
         T::Removed
+    } else if store.has_lost_machine {
+        T::MachineLost
     } else if store.has_lost_disk {
         T::DiskLost
     } else {
@@ -80,7 +82,8 @@ pub(super) fn absence(store: &StoreView, view: &ClusterView) -> Option<T> {
 
 /// Whether a store cannot keep replicas: it has lost its disk, is being scaled in, or is removed.
 pub(super) fn needs_replacement(store: &StoreView, view: &ClusterView) -> bool {
-    matches!(absence(store, view), Some(T::DiskLost | T::Removed)) || is_offline(store)
+    matches!(absence(store, view), Some(T::MachineLost | T::DiskLost | T::Removed))
+        || is_offline(store)
 }
 
 /// The trouble of a Region's member on a running `store`, apart from those of the store itself.

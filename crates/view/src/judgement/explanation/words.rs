@@ -135,6 +135,7 @@ impl StoreTrouble {
         match self {
             StoreTrouble::OldLearners => "cause-old-learners",
             StoreTrouble::DeadLearners => "stage-held-by-dead",
+            StoreTrouble::MachineLost => "done-lost-for-good",
             StoreTrouble::DiskLost => "cause-disk-lost",
             StoreTrouble::Removed => "cause-removed",
             StoreTrouble::DeadReplicas => "cause-dead-replicas",

@@ -55,6 +55,10 @@ pub(super) enum Action {
     LosePdRecords,
     /// Gives a PD with empty disks the cluster's ID, and restarts PD and the stores.
     RebuildPd,
+    /// Starts PD from this member, and replaces all others.
+    RebuildPdFrom(PdMemberId),
+    /// Removes the lost nodes, and adds members to PD.
+    ReplacePdMembers,
     EraseTombstones,
     Recover,
     SetTiflashReplicas(Vec<TableId>),
@@ -94,6 +98,10 @@ impl Action {
                 _ => None,
             })
             .collect();
+
+        if let Some(action) = Action::from_member_repair(&commands) {
+            return Some(action);
+        }
 
         // Most procedures are named by their last command. These are named by an earlier one.
         Some(match commands.first()? {
@@ -166,6 +174,22 @@ impl Action {
             Command::Pd(command) => Action::from_pd_command(command, commands)
                 .unwrap_or_else(|| Action::Other(last.clone())),
             _ => Action::Other(last.clone()),
+        }
+    }
+
+    /// The action of several `commands` that give PD its lost members back.
+    fn from_member_repair(commands: &[&Command]) -> Option<Action> {
+        let [_, .., last] = commands else { return None };
+        for command in commands {
+            if let Command::Pd(PdCommand::ForceNewPdClusterOn(survivor)) = command {
+                return Some(Action::RebuildPdFrom(*survivor));
+            }
+        }
+        match last {
+            Command::Tiup(TiupCommand { action: TiupAction::ScaleOutPd(_), .. }) => {
+                Some(Action::ReplacePdMembers)
+            }
+            _ => None,
         }
     }
 
@@ -328,6 +352,12 @@ impl Action {
             }
             Action::LosePdRecords => text!(lang, "done-records-lost"),
             Action::RebuildPd => text!(lang, "done-pd-rebuilt"),
+            Action::RebuildPdFrom(survivor) => {
+                let found = view.pd.members.iter().find(|member| member.id == *survivor);
+                let member = found.map_or_else(|| survivor.name(), |member| member.name.clone());
+                text!(lang, "done-pd-rebuilt-from", member)
+            }
+            Action::ReplacePdMembers => text!(lang, "done-pd-members-replaced"),
             Action::EraseTombstones => text!(lang, "done-erase-tombstones"),
             Action::Recover => text!(lang, "done-recovered"),
             Action::SetTiflashReplicas(ids) => {

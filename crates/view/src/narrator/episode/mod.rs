@@ -12,6 +12,7 @@ mod analytics;
 mod blacklist;
 mod comeback;
 mod disks;
+mod given_up;
 mod members;
 mod no_effect;
 mod other_commands;
@@ -219,10 +220,14 @@ impl<'a> Episode<'a> {
             Action::CancelScaleIn(_) => Some(scaling::cancelled_stage(self)),
             Action::FillDisk { store, .. } => disks::filled_stage(self, *store),
             Action::FreeDisk(_) => Some(disks::freed_stage(self)),
-            Action::StopPd | Action::StartPd | Action::PdMembers { .. } => pd::members_stage(self),
-            Action::LosePdRecords | Action::RebuildPd | Action::EraseTombstones => {
-                pd::records_stage(self)
-            }
+            Action::StopPd
+            | Action::StartPd
+            | Action::PdMembers { .. }
+            | Action::ReplacePdMembers => pd::members_stage(self),
+            Action::LosePdRecords
+            | Action::RebuildPd
+            | Action::RebuildPdFrom(_)
+            | Action::EraseTombstones => pd::records_stage(self),
             Action::SetTiflashReplicas(tables) => tiflash::stage(self, tables),
             Action::Write(region) => regions::write_stage(self, *region),
             Action::Merge { source, target } => Some(regions::merge_stage(self, *source, *target)),
@@ -236,6 +241,7 @@ impl<'a> Episode<'a> {
         let stage = stage.unwrap_or_else(|| plain::stage(self));
         let stage = tiflash::stage_after_ended_action(self, &stage).unwrap_or(stage);
         let stage = comeback::with_discarded_writes(self, stage);
+        let stage = given_up::with_given_up(self, stage);
         let stage = absence::with_hibernated_leaders(self, stage);
         Some(blacklist::with_cleared_blacklist(self, stage))
     }

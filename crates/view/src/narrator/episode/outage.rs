@@ -146,7 +146,9 @@ fn election_stage(
     let waiting = text!(lang, "episode-election", done, region, count);
     let mut mechanism = Mechanism::Election;
     let (clause, rule) = match episode.action {
-        Action::LosePdRecords | Action::RebuildPd if earlier.is_none() => {
+        Action::LosePdRecords | Action::RebuildPd | Action::RebuildPdFrom(_)
+            if earlier.is_none() =>
+        {
             mechanism = Mechanism::StoreRecords;
             (text!(lang, "episode-restarted-to-register"), "episode-restart-costs-leaders")
         }

@@ -66,6 +66,8 @@ pub(super) fn pd_view(
         has_majority: pd.members().has_majority(),
         gives_timestamps: pd.gives_timestamps(),
         members: reuse_slice_if_equal(previous.map(|view| &view.members), &members),
+        tiup_nodes: pd.members().listed_by_tiup().collect(),
+        unused_names: pd.members().unused_names().collect(),
         recovery: recovery_view(cluster, counts, previous),
         operators: reuse_slice_if_equal(previous.map(|view| &view.operators), &operators),
         blocked_repairs: reuse_slice_if_equal(previous.map(|view| &view.blocked_repairs), &blocked),

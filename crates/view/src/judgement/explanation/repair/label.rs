@@ -10,7 +10,7 @@ use text::text;
 
 use super::Repair;
 use super::cures::{main_command, recovers};
-use crate::state::cluster_view::{MemberRole, short_table_name};
+use crate::state::cluster_view::short_table_name;
 use crate::state::flags::StoreFault;
 use crate::words::names::{table_names, zone_or_store_names};
 use crate::{ClusterView, Lang};
@@ -27,6 +27,8 @@ impl Repair {
             Repair::StartPd => start_pd_label(view, lang),
             Repair::RebuildPd => text!(lang, "choice-rebuild-pd"),
             Repair::RestartPdFromSurvivor => text!(lang, "choice-pd-from-survivor"),
+            Repair::DeployPd => text!(lang, "choice-deploy-pd"),
+            Repair::ReplacePdMembers(count) => text!(lang, "choice-replace-pd-members", count),
             Repair::Start(ids) if ids.iter().any(is_unmounted) => text!(lang, "choice-mount-disk"),
             Repair::Start(ids) => text!(lang, "choice-start", stores = name(ids)),
             Repair::Resume(ids) => text!(lang, "choice-resume", stores = name(ids)),
@@ -49,10 +51,10 @@ impl Repair {
     }
 }
 
-/// "Start PD", or the name of its only stopped member.
+/// "Start PD", or the name of the only member that can be started.
 fn start_pd_label(view: &ClusterView, lang: Lang) -> String {
     let members = view.pd.members.iter();
-    let stopped: Vec<_> = members.filter(|member| member.role == MemberRole::Stopped).collect();
+    let stopped: Vec<_> = members.filter(|member| member.can_start).collect();
     match stopped[..] {
         [only] if view.pd.members.len() > 1 => text!(lang, "choice-start", stores = only.name),
         _ => text!(lang, "choice-start-pd"),

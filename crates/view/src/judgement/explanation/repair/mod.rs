@@ -3,6 +3,7 @@
 
 mod cures;
 mod label;
+mod pd;
 mod rank;
 mod requests;
 
@@ -11,7 +12,6 @@ use std::rc::Rc;
 use diagnosis::simulated::PlayableCure;
 use sim::StoreId;
 use sim::fault::Links;
-use sim::health::has_pd_majority;
 use sim::store::Engine;
 
 use super::cause::{Cause, LinkTrouble, StoreTrouble};
@@ -19,17 +19,22 @@ use super::harm::Harm;
 use super::without_repeats;
 use crate::ClusterView;
 use crate::judgement::situation::{FailingRegions, Outage, OutageKind};
-use crate::state::cluster_view::{MemberRole, StatusInPd, StoreView};
+use crate::state::cluster_view::{StatusInPd, StoreView};
+pub(crate) use pd::pd_recover_requests;
 pub use rank::Priority;
-pub(crate) use requests::{command_request, matching_stores, pd_recover_requests};
+pub(crate) use requests::{command_request, matching_stores};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Repair {
     StartPd,
     /// Gives PD the cluster's ID back, with `pd-recover`.
     RebuildPd,
-    /// Starts PD from its one surviving member, with `--force-new-cluster`.
+    /// Starts PD from a surviving member, with `--force-new-cluster`, and gives it new members.
     RestartPdFromSurvivor,
+    /// Starts a PD with empty disks, because no member is left. [`Repair::RebuildPd`] follows.
+    DeployPd,
+    /// Replaces this many lost members of a PD that has its majority.
+    ReplacePdMembers(usize),
     /// Starts stores, after mounting their disks if necessary.
     Start(Vec<StoreId>),
     Resume(Vec<StoreId>),
@@ -89,16 +94,7 @@ impl Repair {
             // `pd-recover` has to wait until the new PD has a leader.
             Cause::PdLostIdentity if view.pd.has_wrong_cluster_id() => Repair::RebuildPd,
             Cause::PdMembersStopped(_) => Repair::StartPd,
-            Cause::PdMembersLost(lost) => {
-                let total = view.pd.members.len();
-                let mut members = view.pd.members.iter();
-                let has_survivor =
-                    members.any(|member| member.can_start || member.role != MemberRole::Stopped);
-                if !has_survivor || has_pd_majority(total - lost.len(), total) {
-                    return Vec::new();
-                }
-                Repair::RestartPdFromSurvivor
-            }
+            Cause::PdMembersLost(lost) => return pd::for_lost_members(lost.len(), view),
             Cause::Store(trouble, stores) => return Repair::for_stores(*trouble, stores, view),
             Cause::Link(LinkTrouble::Cut, _) => Repair::Reconnect,
             Cause::Link(_, links) => Repair::RestoreLinks(links.clone()),
@@ -142,7 +138,8 @@ impl Repair {
             }
             // An unmounted store is also stopped, and its start mounts the disk.
             T::Unmounted | T::WaitsForPd | T::Unheard | T::ReportOverdue => Vec::new(),
-            T::DiskLost | T::Removed | T::Unregistered | T::NoSuccessor => Vec::new(),
+            T::MachineLost | T::DiskLost | T::Removed => Vec::new(),
+            T::Unregistered | T::NoSuccessor => Vec::new(),
             T::OldLearners | T::DeadLearners | T::DeadReplicas | T::AwaitedLearner => Vec::new(),
             T::SnapshotsCanceled | T::SnapshotMissing => Vec::new(),
         }

@@ -29,6 +29,7 @@ impl Repair {
             Repair::StartPd
             | Repair::RebuildPd
             | Repair::RestartPdFromSurvivor
+            | Repair::DeployPd
             | Repair::Start(_)
             | Repair::Resume(_)
             | Repair::ResumeApply(_)
@@ -37,7 +38,7 @@ impl Repair {
             | Repair::Reconnect
             | Repair::RestoreLinks(_) => Priority::Undo,
             Repair::Recover => Priority::Recovery,
-            Repair::AddStores(..) => Priority::AddNodes,
+            Repair::AddStores(..) | Repair::ReplacePdMembers(_) => Priority::AddNodes,
             Repair::LowerTiflashReplicas { .. } => Priority::GiveUpReplicas,
             Repair::Cure(cure) if cure.restores() => Priority::Restore,
             Repair::Cure(cure) if recovers(cure) => Priority::Recovery,

@@ -3,33 +3,26 @@
 use commands::{Condition, Request, Wait};
 use sim::command::MachineCommand;
 use sim::fault::{Fault, Links, Node};
-use sim::ids::{MINUTE, SECOND};
-use sim::pd::membership::identity::CLUSTER_ID;
-use sim::pd::membership::leader::LEASE_MS;
+use sim::ids::MINUTE;
 use sim::store::{Engine, StoreMeta, StoreStatus};
 use sim::{Command, PdCommand, StoreId};
 
-use super::Repair;
+use super::{Repair, pd};
 use crate::ClusterView;
 use crate::state::cluster_view::{StatusInPd, StoreView};
 use crate::state::flags::StoreFault;
 use crate::state::links::{LONG_DELAY_MS, group_links};
-
-/// The `--alloc-id` for `pd-recover`, which has to be above every ID in the cluster.
-const SAFE_ALLOC_ID: u64 = 100_000_000;
 
 impl Repair {
     /// Empty if the cluster has nothing for the repair to act on.
     pub fn requests(&self, view: &ClusterView) -> Vec<Request> {
         let machine = |command: MachineCommand| vec![command_request(Command::Machine(command))];
         match self {
-            Repair::StartPd => vec![command_request(PdCommand::StartPd)],
-            Repair::RebuildPd => {
-                let command =
-                    PdCommand::RebuildPd { cluster_id: CLUSTER_ID, alloc_id: SAFE_ALLOC_ID };
-                pd_recover_requests(view, command, None).unwrap_or_default()
-            }
-            Repair::RestartPdFromSurvivor => survivor_requests(view).unwrap_or_default(),
+            Repair::StartPd => pd::start_requests(view),
+            Repair::RebuildPd => pd::cluster_id_requests(view),
+            Repair::RestartPdFromSurvivor => pd::survivor_requests(view),
+            Repair::DeployPd => vec![command_request(PdCommand::DeployPd)],
+            Repair::ReplacePdMembers(_) => pd::replacement_requests(view),
             Repair::Start(stores) => start_requests(stores, view),
             Repair::Resume(stores) => machine(MachineCommand::Resume(stores.clone())),
             Repair::ResumeApply(store) => machine(MachineCommand::ResumeApply(*store)),
@@ -53,7 +46,7 @@ impl Repair {
                 let lower = |table| Command::SetTiflashReplica { table, count: *count };
                 tables.iter().map(|table| command_request(lower(table.to_string()))).collect()
             }
-            Repair::Cure(cure) => cure.requests.clone(),
+            Repair::Cure(cure) => pd::without_lost_nodes(&cure.requests, view),
         }
     }
 }
@@ -84,39 +77,6 @@ fn start_requests(stores: &[StoreId], view: &ClusterView) -> Vec<Request> {
     }
     requests.push(command_request(Command::StartStores(stores.to_vec())));
     requests
-}
-
-/// The first method of TiDB's "PD Recover User Guide". The survivor may lack the latest IDs that PD
-/// has handed out, so `pd-recover` has to follow.
-fn survivor_requests(view: &ClusterView) -> Option<Vec<Request>> {
-    let running: Vec<_> = view.pd.running_members().map(|member| member.id).collect();
-    let mut requests = Vec::new();
-    if !running.is_empty() {
-        requests.push(command_request(PdCommand::StopMembers(running)));
-    }
-    requests.push(command_request(PdCommand::ForceNewPdCluster));
-    requests.push(Request::Wait(Wait::For(LEASE_MS + SECOND)));
-    requests.extend(pd_recover_requests(view, PdCommand::RecoverPd, None)?);
-    Some(requests)
-}
-
-/// A command of `pd-recover`, and the restarts that have to follow it. The store `left_out` is
-/// not restarted. `None` if no other store runs.
-pub(crate) fn pd_recover_requests(
-    view: &ClusterView,
-    command: PdCommand,
-    left_out: Option<StoreId>,
-) -> Option<Vec<Request>> {
-    let running = matching_stores(view, |store| !store.is_stopped() && Some(store.id) != left_out)?;
-    Some(vec![
-        // As on a real cluster, PD has to be restarted after `pd-recover`.
-        command_request(command),
-        command_request(PdCommand::StopPd),
-        command_request(PdCommand::StartPd),
-        // Give PD time to elect a leader.
-        Request::Wait(Wait::For(LEASE_MS + SECOND)),
-        command_request(Command::Machine(MachineCommand::Restart(running))),
-    ])
 }
 
 /// The commands that end the faults of some links. A short delay is no fault, and stays.
