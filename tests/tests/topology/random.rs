@@ -7,38 +7,8 @@ use sim::{ClientRequest, Cluster, Command, StoreId, TikvTest};
 
 use super::{check, perform, play, scenario};
 
-/// TiKV stores in uneven zones and racks, on up to `most_machines` machines that they may share
-/// with each other, with TiFlash and with PD. There are at most 30 stores.
 pub(super) fn random_topology(prng: &mut Prng, most_machines: u64) -> String {
-    let mut hosts = Vec::new();
-    let mut tikv = String::new();
-    let mut room = 30;
-    for number in 0..prng.between(3, most_machines) {
-        let labels = format!("zone: z{}, rack: r{}, host: n{number}", prng.below(4), prng.below(2));
-        let store_count = prng.one_of(&[1, 1, 2]).min(room);
-        room -= store_count;
-        for port in 20_160..20_160 + store_count {
-            tikv += &format!("  - host: n{number}\n    port: {port}\n");
-            tikv += &format!("    config: {{ server.labels: {{ {labels} }} }}\n");
-        }
-        hosts.push(format!("n{number}"));
-    }
-    let mut servers = |counts: &[usize]| {
-        let count = prng.one_of(counts);
-        let entries =
-            prng.some_of(&hosts, count).into_iter().map(|host| format!("{{ host: {host} }}"));
-        entries.collect::<Vec<_>>().join(", ")
-    };
-    let (pd, tiflash) = (servers(&[1, 3, 3, 4, 5]), servers(&[0, 1, 2, 3]));
-
-    let labels = prng.one_of(&["", "zone", "zone, host", "zone, rack, host"]);
-    let level = if labels.is_empty() { "" } else { prng.one_of(&["", "", "zone"]) };
-    let replicas = prng.one_of(&[1, 2, 3, 3, 3, 4, 5, 5]);
-    format!(
-        "server_configs:\n  pd:\n    replication:\n      location-labels: [{labels}]\n      \
-         isolation-level: '{level}'\n      max-replicas: {replicas}\n\
-         pd_servers: [{pd}]\ntiflash_servers: [{tiflash}]\ntikv_servers:\n{tikv}"
-    )
+    tests::topologies::random(prng, most_machines, &[1, 3, 3, 4, 5])
 }
 
 /// Every failure that a row stands for.

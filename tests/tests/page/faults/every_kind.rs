@@ -2,12 +2,13 @@
 //! Wherever one does harm, the screen names it, and the filled button ends the harm or says that
 //! nothing can. "What helps" begins with the button's repair.
 
-use anyhow::{Result, bail, ensure};
+use anyhow::{Result, ensure};
 use commands::CommandTool;
 use scenario::ClusterTarget;
 use sim::ids::MINUTE;
-use view::judgement::Health;
+use sim::prng::Prng;
 
+use super::follow::{check_each_seed, check_wording, follow_button, is_harmed};
 use super::*;
 
 /// TiKV 1 leads the Region that clients write to, and TiKV 2 follows.
@@ -133,6 +134,20 @@ const NO_FAULTS: &[(&str, &str)] = &[
     ),
 ];
 
+impl FaultKind {
+    fn lines_at(&self, target: &str, stores: &[&str]) -> String {
+        let mut others = stores.to_vec();
+        others.retain(|store| *store != target);
+        self.lines.replace("TARGET", target).replace("OTHERS", &others.join(","))
+    }
+}
+
+/// The lines of a fault of any kind at one of these `stores`.
+pub(super) fn random_store_fault(stores: &[&str], random: &mut Prng) -> String {
+    let kinds: Vec<_> = FAULT_KINDS.iter().filter(|kind| kind.targets.contains(&"503")).collect();
+    random.one_of(&kinds).lines_at(random.one_of(stores), stores)
+}
+
 /// One kind of fault at one of its targets.
 #[derive(Clone, Copy)]
 struct Fault {
@@ -149,26 +164,12 @@ impl Fault {
     }
 
     fn lines(self) -> String {
-        let mut others = vec!["1", "2", "5", "502", "503"];
-        others.retain(|store| *store != self.target);
-        self.kind.lines.replace("TARGET", self.target).replace("OTHERS", &others.join(","))
+        self.kind.lines_at(self.target, &["1", "2", "5", "502", "503"])
     }
 
     fn is_named_in(self, words: &str) -> bool {
         self.kind.phrases.iter().any(|phrase| words.contains(phrase))
     }
-}
-
-fn is_harmed(screen: &Screen) -> bool {
-    Verdict::from_view(screen.view(0)).health != Health::Healthy
-}
-
-/// Rejects a text that was filled with an empty list or with a count of 0.
-fn check_wording(text: &str) -> Result<()> {
-    let has_gap = ["  ", " .", " ,", " :", "{"].iter().any(|gap| text.contains(gap));
-    ensure!(!has_gap && text.trim() == text, "something is missing in “{text}”");
-    ensure!(!text.contains(" 0 ") || text.starts_with("Set 0 "), "a count of 0 in “{text}”");
-    Ok(())
 }
 
 /// Checks that the narrator names a single fault, and that *Why?* names all the `harmful` ones.
@@ -182,51 +183,6 @@ fn check_explanation(screen: &mut Screen, faults: &[Fault], harmful: &[Fault]) -
         ensure!(fault.is_named_in(&why), "Why? lacks `{}`: “{why}”", fault.lines());
     }
     [words, why, verdict(screen)].iter().try_for_each(|text| check_wording(text))
-}
-
-/// Checks that "What helps" begins with the repair of the filled button.
-fn check_advice(screen: &mut Screen, repair: &str) -> Result<()> {
-    let titles = screen.what_helps();
-    // A title may begin with a condition, such as "If the data of TiKV 1 is lost: ".
-    let begins_with_repair =
-        |title: &String| title.starts_with(repair) || title.contains(&format!(" lost: {repair}"));
-    let agrees = titles.first().is_some_and(begins_with_repair);
-    ensure!(agrees, "the filled button says “{repair}”, and What helps {titles:?}");
-    Ok(())
-}
-
-/// Follows the filled button until the harm has ended, or the button says that nothing ends it.
-fn check_repair(screen: &mut Screen) -> Result<()> {
-    let mut followed = Vec::new();
-    for _ in 0..90 {
-        if !is_harmed(screen) {
-            return Ok(());
-        }
-        match screen.suggestion() {
-            Some(Suggestion::Do(action)) => {
-                check_wording(&action.label)?;
-                if followed.is_empty() {
-                    check_advice(screen, &action.label)?;
-                }
-                let refusals = screen.choose(&action);
-                ensure!(refusals.is_empty(), "“{}” is refused: {refusals:?}", action.label);
-                followed.push(action.label);
-                ensure!(followed.len() < 8, "the filled button goes round: {followed:?}");
-            }
-            Some(Suggestion::Watch) => {}
-            Some(Suggestion::NoRepair) => {
-                // Only a machine that is gone cannot be brought back.
-                let mut lines = screen.run().issued().iter().map(|it| it.request.to_string());
-                let has_lost = lines
-                    .any(|it| it.starts_with("lose pd machine") || it.starts_with("lose disk"));
-                ensure!(has_lost, "no repair after {followed:?}: {}", screen.words());
-                return Ok(());
-            }
-            Some(Suggestion::StartOver) | None => break,
-        }
-        screen.wait(MINUTE);
-    }
-    bail!("{} after {followed:?}: {}", verdict(screen), screen.words())
 }
 
 /// Plays the faults together, and looks after `minutes`. Returns whether they have done harm.
@@ -246,7 +202,7 @@ fn play(faults: &[Fault], harmful: &[Fault], minutes: u64) -> Result<bool> {
         return Ok(false);
     }
     check_explanation(&mut screen, faults, harmful)?;
-    check_repair(&mut screen)?;
+    follow_button(&mut screen)?;
     Ok(true)
 }
 
@@ -278,7 +234,9 @@ mod slow {
             for minutes in [2, 15] {
                 match play(&[fault], &[fault], minutes) {
                     Ok(has_harmed) => harm_count += usize::from(has_harmed),
-                    Err(error) => failures.push(format!("{}, {minutes}m: {error}", fault.lines())),
+                    Err(error) => {
+                        failures.push(format!("{}, {minutes}m: {error:#}", fault.lines()))
+                    }
                 }
             }
         }
@@ -288,15 +246,13 @@ mod slow {
 }
 
 mod random {
-    use sim::prng::Prng;
+    use anyhow::Context;
 
     use super::*;
 
     #[test]
     fn two_faults_together_are_named_and_repaired() {
-        let mut failures = Vec::new();
-        for seed in seeds::range(40) {
-            let mut random = Prng::new(seed);
+        check_each_seed(seeds::range(40), |random| {
             let mut faults = Fault::all();
             let first = random.one_of(&faults);
             // A second fault of the same store or of PD could hide the first.
@@ -308,11 +264,8 @@ mod random {
             harmful
                 .retain(|fault| is_harmed(&after(&format!("{}; wait {minutes}m", fault.lines()))));
 
-            if let Err(error) = play(&pair, &harmful, minutes) {
-                let lines = pair.map(Fault::lines).join("; ");
-                failures.push(format!("seed {seed}: {lines}, {minutes}m: {error}"));
-            }
-        }
-        assert!(failures.is_empty(), "{}", failures.join("\n"));
+            let lines = pair.map(Fault::lines).join("; ");
+            play(&pair, &harmful, minutes).map(drop).context(format!("{lines}; wait {minutes}m"))
+        });
     }
 }

@@ -1,7 +1,10 @@
 //! Each fault has one explanation, which all parts of the screen tell. `every_kind` plays all
-//! faults of the simulator. The tests here have the exact words for some that are easily confused.
+//! faults of the simulator, and `lost_for_good` loses machines of other topologies. The tests here
+//! have the exact words for some faults that are easily confused.
 
 mod every_kind;
+mod follow;
+mod lost_for_good;
 
 use scenario::Request;
 use sim::Release;
@@ -11,7 +14,7 @@ use tests::screen::Screen;
 use tests::script::cluster_of;
 use tool_output::answer::Precheck;
 use view::Lang;
-use view::guide::{Advice, Suggestion};
+use view::guide::{Advice, QuickAction, Suggestion};
 use view::judgement::{Cause, Explanation, Subject, Verdict};
 use view::narrator::{Mechanism, stage_lists};
 
