@@ -85,8 +85,8 @@ fn the_map_begins_above_ten_stores_or_200_regions() {
     screen.enter("add store 11 tikv zone a");
     assert!(is_map(&screen));
 
-    // Three Regions have the table's indexes, and the keys before and after it.
-    let mut screen = cluster(6, 197);
+    // Two more Regions have the keys before and after the rows of the table.
+    let mut screen = cluster(6, 198);
     assert_eq!(screen.view(0).matrix.rows.len(), 200);
     assert!(!is_map(&screen));
     screen.enter("CREATE TABLE shop.items");
