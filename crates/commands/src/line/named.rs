@@ -266,15 +266,13 @@ pub fn print_for_cluster(request: &Request, cluster: &Cluster) -> String {
 /// Prints a command that a cluster has resolved, with the user's names in place of `pd-N`.
 pub(crate) fn with_member_names(command: &Command, names: &PdNames) -> String {
     let line = with_node_ids(command, |id| own_address(id, names));
-    match command {
-        Command::Pd(PdCommand::DeleteMember(MemberKey::Name(member))) => {
-            line.replacen(&member.name(), &names.name(*member), 1)
-        }
-        Command::Pd(PdCommand::ForceNewPdClusterOn(member)) => {
-            line.replacen(&member.name(), &names.host(*member), 1)
-        }
-        _ => line,
+    if let Command::Pd(PdCommand::DeleteMember(MemberKey::Name(member))) = command {
+        return line.replacen(&member.name(), &names.name(*member), 1);
     }
+    if let Command::Pd(PdCommand::ForceNewPdClusterOn(member)) = command {
+        return line.replacen(&member.name(), &names.host(*member), 1);
+    }
+    line
 }
 
 /// Prints a command. If it is one of TiUP, `translate` gives the IDs of its nodes.
