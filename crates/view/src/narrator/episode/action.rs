@@ -353,9 +353,7 @@ impl Action {
             Action::LosePdRecords => text!(lang, "done-records-lost"),
             Action::RebuildPd => text!(lang, "done-pd-rebuilt"),
             Action::RebuildPdFrom(survivor) => {
-                let found = view.pd.members.iter().find(|member| member.id == *survivor);
-                let member = found.map_or_else(|| survivor.name(), |member| member.name.clone());
-                text!(lang, "done-pd-rebuilt-from", member)
+                text!(lang, "done-pd-rebuilt-from", member = view.pd_names.name(*survivor))
             }
             Action::ReplacePdMembers => text!(lang, "done-pd-members-replaced"),
             Action::EraseTombstones => text!(lang, "done-erase-tombstones"),

@@ -30,7 +30,7 @@ fn given_up_sentence(episode: &Episode<'_>) -> Option<String> {
             matching_stores(view, |store| store.has_lost_machine && store.is_replaced_by_recovery)?;
             let stores = matching_stores(view, |store| store.is_replaced_by_recovery)?;
             let stores = episode.store_names(&stores);
-            Some(match view.lost_writes {
+            Some(match view.totals.lost_writes {
                 0 => text!(lang, "given-up-stores", stores),
                 count => text!(lang, "given-up-stores-and-writes", stores, count),
             })
