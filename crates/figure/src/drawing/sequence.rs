@@ -131,7 +131,7 @@ fn draw_lane(pen: &mut Pen<'_>, page: &SequencePage, lane: &Lane, index: u64) {
     let font = Font::small(color).bold();
     let max_width = lane.span.width - 0.6 * em;
     // A store that goes by its host keeps that name, because no card shows its ID.
-    let name = if lane.stores.len() == 1 && !pen.panel.hosts.0.is_empty() {
+    let name = if lane.stores.len() == 1 && !pen.panel.hosts.stores.is_empty() {
         pen.shortened_name(&lane.names[0], font, max_width)
     } else {
         pen.fitting_or_ellipsized(&lane.names, font, max_width)
