@@ -291,7 +291,7 @@ impl PaletteContext<'_> {
                 entry.line = self.page.names.print(&action.request);
             }
         }
-        shown
+        shown.into()
     }
 
     /// The entries that match the typed `words`, each with its score: the actions on each entity,

@@ -27,9 +27,9 @@ impl Runs {
 
     /// Gives the user's own cluster the name that it has in a typed text, in all its branches.
     pub(crate) fn adopt_cluster_name(&mut self, text: &str) {
-        let lines = scenario::split_pasted(text.lines());
+        let mut lines = scenario::split_pasted(text.lines());
         let run = self.current.run();
-        let Some(named) = lines.iter().find_map(|line| run.scenario_named_by(line)) else { return };
+        let Some(named) = lines.find_map(|line| run.scenario_named_by(&line)) else { return };
 
         let unnamed = self.current.scenario.clone();
         self.current.reword(named.clone());
