@@ -237,6 +237,10 @@ choice-add = { $count ->
     [one] Add a { $engine } store
    *[other] Add { $count } { $engine } stores
 }
+choice-add-in-new-zones = { $count ->
+    [one] Add a { $engine } store in a new { $kind }
+   *[other] Add { $count } { $engine } stores, each in a new { $kind }
+}
 choice-lose-records = Make PD lose its records
 choice-rebuild-pd = Rebuild PD with the old cluster ID
 choice-pd-from-survivor = Rebuild PD from its surviving member

@@ -179,6 +179,7 @@ choice-tiflash-for = 将 { $tables } 的 TiFlash 副本数设为 { $count }
 choice-tiflash-again = 重新设置 { $tables } 的 TiFlash 副本
 choice-tiflash-fewer = 把 { $tables } 的 TiFlash 副本重置为 { $count } 个
 choice-add = 扩容 { $count } 个 { $engine } store
+choice-add-in-new-zones = 在 { $count } 个新的{ $kind }各扩容一个 { $engine } store
 choice-lose-records = 让 PD 丢失记录
 choice-rebuild-pd = 用原来的集群 ID 重建 PD
 choice-pd-from-survivor = 用幸存的成员重建 PD

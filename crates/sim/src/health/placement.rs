@@ -12,7 +12,7 @@ use crate::base::release::ReleaseBehaviors;
 use crate::base::sorted::{SortedMap, StableSort};
 use crate::base::store::{DOWN_AFTER, StoreState, StoreStatus};
 use crate::pd::checkers::forecast::{CheckerForecast, NOW};
-pub use crate::pd::checkers::forecast::{Hindrance, Shortfall};
+pub use crate::pd::checkers::forecast::{Hindrance, Shortfall, isolated_stores};
 use crate::pd::records::stores::{StoreRecord, Weights};
 
 /// How many parts of a Region are checked at most, if it crosses the boundaries of rules.

@@ -102,7 +102,7 @@ impl LabelConstraint {
 
     /// Whether a store with this label value meets the constraint. Empty means no such label.
     /// PD: `LabelConstraint.MatchStore`.
-    fn admits(&self, value: &str) -> bool {
+    pub fn admits(&self, value: &str) -> bool {
         let is_listed = !value.is_empty() && self.values.iter().any(|listed| listed == value);
         match self.op {
             LabelOp::In => is_listed,

@@ -141,7 +141,7 @@ pub fn continues_action(before: &Request, next: &Request) -> bool {
 /// Whether two commands in a row belong to one action: they are the steps of one procedure, or the
 /// same command for several targets.
 fn continues_commands(before: &Command, next: &Command) -> bool {
-    use Command::{Delay, Heal, LoseDisk, Machine, Pd, StartStores, StopStores};
+    use Command::{AddStores, Delay, Heal, LoseDisk, Machine, Pd, StartStores, StopStores};
     use MachineCommand::{FillDisk, Lose, MountDisks, ResizeDisk};
     use PdCommand::{
         CancelDeleteStore, DeleteMember, DeleteStore, ForceNewPdCluster, ForceNewPdClusterOn,
@@ -177,7 +177,11 @@ fn continues_commands(before: &Command, next: &Command) -> bool {
             | (Pd(CancelDeleteStore(_)), Pd(RemoveFailedStores { .. }))
     );
     let is_next_table = sets_table_replicas(before) && sets_table_replicas(next);
+    // Stores with different labels take a command each.
+    let is_next_zone = matches!((before, next), (AddStores(first), AddStores(second))
+        if first[0].engine == second[0].engine && first[0].labels != second[0].labels);
     let is_next_target = is_next_table
+        || is_next_zone
         || matches!(
             (before, next),
             (Heal(_), Heal(_))
@@ -351,7 +355,7 @@ pub(super) fn reset_tiflash(view: &ClusterView, lang: Lang) -> Option<QuickActio
 
 /// The actions that add a TiKV store, and a TiFlash store.
 pub(super) fn add_store_of_each_engine(view: &ClusterView, lang: Lang) -> Vec<QuickAction> {
-    let add = |engine| QuickAction::from_repair(&Repair::AddStores(engine, 1), view, lang);
+    let add = |engine| QuickAction::from_repair(&Repair::add_store(engine, view), view, lang);
     [Engine::TiKv, Engine::TiFlash].into_iter().filter_map(add).collect()
 }
 

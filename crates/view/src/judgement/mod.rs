@@ -9,6 +9,7 @@
 mod explanation;
 mod placement;
 mod replica_state;
+mod rules;
 mod setback;
 mod situation;
 mod verdict;
@@ -18,6 +19,7 @@ pub use explanation::{
     trouble_left_by,
 };
 pub use replica_state::{RegionHealth, ReplicaState, region_health};
+pub use rules::UnmetRule;
 pub use setback::{Setback, has_same_faults};
 pub use situation::{FailingRegions, Outage, OutageKind, Situation, WaitReason};
 pub use verdict::{Health, Verdict, health_text, short_reason};

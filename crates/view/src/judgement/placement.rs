@@ -2,9 +2,11 @@
 
 use diagnosis::findings::tiflash::stages::ReplicaStages;
 use sim::event::{BlockedReason, OperatorName};
+use sim::placement::Rule;
 use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, StoreId};
 
+use super::rules::{UnmetRule, adds_place, tikv_stores};
 use crate::ClusterView;
 use crate::state::cluster_view::{RegionRow, SpaceState, StatusInPd, StoreView, TableView};
 
@@ -25,21 +27,37 @@ pub(crate) fn are_replicas_coming(view: &ClusterView, table: &TableView) -> bool
 
 /// The number of stores of an engine that are running and may receive replicas.
 pub(crate) fn usable_store_count(view: &ClusterView, engine: Engine) -> u64 {
-    let running = view.matrix.stores.iter().filter(|store| !store.is_stopped());
-    let staying = running.filter(|store| !store.is_gone() && !is_offline(store));
-    staying.filter(|store| store.engine == engine).count() as u64
+    let usable = view.matrix.stores.iter().filter(|store| is_usable(store));
+    usable.filter(|store| store.engine == engine).count() as u64
+}
+
+pub(super) fn is_usable(store: &StoreView) -> bool {
+    !store.is_stopped() && !store.is_gone() && !is_offline(store)
 }
 
 /// Whether PD has a store for one more replica of a Region. The store has to be in service, have
-/// room, and have no replica of the Region yet.
+/// room, have no replica of the Region yet, and suit one of its rules.
 pub(super) fn has_spare_store(row: &RegionRow, engine: Engine, view: &ClusterView) -> bool {
+    let staying =
+        tikv_stores(view, |store| !store.is_being_emptied() && row.replica_on(store.id).is_some());
+    let suits_a_rule = |store: &StoreView| {
+        let rules = view.pd.tikv_rules.iter();
+        rules.filter(|rule| covers(rule, row)).any(|rule| adds_place(rule, &store.meta(), &staying))
+    };
     view.matrix.stores.iter().any(|store| {
         store.engine == engine
             && store.is_up()
             && store.disk_space == SpaceState::Enough
             && !view.matrix.is_cut_from_pd(store.id)
             && row.replica_on(store.id).is_none()
+            && (engine == Engine::TiFlash || suits_a_rule(store))
     })
+}
+
+/// Whether a Region begins in the range of a rule. An empty end stands for the end of all keys.
+pub(super) fn covers(rule: &Rule, row: &RegionRow) -> bool {
+    let start = &row.configuration.start;
+    rule.start <= *start && (rule.end.is_empty() || *start < rule.end)
 }
 
 /// Whether a Region has a member on a store that PD is emptying, and PD has another store for it.
@@ -84,11 +102,9 @@ fn will_tiflash_become_ready(view: &ClusterView) -> bool {
 
 /// Whether a Region has a member on a lost TiKV store, and enough stores remain to replace it.
 fn can_replace_tikv_replica(view: &ClusterView) -> bool {
-    if usable_store_count(view, Engine::TiKv) < view.matrix.max_replicas {
-        return false;
-    }
     let mut members = view.matrix.rows.iter().flat_map(|row| view.matrix.members(row));
     members.any(|(_, store)| store.engine == Engine::TiKv && store.is_being_emptied())
+        && UnmetRule::all(view, &tikv_stores(view, is_usable)).is_empty()
 }
 
 /// Whether PD has an operator for a Region that does more than transfer its leader.

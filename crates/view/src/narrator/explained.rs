@@ -124,6 +124,7 @@ pub(super) fn effect(cause: &Cause, lang: Lang) -> Option<String> {
         Cause::Setting(RepairsOff::Halted) => "effect-halted",
         Cause::Setting(RepairsOff::LimitZero) => "effect-limit-zero",
         Cause::TooFewStores { .. } | Cause::NoSpareStore(_) => "effect-few-stores",
+        Cause::UnmetRule(_) => "effect-unmet-rule",
         Cause::Finding(code) => code.meaning_key(),
         Cause::PdMembersLost(_) | Cause::PdMembersStopped(_) | Cause::Stage(_) => return None,
         Cause::Store(..) | Cause::Link(..) => return None,

@@ -161,7 +161,7 @@ impl Mechanism {
             Cause::Setting(_) | Cause::Finding(Code::LimitZero | Code::EvictLeader) => {
                 Mechanism::Scheduling
             }
-            Cause::Finding(Code::RuleUnmet) => Mechanism::Rules,
+            Cause::UnmetRule(_) | Cause::Finding(Code::RuleUnmet) => Mechanism::Rules,
             Cause::Store(..) | Cause::Link(..) | Cause::StoredRegion(_) => return None,
             Cause::TooFewStores { .. } | Cause::NoSpareStore(_) => return None,
             Cause::NoLocationLabels { .. } | Cause::Stage(_) | Cause::Finding(_) => return None,

@@ -21,10 +21,12 @@ use sim::event::{BlockedReason, OperatorName, RecoveryStage};
 use sim::fault::Fault;
 use sim::health::Code;
 pub use sim::health::SpaceState;
+use sim::location::Labels;
 use sim::message::GetStoreError;
 pub use sim::pd::unsafe_recovery::StoreProgress as PlanProgress;
+use sim::placement::Rule;
 use sim::region::{Peer, PeerRole, Region};
-use sim::store::{Engine, StoreStatus};
+use sim::store::{Engine, StoreMeta, StoreStatus};
 use sim::{
     DiscardedWrites, Millis, PdMemberId, PeerId, RegionId, ReleaseBehaviors, StoreId, TableId,
 };
@@ -150,6 +152,8 @@ pub struct StoreView {
     pub engine: Engine,
     /// Its value of [`ReplicaMatrix::zone_label`], as PD has it; empty without one.
     pub zone: String,
+    /// All its labels, as PD has them.
+    pub labels: Labels,
     /// The groups that it fails with, the widest first.
     pub groups: Vec<Group>,
     /// Its name, if the scenario calls the stores by their hosts.
@@ -209,6 +213,12 @@ impl ClusterView {
 }
 
 impl StoreView {
+    /// Its description for placement rules.
+    pub fn meta(&self) -> StoreMeta {
+        let (address, labels) = (self.address.clone(), self.labels.clone());
+        StoreMeta { id: self.id, engine: self.engine, address, labels }
+    }
+
     /// Its address without the port.
     pub fn host(&self) -> &str {
         let (host, _port) = sim::tiup::host_and_port(&self.address);
@@ -520,6 +530,8 @@ pub struct PdView {
     pub repairs_off: Option<RepairsOff>,
     /// Whether no placement rule for voters has location labels or label constraints.
     pub ignores_zones: bool,
+    /// The placement rules in force for replicas on TiKV.
+    pub tikv_rules: Rc<[Arc<Rule>]>,
 }
 
 impl PdView {

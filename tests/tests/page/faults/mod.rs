@@ -5,6 +5,7 @@
 mod every_kind;
 mod follow;
 mod lost_for_good;
+mod rules;
 
 use scenario::Request;
 use sim::Release;

@@ -76,7 +76,7 @@ pub enum Hindrance {
 /// so that the result counts the distinct locations. A store without the label is always kept, as
 /// it may be anywhere. (Peers can share a location because PD checks the level only when it adds a
 /// peer, and labels or rules may have changed since.)
-pub(crate) fn isolated_stores<'a>(
+pub fn isolated_stores<'a>(
     rule: &Rule,
     stores: impl IntoIterator<Item = &'a StoreMeta>,
 ) -> Vec<&'a StoreMeta> {

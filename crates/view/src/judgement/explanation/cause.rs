@@ -9,6 +9,7 @@ use sim::{PdMemberId, RegionId, StoreId};
 
 use super::stores::needs_replacement;
 use crate::ClusterView;
+use crate::judgement::rules::UnmetRule;
 use crate::state::cluster_view::RepairsOff;
 
 /// A fault that is in effect, or a state that the rules of health have found.
@@ -40,6 +41,8 @@ pub enum Cause {
         count: u64,
         wanted: u64,
     },
+    /// The TiKV stores that run or can be started are in the wrong places for a placement rule.
+    UnmetRule(UnmetRule),
     /// Each store of this engine has a replica of the Region already, or cannot take one.
     NoSpareStore(Engine),
     /// PD has no `location-labels`, and so has put too many of a Region's voters into this zone.
@@ -102,6 +105,10 @@ impl Cause {
     /// Whether it is about a store or one of its links. A shortage of stores counts if that store
     /// has the same engine, and has to be replaced.
     pub(super) fn concerns(&self, store: StoreId, view: &ClusterView) -> bool {
+        let awaits_replacement = |engine| {
+            let store = view.matrix.store(store);
+            store.is_some_and(|store| store.engine == engine && needs_replacement(store, view))
+        };
         match self {
             Cause::Store(_, stores) => stores.contains(&store),
             Cause::Link(_, links) => {
@@ -110,10 +117,8 @@ impl Cause {
             Cause::Blacklisted { from, to } | Cause::LookupFails { from, to } => {
                 *from == store || *to == store
             }
-            Cause::TooFewStores { engine, .. } => view
-                .matrix
-                .store(store)
-                .is_some_and(|store| store.engine == *engine && needs_replacement(store, view)),
+            Cause::TooFewStores { engine, .. } => awaits_replacement(*engine),
+            Cause::UnmetRule(_) => awaits_replacement(Engine::TiKv),
             Cause::PdLostIdentity | Cause::PdMembersLost(_) | Cause::PdMembersStopped(_) => false,
             Cause::StoredRegion(_) | Cause::Setting(_) | Cause::Stage(_) | Cause::Finding(_) => {
                 false
@@ -124,7 +129,12 @@ impl Cause {
 
     /// Whether it only means that PD has no store to put a replica on.
     pub(super) fn is_shortage(&self) -> bool {
-        matches!(self, Cause::TooFewStores { .. } | Cause::Store(StoreTrouble::NoSuccessor, _))
+        matches!(
+            self,
+            Cause::TooFewStores { .. }
+                | Cause::UnmetRule(_)
+                | Cause::Store(StoreTrouble::NoSuccessor, _)
+        )
     }
 
     /// Whether it only takes voters out of their Regions, which an election makes up for.
@@ -177,7 +187,7 @@ impl Cause {
                 Code::FewReplicas
             }
             Cause::TooFewStores { .. } | Cause::Stage(_) => Code::TiflashMissing,
-            Cause::NoLocationLabels { .. } => Code::RuleUnmet,
+            Cause::UnmetRule(_) | Cause::NoLocationLabels { .. } => Code::RuleUnmet,
             Cause::Finding(code) => *code,
         }
     }

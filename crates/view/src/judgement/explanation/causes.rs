@@ -11,10 +11,9 @@ use super::links::link_troubles;
 use super::search::{Need, Search};
 use super::stores::{absence, awaited_learner};
 use crate::ClusterView;
-use crate::judgement::placement::{has_spare_store, is_being_changed};
-use crate::state::cluster_view::{
-    LookupState, MemberRole, PlanProgress, RegionRow, RepairsOff, TableView,
-};
+use crate::judgement::placement::{covers, has_spare_store, is_being_changed, is_usable};
+use crate::judgement::rules::{UnmetRule, tikv_stores};
+use crate::state::cluster_view::{LookupState, MemberRole, PlanProgress, RegionRow, TableView};
 
 /// The findings that are causes themselves, and for which no other [`Cause`] stands.
 const SELF_EXPLANATORY: [Code; 9] = [
@@ -94,7 +93,16 @@ pub(crate) fn placement_cause(
 ) -> Option<Cause> {
     let can_place =
         |row: &&RegionRow| is_being_changed(row.region, view) || has_spare_store(row, engine, view);
-    (!rows.iter().any(can_place)).then_some(Cause::NoSpareStore(engine))
+    if rows.iter().any(can_place) {
+        return None;
+    }
+    let is_in_the_way = |unmet: &UnmetRule| {
+        engine == Engine::TiKv
+            && unmet.is_about_labels()
+            && rows.iter().any(|row| covers(&unmet.rule, row))
+    };
+    let unmet = UnmetRule::all(view, &tikv_stores(view, is_usable)).into_iter().find(is_in_the_way);
+    Some(unmet.map_or(Cause::NoSpareStore(engine), Cause::UnmetRule))
 }
 
 /// Why the `failing` Regions take no writes.
@@ -177,7 +185,9 @@ pub(super) fn degradation_causes(view: &ClusterView, subject: Subject) -> Vec<Ca
     search.add_store_shortage(Engine::TiFlash, tiflash_replicas.unwrap_or(0));
 
     for code in SELF_EXPLANATORY.into_iter().filter(|code| view.findings.get(*code).is_some()) {
-        if code != Code::LimitZero || view.pd.repairs_off != Some(RepairsOff::LimitZero) {
+        // A cause that names the setting or the rule says more than the finding.
+        let is_named = |cause: &Cause| cause.code() == code;
+        if !search.others.iter().any(is_named) {
             search.others.push(Cause::Finding(code));
         }
     }

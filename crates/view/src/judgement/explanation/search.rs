@@ -8,9 +8,12 @@ use sim::store::Engine;
 
 use super::cause::{Cause, StoreTrouble as T};
 use super::links::link_troubles;
-use super::stores::{absence, needs_replacement, replica_trouble, store_troubles};
+use super::stores::{
+    absence, needs_replacement, replica_trouble, staying_tikv_stores, store_troubles,
+};
 use super::without_repeats;
 use crate::ClusterView;
+use crate::judgement::rules::UnmetRule;
 use crate::state::cluster_view::{LookupState, RegionRow, StatusInPd};
 use crate::state::missing_record::MissingRecord;
 use crate::state::participation::Replica;
@@ -166,9 +169,17 @@ impl<'a> Search<'a> {
                 count += 1;
             }
         }
-        if count < wanted {
+
+        // Where a rule asks for certain places, the mere number of stores says too little.
+        let mut unmet = Vec::new();
+        if engine == Engine::TiKv {
+            unmet = UnmetRule::all(view, &staying_tikv_stores(view));
+            unmet.retain(UnmetRule::is_about_labels);
+        }
+        if unmet.is_empty() && count < wanted {
             self.others.push(Cause::TooFewStores { engine, count, wanted });
         }
+        self.others.extend(unmet.into_iter().map(Cause::UnmetRule));
     }
 
     pub(super) fn finish(self) -> Vec<Cause> {

@@ -3,11 +3,12 @@
 use sim::decision::{Choice, Decision, DecisionSubject};
 use sim::fault::Node;
 use sim::health::Code;
-use sim::store::Engine;
+use sim::store::{Engine, StoreMeta};
 
 use super::cause::StoreTrouble as T;
 use crate::ClusterView;
 use crate::judgement::placement::{dead_learners, is_offline, is_offline_store_stuck};
+use crate::judgement::rules::tikv_stores;
 use crate::state::cluster_view::{
     Cell, PeerCondition, PeerOnDisk, RegionRow, SpaceState, StatusInPd, StoreView,
 };
@@ -84,6 +85,11 @@ pub(super) fn absence(store: &StoreView, view: &ClusterView) -> Option<T> {
 pub(super) fn needs_replacement(store: &StoreView, view: &ClusterView) -> bool {
     matches!(absence(store, view), Some(T::MachineLost | T::DiskLost | T::Removed))
         || is_offline(store)
+}
+
+/// The TiKV stores that run or can be started, and are not leaving.
+pub(super) fn staying_tikv_stores(view: &ClusterView) -> Vec<StoreMeta> {
+    tikv_stores(view, |store| !needs_replacement(store, view))
 }
 
 /// The trouble of a Region's member on a running `store`, apart from those of the store itself.

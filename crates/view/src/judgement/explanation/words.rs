@@ -1,14 +1,16 @@
 //! Words harms and causes, as clauses without a capital letter or a full stop.
 
 use diagnosis::findings::tiflash::stages::StoreNames;
-use diagnosis::words::code_name;
+use diagnosis::words::{code_name, label_name};
 use sim::StoreId;
 use sim::health::Code;
+use sim::placement::LabelConstraint;
 use sim::store::Engine;
 use text::text;
 
 use super::cause::{Cause, LinkTrouble, StoreTrouble};
 use super::harm::{Harm, TiflashHarm};
+use crate::judgement::rules::UnmetRule;
 use crate::judgement::situation::{FailingRegions, Outage, OutageKind};
 use crate::words::faults::{cut_clause, delay_clause, message_fault_clause};
 use crate::words::names::{Naming, listed_stores, store_hosts, table_names};
@@ -119,6 +121,7 @@ impl Cause {
             Cause::TooFewStores { engine, count, wanted } => {
                 text!(lang, "cause-store-shortage", engine = engine.name(), count, wanted)
             }
+            Cause::UnmetRule(unmet) => unmet_rule_clause(unmet, lang),
             Cause::NoSpareStore(engine) => {
                 text!(lang, "cause-no-spare-store", engine = engine.name())
             }
@@ -127,6 +130,25 @@ impl Cause {
             Cause::Finding(code) => code_name(*code, lang).to_owned(),
         }
     }
+}
+
+fn unmet_rule_clause(unmet: &UnmetRule, lang: Lang) -> String {
+    let UnmetRule { rule, count, lacks_isolation } = unmet;
+    let name = format!("{}/{}", rule.group.id, rule.id);
+    if *lacks_isolation {
+        let kind = label_name(&rule.isolation_level, lang);
+        let source = if rule.is_default() {
+            "`isolation-level`".to_owned()
+        } else {
+            text!(lang, "cause-rule", name)
+        };
+        return text!(lang, "cause-isolation", source, kind, count, wanted = rule.count);
+    }
+    let words = |wanted: &LabelConstraint| {
+        format!("{} {} {}", wanted.key, wanted.op.name(), wanted.values.join(",")).trim().to_owned()
+    };
+    let labels: Vec<String> = rule.constraints.iter().map(words).collect();
+    text!(lang, "cause-constraints", name, labels = labels.join("; "))
 }
 
 impl StoreTrouble {

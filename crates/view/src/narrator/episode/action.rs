@@ -2,7 +2,7 @@
 
 use sim::command::MachineCommand;
 use sim::fault::{Links, Node};
-use sim::store::StoreStatus;
+use sim::store::{StoreMeta, StoreStatus};
 use sim::tiup::{NodeSelector, TiupAction, TiupCommand, node_id};
 use sim::{
     AddOperator, ClientRequest, Command, Event, EventKind, PdCommand, PdMemberId, RegionId,
@@ -151,8 +151,9 @@ impl Action {
             Command::Machine(MachineCommand::Lose(stores)) => {
                 Action::LoseMachines(stores_on_machines_of(stores, view))
             }
-            Command::AddStores(stores) => {
-                Action::AddStores(stores.iter().map(|store| store.id).collect())
+            Command::AddStores(_) => {
+                let added = commands.iter().flat_map(|other| added_stores(other));
+                Action::AddStores(added.map(|store| store.id).collect())
             }
             Command::Cut(links) => match isolated_store(links, view) {
                 Some((store, direction)) => Action::Isolate(store, direction),
@@ -475,6 +476,10 @@ fn restarted_stores(command: &Command) -> Vec<StoreId> {
 fn freed_store(command: &Command) -> Option<StoreId> {
     let Command::Machine(MachineCommand::FillDisk { store, .. }) = command else { return None };
     Some(*store)
+}
+
+fn added_stores(command: &Command) -> &[StoreMeta] {
+    if let Command::AddStores(stores) = command { stores } else { &[] }
 }
 
 fn deleted_store(command: &Command) -> Option<StoreId> {

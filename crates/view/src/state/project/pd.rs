@@ -6,8 +6,10 @@ use sim::command::Halt;
 use sim::location::label_value;
 use sim::pd::operators::steps::OpStep;
 use sim::pd::unsafe_recovery::RecoveryError;
+use sim::placement::Rule;
 use sim::region::PeerRole;
 use sim::release::{FailedStoresFrom, OnlineRecovery};
+use sim::store::Engine;
 use sim::{Cluster, PdMemberId, RegionId, StoreId};
 
 use super::{EventCounts, reuse_if_equal, reuse_slice_if_equal};
@@ -58,9 +60,15 @@ pub(super) fn pd_view(
     let ignores_zones =
         voter_rules.all(|rule| rule.location_labels.is_empty() && rule.constraints.is_empty());
 
+    let is_in_force =
+        |rule: &Rule| pd.rule_set().in_force().any(|other| other.name() == rule.name());
+    let tikv_rules = pd.rules().iter().filter(|rule| rule.engine() == Engine::TiKv);
+    let tikv_rules: Vec<_> = tikv_rules.filter(|rule| is_in_force(rule)).cloned().collect();
+
     let new = PdView {
         repairs_off,
         ignores_zones,
+        tikv_rules: reuse_slice_if_equal(previous.map(|view| &view.tikv_rules), &tikv_rules),
         is_serving: pd.is_serving(),
         has_empty_disks: pd.has_empty_disks(),
         has_majority: pd.members().has_majority(),

@@ -119,6 +119,7 @@ fn store_view(cluster: &Cluster, store: &Store, faults: &[Fault]) -> StoreView {
         id: store.id(),
         engine: store.meta().engine,
         zone: meta_in_pd.label(places.widest_label()).to_owned(),
+        labels: meta_in_pd.labels.clone(),
         groups: Group::all_of_node(places, &meta_in_pd.labels, Some(address)),
         host_name: places.store_name(address).map(Rc::from),
         address: address.clone(),

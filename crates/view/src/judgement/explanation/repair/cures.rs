@@ -25,8 +25,11 @@ impl Repair {
             && let FileContent::Topology(stores) = file.as_ref()
             && let Some(engine) = stores.first().map(|store| store.engine)
         {
-            let count = stores.iter().filter(|store| store.engine == engine).count();
-            return Some(Repair::AddStores(engine, count as u64));
+            let same_engine = stores.iter().filter(|store| store.engine == engine);
+            return Some(Repair::AddStores(
+                engine,
+                same_engine.map(|store| store.labels.clone()).collect(),
+            ));
         }
         Some(Repair::Cure(cure.clone()))
     }

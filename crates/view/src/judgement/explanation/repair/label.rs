@@ -3,8 +3,12 @@
 use commands::Request;
 use diagnosis::cure::deploy::DeployTask;
 use diagnosis::simulated::PlayableCure;
+use diagnosis::words::{code_name, label_name};
 use sim::command::MachineCommand;
 use sim::health::Code;
+use sim::location::{Labels, is_host_label, label_value};
+use sim::sorted::SortedSet;
+use sim::store::Engine;
 use sim::{AddOperator, Command, PdCommand, StoreId};
 use text::text;
 
@@ -39,9 +43,7 @@ impl Repair {
             Repair::SpeedUpDisk(id) => text!(lang, "choice-speed-up-disk", store = name(&[*id])),
             Repair::Reconnect => text!(lang, "choice-reconnect"),
             Repair::RestoreLinks(_) => text!(lang, "choice-restore-link"),
-            Repair::AddStores(engine, count) => {
-                text!(lang, "choice-add", count, engine = engine.name())
-            }
+            Repair::AddStores(engine, labels) => add_stores_label(*engine, labels, view, lang),
             Repair::Recover => text!(lang, "choice-recover"),
             Repair::LowerTiflashReplicas { tables, count } => {
                 text!(lang, "choice-tiflash-for", count, tables = table_names(tables, lang))
@@ -49,6 +51,21 @@ impl Repair {
             Repair::Cure(cure) => cure_label(cure, view, lang),
         }
     }
+}
+
+/// Says so if each of the new stores is the first of its zone.
+fn add_stores_label(engine: Engine, labels: &[Labels], view: &ClusterView, lang: Lang) -> String {
+    let (count, engine) = (labels.len(), engine.name());
+    let zone_label = &view.matrix.zone_label;
+    let is_new = |zone: &&str| {
+        !zone.is_empty() && view.matrix.stores.iter().all(|store| store.zone != *zone)
+    };
+    let zones = labels.iter().map(|labels| label_value(labels, zone_label));
+    let new_zones: SortedSet<&str> = zones.filter(is_new).collect();
+    if new_zones.len() < count || is_host_label(zone_label) {
+        return text!(lang, "choice-add", count, engine);
+    }
+    text!(lang, "choice-add-in-new-zones", count, engine, kind = label_name(zone_label, lang))
 }
 
 /// "Start PD", or the name of the only member that can be started.
@@ -125,7 +142,7 @@ fn cure_label(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> String {
         }
         // An offline repair begins by marking the lost stores as destroyed.
         (Command::Pd(PdCommand::DestroyStore(_)), _) => text!(lang, "choice-recover"),
-        (_, code) => text!(lang, "choice-cure", finding = diagnosis::words::code_name(code, lang)),
+        (_, code) => text!(lang, "choice-cure", finding = code_name(code, lang)),
     }
 }
 

@@ -1,8 +1,10 @@
 //! Decides what ends the causes of a harm. A [`Repair`] knows its `requests`, its `label`, its
-//! `rank` and what it gives up. `cures` takes those of the diagnosis in.
+//! `rank` and what it gives up. `cures` takes those of the diagnosis in, and `new_stores` places
+//! the stores that are added.
 
 mod cures;
 mod label;
+mod new_stores;
 mod pd;
 mod rank;
 mod requests;
@@ -12,6 +14,7 @@ use std::rc::Rc;
 use diagnosis::simulated::PlayableCure;
 use sim::StoreId;
 use sim::fault::Links;
+use sim::location::Labels;
 use sim::store::Engine;
 
 use super::cause::{Cause, LinkTrouble, StoreTrouble};
@@ -45,7 +48,8 @@ pub enum Repair {
     Reconnect,
     /// Ends the faults of these links.
     RestoreLinks(Links),
-    AddStores(Engine, u64),
+    /// Adds a store with each of these sets of labels.
+    AddStores(Engine, Vec<Labels>),
     /// Gives the stopped stores up, by unsafe recovery.
     Recover,
     /// Asks for no more TiFlash replicas of these tables than there are stores.
@@ -98,17 +102,21 @@ impl Repair {
             Cause::Store(trouble, stores) => return Repair::for_stores(*trouble, stores, view),
             Cause::Link(LinkTrouble::Cut, _) => Repair::Reconnect,
             Cause::Link(_, links) => Repair::RestoreLinks(links.clone()),
-            Cause::TooFewStores { engine: Engine::TiFlash, count: count @ 1.., wanted } => {
-                let tables =
-                    view.tables.iter().filter(|table| table.wanted_replica_count() > *count);
-                let tables = tables.map(|table| table.name.clone()).collect();
-                return vec![
-                    Repair::AddStores(Engine::TiFlash, wanted - count),
-                    Repair::LowerTiflashReplicas { tables, count: *count },
-                ];
-            }
             Cause::TooFewStores { engine, count, wanted } => {
-                Repair::AddStores(*engine, wanted - count)
+                let add = Repair::add_missing_stores(*engine, wanted - count, view);
+                let mut repairs: Vec<Repair> = add.into_iter().collect();
+                if *engine == Engine::TiFlash && *count > 0 {
+                    let tables =
+                        view.tables.iter().filter(|table| table.wanted_replica_count() > *count);
+                    let tables = tables.map(|table| table.name.clone()).collect();
+                    repairs.push(Repair::LowerTiflashReplicas { tables, count: *count });
+                }
+                return repairs;
+            }
+            Cause::UnmetRule(unmet) => {
+                return Repair::add_missing_stores(Engine::TiKv, unmet.missing(), view)
+                    .into_iter()
+                    .collect();
             }
             Cause::PdLostIdentity
             | Cause::Blacklisted { .. }

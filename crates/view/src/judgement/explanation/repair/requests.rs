@@ -4,6 +4,7 @@ use commands::{Condition, Request, Wait};
 use sim::command::MachineCommand;
 use sim::fault::{Fault, Links, Node};
 use sim::ids::MINUTE;
+use sim::location::Labels;
 use sim::store::{Engine, StoreMeta, StoreStatus};
 use sim::{Command, PdCommand, StoreId};
 
@@ -40,7 +41,7 @@ impl Repair {
                 heal_requests(view, group_links(cut.map(|link| link.ends).collect(), true))
             }
             Repair::RestoreLinks(links) => heal_requests(view, vec![links.clone()]),
-            Repair::AddStores(engine, count) => vec![add_stores_request(view, *engine, *count)],
+            Repair::AddStores(engine, labels) => add_store_requests(view, *engine, labels),
             Repair::Recover => recovery_requests(view),
             Repair::LowerTiflashReplicas { tables, count } => {
                 let lower = |table| Command::SetTiflashReplica { table, count: *count };
@@ -132,21 +133,22 @@ fn recovery_requests(view: &ClusterView) -> Vec<Request> {
     requests
 }
 
-/// Adds `count` stores to the last zone that has a running store.
-fn add_stores_request(view: &ClusterView, engine: Engine, count: u64) -> Request {
-    let stores = &view.matrix.stores;
-    let zone_label = &view.matrix.zone_label;
-    let neighbor = stores.iter().rfind(|store| !store.is_stopped() && !store.zone.is_empty());
-
+/// Adds a store for each set of `labels`. One command can give its stores only one set.
+fn add_store_requests(view: &ClusterView, engine: Engine, labels: &[Labels]) -> Vec<Request> {
     // The new IDs follow the engine's highest ID, skipping those that the other engine uses.
-    let same_engine = stores.iter().filter(|store| store.engine == engine);
+    let same_engine = view.matrix.stores.iter().filter(|store| store.engine == engine);
     let highest_id = same_engine.map(|store| store.id.0).max().unwrap_or(0);
     let free_ids = (highest_id + 1..).map(StoreId).filter(|id| view.matrix.store(*id).is_none());
-    let new_stores = free_ids.take(count as usize).map(|id| StoreMeta {
-        id,
-        engine,
-        address: StoreMeta::default_address(id, engine),
-        labels: neighbor.iter().map(|store| (zone_label.clone(), store.zone.clone())).collect(),
-    });
-    command_request(Command::AddStores(new_stores.collect()))
+
+    let mut stores = Vec::new();
+    for (labels, id) in labels.iter().cloned().zip(free_ids) {
+        stores.push(StoreMeta {
+            id,
+            engine,
+            address: StoreMeta::default_address(id, engine),
+            labels,
+        });
+    }
+    let batches = stores.chunk_by(|store, next| store.labels == next.labels);
+    batches.map(|batch| command_request(Command::AddStores(batch.to_vec()))).collect()
 }
