@@ -616,6 +616,7 @@ mechanism-give-up = unsafe recovery 会把故障的 store 永久移出集群。�
 mechanism-recovery-reports = unsafe recovery 每走一步，都需要每个未被放弃的 store 提交报告。只要有一份报告一直不来，它就会等到超时，然后失败。
 mechanism-learner-ahead = unsafe recovery 希望日志最新的副本担任 Leader，但 TiFlash Learner 无法担任 Leader。所以它会销毁领先于所有幸存 Voter 的 Learner，也只销毁这样的 Learner。
 mechanism-disk-space = 磁盘已满的 TiKV store 会拒绝新的写入；只要多数 Voter 还有空间，Region 就能继续写入。没有这样的多数派时，Leader 仍会把日志发给已满的 store，否则连成员变更也无法提交。
+mechanism-low-space = PD 不会把新副本放到空间不足的 store 上，所以表可能得不到它需要的 TiFlash 副本。在本模拟中，已有的副本继续工作，而写入从不等待 TiFlash 上的 Learner。
 mechanism-slow-disk = 每个副本先把写入保存到磁盘，然后才确认。所以慢盘不会丢失写入，但凡是需要等待这块磁盘上副本的写入都会变慢。
 mechanism-timestamps = 每个事务都需要 PD 分配的时间戳，而只有 PD 的 Leader 能分配。Leader 由 PD 的成员选出，所以必须有过半的成员在运行。
 mechanism-store-records = PD 保存着所有 store 及其地址的列表，store 在启动时通过注册加入列表。所以 PD 丢失这份列表之后，每个 store 都要重启，否则其他 store 找不到它。

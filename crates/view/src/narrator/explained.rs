@@ -116,7 +116,9 @@ pub(super) fn effect(cause: &Cause, lang: Lang) -> Option<String> {
         Cause::Store(StoreTrouble::ApplyPaused, _) => "effect-apply-paused",
         Cause::Store(StoreTrouble::Unregistered, _) => "effect-unregistered",
         Cause::Store(StoreTrouble::SlowDisk, _) => "episode-slow-disk",
-        Cause::Store(StoreTrouble::LowSpace, _) => "effect-low-space",
+        Cause::Store(StoreTrouble::TiflashDiskFull | StoreTrouble::LowSpace, _) => {
+            "effect-low-space"
+        }
         Cause::Store(StoreTrouble::Unheard, _) => "effect-unheard",
         Cause::Link(LinkTrouble::Delayed(_), _) => "episode-arrive-late",
         Cause::Blacklisted { .. } => "effect-blacklisted",

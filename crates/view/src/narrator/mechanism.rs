@@ -41,7 +41,10 @@ pub enum Mechanism {
     RecoveryReports,
     /// Unsafe recovery destroys only the learners that are ahead of the forced leader.
     LearnerAhead,
+    /// A TiKV store with a full disk refuses writes.
     DiskSpace,
+    /// PD avoids a store that is short of space. That is all that a full TiFlash store causes.
+    LowSpace,
     /// A replica confirms a write only after it has saved it.
     SlowDisk,
     /// TiDB needs timestamps from PD's leader.
@@ -97,6 +100,7 @@ impl Mechanism {
             Mechanism::RecoveryReports => "mechanism-recovery-reports",
             Mechanism::LearnerAhead => "mechanism-learner-ahead",
             Mechanism::DiskSpace => "mechanism-disk-space",
+            Mechanism::LowSpace => "mechanism-low-space",
             Mechanism::SlowDisk => "mechanism-slow-disk",
             Mechanism::Timestamps => "mechanism-timestamps",
             Mechanism::StoreRecords => "mechanism-store-records",
@@ -153,7 +157,8 @@ impl Mechanism {
             Cause::Store(T::DeadLearners, _) => Mechanism::DeadLearner,
             Cause::Store(T::WaitsForPd, _) => Mechanism::Registration,
             Cause::Store(T::ApplyPaused, _) => Mechanism::Apply,
-            Cause::Store(T::DiskFull | T::LowSpace, _) => Mechanism::DiskSpace,
+            Cause::Store(T::DiskFull, _) => Mechanism::DiskSpace,
+            Cause::Store(T::TiflashDiskFull | T::LowSpace, _) => Mechanism::LowSpace,
             Cause::Store(T::SlowDisk, _) => Mechanism::SlowDisk,
             Cause::Store(T::Unregistered, _) => Mechanism::StoreRecords,
             Cause::Blacklisted { .. } => Mechanism::Blacklist,

@@ -81,6 +81,16 @@ fn a_full_tiflash_disk_is_freed_by_name() {
 }
 
 #[test]
+fn a_full_tiflash_disk_is_called_full_and_not_explained_by_the_rule_of_tikv() {
+    let mut screen = after("fill disk of 503; wait 1m");
+
+    let why = screen.ask_why();
+
+    assert!(why.contains("disk of TiFlash 503 is full") && !why.contains("low on"), "{why}");
+    assert_eq!(screen.narrate(&[0], None).mechanism, Some(Mechanism::LowSpace));
+}
+
+#[test]
 fn dropped_snapshots_are_the_cause_of_a_replica_without_data() {
     let mut screen = after(&new_replicas_with("drop MsgSnapshot 1,2,5 502,503"));
 

@@ -82,6 +82,8 @@ pub enum StoreTrouble {
     /// A majority needs its voter, which confirms nothing before its snapshot.
     SnapshotMissing,
     SlowDisk,
+    /// Unlike TiKV, it goes on replicating.
+    TiflashDiskFull,
     LowSpace,
     /// It is being scaled in, and no other store can take its replicas.
     NoSuccessor,
@@ -174,7 +176,7 @@ impl Cause {
                 T::Unregistered => Code::StoreUnregistered,
                 T::SnapshotsCanceled => Code::SnapshotCanceled,
                 T::SlowDisk => Code::StoreSlow,
-                T::LowSpace => Code::LowSpace,
+                T::TiflashDiskFull | T::LowSpace => Code::LowSpace,
                 T::NoSuccessor => Code::StoreOffline,
             },
             Cause::Link(..) => Code::NetworkFault,

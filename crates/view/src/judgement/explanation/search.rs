@@ -44,7 +44,8 @@ impl Need {
             // A voter that applies nothing still confirms entries. `add_members` adds the leaders.
             T::ApplyPaused => self == Need::Learners,
             T::Unheard => self == Need::Reports,
-            T::Unregistered | T::SlowDisk | T::LowSpace | T::NoSuccessor => false,
+            T::Unregistered | T::SlowDisk | T::NoSuccessor => false,
+            T::TiflashDiskFull | T::LowSpace => false,
             T::AwaitedLearner | T::ReportOverdue => false,
         }
     }

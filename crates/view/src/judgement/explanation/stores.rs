@@ -36,10 +36,8 @@ pub(super) fn store_troubles(store: &StoreView, view: &ClusterView) -> Vec<T> {
     }
     let is_named_by =
         |code| view.findings.get(code).is_some_and(|finding| finding.stores.contains(&store.id));
-    if store.disk_space == SpaceState::Full {
-        troubles.push(T::DiskFull);
-    } else if is_named_by(Code::LowSpace) {
-        troubles.push(T::LowSpace);
+    if store.disk_space == SpaceState::Full || is_named_by(Code::LowSpace) {
+        troubles.push(space_trouble(store.id, view));
     }
     if is_named_by(Code::StoreSlow) {
         troubles.push(T::SlowDisk);
@@ -52,6 +50,20 @@ pub(super) fn store_troubles(store: &StoreView, view: &ClusterView) -> Vec<T> {
         troubles.push(T::Unheard);
     }
     troubles
+}
+
+/// The trouble of a store that is short of space.
+pub(super) fn space_trouble(id: sim::StoreId, view: &ClusterView) -> T {
+    let matrix = &view.matrix;
+    let mut disks = matrix.stores.iter().zip(matrix.disk_percent.iter());
+    if matrix.is_disk_full(id) {
+        T::DiskFull
+    } else if disks.any(|(store, percent)| store.id == id && *percent >= 100) {
+        // The rules of health call only a TiKV store full.
+        T::TiflashDiskFull
+    } else {
+        T::LowSpace
+    }
 }
 
 /// The reason why a store takes no part in the cluster. `None` if it runs, and is no Tombstone.

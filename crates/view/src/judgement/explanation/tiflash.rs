@@ -7,6 +7,7 @@ use super::Subject;
 use super::cause::{Cause, StoreTrouble as T};
 use super::causes::pd_causes;
 use super::search::{Need, Search};
+use super::stores::space_trouble;
 use crate::ClusterView;
 use crate::state::cluster_view::TableView;
 
@@ -86,8 +87,7 @@ fn add_stage(search: &mut Search<'_>, view: &ClusterView, table: &TableView, sta
         }
         Some(StageCause::LowSpace(stores)) => {
             for &store in stores {
-                let is_full = view.matrix.is_disk_full(store);
-                search.add_trouble(if is_full { T::DiskFull } else { T::LowSpace }, store);
+                search.add_trouble(space_trouble(store, view), store);
             }
         }
         Some(_) => {

@@ -166,7 +166,7 @@ impl StoreTrouble {
             StoreTrouble::WaitsForPd => "episode-cannot-start",
             StoreTrouble::Paused => "stage-held-by-frozen",
             StoreTrouble::ApplyPaused => "stage-held-by-not-applying",
-            StoreTrouble::DiskFull => "cause-disk-full",
+            StoreTrouble::DiskFull | StoreTrouble::TiflashDiskFull => "cause-disk-full",
             StoreTrouble::Unregistered => "cause-unregistered",
             StoreTrouble::AwaitedLearner => "cause-awaited-learner",
             StoreTrouble::SnapshotsCanceled => "cause-snapshots-canceled",

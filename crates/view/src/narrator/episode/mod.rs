@@ -219,7 +219,7 @@ impl<'a> Episode<'a> {
             Action::ScaleIn(stores) => scaling::scale_in_stage(self, stores),
             Action::CancelScaleIn(_) => Some(scaling::cancelled_stage(self)),
             Action::FillDisk { store, .. } => disks::filled_stage(self, *store),
-            Action::FreeDisk(_) => Some(disks::freed_stage(self)),
+            Action::FreeDisk(stores) => Some(disks::freed_stage(self, stores)),
             Action::StopPd
             | Action::StartPd
             | Action::PdMembers { .. }

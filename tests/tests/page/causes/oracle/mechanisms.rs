@@ -50,7 +50,7 @@ impl RunEvidence<'_> {
                 self.has_recovery() && pd.recovery().stage() != RecoveryStage::Finished
             }
             Mechanism::LearnerAhead => self.was_leader_forced() && self.has_had_tiflash_learner(),
-            Mechanism::DiskSpace => self.is_short_of_space(),
+            Mechanism::DiskSpace | Mechanism::LowSpace => self.is_short_of_space(),
             Mechanism::SlowDisk => {
                 self.cluster.faults().iter().any(|fault| matches!(fault, Fault::SlowDisk(..)))
             }

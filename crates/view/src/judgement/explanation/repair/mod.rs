@@ -139,7 +139,7 @@ impl Repair {
             // These two commands take one store, so each store gets a repair of its own.
             T::ApplyPaused => stores.iter().copied().map(Repair::ResumeApply).collect(),
             T::SlowDisk => stores.iter().copied().map(Repair::SpeedUpDisk).collect(),
-            T::DiskFull | T::LowSpace => {
+            T::DiskFull | T::TiflashDiskFull | T::LowSpace => {
                 let is_filled =
                     |store: &StoreView| stores.contains(&store.id) && store.has_other_files;
                 matching_stores(view, is_filled).map(Repair::FreeDisks).into_iter().collect()
