@@ -59,6 +59,12 @@ impl ActionInProgress {
         !self.pending.is_empty()
     }
 
+    /// Whether inputs are held back, and all before them have reached the run. The browser may
+    /// deliver an animation frame between a click and its first inputs, when the run is idle.
+    pub(crate) fn can_continue(&self) -> bool {
+        self.is_pending() && self.unanswered <= self.pending.len()
+    }
+
     /// Whether unsafe recovery is among the inputs that are held back.
     pub(crate) fn is_recovery_pending(&self) -> bool {
         self.pending.iter().any(|input| {

@@ -114,6 +114,24 @@ fn each_suggestion_is_one_undo_and_the_warm_up_is_none() {
 }
 
 #[test]
+fn a_frame_that_overtakes_the_inputs_of_a_click_does_not_skip_its_wait() {
+    let mut model = playground();
+    type_line(&mut model, "stop store 1,2");
+
+    let click = model.update(Msg::Guide(GuideMsg::ClickButton("action:recovery".into(), None)));
+    let overtaking = model.update(Msg::Frame(16.0));
+    for effect in click.effects.into_iter().chain(overtaking.effects) {
+        if let Effect::Send(msg) = effect {
+            send(&mut model, msg);
+        }
+    }
+
+    // PD refuses the recovery until the stores are Disconnected.
+    assert!(model.choices.overlays.menu.is_none(), "{:?}", model.choices.overlays.menu);
+    watch(&mut model, |model| model.runs.cluster_view(0).is_recovering());
+}
+
+#[test]
 fn an_idle_page_runs_in_real_time_and_rests_until_it_is_touched() {
     let mut model = playground();
     let start = model.runs.run().now();

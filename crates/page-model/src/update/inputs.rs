@@ -185,7 +185,8 @@ impl Model {
 
     /// Continues a clicked action once its wait is over. Returns `None` if nothing is due.
     pub(super) fn continue_action(&mut self) -> Option<Update> {
-        if !self.choices.action.is_pending() || !self.runs.is_live() || !self.runs.run().is_idle() {
+        if !self.choices.action.can_continue() || !self.runs.is_live() || !self.runs.run().is_idle()
+        {
             return None;
         }
         let batch = self.choices.action.take_batch();
