@@ -115,14 +115,15 @@ impl Explanation {
         cures: &[PlayableCure],
         subject: Subject,
     ) -> Vec<Repair> {
-        // Without PD, or during a recovery, nothing else can be repaired.
+        // Without PD, or during a recovery, only that can be repaired. A recovery that hangs may
+        // have to be run anew.
         let is_held_up = view.is_recovering() || !view.pd.is_serving;
         let explanations =
             Explanation::all(view, subject).take(if is_held_up { 1 } else { usize::MAX });
         let cures = cures.iter().filter_map(|cure| Repair::from_cure(cure, view));
         let mut repairs =
             without_repeats(explanations.flat_map(|found| found.repairs).chain(cures));
-        repairs.retain(|repair| !is_held_up || repair.priority() <= Priority::Restore);
+        repairs.retain(|repair| !is_held_up || repair.priority() <= Priority::Recovery);
         // The diagnosis's recovery precedes the plain one, because it also prepares the cluster.
         repairs.stable_sort_by_key(|repair| (repair.priority(), *repair == Repair::Recover));
         repairs
