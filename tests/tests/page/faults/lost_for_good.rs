@@ -223,7 +223,8 @@ mod random {
             screen.wait(MINUTE);
 
             let faults = screen.run().issued()[first_fault..].iter();
-            let faults: Vec<_> = faults.map(|it| format!("{} {}", it.at, it.request)).collect();
+            let faults: Vec<_> =
+                faults.map(|it| format!("at {}ms {}", it.at.0, it.request)).collect();
             let case = format!("{}\n{file}{}", release.name(), faults.join("\n"));
             check_recovery(&mut screen).context(case)
         });
