@@ -80,7 +80,7 @@ const COMMAND_LAYERS: [(&str, &[&str]); 9] = [
     ("grammar", &["naming", "read", "request"]),
     ("families", &["read", "request", "grammar"]),
     ("line", &["naming", "nodes", "read", "request", "grammar", "families"]),
-    ("console", &["naming", "read", "request", "grammar", "families", "line"]),
+    ("console", &["read", "request", "grammar", "families", "line"]),
 ];
 
 /// The modules of the diagnosis in their order. Each may import only earlier ones, and the last two

@@ -14,7 +14,6 @@ use sim::{RegionId, StoreId};
 use crate::grammar::pattern::{Alternative, ArgWord, DEFAULT_PD_URL, Slot, SlotWord, is_keyword};
 use crate::grammar::syntax::{CommandTool, Syntax};
 use crate::line::catalog::{all_syntaxes, is_visible_for, patterns};
-use crate::naming::StoreHosts;
 
 /// The IDs and names that exist in the cluster now, which completion offers as arguments.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -24,8 +23,10 @@ pub struct CompletionNames {
     /// The tables, `db.name`.
     pub tables: Vec<String>,
     pub zones: Vec<String>,
-    /// The names that the simulator's own commands take in place of IDs.
-    pub hosts: StoreHosts,
+    /// The names of stores that the simulator's own commands take in place of IDs, if any.
+    pub store_names: Vec<String>,
+    /// The same for the members of PD.
+    pub member_names: Vec<String>,
 }
 
 /// The result of completing the last word of a line.
@@ -171,10 +172,8 @@ fn slot_values(slot: Slot, tool: CommandTool, names: &CompletionNames, typed: &s
     let owned = |texts: &[&str]| texts.iter().map(|text| (*text).to_owned()).collect();
     let takes_names = tool == CommandTool::Simulator;
     match slot {
-        Slot::Store if takes_names && !names.hosts.stores.is_empty() => {
-            names.hosts.stores.iter().map(|(_, name)| name.to_string()).collect()
-        }
-        Slot::Member if takes_names && !names.hosts.pd.is_empty() => names.hosts.pd.names(),
+        Slot::Store if takes_names && !names.store_names.is_empty() => names.store_names.clone(),
+        Slot::Member if takes_names && !names.member_names.is_empty() => names.member_names.clone(),
         Slot::Store | Slot::FromStore | Slot::ToStore => {
             names.stores.iter().map(ToString::to_string).collect()
         }

@@ -8,12 +8,22 @@ fn names() -> CompletionNames {
         regions: [52_894, 52_973, 61].map(RegionId).to_vec(),
         tables: vec!["tpcc.stock".to_owned(), "tpcc.item".to_owned()],
         zones: vec!["dc1".to_owned()],
-        hosts: crate::StoreHosts::default(),
+        store_names: Vec::new(),
+        member_names: Vec::new(),
     }
 }
 
 fn words(line: &str) -> Vec<String> {
     complete(line, &names()).words.into_iter().map(|candidate| candidate.text).collect()
+}
+
+#[test]
+fn only_the_simulator_gets_the_names_of_stores() {
+    let names = CompletionNames { store_names: vec!["kv-a1".to_owned()], ..names() };
+    let first = |line: &str| complete(line, &names).words[0].text.clone();
+
+    assert_eq!(first("stop store "), "kv-a1");
+    assert_eq!(first("pd-ctl store delete "), "1");
 }
 
 #[test]

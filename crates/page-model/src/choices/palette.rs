@@ -486,10 +486,9 @@ impl PaletteEntry {
 
     /// The text that identifies the entry among the recent choices.
     fn key(&self) -> String {
-        match &self.action {
-            PaletteAction::Perform(action) => action.request.to_string(),
-            _ if self.line.is_empty() => self.label.clone(),
-            _ => self.line.clone(),
+        if let PaletteAction::Perform(action) = &self.action {
+            return action.request.to_string();
         }
+        if self.line.is_empty() { self.label.clone() } else { self.line.clone() }
     }
 }

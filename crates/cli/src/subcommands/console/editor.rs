@@ -14,7 +14,6 @@ use reedline::{
 };
 use scenario::{Completion, CompletionNames, complete};
 use sim::Cluster;
-use view::words::names::StoreHosts;
 
 use crate::terminal::DIM;
 
@@ -94,12 +93,17 @@ fn history_file() -> Option<PathBuf> {
 /// The cluster's stores, Regions, tables and zones, for completion.
 fn completion_names(cluster: &Cluster) -> CompletionNames {
     let zones = cluster.pd().stores().values().filter_map(|store| store.meta.labels.get("zone"));
+    let places = cluster.places();
     CompletionNames {
         stores: cluster.stores().map(|store| store.id()).collect(),
         regions: cluster.region_ids().collect(),
         tables: cluster.tidb().tables().map(|table| table.name.clone()).collect(),
         zones: zones.cloned().collect::<BTreeSet<_>>().into_iter().collect(),
-        hosts: StoreHosts::from_cluster(cluster),
+        store_names: cluster
+            .stores()
+            .filter_map(|store| places.store_name(&store.meta().address))
+            .collect(),
+        member_names: places.pd_names().names(),
     }
 }
 

@@ -57,6 +57,11 @@ pub(crate) fn completion_names(view: &ClusterView) -> CompletionNames {
         regions: view.matrix.rows.iter().map(|row| row.region).collect(),
         tables: view.tables.iter().map(|table| table.name.to_string()).collect(),
         zones: zones.into_iter().map(str::to_owned).collect(),
-        hosts: view::words::names::store_hosts(view),
+        store_names: stores
+            .iter()
+            .filter_map(|store| store.host_name.as_deref())
+            .map(str::to_owned)
+            .collect(),
+        member_names: view.pd_names.names(),
     }
 }
