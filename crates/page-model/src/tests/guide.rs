@@ -199,7 +199,10 @@ fn a_zone_lists_its_stores_and_an_embed_limits_the_switches() {
     touch(&mut model, Part::Stores(vec![StoreId(5), StoreId(503)]));
     let menu = model.choices.overlays.menu.take().expect("a zone has a menu");
     let labels: Vec<_> = menu.items.iter().map(|item| item.label()).collect();
-    assert_eq!(labels, ["Fail zone dc2", "Isolate from the network", "TiKV 5", "TiFlash 503"]);
+    assert_eq!(
+        labels,
+        ["Fail zone dc2", "Isolate from the network", "Lose for good", "TiKV 5", "TiFlash 503"]
+    );
     model.choices.allowed_actions = AllowedActions::parse("write");
     touch(&mut model, Part::Switch(vec![StoreId(5)]));
     assert!(

@@ -1,5 +1,7 @@
 //! Follows the filled button from a harm to its end, and checks each repair on the way.
 
+#![expect(clippy::print_stdout, reason = "with --nocapture, a passing seed can be read too")]
+
 use std::ops::Range;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
