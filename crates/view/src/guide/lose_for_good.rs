@@ -23,7 +23,7 @@ pub(super) fn lose_for_good(
     for store in ids.iter().filter_map(|id| view.matrix.store(*id)) {
         if !store.has_lost_machine {
             stores.push(store.id);
-            places.extend(store.groups.iter().filter(|group| group.label.is_none()));
+            places.extend(store.groups.iter().filter(|group| group.is_machine()));
         }
     }
 
@@ -39,7 +39,7 @@ pub(super) fn lose_for_good(
     if !members.is_empty() {
         requests.push(command_request(PdCommand::LoseMemberMachines(members)));
     }
-    let is_lost = requests.is_empty();
+    let is_already_lost = requests.is_empty();
     QuickAction::new(text!(lang, "choice-lose-for-good"), ActionKind::Fail, requests)
-        .disabled_if(is_lost, lang.text("disabled-machine-lost"))
+        .disabled_if(is_already_lost, lang.text("disabled-machine-lost"))
 }

@@ -15,6 +15,10 @@ pub struct Group {
 }
 
 impl Group {
+    pub fn is_machine(&self) -> bool {
+        self.label.is_none()
+    }
+
     /// The groups of a node, the widest first. Its machine counts only in a cluster whose nodes are
     /// called by their hosts.
     pub(crate) fn all_of_node(

@@ -1,7 +1,5 @@
 //! Follows the filled button from a harm to its end, and checks each repair on the way.
 
-#![expect(clippy::print_stdout, reason = "with --nocapture, a passing seed can be read too")]
-
 use std::ops::Range;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
@@ -61,7 +59,6 @@ pub(super) fn follow_button(screen: &mut Screen) -> Result<Vec<Click>> {
     }
     let why = screen.ask_why();
     story += &format!("\n  At last, {}. {} Why? {why}\n", verdict(screen), screen.words());
-    println!("{story}");
     ending.context(story)?;
     Ok(clicks)
 }
@@ -111,11 +108,11 @@ fn click(screen: &mut Screen, action: &QuickAction, clicks: &mut Vec<Click>) -> 
 pub(super) fn check_each_seed(seeds: Range<u64>, check: impl Fn(&mut Prng) -> Result<()>) {
     let mut failures = Vec::new();
     for seed in seeds {
-        println!("seed {seed}");
+        // The message of a panic is printed above the failures.
         match catch_unwind(AssertUnwindSafe(|| check(&mut Prng::new(seed)))) {
             Ok(Ok(())) => {}
             Ok(Err(error)) => failures.push(format!("seed {seed} fails: {error:#}")),
-            Err(_) => failures.push(format!("seed {seed} fails with the panic above")),
+            Err(_) => failures.push(format!("seed {seed} panics")),
         }
     }
     assert!(failures.is_empty(), "{}", failures.join("\n\n"));

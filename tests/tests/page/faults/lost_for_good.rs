@@ -144,8 +144,7 @@ mod slow {
         assert_eq!(labels[..2], ["Rebuild PD from its surviving member", "Run unsafe recovery"]);
         assert!(clicks[0].words.contains("PD gave up its other members"), "{}", clicks[0].words);
         assert!(clicks[1].words.contains("The recovery gave up 6 stores"), "{}", clicks[1].words);
-        assert!(labels.iter().any(|label| label.starts_with("Add 2 TiKV stores")), "{labels:?}");
-        assert!(labels.contains(&"Add 2 TiFlash stores"), "{labels:?}");
+        assert_eq!(labels[2..4], ["Add 2 TiKV stores, each in a new zone", "Add 2 TiFlash stores"]);
         assert!(!is_harmed(&screen));
         assert_eq!(running_members(&screen), 3);
         assert_eq!(screen.view(0).tables[0].replica_count, 2);

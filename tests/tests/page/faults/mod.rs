@@ -288,7 +288,7 @@ fn a_remedy_that_adds_stores_of_both_engines_names_both() {
 
     let title = &screen.what_helps()[1];
     let start =
-        "If the data of TiKV 2 and TiFlash 503 is lost: Add a TiFlash store; Add a TiKV store";
+        "If the data of TiKV 2 and TiFlash 503 is lost: Add a TiKV store; Add a TiFlash store";
     assert!(title.starts_with(start), "{title}");
 }
 

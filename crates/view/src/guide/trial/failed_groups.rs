@@ -1,4 +1,4 @@
-//! A trial that takes stopped stores for lost cannot count on the members of PD beside them.
+//! If a trial assumes that a stopped group's stores are lost, its members of PD are lost too.
 
 use sim::command::MachineCommand;
 use sim::{Cluster, Command, PdCommand, StoreId};

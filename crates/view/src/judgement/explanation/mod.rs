@@ -124,8 +124,7 @@ impl Explanation {
         let mut repairs =
             without_repeats(explanations.flat_map(|found| found.repairs).chain(cures));
         repairs.retain(|repair| !is_held_up || repair.priority() <= Priority::Recovery);
-        // The diagnosis's recovery precedes the plain one, because it also prepares the cluster.
-        repairs.stable_sort_by_key(|repair| (repair.priority(), *repair == Repair::Recover));
+        repairs.stable_sort_by_key(|repair| (repair.priority(), repair.yields_to_equals()));
         repairs
     }
 }

@@ -82,10 +82,12 @@ pub(super) fn absence(store: &StoreView, view: &ClusterView) -> Option<T> {
         is_unknown && view.matrix.rows.iter().all(|row| row.replica_on(store.id).is_none());
     Some(if store.waits_for_pd() {
         T::WaitsForPd
-    } else if store.is_replaced_by_recovery || store.is_destroyed || is_erased {
+    } else if store.is_replaced_by_recovery || is_erased {
         T::Removed
     } else if store.has_lost_machine {
         T::MachineLost
+    } else if store.is_destroyed {
+        T::Removed
     } else if store.has_lost_disk {
         T::DiskLost
     } else {

@@ -347,6 +347,8 @@ impl Action {
                 let members = store_hosts(view).naming(lang).pd_members(ids);
                 if *are_started {
                     text!(lang, "done-started", stores = members, count = ids.len())
+                } else if view.pd.members.iter().any(|it| ids.contains(&it.id) && it.is_lost()) {
+                    text!(lang, "done-lost-for-good", stores = members, count = ids.len())
                 } else {
                     text!(lang, "done-stopped", stores = members)
                 }

@@ -8,6 +8,7 @@ use sim::{Command, PdCommand, StoreId};
 
 use super::Repair;
 use crate::ClusterView;
+use crate::state::cluster_view::PdMember;
 
 impl Repair {
     /// `None` if the cure treats a fault that is over. The diagnosis knows only what PD knows,
@@ -17,6 +18,10 @@ impl Repair {
         view: &ClusterView,
     ) -> Option<Repair> {
         if is_for_freed_disks(cure, view) || starts_stores_in_vain(cure, view) {
+            return None;
+        }
+        // The diagnosis would first try to start a member that is gone.
+        if cure.code == Code::PdMemberDown && view.pd.members.iter().any(PdMember::is_lost) {
             return None;
         }
         // A scale-out needs host names, and the simulation can add stores without them. So only

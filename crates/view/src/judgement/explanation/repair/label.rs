@@ -35,6 +35,7 @@ impl Repair {
             Repair::ReplacePdMembers(count) => text!(lang, "choice-replace-pd-members", count),
             Repair::Start(ids) if ids.iter().any(is_unmounted) => text!(lang, "choice-mount-disk"),
             Repair::Start(ids) => text!(lang, "choice-start", stores = name(ids)),
+            Repair::Restart(ids) => text!(lang, "choice-restart", stores = name(ids)),
             Repair::Resume(ids) => text!(lang, "choice-resume", stores = name(ids)),
             Repair::ResumeApply(id) => text!(lang, "choice-resume-apply", store = name(&[*id])),
             Repair::FreeDisks(ids) => {

@@ -40,6 +40,8 @@ pub enum Repair {
     ReplacePdMembers(usize),
     /// Starts stores, after mounting their disks if necessary.
     Start(Vec<StoreId>),
+    /// Restarts stores, although their Regions take no writes meanwhile.
+    Restart(Vec<StoreId>),
     Resume(Vec<StoreId>),
     ResumeApply(StoreId),
     FreeDisks(Vec<StoreId>),
@@ -68,6 +70,8 @@ impl Repair {
             cure.gives_up.clone()
         } else if *self == Repair::Recover {
             matching_stores(view, StoreView::is_stopped).unwrap_or_default()
+        } else if matches!(self, Repair::RestartPdFromSurvivor | Repair::ReplacePdMembers(_)) {
+            matching_stores(view, pd::is_lost_node).unwrap_or_default()
         } else {
             Vec::new()
         }
@@ -117,6 +121,14 @@ impl Repair {
                 return Repair::add_missing_stores(Engine::TiKv, unmet.missing(), view)
                     .into_iter()
                     .collect();
+            }
+            // The diagnosis advises only a restart that costs no Region its majority. With fewer
+            // than three replicas, there is none.
+            Cause::LookupFails { to, .. }
+                if view.matrix.max_replicas < 3
+                    && view.matrix.rows.iter().all(|row| row.replica_on(*to).is_none()) =>
+            {
+                Repair::Restart(without_repeats(view.matrix.refused_lookups().map(|it| it.from)))
             }
             Cause::PdLostIdentity
             | Cause::Blacklisted { .. }

@@ -59,7 +59,7 @@ fn start_request(members: Vec<PdMemberId>, view: &ClusterView) -> Request {
     }
 }
 
-/// The guide's second method, from the moment at which the new PD runs.
+/// Method 2 of the PD Recover User Guide, from the moment at which the new PD runs.
 pub(super) fn cluster_id_requests(view: &ClusterView) -> Vec<Request> {
     let command = PdCommand::RebuildPd { cluster_id: CLUSTER_ID, alloc_id: SAFE_ALLOC_ID };
     pd_recover_requests(view, command.clone(), None)
@@ -87,7 +87,7 @@ fn recover_and_restart(command: PdCommand, view: &ClusterView) -> Vec<Request> {
     vec![command_request(command), command_request(PdCommand::StopPd), start]
 }
 
-/// The guide's first method. Empty if no member is left.
+/// Method 1 of the PD Recover User Guide. Empty if no member is left.
 pub(super) fn survivor_requests(view: &ClusterView) -> Vec<Request> {
     let Some(&survivor) = surviving_members(view).first() else { return Vec::new() };
     let stores = matching_stores(view, |store| !store.is_stopped() || store.waits_for_pd());
@@ -132,9 +132,9 @@ pub(super) fn replacement_requests(view: &ClusterView) -> Vec<Request> {
     requests
 }
 
-/// The `requests` of a cure. The lost nodes are removed before the first command for which TiUP
+/// The `requests` of a cure. The lost nodes are replaced before the first command for which TiUP
 /// has to reach every machine.
-pub(super) fn without_lost_nodes(requests: &[Request], view: &ClusterView) -> Vec<Request> {
+pub(super) fn with_lost_nodes_replaced(requests: &[Request], view: &ClusterView) -> Vec<Request> {
     let needs_all_machines = |request: &Request| {
         let Request::Command(Command::Tiup(command)) = request else { return false };
         let is_node_selected = false;
@@ -150,8 +150,7 @@ pub(super) fn without_lost_nodes(requests: &[Request], view: &ClusterView) -> Ve
 /// because a scale-out would fail at them. Then gives PD as many members as it has now.
 fn node_replacement(kept: &[PdMemberId], view: &ClusterView) -> Vec<Request> {
     let members = nodes_other_than(kept, view).into_iter().map(PdMemberId::address);
-    let stores = view.matrix.stores.iter();
-    let lost_stores = stores.filter(|store| store.has_lost_machine && !store.is_destroyed);
+    let lost_stores = view.matrix.stores.iter().filter(|store| is_lost_node(store));
     let nodes = without_repeats(
         members.chain(lost_stores.map(|store| node_id(store.engine, &store.address))),
     );
@@ -167,6 +166,11 @@ fn node_replacement(kept: &[PdMemberId], view: &ClusterView) -> Vec<Request> {
         requests.push(command_request(scale_out.on(NodeSelector::All)));
     }
     requests
+}
+
+/// Whether a store's machine is gone, and TiUP still lists its node.
+pub(super) fn is_lost_node(store: &StoreView) -> bool {
+    store.has_lost_machine && !store.is_destroyed
 }
 
 fn surviving_members(view: &ClusterView) -> Vec<PdMemberId> {

@@ -1,6 +1,7 @@
 //! The one order of all repairs, and how long each has to wait while the cluster is busy.
 
 use sim::health::Code;
+use sim::store::Engine;
 
 use super::Repair;
 use super::cures::{heals, recovers};
@@ -43,8 +44,14 @@ impl Repair {
             Repair::Cure(cure) if cure.restores() => Priority::Restore,
             Repair::Cure(cure) if recovers(cure) => Priority::Recovery,
             Repair::Cure(cure) if cure.code == Code::DeadLearner => Priority::DeadLearners,
-            Repair::Cure(_) => Priority::Cure,
+            Repair::Cure(_) | Repair::Restart(_) => Priority::Cure,
         }
+    }
+
+    /// Whether it follows the other repairs of its priority. The diagnosis's recovery and restart
+    /// are more careful than the plain ones, and voters matter more than TiFlash replicas.
+    pub(in crate::judgement) fn yields_to_equals(&self) -> bool {
+        matches!(self, Repair::Recover | Repair::Restart(_) | Repair::AddStores(Engine::TiFlash, _))
     }
 
     /// Whether it has to wait for a cluster that is still busy with elections or new replicas.

@@ -25,6 +25,7 @@ impl Repair {
             Repair::DeployPd => vec![command_request(PdCommand::DeployPd)],
             Repair::ReplacePdMembers(_) => pd::replacement_requests(view),
             Repair::Start(stores) => start_requests(stores, view),
+            Repair::Restart(stores) => machine(MachineCommand::Restart(stores.clone())),
             Repair::Resume(stores) => machine(MachineCommand::Resume(stores.clone())),
             Repair::ResumeApply(store) => machine(MachineCommand::ResumeApply(*store)),
             Repair::FreeDisks(stores) => stores
@@ -47,7 +48,7 @@ impl Repair {
                 let lower = |table| Command::SetTiflashReplica { table, count: *count };
                 tables.iter().map(|table| command_request(lower(table.to_string()))).collect()
             }
-            Repair::Cure(cure) => pd::without_lost_nodes(&cure.requests, view),
+            Repair::Cure(cure) => pd::with_lost_nodes_replaced(&cure.requests, view),
         }
     }
 }
