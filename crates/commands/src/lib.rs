@@ -67,7 +67,7 @@ pub use line::named::print_for_cluster;
 pub use line::parse::{parse, parse_for_releases, parse_line};
 pub use line::pasted::{is_commented_command, split_pasted, without_prompt};
 pub use naming::{Naming, StoreHosts};
-pub use nodes::NodeNames;
+pub use nodes::{NodeNames, Process};
 pub use read::error::{Expected, ParseError, Problem};
 pub use read::words;
 pub use request::filter::LineFilter;

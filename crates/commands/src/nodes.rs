@@ -2,7 +2,7 @@
 //! commands with them.
 
 use sim::location::{HOST_LABEL, Labels, host_and_port};
-use sim::sorted::SortedSet;
+use sim::sorted::{SortedMap, SortedSet};
 use sim::store::{StoreMeta, StoreStatus};
 use sim::tiup::NodeSelector;
 use sim::{Cluster, PdMemberId, PdNames, Places, Setup, StoreId};
@@ -25,7 +25,7 @@ pub(crate) struct Node {
     pub(crate) id: NodeId,
     /// What the screen calls it; `None` for a store that goes by its ID.
     pub(crate) name: Option<String>,
-    address: String,
+    pub(crate) address: String,
     /// The short name of its host, if the nodes are called by their hosts.
     machine: Option<String>,
     /// Each as its label and its name, such as `rack` and `z1/r1`.
@@ -40,12 +40,23 @@ pub(crate) enum NodeId {
     Pd(PdMemberId),
 }
 
+/// The state of a node's process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Process {
+pub enum Process {
     Running,
     Stopped,
     /// It is stopped, and cannot start again.
     Gone,
+}
+
+impl Process {
+    pub fn new(is_running: bool, can_start: bool) -> Process {
+        match (is_running, can_start) {
+            (true, _) => Process::Running,
+            (false, true) => Process::Stopped,
+            (false, false) => Process::Gone,
+        }
+    }
 }
 
 impl Node {
@@ -93,27 +104,23 @@ impl NodeNames {
         let places = cluster.places();
         let deployed: SortedSet<StoreId> =
             cluster.tiup_nodes(&NodeSelector::All).iter().map(|node| node.id).collect();
-        let process = |is_running: bool, can_start: bool| match (is_running, can_start) {
-            (true, _) => Some(Process::Running),
-            (false, true) => Some(Process::Stopped),
-            (false, false) => Some(Process::Gone),
-        };
 
         let mut nodes = Vec::new();
-        // A store that has lost its disk leaves its name to the next store on its machine.
-        for store in cluster.stores().filter(|store| store.replaced_by().is_none()) {
+        for store in cluster.stores() {
             let record = cluster.pd().stores().get(&store.id());
             let is_tombstone =
                 record.is_some_and(|record| record.status(cluster.now()) == StoreStatus::Tombstone);
-            let can_start =
-                deployed.contains(&store.id()) && !is_tombstone && !store.has_lost_machine();
-            let process = process(store.has_process(), can_start);
+            let can_start = deployed.contains(&store.id())
+                && store.replaced_by().is_none()
+                && !is_tombstone
+                && !store.has_lost_machine();
+            let process = Some(Process::new(store.has_process(), can_start));
             nodes.push(Node { process, ..Node::from_store(store.meta(), places) });
         }
         let members = cluster.pd().members();
         for member in members.all() {
             let can_start = members.startable().any(|other| other == member);
-            let process = process(members.is_running(member), can_start);
+            let process = Some(Process::new(members.is_running(member), can_start));
             nodes.push(Node { process, ..Node::from_member(member, places) });
         }
 
@@ -130,20 +137,27 @@ impl NodeNames {
         NodeNames { nodes, pd: places.pd_names().clone(), cluster_name, is_for_file: true }
     }
 
-    /// Goes back to an earlier moment of the run. `stores` and `members` are the nodes of that
-    /// moment, each with whether it ran.
-    pub fn rewind(&mut self, stores: &[(StoreId, bool)], members: &[(PdMemberId, bool)]) {
+    /// Goes back to an earlier moment of the run, which had these `stores` and `members`.
+    pub fn rewind(
+        &mut self,
+        stores: &SortedMap<StoreId, Process>,
+        members: &SortedMap<PdMemberId, Process>,
+    ) {
         for node in &mut self.nodes {
-            let has_run = match node.id {
-                NodeId::Store(id) => stores.iter().find(|store| store.0 == id).map(|store| store.1),
-                NodeId::Pd(id) => {
-                    members.iter().find(|member| member.0 == id).map(|member| member.1)
-                }
+            node.process = match node.id {
+                NodeId::Store(id) => stores.get(&id).copied(),
+                NodeId::Pd(id) => members.get(&id).copied(),
             };
-            node.process =
-                has_run.map(|has_run| if has_run { Process::Running } else { Process::Stopped });
         }
         self.nodes.retain(|node| node.process.is_some());
+    }
+
+    /// A store's ID, after its name if it has one: `kv-a1 (5)`. It stands beside commands of real
+    /// tools, which have the ID.
+    pub fn store_with_id(&self, id: StoreId) -> String {
+        let node = self.nodes.iter().find(|node| node.id == NodeId::Store(id));
+        let name = node.and_then(|node| node.name.as_ref());
+        name.map_or_else(|| id.to_string(), |name| format!("{name} ({id})"))
     }
 
     /// The store of this name or address. Of two that have had it, that is the later one.

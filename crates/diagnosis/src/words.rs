@@ -1,6 +1,7 @@
 //! The translated texts for findings, health issues, and the stages and obstacles of a recovery.
 
 use cluster_snapshot::Snapshot;
+use commands::Naming;
 use sim::StoreId;
 use sim::event::RecoveryStage;
 use sim::health::recovery::RecoveryObstacle;
@@ -140,7 +141,8 @@ pub fn obstacle_text(obstacle: &RecoveryObstacle, lang: Lang) -> String {
 }
 
 /// Describes a health issue in one sentence.
-pub fn issue_text(issue: &HealthIssue, lang: Lang) -> String {
+pub fn issue_text(issue: &HealthIssue, naming: Naming<'_>) -> String {
+    let lang = naming.lang;
     match issue {
         HealthIssue::PdSilent => lang.text("issue-pd-silent").to_owned(),
         HealthIssue::NoLeader { region, quorum_lost: true, .. } => {
@@ -153,32 +155,34 @@ pub fn issue_text(issue: &HealthIssue, lang: Lang) -> String {
         HealthIssue::UnknownToPd(region) => text!(lang, "issue-unknown-to-pd", region),
         HealthIssue::RefusedByPd { region, by } => text!(lang, "issue-refused-by-pd", region, by),
         HealthIssue::RowsWithoutRegion => lang.text("issue-rows-without-region").to_owned(),
-        HealthIssue::OfflineStoreAtRisk(store) => text!(lang, "issue-offline-at-risk", store),
-        HealthIssue::LookedUpInVain { by, store } => text!(lang, "issue-lookup", by, store),
+        HealthIssue::OfflineStoreAtRisk(store) => text!(naming, "issue-offline-at-risk", store),
+        HealthIssue::LookedUpInVain { by, store } => {
+            text!(naming, "issue-lookup", by = naming.store(*by), store)
+        }
         HealthIssue::Disagreement { region, pd, leader } => {
             let epoch = |epoch: &RegionEpoch| format!("{}/{}", epoch.version, epoch.conf_ver);
             text!(lang, "issue-epochs", region, pd = epoch(pd), leader = epoch(leader))
         }
         HealthIssue::StoreNotUp { region, peer, status: None } => {
-            text!(lang, "issue-store-unknown", member = describe_peer(*region, *peer, lang))
+            text!(lang, "issue-store-unknown", member = describe_peer(*region, *peer, naming))
         }
         HealthIssue::StoreNotUp { region, peer, status: Some(status) } => {
-            let member = describe_peer(*region, *peer, lang);
+            let member = describe_peer(*region, *peer, naming);
             text!(lang, "issue-store-not-up", member, status = status.name())
         }
         HealthIssue::PeerDown { region, peer, seconds } => {
-            text!(lang, "issue-peer-down", member = describe_peer(*region, *peer, lang), seconds)
+            text!(lang, "issue-peer-down", member = describe_peer(*region, *peer, naming), seconds)
         }
         HealthIssue::PeerPending { region, peer } => {
-            text!(lang, "issue-peer-pending", member = describe_peer(*region, *peer, lang))
+            text!(lang, "issue-peer-pending", member = describe_peer(*region, *peer, naming))
         }
         HealthIssue::HeartbeatStale { store, silent_ms: Some(ms) } => {
-            text!(lang, "issue-heartbeat-late", store, seconds = ms / 1_000)
+            text!(naming, "issue-heartbeat-late", store, seconds = ms / 1_000)
         }
         HealthIssue::HeartbeatStale { store, silent_ms: None } => {
-            text!(lang, "issue-heartbeat-never", store)
+            text!(naming, "issue-heartbeat-never", store)
         }
-        HealthIssue::DiskFull(store) => text!(lang, "issue-disk-full", store),
+        HealthIssue::DiskFull(store) => text!(naming, "issue-disk-full", store),
         HealthIssue::RecoveryRuns(running) => {
             text!(lang, "issue-recovery", stage = stage_text(*running, lang))
         }
@@ -188,9 +192,9 @@ pub fn issue_text(issue: &HealthIssue, lang: Lang) -> String {
     }
 }
 
-fn describe_peer(region: sim::RegionId, peer: Peer, lang: Lang) -> String {
+fn describe_peer(region: sim::RegionId, peer: Peer, naming: Naming<'_>) -> String {
     let Peer { id, store, role } = peer;
-    text!(lang, "issue-member", region, peer = id, store, role = role.name())
+    text!(naming, "issue-member", region, peer = id, store, role = role.name())
 }
 
 /// Describes a stage of unsafe recovery, in words that follow the recovery's name in a sentence.

@@ -32,7 +32,7 @@ mod link;
 
 pub use commands::{
     Bound, Candidate, ClusterMeasure, Completion, CompletionNames, Condition, DEFAULT_LIMIT_MS,
-    LineFilter, NodeNames, ParseError, Problem, Query, Request, Wait, complete,
+    LineFilter, NodeNames, ParseError, Problem, Process, Query, Request, Wait, complete,
     is_commented_command, is_real, lesson_help, parse, print_for_cluster, split_pasted,
 };
 pub use divergence::{Divergence, DivergenceFinder};

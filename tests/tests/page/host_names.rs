@@ -147,7 +147,8 @@ mod random {
         let (stopped, deleted) = (member(second), member(third));
         let address = format!("pay-meta-{first}.example:2379");
         vec![
-            format!("tiup cluster stop pay-prod -N {address}"),
+            format!("tiup cluster restart pay-prod -N {address}"),
+            format!("tiup cluster audit\ntiup cluster stop pay-prod -N {address}"),
             "tiup cluster display pay-prod\npd-ctl health\npd-ctl member\npd-ctl store".to_owned(),
             format!("stop kv-{first}1\nstop store kv-{first}1"),
             format!("stop zone {first}\nstop pd {stopped}\nstop pd {stopped}"),

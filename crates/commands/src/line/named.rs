@@ -77,30 +77,73 @@ impl NodeNames {
         line: &str,
         releases: &[Release],
     ) -> Result<Vec<Request>, ParseError> {
-        let line = self.with_member_number(line);
+        let line = self.with_pd_n(line);
         let error = match parse_for_releases(line_number, &line, releases) {
-            Ok(request) => return Ok(vec![request]),
+            Ok(request) => return Ok(vec![self.narrow_to_members(request, &line)]),
             Err(error) => error,
         };
         Words::check_line(line_number, &line)?;
 
-        // Only the simulator's own commands take names, because the real tools need IDs.
-        let words = Words::new(line_number, &line).with_names(self);
-        match lookup::longest_match(&words, syntaxes_for(&line)) {
-            Some((_, syntax)) if syntax.tool() == CommandTool::Simulator => {
-                match lookup::parse_command(&mut words.clone(), &[syntax], false) {
+        let mut words = Words::new(line_number, &line).with_names(self);
+        let syntax = lookup::longest_match(&words, syntaxes_for(&line)).map(|(_, syntax)| syntax);
+        let mut after_verb = words.clone();
+        match (GroupVerb::parse(&mut after_verb), syntax) {
+            // A lost machine takes PD's member with it, even if a store has the machine's name.
+            (Some(verb @ GroupVerb::Lose), _) | (Some(verb), None) => {
+                self.parse_group_command(verb, after_verb)
+            }
+            // Only the simulator's own commands take names, because the real tools need IDs.
+            (_, Some(syntax)) if syntax.tool() == CommandTool::Simulator => {
+                match lookup::parse_command(&mut words, &[syntax], false) {
                     Ok(request) => Ok(vec![request]),
                     Err(later) if later.column > error.column => Err(later),
-                    // `lose machine of` has a row for stores, and takes groups as well.
-                    Err(_) if syntax.words == "lose machine of" => {
-                        self.parse_group_command(words)?.ok_or(error)
-                    }
                     Err(_) => Err(error),
                 }
             }
-            Some(_) => Err(error),
-            None => self.parse_group_command(words)?.ok_or(error),
+            _ => Err(error),
         }
+    }
+
+    /// Notes the stores and members that a request stops or starts, for the next line of a paste.
+    pub fn assume_done(&mut self, request: &Request) {
+        let stores = |ids: &[StoreId]| ids.iter().copied().map(NodeId::Store).collect::<Vec<_>>();
+        let members = |ids: &[PdMemberId]| ids.iter().copied().map(NodeId::Pd).collect::<Vec<_>>();
+        let (ids, process) = if let Request::Command(Command::StopStores(ids)) = request {
+            (stores(ids), Process::Stopped)
+        } else if let Request::Command(Command::StartStores(ids)) = request {
+            (stores(ids), Process::Running)
+        } else if let Request::Command(Command::Pd(PdCommand::StopMembers(ids))) = request {
+            (members(ids), Process::Stopped)
+        } else if let Request::Command(Command::Pd(PdCommand::StartMembers(ids))) = request {
+            (members(ids), Process::Running)
+        } else {
+            return;
+        };
+        for node in self.nodes.iter_mut().filter(|node| ids.contains(&node.id)) {
+            if node.process != Some(Process::Gone) {
+                node.process = Some(process);
+            }
+        }
+    }
+
+    /// The grammar reads `tiup cluster stop -N HOST:2379` as all of PD. Where the addresses are
+    /// those of members, the `line` means only these. A saved file keeps its meaning.
+    fn narrow_to_members(&self, request: Request, line: &str) -> Request {
+        let is_stop = request == Request::Command(PdCommand::StopPd.into());
+        let is_start = request == Request::Command(PdCommand::StartPd.into());
+        if self.is_for_file || !(is_stop || is_start) {
+            return request;
+        }
+        let is_named = |member: &PdMemberId| {
+            let address = self.pd.address(*member);
+            line.split([' ', ',', '=', '"', '\'']).any(|word| word.eq_ignore_ascii_case(&address))
+        };
+        let members: Vec<PdMemberId> = PdMemberId::possible().filter(is_named).collect();
+        if members.is_empty() {
+            return request;
+        }
+        let verb = if is_stop { GroupVerb::Stop } else { GroupVerb::Start };
+        Request::Command(verb.for_members(members).into())
     }
 
     /// Prints a request with the names that the screen shows. [`NodeNames::parse`] reads it back.
@@ -126,13 +169,15 @@ impl NodeNames {
         }
     }
 
-    /// Prints a command of TiUP as it was issued, when a member's own address has not yet been
-    /// replaced by `pd-N:2379`.
+    /// Prints a TiUP command with the members' own addresses. One that the user has typed stays.
     fn print_tiup(&self, command: &Command) -> String {
-        with_node_ids(command, |id| match self.pd.member_called(id) {
+        let named = with_node_ids(command, |id| match self.pd.member_called(id) {
             Some(_) => id.to_owned(),
             None => own_address(id, &self.pd),
-        })
+        });
+        let means_all_of_pd =
+            self.is_for_file && matches!(parse(&named), Ok(Request::Command(Command::Pd(_))));
+        if means_all_of_pd { command_line(command) } else { named }
     }
 
     /// Puts names in place of the IDs in a `line` of the simulator. A number is a node's ID if the
@@ -141,9 +186,14 @@ impl NodeNames {
         let mut words: Vec<String> = line.split(' ').map(str::to_owned).collect();
         for index in 0..words.len() {
             let ids = words[index].clone();
-            let stores = self.name_list(&ids, |id| NodeId::Store(StoreId(id)));
-            let members = self.name_list(&ids, |id| NodeId::Pd(PdMemberId(id)));
-            for names in [stores, members].into_iter().filter(|names| *names != ids) {
+            let store = |id| NodeId::Store(StoreId(id));
+            let stores = self.name_list(&ids, store, |node| node.name.as_deref());
+            let members =
+                self.name_list(&ids, |id| NodeId::Pd(PdMemberId(id)), |node| node.name.as_deref());
+            // After `lose machine of`, a store's name may stand for a member of PD as well.
+            let addresses = self
+                .name_list(&ids, store, |node| node.name.as_ref().map(|_| node.address.as_str()));
+            for names in [stores, members, addresses].into_iter().filter(|names| *names != ids) {
                 words[index] = names;
                 if self.means(&words.join(" "), request) {
                     break;
@@ -154,14 +204,19 @@ impl NodeNames {
         words.join(" ")
     }
 
-    /// A list such as `1,2,pd`, with the user's name for each number that is a node's.
-    fn name_list(&self, list: &str, node_id: fn(u64) -> NodeId) -> String {
+    /// A list such as `1,2,pd`, with the `word` for each number that is a node's.
+    fn name_list(
+        &self,
+        list: &str,
+        node_id: fn(u64) -> NodeId,
+        word: fn(&Node) -> Option<&str>,
+    ) -> String {
         let name = |item: &str| {
             let id = node_id(item.parse().ok()?);
             if matches!(id, NodeId::Pd(_)) && self.pd.is_empty() {
                 return None;
             }
-            self.nodes.iter().find(|node| node.id == id)?.name.as_deref()
+            word(self.nodes.iter().find(|node| node.id == id)?)
         };
         list.split(',').map(|item| name(item).unwrap_or(item)).collect::<Vec<_>>().join(",")
     }
@@ -173,7 +228,7 @@ impl NodeNames {
 
     /// Puts `pd-N` in place of the user's word for a member of PD, in the two commands of real
     /// tools that name one: `member delete name NAME`, and `ssh HOST pd-server …`.
-    fn with_member_number(&self, line: &str) -> String {
+    fn with_pd_n(&self, line: &str) -> String {
         let words: Vec<Word<'_>> = Words::new(1, line).rest().collect();
         let word = match words[..] {
             [.., delete, name, word] if [delete.text, name.text] == ["delete", "name"] => word,
@@ -193,20 +248,20 @@ impl NodeNames {
         }
     }
 
-    /// Parses a [`GroupVerb`] with `HOST,…` or `LABEL VALUE,…`. `None` for any other line.
+    /// Parses the `words` after a verb: `HOST,…` or `LABEL VALUE,…`.
     fn parse_group_command(
         &self,
+        verb: GroupVerb,
         mut words: Words<'_>,
-    ) -> Result<Option<Vec<Request>>, ParseError> {
-        let Some(verb) = GroupVerb::parse(&mut words) else { return Ok(None) };
+    ) -> Result<Vec<Request>, ParseError> {
         let mut nodes = self.parse_hosts_or_groups(&mut words)?;
         words.expect_end()?;
 
         // A node that is in the wanted state already would have the command refused. If that goes
         // for all of them, the refusal is the answer.
-        let is_changed = |node: &&Node| node.process.is_some_and(|process| verb.changes(process));
-        if nodes.iter().any(is_changed) {
-            nodes.retain(is_changed);
+        let would_change = |node: &&Node| node.process.is_some_and(|process| verb.changes(process));
+        if nodes.iter().any(would_change) {
+            nodes.retain(would_change);
         }
 
         let (mut stores, mut members) = (Vec::new(), Vec::new());
@@ -223,7 +278,7 @@ impl NodeNames {
         if !members.is_empty() {
             requests.push(Request::Command(verb.for_members(members).into()));
         }
-        Ok(Some(requests))
+        Ok(requests)
     }
 
     /// Parses `HOST,…` or `LABEL VALUE,…` into the nodes there, each once.

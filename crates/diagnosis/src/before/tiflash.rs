@@ -149,7 +149,7 @@ impl SafetyCheck<'_> {
         });
 
         for issue in issues.iter().take(MAX_LISTED_ISSUES) {
-            let text = issue_text(issue, lang);
+            let text = issue_text(issue, lang.into());
             self.add_reason_about(
                 Safety::Unsafe,
                 text,

@@ -73,7 +73,7 @@ impl Evidence {
                 text!(lang, "evidence-recovery-finished", time = rough_duration(*ms_ago))
             }
             Self::KeyGap { start, end } => text!(lang, "evidence-gap", start, end),
-            Self::Peer(issue) => issue_text(issue, lang),
+            Self::Peer(issue) => issue_text(issue, lang.into()),
             Self::Voters { count, wanted } => text!(lang, "evidence-voters", count, wanted),
             Self::TiflashProgress(id) => {
                 let table = snapshot.table_label(*id, lang);

@@ -150,7 +150,7 @@ impl Console {
         text: &str,
         run: &Run,
         target: ClusterTarget,
-        names: &NodeNames,
+        mut names: NodeNames,
         lang: Lang,
     ) -> Vec<RunInput> {
         let mut inputs = Vec::new();
@@ -167,11 +167,12 @@ impl Console {
                 self.clear();
                 continue;
             }
-            match run.parse_typed(&line, target, names) {
+            match run.parse_typed(&line, target, &names) {
                 Ok(requests) => {
-                    inputs.extend(
-                        requests.into_iter().map(|request| RunInput::Issue { request, target }),
-                    );
+                    for request in requests {
+                        names.assume_done(&request);
+                        inputs.push(RunInput::Issue { request, target });
+                    }
                 }
                 Err(error) => self.show_answer([ConsoleEntry {
                     error_column: Some(error.column),

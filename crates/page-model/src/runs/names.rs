@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use explore::Fix;
-use scenario::{ClusterConfig, ClusterTarget, NodeNames, Run, SavedRun, Scenario};
+use scenario::{ClusterConfig, ClusterTarget, NodeNames, Process, Run, SavedRun, Scenario};
 use sim::Release;
 use view::Lang;
 use view::state::cluster_view::MemberRole;
@@ -17,10 +17,13 @@ impl Runs {
         let mut names = self.current.run().node_names(target);
         if self.playback.cursor.is_some() {
             let view = self.cluster_view(target.first_index());
-            let stores = view.matrix.stores.iter().map(|store| (store.id, !store.is_stopped()));
-            let members = view.pd.members.iter();
-            let members = members.map(|member| (member.id, member.role != MemberRole::Stopped));
-            names.rewind(&stores.collect::<Vec<_>>(), &members.collect::<Vec<_>>());
+            let stores = view.matrix.stores.iter().map(|store| {
+                (store.id, Process::new(!store.is_stopped(), store.can_start_with_data()))
+            });
+            let members = view.pd.members.iter().map(|member| {
+                (member.id, Process::new(member.role != MemberRole::Stopped, member.can_start))
+            });
+            names.rewind(&stores.collect(), &members.collect());
         }
         names
     }

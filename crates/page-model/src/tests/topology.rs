@@ -158,3 +158,14 @@ fn a_typed_group_is_resolved_at_the_moment_on_the_screen() {
 
     assert_eq!(stopped(&model), (vec![2, 3, 4], vec![2]));
 }
+
+#[test]
+fn each_line_of_a_paste_follows_on_those_before_it() {
+    let mut model = playground();
+    let pasted = "stop kv-b2\nstop dc b\nstop kv-c1\nstart dc b".to_owned();
+
+    send(&mut model, Msg::Console(ConsoleMsg::Paste(pasted)));
+    frame(&mut model);
+
+    assert_eq!(stopped(&model), (vec![5], vec![]));
+}

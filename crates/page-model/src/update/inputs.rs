@@ -101,7 +101,7 @@ impl Model {
                 }
                 let (run, names) = (self.runs.current.run(), self.runs.shown_node_names(target));
                 let lang = self.choices.lang;
-                (self.choices.console.parse_lines(&text, run, target, &names, lang), None)
+                (self.choices.console.parse_lines(&text, run, target, names, lang), None)
             }
             InputSubmission::Request(request) => {
                 self.choices.console.add_to_history(&self.runs.run().command_text(&request));

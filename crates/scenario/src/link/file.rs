@@ -164,11 +164,13 @@ pub(super) fn has_screen(text: &str) -> bool {
 }
 
 /// Whether a scenario or a run has a command that came with version 7 of links.
-pub(super) fn has_new_command(text: &str) -> bool {
+pub(super) fn has_version_7_command(text: &str) -> bool {
     text.lines().any(|line| {
         let words: Vec<&str> = line.split_whitespace().collect();
         let has_phrase = |phrase: &[&str]| words.windows(phrase.len()).any(|part| part == phrase);
-        has_phrase(&["lose", "machine", "of"]) || has_phrase(&["deploy", "pd"])
+        let is_prose =
+            matches!(words[..], [_, "en" | "zh", ..]) || line.trim_start().starts_with('#');
+        !is_prose && (has_phrase(&["lose", "machine", "of"]) || has_phrase(&["deploy", "pd"]))
     })
 }
 

@@ -9,8 +9,8 @@
 //! earlier versions open too: see `docs/compatibility.md`. A `#v3.` link holds a course file
 //! instead. A `#v4.` link holds a run in which the student has named a drill's cause, and a `#v5.`
 //! link a run that says whether its exercise is open. A `#v6.` link also holds its sender's view
-//! and waiting commands (`screen`). A `#v7.` link holds a scenario whose `look` lines use `hide`,
-//! that has the line `sample`, or that has the user's names (`file::names`).
+//! and waiting commands (`screen`). A `#v7.` link holds a file with `hide` in a `look` line, the
+//! line `sample`, the user's names (`file::names`), `lose machine of` or `deploy pd`.
 
 mod address;
 mod error;
@@ -51,9 +51,9 @@ const CAUSE_VERSION: u64 = 4;
 const EXERCISE_VERSION: u64 = 5;
 /// The version of links with a [`SavedScreen`].
 const SCREEN_VERSION: u64 = 6;
-/// The version of links to runs whose scenario hides parts of a picture, or has the user's names.
+/// The version of links with the words that 0.16.0 has added, which this module's comment lists.
 /// The next format of any kind is 8.
-const NEWEST_VERSION: u64 = 7;
+const VERSION_7: u64 = 7;
 /// The maximum length of a link. Browsers accept longer ones, but e-mail does not.
 pub const MAX_LINK_CHARS: usize = 131_072;
 /// The maximum size of a link's decompressed text. A few kilobytes could expand to gigabytes.
@@ -216,8 +216,7 @@ impl OpenedRun {
 pub fn file_to_link(text: &str) -> Result<String, LinkError> {
     // A printed scenario has IDs in its steps, so only a verbatim one can have names there.
     let has_names = SavedRun::from_file("", text).is_ok_and(|saved| uses_names(&saved.scenario));
-    let link =
-        if has_names { compress_to_link(NEWEST_VERSION, text) } else { encode_run_link(text) };
+    let link = if has_names { compress_to_link(VERSION_7, text) } else { encode_run_link(text) };
     OpenedRun::validate_link(link)
 }
 
@@ -243,10 +242,12 @@ pub fn course_from_link(link: &str) -> Option<Result<String, LinkError>> {
 
 /// Encodes a run file as a link, with the oldest version that can hold it.
 fn encode_run_link(text: &str) -> String {
-    let is_newest =
-        has_omissions(text) || is_sample(text) || gives_names(text) || file::has_new_command(text);
-    let version = if is_newest {
-        NEWEST_VERSION
+    let needs_version_7 = has_omissions(text)
+        || is_sample(text)
+        || gives_names(text)
+        || file::has_version_7_command(text);
+    let version = if needs_version_7 {
+        VERSION_7
     } else if file::has_screen(text) {
         SCREEN_VERSION
     } else if file::states_exercise(text) {
@@ -271,7 +272,7 @@ fn decode_run_link(link: &str) -> Result<String, LinkError> {
     match version {
         // Versions start at 1.
         0 => Err(LinkError::NotALink),
-        1..=VERSION | CAUSE_VERSION | EXERCISE_VERSION | SCREEN_VERSION | NEWEST_VERSION => {
+        1..=VERSION | CAUSE_VERSION | EXERCISE_VERSION | SCREEN_VERSION | VERSION_7 => {
             decompress_link(version, &code)
         }
         COURSE_VERSION => Err(LinkError::Course),

@@ -41,6 +41,9 @@ fn hosts_and_groups_are_recorded_as_ids() {
         ("stop host KV-B2", "stop store 3,4"),
         ("stop kv-b2:20161,kv-a1", "stop store 1,4"),
         ("lose machine of zone b", "lose machine of 2,3,4; lose pd machine 2,3"),
+        ("lose machine of kv-b1", "lose machine of 2; lose pd machine 2"),
+        ("tiup cluster stop prod -N kv-b1:2379", "stop pd 2"),
+        ("stop pd KV-B1", "stop pd 2"),
         ("stop store kv-b1", "stop store 2"),
         ("cut kv-a1 kv-b1,pd", "cut 1 2,pd"),
         // The user's name wins, and `pd-N` stands for a member unless another has that name.
@@ -70,6 +73,22 @@ fn a_group_leaves_out_the_nodes_that_would_not_change() {
 
     assert_eq!(recorded(&run, "stop zone b"), "stop store 2,4");
     assert_eq!(recorded(&run, "start zone b"), "start store 3; start pd 2,3");
+}
+
+#[test]
+fn a_file_reads_a_printed_line_as_the_same_request() {
+    let scenario = with_lines("");
+    for (line, printed) in [
+        ("lose machine of 1", "lose machine of kv-a1"),
+        ("lose machine of 2", "lose machine of kv-b1:20160"),
+        ("fill disk of 3 to 3%", "fill disk of kv-b2:20160 to 3%"),
+        ("stop pd 1,2", "stop pd pd-3,kv-b1"),
+        ("tiup cluster stop x -N pd-2:2379", "tiup cluster stop regionscope -N pd-2:2379"),
+    ] {
+        let request = parse(line).expect(line);
+        assert_eq!(scenario.node_names().print(&request), printed);
+        assert_eq!(with_lines(&format!("step\n    {printed}")).steps[0].lines[0].request, request);
+    }
 }
 
 #[test]

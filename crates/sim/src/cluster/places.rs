@@ -84,8 +84,9 @@ impl PdNames {
 
     /// The member to which the setup gives this name or address, or else the first on this host.
     pub fn member_called(&self, word: &str) -> Option<PdMemberId> {
-        let named = self.0.iter().find(|member| member.name == word || member.address == word);
-        let on_host = || self.0.iter().find(|member| host_and_port(&member.address).0 == word);
+        let is_word = |name: &str| name.eq_ignore_ascii_case(word);
+        let named = self.0.iter().find(|member| is_word(&member.name) || is_word(&member.address));
+        let on_host = || self.0.iter().find(|member| is_word(host_and_port(&member.address).0));
         named.or_else(on_host).map(|member| member.id)
     }
 

@@ -11,6 +11,9 @@ pub struct AdviceText {
     pub lines: Vec<String>,
     /// The stores that can never return afterwards. The advice assumes that they are lost.
     pub gives_up: Vec<u64>,
+    /// The same stores as the heading names them.
+    #[serde(skip)]
+    pub given_up_names: Vec<String>,
     /// How long it took in the copy until the checked part was healthy, in simulated milliseconds.
     pub takes_ms: u64,
     /// How many acknowledged writes the repair lost in the copy.
@@ -63,7 +66,7 @@ impl AdviceText {
         if self.gives_up.is_empty() {
             return text!(lang, "advice-fix");
         }
-        let stores: Vec<String> = self.gives_up.iter().map(u64::to_string).collect();
+        let stores = &self.given_up_names;
         text!(lang, "advice-if-lost", stores = stores.join(","), count = stores.len())
     }
 }

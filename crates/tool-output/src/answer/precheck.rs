@@ -1,6 +1,7 @@
 //! The `precheck` query: checks whether a table's TiFlash replicas can be changed now, and gives
 //! advice on repairs. Advice is first tried on copies of the simulated cluster.
 
+use commands::{Naming, StoreHosts};
 use diagnosis::facts::table_objections::TableObjection;
 use diagnosis::findings::tiflash::stages::StageStatus;
 use diagnosis::simulated::TableCheck;
@@ -74,9 +75,11 @@ impl Precheck {
     }
 
     fn from_check(check: &TableCheck, cluster: &Cluster, table: &str, lang: Lang) -> Precheck {
-        let stuck = check.stuck.iter().map(|status| IssueText::stuck(status, table, lang));
+        let hosts = StoreHosts::from_cluster(cluster);
+        let naming = hosts.naming(lang);
+        let stuck = check.stuck.iter().map(|status| IssueText::stuck(status, table, naming));
         let objections =
-            check.objections.iter().map(|objection| IssueText::from_objection(objection, lang));
+            check.objections.iter().map(|objection| IssueText::from_objection(objection, naming));
         let healthy = check.passes();
         let withheld = if healthy { Vec::new() } else { lasting_recovery_obstacles(cluster, lang) };
         Precheck {
@@ -116,18 +119,23 @@ impl IssueText {
         IssueText { kind, region: None, store: None, stage: None, what }
     }
 
-    fn stuck(status: &StageStatus, table: &str, lang: Lang) -> IssueText {
-        let names = |ids: &[StoreId]| format!("TiFlash {}", short_list(lang, ids));
+    fn stuck(status: &StageStatus, table: &str, naming: Naming<'_>) -> IssueText {
+        let lang = naming.lang;
+        let names = |ids: &[StoreId]| {
+            let names: Vec<String> = ids.iter().map(|id| naming.store(*id)).collect();
+            format!("TiFlash {}", short_list(lang, &names))
+        };
         let what = status.text(table, &names, lang);
         IssueText { stage: Some(status.stage.name()), ..IssueText::new("replica_stuck", what) }
     }
 
-    fn from_objection(objection: &TableObjection, lang: Lang) -> IssueText {
+    fn from_objection(objection: &TableObjection, naming: Naming<'_>) -> IssueText {
+        let lang = naming.lang;
         match objection {
             TableObjection::Unhealthy(issue) => IssueText {
                 region: issue.region().map(|region| region.0),
                 store: issue.store().map(|store| store.0),
-                ..IssueText::new(issue_kind(issue), issue_text(issue, lang))
+                ..IssueText::new(issue_kind(issue), issue_text(issue, naming))
             },
             TableObjection::Outage { regions, .. } => {
                 let regions = short_list(lang, regions);

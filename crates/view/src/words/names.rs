@@ -49,7 +49,7 @@ pub(crate) fn store_name_after(
 pub(crate) fn is_node_name(view: &ClusterView, word: &str) -> bool {
     let word = word.strip_suffix("'s").unwrap_or(word);
     view.pd.members.iter().any(|member| member.name == word)
-        || view.pd_names.member_called(word).is_some()
+        || view.pd_names.names().iter().any(|name| name == word)
         || view.matrix.stores.iter().any(|store| store.host_name.as_deref() == Some(word))
 }
 

@@ -283,7 +283,9 @@ fn event_text(kind: &E, names: &TableNames, lang: Lang) -> String {
             text!(lang, "event-empty-region-created", region = region.id)
         }
         E::ReplicaChangeHeld { table, count, issues } => {
-            let issues = join_with_commas(issues.iter().map(|issue| issue_text(issue, lang)));
+            let issues = join_with_commas(
+                issues.iter().map(|issue| issue_text(issue, names.hosts.naming(lang))),
+            );
             text!(
                 lang,
                 "event-replica-change-held",

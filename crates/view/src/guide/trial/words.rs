@@ -13,6 +13,7 @@ impl Advice {
         AdviceText {
             lines: self.steps.iter().map(|step| self.names.print(step)).collect(),
             gives_up: self.gives_up.iter().map(|store| store.0).collect(),
+            given_up_names: self.gives_up.iter().map(|id| self.names.store_with_id(*id)).collect(),
             takes_ms: self.takes_ms,
             lost_writes: self.lost_writes,
             emptied_tables: self.emptied_tables.clone(),
