@@ -21,17 +21,21 @@
   if (lang === "en" || lang === "zh") dataset.lang = lang;
 
   /**
-   * Whether the address has a link. The app also reads one that a mail or chat program has wrapped or
-   * escaped: see crates/scenario/src/link/address.rs.
+   * Whether the fragment begins like a link. As for `find_link` in crates/scenario/src/link/address.rs,
+   * a mail or chat program may have added punctuation or escapes.
    * @returns {boolean}
    */
-  const hasLink = () => /v\d+(\.|%2e)/i.test(location.hash);
+  const hasLink = () => /^#([^a-zA-Z\d%]|%\w\w)*v\d+(\.|%2[eE])/.test(location.hash);
 
-  /** @returns {boolean} Whether the query names another run than the poster's. */
+  /**
+   * Whether the query names another run than the poster's. The names are those of `QueryParameters` in
+   * crates/scenario/src/link/query.rs.
+   * @returns {boolean}
+   */
   const namesOtherRun = () =>
     [...query].some(([written, value]) => {
       const name = written.toLowerCase().replace(/^(amp;)+/, "");
-      // The playground's own page begins with the tour.
+      // On the playground's own page, the poster shows the tour, and not the free play of `incident=playground`.
       if (name === "incident") return value !== "playground" || dataset.mode === "playground";
       return ["a", "b", "c", "d", "at", "cure", "rev", "seed"].includes(name);
     });
@@ -42,8 +46,10 @@
    */
   const hasStoredRun = () => {
     if (dataset.mode === "embed") return false;
+    // crash.js keeps a count in the history entry, from the first time that the app has run in it.
+    const isReload = history.state?.crashes !== undefined;
     // The lab continues the tab's last run. The playground does so only after a reload.
-    const continuesRun = dataset.mode === "lab" || history.state?.crashes !== undefined;
+    const continuesRun = dataset.mode === "lab" || isReload;
     try {
       // "Check your cluster" passes its run under the first key.
       return Boolean(sessionStorage.getItem("regionscope.open") || (continuesRun && sessionStorage.getItem("regionscope.v2.tab")));
@@ -54,6 +60,7 @@
   };
 
   // The poster shows the start of the playground, and must not stand in for another run.
+  // With `data-asked`, poster.css shows a neutral cover in its place.
   const isOtherRun = hasLink() || (dataset.run ? query.has("incident") : namesOtherRun());
   if (isOtherRun || hasStoredRun()) dataset.asked = "";
   // Nor must it stand in for another view of its own run.
