@@ -62,11 +62,11 @@ cause-store-shortage = { $count ->
 }
 cause-no-spare-store = no other { $engine } store is free
 cause-rule = rule `{ $name }`
-cause-isolation = { $count ->
+cause-rule-isolation = { $count ->
     [one] { $source } allows one replica per { $kind }, so only { $count } of { $wanted } fits
    *[other] { $source } allows one replica per { $kind }, so only { $count } of { $wanted } fit
 }
-cause-constraints = too few stores have `{ $labels }`, as rule `{ $name }` asks
+cause-rule-labels = too few stores have `{ $labels }`, as rule `{ $name }` asks
 cause-no-labels = PD has no `location-labels`, and so has put too many voters into { $zone }
 fault-route = from { $from } to { $to }
 fault-route-between = between { $from } and { $to }
@@ -94,7 +94,7 @@ effect-lookup = PD has no address to give, and the store keeps asking.
 effect-halted = Until you resume scheduling, PD adds, moves and removes no replica of its own accord.
 effect-limit-zero = Until you raise `replica-schedule-limit`, PD adds no missing replica and removes no surplus one.
 effect-few-stores = Each replica of a Region needs a store of its own.
-effect-unmet-rule = PD leaves a replica missing rather than break a placement rule. Only a store in the right place helps.
+effect-unmet-rule = PD leaves a replica missing rather than break a placement rule. It takes a store in the right place, or another rule.
 rule-recovery = Recovery needs a report from each store that it does not give up.
 rule-stalled = No write completes. Heartbeats still pass, so no new leader is elected.
 rule-other-site = With DR Auto-Sync, a write must also reach the other site. It waits until PD lets one site go on alone.

@@ -50,10 +50,10 @@ cause-store-shortage = { $count ->
 }
 cause-no-spare-store = 没有其他空闲的 { $engine } store
 cause-rule = 规则 `{ $name }`
-cause-isolation = { $count ->
+cause-rule-isolation = { $count ->
    *[other] { $source } 只允许每个{ $kind }放一个副本，所以 { $wanted } 个副本只放得下 { $count } 个
 }
-cause-constraints = 满足规则 `{ $name }` 的条件 `{ $labels }` 的 store 太少
+cause-rule-labels = 满足规则 `{ $name }` 的条件 `{ $labels }` 的 store 太少
 cause-no-labels = PD 没有设置 `location-labels`，因此把过多的 Voter 放在了 { $zone }
 fault-route = 从 { $from } 发往 { $to } 的
 fault-route-between = { $from } 与 { $to } 之间的
@@ -81,7 +81,7 @@ effect-lookup = PD 给不出地址，而该 store 会一直询问。
 effect-halted = 在你恢复调度之前，PD 不会主动添加、迁移或移除任何副本。
 effect-limit-zero = 在你调高 `replica-schedule-limit` 之前，PD 不会补充缺少的副本，也不会移除多余的副本。
 effect-few-stores = 一个 Region 的每个副本都需要单独的 store。
-effect-unmet-rule = PD 宁可让副本缺失，也不会违反放置规则。只有位置合适的 store 才有用。
+effect-unmet-rule = PD 宁可让副本缺失，也不会违反放置规则。需要位置合适的 store，或者修改规则。
 rule-recovery = 恢复需要每个未被放弃的 store 都上报。
 rule-stalled = 写入无法完成。心跳仍然畅通，所以也不会选出新的 Leader。
 rule-other-site = 使用 DR Auto-Sync 时，写入还必须到达另一个站点。在 PD 允许一个站点单独提交之前，写入只能等待。

@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use sim::health::placement::isolated_stores;
-use sim::placement::Rule;
+use sim::placement::{LabelConstraint, Rule};
 use sim::store::{Engine, StoreMeta};
 
 use crate::ClusterView;
@@ -15,7 +15,7 @@ use crate::state::cluster_view::StoreView;
 pub struct UnmetRule {
     pub rule: Arc<Rule>,
     /// How many of its replicas have a place.
-    pub count: u64,
+    pub placeable: u64,
     /// Whether more stores have the labels that it asks for, and are too close to each other.
     pub lacks_isolation: bool,
 }
@@ -25,26 +25,28 @@ impl UnmetRule {
     pub(super) fn all(view: &ClusterView, stores: &[StoreMeta]) -> Vec<UnmetRule> {
         let mut unmet = Vec::new();
         for rule in view.pd.tikv_rules.iter() {
-            let count = place_count(rule, stores);
-            if count < rule.count {
+            let placeable = place_count(rule, stores);
+            if placeable < rule.count {
                 let admitted = stores.iter().filter(|store| rule.admits(store)).count() as u64;
-                unmet.push(UnmetRule {
-                    rule: rule.clone(),
-                    count,
-                    lacks_isolation: admitted > count,
-                });
+                let lacks_isolation = admitted > placeable;
+                unmet.push(UnmetRule { rule: rule.clone(), placeable, lacks_isolation });
             }
         }
         unmet
     }
 
     pub(super) fn missing(&self) -> u64 {
-        self.rule.count - self.count
+        self.rule.count - self.placeable
     }
 
     /// Whether the places or labels of the stores are at fault, and not just their number.
     pub(super) fn is_about_labels(&self) -> bool {
-        self.lacks_isolation || !self.rule.constraints.is_empty()
+        self.lacks_isolation || self.label_constraints().next().is_some()
+    }
+
+    /// The rule's constraints, without the one by which TiDB keeps its rules off TiFlash.
+    pub(super) fn label_constraints(&self) -> impl Iterator<Item = &LabelConstraint> {
+        self.rule.constraints.iter().filter(|constraint| constraint.key != "engine")
     }
 }
 

@@ -532,6 +532,8 @@ pub struct PdView {
     pub ignores_zones: bool,
     /// The placement rules in force for replicas on TiKV.
     pub tikv_rules: Rc<[Arc<Rule>]>,
+    /// The most replicas on TiKV that those rules together ask of one Region.
+    pub most_tikv_replicas: u64,
 }
 
 impl PdView {

@@ -1,6 +1,7 @@
 //! Where PD's placement rules cannot be met, the screen says which rule and why, and the filled
 //! button adds stores where that rule needs them.
 
+use scenario::Scenario;
 use sim::ids::MINUTE;
 use view::guide::continues_action;
 use view::judgement::Health;
@@ -9,7 +10,7 @@ use super::*;
 
 /// Two stores in each of the zones a, b and c, each on a host of its own, after these lines.
 fn three_zones(lines: &str) -> Screen {
-    let mut cluster = String::new();
+    let mut cluster = "scenario zones\nreleases 8.5.8\n".to_owned();
     for (id, zone) in (1..).zip(["a", "a", "b", "b", "c", "c"]) {
         cluster += &format!("store {id} tikv zone {zone}\n");
     }
@@ -18,7 +19,8 @@ fn three_zones(lines: &str) -> Screen {
                 region 20 table shop.orders index leader 6 voters 2 4 6\n\
                 region 30 table shop.orders rows .. leader 5 voters 1 4 5\n\
                 region 40 after shop.orders leader 6 voters 2 3 6";
-    let mut screen = Screen::opening(cluster_of("zones", &cluster), &[Release::V8_5_8]);
+    let scenario = Scenario::parse("zones", &cluster).expect("it is valid");
+    let mut screen = Screen::opening(scenario, &[Release::V8_5_8]);
     for id in 1..=6 {
         screen.enter(&format!("pd-ctl store label {id} host=h{id}"));
     }
@@ -58,6 +60,7 @@ fn with_one_zone_left_the_isolation_level_is_named_and_new_zones_help() {
     let why = screen.ask_why();
     let cause = "`isolation-level` allows one replica per zone, so only 1 of 3 fits";
     assert!(why.contains(cause), "{why}");
+    assert!(screen.words().contains(cause), "{}", screen.words());
     let repair = "Add 2 TiKV stores, each in a new zone";
     assert_eq!(screen.what_helps(), [repair]);
     assert_eq!(follow_until_healthy(&mut screen), [repair]);
@@ -94,6 +97,17 @@ fn a_rule_that_asks_for_a_label_gets_a_store_with_it() {
 
     let why = screen.ask_why();
     assert!(why.contains("oo few stores have `disk in ssd`"), "{why}");
+    assert_eq!(follow_until_healthy(&mut screen), ["Add a TiKV store"]);
+}
+
+#[test]
+fn a_policy_with_more_replicas_than_stores_gets_the_missing_ones() {
+    let policy = "CREATE PLACEMENT POLICY many FOLLOWERS=6; \
+                  ALTER TABLE shop.orders PLACEMENT POLICY=many";
+    let mut screen = three_zones(&format!("{policy}; wait 5m"));
+
+    let why = screen.ask_why();
+    assert!(why.contains("nly 6 TiKV stores for 7 replicas"), "{why}");
     assert_eq!(follow_until_healthy(&mut screen), ["Add a TiKV store"]);
 }
 

@@ -181,7 +181,7 @@ pub(super) fn degradation_causes(view: &ClusterView, subject: Subject) -> Vec<Ca
     }
 
     let tiflash_replicas = view.tables.iter().map(TableView::wanted_replica_count).max();
-    search.add_store_shortage(Engine::TiKv, matrix.max_replicas);
+    search.add_store_shortage(Engine::TiKv, view.pd.most_tikv_replicas);
     search.add_store_shortage(Engine::TiFlash, tiflash_replicas.unwrap_or(0));
 
     for code in SELF_EXPLANATORY.into_iter().filter(|code| view.findings.get(*code).is_some()) {

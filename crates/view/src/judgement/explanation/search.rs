@@ -8,9 +8,7 @@ use sim::store::Engine;
 
 use super::cause::{Cause, StoreTrouble as T};
 use super::links::link_troubles;
-use super::stores::{
-    absence, needs_replacement, replica_trouble, staying_tikv_stores, store_troubles,
-};
+use super::stores::{absence, replica_trouble, staying_stores, store_troubles};
 use super::without_repeats;
 use crate::ClusterView;
 use crate::judgement::rules::UnmetRule;
@@ -160,21 +158,18 @@ impl<'a> Search<'a> {
     /// Adds the reasons why PD finds no stores of an engine for `wanted` replicas.
     pub(super) fn add_store_shortage(&mut self, engine: Engine, wanted: u64) {
         let view = self.view;
-        let mut count = 0;
         for store in view.matrix.stores.iter().filter(|store| store.engine == engine) {
-            if absence(store, view) == Some(T::Removed) {
-                continue;
-            }
-            self.add_store(store.id, Need::Reports);
-            if !needs_replacement(store, view) {
-                count += 1;
+            if absence(store, view) != Some(T::Removed) {
+                self.add_store(store.id, Need::Reports);
             }
         }
+        let staying = staying_stores(engine, view);
+        let count = staying.len() as u64;
 
         // Where a rule asks for certain places, the mere number of stores says too little.
         let mut unmet = Vec::new();
         if engine == Engine::TiKv {
-            unmet = UnmetRule::all(view, &staying_tikv_stores(view));
+            unmet = UnmetRule::all(view, &staying);
             unmet.retain(UnmetRule::is_about_labels);
         }
         if unmet.is_empty() && count < wanted {

@@ -8,7 +8,6 @@ use sim::store::{Engine, StoreMeta};
 use super::cause::StoreTrouble as T;
 use crate::ClusterView;
 use crate::judgement::placement::{dead_learners, is_offline, is_offline_store_stuck};
-use crate::judgement::rules::tikv_stores;
 use crate::state::cluster_view::{
     Cell, PeerCondition, PeerOnDisk, RegionRow, SpaceState, StatusInPd, StoreView,
 };
@@ -101,9 +100,10 @@ pub(super) fn needs_replacement(store: &StoreView, view: &ClusterView) -> bool {
         || is_offline(store)
 }
 
-/// The TiKV stores that run or can be started, and are not leaving.
-pub(super) fn staying_tikv_stores(view: &ClusterView) -> Vec<StoreMeta> {
-    tikv_stores(view, |store| !needs_replacement(store, view))
+/// The stores of an engine that run or can be started, and are not leaving.
+pub(super) fn staying_stores(engine: Engine, view: &ClusterView) -> Vec<StoreMeta> {
+    let stores = view.matrix.stores.iter().filter(|store| store.engine == engine);
+    stores.filter(|store| !needs_replacement(store, view)).map(StoreView::meta).collect()
 }
 
 /// The trouble of a Region's member on a running `store`, apart from those of the store itself.

@@ -133,7 +133,7 @@ impl Cause {
 }
 
 fn unmet_rule_clause(unmet: &UnmetRule, lang: Lang) -> String {
-    let UnmetRule { rule, count, lacks_isolation } = unmet;
+    let UnmetRule { rule, placeable: count, lacks_isolation } = unmet;
     let name = format!("{}/{}", rule.group.id, rule.id);
     if *lacks_isolation {
         let kind = label_name(&rule.isolation_level, lang);
@@ -142,13 +142,13 @@ fn unmet_rule_clause(unmet: &UnmetRule, lang: Lang) -> String {
         } else {
             text!(lang, "cause-rule", name)
         };
-        return text!(lang, "cause-isolation", source, kind, count, wanted = rule.count);
+        return text!(lang, "cause-rule-isolation", source, kind, count, wanted = rule.count);
     }
     let words = |wanted: &LabelConstraint| {
         format!("{} {} {}", wanted.key, wanted.op.name(), wanted.values.join(",")).trim().to_owned()
     };
-    let labels: Vec<String> = rule.constraints.iter().map(words).collect();
-    text!(lang, "cause-constraints", name, labels = labels.join("; "))
+    let labels: Vec<String> = unmet.label_constraints().map(words).collect();
+    text!(lang, "cause-rule-labels", name, labels = labels.join("; "))
 }
 
 impl StoreTrouble {

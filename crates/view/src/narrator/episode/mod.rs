@@ -242,6 +242,7 @@ impl<'a> Episode<'a> {
         let stage = tiflash::stage_after_ended_action(self, &stage).unwrap_or(stage);
         let stage = comeback::with_discarded_writes(self, stage);
         let stage = given_up::with_given_up(self, stage);
+        let stage = recovery::with_unmet_rule(self, stage);
         let stage = absence::with_hibernated_leaders(self, stage);
         Some(blacklist::with_cleared_blacklist(self, stage))
     }

@@ -7,9 +7,12 @@ use sim::store::{Engine, StoreStatus};
 use sim::{Command, Event, EventKind, PdCommand, RegionId, StoreId};
 use text::text;
 
+use super::action::Action;
 use super::{Episode, Mechanism, NarratedCluster, Statement, Urgency, events_since_action};
 use crate::Lang;
-use crate::judgement::{dead_learners, has_same_faults, recovery_causes};
+use crate::judgement::{
+    Cause, Explanation, Subject, dead_learners, has_same_faults, recovery_causes,
+};
 use crate::narrator::change::ChangeKind;
 use crate::narrator::explained::{after_causes, recovery_sentence};
 use crate::state::links::LinkFault;
@@ -239,6 +242,20 @@ fn finished_stage(episode: &Episode<'_>, change: &str) -> Option<Statement> {
         let clause = text!(lang, "episode-recovered", change, working = voters.working, wanted);
         Statement::outcome(clause, text!(lang, "episode-survivors-lead"), Mechanism::UnsafeRecovery)
     })
+}
+
+/// Adds the placement rule that keeps PD from restoring the replicas after a recovery. Nothing in
+/// the picture shows it, because the remaining stores may be many.
+pub(super) fn with_unmet_rule(episode: &Episode<'_>, stage: Statement) -> Statement {
+    let Episode { view, lang, .. } = *episode;
+    let has_recovered = matches!(episode.action, Action::Recover)
+        && view.pd.recovery.stage == RecoveryStage::Finished;
+    if !has_recovered || !episode.cluster.allows_advice {
+        return stage;
+    }
+    let mut causes = Explanation::all_causes(view, Subject::Cluster);
+    causes.retain(|cause| matches!(cause, Cause::UnmetRule(_)));
+    Statement { sentence: after_causes(&causes, &stage.sentence, view, lang), ..stage }
 }
 
 /// The outcome of a recovery that has forced no leader in the subject's Regions.

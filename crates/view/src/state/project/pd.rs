@@ -1,6 +1,7 @@
 //! Builds the view of PD: its members, unsafe recovery, operators and blocked repairs.
 
 use std::rc::Rc;
+use std::sync::Arc;
 
 use sim::command::Halt;
 use sim::location::label_value;
@@ -64,8 +65,14 @@ pub(super) fn pd_view(
         |rule: &Rule| pd.rule_set().in_force().any(|other| other.name() == rule.name());
     let tikv_rules = pd.rules().iter().filter(|rule| rule.engine() == Engine::TiKv);
     let tikv_rules: Vec<_> = tikv_rules.filter(|rule| is_in_force(rule)).cloned().collect();
+    let replicas_beside = |rule: &Arc<Rule>| {
+        let together = pd.rule_set().at(&rule.start).iter();
+        let on_tikv = together.filter(|other| other.engine() == Engine::TiKv);
+        on_tikv.fold(0, |sum: u64, other| sum.saturating_add(other.count))
+    };
 
     let new = PdView {
+        most_tikv_replicas: tikv_rules.iter().map(replicas_beside).max().unwrap_or(0),
         repairs_off,
         ignores_zones,
         tikv_rules: reuse_slice_if_equal(previous.map(|view| &view.tikv_rules), &tikv_rules),

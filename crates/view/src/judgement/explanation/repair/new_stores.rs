@@ -11,7 +11,7 @@ use sim::store::{Engine, StoreMeta};
 
 use super::Repair;
 use crate::ClusterView;
-use crate::judgement::explanation::stores::staying_tikv_stores;
+use crate::judgement::explanation::stores::staying_stores;
 use crate::judgement::rules::{UnmetRule, adds_place};
 use crate::state::cluster_view::StoreView;
 
@@ -37,7 +37,7 @@ impl Repair {
         }
         let mut planner = Planner::new(engine, view);
         for _ in 0..count {
-            let labels = match planner.unmet_rules.as_slice() {
+            let labels = match planner.unmet_rules().as_slice() {
                 [] => planner.usual_labels(),
                 _ => planner.labels_for_rule()?,
             };
@@ -53,25 +53,30 @@ struct Planner<'a> {
     engine: Engine,
     /// The labels of the new stores so far.
     planned: Vec<Labels>,
-    /// The TiKV stores that stay, with the planned ones.
+    /// The stores of this engine that stay, with the planned ones.
     stores: Vec<StoreMeta>,
-    /// The rules for this engine that those stores cannot meet.
-    unmet_rules: Vec<UnmetRule>,
 }
 
 impl<'a> Planner<'a> {
     fn new(engine: Engine, view: &'a ClusterView) -> Planner<'a> {
-        let stores = staying_tikv_stores(view);
-        let unmet_rules =
-            if engine == Engine::TiKv { UnmetRule::all(view, &stores) } else { Vec::new() };
-        Planner { view, engine, planned: Vec::new(), stores, unmet_rules }
+        Planner { view, engine, planned: Vec::new(), stores: staying_stores(engine, view) }
     }
 
     fn add(&mut self, labels: Labels) {
-        self.planned.push(labels.clone());
-        if self.engine == Engine::TiKv {
-            self.stores.push(unnamed_store(labels));
-            self.unmet_rules = UnmetRule::all(self.view, &self.stores);
+        self.stores.push(self.unnamed_store(labels.clone()));
+        self.planned.push(labels);
+    }
+
+    /// A new store, of which only the labels matter.
+    fn unnamed_store(&self, labels: Labels) -> StoreMeta {
+        StoreMeta { id: StoreId(0), engine: self.engine, address: String::new(), labels }
+    }
+
+    /// The rules that the stores cannot meet yet. TiDB's rules for TiFlash accept any store.
+    fn unmet_rules(&self) -> Vec<UnmetRule> {
+        match self.engine {
+            Engine::TiKv => UnmetRule::all(self.view, &self.stores),
+            Engine::TiFlash => Vec::new(),
         }
     }
 
@@ -85,7 +90,7 @@ impl<'a> Planner<'a> {
     /// The labels with which a store gives an unmet rule one more place, as close to a running
     /// store as the rule allows.
     fn labels_for_rule(&self) -> Option<Labels> {
-        self.unmet_rules.iter().find_map(|unmet| {
+        self.unmet_rules().iter().find_map(|unmet| {
             let rule = &unmet.rule;
             let mut locations = vec![self.usual_labels()];
             let keys = &rule.location_labels;
@@ -101,7 +106,8 @@ impl<'a> Planner<'a> {
             let mut candidates = (0..=choices).flat_map(|choice| {
                 locations.iter().map(move |labels| self.constrained(labels.clone(), rule, choice))
             });
-            candidates.find(|labels| adds_place(rule, &unnamed_store(labels.clone()), &self.stores))
+            candidates
+                .find(|labels| adds_place(rule, &self.unnamed_store(labels.clone()), &self.stores))
         })
     }
 
@@ -112,12 +118,14 @@ impl<'a> Planner<'a> {
         of_rule.unwrap_or_else(|| vec![self.view.matrix.zone_label.clone()])
     }
 
-    /// The running stores that have a zone, from right to left. If PD spreads replicas over the
-    /// zones, those of the zones with the fewest TiKV stores come first.
+    /// The stores that have a zone, run and reach PD, the last first. If PD spreads replicas over
+    /// the zones, those of the zones with the fewest stores of this engine come before the others.
     fn neighbors(&self) -> Vec<&'a StoreView> {
         let matrix = &self.view.matrix;
         let mut neighbors: Vec<&StoreView> = matrix.stores.iter().rev().collect();
-        neighbors.retain(|store| !store.is_stopped() && !store.zone.is_empty());
+        neighbors.retain(|store| {
+            !store.zone.is_empty() && !store.is_stopped() && !matrix.is_cut_from_pd(store.id)
+        });
         if !self.view.pd.ignores_zones {
             neighbors.stable_sort_by_key(|neighbor| {
                 let zones = self.stores.iter().map(|store| store.label(&matrix.zone_label));
@@ -173,9 +181,4 @@ impl<'a> Planner<'a> {
 /// How many of the location `keys` a new store can share with another: those wider than a machine.
 fn shareable_count(keys: &[String]) -> usize {
     keys.iter().take_while(|key| !is_host_label(key)).count()
-}
-
-/// A TiKV store of which only the labels matter.
-fn unnamed_store(labels: Labels) -> StoreMeta {
-    StoreMeta { id: StoreId(0), engine: Engine::TiKv, address: String::new(), labels }
 }
