@@ -148,8 +148,9 @@ fn pd_actions(view: &ClusterView, lang: Lang) -> Vec<QuickAction> {
 
     // A store that can return is stopped, and has not been removed from the cluster for good.
     let has_failed_store = view.matrix.stores.iter().any(StoreView::can_return);
-    let can_recover = has_failed_store && view.pd.is_serving && !view.is_recovering();
-    if can_recover && quick_action::may_need_recovery(view) {
+    // Unlike the filled button, the menu also lets the visitor try a recovery that would fail.
+    let is_accepted = has_failed_store && view.pd.is_serving && !view.is_recovering();
+    if is_accepted && quick_action::may_need_recovery(view) {
         actions.extend(QuickAction::from_repair(&Repair::Recover, view, lang));
     }
 

@@ -58,7 +58,7 @@ impl Suggestion {
         candidates.stable_sort_by_key(|(_, repair, _)| repair.priority());
 
         let first_possible = candidates.iter().find(|(index, repair, action)| {
-            let must_wait = is_busy && views.iter().any(|view| repair.is_premature(view));
+            let must_wait = is_busy && views.iter().any(|view| repair.must_wait_while_busy(view));
             !must_wait
                 && allowed.contains(action.kind)
                 && clusters.get(*index).is_none_or(|cluster| is_accepted(action, cluster))

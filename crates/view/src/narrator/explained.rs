@@ -62,7 +62,7 @@ pub(super) fn statement(
     untold.retain(|cause| !clause.contains(&listed_causes(slice::from_ref(cause), 1, view, lang)));
 
     Statement {
-        advice: if is_outage { advice(&found.repairs, view, lang) } else { None },
+        advice: if is_outage { advice(&found.direct_repairs, view, lang) } else { None },
         mechanism: Mechanism::for_explanation(found),
         question: Question::about_explanation(found, view),
         urgency: urgency(&found.harm),

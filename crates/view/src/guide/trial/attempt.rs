@@ -165,6 +165,7 @@ impl CureAttempt {
             return false;
         }
         self.advice = Some(self.current_advice());
+        self.next_due = now;
         true
     }
 
@@ -205,8 +206,10 @@ impl CureAttempt {
         if self.stopped == StoppedStores::Lost {
             view = assuming_lost(view);
         }
+        // The diagnosis lags behind the last repair, and would ask for the same stores again.
+        let is_settled = self.cluster.now() >= self.next_cure_at;
         let mut cures = Vec::new();
-        if !issues.is_empty() || fails_extra_check {
+        if is_settled && (!issues.is_empty() || fails_extra_check) {
             cures = playable_cures(&self.cluster, self.stopped);
             cures.retain(|cure| {
                 self.concerns(cure, issues)

@@ -37,7 +37,7 @@ pub struct Advice {
     pub takes_ms: u64,
     /// The stores that can never return afterwards.
     pub gives_up: Vec<StoreId>,
-    /// Those of them whose data it takes for lost. The others ran, and were being scaled in.
+    /// Those whose data it assumes to be lost. The others ran, and were being scaled in.
     pub assumed_lost: Vec<StoreId>,
     /// Acknowledged writes that are lost by it.
     pub lost_writes: u64,

@@ -53,8 +53,9 @@ pub struct Explanation {
     /// Those of stores, the gravest first, and then the others. Empty if the harm only has yet to
     /// pass, as an election after a restart.
     pub causes: Vec<Cause>,
-    /// Those that need no diagnosis. [`Explanation::all_repairs`] adds its cures, and ranks all.
-    pub repairs: Vec<Repair>,
+    /// The repairs that follow from the causes. [`Explanation::all_repairs`] adds the diagnosis's
+    /// cures, and ranks all.
+    pub direct_repairs: Vec<Repair>,
 }
 
 /// A harm with its causes.
@@ -82,8 +83,8 @@ impl Explanation {
                     return None;
                 }
             }
-            let repairs = Repair::for_harm(&harm, &causes, view);
-            Some(Explanation { harm, causes, repairs })
+            let direct_repairs = Repair::for_harm(&harm, &causes, view);
+            Some(Explanation { harm, causes, direct_repairs })
         })
     }
 
@@ -122,7 +123,7 @@ impl Explanation {
             Explanation::all(view, subject).take(if is_held_up { 1 } else { usize::MAX });
         let cures = cures.iter().filter_map(|cure| Repair::from_cure(cure, view));
         let mut repairs =
-            without_repeats(explanations.flat_map(|found| found.repairs).chain(cures));
+            without_repeats(explanations.flat_map(|found| found.direct_repairs).chain(cures));
         repairs.retain(|repair| !is_held_up || repair.priority() <= Priority::Recovery);
         repairs.stable_sort_by_key(|repair| (repair.priority(), repair.yields_to_equals()));
         repairs

@@ -72,8 +72,8 @@ fn is_for_freed_disks(cure: &PlayableCure, view: &ClusterView) -> bool {
     cure.code == Code::LowSpace && cure.stores.iter().all(is_freed)
 }
 
-/// Whether a cure starts a store that is started already or has no data, and has not stopped it
-/// before. It may first erase a Tombstone's record, so such a store is not ruled out.
+/// Whether a cure, before any stop, starts a store that runs or has no data. A Tombstone may start:
+/// the cure can erase its record first.
 fn starts_stores_in_vain(cure: &PlayableCure, view: &ClusterView) -> bool {
     let mut before_stop =
         commands(cure).take_while(|command| !matches!(command, Command::StopStores(_)));

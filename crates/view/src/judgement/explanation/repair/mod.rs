@@ -96,7 +96,7 @@ impl Repair {
         repairs
     }
 
-    /// Empty if the cause takes a cure of the diagnosis, passes by itself, or is final.
+    /// Empty if the cause is left to the diagnosis's cures, passes by itself, or is final.
     pub(super) fn for_cause(cause: &Cause, view: &ClusterView) -> Vec<Repair> {
         let repair = match cause {
             // `pd-recover` has to wait until the new PD has a leader.

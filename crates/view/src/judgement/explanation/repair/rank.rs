@@ -55,7 +55,7 @@ impl Repair {
     }
 
     /// Whether it has to wait for a cluster that is still busy with elections or new replicas.
-    pub fn is_premature(&self, view: &ClusterView) -> bool {
+    pub fn must_wait_while_busy(&self, view: &ClusterView) -> bool {
         // A recovery has not had its effect until clients can find the Regions again.
         let is_unreported =
             view.matrix.outages.values().any(|code| *code == Code::RegionUnreported);
