@@ -87,7 +87,7 @@ fn a_frame_fails_and_starts_its_group_with_its_members_of_pd() {
     let mut model = playground();
     let frame_b = ClickTarget::Stores([2, 3, 4].map(StoreId).into());
     model.click_picture(frame_b.clone(), 0, None);
-    assert_eq!(labels(&model)[2..], ["kv-b1", "kv-b2", "kv-b3"]);
+    assert_eq!(labels(&model)[2..], ["Lose for good", "kv-b1", "kv-b2", "kv-b3"]);
     choose(&mut model, "Fail dc b");
     assert_eq!(stopped(&model), (vec![2, 3, 4], vec![2]));
 
