@@ -65,3 +65,14 @@ fn regions_that_are_no_sample_need_no_luck() {
     let told = narration_after(&SAMPLE.replace("sample\n", ""), &["stop store 1,4"]);
     assert!(told.contains("writes go on") && !told.contains("luck"), "{told}");
 }
+
+#[test]
+fn a_policy_for_one_table_leaves_the_luck_of_the_other_regions() {
+    let lines = [
+        "CREATE PLACEMENT POLICY three FOLLOWERS=2;",
+        "ALTER TABLE shop.log PLACEMENT POLICY=three;",
+        "stop store 1,4",
+    ];
+    let told = narration_after(&SAMPLE.replace("sample\n", "table shop.log\nsample\n"), &lines);
+    assert!(told.contains("only by luck"), "{told}");
+}

@@ -20,14 +20,14 @@ use sim::{Command, PdCommand, PeerId, RegionId, Setup, StoreId, TableId};
 use cover::Cover;
 
 /// The most Regions of a sample. The simulation's time grows with the number of written Regions,
-/// because they do not hibernate. `view` tells when a failure is survived only for lack of more.
+/// because they do not hibernate. `view::state::luck` warns if a larger sample would have lost one.
 const MAX_REGIONS: usize = 200;
 
 /// The fewest Regions with rows.
 const MIN_REGIONS: usize = 4;
 
 /// The most Regions that each table gets only to even out the stores.
-const MAX_EVENING_REGIONS: usize = 8;
+const MAX_EXTRA_REGIONS_FOR_BALANCE: usize = 8;
 
 /// The writes to all Regions together.
 const WRITES_PER_MINUTE: f64 = 30.0 * 60.0;
@@ -80,7 +80,7 @@ impl Sample {
         let for_voters = voters.regions().len().max(MIN_REGIONS).div_ceil(table_count);
         let for_learners = learners.iter().flatten().map(|cover| cover.regions().len());
         let fewest = for_learners.fold(for_voters, usize::max);
-        let most = (fewest + MAX_EVENING_REGIONS).min(most_per_table).max(fewest);
+        let most = (fewest + MAX_EXTRA_REGIONS_FOR_BALANCE).min(most_per_table).max(fewest);
         let samples = (fewest..=most).map(with_regions);
         samples.min_by_key(|sample| sample.weights.len()).expect("the range is not empty")
     }
@@ -115,8 +115,8 @@ impl Sample {
             setup.regions.iter_mut().partition(|region| has_rows(region, tables));
         let mut next_id = FIRST_REGION_ID;
         for (index, region) in with_rows.into_iter().chain(others).enumerate() {
-            let table = self.learners.get(index / self.regions_per_table);
-            let learners = match table {
+            // The Regions without rows fall beyond the last table.
+            let learners = match self.learners.get(index / self.regions_per_table) {
                 Some(Some(cover)) => &cover.regions()[index % self.regions_per_table][..],
                 Some(None) | None => &[],
             };
@@ -166,8 +166,8 @@ fn cover_learners(
     cover
 }
 
-/// The failure to try, and those that the table names. Their worst cases come first, so that a run
-/// ends as the table says even if the sample has no room for all.
+/// The failure to try, and those that the survival table names. Their worst cases come first, so
+/// that a run ends as announced even if the sample has no room for all.
 fn named_failures<'a>(
     check: &'a TopologyCheck,
     to_try: Option<&'a Failure>,

@@ -3,7 +3,7 @@
 //!
 //! Most samples need none. But a store that is alone in its zone has to share a Region with many
 //! others, and so holds more replicas than they do. PD would move those replicas within seconds,
-//! and with them the worst cases that the table has announced.
+//! and with them the worst cases that the survival table has announced.
 
 use sim::StoreId;
 use sim::setting::RATIO_ONE;
@@ -52,9 +52,10 @@ pub(super) fn balancing_weights(covers: &[&Cover]) -> SortedMap<StoreId, u64> {
     while let Some((from, to)) =
         possible_moves.iter().find(|(from, to)| loads[from].is_fuller_than(loads[to]))
     {
-        let (replicas, target) = (loads[from].replicas, loads[to]);
-        let weight = (replicas * target.weight).div_ceil(target.replicas.max(1));
-        loads.insert(*from, StoreLoad { replicas, weight });
+        let (StoreLoad { replicas, weight }, target) = (loads[from], loads[to]);
+        let matching_weight = (replicas * target.weight).div_ceil(target.replicas.max(1));
+        // The weight has to grow, or the loop would not end.
+        loads.insert(*from, StoreLoad { replicas, weight: matching_weight.max(weight + 1) });
     }
 
     let changed = loads.iter().filter(|(_, load)| load.weight != RATIO_ONE);

@@ -20,7 +20,8 @@ pub(super) fn with_luck(
     let is_old = cluster.action.is_some()
         && cluster.view_before_action.is_some_and(|before| before.luck == view.luck);
     let (writes, _) = service(view, None);
-    if is_old || writes != Writes::Work || statement.urgency < Urgency::Degraded {
+    let is_worse_than_degraded = statement.urgency < Urgency::Degraded;
+    if is_old || writes != Writes::Work || is_worse_than_degraded {
         return statement;
     }
 

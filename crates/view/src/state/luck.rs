@@ -45,15 +45,14 @@ impl LuckJudge {
         tables: &[TableView],
     ) -> Option<Luck> {
         let has_majority = |row: &Rc<RegionRow>| row.has_majority(Replica::is_working);
-        // The user's own rules may forbid the Regions that the default ones allow.
         if !cluster.setup().is_sample
-            || cluster.pd().rules().iter().any(|rule| rule.is_custom())
             || !matrix.rows.iter().all(has_majority)
+            || matrix.rows.iter().all(|row| has_custom_rule(row, cluster))
         {
             return None;
         }
 
-        let stores = stores_with_share(matrix);
+        let stores = stores_that_would_hold_replicas(matrix);
         let failed_of = |engine: Engine| -> Rc<[StoreId]> {
             let failed =
                 stores.iter().filter(|(it, has_failed)| *has_failed && it.engine == engine);
@@ -75,7 +74,7 @@ impl LuckJudge {
             table.available && (1..=failed.len() as u64).contains(&table.replica_count)
         };
         let is_lucky = tables.iter().any(can_lose_all)
-            && !matrix.rows.iter().any(|row| has_lost_all_learners(row));
+            && !matrix.rows.iter().any(|row| has_lost_tiflash(row, matrix));
         is_lucky.then_some(Luck { engine: Engine::TiFlash, failed })
     }
 
@@ -95,7 +94,7 @@ impl LuckJudge {
 
 /// The stores that would have replicas in a real cluster, each with whether it has failed. PD has
 /// emptied the others, or has given them up.
-fn stores_with_share(matrix: &ReplicaMatrix) -> Vec<(&StoreView, bool)> {
+fn stores_that_would_hold_replicas(matrix: &ReplicaMatrix) -> Vec<(&StoreView, bool)> {
     // One cut link puts only some of a store's replicas out of reach.
     let mut is_out_of_reach: SortedMap<StoreId, bool> = SortedMap::new();
     for replica in matrix.rows.iter().flat_map(|row| row.replicas()) {
@@ -114,7 +113,14 @@ fn stores_with_share(matrix: &ReplicaMatrix) -> Vec<(&StoreView, bool)> {
     stores
 }
 
-fn has_lost_all_learners(row: &RegionRow) -> bool {
-    let mut learners = row.replicas().filter(|replica| !replica.is_voter).peekable();
-    learners.peek().is_some() && !learners.any(Replica::is_working)
+/// Whether a user's rule places the Region. It may forbid the stores that PD's own rules allow.
+fn has_custom_rule(row: &RegionRow, cluster: &Cluster) -> bool {
+    let rules = cluster.pd().rules_for(&row.configuration).unwrap_or_default();
+    rules.iter().any(|rule| rule.is_custom())
+}
+
+/// Whether the Region has TiFlash replicas, and none of them works.
+fn has_lost_tiflash(row: &RegionRow, matrix: &ReplicaMatrix) -> bool {
+    let on_tiflash = || matrix.members(row).filter(|(_, store)| store.engine == Engine::TiFlash);
+    on_tiflash().next().is_some() && !on_tiflash().any(|(cell, _)| cell.is_working())
 }
