@@ -46,7 +46,7 @@ fn answers_and_events_name_the_cluster_as_its_author_does() {
 #[test]
 fn advice_names_the_cluster_as_its_author_does() {
     let mut run = played_runbook();
-    enter(&mut run, "stop store 1,2; wait 1m");
+    enter(&mut run, "lose pd machine 1,2; wait 1m");
     let table = cluster(&run).tidb().table("shop.orders").expect("the file has it").id;
 
     let advice = Advice::all(cluster(&run), HealthScope::Table(table));

@@ -251,7 +251,7 @@ fn pd_and_the_leader_disagree_until_the_heartbeat_arrives() {
 #[test]
 fn a_member_that_only_the_network_cuts_off_is_kept() {
     // PD replaces neither: their stores report to it (`rule_checker.go:isDownPeer`).
-    for (cut, member) in [("cut 1,2 3", 3), ("cut 1,2,3 9", 9)] {
+    for (cut, member) in [("cut 3 1,2", 3), ("cut 9 1,2,3", 9)] {
         let mut run = quiet();
         let before = run.clusters()[0].cluster.newest_region(TABLE).cloned().expect("it is there");
         enter(&mut run, cut);
