@@ -287,7 +287,8 @@ fn a_remedy_that_adds_stores_of_both_engines_names_both() {
     let mut screen = after("stop store 2,503; wait 2m");
 
     let title = &screen.what_helps()[1];
-    let start = "If the data of TiKV 2 and TiFlash 503 is lost: Add a TiKV store; Add a TiFlash store; Give";
+    let start = "If the data of TiKV 2 and TiFlash 503 is lost: \
+                 Add a TiKV store; Add a TiFlash store; Give up";
     assert!(title.starts_with(start), "{title}");
 }
 
