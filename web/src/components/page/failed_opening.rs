@@ -1,5 +1,6 @@
 //! The error that takes the cluster's place if the page's link cannot be opened.
 
+use figure::page_parts::terms;
 use yew::{Callback, Html, html};
 
 use crate::effects;
@@ -23,7 +24,7 @@ pub(super) fn failed_opening(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <main class="failed-opening">
             <h1>{ lang.text("opening-failed") }</h1>
-            <p role="alert" data-testid="opening-error">{ reason.get(lang) }</p>
+            <p role="alert" data-testid="opening-error">{ terms::with_code(reason.get(lang)) }</p>
             <button type="button" data-testid="other-cluster" {onclick}>
                 { lang.text("opening-other-cluster") }
             </button>
