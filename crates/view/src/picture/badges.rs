@@ -318,10 +318,10 @@ pub fn fault_badge(badge: FaultBadge, naming: Naming<'_>) -> Vec<String> {
         FaultBadge::LowSpace => texts(&["picture-low-space"], lang),
         FaultBadge::NoPd => texts(&["picture-no-pd", "picture-no-pd-short"], lang),
         FaultBadge::NoLink(store) => {
-            vec![text!(naming, "picture-no-link", store), format!("✕ {store}")]
+            vec![text!(naming, "picture-no-link", store), format!("✕ {}", naming.store(store))]
         }
         FaultBadge::NoAddress(store) => {
-            vec![text!(naming, "picture-no-address", store), format!("{store} → ?")]
+            vec![text!(naming, "picture-no-address", store), format!("{} → ?", naming.store(store))]
         }
         // To a newcomer, "Offline" alone means that the store cannot be reached.
         FaultBadge::PdStatus(StatusInPd::Known(StoreStatus::Offline)) => {
