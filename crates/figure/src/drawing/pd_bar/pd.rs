@@ -306,15 +306,17 @@ fn entry_text(pen: &Pen<'_>, listed: &PdEntry, font: Font, max_width: f64) -> St
         return text.to_owned();
     }
     let store = listed.store;
+    let name = if pen.panel.hosts.stores.is_empty() {
+        store.to_string()
+    } else {
+        pen.shortened_name(&pen.naming().store(store), font, max_width - 0.5 * pen.em)
+    };
     if listed.status != PdEntryStatus::Unlisted {
-        // The entry stands above its store's card, so the ID will do where the host does not fit.
-        let name = [pen.naming().store(store)];
-        let fitting = pen.first_fitting(&name, font, max_width - 0.5 * pen.em);
-        return fitting.map_or_else(|| store.to_string(), str::to_owned);
+        return name;
     }
     let unlisted = [pen.lang.text("picture-not-listed")];
     let fitting = pen.first_fitting(&unlisted, font, max_width - 0.5 * pen.em);
-    fitting.map_or_else(|| format!("{store}?"), str::to_owned)
+    fitting.map_or_else(|| format!("{name}?"), str::to_owned)
 }
 
 /// Draws one entry of PD's list: a box with the store's ID. Its style shows whether the replica
