@@ -1,8 +1,8 @@
 # What an outage of writes has cost: on the timeline, in the narrator's words, and in lists.
 
 cost-one-region = Region { $region }
-cost-some-regions = { $count } of { $total } Regions
-cost-all-regions = all { $count } Regions
+cost-regions = { $count } of { $total } Regions
+cost-up-to = up to { $length }
 cost-ended = { $effect ->
     [impossible] Writes to { $regions } were impossible for { $length }
     [stalled] Writes to { $regions } stalled for { $length }
@@ -16,8 +16,8 @@ cost-lasting = { $effect ->
 cost-several = Writes were interrupted { $count } times, for { $length } in all
 cost-short = The outage lasted { $length }
 
-cost-brief = For { $count } of them, it lasted at most { $length }.
-cost-no-clients = No client was writing.
+cost-brief = { $count } of them recovered within { $length }.
+cost-no-clients = The simulation sent no writes.
 cost-delay = TiDB retried, so the app saw a delay and no error.
 cost-delay-so-far = The app sees a delay, and no error yet.
 cost-timeouts = Writes got no answer, and timed out.
@@ -34,7 +34,8 @@ cost-simulated = { $details } Times are simulated.
 cost-outcome = { $clause } (simulated).
 cost-outcome-copying = { $clause } (simulated; copying real data takes longer).
 cost-heading = What it cost (times are simulated)
-cost-entry = From { $time }: { $clause }. { $details }
+cost-entry = { $clause }, from { $time }. { $details }
+cost-beside-downtime = The downtime above begins with your task, and includes tables that nobody writes to. Each outage below runs from its failure until a write succeeds.
 cost-in-release = { $release }: { $text }
 
 cost-so-far = { $length } so far

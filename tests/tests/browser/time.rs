@@ -98,6 +98,8 @@ fn an_outage_is_selected_by_its_length_and_by_enter_on_the_timeline() -> Result<
     browser.click_at(&part(0, "switch:1"))?;
     browser.click_at(&part(0, "switch:2"))?;
     wait_for_text(&browser, "[data-testid=outage]", "so far")?;
+    let place = "return document.querySelector('.outage-labels > span').offsetWidth";
+    ensure!(browser.execute(place, &[])? != 0, "the length is not above its stretch");
 
     browser.test_id("scrubber")?.send_keys(ENTER)?;
     wait_for_text(&browser, "[data-testid=headline]", "Writes to Region 60 have been")?;

@@ -547,14 +547,14 @@ impl Cluster {
         while *budget > 0 {
             let Some((due_at, item)) = self.ctx.queue.pop(until) else {
                 self.scrape_before(until);
-                self.watch_writes_before(until);
+                self.update_outages_before_advancing_to(until);
                 self.ctx.now = self.ctx.now.max(until);
                 return true;
             };
             *budget -= 1;
             // The simulated Prometheus takes its due samples before the clock moves on.
             self.scrape_before(due_at);
-            self.watch_writes_before(due_at);
+            self.update_outages_before_advancing_to(due_at);
             self.ctx.now = due_at;
             self.dispatch(item);
             self.meter_history();

@@ -8,7 +8,7 @@ use crate::base::ids::{Millis, RegionId, StoreId};
 use crate::base::region::PeerRole;
 use crate::base::sorted::SortedSet;
 use crate::health::Diagnosis;
-use crate::proto::event::EventKind;
+use crate::proto::event::{EventKind, RecoveryStage};
 use crate::runtime::write_outages::{RegionSurvey, WriteOutage};
 
 impl Cluster {
@@ -19,7 +19,7 @@ impl Cluster {
 
     /// Updates the log with the events of the present instant, if `moment` is a later one.
     #[expect(clippy::wildcard_enum_match_arm, reason = "a few events out of all")]
-    pub(super) fn watch_writes_before(&mut self, moment: Millis) {
+    pub(super) fn update_outages_before_advancing_to(&mut self, moment: Millis) {
         let now = self.now();
         if moment <= now {
             return;
@@ -35,6 +35,9 @@ impl Cluster {
                 | EventKind::StorePaused(_)
                 | EventKind::PdLeaderLost
                 | EventKind::DiskUsageChanged { .. } => needs_survey = true,
+                EventKind::RecoveryStage { stage: RecoveryStage::CollectReport, .. } => {
+                    self.ctx.client_stats.outages.record_unsafe_recovery(now);
+                }
                 // These can end the failure of any Region.
                 EventKind::StoreStarted(_)
                 | EventKind::StoreResumed(_)
@@ -47,7 +50,8 @@ impl Cluster {
                 EventKind::BecameLeader { region, .. }
                 | EventKind::SteppedDown { region, .. }
                 | EventKind::LeaderKnown { region, .. }
-                    if log.fails_unobserved(region) && self.has_recovered(region) =>
+                    if log.is_failing_without_waiting_write(region)
+                        && self.has_recovered(region) =>
                 {
                     self.ctx.client_stats.outages.record_recovery(region, now);
                 }
@@ -75,10 +79,11 @@ impl Cluster {
         } else {
             facts.regions.iter().map(|listed| listed.region.id).collect()
         };
-        if !written.is_empty() {
-            failing.retain(|region| written.contains(region));
+        if written.is_empty() {
+            return RegionSurvey { total: facts.regions.len(), written, failing };
         }
-        RegionSurvey { total: facts.regions.len(), written, failing }
+        failing.retain(|region| written.contains(region));
+        RegionSurvey { total: written.len(), written, failing }
     }
 
     /// Whether a write to the Region would succeed now.

@@ -16,8 +16,11 @@ use crate::proto::request::SqlError;
 /// its leader or wait for a slow link. The application sees a slow write then, and no error.
 pub const SLOW_WRITE_MS: u64 = 10 * SECOND;
 
-/// A shorter outage is not reported, and a shorter break does not end one.
-const SHORTEST_MS: u64 = SECOND;
+/// A shorter outage is not reported.
+const MIN_OUTAGE_MS: u64 = SECOND;
+
+/// Failures with a shorter break between them are one outage.
+const MIN_BREAK_MS: u64 = SECOND;
 
 /// One stretch of time in which at least one Region took no writes. While clients write, only
 /// their Regions count.
@@ -27,14 +30,17 @@ pub struct WriteOutage {
     /// `None` while it lasts.
     pub end: Option<Millis>,
     pub first_region: RegionId,
-    /// The Regions that have failed at some time during it.
+    /// How many Regions have failed at some time during it.
     pub region_count: usize,
-    /// All Regions of the cluster.
+    /// How many Regions clients write to. Without clients, how many the cluster has.
     pub region_total: usize,
-    /// The Regions that have recovered while it lasts, or failed for at most half of it.
+    /// How many Regions have failed only briefly: while it lasts, those that have recovered, and
+    /// afterwards those that failed for at most half of it.
     pub brief_region_count: usize,
     /// The longest time for which one of those has failed.
     pub brief_ms: u64,
+    /// Whether some Region has begun to fail clearly later than the first.
+    pub has_late_region: bool,
     /// Whether clients were writing.
     pub has_clients: bool,
     /// The errors with which TiDB has ended writes, after all its retries.
@@ -59,6 +65,7 @@ impl WriteOutage {
             region_total: 1,
             brief_region_count: 0,
             brief_ms: 0,
+            has_late_region: false,
             has_clients: false,
             errors: SortedSet::new(),
             has_timeouts: false,
@@ -88,12 +95,15 @@ pub(crate) struct WriteOutageLog {
     failing: BTreeMap<RegionId, Millis>,
     /// Since when a client has been waiting for an answer from each Region.
     unanswered: BTreeMap<RegionId, Millis>,
-    /// The number of Regions when the health rules were last asked.
+    /// The `total` of the last survey.
     region_total: usize,
+    /// When the last unsafe recovery began.
+    unsafe_recovery_at: Option<Millis>,
 }
 
 /// What the health rules say of all Regions at one moment.
 pub(crate) struct RegionSurvey {
+    /// How many Regions can be `failing`.
     pub(crate) total: usize,
     /// The Regions that clients write to.
     pub(crate) written: SortedSet<RegionId>,
@@ -110,7 +120,7 @@ impl WriteOutageLog {
     ) -> impl Iterator<Item = &WriteOutage> {
         let series = region.map_or(Some(&self.cluster), |region| self.by_region.get(&region));
         let outages = series.into_iter().flat_map(|series| &series.outages);
-        outages.filter(move |outage| outage.length_ms(now) >= SHORTEST_MS)
+        outages.filter(move |outage| outage.length_ms(now) >= MIN_OUTAGE_MS)
     }
 
     pub(crate) fn has_failing_region(&self) -> bool {
@@ -118,7 +128,7 @@ impl WriteOutageLog {
     }
 
     /// Whether a Region fails, and no waiting write will show when it has recovered.
-    pub(crate) fn fails_unobserved(&self, region: RegionId) -> bool {
+    pub(crate) fn is_failing_without_waiting_write(&self, region: RegionId) -> bool {
         self.failing.contains_key(&region) && !self.unanswered.contains_key(&region)
     }
 
@@ -130,7 +140,9 @@ impl WriteOutageLog {
         }
 
         let mut recovered: Vec<RegionId> = self.failing.keys().copied().collect();
-        recovered.retain(|id| !survey.failing.contains(id) && self.fails_unobserved(*id));
+        recovered.retain(|id| {
+            !survey.failing.contains(id) && self.is_failing_without_waiting_write(*id)
+        });
         for region in recovered {
             self.record_recovery(region, now);
         }
@@ -177,8 +189,19 @@ impl WriteOutageLog {
         }
     }
 
+    pub(crate) fn record_unsafe_recovery(&mut self, now: Millis) {
+        self.unsafe_recovery_at = Some(now);
+    }
+
+    /// An unsafe recovery can lose writes after its outage, such as those that a leader on a
+    /// given-up store goes on to acknowledge.
     pub(crate) fn record_lost_writes(&mut self, region: RegionId, count: u64) {
-        self.update_current(region, |outage| outage.lost_writes += count);
+        let recovery_at = self.unsafe_recovery_at;
+        for outage in self.last_outages(region) {
+            if outage.end.is_none() || recovery_at.is_some_and(|at| outage.lasts_beyond(at)) {
+                outage.lost_writes += count;
+            }
+        }
     }
 
     /// Records that an empty Region has taken the place of `region`.
@@ -189,7 +212,7 @@ impl WriteOutageLog {
     /// Records that a voter has got a snapshot while the Region's leader could not commit.
     pub(crate) fn record_awaited_snapshot(&mut self, region: RegionId, now: Millis) {
         if let Some(&since) = self.unanswered.get(&region)
-            && now.since(since) >= SHORTEST_MS
+            && now.since(since) >= MIN_OUTAGE_MS
         {
             self.record_failure(region, since, true);
         }
@@ -218,13 +241,13 @@ impl WriteOutageLog {
 
     /// Changes the outage that the cluster is in, and the one that the Region is in.
     fn update_current(&mut self, region: RegionId, change: impl Fn(&mut WriteOutage)) {
-        for series in [Some(&mut self.cluster), self.by_region.get_mut(&region)] {
-            if let Some(last) = series.and_then(|series| series.outages.last_mut())
-                && last.end.is_none()
-            {
-                change(last);
-            }
-        }
+        self.last_outages(region).filter(|outage| outage.end.is_none()).for_each(change);
+    }
+
+    /// The last outage of the cluster, and that of the Region.
+    fn last_outages(&mut self, region: RegionId) -> impl Iterator<Item = &mut WriteOutage> {
+        let series = std::iter::once(&mut self.cluster).chain(self.by_region.get_mut(&region));
+        series.filter_map(|series| series.outages.last_mut())
     }
 }
 
@@ -242,7 +265,7 @@ struct OutageSeries {
 impl OutageSeries {
     fn add_failing(&mut self, region: RegionId, since: Millis, region_total: usize) {
         let continues_last =
-            |last: &WriteOutage| last.end.is_none_or(|end| since < end.after(SHORTEST_MS));
+            |last: &WriteOutage| last.end.is_none_or(|end| since < end.after(MIN_BREAK_MS));
         if !self.outages.last().is_some_and(continues_last) {
             self.outages.push(WriteOutage::new(since, region));
             self.failed_ms.clear();
@@ -256,6 +279,7 @@ impl OutageSeries {
         let previous_end = earlier.last().and_then(|previous| previous.end).unwrap_or_default();
         last.start = last.start.min(since).max(previous_end);
         last.end = None;
+        last.has_late_region |= since >= last.start.after(MIN_BREAK_MS);
         last.region_count = self.failed_ms.len();
         last.region_total = last.region_total.max(region_total).max(last.region_count);
         last.brief_region_count = last.region_count - self.failing_count;

@@ -19,13 +19,15 @@ pub fn length(ms: u64) -> String {
 /// Says which writes have failed, and for how long. It has no full stop.
 pub fn clause(outage: &WriteOutage, now: Millis, lang: Lang) -> String {
     let count = outage.region_count;
+    let mut length = length(outage.length_ms(now));
     let regions = if count == 1 {
         text!(lang, "cost-one-region", region = outage.first_region)
-    } else if count < outage.region_total {
-        text!(lang, "cost-some-regions", count, total = outage.region_total)
     } else {
-        text!(lang, "cost-all-regions", count)
+        text!(lang, "cost-regions", count, total = outage.region_total)
     };
+    if count > 1 && (outage.has_late_region || outage.brief_region_count > 0) {
+        length = text!(lang, "cost-up-to", length);
+    }
     let effect = if !outage.has_clients {
         "impossible"
     } else if outage.errors.is_empty() && !outage.has_timeouts {
@@ -33,7 +35,6 @@ pub fn clause(outage: &WriteOutage, now: Millis, lang: Lang) -> String {
     } else {
         "failed"
     };
-    let length = length(outage.length_ms(now));
     match outage.end {
         Some(_) => text!(lang, "cost-ended", effect, regions, length),
         None => text!(lang, "cost-lasting", effect, regions, length),

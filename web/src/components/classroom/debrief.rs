@@ -39,6 +39,7 @@ pub(super) fn debrief(model: &Model, state: &DebriefState, send: &Callback<Msg>)
             { score_table(model, debrief) }
             if !debrief.outages.is_empty() {
                 <h2>{ lang.text("cost-heading") }</h2>
+                <p class="mute">{ lang.text("cost-beside-downtime") }</p>
                 { for debrief.outages.iter().map(|outage| html! { <p>{ outage.get(lang) }</p> }) }
             }
             { for debrief.solutions.iter().enumerate().map(|(index, solution)| html! {

@@ -24,8 +24,10 @@ pub(super) fn outage_labels(model: &Model, send: &Callback<Msg>) -> Html {
     let outages = &all[all.len().saturating_sub(room)..];
 
     // Each label has the track up to the next one. If a text needs more, the room just before it
-    // shrinks first, so that earlier labels keep their places.
+    // shrinks first, so that earlier labels keep their places: `flex-shrink` grows 16-fold with
+    // each label.
     let x_of = |index: usize| outages.get(index).map_or(TRACK_WIDTH, |outage| outage.x);
+    // The Content-Security-Policy forbids the attribute `style`, so `~` sets the property.
     let style = |index: usize, width: u64| {
         format!("flex: 0 {} {}.{:02}%", 1_u64 << (4 * index), width / 100, width % 100)
     };
@@ -37,7 +39,7 @@ pub(super) fn outage_labels(model: &Model, send: &Callback<Msg>) -> Html {
         let is_selected = model.shown.focus().landmark == Some(Landmark::Outage(outage.id));
         let onclick = send_on_event(send, Msg::Seek(SeekTarget::Outage(outage.id)));
         html! {
-            <span style={style(index + 1, x_of(index + 1) - outage.x)}>
+            <span ~style={style(index + 1, x_of(index + 1) - outage.x)}>
                 <b class={classes!(is_selected.then_some("on"))} data-testid="outage"
                     title={lang.text("cost-select")} {onclick}>{ length }</b>
             </span>
@@ -45,7 +47,7 @@ pub(super) fn outage_labels(model: &Model, send: &Callback<Msg>) -> Html {
     };
     html! {
         <div class="outage-labels" aria-hidden="true">
-            <span style={style(0, x_of(0))}></span>
+            <span ~style={style(0, x_of(0))}></span>
             { for outages.iter().enumerate().map(label) }
         </div>
     }
