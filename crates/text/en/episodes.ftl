@@ -364,6 +364,7 @@ episode-cannot-start = { $stores } cannot finish starting without PD
 episode-pd-starting = PD is back, and is electing its leader
 episode-pd-starting-empty = PD is starting with empty disks
 episode-pd-rebuilding = PD lost its records, and is starting afresh
+episode-pd-rebuilding-from = PD is being rebuilt from { $member }
 episode-restarted-to-register = the stores restarted, to register with the rebuilt PD
 episode-restart-costs-leaders = The restart cost the Regions their leaders. Writes fail until they have elected new ones.
 episode-pd-electing = { $done }, and PD is electing a leader

@@ -325,6 +325,7 @@ episode-cannot-start = 没有 PD，{ $stores } 无法完成启动
 episode-pd-starting = PD 已恢复运行，正在选举 Leader
 episode-pd-starting-empty = PD 正在用空磁盘启动
 episode-pd-rebuilding = PD 丢失了记录，正在重新启动
+episode-pd-rebuilding-from = 正在从 { $member } 重建 PD
 episode-restarted-to-register = 各个 store 已重启，以便向重建的 PD 注册
 episode-restart-costs-leaders = 重启让各个 Region 失去了 Leader。选出新的 Leader 之前，写入都会失败。
 episode-pd-electing = { $done }，PD 正在选举 Leader

@@ -2,7 +2,7 @@
 //! of the visitor that belong together, such as those of one click.
 
 use scenario::{ConsoleOutcome, IssuedRequest, RecordedInput, Request, Run, RunInput, Wait};
-use sim::{Command, EventId, EventKind, Millis};
+use sim::{Command, EventId, EventKind, Millis, PdCommand};
 
 /// An action of the visitor, or a step of the scenario.
 pub struct PastAction {
@@ -26,11 +26,14 @@ pub struct ActionLine {
     pub text: String,
 }
 
-/// The line that stands for a whole action: its first `heal` if it has one, and otherwise its last
-/// request that is not a wait. A `heal` is preferred because `delay` commands may follow it.
+/// The line that stands for a whole action: its first `heal` or `--force-new-cluster`, and
+/// otherwise its last request that is not a wait. The commands after those two only clean up.
 pub fn main_line(lines: &[ActionLine]) -> Option<&ActionLine> {
-    let heal = lines.iter().find(|line| matches!(line.request, Request::Command(Command::Heal(_))));
-    heal.or_else(|| lines.iter().rfind(|line| !matches!(line.request, Request::Wait(_))))
+    let main = lines.iter().find(|line| {
+        let Request::Command(command) = &line.request else { return false };
+        matches!(command, Command::Heal(_) | Command::Pd(PdCommand::ForceNewPdClusterOn(_)))
+    });
+    main.or_else(|| lines.iter().rfind(|line| !matches!(line.request, Request::Wait(_))))
 }
 
 /// The actions of a run.

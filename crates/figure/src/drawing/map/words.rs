@@ -91,7 +91,7 @@ pub(super) fn store_notes(panel: &Panel, lang: Lang) -> Vec<StoreNote> {
     // The stopped stores have the key `None`, which sorts first.
     let mut by_fault: SortedMap<Option<FaultBadge>, Vec<&Column>> = SortedMap::new();
     for column in panel.columns.iter().filter(|column| column.presence == Presence::Deployed) {
-        if !column.is_running {
+        if !column.is_running && !column.has_lost_machine() {
             by_fault.entry(None).or_default().push(column);
         }
         if let Some(worst) = column.badges.first() {

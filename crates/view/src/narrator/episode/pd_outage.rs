@@ -16,6 +16,9 @@ pub(super) fn stage(episode: &Episode<'_>, found: &Explanation) -> Statement {
             _ if has_lost_identity => text!(lang, "episode-pd-starting-empty"),
             Action::StartPd => text!(lang, "episode-pd-starting"),
             Action::LosePdRecords => text!(lang, "episode-pd-rebuilding"),
+            Action::RebuildPdFrom(survivor) => {
+                text!(lang, "episode-pd-rebuilding-from", member = view.pd_names.name(survivor))
+            }
             Action::RebuildPd => done.clone(),
             _ => text!(lang, "episode-pd-electing", done),
         };
