@@ -45,6 +45,8 @@ use page_model::runs::workers::WorkerTask;
 const WORK_BUDGET_MS: f64 = 8.0;
 /// The same while a run is replayed, when there is little to draw.
 const REPLAY_BUDGET_MS: f64 = 14.0;
+/// The same while Skip jumps to a deadline. Only its end matters, as long as clicks are answered.
+const JUMP_BUDGET_MS: f64 = 45.0;
 
 /// Shows the app in place of the page's static picture.
 pub(crate) fn show(opened: StartedPage) {
@@ -300,7 +302,13 @@ impl App {
     /// Lets the model simulate one frame, `elapsed_ms` after the last, within the time budget.
     fn simulate_frame(&mut self, elapsed_ms: f64) -> Update {
         let mut update = self.model.update(Msg::Frame(elapsed_ms));
-        let budget_ms = if self.model.is_replaying() { REPLAY_BUDGET_MS } else { WORK_BUDGET_MS };
+        let budget_ms = if self.model.is_replaying() {
+            REPLAY_BUDGET_MS
+        } else if self.model.is_jumping_to_deadline() {
+            JUMP_BUDGET_MS
+        } else {
+            WORK_BUDGET_MS
+        };
         let deadline = effects::now_ms() + budget_ms;
         while self.model.work_slice() && effects::now_ms() < deadline {}
 

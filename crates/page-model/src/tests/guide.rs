@@ -148,7 +148,9 @@ fn an_election_is_shown_and_a_long_wait_is_skipped_on_request() {
     let seen = watch(&mut model, |model| model.runs.pace.awaited.is_some_and(Awaited::is_long));
     assert!(seen.iter().filter(|it| it.contains("asks for votes")).count() >= 20);
     let due = model.runs.pace.awaited.and_then(Awaited::due);
+    assert!(!model.is_jumping_to_deadline());
     send(&mut model, Msg::Guide(GuideMsg::Skip));
+    assert!(model.is_jumping_to_deadline());
     frame(&mut model);
     assert_eq!(Some(model.runs.frame.at), due);
     assert!(model.shown.narration().headline.starts_with("PD has marked TiKV 1 as Down"));

@@ -71,6 +71,14 @@ impl Model {
         self.runs.pace.begin_skip(self.runs.current.run().now(), is_in_exercise);
     }
 
+    /// Whether Skip is on its way to a known deadline, which it reaches as fast as it can.
+    pub fn is_jumping_to_deadline(&self) -> bool {
+        let pace = &self.runs.pace;
+        self.runs.is_live()
+            && pace.skip_to.is_some()
+            && pace.skipped_wait.and_then(Awaited::due).is_some()
+    }
+
     /// How many simulated milliseconds pass in a frame that lasts `elapsed_ms`.
     pub(crate) fn simulated_ms_in_frame(&mut self, elapsed_ms: f64) -> u64 {
         let is_live = self.runs.is_live();
@@ -93,7 +101,7 @@ impl Model {
         // Skip jumps to a known deadline at once, and runs quickly towards an unknown end.
         if is_live && let Some(end) = pace.skip_to {
             let remaining_ms = end.since(self.runs.run().now());
-            if pace.skipped_wait.and_then(Awaited::due).is_some() {
+            if self.is_jumping_to_deadline() {
                 return remaining_ms;
             }
             return self
