@@ -274,6 +274,18 @@ fn a_shortage_of_stores_concerns_only_the_store_that_has_to_be_replaced() {
 }
 
 #[test]
+fn a_stuck_scale_in_is_named_while_pd_cannot_replace_a_voter_either() {
+    let mut screen = after("pd-ctl store delete 503; cut 1,5,502,503 -> 2; wait 15m");
+
+    let why = screen.ask_why();
+
+    assert!(
+        why.to_lowercase().contains("no other store can take the replicas of tiflash 503"),
+        "{why}"
+    );
+}
+
+#[test]
 fn a_stuck_scale_in_is_not_why_a_store_is_out_of_reach() {
     let screen =
         after("pd-ctl store delete 5; stop store 5; cut 1,2 5; wait 1m; start store 5; wait 30s");

@@ -7,7 +7,9 @@ use sim::store::{Engine, StoreMeta};
 
 use super::cause::StoreTrouble as T;
 use crate::ClusterView;
-use crate::judgement::placement::{dead_learners, is_offline, is_offline_store_stuck};
+use crate::judgement::placement::{
+    dead_learners, has_spare_store, is_being_changed, is_offline, is_offline_store_stuck,
+};
 use crate::state::cluster_view::{
     Cell, PeerCondition, PeerOnDisk, RegionRow, SpaceState, StatusInPd, StoreView,
 };
@@ -16,7 +18,7 @@ use crate::state::flags::StoreFault;
 /// The troubles of a store's machine, and of its record in PD.
 pub(super) fn store_troubles(store: &StoreView, view: &ClusterView) -> Vec<T> {
     let mut troubles = Vec::new();
-    if is_offline(store) && is_offline_store_stuck(view, store.id) {
+    if is_offline(store) && lacks_successor(store, view) {
         troubles.push(T::NoSuccessor);
     }
     if let Some(absence) = absence(store, view) {
@@ -63,6 +65,17 @@ pub(super) fn space_trouble(id: sim::StoreId, view: &ClusterView) -> T {
     } else {
         T::LowSpace
     }
+}
+
+/// Whether no store can take the replicas of one that is being scaled in. PD records only one
+/// blocked repair for each Region, so another fault can keep it from saying so.
+fn lacks_successor(store: &StoreView, view: &ClusterView) -> bool {
+    let rows = || view.matrix.rows.iter().filter(|row| row.replica_on(store.id).is_some());
+    let can_move = |row: &RegionRow| {
+        is_being_changed(row.region, view) || has_spare_store(row, store.engine, view)
+    };
+    is_offline_store_stuck(view, store.id)
+        || (rows().next().is_some() && !rows().any(|row| can_move(row)))
 }
 
 /// The reason why a store takes no part in the cluster. `None` if it runs, and is no Tombstone.

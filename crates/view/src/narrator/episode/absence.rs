@@ -254,7 +254,8 @@ pub(super) fn with_hibernated_leaders(episode: &Episode<'_>, stage: Statement) -
     let Episode { view, lang, .. } = *episode;
     let is_failure =
         matches!(episode.action, Action::Stop(_) | Action::LoseMachines(_) | Action::Isolate(..));
-    if !is_failure || episode.elapsed_ms() < STEP_DOWN_MS || view.is_recovering() {
+    let has_graver_harm = view.is_recovering() || !view.pd.gives_timestamps;
+    if !is_failure || episode.elapsed_ms() < STEP_DOWN_MS || has_graver_harm {
         return stage;
     }
 
