@@ -756,8 +756,16 @@ fn has_majority(cluster: &Cluster, id: RegionId, counts: impl Fn(StoreId) -> boo
     let Some(leader) = cluster.leader_of(id).filter(|it| it.force_leader().is_none()) else {
         return false;
     };
+    // A voter behind the slow link gets the split that creates its peer before the first write.
+    let events = cluster.events().iter().rev();
+    let mut recent = events.take_while(|event| cluster.now().since(event.at) <= 5 * SECOND);
+    let parent = recent.find_map(|event| {
+        let EventKind::RegionSplit { region, new, .. } = &event.kind else { return None };
+        new.iter().any(|part| part.id == id).then_some(region.id)
+    });
     let answers = |peer: &&Peer| {
-        cluster.store(peer.store).is_some_and(|store| store.peer(id).is_some())
+        let has_peer = |id| cluster.store(peer.store).is_some_and(|store| store.peer(id).is_some());
+        (has_peer(id) || parent.is_some_and(has_peer))
             && counts(peer.store)
             && !is_cut(cluster, leader.store(), peer.store)
     };
