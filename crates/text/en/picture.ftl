@@ -565,8 +565,8 @@ map-dead-member = has a dead member
 map-no-writes = takes no writes
 map-count-healthy = { $count } healthy
 map-count-lacks-replica = { $count ->
-    [one] 1 lacks a replica
-   *[other] { $count } lack a replica
+    [one] 1 lacks a working replica
+   *[other] { $count } lack a working replica
 }
 map-count-rows-lost = { $count ->
     [one] 1 has lost its rows

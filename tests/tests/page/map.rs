@@ -4,6 +4,7 @@ use std::fmt::Write;
 
 use figure::drawing::{ControlRole, Drawing, Shape};
 use page_model::choices::screen::ScreenMsg;
+use page_model::choices::viewing::ViewMsg;
 use sim::{RegionId, Release, StoreId};
 use tests::screen::Screen;
 use tests::script::cluster_of;
@@ -212,6 +213,10 @@ fn a_click_on_a_cell_draws_its_region_and_one_on_a_tile_marks_its_regions() {
     let drawing = Drawing::from_picture(&picture, Lang::En);
     let replicas = drawing.controls.iter().filter(|c| matches!(c.role, ControlRole::Replica(_)));
     assert_eq!(replicas.count(), 3);
+
+    screen.send(ViewMsg::OneRegion.into());
+    assert_eq!(screen.model.shown.focus().scene.region(), Some(row.region));
+    screen.send(ViewMsg::WholeCluster.into());
 
     let picture = click(&mut screen, ClickTarget::Entity(EntityRef::Store(StoreId(3))));
     let cells: Vec<_> = map_of(&picture).strips.iter().flat_map(|strip| &strip.cells).collect();

@@ -3,7 +3,7 @@
 
 use scenario::library::TOPOLOGY;
 use view::guide::{BarButton, QuickAction, Suggestion};
-use view::picture::LAYERS_WITHOUT_MAP;
+use view::picture::LAYERS_HIDDEN_ON_MAP;
 use view::scene::Layer;
 
 use crate::Model;
@@ -83,7 +83,7 @@ impl Model {
                 // Only a step shows the monitoring in the picture. The visitor has the drawer.
                 Layer::Monitoring => continue,
             });
-            let is_drawn = has_layers && !(is_map && LAYERS_WITHOUT_MAP.contains(&layer));
+            let is_drawn = has_layers && !(is_map && LAYERS_HIDDEN_ON_MAP.contains(&layer));
             let disabled_reason = (!is_drawn).then(|| lang.text("disabled-no-layers"));
             items.push(MenuItem::Layer { layer, label, disabled_reason });
         }

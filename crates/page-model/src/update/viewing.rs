@@ -2,6 +2,7 @@
 
 use sim::RegionId;
 use view::EntityRef;
+use view::picture::Picture;
 use view::scene::ZoomLevel;
 
 use crate::Model;
@@ -31,8 +32,9 @@ impl Model {
 
     pub(crate) fn handle_view(&mut self, msg: ViewMsg) -> Update {
         let frame = &self.runs.frame;
+        let on_map = self.shown.picture().picture().and_then(Picture::region_on_map);
         let close_up = || {
-            let region = self.shown.focus().region_to_enlarge(frame)?;
+            let region = on_map.or_else(|| self.shown.focus().region_to_enlarge(frame))?;
             frame.clusters.iter().find_map(|view| view.matrix.row(region)).map(|row| &**row)
         };
         self.choices.viewing.update(msg, &self.shown.focus().scene, close_up);

@@ -72,7 +72,7 @@ use key_ranges::RangeInputs;
 pub use key_ranges::{BarNote, HiddenStores, KeyRanges, RangeBar, StoreLane};
 use layout::OptionalBands;
 pub use layout::{Band, Grid, NameLayout, PanelLayout, Place, Size, Span};
-pub use map::{CellState, ClusterMap, LAYERS_WITHOUT_MAP, MapRegion, Strip, StripCell};
+pub use map::{CellState, ClusterMap, LAYERS_HIDDEN_ON_MAP, MapRegion, Strip, StripCell};
 pub use pd::PdActivity;
 pub use range_axis::{CutLabel, HiddenParts};
 pub use region_detail::{OldLearner, PdEntry, PdEntryStatus, RegionDetail, ReplicaLog};
@@ -298,6 +298,12 @@ impl Picture {
         let last = self.panels.len() - 1;
         let (_, panel_top) = self.grid.corners[last];
         panel_top + self.panels[last].layout.body.top
+    }
+
+    /// The Region that is drawn on a map.
+    pub fn region_on_map(&self) -> Option<RegionId> {
+        let mut maps = self.panels.iter().filter_map(|panel| panel.map.as_ref());
+        maps.find_map(|map| Some(map.region.as_ref()?.row.regions[0]))
     }
 
     fn cards_and_rows(&self) -> Option<&CardsAndRows> {

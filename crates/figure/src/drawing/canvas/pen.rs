@@ -393,7 +393,11 @@ impl<'a> Pen<'a> {
             }
             start = index;
         }
-        format!("…{}", &name[start..])
+
+        // The rest of a word is dropped too, unless it is much of what is left.
+        let end = &name[start..];
+        let rest_of_word = end.find(['-', '.', '_']).filter(|length| *length < end.len() / 2);
+        format!("…{}", &end[rest_of_word.map_or(0, |length| length + 1)..])
     }
 
     /// Wraps `text` into lines of `max_width`. Returns `None` if it does not fit into `max_lines`.

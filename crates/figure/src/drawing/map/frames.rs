@@ -1,6 +1,7 @@
 //! Draws the frames of a map's location labels, and PD's members in them.
 
 use text::text;
+use view::EntityRef;
 use view::picture::{Band, ClickTarget, ClusterMap, Column, FramePlace, Part, Presence};
 use view::state::cluster_view::{MemberRole, PdMember};
 
@@ -12,17 +13,23 @@ use crate::drawing::pd_bar::components;
 pub(super) fn draw(pen: &mut Pen<'_>, map: &ClusterMap) {
     let packing = &map.layout.packing;
     for (index, frame) in packing.frames.iter().enumerate() {
-        // Two buttons must not have the same stores. An only inner frame follows its frame.
+        // A frame with the same stores as its parent, which comes just before it, gets no button.
         let has_button = index == 0 || packing.frames[index - 1].tiles != frame.tiles;
         // A dark frame would show through a tile that has turned gray.
         let tiles = frame.tiles.iter().map(|tile| pen.panel.prominence(Part::Card(*tile)));
         let weight = tiles.min().map_or(Weight::Full, Weight::for_part);
         pen.with_weight(weight, |pen| draw_frame(pen, index as u64, frame, has_button));
     }
-    for (member, place) in map.members.iter().zip(&packing.members) {
-        if let Some(member) = member {
-            draw_member(pen, member, Area::from(*place));
-        }
+
+    let places = map.members.iter().zip(&packing.members);
+    let members = places.filter_map(|(member, place)| Some((member.as_ref()?, *place)));
+    for (index, (member, place)) in members.enumerate() {
+        // Every member opens PD's menu. The first also stands for PD, where a lesson points at it.
+        let target = match index {
+            0 => ClickTarget::Entity(EntityRef::Pd),
+            _ => ClickTarget::PdMember(member.id),
+        };
+        draw_member(pen, member, Area::from(place), target);
     }
 }
 
@@ -77,8 +84,8 @@ fn draw_frame(pen: &mut Pen<'_>, id: u64, frame: &FramePlace, has_button: bool) 
     }
 }
 
-/// Draws a member of PD as a pill, which opens PD's menu.
-fn draw_member(pen: &mut Pen<'_>, member: &PdMember, area: Area) {
+/// Draws a member of PD as a pill.
+fn draw_member(pen: &mut Pen<'_>, member: &PdMember, area: Area, target: ClickTarget) {
     let Pen { em, lang, .. } = *pen;
     let (paint, color) = match member.role {
         MemberRole::Leader => {
@@ -105,5 +112,5 @@ fn draw_member(pen: &mut Pen<'_>, member: &PdMember, area: Area) {
     pen.draw_text(("pd-member", id, 1), &text, area.center(), font);
 
     let label = text!(lang, "map-member", name, role);
-    pen.add_control(ControlRole::Button, ClickTarget::PdMember(member.id), label, area);
+    pen.add_control(ControlRole::Button, target, label, area);
 }

@@ -5,7 +5,7 @@
 use text::text;
 use view::EntityRef;
 use view::picture::{CellState, ClickTarget, ClusterMap, Place, Span, TileDetail};
-use view::scene::{Grade, Omission};
+use view::scene::Grade;
 
 use super::{strips, words};
 use crate::drawing::canvas::item::{Area, Color, ControlRole};
@@ -15,6 +15,14 @@ use crate::drawing::pd_bar::pd_labels;
 /// The space between two notes of a line, and the width of a cell's sample with its gap, in ems.
 const NOTE_GAP: f64 = 1.0;
 const SAMPLE_WIDTH: f64 = 1.0;
+
+/// One of the notes that share a line.
+struct Note {
+    /// The state of the cell that is drawn before it, if one is.
+    sample: Option<CellState>,
+    color: Color,
+    wordings: Vec<String>,
+}
 
 pub(super) fn draw_above_frames(pen: &mut Pen<'_>, map: &ClusterMap) {
     let layout = &map.layout;
@@ -37,23 +45,20 @@ fn place_beside(left: Place, right: Place, right_text: Option<Span>, em: f64) ->
     Place { span: Span { width: end - left.span.left, ..left.span }, ..left }
 }
 
-/// Draws a button of text at the right end of `place`, and returns the span of that text.
-fn draw_text_button(
+/// Draws a text at the right end of `place`, and returns its span.
+fn draw_at_right(
     pen: &mut Pen<'_>,
     name: ItemName,
     wordings: &[String],
     place: Place,
     color: Color,
-    (target, label): (ClickTarget, String),
 ) -> Span {
     let font = Font::small_label(color).align_right();
     let text = pen.fitting_or_ellipsized(wordings, font, place.span.width - 0.3 * pen.em);
     pen.draw_text(name, &text, (place.span.right(), place.band.middle()), font);
 
     let width = pen.text_width(&text, font);
-    let span = Span { left: place.span.right() - width, width };
-    pen.add_control(ControlRole::Button, target, label, Area::new(span, place.band));
-    span
+    Span { left: place.span.right() - width, width }
 }
 
 fn draw_region_link(pen: &mut Pen<'_>, map: &ClusterMap) -> Option<Span> {
@@ -65,30 +70,23 @@ fn draw_region_link(pen: &mut Pen<'_>, map: &ClusterMap) -> Option<Span> {
         return None;
     }
     let wordings = words::region_link(region, pen.lang);
-    let button = (target, wordings[0].clone());
     let place = map.layout.region_link;
-    Some(draw_text_button(pen, ("region-link", 0, 0), &wordings, place, Color::Kv, button))
+    let span = draw_at_right(pen, ("region-link", 0, 0), &wordings, place, Color::Kv);
+    pen.add_control(ControlRole::Button, target, wordings[0].clone(), Area::new(span, place.band));
+    Some(span)
 }
 
 fn draw_pd_note(pen: &mut Pen<'_>, place: Place) -> Option<Span> {
-    if pen.omits(Omission::Pd) {
-        return None;
-    }
-    let (color, wordings) = match pen.panel.pd_activity {
-        Some(activity) => {
-            let (color, remarks) = pd_labels::pd_remark(activity, pen.naming());
-            let of_pd = |state: &String| text!(pen.lang, "picture-state-of", stores = "PD", state);
-            (color, remarks.iter().map(of_pd).collect())
-        }
-        None => (Color::Soft, vec!["PD".to_owned()]),
-    };
-    let button = (ClickTarget::Entity(EntityRef::Pd), pd_labels::describe_pd(pen.panel, pen.lang));
-    Some(draw_text_button(pen, ("remark", 0, 0), &wordings, place, color, button))
+    let (color, remarks) = pd_labels::pd_remark(pen.panel.pd_activity?, pen.naming());
+    let lang = pen.lang;
+    let of_pd = |state: &String| text!(lang, "picture-state-of", stores = "PD", state);
+    let wordings: Vec<String> = remarks.iter().map(of_pd).collect();
+    Some(draw_at_right(pen, ("remark", 0, 0), &wordings, place, color))
 }
 
 /// Counts the Regions in each bad state, the worst first, after a sample of their cells.
 fn draw_legend(pen: &mut Pen<'_>, map: &ClusterMap, place: Place) {
-    let Pen { em, lang, .. } = *pen;
+    let lang = pen.lang;
     let mut counts: Vec<(CellState, usize)> = map.counts().into_iter().rev().collect();
     counts.retain(|(state, _)| *state != CellState::Healthy);
     if counts.is_empty() {
@@ -102,23 +100,16 @@ fn draw_legend(pen: &mut Pen<'_>, map: &ClusterMap, place: Place) {
         return;
     }
 
-    let y = place.band.middle();
-    let mut left = place.span.left;
-    for (state, count) in counts {
-        let font = Font::small(state.grade().into()).bold().align_left();
-        let wordings = [words::counted_state(state, count, lang), count.to_string()];
-        let text_left = left + SAMPLE_WIDTH * em;
-        let Some(text) = pen.first_fitting(&wordings, font, place.span.right() - text_left) else {
-            return;
-        };
-        let sample = Area::centered_at((left + 0.35 * em, y), 0.6 * em, 0.8 * em);
-        strips::draw_state(pen, ("legend", state as u64, 0), state, sample, 1.0);
-        pen.draw_text(("legend", state as u64, 1), text, (text_left, y), font);
-        left = text_left + pen.text_width(text, font) + NOTE_GAP * em;
-    }
+    let note = |(state, count): (CellState, usize)| Note {
+        sample: Some(state),
+        color: state.grade().into(),
+        wordings: vec![words::counted_state(state, count, lang), count.to_string()],
+    };
+    let notes: Vec<Note> = counts.into_iter().map(note).collect();
+    draw_notes(pen, "legend", &notes, place);
 }
 
-/// Names the stores that are stopped or have a fault, as far as there is room.
+/// Names or counts the stores that are stopped or have a fault.
 fn draw_store_notes(pen: &mut Pen<'_>, map: &ClusterMap, place: Place) {
     let notes = words::store_notes(pen.panel, pen.lang);
     if notes.is_empty() {
@@ -130,15 +121,41 @@ fn draw_store_notes(pen: &mut Pen<'_>, map: &ClusterMap, place: Place) {
         return;
     }
 
+    let note = |note: words::StoreNote| Note {
+        sample: None,
+        color: if note.grade == Grade::Neutral { Color::Ink } else { note.grade.into() },
+        wordings: note.wordings,
+    };
+    let notes: Vec<Note> = notes.into_iter().map(note).collect();
+    draw_notes(pen, "store-note", &notes, place);
+}
+
+/// Draws notes from left to right. An ellipsis stands for those that do not fit.
+fn draw_notes(pen: &mut Pen<'_>, part: &'static str, notes: &[Note], place: Place) {
+    let em = pen.em;
+    let y = place.band.middle();
     let mut left = place.span.left;
-    for (index, note) in (0..).zip(notes) {
-        let color = if note.grade == Grade::Neutral { Color::Ink } else { note.grade.into() };
-        let font = Font::small(color).bold().align_left();
-        let Some(text) = pen.first_fitting(&note.wordings, font, place.span.right() - left) else {
-            return;
+    for (index, note) in notes.iter().enumerate() {
+        let id = index as u64;
+        let font = Font::small(note.color).bold().align_left();
+        let text_left = left + if note.sample.is_some() { SAMPLE_WIDTH * em } else { 0.0 };
+        let for_ellipsis = if index + 1 < notes.len() { (NOTE_GAP + 1.0) * em } else { 0.0 };
+        let max_width = place.span.right() - text_left - for_ellipsis;
+        let text = match pen.first_fitting(&note.wordings, font, max_width) {
+            Some(text) => text.to_owned(),
+            None if index == 0 => pen.fitting_or_ellipsized(&note.wordings, font, max_width),
+            None => {
+                pen.draw_text((part, id, 1), "…", (left, y), font);
+                return;
+            }
         };
-        pen.draw_text(("store-note", index, 0), text, (left, place.band.middle()), font);
-        left += pen.text_width(text, font) + NOTE_GAP * pen.em;
+
+        if let Some(state) = note.sample {
+            let sample = Area::centered_at((left + 0.35 * em, y), 0.6 * em, 0.8 * em);
+            strips::draw_state(pen, (part, id, 0), state, sample, 1.0);
+        }
+        pen.draw_text((part, id, 1), &text, (text_left, y), font);
+        left = text_left + pen.text_width(&text, font) + NOTE_GAP * em;
     }
 }
 

@@ -6,6 +6,7 @@ use view::picture::{ClickTarget, ClusterMap, MapRegion, Row, RowMember, TileDeta
 use view::state::links::LinkFault;
 
 use super::tiles::TileParts;
+use crate::drawing::canvas::curve::lerp_points;
 use crate::drawing::canvas::item::{
     Area, Color, ControlRole, Depth, Glyph, Paint, Point, Shape, Stroke,
 };
@@ -32,9 +33,11 @@ pub(super) fn draw(pen: &mut Pen<'_>, map: &ClusterMap) {
         let symbol = symbol_of(pen, member);
         let part = pen.panel.replica_part(row, member.column);
         pen.draw_part(part, |pen| draw_replica(pen, map, row, member, symbol));
-        if member.column != hub.column && !member.state.is_stray() {
+        // A learner only ever hears from a leader.
+        let is_linked = !member.state.is_stray() && (leader.is_some() || !member.is_learner);
+        if member.column != hub.column && is_linked {
             let name = ("map-line", row.regions[0].0, member.store.0);
-            let curve = Shape::Curve(path_between(hub_symbol.center(), symbol.center()));
+            let curve = Shape::Curve(line_between(hub_symbol, symbol));
             let paint = line_paint(row, member, leader.is_some());
             pen.draw_detail(part, |pen| {
                 pen.add_shape(name, Depth::Line, curve, paint);
@@ -61,6 +64,18 @@ fn draw_replica(pen: &mut Pen<'_>, map: &ClusterMap, row: &Row, member: &RowMemb
         let label = replica_labels::describe_member(row, member, &pen.panel.columns, pen.lang);
         pen.add_control(ControlRole::Replica(member.state), target, label, symbol);
     }
+}
+
+/// The curve from the edge of one symbol to that of another. A stopped replica is translucent, so a
+/// line to its center would show through.
+fn line_between(from: Area, to: Area) -> [Point; 3] {
+    let [_, via, _] = path_between(from.center(), to.center());
+    let edge = |symbol: Area| {
+        let ((x, y), (via_x, via_y)) = (symbol.center(), via);
+        let share = 0.4 * symbol.band.height / (via_x - x).hypot(via_y - y);
+        lerp_points((x, y), via, share.min(1.0))
+    };
+    [edge(from), via, edge(to)]
 }
 
 /// The paint of the line to a member. It is dotted if that member does not take part as it should.

@@ -28,7 +28,7 @@ pub(super) fn draw(pen: &mut Pen<'_>, map: &ClusterMap) {
 
         let table = table_labels::table_name(&strip.tables, pen.lang);
         for cell in &strip.cells {
-            draw_cell(pen, place, cell, *band, map.marks_cells);
+            draw_cell(pen, place, cell, *band, map.has_selected_store);
             let target = ClickTarget::Cell { place, region: cell.region };
             let label = words::describe_cell(cell, &table, pen.lang);
             pen.add_control(ControlRole::Button, target, label, Area::new(cell.span, *band));
@@ -87,12 +87,18 @@ fn draw_label(pen: &mut Pen<'_>, index: u64, strip: &Strip, area: Area) {
     );
 }
 
-fn draw_cell(pen: &mut Pen<'_>, place: usize, cell: &StripCell, band: Band, marks_cells: bool) {
+fn draw_cell(
+    pen: &mut Pen<'_>,
+    place: usize,
+    cell: &StripCell,
+    band: Band,
+    has_selected_store: bool,
+) {
     let em = pen.em;
     let id = place as u64;
     let span = cell.span.inset((0.1 * cell.span.width).min(0.1 * em));
     let area = Area::new(span, Band { top: band.top + 0.15 * em, height: band.height - 0.45 * em });
-    let is_unmarked = marks_cells && !cell.is_on_selected_store;
+    let is_unmarked = has_selected_store && !cell.is_on_selected_store;
     let opacity = if is_unmarked { UNMARKED_OPACITY } else { 1.0 };
     draw_state(pen, ("cell", id, 0), cell.state, area, opacity);
 

@@ -185,8 +185,8 @@ fn draw_sign(pen: &mut Pen<'_>, column: &Column, parts: &TileParts, has_symbol: 
 }
 
 /// Draws a dot for each of a store's replicas, or their number. The dots of its leaders are filled.
-/// They `recede` while a Region is drawn among them.
-fn draw_replicas(pen: &mut Pen<'_>, index: usize, body: Area, recede: bool) {
+/// They are dimmed while a Region is drawn among them.
+fn draw_replicas(pen: &mut Pen<'_>, index: usize, body: Area, is_dimmed: bool) {
     let column = &pen.panel.columns[index];
     if column.replicas > MAX_DOTS || pen.picture.scene.layers.has(Layer::Counts) {
         draw_counts(pen, index, body);
@@ -211,7 +211,7 @@ fn draw_replicas(pen: &mut Pen<'_>, index: usize, body: Area, recede: bool) {
             let glyph = Glyph::Dots { first, end, is_diamond };
             let name = ("dots", card_id(column), kind);
             let item = pen.draw_glyph(name, glyph, body.center(), radius, paint);
-            item.opacity = if recede { DIMMED_OPACITY } else { 0.8 };
+            item.opacity = if is_dimmed { DIMMED_OPACITY } else { 0.8 };
         }
     }
 }
@@ -221,7 +221,8 @@ fn draw_counts(pen: &mut Pen<'_>, index: usize, body: Area) {
     let Pen { em, lang, .. } = *pen;
     let column = &pen.panel.columns[index];
     let Column { replicas, leaders, .. } = *column;
-    let font = Font::small(pen.color_on_card(index, Color::Soft));
+    let color = if column.engine == Some(Engine::TiFlash) { Color::Flash } else { Color::Soft };
+    let font = Font::small(pen.color_on_card(index, color));
     let mut draw_line = |line: u64, wordings: &[String], position: Point| {
         let name = ("count", card_id(column), line);
         pen.draw_first_fitting(name, wordings, position, font, body.span.width - 0.2 * em);

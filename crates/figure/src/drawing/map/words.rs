@@ -1,7 +1,7 @@
 //! The words of a map, for its notes, its tooltips and screen readers. *Wordings* are alternative
 //! texts, longest first.
 
-use sim::sorted::SortedMap;
+use sim::sorted::{SortedMap, StableSort};
 use text::text;
 use view::Lang;
 use view::picture::{
@@ -11,6 +11,7 @@ use view::picture::{
 use view::scene::Grade;
 use view::state::cluster_view::short_table_name;
 
+use crate::drawing::pd_bar::pd_labels;
 use crate::drawing::replicas::replica_labels;
 use crate::drawing::table_labels;
 
@@ -28,7 +29,7 @@ fn state(state: CellState, lang: Lang) -> &'static str {
     })
 }
 
-/// The state of a number of Regions, such as "16 lack a replica".
+/// The state of a number of Regions, such as "16 take no writes".
 pub(super) fn counted_state(state: CellState, count: usize, lang: Lang) -> String {
     match state {
         CellState::Healthy => text!(lang, "map-count-healthy", count),
@@ -86,9 +87,9 @@ pub(super) struct StoreNote {
     pub(super) wordings: Vec<String>,
 }
 
-/// A note on the stopped stores, and one for each kind of fault, the worst first.
+/// A note for each kind of fault, and one on the stopped stores. Those on amber faults come last.
 pub(super) fn store_notes(panel: &Panel, lang: Lang) -> Vec<StoreNote> {
-    // The stopped stores have the key `None`, which sorts first.
+    // The stopped stores have the key `None`.
     let mut by_fault: SortedMap<Option<FaultBadge>, Vec<&Column>> = SortedMap::new();
     for column in panel.columns.iter().filter(|column| column.presence == Presence::Deployed) {
         if !column.is_running && !column.has_lost_machine() {
@@ -115,7 +116,13 @@ pub(super) fn store_notes(panel: &Panel, lang: Lang) -> Vec<StoreNote> {
         let with_state = |stores: &String| text!(lang, "picture-state-of", stores, state);
         StoreNote { grade, wordings: subjects.iter().map(with_state).collect() }
     };
-    by_fault.into_iter().map(note).collect()
+    let mut notes: Vec<StoreNote> = by_fault.into_iter().map(note).collect();
+    notes.stable_sort_by_key(|note| match note.grade {
+        Grade::Broken => 0,
+        Grade::Neutral => 1,
+        Grade::AtRisk | Grade::Good => 2,
+    });
+    notes
 }
 
 /// The sentences that describe a map to screen readers.
@@ -123,6 +130,9 @@ pub(crate) fn describe(panel: &Panel, map: &ClusterMap, lang: Lang) -> Vec<Strin
     let mut sentences: Vec<String> =
         map.strips.iter().map(|strip| describe_strip(strip, lang)).collect();
     sentences.extend(store_notes(panel, lang).into_iter().map(|mut note| note.wordings.remove(0)));
+    if panel.pd_activity.is_some() {
+        sentences.push(pd_labels::describe_pd(panel, lang));
+    }
     if let Some(region) = &map.region {
         sentences.push(replica_labels::describe_row(&region.row, &panel.columns, lang));
     }

@@ -18,7 +18,7 @@ use crate::picture::layout::{Band, OptionalBands, Place, Span};
 use crate::picture::{Column, Grid, PanelLayout, Size};
 use crate::scene::Scene;
 
-/// The widths of a panel for which a size of the text is tried, from large text to the smallest.
+/// The panel widths in ems to try. More ems mean smaller text.
 const WANTED_WIDTHS: [f64; 4] = [64.0, 80.0, 100.0, f64::INFINITY];
 
 /// The height of a strip with two lines of text, and with one.
@@ -167,7 +167,7 @@ fn members_of_all_panels(sharing: &CardSharing<'_>) -> Vec<PlacedMember> {
 
 /// A map for one size of the text.
 struct Attempt {
-    /// The less it is, the more the tiles say.
+    /// See `ChosenTiles::rank`.
     rank: usize,
     grid: Grid,
     panel_layout: PanelLayout,
@@ -226,7 +226,8 @@ fn strip_bands(grid: &Grid, room: MapRoom, top: f64) -> Vec<Band> {
     let (_, panel_height) = grid.panel_size;
     let available = STRIPS_SHARE * panel_height / grid.em;
     let other_count = usize::from(room.has_other_data);
-    let count = (room.table_count + other_count).min((available / STRIP_HEIGHT) as usize);
+    let max_count = ((available / STRIP_HEIGHT) as usize).max(1);
+    let count = (room.table_count + other_count).min(max_count);
     let tall_height =
         room.table_count as f64 * TALL_STRIP_HEIGHT + other_count as f64 * STRIP_HEIGHT;
     let tall_count = if tall_height <= available && !grid.is_low() { room.table_count } else { 0 };

@@ -1,4 +1,4 @@
-//! Places the frames, tiles and members of PD of a map, for one size of tile. The widest frames
+//! Places the frames, tiles and members of PD of a map, for one size of tile. The outermost frames
 //! form a grid. Within a frame, everything flows from left to right, and wraps like words.
 //!
 //! Lengths are in *ems*, multiples of the font size, from the map's upper left corner.
@@ -6,11 +6,11 @@
 use super::frames::Frame;
 use crate::picture::layout::{Band, Place, Span};
 
-/// The space between the widest frames, and between the others.
+/// The space between the outermost frames, and between the others.
 const OUTER_FRAME_GAP: f64 = 0.55;
 const INNER_FRAME_GAP: f64 = 0.3;
 
-/// The margin within the widest frames, and within the others.
+/// The margin within the outermost frames, and within the others.
 const OUTER_PADDING: f64 = 0.45;
 const INNER_PADDING: f64 = 0.25;
 
@@ -59,7 +59,7 @@ pub struct FramePlace {
 #[derive(Clone, Copy)]
 pub(super) struct PackingSizes {
     pub(super) map_width: f64,
-    /// How many of the widest frames stand side by side.
+    /// How many of the outermost frames stand side by side.
     pub(super) frames_across: usize,
     pub(super) tile_width: f64,
     pub(super) tile_height: f64,
@@ -135,7 +135,7 @@ struct Packer {
 }
 
 impl Packer {
-    /// Places a row of the widest frames, which all get the same height.
+    /// Places a row of the outermost frames, which all get the same height.
     fn place_outer_frames(
         &mut self,
         row: &[Frame<'_>],
@@ -245,15 +245,20 @@ impl Packer {
 
         let mut line = Band { top, height: tile_height };
         let mut used = 0;
-        for touching in frame.machines.iter().flat_map(|(_, stores)| stores.chunks(per_line)) {
+        let machines = frame.machines.iter();
+        for (part, touching) in machines.flat_map(|(_, stores)| stores.chunks(per_line).enumerate())
+        {
             if used + touching.len() > per_line {
                 line.top = line.bottom() + gap;
                 used = 0;
             }
+            // A machine that needs several lines closes the gaps between those, too.
+            let above = if part > 0 { gap } else { 0.0 };
+            let band = Band { top: line.top - above, height: line.height + above };
             let width = self.sizes.width_of_tiles(touching.len()) / touching.len() as f64;
             let mut left = room.left + used as f64 * (tile_width + gap);
             for store in touching {
-                let place = Place { span: Span { left, width }, band: line };
+                let place = Place { span: Span { left, width }, band };
                 set_place(&mut self.packing.tiles, *store, place);
                 left += width;
             }

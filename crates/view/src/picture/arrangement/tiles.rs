@@ -7,12 +7,14 @@ use super::packing::{Packing, PackingSizes};
 /// The width of a character of a name.
 const CHARACTER_WIDTH: f64 = 0.52;
 
-/// A tile is sized for at most this many characters, and in a crowded map for the second number.
+/// A tile is sized for at most this many characters.
 const LONG_NAME: usize = 20;
+
+/// The same in a crowded map.
 const SHORT_NAME: usize = 9;
 
-/// The widest that a tile grows to fill its frame, unless its name needs more.
-const MAX_TILE_WIDTH: f64 = 9.0;
+/// How much wider a tile with a name may become, to fill its frame.
+const MAX_WIDENING: f64 = 4.0;
 
 /// The number of sizes that are tried between a tile's smallest and largest.
 const GROWTH_STEPS: u32 = 24;
@@ -75,7 +77,7 @@ pub(super) struct TileSearch<'a> {
 
 /// The tiles for one room.
 pub(super) struct ChosenTiles {
-    /// The less it is, the more the tiles and frames say.
+    /// The index of their style; 0 is the most detailed.
     pub(super) rank: usize,
     pub(super) detail: TileDetail,
     pub(super) packing: Packing,
@@ -175,7 +177,7 @@ fn grow(map: &Frame<'_>, style: TileStyle, sizes: PackingSizes, height: f64) -> 
     }
 
     // Tiles with names then widen to fill their frames, as long as that takes no further line.
-    let widest = (sizes.tile_width.max(MAX_TILE_WIDTH) + 2.0, sizes.tile_height);
+    let widest = (sizes.tile_width + MAX_WIDENING, sizes.tile_height);
     let (sizes, _) = largest_within(sizes, widest, packing.height)?;
     let (_, packing) = largest_within(sizes, (sizes.tile_width, max_height), height)?;
     Some(packing)

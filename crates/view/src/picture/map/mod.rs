@@ -21,6 +21,7 @@ use super::{
     Arrangement, Column, FaultBadge, PanelInput, PdActivity, Picture, PictureFocus, Row,
     ShownMessages, Size, decisions,
 };
+use crate::judgement::Health;
 use crate::scene::{Layer, Omission, Scene};
 use crate::state::cluster_view::{PdMember, RegionRow, StatusInPd};
 use crate::state::participation::VoterCount;
@@ -29,7 +30,7 @@ use strips::StripSource;
 pub use strips::{CellState, Strip, StripCell};
 
 /// The layers that a map has no room for. It always has PD's members.
-pub const LAYERS_WITHOUT_MAP: [Layer; 3] = [Layer::Logs, Layer::Caches, Layer::Components];
+pub const LAYERS_HIDDEN_ON_MAP: [Layer; 3] = [Layer::Logs, Layer::Caches, Layer::Components];
 
 /// One panel's part of a map.
 #[derive(Clone, Debug, PartialEq)]
@@ -41,7 +42,7 @@ pub struct ClusterMap {
     pub members: Vec<Option<PdMember>>,
     pub region: Option<MapRegion>,
     /// Whether a store is selected, so that the cells of its Regions are marked.
-    pub marks_cells: bool,
+    pub has_selected_store: bool,
 }
 
 /// The Region that is drawn on the tiles.
@@ -94,7 +95,7 @@ pub(super) fn compose(
     size: Size,
 ) -> Picture {
     let views: Vec<&ClusterView> = inputs.iter().map(|input| input.view).collect();
-    for layer in LAYERS_WITHOUT_MAP {
+    for layer in LAYERS_HIDDEN_ON_MAP {
         scene.layers = scene.layers.with(layer, false);
     }
     // A tile's gauge has no words, so a full disk keeps its badge.
@@ -145,7 +146,7 @@ pub(super) fn compose(
             strips: tables_by_strip.iter().map(|tables| strips.strip(tables)).collect(),
             members: arrangement.members.iter().map(|placed| member(placed.id)).collect(),
             region: drawn_row.map(|row| MapRegion::new(row, &rows)),
-            marks_cells: strips.selected_store.is_some(),
+            has_selected_store: strips.selected_store.is_some(),
         });
 
         panel.columns = columns.list;
@@ -160,7 +161,8 @@ pub(super) fn compose(
 }
 
 /// The Region to draw on the tiles: the selected one, or else the headline's, or else one that an
-/// exercise is about. A picture without a narrator shows one that has lost its majority.
+/// exercise is about, or else one that has lost its majority. In free play, a healthy cluster shows
+/// the Region that the first experiments are about.
 fn choose_region(views: &[&ClusterView], scene: &Scene, focus: &PictureFocus) -> Option<RegionId> {
     let wanted = [
         focus.selected.and_then(EntityRef::region),
@@ -168,12 +170,18 @@ fn choose_region(views: &[&ClusterView], scene: &Scene, focus: &PictureFocus) ->
         focus.replicas_to_fix.first().map(|(region, _)| *region),
     ];
     let exists = |region: &RegionId| views.iter().any(|view| view.matrix.row(*region).is_some());
-    wanted.into_iter().flatten().find(exists).or_else(|| {
-        views.iter().find_map(|view| {
-            let mut rows = view.matrix.rows.iter();
-            Some(rows.find(|row| scene.is_about(row) && !view.matrix.can_elect(row))?.region)
-        })
-    })
+    if let Some(region) = wanted.into_iter().flatten().find(exists) {
+        return Some(region);
+    }
+
+    for view in views {
+        let mut rows = view.matrix.rows.iter();
+        if let Some(row) = rows.find(|row| scene.is_about(row) && !view.matrix.can_elect(row)) {
+            return Some(row.region);
+        }
+    }
+    let is_healthy = views.iter().all(|view| view.findings.health == Health::Healthy);
+    if is_healthy && !scene.is_authored { views[0].first_written_region() } else { None }
 }
 
 /// Gives a badge to each store that is not Up in PD, because a map has no bar of PD to say so. That

@@ -19,10 +19,10 @@ const MAX_CELL_WIDTH: f64 = 2.0;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum CellState {
     Healthy,
-    /// It takes writes, but a replica is missing, behind or silent.
-    LacksReplica,
     /// A recovery has created it empty.
     RowsLost,
+    /// It takes writes, but a replica is missing, behind or silent.
+    LacksReplica,
     /// It takes writes, but has a dead member that PD does not replace.
     DeadMember,
     NoWrites,
@@ -35,8 +35,10 @@ impl CellState {
         }
         match region_health(row, &view.matrix) {
             RegionHealth::Broken => CellState::DeadMember,
-            _ if row.table.is_some() && view.is_emptied(row) => CellState::RowsLost,
             RegionHealth::AtRisk => CellState::LacksReplica,
+            RegionHealth::Healthy if row.table.is_some() && view.is_emptied(row) => {
+                CellState::RowsLost
+            }
             RegionHealth::Healthy => CellState::Healthy,
         }
     }
