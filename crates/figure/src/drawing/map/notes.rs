@@ -69,10 +69,18 @@ fn draw_region_link(pen: &mut Pen<'_>, map: &ClusterMap) -> Option<Span> {
     if pen.has_control(&target) {
         return None;
     }
-    let wordings = words::region_link(region, pen.lang);
+    let mut wordings = words::drawn_region(region, pen.lang);
+    let label = text!(pen.lang, "map-open", region = wordings[0]);
+    // A still picture may end up on a slide, where nothing can be opened.
+    if pen.picture.links_decisions {
+        for wording in &mut wordings {
+            wording.push_str(" →");
+        }
+        wordings.insert(0, format!("{label} →"));
+    }
     let place = map.layout.region_link;
     let span = draw_at_right(pen, ("region-link", 0, 0), &wordings, place, Color::Kv);
-    pen.add_control(ControlRole::Button, target, wordings[0].clone(), Area::new(span, place.band));
+    pen.add_control(ControlRole::Button, target, label, Area::new(span, place.band));
     Some(span)
 }
 

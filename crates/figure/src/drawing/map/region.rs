@@ -44,7 +44,10 @@ pub(super) fn draw(pen: &mut Pen<'_>, map: &ClusterMap) {
             });
         }
     }
-    draw_lost_majority(pen, region, hub_symbol);
+    // Among smaller tiles, the label would hide other stores.
+    if map.layout.tile_detail == TileDetail::Replicas {
+        draw_lost_majority(pen, region, hub_symbol);
+    }
 }
 
 fn draw_replica(pen: &mut Pen<'_>, map: &ClusterMap, row: &Row, member: &RowMember, symbol: Area) {
@@ -91,24 +94,18 @@ fn line_paint(row: &Row, member: &RowMember, has_leader: bool) -> Paint {
     }
 }
 
-/// Says beside a replica that its Region has no majority, wherever that covers no other text.
+/// Says above a replica that its Region has no majority, unless that would cover another text.
 fn draw_lost_majority(pen: &mut Pen<'_>, region: &MapRegion, symbol: Area) {
     let Some(voters) = region.lost_majority else { return };
     let em = pen.em;
     let text = text!(pen.lang, "map-no-majority", working = voters.working, total = voters.total);
     let font = Font::small(Color::Broken).bold();
-    let width = pen.text_width(&text, font) + 0.9 * em;
 
-    let (x, y) = symbol.center();
-    let sideways = f64::midpoint(symbol.span.width, width) + 0.2 * em;
-    let above = (x, symbol.band.top - 0.75 * em);
-    let content = pen.layout.content;
-    let is_free = |center: &Point| {
-        let area = Area::centered_at(*center, width, 1.3 * em);
-        let is_inside = area.span.left >= content.left && area.span.right() <= content.right();
-        is_inside && !pen.has_text_in(area)
-    };
-    if let Some(center) = [above, (x + sideways, y), (x - sideways, y)].into_iter().find(is_free) {
+    let width = pen.text_width(&text, font) + 0.9 * em;
+    let room = pen.layout.content.inset(width / 2.0);
+    let x = symbol.span.middle().min(room.right()).max(room.left);
+    let center = (x, symbol.band.top - 0.75 * em);
+    if !pen.has_text_in(Area::centered_at(center, width, 1.3 * em)) {
         pen.draw_pill(("no-majority", 0, 0), &text, center, font);
     }
 }

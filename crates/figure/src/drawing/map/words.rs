@@ -16,7 +16,7 @@ use crate::drawing::replicas::replica_labels;
 use crate::drawing::table_labels;
 
 /// More stores with the same fault are counted, and not named.
-const MAX_NAMED_STORES: usize = 4;
+const MAX_NAMED_STORES: usize = 8;
 
 /// The state of one Region.
 fn state(state: CellState, lang: Lang) -> &'static str {
@@ -61,8 +61,8 @@ pub(super) fn describe_strip(strip: &Strip, lang: Lang) -> String {
     format!("{}: {}", table_labels::table_name(&strip.tables, lang), lang.list(&facts))
 }
 
-/// The wordings of the link to the Region that is drawn on the map.
-pub(super) fn region_link(drawn: &MapRegion, lang: Lang) -> Vec<String> {
+/// The wordings that say which Region is drawn on the map, and which rows it has.
+pub(super) fn drawn_region(drawn: &MapRegion, lang: Lang) -> Vec<String> {
     let region = drawn.row.regions[0];
     let mut wordings = Vec::new();
     if let Some(table) = drawn.table.as_deref().map(short_table_name) {
@@ -73,11 +73,10 @@ pub(super) fn region_link(drawn: &MapRegion, lang: Lang) -> Vec<String> {
             (None, Some(to)) => text!(lang, "map-rows-before", to),
             (None, None) => text!(lang, "map-all-rows"),
         };
-        wordings.push(text!(lang, "map-open-rows", region, table, rows));
-        wordings.push(text!(lang, "map-open-rows-short", region, rows));
+        wordings.push(text!(lang, "map-region", region, table, rows));
+        wordings.push(text!(lang, "map-region-short", region, rows));
     }
-    wordings.push(text!(lang, "map-open", region));
-    wordings.push(format!("Region {region} →"));
+    wordings.push(format!("Region {region}"));
     wordings
 }
 
