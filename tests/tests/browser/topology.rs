@@ -1,9 +1,10 @@
 //! From a topology or the form on "Check your cluster" to a failed zone in the playground.
 
-use anyhow::{Result, ensure};
+use anyhow::{Context, Result, ensure};
 use serde_json::json;
 use tests::browser::Browser;
-use tests::page::reload;
+use tests::keys::{DOWN, ENTER, RIGHT};
+use tests::page::{part, reload};
 use tests::topologies::{three_zones, two_sites};
 
 use crate::access::Axe;
@@ -47,6 +48,35 @@ fn a_zone_of_a_pasted_topology_fails_in_the_playground() -> Result<()> {
 
     browser.test_id("open-share")?.click()?;
     browser.test_id("has-names").map(drop)
+}
+
+#[test]
+fn the_keyboard_selects_a_cell_of_the_map_and_stops_a_store() -> Result<()> {
+    let browser = Browser::blank()?;
+    browser.visit(PAGE)?;
+    browser.execute("window.open = () => null", &[])?;
+    paste(&browser, &three_zones(4))?;
+    wait_for_text(&browser, SURVIVES_ZONE)?;
+    browser.find("[data-try='']")?.click()?;
+    browser.find("#suggestion")?;
+    browser.find(&part(0, "store:12"))?;
+    browser.wait_for_rest()?;
+
+    let focus = |selector: &str| {
+        browser.run("document.querySelector(arguments[0]).focus()", &[json!(selector)])
+    };
+    focus("[data-target^='cell:0:']")?;
+    browser.press(RIGHT)?;
+    let focused = browser.execute("return document.activeElement.dataset.target", &[])?;
+    let region = focused.as_str().and_then(|target| target.strip_prefix("cell:1:"));
+    let region = region.with_context(|| format!("the focus is on {focused}"))?;
+    browser.press(ENTER)?;
+    browser.find(&part(0, &format!("region:{region}")))?;
+
+    focus(&part(0, "store:1"))?;
+    browser.press(DOWN)?;
+    browser.press(ENTER)?;
+    browser.find(&format!("{}[aria-checked=false]", part(0, "switch:1"))).map(drop)
 }
 
 #[test]

@@ -100,7 +100,7 @@ pub(crate) fn draw(pen: &mut Pen<'_>) {
 fn link_to_messages(pen: &mut Pen<'_>, index: usize, band: Band, words_right: f64) {
     let Pen { layout, picture, panel, lang, .. } = *pen;
     // A cropped picture has the lines of other panels too.
-    if !picture.links_decisions || picture.grid.only_panel.is_some() {
+    if !picture.has_links || picture.grid.only_panel.is_some() {
         return;
     }
     let line = panel.decisions[index];

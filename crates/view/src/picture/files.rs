@@ -85,7 +85,7 @@ pub fn compose_from_files(
         selected: None,
         arrangement: None,
         is_from_files: true,
-        links_decisions: false,
+        has_links: false,
     }
 }
 

@@ -106,8 +106,8 @@ pub struct Picture {
     pub arrangement: Option<Rc<Arrangement>>,
     /// Whether it shows the files of a real cluster. It then has no leaders or single Regions.
     pub is_from_files: bool,
-    /// Whether a decision line leads to the messages around its decision.
-    pub links_decisions: bool,
+    /// Whether its texts are marked as links to other views, such as that of a decision's messages.
+    pub has_links: bool,
 }
 
 /// The part of a picture that shows one cluster.
@@ -206,8 +206,8 @@ pub struct PictureFocus {
     pub is_in_motion: bool,
     /// The rows of the view Messages; `None` while they are being recorded.
     pub sequence: Option<Rc<Sequence>>,
-    /// See [`Picture::links_decisions`]. Only a live picture can record messages.
-    pub links_decisions: bool,
+    /// See [`Picture::has_links`]. Only a live picture can record messages.
+    pub has_links: bool,
 }
 
 impl PictureFocus {
@@ -607,7 +607,7 @@ fn finish_picture(
         selected: focus.hovered.or(focus.selected),
         arrangement: Some(Rc::new(arrangement)),
         is_from_files: false,
-        links_decisions: focus.links_decisions,
+        has_links: focus.has_links,
     }
 }
 

@@ -72,7 +72,7 @@ fn draw_region_link(pen: &mut Pen<'_>, map: &ClusterMap) -> Option<Span> {
     let mut wordings = words::drawn_region(region, pen.lang);
     let label = text!(pen.lang, "map-open", region = wordings[0]);
     // A still picture may end up on a slide, where nothing can be opened.
-    if pen.picture.links_decisions {
+    if pen.picture.has_links {
         for wording in &mut wordings {
             wording.push_str(" →");
         }

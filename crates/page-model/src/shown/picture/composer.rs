@@ -188,7 +188,7 @@ impl Composer<'_> {
         marks.is_in_motion = self.is_in_motion();
         marks.sequence = self.sequence.sequence.clone();
         // A frame that a story drives has to look like the static picture below it.
-        marks.links_decisions = !self.state.choices.screen.is_driven_by_story();
+        marks.has_links = !self.state.choices.screen.is_driven_by_story();
         marks
     }
 
