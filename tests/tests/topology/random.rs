@@ -161,9 +161,10 @@ fn no_green_cell_is_contradicted_and_each_red_one_happens() {
             for failure in &failures {
                 let mut cluster = play(&scenario(&check, Some(failure)));
                 perform(&mut cluster, "load off");
-                // A hibernated Region can take minutes to notice that its leader is gone. A leader
-                // notices the loss of the majority only when it has a write to replicate.
-                perform(&mut cluster, "wait 12m");
+                // A hibernated Region can take three checks, five minutes apart, to notice that its
+                // leader is gone. A leader notices the loss of the majority only when it has a
+                // write to replicate.
+                perform(&mut cluster, "wait 17m");
                 for region in cluster.region_ids().collect::<Vec<_>>() {
                     let write = TikvTest::Request { region, request: ClientRequest::Put };
                     // A Region without a leader may refuse it.
