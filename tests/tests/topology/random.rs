@@ -130,12 +130,12 @@ fn advice_holds_for_every_placement_and_turns_no_cell_red() {
 
 /// What a failure has cost in the simulation, in the order of the table's cells: the Regions
 /// without a leader, PD, and the Regions without a running TiFlash replica.
-fn losses(cluster: &Cluster) -> [usize; 3] {
+fn losses(cluster: &Cluster, is_pd_lost: bool) -> [usize; 3] {
     let is_running = |id: StoreId| cluster.store(id).is_some_and(|store| store.is_running());
     let is_tiflash = |id: &StoreId| {
         cluster.store(*id).is_some_and(|store| store.meta().engine == Engine::TiFlash)
     };
-    let mut losses = [0, usize::from(cluster.pd().leader().is_none()), 0];
+    let mut losses = [0, usize::from(is_pd_lost), 0];
     for setup in &cluster.setup().regions {
         losses[0] += usize::from(cluster.leader_of(setup.region.id).is_none());
         let stores = setup.region.peers.iter().map(|peer| peer.store);
@@ -161,10 +161,16 @@ fn no_green_cell_is_contradicted_and_each_red_one_happens() {
             for failure in &failures {
                 let mut cluster = play(&scenario(&check, Some(failure)));
                 perform(&mut cluster, "load off");
-                // A hibernated Region can take three checks, five minutes apart, to notice that its
-                // leader is gone. A leader notices the loss of the majority only when it has a
-                // write to replicate.
-                perform(&mut cluster, "wait 17m");
+                // A hibernated Region can take minutes to notice that its leader is gone. A leader
+                // notices the loss of the majority only when it has a write to replicate.
+                perform(&mut cluster, "wait 12m");
+                // Each cell is about one component. Two followers that have never exchanged a
+                // message need PD for each other's address, so PD returns before TiKV is judged.
+                let is_pd_lost = cluster.pd().leader().is_none();
+                for member in &failure.pd_members {
+                    perform(&mut cluster, &format!("start pd {member}"));
+                }
+                perform(&mut cluster, "wait 1m");
                 for region in cluster.region_ids().collect::<Vec<_>>() {
                     let write = TikvTest::Request { region, request: ClientRequest::Put };
                     // A Region without a leader may refuse it.
@@ -173,7 +179,7 @@ fn no_green_cell_is_contradicted_and_each_red_one_happens() {
                 perform(&mut cluster, "wait 1m");
                 let region_count = cluster.setup().regions.len();
                 for (column, ((_, cell), lost)) in
-                    row.cells().into_iter().zip(losses(&cluster)).enumerate()
+                    row.cells().into_iter().zip(losses(&cluster, is_pd_lost)).enumerate()
                 {
                     let holds = match cell {
                         Outcome::Survives => lost == 0,
