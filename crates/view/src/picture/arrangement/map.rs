@@ -19,7 +19,7 @@ use crate::picture::{Column, Grid, PanelLayout, Size};
 use crate::scene::Scene;
 
 /// The panel widths in ems to try. More ems mean smaller text.
-const WANTED_WIDTHS: [f64; 4] = [64.0, 80.0, 100.0, f64::INFINITY];
+const WANTED_WIDTHS: [f64; 8] = [64.0, 72.0, 80.0, 88.0, 96.0, 106.0, 116.0, f64::INFINITY];
 
 /// The height of a strip with two lines of text, and with one.
 const TALL_STRIP_HEIGHT: f64 = 2.4;

@@ -24,8 +24,8 @@ const MIN_FRAME_WIDTH: f64 = 4.2;
 const MEMBER_HEIGHT: f64 = 1.65;
 const MEMBER_GAP: f64 = 0.35;
 
-/// The width that the words "PD leader" add to a member's name.
-const MEMBER_ROLE_WIDTH: f64 = 5.0;
+/// The width that the word "PD" and the role add to a member's name.
+const MEMBER_ROLE_WIDTH: f64 = 5.8;
 
 /// Allows for rounding, so that a frame holds the tiles for which it was sized.
 const TOLERANCE: f64 = 0.001;
