@@ -36,6 +36,12 @@ pub fn sample(count: u64, all: u64) -> Range<u64> {
     range(if wants_whole_sweeps() { all } else { count })
 }
 
+/// Every fourth of `items`, for a sweep over a list that takes too long for `.ci/run`. With
+/// `ALL_SEEDS`, all of them.
+pub fn sample_of<T>(items: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
+    items.into_iter().step_by(if wants_whole_sweeps() { 1 } else { 4 })
+}
+
 /// Whether `ALL_SEEDS` asks for whole sweeps in place of their samples.
 pub fn wants_whole_sweeps() -> bool {
     env_number("ALL_SEEDS").is_some_and(|value| value > 0)
@@ -84,14 +90,14 @@ mod tests {
         if let Ok(expected) = env::var("EXPECTED_SEEDS") {
             // A thread without a name may ask for seeds outside a module `random`.
             let seeds = thread::spawn(|| sample(10, 50)).join().expect("it gets its seeds");
-            assert_eq!(format!("{seeds:?}"), expected);
+            assert_eq!(format!("{seeds:?}, {} items", sample_of(0..9).count()), expected);
             return Ok(());
         }
         for (variable, expected) in [
-            ("UNRELATED", "0..10"),
-            ("ALL_SEEDS", "0..50"),
-            ("FUZZ_SEEDS", "0..3"),
-            ("FUZZ_FROM", "3..13"),
+            ("UNRELATED", "0..10, 3 items"),
+            ("ALL_SEEDS", "0..50, 9 items"),
+            ("FUZZ_SEEDS", "0..3, 3 items"),
+            ("FUZZ_FROM", "3..13, 3 items"),
         ] {
             let mut test = Command::new(env::current_exe()?);
             test.env_remove("ALL_SEEDS").env_remove("FUZZ_SEEDS").env_remove("FUZZ_FROM");

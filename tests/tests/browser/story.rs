@@ -171,9 +171,8 @@ const ON_STAGE: &str = "const story = document.querySelector('.story');
 #[test]
 fn every_incident_can_be_read_on_a_stage() -> Result<()> {
     let browser = Browser::blank()?;
-    for page in
-        library::incident_ids().flat_map(|id| ["", "zh/"].map(|own| format!("{own}incidents/{id}")))
-    {
+    let ids = seeds::sample_of(library::incident_ids());
+    for page in ids.flat_map(|id| ["", "zh/"].map(|own| format!("{own}incidents/{id}"))) {
         browser.visit(&format!("../{page}.html"))?;
         browser.execute(NO_SIMULATION, &[])?;
         browser.without_waiting(|| browser.find(".live .stage")?.click())?;

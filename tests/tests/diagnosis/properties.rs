@@ -119,7 +119,7 @@ mod random {
     #[test]
     fn less_input_never_reassures() {
         let (mut wrong, mut faulty) = (Vec::new(), 0);
-        let seeds = seeds::range(SEEDS);
+        let seeds = seeds::sample(8, SEEDS);
         for seed in seeds.clone().map(|seed| FIRST_SEED + seed) {
             let (case, mut prng) = (Case::from_seed(seed), Prng::new(seed));
             let files = operator::files(&mut case.run());

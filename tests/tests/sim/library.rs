@@ -158,7 +158,7 @@ mod random {
     fn what_is_expected_comes_about_whatever_the_seed() {
         for scenario in scenarios() {
             for expected in &scenario.expectations {
-                let others = seeds::range(SEEDS).map(|seed| Some(seed + 1));
+                let others = seeds::sample(1, SEEDS).map(|seed| Some(seed + 1));
                 for seed in std::iter::once(None).chain(others) {
                     let run = played(&scenario, expected.release, seed);
                     let (_, met) = run.expectation(0).expect("this release is one of them");

@@ -193,7 +193,7 @@ mod slow {
             "select a\n",
             "\u{A0}",
         ];
-        for pattern in patterns {
+        for pattern in seeds::sample_of(patterns) {
             let text = pattern.repeat((1 << 18) / pattern.len());
             let endless = BufReader::new(text.as_bytes().chain(text.as_bytes()));
             let mut reader = Reader::default();

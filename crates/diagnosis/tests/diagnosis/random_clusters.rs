@@ -330,7 +330,7 @@ mod random {
 
     #[test]
     fn the_judge_agrees_about_every_cluster() {
-        let seeds = seeds::range(SEEDS);
+        let seeds = seeds::sample(50, SEEDS);
         let (mut lost, mut judged) = (0, 0);
         for seed in seeds.clone() {
             let cluster = Cluster::of(seed);

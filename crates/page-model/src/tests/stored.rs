@@ -165,7 +165,8 @@ mod slow {
         let shared = MemoryArea::default();
         let mut tabs = [(); 3].map(|()| Tab::new(&shared));
         let (mut random, mut typed) = (sim::prng::Prng::new(26), Vec::new());
-        for step in 0..200 {
+        let step_count = if seeds::wants_whole_sweeps() { 200 } else { 80 };
+        for step in 0..step_count {
             let tab = &mut tabs[random.below(3)];
             match random.below(8) {
                 0 => *tab = tab.reloaded(),

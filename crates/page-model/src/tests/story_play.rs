@@ -379,7 +379,7 @@ mod slow {
     /// With `--nocapture`, this prints the time of each step and line.
     #[test]
     fn no_step_of_the_library_plays_for_more_than_twelve_seconds() {
-        for id in library::incident_ids() {
+        for id in seeds::sample_of(library::incident_ids()) {
             let story = Story::from_scenario(&library::load(id).expect("it is in the library"));
             for step in 0..story.steps.len() {
                 assert_plays_in_time(&story, step);

@@ -335,7 +335,7 @@ mod random {
     #[test]
     fn each_mechanism_and_change_that_is_told_after_an_incident_shows_in_the_events() {
         const SEEDS: u64 = 48;
-        let seeds = seeds::range(SEEDS);
+        let seeds = seeds::sample(16, SEEDS);
         let mut named = Vec::new();
         let mut failures = Vec::new();
         for seed in seeds.clone() {

@@ -23,14 +23,14 @@ use crate::runs::landmark::Landmark;
 const MOVES: usize = 16;
 /// A move is watched for at most this long, so that some moves interrupt a step or an episode.
 const LONGEST_WATCH_MS: u64 = 50_000;
-const SEEDS_IN_CI: u64 = 30;
+const SEEDS: u64 = 30;
 
 /// The kinds of screen that the plays have met.
 type Coverage = SortedSet<&'static str>;
 
 #[test]
 fn each_part_of_the_screen_follows_the_focus() {
-    let seeds = seeds::range(SEEDS_IN_CI);
+    let seeds = seeds::sample(10, SEEDS);
     let mut coverage = Coverage::new();
     let mut failures = Vec::new();
     for seed in seeds.clone() {
@@ -41,7 +41,7 @@ fn each_part_of_the_screen_follows_the_focus() {
     }
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 
-    if seeds::include_all(&seeds, SEEDS_IN_CI) {
+    if seeds::include_all(&seeds, SEEDS) {
         let screens =
             ["step", "event", "divergence", "past", "value", "separate", "why", "inspector"];
         for kind in screens.into_iter().chain(["anew", "new rows", "may grow", "stays"]) {
