@@ -9,7 +9,7 @@ on:
 permissions:
   contents: read
 jobs:
-  # The checks of .ci/run, side by side.
+  # The checks of .ci/run and rustdoc, side by side.
   test:
     strategy:
       fail-fast: false

@@ -91,10 +91,8 @@ Left to CI: the slow and the random tests, the other browser tests, and the lint
 `cargo xtask test remaining` runs them all, and `cargo xtask test slow` only the native ones.";
 
 /// `cargo xtask test remaining`, which CI runs after the README's command.
-const REMAINING: [&str; 11] = [
-    "format", "compile", "js", "licences", "lint", "doc", "slow", "shell", "page", "details",
-    "smoke",
-];
+const REMAINING: [&str; 10] =
+    ["format", "compile", "js", "licences", "lint", "slow", "shell", "page", "details", "smoke"];
 
 /// The checks that run in parallel, because each leaves a core idle for long: it waits for a
 /// download, for the last test of a program, or for one large crate. Two checks run together only
