@@ -155,6 +155,8 @@ impl NodeNames {
                 let named = with_member_names(command, &self.pd);
                 if named != line && self.means(&named, request) { named } else { line }
             }
+            // A new store has no name until this command has given it its ID.
+            Request::Command(Command::AddStores(_)) => line,
             Request::Command(_) | Request::Wait(_) => self.with_node_names(&line, request),
             Request::Query(_) => line,
         };

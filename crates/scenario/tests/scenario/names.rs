@@ -82,6 +82,7 @@ fn a_file_reads_a_printed_line_as_the_same_request() {
         ("lose machine of 1", "lose machine of kv-a1"),
         ("lose machine of 2", "lose machine of kv-b1:20160"),
         ("fill disk of 3 to 3%", "fill disk of kv-b2:20160 to 3%"),
+        ("add store 1 tikv address kv-a1:20160", "add store 1 tikv address kv-a1:20160"),
         ("stop pd 1,2", "stop pd pd-3,kv-b1"),
         ("tiup cluster stop x -N pd-2:2379", "tiup cluster stop regionscope -N pd-2:2379"),
     ] {

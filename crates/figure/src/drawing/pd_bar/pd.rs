@@ -298,7 +298,7 @@ fn entry_font(pen: &Pen<'_>, listed: &PdEntry, font: Font) -> Font {
     if status_wordings(pen, listed).is_some() { Font::small(font.color).bold() } else { font }
 }
 
-/// The text of an entry that may be `max_width` wide: the store's ID, with its status if that fits.
+/// The text of an entry of up to `max_width`: the store's name, with its status if that fits.
 fn entry_text(pen: &Pen<'_>, listed: &PdEntry, font: Font, max_width: f64) -> String {
     let wordings = status_wordings(pen, listed).unwrap_or_default();
     let font = entry_font(pen, listed, font);
