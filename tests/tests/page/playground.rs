@@ -637,14 +637,16 @@ fn mark(cluster: &Cluster, id: RegionId, store: StoreId) -> Option<ReplicaState>
         cluster.stores().filter(|other| other.id() != store && other.is_running()).collect();
     let voters = region.peers.iter().filter(|peer| peer.role != PeerRole::Learner);
     let cut_voters = voters.clone().filter(|voter| is_cut(cluster, store, voter.store));
-    let reaches_no_majority = leader.is_none() && 2 * cut_voters.count() >= voters.count();
-    let is_isolated = reaches_no_majority
+    let reaches_no_majority = 2 * cut_voters.count() >= voters.count();
+    let is_isolated = (leader.is_none() && reaches_no_majority)
         || (others.len() > 1 && others.iter().all(|other| is_cut(cluster, store, other.id())));
     let is_replaced = info.and_then(|info| info.leader).is_some_and(|leader| leader.store != store);
     if let Some(leader) = leader.filter(|leader| leader.store() == store) {
         return Some(match leader.force_leader() {
             Some(_) => ReplicaState::ForceLeader,
-            None if is_isolated && is_replaced => ReplicaState::ReplacedLeader,
+            None if is_replaced && (is_isolated || reaches_no_majority) => {
+                ReplicaState::ReplacedLeader
+            }
             None if has_majority(cluster, id, |_| true) => ReplicaState::Leader,
             None => ReplicaState::StrandedLeader,
         });
