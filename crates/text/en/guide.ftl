@@ -188,7 +188,7 @@ now-committed = { $learners ->
 }
 now-election = No write succeeds without a leader. A follower asks for votes once it has heard from none for 10 to 20 seconds.
 now-first-write = The outage is over for your app only when one of its writes is confirmed. It keeps trying.
-now-pd-silent = Writes and most reads need a timestamp from the leader of PD, which takes most of its members.
+now-pd-silent = Writes and most reads need a timestamp from PD's leader, and PD has one only while most of its members run.
 now-collect = PD marks the failed stores as Tombstone, which does not stop them, and asks the others which replicas they have.
 now-collect-detected = PD asks the stores that it knows which replicas they have. Unknown and removed stores count as failed.
 now-destroy = Some learners on TiFlash stores have a newer log than any voter left. They cannot lead, so recovery destroys them.
