@@ -133,7 +133,10 @@ fn tile_paint(column: &Column, detail: TileDetail, is_outlined: bool) -> Paint {
     let fill = if is_violet { Color::FlashTint } else { Color::Card };
     match column.badges.first().map(|badge| badge.grade()) {
         _ if column.presence != Presence::Deployed => Paint::outline(Color::Dim, Stroke::Dashed),
-        _ if !column.is_running => Paint::stopped(),
+        // In the dark theme, only a strong outline sets a small black tile apart from the others.
+        _ if !column.is_running => {
+            Paint::outline(Color::OnDark, Stroke::Thick).with_fill(Color::Dark)
+        }
         Some(Grade::Broken) => Paint::tinted(Color::Broken, Stroke::Thick),
         Some(_) => Paint::outline(Color::Warn, Stroke::Thin).with_fill(Color::WarnGround),
         None if is_outlined => Paint::outline(Color::Ink, Stroke::Thick).with_fill(fill),
