@@ -261,6 +261,11 @@ mod random {
             let pair = [first, random.one_of(&faults)];
             let minutes = random.one_of(&[2, 15]);
             let mut harmful = pair.to_vec();
+            // A pause ends with its process, which TiUP stops on every TiFlash store.
+            let pauses_tiflash = first.kind.words.starts_with("pause") && first.target == "503";
+            if pauses_tiflash && pair[1].kind.words == "tiup cluster stop" {
+                harmful.remove(0);
+            }
             harmful
                 .retain(|fault| is_harmed(&after(&format!("{}; wait {minutes}m", fault.lines()))));
 
