@@ -107,7 +107,7 @@ fn the_form_answers_while_it_keeps_the_focus_and_survives_a_reload() -> Result<(
     let browser = Browser::blank()?;
     browser.visit(PAGE)?;
     browser.find("[data-do=describe]")?.click()?;
-    wait_for_text(&browser, SURVIVES_ZONE)?;
+    wait_for_text(&browser, "TiKV, PD and TiFlash survive the loss of any one zone.")?;
 
     let clear_labels = "const field = document.getElementsByName('location-labels')[0];
         field.focus();
