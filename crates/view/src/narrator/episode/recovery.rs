@@ -250,7 +250,8 @@ pub(super) fn with_unmet_rule(episode: &Episode<'_>, stage: Statement) -> Statem
     let Episode { view, lang, .. } = *episode;
     let has_recovered = matches!(episode.action, Action::Recover)
         && view.pd.recovery.stage == RecoveryStage::Finished;
-    if !has_recovered || !episode.cluster.allows_advice {
+    // While writes still fail, the rule would read as the cause of that.
+    if !has_recovered || !view.can_write_everywhere() || !episode.cluster.allows_advice {
         return stage;
     }
     let mut causes = Explanation::all_causes(view, Subject::Cluster);
