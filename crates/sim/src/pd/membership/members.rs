@@ -280,8 +280,8 @@ impl Pd {
         self.start_members(now, &[member], cause, events);
     }
 
-    /// Starts as many new members as a stopped PD has, with empty disks. They take the places of all
-    /// its nodes in TiUP's topology.
+    /// Starts as many new members as a stopped PD has, with empty disks. They take the places of
+    /// all its nodes in TiUP's topology.
     pub(in crate::pd) fn deploy_anew(
         &mut self,
         now: Millis,
