@@ -936,7 +936,6 @@ invariant-recovery-ends = Unsafe recovery ends
 
 ## States of a Region
 
-region-short = TiFlash replica missing
 
 ## Limits of the simulation
 

@@ -914,7 +914,6 @@ invariant-recovery-ends = unsafe recovery 会结束
 
 ## States of a Region
 
-region-short = 缺少 TiFlash 副本
 
 ## Limits of the simulation
 
