@@ -556,10 +556,11 @@ episode-learner-unlisted = { $count ->
 episode-bug-did-not-strike = { $change }, and the bug did not strike
 episode-no-learner-ahead = The bug tikv#18440 needs a TiFlash learner that is ahead of the last voter. None was, so recovery destroyed none.
 episode-recovered = { $change }, with { $working } of { $wanted } replicas
-given-up-pd-majority = PD gave up its other members and its store records.
+given-up-pd-majority = PD gave up its other members for new ones, and dropped its store records.
 given-up-pd-members = PD gave up its lost members, and TiUP has removed the nodes on lost machines. PD has kept all its data.
 given-up-pd-data = The old PD is given up, with its settings, placement rules and records.
 given-up-stores = The recovery gave up { $stores } for good.
+given-up-stores-only = The recovery gave up { $stores } for good. No acknowledged write was lost.
 given-up-stores-and-writes = { $count ->
     [one] The recovery gave up { $stores } for good, and { $count } acknowledged write is lost.
    *[other] The recovery gave up { $stores } for good, and { $count } acknowledged writes are lost.

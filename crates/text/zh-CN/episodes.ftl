@@ -474,10 +474,11 @@ episode-learner-unlisted = { $stores } 上的 { $count } 个 Learner 领先于�
 episode-bug-did-not-strike = { $change }，bug 没有触发
 episode-no-learner-ahead = 只有 TiFlash Learner 领先于幸存的 Voter，才会触发 tikv#18440。这次没有，所以没有 Learner 被销毁。
 episode-recovered = { $change }，{ $wanted } 个副本还剩 { $working } 个
-given-up-pd-majority = PD 放弃了其他成员，以及各个 store 的记录。
+given-up-pd-majority = PD 用新成员取代了其他成员，并丢弃了各个 store 的记录。
 given-up-pd-members = PD 放弃了丢失的成员，TiUP 也移除了丢失机器上的节点。PD 的数据完好无损。
 given-up-pd-data = 旧的 PD 已被放弃，连同它的配置、放置规则和记录。
 given-up-stores = 恢复永久放弃了 { $stores }。
+given-up-stores-only = 恢复永久放弃了 { $stores }。已确认的写入没有丢失。
 given-up-stores-and-writes = { $count ->
    *[other] 恢复永久放弃了 { $stores }，有 { $count } 次已确认的写入丢失。
 }

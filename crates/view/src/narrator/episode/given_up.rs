@@ -51,6 +51,7 @@ fn recovery_sentence(episode: &Episode<'_>) -> Option<String> {
 
     let stores = episode.store_names(&ids);
     Some(match view.totals.lost_writes.saturating_sub(before.totals.lost_writes) {
+        0 if view.emptied_ranges.is_empty() => text!(lang, "given-up-stores-only", stores),
         0 => text!(lang, "given-up-stores", stores),
         count => text!(lang, "given-up-stores-and-writes", stores, count),
     })

@@ -221,6 +221,8 @@ fn finished_stage(episode: &Episode<'_>, change: &str) -> Option<Statement> {
     // Only a visitor who has taken the slow link away is waiting for the bug.
     let has_slow_link =
         view.matrix.faulty_links.iter().any(|link| matches!(link.fault, LinkFault::Slow(_)));
+    // One who has lost machines for good is repairing a cluster.
+    let has_lost_machine = view.matrix.stores.iter().any(|store| store.has_lost_machine);
     let destroyed = destroyed_learner_stores(episode);
     Some(if !destroyed.is_empty() {
         let stores = distinct_store_names(episode, destroyed.iter().copied());
@@ -230,7 +232,7 @@ fn finished_stage(episode: &Episode<'_>, change: &str) -> Option<Statement> {
             sentence,
             Mechanism::LearnerAhead,
         )
-    } else if has_surviving_learner && !has_slow_link {
+    } else if has_surviving_learner && !has_slow_link && !has_lost_machine {
         let sentence = text!(lang, "episode-no-learner-ahead");
         Statement::outcome(
             text!(lang, "episode-bug-did-not-strike", change),
