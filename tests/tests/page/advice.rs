@@ -105,8 +105,11 @@ fn follow(cluster: &mut Cluster, scope: HealthScope, advice: &Advice, pace_ms: u
     let typing_ms = pace_ms * advice.steps.len() as u64;
     let until = began.after(advice.takes_ms + typing_ms);
     cluster.advance(until.max(cluster.now()));
-    // A leader reports each minute: what comes a second later may wait for the next report.
-    while typing_ms > 0
+    // The trial has a second between two commands. What comes a second later may wait for a
+    // leader's next report, and what comes a second sooner may meet another move of PD's balancing.
+    let has_adjacent_commands =
+        advice.steps.windows(2).any(|it| matches!(it, [Request::Command(_), Request::Command(_)]));
+    while (typing_ms > 0 || has_adjacent_commands)
         && !cluster.health_of(scope).is_empty()
         && cluster.now() < until.after(MINUTE)
     {
