@@ -89,7 +89,8 @@ impl Visit {
 
     /// Waits until the filled button offers a repair or an experiment. `None` when nothing is left.
     fn suggestion(&mut self) -> Option<QuickAction> {
-        for _ in 0..300 {
+        // The button waits for a recovery, and then up to five minutes for hibernated leaders.
+        for _ in 0..420 {
             match self.screen.suggestion() {
                 Some(Suggestion::Do(choice)) => return Some(choice),
                 Some(Suggestion::Watch) => self.wait(SECOND),
