@@ -11,7 +11,7 @@ use text::Lang;
 /// The placeholders in which each number is the ID of a store.
 const STORE_PLACEHOLDERS: [&str; 6] = ["store", "stores", "target", "voters", "learners", "links"];
 
-/// What a cluster's nodes are called.
+/// The names of a cluster's nodes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct StoreHosts {
     /// The name of each store's host. Empty unless the cluster calls its stores by their hosts.
@@ -58,7 +58,7 @@ impl Naming<'_> {
         self.lang.list(&ids.iter().map(name).collect::<Vec<_>>())
     }
 
-    /// What follows the words "PD member" in a text: the names, or else only numbers such as `1,2`.
+    /// The members' names, or else their numbers such as `1,2`, for a text after "PD member".
     pub fn pd_names_or_numbers(self, ids: &[PdMemberId]) -> String {
         if self.pd.is_some() {
             return self.pd_members(ids);

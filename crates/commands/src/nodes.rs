@@ -23,7 +23,7 @@ pub struct NodeNames {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Node {
     pub(crate) id: NodeId,
-    /// What the screen calls it; `None` for a store that goes by its ID.
+    /// The node's name on the screen; `None` for a store that goes by its ID.
     pub(crate) name: Option<String>,
     pub(crate) address: String,
     /// The short name of its host, if the nodes are called by their hosts.

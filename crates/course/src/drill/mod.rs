@@ -62,7 +62,7 @@ pub struct Debrief {
     pub student_score: RepairScore,
     /// The result of the first known solution.
     pub solution_score: RepairScore,
-    /// What each outage of writes has cost in the student's run, including one that began before
+    /// The cost of each outage of writes in the student's run, including one that began before
     /// the exercise.
     pub outages: Vec<Text>,
     pub solutions: Vec<KnownSolution>,

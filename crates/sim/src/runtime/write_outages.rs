@@ -101,7 +101,7 @@ pub(crate) struct WriteOutageLog {
     unsafe_recovery_at: Option<Millis>,
 }
 
-/// What the health rules say of all Regions at one moment.
+/// The state of all Regions at one moment, by the health rules.
 pub(crate) struct RegionSurvey {
     /// How many Regions can be `failing`.
     pub(crate) total: usize,

@@ -56,7 +56,7 @@ pub struct ClusterSummary {
     pub invariants: InvariantSummary,
 }
 
-/// What one [`WriteOutage`] has cost.
+/// The cost of one [`WriteOutage`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct WriteOutageSummary {
     pub start_ms: u64,

@@ -215,7 +215,7 @@ fn controls(story: &Story, lang: Lang) -> Html {
     }
 }
 
-/// What each outage has cost that lasts or has ended during a step, for each of the step's panels.
+/// The cost of each outage that lasts or has ended during a step, for each of the step's panels.
 fn outage_entries(story: &Story, index: usize, lang: Lang) -> Vec<String> {
     let previous = story.steps[..index].last().or(story.start.as_ref());
     let step_start = previous.map(|step| step.at).unwrap_or_default();
