@@ -8,12 +8,14 @@
 //! [`Scenario`], then [`Run`].
 //!
 //! From the bottom up: [`migration`] updates old formats, `file` parses a scenario, [`library`] and
-//! [`revision`] have the built-in ones, `run` plays and judges one, and `link` saves a run.
+//! [`revision`] have the built-in ones, [`deal`] places a drill on a user's cluster, `run` plays
+//! and judges a scenario, and `link` saves a run.
 //!
 //! This crate uses no screen, clock or file system: a scenario arrives as text.
 
 mod bilingual;
 mod course_ids;
+pub mod deal;
 mod file;
 mod file_error;
 pub mod incidents;

@@ -55,6 +55,14 @@ pub fn load_variant(id: &str, revision: u64, variant: u32) -> Option<Scenario> {
     Scenario::parse(id, &scenario.to_string()).ok()
 }
 
+/// The text of a revision's file, if this version has it.
+pub(crate) fn source_text(id: &str, revision: u64) -> Option<&'static str> {
+    if !(1..=current(id)).contains(&revision) {
+        return None;
+    }
+    earlier_file(id, revision).map_or_else(|| library::source_text(id), library::file_text)
+}
+
 /// The number of the library revision that equals `scenario`. `None` for a user's own scenario.
 pub fn number_of(scenario: &Scenario) -> Option<u64> {
     let Scenario { id, variant, .. } = scenario;

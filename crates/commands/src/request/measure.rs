@@ -62,7 +62,10 @@ impl Bound {
     }
 
     /// Parses `at least N`, `at most N` or `exactly N`.
-    pub(crate) fn parse(words: &mut Words<'_>) -> Result<Bound, ParseError> {
+    ///
+    /// # Errors
+    /// If the words are none of these.
+    pub fn parse(words: &mut Words<'_>) -> Result<Bound, ParseError> {
         let expected_key = "expect-bound";
         if words.skip("exactly") {
             return words.count("expect-number").map(Bound::Exactly);

@@ -91,6 +91,7 @@ impl Search {
             causes: Vec::new(),
             dial: None,
             dial_mistake: None,
+            deal: None,
             exercise: None,
             releases,
             expectations: Vec::new(),

@@ -23,7 +23,7 @@ pub(super) const INITIAL_EPOCH: RegionEpoch = RegionEpoch { version: 1, conf_ver
 
 /// Adds Regions that cover the whole key space to `setup`. `counts` has the number of Regions of
 /// each table (one by default), and `sizes` their size in MiB. Fails if a size limit is exceeded.
-pub(super) fn generate_regions(
+pub(crate) fn generate_regions(
     setup: &mut Setup,
     counts: &SortedMap<TableId, u64>,
     sizes: &SortedMap<TableId, u64>,

@@ -52,10 +52,11 @@
 
 mod line_check;
 mod cluster;
+pub(crate) mod deal;
 mod dial;
 mod dial_mistake;
 mod exercise;
-mod layout;
+pub(crate) mod layout;
 pub(crate) mod lesson;
 pub(crate) mod names;
 pub(crate) mod reader;
@@ -117,6 +118,8 @@ pub struct Scenario {
     pub dial: Option<Box<Dial>>,
     /// Set if the file has a dial that was left out.
     pub dial_mistake: Option<Box<DialMistake>>,
+    /// Set for a drill on a user's cluster. It is not printed: see [`crate::deal::print_file`].
+    pub deal: Option<Box<deal::Deal>>,
     /// The student's task.
     pub exercise: Option<Exercise>,
     /// The default end of a run.
@@ -150,6 +153,7 @@ impl Scenario {
             causes: Vec::new(),
             dial: None,
             dial_mistake: None,
+            deal: None,
             exercise: None,
             end: reader::DEFAULT_END,
             releases,
@@ -241,6 +245,7 @@ impl Scenario {
             causes: Vec::new(),
             dial: None,
             dial_mistake: None,
+            deal: None,
             exercise,
             expectations: Vec::new(),
             ..self

@@ -420,6 +420,7 @@ impl ScenarioParser {
             causes: self.causes,
             dial: None,
             dial_mistake: None,
+            deal: None,
             exercise: self.exercise.map(exercise::ExerciseParser::finish).transpose()?,
             releases: self.releases.unwrap_or_default(),
             expectations: self.expectations.into_iter().map(|(_, expected)| expected).collect(),

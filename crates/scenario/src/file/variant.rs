@@ -18,6 +18,9 @@ use sim::sorted::StableSort;
 
 use super::reader::{check_characters, check_file_text, duplicate_error};
 
+/// The keyword of the lines that bind a drill's names on a user's cluster. Only `deal` reads them.
+pub(crate) const ROLE: &str = "role";
+
 /// The maximum number of values on one `vary` line.
 const MAX_VALUES: usize = 10_000;
 /// The maximum number of names in a file.
@@ -40,12 +43,12 @@ pub fn has_variants(text: &str) -> bool {
     text.lines().any(|line| starts_with_keyword("vary", line))
 }
 
-pub(super) fn starts_with_keyword(keyword: &str, line: &str) -> bool {
+pub(crate) fn starts_with_keyword(keyword: &str, line: &str) -> bool {
     line.split_whitespace().next() == Some(keyword)
 }
 
 /// Substitutes the selected variant's values. Returns the new text and the variant number.
-/// `vary`, `variant` and comment lines become empty, so that each line keeps its number.
+/// `vary`, `variant`, `role` and comment lines become empty, so that each line keeps its number.
 pub(super) fn expand(text: &str) -> Result<(Cow<'_, str>, u32), ParseError> {
     let selected = selected_variant(text)?;
     let variant = selected.unwrap_or(0);
@@ -65,7 +68,10 @@ pub(super) fn expand(text: &str) -> Result<(Cow<'_, str>, u32), ParseError> {
         if starts_with_keyword("vary", line) {
             // The values of a declaration can refer to earlier names.
             bindings.declare(Words::new(line_number, &bindings.substitute(line)))?;
-        } else if !starts_with_keyword("variant", line) && !is_comment(line) {
+        } else if !starts_with_keyword("variant", line)
+            && !starts_with_keyword(ROLE, line)
+            && !is_comment(line)
+        {
             expanded.push_str(&bindings.substitute(line));
         }
         expanded.push('\n');

@@ -36,7 +36,7 @@ use crate::run::ClusterTarget;
 use crate::run::record::{
     ClusterConfig, ExerciseStatus, RecordedInput, RunInput, RunRecord, validate_record,
 };
-use crate::{library, migration, revision};
+use crate::{deal, library, migration, revision};
 use commands::words::Span;
 use commands::words::{Word, Words};
 use commands::{ParseError, Problem};
@@ -60,13 +60,13 @@ const EXPECT_CLUSTER: &str = "expect-cluster";
 
 impl SavedRun {
     /// The run file with the whole scenario. A library scenario is copied from its source file;
-    /// any other is printed.
+    /// any other is printed. A dealt drill has only the one form of [`deal::print_file`].
     pub fn to_file(&self) -> String {
         let scenario_text = match library::source_text(&self.scenario.id) {
             Some(source) if library::contains(&self.scenario) => {
                 variant::with_variant(source, self.scenario.variant)
             }
-            Some(_) | None => self.scenario.to_string(),
+            Some(_) | None => self.print_scenario(),
         };
         self.append_run_section(scenario_text)
     }
@@ -78,8 +78,12 @@ impl SavedRun {
             // Variant 0 is the default.
             Some(revision) if *variant == 0 => format!("scenario {id} revision {revision}\n"),
             Some(revision) => format!("scenario {id} revision {revision} variant {variant}\n"),
-            None => self.scenario.to_string(),
+            None => self.print_scenario(),
         })
+    }
+
+    fn print_scenario(&self) -> String {
+        deal::print_file(&self.scenario).unwrap_or_else(|| self.scenario.to_string())
     }
 
     /// Appends the `run` section to `out`, the text of the scenario.
@@ -202,6 +206,13 @@ fn parse_run_file(text: &str) -> Result<OpenedRun, ParseError> {
 /// Parses a whole scenario, or the single line `scenario ID [revision N] [variant N]` that refers
 /// to the library. An omitted revision is `default_revision`, or else the current one.
 fn parse_scenario_part(text: &str, default_revision: Option<u64>) -> Result<OpenedRun, ParseError> {
+    if deal::is_file(text) {
+        let scenario = deal::parse_file(text)?;
+        let revision_notice =
+            scenario.deal.as_ref().and_then(|deal| revision::notice(&scenario.id, deal.revision));
+        return Ok(OpenedRun { revision_notice, ..SavedRun::at_start(scenario).into() });
+    }
+
     let line = text.trim();
     let is_library_reference = line.starts_with("scenario ") && !line.contains('\n');
     if !is_library_reference {

@@ -68,7 +68,7 @@ impl HandIn {
     /// If the link could not be opened again.
     pub fn to_link(&self, saved: &SavedRun) -> Result<String, LinkError> {
         let mut saved = saved.clone();
-        if revision::number_of(&saved.scenario).is_none() {
+        if saved.scenario.deal.is_none() && revision::number_of(&saved.scenario).is_none() {
             // The scenario equals no revision in the library. It may still be one whose texts have
             // been reworded since the run was stored.
             let original =

@@ -10,7 +10,8 @@
 //! instead. A `#v4.` link holds a run in which the student has named a drill's cause, and a `#v5.`
 //! link a run that says whether its exercise is open. A `#v6.` link also holds its sender's view
 //! and waiting commands (`screen`). A `#v7.` link holds a file with `hide` in a `look` line, the
-//! line `sample`, the user's names (`file::names`), `lose machine of` or `deploy pd`.
+//! line `sample`, the user's names (`file::names`), `lose machine of`, `deploy pd`, or a drill that
+//! was dealt on a user's cluster.
 
 mod address;
 mod error;
@@ -30,9 +31,9 @@ use sim::Millis;
 use crate::bilingual::Text;
 use crate::file::names::{gives_names, uses_names};
 use crate::file::{Scenario, has_omissions, is_sample};
-use crate::migration;
 use crate::run::Run;
 use crate::run::record::{ClusterConfig, RecordedInput, RunInput, RunRecord};
+use crate::{deal, migration};
 pub use error::LinkError;
 pub use file::parse_moment;
 pub use hand_in::{HandIn, normalize_student_name};
@@ -245,6 +246,7 @@ fn encode_run_link(text: &str) -> String {
     let needs_version_7 = has_omissions(text)
         || is_sample(text)
         || gives_names(text)
+        || deal::is_file(text)
         || file::has_version_7_command(text);
     let version = if needs_version_7 {
         VERSION_7

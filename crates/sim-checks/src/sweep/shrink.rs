@@ -161,6 +161,7 @@ pub fn as_scenario(plan: &RandomPlan, anomaly: Anomaly) -> Scenario {
         layout: Default::default(),
         dial: None,
         dial_mistake: None,
+        deal: None,
         setup: plan.setup.clone(),
         steps: vec![
             scenario_step(

@@ -120,6 +120,7 @@ fn as_text(plan: &RandomPlan) -> String {
         layout: Default::default(),
         dial: None,
         dial_mistake: None,
+        deal: None,
         id: "drawn".to_owned(),
         title: both("Drawn"),
         opening: both("A drawn cluster."),
