@@ -1,6 +1,7 @@
 //! A lesson with all its variants, and the variant that a student's name selects. A lesson is
 //! either built in, or a *custom* lesson that a trainer wrote.
 
+use scenario::deal::{self, CLUSTER_ID, DrillCluster};
 use scenario::migration::with_former_releases;
 use scenario::variant::{has_variants, split_mix64, with_variant};
 use scenario::{
@@ -21,6 +22,24 @@ impl Lesson {
     /// A lesson, drill or incident of the library.
     pub fn built_in(id: &str) -> Option<Lesson> {
         Some(Lesson { id: id.to_owned(), source: library::source_text(id)?.to_owned() })
+    }
+
+    /// "Drills on this cluster", as a part of a course. It has no exercise of its own.
+    pub fn from_drill_cluster(cluster: &DrillCluster) -> Lesson {
+        Lesson { id: CLUSTER_ID.to_owned(), source: cluster.file().to_owned() }
+    }
+
+    /// The cluster on which this part of a course deals drills; `None` for an ordinary lesson.
+    pub fn drill_cluster(&self) -> Option<DrillCluster> {
+        if self.id != CLUSTER_ID {
+            return None;
+        }
+        DrillCluster::from_scenario(&self.scenario(0).ok()?)
+    }
+
+    /// The drill that was dealt as `scenario`; `None` for any other scenario.
+    pub fn from_dealt(scenario: &Scenario) -> Option<Lesson> {
+        Some(Lesson { id: scenario.id.clone(), source: deal::print_file(scenario)? })
     }
 
     /// Parses a scenario file, or the scenario part of a run file.
@@ -121,6 +140,9 @@ impl Lesson {
     /// # Errors
     /// If the values of this variant do not fit where they are used.
     pub fn scenario(&self, variant: u32) -> Result<Scenario, ParseError> {
+        if deal::is_file(&self.source) {
+            return deal::parse_file(&self.source);
+        }
         let text =
             if self.has_variants() { &with_variant(&self.source, variant) } else { &self.source };
         Scenario::parse(&self.id, text).map_err(|file| file.error)

@@ -4,13 +4,14 @@
 //! details. A *drill* is a built-in lesson whose variant is selected by the number in a link.
 
 use std::collections::BTreeMap;
-use std::io::Write as _;
+use std::io::Write;
 use std::path::Path;
 
-use anyhow::{Result, anyhow, bail};
+use anyhow::{Context, Result, anyhow, bail};
 use clap::Args;
-use course::drill::DrillKey;
+use course::drill::{Dealer, DrillKey};
 use course::{Course, Lesson};
+use scenario::deal::DrillCluster;
 use scenario::{Run, library};
 
 use crate::terminal::{self, BAD, GOOD};
@@ -34,13 +35,21 @@ pub(crate) struct Options {
     #[arg(long, value_name = "N", conflicts_with_all = ["lessons", "variants", "variant"])]
     #[arg(value_parser = clap::value_parser!(u32).range(1..=100_000))]
     tickets: Option<u32>,
+    /// Instead of lessons, deal each drill on this cluster and check it, or say why it is skipped.
+    /// The cluster is a topology, or a scenario with host names. --variant chooses the victims
+    #[arg(long, value_name = "FILE", conflicts_with_all = ["lessons", "variants", "tickets"])]
+    drills_on: Option<String>,
 }
 
 /// Plays each lesson and prints its flaws.
 pub(crate) fn check(options: &Options) -> Result<ExitReason> {
     let mut out = terminal::stdout();
     let mut all_work = true;
-    for (name, lesson, mut variants) in options.open_selected()? {
+    let selected = match &options.drills_on {
+        Some(name) => deal_drills(name, options.variant.unwrap_or(0), &mut out)?,
+        None => options.open_selected()?,
+    };
+    for (name, lesson, mut variants) in selected {
         // A lesson without variants is the same for every number, so it is played once.
         if !lesson.has_variants() {
             variants.truncate(1);
@@ -65,6 +74,32 @@ pub(crate) fn check(options: &Options) -> Result<ExitReason> {
         all_work &= flaws.is_empty();
     }
     Ok(ExitReason::from_expectation(all_work))
+}
+
+/// Deals every drill on the cluster in a file or link. Prints the skipped ones with their reasons,
+/// and returns the others as [`Options::open_selected`] does.
+fn deal_drills(
+    name: &str,
+    number: u32,
+    out: &mut impl Write,
+) -> Result<Vec<(String, Lesson, Vec<u32>)>> {
+    let cluster = DrillCluster::from_scenario(&source::open(name)?.saved.scenario)
+        .with_context(|| format!("{name} is no topology, and has no line `names hosts`"))?;
+    let mut dealt = Vec::new();
+    for id in library::DRILLS {
+        let mut dealer = Dealer::new(cluster.clone(), number, &[id]);
+        if let Some(lesson) = dealer.finish().as_ref().and_then(Lesson::from_dealt) {
+            dealt.push(((*id).to_owned(), lesson, vec![number]));
+        }
+        for skipped in dealer.skipped() {
+            writeln!(out, "skipped {id}: {}", skipped.reason.en)?;
+            out.flush()?;
+        }
+    }
+    if dealt.is_empty() {
+        bail!("no drill fits the cluster of {name}");
+    }
+    Ok(dealt)
 }
 
 /// The flaws of a lesson, each with the number of its variant. Lines that fail when the lesson is

@@ -1,6 +1,7 @@
 //! Finds the *original* of a student's answer: the trainer's or the library's lesson that it
 //! belongs to. The answer's own copy of the scenario is not trusted: the student can edit it.
 
+use scenario::deal::{self, Deal};
 use scenario::{Scenario, Text, revision};
 
 use crate::{Lesson, drill, lesson};
@@ -29,6 +30,9 @@ impl AcceptedLessons {
     /// # Errors
     /// The message that says why no lesson matches.
     pub(super) fn find_original(&self, answered: &Scenario) -> Result<OriginalScenario, Text> {
+        if let Some(deal) = &answered.deal {
+            return self.find_dealt(answered, deal);
+        }
         let candidates = self.lessons_with_id(&answered.id);
         if let Some(original) =
             candidates.iter().find_map(|(lesson, key)| matching_original(lesson, key, answered))
@@ -42,6 +46,31 @@ impl AcceptedLessons {
             "class-unknown-exercise"
         } else {
             "class-other-exercise"
+        };
+        Err(Text::from_fn(|lang| lang.text(message).to_owned()))
+    }
+
+    /// A dealt drill is its own original: opening the answer has taken its fault and its goals from
+    /// the library. Its cluster has to be that of the course, if the course has one.
+    fn find_dealt(&self, answered: &Scenario, deal: &Deal) -> Result<OriginalScenario, Text> {
+        let (AcceptedLessons::Only(lessons) | AcceptedLessons::WithLibrary(lessons)) = self;
+        // A single dealt drill can be handed out too.
+        let cluster_of = |lesson: &Lesson| {
+            lesson.drill_cluster().or_else(|| Some(lesson.scenario(0).ok()?.deal?.cluster))
+        };
+        let clusters: Vec<_> = lessons.iter().filter_map(cluster_of).collect();
+
+        let message = if clusters.is_empty() && matches!(self, AcceptedLessons::Only(_)) {
+            "class-other-exercise"
+        } else if !clusters.is_empty() && !clusters.contains(&deal.cluster) {
+            "class-other-cluster"
+        } else if let Some(exercise_key) = drill::dealt_exercise_key(answered)
+            && deal::has_fitting_victims(answered)
+        {
+            let scenario = answered.clone();
+            return Ok(OriginalScenario { scenario, is_personal: false, exercise_key });
+        } else {
+            "class-other-victims"
         };
         Err(Text::from_fn(|lang| lang.text(message).to_owned()))
     }

@@ -16,7 +16,9 @@
 //!   replicas that its solutions leave.
 //! - The solutions use only commands that a drill accepts. The debrief compares the student's run
 //!   with the first solution.
+//! - The `role` lines place the drill on a user's cluster, where a [`Dealer`] tries it.
 
+mod dealer;
 mod ending;
 mod key;
 mod matching;
@@ -31,6 +33,7 @@ use view::words::cost;
 use crate::check::play_as_attempt;
 use crate::lesson::is_drill;
 use crate::verdict::{describe_goal, diagnosis_failure, repair_failure, repair_warning};
+pub use dealer::{DealStatus, Dealer, SkippedDrill, dealt_exercise_key};
 pub use key::{DrillKey, FINAL_DRILLS};
 pub use rating::{CommandRating, ReviewedCommand};
 pub use review::DrillReview;
