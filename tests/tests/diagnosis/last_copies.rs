@@ -143,7 +143,12 @@ fn a_new_leader_of_pd_must_not_bury_an_offline_store() {
         assert_answer(&needed, command, Unsafe, "`pd-ctl store cancel-delete 6`");
     }
 
-    let older = Snapshot { pd_versions: ["v8.5.5".to_owned()].into(), ..needed.clone() };
+    // pd#11644 came with 26.9.0, and is in no tag of 26.3.
+    let with_pd = |name: &str| Snapshot { pd_versions: [name.to_owned()].into(), ..needed.clone() };
+    assert_answer(&with_pd("v26.3.5"), RESTART_PD, Unsafe, "`pd-ctl store cancel-delete 6`");
+    assert_answer(&with_pd("v26.9.1"), RESTART_PD, Safe, "2 of its 3");
+
+    let older = with_pd("v8.5.5");
     assert_answer(&older, RESTART_PD, Safe, "2 of its 3");
     let special = Snapshot { pd_versions: ["v8.5.6-20260422-6b14078".to_owned()].into(), ..older };
     assert_answer(&special, RESTART_PD, Unknown, "special build");

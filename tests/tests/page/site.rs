@@ -240,6 +240,8 @@ mod slow {
             ("pd-9624", Release::V9_0_0Beta1, false),
             // No online recovery yet.
             ("live-store-tombstone", Release::V5_4_3, false),
+            // pd#11644 counts the Regions in the cache that the recovery has emptied.
+            ("live-store-tombstone", Release::V26_9_0, false),
         ] {
             let pair = library::load(id).and_then(|it| it.releases.pair()).expect("it has two");
             let recorded = explore::Comparison::for_incident(id).expect(OUTDATED);

@@ -93,7 +93,8 @@ fn print_list(out: &mut impl Write, report: &ListJson) -> Result<()> {
     let releases = Release::ALL.map(Release::range).join("  ");
     let wrap = Wrap::new(width).initial_indent("  ").subsequent_indent("  ");
     writeln!(out, "{}", textwrap::fill(&releases, &wrap))?;
-    let note = "Only PD has tags for 26.3. TiKV is simulated as its master branch of May 2026.";
+    let note = "Only PD has tags for 26.3 and 26.9. TiKV is simulated as its master branch of that \
+        time. The release \"master\" is the state of August 2026.";
     writeln!(out, "{}", textwrap::fill(note, wrap))?;
 
     writeln!(out, "\n{HEADING}Try{HEADING:#}\n  regionscope contrast tikv-18440")?;

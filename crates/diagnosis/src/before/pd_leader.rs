@@ -90,8 +90,9 @@ fn does_pd_go_by_size(check: &SafetyCheck<'_>) -> Option<bool> {
     snapshot.topology.version.as_deref().and_then(goes_by_size)
 }
 
-/// Whether this version of PD has pd#9333. That is unknown for a newer patch than the model has,
-/// and for a special build: v8.5.6 lacks it, but v8.5.6-20260422-6b14078 has it.
+/// Whether this version of PD has pd#9333 without pd#11644. That is unknown for a newer patch than
+/// the model has, and for a special build: v8.5.6 lacks pd#9333, but v8.5.6-20260422-6b14078
+/// has it.
 fn goes_by_size(version: &str) -> Option<bool> {
     let (release, release_match) = Release::closest(version)?;
     if release.behaviors().empty_store == EmptyStore::ByCachedSize {

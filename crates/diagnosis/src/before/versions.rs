@@ -73,7 +73,7 @@ fn check_upgrade(check: &mut SafetyCheck<'_>) {
 
     let is_pre_release = release.contains('-');
     match Release::closest(release) {
-        Some((Release::V26_3_0, ReleaseMatch::Same)) => {
+        Some((known, ReleaseMatch::Same)) if known.is_pd_only() => {
             check.add_reason(Safety::Unknown, text!(lang, "before-no-tikv-release", release));
         }
         Some((_, ReleaseMatch::Same)) if !is_pre_release => {

@@ -6,7 +6,7 @@
 use sim::Release;
 
 /// Each release that is simulated in its own right now, with its stand-in in build 89ff3086.
-const FORMER_STAND_INS: [(Release, Release); 16] = [
+const FORMER_STAND_INS: [(Release, Release); 17] = [
     (Release::V5_2_4, Release::V5_4_3),
     (Release::V6_0_0, Release::V5_4_3),
     (Release::V6_2_0, Release::V6_1_0),
@@ -23,6 +23,8 @@ const FORMER_STAND_INS: [(Release, Release); 16] = [
     (Release::V8_1_2, Release::V8_1_1),
     (Release::V8_2_0, Release::V8_1_1),
     (Release::V8_3_0, Release::V8_1_1),
+    // Every version up to 0.15.0 had this stand-in.
+    (Release::V26_9_0, Release::V26_3_0),
 ];
 
 /// Replaces each release in a scenario file by its stand-in in build 89ff3086. `None` if that

@@ -350,9 +350,9 @@ behaviors! {
     /// Whether a recovery can be aborted. Its steps are numbered so that no report of an earlier
     /// run can be taken for one of this.
     RecoveryAbort {
-        /// It cannot, and each run counts its steps from 1. Up to 8.5.8 (pd#10640).
+        /// It cannot, and each run counts its steps from 1. Up to 26.3 (pd#10640).
         Absent,
-        /// `abort`, and no step number is used twice. On master (pd#10641).
+        /// `abort`, and no step number is used twice. From 26.9 (pd#10641).
         Offered,
     }
     /// The words of `unsafe remove-failed-stores show`.
@@ -397,10 +397,10 @@ behaviors! {
     missing_learner:
     /// When a region gets a TiFlash learner that it lacks, while it has a peer on an Offline store.
     MissingLearner {
-        /// Once that peer has been replaced, since the rule for voters comes first. Up to 8.5.8
+        /// Once that peer has been replaced, since the rule for voters comes first. Up to 26.3
         /// (pd#10924).
         AfterOfflinePeer,
-        /// Before. On master (pd#10928).
+        /// Before. From 26.9 (pd#10928).
         First,
     }
     /// When PD takes an Offline store for empty.
@@ -408,12 +408,13 @@ behaviors! {
     /// When PD takes an Offline store for empty and marks it as Tombstone.
     EmptyStore {
         /// When no region of its cache has a peer there, also while a recovery has just cleared the
-        /// cache. Up to 9.0.0-beta.1.
+        /// cache. Up to 9.0.0-beta.1, and again from 26.9 (pd#11644).
         ByCache,
         /// Only while its cache has a region for each key. Proposed, in no release.
         ByCompleteCache,
         /// When the regions that its cache has there add up to size 0. A region that a new PD
-        /// leader has only loaded from storage has that size, too. From 26.3 (pd#9333).
+        /// leader has only loaded from storage has that size, too. 26.3, and master until
+        /// November 2026 (pd#9333).
         ByCachedSize,
     }
     /// PD's handling of region heartbeats from a store that it has marked as Tombstone.
@@ -421,9 +422,9 @@ behaviors! {
     /// PD's handling of region heartbeats from a store that it has marked as Tombstone, and that
     /// runs all the same.
     TombstoneHeartbeats {
-        /// It accepts them, and moves the store's peers away. Up to 8.5.8.
+        /// It accepts them, and moves the store's peers away. Up to 26.3.
         Accepted,
-        /// It skips them. On master (pd#11127).
+        /// It skips them. From 26.9 (pd#11127).
         Skipped,
     }
     /// PD's handling of regions that it has only read from its storage.
@@ -444,7 +445,7 @@ behaviors! {
         /// When every region has as many as were asked for. In files of 7.x and 8.x; at which
         /// release it began is not known.
         AllReplicas,
-        /// When every region has one, while PROGRESS counts all replicas. On master (tidb#67935).
+        /// When every region has one, while PROGRESS counts all replicas. From 26.9 (tidb#67935).
         OneReplicaCountingAll,
     }
     /// When a change of a table's replica count is carried out.
@@ -1031,19 +1032,25 @@ releases! {
     }
     /// PD's new line of May 2026: recovery as in 8.5.5, and another check of `store delete`
     /// (pd#9919). TiKV has no tag of that name; it is taken as its master was then.
-    V26_3_0: "26.3.0" to "26.3.4", like V8_5_5 {
+    V26_3_0: "26.3.0" to "26.3.5", like V8_5_5 {
         not_found: NotFound::Blacklist,
         store_delete_check: StoreDeleteCheck::TikvStores,
         empty_store: EmptyStore::ByCachedSize,
     }
-    /// The state of August 2026.
-    Master: "master", like V8_5_8 {
+    /// PD's line of December 2026: TiFlash learners come first (pd#10928), and an Offline store is
+    /// empty only without Regions, as in 8.5 (pd#11644). TiKV has no tag of that name; it is taken
+    /// as its master was then.
+    V26_9_0: "26.9.0" to "26.9.1", like V8_5_8 {
         recovery_abort: RecoveryAbort::Offered,
         store_delete_check: StoreDeleteCheck::TikvStores,
-        empty_store: EmptyStore::ByCachedSize,
         missing_learner: MissingLearner::First,
         tombstone_heartbeats: TombstoneHeartbeats::Skipped,
         available_when: AvailableWhen::OneReplicaCountingAll,
+    }
+    /// The state of August 2026, before pd#11644. Stories and saved runs name it, so it does not
+    /// follow the branch.
+    Master: "master", like V26_9_0 {
+        empty_store: EmptyStore::ByCachedSize,
     }
     /// No release: 8.5.2 with the cures that were proposed for tikv#18440, and with those that
     /// `docs/findings` proposes for PD.
@@ -1185,6 +1192,18 @@ impl Release {
         self < Release::V8_3_0
     }
 
+    /// Whether its PD orders even a single change of members in the field `change_peer_v2`, as it
+    /// does from 6.3 on (pd#5408). This is no release behavior, because both fields have the same
+    /// effect.
+    pub fn orders_every_change_as_v2(self) -> bool {
+        self >= Release::V6_3_0
+    }
+
+    /// Whether only PD has tags of its name, and TiKV has none.
+    pub fn is_pd_only(self) -> bool {
+        matches!(self, Release::V26_3_0 | Release::V26_9_0)
+    }
+
     /// The line of a release with long-term support, such as `8.5`.
     pub fn line(self) -> Option<&'static str> {
         let (line, _) = self.name().rsplit_once('.')?;
@@ -1279,13 +1298,17 @@ mod tests {
             ("v8.5.3", Release::V8_5_2, ReleaseMatch::Same),
             ("8.5.6", Release::V8_5_5, ReleaseMatch::Same),
             ("8.5.9", Release::V8_5_8, ReleaseMatch::Newer),
-            ("26.4.0", Release::V26_3_0, ReleaseMatch::Newer),
+            ("26.3.5", Release::V26_3_0, ReleaseMatch::Same),
+            ("26.3.6", Release::V26_3_0, ReleaseMatch::Newer),
+            ("26.4.0", Release::V26_3_0, ReleaseMatch::NotRecorded),
+            ("v26.9.1", Release::V26_9_0, ReleaseMatch::Same),
+            ("26.10.0", Release::V26_9_0, ReleaseMatch::Newer),
             ("7.6.0", Release::V7_5_1, ReleaseMatch::NotRecorded),
             ("8.4.0", Release::V8_3_0, ReleaseMatch::NotRecorded),
             ("9.0.0-beta.2", Release::V9_0_0Beta1, ReleaseMatch::Same),
             ("v9.0.0-beta.3", Release::V9_0_0Beta1, ReleaseMatch::Newer),
             ("9.0.0", Release::V9_0_0Beta1, ReleaseMatch::Newer),
-            ("27.0.0-rc.1", Release::V26_3_0, ReleaseMatch::Newer),
+            ("27.0.0-rc.1", Release::V26_9_0, ReleaseMatch::Newer),
             ("8.5.0-alpha", Release::V8_5_0, ReleaseMatch::NotRecorded),
             ("7.5.6-20250401-1a2b3c4", Release::V7_5_5, ReleaseMatch::NotRecorded),
         ];
@@ -1307,7 +1330,7 @@ mod tests {
             assert!(number(release) <= number(latest), "{release} is newer than {latest}");
         }
         assert_eq!(latest.newest_of_line(), Some(latest));
-        for unsupported in [Release::V9_0_0Beta1, Release::V26_3_0, Release::Master] {
+        for unsupported in [Release::V9_0_0Beta1, Release::V26_9_0, Release::Master] {
             assert_ne!(latest, unsupported);
         }
     }
@@ -1481,6 +1504,21 @@ mod tests {
         assert_change(("7.1.2", RuleSwap::Stuck), ("7.1.3", RuleSwap::Swaps));
         // pd#10639
         assert_change(("8.5.6", OverlapCheck::Partial), ("8.5.7", OverlapCheck::Complete));
+        assert_change(("26.3.5", OverlapCheck::Partial), ("26.9.0", OverlapCheck::Complete));
+        // pd#10641
+        assert_change(("26.3.5", RecoveryAbort::Absent), ("26.9.0", RecoveryAbort::Offered));
+        // pd#10928
+        assert_change(
+            ("26.3.5", MissingLearner::AfterOfflinePeer),
+            ("26.9.0", MissingLearner::First),
+        );
+        // pd#11127
+        assert_change(
+            ("26.3.5", TombstoneHeartbeats::Accepted),
+            ("26.9.0", TombstoneHeartbeats::Skipped),
+        );
+        // pd#11644
+        assert_change(("26.3.5", EmptyStore::ByCachedSize), ("26.9.0", EmptyStore::ByCache));
     }
 
     /// Saved runs that name only `plan_resend` rely on this.

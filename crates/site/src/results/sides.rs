@@ -210,8 +210,8 @@ mod tests {
             ("tikv-18872", Some("8.5.5")),
             ("pd-10350", Some("26.3.0")),
             ("tikv-9590", Some("5.0.0")),
-            // Only master has this fix, and that of 8.5.7 was reverted.
-            ("pd-10924", None),
+            ("pd-10924", Some("26.9.0")),
+            // The fix of 8.5.7 was reverted.
             ("tikv-17875", None),
         ] {
             assert_eq!(first_version_with_fix(&load(id)), expected, "{id}");

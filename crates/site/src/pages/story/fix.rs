@@ -130,7 +130,10 @@ mod tests {
                 "pd-10350",
                 "Fixed in 26.3.0. The story shows the master branch, which has the same fix.",
             ),
-            ("pd-10924", "Fixed in the master branch, and not yet in any release."),
+            (
+                "pd-10924",
+                "Fixed in 26.9.0. The story shows the master branch, which has the same fix.",
+            ),
             ("tikv-17875", "This fix is our proposal, and is not in any release."),
         ] {
             let story = library::load(id).expect("it is in the library");
