@@ -25,7 +25,11 @@ struct Played {
 
 impl Played {
     fn after(lines: &str) -> Played {
-        let mut rig = Rig::new(ONE_REGION, Release::V8_5_8.behaviors(), 1);
+        Played::in_cluster(ONE_REGION, Release::V8_5_8, lines)
+    }
+
+    fn in_cluster(setup: &str, release: Release, lines: &str) -> Played {
+        let mut rig = Rig::new(setup, release.behaviors(), 1);
         rig.ask("load test.t 1/s");
         rig.wait(5_500);
         let since = rig.cluster.now();
@@ -169,6 +173,39 @@ fn a_card_has_the_names_of_raft_rs_and_kvproto() {
             "recovery_plan.force_leader.failed_stores = 1, 2"
         ]
     );
+}
+
+/// PD: `step.go:createResponse`, which came with 6.3.0.
+#[test]
+fn a_single_change_of_members_has_the_form_of_the_release_that_sent_it() {
+    let add = "add store 4 tikv; wait 15; pd-ctl operator add add-learner 10 4; wait 10";
+    let upgrade = "tiup cluster upgrade regionscope v6.3.0; wait 120";
+    let old = ("change_peer.change_type = AddLearnerNode", " ChangePeer(AddLearnerNode");
+    let new =
+        ("change_peer_v2.changes[0].change_type = AddLearnerNode", " ChangePeerV2(AddLearnerNode");
+    for (release, lines, (order, entry)) in [
+        (Release::V8_5_8, add.to_owned(), new),
+        (Release::V6_2_0, format!("{add}; {upgrade}"), old),
+        (Release::V6_2_0, format!("{upgrade}; {add}"), new),
+    ] {
+        let played = Played::in_cluster(ONE_REGION, release, &lines);
+        assert_eq!(fields(&played.card("Add a learner on 4"))[0], order, "{release}: {lines}");
+        let append = fields(&played.card("Entry: 4 as learner")).join("\n");
+        assert!(append.contains(entry), "{release}: {lines}: {append}");
+    }
+}
+
+/// TiKV v6.1.0: `fsm/peer.rs:demote_failed_voters_request`.
+#[test]
+fn a_recovery_demotes_a_single_voter_in_the_second_form_in_every_release() {
+    let two_voters = ONE_REGION
+        .replace("max-replicas 3", "max-replicas 2")
+        .replace("store 3 tikv address 10.0.0.3:20160\n", "")
+        .replace("voters 1 2 3", "voters 1 2");
+    let lines = "stop store 1; wait 30; pd-ctl unsafe remove-failed-stores 1; wait 120";
+    let played = Played::in_cluster(&two_voters, Release::V6_1_0, lines);
+    let append = fields(&played.card("Entry: 1 as learner")).join("\n");
+    assert!(append.contains(" ChangePeerV2(AddLearnerNode"), "{append}");
 }
 
 #[test]

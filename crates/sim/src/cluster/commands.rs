@@ -191,6 +191,7 @@ impl Cluster {
             Command::File(FileCommand::Read(..)) => panic!("the command was resolved"),
             Command::SetBehaviors(behaviors) => {
                 self.ctx.behaviors = BehaviorReader::new(*behaviors);
+                self.ctx.recorder.set_behaviors(behaviors);
                 self.pd.set_behaviors(self.ctx.behaviors.clone());
             }
             Command::TikvTest(action) => self.execute_tikv_test(action, cause),

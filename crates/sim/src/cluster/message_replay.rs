@@ -20,7 +20,7 @@ impl MessageReplay {
     /// A copy of `original` at its start.
     pub fn new(original: &Cluster, region: RegionId) -> MessageReplay {
         let origin = &original.origin;
-        let recorder = Recorder::for_region(region, &origin.setup);
+        let recorder = Recorder::for_region(region, &origin.setup, &origin.behaviors);
         let copy = Cluster::with_recorder(&origin.setup, origin.behaviors, origin.seed, recorder)
             .expect("the original was built from this setup");
         MessageReplay { copy, reached: Millis::ZERO, next_event: 0 }

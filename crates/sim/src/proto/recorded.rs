@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use crate::base::ids::{EventId, Millis, RegionId, StoreId};
 use crate::base::region::{Peer, Region, RegionEpoch};
+use crate::base::release::Release;
 use crate::proto::fault::Node;
 use crate::proto::message::{
     GetStoreError, MemberQuestion, PeerChange, PeerReport, RecoveryPlan, RegionHeartbeat,
@@ -21,6 +22,8 @@ pub struct RecordedMessage {
     pub from: Node,
     pub to: Node,
     pub sent_at: Millis,
+    /// The release that behaves most like the sender. It decides the names of some fields.
+    pub release: Release,
     pub content: MessageContent,
     pub fate: Fate,
     /// The recorded message that the sender was handling when it sent this one.

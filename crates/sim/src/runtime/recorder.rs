@@ -9,6 +9,7 @@ use std::sync::Arc;
 
 use crate::base::ids::{EventId, Millis, RegionId, StoreId};
 use crate::base::region::Region;
+use crate::base::release::{Release, ReleaseBehaviors};
 use crate::base::sorted::SortedSet;
 use crate::proto::event::{EventLog, EventSubject};
 use crate::proto::fault::Node;
@@ -24,6 +25,8 @@ pub const MAX_RECORDED_MESSAGES: usize = 32_768;
 #[derive(Debug)]
 pub struct Recording {
     region: RegionId,
+    /// The release that behaves most like the cluster now.
+    release: Release,
     messages: VecDeque<RecordedMessage>,
     forgotten: u64,
     /// The Region as a leader last reported it. The stores of these members take part in its
@@ -87,7 +90,9 @@ impl Recording {
         }
         let id = MessageId(self.forgotten + self.messages.len() as u64);
         let (fate, trigger) = (Fate::Underway, self.handling);
-        let message = RecordedMessage { id, from, to, sent_at, content, fate, trigger, cause };
+        let release = self.release;
+        let message =
+            RecordedMessage { id, from, to, sent_at, release, content, fate, trigger, cause };
         self.messages.push_back(message);
         id
     }
@@ -191,16 +196,28 @@ fn has_task(plan: &RecoveryPlan) -> bool {
 
 impl Recorder {
     /// A recorder for a cluster that is about to start from `setup`.
-    pub(crate) fn for_region(region: RegionId, setup: &Setup) -> Recorder {
+    pub(crate) fn for_region(
+        region: RegionId,
+        setup: &Setup,
+        behaviors: &ReleaseBehaviors,
+    ) -> Recorder {
         let initial = setup.regions.iter().find(|initial| initial.region.id == region);
         Recorder(Some(Box::new(Recording {
             region,
+            release: Release::closest_to_behaviors(behaviors),
             messages: VecDeque::new(),
             forgotten: 0,
             members: initial.map(|initial| Arc::new(initial.region.clone())),
             links: SortedSet::new(),
             handling: None,
         })))
+    }
+
+    /// Notes an upgrade, for the messages that are sent from now on.
+    pub(crate) fn set_behaviors(&mut self, behaviors: &ReleaseBehaviors) {
+        if let Some(recording) = &mut self.0 {
+            recording.release = Release::closest_to_behaviors(behaviors);
+        }
     }
 
     pub(crate) fn recording(&self) -> Option<&Recording> {

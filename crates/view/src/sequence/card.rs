@@ -52,13 +52,13 @@ impl MessageCard {
         let index = arrow.messages.iter().position(|id| *id == selected.id)?;
 
         // Fields are compared only with those of the same kind of message in the same row.
-        let mut own_fields = fields(message, sequence.region);
+        let mut own_fields = fields(message, sequence.region, events);
         let counterpart = |(other, input): (&Option<Arrow>, &SideInput<'_>)| {
             let other = other.as_ref().filter(|other| other.gist.is_same_kind(&arrow.gist))?;
             let mut messages = other.messages.iter().filter_map(|id| input.recording.get(*id));
             let other =
                 messages.find(|other| (other.from, other.to) == (message.from, message.to))?;
-            (input.cluster != selected.cluster).then(|| fields(other, sequence.region))
+            (input.cluster != selected.cluster).then(|| fields(other, sequence.region, events))
         };
         if arrow.differs
             && let Some(other_fields) = row.iter().zip(inputs).find_map(counterpart)

@@ -9,7 +9,7 @@ use sim::message::{
 };
 use sim::recorded::{EntryKind, EntryRun, MessageContent, PeerBody, RaftFields, RecordedMessage};
 use sim::region::{Region, RegionEpoch};
-use sim::{RegionId, StoreId, fault::Node};
+use sim::{Event, EventKind, RegionId, Release, StoreId, fault::Node};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Field {
@@ -53,19 +53,20 @@ pub fn protocol_name(content: &MessageContent) -> Option<String> {
     Some(name.to_owned())
 }
 
-/// The fields of a message about `region`. Those that say most come first.
-pub(super) fn fields(message: &RecordedMessage, region: RegionId) -> Vec<Field> {
+/// The fields of a message about `region`. Those that say most come first. The `events` tell which
+/// changes of members a recovery has made.
+pub(super) fn fields(message: &RecordedMessage, region: RegionId, events: &[Event]) -> Vec<Field> {
     let mut list = FieldList::default();
     match &message.content {
         MessageContent::Peer { from, to, epoch, body } => {
-            list.peer_body(body);
+            list.peer_body(body, message.release, events);
             list.one("region_id", &region);
             list.epoch("region_epoch", *epoch);
             list.one("from_peer", from);
             list.one("to_peer", to);
         }
         MessageContent::RegionHeartbeat(heartbeat) => list.region_heartbeat(heartbeat),
-        MessageContent::OperatorStep(order) => list.order(order),
+        MessageContent::OperatorStep(order) => list.order(order, message.release),
         MessageContent::Report { step, peer } => {
             if let Node::Store(store) = message.from {
                 list.one("stats.store_id", &store);
@@ -152,9 +153,9 @@ impl FieldList {
     }
 
     /// kvproto: `raft_serverpb.RaftMessage`.
-    fn peer_body(&mut self, body: &PeerBody) {
+    fn peer_body(&mut self, body: &PeerBody, release: Release, events: &[Event]) {
         match body {
-            PeerBody::Raft(message) => self.raft_message(message),
+            PeerBody::Raft(message) => self.raft_message(message, release, events),
             PeerBody::WantRollbackMerge(index) => self.number("extra_msg.index", *index),
             PeerBody::MergedInto(target) => self.one("merge_target.id", target),
             PeerBody::Tombstone => self.flag("is_tombstone", true),
@@ -164,14 +165,12 @@ impl FieldList {
     }
 
     /// raft-rs: `eraftpb.Message`.
-    fn raft_message(&mut self, message: &RaftFields) {
+    fn raft_message(&mut self, message: &RaftFields, release: Release, events: &[Event]) {
         self.number("message.term", message.term);
         self.number("message.log_term", message.log_term);
         self.number("message.index", message.index);
-        self.repeated(
-            "message.entries",
-            &message.entries.iter().map(entry_run).collect::<Vec<_>>(),
-        );
+        let entries = message.entries.iter().map(|run| entry_run(run, release, events));
+        self.repeated("message.entries", &entries.collect::<Vec<_>>());
         self.number("message.commit", message.commit);
         self.number("message.commit_term", message.commit_term);
         self.flag("message.reject", message.reject);
@@ -199,8 +198,12 @@ impl FieldList {
         }
     }
 
-    fn order(&mut self, order: &ScheduleRequest) {
+    fn order(&mut self, order: &ScheduleRequest, release: Release) {
         match &order.step {
+            // PD: `step.go:createResponse`.
+            ScheduleStep::ChangePeer(change) if release.orders_every_change_as_v2() => {
+                self.change("change_peer_v2.changes[0]", *change);
+            }
             ScheduleStep::ChangePeer(change) => self.change("change_peer", *change),
             ScheduleStep::ChangePeerV2(changes) if changes.is_empty() => {
                 self.one("change_peer_v2", &"{}")
@@ -273,13 +276,13 @@ impl FieldList {
 }
 
 /// Entries with their indexes, their term and their command, such as `index:7..9 term:6 Put`.
-fn entry_run(run: &EntryRun) -> String {
+fn entry_run(run: &EntryRun, release: Release, events: &[Event]) -> String {
     let command = match &run.kind {
         EntryKind::Empty => String::new(),
         EntryKind::Write => " Put".to_owned(),
         EntryKind::CompactLog => " CompactLog".to_owned(),
         EntryKind::ChangePeer(changes) => {
-            let name = if changes.len() == 1 { "ChangePeer" } else { "ChangePeerV2" };
+            let name = change_command(changes, release, events);
             let describe =
                 |change: &PeerChange| format!("{} {}", change_type(*change), change.peer().id);
             format!(" {name}({})", changes.iter().map(describe).collect::<Vec<_>>().join(", "))
@@ -294,6 +297,21 @@ fn entry_run(run: &EntryRun) -> String {
         format!("index:{first_index} term:{term}{command}")
     } else {
         format!("index:{first_index}–{last_index} term:{term}{command}")
+    }
+}
+
+/// The command of an entry that changes members. A leader keeps the form of PD's order, and a
+/// recovery always takes the second form. TiKV: `worker/pd.rs:schedule_heartbeat_receiver`,
+/// `unsafe_recovery.rs:demote_failed_voters_request`.
+fn change_command(changes: &[PeerChange], release: Release, events: &[Event]) -> &'static str {
+    let is_demotion = |event: &Event| match &event.kind {
+        EventKind::DemotionProposed { changes: demoted, .. } => demoted == changes,
+        _ => false,
+    };
+    if changes.len() != 1 || release.orders_every_change_as_v2() || events.iter().any(is_demotion) {
+        "ChangePeerV2"
+    } else {
+        "ChangePeer"
     }
 }
 
