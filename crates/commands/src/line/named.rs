@@ -136,7 +136,10 @@ impl NodeNames {
         }
         let is_named = |member: &PdMemberId| {
             let address = self.pd.address(*member);
-            line.split([' ', ',', '=', '"', '\'']).any(|word| word.eq_ignore_ascii_case(&address))
+            // A new member may have taken over the address.
+            let has_address = self.pd.member_called(&address).is_none_or(|owner| owner == *member);
+            let mut words = line.split([' ', ',', '=', '"', '\'']);
+            has_address && words.any(|word| word.eq_ignore_ascii_case(&address))
         };
         let members: Vec<PdMemberId> = PdMemberId::possible().filter(is_named).collect();
         if members.is_empty() {

@@ -133,14 +133,13 @@ impl Cluster {
     /// The machine that a host or a node ID names. `pd-N` stands for the machine of that member.
     fn machine_of<'a>(&'a self, name: &'a str) -> &'a str {
         let host = host_of(name);
-        let place = self.pd_member_on(host).and_then(|id| self.setup().pd_places.get(&id));
+        let place = self.pd_member_on(host).and_then(|id| self.places.of_pd_member(id));
         place.and_then(PdPlace::host).unwrap_or(host)
     }
 
-    /// The member of PD that the setup puts on a host, or else the one of that name.
+    /// The member of PD that the user has put on a host, or else the one of that name.
     fn pd_member_on(&self, host: &str) -> Option<PdMemberId> {
-        let placed = self.setup().pd_places.iter().find(|(_, place)| place.host() == Some(host));
-        placed.map(|(member, _)| *member).or_else(|| PdMemberId::from_name(host))
+        self.places.pd_names().member_on(host).or_else(|| PdMemberId::from_name(host))
     }
 
     /// All nodes of the topology, grouped by their host.
@@ -171,7 +170,7 @@ impl Cluster {
         for member in self.pd.members().deployed() {
             let is_running = self.pd.members().is_running(member);
             services.push(Service {
-                id: self.setup().pd_address(member),
+                id: self.pd_address(member),
                 role: TiupRole::Pd,
                 is_running,
                 store: None,

@@ -4,6 +4,7 @@
 use std::borrow::Cow;
 
 use super::Cluster;
+use crate::base::ids::PdMemberId;
 use crate::proto::command::{Command, MachineCommand, TableCommand, TableScope};
 use crate::proto::file::FileCommand;
 use crate::proto::refusal::Refusal;
@@ -62,10 +63,12 @@ impl Cluster {
 
     /// The node ID `pd-N:2379` of the member of PD at an address. Any other address is unchanged.
     pub(super) fn resolve_pd_address(&self, address: &str) -> String {
-        let mut places = self.setup().pd_places.iter();
-        match places.find(|(_, place)| place.address.as_deref() == Some(address)) {
-            Some((member, _)) => member.address(),
-            None => address.to_owned(),
-        }
+        let member = self.places.pd_names().member_at(address);
+        member.map_or_else(|| address.to_owned(), PdMemberId::address)
+    }
+
+    /// The address of a member of PD for clients, by which TiUP knows it.
+    pub fn pd_address(&self, member: PdMemberId) -> String {
+        self.places.pd_names().address(member)
     }
 }

@@ -1,5 +1,5 @@
-//! Where the nodes of a cluster are, as far as its setup says. The simulation itself does not use
-//! this. The screen names the nodes by it, and offers to fail them together.
+//! Where the nodes of a cluster are, as far as the user has said. Commands find PD's members by
+//! their addresses here. The screen names the nodes by it, and offers to fail them together.
 
 use std::sync::Arc;
 
@@ -10,8 +10,11 @@ use crate::base::sorted::{SortedMap, SortedSet};
 use crate::base::store::StoreMeta;
 use crate::proto::setup::{PdPlace, Setup};
 
+/// TiUP's default for `client_port`.
+const PD_CLIENT_PORT: u16 = 2379;
+
 /// The groups and names of a cluster's nodes. They follow from its setup, so they do not change
-/// while stores come and go.
+/// while stores come and go. Only a new member of PD adds its place.
 #[derive(Clone, Debug)]
 pub struct Places {
     /// Never empty.
@@ -25,11 +28,12 @@ pub struct Places {
     shared_hosts: SortedSet<String>,
 }
 
-/// The names and addresses that a setup gives the members of PD. Any other member is `pd-N`.
+/// The names and addresses that the user has given to members of PD. Any other member is `pd-N`.
+/// An added member comes before the older ones, because it may have the address of a removed one.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PdNames(Arc<[NamedMember]>);
 
-#[derive(Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 struct NamedMember {
     id: PdMemberId,
     name: String,
@@ -82,12 +86,21 @@ impl PdNames {
         host.to_owned()
     }
 
-    /// The member to which the setup gives this name or address, or else the first on this host.
+    /// The member with this name or address, or else the first on this host.
     pub fn member_called(&self, word: &str) -> Option<PdMemberId> {
         let is_word = |name: &str| name.eq_ignore_ascii_case(word);
         let named = self.0.iter().find(|member| is_word(&member.name) || is_word(&member.address));
         let on_host = || self.0.iter().find(|member| is_word(host_and_port(&member.address).0));
         named.or_else(on_host).map(|member| member.id)
+    }
+
+    pub(super) fn member_at(&self, address: &str) -> Option<PdMemberId> {
+        self.0.iter().find(|member| member.address == address).map(|member| member.id)
+    }
+
+    pub(super) fn member_on(&self, host: &str) -> Option<PdMemberId> {
+        let mut members = self.0.iter();
+        members.find(|member| host_and_port(&member.address).0 == host).map(|member| member.id)
     }
 
     fn find(&self, id: PdMemberId) -> Option<&NamedMember> {
@@ -139,6 +152,19 @@ impl Places {
             host_names,
             shared_hosts,
         }
+    }
+
+    /// Puts a new member of PD on a host. It gets the labels that the `stores` there agree on.
+    pub(super) fn add_pd_member(&mut self, id: PdMemberId, host: &str, stores: &[&StoreMeta]) {
+        let address = format!("{host}:{PD_CLIENT_PORT}");
+        let name = self.machine_name(&address).map_or_else(|| id.name(), str::to_owned);
+        let older = self.pd_names.0.iter().filter(|member| member.id != id).cloned();
+        let new = NamedMember { id, name, address: address.clone() };
+        self.pd_names = PdNames([new].into_iter().chain(older).collect());
+
+        let path: Vec<String> = self.levels.iter().map(|level| level.label().to_owned()).collect();
+        let labels = location::locate(host, &Labels::new(), &path, stores);
+        self.pd.insert(id, PdPlace { address: Some(address), name: None, labels });
     }
 
     /// The widest label that divides the stores. Its groups are drawn as frames.

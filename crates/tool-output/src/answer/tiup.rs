@@ -43,7 +43,7 @@ pub(super) fn output(cluster: &Cluster, lang: Lang) -> String {
     }
     if !job.skipped_pd.is_empty() {
         let nodes: Vec<String> =
-            job.skipped_pd.iter().map(|node| cluster.setup().pd_address(*node)).collect();
+            job.skipped_pd.iter().map(|node| cluster.pd_address(*node)).collect();
         lines.insert(0, text!(lang, "tiup-skipped-pd", nodes = lang.list(&nodes)));
     }
     // The last line says how the command has ended, or that it still runs.

@@ -325,11 +325,13 @@ impl Cluster {
             let named = members.usable_names().find(|member| member.name() == *host);
             let free = members.usable_names().find(|member| !taken.contains(member));
             let member = named.or(free).ok_or(ConfigError::NotSimulated(Unsupported::PdMember))?;
-            let address = self.setup().pd_address(member);
+            let address = self.pd_address(member);
 
             // The member must be neither deployed already, nor planned earlier in this command.
             let is_deployed = members.deployed().any(|deployed| deployed == member);
-            if is_deployed || steps.contains(&TiupStep::JoinPd(member)) {
+            let is_planned =
+                |step: &TiupStep| matches!(step, TiupStep::JoinPd(other, _) if *other == member);
+            if is_deployed || steps.iter().any(is_planned) {
                 return Err(TiupError::PortConflict(TiupRole::Pd, address).into());
             }
             // etcd adds a member only while all others answer. etcd: `server.go:mayAddMember`.
@@ -337,7 +339,7 @@ impl Cluster {
                 return Err(TiupError::StartTimeout(address).into());
             }
             taken.push(member);
-            steps.push(TiupStep::JoinPd(member));
+            steps.push(TiupStep::JoinPd(member, host.clone()));
         }
         steps.push(TiupStep::RefreshConfig(refreshed));
         Ok(steps)

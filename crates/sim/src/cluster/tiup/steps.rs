@@ -31,8 +31,8 @@ pub(super) enum TiupStep {
     Pause,
     StopPd(Vec<PdMemberId>),
     StartPd(Vec<PdMemberId>),
-    /// Deploys and starts a new member.
-    JoinPd(PdMemberId),
+    /// Deploys and starts a new member on a host.
+    JoinPd(PdMemberId, String),
     /// Asks PD to delete a member, which first hands over if it leads.
     DeletePd(PdMemberId),
     /// Stops a member, deletes its data, and removes it from the topology.
@@ -123,7 +123,7 @@ impl Cluster {
             // Without a majority no election can succeed, so there is nothing to wait for.
             TiupStep::AwaitPd if self.pd.members().has_majority() && !self.pd.has_leader() => {
                 let member = self.pd.members().running().next();
-                return await_start(member.map(|member| self.setup().pd_address(member)));
+                return await_start(member.map(|member| self.pd_address(member)));
             }
             // A pause lasts for one poll.
             TiupStep::Pause if waited_ms == 0 => return Ok(StepStatus::Waiting),
@@ -133,10 +133,7 @@ impl Cluster {
                 self.pd.members().check_tiup_reaches(members.iter().copied())?;
             }
             TiupStep::StartPd(members) => self.start_pd(members, job)?,
-            TiupStep::JoinPd(member) => {
-                job.output.push(format!("Starting instance {}", self.setup().pd_address(*member)));
-                self.pd.add_member(*member);
-            }
+            TiupStep::JoinPd(member, host) => self.join_pd(*member, host, job),
             TiupStep::DeletePd(member) => return self.delete_pd(*member, waited_ms, cause),
             TiupStep::DestroyPd(member) => self.destroy_pd(*member, job)?,
             TiupStep::SyncPd => self.pd.sync_next_leader(),
@@ -279,7 +276,7 @@ impl Cluster {
             self.run_subcommand(PdCommand::ResignPdLeader, job.cause)?;
         }
         for member in &leaving {
-            job.output.push(format!("Stopping instance {}", self.setup().pd_address(*member)));
+            job.output.push(format!("Stopping instance {}", self.pd_address(*member)));
         }
         self.run_subcommand(PdCommand::StopMembers(leaving), job.cause)
     }
@@ -290,7 +287,7 @@ impl Cluster {
         stopped
             .retain(|member| members.contains(member) && self.pd.members().is_reachable(*member));
         for member in &stopped {
-            job.output.push(format!("Starting instance {}", self.setup().pd_address(*member)));
+            job.output.push(format!("Starting instance {}", self.pd_address(*member)));
         }
         if !stopped.is_empty() {
             self.run_subcommand(PdCommand::StartMembers(stopped), job.cause)?;
@@ -298,9 +295,22 @@ impl Cluster {
         self.pd.members().check_tiup_reaches(members.iter().copied())?;
         // A member that PD has deleted exits at once.
         match members.iter().find(|member| !self.pd.members().is_running(**member)) {
-            Some(deleted) => Err(TiupError::StartTimeout(self.setup().pd_address(*deleted)).into()),
+            Some(deleted) => Err(TiupError::StartTimeout(self.pd_address(*deleted)).into()),
             None => Ok(()),
         }
+    }
+
+    /// Starts a new member of PD on a `host`. It keeps its usual address if the host is `pd-N`, or
+    /// has a member already.
+    fn join_pd(&mut self, member: PdMemberId, host: &str, job: &mut TiupJob) {
+        let names = self.places.pd_names();
+        let has_member = self.pd.members().listed_by_tiup().any(|other| names.host(other) == host);
+        if PdMemberId::from_name(host).is_none() && !has_member {
+            let stores: Vec<&StoreMeta> = self.stores.values().map(Store::meta).collect();
+            self.places.add_pd_member(member, host, &stores);
+        }
+        job.output.push(format!("Starting instance {}", self.pd_address(member)));
+        self.pd.add_member(member, self.places.pd_names().host(member));
     }
 
     /// Stops a member of PD, and removes it from the topology. If its machine is gone, only
@@ -313,7 +323,7 @@ impl Cluster {
             return Err(error);
         }
         self.stop_pd(&[member], job)?;
-        job.output.push(format!("Destroying instance {}", self.setup().pd_address(member)));
+        job.output.push(format!("Destroying instance {}", self.pd_address(member)));
         self.pd.undeploy_member(member);
         Ok(())
     }

@@ -112,7 +112,7 @@ impl SettledPlacer {
 
         let mut moves = Vec::new();
         for &old in &chosen {
-            let others: Vec<usize> = chosen.iter().copied().filter(|it| *it != old).collect();
+            let others: Vec<usize> = chosen.iter().copied().filter(|store| *store != old).collect();
             let old_distance = self.distance_from(&others, old);
             for new in all.clone().filter(|new| !chosen.contains(new)) {
                 if self.distance_from(&others, new) >= old_distance {

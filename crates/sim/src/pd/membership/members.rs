@@ -24,7 +24,7 @@ const SPARE_NAMES: u64 = 2;
 pub struct PdMembers {
     /// How many there were at the start.
     initial_count: u64,
-    /// The hosts that the setup names, for errors.
+    /// The hosts that the user has named, for errors.
     hosts: SortedMap<PdMemberId, String>,
     /// Those that count for the majority, ascending.
     all: Vec<PdMemberId>,
@@ -239,7 +239,8 @@ impl Pd {
     }
 
     /// Adds a running member, with a copy of the others' data. PD: `server/join/join.go`.
-    pub(crate) fn add_member(&mut self, member: PdMemberId) {
+    pub(crate) fn add_member(&mut self, member: PdMemberId, host: String) {
+        self.members.hosts.insert(member, host);
         let PdMembers { all, deployed, lost, stopped, .. } = &mut self.members;
         for list in [all, deployed] {
             list.push(member);
