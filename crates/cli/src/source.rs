@@ -78,7 +78,7 @@ impl ScenarioSource {
     }
 
     /// Loads the run with a single cluster: of this release, or else of its first one.
-    pub(crate) fn load_single_cluster(&self, release: Option<Release>) -> Result<SavedRun> {
+    pub(crate) fn load_single_cluster(&self, release: Option<ClusterConfig>) -> Result<SavedRun> {
         Ok(with_single_cluster(self.load()?, release))
     }
 
@@ -113,10 +113,10 @@ pub(crate) fn warn_of_withdrawn(
 }
 
 /// Reduces a run to a single cluster: of this release, or else of its first one.
-pub(crate) fn with_single_cluster(mut saved: SavedRun, release: Option<Release>) -> SavedRun {
+pub(crate) fn with_single_cluster(mut saved: SavedRun, release: Option<ClusterConfig>) -> SavedRun {
     saved.record.keep_clusters(1);
     if let Some(release) = release {
-        saved.record.clusters = vec![ClusterConfig::from_release(release)];
+        saved.record.clusters = vec![release];
     }
     saved
 }
@@ -374,6 +374,12 @@ pub(crate) fn parse_release(name: &str) -> Result<Release, String> {
     }
     let known = || Release::ALL.map(Release::range).join(", ");
     release_named(name).ok_or_else(|| format!("available releases: {}", known()))
+}
+
+/// Like [`parse_release`], but keeps the number of a later patch release for the output.
+pub(crate) fn parse_cluster(name: &str) -> Result<ClusterConfig, String> {
+    parse_release(name)?;
+    Ok(ClusterConfig::from_name(name).expect("it is the name of a release"))
 }
 
 /// Parses a simulated time such as `90s` or `1h30m`, for clap.

@@ -150,7 +150,7 @@ fn behavior_values_keep_their_meaning() -> Result<()> {
             for (number, value) in values.split(' ').enumerate() {
                 let cluster = format!("like 8.5.2 {behavior} {number}");
                 let opened = run_file(commit, &cluster, &format!("at 0s knobs of a {cluster}"))?;
-                let scenario::ClusterConfig { release, behaviors } =
+                let scenario::ClusterConfig { release, behaviors, .. } =
                     opened.saved.record.clusters[0];
                 let is_set = format!("{behaviors:#?}").contains(&format!(" {behavior}: {value},"));
                 assert!(is_set, "{commit}: `{behavior} {number}` meant {value}");

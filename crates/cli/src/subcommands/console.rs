@@ -14,11 +14,11 @@ use clap::Args;
 use clap_complete::engine::ArgValueCompleter;
 use scenario::withdrawn::Withdrawals;
 use scenario::{
-    ClusterTarget, RecordedInput, Request, Run, RunInput, SavedRun, SimulatedCluster, lesson_help,
+    ClusterConfig, ClusterTarget, RecordedInput, Request, Run, RunInput, SavedRun, SimulatedCluster, lesson_help,
     split_pasted,
 };
 use sim::ids::SECOND;
-use sim::{Millis, Release};
+use sim::Millis;
 use tool_output::answer::Precheck;
 use view::Lang;
 use view::export::summary::ClusterSummary;
@@ -45,8 +45,8 @@ pub(crate) struct Options {
     scenario: String,
     /// The release of TiKV and PD to simulate [default: the scenario's first release, which in an
     /// incident has the bug]
-    #[arg(long, value_name = "RELEASE", value_parser = source::parse_release)]
-    tikv: Option<Release>,
+    #[arg(long, value_name = "RELEASE", value_parser = source::parse_cluster)]
+    tikv: Option<ClusterConfig>,
     /// First play the scenario up to this simulated time, such as 90s or 1h30m [default: the start
     /// of the scenario]
     #[arg(long, value_name = "TIME", value_parser = source::parse_time)]
@@ -138,9 +138,8 @@ impl Console {
     /// Greets the user, and then executes the lines typed at the prompt until the user leaves.
     fn run_interactively(&mut self) -> Result<ExitReason> {
         let mut out = terminal::stdout();
-        let release = self.run.clusters()[0].release;
-        let release =
-            release.map(|release| self.run.scenario().release_name(release)).unwrap_or_default();
+        let config = self.run.clusters()[0].config();
+        let release = config.release_name(self.run.scenario()).unwrap_or_default();
         let title = self.run.scenario().title.get(Lang::En);
         writeln!(out, "{BOLD}{title}{BOLD:#}  TiKV {release}")?;
         let hint =

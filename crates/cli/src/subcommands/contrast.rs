@@ -17,7 +17,7 @@ use anyhow::Result;
 use clap::Args;
 use scenario::{ClusterConfig, Run, SavedRun};
 use serde::Serialize;
-use sim::{Millis, Release};
+use sim::Millis;
 use site::results::evidence::Evidence;
 use view::Lang;
 use view::export::summary::ClusterSummary;
@@ -48,12 +48,12 @@ pub(crate) struct Options {
     source: ScenarioSource,
     /// The first release to compare [default: the scenario's first release, which in an incident
     /// has the bug]
-    #[arg(long, value_name = "RELEASE", value_parser = source::parse_release)]
-    a: Option<Release>,
+    #[arg(long, value_name = "RELEASE", value_parser = source::parse_cluster)]
+    a: Option<ClusterConfig>,
     /// The second release to compare [default: the scenario's second release, which in an incident
     /// has the fix; if it has only one, another recent release]
-    #[arg(long, value_name = "RELEASE", value_parser = source::parse_release)]
-    b: Option<Release>,
+    #[arg(long, value_name = "RELEASE", value_parser = source::parse_cluster)]
+    b: Option<ClusterConfig>,
     /// Stop at this simulated time, such as 90s or 1h30m [default: the end of the scenario]
     #[arg(long, value_name = "TIME", value_parser = source::parse_time)]
     until: Option<Millis>,
@@ -214,8 +214,5 @@ fn choose_releases(saved: &mut SavedRun, options: &Options) {
     let mut recorded = std::mem::take(&mut saved.record.clusters).into_iter();
     let default_a = recorded.next().unwrap_or(faulty);
     let default_b = recorded.next().unwrap_or(fixed);
-    saved.record.clusters = vec![
-        options.a.map_or(default_a, ClusterConfig::from_release),
-        options.b.map_or(default_b, ClusterConfig::from_release),
-    ];
+    saved.record.clusters = vec![options.a.unwrap_or(default_a), options.b.unwrap_or(default_b)];
 }

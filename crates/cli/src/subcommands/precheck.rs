@@ -5,7 +5,8 @@ use std::io::Write;
 
 use anyhow::{Result, anyhow};
 use clap::Args;
-use sim::{Cluster, Millis, Release};
+use scenario::ClusterConfig;
+use sim::{Cluster, Millis};
 use tool_output::answer::Precheck;
 use view::Lang;
 
@@ -23,8 +24,8 @@ pub(crate) struct Options {
     table: String,
     /// The release of TiKV and PD to simulate [default: the scenario's first release, which in an
     /// incident has the bug]
-    #[arg(long, value_name = "RELEASE", value_parser = source::parse_release)]
-    tikv: Option<Release>,
+    #[arg(long, value_name = "RELEASE", value_parser = source::parse_cluster)]
+    tikv: Option<ClusterConfig>,
     /// Check the table at this simulated time, such as 90s or 1h30m [default: the end of the
     /// scenario]
     #[arg(long, value_name = "TIME", value_parser = source::parse_time)]

@@ -15,8 +15,8 @@ use clap::{Args, ValueEnum};
 use figure::Story;
 use figure::drawing::{export, export_slide};
 use figure::story::{slides, step_view};
-use scenario::{Releases, SavedRun};
-use sim::{Millis, RegionId, Release};
+use scenario::{ClusterConfig, Releases, SavedRun};
+use sim::{Millis, RegionId};
 use view::export::itf::itf;
 use view::export::mermaid::{last_drawn_time, mermaid};
 use view::export::shiviz::shiviz;
@@ -64,8 +64,8 @@ pub(crate) struct Options {
     region: Option<u64>,
     /// The release of TiKV and PD to show [default: the scenario's first release; the steps of a
     /// story show both of its releases]
-    #[arg(long, value_name = "RELEASE", value_parser = source::parse_release)]
-    tikv: Option<Release>,
+    #[arg(long, value_name = "RELEASE", value_parser = source::parse_cluster)]
+    tikv: Option<ClusterConfig>,
     /// The language of the output
     #[arg(long, value_enum, default_value = "en")]
     lang: Language,
@@ -157,7 +157,8 @@ fn render_story(saved: SavedRun, options: &Options) -> Result<ExitReason> {
         return Ok(ExitReason::NotAsExpected);
     }
     // With `--tikv`, both sides of the story play that release, so no other one is shown.
-    if let Some(release) = options.tikv {
+    if let Some(ClusterConfig { release: Some(release), version, .. }) = options.tikv {
+        scenario.versions = version.into_iter().chain(scenario.versions).collect();
         scenario.releases = Releases::two(release, release);
     }
 
@@ -319,9 +320,8 @@ fn render_moment(saved: SavedRun, options: &Options) -> Result<ExitReason> {
     let events = simulated.cluster.events();
     let names = TableNames::from_cluster(&simulated.cluster);
     let until = run.now();
-    let release = simulated.release.map_or_else(String::new, |release| {
-        format!(" · TiKV {}", run.scenario().release_name(release))
-    });
+    let release = simulated.config().release_name(run.scenario());
+    let release = release.map_or_else(String::new, |name| format!(" · TiKV {name}"));
     let title = format!("{}{release}", run.scenario().title.get(lang));
     let view = views.last().context("a run has a beginning")?;
 

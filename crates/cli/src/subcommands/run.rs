@@ -6,7 +6,7 @@ use std::io::{self, Write};
 use anyhow::Result;
 use clap::{Args, ValueEnum};
 use scenario::withdrawn::Withdrawals;
-use scenario::{Run, Scenario, is_unknown_release};
+use scenario::{ClusterConfig, Run, Scenario, is_unknown_release};
 use serde::Serialize;
 use sim::invariants::holes;
 use sim::{Millis, Release, StoreId};
@@ -29,7 +29,7 @@ pub(crate) struct Options {
     /// The release of TiKV and PD to simulate [default: the scenario's first release, which in an
     /// incident has the bug]
     #[arg(long, value_name = "RELEASE", value_parser = parse_named_release)]
-    tikv: Option<(Release, String)>,
+    tikv: Option<(ClusterConfig, String)>,
     /// Stop at this simulated time, such as 90s or 1h30m [default: the end of the scenario]
     #[arg(long, value_name = "TIME", value_parser = source::parse_time)]
     until: Option<Millis>,
@@ -224,8 +224,8 @@ fn unknown_release_failures(run: &Run, options: &Options) -> Vec<String> {
 }
 
 /// Parses a release for clap, and keeps the name as it was typed.
-fn parse_named_release(name: &str) -> Result<(Release, String), String> {
-    Ok((source::parse_release(name)?, name.to_owned()))
+fn parse_named_release(name: &str) -> Result<(ClusterConfig, String), String> {
+    Ok((source::parse_cluster(name)?, name.to_owned()))
 }
 
 /// Whether the run's scenario has any `expect` or `check` line.

@@ -69,10 +69,7 @@ pub(crate) fn name_from_configs(
 pub fn release_name(scenario: &Scenario, config: &ClusterConfig, lang: Lang) -> String {
     match Fix::from_mixture(config, scenario) {
         Some(fix) => fix.patched_name(lang),
-        None => match config.release {
-            Some(release) => scenario.release_name(release),
-            None => lang.text("release-custom").to_owned(),
-        },
+        None => config.release_name(scenario).unwrap_or_else(|| lang.text("release-custom").into()),
     }
 }
 

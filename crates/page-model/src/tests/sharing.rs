@@ -66,6 +66,8 @@ fn an_address_with_another_patch_release_says_which_one_stands_for_it() {
         model.choices.share.run_notices.iter().map(|note| note.en.as_str()).collect();
     assert_eq!(notes.len(), 2);
     assert_eq!(notes[0], "8.5.3 behaves like 8.5.2.");
+    // What 8.5.9 does is only a guess, so the cluster has the name of the simulated release.
+    assert_eq!(model.state().cluster_names(), ["8.5.3", "8.5.8"]);
     drop(model.update(Msg::Address(AddressMsg::CloseNotice)));
     assert!(model.choices.share.run_notices.is_empty());
 }

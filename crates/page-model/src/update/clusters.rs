@@ -60,7 +60,7 @@ impl Model {
         let behaviors = behavior.set(config.behaviors, value_index);
         self.set_behaviors(
             cluster,
-            ClusterConfig { release: release_with_behaviors(&behaviors), behaviors },
+            ClusterConfig { release: release_with_behaviors(&behaviors), behaviors, version: None },
         )
     }
 

@@ -59,7 +59,7 @@ pub(super) fn resolve_cluster(spec: &ClusterSpec) -> ClusterConfig {
     for (behavior, value) in &spec.overrides {
         behaviors = behavior.set(behaviors, *value);
     }
-    ClusterConfig { release: spec.is_release.then_some(spec.base), behaviors }
+    ClusterConfig { release: spec.is_release.then_some(spec.base), behaviors, version: None }
 }
 
 /// The behavior that files call `name`, which is the name of its field.

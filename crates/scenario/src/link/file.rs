@@ -145,7 +145,7 @@ pub(super) fn format_input(input: &RunInput) -> String {
         }
         RunInput::NameCause(cause) => format!("{CAUSE} {cause}"),
         RunInput::SetBehaviors { cluster_index, release, behaviors } => {
-            let config = ClusterConfig { release: *release, behaviors: *behaviors };
+            let config = ClusterConfig { release: *release, behaviors: *behaviors, version: None };
             format!("knobs of {} {}", CLUSTER_LETTERS[*cluster_index], format_cluster(&config))
         }
     }
@@ -250,7 +250,7 @@ fn format_cluster(config: &ClusterConfig) -> String {
         .iter()
         .map(|(behavior, value)| format!(" {} {value}", behavior.field()))
         .collect();
-    format!("{prefix}{base}{overrides}")
+    format!("{prefix}{}{overrides}", base.name_among(config.version.as_slice()))
 }
 
 /// The parts of the `run` section that have been parsed so far.
@@ -399,7 +399,7 @@ impl RunSectionParser {
             "knobs" => {
                 words.expect_keywords("of", "knobs of a 8.5.5")?;
                 let cluster_index = parse_cluster_letter(&mut words)?;
-                let ClusterConfig { release, behaviors } = parse_cluster(&mut words)?;
+                let ClusterConfig { release, behaviors, .. } = parse_cluster(&mut words)?;
                 words.expect_end()?;
                 RunInput::SetBehaviors { cluster_index, release, behaviors }
             }
@@ -486,7 +486,8 @@ fn parse_cluster(words: &mut Words<'_>) -> Result<ClusterConfig, ParseError> {
             Ok(_) | Err(_) => return Err(value_word.expected(expected)),
         }
     }
-    Ok(resolve_cluster(&ClusterSpec { is_release, base, overrides }))
+    let version = Release::later_patch(release_word.text).filter(|_| is_release);
+    Ok(ClusterConfig { version, ..resolve_cluster(&ClusterSpec { is_release, base, overrides }) })
 }
 
 /// Parses a moment of a run, such as `90s` or `1h30m`.

@@ -23,7 +23,7 @@ use super::error::quoted;
 use super::{MAX_CLUSTERS, OpenedRun, SavedRun, address};
 use crate::bilingual::Text;
 use crate::file::Scenario;
-use crate::release_note::{release_named, release_note};
+use crate::release_note::release_note;
 use crate::run::record::{ClusterConfig, ExerciseStatus, RecordedInput, RunInput};
 use crate::{library, revision};
 
@@ -169,6 +169,7 @@ impl SavedRun {
             // An address cannot express a release with changed behaviors.
             let is_unmodified = |release: &Release| release.behaviors() == config.behaviors;
             let release = config.release.filter(is_unmodified)?;
+            let release = release.name_among(config.version.as_slice());
             query.push_str(&format!("&{name}={release}"));
         }
         if record.seed != scenario.seed {
@@ -267,7 +268,7 @@ impl<'a> QueryParameters<'a> {
         let mut saved = SavedRun::at_start(scenario);
         let releases = self.releases()?;
         if !releases.is_empty() {
-            saved.record.clusters = releases.into_iter().map(ClusterConfig::from_release).collect();
+            saved.record.clusters = releases;
         }
         if let Some(seed) = self.seed {
             saved.record.seed = parse_number("seed", seed, u64::MAX)?;
@@ -284,7 +285,7 @@ impl<'a> QueryParameters<'a> {
     }
 
     /// Parses the releases in `a` to `d`, which must be given without a gap.
-    fn releases(&self) -> Result<Vec<Release>, QueryError> {
+    fn releases(&self) -> Result<Vec<ClusterConfig>, QueryError> {
         let mut releases = Vec::new();
         for (index, (parameter, name)) in
             CLUSTER_PARAMETERS.iter().zip(self.release_names).enumerate()
@@ -295,7 +296,7 @@ impl<'a> QueryParameters<'a> {
                 return Err(QueryError::Gap(parameter));
             }
             let unknown = || QueryError::UnknownRelease { parameter, found: name.to_owned() };
-            releases.push(release_named(name).ok_or_else(unknown)?);
+            releases.push(ClusterConfig::from_name(name).ok_or_else(unknown)?);
         }
         Ok(releases)
     }
@@ -334,6 +335,11 @@ mod tests {
         let notes = OpenedRun::from_query(query).ok().flatten().expect("it opens").notices();
         assert_eq!(notes.len(), 1);
         assert_eq!(notes[0].en, "8.5.3 behaves like 8.5.2.");
+
+        // The typed name stays, in the address and in a file.
+        assert_eq!(saved.to_query().as_deref(), Some(query));
+        let reopened = SavedRun::from_file("run", &saved.to_short_file()).expect("it is valid");
+        assert_eq!(reopened.to_query().as_deref(), Some(query));
     }
 
     #[test]

@@ -23,7 +23,8 @@ use sim::sorted::{SortedMap, SortedSet};
 use std::collections::VecDeque;
 
 use sim::limits::MAX_RUN_MS;
-use sim::{Cluster, Command, Millis, Release};
+use sim::tiup::{TiupAction, TiupCommand};
+use sim::{Cluster, Command, Millis, Release, Version};
 
 use crate::divergence::{Divergence, DivergenceFinder};
 use crate::file::{ConditionCheck, Expectation, Scenario, Step, StepLine};
@@ -88,14 +89,28 @@ pub struct SimulatedCluster {
 impl SimulatedCluster {
     /// The release and the behaviors that it runs now.
     pub fn config(&self) -> ClusterConfig {
-        ClusterConfig { release: self.release, behaviors: self.cluster.behaviors() }
+        let is_its_release =
+            |version: &Version| Release::from_name(&version.to_string()) == self.release;
+        let version = self.cluster.versions().iter().copied().find(is_its_release);
+        ClusterConfig { release: self.release, behaviors: self.cluster.behaviors(), version }
+    }
+
+    /// Calls the release of a typed `version` by that name from now on.
+    fn adopt_version(&mut self, version: Option<Version>) {
+        let versions = version.iter().chain(self.cluster.versions()).copied().collect();
+        self.cluster.set_names(self.cluster.name().map(str::to_owned), versions);
     }
 
     /// Applies a command. An accepted upgrade also changes the release.
     fn apply(&mut self, command: &Command) -> ConsoleOutcome {
         match self.cluster.apply(command) {
             Ok(_) => {
-                self.release = command.upgraded_to().or(self.release);
+                if let Command::Tiup(TiupCommand { action, .. }) = command
+                    && let TiupAction::Upgrade(target, _) = action
+                {
+                    self.release = Some(target.release);
+                    self.adopt_version(Release::later_patch(&target.version));
+                }
                 ConsoleOutcome::Done
             }
             Err(refusal) => ConsoleOutcome::Refused(refusal),
@@ -224,11 +239,13 @@ impl Run {
             exercise: None,
         };
 
-        let build = |&ClusterConfig { release, behaviors }: &ClusterConfig| {
+        let build = |&ClusterConfig { release, behaviors, version }: &ClusterConfig| {
             let mut cluster =
                 Cluster::new(&scenario.setup, behaviors, seed).map_err(Problem::Setup)?;
             cluster.set_names(scenario.cluster_name.clone(), scenario.versions.clone());
-            Ok(SimulatedCluster { release, cluster })
+            let mut simulated = SimulatedCluster { release, cluster };
+            simulated.adopt_version(version);
+            Ok(simulated)
         };
         let clusters =
             clusters.iter().map(build).collect::<Result<Vec<SimulatedCluster>, Problem>>()?;
@@ -312,7 +329,11 @@ impl Run {
     pub fn reword(&mut self, scenario: Scenario) {
         self.record.scenario_id.clone_from(&scenario.id);
         for SimulatedCluster { cluster, .. } in &mut self.clusters {
-            cluster.set_names(scenario.cluster_name.clone(), scenario.versions.clone());
+            // The versions that the user has typed stay.
+            let mut versions = cluster.versions().to_vec();
+            versions.retain(|version| !self.scenario.versions.contains(version));
+            versions.extend(&scenario.versions);
+            cluster.set_names(scenario.cluster_name.clone(), versions);
         }
         self.scenario = scenario;
     }

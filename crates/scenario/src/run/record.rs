@@ -4,11 +4,12 @@
 
 use std::collections::VecDeque;
 
-use sim::{Millis, Release, ReleaseBehaviors};
+use sim::{Millis, Release, ReleaseBehaviors, Version};
 
 use super::implied_status::implied_exercise_status;
 use super::{ClusterTarget, Run};
 use crate::file::{Scenario, StepRole};
+use crate::release_note::release_named;
 use crate::revision::essential_script;
 use commands::{Problem, Request};
 
@@ -37,22 +38,43 @@ pub enum ExerciseStatus {
 }
 
 /// The release and the behaviors that a simulated cluster runs.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Eq)]
 pub struct ClusterConfig {
     /// `None` if the behaviors are a mixture that is not named after a release.
     pub release: Option<Release>,
     pub behaviors: ReleaseBehaviors,
+    /// The later patch release that the user has typed, such as 7.5.6 for the release 7.5.5.
+    pub version: Option<Version>,
+}
+
+/// The typed version is only displayed, so clusters that are simulated alike are equal.
+impl PartialEq for ClusterConfig {
+    fn eq(&self, other: &ClusterConfig) -> bool {
+        self.release == other.release && self.behaviors == other.behaviors
+    }
 }
 
 impl ClusterConfig {
+    /// The release that is simulated for a name in an address or a flag.
+    pub fn from_name(name: &str) -> Option<ClusterConfig> {
+        let config = ClusterConfig::from_release(release_named(name)?);
+        Some(ClusterConfig { version: Release::later_patch(name), ..config })
+    }
+
     /// A release with its own behaviors.
     pub fn from_release(release: Release) -> ClusterConfig {
-        ClusterConfig { release: Some(release), behaviors: release.behaviors() }
+        ClusterConfig { release: Some(release), behaviors: release.behaviors(), version: None }
     }
 
     /// Behaviors that are not named after a release.
     pub fn from_behaviors(behaviors: ReleaseBehaviors) -> ClusterConfig {
-        ClusterConfig { release: None, behaviors }
+        ClusterConfig { release: None, behaviors, version: None }
+    }
+
+    /// The name of its release, as the user or else the scenario's author has written it.
+    pub fn release_name(&self, scenario: &Scenario) -> Option<String> {
+        let typed = self.version.map(|version| version.to_string());
+        typed.or_else(|| Some(scenario.release_name(self.release?)))
     }
 }
 

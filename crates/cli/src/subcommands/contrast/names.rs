@@ -20,8 +20,8 @@ impl ClusterName {
         let configs = &run.record().clusters;
         let mut names = [0, 1].map(|index| ClusterName::new(&configs[index], run.scenario()));
         for ((name, config), simulated) in names.iter_mut().zip(configs).zip(run.clusters()) {
-            if let Some(release) = simulated.release
-                && config.release != Some(release)
+            if let Some(release) = simulated.config().release_name(run.scenario())
+                && config.release != simulated.release
             {
                 name.label += &format!(" → {release}");
                 name.place += &format!(" → {release}");
@@ -37,8 +37,8 @@ impl ClusterName {
     }
 
     fn new(config: &ClusterConfig, scenario: &Scenario) -> ClusterName {
-        let label = match (config.release, Fix::from_mixture(config, scenario)) {
-            (Some(release), _) => release.name().to_owned(),
+        let label = match (config.release_name(scenario), Fix::from_mixture(config, scenario)) {
+            (Some(name), _) => name,
             (None, Some(fix)) => fix.patched_name(Lang::En),
             (None, None) => "custom".to_owned(),
         };

@@ -75,8 +75,7 @@ pub(super) fn export(
     // The file is named after the cluster's letter. A mixture of behaviors has no release to name.
     let letter = CLUSTER_LETTERS[cluster % CLUSTER_LETTERS.len()];
     let name = file_name(&session.scenario, &format!("{letter}{}", format.file_suffix()));
-    let release = session.behaviors()[cluster].release;
-    let release = release.map(|release| session.scenario.release_name(release)).unwrap_or_default();
+    let release = session.behaviors()[cluster].release_name(&session.scenario).unwrap_or_default();
     let title = format!("{} · TiKV {release}", session.run().scenario().title.get(lang));
 
     // A run that is being replayed may not have all of the view's events yet.
