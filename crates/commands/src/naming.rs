@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use sim::raftstore::Store;
 use sim::{Cluster, PdMemberId, PdNames, StoreId};
-use text::Lang;
+use text::{Lang, text};
 
 /// The placeholders in which each number is the ID of a store.
 const STORE_PLACEHOLDERS: [&str; 6] = ["store", "stores", "target", "voters", "learners", "links"];
@@ -52,8 +52,19 @@ impl Naming<'_> {
         host.map_or_else(|| id.to_string(), |(_, name)| name.to_string())
     }
 
-    /// The names of members of PD as a list in a sentence, such as `pd-1, pd-2`.
+    /// Members of PD as the subject of a sentence, such as `pd-1, pd-2`. Names that could be those
+    /// of stores or machines get their kind: `PD members n0, n1`.
     pub fn pd_members(self, ids: &[PdMemberId]) -> String {
+        let members = self.pd_names(ids);
+        let says_pd =
+            |id: &PdMemberId| self.pd_names(&[*id]).to_ascii_lowercase().starts_with("pd");
+        if ids.iter().all(says_pd) {
+            return members;
+        }
+        text!(self.lang, "named-pd-members", members, count = ids.len())
+    }
+
+    fn pd_names(self, ids: &[PdMemberId]) -> String {
         let name = |id: &PdMemberId| self.pd.map_or_else(|| id.name(), |names| names.name(*id));
         self.lang.list(&ids.iter().map(name).collect::<Vec<_>>())
     }
@@ -61,7 +72,7 @@ impl Naming<'_> {
     /// The members' names, or else their numbers such as `1,2`, for a text after "PD member".
     pub fn pd_names_or_numbers(self, ids: &[PdMemberId]) -> String {
         if self.pd.is_some() {
-            return self.pd_members(ids);
+            return self.pd_names(ids);
         }
         ids.iter().map(PdMemberId::to_string).collect::<Vec<_>>().join(",")
     }

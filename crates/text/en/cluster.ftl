@@ -608,6 +608,10 @@ queries-stopped = Clients stopped querying TiFlash
 behavior-changed = The cluster now behaves like another release
 pd-stopped = PD stopped
 pd-started = PD started
+named-pd-members = { $count ->
+    [one] PD member { $members }
+   *[other] PD members { $members }
+}
 pd-members-stopped = PD member { $members } stopped
 pd-members-started = PD member { $members } started
 pd-machines-lost = { $count ->
@@ -933,9 +937,6 @@ invariant-no-live-store-blacklisted = No running store is blacklisted
 invariant-operators-end = Operators end within their timeout
 invariant-sleepers-wake = Hibernated Regions without a leader wake up
 invariant-recovery-ends = Unsafe recovery ends
-
-## States of a Region
-
 
 ## Limits of the simulation
 

@@ -99,6 +99,7 @@ exercise-solved = { $count ->
 exercise-link = The link contains every command that you used.
 recovery = unsafe recovery
 matrix = Regions by store
+matrix-part = { $count } of { $total } Regions, by store. Those in trouble come first.
 show-as-picture = Show as a picture
 show-as-table = Show as a table
 region = Region

@@ -595,6 +595,9 @@ queries-stopped = 客户端停止查询 TiFlash
 behavior-changed = 集群改用其他版本的行为
 pd-stopped = PD 停止
 pd-started = PD 启动
+named-pd-members = { $count ->
+   *[other] PD 成员 { $members }
+}
 pd-members-stopped = PD 成员 { $members } 停止
 pd-members-started = PD 成员 { $members } 启动
 pd-machines-lost = PD 成员 { $members } 所在的 { $count } 台机器永久失联
@@ -911,9 +914,6 @@ invariant-no-live-store-blacklisted = 没有运行中的 store 被加入黑名�
 invariant-operators-end = operator 在超时前结束
 invariant-sleepers-wake = 无 leader 的休眠 Region 会被唤醒
 invariant-recovery-ends = unsafe recovery 会结束
-
-## States of a Region
-
 
 ## Limits of the simulation
 

@@ -93,6 +93,7 @@ exercise-solved = 已完成，共使用 { $count } 条命令
 exercise-link = 链接包含你使用的所有命令。
 recovery = unsafe recovery
 matrix = Region 分布
+matrix-part = { $total } 个 Region 中 { $count } 个的分布。有问题的排在最前。
 show-as-picture = 显示为图示
 show-as-table = 显示为表格
 region = Region

@@ -188,6 +188,13 @@ fn store_label(cluster: &Cluster, id: StoreId) -> String {
     }
 }
 
+/// A store's name in a list, such as `5` or `kv-a1`.
+fn short_store_label(cluster: &Cluster, id: StoreId) -> String {
+    let address = cluster.store(id).map(|store| &store.meta().address);
+    let name = address.and_then(|address| cluster.places().store_name(address));
+    name.unwrap_or_else(|| id.to_string())
+}
+
 /// A duration in whole seconds, such as `12 s`.
 fn format_seconds(ms: u64) -> String {
     format!("{} s", ms / sim::ids::SECOND)

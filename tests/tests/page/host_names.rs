@@ -34,8 +34,7 @@ fn texts(screen: &mut Screen, lang: Lang) -> Vec<String> {
     let region = worst_region(&[view]).unwrap_or(view.matrix.rows[0].region);
     for zoom in [ZoomLevel::Cluster, ZoomLevel::Region(region)] {
         let mut scene = Scene::for_free_play(&[view], zoom);
-        // An address cache has IDs, and the layer shows it as it is.
-        scene.layers = scene.layers.with(Layer::Caches, false);
+        scene.layers = scene.layers.with(Layer::Caches, true);
         let detail = &RaftDetail::from_cluster(cluster, view, &scene);
         let input = PanelInput { cluster: 0, view, detail, heading: None };
         let picture = compose(&[input], &scene, &PictureFocus::default(), Size::new(1_345, 579));
@@ -83,6 +82,41 @@ fn no_text_calls_a_store_by_its_id() {
     // A command of a tool is quoted as it is typed.
     with_ids.retain(|text| !text.contains("pd-ctl"));
     assert_eq!(with_ids, [""; 0]);
+}
+
+#[test]
+fn a_member_of_pd_is_told_from_the_store_on_its_host() {
+    let lines = format!("{CLUSTER}\npd 1 address kv-a.pay.example:2379");
+    let mut screen = Screen::opening(cluster_of("hosts", &lines), &[Release::V8_5_2]);
+    screen.enter("wait 15s; stop pd 1");
+    screen.wait(20_000);
+    let words = screen.words();
+    assert!(words.contains("PD member kv-a stopped"), "{words}");
+}
+
+#[test]
+fn a_new_member_of_pd_has_the_name_and_the_zone_of_its_host() {
+    let mut screen = Screen::opening(cluster_of("hosts", CLUSTER), &[Release::V8_5_2]);
+    let members = |screen: &Screen| -> Vec<String> {
+        let members = screen.view(0).pd.members.iter();
+        members.map(|member| format!("{} in {}", member.name, member.zone)).collect()
+    };
+    screen.enter("wait 15s");
+    let initial = members(&screen);
+
+    let file = "pd_servers: [{host: kv-b.pay.example}]";
+    screen.enter(&format!("tiup cluster scale-out regionscope <(echo '{file}'); wait 1m"));
+    assert_eq!(members(&screen)[3..], ["kv-b in b"]);
+    screen.enter("tiup cluster scale-in regionscope -N kv-b.pay.example:2379; wait 1m");
+    assert_eq!(members(&screen), initial);
+}
+
+#[test]
+fn an_upgrade_keeps_the_typed_release() {
+    let mut screen = Screen::opening(cluster_of("hosts", CLUSTER), &[Release::V7_5_2]);
+    screen.enter("wait 15s; tiup cluster upgrade regionscope v7.5.6; wait 1m");
+    assert_eq!(screen.model.state().cluster_names(), ["7.5.6"]);
+    assert_eq!(screen.cluster(0).reported_version(), "7.5.6");
 }
 
 mod random {

@@ -8,11 +8,13 @@ use page_model::choices::viewing::ViewMsg;
 use sim::{RegionId, Release, StoreId};
 use tests::screen::Screen;
 use tests::script::cluster_of;
+use view::judgement::worst_regions;
 use view::picture::{
     CellState, ClickTarget, ClusterMap, PanelInput, Picture, PictureFocus, Place, Presence,
     RaftDetail, Size, TileDetail, recompose,
 };
 use view::scene::{Scene, SceneSubject, ZoomLevel};
+use view::state::cluster_view::RegionRow;
 use view::{ClusterView, EntityRef, Lang};
 
 const LAPTOP: Size = Size::new(1_276, 460);
@@ -162,6 +164,19 @@ fn tiles_stand_in_their_frames_and_those_of_one_machine_touch() {
     let texts: Vec<String> =
         Drawing::from_picture(&picture, Lang::En).texts().map(str::to_owned).collect();
     assert_eq!(texts.iter().filter(|text| *text == "rack r1").count(), 3, "{texts:?}");
+}
+
+#[test]
+fn a_table_that_is_cut_short_begins_with_the_regions_in_trouble() {
+    let mut screen = cluster(12, 30);
+    screen.enter("stop store 12; wait 30s");
+    let matrix = &screen.view(0).matrix;
+    let is_hit = |row: &RegionRow| row.replica_on(StoreId(12)).is_some();
+    let hit_count = matrix.rows.iter().filter(|row| is_hit(row)).count();
+    assert!(hit_count > 0 && !matrix.rows[..hit_count].iter().all(|row| is_hit(row)));
+
+    let rows = worst_regions(matrix, hit_count);
+    assert_eq!(rows.iter().filter(|row| is_hit(row)).count(), hit_count);
 }
 
 #[test]

@@ -133,7 +133,7 @@ fn describe_part(part: Part, panel: &Panel, lang: Lang) -> Option<String> {
             let entry = column.cache.iter().find(|entry| entry.target == target)?;
             named(
                 &cache_labels::cache_name(column, lang),
-                &cache_labels::cache_entry(entry, lang)[0],
+                &cache_labels::cache_entry(entry, panel.hosts.naming(lang))[0],
             )
         }
         Part::LogLine => panel.lookup.as_ref()?.log?.message.to_owned(),

@@ -1,5 +1,7 @@
 //! Finds glossary terms in a sentence, and links each to its explanation.
 
+use std::ops::Range;
+
 use text::Lang;
 use view::words::glossary::{GLOSSARY, GlossaryEntry};
 use yew::{Html, html};
@@ -32,6 +34,9 @@ const LINKED_TERMS: [(&str, Option<&str>); 24] = [
     ("peer", None),
     ("pd", None),
 ];
+
+/// A longer word may break at its hyphens, so that it fits on a phone.
+const MAX_UNBROKEN_LENGTH: usize = 24;
 
 /// The glossary entries of the terms that get links, each with its Chinese name if it has one.
 pub fn linked_terms() -> impl Iterator<Item = (&'static GlossaryEntry, Option<&'static str>)> {
@@ -72,7 +77,7 @@ impl Glossary {
     }
 
     fn link_terms(&self, text: &str, max_links: usize, linked: &mut Vec<&'static str>) -> Html {
-        mark_terms(&with_nonbreaking_numbers(text), max_links, linked, |words, entry| {
+        mark_terms(&with_nonbreaking_numbers(text), max_links, linked, plain, |words, entry| {
             html! {
                 <a class="term" href={format!("{}#term-{}", self.page, entry.id)}
                     data-name={term_label(entry, self.lang)} title={entry.meaning(self.lang)}>
@@ -99,7 +104,7 @@ pub fn with_tooltips(sentence: &str, lang: Lang) -> Html {
         }
     };
     let mut marked = Vec::new();
-    render_with_code(sentence, |part| mark_terms(part, LINKED_TERMS.len(), &mut marked, tooltip))
+    render_with_code(sentence, |part| mark_terms(part, LINKED_TERMS.len(), &mut marked, with_unbroken_names, tooltip))
 }
 
 /// Renders `text`, and its terms with `render_term`. `marked` holds the IDs of the terms that are
@@ -108,6 +113,7 @@ fn mark_terms(
     text: &str,
     max_terms: usize,
     marked: &mut Vec<&'static str>,
+    render_plain: fn(&str) -> Html,
     render_term: impl Fn(&str, &GlossaryEntry) -> Html,
 ) -> Html {
     let mut rest = text;
@@ -116,11 +122,11 @@ fn mark_terms(
         && let Some((start, length, entry)) = first_term(rest, marked)
     {
         marked.push(entry.id);
-        parts.push(html! { { rest[..start].to_owned() } });
+        parts.push(render_plain(&rest[..start]));
         parts.push(render_term(&rest[start..start + length], entry));
         rest = &rest[start + length..];
     }
-    html! { <>{ for parts }{ rest.to_owned() }</> }
+    html! { <>{ for parts }{ render_plain(rest) }</> }
 }
 
 /// Puts a non-breaking space between a word and a number, so that `store 502` stays on one line.
@@ -140,26 +146,44 @@ fn with_nonbreaking_numbers(text: &str) -> String {
 
 /// Renders a text, with the parts in backquotes as code.
 pub fn with_code(text: &str) -> Html {
-    render_with_code(text, |part| html! { { part.to_owned() } })
+    render_with_code(text, plain)
 }
 
-/// Renders a headline like [`with_code`]. No line breaks within a name such as `Region 60`.
+fn plain(text: &str) -> Html {
+    html! { { text.to_owned() } }
+}
+
+/// Renders a headline like [`with_code`]. No line breaks within a name.
 pub fn headline(text: &str) -> Html {
-    render_with_code(text, |part| {
-        let mut pieces = Vec::new();
-        let mut rest = part;
-        while let Some(name) = first_numbered_name(rest) {
-            let (before, name, after) =
-                (&rest[..name.start], &rest[name.clone()], &rest[name.end..]);
-            pieces.push(html! { <>{ before }<span class="unbroken">{ name }</span></> });
-            rest = after;
-        }
-        html! { <>{ for pieces }{ rest }</> }
-    })
+    render_with_code(text, with_unbroken_names)
+}
+
+/// Renders a text so that no line breaks within a name such as `Region 60` or `kv-a1`.
+fn with_unbroken_names(text: &str) -> Html {
+    let first_name = |text: &str| {
+        let names = first_numbered_name(text).into_iter().chain(first_hyphenated_word(text));
+        names.min_by_key(|name| name.start)
+    };
+    let mut pieces = Vec::new();
+    let mut rest = text;
+    while let Some(name) = first_name(rest) {
+        let (before, name, after) = (&rest[..name.start], &rest[name.clone()], &rest[name.end..]);
+        pieces.push(html! { <>{ before }<span class="unbroken">{ name }</span></> });
+        rest = after;
+    }
+    html! { <>{ for pieces }{ rest }</> }
+}
+
+/// The position of the first short word with a hyphen in `text`, such as the name of a host.
+fn first_hyphenated_word(text: &str) -> Option<Range<usize>> {
+    let mut words = text.split(|c: char| !c.is_ascii_alphanumeric() && c != '-');
+    let word = words.find(|word| word.contains('-') && word.len() <= MAX_UNBROKEN_LENGTH)?;
+    let start = text.find(word)?;
+    Some(start..start + word.len())
 }
 
 /// The position of the first name of a Region or a store in `text`.
-fn first_numbered_name(text: &str) -> Option<std::ops::Range<usize>> {
+fn first_numbered_name(text: &str) -> Option<Range<usize>> {
     let starts =
         ["Region ", "TiKV ", "TiFlash "].into_iter().flat_map(|word| text.match_indices(word));
     let names = starts.filter_map(|(start, word)| {
@@ -246,6 +270,14 @@ mod tests {
         assert_eq!(first("A TiFlash replica of Region 60 is on TiKV 2."), Some("Region 60"));
         assert_eq!(first("由 TiFlash 502 提供"), Some("TiFlash 502"));
         assert_eq!(first("Every Region has a leader."), None);
+    }
+
+    #[test]
+    fn a_host_stays_whole_unless_it_is_long() {
+        let first = |text| first_hyphenated_word(text).map(|word| &text[word]);
+        assert_eq!(first("It was on kv-a1, and on kv-b2."), Some("kv-a1"));
+        assert_eq!(first("副本在kv-a1上"), Some("kv-a1"));
+        assert_eq!(first("payments-tikv-frankfurt-a-01 stopped"), None);
     }
 
     #[test]

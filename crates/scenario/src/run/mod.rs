@@ -23,7 +23,6 @@ use sim::sorted::{SortedMap, SortedSet};
 use std::collections::VecDeque;
 
 use sim::limits::MAX_RUN_MS;
-use sim::tiup::{TiupAction, TiupCommand};
 use sim::{Cluster, Command, Millis, Release, Version};
 
 use crate::divergence::{Divergence, DivergenceFinder};
@@ -105,9 +104,7 @@ impl SimulatedCluster {
     fn apply(&mut self, command: &Command) -> ConsoleOutcome {
         match self.cluster.apply(command) {
             Ok(_) => {
-                if let Command::Tiup(TiupCommand { action, .. }) = command
-                    && let TiupAction::Upgrade(target, _) = action
-                {
+                if let Some(target) = command.upgraded_to() {
                     self.release = Some(target.release);
                     self.adopt_version(Release::later_patch(&target.version));
                 }

@@ -29,12 +29,12 @@ impl Command {
         TiupAction::Upgrade(release.into(), Rolling::default()).on(NodeSelector::All)
     }
 
-    /// The target release, if this is `tiup cluster upgrade`.
-    pub fn upgraded_to(&self) -> Option<Release> {
+    /// The target, if this is `tiup cluster upgrade`.
+    pub fn upgraded_to(&self) -> Option<&UpgradeTarget> {
         let Command::Tiup(TiupCommand { action: TiupAction::Upgrade(target, _), .. }) = self else {
             return None;
         };
-        Some(target.release)
+        Some(target)
     }
 }
 

@@ -21,7 +21,7 @@ use crate::judgement::{Priority, Repair, dead_learners, usable_store_count};
 pub(super) use crate::judgement::{command_request, matching_stores, pd_recover_requests};
 use crate::state::cluster_view::{MemberRole, TableView};
 use crate::state::links::LinkFault;
-use crate::words::names::zone_or_store_names;
+use crate::words::names::{store_hosts, zone_or_store_names};
 use crate::{ClusterView, Lang};
 
 /// The most tables that a label lists by name.
@@ -278,7 +278,8 @@ pub(super) fn stop_pd_member(view: &ClusterView, lang: Lang) -> Option<QuickActi
     // `false` sorts first, so the leader is the minimum if there is one.
     let member =
         view.pd.running_members().min_by_key(|member| member.role != MemberRole::Leader)?;
-    let label = text!(lang, "choice-stop-pd-member", member = member.name);
+    let name = store_hosts(view).naming(lang).pd_members(&[member.id]);
+    let label = text!(lang, "choice-stop-pd-member", member = name);
     Some(QuickAction::from_command(label, ActionKind::Pd, PdCommand::StopMembers(vec![member.id])))
 }
 

@@ -3,7 +3,7 @@
 use sim::Cluster;
 use sim::invariants::{self, Invariant, InvariantKind, Violation};
 
-use super::{InspectorBlock, Tone, plain_cell, toned_cell};
+use super::{InspectorBlock, Tone, plain_cell, short_store_label, toned_cell};
 use crate::Lang;
 use crate::state::entity::EntityRef;
 use crate::why::Question;
@@ -11,8 +11,8 @@ use crate::why::Question;
 pub(super) fn blocks(cluster: &Cluster, lang: Lang) -> Vec<InspectorBlock> {
     let unmet = invariants::liveness_violations(cluster);
     let safety =
-        invariants_block(InvariantKind::Safety, "inspect-safety", cluster.violations(), lang);
-    let liveness = invariants_block(InvariantKind::Liveness, "inspect-liveness", &unmet, lang);
+        invariants_block(cluster, InvariantKind::Safety, "inspect-safety", cluster.violations(), lang);
+    let liveness = invariants_block(cluster, InvariantKind::Liveness, "inspect-liveness", &unmet, lang);
     if cluster.violations().is_empty() {
         vec![liveness, safety.folded(lang.text("inspect-safety"))]
     } else {
@@ -23,6 +23,7 @@ pub(super) fn blocks(cluster: &Cluster, lang: Lang) -> Vec<InspectorBlock> {
 /// The block with a row for each invariant of one `kind`. A violated invariant shows its first
 /// violation, and the number of further ones.
 fn invariants_block(
+    cluster: &Cluster,
     kind: InvariantKind,
     heading_key: &'static str,
     violations: &[Violation],
@@ -45,7 +46,7 @@ fn invariants_block(
             continue;
         };
 
-        let mut text = format!("{}{}", lang.text(violated_key), location_suffix(first));
+        let mut text = format!("{}{}", lang.text(violated_key), location_suffix(cluster, first));
         let more = matching.count();
         if more > 0 {
             text.push_str(&format!(" (+{more})"));
@@ -62,9 +63,9 @@ fn invariants_block(
 }
 
 /// The Region and the store of a violation, as far as it names them: ` · Region 4 · store 1`.
-fn location_suffix(violation: &Violation) -> String {
+fn location_suffix(cluster: &Cluster, violation: &Violation) -> String {
     let region = violation.region.map(|region| format!(" · Region {region}"));
-    let store = violation.store.map(|store| format!(" · store {store}"));
+    let store = violation.store.map(|store| format!(" · store {}", short_store_label(cluster, store)));
     [region, store].into_iter().flatten().collect()
 }
 

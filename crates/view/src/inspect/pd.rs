@@ -7,7 +7,7 @@ use sim::{Cluster, RegionId};
 
 use super::store::{heartbeat_cell, status_cell};
 use super::{
-    InspectorBlock, Tone, comma_list, format_seconds, plain_cell, store_label, toned_cell,
+    InspectorBlock, Tone, comma_list, format_seconds, plain_cell, short_store_label, store_label, toned_cell,
 };
 use crate::Lang;
 use crate::state::entity::EntityRef;
@@ -72,7 +72,7 @@ fn cache_block(cluster: &Cluster, lang: Lang) -> InspectorBlock {
     let columns = [lang.text("inspect-pd-has"), lang.text("inspect-leader-has")];
     let mut block = InspectorBlock::with_columns(lang.text("inspect-cache"), &columns);
     let cell = |region: Option<&std::sync::Arc<Region>>, leader_store| match region {
-        Some(region) => plain_cell(region_summary(region, leader_store)),
+        Some(region) => plain_cell(region_summary(cluster, region, leader_store)),
         None => plain_cell("–"),
     };
 
@@ -106,11 +106,13 @@ fn cache_block(cluster: &Cluster, lang: Lang) -> InspectorBlock {
 }
 
 /// A Region in short, such as `3·12: 5V* 6V 502L`: its epoch, then each member's store and role,
-/// with a star for the leader.
-fn region_summary(region: &Region, leader: Option<sim::StoreId>) -> String {
+/// with a star for the leader. A store with a name is written as in `kv-a1/V*`.
+fn region_summary(cluster: &Cluster, region: &Region, leader: Option<sim::StoreId>) -> String {
     let member = |peer: &Peer| {
         let star = if leader == Some(peer.store) { "*" } else { "" };
-        format!("{}{}{star}", peer.store, role_letter(peer.role))
+        let store = short_store_label(cluster, peer.store);
+        let separator = if cluster.setup().names_hosts { "/" } else { "" };
+        format!("{store}{separator}{}{star}", role_letter(peer.role))
     };
     let members: Vec<String> = region.peers.iter().map(member).collect();
     format!("{}·{}: {}", region.epoch.version, region.epoch.conf_ver, members.join(" "))
@@ -210,7 +212,7 @@ fn stores_block(cluster: &Cluster, lang: Lang) -> InspectorBlock {
         .stores()
         .map(|store| store.id())
         .filter(|id| !cluster.pd().stores().contains_key(id))
-        .map(|id| id.to_string())
+        .map(|id| short_store_label(cluster, id))
         .collect();
     if !unknown_to_pd.is_empty() {
         block.note =

@@ -1,5 +1,6 @@
 //! The Store tab: one store's process, its record in PD, its connections, and its peers.
 
+use commands::NodeNames;
 use sim::sorted::SortedSet;
 
 use sim::pd::records::stores::StoreRecord;
@@ -10,7 +11,7 @@ use sim::{Cluster, Millis, RegionId, StoreId};
 
 use super::{
     InspectorBlock, InspectorCell, Tone, cell_or_dash, comma_list, format_seconds, plain_cell,
-    store_label, toned_cell,
+    short_store_label, store_label, toned_cell,
 };
 use crate::state::entity::EntityRef;
 use crate::state::links::{FaultyLink, LinkFault};
@@ -56,12 +57,14 @@ fn process_block(cluster: &Cluster, store: &Store, lang: Lang) -> InspectorBlock
 
     if let Some(successor) = store.replaced_by() {
         block
-            .add_fact(lang.text("inspect-replaced-by"), plain_cell(successor))
+            .add_fact(lang.text("inspect-replaced-by"), plain_cell(short_store_label(cluster, successor)))
             .link_to(EntityRef::Store(successor));
     }
     let faults = cluster.faults().into_iter().filter(|fault| fault.concerns(id));
-    let faults: Vec<String> = faults.map(|fault| fault.to_string()).collect();
+    let mut faults: Vec<String> = faults.map(|fault| fault.to_string()).collect();
     if !faults.is_empty() {
+        let names = NodeNames::from_cluster(cluster);
+        faults = faults.iter().map(|fault| names.with_names_in(fault)).collect();
         block.add_fact(lang.text("inspect-faults"), toned_cell(faults.join("; "), Tone::Bad));
     }
 

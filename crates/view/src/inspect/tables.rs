@@ -10,7 +10,7 @@ use sim::{Cluster, RegionId, StoreId, TableId};
 use text::text;
 use tool_output::answer::Precheck;
 
-use super::{InspectorBlock, Tone, comma_list, plain_cell, store_label, toned_cell};
+use super::{InspectorBlock, Tone, comma_list, plain_cell, short_store_label, store_label, toned_cell};
 use crate::Lang;
 use crate::state::entity::EntityRef;
 use crate::why::Question;
@@ -26,7 +26,7 @@ pub(super) fn blocks(cluster: &Cluster, focus: Option<TableId>, lang: Lang) -> V
 
     let learners = learners_by_region(cluster, table);
     let replicas = lang.text("inspect-fold-replicas");
-    blocks.push(regions_block(table, &learners, lang).folded(replicas));
+    blocks.push(regions_block(cluster, table, &learners, lang).folded(replicas));
     blocks.push(stores_block(cluster, table, &learners, lang).folded(replicas));
     let rule = lang.text("inspect-fold-rule");
     blocks.push(rule_block(cluster, table, lang).folded(rule));
@@ -115,13 +115,14 @@ fn learners_by_region(cluster: &Cluster, table: &Table) -> LearnersByRegion {
 
 /// The block with a row for each of a table's Regions: the stores of its learners, and whether TiDB
 /// counts it as lacking a TiFlash replica.
-fn regions_block(table: &Table, by_region: &LearnersByRegion, lang: Lang) -> InspectorBlock {
+fn regions_block(cluster: &Cluster, table: &Table, by_region: &LearnersByRegion, lang: Lang) -> InspectorBlock {
     let heading = format!("{} · {}", lang.text("inspect-by-region"), table.name);
     let mut block = InspectorBlock::with_columns(heading, &[lang.text("inspect-on"), "TiDB"]);
     for (id, learners) in by_region {
         let first_dead = learners.iter().find(|learner| learner.is_dead);
         let stores = learners.iter().map(|ListedLearner { store, is_dead }| {
-            if *is_dead { format!("{store} (dead)") } else { store.to_string() }
+            let store = short_store_label(cluster, *store);
+            if *is_dead { format!("{store} (dead)") } else { store }
         });
         let stores_tone = if first_dead.is_some() { Tone::Bad } else { Tone::Plain };
 

@@ -18,7 +18,7 @@ pub use explanation::{
     Cause, Explanation, Harm, LinkTrouble, Priority, Repair, StoreTrouble, Subject, TiflashHarm,
     trouble_left_by,
 };
-pub use replica_state::{RegionHealth, ReplicaState, region_health};
+pub use replica_state::{RegionHealth, ReplicaState, region_health, worst_regions};
 pub use rules::UnmetRule;
 pub use setback::{Setback, has_same_faults};
 pub use situation::{FailingRegions, Outage, OutageKind, Situation, WaitReason};

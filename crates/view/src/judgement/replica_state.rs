@@ -1,5 +1,10 @@
 //! The state of a replica, and of a whole Region, in the few kinds that a picture tells apart.
 
+use std::cmp::Reverse;
+use std::rc::Rc;
+
+use sim::sorted::StableSort;
+
 use crate::state::cluster_view::{self, CellRole, PeerOnDisk, RegionRow, ReplicaMatrix};
 use crate::state::participation::Participation;
 
@@ -142,6 +147,16 @@ pub enum RegionHealth {
     AtRisk,
     /// It takes no writes, or has a dead member on a running store, which PD does not replace.
     Broken,
+}
+
+/// At most `limit` Regions. If there are more, those in the worst health come first.
+pub fn worst_regions(matrix: &ReplicaMatrix, limit: usize) -> Vec<&Rc<RegionRow>> {
+    if matrix.rows.len() <= limit {
+        return matrix.rows.iter().collect();
+    }
+    let mut rows: Vec<_> = matrix.rows.iter().map(|row| (region_health(row, matrix), row)).collect();
+    rows.stable_sort_by_key(|(health, _)| Reverse(*health));
+    rows.into_iter().take(limit).map(|(_, row)| row).collect()
 }
 
 /// Classifies a Region as healthy, at risk or broken.

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use sim::RegionId;
 use text::text;
 use view::Lang;
+use view::judgement::worst_regions;
 use view::state::cluster_view::{
     ConnectionState, RegionRow, ReplicaMatrix, ResolverTarget, ResolverView, StoreView,
 };
@@ -22,6 +23,9 @@ pub(crate) struct Props {
 /// Further rows are left out: nobody would read them, and each costs one element per store.
 const MAX_ROWS: usize = 200;
 
+/// The table of address caches has fewer rows, because its cells change more often.
+const MAX_CACHE_ROWS: usize = 50;
+
 /// One row for each Region, and one column for each store.
 pub(crate) struct RegionTable;
 
@@ -38,41 +42,45 @@ impl Component for RegionTable {
         let lang = props.lang;
         let columns = store_columns(&props.matrix);
         let stores = columns.iter().map(|index| &props.matrix.stores[*index]);
-        let hidden_count = props.matrix.rows.len().saturating_sub(MAX_ROWS);
+        let rows = worst_regions(&props.matrix, MAX_ROWS);
+        let total = props.matrix.rows.len();
         html! {
             <>
             <table class="twin">
-                    <caption class="unseen">{ lang.text("matrix") }</caption>
+                    if rows.len() < total {
+                        <caption>{ text!(lang, "matrix-part", count = rows.len(), total) }</caption>
+                    } else {
+                        <caption class="unseen">{ lang.text("matrix") }</caption>
+                    }
                     <thead>
                         <tr>
                             <th scope="col">{ lang.text("region") }</th>
                             <th scope="col">{ lang.text("table") }</th>
                             { for stores.map(|store| html! {
                                 <th scope="col" key={store.id.0}>
-                                    { store.id.0 }{ " " }
+                                    { short_name(store) }{ " " }
                                     <small>{ phrases::store_caption(store, lang) }</small>
                                 </th>
                             }) }
                         </tr>
                     </thead>
                     <tbody>
-                        { for props.matrix.rows.iter().take(MAX_ROWS).map(|row| html! {
+                        { for rows.iter().copied().map(|row| html! {
                             <RegionTableRow key={row.region.0} {lang} row={row.clone()}
                                 columns={columns.clone()}
                                 is_selected={props.selected == Some(row.region)} />
                         }) }
                     </tbody>
-                    if hidden_count > 0 {
-                        // The note spans the stores' columns, and those of Region and table.
-                        <tfoot><tr><td colspan={(columns.len() + 2).to_string()}>
-                            { text!(lang, "inspect-more-rows", more = hidden_count) }
-                        </td></tr></tfoot>
-                    }
             </table>
             { address_cache_table(props) }
             </>
         }
     }
+}
+
+/// A store's host if the cluster calls its stores so, and otherwise its ID.
+fn short_name(store: &StoreView) -> String {
+    store.host_name.as_deref().map_or_else(|| store.id.to_string(), str::to_owned)
 }
 
 /// The indices of the stores that get a column: all but the stopped ones without any peer.
@@ -127,8 +135,7 @@ impl Component for RegionTableRow {
 }
 
 /// The stores' address caches as a table: a cell shows the address that the row's store has cached
-/// for the column's store. It has a quarter of the Region table's row limit, because its cells
-/// change more often.
+/// for the column's store.
 fn address_cache_table(props: &Props) -> Html {
     let cell = |resolver: &ResolverView, store: &StoreView| {
         let target = resolver.targets.iter().find(|line| line.target == store.id);
@@ -136,6 +143,10 @@ fn address_cache_table(props: &Props) -> Html {
             target.map_or_else(|| "–".to_owned(), |target| cache_cell_text(target, props.lang));
         html! { <td>{ text }</td> }
     };
+    let row_name = |resolver: &ResolverView| {
+        props.matrix.store(resolver.store).map_or_else(|| resolver.store.to_string(), short_name)
+    };
+    let hidden_count = props.resolvers.len().saturating_sub(MAX_CACHE_ROWS);
     html! {
         <table class="twin" data-testid="caches">
             <caption>{ props.lang.text("resolver-caches") }</caption>
@@ -143,16 +154,21 @@ fn address_cache_table(props: &Props) -> Html {
                 <tr>
                     <td></td>
                     { for props.matrix.stores.iter().map(|store| {
-                        html! { <th scope="col">{ store.id.0 }</th> }
+                        html! { <th scope="col">{ short_name(store) }</th> }
                     }) }
                 </tr>
-                { for props.resolvers.iter().take(MAX_ROWS / 4).map(|resolver| html! {
+                { for props.resolvers.iter().take(MAX_CACHE_ROWS).map(|resolver| html! {
                     <tr>
-                        <th scope="row">{ resolver.store.0 }</th>
+                        <th scope="row">{ row_name(resolver) }</th>
                         { for props.matrix.stores.iter().map(|store| cell(resolver, store)) }
                     </tr>
                 }) }
             </tbody>
+            if hidden_count > 0 {
+                <tfoot><tr><td colspan={(props.matrix.stores.len() + 1).to_string()}>
+                    { text!(props.lang, "inspect-more-rows", more = hidden_count) }
+                </td></tr></tfoot>
+            }
         </table>
     }
 }

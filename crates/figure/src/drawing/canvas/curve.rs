@@ -14,6 +14,13 @@ pub(crate) fn point_on_curve([from, via, to]: [Point; 3], share: f64) -> Point {
     lerp_points(lerp_points(from, via, share), lerp_points(via, to, share), share)
 }
 
+/// The part of a quadratic curve between two shares of its way.
+pub(crate) fn part_of_curve(curve: [Point; 3], start: f64, end: f64) -> [Point; 3] {
+    let [from, via, to] = curve;
+    let part_via = lerp_points(lerp_points(from, via, start), lerp_points(via, to, start), end);
+    [point_on_curve(curve, start), part_via, point_on_curve(curve, end)]
+}
+
 pub(crate) fn lerp_points((from_x, from_y): Point, (to_x, to_y): Point, share: f64) -> Point {
     (lerp(from_x, to_x, share), lerp(from_y, to_y, share))
 }

@@ -318,6 +318,16 @@ impl<'a> Pen<'a> {
         items.any(|item| matches!(&item.shape, Shape::Text(text) if text.area().overlaps(area)))
     }
 
+    /// The areas of the texts that have been drawn so far, relative to this panel.
+    pub(crate) fn text_areas(&self) -> Vec<Area> {
+        let (left, top) = self.corner;
+        let texts = self.drawing.items.iter().filter_map(|item| match &item.shape {
+            Shape::Text(text) => Some(text.area().moved((-left, -top))),
+            _ => None,
+        });
+        texts.collect()
+    }
+
     /// Whether this panel has an item of this kind already.
     pub(crate) fn has_item(&self, part: &str) -> bool {
         let mut keys = self.drawing.items.iter().map(|item| item.key);

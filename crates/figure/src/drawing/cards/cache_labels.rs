@@ -13,7 +13,9 @@ pub(crate) fn cache_name(column: &Column, lang: Lang) -> String {
 }
 
 /// The wordings of an address cache's entry, from `502 → host` down to `502 ✓`.
-pub(crate) fn cache_entry(entry: &CacheEntry, lang: Lang) -> Vec<String> {
+pub(crate) fn cache_entry(entry: &CacheEntry, naming: Naming<'_>) -> Vec<String> {
+    let lang = naming.lang;
+    let target = naming.store(entry.target);
     let host = entry.host.as_str();
     // The state in words, and as a short sign. If room is short, a colored entry drops its
     // address, and keeps the words that explain its color.
@@ -41,13 +43,13 @@ pub(crate) fn cache_entry(entry: &CacheEntry, lang: Lang) -> Vec<String> {
         CacheState::Healthy => (vec![host.to_owned()], "✓"),
     };
     let mut wordings: Vec<String> =
-        long.iter().map(|state| format!("{} → {state}", entry.target)).collect();
+        long.iter().map(|state| format!("{target} → {state}")).collect();
     if let Some(shortest) = long.last()
         && entry.state != CacheState::Healthy
     {
-        wordings.push(format!("{}: {shortest}", entry.target));
+        wordings.push(format!("{target}: {shortest}"));
     }
-    wordings.extend([format!("{} → {short}", entry.target), format!("{} {short}", entry.target)]);
+    wordings.extend([format!("{target} → {short}"), format!("{target} {short}")]);
     wordings
 }
 
@@ -88,7 +90,7 @@ pub(crate) fn lookup(
     let requests = vec![
         in_full,
         text!(naming, "picture-where-short", store = lookup.target),
-        format!("{}?", lookup.target),
+        format!("{}?", naming.store(lookup.target)),
     ];
     [requests, answers]
 }

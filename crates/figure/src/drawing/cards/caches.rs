@@ -170,13 +170,14 @@ fn draw_entry(pen: &mut Pen<'_>, column: &Column, card: Span, entry: &CacheEntry
         pen.draw_rect(background, Depth::Mark, area, rounding, Paint::fill(font.color.tint()));
     }
 
-    // If no wording fits, only the ID of the entry's store is drawn.
-    let mut wordings = cache_labels::cache_entry(entry, pen.lang);
+    // If no wording fits, only the name of the entry's store is drawn.
+    let target = pen.naming().store(entry.target);
+    let mut wordings = cache_labels::cache_entry(entry, pen.naming());
     if hidden_count > 0 {
         wordings = wordings.iter().map(|words| format!("{words} (+{hidden_count})")).collect();
-        wordings.push(format!("{} +{hidden_count}", entry.target));
+        wordings.push(format!("{target} +{hidden_count}"));
     }
-    let fallback = pen.ellipsized(&entry.target.to_string(), font, card.width);
+    let fallback = pen.shortened_name(&target, font, card.width);
     let text = pen.first_fitting(&wordings, font, max_width).unwrap_or(&fallback);
     pen.draw_text(("entry", card_id, entry.target.0), text, center, font);
 

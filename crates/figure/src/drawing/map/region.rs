@@ -6,7 +6,7 @@ use view::picture::{ClickTarget, ClusterMap, MapRegion, Row, RowMember, TileDeta
 use view::state::links::LinkFault;
 
 use super::tiles::TileParts;
-use crate::drawing::canvas::curve::lerp_points;
+use crate::drawing::canvas::curve::{lerp_points, part_of_curve, point_on_curve};
 use crate::drawing::canvas::item::{
     Area, Color, ControlRole, Depth, Glyph, Paint, Point, Shape, Stroke,
 };
@@ -15,6 +15,9 @@ use crate::drawing::replicas::{replica_labels, replica_symbols};
 
 /// How far a line's control point lies above its middle, as a share of its width.
 const LINE_BEND: f64 = 0.1;
+
+/// The distance that a line keeps from a text, in ems.
+const TEXT_MARGIN: f64 = 0.2;
 
 pub(super) fn draw(pen: &mut Pen<'_>, map: &ClusterMap) {
     let Some(region) = &map.region else { return };
@@ -28,6 +31,7 @@ pub(super) fn draw(pen: &mut Pen<'_>, map: &ClusterMap) {
     let hub = leader.or_else(|| row.members.iter().find(is_live_voter)).or(row.members.first());
     let Some(hub) = hub else { return };
     let hub_symbol = symbol_of(pen, hub);
+    let texts = pen.text_areas();
 
     for member in &row.members {
         let symbol = symbol_of(pen, member);
@@ -36,11 +40,13 @@ pub(super) fn draw(pen: &mut Pen<'_>, map: &ClusterMap) {
         // A learner only ever hears from a leader.
         let is_linked = !member.state.is_stray() && (leader.is_some() || !member.is_learner);
         if member.column != hub.column && is_linked {
-            let name = ("map-line", row.regions[0].0, member.store.0);
-            let curve = Shape::Curve(line_between(hub_symbol, symbol));
+            let pieces = pieces_between_texts(line_between(hub_symbol, symbol), &texts, pen.em);
             let paint = line_paint(row, member, leader.is_some());
             pen.draw_detail(part, |pen| {
-                pen.add_shape(name, Depth::Line, curve, paint);
+                for (index, piece) in (0..).zip(pieces) {
+                    let name = ("map-line", member.store.0, index);
+                    pen.add_shape(name, Depth::Line, Shape::Curve(piece), paint);
+                }
             });
         }
     }
@@ -79,6 +85,26 @@ fn line_between(from: Area, to: Area) -> [Point; 3] {
         lerp_points((x, y), via, share.min(1.0))
     };
     [edge(from), via, edge(to)]
+}
+
+/// Interrupts a curve where it would cross one of the `texts`, such as the name on a tile.
+fn pieces_between_texts(curve: [Point; 3], texts: &[Area], em: f64) -> Vec<[Point; 3]> {
+    let [(from_x, from_y), _, (to_x, to_y)] = curve;
+    let margin = TEXT_MARGIN * em;
+    let step_count = (((to_x - from_x).hypot(to_y - from_y) / margin) as usize).max(1);
+    let shares: Vec<f64> = (0..=step_count).map(|step| step as f64 / step_count as f64).collect();
+    let is_on_text = |share: &f64| {
+        let around = Area::centered_at(point_on_curve(curve, *share), 2.0 * margin, 2.0 * margin);
+        texts.iter().any(|text| text.overlaps(around))
+    };
+
+    let mut pieces = Vec::new();
+    for stretch in shares.split(is_on_text) {
+        if let [start, .., end] = *stretch {
+            pieces.push(part_of_curve(curve, start, end));
+        }
+    }
+    pieces
 }
 
 /// The paint of the line to a member. It is dotted if that member does not take part as it should.

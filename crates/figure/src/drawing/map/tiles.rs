@@ -95,7 +95,7 @@ fn draw_tile(pen: &mut Pen<'_>, map: &ClusterMap, index: usize, is_outlined: boo
     let detail = map.layout.tile_detail;
     let parts = TileParts::new(pen, map, index);
     let rounding = (0.18 * parts.tile.band.height / pen.em).min(0.5);
-    let paint = tile_paint(column, detail, is_outlined);
+    let paint = tile_paint(column, is_outlined);
     pen.draw_rect(("card", card_id(column), 0), Depth::Card, parts.tile, rounding, paint);
     if column.presence == Presence::Absent {
         return;
@@ -120,6 +120,9 @@ fn draw_tile(pen: &mut Pen<'_>, map: &ClusterMap, index: usize, is_outlined: boo
     let has_symbol = members.any(|member| member.column == index);
     if detail < TileDetail::Replicas {
         draw_sign(pen, column, &parts, has_symbol);
+        if column.is_running && column.badges.is_empty() && !has_symbol {
+            draw_engine(pen, column, parts.symbol);
+        }
     } else if !column.badges.is_empty() {
         stores::draw_fault_badge(pen, column, parts.body.span, parts.body.band.middle());
     } else if !has_symbol {
@@ -127,10 +130,7 @@ fn draw_tile(pen: &mut Pen<'_>, map: &ClusterMap, index: usize, is_outlined: boo
     }
 }
 
-fn tile_paint(column: &Column, detail: TileDetail, is_outlined: bool) -> Paint {
-    // Without the diamonds of its replicas, only the color tells TiFlash from TiKV.
-    let is_violet = column.engine == Some(Engine::TiFlash) && detail < TileDetail::Replicas;
-    let fill = if is_violet { Color::FlashTint } else { Color::Card };
+fn tile_paint(column: &Column, is_outlined: bool) -> Paint {
     match column.badges.first().map(|badge| badge.grade()) {
         _ if column.presence != Presence::Deployed => Paint::outline(Color::Dim, Stroke::Dashed),
         // In the dark theme, only a strong outline sets a small black tile apart from the others.
@@ -139,8 +139,8 @@ fn tile_paint(column: &Column, detail: TileDetail, is_outlined: bool) -> Paint {
         }
         Some(Grade::Broken) => Paint::tinted(Color::Broken, Stroke::Thick),
         Some(_) => Paint::outline(Color::Warn, Stroke::Thin).with_fill(Color::WarnGround),
-        None if is_outlined => Paint::outline(Color::Ink, Stroke::Thick).with_fill(fill),
-        None => Paint::outline(Color::Line, Stroke::Thin).with_fill(fill),
+        None if is_outlined => Paint::outline(Color::Ink, Stroke::Thick).with_fill(Color::Card),
+        None => Paint::outline(Color::Line, Stroke::Thin).with_fill(Color::Card),
     }
 }
 
@@ -184,6 +184,17 @@ fn draw_sign(pen: &mut Pen<'_>, column: &Column, parts: &TileParts, has_symbol: 
     if (has_switch || !has_symbol) && parts.tile.band.height >= 0.95 * pen.em {
         let name = ("sign", card_id(column), 1);
         pen.draw_text(name, &sign.to_string(), (x, y), Font::small(color).bold());
+    }
+}
+
+/// Marks a tile of TiFlash that has no room for its replicas with one small diamond. A colored tile
+/// would read as a fault.
+fn draw_engine(pen: &mut Pen<'_>, column: &Column, area: Area) {
+    if column.engine == Some(Engine::TiFlash) {
+        let radius = (0.25 * area.band.height).min(0.3 * pen.em);
+        let name = ("engine", card_id(column), 0);
+        let paint = Paint::tinted(Color::Flash, Stroke::Thin);
+        pen.draw_glyph(name, Glyph::Diamond, area.center(), radius, paint);
     }
 }
 

@@ -11,7 +11,7 @@ use sim::{
 use text::text;
 
 use super::other_commands;
-use crate::state::cluster_view::{StatusInPd, StoreView, TableView, TiupState};
+use crate::state::cluster_view::{PdMember, StatusInPd, StoreView, TableView, TiupState};
 use crate::words::faults::cut_clause;
 use crate::words::names::{listed_stores, store_hosts, store_name};
 use crate::{ClusterView, Lang};
@@ -345,9 +345,10 @@ impl Action {
             Action::StartPd => text!(lang, "done-started", stores = "PD", count = 1),
             Action::PdMembers { ids, are_started } => {
                 let members = store_hosts(view).naming(lang).pd_members(ids);
+                let mut named = view.pd.members.iter().filter(|member| ids.contains(&member.id));
                 if *are_started {
                     text!(lang, "done-started", stores = members, count = ids.len())
-                } else if view.pd.members.iter().any(|it| ids.contains(&it.id) && it.is_lost()) {
+                } else if named.any(PdMember::is_lost) {
                     text!(lang, "done-lost-for-good", stores = members, count = ids.len())
                 } else {
                     text!(lang, "done-stopped", stores = members)

@@ -44,7 +44,7 @@ pub struct Packing {
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct FramePlace {
-    /// Its label and that label's value; `None` for the frame of the stores without labels.
+    /// Its label and that label's value; `None` for a frame of nodes without labels.
     pub group: Option<(String, String)>,
     /// The number of frames around it.
     pub depth: usize,
@@ -94,8 +94,7 @@ impl Packing {
     /// Packs a `map`. `None` if a frame is too narrow for its name or for a tile.
     pub(super) fn new(map: &Frame<'_>, sizes: PackingSizes) -> Option<Packing> {
         let mut packer = Packer { sizes, packing: Packing::default() };
-        let whole_width = Span { left: 0.0, width: sizes.map_width };
-        let mut top = packer.place_members(&map.members, whole_width, 0.0);
+        let mut top = packer.place_members_without_labels(&map.members);
 
         // A zone with few stores, such as one that only breaks ties, gets half the width.
         let largest = map.frames.iter().map(|frame| frame.stores().len()).max().unwrap_or(0);
@@ -135,6 +134,24 @@ struct Packer {
 }
 
 impl Packer {
+    /// Gives the members of PD that are in no group a frame of their own across the top of the map.
+    /// Without it, each would seem to belong to the zone below it.
+    fn place_members_without_labels(&mut self, members: &[usize]) -> f64 {
+        if members.is_empty() {
+            return 0.0;
+        }
+        let span = Span { left: 0.0, width: self.sizes.map_width };
+        let below_members = self.place_members(members, span.inset(OUTER_PADDING), MEMBER_GAP);
+        self.packing.frames.push(FramePlace {
+            group: None,
+            depth: 0,
+            place: Place { span, band: Band { top: 0.0, height: below_members } },
+            title_height: 0.0,
+            tiles: Vec::new(),
+        });
+        below_members + OUTER_FRAME_GAP
+    }
+
     /// Places a row of the outermost frames, which all get the same height.
     fn place_outer_frames(
         &mut self,
