@@ -10,7 +10,7 @@ use tests::screen::Screen;
 use tests::script::cluster_of;
 use view::judgement::worst_regions;
 use view::picture::{
-    CellState, ClickTarget, ClusterMap, PanelInput, Picture, PictureFocus, Place, Presence,
+    CellState, ClickTarget, ClusterMap, PanelInput, Picture, PictureFocus, LayoutRect, Presence,
     RaftDetail, Size, TileDetail, recompose,
 };
 use view::scene::{Scene, SceneSubject, ZoomLevel};
@@ -64,7 +64,7 @@ fn map_of(picture: &Picture) -> &ClusterMap {
     picture.panels[0].map.as_ref().expect("the cluster is large")
 }
 
-fn tile_of(picture: &Picture, store: u64) -> Place {
+fn tile_of(picture: &Picture, store: u64) -> LayoutRect {
     let mut columns = picture.panels[0].columns.iter();
     let index = columns.position(|column| column.stores == [StoreId(store)]);
     map_of(picture).layout.packing.tiles[index.expect("each store has a tile")]
@@ -142,7 +142,7 @@ fn each_store_and_region_can_be_seen_and_reached_at_any_size() {
 fn tiles_stand_in_their_frames_and_those_of_one_machine_touch() {
     let picture = whole(&cluster(12, 12), LAPTOP);
     let packing = &map_of(&picture).layout.packing;
-    let is_within = |inner: &Place, outer: &Place| {
+    let is_within = |inner: &LayoutRect, outer: &LayoutRect| {
         outer.span.left <= inner.span.left
             && inner.span.right() <= outer.span.right()
             && outer.band.top <= inner.band.top

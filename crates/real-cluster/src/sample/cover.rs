@@ -13,7 +13,7 @@ use sim::store::StoreMeta;
 
 /// The Regions so far. Inside, a store is named by its index among those of the placer.
 #[derive(Clone)]
-pub(super) struct Cover {
+pub(super) struct CoveringRegions {
     placer: SettledPlacer,
     /// The `add_…` methods stop at this number of Regions.
     limit: usize,
@@ -25,11 +25,11 @@ pub(super) struct Cover {
     have_met: Vec<Vec<bool>>,
 }
 
-impl Cover {
-    pub(super) fn new(rule: &Rule, stores: &[&StoreMeta], limit: usize) -> Cover {
+impl CoveringRegions {
+    pub(super) fn new(rule: &Rule, stores: &[&StoreMeta], limit: usize) -> CoveringRegions {
         let placer = SettledPlacer::new(rule, stores);
         let count = placer.stores().len();
-        Cover {
+        CoveringRegions {
             placer,
             limit,
             regions: Vec::new(),
@@ -86,7 +86,7 @@ impl Cover {
     }
 
     /// A copy with `count` Regions. The further ones go to the emptiest stores.
-    pub(super) fn filled_to(&self, count: usize) -> Cover {
+    pub(super) fn filled_to(&self, count: usize) -> CoveringRegions {
         let mut filled = self.clone();
         while filled.regions.len() < count {
             filled.push(filled.choose(&|_| false));

@@ -17,7 +17,7 @@ use sim::sorted::SortedMap;
 use sim::store::Engine;
 use sim::{Command, PdCommand, PeerId, RegionId, Setup, StoreId, TableId};
 
-use cover::Cover;
+use cover::CoveringRegions;
 
 /// The most Regions of a sample. The simulation's time grows with the number of written Regions,
 /// because they do not hibernate. `view::state::luck` warns if a larger sample would have lost one.
@@ -43,9 +43,9 @@ pub(crate) struct Sample {
     /// The number of Regions with rows that each table has.
     pub(crate) regions_per_table: usize,
     /// The voters of all Regions, those with rows first.
-    voters: Cover,
+    voters: CoveringRegions,
     /// For each table, the TiFlash replicas of its rows. `None` if it has none.
-    learners: Vec<Option<Cover>>,
+    learners: Vec<Option<CoveringRegions>>,
     /// The stores whose Region weight is not 1, with that weight in thousandths.
     weights: SortedMap<StoreId, u64>,
 }
@@ -57,7 +57,7 @@ impl Sample {
         let table_count = check.tables.len();
         // One Region lies before the tables, and one after them. A table with TiFlash replicas has
         // its indexes in a Region of their own.
-        let without_rows = 2 + check.tables.iter().filter(|it| it.tiflash_replicas > 0).count();
+        let without_rows = 2 + check.tables.iter().filter(|table| table.tiflash_replicas > 0).count();
         let most_per_table = ((MAX_REGIONS - without_rows) / table_count).max(1);
 
         let voters = cover_voters(check, to_try, most_per_table * table_count);
@@ -69,9 +69,9 @@ impl Sample {
 
         let with_regions = |regions_per_table: usize| {
             let voters = voters.filled_to(regions_per_table * table_count + without_rows);
-            let fill = |cover: &Option<Cover>| Some(cover.as_ref()?.filled_to(regions_per_table));
+            let fill = |cover: &Option<CoveringRegions>| Some(cover.as_ref()?.filled_to(regions_per_table));
             let learners: Vec<_> = learners.iter().map(fill).collect();
-            let covers: Vec<&Cover> = learners.iter().flatten().chain([&voters]).collect();
+            let covers: Vec<&CoveringRegions> = learners.iter().flatten().chain([&voters]).collect();
             let weights = weights::balancing_weights(&covers);
             Sample { regions_per_table, voters, learners, weights }
         };
@@ -126,9 +126,9 @@ impl Sample {
 }
 
 /// The voters of at most `limit` Regions, the most important first.
-fn cover_voters(check: &TopologyCheck, to_try: Option<&Failure>, limit: usize) -> Cover {
+fn cover_voters(check: &TopologyCheck, to_try: Option<&Failure>, limit: usize) -> CoveringRegions {
     let stores = check.topology.stores_of(Engine::TiKv);
-    let mut cover = Cover::new(&check.topology.default_rule(), &stores, limit);
+    let mut cover = CoveringRegions::new(&check.topology.default_rule(), &stores, limit);
     for failure in named_failures(check, to_try) {
         cover.add_worst_case(&failure.stores);
     }
@@ -149,14 +149,14 @@ fn cover_learners(
     position: usize,
     replica_count: u64,
     limit: usize,
-) -> Cover {
+) -> CoveringRegions {
     // Each table begins with another store, or the first would get the most replicas.
     let mut stores = check.topology.stores_of(Engine::TiFlash);
     let first = position % stores.len().max(1);
     stores.rotate_left(first);
 
     // The rule's range of keys does not matter here, so any table ID will do.
-    let mut cover = Cover::new(&Rule::tiflash(TableId(1), replica_count, None), &stores, limit);
+    let mut cover = CoveringRegions::new(&Rule::tiflash(TableId(1), replica_count, None), &stores, limit);
     for failure in named_failures(check, to_try) {
         cover.add_worst_case(&failure.stores);
     }

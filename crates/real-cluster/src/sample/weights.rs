@@ -9,7 +9,7 @@ use sim::StoreId;
 use sim::setting::RATIO_ONE;
 use sim::sorted::SortedMap;
 
-use super::cover::Cover;
+use super::cover::CoveringRegions;
 
 /// By how many thousandths PD's scores may deviate from the number of replicas. A fuller disk
 /// counts slightly more for each.
@@ -33,7 +33,7 @@ impl StoreLoad {
 }
 
 /// The stores that need a weight other than 1, with that weight in thousandths.
-pub(super) fn balancing_weights(covers: &[&Cover]) -> SortedMap<StoreId, u64> {
+pub(super) fn balancing_weights(covers: &[&CoveringRegions]) -> SortedMap<StoreId, u64> {
     let mut loads: SortedMap<StoreId, StoreLoad> = SortedMap::new();
     let mut possible_moves = Vec::new();
     for cover in covers {

@@ -1,4 +1,4 @@
-//! Words the [`Luck`](crate::state::luck::Luck) of a cluster, in place of good news that a real
+//! Words the [`LuckySurvival`](crate::state::luck::LuckySurvival) of a cluster, in place of good news that a real
 //! cluster would not give.
 
 use sim::store::Engine;

@@ -249,7 +249,7 @@ impl Span {
 
 /// The rectangle in which two stripes cross.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Place {
+pub struct LayoutRect {
     pub span: Span,
     pub band: Band,
 }

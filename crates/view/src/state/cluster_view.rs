@@ -39,7 +39,7 @@ use crate::state::flags::StoreFault;
 use crate::state::groups::Group;
 use crate::state::held_ranges::HeldRange;
 use crate::state::links::FaultyLink;
-use crate::state::luck::Luck;
+use crate::state::luck::LuckySurvival;
 use crate::state::participation::Participation;
 use crate::state::write_counts::WriteOutages;
 
@@ -74,7 +74,7 @@ pub struct ClusterView {
     /// The result of the health rules.
     pub findings: Rc<Findings>,
     /// A failure that these Regions survive, and those of a real cluster would not.
-    pub luck: Option<Luck>,
+    pub luck: Option<LuckySurvival>,
     pub totals: ClusterTotals,
     /// The outcomes of clients' writes so far.
     pub writes: WriteCounts,

@@ -16,7 +16,7 @@ use crate::state::participation::Replica;
 
 /// A failure that only the sample survives.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Luck {
+pub struct LuckySurvival {
     /// Whose replicas are spared: TiKV's majorities, or the last copies in TiFlash.
     pub engine: Engine,
     /// The stores of that engine that are stopped or out of reach.
@@ -43,7 +43,7 @@ impl LuckJudge {
         cluster: &Cluster,
         matrix: &ReplicaMatrix,
         tables: &[TableView],
-    ) -> Option<Luck> {
+    ) -> Option<LuckySurvival> {
         let has_majority = |row: &Rc<RegionRow>| row.has_majority(Replica::is_working);
         if !cluster.setup().is_sample
             || !matrix.rows.iter().all(has_majority)
@@ -55,16 +55,16 @@ impl LuckJudge {
         let stores = stores_that_would_hold_replicas(matrix);
         let failed_of = |engine: Engine| -> Rc<[StoreId]> {
             let failed =
-                stores.iter().filter(|(it, has_failed)| *has_failed && it.engine == engine);
+                stores.iter().filter(|(store, has_failed)| *has_failed && store.engine == engine);
             failed.map(|(store, _)| store.id).collect()
         };
 
         let failed = failed_of(Engine::TiKv);
         if !failed.is_empty() {
-            let records = stores.iter().filter_map(|(it, _)| cluster.pd().stores().get(&it.id));
+            let records = stores.iter().filter_map(|(store, _)| cluster.pd().stores().get(&store.id));
             let metas: Vec<&StoreMeta> = records.map(|record| &record.meta).collect();
             if self.placer(cluster.pd().default_rule(), &metas).can_lose_region(&failed) {
-                return Some(Luck { engine: Engine::TiKv, failed });
+                return Some(LuckySurvival { engine: Engine::TiKv, failed });
             }
         }
 
@@ -75,7 +75,7 @@ impl LuckJudge {
         };
         let is_lucky = tables.iter().any(can_lose_all)
             && !matrix.rows.iter().any(|row| has_lost_tiflash(row, matrix));
-        is_lucky.then_some(Luck { engine: Engine::TiFlash, failed })
+        is_lucky.then_some(LuckySurvival { engine: Engine::TiFlash, failed })
     }
 
     fn placer(&mut self, rule: &Rule, stores: &[&StoreMeta]) -> &SettledPlacer {

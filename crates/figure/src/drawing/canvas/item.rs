@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use view::judgement::ReplicaState;
-use view::picture::{Band, ClickTarget, Place, Prominence, Span};
+use view::picture::{Band, ClickTarget, LayoutRect, Prominence, Span};
 use view::scene::Grade;
 
 /// A point as (x, y), with y growing downwards.
@@ -39,8 +39,8 @@ impl Area {
     }
 }
 
-impl From<Place> for Area {
-    fn from(Place { span, band }: Place) -> Area {
+impl From<LayoutRect> for Area {
+    fn from(LayoutRect { span, band }: LayoutRect) -> Area {
         Area { span, band }
     }
 }

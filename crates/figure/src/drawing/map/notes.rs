@@ -4,7 +4,7 @@
 
 use text::text;
 use view::EntityRef;
-use view::picture::{CellState, ClickTarget, ClusterMap, Place, Span, TileDetail};
+use view::picture::{CellState, ClickTarget, ClusterMap, LayoutRect, Span, TileDetail};
 use view::scene::Grade;
 
 use super::{strips, words};
@@ -17,7 +17,7 @@ const NOTE_GAP: f64 = 1.0;
 const SAMPLE_WIDTH: f64 = 1.0;
 
 /// One of the notes that share a line.
-struct Note {
+struct MapNote {
     /// The state of the cell that is drawn before it, if one is.
     sample: Option<CellState>,
     color: Color,
@@ -37,12 +37,12 @@ pub(super) fn draw_below_frames(pen: &mut Pen<'_>, map: &ClusterMap) {
 }
 
 /// The place of the `left` note of a line, with the room that the text on the `right` leaves.
-fn place_beside(left: Place, right: Place, right_text: Option<Span>, em: f64) -> Place {
+fn place_beside(left: LayoutRect, right: LayoutRect, right_text: Option<Span>, em: f64) -> LayoutRect {
     if left.band != right.band {
         return left;
     }
     let end = right_text.map_or(right.span.right(), |text| text.left - NOTE_GAP * em);
-    Place { span: Span { width: end - left.span.left, ..left.span }, ..left }
+    LayoutRect { span: Span { width: end - left.span.left, ..left.span }, ..left }
 }
 
 /// Draws a text at the right end of `place`, and returns its span.
@@ -50,7 +50,7 @@ fn draw_at_right(
     pen: &mut Pen<'_>,
     name: ItemName,
     wordings: &[String],
-    place: Place,
+    place: LayoutRect,
     color: Color,
 ) -> Span {
     let font = Font::small_label(color).align_right();
@@ -84,7 +84,7 @@ fn draw_region_link(pen: &mut Pen<'_>, map: &ClusterMap) -> Option<Span> {
     Some(span)
 }
 
-fn draw_pd_note(pen: &mut Pen<'_>, place: Place) -> Option<Span> {
+fn draw_pd_note(pen: &mut Pen<'_>, place: LayoutRect) -> Option<Span> {
     let (color, remarks) = pd_labels::pd_remark(pen.panel.pd_activity?, pen.naming());
     let lang = pen.lang;
     let of_pd = |state: &String| text!(lang, "picture-state-of", stores = "PD", state);
@@ -93,7 +93,7 @@ fn draw_pd_note(pen: &mut Pen<'_>, place: Place) -> Option<Span> {
 }
 
 /// Counts the Regions in each bad state, the worst first, after a sample of their cells.
-fn draw_legend(pen: &mut Pen<'_>, map: &ClusterMap, place: Place) {
+fn draw_legend(pen: &mut Pen<'_>, map: &ClusterMap, place: LayoutRect) {
     let lang = pen.lang;
     let mut counts: Vec<(CellState, usize)> = map.counts().into_iter().rev().collect();
     counts.retain(|(state, _)| *state != CellState::Healthy);
@@ -108,17 +108,17 @@ fn draw_legend(pen: &mut Pen<'_>, map: &ClusterMap, place: Place) {
         return;
     }
 
-    let note = |(state, count): (CellState, usize)| Note {
+    let note = |(state, count): (CellState, usize)| MapNote {
         sample: Some(state),
         color: state.grade().into(),
         wordings: vec![words::counted_state(state, count, lang), count.to_string()],
     };
-    let notes: Vec<Note> = counts.into_iter().map(note).collect();
+    let notes: Vec<MapNote> = counts.into_iter().map(note).collect();
     draw_notes(pen, "legend", &notes, place);
 }
 
 /// Names or counts the stores that are stopped or have a fault.
-fn draw_store_notes(pen: &mut Pen<'_>, map: &ClusterMap, place: Place) {
+fn draw_store_notes(pen: &mut Pen<'_>, map: &ClusterMap, place: LayoutRect) {
     let notes = words::store_notes(pen.panel, pen.lang);
     if notes.is_empty() {
         let has_dots = pen.has_item("dots");
@@ -129,17 +129,17 @@ fn draw_store_notes(pen: &mut Pen<'_>, map: &ClusterMap, place: Place) {
         return;
     }
 
-    let note = |note: words::StoreNote| Note {
+    let note = |note: words::StoreNote| MapNote {
         sample: None,
         color: if note.grade == Grade::Neutral { Color::Ink } else { note.grade.into() },
         wordings: note.wordings,
     };
-    let notes: Vec<Note> = notes.into_iter().map(note).collect();
+    let notes: Vec<MapNote> = notes.into_iter().map(note).collect();
     draw_notes(pen, "store-note", &notes, place);
 }
 
 /// Draws notes from left to right. An ellipsis stands for those that do not fit.
-fn draw_notes(pen: &mut Pen<'_>, part: &'static str, notes: &[Note], place: Place) {
+fn draw_notes(pen: &mut Pen<'_>, part: &'static str, notes: &[MapNote], place: LayoutRect) {
     let em = pen.em;
     let y = place.band.middle();
     let mut left = place.span.left;
@@ -167,7 +167,7 @@ fn draw_notes(pen: &mut Pen<'_>, part: &'static str, notes: &[Note], place: Plac
     }
 }
 
-fn draw_hint(pen: &mut Pen<'_>, name: ItemName, hint: &str, place: Place) {
+fn draw_hint(pen: &mut Pen<'_>, name: ItemName, hint: &str, place: LayoutRect) {
     let font = Font::small(Color::Soft).align_left();
     let position = (place.span.left, place.band.middle());
     pen.draw_first_fitting(name, &[hint], position, font, place.span.width);

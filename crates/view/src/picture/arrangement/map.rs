@@ -14,7 +14,7 @@ use super::packing::Packing;
 use super::sharing::CardSharing;
 use super::tiles::{TileDetail, TileSearch};
 use crate::picture::columns::Card;
-use crate::picture::layout::{Band, OptionalBands, Place, Span};
+use crate::picture::layout::{Band, OptionalBands, LayoutRect, Span};
 use crate::picture::{Column, Grid, PanelLayout, Size};
 use crate::scene::Scene;
 
@@ -41,15 +41,15 @@ pub struct MapLayout {
     /// The width that the cells of a strip may take. The tables' names are left of it.
     pub cells: Span,
     /// The counts of the Regions in trouble.
-    pub legend: Place,
+    pub legend: LayoutRect,
     /// The link to the Region that is drawn on the map.
-    pub region_link: Place,
+    pub region_link: LayoutRect,
     pub tile_detail: TileDetail,
     pub packing: Packing,
     /// The stores' faults in words.
-    pub store_notes: Place,
+    pub store_notes: LayoutRect,
     /// What PD is doing.
-    pub pd_note: Place,
+    pub pd_note: LayoutRect,
 }
 
 /// The facts besides the nodes for which a map is arranged.
@@ -243,12 +243,12 @@ fn strip_bands(grid: &Grid, room: MapRoom, top: f64) -> Vec<Band> {
 }
 
 /// The places of two notes: beside each other if they share a line, and else one above the other.
-fn note_places(span: Span, top: f64, shares_line: bool, em: f64) -> [Place; 2] {
+fn note_places(span: Span, top: f64, shares_line: bool, em: f64) -> [LayoutRect; 2] {
     let band = Band { top, height: NOTE_HEIGHT * em };
     if !shares_line {
-        return [Place { span, band }, Place { span, band: band.next_below(band.height) }];
+        return [LayoutRect { span, band }, LayoutRect { span, band: band.next_below(band.height) }];
     }
     let left = Span { left: span.left, width: 0.5 * span.width };
     let right = Span { left: left.right(), ..left };
-    [Place { span: left, band }, Place { span: right, band }]
+    [LayoutRect { span: left, band }, LayoutRect { span: right, band }]
 }

@@ -4,7 +4,7 @@
 //! Lengths are in *ems*, multiples of the font size, from the map's upper left corner.
 
 use super::frames::Frame;
-use crate::picture::layout::{Band, Place, Span};
+use crate::picture::layout::{Band, LayoutRect, Span};
 
 /// The space between the outermost frames, and between the others.
 const OUTER_FRAME_GAP: f64 = 0.55;
@@ -34,11 +34,11 @@ const TOLERANCE: f64 = 0.001;
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Packing {
     /// The tile of each store.
-    pub tiles: Vec<Place>,
+    pub tiles: Vec<LayoutRect>,
     /// Each frame comes directly before those within it.
     pub frames: Vec<FramePlace>,
     /// The box of each member of PD.
-    pub members: Vec<Place>,
+    pub members: Vec<LayoutRect>,
     pub(super) height: f64,
 }
 
@@ -48,7 +48,7 @@ pub struct FramePlace {
     pub group: Option<(String, String)>,
     /// The number of frames around it.
     pub depth: usize,
-    pub place: Place,
+    pub place: LayoutRect,
     /// The height of the line at its bottom, which has its name.
     pub title_height: f64,
     /// The indexes of all tiles within it.
@@ -115,7 +115,7 @@ impl Packing {
     /// Converts all places into pixels, for a map whose upper left corner is at `origin`.
     pub(super) fn into_pixels(mut self, em: f64, (left, top): (f64, f64)) -> Packing {
         let frames = self.frames.iter_mut().map(|frame| &mut frame.place);
-        for Place { span, band } in frames.chain(&mut self.tiles).chain(&mut self.members) {
+        for LayoutRect { span, band } in frames.chain(&mut self.tiles).chain(&mut self.members) {
             *span = Span { left: left + span.left * em, width: span.width * em };
             *band = Band { top: top + band.top * em, height: band.height * em };
         }
@@ -145,7 +145,7 @@ impl Packer {
         self.packing.frames.push(FramePlace {
             group: None,
             depth: 0,
-            place: Place { span, band: Band { top: 0.0, height: below_members } },
+            place: LayoutRect { span, band: Band { top: 0.0, height: below_members } },
             title_height: 0.0,
             tiles: Vec::new(),
         });
@@ -206,7 +206,7 @@ impl Packer {
         self.packing.frames.push(FramePlace {
             group: label_and_value(frame, outer.map(|(outer, _)| outer)),
             depth,
-            place: Place { span, band: Band { top, height: 0.0 } },
+            place: LayoutRect { span, band: Band { top, height: 0.0 } },
             title_height,
             tiles: frame.stores(),
         });
@@ -275,7 +275,7 @@ impl Packer {
             let width = self.sizes.width_of_tiles(touching.len()) / touching.len() as f64;
             let mut left = room.left + used as f64 * (tile_width + gap);
             for store in touching {
-                let place = Place { span: Span { left, width }, band };
+                let place = LayoutRect { span: Span { left, width }, band };
                 set_place(&mut self.packing.tiles, *store, place);
                 left += width;
             }
@@ -296,7 +296,7 @@ impl Packer {
             let band = Band { top, height: MEMBER_HEIGHT };
             for (index, member) in line.iter().enumerate() {
                 let span = Span { left: room.left + index as f64 * (width + MEMBER_GAP), width };
-                set_place(&mut self.packing.members, *member, Place { span, band });
+                set_place(&mut self.packing.members, *member, LayoutRect { span, band });
             }
             top = band.bottom() + MEMBER_GAP;
         }
@@ -304,9 +304,9 @@ impl Packer {
     }
 }
 
-fn set_place(places: &mut Vec<Place>, index: usize, place: Place) {
+fn set_place(places: &mut Vec<LayoutRect>, index: usize, place: LayoutRect) {
     if places.len() <= index {
-        places.resize(index + 1, Place::default());
+        places.resize(index + 1, LayoutRect::default());
     }
     places[index] = place;
 }
