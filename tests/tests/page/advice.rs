@@ -107,8 +107,10 @@ fn follow(cluster: &mut Cluster, scope: HealthScope, advice: &Advice, pace_ms: u
     cluster.advance(until.max(cluster.now()));
     // The trial has a second between two commands. What comes a second later may wait for a
     // leader's next report, and what comes a second sooner may meet another move of PD's balancing.
-    let has_adjacent_commands =
-        advice.steps.windows(2).any(|pair| matches!(pair, [Request::Command(_), Request::Command(_)]));
+    let has_adjacent_commands = advice
+        .steps
+        .windows(2)
+        .any(|pair| matches!(pair, [Request::Command(_), Request::Command(_)]));
     while (typing_ms > 0 || has_adjacent_commands)
         && !cluster.health_of(scope).is_empty()
         && cluster.now() < until.after(MINUTE)

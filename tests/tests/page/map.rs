@@ -10,7 +10,7 @@ use tests::screen::Screen;
 use tests::script::cluster_of;
 use view::judgement::worst_regions;
 use view::picture::{
-    CellState, ClickTarget, ClusterMap, PanelInput, Picture, PictureFocus, LayoutRect, Presence,
+    CellState, ClickTarget, ClusterMap, LayoutRect, PanelInput, Picture, PictureFocus, Presence,
     RaftDetail, Size, TileDetail, recompose,
 };
 use view::scene::{Scene, SceneSubject, ZoomLevel};

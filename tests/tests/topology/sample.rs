@@ -32,7 +32,9 @@ fn pairs(placements: &[Vec<StoreId>]) -> BTreeSet<(StoreId, StoreId)> {
     let mut pairs = BTreeSet::new();
     for stores in placements {
         for first in stores {
-            pairs.extend(stores.iter().filter(|second| first < *second).map(|second| (*first, *second)));
+            pairs.extend(
+                stores.iter().filter(|second| first < *second).map(|second| (*first, *second)),
+            );
         }
     }
     pairs
@@ -105,7 +107,8 @@ fn every_two_tiflash_stores_share_a_region_of_each_table() {
 
     let learners = placements(&scenario, PeerRole::Learner);
     for count in [2, 3] {
-        let of_table: Vec<_> = learners.iter().filter(|stores| stores.len() == count).cloned().collect();
+        let of_table: Vec<_> =
+            learners.iter().filter(|stores| stores.len() == count).cloned().collect();
         assert_eq!(pairs(&of_table).len(), 5 * 4 / 2, "{scenario}");
     }
     play_and_let_pd_schedule(&scenario);

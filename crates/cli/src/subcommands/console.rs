@@ -14,11 +14,11 @@ use clap::Args;
 use clap_complete::engine::ArgValueCompleter;
 use scenario::withdrawn::Withdrawals;
 use scenario::{
-    ClusterConfig, ClusterTarget, RecordedInput, Request, Run, RunInput, SavedRun, SimulatedCluster, lesson_help,
-    split_pasted,
+    ClusterConfig, ClusterTarget, RecordedInput, Request, Run, RunInput, SavedRun,
+    SimulatedCluster, lesson_help, split_pasted,
 };
-use sim::ids::SECOND;
 use sim::Millis;
+use sim::ids::SECOND;
 use tool_output::answer::Precheck;
 use view::Lang;
 use view::export::summary::ClusterSummary;

@@ -104,7 +104,9 @@ pub fn with_tooltips(sentence: &str, lang: Lang) -> Html {
         }
     };
     let mut marked = Vec::new();
-    render_with_code(sentence, |part| mark_terms(part, LINKED_TERMS.len(), &mut marked, with_unbroken_names, tooltip))
+    render_with_code(sentence, |part| {
+        mark_terms(part, LINKED_TERMS.len(), &mut marked, with_unbroken_names, tooltip)
+    })
 }
 
 /// Renders `text`, and its terms with `render_term`. `marked` holds the IDs of the terms that are

@@ -183,7 +183,9 @@ impl Model {
         let earlier_count = outages
             .iter()
             .position(|outage| visited == Some(Landmark::Outage(outage.id)))
-            .unwrap_or_else(|| outages.partition_point(|outage| outage.id.start <= self.runs.shown_at()));
+            .unwrap_or_else(|| {
+                outages.partition_point(|outage| outage.id.start <= self.runs.shown_at())
+            });
         match outages[..earlier_count].last().or(outages.last()) {
             Some(outage) => self.visit_outage(outage.id),
             None => Update::nothing(),

@@ -57,7 +57,8 @@ impl Sample {
         let table_count = check.tables.len();
         // One Region lies before the tables, and one after them. A table with TiFlash replicas has
         // its indexes in a Region of their own.
-        let without_rows = 2 + check.tables.iter().filter(|table| table.tiflash_replicas > 0).count();
+        let without_rows =
+            2 + check.tables.iter().filter(|table| table.tiflash_replicas > 0).count();
         let most_per_table = ((MAX_REGIONS - without_rows) / table_count).max(1);
 
         let voters = cover_voters(check, to_try, most_per_table * table_count);
@@ -69,9 +70,12 @@ impl Sample {
 
         let with_regions = |regions_per_table: usize| {
             let voters = voters.filled_to(regions_per_table * table_count + without_rows);
-            let fill = |cover: &Option<CoveringRegions>| Some(cover.as_ref()?.filled_to(regions_per_table));
+            let fill = |cover: &Option<CoveringRegions>| {
+                Some(cover.as_ref()?.filled_to(regions_per_table))
+            };
             let learners: Vec<_> = learners.iter().map(fill).collect();
-            let covers: Vec<&CoveringRegions> = learners.iter().flatten().chain([&voters]).collect();
+            let covers: Vec<&CoveringRegions> =
+                learners.iter().flatten().chain([&voters]).collect();
             let weights = weights::balancing_weights(&covers);
             Sample { regions_per_table, voters, learners, weights }
         };
@@ -156,7 +160,8 @@ fn cover_learners(
     stores.rotate_left(first);
 
     // The rule's range of keys does not matter here, so any table ID will do.
-    let mut cover = CoveringRegions::new(&Rule::tiflash(TableId(1), replica_count, None), &stores, limit);
+    let mut cover =
+        CoveringRegions::new(&Rule::tiflash(TableId(1), replica_count, None), &stores, limit);
     for failure in named_failures(check, to_try) {
         cover.add_worst_case(&failure.stores);
     }

@@ -10,9 +10,15 @@ use crate::why::Question;
 
 pub(super) fn blocks(cluster: &Cluster, lang: Lang) -> Vec<InspectorBlock> {
     let unmet = invariants::liveness_violations(cluster);
-    let safety =
-        invariants_block(cluster, InvariantKind::Safety, "inspect-safety", cluster.violations(), lang);
-    let liveness = invariants_block(cluster, InvariantKind::Liveness, "inspect-liveness", &unmet, lang);
+    let safety = invariants_block(
+        cluster,
+        InvariantKind::Safety,
+        "inspect-safety",
+        cluster.violations(),
+        lang,
+    );
+    let liveness =
+        invariants_block(cluster, InvariantKind::Liveness, "inspect-liveness", &unmet, lang);
     if cluster.violations().is_empty() {
         vec![liveness, safety.folded(lang.text("inspect-safety"))]
     } else {
@@ -65,7 +71,8 @@ fn invariants_block(
 /// The Region and the store of a violation, as far as it names them: ` · Region 4 · store 1`.
 fn location_suffix(cluster: &Cluster, violation: &Violation) -> String {
     let region = violation.region.map(|region| format!(" · Region {region}"));
-    let store = violation.store.map(|store| format!(" · store {}", short_store_label(cluster, store)));
+    let store =
+        violation.store.map(|store| format!(" · store {}", short_store_label(cluster, store)));
     [region, store].into_iter().flatten().collect()
 }
 

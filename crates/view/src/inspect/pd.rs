@@ -7,7 +7,8 @@ use sim::{Cluster, RegionId};
 
 use super::store::{heartbeat_cell, status_cell};
 use super::{
-    InspectorBlock, Tone, comma_list, format_seconds, plain_cell, short_store_label, store_label, toned_cell,
+    InspectorBlock, Tone, comma_list, format_seconds, plain_cell, short_store_label, store_label,
+    toned_cell,
 };
 use crate::Lang;
 use crate::state::entity::EntityRef;

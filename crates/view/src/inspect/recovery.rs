@@ -8,7 +8,9 @@ use sim::pd::unsafe_recovery::StoreProgress;
 use tool_output::WallClock;
 use tool_output::answer;
 
-use super::{InspectorBlock, Tone, comma_list, plain_cell, short_store_label, store_label, toned_cell};
+use super::{
+    InspectorBlock, Tone, comma_list, plain_cell, short_store_label, store_label, toned_cell,
+};
 use crate::Lang;
 use crate::state::entity::EntityRef;
 use crate::why::Question;
@@ -49,7 +51,8 @@ fn stages_block(cluster: &Cluster, lang: Lang) -> InspectorBlock {
         }
     }
 
-    let failed: Vec<String> = recovery.failed_stores().map(|id| short_store_label(cluster, id)).collect();
+    let failed: Vec<String> =
+        recovery.failed_stores().map(|id| short_store_label(cluster, id)).collect();
     if !failed.is_empty() {
         block.add_fact("failed stores", plain_cell(comma_list(failed)));
     }

@@ -57,7 +57,10 @@ fn process_block(cluster: &Cluster, store: &Store, lang: Lang) -> InspectorBlock
 
     if let Some(successor) = store.replaced_by() {
         block
-            .add_fact(lang.text("inspect-replaced-by"), plain_cell(short_store_label(cluster, successor)))
+            .add_fact(
+                lang.text("inspect-replaced-by"),
+                plain_cell(short_store_label(cluster, successor)),
+            )
             .link_to(EntityRef::Store(successor));
     }
     let faults = cluster.faults().into_iter().filter(|fault| fault.concerns(id));

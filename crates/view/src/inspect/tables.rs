@@ -10,7 +10,9 @@ use sim::{Cluster, RegionId, StoreId, TableId};
 use text::text;
 use tool_output::answer::Precheck;
 
-use super::{InspectorBlock, Tone, comma_list, plain_cell, short_store_label, store_label, toned_cell};
+use super::{
+    InspectorBlock, Tone, comma_list, plain_cell, short_store_label, store_label, toned_cell,
+};
 use crate::Lang;
 use crate::state::entity::EntityRef;
 use crate::why::Question;
@@ -115,7 +117,12 @@ fn learners_by_region(cluster: &Cluster, table: &Table) -> LearnersByRegion {
 
 /// The block with a row for each of a table's Regions: the stores of its learners, and whether TiDB
 /// counts it as lacking a TiFlash replica.
-fn regions_block(cluster: &Cluster, table: &Table, by_region: &LearnersByRegion, lang: Lang) -> InspectorBlock {
+fn regions_block(
+    cluster: &Cluster,
+    table: &Table,
+    by_region: &LearnersByRegion,
+    lang: Lang,
+) -> InspectorBlock {
     let heading = format!("{} · {}", lang.text("inspect-by-region"), table.name);
     let mut block = InspectorBlock::with_columns(heading, &[lang.text("inspect-on"), "TiDB"]);
     for (id, learners) in by_region {

@@ -154,7 +154,8 @@ pub fn worst_regions(matrix: &ReplicaMatrix, limit: usize) -> Vec<&Rc<RegionRow>
     if matrix.rows.len() <= limit {
         return matrix.rows.iter().collect();
     }
-    let mut rows: Vec<_> = matrix.rows.iter().map(|row| (region_health(row, matrix), row)).collect();
+    let mut rows: Vec<_> =
+        matrix.rows.iter().map(|row| (region_health(row, matrix), row)).collect();
     rows.stable_sort_by_key(|(health, _)| Reverse(*health));
     rows.into_iter().take(limit).map(|(_, row)| row).collect()
 }

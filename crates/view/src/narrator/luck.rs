@@ -1,5 +1,5 @@
-//! Words the [`LuckySurvival`](crate::state::luck::LuckySurvival) of a cluster, in place of good news that a real
-//! cluster would not give.
+//! Words the [`LuckySurvival`](crate::state::luck::LuckySurvival) of a cluster, in place of good
+//! news that a real cluster would not give.
 
 use sim::store::Engine;
 use text::text;

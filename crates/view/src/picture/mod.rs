@@ -71,7 +71,7 @@ use groups::RegionGrouper;
 use key_ranges::RangeInputs;
 pub use key_ranges::{BarNote, HiddenStores, KeyRanges, RangeBar, StoreLane};
 use layout::OptionalBands;
-pub use layout::{Band, Grid, NameLayout, PanelLayout, LayoutRect, Size, Span};
+pub use layout::{Band, Grid, LayoutRect, NameLayout, PanelLayout, Size, Span};
 pub use map::{CellState, ClusterMap, LAYERS_HIDDEN_ON_MAP, MapRegion, Strip, StripCell};
 pub use pd::PdActivity;
 pub use range_axis::{CutLabel, HiddenParts};

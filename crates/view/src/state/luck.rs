@@ -61,7 +61,8 @@ impl LuckJudge {
 
         let failed = failed_of(Engine::TiKv);
         if !failed.is_empty() {
-            let records = stores.iter().filter_map(|(store, _)| cluster.pd().stores().get(&store.id));
+            let records =
+                stores.iter().filter_map(|(store, _)| cluster.pd().stores().get(&store.id));
             let metas: Vec<&StoreMeta> = records.map(|record| &record.meta).collect();
             if self.placer(cluster.pd().default_rule(), &metas).can_lose_region(&failed) {
                 return Some(LuckySurvival { engine: Engine::TiKv, failed });

@@ -37,7 +37,12 @@ pub(super) fn draw_below_frames(pen: &mut Pen<'_>, map: &ClusterMap) {
 }
 
 /// The place of the `left` note of a line, with the room that the text on the `right` leaves.
-fn place_beside(left: LayoutRect, right: LayoutRect, right_text: Option<Span>, em: f64) -> LayoutRect {
+fn place_beside(
+    left: LayoutRect,
+    right: LayoutRect,
+    right_text: Option<Span>,
+    em: f64,
+) -> LayoutRect {
     if left.band != right.band {
         return left;
     }

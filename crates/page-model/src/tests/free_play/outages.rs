@@ -34,7 +34,8 @@ fn the_timeline_the_outcome_and_the_selection_give_an_election_the_same_length()
 #[test]
 fn the_key_goes_back_through_the_outages_until_time_passes() {
     let mut model = after(&["switch 1", "switch 2"]).model;
-    let lasts: Vec<bool> = model.shown.track().outages.iter().map(|outage| !outage.is_over).collect();
+    let lasts: Vec<bool> =
+        model.shown.track().outages.iter().map(|outage| !outage.is_over).collect();
     assert_eq!(lasts, [false, true]);
 
     let [last, first, again] = [(); 3].map(|()| select_previous(&mut model).0);

@@ -120,8 +120,7 @@ impl AlertRule {
                 let members = cluster.pd.members();
                 let gone = members.lost().filter(|node| !members.is_reachable(*node));
                 let down = members.stopped().chain(gone);
-                down.map(|member| (Some(cluster.pd_address(member)), AlertValue::Failed))
-                    .collect()
+                down.map(|member| (Some(cluster.pd_address(member)), AlertValue::Failed)).collect()
             }
             AlertRule::LeaderChange => breach_if_above(1, recent_pd_leaders(cluster, sample)),
             AlertRule::SlowStores => breach_if_above(0, stores(AbnormalStore::Slow)),

@@ -14,7 +14,7 @@ use super::packing::Packing;
 use super::sharing::CardSharing;
 use super::tiles::{TileDetail, TileSearch};
 use crate::picture::columns::Card;
-use crate::picture::layout::{Band, OptionalBands, LayoutRect, Span};
+use crate::picture::layout::{Band, LayoutRect, OptionalBands, Span};
 use crate::picture::{Column, Grid, PanelLayout, Size};
 use crate::scene::Scene;
 
@@ -246,7 +246,10 @@ fn strip_bands(grid: &Grid, room: MapRoom, top: f64) -> Vec<Band> {
 fn note_places(span: Span, top: f64, shares_line: bool, em: f64) -> [LayoutRect; 2] {
     let band = Band { top, height: NOTE_HEIGHT * em };
     if !shares_line {
-        return [LayoutRect { span, band }, LayoutRect { span, band: band.next_below(band.height) }];
+        return [
+            LayoutRect { span, band },
+            LayoutRect { span, band: band.next_below(band.height) },
+        ];
     }
     let left = Span { left: span.left, width: 0.5 * span.width };
     let right = Span { left: left.right(), ..left };
