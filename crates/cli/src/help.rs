@@ -114,6 +114,7 @@ pub(crate) const FIGURE: Examples = &[
 ];
 pub(crate) const LIST: Examples = &[
     ("regionscope list", "Print the list as text"),
+    ("regionscope list --tikv 7.5.6", "Say which incidents affect this release"),
     ("regionscope list --json", "Print the list as JSON"),
 ];
 pub(crate) const CONFORM: Examples =

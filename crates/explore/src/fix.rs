@@ -107,7 +107,8 @@ impl Fix {
         text!(lang, "cluster-with-only", changes = lang.list(&self.pull_requests()))
     }
 
-    fn pull_requests(&self) -> Vec<String> {
+    /// The pull requests of all its behaviors, each once. A proposed fix has none.
+    pub fn pull_requests(&self) -> Vec<String> {
         let pull_requests = distinct_pull_requests(&self.behaviors, self.faulty, self.fixed);
         pull_requests.into_iter().map(str::to_owned).collect()
     }

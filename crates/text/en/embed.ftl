@@ -37,7 +37,6 @@ parameter-poster = the complete code from the embed dialog
 
 embedding-title = Embed in your documentation
 embedding-open = Embed…
-embedding-story-hint = Readers step through this incident on your page, and can take over the cluster at any step.
 embedding-step = Step
 embedding-start = Starts with
 embedding-start-moment = This moment

@@ -17,6 +17,33 @@ incidents-lookups = Stores cannot find each other
 incidents-records = Replicas and records get stuck
 incidents-other = Other stories
 incidents-fixed-from = from { $release }
+affected-field = Your release
+affected-field-example = such as { $release }
+affected-field-hint = Type a whole version number, such as { $release }.
+affected-heading = Is my release affected?
+affected-count = { $release } is affected by { $count } of these { $total } incidents.
+affected-unknown-release = Not known: there are no simulated results for { $release }.
+affected-patch-fixes = { $count ->
+    [0] The newest patch release, { $release }, fixes none of them.
+   *[other] The newest patch release, { $release }, fixes { $count } of them.
+}
+affected-lts-fixes = { $count ->
+    [0] The newest LTS release, { $release }, fixes none of them.
+   *[other] The newest LTS release, { $release }, fixes { $count } of them.
+}
+affected-upgrade-brings = { $count ->
+    [one] Note that { $release } is affected by another incident: { $titles }.
+   *[other] Note that { $release } is affected by { $count } other incidents: { $titles }.
+}
+affected-without-fix = For { $count } of them, no LTS release has a fix.
+affected-not-known = { $count ->
+    [one] One more incident cannot be simulated in { $release }, so its answer is not known.
+   *[other] { $count } more incidents cannot be simulated in { $release }, so their answers are not known.
+}
+affected-no-fix = No fix is released
+affected-other-bug = In this release, another bug also strikes in the story:
+affected-other-bugs-short = Its story also hits
+affected-caveat = These are simulated results for these incidents, and not a list of all known bugs.
 figure-more = More
 figure-why = Why?
 figure-what-happened = In order:
@@ -42,8 +69,7 @@ figure-full-screen = Full screen
 figure-lab = Open in the lab
 figure-return = Back to the story (Page Up)
 figure-fixed = Fixed in { $release }
-figure-search = Let the simulator search
-figure-search-loading = Starting the search…
+figure-search = Let the simulator search for a bug
 cure-seconds = { $result } after { $count } s in the simulation
 cure-minutes = { $result } after { $count } min in the simulation
 cure-works = Helps
@@ -76,8 +102,25 @@ cure-wait-replicas = Wait until each Region of { $table } has { $bound } running
 cure-wait-zones = Wait until the number of zones with a replica is { $bound } for each Region of { $table }
 cure-wait-progress = Wait until the TiFlash progress of { $table } is { $bound }%
 cure-wait-operators = Wait until the number of running operators is { $bound }
-site-causes = Why it came to this
+site-causes = Cause
 site-fix = What the fix changes
+site-sections = Sections of this page
+site-fix-link = Fix
+site-fix-heading = The fix: { $change }
+site-fix-heading-proposed = The proposed fix: { $change }
+fix-dead-learners = unsafe recovery removes the dead learners
+fix-tiflash-reports = unsafe recovery asks the TiFlash stores, too
+fix-forced-commit = a forced leader waits only for the voters
+fix-tombstone-answer = TiKV stops asking for a Tombstone store
+fix-needless-lookups = TiKV stops asking for a store that it no longer needs
+fix-blacklist = TiKV keeps asking for a store that PD does not know yet
+fix-residual-joint = a store reports even if it has no voter left to demote
+fix-store-delete-check = PD counts only TiKV stores before it lets one leave
+fix-empty-store = PD waits until it knows all Regions before it takes a store for empty
+fix-stored-regions = PD believes the leader, and drops its stored Region
+fix-snapshot-cancel = new writes no longer cancel a snapshot
+fix-missing-learner = PD adds the missing TiFlash replica first
+fix-recovery-timeout = the timeout ends the recovery
 site-fix-before = a build before { $next }
 site-fix-pull-request = Pull request { $name }
 site-fix-proposed = This fix is our proposal, and is not in any release.
@@ -93,15 +136,14 @@ site-fix-play = { $count ->
     [one] Play { $release } with only this change
    *[other] Play { $release } with only these changes
 }
-site-cures = What you can do now, simulated on { $release }
-site-prevention = What prevents it, simulated on { $release }
-closing-cures = What you can do now
-closing-prevention = What prevents it
+site-cures = Repair, simulated on { $release }
+site-prevention = Prevention, simulated on { $release }
+closing-cures = Repair
+closing-prevention = Prevention
 poster-incident-start = The cluster as the incident begins
 closing-address = Try it yourself
 closing-qr-code = QR code of the address
 closing-simulated-on = Simulated on { $release }
-site-show-chart = Show the chart
 site-show-moment = Show this moment
 site-simulated = All pictures and their numbers are simulated, with TiKV’s own Raft library and models of PD, TiKV and TiDB that were checked against PD.
 site-repair = Repair the cluster
@@ -121,7 +163,7 @@ site-planner-no-wasm = This browser has no WebAssembly, which this page needs to
 site-not-copied = The browser does not allow copying here
 site-missing = There is no such page. These are the incidents:
 site-source = Source:
-site-what-helps = Causes and cures
+site-what-helps = Cause and repair
 
 ## A story's dial
 

@@ -37,7 +37,6 @@ parameter-poster = 嵌入对话框生成的完整代码
 
 embedding-title = 嵌入你的文档
 embedding-open = 嵌入…
-embedding-story-hint = 读者可以在你的页面中逐步查看本案例，并在任意一步接手操作集群。
 embedding-step = 步骤
 embedding-start = 起点
 embedding-start-moment = 当前时刻

@@ -17,6 +17,27 @@ incidents-lookups = store 之间互相找不到
 incidents-records = 副本或记录卡住
 incidents-other = 其他故事
 incidents-fixed-from = { $release } 起
+affected-field = 你的版本
+affected-field-example = 例如 { $release }
+affected-field-hint = 请输入完整的版本号，例如 { $release }。
+affected-heading = 我的版本受影响吗？
+affected-count = 在这 { $total } 个故障案例中，{ $release } 受其中 { $count } 个影响。
+affected-unknown-release = 未知：没有 { $release } 的模拟结果。
+affected-patch-fixes = { $count ->
+    [0] 最新的补丁版本 { $release } 没有修复其中任何一个。
+   *[other] 最新的补丁版本 { $release } 修复了其中 { $count } 个。
+}
+affected-lts-fixes = { $count ->
+    [0] 最新的 LTS 版本 { $release } 没有修复其中任何一个。
+   *[other] 最新的 LTS 版本 { $release } 修复了其中 { $count } 个。
+}
+affected-upgrade-brings = 注意，{ $release } 还受另外 { $count } 个案例影响：{ $titles }。
+affected-without-fix = 其中 { $count } 个还没有任何 LTS 版本修复。
+affected-not-known = 另有 { $count } 个案例无法在 { $release } 上模拟，结果未知。
+affected-no-fix = 修复尚未发布
+affected-other-bug = 在该版本中，这个故事还会触发另一个 bug：
+affected-other-bugs-short = 故事中还会触发
+affected-caveat = 以上只是这些案例的模拟结果，并非所有已知 bug 的清单。
 figure-more = 详细说明
 figure-why = 为什么？
 figure-what-happened = 事件顺序：
@@ -39,8 +60,7 @@ figure-full-screen = 全屏
 figure-lab = 在实验室中打开
 figure-return = 返回案例（Page Up）
 figure-fixed = 已在 { $release } 中修复
-figure-search = 让模拟器自己搜索
-figure-search-loading = 正在启动搜索…
+figure-search = 让模拟器自己搜索 bug
 cure-seconds = { $result }，模拟中用时 { $count } 秒
 cure-minutes = { $result }，模拟中用时 { $count } 分钟
 cure-works = 有效
@@ -64,8 +84,25 @@ cure-wait-replicas = 等到 { $table } 每个 Region 运行中的副本数为 { 
 cure-wait-zones = 等到 { $table } 每个 Region 的副本所在的可用区数为 { $bound }
 cure-wait-progress = 等到 { $table } 的 TiFlash 同步进度为 { $bound }%
 cure-wait-operators = 等到运行中的 operator 数为 { $bound }
-site-causes = 为什么会这样
+site-causes = 原因
 site-fix = 修复改变了什么
+site-sections = 本页内容
+site-fix-link = 修复
+site-fix-heading = 修复：{ $change }
+site-fix-heading-proposed = 建议的修复：{ $change }
+fix-dead-learners = unsafe recovery 会移除失效的 Learner
+fix-tiflash-reports = unsafe recovery 也会询问 TiFlash store
+fix-forced-commit = 强制 Leader 只等待 Voter
+fix-tombstone-answer = TiKV 不再查询 Tombstone store
+fix-needless-lookups = TiKV 不再查询已经用不到的 store
+fix-blacklist = TiKV 会继续查询 PD 还不认识的 store
+fix-residual-joint = 即使没有需要降级的 Voter，store 也会上报
+fix-store-delete-check = PD 同意下线之前只统计 TiKV store
+fix-empty-store = PD 掌握所有 Region 之后，才判定 store 已清空
+fix-stored-regions = PD 以 Leader 的上报为准，丢弃已存储的 Region
+fix-snapshot-cancel = 新的写入不再导致快照被取消
+fix-missing-learner = PD 先补齐缺少的 TiFlash 副本
+fix-recovery-timeout = 超时后恢复会结束
 site-fix-before = { $next } 之前的版本
 site-fix-pull-request = PR { $name }
 site-fix-proposed = 这个修复是我们的建议，尚未进入任何版本。
@@ -81,15 +118,14 @@ site-fix-play = { $count ->
     [one] 只加入这项改动，运行 { $release }
    *[other] 只加入这些改动，运行 { $release }
 }
-site-cures = 现在可以怎么做（在 { $release } 上模拟）
-site-prevention = 如何提前避免（在 { $release } 上模拟）
-closing-cures = 现在可以怎么做
-closing-prevention = 如何提前避免
+site-cures = 解决办法（在 { $release } 上模拟）
+site-prevention = 预防措施（在 { $release } 上模拟）
+closing-cures = 解决办法
+closing-prevention = 预防措施
 poster-incident-start = 故障开始时的集群
 closing-address = 亲手试一试
 closing-qr-code = 该地址的二维码
 closing-simulated-on = 在 { $release } 上模拟
-site-show-chart = 显示图表
 site-show-moment = 查看对应步骤
 site-simulated = 所有图示及其中的数字均为模拟结果：使用 TiKV 自身的 Raft 库，以及与 PD 对照检验过的 PD、TiKV 和 TiDB 模型。
 site-repair = 修复集群

@@ -10,7 +10,10 @@ use std::io::{self, Write};
 
 use anyhow::Result;
 use clap::Args;
-use explore::{Comparison, HarmQuestion, OutcomeFact, ReleaseGroup, Rerun, RunOutcome, is_lts};
+use explore::{
+    Comparison, HarmQuestion, OutcomeFact, ReleaseGroup, Rerun, RunOutcome, is_lts, known_release,
+    unknown_release_text,
+};
 use serde_json::{Value, json};
 use sim::ids::MINUTE;
 use sim::{Millis, Release};
@@ -32,19 +35,41 @@ pub(crate) struct Options {
     source: ScenarioSource,
     /// The release that you run. The report says which upgrade from this release helps [default:
     /// the scenario's first release]
-    #[arg(long, value_name = "RELEASE", value_parser = source::parse_release)]
-    tikv: Option<Release>,
+    #[arg(long, value_name = "RELEASE", value_parser = TypedRelease::parse)]
+    tikv: Option<TypedRelease>,
     /// Print the result as JSON
     #[arg(long)]
     json: bool,
+}
+
+/// The value of `--tikv`: the name as it was typed, and the release that is simulated for it.
+#[derive(Clone)]
+struct TypedRelease {
+    name: String,
+    simulated: Release,
+}
+
+impl TypedRelease {
+    fn parse(name: &str) -> Result<TypedRelease, String> {
+        Ok(TypedRelease { name: name.to_owned(), simulated: source::parse_release(name)? })
+    }
 }
 
 /// Plays the run in every release, and prints the answer for the user's release first.
 pub(crate) fn releases(options: &Options) -> Result<ExitReason> {
     let saved = options.source.load()?;
     let recorded_release = saved.record.clusters.first().and_then(|config| config.release);
-    let user_release = options.tikv.or(recorded_release).unwrap_or(saved.scenario.releases[0]);
-    let scenario = saved.scenario.clone();
+    let mut user_release = recorded_release.unwrap_or(saved.scenario.releases[0]);
+    let mut scenario = saved.scenario.clone();
+    let mut unknown_name = None;
+    if let Some(TypedRelease { name, simulated }) = &options.tikv {
+        user_release = *simulated;
+        // The answers take their names from the scenario: 7.5.6, although 7.5.5 is simulated.
+        scenario.versions = Release::later_patch(name).into_iter().collect();
+        if known_release(name).is_none() {
+            unknown_name = Some(name.as_str());
+        }
+    }
 
     // Warn before a long wait, and then play the run in all releases.
     let mut rerun = Rerun::from_saved(saved);
@@ -70,7 +95,7 @@ pub(crate) fn releases(options: &Options) -> Result<ExitReason> {
         serde_json::to_writer_pretty(&mut out, &report)?;
         writeln!(out)?;
     } else {
-        print_answer(&mut out, main_question, user_release)?;
+        print_answer(&mut out, main_question, user_release, unknown_name)?;
         print_release_table(&mut out, main_question, user_release)?;
         print_boundaries(&mut out, main_question)?;
         print_other_questions(&mut out, other_questions, user_release)?;
@@ -97,14 +122,20 @@ fn print_other_questions(
 }
 
 /// Prints the question, its answer for the user's release, and notes: on the advised upgrade, on a
-/// reverted fix, and on what happens in every release.
+/// reverted fix, and on what happens in every release. `unknown_name` is the release that the user
+/// has typed, if `user_release` is only a substitute for it.
 fn print_answer(
     out: &mut impl Write,
     question: &HarmQuestion<'_>,
     user_release: Release,
+    unknown_name: Option<&str>,
 ) -> io::Result<()> {
     let lang = Lang::En;
     writeln!(out, "{BOLD}{}{BOLD:#}", wrapped(&question.text(lang), "", ""))?;
+    if let Some(name) = unknown_name {
+        writeln!(out, "{}", unknown_release_text(name, lang))?;
+        writeln!(out, "\nThe closest simulated release is {user_release}.")?;
+    }
     writeln!(out, "{}", wrapped(&question.summary(user_release, lang), "", ""))?;
     // Advice to upgrade comes with the caveat that an upgrade may not repair existing damage.
     if question.advised_upgrade(user_release).is_some() {

@@ -1,4 +1,5 @@
-//! `regionscope releases` and `search`: their JSON, their exit statuses, and real clusters.
+//! `regionscope releases`, `list --tikv` and `search`: their JSON, their exit statuses, and real
+//! clusters.
 
 use serde_json::Value;
 
@@ -11,6 +12,31 @@ const SCALE_IN: &str = "scenario three\nend 1m\nstore 1,2,3 tikv\ntable a.b\n\
 fn json(arguments: &str, input: &str) -> (Option<i32>, Value) {
     let output = regionscope(CAPS, arguments, input).output().expect("the program starts");
     (output.status.code(), serde_json::from_slice(&output.stdout).expect("it prints JSON"))
+}
+
+#[test]
+fn list_says_which_incidents_affect_a_release() {
+    let (status, text) = outcome(&mut regionscope(CAPS, "list --tikv v7.5.6", ""));
+    assert!(status == Some(0) && text.starts_with("7.5.6 is affected by 10 of these 16"), "{text}");
+
+    let (_, report) = json("list --tikv 7.5.6 --json", "");
+    assert_eq!((&report["release"], &report["affected"]), (&"7.5.6".into(), &10.into()));
+    let incident = &report["incidents"][0];
+    assert_eq!((&incident["id"], &incident["answer"]), (&"tikv-18440".into(), &"affected".into()));
+    assert_eq!(incident["fixed_in"], "8.5.5");
+    assert_eq!(incident["other_incidents"][0], "tikv-18197");
+    let upgrade = serde_json::json!({ "release": "7.5.8", "fixes": ["tikv-18197"], "brings": [] });
+    assert_eq!(report["upgrades"][0], upgrade);
+}
+
+#[test]
+fn list_does_not_guess_for_an_unknown_release_and_refuses_what_is_none() {
+    let (status, report) = json("list --tikv 4.0.16 --json", "");
+    assert_eq!((status, &report["incidents"][0]["answer"]), (Some(0), &"not-known".into()));
+    assert_eq!(report["affected"], Value::Null);
+
+    let (status, text) = outcome(&mut regionscope(CAPS, "list --tikv 7.5", ""));
+    assert!(status == Some(64) && text.contains("such as 7.5.6"), "{text}");
 }
 
 mod slow {
@@ -37,9 +63,19 @@ mod slow {
     fn releases_begins_with_the_answer_for_the_users_release() {
         let (_, text) = outcome(&mut regionscope(CAPS, "releases - --tikv 5.4.3", SCALE_IN));
         let start = "Is a stuck scale-in avoided?\n\
-                     No: 5.4.3 is affected. Yes from 6.1.0 on, so install 8.5.8";
+                     Affected: in 5.4.3, a store stays Offline. This is fixed from 6.1.0 on";
         assert!(text.starts_with(start), "{text}");
         assert!(!text.contains("Provisional"), "a pipe gets only the final answer: {text}");
+    }
+
+    #[test]
+    fn releases_answers_for_the_typed_release_and_does_not_guess_for_a_newer_one() {
+        let (_, text) = outcome(&mut regionscope(CAPS, "releases - --tikv v7.5.6", SCALE_IN));
+        assert!(text.contains("Not affected: 7.5.6 does not have this problem."), "{text}");
+
+        let (_, text) = outcome(&mut regionscope(CAPS, "releases - --tikv 7.5.99", SCALE_IN));
+        let answer = "avoided?\nNot known: there are no simulated results for 7.5.99.\n";
+        assert!(text.contains(answer), "{text}");
     }
 
     #[cfg(target_os = "linux")]
@@ -52,7 +88,8 @@ mod slow {
 
         let (_, screen) = outcome(&mut terminal);
 
-        let answer = "Provisional: Is a stuck scale-in avoided?\r\nNo: 5.4.3 is affected.\r\n";
+        let answer = "Provisional: Is a stuck scale-in avoided?\r\n\
+                      Affected: in 5.4.3, a store stays Offline.\r\n";
         assert_eq!(screen.matches(answer).count(), 1, "{screen}");
         assert!(!screen.contains("8.5"), "{screen}");
     }

@@ -109,19 +109,22 @@ mod tests {
         let other = "group 7.5.2\nfact unavailable a.c";
         assert_eq!(
             chart("group 8.5.2", other),
-            ["Does the cluster end without harm?", "Yes", "No"]
+            ["Does the cluster end without harm?", "Not affected", "Affected"]
         );
 
         let fixed = "group 8.5.2 8.5.4\nfact unavailable a.b\ngroup 8.5.5 8.5.7 8.5.8";
         assert_eq!(
             chart(fixed, other),
-            ["Can a.b be written?", "No", "Yes", "Yes, but writes fail"]
+            ["Can a.b be written?", "Affected", "Not affected", "Not affected, but writes fail"]
         );
     }
 
     #[test]
     fn the_reverted_fix_gets_no_plain_yes() {
         let own_line = "group 8.5.2 8.5.8\nfact failing-lookups\ngroup 8.5.7";
-        assert_eq!(chart(own_line, "")[1..], ["No", "Yes, but unsafely", "No"]);
+        assert_eq!(
+            chart(own_line, "")[1..],
+            ["Affected", "Not affected, but the fix is unsafe", "Affected"]
+        );
     }
 }

@@ -243,6 +243,14 @@ impl<'a> HarmQuestion<'a> {
         releases.get(last_without_yes + 1).copied()
     }
 
+    /// The start of the range of releases up to `newest` that share its answer.
+    pub(crate) fn first_with_same_answer(&self, newest: Release) -> Release {
+        let backwards = Release::ALL.into_iter().rev().skip_while(|release| *release != newest);
+        let range = backwards.take_while(|release| self.answer(*release) == self.answer(newest));
+        // Interim builds are not for production, so the range does not start at one.
+        range.filter(|release| !release.is_interim()).last().unwrap_or(newest)
+    }
+
     /// The release to install in place of an affected one: the newest of its line, or else of the
     /// newest line that helps. To help, a release must answer Yes and add no harm that is as bad.
     pub fn advised_upgrade(&self, present: Release) -> Option<Release> {

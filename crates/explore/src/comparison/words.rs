@@ -1,7 +1,8 @@
 //! A yes-or-no question about a run, and the releases' answers, as translated sentences.
 //!
-//! Yes is always the good answer. `present` is the release that the reader runs, and a *fact* is
-//! one statement about how the run ends.
+//! Yes is always the good answer. A reader may not have the question in sight, so the words begin
+//! with "Affected", "Not affected" or "Not known". `present` is the release that the reader runs,
+//! and a *fact* is one statement about how the run ends.
 
 use sim::Release;
 use text::{Lang, text};
@@ -11,7 +12,7 @@ use super::{Boundary, Comparison, HarmQuestion, ReleaseAnswer};
 use crate::{HarmKind, OutcomeFact, RunOutcome};
 
 impl ReleaseAnswer {
-    /// A few words, such as "No, and writes fail".
+    /// A few words, such as "Affected, and writes fail".
     pub fn text(self, lang: Lang) -> String {
         match self {
             ReleaseAnswer::Yes => text!(lang, "answer-yes"),
@@ -76,10 +77,22 @@ impl HarmQuestion<'_> {
         }
     }
 
-    /// A sentence with the answer of the release that the reader runs.
+    /// A sentence with the answer of the release that the reader runs, named as in the scenario.
     pub(super) fn answer_sentence(&self, present: Release, lang: Lang) -> String {
-        let release = release_name(present, lang);
+        self.named_answer(present, &self.scenario.release_name(present), lang)
+    }
+
+    /// A sentence with the answer of `present`, which the reader calls `name`.
+    pub fn named_answer(&self, present: Release, name: &str, lang: Lang) -> String {
+        let release = release_name(name, lang);
+        let outcome = self.comparison.group(present).map(|group| &group.outcome);
+        let mut asked = self.asked_facts.iter();
+        let harm = asked.find(|fact| outcome.is_some_and(|outcome| outcome.has(fact)));
+        let harm = harm.map_or("", |fact| fact.kind.short_text(lang));
         match self.answer(present) {
+            ReleaseAnswer::Yes if self.asked_facts.is_empty() => {
+                text!(lang, "releases-no-harm", release)
+            }
             ReleaseAnswer::Yes => {
                 // Warn if an upgrade would bring the harm.
                 let affected_later: Vec<_> = later_production_releases(present)
@@ -96,13 +109,13 @@ impl HarmQuestion<'_> {
                 text!(lang, "releases-yes-but", release, harm = worse.short_text(lang))
             }
             ReleaseAnswer::Reverted => text!(lang, "releases-yes-unsafely", release),
-            ReleaseAnswer::Sometimes => text!(lang, "releases-sometimes", release),
-            ReleaseAnswer::No => text!(lang, "releases-no", release),
+            ReleaseAnswer::Sometimes => text!(lang, "releases-sometimes", release, harm),
+            ReleaseAnswer::No => text!(lang, "releases-no", release, harm),
             ReleaseAnswer::NoAnd(worse) => {
-                text!(lang, "releases-no-and", release, harm = worse.short_text(lang))
+                text!(lang, "releases-no-and", release, harm, worse = worse.short_text(lang))
             }
             ReleaseAnswer::NotPlayable => {
-                let command = match self.comparison.group(present).map(|group| &group.outcome) {
+                let command = match outcome {
                     Some(RunOutcome::NotApplicable(command)) => command.as_str(),
                     Some(RunOutcome::Ends(_)) | None => "",
                 };
@@ -114,26 +127,28 @@ impl HarmQuestion<'_> {
     /// The answer for somebody who runs `present`, and what to install.
     pub fn summary(&self, present: Release, lang: Lang) -> String {
         let mut sentences = vec![self.answer_sentence(present, lang)];
-        if let Some(advised) = self.advised_upgrade(present) {
-            let yes = self.yes_range_text(advised, lang);
-            sentences.push(text!(lang, "releases-install", yes, advised = advised.last_patch()));
-        } else if let Some((early, _)) = self.reverted_fix() {
-            // `early` is the release that had a fix, which a later one of its series reverted.
-            let newest = early.newest_of_line().unwrap_or(early).last_patch();
-            sentences.push(text!(lang, "releases-taken-back", early, newest));
-        } else if self.answer(present).is_affected() {
-            sentences.push(self.why_no_upgrade(present, lang));
-        }
+        sentences.extend(self.advice(present, lang));
         sentences.join(if lang == Lang::Zh { "" } else { " " })
     }
 
-    /// "Yes from 8.5.5 on": the range of releases up to `newest` that share its answer.
+    /// What to install in place of `present`, or why no upgrade helps.
+    pub fn advice(&self, present: Release, lang: Lang) -> Option<String> {
+        if let Some(advised) = self.advised_upgrade(present) {
+            let yes = self.yes_range_text(advised, lang);
+            return Some(text!(lang, "releases-install", yes, advised = advised.last_patch()));
+        }
+        if let Some((early, _)) = self.reverted_fix() {
+            // `early` is the release that had a fix, which a later one of its series reverted.
+            let newest = early.newest_of_line().unwrap_or(early).last_patch();
+            return Some(text!(lang, "releases-taken-back", early, newest));
+        }
+        self.answer(present).is_affected().then(|| self.why_no_upgrade(present, lang))
+    }
+
+    /// "This is fixed from 8.5.5 on": the range of releases up to `newest` that share its answer.
     fn yes_range_text(&self, newest: Release, lang: Lang) -> String {
         let has_same_answer = |release: &Release| self.answer(*release) == self.answer(newest);
-        let backwards = Release::ALL.into_iter().rev().skip_while(|release| *release != newest);
-        let range = backwards.take_while(has_same_answer);
-        // Interim builds are not for production, so the range does not start at one.
-        let first = range.filter(|release| !release.is_interim()).last().unwrap_or(newest);
+        let first = self.first_with_same_answer(newest);
 
         // "From X on" is only true if all later lines agree. One may not, because its first
         // releases came out before a fix that was backported to this line.
@@ -234,9 +249,9 @@ pub(super) fn format_span(first: Release, last: Release, lang: Lang) -> String {
 }
 
 /// The name of a release within a sentence. A name such as `before-X` is translated.
-fn release_name(release: Release, lang: Lang) -> String {
-    match release.name().strip_prefix("before-") {
+fn release_name(name: &str, lang: Lang) -> String {
+    match name.strip_prefix("before-") {
         Some(next) => text!(lang, "releases-before", next),
-        None => release.name().to_owned(),
+        None => name.to_owned(),
     }
 }

@@ -97,7 +97,7 @@ mod slow {
         assert!(charts[charts.len() - 1].rows[0].name.starts_with("8.5"));
         for chart in &charts {
             assert_eq!(chart.text, "Is a stuck scale-in avoided?");
-            assert_eq!(chart.summary, "No: 5.4.3 is affected.");
+            assert_eq!(chart.summary, "Affected: in 5.4.3, a store stays Offline.");
         }
     }
 
