@@ -85,8 +85,8 @@ const loadLibrary = async () => page.provideLibrary(await fetchLibrary());
 const isFirstVisit = () => {
   const isPlain = dataset.mode === "playground" && document.documentElement.lang === "en";
   try {
-    // theme.js stores the language at a first visit, too.
-    const keys = [...Object.keys(localStorage), ...Object.keys(sessionStorage)].filter((key) => key !== "regionscope.lang");
+    // theme.js stores the language at a first visit, too. The list of incidents stores the release.
+    const keys = [...Object.keys(localStorage), ...Object.keys(sessionStorage)].filter((key) => !["regionscope.lang", "regionscope.release"].includes(key));
     return isPlain && !location.search && !location.hash && !keys.some((key) => key.startsWith("regionscope"));
   } catch {
     return false;

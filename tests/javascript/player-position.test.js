@@ -10,7 +10,7 @@ const dial = (value) => ({ slide: "dial", value });
 const part = (step, index) => ({ slide: "step", step, part: index });
 
 /** Two steps after a title slide, and a dial of three values, of which the story has the second. */
-const STAGE = { firstStep: 0, lastStep: 2, partCount: 1, dialValues: dialOrder(3, 1), closingCount: 2 };
+const STAGE = { firstStep: 0, lastStep: 2, partCount: 1, dialValues: dialOrder(3, 1), closingCount: 2, closingBeforeDial: 0 };
 /** The same story on its page, where the dial is a section below it. */
 const PAGE = { ...STAGE, firstStep: 1, dialValues: [] };
 
@@ -28,9 +28,15 @@ test("Page Down goes through the steps and each value of the dial, and stops at 
   assert.deepEqual(walk(next, atStep(0), STAGE), [atStep(0), atStep(1), atStep(2), dial(1), dial(0), dial(2), ...ENDING]);
 });
 
-test("Page Up takes the same way back, wherever the story's value is", () => {
+test("the dial can stand between the closing slides, or after them", () => {
+  const values = [dial(1), dial(0), dial(2)];
+  assert.deepEqual(walk(next, closing(0), { ...STAGE, closingBeforeDial: 1 }), [closing(0), ...values, closing(1)]);
+  assert.deepEqual(walk(next, atStep(2), { ...STAGE, closingBeforeDial: 2 }), [atStep(2), ...ENDING, ...values]);
+});
+
+test("Page Up takes the same way back, wherever the story's value and the dial are", () => {
   const stages = [0, 1, 2].map((storyValue) => ({ ...STAGE, dialValues: dialOrder(3, storyValue) }));
-  for (const slides of [...stages, PAGE]) {
+  for (const slides of [...stages, { ...STAGE, closingBeforeDial: 1 }, PAGE]) {
     assert.deepEqual(walk(previous, closing(1), slides), walk(next, atStep(slides.firstStep), slides).reverse());
   }
 });

@@ -7,8 +7,8 @@ import { atStep } from "../../crates/site/assets/player/position.js";
 import { initialState, stepIndex, stepNumber, wayOn, wayOnLabel } from "../../crates/site/assets/player/state.js";
 import { update } from "../../crates/site/assets/player/update.js";
 
-const INCIDENT = { stepCount: 3, isComparison: true, dial: { valueCount: 2, storyValue: 1 }, closingCount: 3, hasSummary: true, hasSearch: true };
-const RUNBOOK = { stepCount: 2, isComparison: false, dial: null, closingCount: 1, hasSummary: false, hasSearch: false };
+const INCIDENT = { stepCount: 3, isComparison: true, dial: { valueCount: 2, storyValue: 1 }, closingCount: 3, closingBeforeDial: 2, hasSummary: true };
+const RUNBOOK = { stepCount: 2, isComparison: false, dial: null, closingCount: 1, closingBeforeDial: 0, hasSummary: false };
 const INTRODUCTION = { ...RUNBOOK, hasTour: true };
 
 const PAGE = { isEmbedded: false, isFramed: false, isInDeck: false, isSingleFile: false, isNotes: false, isOnStage: false, hasMotion: false };
@@ -63,9 +63,7 @@ const walk = (player, key) => {
   while (wayOn(player.state)) {
     const label = wayOnLabel(player.state);
     if (has(player.press(key), "scroll-below")) return [...seen, `${label}: below`];
-    const { position, lab } = player.state;
-    seen.push(`${label}: ${lab ? "search" : Object.values(position).slice(0, 2).join(" ")}`);
-    player.send("close-lab");
+    seen.push(`${label}: ${Object.values(player.state.position).slice(0, 2).join(" ")}`);
     assert.ok(seen.length < 50, "the story has no end");
   }
   return seen;
@@ -73,15 +71,15 @@ const walk = (player, key) => {
 
 test("in each layout, both keys that go forward reach what the filled button promises", () => {
   const steps = ["begin: step 1", "next: step 2", "next: step 3"];
-  const closing = ["summary: closing 0", "next: closing 1", "next: closing 2"];
-  const talk = [...steps, "dial: dial 1", "next: dial 0", ...closing];
+  const causeAndFix = ["summary: closing 0", "next: closing 1"];
+  const talk = [...steps, ...causeAndFix, "dial: dial 1", "next: dial 0", "next: closing 2"];
   for (const [layout, outline, expected] of [
-    [PAGE, INCIDENT, [...steps, "dial: below"]],
-    [PAGE, { ...INCIDENT, dial: null }, [...steps, "summary: below"]],
+    [PAGE, INCIDENT, [...steps, "summary: below"]],
+    [PAGE, { ...INCIDENT, hasSummary: false }, [...steps, "dial: below"]],
     [PAGE, RUNBOOK, ["next: step 2"]],
-    [STAGE, INCIDENT, [...talk, "search: search"]],
+    [STAGE, INCIDENT, talk],
     [STAGE, RUNBOOK, ["begin: step 1", "next: step 2", "next: closing 0"]],
-    [FRAME, INCIDENT, [...steps, "dial: dial 1", ...closing]],
+    [FRAME, INCIDENT, [...steps, ...causeAndFix, "dial: dial 1", "next: closing 2"]],
     [DECK, INCIDENT, talk],
     [NOTES, INCIDENT, talk],
   ]) {
@@ -177,7 +175,7 @@ test("the deadline of a step that has begun to play changes nothing", () => {
   assert.equal(player.phase, "playing");
 });
 
-test("without its simulation, a talk shows each result at once and ends without the search", () => {
+test("without its simulation, a talk shows each result at once", () => {
   for (const failure of ["simulation-failed", "simulation-lost"]) {
     const player = new Player(MOVING, 1);
     player.press("PageDown");
@@ -220,13 +218,10 @@ test("a black screen takes one key, and exists only on a stage", () => {
   assert.deepEqual([player.state.isBlack, player.press("b")], [false, null]);
 });
 
-test("Page Down leaves the search only after it has begun", () => {
+test("no key opens anything after the last slide", () => {
   const player = new Player(STAGE);
   player.send("go-to", { position: { slide: "closing", index: 2 } });
-  player.press("PageDown");
-  assert.equal(player.press("PageDown"), null);
-  player.send("lab-status", { status: "shown" });
-  player.press("PageDown");
+  for (const key of ["PageDown", "ArrowRight", "Enter", " "]) player.press(key);
   assert.deepEqual([player.state.lab, wayOn(player.state)], [null, null]);
 });
 
@@ -279,7 +274,7 @@ test("a black screen covers the lab, and its end leaves the lab open", () => {
 });
 
 test("only a talk ends on the slide with the address", () => {
-  const outline = { ...INCIDENT, closingCount: 4, hasAddress: true, hasSearch: false };
+  const outline = { ...INCIDENT, closingCount: 4, hasAddress: true };
   for (const [layout, index] of [[STAGE, 3], [NOTES, 3], [DECK, 3], [FRAME, 2]]) {
     const player = new Player(layout, 3, outline);
     walk(player, "PageDown");

@@ -129,4 +129,4 @@ document.addEventListener("click", ({ target }) => {
   const button = target instanceof Element && target.closest("[data-embed]");
   if (button instanceof HTMLElement) open({ ...button.dataset });
 });
-for (const button of document.querySelectorAll(".embedding [data-embed], .story [data-embed]")) button.removeAttribute("hidden");
+for (const button of document.querySelectorAll(".story [data-embed]")) button.removeAttribute("hidden");

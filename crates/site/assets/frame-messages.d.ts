@@ -35,8 +35,6 @@ type AppMessage =
   /** The playing step has begun this many of its phases, and `line` says what runs now. */
   | { type: "progress"; begunCount: number; phaseCount: number; line: string }
   | { type: "narration"; headline: string; sentence: string }
-  /** A search for a difference has begun. */
-  | { type: "searching" }
   /** The speaker wants to return to the story, to go to its start, or to blank the screen. */
   | { type: "back" | "home" | "blank" };
 

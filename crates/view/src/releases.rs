@@ -15,7 +15,7 @@ pub fn has_reverted_fix(behaviors: &ReleaseBehaviors) -> bool {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct QuestionView {
     pub text: String,
-    /// The answer for the first release on the screen, in a sentence.
+    /// The answer for the first release on the screen, in a sentence. It can be empty.
     pub summary: String,
     /// If a fix was reverted, the ID of the incident that shows why.
     pub revert_incident: Option<&'static str>,

@@ -68,7 +68,7 @@ fn a_frame_opens_on_the_dial_and_a_remote_gets_past_its_slider() -> Result<()> {
         browser.press(PAGE_UP)?;
         ensure!(browser.find(".dialing th.chosen")?.text()? == "1 s", "the remote turned the dial");
         browser.press(PAGE_UP)?;
-        browser.find(".story:not(.ended) .now #step-4").map(drop)
+        browser.find(".ended:not(.dialing) .ending > :nth-child(2):not([hidden])").map(drop)
     })
 }
 
@@ -78,7 +78,9 @@ fn the_notes_lead_the_stage_through_the_dial_and_past_it() -> Result<()> {
     browser.visit("../embed/pd-9624.html#step-4")?;
     open_notes(&browser, "../incidents/pd-9624.html?notes#step-4")?;
 
-    page_down_in_notes(&browser)?;
+    for _slide in ["cause", "fix", "dial"] {
+        page_down_in_notes(&browser)?;
+    }
     browser.find(".story.dialing")?;
     page_down_in_notes(&browser)?;
     wait_for_text(&browser, ".dialing th.chosen", "1 ms")?;
@@ -96,7 +98,9 @@ fn on_the_stage_a_remote_turns_the_dial_and_goes_on_from_a_clicked_value() -> Re
     browser.without_waiting(|| {
         browser.find(".live .stage")?.click()?;
         browser.find(".on-stage:fullscreen")?;
-        browser.press(PAGE_DOWN)?;
+        for _slide in ["cause", "fix", "dial"] {
+            browser.press(PAGE_DOWN)?;
+        }
         wait_for_large_value(&browser, "0%")?;
         browser.press(PAGE_DOWN)?;
         wait_for_large_value(&browser, "100%")?;

@@ -16,7 +16,7 @@ use crate::{offline::use_jq, plan::plan_the_example};
 
 /// Checks the preview, and reads the frame code as an author's page would.
 fn embed_code_shows_the_figure(browser: &Browser, root: &str) -> Result<()> {
-    browser.find(".embedding > button:not([hidden])")?.send_keys(ENTER)?;
+    browser.find("#embed > button:not([hidden])")?.send_keys(ENTER)?;
     browser.within(".embed-dialog iframe[src]", || browser.find(".embedded .live").map(drop))?;
     let read = "const code = document.querySelector('.embed-dialog [name=html]');
         const frame = new DOMParser().parseFromString(code.value, 'text/html').body.firstChild;

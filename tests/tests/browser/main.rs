@@ -52,3 +52,4 @@ mod time;
 mod topology;
 mod touch;
 mod whole_talk;
+mod your_release;

@@ -285,7 +285,7 @@ fn a_talk_without_its_simulation_shows_still_pictures_and_ends_on_its_closing_sl
 
             let press_on = "const story = document.querySelector('.story');
                 const key = { key: 'PageDown', bubbles: true, cancelable: true };
-                const waits = [3, 4, 'causes', 'fix', 'cures', 'search'].map(() => {
+                const waits = [3, 4, 'causes', 'fix', 'cures', 'end'].map(() => {
                     document.body.dispatchEvent(new KeyboardEvent('keydown', key));
                     return story.matches('[data-playing], :has(dialog[open])');
                 });
@@ -306,12 +306,12 @@ fn a_search_that_cannot_be_loaded_says_so_and_a_remote_leads_back() -> Result<()
         browser.go(&format!("{root}incidents/pd-5044.html?step=4"))?;
         browser.find(".live .stage")?.click()?;
         browser.find(".on-stage")?;
-        for _ in 0..browser.count(".ending > *")? {
+        for _slide in ["cause", "fix", "repair"] {
             browser.press(PAGE_DOWN)?;
         }
 
         site.fail("touch=search", Failure::Status(503));
-        browser.press(PAGE_DOWN)?;
+        browser.find(".closing-search")?.click()?;
         tests::page::wait_for_text(browser, "dialog.lab[open] > p", "could not be loaded")?;
         browser.press(PAGE_DOWN)?;
         browser.find(".ended:not(:has(dialog[open]))").map(drop)

@@ -119,9 +119,9 @@ fn the_filled_button_skips_ahead_in_place_and_each_press_is_announced() -> Resul
     let [playing, skipped, left] = [0, 1, 2].map(|press| &presses[press]);
     ensure!(playing["label"] == "Skip ahead", "{playing}");
     ensure!(playing["status"] == "Step 4 of 4. Playing.", "{playing}");
-    ensure!(skipped["label"] == "Causes and cures" && has(skipped, "status", "100%"), "{skipped}");
+    ensure!(skipped["label"] == "Cause and repair" && has(skipped, "status", "100%"), "{skipped}");
     ensure!(skipped["size"] == playing["size"], "{presses}");
-    ensure!(left["focus"] == "What the fix changes", "{left}");
+    ensure!(left["focus"] == "Cause", "{left}");
     Ok(())
 }
 

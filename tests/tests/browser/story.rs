@@ -8,6 +8,7 @@ use scenario::library;
 use serde_json::{Value, json};
 use tests::export::single_file;
 use tests::keys::{ENTER, ESCAPE, HOME, LEFT, PAGE_DOWN, PAGE_UP, RIGHT};
+use tests::page::wait_for_text;
 use tests::{browser::Browser, project};
 use view::Lang;
 
@@ -239,14 +240,14 @@ fn the_next_button_keeps_its_place_and_size_in_every_step_and_story() -> Result<
 }
 
 #[test]
-fn the_last_step_leads_to_the_dial_and_the_link_of_the_fix_plays_only_that_change() -> Result<()> {
+fn the_last_step_leads_to_the_cause_and_the_link_of_the_fix_plays_only_that_change() -> Result<()> {
     let browser = Browser::blank()?;
     browser.visit("../incidents/tikv-18197.html#step-4")?;
-    browser.find(".story.live + #dial + #fix")?;
+    browser.find(".live + nav + #causes + #fix + #releases + #dial + #cures + #real-cluster")?;
     press(&browser, ".go")?;
     let top = browser
-        .execute("return document.querySelector('#dial h2').getBoundingClientRect().top", &[])?;
-    ensure!(top.as_f64().is_some_and(|top| (0.0..100.0).contains(&top)), "the heading is at {top}");
+        .execute("return document.querySelector('#causes h2').getBoundingClientRect().top", &[])?;
+    ensure!(top.as_f64().is_some_and(|top| (0.0..150.0).contains(&top)), "the heading is at {top}");
     browser.find("#fix a[href='https://github.com/tikv/tikv/pull/18211']")?;
 
     browser.find(".fix-trial a")?.click()?;
@@ -266,16 +267,16 @@ fn on_its_page_the_keys_lead_from_the_last_step_to_the_sections_below_and_back()
     let browser = Browser::blank()?;
     browser.visit(&format!("{STORY}#step-9"))?;
     browser.execute(NO_SIMULATION, &[])?;
-    let promised = browser.find(".live .steps .go")?.text()?;
-    let heading_at_top = "return [...document.querySelectorAll('.now h2, main > section > h2')]
+    browser.find(".live .steps .go")?;
+    let heading_at_top = "return [...document.querySelectorAll('.now h2, main > section h2')]
         .find(heading => heading.getBoundingClientRect().top >= 0).textContent";
 
     for (key, expected) in [
-        (PAGE_DOWN, promised.as_str()),
-        (RIGHT, "What the fix changes"),
-        (LEFT, "When does it happen?"),
+        (PAGE_DOWN, "Cause"),
+        (RIGHT, "The fix: unsafe recovery removes the dead learners"),
+        (LEFT, "Cause"),
         (LEFT, "Half an hour later, two tables still lack TiFlash"),
-        (RIGHT, promised.as_str()),
+        (RIGHT, "Cause"),
     ] {
         turn_page(&browser, key)?;
         let heading = browser.execute(heading_at_top, &[])?;
@@ -305,7 +306,7 @@ fn the_embed_dialog_offers_the_shown_step_in_a_frame_that_suits_the_window() -> 
     for (width, height) in [(1280, "420"), (390, "760")] {
         browser.resize(width, 800)?;
         browser.visit(&format!("{STORY}?step=5"))?;
-        browser.find(".embedding [data-embed]:not([hidden])")?.click()?;
+        browser.find("#embed [data-embed]:not([hidden])")?.click()?;
         browser.find(&format!(".embed-dialog iframe[src$='?step=5'][height='{height}']"))?;
     }
     Ok(())
@@ -363,9 +364,9 @@ fn speaker_continues_live_and_returns_with_a_clickers_key() -> Result<()> {
     browser.go(&format!("file://{}", file.display()))?;
     leave_and_return(&browser).context("in a single file")?;
 
-    // One more press starts the search, the next plays its finding, and the last leads back.
-    browser.press(PAGE_DOWN)?;
-    browser.find("dialog.lab[open]:not(.loading)")?;
+    // The link starts the search. One press plays its finding, and the next leads back.
+    browser.find(".closing-search")?.click()?;
+    browser.find("dialog.lab[open]")?;
     browser.within("dialog.lab iframe", || {
         browser.test_id("hunt-play")?;
         let headline = browser.find("#hunt-title")?.text()?;
@@ -409,18 +410,16 @@ fn leave_and_return(browser: &Browser) -> Result<()> {
     for _ in 3..=browser.count(".story .step")? {
         browser.press(PAGE_DOWN)?;
     }
+    wait_for_text(browser, ".ended .ending", "A dead member stays listed")?;
+    browser.press(PAGE_DOWN)?;
+    wait_for_text(browser, ".ended .ending", "Fixed in 8.5.5")?;
+    browser.press(PAGE_DOWN)?;
     browser.find(".dialing .dial .picture")?;
     for _ in 0..browser.count("#dial [scope=col]")? {
         browser.press(PAGE_DOWN)?;
     }
-    for (slide, words) in ["Why it came to this", "Fixed in 8.5.5", "tikv#18440"].iter().enumerate()
-    {
-        if slide > 0 {
-            browser.press(PAGE_DOWN)?;
-        }
-        let ending = browser.find(".ended .ending")?.text()?;
-        ensure!(ending.contains(words), "closing slide {slide} says {ending:?}");
-    }
+    let ending = browser.find(".ended .ending")?.text()?;
+    ensure!(ending.starts_with("Repair") && ending.contains("tikv#18440"), "it says {ending:?}");
     Ok(())
 }
 
@@ -449,10 +448,10 @@ fn embedded_story_continues_live_by_keyboard_and_has_an_ending() -> Result<()> {
     browser.press(ESCAPE)?;
     browser.wait_for_count(OVER_THE_STORY, 0)?;
     browser.find(&format!("{switch}[aria-checked=true]:focus"))?;
-    // From the second step, through the others and the dial.
-    (0..browser.count(".story .step")?).try_for_each(|_| press(&browser, ".go"))?;
+    // From the second step, through the others.
+    (1..browser.count(".story .step")?).try_for_each(|_| press(&browser, ".go"))?;
     let ending = browser.find(".ended .ending")?.text()?;
-    ensure!(ending.contains("Why it came to this"), "the story ends with {ending:?}");
+    ensure!(ending.contains("Cause"), "the story ends with {ending:?}");
     Ok(())
 }
 

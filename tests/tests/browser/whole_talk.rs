@@ -29,12 +29,12 @@ fn talk() -> Result<(String, Vec<String>)> {
 
     let mut headings = vec![story.opening.get(Lang::En).to_owned()];
     headings.extend(story.steps.iter().map(|step| step.title.get(Lang::En).to_owned()));
+    headings.extend(["Cause", "What the fix changes"].map(String::from));
     let others = (0..dial.values.len()).filter(|index| *index != dial.story_index);
     for index in [dial.story_index].into_iter().chain(others) {
         headings.push(format!("When does it happen? | {}", dial.value_label(index, Lang::En)));
     }
-    let closing = ["Why it came to this", "What the fix changes", "What you can do now"];
-    headings.extend(closing.map(String::from));
+    headings.push("Repair".to_owned());
 
     let bundle = Bundle::from_site(&project::root().join("dist"))?;
     Ok((single_file(&story, Lang::En, &bundle)?, headings))
@@ -127,10 +127,14 @@ fn the_longest_closing_slides_fit_large_and_small_frames() -> Result<()> {
         for (width, height, smallest_px) in [(1024, 768, 18.0), (640, 420, 13.0), (320, 420, 13.0)]
         {
             browser.without_waiting(|| browser.resize(width, height))?;
-            browser.visit(&format!("../{page}.html?step=dial"))?;
+            browser.visit(&format!("../{page}.html?step=9"))?;
             browser.execute(NO_SIMULATION, &[])?;
             for slide in 1..=3 {
-                browser.without_waiting(|| browser.press(PAGE_DOWN))?;
+                // The dial comes before the third slide.
+                let presses = if slide == 3 { 2 } else { 1 };
+                for _ in 0..presses {
+                    browser.without_waiting(|| browser.press(PAGE_DOWN))?;
+                }
                 browser.find(&format!(".ended .ending > :nth-child({slide}):not([hidden])"))?;
                 let place = format!("{page}, {width} px, slide {slide}");
                 let over = browser.execute(overflow, &[])?;

@@ -43,6 +43,7 @@ mod tour;
 mod typing;
 mod verdicts;
 mod why;
+mod your_release;
 
 /// A scenario of the library without its cures and solutions, which have no drawings.
 fn without_cures(id: &str) -> scenario::Scenario {

@@ -36,7 +36,6 @@ fn to_object(message: AppMessage) -> Object {
     let (tag, fields): (&str, Vec<(&str, JsValue)>) = match message {
         AppMessage::Loaded => ("loaded", Vec::new()),
         AppMessage::Ready => ("ready", Vec::new()),
-        AppMessage::Searching => ("searching", Vec::new()),
         AppMessage::Back => ("back", Vec::new()),
         AppMessage::Progress { begun_count, phase_count, line } => (
             "progress",

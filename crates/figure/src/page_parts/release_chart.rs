@@ -34,28 +34,16 @@ impl ReleaseChart<'_> {
     /// The first question with its answers, and the others in a menu. `intro` precedes the first
     /// question in its heading.
     pub fn html(&self, questions: &[QuestionView], intro: &str) -> Html {
-        self.chart(questions, intro, "strip", Self::bars)
-    }
-
-    /// Like [`ReleaseChart::html`], but only the sentence of each answer stands outside a fold.
-    pub fn folded_html(&self, questions: &[QuestionView]) -> Html {
-        self.chart(questions, "", "strip", Self::folded_bars)
+        self.chart(questions, intro, "strip")
     }
 
     /// The chart of a comparison that is still running, marked as provisional.
     pub fn provisional_html(&self, question: QuestionView) -> Html {
         let intro = self.lang.text("releases-provisional");
-        self.chart(&[question], intro, "strip-provisional", Self::bars)
+        self.chart(&[question], intro, "strip-provisional")
     }
 
-    /// `bars` renders what follows the sentence of an answer.
-    fn chart(
-        &self,
-        questions: &[QuestionView],
-        intro: &str,
-        test_id: &'static str,
-        bars: fn(&Self, &QuestionView) -> Html,
-    ) -> Html {
+    fn chart(&self, questions: &[QuestionView], intro: &str, test_id: &'static str) -> Html {
         let lang = self.lang;
         // Chinese has no spaces between sentences.
         let space = if intro.is_empty() || lang == Lang::Zh { "" } else { " " };
@@ -80,8 +68,8 @@ impl ReleaseChart<'_> {
                 </div>
                 { for questions.iter().enumerate().map(|(index, question)| html! {
                     <div data-question={index.to_string()}>
-                        { self.summary(question) }
-                        { bars(self, question) }
+                        if !question.summary.is_empty() { { self.summary(question) } }
+                        { self.bars(question) }
                     </div>
                 }) }
             </div>
@@ -96,15 +84,6 @@ impl ReleaseChart<'_> {
                 // If a fix was reverted, link to the incident about that.
                 { for question.revert_incident.map(|incident| self.outage_link(incident)) }
             </p>
-        }
-    }
-
-    fn folded_bars(&self, question: &QuestionView) -> Html {
-        html! {
-            <details class="strip-chart">
-                <summary>{ self.lang.text("site-show-chart") }</summary>
-                { self.bars(question) }
-            </details>
         }
     }
 

@@ -5,6 +5,7 @@
 use std::collections::VecDeque;
 
 use scenario::Scenario;
+use scenario::incidents::Incident;
 use sim::{Command, Release};
 
 use crate::messages::Effect;
@@ -63,8 +64,6 @@ pub struct DifferenceSearch {
     pub scenario: Scenario,
     /// The releases from left to right, whichever of them a finding harms.
     pub releases: [Release; 2],
-    /// Whether the search was started from the last slide of a story.
-    pub(crate) follows_story: bool,
     pub seed: u64,
     pub phase: SearchPhase,
     pub tries: Vec<TryResult>,
@@ -81,10 +80,10 @@ pub struct DifferenceSearch {
 }
 
 impl DifferenceSearch {
-    /// Whether a finding has to be told apart from the story before it. Only an incident of the
-    /// library can be recognized in a finding.
+    /// Whether a finding has to be told apart from the incident whose cluster was searched.
     pub fn is_other_case(&self, found: &FoundDifference) -> bool {
-        self.follows_story && found.incident.as_ref() != Some(&self.scenario.id)
+        let id = &self.scenario.id;
+        Incident::find(id).is_some() && found.incident.as_ref() != Some(id)
     }
 
     /// Shows the queued reports. At one that needs time to be read, stops and returns the timer

@@ -33,8 +33,6 @@ pub enum AppMessage {
     Progress { begun_count: usize, phase_count: usize, line: String },
     /// The narrator's words, while the reader has taken over.
     Narration { headline: String, sentence: String },
-    /// A search for a difference has begun.
-    Searching,
     /// The reader wants to return to the story.
     Back,
 }

@@ -52,7 +52,6 @@ fn a_finding_after_a_talk_keeps_the_sides_and_is_told_apart_from_the_story() {
     let story = "scenario found-1\nreleases 8.5.8 8.5.2\nstore 1,2,3 tikv\nstep\nwait 1s\n";
     for (incident, is_other) in [("tikv-18440", false), ("tikv-18197", true), ("", true)] {
         let mut model = model_of("tikv-18440");
-        model.choices.mode = LayoutMode::Embed;
         send(&mut model, SearchMsg::Begin.into());
 
         let search = show(&mut model, format!("found\nunavailable\n{incident}\n\n\n{story}"));

@@ -9,8 +9,6 @@ use crate::Model;
 use crate::choices::difference_search::{
     DifferenceSearch, SEARCH_DIALOG_ID, SEARCH_TITLE_ID, SearchMsg, SearchPhase,
 };
-use crate::choices::screen::LayoutMode;
-use crate::choices::story_frame::AppMessage;
 use crate::messages::{Effect, Update};
 use crate::runs::search_worker::SearchReport;
 use crate::runs::workers::WorkerTask;
@@ -63,13 +61,7 @@ impl Model {
         if self.state().plays_automatically() {
             self.play_freely();
         }
-        let mut effects =
-            vec![Effect::StopWorker(WorkerTask::Search), Effect::CloseDialog(SEARCH_DIALOG_ID)];
-        // The embedding page is told when a search begins and ends.
-        if self.choices.mode == LayoutMode::Embed {
-            effects.push(Effect::PostToParent(AppMessage::Back));
-        }
-        effects
+        vec![Effect::StopWorker(WorkerTask::Search), Effect::CloseDialog(SEARCH_DIALOG_ID)]
     }
 
     /// Pauses the run, opens the dialog, and starts a worker that searches with this seed.
@@ -83,7 +75,6 @@ impl Model {
         self.choices.search = Some(DifferenceSearch {
             scenario,
             releases,
-            follows_story: self.choices.mode == LayoutMode::Embed,
             seed,
             phase: SearchPhase::Trying,
             tries: Vec::new(),
@@ -99,9 +90,6 @@ impl Model {
         effects
             .extend([Effect::ShowDialog(SEARCH_DIALOG_ID), Effect::Focus(SEARCH_TITLE_ID.into())]);
         effects.push(Effect::StartWorker(WorkerTask::Search, run.to_short_file()));
-        if self.choices.mode == LayoutMode::Embed {
-            effects.push(Effect::PostToParent(AppMessage::Searching));
-        }
         effects
     }
 

@@ -32,7 +32,7 @@ impl Model {
             }
             ScreenMsg::SelectMessage(id) => return self.select_message(id),
             ScreenMsg::Ready(clicks) => effects = self.take_over_static_picture(&clicks),
-            // The button at the end of a story page opens a frame just for this search.
+            // The link on an incident's last slide opens the lab with this search.
             ScreenMsg::EarlyClick(name) if name == "search" => {
                 return self.handle_search(SearchMsg::Begin);
             }

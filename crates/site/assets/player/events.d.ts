@@ -40,7 +40,7 @@ export type PlayerEvent =
   | { type: "choose-side"; side: number }
   | { type: "toggle-sentence" }
   | { type: "open-lab"; address: string }
-  | { type: "lab-status"; status: "shown" | "failed" }
+  | { type: "lab-failed" }
   | { type: "close-lab" }
   | { type: "open-notes" }
   /** The other window of a talk has gone here. */

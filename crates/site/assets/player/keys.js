@@ -21,10 +21,7 @@ export const eventForKey = (state, key) => {
   // Whatever covers the story gets the key, which then turns no page.
   if (state.isBlack) return { type: "black", isBlack: false };
   if (blanks) return layout.isOnStage ? { type: "black", isBlack: true } : null;
-  if (lab) {
-    const leaves = key === "PageUp" || (key === "PageDown" && lab.status !== "loading");
-    return leaves ? { type: "close-lab" } : null;
-  }
+  if (lab) return key === "PageUp" || key === "PageDown" ? { type: "close-lab" } : null;
   if (state.phase.name === "live" && ["Escape", "PageUp", "PageDown"].includes(key)) return { type: "hand-back" };
 
   const sharesKeys = layout.isFramed && !layout.isOnStage;

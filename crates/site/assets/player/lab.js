@@ -1,21 +1,21 @@
-// The dialog in which the search opens over the story. In full screen and in a single file, so does
-// the lab. The next key of a remote leads back to the story as it was left.
-import { canInspectFrames, createAppFrame, embeddedAddress, hasApp } from "./frames.js";
+// The dialog in which the lab opens over the story, in full screen and in a single file. The next
+// key of a remote leads back to the story as it was left.
+import { canInspectFrames, createAppFrame, hasApp } from "./frames.js";
 import { closestToTarget, findOne, isSingleFile } from "./page.js";
 /** @import { Dispatch } from "./events.js" */
 /** @import { Page } from "./page.js" */
 /** @import { Lab, State } from "./state.js" */
 
-/** The longest wait for the lab or the search. */
+/** The longest wait for the lab. */
 const MAX_LOADING_MS = 20_000;
 
 /** @type {(page: Page, lab: Lab, dispatch: Dispatch) => void} */
-const openDialog = ({ story, labDialog }, lab, dispatch) => {
-  const giveUp = () => dispatch({ type: "lab-status", status: "failed" });
-  const frame = createAppFrame(lab.address ?? embeddedAddress(story.dataset.search ?? "", { touch: "search" }), giveUp);
+const openDialog = ({ labDialog }, lab, dispatch) => {
+  const giveUp = () => dispatch({ type: "lab-failed" });
+  const frame = createAppFrame(lab.address, giveUp);
   // The status lies behind the frame, and is seen until the lab has painted its page.
   const status = findOne(labDialog, "p", HTMLElement);
-  status.textContent = status.dataset[lab.address === null ? "search" : "lab"] ?? "";
+  status.textContent = status.dataset.loading ?? "";
   labDialog.prepend(frame);
   labDialog.showModal();
   frame.focus({ preventScroll: true });
@@ -24,7 +24,7 @@ const openDialog = ({ story, labDialog }, lab, dispatch) => {
   if (isSingleFile()) return;
   setTimeout(() => {
     const isBlank = canInspectFrames() && !hasApp(frame);
-    if (frame.isConnected && (isBlank || labDialog.matches(".loading"))) giveUp();
+    if (frame.isConnected && isBlank) giveUp();
   }, MAX_LOADING_MS);
 };
 
@@ -64,13 +64,12 @@ export const showLab = (page, state, before, dispatch) => {
   if (lab && state.isBlack !== before.isBlack) moveFocusForBlack(page, state.isBlack);
   if (state.layout.isOnStage !== before.layout.isOnStage) tellPresented(page, state);
   if (lab === before.lab) return;
-  labDialog.classList.toggle("loading", lab?.status === "loading");
   if (!lab) {
     labDialog.close();
     labDialog.querySelector("iframe")?.remove();
   } else if (!before.lab) {
     openDialog(page, lab, dispatch);
-  } else if (lab.status === "failed") {
+  } else if (lab.hasFailed) {
     showFailure(page);
   }
 };
@@ -97,8 +96,7 @@ export const listenToLab = (page, currentState, dispatch) => {
     if (data.type === "blank") dispatch({ type: "black", isBlack: true });
     if (data.type === "back") dispatch({ type: "close-lab" });
     if (data.type === "home") dispatch({ type: "home" });
-    if (data.type === "searching") dispatch({ type: "lab-status", status: "shown" });
     // A single file has not failed for its network, so its frame stays and gives the reason.
-    if (data.type === "failed") dispatch({ type: "lab-status", status: isSingleFile() ? "shown" : "failed" });
+    if (data.type === "failed" && !isSingleFile()) dispatch({ type: "lab-failed" });
   });
 };

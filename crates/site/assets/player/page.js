@@ -60,6 +60,8 @@ export const findPage = (story) => {
     steps: findAll(story, ".step"),
     controls: findOne(story, ".steps", HTMLElement),
     dial,
+    /** What the dial follows while it is a section of the page. */
+    beforeDial: dial?.previousElementSibling ?? story,
     slider: dial?.querySelector("input") ?? null,
     /** The box around all closing slides. */
     ending: findOne(story, ".ending", HTMLElement),
@@ -73,14 +75,14 @@ export const findPage = (story) => {
 /** @typedef {ReturnType<typeof findPage>} Page */
 
 /** @type {(page: Page) => Outline} */
-export const readOutline = ({ story, steps, slider, closingSlides }) => ({
+export const readOutline = ({ story, steps, slider, ending, closingSlides }) => ({
   stepCount: steps.length,
   isComparison: story.dataset.first === "0",
   dial: slider && { valueCount: Number(slider.max) + 1, storyValue: Number(slider.defaultValue) },
   closingCount: closingSlides.length,
+  closingBeforeDial: Number(ending.dataset.beforeDial),
   hasAddress: story.querySelector(".closing-address") !== null,
-  hasSummary: document.querySelector("#fix, #causes, #cures") !== null,
-  hasSearch: "search" in story.dataset,
+  hasSummary: document.querySelector("#fix, #causes, #cures ol") !== null,
   hasTour: "tour" in story.dataset,
 });
 

@@ -1,7 +1,7 @@
 // Where a story's player stands, and which position comes before and after it.
 //
-// The slides are the steps, then the dial, then the closing slides. Step 0 is the opening or the
-// title slide. On a stage, a step with a long procedure has several parts.
+// The slides are the steps, then the closing slides with the dial among them. Step 0 is the opening
+// or the title slide. On a stage, a step with a long procedure has several parts.
 
 /**
  * @typedef {{ slide: "step", step: number, part: number }
@@ -18,6 +18,7 @@
  * @property {number} partCount The parts of the step that is shown.
  * @property {number[]} dialValues The values that the keys go through. Empty if the dial is no slide.
  * @property {number} closingCount
+ * @property {number} closingBeforeDial How many of the closing slides come before the dial.
  */
 
 /** @type {(step: number) => Position} */
@@ -59,29 +60,38 @@ export const dialOrder = (valueCount, storyValue) => {
  * `null` at the end.
  * @type {(position: Position, slides: Slides) => Position | null}
  */
-export const nextPosition = (position, { lastStep, partCount, dialValues, closingCount }) => {
+export const nextPosition = (position, { lastStep, partCount, dialValues, closingCount, closingBeforeDial }) => {
+  /** @type {(index: number) => Position | null} */
+  const closingSlide = (index) => (index < closingCount ? { slide: "closing", index } : null);
+
   if (position.slide === "step") {
     if (position.part + 1 < partCount) return { ...position, part: position.part + 1 };
     if (position.step < lastStep) return atStep(position.step + 1);
   }
-  if (position.slide !== "closing") {
-    const valueIndex = position.slide === "dial" ? dialValues.indexOf(position.value) + 1 : 0;
-    if (valueIndex < dialValues.length) return { slide: "dial", value: dialValues[valueIndex] };
+  if (position.slide === "dial") {
+    const valueIndex = dialValues.indexOf(position.value) + 1;
+    return valueIndex < dialValues.length ? { slide: "dial", value: dialValues[valueIndex] } : closingSlide(closingBeforeDial);
   }
   const index = position.slide === "closing" ? position.index + 1 : 0;
-  return index < closingCount ? { slide: "closing", index } : null;
+  return index === closingBeforeDial && dialValues.length > 0 ? { slide: "dial", value: dialValues[0] } : closingSlide(index);
 };
 
 /**
  * `null` at the start. An earlier step opens on its first part.
  * @type {(position: Position, slides: Slides) => Position | null}
  */
-export const previousPosition = (position, { firstStep, lastStep, dialValues }) => {
+export const previousPosition = (position, { firstStep, lastStep, dialValues, closingBeforeDial }) => {
+  /** @type {(index: number) => Position} */
+  const beforeClosingSlide = (index) => (index > 0 ? { slide: "closing", index: index - 1 } : atStep(lastStep));
+
   if (position.slide === "step") {
     if (position.part > 0) return { ...position, part: position.part - 1 };
     return position.step > firstStep ? atStep(position.step - 1) : null;
   }
-  if (position.slide === "closing" && position.index > 0) return { ...position, index: position.index - 1 };
-  const valueIndex = position.slide === "dial" ? dialValues.indexOf(position.value) - 1 : dialValues.length - 1;
-  return valueIndex >= 0 ? { slide: "dial", value: dialValues[valueIndex] } : atStep(lastStep);
+  if (position.slide === "dial") {
+    const valueIndex = dialValues.indexOf(position.value) - 1;
+    return valueIndex >= 0 ? { slide: "dial", value: dialValues[valueIndex] } : beforeClosingSlide(closingBeforeDial);
+  }
+  if (position.index === closingBeforeDial && dialValues.length > 0) return { slide: "dial", value: dialValues[dialValues.length - 1] };
+  return beforeClosingSlide(position.index);
 };

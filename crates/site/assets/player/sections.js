@@ -3,6 +3,12 @@ import { closestToTarget, findAll } from "./page.js";
 /** @import { Page } from "./page.js" */
 
 /**
+ * The row of links to the sections comes into view with the first of them.
+ * @type {(section: Element) => Element}
+ */
+const topOf = (section) => (section.previousElementSibling?.matches(".section-links") ? section.previousElementSibling : section);
+
+/**
  * The focus follows, so that a screen reader and Tab go on from there.
  * @type {(section: Element) => void}
  */
@@ -10,11 +16,11 @@ const goToSection = (section) => {
   const heading = section.querySelector("h2");
   heading?.setAttribute("tabindex", "-1");
   heading?.focus({ preventScroll: true });
-  section.scrollIntoView();
+  topOf(section).scrollIntoView();
 };
 
 export const goBelowStory = () => {
-  const section = document.querySelector("#dial, #fix, #causes, #cures");
+  const section = document.querySelector(".story ~ section");
   if (section) goToSection(section);
 };
 
@@ -27,7 +33,7 @@ export const isBelowStory = ({ story }) => story.getBoundingClientRect().bottom 
  */
 export const turnSection = ({ story }, offset) => {
   const sections = findAll(document, ".story ~ section");
-  const index = sections.findLastIndex((section) => section.getBoundingClientRect().top < 1) + offset;
+  const index = sections.findLastIndex((section) => topOf(section).getBoundingClientRect().top < 1) + offset;
   if (index < 0) story.scrollIntoView();
   else if (index < sections.length) goToSection(sections[index]);
 };

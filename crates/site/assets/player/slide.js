@@ -12,14 +12,14 @@ import { limitExplanation } from "./terms.js";
 const SMALLER_PERCENTS = [92, 84, 76, 68, 60];
 
 /**
- * Moves the dial into the story while it is the slide, and back below it.
+ * Moves the dial into the story while it is the slide, and back to its place below it.
  * @type {(page: Page, state: State) => void}
  */
-const showDial = ({ story, ending, dial, slider }, { position }) => {
+const showDial = ({ story, ending, dial, beforeDial, slider }, { position }) => {
   if (!dial || !slider) return;
   const isSlide = position.slide === "dial";
   if (isSlide && !story.contains(dial)) ending.before(dial);
-  if (!isSlide && story.contains(dial)) story.after(dial);
+  if (!isSlide && story.contains(dial)) beforeDial.after(dial);
 
   if (isSlide && slider.valueAsNumber !== position.value) {
     slider.valueAsNumber = position.value;

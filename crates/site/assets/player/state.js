@@ -9,9 +9,9 @@ import { atStep, dialOrder, nextPosition } from "./position.js";
  * @property {boolean} isComparison Whether it compares releases. If so, step 0 is the cluster at the start, and not a title slide.
  * @property {{ valueCount: number, storyValue: number } | null} dial
  * @property {number} closingCount
+ * @property {number} closingBeforeDial How many of the closing slides come before the dial.
  * @property {boolean} hasAddress Whether the last of the closing slides is the story's address, for an audience.
  * @property {boolean} hasSummary Whether it has causes, a fix or cures.
- * @property {boolean} hasSearch Whether a search for a difference can follow it.
  * @property {boolean} hasTour Whether the tour follows its closing slide, as it does the introduction's.
  */
 
@@ -49,14 +49,14 @@ import { atStep, dialOrder, nextPosition } from "./position.js";
  * @property {number | null} step The step at whose end it stands or will stand. `null` once the
  *   reader has changed the cluster.
  * @property {boolean} isMissing Whether it has failed to load, or was too late for a step. Until it has
- *   loaded, each step shows its result at once, and no search is offered.
+ *   loaded, each step shows its result at once.
  */
 
 /**
- * The lab or the search, in a dialog over the story.
+ * The lab, in a dialog over the story.
  * @typedef {object} Lab
- * @property {string | null} address `null` for the search.
- * @property {"loading" | "shown" | "failed"} status
+ * @property {string} address
+ * @property {boolean} hasFailed Whether it could not be loaded.
  */
 
 /**
@@ -68,7 +68,6 @@ import { atStep, dialOrder, nextPosition } from "./position.js";
  * @property {Phase} phase
  * @property {Simulation} simulation
  * @property {Lab | null} lab
- * @property {boolean} hasSearched The search follows the last slide only once, so that a talk ends.
  * @property {boolean} isBlack Whether the speaker has blanked the stage.
  * @property {number} dialValue Where the dial's slider stands, also while the dial is not the slide.
  * @property {number | null} side The release to show where only one fits, if one was chosen.
@@ -86,7 +85,6 @@ export const initialState = (outline, layout, side) => ({
   phase: { name: "shown" },
   simulation: { status: "absent", step: null, isMissing: false },
   lab: null,
-  hasSearched: false,
   isBlack: false,
   dialValue: outline.dial?.storyValue ?? 0,
   side,
@@ -172,17 +170,12 @@ export const slidesOf = (state) => {
     partCount: partCount(state),
     dialValues: dialValues(state),
     closingCount: hasClosing ? outline.closingCount - (omitsAddress ? 1 : 0) : 0,
+    closingBeforeDial: outline.closingBeforeDial,
   };
 };
 
-/** @type {(state: State) => boolean} */
-const canSearch = ({ outline, layout, simulation, hasSearched }) => {
-  const hasRoom = layout.isOnStage || isOrdinaryPage(layout);
-  return outline.hasSearch && hasRoom && !simulation.isMissing && !hasSearched;
-};
-
 /**
- * @typedef {{ kind: "skip" } | { kind: "move", to: Position } | { kind: "scroll-below" } | { kind: "search" } | { kind: "tour" }} WayOn
+ * @typedef {{ kind: "skip" } | { kind: "move", to: Position } | { kind: "scroll-below" } | { kind: "tour" }} WayOn
  */
 
 /**
@@ -195,21 +188,21 @@ export const wayOn = (state) => {
   if (to) return { kind: "move", to };
   if (endsBelow(state)) return { kind: "scroll-below" };
   if (state.outline.hasTour && isOrdinaryPage(state.layout)) return { kind: "tour" };
-  return canSearch(state) ? { kind: "search" } : null;
+  return null;
 };
 
 /**
  * The label of the filled button, as the name of the button's `data-` attribute that has its text.
- * @type {(state: State) => "begin" | "next" | "skip" | "dial" | "summary" | "search" | "tour"}
+ * @type {(state: State) => "begin" | "next" | "skip" | "dial" | "summary" | "tour"}
  */
 export const wayOnLabel = (state) => {
   const { outline, position } = state;
   const way = wayOn(state);
   if (!way) return "next";
-  if (way.kind === "skip" || way.kind === "search" || way.kind === "tour") return way.kind;
-  if (way.kind === "scroll-below") return outline.dial ? "dial" : "summary";
+  if (way.kind === "skip" || way.kind === "tour") return way.kind;
+  if (way.kind === "scroll-below") return outline.hasSummary ? "summary" : "dial";
 
   if (way.to.slide === "dial" && position.slide !== "dial") return "dial";
-  if (way.to.slide === "closing" && position.slide !== "closing" && outline.hasSummary) return "summary";
+  if (way.to.slide === "closing" && position.slide === "step" && outline.hasSummary) return "summary";
   return stepNumber(state) === 0 ? "begin" : "next";
 };

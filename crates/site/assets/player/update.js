@@ -24,7 +24,6 @@ const moveTo = (state, effects, position) => {
   setPosition(state, position);
   if (isSameSlide(state.position, before.position)) return;
 
-  state.hasSearched = false;
   state.stage = { ...state.stage, partCount: 1 };
   showResult(state, effects);
   effects.push({ type: "enter-slide" });
@@ -55,9 +54,6 @@ const goForward = (state, effects) => {
     effects.push({ type: "scroll-below" });
   } else if (way?.kind === "tour") {
     effects.push({ type: "open-tour" });
-  } else if (way?.kind === "search") {
-    state.hasSearched = true;
-    state.lab = { address: null, status: "loading" };
   }
   loadSimulation(state, effects);
 };
@@ -123,10 +119,10 @@ const handleEvent = (state, effects, event) => {
       return;
 
     case "open-lab":
-      state.lab = { address: event.address, status: "shown" };
+      state.lab = { address: event.address, hasFailed: false };
       return;
-    case "lab-status":
-      if (state.lab) state.lab = { ...state.lab, status: event.status };
+    case "lab-failed":
+      if (state.lab) state.lab = { ...state.lab, hasFailed: true };
       return;
     case "close-lab":
       state.lab = null;

@@ -32,6 +32,7 @@ pub(crate) fn figure_css() -> String {
         include_str!("../../assets/introduction.css"),
         include_str!("../../assets/dial.css"),
         include_str!("../../assets/fix.css"),
+        include_str!("../../assets/your-release.css"),
         include_str!("../../assets/real-cluster.css"),
         include_str!("../../assets/runbook.css"),
         include_str!("../../assets/small-frame.css"),
@@ -56,6 +57,7 @@ pub(crate) fn figure_js() -> String {
         include_str!("../../assets/copy.js"),
         include_str!("../../assets/dial.js"),
         include_str!("../../assets/picture-keys.js"),
+        include_str!("../../assets/your-release.js"),
         &player_script(),
     ]
     .concat()

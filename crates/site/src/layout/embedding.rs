@@ -27,19 +27,6 @@ pub(crate) fn action_names() -> String {
     ACTIONS.map(|(kind, _)| kind.name()).join(",")
 }
 
-/// The "embed" section of a story's page: a button and its dialog.
-pub(crate) fn section(story: &Story, place: PageContext<'_>) -> Html {
-    let lang = place.lang;
-    html! {
-        <section class="embedding" id="embed">
-            <h2>{ lang.text("embedding-title") }</h2>
-            <p>{ lang.text("embedding-story-hint") }</p>
-            { button(story, lang) }
-            { story_dialog(story, place) }
-        </section>
-    }
-}
-
 /// A story's dialog with its script. The reader chooses the step, the language, and the release for
 /// a frame that has room for only one.
 pub(crate) fn story_dialog(story: &Story, place: PageContext<'_>) -> Html {

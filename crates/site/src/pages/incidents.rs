@@ -1,17 +1,19 @@
 //! The page that lists the incidents, grouped by subject below the one to start with.
 
+use explore::ReleaseReport;
 use figure::page_parts::header::SiteSection;
 use figure::{PlayedStep, Story};
 use page_template::PLAYGROUND_STORY;
 use scenario::Scenario;
 use scenario::incidents::{Incident, IncidentGroup};
-use text::text;
+use text::{Lang, text};
 use yew::{Html, html};
 
 use crate::layout;
 use crate::layout::context::PageContext;
 use crate::layout::document::html_document;
 use crate::layout::paths::{INCIDENTS, story_path};
+use crate::pages::your_release;
 use crate::results::evidence::Evidence;
 use crate::results::sides;
 
@@ -53,10 +55,19 @@ pub(crate) fn list(stories: &[&Scenario], place: PageContext<'_>) -> Html {
             }
         }
     };
+    let lang = place.lang;
+    let description = html! { <p>{ lang.text("incidents-description") }</p> };
     html! {
         <main class="incidents" id="incidents">
-            <h1>{ place.lang.text("header-incidents") }</h1>
-            <p>{ place.lang.text("incidents-description") }</p>
+            <div class="with-release-field">
+                <h1>{ lang.text("header-incidents") }</h1>
+                if place.has_library { { your_release::field(lang) } }
+            </div>
+            if place.has_library {
+                { your_release::main_answer(description, |report| summary(report, lang), lang) }
+            } else {
+                { description }
+            }
             { for featured.into_iter().map(|story| featured_card(story, place)) }
             { for GROUPS.map(section) }
             if place.has_library {
@@ -64,6 +75,51 @@ pub(crate) fn list(stories: &[&Scenario], place: PageContext<'_>) -> Html {
             }
         </main>
     }
+}
+
+/// How many incidents affect a release, and what an upgrade changes about that.
+fn summary(report: &ReleaseReport, lang: Lang) -> Html {
+    // Chinese has no spaces between sentences.
+    let details = report.details(lang).join(if lang == Lang::Zh { "" } else { " " });
+    html! {
+        <div class="release-answer">
+            <p class="release-headline">{ report.headline(lang) }</p>
+            if report.release.is_some() {
+                <p>{ details }</p>
+                <p class="release-note">{ lang.text("affected-caveat") }</p>
+            }
+        </div>
+    }
+}
+
+/// An incident's answer for the reader's release, which takes the place of `initial`.
+fn answer_cells(story: &Scenario, initial: Html, place: PageContext<'_>) -> Html {
+    if !place.has_library || Incident::find(&story.id).is_none() {
+        return initial;
+    }
+    let lang = place.lang;
+    let name = |other: &&Scenario| match figure::issue_link(&other.id) {
+        Some((issue, _)) => issue,
+        None => other.id.clone(),
+    };
+    your_release::further_answer(initial, |report| {
+        let answer = report.incident(&story.id).expect("a report has every incident");
+        let status = answer.status;
+        let others: Vec<String> = answer.other_incidents.iter().map(name).collect();
+        html! {
+            <>
+                <b class={status.name()}>
+                    <span aria-hidden="true">{ status.sign() }{ " " }</span>{ status.text(lang) }
+                </b>
+                <span>{ answer.fix_text(lang).unwrap_or_default() }</span>
+                if !others.is_empty() {
+                    <small>
+                        { lang.text("affected-other-bugs-short") }{ " " }{ lang.list(&others) }
+                    </small>
+                }
+            </>
+        }
+    })
 }
 
 /// The story to start with. It is played for its large values.
@@ -83,6 +139,7 @@ fn featured_card(story: &Scenario, place: PageContext<'_>) -> Html {
                 </p>
                 <h2>{ story.title.get(lang) }</h2>
                 <p>{ story.opening.get(lang) }</p>
+                <div class="featured-answer">{ answer_cells(story, Html::default(), place) }</div>
             </div>
             { figure::large_values(&Story::from_scenario(story), lang) }
             <a class="go" href={first_step}>
@@ -93,7 +150,7 @@ fn featured_card(story: &Scenario, place: PageContext<'_>) -> Html {
 }
 
 /// A story's row: its title and opening, its GitHub issue, a release with its bug and the first one
-/// with the fix, and whether the bug was reproduced.
+/// with the fix, and whether the bug was reproduced. The reader's release replaces those two.
 fn row(story: &Scenario, place: PageContext<'_>) -> Html {
     let lang = place.lang;
     let href = place.link_to(lang, &story_path(story));
@@ -113,22 +170,27 @@ fn row(story: &Scenario, place: PageContext<'_>) -> Html {
     };
     // Without `expect` lines, nothing says that one release has a bug and the other its fix.
     let bug_and_fix = if story.expectations.is_empty() { None } else { story.releases.pair() };
+    let releases = match bug_and_fix {
+        Some([faulty, fixed]) => html! {
+            <>
+                <span>{ mark("✕ ", "cluster-with-bug") }{ name(faulty) }</span>
+                <span>{ mark("✓ ", "cluster-fixed") }{ fix(fixed) }</span>
+            </>
+        },
+        None => {
+            let names = story.releases.into_iter().map(name);
+            names.map(|release| html! { <span>{ release }</span> }).collect()
+        }
+    };
     html! {
         <li>
             <h3><a {href}>{ story.title.get(lang) }</a></h3>
             <p>{ story.opening.get(lang) }</p>
-            <p class="incident-facts">
+            <div class="incident-facts">
                 <span>{ origin }</span>
-                if let Some([faulty, fixed]) = bug_and_fix {
-                    <span>{ mark("✕ ", "cluster-with-bug") }{ name(faulty) }</span>
-                    <span>{ mark("✓ ", "cluster-fixed") }{ fix(fixed) }</span>
-                } else {
-                    { for story.releases.into_iter().map(|release| html! {
-                        <span>{ name(release) }</span>
-                    }) }
-                }
+                { answer_cells(story, releases, place) }
                 if let Some(evidence) = evidence { <span>{ evidence.short_label(lang) }</span> }
-            </p>
+            </div>
         </li>
     }
 }

@@ -10,3 +10,4 @@ pub(crate) mod not_found;
 pub mod outline;
 pub(crate) mod plan;
 pub(crate) mod story;
+mod your_release;

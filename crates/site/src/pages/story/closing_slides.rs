@@ -1,6 +1,6 @@
-//! The slides that end a story on a stage and in a frame: why it came to this, what the fix
-//! changes, and what to do now. Each is a heading and a plain list, and is left out if it has no
-//! content.
+//! The slides that end a story on a stage and in a frame, in the order of its page: the cause, the
+//! fix, and the repair. The player shows the dial before the repair. Each slide is a heading and a
+//! plain list, and is left out if it has no content.
 //!
 //! A story without causes and cures ends on its outcome. Only a comparison of releases gets a
 //! generated one. Any other story ends in its author's words, because a verdict on the whole
@@ -10,12 +10,13 @@ use explore::{Comparison, Fix, FixChange};
 use figure::page_parts::terms::with_code;
 use figure::{ReleasePanel, Story, TriedCure};
 use scenario::story::StatedHealth;
+use scenario::{SavedRun, library};
 use text::{Lang, text};
 use view::judgement::Health;
 use yew::{Html, html};
 
 use super::address_slide::address_slide;
-use super::ending::{cure_result, is_prevention};
+use super::ending::{cure_result, repair_key};
 use super::fix::{fix_status, release_name};
 use super::{introduction, real_cluster};
 use crate::layout::context::PageContext;
@@ -37,6 +38,7 @@ pub(super) fn closing_slides(
     if let Some(fix) = &fix {
         slides.push(fix_slide(story, fix, lang));
     }
+    let count_before_dial = slides.len();
     if !story.cures.is_empty() {
         slides.push(cures_slide(story, lang));
     } else if story.scenario.is_introduction() {
@@ -54,7 +56,7 @@ pub(super) fn closing_slides(
     let last_slide = slides.pop();
     let action = story.scenario.is_introduction().then(|| lang.text("basics-review"));
     html! {
-        <div class="ending" tabindex="0">
+        <div class="ending" tabindex="0" data-before-dial={count_before_dial.to_string()}>
             { for slides.into_iter().map(|slide| html! { <div>{ slide }</div> }) }
             <div data-action={action}>{ last_slide }{ footnote(story, fixed_in, place) }</div>
             { address_slide(&story.scenario, place) }
@@ -120,12 +122,11 @@ fn cures_slide(story: &Story, lang: Lang) -> Html {
             </li>
         }
     };
-    let heading = if is_prevention(story) { "closing-prevention" } else { "closing-cures" };
     let release = figure::release_label_in(&story.scenario, story.releases[0], lang);
     html! {
         <>
             <h2>
-                <span>{ lang.text(heading) }</span>{ " " }
+                <span>{ lang.text(repair_key(story)) }</span>{ " " }
                 <small>{ text!(lang, "closing-simulated-on", release) }</small>
             </h2>
             <ul class="closing-cures">{ for (1..).zip(&story.cures).map(item) }</ul>
@@ -139,11 +140,32 @@ fn mark(is_good: bool, meaning: &'static str) -> Html {
     html! { <b {class} role="img" aria-label={meaning}>{ sign }</b> }
 }
 
-/// The foot of the last slide: the issue, whether its bug was reproduced, and the limits of that.
+/// The link that lets the lab search an incident's cluster for a bug. An author's story has none,
+/// because the search would find a bug that the story is not about.
+fn search_link(story: &Story, place: PageContext<'_>) -> Option<Html> {
+    if !story.is_comparison() || !library::contains(&story.scenario) {
+        return None;
+    }
+    let run = SavedRun::at_start(story.scenario.clone()).to_query()?;
+    Some(html! {
+        <a class="closing-search" href={place.lab_link(&format!("{run}&touch=search"))}
+            target={place.is_embedded.then_some("_blank")}>
+            { place.lang.text("figure-search") }
+        </a>
+    })
+}
+
+/// The foot of the last slide: the issue, whether its bug was reproduced, the link to the search,
+/// and the limits of the evidence.
 fn footnote(story: &Story, fixed_in: Option<String>, place: PageContext<'_>) -> Html {
     let lang = place.lang;
     let issue = figure::issue_label(&story.id, lang).map(Html::from);
-    let parts = [issue, real_cluster::label(story, place), fixed_in.map(Html::from)];
+    let parts = [
+        issue,
+        real_cluster::label(story, place),
+        fixed_in.map(Html::from),
+        search_link(story, place),
+    ];
     let parts: Vec<Html> = parts.into_iter().flatten().collect();
     if parts.is_empty() {
         return Html::default();

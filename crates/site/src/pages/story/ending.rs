@@ -15,24 +15,21 @@ use crate::results::evidence::{ClaimSubject, Evidence};
 /// The lab's query for a healthy cluster to experiment with.
 const OWN_CLUSTER: &str = "?incident=own-cluster&a=8.5.8";
 
-/// The sections with a story's causes, and with its cures (the repairs that were tried) and its
-/// exercise. An embedded story page has no exercise.
-pub(super) fn ending(story: &Story, place: PageContext<'_>) -> Html {
+/// The section with a story's cures (the repairs that were tried) and its exercise. An embedded
+/// story page has no exercise.
+pub(super) fn repair_section(story: &Story, place: PageContext<'_>) -> Html {
     let task = if place.is_embedded { None } else { story.task.as_ref() };
-    html! {
-        <>
-            if !story.causes.is_empty() { { causes(story, place) } }
-            if !story.cures.is_empty() {
-                { cures(story, task, place) }
-            } else if let Some(task) = task {
-                <section>{ exercise(task, place) }</section>
-            }
-        </>
+    if !story.cures.is_empty() {
+        return cures(story, task, place);
     }
+    task.map_or_default(|task| html! { <section id="cures">{ exercise(task, place) }</section> })
 }
 
 /// The list of causes, each with a link to the step that shows it.
-fn causes(story: &Story, place: PageContext<'_>) -> Html {
+pub(super) fn causes_section(story: &Story, place: PageContext<'_>) -> Html {
+    if story.causes.is_empty() {
+        return Html::default();
+    }
     let lang = place.lang;
     let glossary = place.glossary();
     let items = story.causes.iter().map(|cause| {
@@ -127,8 +124,13 @@ fn cure_item(
 }
 
 /// Whether the cures are applied before the damage.
-pub(super) fn is_prevention(story: &Story) -> bool {
+fn is_prevention(story: &Story) -> bool {
     story.task.as_ref().is_some_and(|task| task.is_early)
+}
+
+/// The text key of the one word for a story's cures: "Repair" or "Prevention".
+pub(super) fn repair_key(story: &Story) -> &'static str {
+    if is_prevention(story) { "closing-prevention" } else { "closing-cures" }
 }
 
 pub(crate) fn cures_heading(story: &Story, lang: Lang) -> String {

@@ -1,15 +1,17 @@
-//! The section "What the fix changes", which only a story of the library has.
+//! The section about the fix, which only a story of the library has.
 
 use std::rc::Rc;
 
-use explore::{Fix, FixChange};
+use explore::Fix;
 use figure::drawing::SceneView;
 use figure::page_parts::release_chart::pull_request_address;
 use figure::{PlayedStep, Story};
 use scenario::Scenario;
 use sim::Release;
+use sim::release::ReleaseBehavior;
 use text::{Lang, text};
 use view::picture::Size;
+use view::releases::has_reverted_fix;
 use yew::{Html, html};
 
 use crate::layout::context::PageContext;
@@ -19,7 +21,7 @@ use crate::results::sides;
 const WIDE_MESSAGES: Size = Size { width: 1180, height: 500, font: 15 };
 const NARROW_MESSAGES: Size = Size::new(340, 960);
 
-/// Each behavior that decides the story, the `messages` around that decision, and a link that tries
+/// What the fix changes, its pull requests, the picture of the decision, and a link that tries
 /// the fix in the lab. Empty for a story that is not the library's.
 pub(super) fn fix_section(
     story: &Story,
@@ -28,15 +30,20 @@ pub(super) fn fix_section(
 ) -> Html {
     let Some(fix) = sides::recorded_fix(&story.scenario) else { return Html::default() };
     let lang = place.lang;
-    let changes = fix.changes(lang);
-    let count = changes.len();
+    let count = fix.behaviors.len();
     let release = release_name(fix.faulty, lang);
     let address = format!("#{}", fix.trial_run(&story.scenario).to_link());
     html! {
         <section class="fix" id="fix">
-            <h2>{ lang.text("site-fix") }</h2>
-            <p class="fix-status">{ fix_status(&story.scenario, &fix, lang) }</p>
-            { for changes.iter().map(|change| change_html(&fix, change, lang)) }
+            <h2>{ heading(&fix, lang) }</h2>
+            <p class="fix-row fix-status">
+                <span>{ fix_status(&story.scenario, &fix, lang) }</span>
+                { for fix.pull_requests().iter().map(|name| html! {
+                    <a href={pull_request_address(name)}>
+                        { text!(lang, "site-fix-pull-request", name) }
+                    </a>
+                }) }
+            </p>
             { for messages.and_then(|messages| messages_figure(messages, lang)) }
             <p class="fix-row fix-trial">
                 <span>{ text!(lang, "site-fix-simulated", count) }</span>
@@ -80,29 +87,28 @@ pub(super) fn fix_status(story: &Scenario, fix: &Fix, lang: Lang) -> String {
     }
 }
 
-/// A behavior's question, where its change comes from, and the answers of both releases.
-fn change_html(fix: &Fix, change: &FixChange, lang: Lang) -> Html {
-    html! {
-        <div class="fix-change">
-            <div class="fix-row">
-                <h3>{ change.question }</h3>
-                { for change.pull_requests.iter().map(|name| html! {
-                    <a href={pull_request_address(name)}>
-                        { text!(lang, "site-fix-pull-request", name) }
-                    </a>
-                }) }
-            </div>
-            <dl>
-                <div class="fix-before">
-                    <dt>{ release_name(fix.faulty, lang) }</dt>
-                    <dd>{ change.faulty_answer }</dd>
-                </div>
-                <div class="fix-after">
-                    <dt>{ release_name(fix.fixed, lang) }</dt>
-                    <dd>{ change.fixed_answer }</dd>
-                </div>
-            </dl>
-        </div>
+/// Says what the fix changes. A fix that has no words here gets a general heading.
+fn heading(fix: &Fix, lang: Lang) -> String {
+    let change = lang.text(match fix.behaviors[0] {
+        ReleaseBehavior::LearnersOnDemotion => "fix-dead-learners",
+        ReleaseBehavior::TiflashReports => "fix-tiflash-reports",
+        ReleaseBehavior::ForcedCommit => "fix-forced-commit",
+        ReleaseBehavior::TombstoneAnswer => "fix-tombstone-answer",
+        ReleaseBehavior::NotFound if has_reverted_fix(&fix.faulty.behaviors()) => "fix-blacklist",
+        ReleaseBehavior::NotFound => "fix-needless-lookups",
+        ReleaseBehavior::ResidualJoint => "fix-residual-joint",
+        ReleaseBehavior::StoreDeleteCheck => "fix-store-delete-check",
+        ReleaseBehavior::EmptyStore => "fix-empty-store",
+        ReleaseBehavior::StoredRegions => "fix-stored-regions",
+        ReleaseBehavior::SnapshotCancel => "fix-snapshot-cancel",
+        ReleaseBehavior::MissingLearner => "fix-missing-learner",
+        ReleaseBehavior::RecoveryTimeout => "fix-recovery-timeout",
+        _ => return lang.text("site-fix").to_owned(),
+    });
+    if fix.is_proposed() {
+        text!(lang, "site-fix-heading-proposed", change)
+    } else {
+        text!(lang, "site-fix-heading", change)
     }
 }
 
@@ -120,6 +126,20 @@ mod tests {
     use scenario::library;
 
     use super::*;
+
+    #[test]
+    fn the_heading_of_each_incident_says_what_its_fix_changes() {
+        let heading_of = |id| {
+            let story = library::load(id).expect("it is in the library");
+            heading(&sides::recorded_fix(&story).expect("it has a fix"), Lang::En)
+        };
+        for id in library::incident_ids() {
+            assert!(heading_of(id).contains("fix: "), "{id}: give its fix words in `heading`");
+        }
+        // One behavior decides both, in opposite directions.
+        assert!(heading_of("tikv-19980").starts_with("The fix: TiKV keeps asking"));
+        assert!(heading_of("tikv-17875").starts_with("The proposed fix: TiKV stops asking"));
+    }
 
     #[test]
     fn the_status_connects_the_first_release_with_the_fix_to_the_one_in_the_story() {

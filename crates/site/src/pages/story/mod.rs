@@ -1,5 +1,5 @@
-//! The content of a story's page: its steps, its dial, what its fix changes, its causes and cures,
-//! what real programs showed, and its outcome in every release.
+//! The content of a story's page. Below its steps, the page is one argument: the cause, the fix,
+//! the affected releases, the dial, the repair, and what real programs showed.
 //!
 //! `sections` are the story's steps, already rendered as HTML.
 
@@ -11,13 +11,12 @@ mod fix;
 mod introduction;
 mod procedure;
 mod real_cluster;
+mod releases;
 mod small_frame;
 mod steps;
 
 use explore::Comparison;
 use explore::dial::DialMarks;
-use scenario::{ClusterConfig, SavedRun};
-use sim::Release;
 use text::Lang;
 use yew::{Html, html};
 
@@ -27,10 +26,8 @@ use crate::layout::context::PageContext;
 use crate::layout::document::html_document;
 use crate::layout::glossary;
 use crate::results::sides;
-use ending::ending;
 pub(crate) use ending::{cure_result, cures_heading};
 use figure::page_parts::header::SiteSection;
-use figure::page_parts::release_chart::{ReleaseChart, ReleaseClick};
 use figure::page_parts::terms;
 use figure::{PlayedStep, Story};
 use fix::fix_section;
@@ -62,15 +59,30 @@ pub(crate) fn full_content(
     StoryResults { comparison, marks, fix_messages }: &StoryResults,
     place: PageContext<'_>,
 ) -> Html {
+    // Each section with its ID, and the text key of the link to it.
+    let mut argument = vec![
+        ("causes", "site-causes", ending::causes_section(story, place)),
+        ("fix", "site-fix-link", fix_section(story, fix_messages.as_ref(), place)),
+        ("releases", "affected-heading", releases::section(story, comparison, place)),
+        ("dial", "dial-heading", dial::section(story, marks.as_ref(), place)),
+        ("cures", ending::repair_key(story), ending::repair_section(story, place)),
+        ("real-cluster", "real-heading", real_cluster::section(story, place)),
+    ];
+    argument.retain(|(_, _, section)| *section != Html::default());
+    let links = argument.iter().map(|&(id, key, _)| {
+        html! { <a href={format!("#{id}")}>{ place.lang.text(key) }</a> }
+    });
+    let links: Html = links.collect();
     html! {
         <main>
             { steps(story, sections, comparison, place) }
-            { dial::section(story, marks.as_ref(), place) }
-            { fix_section(story, fix_messages.as_ref(), place) }
-            { ending(story, place) }
-            { real_cluster::section(story, place) }
-            { release_chart_section(story, comparison, place) }
-            { crate::layout::embedding::section(story, place) }
+            if argument.len() > 1 {
+                <nav class="section-links" aria-label={place.lang.text("site-sections")}>
+                    { links }
+                </nav>
+            }
+            { for argument.into_iter().map(|(_, _, section)| section) }
+            { layout::embedding::story_dialog(story, place) }
         </main>
     }
 }
@@ -87,9 +99,10 @@ pub(crate) fn standalone_content(
     html! {
         <main>
             { steps(story, sections, comparison, place) }
-            { dial::section(story, marks.as_ref(), place) }
+            { ending::causes_section(story, place) }
             if !place.is_embedded { { fix_section(story, fix_messages.as_ref(), place) } }
-            { ending(story, place) }
+            { dial::section(story, marks.as_ref(), place) }
+            { ending::repair_section(story, place) }
             if !place.is_embedded { { real_cluster::section(story, place) } }
             if !place.has_site && !story.scenario.is_introduction() {
                 <section>
@@ -98,44 +111,6 @@ pub(crate) fn standalone_content(
                 </section>
             }
         </main>
-    }
-}
-
-/// The chart of the story's outcome in every release. Each release links to the lab, which shows
-/// the end of the story in that release next to the story's first release.
-fn release_chart_section(story: &Story, comparison: &Comparison, place: PageContext<'_>) -> Html {
-    if comparison.groups.is_empty() {
-        return Html::default();
-    }
-    let lang = place.lang;
-
-    let mut finished_run = SavedRun::at_start(story.scenario.clone());
-    finished_run.record.start_all_steps(&story.scenario);
-    if let Some(last_step) = story.steps.last() {
-        finished_run.record.until = last_step.at;
-    }
-    let address = |release: Release| {
-        let mut saved = finished_run.clone();
-        let releases = [story.releases[0], release];
-        saved.record.clusters = releases.map(ClusterConfig::from_release).into();
-        // The first release is not compared with itself.
-        saved.record.clusters.dedup();
-        Some(place.lab_link(&saved.to_query()?))
-    };
-    let addresses =
-        Release::ALL.into_iter().filter_map(|release| Some((release, address(release)?)));
-
-    let chart = ReleaseChart {
-        on_click: ReleaseClick::Link(addresses.collect()),
-        root: place.has_library.then_some(place.root),
-        lang,
-    };
-    let questions = comparison.question_views(&story.scenario, &story.releases, lang);
-    html! {
-        <section id="releases">
-            <h2>{ lang.text("releases-of-story") }</h2>
-            { chart.folded_html(&questions) }
-        </section>
     }
 }
 

@@ -8,7 +8,7 @@ use figure::page_parts::terms::with_code;
 use figure::story::step_view::SceneFormat;
 use figure::story::{PlayedStep, step_view};
 use figure::{FrameHeights, Story};
-use scenario::{SavedRun, Text};
+use scenario::Text;
 use text::{Lang, text};
 use view::words::cost;
 use yew::{Html, classes, html};
@@ -77,7 +77,7 @@ pub(super) fn steps(
             data-start={place.lab_link(&story.start_address)}
             data-tour={introduction::tour_link(story, place)}
             data-setup-steps={story.setup_step_count.to_string()}
-            data-search={search_link(story, place)} data-heights={format!("{wide} {narrow}")}
+            data-heights={format!("{wide} {narrow}")}
             data-line-notes={line_notes_json(&story.scenario, comparison, lang)}
             data-releases={story.releases.names().join(" ")} data-sides={sides.join("|")}>
             if place.is_embedded || !place.has_site { { frame_notes(story, place) } }
@@ -90,9 +90,8 @@ pub(super) fn steps(
                     { with_code(&format!(" · {opening}")) }
                 }
             </p>
-            // A runbook has its controls in this place.
-            if place.has_site && !place.is_embedded && !story.is_runbook() {
-                <p class="story-embed">{ embedding::button(story, lang) }</p>
+            if place.has_site && !place.is_embedded {
+                <p class="story-embed" id="embed">{ embedding::button(story, lang) }</p>
             }
             <h1 class={(!story.is_comparison()).then_some("unseen")}>
                 { with_code(if opening.is_empty() { title } else { opening }) }
@@ -133,8 +132,7 @@ pub(super) fn steps(
             </div>
             <p class="unseen" role="status" data-in-play={lang.text("figure-playing")}></p>
             <dialog class="lab" aria-label={lang.text("figure-lab")}>
-                <p role="status" data-search={lang.text("figure-search-loading")}
-                    data-lab={lang.text("poster-starting")}></p>
+                <p role="status" data-loading={lang.text("poster-starting")}></p>
                 <button type="button">{ lang.text("figure-return") }</button>
             </dialog>
         </article>
@@ -164,15 +162,6 @@ fn frame_notes(story: &Story, place: PageContext<'_>) -> Html {
     }
 }
 
-/// The link that opens the story's cluster in the lab for "Search for a bug". `None` unless the
-/// story compares two releases.
-fn search_link(story: &Story, place: PageContext<'_>) -> Option<String> {
-    story.releases.pair()?;
-    let saved = SavedRun::at_start(story.scenario.clone());
-    let run = saved.to_query().unwrap_or_else(|| format!("#{}", saved.to_link()));
-    Some(place.lab_link(&run))
-}
-
 /// The navigation of the slide show: next, back, replay, a link per step, and full screen. The
 /// filled button comes first, as on the tour, so that its place is the same in every story.
 fn controls(story: &Story, lang: Lang) -> Html {
@@ -186,7 +175,7 @@ fn controls(story: &Story, lang: Lang) -> Html {
             <button type="button" class="go" data-begin={lang.text("figure-begin")}
                 data-next={lang.text("figure-next")} data-summary={lang.text("site-what-helps")}
                 data-dial={lang.text("dial-heading")} data-tour={tour_label}
-                data-search={lang.text("figure-search")} data-skip={lang.text("tour-skip")}>
+                data-skip={lang.text("tour-skip")}>
                 { first_label }
             </button>
             <button type="button" class="back" disabled=true>{ lang.text("figure-back") }</button>
