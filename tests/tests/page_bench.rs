@@ -28,7 +28,7 @@ const OTHER_DISTANCE: &str = "[data-touch^=distance]:not([data-touch$=ranges])[a
 type Measurement = fn(&Browser) -> Result<()>;
 
 /// Each part starts in a new browser, so that its figures do not depend on the parts before it.
-const PARTS: [(&str, Measurement); 18] = [
+const PARTS: [(&str, Measurement); 19] = [
     ("tour-clicks", tour_on_slow_network),
     ("idle", idle),
     ("frame", frames_in_playground),
@@ -44,6 +44,7 @@ const PARTS: [(&str, Measurement); 18] = [
     ("story-edit", story_edit),
     ("large-page", large),
     ("figures", figures),
+    ("release-field", release_field),
     ("topology", topology),
     ("topology-run", run_of_topology),
     ("map", maps_of_topologies),
@@ -112,6 +113,30 @@ fn frames_in_playground(browser: &Browser) -> Result<()> {
     browser.test_id("inspect-region")?.click()?;
     let with_panel = frames(browser, MESSAGES_FLY)?;
     println!("frame-panel\t{:.1} x: {with_panel}", with_panel.p95_ms / without_panel.p95_ms);
+    Ok(())
+}
+
+/// The time from a release in the field "Your release" until its answers are painted.
+fn release_field(browser: &Browser) -> Result<()> {
+    let type_releases = "return (async () => {
+        const field = document.getElementById('your-release'), times = [];
+        field.scrollIntoView({ behavior: 'instant', block: 'center' });
+        for (const release of ['7.5.6', '8.5.7', '5.4.3', '99.0.0', '']) {
+            await new Promise(requestAnimationFrame);
+            const begun = performance.now();
+            field.value = release;
+            field.dispatchEvent(new Event('input'));
+            await painted();
+            times.push(performance.now() - begun);
+        }
+        return [Math.max(...times)];
+    })()";
+    for (row, page) in [("release-field", "tikv-18440"), ("release-field-list", "index")] {
+        browser.visit(&format!("../incidents/{page}.html"))?;
+        wait_for_offline_copy(browser)?;
+        let [slowest] = measure(browser, type_releases)?;
+        println!("{row}\t{slowest:.0} ms");
+    }
     Ok(())
 }
 

@@ -35,7 +35,7 @@ struct Budget {
 /// How often each measurement is taken. The table shows the median.
 const RUNS: usize = 3;
 
-const BUDGETS: [Budget; 57] = [
+const BUDGETS: [Budget; 60] = [
     Budget { row: sizes::FRONT, description: "until the first picture, brotli", limit: "100 KB" },
     Budget {
         row: sizes::INTRODUCTION,
@@ -58,6 +58,13 @@ const BUDGETS: [Budget; 57] = [
         description: "the same until its provisional answer",
         limit: "8 x one run",
     },
+    Budget { row: "list-release", description: "list --tikv 7.5.6", limit: "1000 ms" },
+    Budget {
+        row: "release-field",
+        description: "Your release on an incident's page, slowest",
+        limit: "100 ms",
+    },
+    Budget { row: "release-field-list", description: "the same on the list", limit: "100 ms" },
     Budget { row: "tries", description: "tries of a search, one core", limit: "" },
     Budget { row: "wasm", description: "wasm against native, same run", limit: "" },
     Budget {
@@ -214,6 +221,7 @@ fn measure_native(workspace: &Workspace) -> Result<BTreeMap<String, String>> {
 
     let mut measured = medians(|| Ok(format!("serve\t{}", measure_serve_startup(workspace)?)))?;
     measured.extend(medians(|| measure_scorm(workspace))?);
+    measured.extend(medians(|| measure_list(workspace))?);
     for (_, example) in examples {
         let program = workspace.target().join("release/examples").join(example);
         measured.extend(medians(|| run_bench(&mut workspace.command(&program)))?);
@@ -245,6 +253,14 @@ fn measure_scorm(workspace: &Workspace) -> Result<String> {
         rows += &format!("{row}\t{seconds:.2} s, {} KB\n", fs::metadata(&zip)?.len() / 1_000);
     }
     Ok(rows)
+}
+
+/// The row for `regionscope list --tikv`, from its start until it has exited.
+fn measure_list(workspace: &Workspace) -> Result<String> {
+    let mut command = workspace.command(workspace.target().join("release/regionscope"));
+    let stopwatch = Stopwatch::start();
+    run_bench(command.args(["list", "--tikv", "7.5.6"]))?;
+    Ok(format!("list-release\t{} ms", stopwatch.elapsed().as_millis()))
 }
 
 /// The time from starting `regionscope serve` until the last byte of its front page.
