@@ -223,7 +223,7 @@ mod random {
 
             let faults = screen.run().issued()[first_fault..].iter();
             let faults: Vec<_> =
-                faults.map(|it| format!("at {}ms {}", it.at.0, it.request)).collect();
+                faults.map(|fault| format!("at {}ms {}", fault.at.0, fault.request)).collect();
             let case = format!("{}\n{file}{}", release.name(), faults.join("\n"));
             check_recovery(&mut screen).context(case)
         });

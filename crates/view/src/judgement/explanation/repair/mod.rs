@@ -128,7 +128,9 @@ impl Repair {
                 if view.matrix.max_replicas < 3
                     && view.matrix.rows.iter().all(|row| row.replica_on(*to).is_none()) =>
             {
-                Repair::Restart(without_repeats(view.matrix.refused_lookups().map(|it| it.from)))
+                Repair::Restart(without_repeats(
+                    view.matrix.refused_lookups().map(|lookup| lookup.from),
+                ))
             }
             Cause::PdLostIdentity
             | Cause::Blacklisted { .. }
