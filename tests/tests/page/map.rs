@@ -1,5 +1,6 @@
 //! A large cluster is a map, and at the other distances only the stores that take part.
 
+use std::collections::BTreeSet;
 use std::fmt::Write;
 
 use figure::drawing::{ControlRole, Drawing, Shape};
@@ -164,6 +165,23 @@ fn tiles_stand_in_their_frames_and_those_of_one_machine_touch() {
     let texts: Vec<String> =
         Drawing::from_picture(&picture, Lang::En).texts().map(str::to_owned).collect();
     assert_eq!(texts.iter().filter(|text| *text == "rack r1").count(), 3, "{texts:?}");
+}
+
+#[test]
+fn shortened_names_still_differ() {
+    let mut lines = "names hosts\n".to_owned();
+    for store in 0..12 {
+        let (engine, zone) = (["tikv", "tiflash"][store / 9], ["a", "b", "c"][store % 3]);
+        let host = format!("{}-payments-frankfurt-{zone}{}", &engine[2..], store % 9 / 3);
+        let _ = writeln!(lines, "store {} {engine} zone {zone} address {host}:3930", store + 1);
+    }
+    lines += "table 100 shop.orders regions 12";
+    let mut screen = Screen::opening(cluster_of("long", &lines), &[Release::V8_5_8]);
+    screen.enter("wait 15s");
+    let drawing = Drawing::from_picture(&whole(&screen, PHONE), Lang::En);
+
+    let distinct: BTreeSet<&str> = drawing.texts().filter(|text| text.contains('…')).collect();
+    assert_eq!(distinct.len(), 12, "{distinct:?}");
 }
 
 #[test]

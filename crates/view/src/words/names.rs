@@ -11,6 +11,9 @@ use crate::state::cluster_view::{StoreView, short_table_name};
 use crate::state::groups::Group;
 use crate::{ClusterView, Lang};
 
+/// A button has no room for a longer pair of names.
+const MAX_PAIR_LENGTH: usize = 40;
+
 /// The name on a store's card. A store without a card is named by its ID.
 pub(crate) fn store_name(view: &ClusterView, id: StoreId, lang: Lang) -> String {
     match view.matrix.store(id) {
@@ -70,15 +73,19 @@ pub fn frame_name(label: &str, name: &str, lang: Lang) -> String {
 }
 
 /// A name for a set of stores: the zone's name for a whole zone, and otherwise the names of one or
-/// two stores, or the number of more.
+/// two stores, or the number of more. Two with long names are counted too.
 pub fn zone_or_store_names(view: &ClusterView, ids: &[StoreId], lang: Lang) -> String {
     let is_whole_zone = |zone: &str| {
         let mut stores = view.matrix.stores.iter();
         !zone.is_empty() && stores.all(|store| (store.zone == zone) == ids.contains(&store.id))
     };
+    let listed = listed_stores(view, ids, lang);
     match ids.first().and_then(|id| view.matrix.store(*id)) {
         Some(store) if ids.len() > 1 && is_whole_zone(&store.zone) => store.zone.clone(),
-        Some(_) | None => listed_stores(view, ids, lang),
+        _ if ids.len() > 1 && listed.chars().count() > MAX_PAIR_LENGTH => {
+            text!(lang, "guide-stores", count = ids.len())
+        }
+        Some(_) | None => listed,
     }
 }
 

@@ -5,6 +5,7 @@ use view::EntityRef;
 use view::picture::{Band, ClickTarget, ClusterMap, Column, FramePlace, Part, Presence};
 use view::state::cluster_view::{MemberRole, PdMember};
 
+use super::tiles::shortened_node_name;
 use crate::drawing::canvas::item::{Area, Color, ControlRole, Depth, Paint, Stroke, Weight};
 use crate::drawing::canvas::pen::{Font, Pen};
 use crate::drawing::cards::stores;
@@ -104,7 +105,7 @@ fn draw_member(pen: &mut Pen<'_>, member: &PdMember, area: Area, target: ClickTa
     let role = components::role(member.role, lang);
     let font = Font::small_label(color);
     let max_width = area.span.width - 0.8 * em;
-    let mut wordings = vec![format!("PD {name}"), pen.shortened_name(name, font, max_width)];
+    let mut wordings = vec![format!("PD {name}"), shortened_node_name(pen, name, font, max_width)];
     if member.role != MemberRole::Follower {
         wordings.insert(0, text!(lang, "map-member", name, role));
     }

@@ -164,9 +164,21 @@ fn draw_name(pen: &mut Pen<'_>, index: usize, parts: &TileParts) {
     if pen.text_width(&name, font) > width {
         // Of "TiKV 6 (10.0.1.6)", the engine and the ID are the part that all texts use.
         let full = if column.has_own_name() { name } else { column.engine_and_id() };
-        name = pen.shortened_name(&full, font, width);
+        name = shortened_node_name(pen, &full, font, width);
     }
     pen.draw_text(("name", id, 0), &name, parts.name.center(), font);
+}
+
+/// A node's name, shortened to `max_width`. It keeps a short first word, as in `flash…a1`, because
+/// that often is all that tells it from the name of another kind of node.
+pub(super) fn shortened_node_name(pen: &Pen<'_>, name: &str, font: Font, max_width: f64) -> String {
+    let shortened = pen.shortened_name(name, font, max_width);
+    let Some((kind, _)) = name.split_once('-') else { return shortened };
+    let kind_width = pen.text_width(kind, font);
+    if !shortened.starts_with('…') || kind_width > 0.55 * max_width {
+        return shortened;
+    }
+    format!("{kind}{}", pen.shortened_name(name, font, max_width - kind_width))
 }
 
 /// Draws a sign for a fault that a tile has no room to name, so that color is not its only mark.
