@@ -7,6 +7,7 @@ use scenario::variant::{has_variants, split_mix64, with_variant};
 use scenario::{
     HandIn, ParseError, SavedRun, Scenario, Text, library, normalize_student_name, revision,
 };
+use unicode_normalization::UnicodeNormalization;
 
 /// The number of variants that names select. Variant 0 is for students without a name.
 const NAMED_VARIANTS: u64 = 9_999;
@@ -163,7 +164,7 @@ pub(crate) const NAMELESS_VARIANT: u32 = 0;
 /// The variant that a name selects, whatever its case and spacing. Saved answers depend on this
 /// function, so it must never change.
 pub fn variant_for_name(name: &str) -> u32 {
-    let name = student_key(name);
+    let name = without_case_and_spacing(name);
     if name.is_empty() {
         NAMELESS_VARIANT
     } else {
@@ -171,8 +172,13 @@ pub fn variant_for_name(name: &str) -> u32 {
     }
 }
 
-/// A name without its case and spacing. Names with the same key are the same student's.
+/// A name without its case and spacing, and with its accents composed. Names with the same key are
+/// the same student's.
 pub fn student_key(name: &str) -> String {
+    without_case_and_spacing(name).nfc().collect()
+}
+
+fn without_case_and_spacing(name: &str) -> String {
     normalize_student_name(name).to_lowercase().replace(' ', "")
 }
 

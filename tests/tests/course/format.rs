@@ -50,6 +50,16 @@ fn names_and_numbers_keep_their_variants() -> Result<()> {
 }
 
 #[test]
+fn both_spellings_of_an_accent_are_one_student_and_keep_their_variants() {
+    let (composed, decomposed) = ("Jos\u{e9}", "Jose\u{301}");
+    assert_eq!(course::student_key(composed), course::student_key(decomposed));
+
+    for (name, key) in [(composed, "jos\u{e9}"), (decomposed, "jose\u{301}")] {
+        assert_eq!(u64::from(variant_for_name(name)), course::stable_hash(key) % 9_999 + 1);
+    }
+}
+
+#[test]
 fn a_link_keeps_the_variants_of_a_lesson() {
     for lesson in [lesson(LESSON), Lesson::built_in("majority").expect("it is a lesson")] {
         let link =

@@ -273,7 +273,7 @@ impl Students {
             };
             match key.strip_prefix(PROGRESS_KEY_PREFIX) {
                 // The file's line with the name is damaged, so the storage key supplies the name.
-                Some(student) if student_key(&progress.student) != student => {
+                Some(student) if student_key(&progress.student) != student_key(student) => {
                     progress.student = student.to_owned();
                 }
                 // The progress of build 89ff3086 names the current student, if none was selected.
@@ -353,7 +353,7 @@ impl StoredRecords {
 /// Parses a line of [`OWNERS_KEY`] into an attempt's ID and its owner's key.
 fn parse_owner_line(line: &str) -> Option<(u64, Option<String>)> {
     let (attempt, key) = match line.split_once('=') {
-        Some((attempt, key)) => (attempt, Some(key.to_owned())),
+        Some((attempt, key)) => (attempt, Some(student_key(key))),
         None => (line, None),
     };
     Some((u64::from_str_radix(attempt, 16).ok()?, key))
@@ -364,5 +364,9 @@ fn parse_hints_line(line: &str) -> Option<StudentChange> {
     let (count, keys) = line.split_once(' ')?;
     let (exercise, student) = keys.split_once(' ')?;
     let count = count.parse().ok()?;
-    Some(StudentChange::TakeHints { student: student.into(), exercise: exercise.into(), count })
+    Some(StudentChange::TakeHints {
+        student: student_key(student),
+        exercise: exercise.into(),
+        count,
+    })
 }
