@@ -19,6 +19,20 @@ fn at_task(id: &str) -> Model {
     model
 }
 
+#[test]
+fn a_step_accepts_its_stores_in_any_order() {
+    let file = "scenario order\nreleases 8.5.8\ninput commands\nstore 1,2,3 tikv\n\
+                step\ntitle en Stop\nact en Stop both.\n    stop store 2,3\n    wait 1s\n";
+    let link = course::Lesson::parse(file).expect("it is sound").to_link().expect("it is short");
+    let mut model = opened("", &link);
+
+    type_line(&mut model, "stop store 3,1");
+    assert_eq!(model.state().lesson_stage(), Some(LessonStage::Before(0)));
+
+    type_line(&mut model, "stop store 3,2");
+    assert_eq!(model.state().lesson_stage(), Some(LessonStage::Playing(0)));
+}
+
 /// The requests of the switch or of the menu that a click on `target` leads to.
 fn requests_behind(model: &Model, target: &ClickTarget) -> Vec<Request> {
     let view = model.runs.cluster_view(0);

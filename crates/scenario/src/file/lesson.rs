@@ -25,6 +25,9 @@ use std::fmt;
 
 use commands::words::{Word, Words};
 use commands::{ParseError, Request};
+use sim::command::{MachineCommand, NodeSelector, TiupCommand};
+use sim::sorted::StableSort;
+use sim::{Command, PdCommand};
 
 use super::reader::{append_text, parse_condition_check};
 use super::writer::write_text;
@@ -226,6 +229,12 @@ impl Step {
         (self.instruction.is_some() && !is_wait).then_some(request)
     }
 
+    /// Whether `request` is the [`Step::student_request`], with its nodes in any order.
+    pub fn is_played_by(&self, request: &Request) -> bool {
+        self.student_request()
+            .is_some_and(|action| with_sorted_nodes(action) == with_sorted_nodes(request))
+    }
+
     /// The first outcome (`broken` or `whole`) that the step's scenes state.
     pub fn outcome(&self) -> Option<&(StatedHealth, Text)> {
         self.scenes.iter().find_map(|scene| scene.outcome.as_ref())
@@ -248,4 +257,38 @@ impl Step {
             && self.role == StepRole::Plain
             && outcomes.any(|(health, _)| *health == outcome)
     }
+}
+
+/// The request with its lists of stores, members and TiUP's nodes in ascending order.
+#[expect(clippy::wildcard_enum_match_arm, reason = "no other command has a list of nodes")]
+fn with_sorted_nodes(request: &Request) -> Request {
+    let mut sorted = request.clone();
+    let Request::Command(command) = &mut sorted else { return sorted };
+    match command {
+        Command::StopStores(stores)
+        | Command::StartStores(stores)
+        | Command::Pd(PdCommand::RemoveFailedStores { stores, .. })
+        | Command::Machine(
+            MachineCommand::Restart(stores)
+            | MachineCommand::Lose(stores)
+            | MachineCommand::Pause(stores)
+            | MachineCommand::Resume(stores)
+            | MachineCommand::MountDisks(stores),
+        ) => stores.stable_sort(),
+        Command::Pd(
+            PdCommand::StopMembers(members)
+            | PdCommand::StartMembers(members)
+            | PdCommand::LoseMemberMachines(members),
+        ) => members.stable_sort(),
+        Command::Cut(links)
+        | Command::Heal(Some(links))
+        | Command::Delay { links, .. }
+        | Command::SetMessageFaults { links, .. } => {
+            links.from.stable_sort();
+            links.to.stable_sort();
+        }
+        Command::Tiup(TiupCommand { nodes: NodeSelector::At(ids), .. }) => ids.stable_sort(),
+        _ => {}
+    }
+    sorted
 }

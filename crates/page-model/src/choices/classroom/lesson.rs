@@ -417,8 +417,10 @@ impl LessonState {
             LessonStage::Task => return self.admit_in_task(requests, held, session.run()),
             LessonStage::Before(step) if !self.is_predicted(steps, step) => "lesson-predict-first",
             LessonStage::Before(step) => match (steps[step].student_request(), held) {
-                (Some(action), Some(held)) if held == action => return Admission::Hold(held),
-                (Some(action), _) if requests.contains(&action) => return Admission::PlayStep,
+                (_, Some(held)) if steps[step].is_played_by(held) => return Admission::Hold(held),
+                _ if requests.iter().any(|request| steps[step].is_played_by(request)) => {
+                    return Admission::PlayStep;
+                }
                 (Some(_), _) => "lesson-other-action",
                 (None, _) => "lesson-not-now",
             },
