@@ -34,6 +34,13 @@ pub struct Chart {
     pub alt_text: String,
 }
 
+impl Chart {
+    /// Whether it has no line, because it has no data or only zeros.
+    pub fn is_empty(&self) -> bool {
+        self.lines.is_empty()
+    }
+}
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ChartLine {
     pub label: String,

@@ -57,6 +57,14 @@ pub struct Dashboard {
     pub edge_times: [String; 2],
 }
 
+impl Dashboard {
+    /// The text alternatives of the charts that have no line, such as "Region health: None".
+    pub fn empty_chart_notes(&self) -> impl Iterator<Item = &str> {
+        let charts = self.pd_charts.iter().chain([&self.latency, &self.errors]);
+        charts.filter(|chart| chart.is_empty()).map(|chart| chart.alt_text.as_str())
+    }
+}
+
 impl Window {
     /// The samples of the hour before `moment`, which may be the present or lie in the past.
     pub fn until(cluster: &Cluster, moment: Millis) -> Window {

@@ -10,7 +10,7 @@ use super::progress::student_line;
 use super::{dropdown, earlier_run_notice, glossary_button, problems};
 use crate::components::drawer::console::console_panel;
 use crate::components::drawer::log::log_panel;
-use crate::components::drawer::monitoring::monitoring;
+use crate::components::drawer::monitoring::on_call_monitoring;
 use crate::components::drawer::size_button;
 use crate::components::links::{all_lessons_link, can_link_to_site};
 use crate::components::panel::exercise::{hand_in_controls, hint_button, hint_list};
@@ -214,7 +214,7 @@ pub(in crate::components) fn terminal(model: &Model, send: &Callback<Msg>) -> Ht
             data-testid="terminal">
             <h2 class="unseen">{ model.choices.lang.text("instruments") }</h2>
             if !model.runs.current.is_replaying() {
-                { monitoring(model) }
+                { on_call_monitoring(model) }
                 { log_panel(model, send) }
             }
             <div class="terminal-console">

@@ -10,6 +10,23 @@ use page_model::Model;
 
 /// A dashboard for each cluster on the screen, up to the shown moment. It fits its container.
 pub(crate) fn monitoring(model: &Model) -> Html {
+    dashboards(model, EmptyCharts::Drawn)
+}
+
+/// The monitoring of a student on call, who needs the room for the console.
+pub(crate) fn on_call_monitoring(model: &Model) -> Html {
+    dashboards(model, EmptyCharts::Named)
+}
+
+/// How a dashboard shows the charts that have no line.
+#[derive(Clone, Copy, PartialEq)]
+enum EmptyCharts {
+    Drawn,
+    /// In a line of text below the alerts.
+    Named,
+}
+
+fn dashboards(model: &Model, empty_charts: EmptyCharts) -> Html {
     let clusters = model.runs.on_screen().run().clusters();
     let dashboard = |(index, simulated): (usize, &scenario::SimulatedCluster)| {
         let window = Window::until(&simulated.cluster, model.runs.frame.at);
@@ -20,7 +37,7 @@ pub(crate) fn monitoring(model: &Model) -> Html {
                         { model.state().cluster_name(index) }
                     </h3>
                 }
-                <Dashboard lang={model.choices.lang} {window} />
+                <Dashboard lang={model.choices.lang} {window} {empty_charts} />
             </div>
         }
     };
@@ -37,6 +54,7 @@ pub(crate) fn monitoring(model: &Model) -> Html {
 struct Props {
     lang: Lang,
     window: Window,
+    empty_charts: EmptyCharts,
 }
 
 /// One cluster's alerts and charts. As a component, it is laid out only when a sample arrives.
@@ -51,21 +69,32 @@ impl Component for Dashboard {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let Props { lang, window } = ctx.props();
-        let dashboard = window.dashboard(*lang);
+        let Props { lang, window, empty_charts } = ctx.props();
+        let mut dashboard = window.dashboard(*lang);
+        if *empty_charts == EmptyCharts::Named {
+            let notes: Vec<String> = dashboard.empty_chart_notes().map(str::to_owned).collect();
+            dashboard.alerts.notes.extend(notes);
+        }
+
+        let is_drawn = |chart: &Chart| *empty_charts == EmptyCharts::Drawn || !chart.is_empty();
+        let pd_charts = dashboard.pd_charts.iter().filter(|pd_chart| is_drawn(pd_chart));
         let edges = Some(&dashboard.edge_times);
         html! {
             <>
                 { alerts(&dashboard.alerts, *lang) }
                 <div class="charts" data-testid="charts">
-                    { for dashboard.pd_charts.iter().map(|pd_chart| html! {
+                    { for pd_charts.map(|pd_chart| html! {
                         <div>{ chart(pd_chart, edges) }</div>
                     }) }
-                    <div>
-                        { chart(&dashboard.latency, edges) }
-                        // A low strip that shares the time axis of the latency chart.
-                        { chart(&dashboard.errors, None) }
-                    </div>
+                    if is_drawn(&dashboard.latency) {
+                        <div>
+                            { chart(&dashboard.latency, edges) }
+                            // A low strip that shares the time axis of the latency chart.
+                            if is_drawn(&dashboard.errors) { { chart(&dashboard.errors, None) } }
+                        </div>
+                    } else if is_drawn(&dashboard.errors) {
+                        <div>{ chart(&dashboard.errors, edges) }</div>
+                    }
                 </div>
             </>
         }
