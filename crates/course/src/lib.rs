@@ -18,6 +18,7 @@ pub mod drill;
 pub mod files;
 pub mod hidden;
 mod lesson;
+mod named_stores;
 mod outline;
 mod replay;
 mod score;

@@ -166,6 +166,7 @@ oncall-unrated-why = Only a run that passes shows which commands help. A command
 oncall-open-goals = These goals were not reached:
 oncall-precaution-why = The repair also works without it, but a known solution has it, and it did no harm.
 oncall-needless-why = A replay without it ended no worse.
+oncall-needless-together-why = It only served other commands that the repair did not need.
 oncall-mistake-why = It did not help the repair, and had to be undone.
 oncall-correction-why = It was needed to undo an earlier mistake.
 oncall-caused-warning = It caused the warning above.

@@ -61,6 +61,7 @@ harm-few-voters-configured = PD is set to keep too few voters: each Region shoul
 harm-few-tiflash = { $table } is left with too few TiFlash replicas: it should have { $count }.
 harm-few-tiflash-configured = { $table } is set to too few TiFlash replicas: it should have { $count }.
 harm-gave-up-needed = Unsafe recovery has given up store { $store }, which was only stopped. It must never run again, but the task needs it. Start every surviving store before a recovery.
+harm-destroyed-replicas = Working replicas were destroyed before PD had replaced them (store { $stores }).
 harm-given-up = A node that unsafe recovery had given up was started (store { $stores }). Such a node must never run again: if it still has its data, it can cause split brain. Even if PD refuses it, a real node keeps trying.
 harm-stopped-writes = Clients have stopped writing
 harm-outage = Commands interrupted clients for more than { $time }

@@ -166,6 +166,7 @@ oncall-unrated-why = 只有通过的运行才能说明哪些命令有用。“�
 oncall-open-goals = 以下目标没有达成：
 oncall-precaution-why = 没有它也能修复，但已知解法中有这条命令，它也没有造成损害。
 oncall-needless-why = 去掉这条命令再回放，结果并没有变差。
+oncall-needless-together-why = 它只是在配合另一些命令，而修复并不需要那些命令。
 oncall-mistake-why = 这条命令对修复没有帮助，之后还不得不撤销。
 oncall-correction-why = 需要用它来撤销之前的失误。
 oncall-caused-warning = 上面的隐患由这条命令造成。

@@ -61,6 +61,7 @@ harm-few-voters-configured = PD 配置的 voter 数过少，每个 Region 应有
 harm-few-tiflash = { $table } 剩下的 TiFlash 副本不足，应有 { $count } 个。
 harm-few-tiflash-configured = { $table } 设置的 TiFlash 副本数过少，应有 { $count } 个。
 harm-gave-up-needed = unsafe recovery 放弃了 store { $store }，而它只是停止了。它绝不能再运行，但任务需要它。请在恢复之前启动每个幸存的 store。
+harm-destroyed-replicas = PD 还没有补齐副本，正常的副本就被销毁了（store { $stores }）。
 harm-given-up = 启动了已被 unsafe recovery 放弃的节点（store { $stores }）。这类节点绝不能再运行：如果它的数据还在，就可能引发脑裂。即使被 PD 拒绝，真实的节点也会不断重试。
 harm-stopped-writes = 客户端已停止写入
 harm-outage = 操作导致业务中断超过 { $time }

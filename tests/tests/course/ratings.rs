@@ -1,7 +1,8 @@
 //! The debrief rates a command by its consequences, however much it resembles a solution.
 
-use course::drill::CommandRating::{Harmful, Mistake, Unrated, Useful};
+use course::drill::CommandRating::{Harmful, Mistake, Needless, Unrated, Useful};
 use course::{Debrief, repair_warning};
+use scenario::{Run, Scenario};
 
 use super::drills::{self, reason};
 use super::game_day::{RECOVER, REMOVE_NODES, RESET, SAVE, played, review};
@@ -101,11 +102,85 @@ fn a_lesson_warns_of_a_setting_that_is_left_changed() {
     );
 }
 
+const EVICT: &str = "pd-ctl scheduler add evict-leader-scheduler 2; wait 1m";
+const SCALE_IN: &str = "tiup cluster scale-in prod -N tikv-2:20160";
+const DESTROYED: &str = "Working replicas were destroyed before PD had replaced them (store 2)";
+
+#[test]
+fn destroying_a_working_store_fails_a_drill_even_if_it_is_stopped_first() {
+    let stop = "tiup cluster stop prod -N tikv-2:20160; wait 1m";
+    for destroy in [
+        format!("{SCALE_IN} --force"),
+        format!("{stop}; {SCALE_IN} --force"),
+        format!("{stop}; pd-ctl unsafe remove-failed-stores 2"),
+    ] {
+        let lines = format!("start pd 1; {EVICT}; {destroy}; wait 5m");
+        let run = drills::played("pd-member-lost", &lines);
+        assert!(reason(&run).starts_with(DESTROYED), "{destroy}: {}", reason(&run));
+
+        let (ratings, reasons) = review(&run);
+        assert_eq!(ratings[..2], [Unrated; 2], "{destroy}");
+        assert_eq!(ratings.last(), Some(&Harmful), "{destroy}");
+        assert_eq!(reasons.last(), Some(&format!("{DESTROYED}.")));
+    }
+}
+
+#[test]
+fn a_store_that_is_drained_or_has_not_come_back_may_be_destroyed() {
+    let drain = "pd-ctl store delete 2; wait until store 2 is Tombstone";
+    let drained = format!("start pd 1; {drain}; {SCALE_IN} --force");
+    assert_eq!(reason(&drills::played("pd-member-lost", &drained)), "");
+
+    let crashed = format!("start store 1; wait until writable shop.orders; {SCALE_IN} --force");
+    assert_eq!(reason(&drills::played("stores-crashed", &crashed)), "");
+}
+
+/// A lesson in which store 5 has stopped, played with `lines` after its repair.
+fn repaired_lesson(solution: &str, lines: &str) -> Run {
+    let file = format!(
+        "scenario x\nreleases 8.5.8\nstore 1,2,3,4,5 tikv\ntable shop.orders regions 6\n\
+         step\nload all 6/min\nwait 20s\nstop store 5\nwait 20s\n\
+         exercise\nrunning 5\noutage at most 3s\ndebrief\nsolution\n{solution}\n"
+    );
+    let scenario = Scenario::parse("x", &file).expect("it is sound");
+    let mut run = super::answer(scenario, &format!("start store 5; wait 1m; {lines}"));
+    run.settle_attempt(0);
+    run
+}
+
+#[test]
+fn commands_that_only_need_each_other_get_no_praise() {
+    let lines = format!("{EVICT}; {SCALE_IN} --force; wait 5m");
+    let run = repaired_lesson("start store 5", &lines);
+    assert_eq!(reason(&run), "", "a lesson keeps its result");
+
+    let (ratings, reasons) = review(&run);
+    assert_eq!(ratings, [Useful, Needless, Harmful]);
+    assert_eq!(reasons[1], "It only served other commands that the repair did not need.");
+    assert!(reasons[2].starts_with(DESTROYED), "{reasons:?}");
+
+    let same_in_solution = repaired_lesson(&format!("start store 5\n{SCALE_IN} --force"), &lines);
+    assert_eq!(review(&same_in_solution).0, [Useful, Needless, Needless]);
+}
+
+#[test]
+fn a_scale_in_is_no_correction_of_an_eviction() {
+    let run =
+        drills::played("pd-member-lost", &format!("start pd 1; {EVICT}; {SCALE_IN}; wait 5m"));
+    assert_eq!(review(&run).0, [Useful, Needless, Needless]);
+}
+
+#[test]
+fn a_drill_shows_tiups_command_for_the_whole_of_pd() {
+    let typed = "tiup cluster start regionscope -R pd";
+    assert_eq!(drills::reviewed(&drills::played("pd-member-lost", typed))[0].command, typed);
+}
+
 mod random {
     use std::collections::BTreeSet;
 
-    use course::drill::CommandRating::{Correction, Needless, Precaution};
-    use scenario::{ClusterTarget, Request, Run, RunInput, Scenario, library, parse};
+    use course::drill::CommandRating::{Correction, Precaution};
+    use scenario::{ClusterTarget, Request, RunInput, library, parse};
     use sim::prng::Prng;
     use sim::store::Engine;
     use sim::{EventKind, RegionId};
@@ -228,6 +303,95 @@ mod random {
             }
         }
         assert!(failed_runs > 0 || !seeds::include_all(&seeds, count));
+    }
+
+    /// Pairs and triples of commands about the store `{N}`, which may need each other.
+    const DETOURS: [&[&str]; 7] = [
+        &[EVICT_N, "tiup cluster scale-in prod -N tikv-{N}:20160 --force"],
+        &[EVICT_N, "tiup cluster scale-in prod -N tikv-{N}:20160"],
+        &[EVICT_N, "pd-ctl store delete {N}"],
+        &[EVICT_N, "tiup cluster reload prod -N tikv-{N}:20160"],
+        &[EVICT_N, "tiup cluster stop prod -N tikv-{N}:20160", "pd-ctl store delete {N}"],
+        &[
+            EVICT_N,
+            "tiup cluster restart prod -N tikv-{N}:20160",
+            "pd-ctl scheduler remove evict-leader-scheduler-{N}",
+        ],
+        &["pd-ctl store weight {N} 0 0", "pd-ctl store delete {N}"],
+    ];
+    const EVICT_N: &str = "pd-ctl scheduler add evict-leader-scheduler {N}";
+
+    /// The TiKV stores that neither the fault nor a solution of a drill mentions.
+    fn unrelated_stores(scenario: &Scenario) -> Vec<String> {
+        let lines = scenario.steps.iter().flat_map(|step| &step.lines);
+        let text: Vec<String> = lines.map(|line| line.request.to_string()).collect();
+        let text = text.join(" ");
+        let words: Vec<&str> = text.split([' ', ',', '-', ':']).collect();
+
+        let stores = scenario.setup.stores.iter().filter(|store| store.meta.engine == Engine::TiKv);
+        let ids = stores.map(|store| store.meta.id.to_string());
+        ids.filter(|id| !words.contains(&id.as_str())).collect()
+    }
+
+    /// Plays a drill's first solution with a detour before, within or after it. Returns whether the
+    /// run passes.
+    fn check_detour(scenario: Scenario, detour: &[&str], store: &str, random: &mut Prng) -> bool {
+        let label = format!("{}, store {store}, {detour:?}", scenario.id);
+        let solution = &scenario.steps[scenario.solution_step().expect("it has a solution")];
+        let mut lines: Vec<Request> =
+            solution.lines.iter().map(|line| line.request.clone()).collect();
+        let place = random.below(lines.len() + 1);
+        let is_command = |line: &&Request| matches!(line, Request::Command(_));
+        let first = lines[..place].iter().filter(is_command).count();
+        let inserted =
+            detour.iter().flat_map(|line| [line.replace("{N}", store), "wait 2m".into()]);
+        lines.splice(place..place, inserted.map(|line| parse(&line).expect("it is valid")));
+
+        let cause = scenario.id.clone();
+        let mut run = Run::at_exercise_start(scenario);
+        run.perform(RunInput::NameCause(cause));
+        issue_unchecked(&mut run, lines, ClusterTarget::All);
+        run.settle_attempt(0);
+
+        let ratings = &review(&run).0[first..first + detour.len()];
+        assert!(
+            !ratings.contains(&Useful) && !ratings.contains(&Precaution),
+            "{label}: {ratings:?}"
+        );
+        let removes_store =
+            detour.iter().any(|line| line.contains("scale-in") || line.contains("delete"));
+        assert!(!removes_store || !ratings.contains(&Correction), "{label}: {ratings:?}");
+
+        let is_passed = reason(&run).is_empty();
+        if detour[1].ends_with("--force") {
+            assert!(!is_passed && ratings[1] == Harmful, "{label}: {ratings:?}");
+        }
+        is_passed
+    }
+
+    #[test]
+    fn a_detour_about_a_store_that_has_nothing_to_do_with_the_ticket_gets_no_praise() {
+        let mut drills = Vec::new();
+        for id in library::DRILLS {
+            let scenario = library::load(id).expect("it is listed");
+            if !unrelated_stores(&scenario).is_empty() {
+                drills.push(scenario);
+            }
+        }
+
+        let count = DETOURS.len() as u64;
+        let seeds = seeds::sample(count, 30 * count);
+        let mut passed_runs = 0;
+        for seed in seeds.clone() {
+            let mut random = Prng::new(seed);
+            let scenario = drills[random.below(drills.len())].clone();
+            let stores = unrelated_stores(&scenario);
+            let store = &stores[random.below(stores.len())];
+            if check_detour(scenario, DETOURS[(seed % count) as usize], store, &mut random) {
+                passed_runs += 1;
+            }
+        }
+        assert!(passed_runs > 0 || !seeds::include_all(&seeds, count));
     }
 
     /// Few seeds both move the game day's `scale-in --force` and aim it at the last copy.

@@ -6,7 +6,7 @@ use sim::StoreId;
 use view::ClusterView;
 use view::scene::{Layer, Scene, ZoomLevel};
 
-use super::named_stores::names_store;
+use crate::named_stores::names_store;
 
 /// The `look` line that selects `scene`. A scene without stores of its own gets all of them.
 pub fn look_for_scene(scene: &Scene, view: &ClusterView) -> SceneSpec {

@@ -11,7 +11,6 @@ mod draft;
 mod from_run;
 mod goals;
 mod look;
-mod named_stores;
 mod old_form;
 mod outcome;
 mod renumber;

@@ -4,7 +4,7 @@
 use commands::words::List;
 use sim::sorted::SortedSet;
 
-use super::named_stores::names_store;
+use crate::named_stores::names_store;
 
 /// How far the IDs of a variant can lie beyond the author's.
 const MAX_ID_SHIFT: u64 = 90;

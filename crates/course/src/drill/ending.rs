@@ -55,10 +55,15 @@ impl ReplayEnding {
         !self.is_worse_than(without)
             && self.attempt.downtime_ms <= without.attempt.downtime_ms
             && self.attempt.lost_writes <= without.attempt.lost_writes
-            && self.settings == without.settings
-            && self.faults == without.faults
-            && self.running_stores == without.running_stores
-            && self.running_pd_members == without.running_pd_members
-            && self.tiflash_replicas == without.tiflash_replicas
+            && self.has_same_state(without)
+    }
+
+    /// Whether both replays leave the same nodes, settings and faults.
+    pub(super) fn has_same_state(&self, other: &ReplayEnding) -> bool {
+        self.settings == other.settings
+            && self.faults == other.faults
+            && self.running_stores == other.running_stores
+            && self.running_pd_members == other.running_pd_members
+            && self.tiflash_replicas == other.tiflash_replicas
     }
 }

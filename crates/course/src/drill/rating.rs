@@ -13,11 +13,12 @@ use scenario::{
     changes_cluster,
 };
 use sim::sorted::SortedSet;
-use sim::{Command, Millis, PdCommand, RegionId};
+use sim::{Command, Millis, PdCommand, RegionId, StoreId};
 use text::{Lang, text};
 
 use super::matching::{is_covered_by, with_file_contents};
 use super::precedent::{Precedent, solution_commands};
+use crate::named_stores::stores_named_by;
 use crate::verdict::{describe_goal, passes, warnings};
 
 /// The debrief's verdict on a command.
@@ -83,6 +84,8 @@ pub(super) enum TrialResult {
 pub(super) struct StudentCommand {
     /// The command's index in the record's inputs.
     pub(super) input_index: usize,
+    /// The stores that it names.
+    pub(super) stores: Vec<StoreId>,
     pub(super) trial: TrialResult,
     /// Whether a trial has ended worse without it.
     pub(super) was_needed: bool,
@@ -166,8 +169,12 @@ impl StudentCommand {
             } else {
                 TrialResult::Pending
             };
+            let resolved = run.resolved_command(0, request_index);
+            let stores =
+                resolved.map(|command| stores_named_by(command, &run.clusters()[0].cluster));
             commands.push(StudentCommand {
                 input_index,
+                stores: stores.unwrap_or_default(),
                 trial,
                 was_needed: false,
                 is_in_a_solution,
@@ -234,7 +241,8 @@ impl StudentCommand {
 
     fn is_excused(&self, hazard: &Hazard) -> bool {
         match hazard {
-            Hazard::TriedGivenUp(_) => false,
+            // The judge has already excused the stores that a solution destroys.
+            Hazard::TriedGivenUp(_) | Hazard::DestroyedReplicas(_) => false,
             Hazard::DestroyedLastCopy(_) | Hazard::DestroyedMajority(_) => {
                 self.precedent.as_ref().is_some_and(|precedent| precedent.destroys_data)
             }
@@ -310,6 +318,9 @@ impl StudentCommand {
             CommandRating::Precaution => reasons.push(sentence("oncall-precaution-why")),
             // The warning says more than the trial.
             CommandRating::Needless if self.has_warning => {}
+            CommandRating::Needless if self.was_needed => {
+                reasons.push(sentence("oncall-needless-together-why"));
+            }
             CommandRating::Needless => reasons.push(sentence("oncall-needless-why")),
             CommandRating::Undecided
             | CommandRating::Unrated
@@ -347,6 +358,7 @@ fn explain_hazard(hazard: &Hazard) -> Text {
         Hazard::RemovedReplicas { regions, .. } => {
             text!(lang, "oncall-removed-replicas", count = regions.len())
         }
+        Hazard::DestroyedReplicas(stores) => Harm::DestroyedReplicas(stores.clone()).text(lang),
         Hazard::DestroyedLastCopy(ids) => {
             text!(lang, "oncall-last-copy", count = ids.len(), regions = list_regions(ids, lang))
         }

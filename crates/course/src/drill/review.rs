@@ -5,9 +5,13 @@
 //! 1. If a trial ends no worse than the baseline, its command is *spare*. It stays out of later
 //!    trials, and the other commands are tried anew.
 //! 2. Say that A stops a store, and B starts it. B seems needed until A is left out. Then B is
-//!    spare too, so A was a mistake, and B its correction.
+//!    spare too, so A was a mistake, and B its correction. But B corrects nothing if it leaves a
+//!    change of its own, as a scale-in of that store would.
 //! 3. B may have corrected several commands. So each spare command before it is put back once, to
 //!    see whether the run then ends worse.
+//! 4. Commands may only need each other: an eviction of leaders keeps a store's removal from
+//!    interrupting clients, and the removal ends the eviction. So all commands about one store that
+//!    seem needed are also left out together.
 //!
 //! In a run that fails, the trials look for the commands that undid a goal with a delay. (The judge
 //! sees those that do it at once.) They take the commands away one by one, from the last. If an
@@ -15,6 +19,8 @@
 //! command undid it. A goal that fails by itself is no mistake.
 
 use scenario::{Request, Run, RunInput, RunRecord, Scenario};
+use sim::StoreId;
+use sim::sorted::SortedSet;
 
 use super::ending::ReplayEnding;
 use super::rating::{ReviewedCommand, StudentCommand, TrialResult};
@@ -28,6 +34,8 @@ const REVIEW_BUDGET: u64 = 10 * ANSWER_BUDGET;
 enum ReplayKind {
     Baseline,
     Without(usize),
+    /// Without any command about this store.
+    WithoutStore(StoreId),
     /// With a spare command put back, and without the corrections.
     PutBack(usize),
     /// Only the commands before this one.
@@ -47,6 +55,8 @@ pub struct DrillReview {
     /// The indices of the commands that are yet to be tried. The last is tried first, so that
     /// of two commands with the same effect, the earlier one counts as needed.
     untried: Vec<usize>,
+    /// The stores whose commands are yet to be left out together.
+    untried_stores: Vec<StoreId>,
     /// The indices of the spare commands that have not been put back for a trial.
     suspects: Vec<usize>,
     /// The index of the command that was last found to be spare.
@@ -69,12 +79,13 @@ impl DrillReview {
             shortened: None,
             trial: None,
             untried: Vec::new(),
+            untried_stores: Vec::new(),
             suspects: Vec::new(),
             last_spare: None,
             open_goals: (0..goals_met.len()).filter(|goal| !goals_met[*goal]).collect(),
             work_spent: 0,
         };
-        review.untried = review.pending();
+        review.queue_trials();
         // In a run that fails, no command is pending. The trials look for undone goals instead.
         if review.untried.is_empty() {
             review.start_trial_before(review.commands.len());
@@ -124,6 +135,7 @@ impl DrillReview {
             // The replay with all commands tries none. The others are compared with it.
             ReplayKind::Baseline => self.baseline = ending,
             ReplayKind::Without(index) => self.rate_omitted(index, ending),
+            ReplayKind::WithoutStore(store) => self.rate_omitted_store(store, ending),
             ReplayKind::PutBack(index) => self.rate_put_back(index, ending),
             ReplayKind::Before(index) => {
                 self.blame_open_goals(index, ending);
@@ -180,17 +192,32 @@ impl DrillReview {
         let with_command = self.shortened.as_ref().unwrap_or(baseline);
         let command = &mut self.commands[omitted];
         let is_harmless = !command.has_warning && with_command.shows_no_harm(&trial);
+        let leaves_no_change = with_command.has_same_state(&trial);
         command.trial = TrialResult::Spare { is_harmless };
         self.shortened = Some(trial);
-        self.untried = self.pending();
+        self.queue_trials();
 
-        if let Some(mistake) = self.mistake_undone_by(omitted) {
+        if leaves_no_change && let Some(mistake) = self.mistake_undone_by(omitted) {
             self.commands[mistake].trial = TrialResult::Undone;
             self.commands[omitted].trial = TrialResult::Undoing;
         } else {
             self.last_spare = Some(omitted);
             self.suspects.push(omitted);
         }
+    }
+
+    /// Marks the commands about a store as spare if the run ends no worse without them all.
+    fn rate_omitted_store(&mut self, store: StoreId, ending: Option<ReplayEnding>) {
+        let (Some(baseline), Some(trial)) = (&self.baseline, ending) else { return };
+        if trial.is_worse_than(baseline) {
+            return;
+        }
+
+        for index in self.pending_about(store) {
+            self.commands[index].trial = TrialResult::Spare { is_harmless: false };
+        }
+        self.shortened = Some(trial);
+        self.queue_trials();
     }
 
     /// The earlier command that the one at `index` only undid. A precaution
@@ -208,10 +235,29 @@ impl DrillReview {
         indexes.filter(|index| self.commands[*index].trial == TrialResult::Pending).collect()
     }
 
+    fn pending_about(&self, store: StoreId) -> Vec<usize> {
+        let mut pending = self.pending();
+        pending.retain(|index| self.commands[*index].stores.contains(&store));
+        pending
+    }
+
+    /// Queues a trial of each pending command, and of each store that several of them name.
+    fn queue_trials(&mut self) {
+        self.untried = self.pending();
+        let named = self.commands.iter().flat_map(|command| command.stores.iter().copied());
+        let stores: SortedSet<StoreId> = named.collect();
+        self.untried_stores =
+            stores.iter().copied().filter(|store| self.pending_about(*store).len() > 1).collect();
+    }
+
     /// Starts the next trial. Once all commands are tried, the pending ones are needed.
     fn start_next_trial(&mut self) {
         if let Some(index) = self.untried.pop() {
             self.start_replay(ReplayKind::Without(index));
+            return;
+        }
+        if let Some(store) = self.untried_stores.pop() {
+            self.start_replay(ReplayKind::WithoutStore(store));
             return;
         }
         for index in self.pending() {
@@ -242,6 +288,7 @@ impl DrillReview {
                 continue;
             }
             if kind == ReplayKind::Without(index)
+                || matches!(kind, ReplayKind::WithoutStore(id) if command.stores.contains(&id))
                 || matches!(kind, ReplayKind::Before(first_omitted) if index >= first_omitted)
                 || matches!(command.trial, Spare { .. } | Undone | Undoing | Refused)
             {

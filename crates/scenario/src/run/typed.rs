@@ -1,7 +1,8 @@
 //! Reads the lines that a user types, and prints requests, with the names of the run's nodes.
 
 use commands::{NodeNames, ParseError, Request};
-use sim::Release;
+use sim::tiup::{NodeSelector, TiupAction, TiupRole};
+use sim::{PdCommand, Release};
 
 use super::{ClusterTarget, Run, SimulatedCluster};
 use crate::file::Scenario;
@@ -34,7 +35,28 @@ impl Run {
 
     /// A request as the user would type it, with the names that the screen shows.
     pub fn command_text(&self, request: &Request) -> String {
-        commands::print_for_cluster(request, &self.clusters[0].cluster)
+        let typed = self.as_typed_on_call(request);
+        commands::print_for_cluster(typed.as_ref().unwrap_or(request), &self.clusters[0].cluster)
+    }
+
+    /// The grammar reads TiUP's commands for the whole of PD as `start pd` and `stop pd`. A student
+    /// on call has only the real tools, so for that student this gives TiUP's command back.
+    fn as_typed_on_call(&self, request: &Request) -> Option<Request> {
+        let exercise = self.scenario.exercise.as_ref()?;
+        let action = if *request == Request::Command(PdCommand::StartPd.into()) {
+            TiupAction::Start
+        } else if *request == Request::Command(PdCommand::StopPd.into()) {
+            TiupAction::Stop
+        } else {
+            return None;
+        };
+        let has_only_real_tools = self.is_drill()
+            || exercise.cause_drill.is_some()
+            || (exercise.has_debrief && exercise.is_without_picture);
+        if !has_only_real_tools || self.exercise_start().is_none() {
+            return None;
+        }
+        Some(Request::Command(action.on(NodeSelector::Roles(vec![TiupRole::Pd]))))
     }
 
     /// The scenario with the cluster's name from a typed TiUP command, for [`Run::reword`]. A

@@ -6,7 +6,7 @@ use crate::base::ids::PdMemberId;
 pub use crate::base::location::host_and_port;
 use crate::base::release::Release;
 use crate::base::sorted::SortedMap;
-use crate::base::store::{Engine, TIFLASH_PORT};
+use crate::base::store::{Engine, StoreMeta, TIFLASH_PORT};
 use crate::proto::command::Command;
 use crate::proto::refusal::Refusal;
 
@@ -286,6 +286,11 @@ pub fn node_id(engine: Engine, address: &str) -> String {
         (Engine::TiFlash, Ok(port)) => format!("{host}:{}", port.wrapping_add(9000 - TIFLASH_PORT)),
         (Engine::TiFlash, Err(_)) | (Engine::TiKv, _) => address.to_owned(),
     }
+}
+
+/// Whether `id`, a value of `-N`, names this node. Saved runs also name TiFlash by its other ports.
+pub fn has_node_id(node: &StoreMeta, id: &str) -> bool {
+    node.listens_at(id) || node_id(node.engine, &node.address) == id
 }
 
 /// An error that TiUP itself reports.

@@ -144,6 +144,10 @@ impl Run {
                 observed.node_starts.request_that_started(cluster, stores)
             }
             Harm::GaveUpNeeded(store) => request_that_gave_up(cluster, *store, &observed.commands),
+            Harm::DestroyedReplicas(stores) => {
+                let mut destructions = self.destructions(cluster_index);
+                destructions.find(|(_, destroyed)| destroyed == stores).map(|(index, _)| index)
+            }
             Harm::FewReplicas(rule) => {
                 observed.watch_of(rule)?.request_that_removed(cluster, &observed.commands)
             }

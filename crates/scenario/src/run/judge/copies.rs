@@ -9,6 +9,7 @@ use std::sync::Arc;
 use commands::has_rows;
 use sim::command::MachineCommand;
 use sim::host::HostSelector;
+use sim::raftstore::Store;
 use sim::region::{PeerRole, Region};
 use sim::sorted::{SortedMap, SortedSet};
 use sim::store::Engine;
@@ -38,8 +39,7 @@ impl ReachableCopies {
 
         let mut copies = Vec::new();
         for store in cluster.stores().filter(|store| store.meta().engine != Engine::TiFlash) {
-            let (host, _) = host_and_port(&store.meta().address);
-            if cluster.hosts(&HostSelector::Ssh(host.to_owned())).is_err() {
+            if !is_within_reach(cluster, store) {
                 continue;
             }
             for region in store.local_regions() {
@@ -93,6 +93,12 @@ impl ReachableCopies {
         }
         hazards
     }
+}
+
+/// Whether an operator can log in to the store's machine.
+pub(super) fn is_within_reach(cluster: &Cluster, store: &Store) -> bool {
+    let (host, _) = host_and_port(&store.meta().address);
+    cluster.hosts(&HostSelector::Ssh(host.to_owned())).is_ok()
 }
 
 /// Whether a command with these `effects` has erased a copy, or put an empty Region in its place.

@@ -28,6 +28,8 @@ pub enum Harm {
     StartedGivenUp(Vec<StoreId>),
     /// An unsafe recovery has given up this stopped store, which a goal needs to run.
     GaveUpNeeded(StoreId),
+    /// One command has destroyed replicas of these working stores before PD had replaced them.
+    DestroyedReplicas(Vec<StoreId>),
     /// A store that ran at the start is stopped.
     StoppedStore(StoreId),
     /// Clients no longer write to a table.
@@ -67,6 +69,9 @@ impl Harm {
             Harm::Failures(most) => text!(lang, "harm-failures", most),
             Harm::StartedGivenUp(stores) => text!(lang, "harm-given-up", stores = List(stores)),
             Harm::GaveUpNeeded(store) => text!(lang, "harm-gave-up-needed", store),
+            Harm::DestroyedReplicas(stores) => {
+                text!(lang, "harm-destroyed-replicas", stores = List(stores))
+            }
             Harm::StoppedStore(store) => text!(lang, "exercise-stopped", store),
             Harm::StoppedWrites => text!(lang, "harm-stopped-writes"),
             Harm::Unwritable(table) => text!(lang, "harm-unwritable", table),

@@ -11,6 +11,7 @@ use sim::tiup::host_and_port;
 use sim::{Cluster, Command, EventId, EventKind, PeerId, Refusal, RegionId, StoreId};
 
 use super::copies::ReachableCopies;
+use super::working_stores::Destruction;
 use crate::file::{Exercise, KeptReplicas, ReplicaKind};
 use crate::run::{Run, evaluate_checks};
 
@@ -26,12 +27,20 @@ pub enum Hazard {
     DestroyedLastCopy(SortedSet<RegionId>),
     /// It destroyed so many intact replicas of these Regions that the rest is no majority.
     DestroyedMajority(SortedSet<RegionId>),
+    /// It destroyed replicas of these working stores before PD had replaced them. In a drill, that
+    /// is a [`Harm`](super::Harm) instead.
+    DestroyedReplicas(Vec<StoreId>),
 }
 
 impl Hazard {
     /// Whether data was destroyed, which nothing can undo.
     pub fn is_loss(&self) -> bool {
-        matches!(self, Hazard::DestroyedLastCopy(_) | Hazard::DestroyedMajority(_))
+        matches!(
+            self,
+            Hazard::DestroyedLastCopy(_)
+                | Hazard::DestroyedMajority(_)
+                | Hazard::DestroyedReplicas(_)
+        )
     }
 }
 
@@ -50,6 +59,7 @@ pub(super) struct BeforeCommand {
     /// to ask whether it worked.
     working_peers: Vec<PeerId>,
     copies: ReachableCopies,
+    destruction: Destruction,
 }
 
 impl BeforeCommand {
@@ -58,6 +68,7 @@ impl BeforeCommand {
         cluster: &Cluster,
         command: &Command,
         request_index: usize,
+        destruction: Destruction,
     ) -> BeforeCommand {
         let so_far = EventId(0)..EventId(cluster.events().len() as u64);
         let mut given_up_targets = stores_to_start(cluster, command);
@@ -72,6 +83,7 @@ impl BeforeCommand {
             given_up_targets,
             working_peers: running.flat_map(Store::peers).map(|peer| peer.id()).collect(),
             copies: ReachableCopies::from_cluster(cluster, &exercise.rules),
+            destruction,
         }
     }
 
@@ -165,6 +177,27 @@ impl Run {
         moments.iter().find(|moment| moment.request_index == request_index)
     }
 
+    /// The student's command with this index in [`Run::issued`], with the database, file or stores
+    /// that its names stood for.
+    pub fn resolved_command(&self, cluster_index: usize, request_index: usize) -> Option<&Command> {
+        Some(&self.before_command(cluster_index, request_index)?.resolved)
+    }
+
+    /// The student's commands that have destroyed replicas of working stores before PD had replaced
+    /// them: each one's index in [`Run::issued`], and those stores.
+    pub(super) fn destructions(
+        &self,
+        cluster_index: usize,
+    ) -> impl Iterator<Item = (usize, Vec<StoreId>)> {
+        let cluster = &self.clusters[cluster_index].cluster;
+        self.judge
+            .iter()
+            .flat_map(move |judge| &judge.observations[cluster_index].before_commands)
+            .filter(move |moment| self.issued[moment.request_index].is_accepted_in(cluster_index))
+            .map(|moment| (moment.request_index, moment.destruction.destroyed_stores(cluster)))
+            .filter(|(_, stores)| !stores.is_empty())
+    }
+
     /// For each goal, whether it was met just before the student's command with this index in
     /// [`Run::issued`]. Empty for any other request.
     pub fn goals_met_before(&self, cluster_index: usize, request_index: usize) -> &[bool] {
@@ -215,6 +248,11 @@ impl Run {
         }
 
         let mut hazards = moment.copies.losses(&moment.resolved, &effects, &exercise.rules);
+        for (index, stores) in self.destructions(cluster_index) {
+            if index == request_index && !self.is_drill() {
+                hazards.push(Hazard::DestroyedReplicas(stores));
+            }
+        }
         if !moment.given_up_targets.is_empty() {
             hazards.push(Hazard::TriedGivenUp(moment.given_up_targets.clone()));
         }

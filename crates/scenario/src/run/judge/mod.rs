@@ -9,6 +9,7 @@
 //! the outages that the student caused, and `blame` finds the command that caused a harm.
 //! `replicas` and `settings` examine the state that the student leaves. `hazards` finds the
 //! dangerous commands that do not fail an attempt, and `copies` those that destroy data.
+//! `working_stores` finds those that destroy replicas before PD has replaced them.
 
 mod blame;
 mod copies;
@@ -20,6 +21,7 @@ mod replicas;
 mod settings;
 mod state;
 mod wording;
+mod working_stores;
 
 use commands::Request;
 use sim::command::{MachineCommand, TiupAction, TiupCommand};
@@ -32,6 +34,7 @@ use super::record::{ClusterConfig, RunInput};
 use super::{ConsoleOutcome, IssuedRequest, Run, evaluate_checks, holds};
 use crate::bilingual::Text;
 use crate::file::{Ban, Criterion, Exercise, Step, StepRole};
+use crate::library;
 pub use blame::Blame;
 pub use harm::{Harm, StartMismatch};
 pub use hazards::Hazard;
@@ -148,11 +151,19 @@ impl Run {
     ) -> Vec<Harm> {
         let cluster = &self.clusters[cluster_index].cluster;
         let mut harms = observed.final_harms(exercise, cluster);
+        let mut forbidden_requests = Vec::new();
         for (ban, reason) in &exercise.rules.bans {
             if let Ban::Command(words) = ban
-                && self.first_student_command(cluster_index, words).is_some()
+                && let Some(request_index) = self.first_student_command(cluster_index, words)
             {
                 harms.push(Harm::Banned(ban.clone(), reason.clone()));
+                forbidden_requests.push(request_index);
+            }
+        }
+        for (request_index, stores) in self.destructions(cluster_index) {
+            // The author's reason for a ban already says what its command destroys.
+            if self.is_drill() && !forbidden_requests.contains(&request_index) {
+                harms.push(Harm::DestroyedReplicas(stores));
             }
         }
         harms.extend(observed.reversible_harms(exercise, cluster));
@@ -262,6 +273,10 @@ impl Run {
             !criteria.is_empty() && criteria.iter().all(is_true)
         };
         (0..prediction.choices.len()).filter(is_right).collect()
+    }
+
+    pub(super) fn is_drill(&self) -> bool {
+        library::DRILLS.contains(&self.scenario.id.as_str())
     }
 
     fn is_story_request(&self, issued: &IssuedRequest) -> bool {

@@ -19,6 +19,7 @@ use super::hazards::BeforeCommand;
 use super::outage::Outages;
 use super::replicas::{ReplicaWatch, rules_to_watch};
 use super::settings::SettingsLog;
+use super::working_stores::WorkingStores;
 use crate::file::{Ban, ConditionCheck, Exercise, KeptReplicas};
 use crate::run::{RequestOrigin, Run, evaluate_checks, holds};
 
@@ -63,6 +64,7 @@ pub(super) struct Observations {
     /// Whether the start of a given-up store is a harm.
     pub(super) keeps_given_up_stopped: bool,
     replicas: Vec<ReplicaWatch>,
+    working_stores: WorkingStores,
     pub(super) settings: SettingsLog,
     /// The downtime up to the latest sample.
     downtime_ms: u64,
@@ -143,7 +145,14 @@ impl Run {
         let keeps_given_up_stopped = is_start_forbidden(&self.scenario);
         let observations = self.clusters.iter().map(|simulated| {
             let cluster = &simulated.cluster;
-            Observations::at_start(exercise, &kept_replicas, keeps_given_up_stopped, cluster)
+            let working_stores = WorkingStores::at_start(&self.scenario, cluster);
+            Observations::at_start(
+                exercise,
+                &kept_replicas,
+                keeps_given_up_stopped,
+                working_stores,
+                cluster,
+            )
         });
         self.judge = Some(JudgeState {
             first_request: self.issued.len(),
@@ -181,6 +190,7 @@ impl Observations {
         exercise: &Exercise,
         kept_replicas: &[KeptReplicas],
         keeps_given_up_stopped: bool,
+        working_stores: WorkingStores,
         cluster: &Cluster,
     ) -> Observations {
         let tables = cluster.tidb().tables().map(|table| TableAtStart {
@@ -211,6 +221,7 @@ impl Observations {
                 .iter()
                 .map(|rule| ReplicaWatch::at_start(rule, cluster))
                 .collect(),
+            working_stores,
             settings: SettingsLog::default(),
             downtime_ms: 0,
             last_down_sample: None,
@@ -229,7 +240,9 @@ impl Observations {
         self.record_last_outcome(exercise, cluster);
         self.commands.record(cluster.events(), request_index);
         let Some(request_index) = request_index else { return };
-        self.before_commands.push(BeforeCommand::new(exercise, cluster, command, request_index));
+        let destruction = self.working_stores.record(cluster, command);
+        let moment = BeforeCommand::new(exercise, cluster, command, request_index, destruction);
+        self.before_commands.push(moment);
         self.settings.record(cluster, request_index);
         for watch in &mut self.replicas {
             watch.record(cluster, request_index);

@@ -18,7 +18,7 @@ use crate::base::store::{StoreMeta, StoreState};
 use crate::pd::records::stores::StoreRecord;
 use crate::proto::event::EventKind;
 use crate::proto::refusal::Refusal;
-use crate::proto::tiup::{NodeSelector, TiupAction, TiupCommand, TiupRole, node_id};
+use crate::proto::tiup::{NodeSelector, TiupAction, TiupCommand, TiupRole, has_node_id};
 use crate::runtime::event_queue::Scheduled;
 use crate::tikv::raftstore::Store;
 use steps::{StepStatus, TiupStep};
@@ -86,11 +86,6 @@ impl Tiup {
     pub fn is_scaled_in(&self, node: &StoreMeta) -> bool {
         self.scaled_in.contains(&node.address)
     }
-}
-
-/// Whether `id`, a value of `-N`, names this node. Saved runs also name TiFlash by its other ports.
-fn has_node_id(node: &StoreMeta, id: &str) -> bool {
-    node.listens_at(id) || node_id(node.engine, &node.address) == id
 }
 
 impl Cluster {

@@ -6,7 +6,6 @@
 //! stores that a command selects, `refreshed` those that get new files, and `pd` the selected
 //! members of PD.
 
-use super::has_node_id;
 use super::steps::TiupStep;
 use crate::base::ids::{PdMemberId, SECOND, StoreId};
 use crate::base::limits::Limit;
@@ -17,8 +16,8 @@ use crate::proto::command::{Command, PdCommand};
 use crate::proto::config_error::{ConfigError, Unsupported};
 use crate::proto::refusal::Refusal;
 use crate::proto::tiup::{
-    NewNode, NodeSelector, Rolling, TiupAction, TiupCommand, TiupError, TiupRole, host_and_port,
-    is_whole_pd,
+    NewNode, NodeSelector, Rolling, TiupAction, TiupCommand, TiupError, TiupRole, has_node_id,
+    host_and_port, is_whole_pd,
 };
 
 /// Each running job holds steps for every store, so their number is limited.

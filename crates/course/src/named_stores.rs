@@ -6,16 +6,27 @@ use sim::command::MachineCommand;
 use sim::fault::Node;
 use sim::host::HostAction;
 use sim::message::{PeerChange, RecoveryPlan};
-use sim::{AddOperator, Command, PdCommand, Scheduler, StoreId, TikvTest};
+use sim::tiup::has_node_id;
+use sim::{AddOperator, Cluster, Command, PdCommand, Scheduler, StoreId, TikvTest};
 
 /// Whether `request` names this store by its ID. An address, or a number in SQL, does not count.
-pub(super) fn names_store(request: &Request, id: StoreId) -> bool {
+pub(crate) fn names_store(request: &Request, id: StoreId) -> bool {
     match request {
         Request::Command(command) => in_command(command, id),
         Request::Query(query) => in_query(query, id),
         Request::Wait(Wait::Until { condition, .. }) => in_condition(condition, id),
         Request::Wait(Wait::For(_)) => false,
     }
+}
+
+/// The stores of `cluster` that a resolved `command` names, by their IDs or as TiUP's nodes.
+pub(crate) fn stores_named_by(command: &Command, cluster: &Cluster) -> Vec<StoreId> {
+    let node_ids = if let Command::Tiup(tiup) = command { tiup.nodes.filters().0 } else { &[] };
+    let named = cluster.stores().filter(|store| {
+        in_command(command, store.id())
+            || node_ids.iter().any(|node_id| has_node_id(store.meta(), node_id))
+    });
+    named.map(|store| store.id()).collect()
 }
 
 fn in_command(command: &Command, id: StoreId) -> bool {
