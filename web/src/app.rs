@@ -469,7 +469,7 @@ impl App {
                 Effect::SendAfter(ms, msg) => self.send_after(ms, msg),
                 Effect::SyncProgress
                 | Effect::SyncOwnLessons
-                | Effect::PersistAnswers
+                | Effect::PersistClass
                 | Effect::ReadStudent => {
                     self.sync_course_storage(ctx, &effect);
                     redraw = true;

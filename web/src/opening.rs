@@ -16,6 +16,7 @@ use crate::effects::{self, crash, share};
 use page_model::Model;
 use page_model::choices::Choices;
 use page_model::choices::classroom::answers::CollectedAnswers;
+use page_model::choices::classroom::class_settings::ClassSettings;
 use page_model::choices::classroom::{CoursePage, StoredCourseState, TAB_STUDENT_KEY};
 use page_model::choices::screen::LayoutMode;
 use page_model::choices::settings::{Preference, RegionDisplay, StoredValue, Theme};
@@ -272,6 +273,7 @@ impl StartedPage {
             help: std::mem::take(&mut self.model.choices.classroom.stored.help),
             tab_student: storage::session().get(TAB_STUDENT_KEY),
             answers: CollectedAnswers::load(&storage::session()),
+            class_settings: ClassSettings::load(&storage::session()),
             drill_seed: (storage::unix_ms() % DRILL_SEED_COUNT) as u32,
         };
         self.model.choices.classroom.read_student(&storage::local());

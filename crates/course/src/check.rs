@@ -10,7 +10,7 @@ use text::{Lang, text};
 use view::words::glossary;
 
 use crate::lesson::is_drill;
-use crate::{Lesson, failure_reason, hidden};
+use crate::{Lesson, OutlineEntry, failure_reason, hidden};
 
 /// How long an idle student waits: beyond PD's `max-store-down-time` of 30 minutes.
 const IDLE_MS: u64 = 40 * MINUTE;
@@ -47,6 +47,30 @@ pub fn check_lesson(lesson: &Lesson, variants: &[u32]) -> Vec<LessonFlaw> {
     }
     flaws.stable_sort_by_key(|flaw| flaw.line);
     flaws
+}
+
+/// The number of goals in a lesson's task; `None` if it has no task.
+fn goal_count(lesson: &Lesson) -> Option<usize> {
+    Some(lesson.scenario(0).ok()?.exercise?.goals.len())
+}
+
+/// Whether the lesson has a task with a goal.
+pub fn has_goal(lesson: &Lesson) -> bool {
+    goal_count(lesson).is_some_and(|count| count > 0)
+}
+
+/// Checks that lessons can be handed out. One without a task can: it counts in no score.
+///
+/// # Errors
+/// If a task has no goal, so that every student would solve it without a command.
+pub fn ensure_goals(lessons: &[Lesson]) -> Result<(), Text> {
+    let without_goal = lessons.iter().find(|lesson| goal_count(lesson) == Some(0));
+    match without_goal.and_then(OutlineEntry::from_lesson) {
+        Some(entry) => {
+            Err(Text::from_fn(|lang| text!(lang, "handout-no-goal", title = entry.title.get(lang))))
+        }
+        None => Ok(()),
+    }
 }
 
 /// Plays `step` as a student's attempt at the exercise: names the correct cause (the scenario's

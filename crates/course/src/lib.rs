@@ -25,7 +25,7 @@ mod score;
 mod verdict;
 
 pub use card::{CardCommand, CommandCard};
-pub use check::{LessonFlaw, check_lesson};
+pub use check::{LessonFlaw, check_lesson, ensure_goals, has_goal};
 pub use drill::{Debrief, Drill, RepairScore};
 pub use files::course::{Course, Handout};
 pub use files::file_kind::{ALL_RUNS_HEADER, FileKind, open_link_or_explain};

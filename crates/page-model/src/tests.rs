@@ -418,6 +418,7 @@ fn an_inspector_shows_the_past_as_it_was() {
 }
 
 mod after_story;
+mod class_settings;
 mod classroom;
 mod compat;
 #[path = "../../../tests/src/manifest.rs"]

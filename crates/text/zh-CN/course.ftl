@@ -78,6 +78,7 @@ foul-steps = 练习之前的步骤没有按原样执行
 
 # Checking a lesson
 check-no-goal = 课程需要一个 `exercise`，且至少有一个目标
+handout-no-goal = “{ $title }”的任务没有目标，学员什么都不做也算完成。请先设定目标，再分发。
 check-no-solution = 练习需要一个 `solution`
 check-placeholder = 没有任何 `vary` 行声明 { $name }
 check-term = 术语表中没有 `{ $term }`。现有术语：{ $known }

@@ -3,7 +3,7 @@
 use std::io::Write as _;
 use std::path::PathBuf;
 
-use anyhow::{Result, ensure};
+use anyhow::{Result, anyhow, ensure};
 use clap::{Args, value_parser};
 use course::files::platform_record::MAX_EXERCISES;
 use course::{Course, DEFAULT_PASS_MARK, ScoredExercise, stable_hash};
@@ -49,6 +49,7 @@ pub(crate) fn scorm(options: &Options) -> Result<ExitReason> {
 
 /// Checks that a platform can score a trainer's course, and describes it for the package.
 fn own_course(course: &Course, pass_mark: u8) -> Result<ScormCourse> {
+    course::ensure_goals(&course.lessons).map_err(|error| anyhow!(error.en))?;
     let exercises = ScoredExercise::from_lessons(&course.lessons);
     ensure!(!exercises.is_empty(), "the course has no exercise, so nobody could pass it");
     ensure!(

@@ -5,10 +5,12 @@
 
 pub mod answers;
 pub mod checklist;
+pub mod class_settings;
 pub mod debrief;
 pub mod drill;
 pub mod editor;
 pub mod hand_in_all;
+mod handed_out;
 pub mod students;
 pub mod lesson;
 pub mod package;
@@ -27,6 +29,7 @@ use super::share::Address;
 use crate::messages::{Effect, Update};
 use crate::runs::storage::StorageArea;
 use answers::CollectedAnswers;
+use class_settings::ClassSettings;
 use debrief::DebriefMsg;
 use drill::{DrillMsg, DrillState};
 use editor::{EditorMsg, StoryEditor};
@@ -63,6 +66,8 @@ pub enum ClassroomMsg {
     Refresh,
     /// Copy this text to the clipboard.
     Copy(String),
+    /// The open lesson goes out in a way that needs no other message, such as a selected link.
+    KeepHandedOut,
 }
 
 pub enum CoursePage {
@@ -100,6 +105,8 @@ pub struct StoredCourseState {
     pub tab_student: Option<String>,
     /// The trainer's answers from before a reload.
     pub answers: CollectedAnswers,
+    /// The trainer's settings from before a reload.
+    pub class_settings: ClassSettings,
     /// The seed of a drill that the student is unlikely to have seen.
     pub drill_seed: u32,
 }
@@ -203,10 +210,11 @@ impl Classroom {
                 );
             }
             (Effect::ReadStudent, _) => self.read_student(shared),
-            (Effect::PersistAnswers, Some(CoursePage::Trainer(trainer))) => {
+            (Effect::PersistClass, Some(CoursePage::Trainer(trainer))) => {
+                trainer.settings(&self.own_lessons).store(tab);
                 trainer.answers.store(tab);
                 trainer.answers.note_end_of_check(unix_ms);
-                trainer.score_students();
+                trainer.score_students(&self.own_lessons);
             }
             (Effect::SyncOwnLessons, page) => {
                 self.own_lessons.sync(shared, unix_ms);
@@ -238,6 +246,25 @@ impl Classroom {
         self.address.query.clone_from(&query);
         self.address.fragment = String::new();
         Some(Effect::SetAddress(query))
+    }
+
+    /// Keeps the version of the own lesson that the editor or the trainer's page gives out, so that
+    /// its answers can be checked after an edit. Returns the effect that stores it.
+    pub(crate) fn keep_handed_out(&mut self) -> Option<Effect> {
+        let lesson = match self.page.as_ref()? {
+            CoursePage::Editor(editor) => &editor.parsed.as_ref().ok()?.lesson,
+            CoursePage::Trainer(trainer) => trainer.own_lesson()?,
+            CoursePage::Overview
+            | CoursePage::NamePrompt
+            | CoursePage::Cards(_)
+            | CoursePage::Lesson(_)
+            | CoursePage::Drill(_) => return None,
+        };
+        if !course::has_goal(lesson) {
+            return None;
+        }
+        self.own_lessons.handed_out.add(self.own_lessons.open_id.as_ref()?, lesson);
+        Some(Effect::SyncOwnLessons)
     }
 
     /// Whether leaving the page would lose a lesson, a course or collected answers.

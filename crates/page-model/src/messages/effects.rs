@@ -28,8 +28,8 @@ pub enum Effect {
     SyncProgress,
     /// Store the changes to own lessons and courses, and read those of other tabs.
     SyncOwnLessons,
-    /// Store the answers that the trainer has collected, for a reload.
-    PersistAnswers,
+    /// Store the trainer's settings and the collected answers, for a reload.
+    PersistClass,
     /// Continue as the student who was last selected in any tab.
     ReadStudent,
     /// Read the runs that all tabs have stored by now, and send them to "Hand in all".

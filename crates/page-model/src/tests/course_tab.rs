@@ -7,6 +7,7 @@ use super::tab::MemoryArea;
 use super::*;
 use crate::choices::classroom::CoursePage;
 use crate::choices::classroom::answers::CollectedAnswers;
+use crate::choices::classroom::class_settings::ClassSettings;
 use crate::choices::classroom::editor::StoryEditor;
 use crate::choices::classroom::hand_in_all::HandInAllMsg;
 use crate::choices::classroom::progress::ProgressMsg;
@@ -46,6 +47,7 @@ impl CourseTab {
         (model.choices.mode, room.page) = (LayoutMode::Course, Some(CoursePage::Overview));
         (room.stored.answers, room.own_lessons.entropy) =
             (CollectedAnswers::load(session), unix_ms());
+        room.stored.class_settings = ClassSettings::load(session);
         room.read_student(shared);
         room.own_lessons.sync(shared, unix_ms());
         let (shared, session) = (shared.clone(), session.clone());

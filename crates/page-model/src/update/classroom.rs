@@ -43,7 +43,8 @@ impl Model {
             ClassroomMsg::Progress(msg) => self.handle_progress(msg),
             ClassroomMsg::OpenFile(text) => self.open_handout(text),
             ClassroomMsg::Download(id) => {
-                classroom.own_lessons.get(&id).map(OwnItem::download).into_iter().collect()
+                let download = classroom.own_lessons.get(&id).map(OwnItem::download);
+                download.into_iter().chain(classroom.keep_handed_out()).collect()
             }
             ClassroomMsg::Remove(id) => {
                 classroom.own_lessons.remove(&id);
@@ -53,7 +54,11 @@ impl Model {
                 classroom.own_lessons.undo_remove();
                 sync_own_lessons()
             }
-            ClassroomMsg::Copy(text) => vec![Effect::CopyToClipboard(text)],
+            ClassroomMsg::Copy(text) => {
+                let copy = Effect::CopyToClipboard(text);
+                [copy].into_iter().chain(classroom.keep_handed_out()).collect()
+            }
+            ClassroomMsg::KeepHandedOut => classroom.keep_handed_out().into_iter().collect(),
         };
         Update { redraw: true, effects }
     }

@@ -12,6 +12,9 @@ use page_model::messages::Msg;
 
 /// The students' results in what is handed out. Empty until the answers are checked.
 pub(super) fn class_scores(trainer: &TrainerPage, lang: Lang, send: &Callback<Msg>) -> Html {
+    if trainer.has_only_other_answers() {
+        return html! { <p class="own-note">{ lang.text("trainer-other-answers") }</p> };
+    }
     let Some(scores) = &trainer.scores else { return Html::default() };
     let title = lang.text("trainer-by-student");
     let headings = ClassScores::headings(lang).map(|heading| html! { <th>{ heading }</th> });

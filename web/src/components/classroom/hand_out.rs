@@ -21,12 +21,14 @@ pub(super) fn hand_out_section(model: &Model, trainer: &TrainerPage, send: &Call
     let lang = model.choices.lang;
     let link = trainer.link(&model.choices.share.page);
     let chosen = trainer.chosen(&model.choices.classroom.own_lessons);
+    let choices = handout_choices(model, &chosen);
+    let has_goals = trainer.own.as_ref().is_none_or(|own| own.has_goals);
     html! {
-        <section>
+        <section oncopy={send_on_event(send, ClassroomMsg::KeepHandedOut.into())}>
             <h2>{ lang.text("trainer-hand-out") }</h2>
             <p>{ lang.text("trainer-hand-out-hint") }</p>
             <div class="button-row">
-                { dropdown("hand-out", lang.text("trainer-what"), handout_choices(model), &chosen,
+                { dropdown("hand-out", lang.text("trainer-what"), choices, &chosen,
                     send.reform(|choice| TrainerMsg::Choose(choice).into())) }
                 <button type="button" data-testid="new-course"
                     onclick={send_on_event(send, TrainerMsg::NewCourse.into())}>
@@ -45,7 +47,7 @@ pub(super) fn hand_out_section(model: &Model, trainer: &TrainerPage, send: &Call
                         { lang.text("share-copy-link") }
                     </button>
                 }
-                if let HandoutChoice::Own(id) = &chosen {
+                if let (HandoutChoice::Own(id), true) = (&chosen, has_goals) {
                     <button type="button" data-testid="save-handout"
                         onclick={send_on_event(send, ClassroomMsg::Download(id.clone()).into())}>
                         { lang.text("overview-save") }
@@ -57,7 +59,7 @@ pub(super) fn hand_out_section(model: &Model, trainer: &TrainerPage, send: &Call
                 Err(error) => html! { <p class="problem">{ error.get(lang) }</p> },
             } }
             { pass_mark_field(trainer, lang, send) }
-            { scorm_fold(model, trainer) }
+            if has_goals { { scorm_fold(model, trainer) } }
             { import_controls(model, trainer, send) }
         </section>
     }
@@ -106,7 +108,7 @@ fn import_controls(model: &Model, trainer: &TrainerPage, send: &Callback<Msg>) -
 }
 
 /// Everything that can be handed out, with its label: courses, then lessons, then drills.
-fn handout_choices(model: &Model) -> Vec<(HandoutChoice, String)> {
+fn handout_choices(model: &Model, chosen: &HandoutChoice) -> Vec<(HandoutChoice, String)> {
     let lang = model.choices.lang;
     let classroom = &model.choices.classroom;
     let mut choices = vec![(HandoutChoice::BuiltInCourse, text!(lang, "trainer-whole-course"))];
@@ -116,15 +118,18 @@ fn handout_choices(model: &Model) -> Vec<(HandoutChoice, String)> {
     }
     choices.extend(lesson_choices(model));
 
-    // The course's final drills, and then one ticket that is drawn at random.
+    // The course's final drills, and then one more ticket: the chosen one, or else a random one.
     for (index, key) in FINAL_DRILLS.into_iter().enumerate() {
         choices.push((
             HandoutChoice::Drill(key),
             text!(lang, "oncall-final-place", place = index + 1),
         ));
     }
-    let new_ticket = DrillKey::Ticket(classroom.stored.drill_seed);
-    choices.push((HandoutChoice::Drill(new_ticket), new_ticket.name(lang)));
+    let ticket = match chosen {
+        HandoutChoice::Drill(key) if !FINAL_DRILLS.contains(key) => *key,
+        _ => DrillKey::Ticket(classroom.stored.drill_seed),
+    };
+    choices.push((HandoutChoice::Drill(ticket), ticket.name(lang)));
     choices
 }
 

@@ -379,7 +379,15 @@ impl Classroom {
     pub(crate) fn handle_editor(&mut self, msg: EditorMsg, lang: Lang) -> Update {
         let Some(CoursePage::Editor(editor)) = &mut self.page else { return Update::nothing() };
         let EditorMsg::Open(source) = msg else {
-            return Update { redraw: true, effects: editor.update(msg, lang) };
+            let is_given_out = matches!(
+                msg,
+                EditorMsg::Output(OutputMsg::Copy(_) | OutputMsg::SaveFile | OutputMsg::SaveHtml)
+            );
+            let mut effects = editor.update(msg, lang);
+            if is_given_out {
+                effects.extend(self.keep_handed_out());
+            }
+            return Update { redraw: true, effects };
         };
         match StoryEditor::open(source, &mut self.own_lessons, lang) {
             Ok(opened) => **editor = opened,

@@ -12,12 +12,13 @@
 //! the file of the lesson or course
 //! ```
 
-use course::{Course, Handout, stable_hash};
+use course::{Course, Handout, Lesson, stable_hash};
 use scenario::Text;
 use scenario::variant::split_mix64;
 use sim::sorted::StableSort;
 use text::{Lang, text};
 
+use super::handed_out::HandedOutVersions;
 use crate::messages::Effect;
 use crate::runs::storage::StorageArea;
 
@@ -132,6 +133,7 @@ pub struct OwnLessons {
     pub last_removed: Option<OwnItem>,
     /// Removed items whose keys are still in the storage.
     to_remove: Vec<OwnItem>,
+    pub(super) handed_out: HandedOutVersions,
     /// A random number from the browser, which makes IDs unique among all authors.
     pub entropy: u64,
 }
@@ -148,6 +150,18 @@ impl OwnLessons {
     /// The lesson or course of an ID, or why there is none.
     pub(super) fn handout(&self, id: &str) -> Result<Handout, Text> {
         Handout::from_file_or_link(&self.get(id).ok_or_else(missing_item_error)?.text)
+    }
+
+    /// The lessons of all items, each as it is now and as it was handed out.
+    pub(super) fn all_versions(&self) -> Vec<Lesson> {
+        let mut lessons = Vec::new();
+        for item in &self.items {
+            if let Ok(handout) = Handout::from_file_or_link(&item.text) {
+                lessons.extend_from_slice(handout.lessons());
+            }
+            lessons.extend(self.handed_out.lessons(&item.id));
+        }
+        lessons
     }
 
     /// The items that would be lost with the tab.
@@ -246,6 +260,8 @@ impl OwnLessons {
             }
         }
         self.items.stable_sort_by_key(|item| std::cmp::Reverse(item.saved_ms));
+
+        self.handed_out.sync(area, |id| area.get(&storage_key(id)).is_some());
     }
 
     /// Takes over another tab's change to the open item, unless this tab has changed it too.

@@ -1,13 +1,14 @@
 //! The trainer's page. The trainer chooses what the class gets as a link, arranges the lessons of
 //! an own course, and has the students' answers judged. A *handout* is an own lesson or course.
 
-use course::class::{AcceptedLessons, ClassScores};
+use course::class::{AcceptedLessons, ClassScores, ResultRow};
 use course::drill::DrillKey;
 use course::{Course, DEFAULT_PASS_MARK, Handout, Lesson, OutlineEntry, ScoredExercise};
 use scenario::Text;
 use text::{Lang, text};
 
 use super::answers::{CellPosition, CollectedAnswers, ReplayBudget};
+use super::class_settings::{ClassSettings, parse_pass_mark};
 use super::own_lessons::{OwnLessons, is_same_text};
 use super::{Classroom, CoursePage};
 use crate::choices::file::FileText;
@@ -17,6 +18,8 @@ use crate::messages::{Effect, Update};
 pub const RESULTS_ID: &str = "class-results";
 /// The ID of the list of the selected cell's answers.
 pub const CELL_ANSWERS_ID: &str = "cell-answers";
+
+const TRAINER_QUERY: &str = "?page=trainer";
 
 /// The choice of a handout. Its lessons can also be added to an own course.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -70,6 +73,8 @@ pub struct OwnHandout {
     pub handout: Handout,
     /// Its link from the version mark on, or why it has none.
     pub link: Result<String, Text>,
+    /// Whether each of its tasks has a goal. Otherwise it cannot be handed out in any form.
+    pub has_goals: bool,
     /// The lessons of a course as the page lists them.
     pub entries: Vec<OutlineEntry>,
 }
@@ -80,7 +85,9 @@ impl OwnHandout {
             Handout::Course(course) => course.to_part().lessons,
             Handout::Lesson(_) => Vec::new(),
         };
-        OwnHandout { link: handout.to_link(), entries, handout }
+        let goals = course::ensure_goals(handout.lessons());
+        let has_goals = goals.is_ok();
+        OwnHandout { link: goals.and_then(|()| handout.to_link()), has_goals, entries, handout }
     }
 }
 
@@ -106,6 +113,18 @@ pub struct TrainerPage {
 impl TrainerPage {
     pub fn chosen(&self, own_lessons: &OwnLessons) -> HandoutChoice {
         own_lessons.open_id.clone().map_or_else(|| self.built_in.clone(), HandoutChoice::Own)
+    }
+
+    pub(super) fn settings(&self, own_lessons: &OwnLessons) -> ClassSettings {
+        ClassSettings { handout: self.chosen(own_lessons), pass_mark: self.pass_mark() }
+    }
+
+    /// The chosen handout, if that is a single own lesson.
+    pub(super) fn own_lesson(&self) -> Option<&Lesson> {
+        match &self.own.as_ref()?.handout {
+            Handout::Lesson(lesson) => Some(lesson),
+            Handout::Course(_) => None,
+        }
     }
 
     /// The link for the class, on the course's `page`, or why there is none. An own handout travels
@@ -135,7 +154,7 @@ impl TrainerPage {
     }
 
     /// Brings the students' results up to date with the answers, the handout and the pass mark.
-    pub(super) fn score_students(&mut self) {
+    pub(super) fn score_students(&mut self, own_lessons: &OwnLessons) {
         let (Some(table), Some(checked_at)) = (&self.answers.table, self.answers.checked_at) else {
             self.scores = None;
             return;
@@ -148,9 +167,32 @@ impl TrainerPage {
                 ScoredExercise::from_built_in_course()
             }
         };
-        let scores = ClassScores::new(table.rows(), &exercises, self.pass_mark(), checked_at);
+        let rows = self.merge_versions(table.rows(), own_lessons);
+        let scores = ClassScores::new(&rows, &exercises, self.pass_mark(), checked_at);
         self.scores =
             if scores.students.is_empty() || exercises.is_empty() { None } else { Some(scores) };
+    }
+
+    /// Lets the answers to each handed-out version of the chosen own lesson count for that lesson.
+    fn merge_versions(&self, rows: &[ResultRow], own_lessons: &OwnLessons) -> Vec<ResultRow> {
+        let mut rows = rows.to_vec();
+        if let (Some(lesson), Some(id)) = (self.own_lesson(), &own_lessons.open_id) {
+            let present_key = lesson.key();
+            for row in &mut rows {
+                if own_lessons.handed_out.contains(id, &row.exercise_key) {
+                    row.exercise_key.clone_from(&present_key);
+                }
+            }
+        }
+        rows
+    }
+
+    /// Whether students' answers are checked, and none of them belongs to the chosen handout.
+    pub fn has_only_other_answers(&self) -> bool {
+        let mut rows = self.answers.table.iter().flat_map(|table| table.answers());
+        self.scores.is_none()
+            && self.answers.checked_at.is_some()
+            && rows.any(|row| !row.student.is_empty() && row.grade().is_some())
     }
 
     /// Chooses what is handed out. Fails if an own lesson or course is missing or does not parse.
@@ -247,13 +289,7 @@ impl TrainerPage {
         if let Some(own) = &self.own {
             lessons.extend_from_slice(own.handout.lessons());
         }
-        for handout in own_lessons
-            .items()
-            .iter()
-            .filter_map(|item| Handout::from_file_or_link(&item.text).ok())
-        {
-            lessons.extend_from_slice(handout.lessons());
-        }
+        lessons.extend(own_lessons.all_versions());
         self.answers.start_check(AcceptedLessons::WithLibrary(lessons), budget);
     }
 
@@ -282,7 +318,7 @@ impl TrainerPage {
         let mut update = Update { redraw: self.answers.work_slice(), effects: Vec::new() };
         if !self.answers.is_checking() {
             self.answers.arrange_grid(&self.course_outline());
-            update.effects.push(Effect::PersistAnswers);
+            update.effects.push(Effect::PersistClass);
         }
         self.schedule_judging(&mut update.effects);
         update
@@ -307,30 +343,39 @@ pub fn newer_text<'a>(lesson: &Lesson, own_lessons: &'a OwnLessons) -> Option<&'
 
 impl Classroom {
     /// Opens the trainer's page, with the own lesson or course in `link` or with the ID `own_id`.
-    /// The collected answers stay, and are judged again if that was complete before a reload.
+    /// Without either, it has the tab's last choice. The pass mark and the collected answers stay,
+    /// and these are judged again if that was complete before a reload.
     pub(super) fn open_trainer(&mut self, link: Option<String>, own_id: Option<String>) -> Update {
-        let mut trainer = match self.page.take() {
-            Some(CoursePage::Trainer(trainer)) => trainer,
+        let (mut trainer, last_choice) = match self.page.take() {
+            Some(CoursePage::Trainer(trainer)) => {
+                let choice = trainer.chosen(&self.own_lessons);
+                (trainer, choice)
+            }
             Some(_) | None => {
-                let answers = std::mem::take(&mut self.stored.answers);
-                Box::new(TrainerPage { answers, ..TrainerPage::default() })
+                let settings = std::mem::take(&mut self.stored.class_settings);
+                let trainer = TrainerPage {
+                    answers: std::mem::take(&mut self.stored.answers),
+                    pass_mark: Some(settings.pass_mark),
+                    ..TrainerPage::default()
+                };
+                (Box::new(trainer), settings.handout)
             }
         };
 
         let opened = match (link, own_id) {
             (Some(link), _) => trainer.import_handout(Ok(link), &mut self.own_lessons),
             (None, Some(id)) => trainer.choose(HandoutChoice::Own(id), &mut self.own_lessons),
-            (None, None) => Ok(()),
+            (None, None) => trainer.choose(last_choice, &mut self.own_lessons),
         };
         trainer.error = opened.err();
 
-        let mut effects = vec![Effect::SyncOwnLessons];
+        let mut effects = vec![Effect::SyncOwnLessons, Effect::PersistClass];
         if trainer.answers.was_checked {
             trainer.check_answers(ReplayBudget::Usual, &self.own_lessons);
-            effects.push(Effect::PersistAnswers);
             trainer.schedule_judging(&mut effects);
         }
         self.page = Some(CoursePage::Trainer(trainer));
+        effects.extend(self.keep_handed_out());
         Update { redraw: true, effects }
     }
 
@@ -351,9 +396,17 @@ impl Classroom {
         // The page's address is left out: the link is only compared with its later self.
         let old_link = trainer.link("");
 
-        let mut effects = vec![Effect::SyncOwnLessons, Effect::PersistAnswers];
+        let mut effects = vec![Effect::SyncOwnLessons, Effect::PersistClass];
         match msg {
-            TrainerMsg::Choose(choice) => trainer.error = trainer.choose(choice, own_lessons).err(),
+            TrainerMsg::Choose(choice) => {
+                trainer.error = trainer.choose(choice, own_lessons).err();
+                // A reload would return to the own item that the address still names.
+                if trainer.own.is_none() {
+                    TRAINER_QUERY.clone_into(&mut self.address.query);
+                    self.address.fragment.clear();
+                    effects.push(Effect::SetAddress(TRAINER_QUERY.into()));
+                }
+            }
             TrainerMsg::OpenHandout(text) => {
                 trainer.error = trainer.import_handout(text, own_lessons).err();
                 // The new lessons may be those that some answers were missing.
@@ -421,8 +474,7 @@ impl Classroom {
                 effects.push(Effect::Focus("answers".into()));
             }
             TrainerMsg::SetPassMark(typed) => {
-                let mark = typed.trim().parse().ok().filter(|mark| (1..=100).contains(mark));
-                trainer.pass_mark = mark.or(trainer.pass_mark);
+                trainer.pass_mark = parse_pass_mark(&typed).or(trainer.pass_mark);
             }
             TrainerMsg::SaveStudentsCsv => {
                 if let Some(scores) = &trainer.scores {
@@ -446,10 +498,11 @@ impl Classroom {
             }
         }
 
+        trainer.schedule_judging(&mut effects);
         if trainer.link("") != old_link {
             *copied = None;
+            effects.extend(self.keep_handed_out());
         }
-        trainer.schedule_judging(&mut effects);
         Update { redraw: true, effects }
     }
 }

@@ -13,6 +13,7 @@ use super::steps::{draft_releases, step_name};
 use crate::components::classroom::dropdown;
 use crate::components::send_on_event;
 use page_model::Model;
+use page_model::choices::classroom::ClassroomMsg;
 use page_model::choices::classroom::editor::{Edit, OutputMsg, StoryEditor};
 use page_model::messages::Msg;
 
@@ -105,14 +106,13 @@ fn goal_fields(model: &Model, Fields { editor, lang, send }: Fields<'_>) -> Html
     }
 }
 
-/// The button that checks a lesson. If the lesson has a link, further ones try it, and share it as
-/// that link, a single HTML file, an embed or a handout for a class.
+/// The button that checks a lesson. If the lesson has a goal and a link, further ones try it, and
+/// share it as that link, a single HTML file, an embed or a handout for a class.
 pub(super) fn lesson_outputs(model: &Model, editor: &StoryEditor, send: &Callback<Msg>) -> Html {
     let lang = model.choices.lang;
     let Ok(parsed) = &editor.parsed else { return Html::default() };
-    if parsed.scenario.exercise.is_none() {
-        return Html::default();
-    }
+    let Some(exercise) = &parsed.scenario.exercise else { return Html::default() };
+    let has_goal = !exercise.goals.is_empty();
     let address = |link: &str| format!("{}#{link}", model.choices.share.page);
     let title = &parsed.scenario.title;
     html! {
@@ -123,7 +123,7 @@ pub(super) fn lesson_outputs(model: &Model, editor: &StoryEditor, send: &Callbac
                     onclick={send_on_event(send, OutputMsg::BeginCheck.into())}>
                     { lang.text("editor-check") }
                 </button>
-                if let Ok(link) = &parsed.link {
+                if let (Ok(link), true) = (&parsed.link, has_goal) {
                     <a class="screen-link" href={address(link)} target="_blank" rel="noopener"
                         data-testid="try-lesson">{ lang.text("editor-try-lesson") }</a>
                     <button type="button" class="screen-link" data-testid="copy-lesson-link"
@@ -138,6 +138,7 @@ pub(super) fn lesson_outputs(model: &Model, editor: &StoryEditor, send: &Callbac
                     // The site's embed dialog reads these attributes.
                     <button type="button" class="screen-link" aria-haspopup="dialog" data-embed=""
                         data-lesson="" data-run={link.clone()} data-testid="embed-lesson"
+                        onclick={send_on_event(send, ClassroomMsg::KeepHandedOut.into())}
                         data-en={title.get(Lang::En).to_owned()}
                         data-zh={title.get(Lang::Zh).to_owned()}>
                         { lang.text("editor-embed") }
@@ -146,6 +147,9 @@ pub(super) fn lesson_outputs(model: &Model, editor: &StoryEditor, send: &Callbac
                         data-testid="to-class">{ lang.text("editor-hand-out") }</a>
                 }
             </div>
+            if !has_goal {
+                <p class="mute" data-testid="needs-goal">{ lang.text("editor-needs-goal") }</p>
+            }
         </section>
     }
 }
