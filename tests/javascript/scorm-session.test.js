@@ -41,7 +41,7 @@ test("the platform's mark is rounded up, and 0 or an empty one is no mark", () =
 test("a result gets worse only with a new attempt", () => {
   for (const [data, expected] of [["a1;1:", ["passed", "90"]], ["", ["incomplete", "50"]]]) {
     const api = platform({ "cmi.suspend_data": data, "cmi.core.lesson_status": "passed", "cmi.core.score.raw": "90" });
-    Session.begin(api).save(report({ score: 50 }));
+    Session.begin(api).update(report({ score: 50 }));
     assert.deepEqual([api.values["cmi.core.lesson_status"], api.values["cmi.core.score.raw"]], expected);
   }
 });
@@ -49,12 +49,16 @@ test("a result gets worse only with a new attempt", () => {
 test("an objective keeps its place in the platform's list", () => {
   const api = platform({ "cmi.objectives._count": "1", "cmi.objectives.0.id": "old" });
   const objectives = [{ id: "new", status: "incomplete" }, { id: "old", status: "passed" }];
-  Session.begin(api).save(report({ objectives }));
+  Session.begin(api).update(report({ objectives }));
   const names = ["0.status", "1.id", "1.status"].map((name) => `cmi.objectives.${name}`);
   assert.deepEqual(names.map((name) => api.values[name]), ["passed", "new", "incomplete"]);
 });
 
 test("a refusal counts only if it loses the result or the progress", () => {
-  const isSaved = (name) => Session.begin(platform({}, [name])).save(report());
+  const isSaved = (name) => {
+    const session = Session.begin(platform({}, [name]));
+    session.update(report());
+    return session.commit();
+  };
   assert.deepEqual(["commit", "cmi.suspend_data", "cmi.core.score.max"].map(isSaved), [false, false, true]);
 });

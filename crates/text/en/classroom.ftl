@@ -282,6 +282,11 @@ platform-score = Score: { $score }% · pass mark: { $mark }% · { $result }
 platform-rule = An exercise counts if you solve it before you see its solution. Hints cost nothing. A drill counts only if you pass it on your first try.
 platform-absent = No learning platform was found, so your results stay in this browser. To send them to your trainer, use “Hand in all” on the list of lessons.
 platform-refused = The learning platform did not accept your results. They stay in this browser. To send them to your trainer, use “Hand in all” on the list of lessons.
+platform-unsent = Your latest results may not have reached the learning platform. This page keeps trying, and this notice goes once they are sent. If you have to leave first, open the course again later in this browser, or send your trainer the text from “Hand in all”.
+platform-preview = This is a preview. Nothing that you do here counts, and no solutions are shown. To get a score, leave the preview and enter the course.
+platform-no-credit = This visit does not count, so your score stays as it is, and no solutions are shown. To get a new score, start a new attempt on the learning platform.
+platform-no-debrief = The drill is over. This visit does not count, so it has no debrief.
+platform-passed = You have passed the course, with a score of { $score }%.
 
 ## Writing a lesson
 

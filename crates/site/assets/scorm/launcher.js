@@ -1,13 +1,14 @@
 // The page that a learning platform opens. SCORM allows one session for each launch, but each lesson
 // is a page of its own. So this page holds the session, and shows the course in a frame.
+import { Delivery } from "./delivery.js";
 import { Session, findApi } from "./session.js";
 
 const { course = "", passMark = "" } = document.documentElement.dataset;
 const frame = /** @type {HTMLIFrameElement} */ (document.querySelector("iframe"));
 
-/** @param {"absent" | "refused" | undefined} problem */
-const showProblem = (problem) => {
-  for (const notice of document.querySelectorAll("[role=alert]")) notice.toggleAttribute("hidden", notice.id !== problem);
+/** @param {"absent" | "refused" | "unsent" | "preview" | "no-credit" | undefined} id */
+const showNotice = (id) => {
+  for (const notice of document.querySelectorAll("[role=alert]")) notice.toggleAttribute("hidden", notice.id !== id);
 };
 
 /**
@@ -25,13 +26,12 @@ const withStorage = (use) => {
 };
 
 /**
- * Gives the course what it needs of a session: see `web/src/effects/package.rs`.
+ * Begins to send a session's values to the platform.
  * @param {Session} session
+ * @param {string} studentPrefix
+ * @returns {(report: string) => void} Takes each report of the course.
  */
-const connect = (session) => {
-  // The parts are encoded, so that no two students get the same prefix.
-  const studentPrefix = `scorm/${course}/${encodeURIComponent(session.studentId)}/`;
-
+const startReporting = (session, studentPrefix) => {
   // The attempt's ID is part of the storage prefix, so the browser keeps it until the platform has
   // stored it. Otherwise each launch would get a new ID, and not find the student's earlier runs.
   const unsavedKey = `${studentPrefix}unsaved-attempt`;
@@ -42,46 +42,74 @@ const connect = (session) => {
 
   /** @type {string | undefined} */
   let lastReport;
-  let isSaved = false;
-  const save = () => {
-    if (lastReport === undefined) return;
-    isSaved = session.save(JSON.parse(lastReport));
-    if (isSaved) withStorage((storage) => storage.removeItem(unsavedKey));
-    showProblem(isSaved ? undefined : "refused");
-  };
+  const delivery = new Delivery(session, (isDelivered) => {
+    showNotice(isDelivered ? undefined : "unsent");
+    // The attempt's ID goes out with the first report.
+    if (isDelivered && lastReport !== undefined) withStorage((storage) => storage.removeItem(unsavedKey));
+  });
+  session.markBegun();
+  delivery.send();
 
   // A browser may cut the platform's requests short once the page closes, so the time is saved earlier.
-  document.addEventListener("visibilitychange", () => document.hidden && save());
-  addEventListener("online", save);
-  addEventListener("pagehide", () => {
-    lastReport = undefined;
-    session.finish();
+  document.addEventListener("visibilitychange", () => {
+    if (document.hidden && !session.commit()) delivery.noteFailure();
   });
+  addEventListener("offline", () => delivery.noteFailure());
+  addEventListener("online", () => delivery.send());
+  addEventListener("pagehide", () => delivery.finish());
+
+  return (report) => {
+    if (report === lastReport) return;
+    lastReport = report;
+    session.update(JSON.parse(report));
+    delivery.send();
+  };
+};
+
+/**
+ * Gives the course what it needs of a session: see `web/src/effects/package.rs`.
+ * @param {Session} session
+ */
+const connect = (session) => {
+  // The parts are encoded, so that no two students get the same prefix.
+  const studentPrefix = `scorm/${course}/${encodeURIComponent(session.studentId)}/`;
+  const report = session.hasCredit ? startReporting(session, studentPrefix) : () => {};
+  if (!session.hasCredit) {
+    showNotice(session.isPreview ? "preview" : "no-credit");
+    addEventListener("pagehide", () => session.finish());
+  }
   // A page that the Back button restores has finished its session.
   addEventListener("pageshow", ({ persisted }) => persisted && location.reload());
 
+  // A later visit would report what the attempt's storage holds. Only a review, which is of a
+  // finished attempt, may use that storage without credit.
+  const folder = session.hasCredit || session.isReview ? session.attempt : `${session.attempt}-no-credit`;
   return {
-    attributes: {
-      storagePrefix: `${studentPrefix}${session.attempt}/`,
-      student: session.studentName.trim() || session.studentId,
-      passMark: String(session.passMark ?? passMark),
+    get attributes() {
+      return {
+        storagePrefix: `${studentPrefix}${folder}/`,
+        student: session.studentName.trim() || session.studentId,
+        passMark: String(session.passMark ?? passMark),
+        credit: session.hasCredit ? "credit" : "no-credit",
+        status: session.status,
+        score: String(session.score),
+      };
     },
     record: () => session.record,
-    /** @param {string} report */
-    report: (report) => {
-      if (isSaved && report === lastReport) return;
-      lastReport = report;
-      save();
-    },
+    report,
   };
 };
 
 const api = findApi(window);
 const session = api && Session.begin(api);
-if (!session) showProblem(api ? "refused" : "absent");
+if (!session) showNotice(api ? "refused" : "absent");
 // Without a session, the course asks for a name, which keeps the students of this browser apart.
 const learningPlatform = session ? connect(session) : { attributes: { storagePrefix: `scorm/${course}/-/` } };
 Object.assign(window, { learningPlatform });
+
+// Below a platform's own headings, the lower end of this page may be out of the window. A lesson has
+// its controls there.
+frame.addEventListener("load", () => document.body.scrollIntoView({ block: "nearest" }));
 
 // The notices follow the language of the course.
 frame.addEventListener("load", () => {

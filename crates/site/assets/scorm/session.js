@@ -1,5 +1,6 @@
 // One visit of a student to a learning platform, in the terms of SCORM 1.2's run-time environment.
 // The course decides the results. This script only passes them on.
+import { EXIT, ID_SUFFIX, LOCATION, MAX_CHARS, SCORE, STATUS, SUSPEND_DATA, standIn } from "./stand-ins.js";
 
 /**
  * The object that a platform provides. Each function answers with a string.
@@ -21,8 +22,8 @@
  * @property {string} location The query of the open page.
  */
 
-/** The limit of an objective's ID, and of the location. */
-const MAX_CHARS = 255;
+/** How long the stand-in for a result is on its way before the result follows: see `resend`. */
+const HEAD_START_MS = 200;
 
 /**
  * Finds the platform in a window or in one of those around it.
@@ -76,8 +77,12 @@ const succeeds = (call) => {
 export class Session {
   #api;
   #startedAt = performance.now();
-  /** @type {Map<string, string>} The values that the platform has accepted in this visit. */
-  #accepted = new Map();
+  /** @type {Map<string, string>} The results that the platform had when the visit began. */
+  #atLaunch = new Map();
+  /** @type {Map<string, string>} The latest value of each name that this visit has set. */
+  #values = new Map();
+  /** @type {Set<string>} The names whose latest value the platform has refused. */
+  #refused = new Set();
   /** @type {string[]} The IDs of the objectives, in the platform's order. */
   #objectiveIds = [];
 
@@ -94,7 +99,13 @@ export class Session {
     this.#api = api;
     this.studentId = this.#get("cmi.core.student_id");
     this.studentName = this.#get("cmi.core.student_name");
-    this.location = this.#get("cmi.core.lesson_location");
+    this.location = this.#get(LOCATION);
+
+    // Moodle stores whatever it is sent, also in a visit that it has announced as not counting.
+    const mode = this.#get("cmi.core.lesson_mode");
+    this.isPreview = mode === "browse";
+    this.isReview = mode === "review";
+    this.hasCredit = !this.isPreview && this.#get("cmi.core.credit") !== "no-credit";
 
     // The scores are whole numbers, so a mark of 79.5 asks for 80. A mark of 0 stands for none: it
     // would pass every student who opens the course.
@@ -102,16 +113,23 @@ export class Session {
     this.passMark = mark > 0 && mark <= 100 ? mark : undefined;
 
     // A platform begins a new attempt with empty `suspend_data`.
-    const [attempt, record = ""] = this.#get("cmi.suspend_data").split(";");
+    const [attempt, record = ""] = this.#get(SUSPEND_DATA).split(";");
+    const status = this.#getResult(STATUS);
+    const score = Math.round(Number(this.#getResult(SCORE))) || 0;
     this.attempt = attempt;
     this.record = record;
-    this.hasPassed = attempt !== "" && this.#get("cmi.core.lesson_status") === "passed";
-    this.score = attempt === "" ? 0 : Number(this.#get("cmi.core.score.raw")) || 0;
+    this.status = attempt === "" ? "incomplete" : status;
+    this.score = attempt === "" ? 0 : score;
+    this.isFirstVisit = status === "not attempted" || status === "";
 
     // A platform need not support objectives. Then it has no count of them.
     const count = parseInt(this.#get("cmi.objectives._count"));
     this.hasObjectives = count >= 0;
-    for (let index = 0; index < count; index++) this.#objectiveIds.push(this.#get(`cmi.objectives.${index}.id`));
+    for (let index = 0; index < count; index++) {
+      const id = this.#getResult(`cmi.objectives.${index}.id`);
+      this.#objectiveIds.push(id.endsWith(ID_SUFFIX) ? id.slice(0, -ID_SUFFIX.length) : id);
+      this.#getResult(`cmi.objectives.${index}.status`);
+    }
   }
 
   /**
@@ -127,14 +145,28 @@ export class Session {
   }
 
   /**
+   * Reads a value that only ever improves. As long as it is unchanged, no outage can have lost it.
+   * @param {string} name
+   */
+  #getResult(name) {
+    const value = this.#get(name);
+    this.#atLaunch.set(name, value);
+    return value;
+  }
+
+  /**
    * @param {string} name
    * @param {string} value
-   * @returns {boolean} Whether the platform has the value now.
+   * @returns {boolean} Whether the platform has accepted the value.
    */
   #set(name, value) {
-    if (this.#accepted.get(name) === value) return true;
+    const known = this.#values.get(name) ?? this.#atLaunch.get(name);
+    if (known === value && !this.#refused.has(name)) return true;
+
+    this.#values.set(name, value);
     const isAccepted = succeeds(() => this.#api.LMSSetValue(name, value));
-    if (isAccepted) this.#accepted.set(name, value);
+    if (isAccepted) this.#refused.delete(name);
+    else this.#refused.add(name);
     return isAccepted;
   }
 
@@ -143,50 +175,80 @@ export class Session {
     for (const objective of objectives) {
       // The end of a long ID is the hash that makes it unique.
       const id = objective.id.slice(-MAX_CHARS);
-      if (!this.#objectiveIds.includes(id)) {
-        if (!this.#set(`cmi.objectives.${this.#objectiveIds.length}.id`, id)) return;
-        this.#objectiveIds.push(id);
-      }
-      this.#set(`cmi.objectives.${this.#objectiveIds.indexOf(id)}.status`, objective.status);
+      const isNew = !this.#objectiveIds.includes(id);
+      const index = isNew ? this.#objectiveIds.length : this.#objectiveIds.indexOf(id);
+      if (!this.#set(`cmi.objectives.${index}.id`, id)) return;
+      if (isNew) this.#objectiveIds.push(id);
+      this.#set(`cmi.objectives.${index}.status`, objective.status);
     }
   }
 
-  /**
-   * Passes a report on, and commits it.
-   * @param {Report} report
-   * @returns {boolean} Whether the platform has stored the result and the progress.
-   */
-  save({ status, score, objectives, record, location }) {
-    // A pass stays and the score never drops, even if the trainer adds lessons or raises the mark.
-    this.hasPassed ||= status === "passed";
-    this.score = Math.max(this.score, score);
-    this.record = record;
-    const keptStatus = this.hasPassed ? "passed" : status;
-
-    // A platform may lack these without losing the result.
-    this.#set("cmi.core.score.min", "0");
-    this.#set("cmi.core.score.max", "100");
-    this.#set("cmi.core.lesson_location", location.length <= MAX_CHARS ? location : "");
-    if (this.hasObjectives) this.#setObjectives(objectives);
-
-    const accepted = [
-      this.#set("cmi.suspend_data", `${this.attempt};${record}`),
-      this.#set("cmi.core.score.raw", String(this.score)),
-      this.#set("cmi.core.lesson_status", keptStatus),
-      // Only a new attempt can help a student who has failed, so that attempt is not suspended.
-      this.#set("cmi.core.exit", keptStatus === "failed" ? "" : "suspend"),
-    ];
-    return this.commit() && !accepted.includes(false);
+  #setExit() {
+    // Only a new attempt can help a student who has failed, so that attempt is not suspended.
+    this.#set(EXIT, this.status === "failed" ? "" : "suspend");
   }
 
-  /** @returns {boolean} Whether the platform has stored the time, and all that was set before. */
+  /**
+   * Prepares for a visit that ends before the course has reported anything. `LMSFinish` would turn
+   * `not attempted` into `completed`, and end an attempt that is not suspended.
+   */
+  markBegun() {
+    if (this.isFirstVisit) this.#set(STATUS, "incomplete");
+    this.#setExit();
+  }
+
+  /**
+   * Sets the values of a report, for the next commit.
+   * @param {Report} report
+   */
+  update({ status, score, objectives, record, location }) {
+    // A pass stays and the score never drops, even if the trainer adds lessons or raises the mark.
+    if (this.status !== "passed") this.status = status;
+    this.score = Math.max(this.score, score);
+    this.record = record;
+
+    this.#set("cmi.core.score.min", "0");
+    this.#set("cmi.core.score.max", "100");
+    this.#set(LOCATION, location.length <= MAX_CHARS ? location : "");
+    if (this.hasObjectives) this.#setObjectives(objectives);
+    this.#set(SUSPEND_DATA, `${this.attempt};${record}`);
+    this.#set(SCORE, String(this.score));
+    this.#set(STATUS, this.status);
+    this.#setExit();
+  }
+
+  /** @returns {boolean} Whether the platform says that it has stored the result and the progress. */
   commit() {
     this.#set("cmi.core.session_time", timespan(performance.now() - this.#startedAt));
-    return succeeds(() => this.#api.LMSCommit(""));
+    const isCommitted = succeeds(() => this.#api.LMSCommit(""));
+    // A platform may lack the other values without losing anything.
+    return isCommitted && ![SUSPEND_DATA, SCORE, STATUS, EXIT].some((name) => this.#refused.has(name));
+  }
+
+  /**
+   * Commits all values of this visit, so that a platform which sends only changes cannot skip them.
+   * @returns {boolean} As for `commit`.
+   */
+  resend() {
+    const values = [...this.#values].filter(([name, value]) => value !== this.#atLaunch.get(name));
+    const status = this.#values.get(STATUS);
+    for (const [name, value] of values) this.#set(name, standIn(name, value));
+    succeeds(() => this.#api.LMSCommit(""));
+
+    // While a page closes, its requests do not wait for each other, and no timer fires. A result
+    // that overtook its stand-in would be overwritten by it.
+    if (this.#values.get(STATUS) !== status) {
+      const end = performance.now() + HEAD_START_MS;
+      while (performance.now() < end);
+    }
+
+    for (const [name, value] of values) this.#set(name, value);
+    return this.commit();
   }
 
   finish() {
-    this.commit();
+    // Moodle would store `completed`, even for a preview (`StoreData` in `scorm_12.js`).
+    if (!this.hasCredit && this.isFirstVisit) return;
     succeeds(() => this.#api.LMSFinish(""));
   }
 }

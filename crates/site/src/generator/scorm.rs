@@ -20,11 +20,22 @@ const LAUNCHER: &str = "index.html";
 
 /// The folder of the launcher's files.
 const SCRIPTS: &str = "scorm";
-const SCRIPT_FILES: [(&str, &str); 4] = [
+const SCRIPT_FILES: [(&str, &str); 6] = [
+    ("delivery.js", include_str!("../../assets/scorm/delivery.js")),
     ("frame.js", include_str!("../../assets/scorm/frame.js")),
     ("launcher.css", include_str!("../../assets/scorm/launcher.css")),
     ("launcher.js", include_str!("../../assets/scorm/launcher.js")),
     ("session.js", include_str!("../../assets/scorm/session.js")),
+    ("stand-ins.js", include_str!("../../assets/scorm/stand-ins.js")),
+];
+
+/// The launcher's notices: the ID by which its script shows each, and the key of its text.
+const NOTICES: [(&str, &str); 5] = [
+    ("absent", "platform-absent"),
+    ("refused", "platform-refused"),
+    ("unsent", "platform-unsent"),
+    ("preview", "platform-preview"),
+    ("no-credit", "platform-no-credit"),
 ];
 
 /// The course to pack.
@@ -76,13 +87,13 @@ fn escaped(text: &str) -> String {
 
 fn launcher(ScormCourse { id, title, pass_mark, .. }: &ScormCourse) -> String {
     let title = escaped(title);
-    let notice = |text: fn(Lang) -> &'static str| {
-        let span =
-            |lang: Lang| format!("<span lang=\"{}\">{}</span>", lang.tag(), escaped(text(lang)));
-        Lang::ALL.map(span).concat()
+    let notice = |(id, key): (&str, &'static str)| {
+        let span = |lang: Lang| {
+            format!("<span lang=\"{}\">{}</span>", lang.tag(), escaped(lang.text(key)))
+        };
+        format!("<p id=\"{id}\" role=\"alert\" hidden>{}</p>", Lang::ALL.map(span).concat())
     };
-    let absent = notice(|lang| lang.text("platform-absent"));
-    let refused = notice(|lang| lang.text("platform-refused"));
+    let notices = NOTICES.map(notice).join("\n");
     format!(
         r#"<!doctype html>
 <html lang="en" data-course="{id:016x}" data-pass-mark="{pass_mark}">
@@ -95,8 +106,7 @@ fn launcher(ScormCourse { id, title, pass_mark, .. }: &ScormCourse) -> String {
 <script type="module" src="{SCRIPTS}/launcher.js"></script>
 </head>
 <body>
-<p id="absent" role="alert" hidden>{absent}</p>
-<p id="refused" role="alert" hidden>{refused}</p>
+{notices}
 <iframe title="{title}" allow="clipboard-write; fullscreen"></iframe>
 </body>
 </html>
@@ -121,7 +131,7 @@ fn course_page(course: &ScormCourse, template: &str) -> String {
 /// The manifest, by SCORM 1.2's Content Aggregation Model. It has no `adlcp:masteryscore`: with
 /// one, a platform would turn `incomplete` into `failed` whenever a student takes a break.
 fn manifest(ScormCourse { id, title, .. }: &ScormCourse, files: &Files) -> String {
-    let title = escaped(title);
+    let title = escaped(&title.replace(is_forbidden_in_xml, ""));
     let listed: String =
         files.keys().map(|path| format!("      <file href=\"{path}\"/>\n")).collect();
     format!(
@@ -148,6 +158,11 @@ fn manifest(ScormCourse { id, title, .. }: &ScormCourse, files: &Files) -> Strin
 </manifest>
 "#
     )
+}
+
+/// Whether XML 1.0 has no way to write this character: see its production `Char`.
+fn is_forbidden_in_xml(c: char) -> bool {
+    !matches!(c, '\t' | '\n' | '\r' | ' '..='\u{FFFD}' | '\u{10000}'..)
 }
 
 fn zip(files: &Files) -> Result<Vec<u8>> {
