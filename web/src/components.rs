@@ -15,6 +15,7 @@
 mod wrappers;
 mod cluster_names;
 mod links;
+mod platform;
 mod why_button;
 mod withdrawn;
 mod drawer;

@@ -279,7 +279,7 @@ impl StartedPage {
         self.model.choices.classroom.read_student(&storage::local());
         effects::package::open(&mut self.model.choices.classroom);
         // The platform learns from each page where the student is.
-        if self.model.choices.classroom.platform_score().is_some() {
+        if self.model.choices.classroom.is_on_platform() {
             self.effects.push(Effect::SyncProgress);
         }
         if self.model.state().activity().is_course() {

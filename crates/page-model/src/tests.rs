@@ -447,6 +447,7 @@ mod linked_view;
 mod luck;
 mod overlays;
 mod panels;
+mod platform;
 mod refused;
 mod reload;
 mod replica_stages;

@@ -20,6 +20,8 @@ const BASE: &str = "/files/7/content 1/";
 const STUDENT: &str = "Li, Ming";
 
 /// The platform's page. `launch` starts a visit with the data that the last one has committed.
+/// Like Moodle, it sends only changes, marks them as sent before the request, reports success
+/// while `losesCommits` is set, and stores in a preview too.
 const PLATFORM: &str = r#"<!doctype html><title>Platform</title><script src="scorm12.js"></script>
 <body style="margin: 0"><script>
   const launch = (cmi, refusesCommits) => {
@@ -27,13 +29,27 @@ const PLATFORM: &str = r#"<!doctype html><title>Platform</title><script src="sco
     API.loadFromJSON(cmi, "cmi");
     window.errors = [];
     window.isFinished = false;
+    window.committed = {};
+    const sent = {};
+    const sendChanges = (values, marked, stored) => {
+      for (const [name, value] of Object.entries(values)) {
+        if (typeof value === "object") {
+          sendChanges(value, marked[name] ??= {}, stored[name] ??= {});
+        } else if (value !== marked[name]) {
+          marked[name] = value;
+          if (!window.losesCommits) stored[name] = value;
+        }
+      }
+    };
     for (const name of ["LMSInitialize", "LMSGetValue", "LMSSetValue", "LMSCommit", "LMSFinish"]) {
       const call = API[name].bind(API);
       API[name] = (...values) => {
         if (name === "LMSCommit" && refusesCommits) return "false";
         const answer = call(...values);
         if (API.LMSGetLastError() !== "0") errors.push([name, ...values, API.LMSGetLastError()]);
-        if (name === "LMSCommit") window.committed = JSON.parse(API.renderCMIToJSONString()).cmi;
+        if (name === "LMSCommit") {
+          sendChanges(JSON.parse(API.renderCMIToJSONString()).cmi, sent, committed);
+        }
         isFinished ||= name === "LMSFinish";
         return answer;
       };
@@ -58,11 +74,11 @@ fn short_course() -> Result<Course> {
     Ok(course)
 }
 
-/// Packs the short course, and unpacks it again.
+/// Packs the short course, and unpacks it again. Its title gets characters that XML forbids.
 fn unpacked_package() -> Result<Files> {
     let course = short_course()?;
-    let course =
-        ScormCourse { id: 7, file: course.to_string(), title: course.title, pass_mark: 60 };
+    let title = format!("{}\u{1}\u{FFFF}", course.title);
+    let course = ScormCourse { id: 7, file: course.to_string(), title, pass_mark: 60 };
     let zip = site::scorm_package(&course, &Bundle::from_site(&project::root().join("dist"))?)?;
     ensure!(zip.len() <= 8_000_000, "the package has {} bytes", zip.len());
 
@@ -120,13 +136,22 @@ fn in_course<T>(browser: &Browser, work: impl FnOnce() -> Result<T>) -> Result<T
     browser.within("iframe", || browser.within("iframe[src]", work))
 }
 
+/// The launcher's notice.
+fn notice(browser: &Browser) -> Result<String> {
+    browser.within("iframe", || text_of(browser, "[role=alert]:not([hidden])"))
+}
+
 /// Solves the open lesson, and goes on to the next.
 fn solve(browser: &Browser, title: &str) -> Result<()> {
+    solve_task(browser, title)?;
+    browser.click_at(&id("next-lesson"))
+}
+
+fn solve_task(browser: &Browser, title: &str) -> Result<()> {
     wait_for_text(browser, "#course-title", title)?;
     browser.test_id("exercise-outcome")?;
     browser.click_at(&part(0, "switch:1"))?;
-    skip_until(browser, "Solved with 1 command")?;
-    browser.click_at(&id("next-lesson"))
+    skip_until(browser, "Solved with 1 command")
 }
 
 /// Closes the package, and returns what the platform has stored.
@@ -187,10 +212,16 @@ fn a_student_solves_two_lessons_resumes_in_another_browser_and_passes() -> Resul
 
     let browser = Browser::blank()?;
     launch(&browser, &platform, &with_mark(resumed(&stored)))?;
+    // The pass is earned during an outage that nothing reveals, so only the exit can send it.
+    browser.run("window.losesCommits = true", &[])?;
     in_course(&browser, || {
-        solve(&browser, "third")?;
+        solve_task(&browser, "third")?;
+        wait_for_text(&browser, &id("course-standing"), "You have passed the course")?;
+        ensure!(browser.count(&id("exercise-link"))? == 0, "it asks to hand the answer in");
+        browser.click_at(&id("next-lesson"))?;
         wait_for_text(&browser, &id("platform-score"), "Score: 100% · pass mark: 100% · passed")
     })?;
+    browser.run("window.losesCommits = false", &[])?;
     let core = &leave(&browser)?["core"];
     ensure!(core["lesson_status"] == "passed" && core["score"]["raw"] == "100", "{core}");
     Ok(())
@@ -200,9 +231,11 @@ fn a_student_solves_two_lessons_resumes_in_another_browser_and_passes() -> Resul
 fn the_page_says_if_the_platform_is_absent_or_refuses_and_still_hands_in() -> Result<()> {
     let platform = start_platform()?;
     let browser = Browser::blank()?;
-    let notice = || browser.within("iframe", || text_of(&browser, "[role=alert]:not([hidden])"));
     visit(&browser, &platform, "openPackage()", &[])?;
-    ensure!(notice()?.contains("No learning platform was found"), "there is another notice");
+    ensure!(
+        notice(&browser)?.contains("No learning platform was found"),
+        "there is another notice"
+    );
     in_course(&browser, || browser.test_id("enter-name").map(drop))?;
 
     let launch_refused =
@@ -212,12 +245,39 @@ fn the_page_says_if_the_platform_is_absent_or_refuses_and_still_hands_in() -> Re
         browser.click_at(&id("continue"))?;
         solve(&browser, "first")
     })?;
-    ensure!(notice()?.contains("did not accept your results"), "there is another notice");
+    ensure!(notice(&browser)?.contains("may not have reached"), "there is another notice");
 
     launch_refused()?;
     in_course(&browser, || {
         browser.click_at(&id("hand-in-all"))?;
         wait_for_text(&browser, "#hand-in-all", "1 solved of")
+    })
+}
+
+#[test]
+fn a_preview_offers_no_solution_and_leaves_nothing_behind() -> Result<()> {
+    let platform = start_platform()?;
+    let browser = Browser::blank()?;
+    let mut preview = new_attempt("1001");
+    preview["core"]["lesson_mode"] = json!("browse");
+    preview["core"]["credit"] = json!("no-credit");
+    launch(&browser, &platform, &preview)?;
+    in_course(&browser, || {
+        browser.click_at(&id("continue"))?;
+        browser.test_id("exercise-outcome")?;
+        ensure!(browser.count(&id("to-try"))? == 0, "it offers the solution");
+        solve(&browser, "first")
+    })?;
+    ensure!(notice(&browser)?.contains("This is a preview"), "there is another notice");
+    browser.run("document.querySelector('iframe').remove()", &[])?;
+    let calls = browser.execute("return [committed, isFinished]", &[])?;
+    ensure!(calls == json!([{}, false]), "{calls}");
+
+    launch(&browser, &platform, &new_attempt("1001"))?;
+    in_course(&browser, || {
+        wait_for_text(&browser, &id("progress"), "0 of 3 solved")?;
+        browser.click_at(&id("continue"))?;
+        browser.test_id("to-try").map(drop)
     })
 }
 

@@ -24,13 +24,16 @@ pub(crate) fn open(classroom: &mut Classroom) {
             .and_then(|mark| mark.parse().ok())
             .unwrap_or(course::DEFAULT_PASS_MARK),
         record: record(),
+        has_credit: root_attribute("data-credit").as_deref() == Some("credit"),
+        status: root_attribute("data-status").unwrap_or_default(),
+        score: root_attribute("data-score").and_then(|score| score.parse().ok()).unwrap_or(0),
     });
     classroom.open_package(&course_file, enrollment);
 }
 
 /// Reports the student's results to the platform, if there is one.
 pub(crate) fn report_progress(classroom: &Classroom) {
-    if classroom.platform_score().is_some()
+    if classroom.is_on_platform()
         && let Some(json) = classroom.platform_report(&record())
     {
         report(&json);

@@ -122,17 +122,29 @@ pub(crate) fn allows_full_screen() -> bool {
     document().is_some_and(|document| document.fullscreen_enabled())
 }
 
+/// The element that fills the screen. In a SCORM package it is the launcher's page around this one,
+/// which stays when another lesson opens.
+fn full_screen_target() -> Option<Element> {
+    let launcher = || {
+        root_attribute("data-package")?;
+        web_sys::window()?.frame_element().ok()??.owner_document()?.document_element()
+    };
+    launcher().or_else(|| element_by_id("app"))
+}
+
 pub(crate) fn is_full_screen() -> bool {
-    document().is_some_and(|document| document.fullscreen_element().is_some())
+    let document = full_screen_target().and_then(|target| target.owner_document());
+    document.is_some_and(|document| document.fullscreen_element().is_some())
 }
 
 pub(crate) fn toggle_full_screen() {
+    let Some(target) = full_screen_target() else { return };
     if is_full_screen()
-        && let Some(document) = document()
+        && let Some(document) = target.owner_document()
     {
         document.exit_fullscreen();
-    } else if let Some(app) = element_by_id("app") {
-        let _ = app.request_fullscreen();
+    } else {
+        let _ = target.request_fullscreen();
     }
 }
 

@@ -223,8 +223,14 @@ fn a_learning_platform_gets_its_results_back_and_the_student_the_runs() {
         let course_file = entry.text_of("course").unwrap_or_default();
 
         let mut model = opened("", "");
-        let student = value("cmi.core.student_name");
-        let enrollment = Enrollment { student, pass_mark: 60, record: record.to_owned() };
+        let enrollment = Enrollment {
+            student: value("cmi.core.student_name"),
+            pass_mark: 60,
+            record: record.to_owned(),
+            has_credit: true,
+            status: value("cmi.core.lesson_status"),
+            score: value("cmi.core.score.raw").parse().expect("it is a whole number"),
+        };
         model.choices.classroom.open_package(&course_file, Some(enrollment));
         let report = model.choices.classroom.platform_report("").expect("it has a platform");
         let report: Value = serde_json::from_str(&report).expect("it is JSON");

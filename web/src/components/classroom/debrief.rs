@@ -7,6 +7,7 @@ use view::words::clock::format_minutes;
 use yew::{Callback, Html, classes, html};
 
 use crate::components::panel::exercise::reality_fold;
+use crate::components::platform::course_standing;
 use crate::components::{send_on_event, with_inline_code};
 use page_model::Model;
 use page_model::choices::classroom::debrief::{DebriefMsg, DebriefState};
@@ -21,6 +22,7 @@ pub(super) fn debrief(model: &Model, state: &DebriefState, send: &Callback<Msg>)
     html! {
         <>
             { verdict_with_reasons(model, debrief, has_mistake) }
+            { course_standing(model) }
             if !commands.is_empty() {
                 <h2>{ lang.text("oncall-yours") }</h2>
                 if !debrief.is_passed() { <p class="mute">{ lang.text("oncall-unrated-why") }</p> }

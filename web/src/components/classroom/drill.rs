@@ -113,7 +113,12 @@ fn attempt_controls(model: &Model, state: &DrillState, send: &Callback<Msg>) -> 
 
     // The drill is over when it cannot be solved any more, or is both repaired and diagnosed.
     let is_over = attempt.is_lost() || (is_solved && run.named_cause().is_some());
-    let next_key = if is_over { "oncall-next-debrief" } else { next_action_key(model, &attempt) };
+    let has_debrief = !model.choices.classroom.is_without_credit();
+    let next_key = match (is_over, has_debrief) {
+        (true, true) => "oncall-next-debrief",
+        (true, false) => "platform-no-debrief",
+        (false, _) => next_action_key(model, &attempt),
+    };
     html! {
         <>
             <div class="turn">
@@ -136,11 +141,13 @@ fn attempt_controls(model: &Model, state: &DrillState, send: &Callback<Msg>) -> 
                 { cause_picker(model, &state.causes, |id| DrillMsg::NameCause(id).into(), send) }
                 <div class="button-row">
                     { hint_button(model, &attempt, send) }
-                    <button type="button" class={classes!(is_over.then_some("primary"))}
-                        data-testid="finish-drill"
-                        onclick={send_on_single_click(send, DebriefMsg::Open.into())}>
-                        { lang.text(if is_over { "oncall-finish" } else { "oncall-give-up" }) }
-                    </button>
+                    if has_debrief {
+                        <button type="button" class={classes!(is_over.then_some("primary"))}
+                            data-testid="finish-drill"
+                            onclick={send_on_single_click(send, DebriefMsg::Open.into())}>
+                            { lang.text(if is_over { "oncall-finish" } else { "oncall-give-up" }) }
+                        </button>
+                    }
                 </div>
             </div>
         </>

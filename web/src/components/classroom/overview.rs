@@ -11,6 +11,7 @@ use super::hand_in_all::hand_in_panel;
 use super::progress::{self, student_line};
 use super::{own_lessons, problems};
 use crate::components::links::introduction_root;
+use crate::components::platform::score_text;
 use crate::components::{send_on_event, with_inline_code};
 use page_model::Model;
 use page_model::choices::classroom::hand_in_all::HandInAllMsg;
@@ -29,7 +30,7 @@ pub(super) fn overview(model: &Model, send: &Callback<Msg>) -> Html {
         (lang.text("overview-title"), lang.text("course-intro"))
     };
     // An own course's introduction is about its link and handing in, which a platform replaces.
-    let has_intro = !classroom.is_own_course || classroom.platform_score().is_none();
+    let has_intro = !classroom.is_own_course || !classroom.is_on_platform();
     let is_on_site = !classroom.is_own_course && classroom.package.is_none();
     // The lessons are numbered through all parts.
     let mut numbers = 1..;
@@ -56,7 +57,7 @@ pub(super) fn overview(model: &Model, send: &Callback<Msg>) -> Html {
                 <div class="parts">{ final_drills(model) }{ practice_drills(model) }</div>
             }
             <div class="parts boxed">
-                if classroom.platform_score().is_none() {
+                if !classroom.is_on_platform() {
                     { progress::progress_section(model, send) }
                 }
                 if is_on_site { { trainer_links(model) } }
@@ -104,16 +105,13 @@ fn continue_row(model: &Model, send: &Callback<Msg>) -> Html {
 /// The result that a learning platform records, and what counts for it.
 fn platform_score(model: &Model) -> Html {
     let lang = model.choices.lang;
-    let Some((score, mark)) = model.choices.classroom.platform_score() else {
-        return Html::default();
-    };
-    let result = score.result(mark).text(lang);
+    let Some(score) = model.choices.classroom.platform_score() else { return Html::default() };
     html! {
         <p class="own-note">
-            <strong data-testid="platform-score">
-                { text!(lang, "platform-score", score = score.percent(), mark, result) }
-            </strong>
-            <br />{ lang.text("platform-rule") }
+            <strong data-testid="platform-score">{ score_text(score, lang) }</strong>
+            if !model.choices.classroom.is_without_credit() {
+                <br />{ lang.text("platform-rule") }
+            }
         </p>
     }
 }

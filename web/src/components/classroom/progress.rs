@@ -54,7 +54,7 @@ pub(super) fn student_line(model: &Model, send: &Callback<Msg>) -> Html {
         if !name.is_empty() {
             <p class="student">
                 <span>{ text!(lang, "name-shown", name) }</span>
-                if model.choices.classroom.platform_score().is_none() {
+                if !model.choices.classroom.is_on_platform() {
                     <button type="button" class="screen-link" data-testid="change-name"
                         onclick={send_on_event(send, ProgressMsg::AskName.into())}>
                         { lang.text("name-change") }

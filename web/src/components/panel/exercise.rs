@@ -46,12 +46,11 @@ pub(crate) fn exercise_task(model: &Model, send: &Callback<Msg>) -> Html {
     let is_untouched = attempt.command_count == 0 && !attempt.is_solution_played;
     // A solved lesson shows the text of its solution, which explains why the repair works. A
     // student who never opened the solution would otherwise miss that explanation.
-    let solution = match scenario.solution_step() {
-        Some(step) if is_solved && model.state().activity().is_course() => {
-            Some(&scenario.steps[step])
-        }
-        _ => None,
-    };
+    let explains_solution = is_solved
+        && model.state().activity().is_course()
+        && !model.choices.classroom.is_without_credit();
+    let solution =
+        scenario.solution_step().filter(|_| explains_solution).map(|step| &scenario.steps[step]);
     let text = solution.map_or(&exercise.text, |solution| &solution.text);
     html! {
         <div class="turn">
@@ -165,6 +164,9 @@ pub(crate) fn hint_button(model: &Model, attempt: &Attempt, send: &Callback<Msg>
 /// A collapsed list of a lesson's solutions or an incident's cures. Opening it tells the model
 /// that the student has seen the solution.
 pub(crate) fn solutions(model: &Model, send: &Callback<Msg>) -> Html {
+    if model.choices.classroom.is_without_credit() {
+        return Html::default();
+    }
     let lang = model.choices.lang;
     let steps = &model.runs.on_screen().run().scenario().steps;
     // An optional step without a role (solution or mistake) is a cure.

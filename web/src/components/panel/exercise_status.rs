@@ -13,6 +13,7 @@ use yew::{Callback, Html, classes, html};
 
 use super::exercise::reality_fold;
 use crate::components::links::next_lesson_link;
+use crate::components::platform::course_standing;
 use crate::components::{send_on_single_click, with_inline_code};
 use page_model::Model;
 use page_model::choices::classroom::debrief::DebriefMsg;
@@ -34,7 +35,9 @@ pub(crate) fn exercise_status(model: &Model, cause: Html, send: &Callback<Msg>) 
     let is_solution_kept = !is_solved && model.state().was_task_solved();
     let has_verdict = is_solved || attempt.is_lost() || !attempt.harms.is_empty();
     // A solution that was played has no commands of the student to rate.
-    let has_debrief = model.state().activity().ends_with_debrief() && !attempt.is_solution_played;
+    let has_debrief = model.state().activity().ends_with_debrief()
+        && !attempt.is_solution_played
+        && !model.choices.classroom.is_without_credit();
     // In a drill, the goals would give the cause away. A solved task with a debrief needs the room.
     let hides_goals = model.state().activity().is_drill_like_task() || (is_solved && has_debrief);
     let met = attempt.goals_met.iter().filter(|is_met| **is_met).count();
@@ -241,6 +244,7 @@ fn solved_outcome(model: &Model, attempt: &Attempt) -> Html {
             if model.choices.classroom.is_assisted(&model.choices.exercise) {
                 <p>{ lang.text("lesson-assisted") }</p>
             }
+            { course_standing(model) }
         </>
     }
 }

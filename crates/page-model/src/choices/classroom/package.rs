@@ -14,8 +14,8 @@ pub struct Package {
     /// The trainer's own course; `None` for the built-in one.
     pub(super) course: Option<Course>,
     exercises: Vec<ScoredExercise>,
-    /// The score that passes. `None` without a platform: the page then works as on the site.
-    pass_mark: Option<u8>,
+    /// `None` without a platform: the page then works as on the site.
+    enrollment: Option<Enrollment>,
 }
 
 /// The student's data, which the learning platform gives when a page opens.
@@ -23,6 +23,30 @@ pub struct Enrollment {
     pub student: String,
     pub pass_mark: u8,
     pub record: String,
+    /// Whether the visit counts. A preview does not, nor the review of a finished attempt.
+    pub has_credit: bool,
+    /// SCORM's word for the attempt's result so far.
+    pub status: String,
+    /// The attempt's score so far, in percent.
+    pub score: usize,
+}
+
+/// The student's result as the platform records it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct PlatformScore {
+    pub percent: usize,
+    pub pass_mark: u8,
+    pub result: CourseResult,
+}
+
+impl Enrollment {
+    fn recorded_score(&self) -> PlatformScore {
+        let result = [CourseResult::Passed, CourseResult::Failed]
+            .into_iter()
+            .find(|result| lesson_status(*result) == self.status)
+            .unwrap_or(CourseResult::Incomplete);
+        PlatformScore { percent: self.score, pass_mark: self.pass_mark, result }
+    }
 }
 
 impl Package {
@@ -46,22 +70,46 @@ impl Classroom {
             let restored = platform_record::read(&exercises, record);
             self.students.update_progress(|progress| progress.merge(restored));
         }
-        let pass_mark = enrollment.map(|enrollment| enrollment.pass_mark);
-        self.package = Some(Package { course, exercises, pass_mark });
+        self.package = Some(Package { course, exercises, enrollment });
     }
 
-    /// The student's score and the pass mark, if a platform records them. That platform also names
-    /// the student, so neither the name nor the progress can be replaced here.
-    pub fn platform_score(&self) -> Option<(Score, u8)> {
-        let package = self.package.as_ref()?;
-        Some((package.score(self.students.progress()), package.pass_mark?))
+    fn enrollment(&self) -> Option<&Enrollment> {
+        self.package.as_ref()?.enrollment.as_ref()
+    }
+
+    /// Whether a learning platform records the results. That platform also names the student, so
+    /// neither the name nor the progress can be replaced here.
+    pub fn is_on_platform(&self) -> bool {
+        self.enrollment().is_some()
+    }
+
+    /// Whether this is a visit that the platform does not count. It offers no solution and no
+    /// debrief, because seeing them there would cost nothing.
+    pub fn is_without_credit(&self) -> bool {
+        self.enrollment().is_some_and(|enrollment| !enrollment.has_credit)
+    }
+
+    /// The student's result on the platform, if there is one.
+    pub fn platform_score(&self) -> Option<PlatformScore> {
+        let recorded = self.enrollment()?.recorded_score();
+        if self.is_without_credit() {
+            return Some(recorded);
+        }
+
+        // The launcher keeps a pass and the best score, even if the course has grown since.
+        let score = self.package.as_ref()?.score(self.students.progress());
+        let result = match recorded.result {
+            CourseResult::Passed => CourseResult::Passed,
+            CourseResult::Incomplete | CourseResult::Failed => score.result(recorded.pass_mark),
+        };
+        Some(PlatformScore { percent: score.percent().max(recorded.percent), result, ..recorded })
     }
 
     /// The report for the launcher, as JSON; `None` without a platform. It keeps every result of
     /// the `last_record`, because the Back button can bring back a page that knows fewer.
     pub fn platform_report(&self, last_record: &str) -> Option<String> {
         let package = self.package.as_ref()?;
-        let pass_mark = package.pass_mark?;
+        let pass_mark = self.enrollment()?.pass_mark;
         let mut progress = platform_record::read(&package.exercises, last_record);
         progress.merge(self.students.progress().clone());
 
