@@ -15,6 +15,7 @@ pub use drawing::spoken_value;
 pub use page_parts::graded_value::{grade_name, tab_value};
 pub use page_parts::issue::{issue_label, issue_link};
 pub use page_parts::render::render;
+pub use story::fix_picture::FixPicture;
 pub use story::frame_heights::FrameHeights;
 pub use story::large_values::large_values;
 pub use story::staging::{release_label, release_label_in};

@@ -97,6 +97,7 @@ message-topic-lookups = lookups
 message-topic-recovery = recovery
 message-topic-others = others
 message-count = { $label } · { $count } times
+message-repeated = { $label } (again and again)
 message-count-ongoing = { $label } · { $count } times so far
 
 ## Why a message had no effect
@@ -148,7 +149,19 @@ sequence-of-decision = Show the messages around this decision
 sequence-link = Messages
 sequence-earlier-rows = Earlier
 sequence-later-rows = Later
-sequence-fix-caption = What PD and the stores sent each other about Region { $region }, around that decision. Bold messages differ between the releases.
+
+## The picture of a decision
+sequence-command = The operator's command
+sequence-answer-to = Operator: { $command }
+sequence-accepted = Accepted
+sequence-refused = Refused
+sequence-refused-recovering = Refused: a recovery is still running
+sequence-refused-tombstone = Refused: the store is a Tombstone
+sequence-refused-few-stores = Refused: too few stores would remain
+sequence-not-sent = Not sent: “{ $label }”
+sequence-not-sent-again = Not sent again: “{ $label }”
+sequence-undecided = Has nothing to decide
+sequence-spoken-note = { $time }, { $words }
 
 ## A selected message
 sequence-selected = Selected message

@@ -93,6 +93,7 @@ message-topic-lookups = 地址查询
 message-topic-recovery = 恢复
 message-topic-others = 其他
 message-count = { $label } · { $count } 次
+message-repeated = { $label }（反复发送）
 message-count-ongoing = { $label } · 已 { $count } 次，仍在继续
 
 ## Why a message had no effect
@@ -135,7 +136,19 @@ sequence-of-decision = 显示这个决定前后的消息
 sequence-link = 消息
 sequence-earlier-rows = 更早
 sequence-later-rows = 更晚
-sequence-fix-caption = PD 和各 store 在该决定前后就 Region { $region } 互相发送的消息。加粗的消息在各版本中不同。
+
+## The picture of a decision
+sequence-command = 运维人员的命令
+sequence-answer-to = 运维人员：{ $command }
+sequence-accepted = 已接受
+sequence-refused = 被拒绝
+sequence-refused-recovering = 被拒绝：仍有恢复在进行
+sequence-refused-tombstone = 被拒绝：该 store 已是 Tombstone
+sequence-refused-few-stores = 被拒绝：剩下的 store 太少
+sequence-not-sent = 没有发送：“{ $label }”
+sequence-not-sent-again = 不再发送：“{ $label }”
+sequence-undecided = 无需做出决定
+sequence-spoken-note = { $time }，{ $words }
 
 ## A selected message
 sequence-selected = 选中的消息

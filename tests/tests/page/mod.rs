@@ -21,6 +21,7 @@ mod first_view;
 mod fix;
 mod host_names;
 mod judgement;
+mod fix_pictures;
 mod key_ranges;
 mod labels;
 mod map;

@@ -1,18 +1,14 @@
-//! The view Messages: its rows, a selected message, and the pictures of the stories' fixes.
+//! The view Messages: its rows, and a selected message.
 
 use figure::drawing::{Drawing, Shape};
-use scenario::library;
 use sim::ids::SECOND;
 use sim::recorded::MessageId;
-use sim::release::ReleaseBehavior;
 use sim::{Command, EventKind, MessageReplay, Millis, RegionId, Release};
 use tests::rig::{ONE_REGION, Rig};
 use view::export::sequence::sequence_mermaid;
 use view::picture::Size;
 use view::sequence::{MessageCard, MessageRef, Page, Reading, Sequence, SideInput, words};
 use view::{ClusterView, Lang, Projector};
-
-use super::play_story;
 
 /// A cluster that has played some lines of commands and waits, with Region 10's messages.
 struct Played {
@@ -59,7 +55,7 @@ impl Played {
     /// The card of the first message of the first arrow whose label begins with `label`.
     fn card(&self, label: &str) -> MessageCard {
         let sequence = self.sequence();
-        let mut arrows = sequence.rows.iter().flatten().flatten();
+        let mut arrows = sequence.arrows();
         let arrow = arrows.find(|arrow| words::label(arrow, Lang::En.into()).starts_with(label));
         let id =
             arrow.unwrap_or_else(|| panic!("no {label} in {:#?}", rows(&sequence, 0))).messages[0];
@@ -83,7 +79,7 @@ fn rows(sequence: &Sequence, side: usize) -> Vec<String> {
         let star = if arrow.differs { "* " } else { "" };
         format!("{star}{from} > {to}: {}", words::label_with_fate(arrow, Lang::En.into()))
     };
-    sequence.rows.iter().filter_map(|row| row[side].as_ref()).map(describe).collect()
+    sequence.rows.iter().filter_map(|row| row[side].as_ref()?.arrow()).map(describe).collect()
 }
 
 fn fields(card: &MessageCard) -> Vec<String> {
@@ -131,7 +127,7 @@ fn folding_loses_no_message_and_repeats_none() {
         {
             let reading = Reading { page, is_unfolded, selected: None };
             let sequence = played.sequence_at(now, reading);
-            let arrows = sequence.rows.iter().flatten().flatten();
+            let arrows = sequence.arrows();
             let mut in_rows: Vec<MessageId> =
                 arrows.flat_map(|arrow| arrow.messages.clone()).collect();
             let with_repeats = in_rows.len();
@@ -228,13 +224,13 @@ fn the_exported_diagram_has_each_row() {
         )
     );
     assert!(diagram.contains("    s1--xs2: 00:05 Heartbeats"), "{diagram}");
-    for arrow in sequence.rows.iter().flatten().flatten() {
+    for arrow in sequence.arrows() {
         assert!(diagram.contains(&words::label_with_fate(arrow, Lang::En.into())), "{diagram}");
     }
 }
 
 /// The texts that are cut short, leave the drawing, or overlap another.
-fn faults_of_layout(drawing: &Drawing) -> Vec<String> {
+pub(super) fn faults_of_layout(drawing: &Drawing) -> Vec<String> {
     let texts: Vec<_> = drawing
         .items
         .iter()
@@ -272,53 +268,5 @@ fn a_look_line_selects_the_messages_and_is_written_again() {
         assert!(drawing.texts().any(|text| text.contains(route)));
         assert!(drawing.summary.contains("to PD: I lead in term 7"), "{}", drawing.summary);
         assert_eq!(faults_of_layout(&drawing), [""; 0]);
-    }
-}
-
-mod slow {
-    use super::*;
-
-    fn fix_of(id: &str) -> Option<figure::PlayedStep> {
-        let story = play_story(id);
-        let [faulty, fixed] =
-            story.releases.pair().expect("it compares two").map(Release::behaviors);
-        let mut behaviors = ReleaseBehavior::ALL.to_vec();
-        behaviors.retain(|behavior| behavior.get(&faulty) != behavior.get(&fixed));
-        story.messages_of_fix(&behaviors)
-    }
-
-    #[test]
-    fn the_fixes_are_as_recorded_and_fit_their_pictures() {
-        let mut text =
-            "# Recorded by `UPDATE_EXPECT=1 cargo xtask quick -- sequence::`.\n".to_owned();
-        let mut faults = Vec::new();
-        for id in library::incident_ids() {
-            let Some(step) = fix_of(id) else {
-                text += &format!("\n# {id}: no message shows the decision\n");
-                continue;
-            };
-            let sequence = step.messages.as_ref().expect("it shows messages");
-            let shown = Sequence {
-                rows: sequence.rows[sequence.page(11)].to_vec(),
-                ..(**sequence).clone()
-            };
-            for (side, role) in ["bug", "fix"].into_iter().enumerate() {
-                text += &format!("\n# {id}, Region {}, with the {role}\n", sequence.region);
-                text.extend(rows(&shown, side).into_iter().map(|row| row + "\n"));
-            }
-
-            for size in [Size { width: 1180, height: 500, font: 15 }, Size::new(340, 960)] {
-                for lang in Lang::ALL {
-                    let drawing = step.drawing(size.fitted_to_pair(sequence), lang);
-                    faults.extend(
-                        faults_of_layout(&drawing)
-                            .into_iter()
-                            .map(|text| format!("{id}, {}: {text}", size.width)),
-                    );
-                }
-            }
-        }
-        tests::golden::compare("fix-sequences.txt", &text);
-        assert!(faults.is_empty(), "{faults:#?}");
     }
 }

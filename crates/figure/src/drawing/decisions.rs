@@ -104,9 +104,6 @@ fn link_to_messages(pen: &mut Pen<'_>, index: usize, band: Band, words_right: f6
         return;
     }
     let line = panel.decisions[index];
-    if !line.shows_in_messages() {
-        return;
-    }
 
     let wordings = [format!("{} →", lang.text("sequence-link")), "→".to_owned()];
     let font = Font::small(Color::Kv).bold().align_right();
@@ -218,16 +215,18 @@ fn is_mistake(choice: Choice) -> bool {
     )
 }
 
-/// A line as one text, for screen readers.
+/// A line as one text without its full stop, for screen readers.
 pub(crate) fn describe(line: DecisionLine, naming: Naming<'_>) -> String {
-    let [long, _] = wordings(line, naming);
-    let (words, _) = split_emphasis(&long);
-    text!(
-        naming.lang,
-        "decided-by",
-        speaker = speaker(line, naming),
-        words = words.trim_end_matches(['.', '\u{3002}'])
-    )
+    let [long, _] = sentences(line, naming);
+    long.trim_end_matches(['.', '\u{3002}']).to_owned()
+}
+
+/// The long and the short wording of a line, each after the speaker's name.
+pub(super) fn sentences(line: DecisionLine, naming: Naming<'_>) -> [String; 2] {
+    wordings(line, naming).map(|wording| {
+        let (words, _) = split_emphasis(&wording);
+        text!(naming.lang, "decided-by", speaker = speaker(line, naming), words)
+    })
 }
 
 fn speaker(line: DecisionLine, naming: Naming<'_>) -> String {

@@ -24,6 +24,7 @@ mod overview;
 mod annotations;
 mod key_ranges;
 mod map;
+mod sequence_notes;
 mod sequence;
 mod motion;
 mod summary;

@@ -1,5 +1,6 @@
 //! Draws the view *Messages*: a lane for PD and for each store, and an arrow in each row. A narrow
 //! panel has a list instead. Where two releases differ, their equal arrows are pale.
+//! `sequence_notes` draws the rows that are no arrows.
 //!
 //! Lengths are multiples of `em`, the text size. A row's shapes are named after its place, so that
 //! a new message changes the words where they stand, and nothing flies about.
@@ -7,16 +8,15 @@
 use sim::store::Engine;
 use text::text;
 use view::Lang;
-use view::picture::{
-    Band, ClickTarget, Grid, Lane, SequenceButton, SequencePage, SequencePanel, Span,
-};
+use view::picture::{Band, ClickTarget, Lane, SequenceButton, SequencePage, SequencePanel, Span};
 use view::scene::Grade;
-use view::sequence::{Arrow, words};
+use view::sequence::{Arrow, RowItem, words};
 use view::words::clock::format_minutes;
 
 use super::annotations::margins;
 use super::canvas::item::{Area, Color, ControlRole, Depth, Glyph, Paint, Stroke};
 use super::canvas::pen::{Font, Pen};
+use super::sequence_notes::{self, RowPlace};
 
 /// How far before its receiver's lane an arrow ends: in a cross, and in the air.
 const CROSS_GAP: f64 = 0.75;
@@ -45,9 +45,11 @@ pub(super) fn draw(pen: &mut Pen<'_>, panel: &SequencePanel) {
         draw_lane(pen, page, lane, index);
     }
     draw_earlier(pen, page);
-    let arrows = page.arrows();
-    for &(place, band, arrow) in &arrows {
-        draw_row(pen, page, arrow, place, band);
+    for (place, band, item) in page.items() {
+        match item {
+            RowItem::Arrow(arrow) => draw_row(pen, page, arrow, place, band),
+            _ => draw_other_row(pen, page, item, place as u64, band),
+        }
     }
     if page.sequence.rows.is_empty() && page.sequence.sides[page.side].routine == 0 {
         draw_note(
@@ -62,8 +64,8 @@ pub(super) fn draw(pen: &mut Pen<'_>, panel: &SequencePanel) {
 pub(super) fn describe(panel: &SequencePanel, lang: Lang) -> Vec<String> {
     let mut sentences = vec![text!(lang, "sequence-subject", region = panel.region)];
     let Some(page) = &panel.page else { return sentences };
-    for (_, _, arrow) in page.arrows() {
-        sentences.push(words::spoken(arrow, &page.sequence, lang));
+    for (_, _, item) in page.items() {
+        sentences.push(sequence_notes::describe(item, page, page.sequence.hosts.naming(lang)));
     }
     let side = &page.sequence.sides[page.side];
     if side.routine > 0 {
@@ -275,6 +277,23 @@ fn draw_row(pen: &mut Pen<'_>, page: &SequencePage, arrow: &Arrow, place: usize,
         selected.is_some_and(|selected| arrow.messages.contains(&selected.id));
 }
 
+/// Draws an item that is no arrow, right of its time. A list leaves the time out, for room.
+fn draw_other_row(pen: &mut Pen<'_>, page: &SequencePage, item: &RowItem, index: u64, band: Band) {
+    let content = pen.layout.content;
+    let mut room = content;
+    if !page.lanes.is_empty() {
+        let font = Font::small(Color::Soft).align_left();
+        if let Some(at) = item.at() {
+            let position = (content.left, band.middle());
+            pen.draw_text(("arrow-time", index, 0), &format_minutes(at.0), position, font);
+        }
+        let left = page.lanes[0].span.left;
+        room = Span { left, width: content.right() - left };
+    }
+    let color = side_color(pen);
+    sequence_notes::draw(pen, page, item, RowPlace { index, band, room }, color);
+}
+
 fn arrow_style(pen: &Pen<'_>, page: &SequencePage, arrow: &Arrow) -> ArrowStyle {
     let (text_color, color, stroke) = if arrow.differs {
         (side_color(pen), side_color(pen), Stroke::Thick)
@@ -321,7 +340,7 @@ fn draw_list_item(
     let route = pen.fitting_or_ellipsized(&routes, font, width);
     pen.draw_text(("arrow-time", place, 0), &route, (left, band.middle() - 0.52 * em), font);
 
-    let (label, font) = fitted(pen, &words::label(arrow, pen.naming()), style.font, width);
+    let (label, font) = pen.fitted(&words::label(arrow, pen.naming()), style.font, width);
     pen.draw_text(
         ("arrow-label", place, 0),
         &label,
@@ -388,15 +407,8 @@ fn draw_between_lanes(
     // The label stands above the line's middle, and may reach beyond its ends.
     let room_left = layout.content.left + pen.text_width(&time, time_font) + 0.9 * em;
     let room = layout.content.right() - room_left;
-    let (label, font) = fitted(pen, &words::label_with_fate(arrow, pen.naming()), style.font, room);
+    let (label, font) = pen.fitted(&words::label_with_fate(arrow, pen.naming()), style.font, room);
     let half = pen.text_width(&label, font) / 2.0;
     let x = ((left + right) / 2.0).min(layout.content.right() - half).max(room_left + half);
     pen.draw_text(("arrow-label", place, 0), &label, (x, y - 0.8 * em), font);
-}
-
-/// A label in `font` if it fits into `width`, and otherwise in small text, cut short if need be.
-fn fitted(pen: &Pen<'_>, label: &str, font: Font, width: f64) -> (String, Font) {
-    let is_too_wide = pen.text_width(label, font) > width;
-    let font = if is_too_wide { font.sized(Grid::SMALL_TEXT) } else { font };
-    (pen.ellipsized(label, font, width), font)
 }

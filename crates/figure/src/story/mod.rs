@@ -9,10 +9,11 @@
 //! decides what the step shows, and [`procedure`] has its commands, waits and answers. [`phases`]
 //! and [`step_play`] say what is running while it plays. [`step_view`] renders it as HTML, and
 //! [`slides`] as a slide. [`dial`] draws the story at other values of its dial. [`messages`]
-//! records the messages that a picture shows.
+//! records the messages that a picture shows, and `fix_picture` explains the fix's decision.
 
 pub mod dial;
 mod earlier_step;
+pub(crate) mod fix_picture;
 pub(crate) mod frame_heights;
 pub(crate) mod large_values;
 pub mod messages;

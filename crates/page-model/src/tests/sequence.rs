@@ -35,15 +35,15 @@ fn shown_page(model: &Model, panel: usize) -> &SequencePage {
 
 fn labels(model: &Model, panel: usize) -> Vec<String> {
     let arrows = shown_page(model, panel).arrows();
-    arrows.iter().map(|(_, _, arrow)| words::label(arrow, Lang::En.into())).collect()
+    arrows.iter().map(|(_, arrow)| words::label(arrow, Lang::En.into())).collect()
 }
 
 /// Clicks the arrow whose label begins with `label`.
 fn select(model: &mut Model, cluster: usize, label: &str) {
     let arrows = shown_page(model, cluster).arrows();
     let found =
-        arrows.iter().find(|(_, _, arrow)| words::label(arrow, Lang::En.into()).starts_with(label));
-    let (row, _, arrow) =
+        arrows.iter().find(|(_, arrow)| words::label(arrow, Lang::En.into()).starts_with(label));
+    let (row, arrow) =
         found.unwrap_or_else(|| panic!("no {label} in {:?}", labels(model, cluster)));
     let target = ClickTarget::Message { row: *row, id: arrow.messages[0] };
     click_picture(model, cluster, target);
@@ -200,7 +200,7 @@ fn undo_records_the_other_run() {
     }
     finish_recording(&mut model);
     let has_loss = |model: &Model| {
-        let mut arrows = shown_page(model, 0).sequence.rows.iter().flatten().flatten();
+        let mut arrows = shown_page(model, 0).sequence.arrows();
         arrows.any(|arrow| arrow.drop_reason.is_some())
     };
     assert!(has_loss(&model), "{:?}: {:?}", model.runs.shown_at(), labels(&model, 0));

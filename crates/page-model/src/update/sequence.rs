@@ -7,7 +7,7 @@ use sim::decision::DecisionSubject;
 use sim::recorded::MessageId;
 use view::picture::{DecisionLine, SequenceButton};
 use view::scene::ZoomLevel;
-use view::sequence::{MessageRef, Page, region_of_decision};
+use view::sequence::{MessageRef, Page, RowItem, region_of_decision};
 
 use super::panels::PICTURE_ID;
 use crate::Model;
@@ -87,18 +87,18 @@ impl Model {
         };
         let (sequence, rows) = (shown.sequence.clone(), shown.rows.clone());
         let page = match button {
-            SequenceButton::Earlier => Page::Before(sequence.message_in_row(rows.start)),
-            SequenceButton::Later => sequence
-                .message_in_row(rows.end.saturating_sub(1))
-                .map_or(Page::Newest, Page::After),
+            SequenceButton::Earlier => Page::Before(sequence.row_ref(rows.start)),
+            SequenceButton::Later => {
+                sequence.row_ref(rows.end.saturating_sub(1)).map_or(Page::Newest, Page::After)
+            }
             SequenceButton::Routine => {
                 let choices = &mut self.choices.viewing.sequence;
                 choices.is_unfolded = !choices.is_unfolded;
-                let first_arrow =
+                let first_item =
                     sequence.rows.get(rows.start).into_iter().flatten().flatten().next();
-                match (sequence.reading.page, first_arrow) {
+                match (sequence.reading.page, first_item.and_then(RowItem::at)) {
                     // The message that the page hangs on may be folded away.
-                    (Page::Before(Some(_)) | Page::After(_), Some(arrow)) => Page::Around(arrow.at),
+                    (Page::Before(Some(_)) | Page::After(_), Some(at)) => Page::Around(at),
                     (page, _) => page,
                 }
             }

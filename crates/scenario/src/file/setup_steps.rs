@@ -26,4 +26,10 @@ impl Scenario {
         }
         story_steps().take_while(|step| step.is_setup()).collect()
     }
+
+    /// The Region that the story follows: the one that its last `look` with a Region opens.
+    pub fn last_opened_region(&self) -> Option<sim::RegionId> {
+        let story_steps = self.steps.iter().filter(|step| !step.optional);
+        story_steps.flat_map(|step| &step.scenes).rev().find_map(|spec| spec.open_region)
+    }
 }

@@ -94,6 +94,25 @@ impl Decision {
     pub fn differs_in(&self, behaviors: &ReleaseBehaviors) -> bool {
         self.otherwise & (1 << self.behavior.get(behaviors)) != 0
     }
+
+    /// Whether `other` is the same actor's choice about the same subject, by the same behavior.
+    pub fn answers_same_question(&self, other: &Decision) -> bool {
+        (self.actor, self.subject, self.behavior) == (other.actor, other.subject, other.behavior)
+    }
+
+    /// The store that was decided about, if there is one.
+    pub fn store(&self) -> Option<StoreId> {
+        match (self.choice, self.subject) {
+            (
+                Choice::WaitedForLearner(store)
+                | Choice::CanceledSnapshot(store)
+                | Choice::KeptSnapshot(store),
+                _,
+            )
+            | (_, DecisionSubject::Store(store)) => Some(store),
+            (_, DecisionSubject::Region(_)) => None,
+        }
+    }
 }
 
 /// The first decisions of a run, oldest first. One that an actor repeats is kept once.

@@ -71,6 +71,11 @@ impl Recording {
         self.forgotten
     }
 
+    /// Each sender and receiver between which a peer of the Region has sent a message.
+    pub fn links(&self) -> impl Iterator<Item = (StoreId, StoreId)> {
+        self.links.iter().copied()
+    }
+
     fn position(&self, id: MessageId) -> Option<usize> {
         usize::try_from(id.0.checked_sub(self.forgotten)?).ok()
     }

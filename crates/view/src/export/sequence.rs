@@ -12,7 +12,8 @@ use crate::words::clock::format_minutes;
 /// line for each.
 pub fn sequence_mermaid(sequence: &Sequence, lang: Lang) -> String {
     let side = &sequence.sides[0];
-    let arrows: Vec<&Arrow> = sequence.rows.iter().filter_map(|row| row[0].as_ref()).collect();
+    let arrows: Vec<&Arrow> =
+        sequence.rows.iter().filter_map(|row| row[0].as_ref()?.arrow()).collect();
     let (drawn, later) = arrows.split_at(arrows.len().min(MAX_EVENTS));
 
     let mut lines = vec!["participant pd as PD".to_owned()];

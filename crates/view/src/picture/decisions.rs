@@ -36,31 +36,11 @@ impl DecisionLine {
         }
     }
 
-    /// Whether a Region's messages can show the decision.
-    pub fn shows_in_messages(self) -> bool {
-        match self {
-            DecisionLine::Recorded(decision) => crate::sequence::shows_in_messages(decision.choice),
-            DecisionLine::AddedNoLearner(_) | DecisionLine::AddedLearner(_) => true,
-        }
-    }
-
     /// The store that was decided about, if there is one.
     pub fn store(self) -> Option<StoreId> {
-        let decision = match self {
-            DecisionLine::Recorded(decision) => decision,
-            DecisionLine::AddedNoLearner(store) | DecisionLine::AddedLearner(store) => {
-                return Some(store);
-            }
-        };
-        match (decision.choice, decision.subject) {
-            (
-                Choice::WaitedForLearner(store)
-                | Choice::CanceledSnapshot(store)
-                | Choice::KeptSnapshot(store),
-                _,
-            )
-            | (_, DecisionSubject::Store(store)) => Some(store),
-            (_, DecisionSubject::Region(_)) => None,
+        match self {
+            DecisionLine::Recorded(decision) => decision.store(),
+            DecisionLine::AddedNoLearner(store) | DecisionLine::AddedLearner(store) => Some(store),
         }
     }
 }

@@ -123,6 +123,18 @@ impl Grid {
         Grid { has_sides: scene.has_sides(self.corners.len()), ..self }
     }
 
+    /// The same grid of two panels, each of this height.
+    pub(super) fn with_panel_height(mut self, height: f64) -> Grid {
+        let (width, old_height) = self.panel_size;
+        let (_, second_top) = &mut self.corners[1];
+        if *second_top > 0.0 {
+            *second_top += height - old_height;
+        }
+        self.height = *second_top + height;
+        self.panel_size = (width, height);
+        self
+    }
+
     /// Crops the grid to one panel, which keeps the look that it has beside the others.
     pub fn crop_to_panel(&mut self, index: usize) {
         (self.width, self.height) = self.panel_size;
@@ -255,9 +267,10 @@ pub struct LayoutRect {
 }
 
 /// The arrangement of a store's name and switch, by the room that its card has.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum NameLayout {
     /// Name and switch share a line.
+    #[default]
     Beside,
     /// The name stands above the switch.
     Above,
@@ -277,7 +290,7 @@ pub(super) struct OptionalBands {
 }
 
 /// The bands of a panel from top to bottom, and its cards.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct PanelLayout {
     /// The panel without its padding.
     pub content: Span,

@@ -1,5 +1,5 @@
 //! Lays out the view *Messages*. PD and the stores have a *lane* each, time runs downwards, and a
-//! row has one arrow. A narrow panel lists the same rows without lanes.
+//! row has one arrow or decision. A narrow panel lists the same rows without lanes.
 //!
 //! The rows come from [`crate::sequence`]. Lengths are in *ems*, multiples of the font size.
 
@@ -7,11 +7,12 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use sim::fault::Node;
+use sim::sorted::SortedSet;
 use sim::store::Engine;
 use sim::{RegionId, StoreId};
 
 use super::{Band, Grid, Picture, Size, Span};
-use crate::sequence::{Arrow, Sequence, SequenceRow, SequenceStore};
+use crate::sequence::{Arrow, RowItem, Sequence, SequenceRow, SequenceStore};
 
 /// The most arrows in a panel. With the row of the routine messages, that makes twelve.
 const MAX_ARROWS: usize = 11;
@@ -20,9 +21,9 @@ const MAX_ARROWS: usize = 11;
 const WANTED_WIDTH: f64 = 38.0;
 const WANTED_HEIGHT: f64 = 29.0;
 
-const PADDING: f64 = 0.55;
-const HEAD_HEIGHT: f64 = 1.6;
-const NAMES_HEIGHT: f64 = 1.7;
+pub(super) const PADDING: f64 = 0.55;
+pub(super) const HEAD_HEIGHT: f64 = 1.6;
+pub(super) const NAMES_HEIGHT: f64 = 1.7;
 /// The height of the lines above and below the arrows, which are buttons.
 const BUTTONS_HEIGHT: f64 = 1.7;
 /// The least and the greatest height of an arrow's row, and those of a list's item.
@@ -75,17 +76,23 @@ pub struct Lane {
 }
 
 impl SequencePage {
-    /// The panel's arrows, each with its place and that place's index from the top. Between lanes,
-    /// a row stays empty where only another panel has an arrow.
-    pub fn arrows(&self) -> Vec<(usize, Band, &Arrow)> {
-        let mut arrows = Vec::new();
+    /// The panel's items, each with its place and that place's index from the top. Between lanes,
+    /// a row stays empty where only another panel has an item.
+    pub fn items(&self) -> Vec<(usize, Band, &RowItem)> {
+        let mut items = Vec::new();
         for (index, row) in self.sequence.rows[self.rows.clone()].iter().enumerate() {
-            let Some(arrow) = &row[self.side] else { continue };
-            let place = if self.lanes.is_empty() { arrows.len() } else { index };
+            let Some(item) = &row[self.side] else { continue };
+            let place = if self.lanes.is_empty() { items.len() } else { index };
             let top = self.first_row.top + place as f64 * self.first_row.height;
-            arrows.push((place, Band { top, ..self.first_row }, arrow));
+            items.push((place, Band { top, ..self.first_row }, item));
         }
-        arrows
+        items
+    }
+
+    /// The panel's arrows, each with the index of its place.
+    pub fn arrows(&self) -> Vec<(usize, &Arrow)> {
+        let items = self.items().into_iter();
+        items.filter_map(|(place, _, item)| Some((place, item.arrow()?))).collect()
     }
 
     /// The number of the panel's messages before the shown rows.
@@ -98,23 +105,23 @@ impl SequencePage {
         self.count_in(&self.sequence.rows[self.rows.end..])
     }
 
-    /// Whether some panel has an arrow that another lacks. The equal ones are then pale.
+    /// Whether some panel has an item that another lacks. The equal arrows are then pale.
     pub fn shows_differences(&self) -> bool {
-        self.sequence.rows[self.rows.clone()].iter().flatten().flatten().any(|arrow| arrow.differs)
+        self.sequence.rows[self.rows.clone()].iter().flatten().flatten().any(RowItem::differs)
     }
 
-    /// The x of the lane of a sender or receiver of the shown rows.
+    /// The x of the lane of a sender, receiver or decider of the shown rows.
     pub fn lane_x(&self, node: Node) -> f64 {
         let is_its_lane = |lane: &&Lane| match node {
             Node::Pd => lane.stores.is_empty(),
             Node::Store(store) => lane.stores.contains(&store),
         };
-        self.lanes.iter().find(is_its_lane).expect("each end of an arrow has a lane").span.middle()
+        self.lanes.iter().find(is_its_lane).expect("each node of a row has a lane").span.middle()
     }
 
     fn count_in(&self, rows: &[SequenceRow]) -> usize {
         rows.iter()
-            .filter_map(|row| row[self.side].as_ref())
+            .filter_map(|row| row[self.side].as_ref()?.arrow())
             .map(|arrow| arrow.messages.len())
             .sum()
     }
@@ -134,21 +141,6 @@ impl Picture {
     }
 }
 
-impl Size {
-    /// The same width, and just the height in which two panels show these rows at the size's font.
-    pub fn fitted_to_pair(self, sequence: &Sequence) -> Size {
-        let rows = sequence.rows.len().min(MAX_ARROWS) as f64;
-        let around_rows = 2.0 * PADDING + HEAD_HEIGHT + NAMES_HEIGHT + 2.0 * BUTTONS_HEIGHT;
-        let em = f64::from(self.font) / Grid::SMALL_TEXT;
-        let ems = if self.stacks_pair() {
-            2.0 * (around_rows + rows * ITEM_HEIGHT.start)
-        } else {
-            around_rows + rows * ARROW_HEIGHT.start * 1.1
-        };
-        Size { height: (ems * em).ceil() as u32, ..self }
-    }
-}
-
 /// Turns the picture of a Region from close by into that of its messages. The panels keep their
 /// headings and colors. Without `shares_lanes`, each stopped store has a lane of its own.
 pub(super) fn replace_panels(
@@ -160,11 +152,9 @@ pub(super) fn replace_panels(
 ) {
     let grid = grid_for(picture, size);
     let em = grid.em;
-    let (width, height) = grid.panel_size;
-    // A panel without a background needs room only for the outline of the selected row.
-    let (padding, margin) =
-        if grid.is_side_by_side() { (PADDING * em, 1.4 * PADDING * em) } else { (1.0, 0.4 * em) };
-    let content = Span { left: margin, width: width - 2.0 * margin };
+    let (_, height) = grid.panel_size;
+    let padding = if grid.is_side_by_side() { PADDING * em } else { 1.0 };
+    let content = content_of(&grid);
     let head = Band { top: padding, height: HEAD_HEIGHT * em };
     let body = head.next_below(height - padding - head.bottom());
 
@@ -181,6 +171,14 @@ pub(super) fn replace_panels(
         panel.messages.clear();
     }
     picture.grid = grid;
+}
+
+/// The width of a panel without its margins.
+pub(super) fn content_of(grid: &Grid) -> Span {
+    let (width, _) = grid.panel_size;
+    // A panel without a background needs room only for the outline of the selected row.
+    let margin = if grid.is_side_by_side() { 1.4 * PADDING * grid.em } else { 0.4 * grid.em };
+    Span { left: margin, width: width - 2.0 * margin }
 }
 
 fn grid_for(picture: &Picture, size: Size) -> Grid {
@@ -203,8 +201,6 @@ fn lay_out(
     shares_lanes: bool,
 ) -> Option<SequencePage> {
     let side = sequence.side_of(cluster)?;
-    let time_width = TIME_WIDTH * em;
-    let room = Span { left: content.left + time_width, width: content.width - time_width };
     let page_with = |names_height: f64, row_heights: Range<f64>| {
         let names = Band { top: body.top, height: names_height * em };
         let earlier = names.next_below(BUTTONS_HEIGHT * em);
@@ -230,36 +226,54 @@ fn lay_out(
     // the lanes of the shown rows may still fit.
     let page = page_with(NAMES_HEIGHT, ARROW_HEIGHT);
     for rows in [&sequence.rows[..], &sequence.rows[page.rows.clone()]] {
-        let mut lanes = lanes_for(sequence, rows, cluster, shares_lanes);
-        let lane_width = (room.width / lanes.len() as f64).min(LANE_WIDTH.end * em);
-        if room.width < MIN_WIDTH_OF_LANES * em || lane_width < LANE_WIDTH.start * em {
-            continue;
+        let lanes = placed_lanes(sequence, rows, cluster, content, em, shares_lanes);
+        if !lanes.is_empty() {
+            return Some(SequencePage { lanes, ..page });
         }
-        for (index, lane) in lanes.iter_mut().enumerate() {
-            lane.span = Span { left: room.left + index as f64 * lane_width, width: lane_width };
-        }
-        return Some(SequencePage { lanes, ..page });
     }
     Some(page_with(0.0, ITEM_HEIGHT))
 }
 
-/// The lanes that these rows need, without their places. PD always has the first.
+/// The lanes that these rows need, right of the times. Empty if they do not fit into `content`.
+pub(super) fn placed_lanes(
+    sequence: &Sequence,
+    rows: &[SequenceRow],
+    cluster: usize,
+    content: Span,
+    em: f64,
+    shares_lanes: bool,
+) -> Vec<Lane> {
+    let time_width = TIME_WIDTH * em;
+    let room = Span { left: content.left + time_width, width: content.width - time_width };
+    let mut lanes = lanes_for(sequence, rows, cluster, shares_lanes);
+    let lane_width = (room.width / lanes.len() as f64).min(LANE_WIDTH.end * em);
+    if room.width < MIN_WIDTH_OF_LANES * em || lane_width < LANE_WIDTH.start * em {
+        return Vec::new();
+    }
+    for (index, lane) in lanes.iter_mut().enumerate() {
+        lane.span = Span { left: room.left + index as f64 * lane_width, width: lane_width };
+    }
+    lanes
+}
+
+/// The lanes that these rows need, without their places. PD has the first. Only an excerpt goes
+/// without it, because its rows never change.
 fn lanes_for(
     sequence: &Sequence,
     rows: &[SequenceRow],
     cluster: usize,
     shares_lanes: bool,
 ) -> Vec<Lane> {
-    let legs = || rows.iter().flatten().flatten().flat_map(|arrow| &arrow.legs);
-    let has_sent = |store: &SequenceStore| legs().any(|leg| leg.from == store.id.into());
-    let was_sent_to = |store: &SequenceStore| legs().any(|leg| leg.to == store.id.into());
+    let items = || rows.iter().flatten().flatten();
+    let nodes: SortedSet<Node> = items().flat_map(RowItem::nodes).collect();
+    let has_acted = |store: &SequenceStore| items().any(|item| item.is_act_of(store.id.into()));
     // Stores that are stopped everywhere, and only fail to receive, need not be told apart.
     let may_share = |store: &SequenceStore| {
         let is_stopped = store.stopped_in.len() == sequence.sides.len();
-        shares_lanes && !store.zone.is_empty() && is_stopped && !has_sent(store)
+        shares_lanes && !store.zone.is_empty() && is_stopped && !has_acted(store)
     };
     let stores: Vec<&SequenceStore> =
-        sequence.stores.iter().filter(|store| has_sent(store) || was_sent_to(store)).collect();
+        sequence.stores.iter().filter(|store| nodes.contains(&Node::Store(store.id))).collect();
 
     let span = Span::default();
     let pd = Lane {
@@ -269,7 +283,10 @@ fn lanes_for(
         is_stopped: false,
         span,
     };
-    let mut lanes = vec![pd];
+    let mut lanes = Vec::new();
+    if !sequence.is_excerpt || nodes.contains(&Node::Pd) {
+        lanes.push(pd);
+    }
     for group in stores.chunk_by(|a, b| a.zone == b.zone && may_share(a) && may_share(b)) {
         let ids: Vec<StoreId> = group.iter().map(|store| store.id).collect();
         let listed = commands::words::List(&ids).to_string();

@@ -7,7 +7,7 @@ use text::text;
 
 use super::cause::cause_of;
 use super::fields::{Field, fields, mark_differences, protocol_name};
-use super::{Arrow, MessageRef, Sequence, SideInput, words};
+use super::{MessageRef, RowItem, RowRef, Sequence, SideInput, words};
 use crate::Lang;
 use crate::words::clock::format_minutes;
 use crate::words::names::store_name;
@@ -45,16 +45,17 @@ impl MessageCard {
     ) -> Option<MessageCard> {
         let selected = sequence.reading.selected?;
         let side = sequence.side_of(selected.cluster)?;
-        let row = &sequence.rows[sequence.row_of(selected)?];
-        let arrow = row[side].as_ref()?;
+        let row = &sequence.rows[sequence.index_of(RowRef::Message(selected))?];
+        let arrow = row[side].as_ref()?.arrow()?;
         let SideInput { recording, view, .. } = inputs[side];
         let message = recording.get(selected.id)?;
         let index = arrow.messages.iter().position(|id| *id == selected.id)?;
 
         // Fields are compared only with those of the same kind of message in the same row.
         let mut own_fields = fields(message, sequence.region, events);
-        let counterpart = |(other, input): (&Option<Arrow>, &SideInput<'_>)| {
-            let other = other.as_ref().filter(|other| other.gist.is_same_kind(&arrow.gist))?;
+        let counterpart = |(other, input): (&Option<RowItem>, &SideInput<'_>)| {
+            let other =
+                other.as_ref()?.arrow().filter(|other| other.gist.is_same_kind(&arrow.gist))?;
             let mut messages = other.messages.iter().filter_map(|id| input.recording.get(*id));
             let other =
                 messages.find(|other| (other.from, other.to) == (message.from, message.to))?;

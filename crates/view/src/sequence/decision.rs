@@ -1,22 +1,46 @@
-//! Finds the Region whose messages show a decision in which two releases differ.
+//! Relates decisions to Regions: which Region's messages show a decision, and which decisions get a
+//! box among a Region's messages.
 
-use sim::decision::{Choice, Decision, DecisionSubject};
+use std::ops::RangeInclusive;
+
+use sim::decision::{Decision, DecisionSubject};
 use sim::fault::Node;
 use sim::sorted::SortedSet;
-use sim::{Cluster, EventKind, RegionId, StoreId};
+use sim::{Cluster, EventKind, Millis, Recording, RegionId, StoreId};
 
+use super::{RowItem, SideInput};
 use crate::ClusterView;
 
-/// Whether a message or its absence can show this choice. PD's answer to `store delete`, and its
-/// judgement that a store is empty, reach no Region.
-pub fn shows_in_messages(choice: Choice) -> bool {
-    !matches!(
-        choice,
-        Choice::AcceptedDeletion
-            | Choice::RefusedDeletion
-            | Choice::TookStoreForEmpty
-            | Choice::AwaitedAllRegions
-    )
+/// The boxes of one side, in the order of time: its decisions about the recorded Region within
+/// `times` that another of the `inputs` would not have made.
+pub(super) fn boxes(
+    input: &SideInput<'_>,
+    inputs: &[SideInput<'_>],
+    times: RangeInclusive<Millis>,
+) -> Vec<RowItem> {
+    let mut boxes = Vec::new();
+    for (index, &decision) in input.view.decisions.iter().enumerate() {
+        let mut others = inputs.iter().filter(|other| other.cluster != input.cluster);
+        if times.contains(&decision.at)
+            && others.any(|other| decision.differs_in(&other.view.behaviors))
+            && is_about_region(&decision, input.recording)
+        {
+            boxes.push(RowItem::Decision { decision, index });
+        }
+    }
+    boxes
+}
+
+/// Whether a decision is about the recorded Region, or about a store that the Region's peers have
+/// sent to. A store's decision counts only if its own peer has.
+pub(super) fn is_about_region(decision: &Decision, recording: &Recording) -> bool {
+    match (decision.actor, decision.subject) {
+        (_, DecisionSubject::Region(region)) => region == recording.region(),
+        (Node::Pd, DecisionSubject::Store(store)) => recording.links().any(|(_, to)| to == store),
+        (Node::Store(actor), DecisionSubject::Store(store)) => {
+            recording.links().any(|link| link == (actor, store))
+        }
+    }
 }
 
 /// The Region that a decision is about. For one about a store, it is a Region that had a member

@@ -38,6 +38,8 @@ pub struct Arrow {
     pub messages: Vec<MessageId>,
     /// Whether it is a lookup that is still being repeated.
     pub is_ongoing: bool,
+    /// Whether it stands for a message that is sent many more times. Only an excerpt has such.
+    pub is_repeated: bool,
     /// Whether another cluster has no such arrow.
     pub differs: bool,
 }
@@ -202,6 +204,13 @@ fn blocks_link(reason: DropReason) -> bool {
 }
 
 impl Arrow {
+    /// The arrow of a single message.
+    pub(super) fn from_message(message: &Classified<'_>) -> Arrow {
+        let mut arrow = Arrow::empty_like(message);
+        arrow.add(message);
+        arrow
+    }
+
     fn empty_like(first: &Classified<'_>) -> Arrow {
         Arrow {
             gist: first.gist.clone(),
@@ -211,6 +220,7 @@ impl Arrow {
             drop_reason: first.fate.drop_reason(),
             messages: Vec::new(),
             is_ongoing: false,
+            is_repeated: false,
             differs: false,
         }
     }

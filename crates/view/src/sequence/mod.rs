@@ -4,7 +4,8 @@
 //! Start at [`Sequence::new`]. `classify` gives each message its [`Gist`], `fold` joins them into
 //! [`Arrow`]s, and `align` gives compared clusters the same rows. `picture` then lays out as many
 //! rows as fit. A [`MessageCard`] has the `fields` and the `cause` of a selected message, and
-//! `decision` finds the Region whose messages show a release's decision.
+//! `decision` finds the decisions that get a box among the arrows. An `excerpt` has only the few
+//! rows that explain one decision.
 //!
 //! An *episode* is the time from one action of the user, or step of a scenario, to the next. A
 //! sequence begins with the last one, and nothing is folded across two.
@@ -12,31 +13,34 @@
 mod gist;
 mod classify;
 mod fold;
+mod row;
 mod align;
 pub mod words;
 mod fields;
 mod cause;
 mod card;
 mod decision;
+mod excerpt;
 
 use std::ops::{Range, RangeInclusive};
 
 use sim::fault::Node;
 use sim::recorded::{Fate, MessageId};
-use sim::sorted::SortedSet;
+use sim::sorted::{SortedSet, StableSort};
 use sim::store::Engine;
 use sim::{Millis, Recording, RegionId, StoreId};
 
 use crate::words::names::store_name;
 use crate::words::names::{StoreHosts, store_hosts};
 use crate::{ClusterView, Lang};
-pub use align::SequenceRow;
 pub use card::MessageCard;
 use classify::{Classified, classify};
-pub use decision::{region_of_decision, shows_in_messages};
+pub use decision::region_of_decision;
+pub use excerpt::AnsweredCommand;
 pub use fields::{Field, FieldValue, protocol_name};
 pub use fold::{Arrow, Leg};
 pub use gist::{Gist, MemberChanges, PlanTask, Topic};
+pub use row::{MessageRef, RowItem, RowRef, SequenceRow};
 
 /// With the routine unfolded, the newest rows are made of this many messages. They change with
 /// every frame, and a long episode has tens of thousands.
@@ -49,12 +53,14 @@ pub struct Sequence {
     /// The moment at which the rows begin, unless they show an earlier write.
     pub since: Millis,
     pub reading: Reading,
-    /// The stores that have sent or been sent a message of the rows, in the order of their cards.
+    /// The stores that need a lane for the rows, in the order of their cards.
     pub stores: Vec<SequenceStore>,
     pub hosts: StoreHosts,
     pub sides: Vec<SequenceSide>,
-    /// Each has the arrows in the order of `sides`.
+    /// Each has the items in the order of `sides`.
     pub rows: Vec<SequenceRow>,
+    /// Whether it was made by [`Sequence::excerpt`].
+    pub is_excerpt: bool,
 }
 
 /// What the reader has asked for. The default is the newest rows, with the routine folded.
@@ -73,18 +79,10 @@ pub enum Page {
     Newest,
     /// Those around the first difference from this moment on.
     Around(Millis),
-    /// Those before the row of this message, or else the last ones, of the whole run.
-    Before(Option<MessageRef>),
-    /// Those after the row of this message.
-    After(MessageRef),
-}
-
-/// A message of one cluster.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct MessageRef {
-    /// The cluster's index in the run.
-    pub cluster: usize,
-    pub id: MessageId,
+    /// Those before this row, or else the last ones, of the whole run.
+    Before(Option<RowRef>),
+    /// Those after this row.
+    After(RowRef),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -153,13 +151,15 @@ impl Sequence {
         let mut messages: Vec<Vec<Classified<'_>>> =
             inputs.iter().map(|input| classify(input.recording, since, until)).collect();
         classify::reveal_counterparts(&mut messages);
-        let mut rows = rows_by_episode(&messages, episodes, until, reading.is_unfolded);
+        let boxes: Vec<Vec<RowItem>> =
+            inputs.iter().map(|input| decision::boxes(input, inputs, since..=until)).collect();
+        let mut rows = rows_by_episode(&messages, &boxes, episodes, until, reading.is_unfolded);
 
         // A healthy Region has no news, and would show nothing. Its last write shows Raft at work.
         if rows.is_empty() {
             let writes: Vec<_> =
                 inputs.iter().map(|input| last_write(input.recording, since, until)).collect();
-            rows = rows_by_episode(&writes, &[], until, true);
+            rows = rows_by_episode(&writes, &boxes, &[], until, true);
             // A write from before `since` is in the rows now, so it must not count as earlier.
             for (own, write) in messages.iter_mut().zip(writes) {
                 own.extend(write.into_iter().filter(|write| write.message.sent_at < since));
@@ -167,7 +167,7 @@ impl Sequence {
         }
 
         let side = |(index, input): (usize, &SideInput<'_>)| {
-            let arrows = rows.iter().filter_map(|row| row[index].as_ref());
+            let arrows = rows.iter().filter_map(|row| row[index].as_ref()?.arrow());
             SequenceSide::new(input, &messages[index], arrows, until)
         };
         Sequence {
@@ -178,7 +178,13 @@ impl Sequence {
             hosts: store_hosts(inputs[0].view),
             sides: inputs.iter().enumerate().map(side).collect(),
             rows,
+            is_excerpt: false,
         }
+    }
+
+    /// The arrows of all rows and sides.
+    pub fn arrows(&self) -> impl Iterator<Item = &Arrow> {
+        self.rows.iter().flatten().flatten().filter_map(RowItem::arrow)
     }
 
     /// The index in `sides` of the cluster with this index in the run.
@@ -186,17 +192,35 @@ impl Sequence {
         self.sides.iter().position(|side| side.cluster == cluster)
     }
 
-    /// The index of the row that has this message.
-    pub fn row_of(&self, message: MessageRef) -> Option<usize> {
-        let side = self.side_of(message.cluster)?;
-        let has_it = |arrow: &Arrow| arrow.messages.contains(&message.id);
-        self.rows.iter().position(|row| row[side].as_ref().is_some_and(has_it))
+    /// The index of the row that has this message or decision.
+    pub fn index_of(&self, wanted: RowRef) -> Option<usize> {
+        let (RowRef::Message(MessageRef { cluster, .. }) | RowRef::Decision { cluster, .. }) =
+            wanted;
+        let side = self.side_of(cluster)?;
+        self.rows.iter().position(|row| match (&row[side], wanted) {
+            (Some(RowItem::Arrow(arrow)), RowRef::Message(message)) => {
+                arrow.messages.contains(&message.id)
+            }
+            (Some(RowItem::Decision { index, .. }), RowRef::Decision { index: wanted, .. }) => {
+                *index == wanted
+            }
+            _ => false,
+        })
     }
 
-    /// The first message in the row at `index`.
-    pub fn message_in_row(&self, index: usize) -> Option<MessageRef> {
-        self.rows.get(index)?.iter().zip(&self.sides).find_map(|(arrow, side)| {
-            Some(MessageRef { cluster: side.cluster, id: arrow.as_ref()?.messages[0] })
+    /// Names the row at `index` by its first message or decision.
+    pub fn row_ref(&self, index: usize) -> Option<RowRef> {
+        self.rows.get(index)?.iter().zip(&self.sides).find_map(|(item, side)| {
+            let cluster = side.cluster;
+            match item.as_ref()? {
+                RowItem::Arrow(arrow) => {
+                    Some(RowRef::Message(MessageRef { cluster, id: arrow.messages[0] }))
+                }
+                RowItem::Decision { index, .. } => {
+                    Some(RowRef::Decision { cluster, index: *index })
+                }
+                _ => None,
+            }
         })
     }
 
@@ -209,10 +233,8 @@ impl Sequence {
             Page::Around(moment) => {
                 self.row_at(moment).map(|row| row.saturating_sub(capacity * 2 / 5))
             }
-            Page::Before(Some(message)) => {
-                self.row_of(message).map(|row| row.saturating_sub(capacity))
-            }
-            Page::After(message) => self.row_of(message).map(|row| row + 1),
+            Page::Before(Some(next)) => self.index_of(next).map(|row| row.saturating_sub(capacity)),
+            Page::After(previous) => self.index_of(previous).map(|row| row + 1),
         };
         let start = start.map_or(last_start, |start| start.min(last_start));
         start..self.rows.len().min(start + capacity)
@@ -221,8 +243,9 @@ impl Sequence {
     /// The first row from `moment` on in which the clusters differ. If there is none, the
     /// difference is one of repetitions, whose row stands where they began.
     fn row_at(&self, moment: Millis) -> Option<usize> {
-        let differs = |row: &SequenceRow| row.iter().flatten().any(|arrow| arrow.differs);
-        let is_later = |row: &SequenceRow| row.iter().flatten().any(|arrow| arrow.at >= moment);
+        let differs = |row: &SequenceRow| row.iter().flatten().any(RowItem::differs);
+        let is_later =
+            |row: &SequenceRow| row.iter().flatten().any(|item| item.at() >= Some(moment));
         let first_later = self.rows.iter().position(|row| is_later(row) && differs(row));
         first_later
             .or_else(|| self.rows.iter().rposition(differs))
@@ -266,24 +289,33 @@ impl SequenceSide {
     }
 }
 
-/// Folds and aligns each episode on its own. `messages` has a list for each cluster.
+/// Folds and aligns each episode on its own. `messages` and `boxes` have a list for each cluster.
 fn rows_by_episode(
     messages: &[Vec<Classified<'_>>],
+    boxes: &[Vec<RowItem>],
     episodes: &[Millis],
     until: Millis,
     is_unfolded: bool,
 ) -> Vec<SequenceRow> {
     let mut remaining: Vec<&[Classified<'_>]> = messages.iter().map(Vec::as_slice).collect();
     let mut rows = Vec::new();
+    let mut start = Millis::ZERO;
     for end in episodes.iter().copied().filter(|end| *end <= until).chain([until.after(1)]) {
         let mut sides = Vec::new();
-        for rest in &mut remaining {
+        for (rest, boxes) in remaining.iter_mut().zip(boxes) {
             let count = rest.partition_point(|classified| classified.message.sent_at < end);
             let (episode, later) = rest.split_at(count);
-            sides.push(fold::fold(episode, until, is_unfolded));
             *rest = later;
+
+            // A box stands above the messages of its millisecond, which carry the decision out.
+            let is_in_episode = |item: &&RowItem| (Some(start)..Some(end)).contains(&item.at());
+            let mut items: Vec<RowItem> = boxes.iter().filter(is_in_episode).cloned().collect();
+            items.extend(fold::fold(episode, until, is_unfolded).into_iter().map(RowItem::Arrow));
+            items.stable_sort_by_key(RowItem::at);
+            sides.push(items);
         }
         rows.extend(align::align(sides));
+        start = end;
     }
     rows
 }
@@ -329,9 +361,8 @@ fn start_of_newest(inputs: &[SideInput<'_>], until: Millis) -> Millis {
 }
 
 fn stores_in(rows: &[SequenceRow], inputs: &[SideInput<'_>]) -> Vec<SequenceStore> {
-    let legs = rows.iter().flatten().flatten().flat_map(|arrow| &arrow.legs);
     let mut unplaced = SortedSet::new();
-    for node in legs.flat_map(|leg| [leg.from, leg.to]) {
+    for node in rows.iter().flatten().flatten().flat_map(RowItem::nodes) {
         if let Node::Store(id) = node {
             unplaced.insert(id);
         }

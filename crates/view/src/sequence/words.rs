@@ -1,13 +1,16 @@
-//! The words for arrows, which the picture, its list and the exported diagram share.
+//! The words for the rows, which the picture, its list and the exported diagram share.
 
 use std::fmt::Display;
 
+use commands::Request;
 use sim::fault::Node;
 use sim::message::GetStoreError;
 use sim::recorded::DropReason;
+use sim::refusal::StoreStateError;
+use sim::{Command, Refusal};
 use text::text;
 
-use super::{Arrow, Gist, MemberChanges, PlanTask, Sequence, SequenceSide, Topic};
+use super::{Arrow, Gist, MemberChanges, PlanTask, RowItem, Sequence, SequenceSide, Topic};
 use crate::Lang;
 use crate::words::clock::format_minutes;
 use crate::words::names::Naming;
@@ -16,6 +19,7 @@ use crate::words::names::Naming;
 pub fn label(arrow: &Arrow, naming: Naming<'_>) -> String {
     let label = gist_label(&arrow.gist, naming);
     match arrow.count() {
+        _ if arrow.is_repeated => text!(naming, "message-repeated", label),
         count if arrow.is_ongoing => text!(naming, "message-count-ongoing", label, count),
         count @ 2.. => text!(naming, "message-count", label, count),
         _ => label,
@@ -55,6 +59,43 @@ pub fn spoken(arrow: &Arrow, sequence: &Sequence, lang: Lang) -> String {
     let label = label_with_fate(arrow, sequence.hosts.naming(lang));
     let message = text!(lang, "sequence-spoken", time, from, to, label);
     if arrow.differs { text!(lang, "sequence-spoken-differs", message) } else { message }
+}
+
+/// The two lines of an item that is neither an arrow nor a decision: what it is about, and what
+/// happened. Arrows and decisions have none.
+pub fn note(item: &RowItem, sequence: &Sequence, lang: Lang) -> Vec<String> {
+    let typed = |command: &Command| Request::Command(command.clone()).to_string();
+    match item {
+        RowItem::Arrow(_) | RowItem::Decision { .. } => Vec::new(),
+        RowItem::Command { command, .. } => vec![text!(lang, "sequence-command"), typed(command)],
+        RowItem::Answer { command, refusal, .. } => vec![
+            text!(lang, "sequence-answer-to", command = typed(command)),
+            answer(refusal.as_ref(), lang).to_owned(),
+        ],
+        RowItem::Unsent { arrow, was_sent_before } => {
+            let [from, to] = ends(arrow, sequence, lang);
+            let label = gist_label(&arrow.gist, sequence.hosts.naming(lang));
+            let key =
+                if *was_sent_before { "sequence-not-sent-again" } else { "sequence-not-sent" };
+            vec![format!("{from} → {to}"), lang.format(key, &[("label", &label)])]
+        }
+        RowItem::Undecided(actor) => {
+            vec![sequence.name_of(*actor), text!(lang, "sequence-undecided")]
+        }
+    }
+}
+
+/// Whether a command was accepted. The tools' own errors are too long for a row.
+fn answer(refusal: Option<&Refusal>, lang: Lang) -> &'static str {
+    lang.text(match refusal {
+        None => "sequence-accepted",
+        Some(Refusal::RecoveryRunning) => "sequence-refused-recovering",
+        Some(Refusal::StoreBuried(_)) => "sequence-refused-tombstone",
+        Some(Refusal::StoreDelete { fault: StoreStateError::NotEnough { .. }, .. }) => {
+            "sequence-refused-few-stores"
+        }
+        Some(_) => "sequence-refused",
+    })
 }
 
 /// The row that stands for a side's routine messages: with their kinds, and without.

@@ -361,6 +361,13 @@ impl<'a> Pen<'a> {
         }
     }
 
+    /// `text` in `font` if it fits into `max_width`, and otherwise small, cut short if need be.
+    pub(crate) fn fitted(&self, text: &str, font: Font, max_width: f64) -> (String, Font) {
+        let is_too_wide = self.text_width(text, font) > max_width;
+        let font = if is_too_wide { font.sized(Grid::SMALL_TEXT) } else { font };
+        (self.ellipsized(text, font, max_width), font)
+    }
+
     /// `text`, or its beginning and an ellipsis if it is wider than `max_width`.
     pub(crate) fn ellipsized(&self, text: &str, font: Font, max_width: f64) -> String {
         if self.text_width(text, font) <= max_width {

@@ -1,31 +1,23 @@
 //! The section about the fix, which only a story of the library has.
 
-use std::rc::Rc;
-
 use explore::Fix;
-use figure::drawing::SceneView;
 use figure::page_parts::release_chart::pull_request_address;
-use figure::{PlayedStep, Story};
+use figure::{FixPicture, Story};
 use scenario::Scenario;
 use sim::Release;
 use sim::release::ReleaseBehavior;
 use text::{Lang, text};
-use view::picture::Size;
 use view::releases::has_reverted_fix;
 use yew::{Html, html};
 
 use crate::layout::context::PageContext;
 use crate::results::sides;
 
-/// The most room for the picture of the messages: side by side, and as two lists above each other.
-const WIDE_MESSAGES: Size = Size { width: 1180, height: 500, font: 15 };
-const NARROW_MESSAGES: Size = Size::new(340, 960);
-
 /// What the fix changes, its pull requests, the picture of the decision, and a link that tries
 /// the fix in the lab. Empty for a story that is not the library's.
 pub(super) fn fix_section(
     story: &Story,
-    messages: Option<&PlayedStep>,
+    picture: Option<&FixPicture>,
     place: PageContext<'_>,
 ) -> Html {
     let Some(fix) = sides::recorded_fix(&story.scenario) else { return Html::default() };
@@ -44,7 +36,7 @@ pub(super) fn fix_section(
                     </a>
                 }) }
             </p>
-            { for messages.and_then(|messages| messages_figure(messages, lang)) }
+            { for picture.map(|picture| super::fix_picture::figure(picture, place)) }
             <p class="fix-row fix-trial">
                 <span>{ text!(lang, "site-fix-simulated", count) }</span>
                 <a href={place.lab_link(&address)}>
@@ -53,22 +45,6 @@ pub(super) fn fix_section(
             </p>
         </section>
     }
-}
-
-fn messages_figure(messages: &PlayedStep, lang: Lang) -> Option<Html> {
-    let sequence = messages.messages.as_ref()?;
-    let region = sequence.region;
-    let picture = |size: Size| {
-        let drawing = Rc::new(messages.drawing(size.fitted_to_pair(sequence), lang));
-        html! { <SceneView {drawing} /> }
-    };
-    Some(html! {
-        <figure class="fix-messages">
-            <figcaption>{ text!(lang, "sequence-fix-caption", region) }</figcaption>
-            <div class="fix-lanes">{ picture(WIDE_MESSAGES) }</div>
-            <div class="fix-lists">{ picture(NARROW_MESSAGES) }</div>
-        </figure>
-    })
 }
 
 /// Says which release first had the fix, as the list of incidents does. A story can show a later

@@ -8,6 +8,7 @@ mod closing_slides;
 pub(crate) mod dial;
 mod ending;
 mod fix;
+mod fix_picture;
 mod introduction;
 mod procedure;
 mod real_cluster;
@@ -29,7 +30,7 @@ use crate::results::sides;
 pub(crate) use ending::{cure_result, cures_heading};
 use figure::page_parts::header::SiteSection;
 use figure::page_parts::terms;
-use figure::{PlayedStep, Story};
+use figure::{FixPicture, Story};
 use fix::fix_section;
 pub(crate) use steps::render_steps;
 use steps::steps;
@@ -40,15 +41,15 @@ pub(crate) struct StoryResults {
     pub(crate) comparison: Comparison,
     /// The marks of its dial, if it has one.
     marks: Option<DialMarks>,
-    /// The messages around the decision that its fix changes, if they show it.
-    fix_messages: Option<PlayedStep>,
+    /// The picture of the decision that its fix changes, if it has a fix.
+    fix_picture: Option<FixPicture>,
 }
 
 impl StoryResults {
     pub(crate) fn new(story: &Story, marks: Option<DialMarks>) -> StoryResults {
         let fix = sides::recorded_fix(&story.scenario);
-        let fix_messages = fix.and_then(|fix| story.messages_of_fix(&fix.behaviors));
-        StoryResults { marks, fix_messages, comparison: sides::comparison_for(&story.scenario) }
+        let fix_picture = fix.and_then(|fix| story.fix_picture(&fix.behaviors));
+        StoryResults { marks, fix_picture, comparison: sides::comparison_for(&story.scenario) }
     }
 }
 
@@ -56,13 +57,13 @@ impl StoryResults {
 pub(crate) fn full_content(
     story: &Story,
     sections: &[Html],
-    StoryResults { comparison, marks, fix_messages }: &StoryResults,
+    StoryResults { comparison, marks, fix_picture }: &StoryResults,
     place: PageContext<'_>,
 ) -> Html {
     // Each section with its ID, and the text key of the link to it.
     let mut argument = vec![
         ("causes", "site-causes", ending::causes_section(story, place)),
-        ("fix", "site-fix-link", fix_section(story, fix_messages.as_ref(), place)),
+        ("fix", "site-fix-link", fix_section(story, fix_picture.as_ref(), place)),
         ("releases", "affected-heading", releases::section(story, comparison, place)),
         ("dial", "dial-heading", dial::section(story, marks.as_ref(), place)),
         ("cures", ending::repair_key(story), ending::repair_section(story, place)),
@@ -92,7 +93,7 @@ pub(crate) fn full_content(
 pub(crate) fn standalone_content(
     story: &Story,
     sections: &[Html],
-    StoryResults { comparison, marks, fix_messages }: &StoryResults,
+    StoryResults { comparison, marks, fix_picture }: &StoryResults,
     place: PageContext<'_>,
 ) -> Html {
     let glossary_entries = terms::linked_terms().map(|(entry, _)| entry).collect();
@@ -100,7 +101,7 @@ pub(crate) fn standalone_content(
         <main>
             { steps(story, sections, comparison, place) }
             { ending::causes_section(story, place) }
-            if !place.is_embedded { { fix_section(story, fix_messages.as_ref(), place) } }
+            if !place.is_embedded { { fix_section(story, fix_picture.as_ref(), place) } }
             { dial::section(story, marks.as_ref(), place) }
             { ending::repair_section(story, place) }
             if !place.is_embedded { { real_cluster::section(story, place) } }
