@@ -100,7 +100,7 @@ pub(crate) const RENDER: Examples = &[
         "regionscope render 18440 --format svg --at 3m > picture.svg",
         "Draw the cluster after three minutes",
     ),
-    ("regionscope render 18440 --format mermaid --lang zh", "Print a sequence diagram in Chinese"),
+    ("regionscope render 18440 --format mermaid --lang zh", "Print a Region's messages in Chinese"),
 ];
 pub(crate) const SERVE: Examples = &[
     ("regionscope serve --open", "Serve this machine only, and open a browser"),

@@ -271,7 +271,6 @@ event-table-not-ready = The TiFlash replicas of { $table } are { $percent }% com
 event-invariant-broken = Defect in RegionScope: { $invariant }
 event-tiup-finished = TiUP finished its { $action }
 event-tiup-failed = TiUP’s { $action } failed. { $error }
-diagram-more = { $count } more
 
 ## Commands
 

@@ -260,7 +260,6 @@ event-table-not-ready = { $table } 的 TiFlash 副本完成 { $percent }%，缺�
 event-invariant-broken = RegionScope 存在缺陷：{ $invariant }
 event-tiup-finished = TiUP 完成 { $action }
 event-tiup-failed = TiUP 的 { $action } 失败。{ $error }
-diagram-more = 另有 { $count } 条
 
 ## Commands
 

@@ -256,12 +256,10 @@ const KEEP_FILES: &str = "
     };";
 
 /// The buttons that save something, the ending of the file's name, and what it begins with.
-const FILES: [(&str, &str, &str); 6] = [
+const FILES: [(&str, &str, &str); 4] = [
     ("save-svg", ".svg", "<svg"),
     ("save-png", ".png", "\u{fffd}PNG"),
     ("save-mermaid", ".mmd", "sequenceDiagram"),
-    ("save-itf", ".itf.json", "{"),
-    ("save-shiviz", ".log", "(?<date>"),
     ("save-run", ".scn", "# "),
 ];
 
@@ -281,7 +279,6 @@ fn runs_are_saved_exported_copied_and_opened_from_a_file() -> Result<()> {
         page.browser.execute(KEEP_FILES, &[])?;
         page.press_id("open-share")?;
         page.press_id("export-world-1")?;
-        page.press_id("share-traces")?;
         for (at, (button, ending, begins)) in FILES.into_iter().enumerate() {
             page.press_id(button)?;
             let file = format!("return window.saved[{at}] ?? {{}}");

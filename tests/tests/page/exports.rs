@@ -3,11 +3,12 @@
 
 use figure::drawing::export as svg;
 use scenario::{Run, SavedRun, Scenario};
-use sim::{Millis, Release};
+use sim::{MessageReplay, Millis, RegionId, Release};
 use tests::golden;
 use view::export::itf::itf;
-use view::export::mermaid::mermaid;
+use view::export::mermaid::{MAX_ROWS, mermaid};
 use view::export::shiviz::shiviz;
+use view::sequence::{Reading, Sequence, SideInput};
 use view::words::narration::TableNames;
 use view::{ClusterView, Lang, Projector};
 
@@ -24,6 +25,14 @@ fn view(run: &Run) -> ClusterView {
 
 fn names(run: &Run) -> TableNames {
     TableNames::from_cluster(&run.clusters()[0].cluster)
+}
+
+/// The diagram of a Region's messages from the moment `from` on.
+fn diagram(run: &Run, region: RegionId, from: Millis, lang: Lang) -> String {
+    let replay = MessageReplay::up_to(&run.clusters()[0].cluster, region, run.now());
+    let inputs = [SideInput { cluster: 0, recording: replay.recording(), view: &view(run) }];
+    let sequence = Sequence::between(&inputs, &[], from..=run.now(), Reading::default());
+    mermaid(&sequence, 0, sequence.page(MAX_ROWS), lang)
 }
 
 /// Whether a text is well-formed XML, as far as what we write goes: tags closed in their order,
@@ -63,8 +72,8 @@ fn the_incident_is_exported_as_recorded() {
     assert!(is_well_formed(&picture));
     golden::compare("../exports/incident.svg", &picture);
     golden::compare("../exports/incident-zh.svg", &svg(&view, "事故", Lang::Zh));
-    let (from, to) = (Millis(60_000), Millis(221_500));
-    golden::compare("../exports/incident.mmd", &mermaid(events, from, to, &names, Lang::En));
+    let messages = diagram(&run, RegionId(52973), Millis(95_000), Lang::En);
+    golden::compare("../exports/incident.mmd", &messages);
     golden::compare("../exports/incident.shiviz", &shiviz(events, Millis(120_000), &names));
     golden::compare("../exports/incident.itf.json", &itf("tikv-18440", [&view].into_iter()));
 }
@@ -134,7 +143,7 @@ fn no_name_does_anything_in_an_export() {
         let trace = itf(harm, [&view].into_iter());
         serde_json::from_str::<serde_json::Value>(&trace).expect("it is JSON");
         let events = run.clusters()[0].cluster.events();
-        let sequence = mermaid(events, Millis::ZERO, Millis(20_000), &names, Lang::Zh);
+        let sequence = diagram(&run, view.matrix.rows[0].region, Millis::ZERO, Lang::Zh);
         let log = shiviz(events, Millis(20_000), &names);
         for text in [picture, trace, sequence, log] {
             assert!(!text.contains(['\u{202e}', '\u{200b}', '\0']), "{harm}: {text}");

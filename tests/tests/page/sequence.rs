@@ -5,7 +5,7 @@ use sim::ids::SECOND;
 use sim::recorded::MessageId;
 use sim::{Command, EventKind, MessageReplay, Millis, RegionId, Release};
 use tests::rig::{ONE_REGION, Rig};
-use view::export::sequence::sequence_mermaid;
+use view::export::mermaid::mermaid;
 use view::picture::Size;
 use view::sequence::{MessageCard, MessageRef, Page, Reading, Sequence, SideInput, words};
 use view::{ClusterView, Lang, Projector};
@@ -217,7 +217,7 @@ fn why_leads_to_the_fault_or_the_order_behind_a_message() {
 #[test]
 fn the_exported_diagram_has_each_row() {
     let sequence = Played::after(ELECTION).sequence();
-    let diagram = sequence_mermaid(&sequence, Lang::En);
+    let diagram = mermaid(&sequence, 0, 0..sequence.rows.len(), Lang::En);
     assert!(
         diagram.starts_with(
             "sequenceDiagram\n    participant pd as PD\n    participant s1 as TiKV 1\n"

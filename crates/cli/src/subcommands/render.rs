@@ -18,7 +18,6 @@ use figure::story::{slides, step_view};
 use scenario::{ClusterConfig, Releases, SavedRun};
 use sim::{Millis, RegionId};
 use view::export::itf::itf;
-use view::export::mermaid::{last_drawn_time, mermaid};
 use view::export::shiviz::shiviz;
 use view::words::narration::TableNames;
 use view::{ClusterView, Lang, Projector};
@@ -55,11 +54,11 @@ pub(crate) struct Options {
     /// Export the run at this simulated time, such as 90s or 1h30m [default: the end of the run]
     #[arg(long, value_name = "TIME", value_parser = parse_time_or_ms)]
     at: Option<Millis>,
-    /// With mermaid: the simulated time at which the diagram begins [default: two minutes before
-    /// the diagram's last event; with --region, the last step or command]
+    /// With mermaid: the simulated time at which the diagram begins [default: the last step or
+    /// command]
     #[arg(long, value_name = "TIME", value_parser = parse_time_or_ms)]
     from: Option<Millis>,
-    /// With mermaid: draw the messages about this Region in place of the events
+    /// With mermaid: the Region whose messages to draw [default: the one that the last `look` opens]
     #[arg(long, value_name = "ID")]
     region: Option<u64>,
     /// The release of TiKV and PD to show [default: the scenario's first release; the steps of a
@@ -79,16 +78,13 @@ enum Format {
     Png,
     /// GIF animation of all steps
     Gif,
-    /// Mermaid sequence diagram
+    /// Mermaid sequence diagram of one Region's messages
     Mermaid,
     /// Trace in the Informal Trace Format (ITF), one state per simulated second
     Itf,
     /// Log with vector clocks for ShiViz
     Shiviz,
 }
-
-/// The time that a sequence diagram covers if `--from` is not given.
-const DEFAULT_SEQUENCE_MS: u64 = 120_000;
 
 /// Parses a time, for clap. A bare number is milliseconds, like `at_ms` in the JSON output.
 fn parse_time_or_ms(text: &str) -> Result<Millis, String> {
@@ -332,16 +328,8 @@ fn render_moment(saved: SavedRun, options: &Options) -> Result<ExitReason> {
             let pixels = Painter::new(lang)?.paint(&export_slide(view, &title, lang), PNG_WIDTH)?;
             raster::encode_png(&pixels)?
         }
-        Format::Mermaid if let Some(region) = options.region => {
-            messages::diagram(&run, view, RegionId(region), options.from, lang)?.into_bytes()
-        }
         Format::Mermaid => {
-            // By default, the diagram covers the two minutes before the last event that it draws.
-            let Millis(last_event_ms) = last_drawn_time(events).unwrap_or(until);
-            let from =
-                options.from.unwrap_or(Millis(last_event_ms.saturating_sub(DEFAULT_SEQUENCE_MS)));
-            ensure!(from <= until, "--from is after --at");
-            mermaid(events, from, until, &names, lang).into_bytes()
+            messages::diagram(&run, view, options.region.map(RegionId), options.from, lang)?.into_bytes()
         }
         Format::Itf => itf(&title, views.iter()).into_bytes(),
         Format::Shiviz => shiviz(events, until, &names).into_bytes(),

@@ -1,4 +1,4 @@
-//! `render --format mermaid --region`.
+//! `render --format mermaid`.
 
 use std::fs;
 
@@ -37,9 +37,21 @@ fn the_diagram_begins_with_the_last_step_unless_another_time_is_given() {
 }
 
 #[test]
+fn the_default_region_is_the_one_that_the_last_look_opens() {
+    let folder = tempfile::tempdir().expect("there is a temporary folder");
+    let render = |region: &str| {
+        outcome(&mut command(folder.path(), &format!("render pd-10924 --format mermaid{region}")))
+    };
+    let (status, diagram) = render("");
+    assert!(status == Some(0) && diagram.starts_with("sequenceDiagram"), "{diagram}");
+    assert_eq!(render(" --region 30"), (status, diagram));
+}
+
+#[test]
 fn a_wrong_region_or_format_is_refused() {
     for (arguments, error) in [
         ("--format mermaid --region 11", "this run has no Region 11"),
+        ("--format mermaid", "choose it, as in `--region 10`"),
         ("--format svg --region 10", "--region is only for mermaid"),
     ] {
         let (status, output) = render(arguments);

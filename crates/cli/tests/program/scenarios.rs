@@ -154,21 +154,6 @@ fn verify_waits_for_the_effect_of_the_last_command() -> Result<()> {
     Ok(())
 }
 
-#[test]
-fn a_sequence_diagram_is_not_empty_after_a_quiet_end() {
-    let file = "scenario x\nend 10m\nstore 1,2,3 tikv\nstep\nrestart store 1\n";
-    let (_, text) = outcome(&mut regionscope(CAPS, "render - --format mermaid", file));
-    assert!(text.contains("participant"), "{text}");
-}
-
-#[test]
-fn a_sequence_diagram_has_the_name_of_the_cluster_once() {
-    let file = "scenario x\nend 1m\nstore 1,2,3 tikv\nstep\n\
-        tiup cluster stop regionscope-test -N tikv-3:20160\nwait 30s\n";
-    let (_, text) = outcome(&mut regionscope(CAPS, "render - --format mermaid", file));
-    assert!(text.contains("tiup cluster stop regionscope-test -N"), "{text}");
-}
-
 mod slow {
     use super::*;
 

@@ -9,6 +9,7 @@ use std::rc::Rc;
 use figure::drawing::Drawing;
 use scenario::{OpenedRun, SavedRun, SavedScreen, Scenario, Text};
 use view::Lang;
+use view::sequence::Sequence;
 
 use super::file::FileText;
 use super::screen::LayoutMode;
@@ -122,6 +123,8 @@ pub struct ShareContext<'a> {
     pub runs: &'a mut Runs,
     /// The view and the waiting commands, which a link or a file holds beside the run.
     pub screen: SavedScreen,
+    /// The rows of the view Messages, while that is open.
+    pub sequence: Option<&'a Sequence>,
     /// The path to the root of the site. A single file has none.
     pub root: Option<&'a str>,
     pub lang: Lang,

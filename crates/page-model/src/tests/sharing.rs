@@ -172,12 +172,12 @@ fn what_is_pasted_is_opened_or_refused_with_its_place() {
 }
 
 #[test]
-fn a_cluster_is_exported_in_every_form_at_the_moment_shown() {
+fn a_cluster_is_exported_as_a_picture_at_the_moment_shown() {
     let mut model = page();
     drop(model.update(address("?incident=tikv-18440&at=30000", "")));
     replay(&mut model);
     drop(model.update(Msg::Share(ShareMsg::SetExportCluster(1))));
-    for what in ExportFormat::ALL {
+    for what in [ExportFormat::Svg, ExportFormat::Png] {
         let update = model.update(Msg::Share(ShareMsg::Export(what)));
         let (name, text) = match update.effects.as_slice() {
             [Effect::Download { name, text, .. }] => (name, text),

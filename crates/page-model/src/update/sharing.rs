@@ -36,6 +36,7 @@ impl Model {
     pub(super) fn handle_share(&mut self, msg: ShareMsg) -> Update {
         let mut context = ShareContext {
             screen: self.saved_screen(),
+            sequence: self.shown.sequence().sequence.as_deref(),
             runs: &mut self.runs,
             root: self.choices.screen.site_root.as_deref(),
             lang: self.choices.lang,

@@ -10,8 +10,7 @@ pub mod share;
 pub mod summary;
 pub mod itf;
 pub mod mermaid;
-pub mod participants;
-pub mod sequence;
+mod participants;
 pub mod shiviz;
 
 use commands::words::is_invisible;

@@ -1,5 +1,4 @@
-//! Attributes each event to the nodes that take part in it. They are the participants of a Mermaid
-//! sequence diagram, and the hosts of a ShiViz log.
+//! Attributes each event to the node on which it happens. These are the hosts of a ShiViz log.
 
 use sim::sorted::SortedMap;
 use std::fmt;
@@ -8,7 +7,7 @@ use sim::region::Peer;
 use sim::{Event, EventKind as E, RegionId, StoreId};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Participant {
+pub(super) enum Participant {
     /// The user who gives commands.
     Operator,
     Pd,
@@ -27,56 +26,24 @@ impl fmt::Display for Participant {
     }
 }
 
-/// The participants of one event.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Interaction {
-    /// The participant that acts, or sends the message.
-    pub from: Participant,
-    /// The receiver, if the event is a message.
-    pub to: Option<Participant>,
-    /// Whether the message or the request failed.
-    pub failed: bool,
-}
-
 /// Tracks each Region's leader while events are read, because some events name only the Region.
 #[derive(Clone, Debug, Default)]
-pub struct LeaderTracker {
+pub(super) struct LeaderTracker {
     by_region: SortedMap<RegionId, StoreId>,
 }
 
 impl LeaderTracker {
-    /// The participants of an event. Call this for all events in order, to keep the leaders
-    /// current.
-    pub fn interaction(&mut self, event: &Event) -> Interaction {
+    /// The participant that acts in an event, or sends its message. Call this for all events in
+    /// order, to keep the leaders current.
+    pub(super) fn actor(&mut self, event: &Event) -> Participant {
         use Participant::{Operator, Pd, Store, TiDb};
-        let alone = |from| Interaction { from, to: None, failed: false };
-        let sends = |from, to| Interaction { from, to: Some(to), failed: false };
-        let fails = |from, to| Interaction { from, to: Some(to), failed: true };
         match &event.kind {
-            E::Commanded(_) | E::TiupEnded { .. } => alone(Operator),
-
-            E::Resolved { store, cached: false, .. } => sends(Store(*store), Pd),
-            E::PdRequestFailed { store, .. } | E::ResolveFailed { store, .. } => {
-                fails(Store(*store), Pd)
-            }
-            E::Connected { store, target, .. } => sends(Store(*store), Store(*target)),
-            E::ConnectTimedOut { store, target, .. }
-            | E::ConnectionAborted { store, target, .. } => fails(Store(*store), Store(*target)),
-
-            E::StoreReported { store, .. }
-            | E::StoreRegistered(store)
-            | E::StoreServing(store)
-            | E::OperatorNotSent { store, .. }
-            | E::LeaderKnown { leader: Peer { store, .. }, .. } => sends(Store(*store), Pd),
-            E::PlanSent { store, .. } | E::ReplicationUpdated { store, .. } => {
-                sends(Pd, Store(*store))
-            }
-            E::ReplicaRuleSet { .. } => sends(TiDb, Pd),
+            E::Commanded(_) | E::TiupEnded { .. } => Operator,
 
             E::BecameLeader { region, peer: Peer { store, .. }, .. }
             | E::ForceLeaderEntered { region, store, .. } => {
                 self.by_region.insert(*region, *store);
-                alone(Store(*store))
+                Store(*store)
             }
             E::StoreStarted(store)
             | E::StoreStopped(store, _)
@@ -100,26 +67,39 @@ impl LeaderTracker {
             | E::SnapshotApplied { store, .. }
             | E::PeerDestroyed { store, .. }
             | E::TombstoneRefused { store, .. }
-            | E::Resolved { store, cached: true, .. }
+            | E::Resolved { store, .. }
+            | E::PdRequestFailed { store, .. }
+            | E::ResolveFailed { store, .. }
+            | E::Connected { store, .. }
+            | E::ConnectTimedOut { store, .. }
+            | E::ConnectionAborted { store, .. }
+            | E::StoreReported { store, .. }
+            | E::StoreRegistered(store)
+            | E::StoreServing(store)
+            | E::OperatorNotSent { store, .. }
+            | E::LeaderKnown { leader: Peer { store, .. }, .. }
             | E::UnreachableBroadcast { store, .. }
             | E::ForceLeaderRefused { store, .. }
             | E::ForceLeaderExited { store, .. }
-            | E::DemotionProposed { store, .. } => alone(Store(*store)),
+            | E::DemotionProposed { store, .. } => Store(*store),
 
-            E::MembershipChanged { region, .. } => alone(self.leader(region.id)),
+            E::MembershipChanged { region, .. } => self.leader(region.id),
             E::EntriesLost { region, .. } | E::LearnerSkipped { region, .. } => {
-                alone(self.leader(*region))
+                self.leader(*region)
             }
 
             E::ReplicaChangeHeld { .. }
+            | E::ReplicaRuleSet { .. }
             | E::TableCreated { .. }
             | E::TableDropped { .. }
             | E::TableSplit { .. }
             | E::TableDestroyed { .. }
             | E::TableAvailable(_)
-            | E::TableNotReady { .. } => alone(TiDb),
+            | E::TableNotReady { .. } => TiDb,
 
             E::StoreStatusChanged { .. }
+            | E::PlanSent { .. }
+            | E::ReplicationUpdated { .. }
             | E::PdLeaderLost
             | E::PdLeaderElected
             | E::StoreForgotten(_)
@@ -138,7 +118,7 @@ impl LeaderTracker {
             | E::RecoveryStage { .. }
             | E::OrphanIgnored { .. }
             | E::EmptyRegionCreated(_)
-            | E::InvariantBroken(_) => alone(Pd),
+            | E::InvariantBroken(_) => Pd,
         }
     }
 

@@ -31,7 +31,7 @@ pub fn shiviz(events: &[Event], to: Millis, names: &TableNames) -> String {
     let mut exported = 0;
 
     for event in events.iter().take_while(|event| event.at <= to) {
-        let host = leaders.interaction(event).from;
+        let host = leaders.actor(event);
 
         // An event comes after all of its causes, so its clock starts as the maximum of theirs.
         let mut clock = VectorClock::new();

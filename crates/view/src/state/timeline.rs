@@ -177,11 +177,6 @@ impl Timeline {
             .map(|marker| marker.at)
     }
 
-    pub fn next_frame_time(&self, moment: Millis) -> Option<Millis> {
-        let after = self.frames.partition_point(|frame| frame.at <= moment);
-        self.frames.get(after).map(|frame| frame.at)
-    }
-
     /// The position of a moment on the time bar, from 0 to `length`.
     pub fn position_of(&self, moment: Millis) -> u64 {
         let Some(frame) = self.frame_at(moment) else {
@@ -274,7 +269,6 @@ mod tests {
         for (moment, then) in [(0, 0), (99, 0), (100, 100), (150, 100), (900, 200)] {
             assert_eq!(seen(&timeline, moment), Some(then), "at {moment}");
         }
-        assert_eq!(timeline.next_frame_time(Millis(100)), Some(Millis(200)));
     }
 
     #[test]

@@ -7,12 +7,12 @@ use page_model::messages::Msg;
 use scenario::{ClusterTarget, Request, Run, parse};
 use sim::health::HealthScope;
 use sim::prng::Prng;
-use sim::{Cluster, EventId, Millis, Release};
+use sim::{Cluster, EventId, Release};
 use tests::screen::Screen;
 use tool_output::{Answer, AnswerStatus};
 use view::control::actions;
 use view::export::summary::ClusterSummary;
-use view::export::{itf::itf, mermaid::mermaid, shiviz::shiviz};
+use view::export::{itf::itf, shiviz::shiviz};
 use view::guide::Advisor;
 use view::inspect::{InspectorFocus, Summary, Tab, inspect};
 use view::picture::{self, PanelInput, RaftDetail, Size, Traffic};
@@ -171,7 +171,6 @@ impl Session {
         let (cluster, names) = (self.cluster(), TableNames::from_cluster(self.cluster()));
         drawing::export(&view, "session", self.lang);
         itf("session", [&view].into_iter());
-        mermaid(cluster.events(), Millis::ZERO, cluster.now(), &names, self.lang);
         shiviz(cluster.events(), cluster.now(), &names);
         ClusterSummary::new(cluster, None);
     }

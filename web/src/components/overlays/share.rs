@@ -219,26 +219,21 @@ fn file_section(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// A switch that chooses the cluster to export, and a button for each export format. Those for
-/// other tools are behind a fold. The PNG has its button among the main ones.
+/// A switch that chooses the cluster to export, and a button for each export format. The PNG has
+/// its button among the main ones.
 fn export_section(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.choices.lang;
     let cluster_count = model.runs.frame.clusters.len();
-    let buttons = |are_traces: bool| -> Html {
-        let formats = ExportFormat::ALL
-            .into_iter()
-            .filter(|format| *format != ExportFormat::Png && format.is_trace() == are_traces);
-        formats.map(|format| export_button(format, model, send)).collect()
-    };
-    let (pictures, traces) = (buttons(false), buttons(true));
+    // If the chosen cluster has been removed since, the last one is chosen.
+    let chosen = model.choices.share.export_cluster.min(cluster_count - 1);
+    let sequence = model.shown.sequence().sequence.as_ref();
+    let shows_messages = sequence.is_some_and(|sequence| sequence.side_of(chosen).is_some());
     html! {
         <section>
             <h3>{ lang.text("share-exports") }</h3>
             <div class="share-row">
                 <div class="segments" role="group" aria-label={lang.text("share-cluster")}>
                     { for (0..cluster_count).map(|cluster| {
-                        // If the chosen cluster has been removed since, the last one is chosen.
-                        let chosen = model.choices.share.export_cluster.min(cluster_count - 1);
                         let is_chosen = cluster == chosen;
                         html! {
                             <button type="button" aria-pressed={is_chosen.to_string()}
@@ -252,12 +247,10 @@ fn export_section(model: &Model, send: &Callback<Msg>) -> Html {
                         }
                     }) }
                 </div>
-                { pictures }
+                { export_button(ExportFormat::Svg, model, send) }
+                if shows_messages { { export_button(ExportFormat::Mermaid, model, send) } }
             </div>
-            <details>
-                <summary data-testid="share-traces">{ lang.text("share-traces") }</summary>
-                <div class="share-row">{ traces }</div>
-            </details>
+            if !shows_messages { <p class="share-hint">{ lang.text("share-mermaid-hint") }</p> }
         </section>
     }
 }
@@ -268,8 +261,6 @@ fn export_button(format: ExportFormat, model: &Model, send: &Callback<Msg>) -> H
         ExportFormat::Svg => ("share-save-svg", "save-svg"),
         ExportFormat::Png => ("share-save-png", "save-png"),
         ExportFormat::Mermaid => ("share-save-mermaid", "save-mermaid"),
-        ExportFormat::Itf => ("share-save-itf", "save-itf"),
-        ExportFormat::Shiviz => ("share-save-shiviz", "save-shiviz"),
     };
     message_button(label_key, test_id, ShareMsg::Export(format), model, send)
 }
