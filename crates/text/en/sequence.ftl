@@ -161,6 +161,7 @@ sequence-refused-few-stores = Refused: too few stores would remain
 sequence-not-sent = Not sent: “{ $label }”
 sequence-not-sent-again = Not sent again: “{ $label }”
 sequence-undecided = Has nothing to decide
+sequence-read-all = Read all messages in the lab
 sequence-spoken-note = { $time }, { $words }
 
 ## A selected message

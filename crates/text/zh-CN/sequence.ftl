@@ -148,6 +148,7 @@ sequence-refused-few-stores = 被拒绝：剩下的 store 太少
 sequence-not-sent = 没有发送：“{ $label }”
 sequence-not-sent-again = 不再发送：“{ $label }”
 sequence-undecided = 无需做出决定
+sequence-read-all = 在实验室中查看全部消息
 sequence-spoken-note = { $time }，{ $words }
 
 ## A selected message

@@ -329,7 +329,8 @@ fn render_moment(saved: SavedRun, options: &Options) -> Result<ExitReason> {
             raster::encode_png(&pixels)?
         }
         Format::Mermaid => {
-            messages::diagram(&run, view, options.region.map(RegionId), options.from, lang)?.into_bytes()
+            messages::diagram(&run, view, options.region.map(RegionId), options.from, lang)?
+                .into_bytes()
         }
         Format::Itf => itf(&title, views.iter()).into_bytes(),
         Format::Shiviz => shiviz(events, until, &names).into_bytes(),

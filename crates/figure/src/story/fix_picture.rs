@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use scenario::{ConsoleOutcome, Request, Run};
+use scenario::{ConsoleOutcome, Request, Run, SavedRun};
 use sim::release::ReleaseBehavior;
 use sim::{MessageReplay, RegionId};
 use text::Lang;
@@ -18,6 +18,8 @@ use crate::drawing::Drawing;
 #[derive(Clone)]
 pub struct FixPicture {
     pub excerpt: Rc<Sequence>,
+    /// The whole story, from which the excerpt is taken.
+    pub run: SavedRun,
     /// The headings of both panels, in each language.
     headings: [(Lang, [Heading; 2]); 2],
 }
@@ -60,6 +62,11 @@ impl Story {
         };
         Some(FixPicture {
             excerpt: Rc::new(excerpt),
+            run: SavedRun {
+                scenario: self.scenario.clone(),
+                record: run.record().clone(),
+                viewed_at: None,
+            },
             headings: Lang::ALL.map(|lang| (lang, headings(lang))),
         })
     }

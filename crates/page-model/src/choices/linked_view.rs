@@ -10,14 +10,18 @@
 //! | `cluster INDEX` | The cluster to show where only one fits |
 //! | `select store:5` | The selected part of the cluster |
 //! | `step NUMBER`, `event CLUSTER ID at MILLISECONDS`, `divergence` | The visited landmark |
+//! | `rows …` | The rows of the view Messages: see `linked_rows.rs` |
 //!
 //! A line that cannot be read is skipped, so that a view of a later version costs only itself.
 
+use scenario::SavedScreen;
 use sim::{EventId, Millis, RegionId, TableId};
 use view::EntityRef;
 use view::picture::ClickTarget;
 use view::scene::{Layer, Layers, ZoomLevel};
+use view::sequence::Page;
 
+pub(crate) use super::linked_rows::LinkedRows;
 use crate::runs::landmark::ClusterEvent;
 
 /// A landmark as a link names it. The replayed run may lack it, if the simulation has changed.
@@ -39,6 +43,18 @@ pub(crate) struct LinkedView {
     pub(crate) single_cluster: Option<usize>,
     pub(crate) selected: Option<EntityRef>,
     pub(crate) landmark: Option<LinkedLandmark>,
+    pub(crate) rows: LinkedRows,
+}
+
+/// The screen that shows the messages about `region` around `moment`, in all clusters.
+pub fn messages_around(region: RegionId, moment: Millis) -> SavedScreen {
+    let view = LinkedView {
+        zoom: Some(ZoomLevel::Messages(region)),
+        is_side_by_side: true,
+        rows: LinkedRows { page: Page::Around(moment), ..LinkedRows::default() },
+        ..LinkedView::default()
+    };
+    SavedScreen { view: view.to_lines(), waiting: Vec::new() }
 }
 
 impl LinkedView {
@@ -72,6 +88,7 @@ impl LinkedView {
                 self.landmark = Some(LinkedLandmark::Event(event, Millis(ms.parse().ok()?)));
             }
             ["divergence"] => self.landmark = Some(LinkedLandmark::Divergence),
+            ["rows", ..] => self.rows.read(&words[1..])?,
             _ => return None,
         }
         Some(())
@@ -107,6 +124,7 @@ impl LinkedView {
             Some(LinkedLandmark::Divergence) => lines.push("divergence".to_owned()),
             None => {}
         }
+        lines.extend(self.rows.to_lines().iter().map(|words| format!("rows {words}")));
         lines
     }
 }

@@ -23,7 +23,7 @@ pub(crate) struct HeldRows {
     pub(crate) selected: Option<Selection>,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Selection {
     pub(crate) message: MessageRef,
     /// The index of its row from the top of the picture.

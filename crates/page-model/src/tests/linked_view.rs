@@ -13,13 +13,13 @@ use crate::choices::tab_view::TabView;
 use crate::choices::tour::TourMsg;
 use crate::choices::viewing::ViewMsg;
 
-fn link_of(model: &mut Model) -> String {
+pub(super) fn link_of(model: &mut Model) -> String {
     send(model, Msg::Share(ShareMsg::Show));
     send(model, Msg::Share(ShareMsg::Closed));
     model.choices.share.link.clone()
 }
 
-fn open(link: &str) -> Model {
+pub(super) fn open(link: &str) -> Model {
     let fragment = link.rsplit('#').next().expect("it has a fragment").to_owned();
     let mut model = front_page();
     send(&mut model, Msg::Address(AddressMsg::Open(Address { fragment, ..Address::default() })));

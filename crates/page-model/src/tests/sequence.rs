@@ -1,11 +1,14 @@
 //! The view Messages in the live page: its recording, and reading it.
 
+use sim::decision::Choice;
 use view::picture::{ClickTarget, SequenceButton, SequencePage, Size};
 use view::scene::ZoomLevel;
-use view::sequence::words;
+use view::sequence::{RowItem, words};
 
+use super::linked_view::{link_of, open};
 use super::tour::{click, front_page};
 use super::*;
+use crate::choices::share::ExportFormat;
 use crate::choices::viewing::ViewMsg;
 
 /// Lets the recording catch up, and draws the picture. No simulated time passes.
@@ -152,6 +155,58 @@ fn a_decision_leads_to_the_plans_that_differ() {
     send(&mut model, ScreenMsg::Escape.into());
     assert_eq!(model.shown.sequence().card, None);
     assert_eq!(model.shown.focus().scene.zoom, ZoomLevel::Messages(RegionId(60)));
+}
+
+#[test]
+fn a_decision_has_a_box_above_the_message_that_carries_it_out() {
+    let mut model = tour_at_contrast();
+    click_picture(&mut model, 0, ClickTarget::Decision(0));
+    for (panel, choice) in [(0, Choice::OmittedOrphan), (1, Choice::NamedOrphan)] {
+        let items = shown_page(&model, panel).items();
+        let is_box = |item: &RowItem| matches!(item, RowItem::Decision { decision, .. } if decision.choice == choice);
+        let index = items.iter().position(|(.., item)| is_box(item)).expect("it has the box");
+        let (.., next) = items[index + 1];
+        let label = words::label(next.arrow().expect("an arrow follows"), Lang::En.into());
+        assert!(label.starts_with("Plan: demote"), "{label}");
+    }
+}
+
+#[test]
+fn a_link_shows_the_rows_and_the_card_that_its_sender_saw() {
+    let assert_link_shows_the_same = |sender: &mut Model| {
+        let link = link_of(sender);
+        assert!(link.contains("#v7."), "{link}");
+        let mut receiver = open(&link);
+        finish_recording(&mut receiver);
+        for panel in [0, 1] {
+            assert_eq!(shown_page(&receiver, panel).items(), shown_page(sender, panel).items());
+        }
+        assert_eq!(receiver.shown.sequence().card, sender.shown.sequence().card);
+    };
+
+    let mut sender = tour_at_contrast();
+    click_picture(&mut sender, 0, ClickTarget::Decision(0));
+    select(&mut sender, 1, "Plan: demote");
+    assert!(sender.shown.sequence().card.is_some());
+    assert_link_shows_the_same(&mut sender);
+    for button in [SequenceButton::Earlier, SequenceButton::Later, SequenceButton::Routine] {
+        click_picture(&mut sender, 0, ClickTarget::Sequence(button));
+        assert_link_shows_the_same(&mut sender);
+    }
+}
+
+#[test]
+fn share_exports_the_messages_of_the_chosen_release() {
+    let mut model = tour_at_contrast();
+    click_picture(&mut model, 0, ClickTarget::Decision(0));
+    for (cluster, stores) in [(0, "1, 2, 502"), (1, "1, 2, 502, 503")] {
+        send(&mut model, Msg::Share(ShareMsg::SetExportCluster(cluster)));
+        let update = model.update(Msg::Share(ShareMsg::Export(ExportFormat::Mermaid)));
+        let [Effect::Download { text, .. }] = update.effects.as_slice() else {
+            panic!("it saves: {:?}", update.effects);
+        };
+        assert!(text.contains(&format!("Plan: demote failed members on {stores}\n")), "{text}");
+    }
 }
 
 #[test]

@@ -11,7 +11,7 @@ use view::scene::Layer;
 
 use crate::Model;
 use crate::choices::action::ActionInProgress;
-use crate::choices::linked_view::{LinkedLandmark, LinkedView};
+use crate::choices::linked_view::{LinkedLandmark, LinkedRows, LinkedView};
 use crate::messages::SeekTarget;
 use crate::runs::landmark::Landmark;
 
@@ -29,6 +29,10 @@ impl Model {
             // The link has the moment, at which the timeline offers the outage again.
             Landmark::Outage(_) => None,
         });
+        let rows = match focus.scene.zoom.messages_region() {
+            Some(_) => LinkedRows::from_choices(viewing.sequence),
+            None => LinkedRows::default(),
+        };
         let view = LinkedView {
             zoom: Some(focus.scene.zoom),
             layers: Some(focus.scene.layers),
@@ -38,6 +42,7 @@ impl Model {
             single_cluster: Some(viewing.single_cluster).filter(|index| *index > 0),
             selected: self.choices.selected(),
             landmark,
+            rows,
         };
         SavedScreen { view: view.to_lines(), waiting: self.choices.action.pending().to_vec() }
     }
@@ -79,8 +84,9 @@ impl Model {
             self.choices.viewing.overrides.zoom = view.zoom;
         }
 
-        // The layers come last, because each zoom level has its own defaults.
+        // The rows and the layers come last, because they depend on the zoom level.
         self.refresh();
+        self.show_linked_rows(view.rows);
         let Some(layers) = view.layers else { return };
         for layer in Layer::ALL {
             if layers.has(layer) != self.shown.focus().scene.layers.has(layer) {

@@ -11,6 +11,7 @@ use view::sequence::{MessageRef, Page, RowItem, region_of_decision};
 
 use super::panels::PICTURE_ID;
 use crate::Model;
+use crate::choices::linked_view::LinkedRows;
 use crate::choices::sequence::{HeldRows, ScreenPlace, Selection};
 use crate::messages::{Effect, Update};
 use crate::runs::recording::RecordingSubject;
@@ -153,6 +154,24 @@ impl Model {
         let mut update = self.hold_rows(|held| held.page = page);
         update.effects.push(Effect::Focus(PICTURE_ID.to_owned()));
         update
+    }
+
+    /// Shows the rows that the sender of a link saw. A selected message that the replayed run lacks
+    /// gets no card.
+    pub(super) fn show_linked_rows(&mut self, rows: LinkedRows) {
+        self.choices.viewing.sequence.is_unfolded = rows.is_unfolded;
+        if !rows.are_held() {
+            return;
+        }
+        let shown_at = self.runs.shown_at();
+        let cluster_count = self.runs.run().clusters().len();
+        // The page is drawn and saved at the end of the replay anyway.
+        drop(self.hold_rows(|held| {
+            held.until = rows.until.map_or(shown_at, |until| until.min(shown_at));
+            held.page = rows.page;
+            held.selected =
+                rows.selected.filter(|selected| selected.message.cluster < cluster_count);
+        }));
     }
 
     /// Stops the clock, holds the rows as they are on the screen, and lets `change` adjust them.

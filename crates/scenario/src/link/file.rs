@@ -167,6 +167,11 @@ pub(super) fn has_screen(text: &str) -> bool {
     run_section_lines(text).any(|line| matches!(line.split_whitespace().next(), Some(VIEW | THEN)))
 }
 
+/// Whether the text of a run file says which rows the view Messages shows.
+pub(super) fn has_message_rows(text: &str) -> bool {
+    run_section_lines(text).any(|line| line.split_whitespace().take(2).eq([VIEW, "rows"]))
+}
+
 /// Whether a scenario or a run has a command that came with version 7 of links.
 pub(super) fn has_version_7_command(text: &str) -> bool {
     text.lines().any(|line| {

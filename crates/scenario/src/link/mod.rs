@@ -10,8 +10,8 @@
 //! instead. A `#v4.` link holds a run in which the student has named a drill's cause, and a `#v5.`
 //! link a run that says whether its exercise is open. A `#v6.` link also holds its sender's view
 //! and waiting commands (`screen`). A `#v7.` link holds a file with `hide` in a `look` line, the
-//! line `sample`, the user's names (`file::names`), `lose machine of`, `deploy pd`, or a drill that
-//! was dealt on a user's cluster.
+//! lines `sample` or `view rows`, the user's names (`file::names`), `lose machine of`, `deploy pd`,
+//! or a drill that was dealt on a user's cluster.
 
 mod address;
 mod error;
@@ -247,6 +247,7 @@ fn encode_run_link(text: &str) -> String {
         || is_sample(text)
         || gives_names(text)
         || deal::is_file(text)
+        || file::has_message_rows(text)
         || file::has_version_7_command(text);
     let version = if needs_version_7 {
         VERSION_7

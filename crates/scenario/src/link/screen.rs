@@ -54,6 +54,11 @@ impl SavedScreen {
         OpenedRun::validate_link(encode_run_link(&text))
     }
 
+    /// Like [`SavedRun::to_link`], but with this screen.
+    pub fn to_link_without_outcome(&self, saved: &SavedRun) -> String {
+        encode_run_link(&format!("{}{self}", saved.to_short_file()))
+    }
+
     /// The words that follow `then` for a waiting input.
     pub fn format_waiting(input: &RunInput) -> String {
         file::format_input(input)

@@ -50,7 +50,8 @@ const MAX_NEWEST_UNFOLDED: usize = 400;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sequence {
     pub region: RegionId,
-    /// The moment at which the rows begin, unless they show an earlier write.
+    /// The moment at which the rows begin, unless they show an earlier write. In an excerpt, the
+    /// moment of its first decision.
     pub since: Millis,
     pub reading: Reading,
     /// The stores that need a lane for the rows, in the order of their cards.
