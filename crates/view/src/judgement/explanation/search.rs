@@ -181,7 +181,12 @@ impl<'a> Search<'a> {
     pub(super) fn finish(self) -> Vec<Cause> {
         let Search { view, troubles, reporters, others } = self;
         let mut causes = Vec::new();
-        for (trouble, stores) in troubles {
+        for (trouble, mut stores) in troubles {
+            // A loss of machines is one cause as a whole. A part of it would read as the total.
+            let lost = stores_on_lost_machines(trouble, view);
+            if lost.iter().any(|id| stores.contains(id)) {
+                stores.extend(lost);
+            }
             causes.push(Cause::Store(trouble, stores.into_iter().collect()));
         }
 
@@ -199,4 +204,10 @@ impl<'a> Search<'a> {
         }
         without_repeats(causes.into_iter().chain(others))
     }
+}
+
+/// The stores whose machines are lost, and which are absent for this reason.
+fn stores_on_lost_machines(reason: T, view: &ClusterView) -> Vec<StoreId> {
+    let lost = view.matrix.stores.iter().filter(|store| store.has_lost_machine);
+    lost.filter(|store| absence(store, view) == Some(reason)).map(|store| store.id).collect()
 }

@@ -10,7 +10,6 @@ use text::text;
 
 use super::cause::{Cause, LinkTrouble, StoreTrouble};
 use super::harm::{Harm, TiflashHarm};
-use super::without_repeats;
 use crate::judgement::rules::UnmetRule;
 use crate::judgement::situation::{FailingRegions, Outage, OutageKind};
 use crate::words::faults::{cut_clause, delay_clause, message_fault_clause};
@@ -25,7 +24,6 @@ pub(crate) fn listed_causes(
     view: &ClusterView,
     lang: Lang,
 ) -> String {
-    let causes = without_repeats(causes.iter().map(|cause| with_all_lost_stores(cause, view)));
     let names = |ids: &[StoreId]| listed_stores(view, ids, lang);
     let hosts = store_hosts(view);
     let clauses =
@@ -35,21 +33,6 @@ pub(crate) fn listed_causes(
     match causes.len().saturating_sub(max_count) {
         0 => listed,
         count => text!(lang, "cause-and-more", listed, count),
-    }
-}
-
-/// A cause has only the stores behind its harm. But more than two lost ones are counted and not
-/// named, which reads as the total, so the count includes all that are lost.
-fn with_all_lost_stores(cause: &Cause, view: &ClusterView) -> Cause {
-    let Cause::Store(StoreTrouble::MachineLost | StoreTrouble::Removed, ids) = cause else {
-        return cause.clone();
-    };
-    let lost = view.matrix.stores.iter().filter(|store| store.has_lost_machine);
-    let lost: Vec<StoreId> = lost.map(|store| store.id).collect();
-    if ids.len() > 2 && ids.iter().all(|id| lost.contains(id)) {
-        Cause::Store(StoreTrouble::MachineLost, lost)
-    } else {
-        cause.clone()
     }
 }
 
