@@ -388,7 +388,6 @@ choice-free-disks-of = { $count ->
 }
 choice-speed-up-disk = Make the disk of { $store } fast again
 choice-reload = Restart the stores one by one
-choice-reset-tiflash = Reset the TiFlash replicas
 choice-reset-tiflash-with-wait = Set 0 TiFlash replicas, wait, set them again
 choice-resume-scheduling = Resume scheduling
 choice-give-up = Give up { $stores }

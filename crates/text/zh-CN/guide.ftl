@@ -313,7 +313,6 @@ choice-free-disks-of = { $count ->
 }
 choice-speed-up-disk = 让 { $store } 的磁盘恢复正常速度
 choice-reload = 逐个重启 store
-choice-reset-tiflash = 重置 TiFlash 副本
 choice-reset-tiflash-with-wait = TiFlash 副本数设为 0，等待后再设回
 choice-resume-scheduling = 恢复调度
 choice-give-up = 放弃 { $stores }

@@ -5,6 +5,7 @@ use cluster_snapshot::{NEW_HOST, Snapshot};
 use commands::{Bound, ClusterMeasure, Condition, DEFAULT_LIMIT_MS, Query, Request, Wait};
 use sim::command::{AddOperator, MachineCommand, MemberKey, RemoveFailStores, Scheduler};
 use sim::file::{FileCommand, FileContent, FileReader};
+use sim::location::Labels;
 use sim::placement::RuleChange;
 use sim::store::{Engine, StoreMeta, StoreState, is_plain_label};
 use sim::tiup::{NewNode, NodeSelector, Rolling, TiupAction, host_and_port};
@@ -255,10 +256,8 @@ impl StepTranslator<'_> {
             let (_host, port) = host_and_port(&default_address);
             for (store, number) in stores.iter().zip(1..).filter(|(new, _)| new.engine == engine) {
                 let address = format!("{}{number}:{port}", self.host_prefix);
-                let labels = plain_labels(store).map(|(key, value)| {
-                    (key.into_string(), value.as_str().replace(NEW_HOST, self.host_prefix))
-                });
-                nodes.push(NewNode { engine, address, labels: labels.collect() });
+                let labels = store.simulated_labels(self.host_prefix);
+                nodes.push(NewNode { engine, address, labels });
             }
         }
         let content = Box::new(FileContent::Topology(nodes));
@@ -293,6 +292,15 @@ impl StepTranslator<'_> {
             return Err(TranslationError::UnknownTable(name.to_owned()));
         }
         Ok(tables)
+    }
+}
+
+impl NewStore {
+    /// Its labels in a simulated cluster, in which new hosts begin with `host_prefix`.
+    pub(crate) fn simulated_labels(&self, host_prefix: &str) -> Labels {
+        plain_labels(self)
+            .map(|(key, value)| (key.into_string(), value.as_str().replace(NEW_HOST, host_prefix)))
+            .collect()
     }
 }
 

@@ -5,12 +5,14 @@
 //! module only translates its steps. Start at [`playable_cures`]. [`awaited_replicas`] and
 //! [`TableCheck`] ask the judgements on TiFlash replicas about a simulated cluster.
 
+mod action;
 mod input;
 mod replica_stages;
 mod requests;
 mod table_check;
 
 use ::commands::Request;
+pub use action::CureAction;
 use cluster_snapshot::Snapshot;
 pub use replica_stages::awaited_replicas;
 use sim::health::{Code, Diagnosis, Facts, Severity};
@@ -34,6 +36,9 @@ pub struct PlayableCure {
     pub stores: Vec<StoreId>,
     /// The Regions of that finding, ascending.
     pub regions: Vec<RegionId>,
+    pub action: CureAction,
+    /// The stopped stores that it brings back.
+    pub starts: Vec<StoreId>,
     /// The stores that it takes out of the cluster for good.
     pub gives_up: Vec<StoreId>,
     /// The steps as `diagnose` prints them.
@@ -71,27 +76,14 @@ pub fn playable_cures(cluster: &Cluster, stopped: StoppedStores) -> Vec<Playable
     // Of each finding's cures, take the first that translates into commands of the simulation.
     let translator = requests::CureTranslator { cluster, snapshot: &snapshot, stopped };
     let diagnosis = Diagnosis::from_facts(&facts);
+    let findings = findings_with_cures(&snapshot, &facts, &diagnosis);
     let mut playable_cures = Vec::new();
-    for Finding { code, stores, regions, cures, .. } in
-        findings_with_cures(&snapshot, &facts, &diagnosis)
-    {
-        for cure in cures {
-            // A simulated disk can be enlarged at once, which is quicker than adding stores.
-            if cure.kind == CureKind::AddStores && matches!(code, Code::DiskFull | Code::LowSpace) {
-                continue;
-            }
-            if let Some(requests) = translator.requests(&cure) {
-                playable_cures.push(PlayableCure {
-                    code,
-                    stores,
-                    regions,
-                    gives_up: cure.gives_up.clone(),
-                    steps: cure.steps.clone(),
-                    requests,
-                });
-                break;
-            }
-        }
+    for finding in &findings {
+        // A simulated disk can be enlarged at once, which is quicker than adding stores.
+        let lacks_space = matches!(finding.code, Code::DiskFull | Code::LowSpace);
+        let mut cures =
+            finding.cures.iter().filter(|cure| !lacks_space || cure.kind != CureKind::AddStores);
+        playable_cures.extend(cures.find_map(|cure| translator.playable(finding, cure)));
     }
     playable_cures.stable_sort_by_key(PlayableCure::urgency_rank);
     playable_cures

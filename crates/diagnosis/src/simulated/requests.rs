@@ -10,12 +10,13 @@ use sim::sorted::{SortedMap, SortedSet};
 use sim::tiup::node_id;
 use sim::{Cluster, Command, StoreId, TableId};
 
-use super::StoppedStores;
+use super::{PlayableCure, StoppedStores};
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::DeployTask;
 use crate::cure::play::{StepTranslator, Translation};
 use crate::cure::safeguards::Cure;
 use crate::cure::waits::StepWait;
+use crate::findings::Finding;
 
 /// Turns cures into requests for one cluster at one moment.
 pub(super) struct CureTranslator<'a> {
@@ -25,15 +26,16 @@ pub(super) struct CureTranslator<'a> {
 }
 
 impl CureTranslator<'_> {
-    /// The commands and waits of a cure. `None` if it cannot be carried out, if it would give up a
-    /// store that runs, or if it only waits.
-    pub(super) fn requests(&self, cure: &Cure) -> Option<Vec<Request>> {
+    /// `None` if the cure cannot be carried out, would give up a store that runs, or only waits.
+    pub(super) fn playable(&self, finding: &Finding, cure: &Cure) -> Option<PlayableCure> {
         let has_process =
             |id: &StoreId| self.cluster.store(*id).is_some_and(|store| store.has_process());
         if cure.gives_up.iter().any(has_process) {
             return None;
         }
         let mut requests = Vec::new();
+        let mut commanding_steps = Vec::new();
+        let mut starts = Vec::new();
         let mut stopped_by_cure: &[StoreId] = &[];
         for step in &cure.steps {
             // Only the clean-up follows this wait, and the next diagnosis finds what is left of it.
@@ -43,12 +45,32 @@ impl CureTranslator<'_> {
             if let Some(DeployTask::Stop(stores)) = step.task() {
                 stopped_by_cure = stores;
             }
-            requests.extend(self.step_requests(step, stopped_by_cure)?);
+            if let Some(DeployTask::Start(stores)) = step.task() {
+                starts.extend(stores.iter().copied().filter(|id| self.can_return(*id)));
+            }
+            let own_requests = self.step_requests(step, stopped_by_cure)?;
+            if own_requests.iter().any(|request| matches!(request, Request::Command(_))) {
+                commanding_steps.push(step);
+            }
+            requests.extend(own_requests);
         }
+        if commanding_steps.is_empty() {
+            return None;
+        }
+
         // Queries only show something, and neighboring steps may translate to the same request.
         requests.retain(|request| !matches!(request, Request::Query(_)));
         requests.dedup();
-        requests.iter().any(|request| matches!(request, Request::Command(_))).then_some(requests)
+        Some(PlayableCure {
+            code: finding.code,
+            stores: finding.stores.clone(),
+            regions: finding.regions.clone(),
+            action: self.action(finding.code, &commanding_steps),
+            starts,
+            gives_up: cure.gives_up.clone(),
+            steps: cure.steps.clone(),
+            requests,
+        })
     }
 
     /// The requests for one step; `None` if it cannot be carried out.
@@ -94,22 +116,30 @@ impl CureTranslator<'_> {
             let meta = self.cluster.store(id)?.meta();
             Some(node_id(meta.engine, &meta.address))
         };
-        // The hosts of a second scale-out must differ from those of the first.
-        let is_taken =
-            self.cluster.stores().any(|store| store.meta().address.starts_with(NEW_HOST));
-        let unique_prefix = format!("{NEW_HOST}{}_", self.cluster.stores().count());
-        let host_prefix = if is_taken { unique_prefix.as_str() } else { NEW_HOST };
         let translator = StepTranslator {
             snapshot: self.snapshot,
             simulated_table_name: &table,
             simulated_node: &node,
-            host_prefix,
+            host_prefix: &self.host_prefix(),
         };
         match translator.translate(step).expect("the cure was made for this very cluster") {
             Translation::Requests(requests) => Some(requests),
             Translation::Skipped(_) => Some(Vec::new()),
             Translation::Blocked(_) => None,
         }
+    }
+
+    /// How the names of new hosts begin. Those of a second scale-out must differ from the first's.
+    pub(super) fn host_prefix(&self) -> String {
+        let stores = || self.cluster.stores();
+        let is_taken = stores().any(|store| store.meta().address.starts_with(NEW_HOST));
+        if is_taken { format!("{NEW_HOST}{}_", stores().count()) } else { NEW_HOST.to_owned() }
+    }
+
+    /// Whether injected files fill a store's disk.
+    pub(super) fn is_filled(&self, store: StoreId) -> bool {
+        let faults = self.cluster.faults();
+        faults.iter().any(|fault| matches!(fault, Fault::FilledDisk(id, _) if *id == store))
     }
 
     /// Whether a stopped store brings its replicas back when it is started.
@@ -162,8 +192,7 @@ impl CureTranslator<'_> {
     /// The command that frees a disk: it deletes the injected files or, without any, doubles the
     /// disk, to at least 100 GiB.
     fn free_disk_request(&self, store: StoreId) -> Option<Request> {
-        let is_filled = |fault: &Fault| matches!(fault, Fault::FilledDisk(id, _) if *id == store);
-        let command = if self.cluster.faults().iter().any(is_filled) {
+        let command = if self.is_filled(store) {
             MachineCommand::FillDisk { store, percent: 0 }
         } else {
             let disk = self.cluster.disk(store)?;

@@ -1,19 +1,14 @@
 //! What a [`Repair`] is called, on the filled button, in menus and in "What helps".
 
-use commands::Request;
-use diagnosis::cure::deploy::DeployTask;
-use diagnosis::simulated::PlayableCure;
+use diagnosis::simulated::{CureAction, PlayableCure};
 use diagnosis::words::{code_name, label_name};
-use sim::command::MachineCommand;
-use sim::health::Code;
+use sim::StoreId;
 use sim::location::{Labels, is_host_label, label_value};
 use sim::sorted::SortedSet;
 use sim::store::Engine;
-use sim::{AddOperator, Command, PdCommand, StoreId};
 use text::text;
 
 use super::Repair;
-use super::cures::{main_command, recovers};
 use crate::state::cluster_view::short_table_name;
 use crate::state::flags::StoreFault;
 use crate::words::names::{table_names, zone_or_store_names};
@@ -79,98 +74,33 @@ fn start_pd_label(view: &ClusterView, lang: Lang) -> String {
     }
 }
 
-/// The diagnosis gives a cure only steps, so it is named after the main one.
 fn cure_label(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> String {
-    let name = |ids: &[StoreId]| zone_or_store_names(view, ids, lang);
-    let tasks = || cure.steps.iter().filter_map(|step| step.task());
-    // These cures are named after a later step, whichever command comes first.
-    if tasks().any(|task| matches!(task, DeployTask::Reload(..))) {
-        return text!(lang, "choice-reload");
-    }
-    if recovers(cure) {
-        let upgrades = tasks().any(|task| matches!(task, DeployTask::Upgrade(_)));
-        let key = if upgrades { "choice-upgrade-and-recover" } else { "choice-recover" };
-        return lang.text(key).to_owned();
-    }
-
-    match (main_command(cure), cure.code) {
-        (Command::Pd(PdCommand::StartPd), _) => start_pd_label(view, lang),
-        (Command::StartStores(ids) | Command::Machine(MachineCommand::MountDisks(ids)), _) => {
-            Repair::Start(ids.clone()).label(view, lang)
+    let label_of = |repair: Repair| repair.label(view, lang);
+    match &cure.action {
+        CureAction::Recover { upgrades: true } => text!(lang, "choice-upgrade-and-recover"),
+        CureAction::Recover { .. } | CureAction::RecoverOffline => label_of(Repair::Recover),
+        CureAction::GiveUpStores => {
+            text!(lang, "choice-give-up", stores = zone_or_store_names(view, &cure.gives_up, lang))
         }
-        (Command::Machine(MachineCommand::Restart(ids)), _) => {
-            text!(lang, "choice-restart", stores = name(ids))
-        }
-        (Command::Machine(MachineCommand::FillDisk { .. }), _) => {
-            Repair::FreeDisks(freed_stores(cure)).label(view, lang)
-        }
-        (Command::Pd(PdCommand::SetHaltScheduling(_)), _) => {
-            text!(lang, "choice-resume-scheduling")
-        }
-        (Command::Heal(_), _) => text!(lang, "choice-restore-link"),
-        // Setting 0 replicas with more to follow is a reset: the replicas are set again afterwards.
-        (Command::SetTiflashReplica { count: 0, .. }, _) if cure.requests.len() > 1 => {
-            reset_label(cure, lang)
-        }
-        (Command::SetTiflashReplica { table, count }, _) => {
+        CureAction::StartPd => label_of(Repair::StartPd),
+        CureAction::StartStores => label_of(Repair::Start(cure.starts.clone())),
+        CureAction::Restart(ids) => label_of(Repair::Restart(ids.clone())),
+        CureAction::Reload => text!(lang, "choice-reload"),
+        CureAction::FreeDisks(ids) => label_of(Repair::FreeDisks(ids.clone())),
+        CureAction::RestoreLinks => text!(lang, "choice-restore-link"),
+        CureAction::AddStores(engine, labels) => add_stores_label(*engine, labels, view, lang),
+        CureAction::CancelScaleIn => text!(lang, "choice-cancel-scale-in"),
+        CureAction::ResumeScheduling => text!(lang, "choice-resume-scheduling"),
+        CureAction::RaiseLimit => text!(lang, "choice-raise-limit"),
+        CureAction::RemoveScheduler => text!(lang, "choice-remove-scheduler"),
+        CureAction::DeleteStoredRegion => text!(lang, "choice-delete-stored-region"),
+        CureAction::ResetTiflash => text!(lang, "choice-reset-tiflash-with-wait"),
+        CureAction::SetTiflashReplicas { table, count } => {
             text!(lang, "choice-tiflash-for", count, tables = short_table_name(table))
         }
-        (Command::ChangeTiflashReplicas(change), _) => {
-            let tables = short_table_name(change.scope.name());
-            text!(lang, "choice-tiflash-for", count = change.count, tables)
-        }
-        (Command::Pd(PdCommand::AddOperator(_)), Code::DeadLearner) => {
-            text!(lang, "choice-remove-learners")
-        }
-        (Command::Pd(PdCommand::AddOperator(AddOperator::RemovePeer { .. })), Code::DeadPeer) => {
-            text!(lang, "choice-remove-members")
-        }
-        (Command::Pd(PdCommand::AddOperator(AddOperator::AddLearner { .. })), _) => {
-            text!(lang, "choice-add-learners")
-        }
-        (
-            Command::Pd(PdCommand::DeleteRegionStorage(_) | PdCommand::DeleteRegionCache(_)),
-            Code::RegionRefused,
-        ) => text!(lang, "choice-delete-stored-region"),
-        (
-            Command::Pd(PdCommand::RemoveEvictLeader | PdCommand::RemoveScheduler(_)),
-            Code::EvictLeader,
-        ) => text!(lang, "choice-remove-scheduler"),
-        (Command::Pd(PdCommand::Set(_)), Code::LimitZero) => text!(lang, "choice-raise-limit"),
-        (Command::Pd(PdCommand::CancelDeleteStore(_)), _) => text!(lang, "choice-cancel-scale-in"),
-        (Command::Pd(PdCommand::DeleteStore(_)), _) => {
-            text!(lang, "choice-give-up", stores = name(&cure.gives_up))
-        }
-        // An offline repair begins by marking the lost stores as destroyed.
-        (Command::Pd(PdCommand::DestroyStore(_)), _) => text!(lang, "choice-recover"),
-        (_, code) => text!(lang, "choice-cure", finding = code_name(code, lang)),
+        CureAction::AddLearners => text!(lang, "choice-add-learners"),
+        CureAction::RemoveDeadLearners => text!(lang, "choice-remove-learners"),
+        CureAction::RemoveDeadPeers => text!(lang, "choice-remove-members"),
+        CureAction::Other => text!(lang, "choice-cure", finding = code_name(cure.code, lang)),
     }
-}
-
-/// The label of a cure that sets 0 TiFlash replicas, and then sets them again. It names the wait in
-/// between, because the same two commands without that wait leave a dead learner in place.
-fn reset_label(cure: &PlayableCure, lang: Lang) -> String {
-    let is_wait = |request: &&Request| matches!(request, Request::Wait(_));
-    let mut after_wait = cure.requests.iter().skip_while(|request| !is_wait(request));
-    let sets_replicas = |request: &Request| {
-        let Request::Command(command) = request else { return false };
-        command.tiflash_change().is_some_and(|change| change.count > 0)
-    };
-    if after_wait.any(sets_replicas) {
-        text!(lang, "choice-reset-tiflash-with-wait")
-    } else {
-        text!(lang, "choice-reset-tiflash")
-    }
-}
-
-/// The stores whose disks a cure frees. Its finding may name none, as one about a table does.
-fn freed_stores(cure: &PlayableCure) -> Vec<StoreId> {
-    let mut stores = Vec::new();
-    for request in &cure.requests {
-        if let Request::Command(Command::Machine(MachineCommand::FillDisk { store, .. })) = request
-        {
-            stores.push(*store);
-        }
-    }
-    stores
 }

@@ -1,10 +1,10 @@
 //! The one order of all repairs, and how long each has to wait while the cluster is busy.
 
+use diagnosis::simulated::{CureAction, PlayableCure};
 use sim::health::Code;
 use sim::store::Engine;
 
 use super::Repair;
-use super::cures::{heals, recovers};
 use crate::ClusterView;
 
 /// The place of a repair in the list, from the first to the last.
@@ -42,7 +42,9 @@ impl Repair {
             Repair::AddStores(..) | Repair::ReplacePdMembers(_) => Priority::AddNodes,
             Repair::LowerTiflashReplicas { .. } => Priority::GiveUpReplicas,
             Repair::Cure(cure) if cure.restores() => Priority::Restore,
-            Repair::Cure(cure) if recovers(cure) => Priority::Recovery,
+            Repair::Cure(PlayableCure { action: CureAction::Recover { .. }, .. }) => {
+                Priority::Recovery
+            }
             Repair::Cure(cure) if cure.code == Code::DeadLearner => Priority::DeadLearners,
             Repair::Cure(_) | Repair::Restart(_) => Priority::Cure,
         }
@@ -62,7 +64,10 @@ impl Repair {
         match self.priority() {
             Priority::Undo => false,
             // Replicas behind a slow link catch up by themselves.
-            Priority::Restore => is_unreported || matches!(self, Repair::Cure(cure) if heals(cure)),
+            Priority::Restore => {
+                is_unreported
+                    || matches!(self, Repair::Cure(cure) if cure.action == CureAction::RestoreLinks)
+            }
             Priority::Recovery => is_unreported || view.is_recovering(),
             // Dead learners never go away by themselves. But PD refuses an operator while it runs
             // another, or has no report of the Region's leader.
