@@ -26,7 +26,7 @@ pub use question::Question;
 pub use scope::{broken_scope, harmed_scope};
 pub use summary::{WhySummary, past_event_clause};
 
-use crate::judgement::trouble_left_by;
+use crate::judgement::RecoveryBug;
 use crate::words::narration::{Importance, significance};
 
 /// The events that led to one event, with their causes as edges from effect to cause.
@@ -74,7 +74,7 @@ impl WhyGraph {
     pub fn chain(&self, events: &[Event]) -> Vec<EventId> {
         // First walk to the bug, if there is one. Otherwise stay at the root event.
         let is_bug = |node: NodeIndex| {
-            trouble_left_by(&events[event_index(self.graph[node])].kind).is_some()
+            RecoveryBug::from_event(&events[event_index(self.graph[node])].kind).is_some()
         };
         let mut path = self.cheapest_path(self.root, &is_bug).unwrap_or_else(|| vec![self.root]);
 

@@ -15,8 +15,8 @@ mod situation;
 mod verdict;
 
 pub use explanation::{
-    Cause, Explanation, Harm, LinkTrouble, Priority, Repair, StoreTrouble, Subject, TiflashHarm,
-    trouble_left_by,
+    Cause, Explanation, Harm, LinkTrouble, Priority, RecoveryBug, Repair, StoreTrouble, Subject,
+    TiflashHarm,
 };
 pub use replica_state::{RegionHealth, ReplicaState, region_health, worst_regions};
 pub use rules::UnmetRule;

@@ -6,7 +6,7 @@ use sim::{EventId, EventKind, Millis, ReleaseBehaviors};
 
 use super::{WhyGraph, event_index};
 use crate::Lang;
-use crate::judgement::trouble_left_by;
+use crate::judgement::RecoveryBug;
 use crate::words::behavior::{self, BehaviorValueText};
 use crate::words::narration::{Importance, TableNames, describe, significance};
 
@@ -97,8 +97,9 @@ impl CausePath {
             let others = off_chain.take(MAX_OTHER_CAUSES).map(|id| describe_cause(*id, Vec::new()));
             causes.push(describe_cause(step, others.collect()));
         }
-        let is_bug =
-            |cause: &&mut Cause| trouble_left_by(&events[event_index(cause.event)].kind).is_some();
+        let is_bug = |cause: &&mut Cause| {
+            RecoveryBug::from_event(&events[event_index(cause.event)].kind).is_some()
+        };
         if let Some(bug) = causes.iter_mut().find(is_bug) {
             bug.role = CauseRole::RootCause;
         }

@@ -8,7 +8,7 @@ use sim::{Event, EventKind as E};
 use text::text;
 
 use super::{CausePath, Question, event_index};
-use crate::judgement::{Explanation, StoreTrouble, trouble_left_by};
+use crate::judgement::{Explanation, RecoveryBug};
 use crate::words::clock::format_minutes;
 use crate::words::names::store_hosts;
 use crate::words::narration::{TableNames, describe, describe_blocked_reason};
@@ -46,21 +46,21 @@ impl WhySummary {
                 .unwrap_or_else(|| event_clause(answer, names, lang))
         };
 
-        // A bug in the chain explains the present only while the explanation blames its store.
-        // Otherwise only the chain's last event is told, unless that is the answer itself.
+        // The explanation says what the store that the chain leads to still suffers from. It knows
+        // only the present, so a question about the past gets the bug that its event reports.
+        let bug = match chain.iter().find_map(|event| RecoveryBug::from_event(&event.kind)) {
+            Some((reported, _)) if question.is_about_past(view) => Some(reported),
+            Some((_, store)) => Explanation::recovery_bug(view, store),
+            None => None,
+        };
         let last = chain[chain.len() - 1];
-        let bug =
-            chain.iter().find_map(|event| trouble_left_by(&event.kind)).filter(|(_, store)| {
-                question.is_about_past(view) || !Explanation::store_faults(view, *store).is_empty()
-            });
-        let root = if let Some((StoreTrouble::DeadLearners, _)) = bug {
-            text!(lang, "why-root-destroyed-learner")
-        } else if bug.is_some() {
-            text!(lang, "why-root-failed-learner")
-        } else if chain.len() > 1 || matches!(last.kind, E::Commanded(_)) {
-            text!(lang, "why-root-event", cause = past_event_clause(last, names, lang))
-        } else {
-            text!(lang, "why-root-none")
+        let root = match bug {
+            Some(RecoveryBug::KeptDestroyedLearner) => text!(lang, "why-root-destroyed-learner"),
+            Some(RecoveryBug::KeptFailedLearner) => text!(lang, "why-root-failed-learner"),
+            None if chain.len() > 1 || matches!(last.kind, E::Commanded(_)) => {
+                text!(lang, "why-root-event", cause = past_event_clause(last, names, lang))
+            }
+            None => text!(lang, "why-root-none"),
         };
         WhySummary {
             state: text!(lang, "why-state", state),

@@ -6,7 +6,7 @@ use sim::EventKind;
 use text::text;
 use view::EntityRef;
 use view::control::actions::entity_name;
-use view::judgement::trouble_left_by;
+use view::judgement::RecoveryBug;
 use view::scene::dead_learner_stores;
 use view::state::entity::event_subject;
 use view::why::{Question, past_event_clause};
@@ -165,7 +165,8 @@ impl Narrator<'_> {
             |event: ClusterEvent| past_event_clause(event.in_run(session.run()), &names, lang);
         let event = clause(diverging);
         // A release that avoids a bug has no event for that, and merely goes on with its work.
-        let other_event = if trouble_left_by(kind).is_some() { None } else { instead.map(clause) };
+        let other_event =
+            if RecoveryBug::from_event(kind).is_some() { None } else { instead.map(clause) };
         if other_event.as_ref() == Some(&event) {
             return LandmarkWords {
                 headline,

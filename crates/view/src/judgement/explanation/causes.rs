@@ -1,9 +1,9 @@
 //! The causes of each kind of harm, apart from that to TiFlash replicas.
 
+use sim::StoreId;
 use sim::fault::Node;
 use sim::health::Code;
 use sim::store::Engine;
-use sim::{EventKind, StoreId};
 
 use super::Subject;
 use super::cause::{Cause, StoreTrouble as T};
@@ -197,14 +197,4 @@ pub(super) fn degradation_causes(view: &ClusterView, subject: Subject) -> Vec<Ca
 /// The setting that keeps PD from placing replicas, if there is one.
 pub(crate) fn setting_cause(view: &ClusterView) -> Option<Cause> {
     view.pd.repairs_off.map(Cause::Setting)
-}
-
-/// If an event is a bug of unsafe recovery, the trouble that it leaves behind and its store. The
-/// recovery has ignored a learner that it had destroyed, or skipped one on a failed store.
-pub fn trouble_left_by(event: &EventKind) -> Option<(T, StoreId)> {
-    if let EventKind::OrphanIgnored { peer, .. } = event {
-        return Some((T::DeadLearners, peer.store));
-    }
-    let EventKind::LearnerSkipped { peer, .. } = event else { return None };
-    Some((T::Removed, peer.store))
 }

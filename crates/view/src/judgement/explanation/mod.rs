@@ -9,6 +9,7 @@
 
 #![warn(clippy::wildcard_enum_match_arm, reason = "a new cause must not go without a repair")]
 
+mod bug;
 mod cause;
 mod causes;
 mod harm;
@@ -27,8 +28,8 @@ use sim::{RegionId, StoreId, TableId};
 use super::situation::{FailingRegions, Outage, OutageKind};
 use crate::ClusterView;
 use crate::state::cluster_view::RegionRow;
+pub use bug::RecoveryBug;
 pub use cause::{Cause, LinkTrouble, StoreTrouble};
-pub use causes::trouble_left_by;
 pub(crate) use causes::{pd_causes, placement_cause, recovery_causes, setting_cause};
 pub(super) use harm::most_important_finding;
 pub use harm::{Harm, TiflashHarm};
