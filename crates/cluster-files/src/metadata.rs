@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use cluster_snapshot::planned_nodes::PlannedNodes;
 use serde::{Deserialize, Serialize};
 use sim::tiup::TiupRole;
 use sim::{RegionId, StoreId, TableId};
@@ -13,7 +14,7 @@ use crate::topology::{DisplayScope, Topology};
 use crate::{LogMatch, LogMessage, PartialList, Problem};
 
 /// The version of the masked files that are written. Version 1 had no metadata lines.
-pub(crate) const FORMAT_VERSION: u64 = 15;
+pub(crate) const FORMAT_VERSION: u64 = 16;
 
 /// The first version with metadata lines. Later ones only add problems, messages and fields.
 pub(crate) const FIRST_VERSIONED_FORMAT: u64 = 2;
@@ -72,6 +73,9 @@ pub(crate) struct EndLine {
     pub(crate) nodes: BTreeMap<String, String>,
     #[serde(default)]
     pub(crate) topology: Topology,
+    /// Missing before format 16.
+    #[serde(default, skip_serializing_if = "PlannedNodes::is_empty")]
+    pub(crate) planned_nodes: PlannedNodes,
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) has_empty_region_list: bool,
     /// `None` before format 12.

@@ -91,6 +91,7 @@ fn end_line(snapshot: &Snapshot) -> EndLine {
         old_tikv_logs: snapshot.old_tikv_logs.try_into().unwrap_or(u32::MAX),
         nodes: nodes.collect(),
         topology: snapshot.topology.clone(),
+        planned_nodes: snapshot.planned_nodes.clone(),
         has_empty_region_list: snapshot.has_empty_region_list,
         partial_lists: Some(snapshot.partial_lists.clone()),
         are_pd_members_assumed: snapshot.are_pd_members_assumed,

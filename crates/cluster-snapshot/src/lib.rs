@@ -13,6 +13,7 @@ mod names;
 mod stores;
 pub mod topology;
 pub mod topology_files;
+pub mod planned_nodes;
 pub mod problem;
 mod partial_list;
 mod content_kind;

@@ -116,7 +116,9 @@ fn masked_hosts(snapshot: &Snapshot) -> BTreeMap<String, Placeholder> {
     let host = |address: &String| replaced_part(address);
     let mut masked = store_placeholders(&snapshot.stores);
 
+    let planned = &snapshot.planned_nodes;
     let members = snapshot.pd_members.keys().chain(&snapshot.listed_pd_members);
+    let members = members.chain(planned.pd_members.keys());
     let mut pd_hosts: BTreeSet<String> =
         members.chain(snapshot.shared_pd_addresses.keys()).map(host).collect();
     for log_match in &snapshot.log_matches {
@@ -124,8 +126,12 @@ fn masked_hosts(snapshot: &Snapshot) -> BTreeMap<String, Placeholder> {
             pd_hosts.extend(log_match.details.iter().map(host));
         }
     }
-    let node_hosts =
+    let mut node_hosts: BTreeSet<String> =
         snapshot.nodes.keys().chain(snapshot.topology.nodes.keys()).map(host).collect();
+    node_hosts.extend(planned.servers().map(|(address, _)| host(address)));
+    for (address, machine) in &planned.machines {
+        node_hosts.extend([host(address), machine.to_ascii_lowercase()]);
+    }
 
     let mut number_hosts = |mut hosts: BTreeSet<String>, placeholder: fn(u64) -> Placeholder| {
         hosts.retain(|host| !masked.contains_key(host));
@@ -234,6 +240,12 @@ impl Snapshot {
         self.shared_pd_addresses = shared;
         self.nodes = nodes;
         self.tombstone_nodes = self.tombstone_nodes.iter().map(mask).collect();
+        // `mask_stores` masks the labels, together with those of the stores.
+        self.planned_nodes = self.planned_nodes.renamed(
+            |address| masked_address(address, &hosts[&replaced_part(address)]),
+            |machine| hosts[&machine.to_ascii_lowercase()].to_string(),
+            |key, value| (key.to_owned(), value.to_owned()),
+        );
 
         for (id, mut node) in std::mem::take(&mut self.topology.nodes) {
             // Any word can stand in the column of roles.
@@ -311,8 +323,8 @@ impl Snapshot {
         }
     }
 
-    /// Masks the stores' addresses and labels, and the label constraints of rules. Each label
-    /// value becomes the label's name and a number, such as `zone-2`.
+    /// Masks the stores' addresses, the labels of all nodes, and the label constraints of rules.
+    /// Each label value becomes the label's name and a number, such as `zone-2`.
     fn mask_stores(&mut self) {
         let label_values = self.label_values();
         let mask_label = |label: &str, value: &mut String| {
@@ -346,15 +358,24 @@ impl Snapshot {
                 mask_label(label, value);
             }
         }
+        self.planned_nodes =
+            self.planned_nodes.renamed(str::to_owned, str::to_owned, |key, value| {
+                let mut value = value.to_owned();
+                mask_label(key, &mut value);
+                (key.to_owned(), value)
+            });
         for constraint in self.rules.iter_mut().flat_map(|rule| &mut rule.constraints) {
             constraint.values.iter_mut().for_each(|value| mask_label(&constraint.key, value));
         }
     }
 
-    /// All values of each label, on stores and in the constraints of rules.
+    /// All values of each label, on nodes and in the constraints of rules.
     fn label_values(&self) -> BTreeMap<String, BTreeSet<String>> {
         let mut values: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
         for (label, value) in self.stores.values().flat_map(|store| &store.meta.labels) {
+            values.entry(label.clone()).or_default().insert(value.clone());
+        }
+        for (label, value) in self.planned_nodes.servers().flat_map(|(_, labels)| labels) {
             values.entry(label.clone()).or_default().insert(value.clone());
         }
         let constraints = self.rules.iter().flat_map(|rule| &rule.constraints);

@@ -11,6 +11,7 @@ use sim::sorted::{SortedMap, SortedSet};
 use sim::store::{Engine, StoreMeta, StoreStatus};
 use sim::{PeerId, RegionId, StoreId, TableId};
 
+use crate::planned_nodes::PlannedNodes;
 use crate::topology::Topology;
 use crate::topology_files::TopologyFiles;
 use crate::{LogMatch, PartialList, Problem};
@@ -53,6 +54,8 @@ pub struct Snapshot {
     pub topology: Topology,
     /// TiUP's topology files. Masking removes them.
     pub topology_files: TopologyFiles,
+    /// What the chosen one of those says about the places of nodes. Masking keeps that.
+    pub planned_nodes: PlannedNodes,
     /// The nodes that TiUP does not show as Up, by their IDs, unless PD's list of stores was given.
     pub nodes: BTreeMap<String, StoreStatus>,
     /// The nodes that TiUP lists as Tombstone. Its commands still connect to their machines.

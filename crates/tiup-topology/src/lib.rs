@@ -17,7 +17,7 @@ mod settings;
 mod surroundings;
 pub mod yaml;
 
-use sim::location::{Labels, host_and_port};
+use sim::location::Labels;
 use sim::placement::Rule;
 use sim::sorted::SortedMap;
 use sim::store::{Engine, StoreMeta};
@@ -137,12 +137,5 @@ impl Topology {
 
     pub fn stores_of(&self, engine: Engine) -> Vec<&StoreMeta> {
         self.stores.iter().filter(|store| store.engine == engine).collect()
-    }
-}
-
-impl Server {
-    pub fn host(&self) -> &str {
-        let (host, _port) = host_and_port(&self.address);
-        host
     }
 }

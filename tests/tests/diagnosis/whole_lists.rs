@@ -79,7 +79,7 @@ fn a_display_without_its_command_line_is_named_as_an_assumption() {
 fn an_earlier_masked_file_is_trusted_only_as_far_as_it_proves() {
     let in_format_11 = |file: &str| {
         // A field with an unknown name is ignored.
-        let masked = with_members(file).masked().edit(r#""format":15"#, r#""format":11"#);
+        let masked = with_members(file).masked().edit(r#""format":16"#, r#""format":11"#);
         let (name, text) = masked.files[0].clone();
         let fields = ["partial_lists", "whole_roles", "are_pd_members_assumed"];
         let text = fields.iter().fold(text, |text, field| text.replace(field, &field[1..]));

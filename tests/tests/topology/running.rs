@@ -105,6 +105,37 @@ fn a_masked_pod_is_no_machine_either() {
 }
 
 #[test]
+fn a_masked_cluster_keeps_the_places_from_its_topology() {
+    let stores = answers([("node-1", "zone=east"), ("node-2", "zone=west"), ("node-3", "zone=up")]);
+    let apart = "tikv_servers: [{ host: node-1 }, { host: node-2 }, { host: node-3 }]\n";
+    let shared = "tikv_servers: [{ host: node-1, manage_host: node-m }, \
+                  { host: node-2, manage_host: node-m }, { host: node-3 }]\n";
+    let on_stores = "pd_servers: [{ host: node-1 }, { host: node-2 }, { host: node-3 }]\n";
+    let in_one_zone = "pd_servers: [{ host: node-4, config: { labels: { zone: east } } }, \
+                       { host: node-1 }, { host: node-3 }]\n";
+    let one_tso = "global: { pd_mode: ms }\ntso_servers: [{ host: node-5 }]\n";
+    let marks = |snapshot: &Snapshot| -> Vec<String> {
+        let is_mark = |c: &char| "✓✕?".contains(*c);
+        rows(snapshot).iter().map(|row| row.chars().filter(is_mark).collect()).collect()
+    };
+
+    // The marks of TiKV and PD, for any one machine and for any one zone.
+    for (topology, expected) in [
+        (format!("{apart}{on_stores}"), ["✓✓", "✓✓"]),
+        (format!("{shared}{on_stores}"), ["✕✕", "✓✓"]),
+        (format!("{apart}{in_one_zone}"), ["✓✓", "✓✕"]),
+        (format!("{apart}{on_stores}{one_tso}"), ["✓✕", "✓?"]),
+    ] {
+        let original = read(&[&stores, &topology]);
+        let masked = masked(original.clone());
+        assert_eq!(marks(&original)[..2], expected, "{topology}");
+        assert_eq!(marks(&masked), marks(&original), "{topology}");
+        let content = format!("{masked:?}");
+        assert!(!content.contains("node-") && !content.contains("\"east\""), "{content}");
+    }
+}
+
+#[test]
 fn a_label_that_pd_ignores_has_a_row_and_a_note() {
     let stores =
         answers([("n1", "hall=a host=1"), ("n2", "hall=a host=2"), ("n3", "hall=b host=3")]);

@@ -26,6 +26,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, BufRead};
 
 use cluster_snapshot::keys::keyspace_and_table;
+use cluster_snapshot::planned_nodes::PlannedNodes;
 use sim::region::{PeerRole, Region};
 use sim::store::Engine;
 use sim::{RegionId, StoreId, TableId};
@@ -135,6 +136,12 @@ impl Reader {
         snapshot.topology_files.are_only_input = self.used_files == 0
             && snapshot.problems.is_empty()
             && !snapshot.topology_files.files.is_empty();
+        // A masked file has its own, and no topology would match its placeholders.
+        if snapshot.planned_nodes.is_empty()
+            && let Some(topology) = snapshot.topology_files.topology()
+        {
+            snapshot.planned_nodes = PlannedNodes::from_topology(topology);
+        }
         self.rules.finish(&mut snapshot);
         self.settings.finish(&mut snapshot);
         snapshot.recovery = join_recovery_stages(recoveries);

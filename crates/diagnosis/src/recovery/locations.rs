@@ -25,8 +25,8 @@ impl Locations {
         let stores = snapshot.stores.values();
         let stores = stores
             .filter(|store| store.status != Some(StoreStatus::Tombstone) && !store.is_compute);
-        let machines = snapshot.topology_files.topology().map(|file| file.machines.clone());
-        Locations::new(stores.map(|store| &store.meta), machines.unwrap_or_default())
+        let machines = snapshot.planned_nodes.machines.clone().into_iter().collect();
+        Locations::new(stores.map(|store| &store.meta), machines)
     }
 
     fn new<'a>(

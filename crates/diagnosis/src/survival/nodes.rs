@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use cluster_snapshot::planned_nodes::PlannedServers;
 use cluster_snapshot::topology::TSO_ROLE;
 use cluster_snapshot::{PartialList, Snapshot};
 use sim::label_levels::{LabelLevel, dividing_levels};
@@ -288,15 +289,19 @@ fn all_running(servers: &[Server]) -> Vec<ServerState> {
 }
 
 /// A server of a running cluster, with the labels that a topology gives the server on its host.
-fn with_planned_labels(address: &str, planned: &[Server]) -> Server {
+fn with_planned_labels(address: &str, planned: &PlannedServers) -> Server {
     let in_topology =
-        planned.iter().find(|other| other.host().eq_ignore_ascii_case(host_of(address)));
-    let labels = in_topology.map(|server| server.labels.clone()).unwrap_or_default();
+        planned.iter().find(|(other, _)| host_of(other).eq_ignore_ascii_case(host_of(address)));
+    let labels = in_topology.into_iter().flat_map(|(_, labels)| labels.clone()).collect();
     Server { address: address.to_owned(), name: None, labels }
 }
 
 /// The nodes of a role in `tiup cluster display`. `planned` are those of a topology.
-fn displayed_servers(snapshot: &Snapshot, role: &str, planned: &[Server]) -> Vec<ServerState> {
+fn displayed_servers(
+    snapshot: &Snapshot,
+    role: &str,
+    planned: &PlannedServers,
+) -> Vec<ServerState> {
     let nodes = snapshot.topology.nodes.iter().filter(|(_, node)| node.role_name == role);
     nodes.map(|(address, node)| (with_planned_labels(address, planned), node.is_up())).collect()
 }
@@ -306,15 +311,19 @@ fn tidb_servers(snapshot: &Snapshot) -> Vec<ServerState> {
     if snapshot.topology.is_partial_in(TiupRole::Tidb) {
         return Vec::new();
     }
-    let planned = snapshot.topology_files.topology().map_or(&[][..], |file| &file.tidb_servers);
-    displayed_servers(snapshot, TiupRole::Tidb.name(), planned)
+    displayed_servers(snapshot, TiupRole::Tidb.name(), &snapshot.planned_nodes.tidb_servers)
 }
 
 /// The TSO servers that TiUP lists, or else those of a topology among the files.
 fn tso_servers(snapshot: &Snapshot) -> Option<Vec<ServerState>> {
-    let planned = snapshot.topology_files.topology().and_then(|file| file.tso_servers.as_deref());
-    let displayed = displayed_servers(snapshot, TSO_ROLE, planned.unwrap_or_default());
-    if displayed.is_empty() { planned.map(all_running) } else { Some(displayed) }
+    let planned = snapshot.planned_nodes.tso_servers.as_ref();
+    let displayed =
+        displayed_servers(snapshot, TSO_ROLE, planned.unwrap_or(&PlannedServers::new()));
+    if !displayed.is_empty() {
+        return Some(displayed);
+    }
+    let planned = planned?;
+    Some(planned.keys().map(|address| (with_planned_labels(address, planned), true)).collect())
 }
 
 /// PD's members as the cluster's files list them, or else as a topology among the files does. The
@@ -324,14 +333,14 @@ fn pd_members(snapshot: &Snapshot) -> Vec<ServerState> {
     if snapshot.is_partial(PartialList::PdMembers) || !snapshot.shared_pd_addresses.is_empty() {
         return Vec::new();
     }
-    let planned = snapshot.topology_files.topology().map_or(&[][..], |file| &file.pd_members);
+    let planned = &snapshot.planned_nodes.pd_members;
 
     let mut health = snapshot.pd_members.clone();
     for address in &snapshot.listed_pd_members {
         health.entry(address.clone()).or_insert(true);
     }
     if health.is_empty() {
-        health.extend(planned.iter().map(|member| (member.address.clone(), true)));
+        health.extend(planned.keys().map(|address| (address.clone(), true)));
     }
 
     let mut members = Vec::new();

@@ -571,6 +571,10 @@ impl FileParser<'_> {
         snapshot.pd_versions.extend(end.pd_versions.iter().map(|version| to_printable(version)));
         snapshot.shows_pd_leader |= end.shows_pd_leader;
         snapshot.has_empty_region_list |= end.has_empty_region_list;
+        if !end.planned_nodes.is_empty() {
+            let label = |key: &str, value: &str| (to_printable(key), to_printable(value));
+            snapshot.planned_nodes = end.planned_nodes.renamed(to_printable, to_printable, label);
+        }
 
         let topology = &mut snapshot.topology;
         topology.scope = topology.scope.max(end.topology.scope);
