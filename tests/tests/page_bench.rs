@@ -28,7 +28,7 @@ const OTHER_DISTANCE: &str = "[data-touch^=distance]:not([data-touch$=ranges])[a
 type Measurement = fn(&Browser) -> Result<()>;
 
 /// Each part starts in a new browser, so that its figures do not depend on the parts before it.
-const PARTS: [(&str, Measurement); 19] = [
+const PARTS: [(&str, Measurement); 20] = [
     ("tour-clicks", tour_on_slow_network),
     ("idle", idle),
     ("frame", frames_in_playground),
@@ -48,6 +48,7 @@ const PARTS: [(&str, Measurement); 19] = [
     ("topology", topology),
     ("topology-run", run_of_topology),
     ("map", maps_of_topologies),
+    ("repair", repairs_of_lost_zones),
 ];
 
 fn main() -> Result<()> {
@@ -170,14 +171,49 @@ fn topology(browser: &Browser) -> Result<()> {
     Ok(())
 }
 
+fn play_topology(browser: &Browser, stores: usize) -> Result<()> {
+    paste_topology(browser, stores)?;
+    // Without a second tab, the page opens the playground in its own.
+    let play = "window.open = () => null; document.querySelector(\"[data-try='']\").click()";
+    browser.execute(play, &[])?;
+    browser.test_id("elapsed")?;
+    wait_for_offline_copy(browser)
+}
+
+/// The time from the loss of two of three zones until the filled button has its repair: first for
+/// their stores, and then for their members of PD.
+fn repairs_of_lost_zones(browser: &Browser) -> Result<()> {
+    let until_repair = |line: &str, label: &str| -> Result<f64> {
+        browser.type_all("console-input", line)?;
+        let script = format!(
+            "const label = () => document.querySelector('#suggestion')?.textContent ?? '';
+            return (async () => {{
+                const start = performance.now();
+                document.querySelector('[data-testid=console-run]').click();
+                do await new Promise(requestAnimationFrame); while (!label().includes('{label}'));
+                await painted();
+                return [performance.now() - start];
+            }})();"
+        );
+        let [ms] = measure(browser, &script)?;
+        Ok(ms)
+    };
+    for stores in [6, 30] {
+        play_topology(browser, stores)?;
+        browser.click_at("[data-testid=toggle-lab]")?;
+        let in_two_zones: Vec<String> = (1..=stores / 3 * 2).map(|id| id.to_string()).collect();
+        let lose_stores = format!("lose machine of {}", in_two_zones.join(","));
+        let recovery = until_repair(&lose_stores, "unsafe recovery")?;
+        let rebuild = until_repair("lose pd machine 1,2", "Rebuild PD")?;
+        let slowest = recovery.max(rebuild);
+        println!("repair-{stores}\t{slowest:.0} ms (recovery {recovery:.0}, PD {rebuild:.0})");
+    }
+    Ok(())
+}
+
 fn maps_of_topologies(browser: &Browser) -> Result<()> {
     for stores in [30, 300] {
-        paste_topology(browser, stores)?;
-        // Without a second tab, the page opens the playground in its own.
-        let play = "window.open = () => null; document.querySelector(\"[data-try='']\").click()";
-        browser.execute(play, &[])?;
-        browser.test_id("elapsed")?;
-        wait_for_offline_copy(browser)?;
+        play_topology(browser, stores)?;
         println!("map-{stores}\t{}", frames_of_map(browser)?);
     }
     Ok(())

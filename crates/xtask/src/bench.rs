@@ -35,7 +35,7 @@ struct Budget {
 /// How often each measurement is taken. The table shows the median.
 const RUNS: usize = 3;
 
-const BUDGETS: [Budget; 60] = [
+const BUDGETS: [Budget; 64] = [
     Budget { row: sizes::FRONT, description: "until the first picture, brotli", limit: "100 KB" },
     Budget {
         row: sizes::INTRODUCTION,
@@ -177,6 +177,10 @@ const BUDGETS: [Budget; 60] = [
         description: "its advice in the page, 300 stores",
         limit: "",
     },
+    Budget { row: "repair-6", description: "two of three zones lost, until the repair", limit: "" },
+    Budget { row: "repair-30", description: "the same with 30 stores in place of 6", limit: "" },
+    Budget { row: "precheck-6", description: "precheck after that loss, 6 stores", limit: "" },
+    Budget { row: "precheck-30", description: "the same with 30 stores", limit: "" },
     Budget { row: "map-30", description: "a frame of the map of 30 stores, p95", limit: "16 ms" },
     Budget { row: "map-300", description: "the same with 300 stores", limit: "33 ms" },
     Budget { row: "map-regions", description: "the same with 10,000 Regions", limit: "33 ms" },
@@ -222,6 +226,7 @@ fn measure_native(workspace: &Workspace) -> Result<BTreeMap<String, String>> {
     let mut measured = medians(|| Ok(format!("serve\t{}", measure_serve_startup(workspace)?)))?;
     measured.extend(medians(|| measure_scorm(workspace))?);
     measured.extend(medians(|| measure_list(workspace))?);
+    measured.extend(medians(|| measure_precheck(workspace))?);
     for (_, example) in examples {
         let program = workspace.target().join("release/examples").join(example);
         measured.extend(medians(|| run_bench(&mut workspace.command(&program)))?);
@@ -261,6 +266,37 @@ fn measure_list(workspace: &Workspace) -> Result<String> {
     let stopwatch = Stopwatch::start();
     run_bench(command.args(["list", "--tikv", "7.5.6"]))?;
     Ok(format!("list-release\t{} ms", stopwatch.elapsed().as_millis()))
+}
+
+/// The rows for `regionscope precheck` with its advice, after two of three zones are lost for good.
+fn measure_precheck(workspace: &Workspace) -> Result<String> {
+    let folder = tempfile::tempdir()?;
+    let mut rows = String::new();
+    for stores in [6, 30] {
+        let mut scenario = "scenario lost-zones\nreleases 8.5.8\nlocation-labels zone\n".to_owned();
+        for (id, zone) in (1..=stores).zip(["a", "b", "c"].into_iter().cycle()) {
+            scenario += &format!("store {id} tikv zone {zone}\n");
+        }
+        scenario += &format!(
+            "pd 1 zone a\npd 2 zone b\npd 3 zone c\ntable shop.orders regions {}\n\
+             step\nlose machine of zone a\nlose machine of zone b\nwait 1m\n",
+            4 * stores
+        );
+        let file = folder.path().join("lost-zones.scn");
+        fs::write(&file, scenario)?;
+
+        let mut command = workspace.command(workspace.target().join("release/regionscope"));
+        let stopwatch = Stopwatch::start();
+        let output = command.arg("precheck").arg(&file).arg("shop.orders").output()?;
+        let seconds = stopwatch.elapsed().as_secs_f64();
+        let advice = String::from_utf8_lossy(&output.stdout);
+        ensure!(
+            advice.contains("remove-failed-stores"),
+            "`precheck` advises no recovery: {advice}"
+        );
+        rows += &format!("precheck-{stores}\t{seconds:.2} s\n");
+    }
+    Ok(rows)
 }
 
 /// The time from starting `regionscope serve` until the last byte of its front page.
