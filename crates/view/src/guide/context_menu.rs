@@ -128,17 +128,18 @@ fn cluster_actions(view: &ClusterView, lang: Lang) -> Vec<QuickAction> {
     actions
 }
 
-/// The actions in PD's menu: what repairs PD, then unsafe recovery if a Region needs it, and last
-/// the failures.
+/// The actions in PD's menu: what repairs PD, then unsafe recovery if it is among the repairs, and
+/// last the failures.
 fn pd_actions(view: &ClusterView, lang: Lang) -> Vec<QuickAction> {
     let mut actions = Vec::new();
     if view.pd.has_wrong_cluster_id() {
         actions.extend(QuickAction::from_repair(&Repair::RebuildPd, view, lang));
     }
-    for repair in Explanation::all_repairs(view, &[], Subject::Cluster) {
+    let repairs = Explanation::all_repairs(view, &[], Subject::Cluster);
+    for repair in &repairs {
         use Repair::{DeployPd, ReplacePdMembers, RestartPdFromSurvivor};
         if matches!(repair, RestartPdFromSurvivor | DeployPd | ReplacePdMembers(_)) {
-            actions.extend(QuickAction::from_repair(&repair, view, lang));
+            actions.extend(QuickAction::from_repair(repair, view, lang));
         }
     }
     let can_start = view.pd.members.iter().any(|member| member.can_start);
@@ -146,11 +147,7 @@ fn pd_actions(view: &ClusterView, lang: Lang) -> Vec<QuickAction> {
         actions.extend(quick_action::toggle_pd(view, lang));
     }
 
-    // A store that can return is stopped, and has not been removed from the cluster for good.
-    let has_failed_store = view.matrix.stores.iter().any(StoreView::can_return);
-    // Unlike the filled button, the menu also lets the visitor try a recovery that would fail.
-    let is_accepted = has_failed_store && view.pd.is_serving && !view.is_recovering();
-    if is_accepted && quick_action::may_need_recovery(view) {
+    if repairs.contains(&Repair::Recover) {
         actions.extend(QuickAction::from_repair(&Repair::Recover, view, lang));
     }
 
