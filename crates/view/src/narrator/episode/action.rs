@@ -125,7 +125,8 @@ impl Action {
                     Action::ScaleIn(stores) if are_all_leaving(stores, view) => true,
                     _ => state != TiupState::Failed,
                 };
-                let on_stores = Action::from_tiup_command(command, view).filter(has_effect);
+                let on_stores =
+                    Action::from_tiup_command(command, &commands, view).filter(has_effect);
                 on_stores.unwrap_or(Action::Tiup { verb: command.action.name(), state })
             }
             _ => Action::from_last_command(commands.last()?, &commands, view),
@@ -194,8 +195,12 @@ impl Action {
         }
     }
 
-    /// The action of a TiUP command that names stores.
-    fn from_tiup_command(command: &TiupCommand, view: &ClusterView) -> Option<Action> {
+    /// The action of a TiUP command that names stores, and that is the first of `commands`.
+    fn from_tiup_command(
+        command: &TiupCommand,
+        commands: &[&Command],
+        view: &ClusterView,
+    ) -> Option<Action> {
         let NodeSelector::At(nodes) = &command.nodes else { return None };
         let stores = stores_at(nodes, view);
         if stores.is_empty() {
@@ -204,7 +209,10 @@ impl Action {
         Some(match command.action {
             TiupAction::ScaleIn { force: false } => Action::ScaleIn(stores),
             TiupAction::ScaleIn { force: true } => Action::ScaleInByForce(stores),
-            TiupAction::Reload(rolling) if !rolling.skip_restart => Action::Reload(stores),
+            // A cure reloads each engine with a command of its own.
+            TiupAction::Reload(rolling) if !rolling.skip_restart => Action::Reload(
+                commands.iter().flat_map(|other| reloaded_stores(other, view)).collect(),
+            ),
             _ => return None,
         })
     }
@@ -474,6 +482,17 @@ fn changed_tables(commands: &[&Command], view: &ClusterView) -> Vec<TableId> {
 fn restarted_stores(command: &Command) -> Vec<StoreId> {
     let Command::Machine(MachineCommand::Restart(stores)) = command else { return Vec::new() };
     stores.clone()
+}
+
+fn reloaded_stores(command: &Command, view: &ClusterView) -> Vec<StoreId> {
+    match command {
+        Command::Tiup(TiupCommand {
+            action: TiupAction::Reload(_),
+            nodes: NodeSelector::At(nodes),
+            ..
+        }) => stores_at(nodes, view),
+        _ => Vec::new(),
+    }
 }
 
 fn freed_store(command: &Command) -> Option<StoreId> {
