@@ -257,7 +257,9 @@ mod random {
             let first = random.one_of(&faults);
             // A second fault of the same store or of PD could hide the first.
             let is_of_pd = |fault: &Fault| fault.lines().contains(" pd");
-            faults.retain(|it| it.target != first.target && !(is_of_pd(it) && is_of_pd(&first)));
+            faults.retain(|other| {
+                other.target != first.target && !(is_of_pd(other) && is_of_pd(&first))
+            });
             let pair = [first, random.one_of(&faults)];
             let minutes = random.one_of(&[2, 15]);
             let mut harmful = pair.to_vec();
