@@ -10,6 +10,7 @@ use tests::topologies;
 use tiup_topology::Topology;
 use view::EntityRef;
 use view::guide::{AllowedActions, store_group_actions, top_actions};
+use view::judgement::StoreTrouble;
 use view::state::groups::Group;
 
 use super::follow::{Click, follow_button, is_harmed};
@@ -129,6 +130,17 @@ fn no_menu_offers_to_start_a_lost_zone() {
     assert!(screen.words().contains("one b is gone for good"), "{}", screen.words());
     actions.retain(|action| action.label.starts_with("Start") && action.disabled_reason.is_none());
     assert_eq!(actions, []);
+}
+
+#[test]
+fn a_loss_is_one_cause_with_all_its_stores() {
+    let screen = after_two_zones("Lose for good");
+
+    let mut causes = Explanation::all_causes(screen.view(0), Subject::Cluster);
+    causes.retain(|cause| matches!(cause, Cause::Store(StoreTrouble::MachineLost, _)));
+
+    let lost = [1, 2, 3, 4, 7, 8].map(StoreId).to_vec();
+    assert_eq!(causes, [Cause::Store(StoreTrouble::MachineLost, lost)]);
 }
 
 mod slow {

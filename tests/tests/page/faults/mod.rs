@@ -335,6 +335,27 @@ fn pd_is_back_only_if_it_was_away() {
 }
 
 #[test]
+fn an_action_of_two_reloads_names_the_stores_of_both() {
+    let mut screen = after("wait 1s");
+    let [first, second] = [0, 1].map(|index| {
+        format!(
+            "tiup cluster reload regionscope -N {}",
+            screen.view(0).matrix.stores[index].address
+        )
+    });
+    let lines = [&first, "wait until tiup finished", &second];
+    let requests = lines.map(|line| scenario::parse(line).expect("it is valid"));
+    screen.issue(requests, scenario::ClusterTarget::All);
+
+    let mut told = String::new();
+    for _ in 0..60 {
+        screen.wait(SECOND);
+        told += &screen.words();
+    }
+    assert!(told.contains("TiKV 1 and 2 restarted"), "{told}");
+}
+
+#[test]
 fn lost_disks_are_no_stopped_stores() {
     let lose_both = "stop store 502,503; lose disk of 502; lose disk of 503; wait 1m";
     let mut screen = after(&format!("{lose_both}; add store 504 tiflash zone dc2; wait 2m"));
