@@ -60,11 +60,13 @@ pub(crate) fn releases(options: &Options) -> Result<ExitReason> {
     let saved = options.source.load()?;
     let recorded_release = saved.record.clusters.first().and_then(|config| config.release);
     let mut user_release = recorded_release.unwrap_or(saved.scenario.releases[0]);
+
+    // The answers take their names from the scenario: 7.5.6, although 7.5.5 is simulated.
     let mut scenario = saved.scenario.clone();
+    scenario.versions.splice(0..0, saved.record.clusters.first().and_then(|config| config.version));
     let mut unknown_name = None;
     if let Some(TypedRelease { name, simulated }) = &options.tikv {
         user_release = *simulated;
-        // The answers take their names from the scenario: 7.5.6, although 7.5.5 is simulated.
         scenario.versions = Release::later_patch(name).into_iter().collect();
         if known_release(name).is_none() {
             unknown_name = Some(name.as_str());

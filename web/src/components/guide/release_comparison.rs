@@ -17,7 +17,10 @@ use page_model::messages::Msg;
 pub(crate) fn release_comparison(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.choices.lang;
     let session = model.runs.on_screen();
-    let scenario = session.run().scenario();
+
+    // The answers take their names from the scenario, so it gets the versions that were typed.
+    let mut scenario = session.run().scenario().clone();
+    scenario.versions.splice(0..0, session.behaviors().iter().filter_map(|config| config.version));
 
     // A cluster with custom behaviors counts as the release that is most like it.
     let release = |config: &ClusterConfig| {
@@ -33,7 +36,7 @@ pub(crate) fn release_comparison(model: &Model, send: &Callback<Msg>) -> Html {
         ComparisonState::Running(running) => {
             let (status_key, answers) = match &running.provisional {
                 Some(provisional) => {
-                    let question = provisional.question_view(scenario, &shown, lang);
+                    let question = provisional.question_view(&scenario, &shown, lang);
                     ("releases-provisional-note", chart.provisional_html(question))
                 }
                 None => ("releases-working", Html::default()),
@@ -41,7 +44,7 @@ pub(crate) fn release_comparison(model: &Model, send: &Callback<Msg>) -> Html {
             (status_key, html! { <>{ progress_bar(running.progress, lang) }{ answers }</> })
         }
         ComparisonState::Done(comparison) => {
-            let questions = comparison.question_views(scenario, &shown, lang);
+            let questions = comparison.question_views(&scenario, &shown, lang);
             let no_intro = "";
             ("releases-hint", chart.html(&questions, no_intro))
         }
