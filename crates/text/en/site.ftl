@@ -42,7 +42,7 @@ affected-not-known = { $count ->
 }
 affected-no-fix = No fix is released
 affected-other-bug = In this release, another bug also strikes in the story:
-affected-other-bugs-short = Its story also hits
+affected-other-bugs-short = Also strikes in this story:
 affected-caveat = These are simulated results for these incidents, and not a list of all known bugs.
 figure-more = More
 figure-why = Why?
