@@ -11,7 +11,7 @@ use view::scene::{Layer, Scene, ZoomLevel, worst_region};
 use view::words::narration::{TableNames, describe};
 use view::{EntityRef, Lang};
 
-/// No other number in these runs begins with 770.
+/// No other number in these runs begins with 770. The hosts are called `a` to `d` for short.
 const CLUSTER: &str = "\
 names hosts
 store 7701 tikv zone a address kv-a.pay.example:20160
@@ -91,7 +91,7 @@ fn a_member_of_pd_is_told_from_the_store_on_its_host() {
     screen.enter("wait 15s; stop pd 1");
     screen.wait(20_000);
     let words = screen.words();
-    assert!(words.contains("PD member kv-a stopped"), "{words}");
+    assert!(words.contains("PD member a is stopped"), "{words}");
 }
 
 #[test]
@@ -106,7 +106,7 @@ fn a_new_member_of_pd_has_the_name_and_the_zone_of_its_host() {
 
     let file = "pd_servers: [{host: kv-b.pay.example}]";
     screen.enter(&format!("tiup cluster scale-out regionscope <(echo '{file}'); wait 1m"));
-    assert_eq!(members(&screen)[3..], ["kv-b in b"]);
+    assert_eq!(members(&screen)[3..], ["b in b"]);
     screen.enter("tiup cluster scale-in regionscope -N kv-b.pay.example:2379; wait 1m");
     assert_eq!(members(&screen), initial);
 }
