@@ -160,6 +160,13 @@ impl NodeNames {
         name.map_or_else(|| id.to_string(), |name| format!("{name} ({id})"))
     }
 
+    pub(crate) fn store_ids(&self) -> impl Iterator<Item = StoreId> {
+        self.nodes.iter().filter_map(|node| match node.id {
+            NodeId::Store(id) => Some(id),
+            NodeId::Pd(_) => None,
+        })
+    }
+
     /// The store of this name or address. Of two that have had it, that is the later one.
     pub(crate) fn store(&self, word: &str) -> Option<StoreId> {
         self.nodes.iter().rev().find_map(|node| match node.id {

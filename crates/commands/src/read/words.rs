@@ -366,6 +366,20 @@ impl<'a> Words<'a> {
         })
     }
 
+    /// Like [`Words::nodes`], but if the cluster is known, `all` stands for its stores and PD,
+    /// without those in `excluded`.
+    pub(crate) fn nodes_or_all_besides(
+        &mut self,
+        excluded: &[Node],
+    ) -> Result<Vec<Node>, ParseError> {
+        let Some(names) = self.names else { return self.nodes() };
+        if !self.skip("all") {
+            return self.nodes();
+        }
+        let all = names.store_ids().map(Node::Store).chain([Node::Pd]);
+        Ok(all.filter(|node| !excluded.contains(node)).collect())
+    }
+
     /// Parses the next word as a comma-separated list without duplicates. `read` parses an item,
     /// and also returns its name for the error about a duplicate.
     fn comma_list<T: PartialEq>(

@@ -126,7 +126,7 @@ fn drop_peer_messages(
 fn parse_links(default_both_ways: bool, words: &mut Words<'_>) -> Result<Links, ParseError> {
     let from = words.nodes()?;
     let both_ways = if words.skip("->") { false } else { words.skip("<->") || default_both_ways };
-    let to = words.nodes()?;
+    let to = words.nodes_or_all_besides(&from)?;
     Ok(Links { from, to, both_ways })
 }
 
