@@ -17,7 +17,9 @@ use page_model::Model;
 use page_model::choices::Choices;
 use page_model::choices::classroom::answers::CollectedAnswers;
 use page_model::choices::classroom::class_settings::ClassSettings;
-use page_model::choices::classroom::{CoursePage, StoredCourseState, TAB_STUDENT_KEY};
+use page_model::choices::classroom::{
+    ClassroomMsg, CoursePage, StoredCourseState, TAB_STUDENT_KEY,
+};
 use page_model::choices::screen::LayoutMode;
 use page_model::choices::settings::{Preference, RegionDisplay, StoredValue, Theme};
 use page_model::choices::share::{Address, AddressMsg, ShareMsg};
@@ -227,11 +229,7 @@ fn open_with_storage(mut model: Model) -> StartedPage {
     }
     // Another page of the site may have left a cluster file in storage for this page to open.
     if let Some(text) = storage::take_passed_file() {
-        opened.send(Msg::Share(ShareMsg::FileChosen("my-cluster.scn".into(), Ok(text))));
-        // A cluster that is there to be broken runs at once, as the playground does.
-        if opened.model.runs.run().scenario().id == library::TOPOLOGY {
-            opened.send(Msg::Guide(page_model::messages::GuideMsg::Start));
-        }
+        opened.open_passed_file(text);
     }
     if previous_exit == PreviousExit::Left {
         // Some of this tab's runs may be unsaved: try again, and warn again.
@@ -243,6 +241,18 @@ fn open_with_storage(mut model: Model) -> StartedPage {
 impl StartedPage {
     fn send(&mut self, msg: Msg) {
         self.effects.extend(self.model.update(msg).effects);
+    }
+
+    /// Opens the cluster that "Check your cluster" has passed. The course deals a drill on it.
+    fn open_passed_file(&mut self, text: String) {
+        if self.model.state().activity().is_course() {
+            return self.send(Msg::Classroom(ClassroomMsg::PageOnCluster(text)));
+        }
+        self.send(Msg::Share(ShareMsg::FileChosen("my-cluster.scn".into(), Ok(text))));
+        // A cluster that is there to be broken runs at once, as the playground does.
+        if self.model.runs.run().scenario().id == library::TOPOLOGY {
+            self.send(Msg::Guide(page_model::messages::GuideMsg::Start));
+        }
     }
 
     /// Plays the tour for one turn. Returns whether it has reached the end of `step`.

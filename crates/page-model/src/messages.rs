@@ -115,6 +115,7 @@ impl Msg {
                 | Msg::Classroom(
                     ClassroomMsg::Refresh
                         | ClassroomMsg::Debrief(DebriefMsg::Review)
+                        | ClassroomMsg::Drill(DrillMsg::DealSlice)
                         | ClassroomMsg::HandInAll(HandInAllMsg::JudgeSlice)
                         | ClassroomMsg::Trainer(TrainerMsg::JudgeSlice)
                 )

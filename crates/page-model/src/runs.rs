@@ -137,8 +137,7 @@ impl StoredRun {
     /// The run's name in a list. The title of a drill reveals its cause, so a drill has its number.
     pub fn name(&self, lang: Lang) -> String {
         if course::is_drill(&self.scenario.id) {
-            course::drill::DrillKey::from_scenario(&self.scenario.id, self.scenario.variant)
-                .name(lang)
+            course::drill::name(&self.scenario, lang)
         } else {
             self.scenario.title.get(lang).to_owned()
         }

@@ -428,6 +428,7 @@ mod storage_migration;
 mod course_tab;
 mod students;
 mod one_verdict;
+mod own_cluster_drills;
 mod own_lessons;
 mod editor;
 mod exercise;

@@ -77,6 +77,8 @@ const carryOut = async ({ task, lang, added, again, removed, failed, cure, descr
   if (task === "form") return planner.html();
   if (task === "advice") return planner.html_with_advice();
   if (task === "failure") return planner.failure_run(failure);
+  // A drill brings its own fault.
+  if (task === "drill") return planner.failure_run("");
   planner.set_now(Date.now());
   if (failed !== undefined) planner.set_failed(failed);
   if (task === "cure") return planner.cure(cure);

@@ -129,6 +129,7 @@ const answer = {
   live: (text) => openRun(text, new URL("lab/", root)),
   cure: (text) => openRun(text, new URL("playground.html", location)),
   failure: (text) => openRun(text, new URL("playground.html", location)),
+  drill: (text) => openRun(text, new URL("course/index.html", location)),
   form: (text) => showFormAnswer(topologyPage, text),
   advice: (text) => showFormAnswer(topologyPage, text),
   ticket: copy,
@@ -205,7 +206,7 @@ page.addEventListener("click", ({ target }) => {
   const { do: task, cure } = button.dataset;
   said.textContent = "";
   said = button.parentElement.querySelector("output") ?? status;
-  if (task === "live" || task === "ticket" || task === "cure") send(task, { cure });
+  if (task === "live" || task === "ticket" || task === "cure" || task === "drill") send(task, { cure });
   if (task === "remove") remove(button);
   if (task === "describe") {
     hasNewFiles = true;

@@ -175,13 +175,20 @@ cards-warn-rebuild = Only if too few members can return for a majority. The old 
 
 # Drills on a user's cluster
 deal-cluster-title = Drills on this cluster
+deal-page-me = Page me on this cluster
+deal-working = A fault is being tried on a simulation of your cluster. Your ticket comes in a moment.
+deal-none = No drill fits this cluster. These are the reasons:
+deal-skipped = Drills that are skipped on this cluster ({ $count })
+deal-ticket = On call for your cluster · ticket { $seed }
+deal-ticket-on = On call for { $cluster } · ticket { $seed }
 deal-too-large = Drills run on clusters of up to { $stores } stores and { $regions } listed Regions.
 deal-not-healthy = This cluster already has a fault: a store does not work, or a Region lacks replicas.
 deal-needs-voters = Its texts assume { $wanted } replicas of each Region, and this cluster has { $found }.
 deal-needs-tikv = It needs { $wanted } TiKV stores, and this cluster has { $found }.
 deal-needs-tiflash = It needs { $wanted } TiFlash stores, and this cluster has { $found }.
 deal-needs-pd = Its texts assume { $wanted } members of PD, and this cluster has { $found }.
-deal-needs-release = It can be played only in releases before { $release }.
+deal-needs-release = Its fault is simulated only for releases before { $release }.
+deal-needs-releases = Its fault is simulated only for these releases: { $releases }.
 deal-no-table = This cluster has no table.
 deal-no-tiflash-table = It needs a table with { $wanted } TiFlash replicas.
 deal-no-stores = No stores of this cluster have the replicas that its fault needs.

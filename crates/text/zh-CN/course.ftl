@@ -172,13 +172,20 @@ cards-warn-rebuild = 仅在能恢复的成员凑不成多数派时使用。旧�
 
 # Drills on a user's cluster
 deal-cluster-title = 在这个集群上演练
+deal-page-me = 在这个集群上演练值班
+deal-working = 正在你的集群的模拟中试运行一个故障，工单马上就到。
+deal-none = 没有适合这个集群的演练，原因如下：
+deal-skipped = 在这个集群上跳过的演练（{ $count }）
+deal-ticket = 为你的集群值班 · 工单 { $seed }
+deal-ticket-on = 为 { $cluster } 值班 · 工单 { $seed }
 deal-too-large = 演练只支持不超过 { $stores } 个 store、列出的 Region 不超过 { $regions } 个的集群。
 deal-not-healthy = 这个集群本来就有故障：有 store 无法工作，或有 Region 缺少副本。
 deal-needs-voters = 它的文字假定每个 Region { $wanted } 个副本，而这个集群有 { $found } 个。
 deal-needs-tikv = 它要求集群{ $wanted } 个 TiKV store，而这个集群有 { $found } 个。
 deal-needs-tiflash = 它要求集群{ $wanted } 个 TiFlash store，而这个集群有 { $found } 个。
 deal-needs-pd = 它的文字假定 PD { $wanted } 个成员，而这个集群有 { $found } 个。
-deal-needs-release = 它只能在 { $release } 之前的版本中进行。
+deal-needs-release = 它的故障只针对 { $release } 之前的版本模拟。
+deal-needs-releases = 它的故障只针对这些版本模拟：{ $releases }。
 deal-no-table = 这个集群没有表。
 deal-no-tiflash-table = 它需要一张{ $wanted } 个 TiFlash 副本的表。
 deal-no-stores = 这个集群中没有哪些 store 的副本分布符合它的故障。

@@ -163,7 +163,7 @@ fn a_drill_is_handed_in_once_its_first_attempt_has_ended() -> Result<()> {
     let mut progress = Progress::new("Ann");
     assert!(hand_in_all(&[], &progress, &[&run]).links.is_empty());
 
-    progress.finish_drill(drill.key, ProgressStatus::Shown);
+    progress.finish_drill(FINAL_DRILLS[0], ProgressStatus::Shown);
     let bundle = hand_in_all(&[], &progress, &[&run]);
 
     assert!(OpenedRun::from_link(&bundle.links[0])?.hand_in.saw_solution);

@@ -6,6 +6,7 @@ mod checklist;
 mod class_grid;
 mod class_results;
 mod class_scores;
+mod dealing;
 mod debrief;
 mod drill;
 mod editor;
@@ -42,6 +43,7 @@ pub(super) fn current_page(model: &Model, send: &Callback<Msg>) -> Html {
         Some(CoursePage::Cards(cards)) => cards::cards_page(model, cards),
         Some(CoursePage::NamePrompt) => progress::name_page(model, send),
         Some(CoursePage::Lesson(lesson)) => lesson::lesson_panel(model, lesson, send),
+        Some(CoursePage::Dealing(state)) => dealing::dealing_page(model, state),
         Some(CoursePage::Drill(drill_state)) => drill::drill_panel(model, drill_state, send),
         Some(CoursePage::Trainer(trainer)) => trainer::trainer_page(model, trainer, send),
     }

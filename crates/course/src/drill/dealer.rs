@@ -138,11 +138,11 @@ impl Dealer {
     }
 }
 
-/// Identifies a dealt drill among exercises: the key of its cluster in a course, its cause, and its
-/// number. `None` for any other scenario.
+/// Identifies a dealt drill among exercises: the key of its cluster in a course, and its cause. All
+/// deals of one cause are attempts at the same exercise. `None` for any other scenario.
 pub fn dealt_exercise_key(scenario: &Scenario) -> Option<String> {
     let cluster = Lesson::from_drill_cluster(&scenario.deal.as_ref()?.cluster);
-    Some(format!("{}/{}", cluster.key(), super::exercise_key(&scenario.id, scenario.variant)))
+    Some(format!("{}/{}", cluster.key(), scenario.id))
 }
 
 /// One run of a drill: its story, and then its first solution.
@@ -239,8 +239,8 @@ fn refused_command(run: &Run) -> Option<String> {
     Some(run.command_text(&refused.request))
 }
 
-/// Whether the story has left a goal open, and the conditions that it checks after its last wait
-/// hold. Those are the symptom that the ticket reports.
+/// Whether the story has gone as it is written and left a goal open, and the conditions that it
+/// checks after its last wait hold. Those are the symptom that the ticket reports.
 fn shows_symptom(run: &Run) -> bool {
     let lines = &run.scenario().steps[0].lines;
     let last_wait = lines.iter().rposition(|line| matches!(line.request, Request::Wait(_)));
@@ -250,5 +250,9 @@ fn shows_symptom(run: &Run) -> bool {
         // These only quote how the tools report that state.
         Claim::Refused(_) | Claim::Answer(_) | Claim::Log(..) => true,
     });
-    is_as_told && run.attempt(0).is_some_and(|attempt| attempt.goals_met.contains(&false))
+    let has_timed_out =
+        |issued: &IssuedRequest| matches!(issued.outcomes[0], Some(ConsoleOutcome::NotReached(_)));
+    is_as_told
+        && !run.issued().iter().any(has_timed_out)
+        && run.attempt(0).is_some_and(|attempt| attempt.goals_met.contains(&false))
 }

@@ -27,7 +27,7 @@ mod rating;
 mod review;
 
 use scenario::{Hazard, Run, Scenario, Text, library};
-use text::text;
+use text::{Lang, text};
 use view::words::cost;
 
 use crate::check::play_as_attempt;
@@ -41,7 +41,8 @@ pub use review::DrillReview;
 /// A cluster with a hidden fault. The scenario's ID, title and steps give the fault away.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Drill {
-    pub key: DrillKey,
+    /// `None` for a drill that was dealt on a user's cluster.
+    pub key: Option<DrillKey>,
     /// The scenario; its exercise is the ticket.
     pub scenario: Scenario,
 }
@@ -118,6 +119,16 @@ pub fn causes() -> Vec<(&'static str, Text)> {
     library::DRILLS.iter().filter_map(cause).collect()
 }
 
+/// The name of a drill's scenario on the screen, which does not reveal its cause.
+pub fn name(scenario: &Scenario, lang: Lang) -> String {
+    let seed = scenario.variant;
+    match (&scenario.deal, &scenario.cluster_name) {
+        (None, _) => DrillKey::from_scenario(&scenario.id, seed).name(lang),
+        (Some(_), Some(cluster)) => text!(lang, "deal-ticket-on", cluster, seed),
+        (Some(_), None) => text!(lang, "deal-ticket", seed),
+    }
+}
+
 /// Each variant of a drill is an exercise of its own.
 pub(crate) fn exercise_key(id: &str, variant: u32) -> String {
     format!("{id}/{variant}")
@@ -126,7 +137,8 @@ pub(crate) fn exercise_key(id: &str, variant: u32) -> String {
 impl Drill {
     /// Loads the drill that `key` selects.
     pub fn new(key: DrillKey) -> Option<Drill> {
-        Some(Drill { key, scenario: library::load_variant(key.scenario_id(), key.seed())? })
+        let scenario = library::load_variant(key.scenario_id(), key.seed())?;
+        Some(Drill { key: Some(key), scenario })
     }
 }
 

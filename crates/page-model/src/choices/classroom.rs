@@ -6,6 +6,7 @@
 pub mod answers;
 pub mod checklist;
 pub mod class_settings;
+pub mod dealing;
 pub mod debrief;
 pub mod drill;
 pub mod editor;
@@ -30,6 +31,7 @@ use crate::messages::{Effect, Update};
 use crate::runs::storage::StorageArea;
 use answers::CollectedAnswers;
 use class_settings::ClassSettings;
+use dealing::DealingState;
 use debrief::DebriefMsg;
 use drill::{DrillMsg, DrillState};
 use editor::{EditorMsg, StoryEditor};
@@ -56,6 +58,8 @@ pub enum ClassroomMsg {
     HandInAll(HandInAllMsg),
     /// Import the own lesson or course in a file, and open it.
     OpenFile(FileText),
+    /// Deal a drill on the cluster of this scenario file, which another page has passed.
+    PageOnCluster(String),
     /// Download the own lesson or course with this ID.
     Download(String),
     /// Remove the own lesson or course with this ID.
@@ -77,6 +81,8 @@ pub enum CoursePage {
     /// The real commands of each lesson.
     Cards(Vec<course::CommandCard>),
     Lesson(LessonState),
+    /// A drill is being dealt on a user's cluster.
+    Dealing(Box<DealingState>),
     Drill(Box<DrillState>),
     Trainer(Box<TrainerPage>),
     Editor(Box<StoryEditor>),
@@ -258,6 +264,7 @@ impl Classroom {
             | CoursePage::NamePrompt
             | CoursePage::Cards(_)
             | CoursePage::Lesson(_)
+            | CoursePage::Dealing(_)
             | CoursePage::Drill(_) => return None,
         };
         if !course::has_goal(lesson) {
@@ -296,6 +303,7 @@ impl Classroom {
                 CoursePage::NamePrompt
                 | CoursePage::Cards(_)
                 | CoursePage::Lesson(_)
+                | CoursePage::Dealing(_)
                 | CoursePage::Drill(_),
             )
             | None => {
@@ -460,7 +468,10 @@ impl Classroom {
 
     /// Requests a lesson in the current student's variant. Outside a course it has progress too, so
     /// that a course which has it later knows the help that was taken.
-    fn open_lesson(&self, lesson: &Lesson, is_in_course: bool) -> Result<PageRequest, Text> {
+    fn open_lesson(&mut self, lesson: &Lesson, is_in_course: bool) -> Result<PageRequest, Text> {
+        if let Some(request) = self.open_dealing(lesson) {
+            return Ok(request);
+        }
         let scenario = lesson.scenario_for_student(self.students.name());
         let scenario = scenario.map_err(|error| Text::from_fn(|lang| error.problem.text(lang)))?;
         Ok(PageRequest::Lesson(Box::new(Assignment {
@@ -480,7 +491,7 @@ impl Classroom {
             }
             CoursePage::Cards(_) => lang.text("cards-title"),
             CoursePage::Lesson(_) => scenario.title.get(lang),
-            CoursePage::Drill(_) => lang.text("oncall-title"),
+            CoursePage::Dealing(_) | CoursePage::Drill(_) => lang.text("oncall-title"),
             CoursePage::Trainer(_) => lang.text("trainer-title"),
             CoursePage::Editor(_) => lang.text("editor-title"),
         };

@@ -57,6 +57,7 @@ pub enum MenuRequest {
     Prepare(MenuAction),
     StartOver,
     CheckOwnCluster,
+    PageOnCluster,
     ShowBranches,
     Tour(TourMsg),
 }
@@ -139,6 +140,8 @@ pub enum MenuItem {
     StartOver(&'static str),
     /// Leads to the page "Check your cluster".
     CheckOwnCluster(&'static str),
+    /// Deals a drill on the run's cluster.
+    PageOnCluster(&'static str),
     /// Opens the list of branches and bookmarks.
     Branches(&'static str),
     /// Returns to the tour, or opens a part of it.
@@ -166,6 +169,7 @@ impl MenuItem {
             | MenuItem::More(label)
             | MenuItem::StartOver(label)
             | MenuItem::CheckOwnCluster(label)
+            | MenuItem::PageOnCluster(label)
             | MenuItem::Branches(label)
             | MenuItem::Tour(_, label)
             | MenuItem::Layers(label)
@@ -189,6 +193,7 @@ impl MenuItem {
             | MenuItem::More(_)
             | MenuItem::StartOver(_)
             | MenuItem::CheckOwnCluster(_)
+            | MenuItem::PageOnCluster(_)
             | MenuItem::Branches(_)
             | MenuItem::Tour(..)
             | MenuItem::Layers(_)
@@ -212,6 +217,7 @@ impl MenuItem {
             | MenuItem::More(_)
             | MenuItem::StartOver(_)
             | MenuItem::CheckOwnCluster(_)
+            | MenuItem::PageOnCluster(_)
             | MenuItem::Branches(_)
             | MenuItem::Tour(..)
             | MenuItem::Layers(_)
@@ -452,6 +458,7 @@ impl Overlays {
             MenuItem::OpenRegion(region, _) => MenuRequest::OpenRegion(region),
             MenuItem::StartOver(_) => MenuRequest::StartOver,
             MenuItem::CheckOwnCluster(_) => MenuRequest::CheckOwnCluster,
+            MenuItem::PageOnCluster(_) => MenuRequest::PageOnCluster,
             MenuItem::Branches(_) => MenuRequest::ShowBranches,
             MenuItem::Tour(msg, _) => MenuRequest::Tour(msg),
             MenuItem::Layers(_) => MenuRequest::ShowLayers(place),

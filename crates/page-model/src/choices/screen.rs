@@ -130,11 +130,20 @@ impl State<'_> {
 
     /// The address of "Check your cluster", in the playground and the lab of a whole site.
     pub fn own_cluster_page(self) -> Option<String> {
+        self.section_page(SiteSection::Plan)
+    }
+
+    /// The address of the course, in the playground and the lab of a whole site.
+    pub(crate) fn course_page(self) -> Option<String> {
+        self.section_page(SiteSection::Course)
+    }
+
+    fn section_page(self, section: SiteSection) -> Option<String> {
         if !matches!(self.choices.mode, LayoutMode::Playground | LayoutMode::Lab) {
             return None;
         }
         let root = self.choices.screen.site_root.as_ref()?;
-        Some(format!("{root}{}", SiteSection::Plan.path(self.choices.lang)))
+        Some(format!("{root}{}", section.path(self.choices.lang)))
     }
 
     /// How the Regions are shown. The table is an instrument.

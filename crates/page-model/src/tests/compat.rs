@@ -146,10 +146,11 @@ fn page_of_class_link(link: &str) -> String {
     match &model.choices.classroom.page {
         Some(CoursePage::Overview) => "overview".to_owned(),
         Some(CoursePage::Lesson(_)) => model.runs.run().scenario().id.clone(),
-        Some(CoursePage::Drill(on_call)) => on_call.drill.key.to_string(),
+        Some(CoursePage::Drill(on_call)) => on_call.drill.key.expect("it is built in").to_string(),
         Some(
             CoursePage::NamePrompt
             | CoursePage::Cards(_)
+            | CoursePage::Dealing(_)
             | CoursePage::Trainer(_)
             | CoursePage::Editor(_),
         )

@@ -3,6 +3,8 @@
 
 use std::rc::Rc;
 
+use course::Lesson;
+use scenario::deal::DrillCluster;
 use scenario::{HandIn, RunRecord, SavedRun, Scenario, library};
 
 use crate::Model;
@@ -42,6 +44,7 @@ impl Model {
             ClassroomMsg::Refresh => return classroom.reload_from_storage(),
             ClassroomMsg::Progress(msg) => self.handle_progress(msg),
             ClassroomMsg::OpenFile(text) => self.open_handout(text),
+            ClassroomMsg::PageOnCluster(file) => self.open_cluster_file(&file),
             ClassroomMsg::Download(id) => {
                 let download = classroom.own_lessons.get(&id).map(OwnItem::download);
                 download.into_iter().chain(classroom.keep_handed_out()).collect()
@@ -105,6 +108,26 @@ impl Model {
         effects
     }
 
+    /// Goes to the link that deals a drill on the cluster of a scenario file.
+    fn open_cluster_file(&mut self, file: &str) -> Vec<Effect> {
+        let scenario = Scenario::parse("", file).ok();
+        let Some(cluster) = scenario.as_ref().and_then(DrillCluster::from_scenario) else {
+            return Vec::new();
+        };
+        let fragment = match Lesson::from_drill_cluster(&cluster).to_link() {
+            Ok(link) => link,
+            Err(problem) => {
+                self.choices.classroom.error = Some(problem);
+                return Vec::new();
+            }
+        };
+        let page = self.choices.share.page.clone();
+        let mut effects = vec![Effect::SetAddress(format!("{page}#{fragment}"))];
+        let address = Address { page, query: String::new(), fragment };
+        effects.extend(self.open_course_page(address).effects);
+        effects
+    }
+
     /// Opens the course's page that an address names, and pauses or replaces the run if that page
     /// needs it.
     pub(super) fn open_course_page(&mut self, address: Address) -> Update {
@@ -163,6 +186,7 @@ impl Model {
         let is_attempt = |run: &StoredRun| {
             run.scenario.id == lesson.id
                 && run.scenario.variant == lesson.variant
+                && run.scenario.deal == lesson.deal
                 && (is_built_in || run.scenario.title == lesson.title)
                 && self.choices.classroom.is_own_attempt(run)
         };

@@ -2,6 +2,7 @@
 //! a student hands in.
 
 use course::ProgressStatus;
+use course::drill::DrillKey;
 use scenario::SavedRun;
 
 use crate::Model;
@@ -130,7 +131,10 @@ impl Model {
         let suffix = format!("-answer-{}.scn", name_for_file(&hand_in.student));
         let name = match self.choices.classroom.drill() {
             // A drill's ID would reveal its cause.
-            Some(on_call) => format!("regionscope {}{suffix}", on_call.drill.key).replace(' ', "-"),
+            Some(on_call) => {
+                let key = on_call.drill.key.unwrap_or(DrillKey::Ticket(saved.scenario.variant));
+                format!("regionscope {key}{suffix}").replace(' ', "-")
+            }
             None => file_name(&saved.scenario, &suffix),
         };
         Effect::Download { name, kind: "text/plain", text: course::answer_file(&saved, &hand_in) }

@@ -23,6 +23,9 @@ impl Model {
         if self.choices.mode == LayoutMode::Playground && self.runs.branches().next().is_some() {
             items.push(MenuItem::Branches(lang.text("history")));
         }
+        if self.runs.run().scenario().setup.names_hosts && state.course_page().is_some() {
+            items.push(MenuItem::PageOnCluster(lang.text("deal-page-me")));
+        }
         if state.own_cluster_page().is_some() {
             items.push(MenuItem::CheckOwnCluster(lang.text("choice-own-cluster")));
         }

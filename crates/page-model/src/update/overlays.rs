@@ -96,6 +96,10 @@ impl Model {
                 self.close_menu();
                 return self.check_own_cluster();
             }
+            MenuRequest::PageOnCluster => {
+                self.close_menu();
+                return self.page_on_cluster();
+            }
             MenuRequest::ShowBranches => {
                 self.close_menu();
                 return self.show_sheet(Some(SheetKind::History));

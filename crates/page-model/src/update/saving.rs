@@ -5,6 +5,7 @@ use course::is_drill;
 
 use crate::Model;
 use crate::choices::action::ActionInProgress;
+use crate::choices::classroom::CoursePage;
 use crate::choices::drawer::DrawerTab;
 use crate::choices::notice::{Notice, SavingMsg};
 use crate::choices::panel::PanelTab;
@@ -89,6 +90,10 @@ impl Model {
 
     /// Returns to what a reloaded tab was showing, if `view` is about the run that it has opened.
     pub fn restore_view(&mut self, view: &TabView) -> Vec<Effect> {
+        if let Some(CoursePage::Dealing(dealing)) = &mut self.choices.classroom.page {
+            dealing.view_to_restore = Some(view.clone());
+            return Vec::new();
+        }
         self.choices.tour.restore_seen_acts(&view.seen_acts);
         if !view.is_of(&self.runs.current) {
             return Vec::new();

@@ -41,9 +41,12 @@ pub(super) fn check_needs(cluster: &Scenario, roles: &Roles) -> Result<(), Misfi
                 }
             }
             Need::ReleaseBefore(release) if cluster.releases[0] >= release => {
-                return Err(Misfit::Release(release));
+                return Err(Misfit::ReleaseBefore(release));
             }
-            Need::ReleaseBefore(_) => {}
+            Need::ReleaseAmong(ref releases) if !releases.contains(&cluster.releases[0]) => {
+                return Err(Misfit::ReleaseAmong(releases.clone()));
+            }
+            Need::ReleaseBefore(_) | Need::ReleaseAmong(_) => {}
         }
     }
     Ok(())

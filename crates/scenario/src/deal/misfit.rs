@@ -22,7 +22,9 @@ pub enum Misfit {
         found: u64,
     },
     /// The drill needs a release before this one.
-    Release(Release),
+    ReleaseBefore(Release),
+    /// The drill needs one of these releases.
+    ReleaseAmong(Vec<Release>),
     NoTable,
     /// No table has this number of TiFlash replicas.
     NoTableWithTiflash(Bound),
@@ -49,7 +51,14 @@ impl Misfit {
                     Counted::PdMembers => text!(lang, "deal-needs-pd", wanted, found),
                 }
             }
-            Misfit::Release(release) => text!(lang, "deal-needs-release", release = release.name()),
+            Misfit::ReleaseBefore(release) => {
+                text!(lang, "deal-needs-release", release = release.name())
+            }
+            Misfit::ReleaseAmong(releases) => {
+                let names: Vec<String> =
+                    releases.iter().flat_map(|release| release.patches()).collect();
+                text!(lang, "deal-needs-releases", releases = lang.list(&names))
+            }
             Misfit::NoTable => text!(lang, "deal-no-table"),
             Misfit::NoTableWithTiflash(wanted) => {
                 text!(lang, "deal-no-tiflash-table", wanted = bound_text(*wanted, lang))

@@ -3,6 +3,7 @@
 //! ```text
 //! role needs voters|tikv|tiflash|pd BOUND
 //! role needs release before RELEASE
+//! role needs release RELEASE,…
 //! role NAME table [tiflash BOUND|without tiflash] regions COUNT [per store]
 //! role NAMES tikv [alone] [leading] [replaceable]
 //! role NAMES tiflash|pd|regions
@@ -37,10 +38,10 @@ pub(super) struct Roles {
 }
 
 /// Something that a drill's commands or texts assume of the cluster.
-#[derive(Clone, Copy)]
 pub(super) enum Need {
     Count(Counted, Bound),
     ReleaseBefore(Release),
+    ReleaseAmong(Vec<Release>),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -144,6 +145,11 @@ fn parse_need(words: &mut Words<'_>) -> Option<Need> {
         "pd" => Counted::PdMembers,
         "release" if words.skip("before") => {
             return Release::from_name(words.next()?.text).map(Need::ReleaseBefore);
+        }
+        "release" => {
+            let releases: Option<_> =
+                words.next()?.text.split(',').map(Release::from_name).collect();
+            return releases.map(Need::ReleaseAmong);
         }
         _ => return None,
     };

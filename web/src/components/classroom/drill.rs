@@ -5,6 +5,7 @@ use course::hidden::PARTITION_CAUSE;
 use scenario::Attempt;
 use yew::{Callback, Html, classes, html};
 
+use super::dealing::skipped_fold;
 use super::debrief::debrief;
 use super::progress::student_line;
 use super::{dropdown, earlier_run_notice, glossary_button, problems};
@@ -32,15 +33,20 @@ pub(super) fn drill_panel(model: &Model, state: &DrillState, send: &Callback<Msg
     let Some(exercise) = &state.drill.scenario.exercise else { return Html::default() };
     let is_attempted = state.debrief.is_some() || has_repaired_or_harmed(model.runs.run());
     let restart_key = if is_attempted { "oncall-restart-counts" } else { "oncall-restart" };
+    let name = match state.drill.key {
+        Some(key) => key.name(lang),
+        None => course::drill::name(&state.drill.scenario, lang),
+    };
     html! {
         <aside class="lesson drill" aria-labelledby="course-title" data-testid="lesson">
-            <p class="kicker">{ state.drill.key.name(lang) }</p>
+            <p class="kicker">{ name }</p>
             <h1 id="course-title" tabindex="-1">{ with_inline_code(exercise.title.get(lang)) }</h1>
             { problems(model, send) }
             { earlier_run_notice(model) }
             <div id={STAGE_ID} class="stage" tabindex="-1">
                 if let Some(open_debrief) = &state.debrief {
                     { debrief(model, open_debrief, send) }
+                    { skipped_fold(&state.skipped, &state.causes, lang) }
                     { after_debrief(model, state, send) }
                 } else {
                     { symptoms(model, &state.symptoms) }
@@ -64,12 +70,12 @@ pub(super) fn drill_panel(model: &Model, state: &DrillState, send: &Callback<Msg
 
 /// "Hand in", and the link to the next drill.
 fn after_debrief(model: &Model, state: &DrillState, send: &Callback<Msg>) -> Html {
-    let next_drill = state.drill.key.next(model.choices.classroom.stored.drill_seed);
+    let next_href = state.next_href.clone().filter(|_| can_link_to_site(model));
     html! {
         <div class="in-sight after-debrief">
             { hand_in_controls(model, send) }
-            if can_link_to_site(model) {
-                <a class="go-on" href={next_drill.to_query()} onclick={cancel_second_click}>
+            if let Some(href) = next_href {
+                <a class="go-on" {href} onclick={cancel_second_click}>
                     { model.choices.lang.text("oncall-next") }
                 </a>
             }
@@ -126,6 +132,7 @@ fn attempt_controls(model: &Model, state: &DrillState, send: &Callback<Msg>) -> 
                     <summary>{ lang.text("oncall-how-title") }</summary>
                     <p>{ with_inline_code(&how_to_look) }</p>
                 </details>
+                { skipped_fold(&state.skipped, &state.causes, lang) }
             </div>
             <div class="in-sight">
                 <div class="turn">{ hint_list(model, &attempt) }</div>

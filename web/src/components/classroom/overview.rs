@@ -150,8 +150,8 @@ fn lesson_item(model: &Model, entry: &OutlineEntry, number: usize) -> Html {
 fn final_drills(model: &Model) -> Html {
     let lang = model.choices.lang;
     let progress = model.choices.classroom.students.progress();
-    let drills = FINAL_DRILLS.into_iter().filter_map(Drill::new).zip(1_usize..);
-    let items = drills.map(|(drill, position)| drill_item(model, drill, position));
+    let drills = FINAL_DRILLS.into_iter().zip(1_usize..);
+    let items = drills.map(|(key, position)| drill_item(model, key, position));
 
     let solved =
         FINAL_DRILLS.iter().filter(|key| progress.drill(**key) == ProgressStatus::Solved).count();
@@ -167,9 +167,9 @@ fn final_drills(model: &Model) -> Html {
 }
 
 /// A link to the final drill at `position` (counted from 1), with the student's result in it.
-fn drill_item(model: &Model, drill: Drill, position: usize) -> Html {
+fn drill_item(model: &Model, key: DrillKey, position: usize) -> Html {
     let lang = model.choices.lang;
-    let status = model.choices.classroom.students.progress().drill(drill.key);
+    let status = model.choices.classroom.students.progress().drill(key);
     let (sign, status_key) = match status {
         ProgressStatus::New | ProgressStatus::Begun => (position.to_string(), None),
         // A drill whose solution was shown or played has ended without the student solving it.
@@ -179,11 +179,11 @@ fn drill_item(model: &Model, drill: Drill, position: usize) -> Html {
         ProgressStatus::Assisted => (position.to_string(), Some("overview-second-attempt")),
         ProgressStatus::Solved => ("✓".to_owned(), Some("overview-done")),
     };
-    let title = drill.scenario.exercise.unwrap_or_default().title;
+    let title = Drill::new(key).and_then(|drill| drill.scenario.exercise).unwrap_or_default().title;
     html! {
         <li class={classes!((status == ProgressStatus::Solved).then_some("done"))}>
             <span class="sign" aria-hidden="true">{ sign }</span>
-            <a href={drill.key.to_query()}>{ title.get(lang) }</a>
+            <a href={key.to_query()}>{ title.get(lang) }</a>
             <small>{ for status_key.map(|key| lang.text(key)) }</small>
         </li>
     }

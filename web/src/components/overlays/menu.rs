@@ -146,6 +146,7 @@ fn group_ranges(menu: &ContextMenu) -> Vec<std::ops::Range<usize>> {
             MenuItem::Layers(_)
             | MenuItem::Branches(_)
             | MenuItem::CheckOwnCluster(_)
+            | MenuItem::PageOnCluster(_)
             | MenuItem::Tour(..),
             _,
         ) => true,
@@ -234,6 +235,7 @@ fn item_detail(item: &MenuItem, names: &NodeNames, lang: Lang) -> Html {
         | MenuItem::Edit(..)
         | MenuItem::StartOver(_)
         | MenuItem::CheckOwnCluster(_)
+        | MenuItem::PageOnCluster(_)
         | MenuItem::Branches(_)
         | MenuItem::Tour(..)
         | MenuItem::Layer { .. }

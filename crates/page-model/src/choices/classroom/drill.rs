@@ -3,7 +3,8 @@
 //! real tools would show, and refuses requests that only a simulator could serve.
 
 use course::Drill;
-use scenario::{Request, Run, Text};
+use course::drill::{SkippedDrill, dealt_exercise_key};
+use scenario::{Request, Run, RunRecord, SavedRun, Text};
 use sim::Cluster;
 use text::Lang;
 
@@ -15,6 +16,8 @@ pub enum DrillMsg {
     /// The student names the cause, by the ID of the drill that has it.
     NameCause(&'static str),
     Restart,
+    /// Do a slice of the work of dealing a drill on a user's cluster.
+    DealSlice,
 }
 
 /// The state of an open drill, apart from its run.
@@ -25,17 +28,45 @@ pub struct DrillState {
     pub causes: Vec<(&'static str, Text)>,
     /// `None` until the drill is finished.
     pub debrief: Option<Box<DebriefState>>,
+    /// The run up to the moment at which the student takes over.
+    pub(crate) start: RunRecord,
+    /// The key under which the progress lists a dealt drill, among the lessons.
+    pub(crate) dealt_key: Option<String>,
+    /// The drills that are not dealt on this one's cluster.
+    pub skipped: Vec<SkippedDrill>,
+    /// The address of the drill to offer after the debrief.
+    pub next_href: Option<String>,
+}
+
+/// The moment at which the student takes over.
+pub(crate) struct DrillStart {
+    record: RunRecord,
+    symptoms: DrillSymptoms,
+}
+
+impl DrillStart {
+    pub(crate) fn from_run(run: &Run) -> DrillStart {
+        DrillStart { record: run.record().clone(), symptoms: DrillSymptoms::from_run(run) }
+    }
 }
 
 impl DrillState {
-    /// Opens a drill. `start` is its run at the moment at which the student takes over.
-    pub fn new(drill: Drill, start: &Run) -> DrillState {
+    pub(crate) fn new(drill: Drill, start: DrillStart, next_href: Option<String>) -> DrillState {
         DrillState {
+            dealt_key: dealt_exercise_key(&drill.scenario),
             drill,
-            symptoms: DrillSymptoms::from_run(start),
+            symptoms: start.symptoms,
             causes: course::drill::causes(),
             debrief: None,
+            start: start.record,
+            skipped: Vec::new(),
+            next_href,
         }
+    }
+
+    pub(crate) fn run_at_start(&self) -> SavedRun {
+        let scenario = self.drill.scenario.clone();
+        SavedRun { scenario, record: self.start.clone(), viewed_at: None }
     }
 }
 

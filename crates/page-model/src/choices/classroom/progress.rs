@@ -2,6 +2,7 @@
 //! and saving, loading or resetting the progress. An *attempt* is a run of a lesson or drill. It is
 //! *claimed* for a student, so that no other student in this browser continues it.
 
+use course::drill::DrillKey;
 use course::{HandIn, Progress, ProgressStatus, stable_hash};
 use scenario::{RunInput, RunRecord, Scenario};
 use sim::Millis;
@@ -187,15 +188,23 @@ impl Classroom {
         self.has_loaded_progress = false;
     }
 
-    /// The name under which the progress of the open lesson is kept.
+    /// The name under which the progress of the open lesson, or of a dealt drill, is kept.
     fn lesson_key(&self) -> Option<&str> {
-        Some(&self.lesson()?.progress_key)
+        match self.drill() {
+            Some(state) => state.dealt_key.as_deref(),
+            None => Some(&self.lesson()?.progress_key),
+        }
+    }
+
+    /// The key of the open drill, if that is one of the library's.
+    fn drill_key(&self) -> Option<DrillKey> {
+        self.drill()?.drill.key
     }
 
     /// Records a result of the open lesson or drill in the student's progress, and returns the
     /// effect that stores it.
     pub(crate) fn record_status(&mut self, status: ProgressStatus, runs: &Runs) -> Vec<Effect> {
-        if let Some(drill_key) = self.drill().map(|state| state.drill.key) {
+        if let Some(drill_key) = self.drill_key() {
             self.students.update_progress(|progress| progress.finish_drill(drill_key, status));
         } else if let Some(key) = self.lesson_key().map(str::to_owned) {
             self.students.update_progress(|progress| progress.finish_lesson(&key, status));
@@ -208,8 +217,8 @@ impl Classroom {
 
     /// The key of the open lesson or drill, if the student's progress covers it.
     fn exercise_key(&self) -> Option<String> {
-        match self.drill() {
-            Some(state) => Some(state.drill.key.exercise_key()),
+        match self.drill_key() {
+            Some(key) => Some(key.exercise_key()),
             None => self.lesson_key().map(str::to_owned),
         }
     }
@@ -217,8 +226,8 @@ impl Classroom {
     /// The student's best result so far in the open lesson or drill.
     pub(crate) fn recorded_status(&self) -> ProgressStatus {
         let progress = self.students.progress();
-        match (self.drill(), self.lesson_key()) {
-            (Some(state), _) => progress.drill(state.drill.key),
+        match (self.drill_key(), self.lesson_key()) {
+            (Some(key), _) => progress.drill(key),
             (None, Some(key)) => progress.lesson(key).status,
             (None, None) => ProgressStatus::New,
         }
