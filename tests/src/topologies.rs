@@ -26,6 +26,12 @@ pub fn three_zones(stores_per_zone: usize) -> String {
     file
 }
 
+/// [`three_zones`] with two TiFlash stores.
+pub fn three_zones_with_tiflash(stores_per_zone: usize) -> String {
+    three_zones(stores_per_zone)
+        + "tiflash_servers: [{ host: flash-a1.pay.example }, { host: flash-b1.pay.example }]\n"
+}
+
 /// A cluster with DR Auto-Sync, two of three replicas in the site `north`, and one in `south`. The
 /// sites have these numbers of TiKV stores.
 pub fn two_sites(north: usize, south: usize) -> String {

@@ -51,6 +51,25 @@ fn a_zone_of_a_pasted_topology_fails_in_the_playground() -> Result<()> {
 }
 
 #[test]
+fn a_pasted_topology_pages_its_user_and_has_its_debrief_on_the_map() -> Result<()> {
+    let browser = Browser::blank()?;
+    browser.visit(PAGE)?;
+    browser.execute("window.open = () => null", &[])?;
+    paste(&browser, &three_zones(4))?;
+    wait_for_text(&browser, SURVIVES_ZONE)?;
+
+    browser.find("[data-do=drill]")?.click()?;
+    wait_for_text(&browser, "On call for your cluster")?;
+    browser.wait_for_rest()?;
+    browser.test_id("finish-drill")?.click()?;
+    browser.test_id("debrief")?;
+    browser.find(&part(0, "store:12"))?;
+
+    reload(&browser)?;
+    browser.test_id("debrief").map(drop)
+}
+
+#[test]
 fn the_keyboard_selects_a_cell_of_the_map_and_stops_a_store() -> Result<()> {
     let browser = Browser::blank()?;
     browser.visit(PAGE)?;

@@ -130,7 +130,7 @@ fn neighbors_have_different_tickets_and_reach_every_kind() {
 }
 
 const RESTART: &str = "tiup cluster restart regionscope";
-const STRATEGIES: [(&str, &str, u64); 4] = [
+pub(super) const STRATEGIES: [(&str, &str, u64); 4] = [
     ("restart everything", RESTART, 3),
     (
         "start and heal everything",
@@ -167,7 +167,13 @@ fn answers_select(run: &Run) -> bool {
 }
 
 /// Plays a strategy with a wrong cause, and returns whether the right one would have passed.
-fn is_repaired_blindly(scenario: &Scenario, lines: &str, minutes: u64) -> Result<bool> {
+/// `enter` types its lines.
+pub(super) fn is_repaired_blindly(
+    scenario: &Scenario,
+    lines: &str,
+    minutes: u64,
+    enter: fn(&mut Run, &str),
+) -> Result<bool> {
     let mut run = Run::at_exercise_start(scenario.clone());
     let has_answered = answers_select(&run);
     let mut others = library::DRILLS.iter().filter(|id| **id != scenario.id);
@@ -469,7 +475,7 @@ mod slow {
         for seed in seeds {
             let scenario = scenario(DrillKey::Ticket(seed));
             for (name, lines, minutes) in STRATEGIES {
-                let is_repaired = is_repaired_blindly(&scenario, lines, minutes)
+                let is_repaired = is_repaired_blindly(&scenario, lines, minutes, enter)
                     .with_context(|| format!("ticket {seed}, {name}"))?;
                 let (repaired, all) = table.entry((scenario.id.clone(), name)).or_default();
                 (*repaired, *all) = (*repaired + usize::from(is_repaired), *all + 1);

@@ -12,6 +12,7 @@ mod game_day;
 mod judge;
 mod lesson_outcomes;
 mod library;
+mod own_cluster;
 mod own_course;
 mod pd_is_lost;
 mod progress;

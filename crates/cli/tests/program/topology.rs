@@ -163,3 +163,19 @@ tikv_servers: [{ host: n1 }, { host: n2 }, { host: n3 }]";
     assert!(text.contains("from PD's own answer"), "{text}");
     assert!(text.contains("`pd-ctl config set max-replicas 3`"), "{text}");
 }
+
+#[test]
+fn check_deals_each_drill_or_says_why_it_is_skipped() {
+    // Most drills are skipped here, which keeps the test quick.
+    let file = format!("{TOPOLOGY}server_configs: {{ pd: {{ replication.max-replicas: 4 }} }}\n");
+    let (status, text) = with_topology(&file, "check --drills-on t.yaml");
+    assert_eq!(status, Some(0), "{text}");
+    assert!(text.contains("ok drill-pd-member-lost"), "{text}");
+    assert!(
+        text.contains("skipped drill-partition: Its texts assume exactly 3 replicas"),
+        "{text}"
+    );
+
+    let (status, text) = with_topology(&file, "check --drills-on playground");
+    assert!(status != Some(0) && text.contains("`names hosts`"), "{text}");
+}
