@@ -3,11 +3,16 @@
 #![expect(clippy::print_stdout, reason = "a bench prints what it measured")]
 
 use anyhow::{Context, Result, ensure};
+use course::Lesson;
+use diagnosis::survival::TopologyCheck;
+use scenario::Scenario;
+use scenario::deal::DrillCluster;
 use scenario::library;
 use serde_json::{Value, json};
 use tests::keys::ESCAPE;
 use tests::page::{elapsed, enter, part, pause_if_playing, wait_for_text};
 use tests::{browser::Browser, playground};
+use tiup_topology::Topology;
 
 /// Defines `painted()`, which resolves after the current frame, and `percentile(times, share)`.
 const TIMING: &str = "const painted = () => new Promise(done => {
@@ -28,7 +33,7 @@ const OTHER_DISTANCE: &str = "[data-touch^=distance]:not([data-touch$=ranges])[a
 type Measurement = fn(&Browser) -> Result<()>;
 
 /// Each part starts in a new browser, so that its figures do not depend on the parts before it.
-const PARTS: [(&str, Measurement); 20] = [
+const PARTS: [(&str, Measurement); 21] = [
     ("tour-clicks", tour_on_slow_network),
     ("idle", idle),
     ("frame", frames_in_playground),
@@ -47,6 +52,7 @@ const PARTS: [(&str, Measurement); 20] = [
     ("release-field", release_field),
     ("topology", topology),
     ("topology-run", run_of_topology),
+    ("deal", drills_on_topologies),
     ("map", maps_of_topologies),
     ("repair", repairs_of_lost_zones),
 ];
@@ -207,6 +213,45 @@ fn repairs_of_lost_zones(browser: &Browser) -> Result<()> {
         let rebuild = until_repair("lose pd machine 1,2", "Rebuild PD")?;
         let slowest = recovery.max(rebuild);
         println!("repair-{stores}\t{slowest:.0} ms (recovery {recovery:.0}, PD {rebuild:.0})");
+    }
+    Ok(())
+}
+
+/// The time from the link of "Page me on this cluster" until the drill takes commands, and the
+/// longest frame meanwhile. Each figure is the worst of five tickets.
+fn drills_on_topologies(browser: &Browser) -> Result<()> {
+    let wait_for_drill = "const find = id => document.querySelector(`[data-testid=${id}]`);
+        window.untilDealt = (async () => {
+            const frame = () => new Promise(requestAnimationFrame);
+            while (!find('dealing') && !find('finish-drill')) await frame();
+            let longest = 0;
+            while (!find('finish-drill') || find('replaying')) {
+                const start = performance.now();
+                await frame();
+                longest = Math.max(longest, performance.now() - start);
+            }
+            await painted();
+            return [performance.now(), longest];
+        })();";
+    let source = format!("{{ {TIMING} {wait_for_drill} }}");
+    browser.devtools("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": source }))?;
+
+    for stores in [6, 30] {
+        let file = tests::topologies::three_zones_with_tiflash(stores / 3);
+        let check = TopologyCheck::from_file(Topology::parse(&file).ok().context("it is valid")?);
+        let scenario = Scenario::parse("bench", &real_cluster::topology_scenario(&check, None))?;
+        let cluster = DrillCluster::from_scenario(&scenario).context("it has host names")?;
+        let link = Lesson::from_drill_cluster(&cluster).to_link().ok().context("it is short")?;
+
+        let (mut slowest_ms, mut longest_frame_ms) = (0.0_f64, 0.0_f64);
+        for ticket in 1..=5 {
+            browser.visit(&format!("../course/?ticket={ticket}#{link}"))?;
+            let [ms, frame_ms] = measure(browser, "return window.untilDealt")?;
+            slowest_ms = slowest_ms.max(ms);
+            longest_frame_ms = longest_frame_ms.max(frame_ms);
+        }
+        println!("deal-page-{stores}\t{:.2} s", slowest_ms / 1_000.0);
+        println!("deal-frame-{stores}\t{longest_frame_ms:.0} ms");
     }
     Ok(())
 }

@@ -1,5 +1,5 @@
-//! The time of a debrief, and of scoring a class, for `cargo xtask bench`: one line a row, the
-//! row's name and what was measured, with a tab between.
+//! The time of a debrief, of dealing a drill and of scoring a class, for `cargo xtask bench`: one
+//! line a row, the row's name and what was measured, with a tab between.
 
 #![expect(clippy::print_stdout, reason = "a bench prints what it measured")]
 #![expect(clippy::disallowed_types, reason = "a bench measures time")]
@@ -7,14 +7,18 @@
 use std::time::Instant;
 
 use course::class::{AcceptedLessons, ClassScores, ResultsTable};
-use course::drill::DrillReview;
+use course::drill::{Dealer, DrillReview};
 use course::files::Submission;
 use course::{Debrief, HandIn, Lesson, ScoredExercise};
+use scenario::deal::DrillCluster;
 use scenario::{ClusterTarget, Run, RunInput, SavedRun, Scenario, library};
 
 fn main() {
     println!("debrief\t{:.2} s", debrief("drill-disks-unmounted"));
     println!("debrief-large\t{:.2} s", debrief("game-day"));
+    for stores in [6, 30] {
+        println!("deal-{stores}\t{:.2} s", slowest_deal(stores));
+    }
     for students in [2, 40] {
         println!("class-{students}\t{:.2} s", score_class(students));
     }
@@ -45,6 +49,25 @@ fn debrief(id: &str) -> f64 {
         review.work_slice();
     }
     begin.elapsed().as_secs_f64()
+}
+
+/// The seconds that the slowest drill takes to be tried on a cluster with this many TiKV stores.
+fn slowest_deal(store_count: usize) -> f64 {
+    let mut file = "scenario bench\nreleases 7.5.7\nnames hosts\nsample\nlocation-labels zone\n\
+                    store 101,102 tiflash\ntable shop.orders tiflash 2\n"
+        .to_owned();
+    for id in 1..=store_count {
+        file += &format!("store {id} tikv zone z{}\n", id % 3);
+    }
+    let scenario = Scenario::parse("bench", &file).expect("the file is valid");
+    let cluster = DrillCluster::from_scenario(&scenario).expect("it has host names");
+
+    let seconds = |id: &&'static str| {
+        let begin = Instant::now();
+        Dealer::new(cluster.clone(), 1, &[id]).finish();
+        begin.elapsed().as_secs_f64()
+    };
+    library::DRILLS.iter().map(seconds).fold(0.0, f64::max)
 }
 
 /// The seconds from the answers to the first five lessons until each student has a score.

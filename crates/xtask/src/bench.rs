@@ -35,7 +35,7 @@ struct Budget {
 /// How often each measurement is taken. The table shows the median.
 const RUNS: usize = 3;
 
-const BUDGETS: [Budget; 64] = [
+const BUDGETS: [Budget; 70] = [
     Budget { row: sizes::FRONT, description: "until the first picture, brotli", limit: "100 KB" },
     Budget {
         row: sizes::INTRODUCTION,
@@ -108,6 +108,12 @@ const BUDGETS: [Budget; 64] = [
     Budget { row: "debrief-large", description: "the same for the game day", limit: "" },
     Budget { row: "give-up", description: "Give up, until a drill's verdict is seen", limit: "" },
     Budget { row: "give-up-large", description: "the same in the game day", limit: "" },
+    Budget { row: "deal-6", description: "the slowest drill's trial, 6 stores, native", limit: "" },
+    Budget { row: "deal-30", description: "the same on 30 stores", limit: "" },
+    Budget { row: "deal-page-6", description: "until a drill on 6 stores is open", limit: "3 s" },
+    Budget { row: "deal-page-30", description: "the same on 30 stores", limit: "3 s" },
+    Budget { row: "deal-frame-6", description: "the longest frame meanwhile, 6 stores", limit: "" },
+    Budget { row: "deal-frame-30", description: "the same on 30 stores", limit: "" },
     Budget { row: "class-2", description: "scores of 2 students in 5 lessons, native", limit: "" },
     Budget { row: "class-40", description: "the same for 40 students", limit: "" },
     Budget { row: "scorm", description: "scorm, the built-in course", limit: "8000 KB" },
