@@ -10,7 +10,7 @@ use sim::fault::Node;
 use sim::recorded::Fate;
 use sim::sorted::StableSort;
 
-use super::{AnsweredCommand, is_lookup_of_subject, start_of};
+use super::{AnsweredCommand, is_lookup_of_subject, named_store, start_of};
 use crate::sequence::classify::{Classified, classify};
 use crate::sequence::{Arrow, Gist, RowItem, SequenceRow, SideInput, Topic};
 
@@ -110,8 +110,7 @@ fn statements<'a>(
 /// `None` for a message that says nothing about the decision.
 fn channel_of(message: &Classified<'_>, decisions: &[Decision; 2], side: usize) -> Option<Channel> {
     let decision = &decisions[side];
-    // Only one of the choices may name the store, as in "I waited for the learner on 503".
-    let store = decisions.iter().find_map(Decision::store).map(Node::Store);
+    let store = named_store(decisions);
     let (from, to) = message.link();
     let is_party = |node: Node| node == decision.actor || Some(node) == store;
     let is_lost_elsewhere = matches!(message.fate, Fate::Lost(..)) && !is_party(to);

@@ -133,7 +133,8 @@ fn causes(
     let mut messages =
         [0, 1].map(|side| classify(inputs[side].recording, since, decisions[side].at));
     classify::reveal_counterparts(&mut messages);
-    let [left, right] = [0, 1].map(|side| last_arrows(&messages[side], &decisions[side]));
+    let store = named_store(&decisions);
+    let [left, right] = [0, 1].map(|side| last_arrows(&messages[side], &decisions[side], store));
 
     let mut rows: Vec<SequenceRow> = Vec::new();
     for (mut left, mut right) in left.into_iter().zip(right) {
@@ -151,11 +152,22 @@ fn causes(
     rows
 }
 
+/// The store that was decided about. Only one of the choices may name it, as in "I waited for the
+/// learner on 503".
+fn named_store(decisions: &[Decision; 2]) -> Option<Node> {
+    decisions.iter().find_map(Decision::store).map(Node::Store)
+}
+
 /// The last news on each of the last links that can have led to `decision`, newest first.
-fn last_arrows(messages: &[Classified<'_>], decision: &Decision) -> Vec<Arrow> {
+fn last_arrows(
+    messages: &[Classified<'_>],
+    decision: &Decision,
+    store: Option<Node>,
+) -> Vec<Arrow> {
     let mut last: Vec<&Classified<'_>> = Vec::new();
     for message in messages.iter().rev() {
-        if can_lead_to(message, decision) && last.iter().all(|later| later.link() != message.link())
+        if can_lead_to(message, decision, store)
+            && last.iter().all(|later| later.link() != message.link())
         {
             last.push(message);
         }
@@ -163,9 +175,9 @@ fn last_arrows(messages: &[Classified<'_>], decision: &Decision) -> Vec<Arrow> {
     last.into_iter().take(MAX_CAUSES).map(Arrow::from_message).collect()
 }
 
-/// Whether a message is news that has reached the actor, or that the actor has sent to the store
+/// Whether a message is news that has reached the actor, or that the actor has sent to the `store`
 /// about which it decides.
-fn can_lead_to(message: &Classified<'_>, decision: &Decision) -> bool {
+fn can_lead_to(message: &Classified<'_>, decision: &Decision, store: Option<Node>) -> bool {
     if message.is_routine || message.message.sent_at >= decision.at {
         return false;
     }
@@ -174,8 +186,7 @@ fn can_lead_to(message: &Classified<'_>, decision: &Decision) -> bool {
     }
     let (from, to) = message.link();
     let has_arrived = matches!(message.fate, Fate::Delivered(_) | Fate::Discarded(..));
-    (to == decision.actor && has_arrived)
-        || (from == decision.actor && Some(to) == decision.store().map(Node::Store))
+    (to == decision.actor && has_arrived) || (from == decision.actor && Some(to) == store)
 }
 
 /// Whether a message is the actor's lookup of the store that it decides about, or PD's answer.
