@@ -46,7 +46,7 @@ impl TileStyle {
         let (width, height) = match detail {
             TileDetail::Replicas => (name_width.max(4.8), 4.8),
             TileDetail::Switch => (name_width.max(4.8), 3.1),
-            TileDetail::Name | TileDetail::Bare => (name_width + 1.2, 1.6),
+            TileDetail::Name | TileDetail::Bare => (name_width + 1.2, 1.45),
         };
         TileStyle { detail, levels, width, height }
     }
