@@ -42,7 +42,7 @@ pub(crate) fn headline(model: &Model) -> Html {
                     { text!(model.choices.lang, "focus-past", time) }{ " " }
                 </span>
             }
-            { memo(|Headline(text)| terms::headline(text), Headline(headline)) }
+            { memo(|Headline(text)| terms::with_whole_names(text), Headline(headline)) }
         </h1>
     }
 }
@@ -119,11 +119,11 @@ fn sentence_with_labels(narration: &ShownNarration) -> Html {
     let mut parts = Vec::new();
     let mut start = 0;
     for label in &narration.release_labels {
-        parts.push(terms::with_code(&sentence[start..label.start]));
+        parts.push(terms::with_whole_names(&sentence[start..label.start]));
         parts.push(html! { <b>{ &sentence[label.clone()] }</b> });
         start = label.end;
     }
-    parts.push(terms::with_code(&sentence[start..]));
+    parts.push(terms::with_whole_names(&sentence[start..]));
     parts.into_iter().collect()
 }
 

@@ -155,8 +155,8 @@ fn plain(text: &str) -> Html {
     html! { { text.to_owned() } }
 }
 
-/// Renders a headline like [`with_code`]. No line breaks within a name.
-pub fn headline(text: &str) -> Html {
+/// Renders a headline or a sentence like [`with_code`]. No line breaks within a name.
+pub fn with_whole_names(text: &str) -> Html {
     render_with_code(text, with_unbroken_names)
 }
 

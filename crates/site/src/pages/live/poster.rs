@@ -233,7 +233,7 @@ impl Poster {
         let suggested = instruction_after(scenario, index, lang)
             .map(|label| SuggestedButton { label, is_waiting: false });
         let screen = screen::screen(Screen {
-            headline: html! { <h1>{ terms::headline(step.title.get(lang)) }</h1> },
+            headline: html! { <h1>{ terms::with_whole_names(step.title.get(lang)) }</h1> },
             sentence: html! { <p>{ terms::with_tooltips(&step.sentence(lang), lang) }</p> },
             scene: scene_in_all_sizes(mode, |size| step.drawing(size, lang)),
             tour: tour_progress(index, scenario.steps.len(), lang),
@@ -261,7 +261,7 @@ impl Poster {
         let sentence = if scenario.is_tour() {
             terms::with_tooltips(&sentence, lang)
         } else {
-            terms::with_code(&sentence)
+            terms::with_whole_names(&sentence)
         };
         let suggested = suggestion.map(|label| SuggestedButton { label, is_waiting: false });
         let release_names: Vec<_> = scenario.releases.into_iter().map(sim::Release::name).collect();
