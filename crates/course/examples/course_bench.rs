@@ -7,10 +7,10 @@
 use std::time::Instant;
 
 use course::class::{AcceptedLessons, ClassScores, ResultsTable};
-use course::drill::{Dealer, DrillReview};
+use course::drill::{CauseSurvey, Dealer, DrillReview, SURVEY_NUMBER};
 use course::files::Submission;
 use course::{Debrief, HandIn, Lesson, ScoredExercise};
-use scenario::deal::DrillCluster;
+use scenario::deal::{self, DrillCluster};
 use scenario::{ClusterTarget, Run, RunInput, SavedRun, Scenario, library};
 
 fn main() {
@@ -18,6 +18,9 @@ fn main() {
     println!("debrief-large\t{:.2} s", debrief("game-day"));
     for stores in [6, 30] {
         println!("deal-{stores}\t{:.2} s", slowest_deal(stores));
+        let [survey, readiness] = course_on_cluster(stores);
+        println!("add-drills-{stores}\t{survey:.2} s");
+        println!("readiness-{stores}\t{readiness:.2} s");
     }
     for students in [2, 40] {
         println!("class-{students}\t{:.2} s", score_class(students));
@@ -51,8 +54,8 @@ fn debrief(id: &str) -> f64 {
     begin.elapsed().as_secs_f64()
 }
 
-/// The seconds that the slowest drill takes to be tried on a cluster with this many TiKV stores.
-fn slowest_deal(store_count: usize) -> f64 {
+/// A cluster in three zones, with this many TiKV stores.
+fn cluster_with(store_count: usize) -> DrillCluster {
     let mut file = "scenario bench\nreleases 7.5.7\nnames hosts\nsample\nlocation-labels zone\n\
                     store 101,102 tiflash\ntable shop.orders tiflash 2\n"
         .to_owned();
@@ -60,14 +63,48 @@ fn slowest_deal(store_count: usize) -> f64 {
         file += &format!("store {id} tikv zone z{}\n", id % 3);
     }
     let scenario = Scenario::parse("bench", &file).expect("the file is valid");
-    let cluster = DrillCluster::from_scenario(&scenario).expect("it has host names");
+    DrillCluster::from_scenario(&scenario).expect("it has host names")
+}
 
+/// The seconds that the slowest drill takes to be tried on a cluster with this many TiKV stores.
+fn slowest_deal(store_count: usize) -> f64 {
+    let cluster = cluster_with(store_count);
     let seconds = |id: &&'static str| {
         let begin = Instant::now();
         Dealer::new(cluster.clone(), 1, &[id]).finish();
         begin.elapsed().as_secs_f64()
     };
     library::DRILLS.iter().map(seconds).fold(0.0, f64::max)
+}
+
+/// The seconds until drills on a cluster are added to a course, and then from one student's answers
+/// to all of them until the table of students by causes.
+fn course_on_cluster(store_count: usize) -> [f64; 2] {
+    let cluster = cluster_with(store_count);
+    let begin = Instant::now();
+    let mut survey = CauseSurvey::new(cluster.clone());
+    while !survey.is_done() {
+        survey.work_slice();
+    }
+    let lessons = vec![survey.to_lesson().expect("some drills fit")];
+    let survey_seconds = begin.elapsed().as_secs_f64();
+
+    let hand_in = HandIn { student: "Student".into(), ..HandIn::default() };
+    let mut files = Vec::new();
+    for cause in lessons[0].causes() {
+        let dealt = deal::deal(&cluster, cause, SURVEY_NUMBER).expect("it has passed its trial");
+        files.push(course::answer_file(&solved(dealt), &hand_in));
+    }
+
+    let begin = Instant::now();
+    let exercises = ScoredExercise::from_lessons(&lessons);
+    let mut table = ResultsTable::new(AcceptedLessons::Only(lessons));
+    for file in &files {
+        table.add(&Submission::from_file("", file));
+    }
+    let scores = ClassScores::new(table.rows(), &exercises, course::DEFAULT_PASS_MARK, 0);
+    assert!(scores.readiness.students[0].results.iter().all(|result| result.times().is_some()));
+    [survey_seconds, begin.elapsed().as_secs_f64()]
 }
 
 /// The seconds from the answers to the first five lessons until each student has a score.

@@ -17,17 +17,23 @@ const NAMED_VARIANTS: u64 = 9_999;
 pub struct Lesson {
     id: String,
     source: String,
+    /// See [`Lesson::causes`].
+    causes: Vec<&'static str>,
 }
 
 impl Lesson {
+    fn new(id: &str, source: String) -> Lesson {
+        Lesson { id: id.to_owned(), source, causes: Vec::new() }
+    }
+
     /// A lesson, drill or incident of the library.
     pub fn built_in(id: &str) -> Option<Lesson> {
-        Some(Lesson { id: id.to_owned(), source: library::source_text(id)?.to_owned() })
+        Some(Lesson::new(id, library::source_text(id)?.to_owned()))
     }
 
     /// "Drills on this cluster", as a part of a course. It has no exercise of its own.
     pub fn from_drill_cluster(cluster: &DrillCluster) -> Lesson {
-        Lesson { id: CLUSTER_ID.to_owned(), source: cluster.file().to_owned() }
+        Lesson::new(CLUSTER_ID, cluster.file().to_owned())
     }
 
     /// The cluster on which this part of a course deals drills; `None` for an ordinary lesson.
@@ -38,9 +44,19 @@ impl Lesson {
         DrillCluster::from_scenario(&self.scenario(0).ok()?)
     }
 
+    /// The IDs of the drills that a course asks its students to pass on this lesson's cluster.
+    /// Empty for an ordinary lesson, and for a cluster outside a course.
+    pub fn causes(&self) -> &[&'static str] {
+        &self.causes
+    }
+
+    pub(crate) fn with_causes(self, causes: Vec<&'static str>) -> Lesson {
+        Lesson { causes, ..self }
+    }
+
     /// The drill that was dealt as `scenario`; `None` for any other scenario.
     pub fn from_dealt(scenario: &Scenario) -> Option<Lesson> {
-        Some(Lesson { id: scenario.id.clone(), source: deal::print_file(scenario)? })
+        Some(Lesson::new(&scenario.id, deal::print_file(scenario)?))
     }
 
     /// Parses a scenario file, or the scenario part of a run file.
@@ -59,7 +75,7 @@ impl Lesson {
         {
             return Ok(built_in);
         }
-        Ok(Lesson { id, source })
+        Ok(Lesson::new(&id, source))
     }
 
     /// Parses a link to a lesson, or to a run of a lesson.
@@ -72,7 +88,7 @@ impl Lesson {
 
         // Prefer the file as it was written, because printing the scenario loses its `vary` lines.
         let file = text.split_once("\noutcome\n").map_or(text.as_str(), |(file, _)| file);
-        let printed = || Lesson { source: saved.scenario.to_string(), id: saved.scenario.id };
+        let printed = || Lesson::new(&saved.scenario.id, saved.scenario.to_string());
         Ok(Lesson::parse(file).unwrap_or_else(|_| printed()))
     }
 
@@ -120,7 +136,7 @@ impl Lesson {
         if self.is_built_in() {
             return None;
         }
-        Some(Lesson { id: self.id.clone(), source: with_former_releases(&self.source)? })
+        Some(Lesson { source: with_former_releases(&self.source)?, ..self.clone() })
     }
 
     pub fn id(&self) -> &str {

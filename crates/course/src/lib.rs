@@ -19,6 +19,7 @@ pub mod files;
 pub mod hidden;
 mod lesson;
 mod named_stores;
+mod next_deal;
 mod outline;
 mod replay;
 mod score;
@@ -34,6 +35,7 @@ pub use files::progress::{LessonProgress, Progress, ProgressStatus};
 pub use lesson::{
     Lesson, answer_file, answer_link, is_drill, stable_hash, student_key, variant_for_name,
 };
+pub use next_deal::NextDeal;
 pub use outline::{CoursePart, OutlineEntry, built_in_parts};
 pub use replay::{ANSWER_BUDGET, settled_run};
 pub use scenario::HandIn;

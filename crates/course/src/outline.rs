@@ -1,6 +1,7 @@
 //! A course's outline: its parts and their lessons. `lessons.txt` defines the built-in course.
 
 use scenario::{Text, library};
+use text::text;
 
 use crate::Lesson;
 
@@ -22,19 +23,31 @@ pub struct OutlineEntry {
     pub opening: Text,
     /// The estimated time; 0 if the lesson gives none.
     pub minutes: u64,
+    /// The [`Lesson::causes`].
+    pub causes: Vec<&'static str>,
 }
 
 impl OutlineEntry {
     /// The outline entry of a lesson. `None` if its variant 0 does not parse.
     pub(crate) fn from_lesson(lesson: &Lesson) -> Option<OutlineEntry> {
         let scenario = lesson.scenario(0).ok()?;
+        let causes = lesson.causes().to_vec();
+        if !causes.is_empty() {
+            let title = match &scenario.cluster_name {
+                Some(cluster) => Text::from_fn(|lang| text!(lang, "ready-drills-on", cluster)),
+                None => scenario.title,
+            };
+            let opening = Text::from_fn(|lang| text!(lang, "ready-opening"));
+            return Some(OutlineEntry { id: lesson.key(), title, opening, minutes: 0, causes });
+        }
+
         let title = if scenario.title == Text::default() {
             Text::from_fn(|_| scenario.id.clone())
         } else {
             scenario.title
         };
         let minutes = scenario.minutes.unwrap_or(0);
-        Some(OutlineEntry { id: lesson.key(), title, opening: scenario.opening, minutes })
+        Some(OutlineEntry { id: lesson.key(), title, opening: scenario.opening, minutes, causes })
     }
 }
 

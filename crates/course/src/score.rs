@@ -1,9 +1,10 @@
 //! The score of a course: the share of its exercises that a student has solved without seeing the
 //! solution. A learning platform, the trainer's table and `verify` all take it from [`Score`].
 
+use scenario::library;
 use text::Lang;
 
-use crate::drill::{DrillKey, FINAL_DRILLS};
+use crate::drill::{DrillKey, FINAL_DRILLS, cause_key};
 use crate::{Lesson, Progress, ProgressStatus, built_in_parts};
 
 /// The score in percent that passes, unless a trainer or a platform sets another.
@@ -15,6 +16,11 @@ pub enum ScoredExercise {
     /// The task of the lesson with this [`Lesson::key`].
     Lesson(String),
     Drill(DrillKey),
+    /// Any drill with this cause on the cluster that has this [`Lesson::key`].
+    Cause {
+        cluster_key: String,
+        cause: &'static str,
+    },
 }
 
 impl ScoredExercise {
@@ -28,27 +34,45 @@ impl ScoredExercise {
     /// The tasks of these lessons. A lesson that is given twice counts once.
     pub fn from_lessons(lessons: &[Lesson]) -> Vec<ScoredExercise> {
         let mut exercises = Vec::new();
-        for lesson in lessons {
-            let exercise = ScoredExercise::Lesson(lesson.key());
-            let has_task = lesson.scenario(0).is_ok_and(|scenario| scenario.exercise.is_some());
-            if has_task && !exercises.contains(&exercise) {
+        for exercise in lessons.iter().flat_map(ScoredExercise::from_lesson) {
+            if !exercises.contains(&exercise) {
                 exercises.push(exercise);
             }
         }
         exercises
     }
 
-    /// A name without spaces that stays the same in every version, and reveals no drill's cause.
+    /// A lesson's task, or the causes of its drills.
+    fn from_lesson(lesson: &Lesson) -> Vec<ScoredExercise> {
+        let Ok(scenario) = lesson.scenario(0) else { return Vec::new() };
+        let (cluster_key, causes) = match &scenario.deal {
+            Some(deal) => {
+                let cause = library::DRILLS.iter().copied().filter(|id| *id == scenario.id);
+                (Lesson::from_drill_cluster(&deal.cluster).key(), cause.collect())
+            }
+            None if scenario.exercise.is_some() => {
+                return vec![ScoredExercise::Lesson(lesson.key())];
+            }
+            None => (lesson.key(), lesson.causes().to_vec()),
+        };
+        let exercise = |cause| ScoredExercise::Cause { cluster_key: cluster_key.clone(), cause };
+        causes.into_iter().map(exercise).collect()
+    }
+
+    /// A name without spaces that stays the same in every version, and reveals no ticket's cause.
     pub fn id(&self) -> String {
         match self {
             ScoredExercise::Lesson(key) => key.clone(),
             ScoredExercise::Drill(key) => key.to_string().replace(' ', "-"),
+            ScoredExercise::Cause { cluster_key, cause } => cause_key(cluster_key, cause),
         }
     }
 
     pub fn status(&self, progress: &Progress) -> ProgressStatus {
         match self {
-            ScoredExercise::Lesson(key) => progress.lesson(key).status,
+            ScoredExercise::Lesson(_) | ScoredExercise::Cause { .. } => {
+                progress.lesson(&self.id()).status
+            }
             ScoredExercise::Drill(key) => progress.drill(*key),
         }
     }

@@ -112,6 +112,8 @@ course-untitled = Your course
 course-file-newer = This course needs a newer RegionScope
 course-file-large = A course may have at most { $limit } MiB. Divide it into several
 course-file-head = Line { $line }: a course begins with `regionscope course 1` and its `title`, and each lesson follows a line `== lesson`
+course-file-cause = Line { $line } of the course names the drill “{ $id }”, which this version of RegionScope does not have.
+course-file-drills = Line { $line } of the course has to name at least one drill, and a cluster with host names has to follow it. Add the drills again under Teach a class.
 course-too-large = This course is too large for a link. Hand it out as a file
 
 # The table of a class
@@ -142,6 +144,18 @@ score-score = Score
 score-exercises = Exercises
 score-pass-mark = Pass mark in percent
 score-checked = Checked at
+ready-drills-on = Drills on { $cluster }
+ready-opening = You are paged on a simulation of your own cluster. Each ticket has a cause that you have not passed yet.
+ready-cause = Cause
+ready-cluster-cause = Cluster { $place }: { $cause }
+ready-passed = Passed
+ready-first = first attempt
+ready-later = later
+ready-not-passed = not yet (failed)
+ready-not-tried = not yet
+ready-repair = Time to repair
+ready-csv-repair = { $cause }: time to repair in seconds
+ready-csv-downtime = { $cause }: downtime in seconds
 score-summary = Checked at { $time }. Exercises: { $total }. To pass, a student must solve { $mark }% of them without seeing the solution.
 score-left-out = { $count ->
     [one] 1 answer counts for nobody: it has no name, cannot be opened, or belongs to another course.

@@ -112,6 +112,8 @@ course-untitled = 自编课程
 course-file-newer = 这套课程需要更新版本的 RegionScope
 course-file-large = 一套课程最大为 { $limit } MiB，请将其拆分为多套
 course-file-head = 第 { $line } 行：课程文件应以 `regionscope course 1` 和 `title` 开头，每一课之前须有一行 `== lesson`
+course-file-cause = 课程文件第 { $line } 行列出了演练“{ $id }”，但这个版本的 RegionScope 没有该演练。
+course-file-drills = 课程文件第 { $line } 行至少要列出一个演练，其后还须有带主机名的集群。请在“带班授课”中重新添加这些演练。
 course-too-large = 这套课程太大，无法生成链接。请以文件形式分发
 
 # The table of a class
@@ -142,6 +144,18 @@ score-score = 得分
 score-exercises = 练习数
 score-pass-mark = 及格线（百分比）
 score-checked = 检查时间
+ready-drills-on = { $cluster } 上的演练
+ready-opening = 在你自己集群的模拟环境中值班。每张工单的原因都是你还没有通过的。
+ready-cause = 原因
+ready-cluster-cause = 集群 { $place }：{ $cause }
+ready-passed = 通过情况
+ready-first = 一次通过
+ready-later = 重试后通过
+ready-not-passed = 尚未通过（已尝试）
+ready-not-tried = 尚未通过
+ready-repair = 修复用时
+ready-csv-repair = { $cause }：修复用时（秒）
+ready-csv-downtime = { $cause }：不可写时长（秒）
 score-summary = 检查时间：{ $time }。共 { $total } 个练习，学员须在没看解法的情况下完成其中的 { $mark }% 才算及格。
 score-left-out = 有 { $count } 份答案未计入任何学员：它们没有姓名、无法打开，或属于其他课程。
 class-handout-remark = 这是分发给学员的题目，不是答案。如果是学员发来的，请索取通过“提交”生成的链接

@@ -35,7 +35,7 @@ struct Budget {
 /// How often each measurement is taken. The table shows the median.
 const RUNS: usize = 3;
 
-const BUDGETS: [Budget; 70] = [
+const BUDGETS: [Budget; 74] = [
     Budget { row: sizes::FRONT, description: "until the first picture, brotli", limit: "100 KB" },
     Budget {
         row: sizes::INTRODUCTION,
@@ -114,6 +114,10 @@ const BUDGETS: [Budget; 70] = [
     Budget { row: "deal-page-30", description: "the same on 30 stores", limit: "3 s" },
     Budget { row: "deal-frame-6", description: "the longest frame meanwhile, 6 stores", limit: "" },
     Budget { row: "deal-frame-30", description: "the same on 30 stores", limit: "" },
+    Budget { row: "add-drills-6", description: "adding drills on 6 stores, native", limit: "" },
+    Budget { row: "add-drills-30", description: "the same on 30 stores", limit: "" },
+    Budget { row: "readiness-6", description: "a student by causes, 6 stores, native", limit: "" },
+    Budget { row: "readiness-30", description: "the same on 30 stores", limit: "" },
     Budget { row: "class-2", description: "scores of 2 students in 5 lessons, native", limit: "" },
     Budget { row: "class-40", description: "the same for 40 students", limit: "" },
     Budget { row: "scorm", description: "scorm, the built-in course", limit: "8000 KB" },

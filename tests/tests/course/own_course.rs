@@ -45,7 +45,7 @@ fn a_course_is_the_same_as_file_and_link_however_it_was_saved() {
 #[test]
 fn mistakes_are_reported_at_their_line_of_the_course() {
     for (from, to, reason) in [
-        ("course 1", "course 2", "newer RegionScope"),
+        ("course 1", "course 3", "newer RegionScope"),
         ("course 1", "course", "Line 1: a course begins"),
         ("\n== lesson\nscenario majority", "\nscenario majority", "Line 4: a course begins"),
         ("scenario majority", "scenario minority", "Line 5: "),

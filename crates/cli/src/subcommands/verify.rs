@@ -8,7 +8,9 @@ use anstyle::Style;
 use anyhow::{Result, anyhow, bail, ensure};
 use clap::{Args, value_parser};
 use cluster_files::is_unprintable;
-use course::class::{self, AcceptedLessons, Assessment, ClassScores, ResultsTable};
+use course::class::{
+    self, AcceptedLessons, Assessment, CauseResult, ClassScores, Readiness, ResultsTable,
+};
 use course::files::Submission;
 use course::{Course, CourseResult, DEFAULT_PASS_MARK, ScoredExercise, files};
 use scenario::{OpenedRun, Text};
@@ -36,7 +38,8 @@ pub(crate) struct Options {
     /// Replay each answer to its end, however long that takes
     #[arg(long)]
     no_budget: bool,
-    /// Print a row for each student, with the score in the course, instead of each answer
+    /// Print a row for each student, with the score in the course, instead of each answer. Drills
+    /// on your cluster add each student's result with each cause
     #[arg(long)]
     by_student: bool,
     /// With --by-student: the share of the exercises that a student has to solve without seeing the
@@ -153,12 +156,31 @@ fn print_students(
         }
         print_table(lines, &mut out)?;
         writeln!(out, "{}", scores.summary(lang))?;
+        print_readiness(&scores.readiness, lang, &mut out)?;
     }
     out.flush()?;
 
     let have_all_passed =
         scores.students.iter().all(|student| student.result == CourseResult::Passed);
     Ok(ExitReason::from_expectation(have_all_passed && !scores.students.is_empty()))
+}
+
+/// Prints a line for each student and cause, if the course has drills on a cluster.
+fn print_readiness(readiness: &Readiness, lang: Lang, out: &mut impl Write) -> io::Result<()> {
+    let mut lines = vec![(BOLD, Readiness::line_headings(lang))];
+    for (result, cells) in readiness.lines(lang) {
+        let style = match result {
+            CauseResult::FirstAttempt(_) => GOOD,
+            CauseResult::Later(_) | CauseResult::NotTried => Style::new(),
+            CauseResult::NotPassed | CauseResult::NotChecked => BAD,
+        };
+        lines.push((style, cells));
+    }
+    if lines.len() == 1 {
+        return Ok(());
+    }
+    writeln!(out)?;
+    print_table(lines, out)
 }
 
 /// The lessons to which a submission may be an answer: those that `--exercise` names, or without

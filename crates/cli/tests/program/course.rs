@@ -3,8 +3,9 @@
 use std::fs;
 
 use anyhow::Result;
-use expect_test::expect_file;
-use scenario::library;
+use course::{Course, HandIn};
+use expect_test::{expect, expect_file};
+use scenario::{ClusterTarget, Run, RunInput, SavedRun, deal, library};
 
 use crate::outcome;
 use crate::shell::{CAPS, regionscope};
@@ -145,6 +146,39 @@ fn verify_takes_a_course_as_file_or_link_and_does_not_check_what_it_lacks() -> R
     assert!(status == Some(1) && table.contains("not checked"), "{table}");
     let (status, error) = verify(&format!("--exercise {}", &link[..80]), "");
     assert!(status == Some(64) && error.contains("the course cannot be opened"), "{error}");
+    Ok(())
+}
+
+#[test]
+fn verify_lists_each_student_by_the_causes_on_the_courses_cluster() -> Result<()> {
+    let course = "regionscope course 2\n== drills drill-stores-crashed drill-pd-member-lost\n\
+                  scenario drills-on-cluster\nreleases 8.5.8\nnames hosts\nsample\n\
+                  store 1,2,3 tikv\ntable card.ledger\n";
+    let lessons = Course::from_file_or_link(course).and_then(Result::ok).expect("it opens").lessons;
+    let cluster = lessons[0].drill_cluster().expect("it has host names");
+    let dealt = deal::deal(&cluster, "drill-stores-crashed", 7).expect("it fits");
+    let mut run = Run::at_exercise_start(dealt.clone());
+    run.perform(RunInput::NameCause(dealt.id.clone()));
+    for line in ["wait 2m", "tiup cluster start pay"] {
+        run.issue(scenario::parse(line)?, ClusterTarget::All);
+        run.finish_script();
+    }
+    let saved = SavedRun { scenario: dealt, record: run.record().clone(), viewed_at: None };
+    let hand_in = HandIn { student: "Ann".into(), ..HandIn::default() };
+    let link = course::answer_link(&saved, &hand_in).expect("it is short");
+    let verify = |flags: &str| {
+        let arguments = format!("verify --exercise - --by-student {flags} '{link}'");
+        outcome(&mut regionscope(CAPS, &arguments, course))
+    };
+
+    let (status, text) = verify("");
+    assert_eq!(status, Some(1), "{text}");
+    expect![[""]].assert_eq(text.split_once("\n\n").expect("it has two tables").1);
+
+    let (status, csv) = verify("--pass 50 --csv");
+    assert_eq!(status, Some(0), "{csv}");
+    let readiness = csv.lines().map(|line| line.splitn(9, ',').last().unwrap_or_default());
+    expect![[""]].assert_eq(&readiness.collect::<Vec<_>>().join("\n"));
     Ok(())
 }
 

@@ -7,14 +7,14 @@
 //! The progress has the help that was taken up to the first solution, and no later help. So if that
 //! solution was unassisted, no later run is handed in: it would get the same credit.
 
-use scenario::{HandIn, SavedRun, Scenario, Text};
+use scenario::{HandIn, SavedRun, Scenario, Text, library};
 
 use super::row::best_answer;
 use super::{AcceptedLessons, AnswerGrade, Assessment, ResultRow, ResultsTable};
-use crate::drill::DrillKey;
+use crate::drill::{self, DrillKey};
 use crate::files::Submission;
 use crate::lesson::NAMELESS_VARIANT;
-use crate::{Drill, Lesson, OutlineEntry, Progress, ProgressStatus, answer_link};
+use crate::{Drill, Lesson, OutlineEntry, Progress, ProgressStatus, ScoredExercise, answer_link};
 
 /// One student's stored attempts, while they are judged.
 pub struct BestAttempts {
@@ -32,13 +32,14 @@ struct StoredAttempt {
     run_index: usize,
 }
 
-/// A lesson or drill as one student gets it.
+/// A lesson, a drill or a cause on a user's cluster, as one student gets it.
 struct AssignedExercise {
     key: String,
-    /// `None` for a lesson.
+    /// `None` for a lesson or a cause.
     drill: Option<DrillKey>,
     title: Text,
-    scenario: Scenario,
+    /// `None` for a cause, which each deal places differently.
+    scenario: Option<Scenario>,
     status: ProgressStatus,
 }
 
@@ -61,14 +62,49 @@ pub struct AnswerBundle {
 impl AssignedExercise {
     fn from_lesson(lesson: &Lesson, progress: &Progress) -> Option<AssignedExercise> {
         let scenario = lesson.scenario_for_student(&progress.student).ok()?;
+        if scenario.exercise.is_none() || scenario.deal.is_some() {
+            return None;
+        }
         let OutlineEntry { id: key, title, .. } = OutlineEntry::from_lesson(lesson)?;
         Some(AssignedExercise {
             status: progress.lesson(&key).status,
             key,
             drill: None,
             title,
-            scenario,
+            scenario: Some(scenario),
         })
+    }
+
+    /// The causes on a cluster in `lesson` of which the student has finished a drill.
+    fn from_causes(lesson: &Lesson, progress: &Progress) -> Vec<AssignedExercise> {
+        let mut assigned = Vec::new();
+        for exercise in ScoredExercise::from_lessons(std::slice::from_ref(lesson)) {
+            let status = exercise.status(progress);
+            if let ScoredExercise::Cause { cause, .. } = &exercise
+                && status != ProgressStatus::New
+                && let Some(Scenario { title, .. }) = library::load(cause)
+            {
+                let key = exercise.id();
+                assigned.push(AssignedExercise { key, drill: None, title, scenario: None, status });
+            }
+        }
+        assigned
+    }
+
+    /// Whether the trainer would accept a run of `played` as an answer. For a lesson, that takes
+    /// the student's own variant or the nameless one.
+    fn is_answered_by(&self, played: &Scenario) -> bool {
+        match &self.scenario {
+            Some(scenario) => {
+                scenario.id == played.id
+                    && [scenario.variant, NAMELESS_VARIANT].contains(&played.variant)
+            }
+            // The ID is compared first, because the key takes a parse of the cluster.
+            None => {
+                self.key.ends_with(&played.id)
+                    && drill::dealt_exercise_key(played).is_some_and(|key| key == self.key)
+            }
+        }
     }
 
     /// Skips a drill whose first attempt is unfinished: judging it would reveal the cause.
@@ -83,7 +119,7 @@ impl AssignedExercise {
             key: key.exercise_key(),
             drill: Some(key),
             title,
-            scenario,
+            scenario: Some(scenario),
             status,
         })
     }
@@ -97,24 +133,18 @@ impl BestAttempts {
         progress: &Progress,
         mut runs: Vec<SavedRun>,
     ) -> BestAttempts {
-        let mut exercises: Vec<AssignedExercise> = lessons
-            .iter()
-            .filter_map(|lesson| AssignedExercise::from_lesson(lesson, progress))
-            .filter(|assigned| assigned.scenario.exercise.is_some())
-            .collect();
+        let mut exercises = Vec::new();
+        for lesson in &lessons {
+            exercises.extend(AssignedExercise::from_lesson(lesson, progress));
+            exercises.extend(AssignedExercise::from_causes(lesson, progress));
+        }
         // A drill may be listed twice, or under both forms of its link.
         for drill in drills.iter().filter_map(|key| AssignedExercise::from_drill(*key, progress)) {
             if exercises.iter().all(|listed| listed.key != drill.key) {
                 exercises.push(drill);
             }
         }
-        // The trainer accepts only the student's own variant and the nameless one.
-        runs.retain(|run| {
-            exercises.iter().any(|AssignedExercise { scenario, .. }| {
-                scenario.id == run.scenario.id
-                    && [scenario.variant, NAMELESS_VARIANT].contains(&run.scenario.variant)
-            })
-        });
+        runs.retain(|run| exercises.iter().any(|exercise| exercise.is_answered_by(&run.scenario)));
 
         let mut table = ResultsTable::new(AcceptedLessons::WithLibrary(lessons));
         table.finds_solved_prefixes = true;

@@ -120,7 +120,8 @@ pub(super) fn sort_key(name: &str) -> (String, usize, String) {
 fn exercise_columns(answers: &[ResultRow], course: &[OutlineEntry]) -> Vec<ExerciseColumn> {
     let mut columns = Vec::new();
     if answers.iter().any(|row| course.iter().any(|lesson| lesson.id == row.exercise_key)) {
-        for lesson in course {
+        // The answers to drills on a cluster have a column for each cause.
+        for lesson in course.iter().filter(|lesson| lesson.causes.is_empty()) {
             columns.push(ExerciseColumn { key: lesson.id.clone(), title: lesson.title.clone() });
         }
     }

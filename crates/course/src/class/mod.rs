@@ -1,7 +1,8 @@
 //! Grades the answers of a class. An *answer* is a student's run of an exercise, as a link or file.
 //! A [`ResultsTable`] replays each [`Submission`] and judges it into a [`ResultRow`]. A
 //! [`ClassGrid`] arranges the rows by student and exercise, and [`BestAttempts`] chooses what a
-//! student hands in. [`ClassScores`] says who has passed. Start at [`ResultsTable`].
+//! student hands in. [`ClassScores`] says who has passed, and [`Readiness`] which causes on a
+//! user's cluster. Start at [`ResultsTable`].
 //!
 //! An answer is replayed in the *original* scenario, the trainer's or the library's, and never in
 //! the answer's own copy. That verifies the work, but not who did it.
@@ -10,6 +11,7 @@ mod best_attempts;
 mod export;
 mod grid;
 mod original;
+mod readiness;
 mod row;
 mod scores;
 
@@ -28,6 +30,7 @@ pub use best_attempts::{AnswerBundle, BestAttempts};
 pub use export::{COLUMNS, headings};
 pub use grid::{ClassGrid, ExerciseColumn, GridCell, StudentRow};
 pub use original::AcceptedLessons;
+pub use readiness::{CauseResult, Readiness, RepairTimes, StudentReadiness};
 pub use row::{AnswerGrade, Assessment, ResultRow, counted_answers};
 pub use scores::{ClassScores, StudentScore};
 
@@ -268,6 +271,10 @@ impl PendingRow {
         row.commands = executed.map(|issued| issued.request.to_string()).collect();
         let attempt = run.attempt(0);
         row.ends_before_exercise = attempt.is_none();
+        if let Some(attempt) = &attempt {
+            row.times =
+                RepairTimes { repair_ms: attempt.elapsed_ms, downtime_ms: attempt.downtime_ms };
+        }
         let harms = attempt.iter().flat_map(|attempt| &attempt.harms);
         row.harms =
             harms.map(|harm| Text::from_fn(|lang| run.explain_harm(0, harm, lang))).collect();

@@ -6,6 +6,7 @@ use scenario::{RunRecord, SavedRun, Scenario, Text};
 use sim::sorted::SortedMap;
 use text::Lang;
 
+use super::RepairTimes;
 use crate::student_key;
 
 /// The verdict on an answer.
@@ -89,6 +90,8 @@ pub struct ResultRow {
     pub commands: Vec<String>,
     /// The damage beyond what the exercise allows.
     pub harms: Vec<Text>,
+    /// The cost of the repair. It means nothing unless the answer is solved.
+    pub times: RepairTimes,
     /// The number of hints that the student says were used.
     pub hints: usize,
     /// The number of the first row with the same commands at the same times.

@@ -6,7 +6,7 @@ use text::{Lang, text};
 
 use super::export::to_csv_file;
 use super::grid::sort_key;
-use super::{AnswerGrade, Assessment, ResultRow};
+use super::{AnswerGrade, Assessment, Readiness, ResultRow};
 use crate::{CourseResult, ProgressStatus, Score, ScoredExercise};
 
 /// The number of columns, without those that only the CSV has.
@@ -17,6 +17,8 @@ const COLUMNS: usize = 5;
 pub struct ClassScores {
     /// Sorted by name.
     pub students: Vec<StudentScore>,
+    /// The same students in the same order, with their results in the drills on a user's cluster.
+    pub readiness: Readiness,
     /// The answers that have no name, cannot be opened, or belong to another course.
     left_out_count: usize,
     exercise_count: usize,
@@ -66,6 +68,7 @@ impl ClassScores {
             Timestamp::from_second((checked_unix_ms / 1_000) as i64).unwrap_or_default();
         ClassScores {
             students: students.collect(),
+            readiness: Readiness::new(by_student.values(), exercises),
             left_out_count,
             exercise_count: exercises.len(),
             pass_mark,
@@ -92,16 +95,18 @@ impl ClassScores {
     }
 
     /// The table as CSV. Each row also has the facts of the summary, so that it stands alone.
+    /// The student's readiness follows.
     pub fn to_csv(&self, lang: Lang) -> String {
         let keys = ["score-exercises", "score-pass-mark", "score-checked"];
         let facts =
             [self.exercise_count.to_string(), self.pass_mark.to_string(), self.checked_at.clone()];
 
         let extra_headings = keys.map(|key| lang.text(key).to_owned());
-        let mut records =
-            vec![ClassScores::headings(lang).into_iter().chain(extra_headings).collect()];
-        for student in &self.students {
-            records.push(student.cells(lang).into_iter().chain(facts.clone()).collect());
+        let headings = ClassScores::headings(lang).into_iter().chain(extra_headings);
+        let mut records = vec![headings.chain(self.readiness.csv_headings(lang)).collect()];
+        for (student, readiness) in self.students.iter().zip(&self.readiness.students) {
+            let cells = student.cells(lang).into_iter().chain(facts.clone());
+            records.push(cells.chain(readiness.csv_cells(lang)).collect());
         }
         let name_column = 0;
         to_csv_file(records, name_column)
@@ -127,6 +132,7 @@ impl ResultRow {
         match exercise {
             ScoredExercise::Lesson(key) => self.exercise_key.split('/').next() == Some(key),
             ScoredExercise::Drill(key) => self.exercise_key == key.exercise_key(),
+            ScoredExercise::Cause { .. } => self.exercise_key == exercise.id(),
         }
     }
 

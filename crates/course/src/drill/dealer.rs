@@ -142,7 +142,7 @@ impl Dealer {
 /// deals of one cause are attempts at the same exercise. `None` for any other scenario.
 pub fn dealt_exercise_key(scenario: &Scenario) -> Option<String> {
     let cluster = Lesson::from_drill_cluster(&scenario.deal.as_ref()?.cluster);
-    Some(format!("{}/{}", cluster.key(), scenario.id))
+    Some(super::cause_key(&cluster.key(), &scenario.id))
 }
 
 /// One run of a drill: its story, and then its first solution.

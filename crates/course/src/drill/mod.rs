@@ -25,6 +25,7 @@ mod matching;
 mod precedent;
 mod rating;
 mod review;
+mod survey;
 
 use scenario::{Hazard, Run, Scenario, Text, library};
 use text::{Lang, text};
@@ -37,6 +38,7 @@ pub use dealer::{DealStatus, Dealer, SkippedDrill, dealt_exercise_key};
 pub use key::{DrillKey, FINAL_DRILLS};
 pub use rating::{CommandRating, ReviewedCommand};
 pub use review::DrillReview;
+pub use survey::{CauseSurvey, SURVEY_NUMBER};
 
 /// A cluster with a hidden fault. The scenario's ID, title and steps give the fault away.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -127,6 +129,12 @@ pub fn name(scenario: &Scenario, lang: Lang) -> String {
         (Some(_), Some(cluster)) => text!(lang, "deal-ticket-on", cluster, seed),
         (Some(_), None) => text!(lang, "deal-ticket", seed),
     }
+}
+
+/// Each cause on a user's cluster is an exercise of its own. `cluster_key` is the
+/// [`Lesson::key`](crate::Lesson::key) of that cluster.
+pub(crate) fn cause_key(cluster_key: &str, cause: &str) -> String {
+    format!("{cluster_key}/{cause}")
 }
 
 /// Each variant of a drill is an exercise of its own.

@@ -13,10 +13,14 @@
 //! title en Replace a store
 //! …
 //! ```
+//!
+//! Version 2 adds "Drills on this cluster": the line `== drills` with the IDs of its causes, and
+//! then the cluster's scenario. A course without that is still written as version 1, so that
+//! students with an earlier RegionScope can open it.
 
 use std::fmt;
 
-use scenario::{MAX_FILE_BYTES, OpenedRun, ParseError, Text, normalize_student_name};
+use scenario::{MAX_FILE_BYTES, OpenedRun, ParseError, Text, library, normalize_student_name};
 use text::text;
 
 use crate::{
@@ -25,9 +29,12 @@ use crate::{
 
 /// The start of a course file's first line, before the version.
 const FILE_HEADER: &str = "regionscope course";
-const VERSION: u64 = 1;
+const VERSION: u64 = 2;
+const VERSION_WITHOUT_DRILLS: u64 = 1;
 /// The line before each lesson. No scenario file can have it.
 const LESSON_SEPARATOR: &str = "== lesson";
+/// The start of the line before a cluster for drills.
+const DRILLS_SEPARATOR: &str = "== drills";
 
 /// Lessons in the order in which a class takes them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -70,14 +77,17 @@ impl Course {
         let text = with_line_feeds(text);
         // Keep the line numbers, for errors.
         let lines: Vec<(&str, usize)> = text.lines().zip(1..).collect();
-        let mut sections = lines.split(|(line, _)| line.trim_end() == LESSON_SEPARATOR);
+        let mut sections = lines.split(|(line, _)| is_separator(line));
         let mut course = Course::parse_header(sections.next().unwrap_or_default())?;
 
-        let separators = lines.iter().filter(|(line, _)| line.trim_end() == LESSON_SEPARATOR);
-        for ((_, separator_line), section) in separators.zip(sections) {
+        let separators = lines.iter().filter(|(line, _)| is_separator(line));
+        for ((separator, separator_line), section) in separators.zip(sections) {
             let source = section.iter().map(|(line, _)| *line).collect::<Vec<_>>().join("\n");
             match Lesson::parse(&format!("{}\n", source.trim_end())) {
-                Ok(lesson) => course.add(lesson),
+                Ok(lesson) => match separator.strip_prefix(DRILLS_SEPARATOR) {
+                    Some(ids) => course.add(with_causes(lesson, ids, *separator_line)?),
+                    None => course.add(lesson),
+                },
                 Err(error) => {
                     return Err(parse_error_text(&ParseError {
                         line: separator_line + error.line,
@@ -98,7 +108,7 @@ impl Course {
             let version =
                 content.strip_prefix(FILE_HEADER).and_then(|rest| rest.trim().parse::<u64>().ok());
             match (index, version, content.split_once(char::is_whitespace)) {
-                (0, Some(VERSION), _) => {}
+                (0, Some(1..=VERSION), _) => {}
                 (0, Some(version), _) if version > VERSION => {
                     return Err(Text::from_fn(|lang| text!(lang, "course-file-newer")));
                 }
@@ -169,17 +179,47 @@ impl Course {
     }
 }
 
+fn is_separator(line: &str) -> bool {
+    let line = line.trim_end();
+    line == LESSON_SEPARATOR
+        || line
+            .strip_prefix(DRILLS_SEPARATOR)
+            .is_some_and(|ids| ids.is_empty() || ids.starts_with(' '))
+}
+
+/// Gives a cluster the causes whose `ids` stand in the course's line with the number `line`.
+fn with_causes(cluster: Lesson, ids: &str, line: usize) -> Result<Lesson, Text> {
+    let mut causes = Vec::new();
+    for id in ids.split_whitespace() {
+        let Some(cause) = library::DRILLS.iter().find(|known| **known == id) else {
+            return Err(Text::from_fn(|lang| text!(lang, "course-file-cause", line, id)));
+        };
+        if !causes.contains(cause) {
+            causes.push(*cause);
+        }
+    }
+    if causes.is_empty() || cluster.drill_cluster().is_none() {
+        return Err(Text::from_fn(|lang| text!(lang, "course-file-drills", line)));
+    }
+    Ok(cluster.with_causes(causes))
+}
+
 /// Prints the course file.
 impl fmt::Display for Course {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        writeln!(f, "{FILE_HEADER} {VERSION}")?;
+        let has_drills = self.lessons.iter().any(|lesson| !lesson.causes().is_empty());
+        let version = if has_drills { VERSION } else { VERSION_WITHOUT_DRILLS };
+        writeln!(f, "{FILE_HEADER} {version}")?;
         let title = normalize_student_name(&self.title);
         if !title.is_empty() {
             writeln!(f, "title {title}")?;
         }
         for lesson in &self.lessons {
-            let file = lesson.to_short_file();
-            writeln!(f, "\n{LESSON_SEPARATOR}\n{}", file.trim_end())?;
+            match lesson.causes() {
+                [] => writeln!(f, "\n{LESSON_SEPARATOR}")?,
+                causes => writeln!(f, "\n{DRILLS_SEPARATOR} {}", causes.join(" "))?,
+            }
+            writeln!(f, "{}", lesson.to_short_file().trim_end())?;
         }
         Ok(())
     }

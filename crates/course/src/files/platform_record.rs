@@ -35,7 +35,9 @@ pub fn write(exercises: &[ScoredExercise], progress: &Progress) -> String {
     for exercise in exercises {
         let status = exercise.status(progress);
         let step = match exercise {
-            ScoredExercise::Lesson(key) => progress.lesson(key).step.min(MAX_STEP),
+            ScoredExercise::Lesson(_) | ScoredExercise::Cause { .. } => {
+                progress.lesson(&exercise.id()).step.min(MAX_STEP)
+            }
             ScoredExercise::Drill(_) => 0,
         };
         if let Some((_, letter)) = LETTERS.iter().find(|(listed, _)| *listed == status) {
@@ -54,9 +56,9 @@ pub fn read(exercises: &[ScoredExercise], record: &str) -> Progress {
         let entry = entries.split(',').find_map(|entry| entry.strip_prefix(&hash));
         let Some(LessonProgress { step, status }) = entry.and_then(parse_entry) else { continue };
         match exercise {
-            ScoredExercise::Lesson(key) => {
-                progress.record_step(key, step);
-                progress.finish_lesson(key, status);
+            ScoredExercise::Lesson(_) | ScoredExercise::Cause { .. } => {
+                progress.record_step(&exercise.id(), step);
+                progress.finish_lesson(&exercise.id(), status);
             }
             ScoredExercise::Drill(key) => progress.finish_drill(*key, status),
         }

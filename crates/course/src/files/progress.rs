@@ -16,7 +16,7 @@ use scenario::{Text, normalize_student_name};
 use sim::sorted::SortedMap;
 use text::text;
 
-use crate::drill::DrillKey;
+use crate::drill::{DrillKey, cause_key};
 use crate::{CoursePart, FileKind, OutlineEntry, with_line_feeds};
 
 /// The start of the first line, before the version.
@@ -28,7 +28,7 @@ const VERSION: u64 = 2;
 pub struct Progress {
     /// The student's name; may be empty.
     pub student: String,
-    /// By lesson key.
+    /// By lesson key. A cause on a user's cluster is listed like a lesson: see `next_deal`.
     lessons: SortedMap<String, LessonProgress>,
     drills: SortedMap<DrillKey, ProgressStatus>,
 }
@@ -231,7 +231,25 @@ impl Progress {
     /// The first unfinished lesson in a course's outline.
     pub fn next_lesson<'a>(&self, parts: &'a [CoursePart]) -> Option<&'a OutlineEntry> {
         let mut lessons = parts.iter().flat_map(|part| &part.lessons);
-        lessons.find(|entry| self.lesson(&entry.id).status < ProgressStatus::Played)
+        lessons.find(|entry| self.entry_status(entry) < ProgressStatus::Played)
+    }
+
+    /// The status of a lesson in a course's outline. Drills on a cluster are finished once each of
+    /// their causes is passed.
+    pub fn entry_status(&self, entry: &OutlineEntry) -> ProgressStatus {
+        match self.cause_statuses(entry).min() {
+            None => self.lesson(&entry.id).status,
+            Some(worst) if worst.is_solved() => worst,
+            Some(_) if self.cause_statuses(entry).any(|status| status != ProgressStatus::New) => {
+                ProgressStatus::Begun
+            }
+            Some(_) => ProgressStatus::New,
+        }
+    }
+
+    /// The status of each cause of an entry's drills.
+    pub fn cause_statuses(&self, entry: &OutlineEntry) -> impl Iterator<Item = ProgressStatus> {
+        entry.causes.iter().map(|cause| self.lesson(&cause_key(&entry.id, cause)).status)
     }
 }
 
