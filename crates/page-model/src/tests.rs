@@ -449,6 +449,7 @@ mod luck;
 mod overlays;
 mod panels;
 mod platform;
+mod readiness;
 mod refused;
 mod reload;
 mod replica_stages;

@@ -240,6 +240,23 @@ trainer-new-course = New course
 trainer-course-title = Title of the course
 trainer-pick = Choose a lesson to add
 trainer-add = Add
+trainer-drills = Add drills on your cluster
+trainer-drills-hint = Open your topology under Check your cluster, and select Page me on this cluster. Paste the address of that page here.
+trainer-drills-link = Paste the address, then Enter
+trainer-drills-no-cluster = This has no cluster with host names. Open your topology under Check your cluster, select Page me on this cluster, and paste the address of that page.
+trainer-drills-trying = Trying the drills on your cluster: { $done } of { $all }
+trainer-drills-added = { $count } of the { $all } drills can be dealt on this cluster. Each is an exercise of the course.
+trainer-drills-none = No drill fits this cluster, so nothing was added.
+ready-add-to-course = Add to a course
+ready-causes = { $count ->
+    [one] one cause
+   *[other] { $count } causes
+}
+ready-causes-passed = Causes passed: { $passed } of { $all }
+ready-title = Students by causes
+ready-hint = When each student passed each cause on your cluster. Times are simulated, in minutes and seconds. Only a first attempt counts for the score.
+ready-cell-repair = repair { $time }
+ready-cell-downtime = downtime { $time }
 trainer-earlier = Move “{ $title }” up
 trainer-later = Move “{ $title }” down
 trainer-take-out = Take “{ $title }” out of the course

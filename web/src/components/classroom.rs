@@ -18,6 +18,7 @@ mod lesson_step;
 mod overview;
 mod progress;
 mod own_lessons;
+mod readiness;
 mod trainer;
 
 use std::fmt::Debug;

@@ -6,6 +6,7 @@
 pub mod answers;
 pub mod checklist;
 pub mod class_settings;
+mod course_deal;
 pub mod dealing;
 pub mod debrief;
 pub mod drill;
@@ -432,6 +433,7 @@ impl Classroom {
 
         let scenarios = lessons
             .iter()
+            .filter(|lesson| lesson.causes().is_empty())
             .filter_map(|lesson| lesson.scenario_for_student(self.students.name()).ok());
         self.page = Some(CoursePage::Cards(
             scenarios.map(|scenario| course::CommandCard::from_lesson(&scenario)).collect(),

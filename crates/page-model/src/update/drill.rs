@@ -62,7 +62,12 @@ impl Model {
         let mut effects: Vec<Effect> =
             classroom.put_drill_in_address(&drill.scenario).into_iter().collect();
         let next_href = classroom.next_dealt_href(&drill.scenario);
-        self.show_drill(DrillState { skipped, ..DrillState::new(drill, start, next_href) });
+        let add_to_course_href = classroom.add_to_course_href(&drill.scenario);
+        self.show_drill(DrillState {
+            skipped,
+            add_to_course_href,
+            ..DrillState::new(drill, start, next_href)
+        });
         if let Some(view) = view {
             effects.extend(self.restore_view(&view));
         }

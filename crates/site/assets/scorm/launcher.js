@@ -122,4 +122,4 @@ frame.addEventListener("load", () => {
 
 // A platform may add parameters of its own to this page's address, and may keep an old location.
 const place = session ? session.location : location.search;
-frame.src = `course/index.html${/^\?(lesson|ticket|drill)=[\w-]+$/.test(place) ? place : ""}`;
+frame.src = `course/index.html${/^\?(lesson|ticket|drill)=[\w-]+(&deal=[\w-]+)?$/.test(place) ? place : ""}`;

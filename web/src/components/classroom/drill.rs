@@ -37,6 +37,7 @@ pub(super) fn drill_panel(model: &Model, state: &DrillState, send: &Callback<Msg
         Some(key) => key.name(lang),
         None => course::drill::name(&state.drill.scenario, lang),
     };
+    let add_to_course_href = state.add_to_course_href.clone().filter(|_| can_link_to_site(model));
     html! {
         <aside class="lesson drill" aria-labelledby="course-title" data-testid="lesson">
             <p class="kicker">{ name }</p>
@@ -61,6 +62,11 @@ pub(super) fn drill_panel(model: &Model, state: &DrillState, send: &Callback<Msg
                     onclick={send_on_single_click(send, DrillMsg::Restart.into())}>
                     { lang.text(restart_key) }
                 </button>
+                if let Some(href) = add_to_course_href {
+                    <a class="screen-link" {href} data-testid="add-to-course">
+                        { lang.text("ready-add-to-course") }
+                    </a>
+                }
                 { glossary_button(model) }
                 { all_lessons_link(model) }
             </footer>

@@ -7,6 +7,7 @@ use text::text;
 use yew::{Callback, Event, Html, InputEvent, html};
 
 use super::class_scores::pass_mark_field;
+use super::readiness::add_drills_controls;
 use super::{dropdown, file_button};
 use crate::components::links::link_field;
 use crate::components::{send_if_some, send_on_event, send_on_single_click, with_inline_code};
@@ -186,6 +187,7 @@ fn course_editor(
                     { lang.text("trainer-add") }
                 </button>
             </div>
+            { add_drills_controls(model, trainer, send) }
         </div>
     }
 }
@@ -222,7 +224,13 @@ fn course_lesson_row(
     let own_lessons = &model.choices.classroom.own_lessons;
     html! {
         <li>
-            <span>{ format!("{}. ", index + 1) }{ with_inline_code(title) }</span>
+            <span>
+                { format!("{}. ", index + 1) }{ with_inline_code(title) }
+                if !entry.causes.is_empty() {
+                    { " " }
+                    <small>{ text!(lang, "ready-causes", count = entry.causes.len()) }</small>
+                }
+            </span>
             <span class="button-row">
                 if newer_text(&course.lessons[index], own_lessons).is_some() {
                     <button type="button" class="screen-link" data-testid="renew-lesson"

@@ -73,8 +73,7 @@ fn continue_row(model: &Model, send: &Callback<Msg>) -> Html {
     let classroom = &model.choices.classroom;
     let progress = classroom.students.progress();
     let lessons = classroom.parts.iter().flat_map(|part| &part.lessons);
-    let statuses: Vec<ProgressStatus> =
-        lessons.map(|entry| progress.lesson(&entry.id).status).collect();
+    let statuses: Vec<ProgressStatus> = lessons.map(|entry| progress.entry_status(entry)).collect();
     let solved = statuses.iter().filter(|status| **status == ProgressStatus::Solved).count();
     let is_new = statuses.iter().all(|status| *status == ProgressStatus::New);
     html! {
@@ -119,7 +118,9 @@ fn platform_score(model: &Model) -> Html {
 /// A lesson's link and opening sentence, with the student's status or else its duration.
 fn lesson_item(model: &Model, entry: &OutlineEntry, number: usize) -> Html {
     let lang = model.choices.lang;
-    let status = model.choices.classroom.students.progress().lesson(&entry.id).status;
+    let progress = model.choices.classroom.students.progress();
+    let status = progress.entry_status(entry);
+    let passed = progress.cause_statuses(entry).filter(|status| status.is_solved()).count();
     let (sign, status_key) = match status {
         ProgressStatus::New => (number.to_string(), None),
         ProgressStatus::Begun | ProgressStatus::Shown => {
@@ -134,7 +135,9 @@ fn lesson_item(model: &Model, entry: &OutlineEntry, number: usize) -> Html {
             <span class="sign" aria-hidden="true">{ sign }</span>
             <a href={model.choices.classroom.href(Some(&entry.id))}>{ entry.title.get(lang) }</a>
             <small>
-                if let Some(status_key) = status_key {
+                if !entry.causes.is_empty() {
+                    { text!(lang, "ready-causes-passed", passed, all = entry.causes.len()) }
+                } else if let Some(status_key) = status_key {
                     { lang.text(status_key) }
                 // A lesson that states no duration has 0 minutes.
                 } else if entry.minutes != 0 {

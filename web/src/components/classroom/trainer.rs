@@ -6,6 +6,7 @@ use yew::{Callback, Html, InputEvent, html};
 use super::class_results::results_section;
 use super::class_scores::class_scores;
 use super::hand_out::hand_out_section;
+use super::readiness::readiness_table;
 use super::{file_button, problems};
 use crate::components::links::all_lessons_link;
 use crate::components::send_on_event;
@@ -25,6 +26,7 @@ pub(super) fn trainer_page(model: &Model, trainer: &TrainerPage, send: &Callback
             { problems(model, send) }
             { results_section(model, &trainer.answers, send) }
             { class_scores(trainer, lang, send) }
+            if let Some(scores) = &trainer.scores { { readiness_table(&scores.readiness, lang) } }
             <p class="lead">{ lang.text("trainer-no-exam") }</p>
             <div class="parts">
                 { hand_out_section(model, trainer, send) }

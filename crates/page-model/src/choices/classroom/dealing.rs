@@ -16,6 +16,8 @@ const PREVIOUS_CAUSE: &str = "after";
 
 pub struct DealingState {
     pub dealer: Dealer,
+    /// The dealer that takes over if that one skips every drill.
+    fallback: Option<Dealer>,
     /// Whether every drill was skipped.
     pub has_no_drill: bool,
     /// The start of the drill that is being tried, once its story has been played.
@@ -34,7 +36,10 @@ impl DealingState {
                 let start = self.start.take().expect("a story is played before it is dealt");
                 return Some((Drill { key: None, scenario: *scenario }, start));
             }
-            DealStatus::NoDrill => self.has_no_drill = true,
+            DealStatus::NoDrill => match self.fallback.take() {
+                Some(fallback) => self.dealer = fallback,
+                None => self.has_no_drill = true,
+            },
         }
         None
     }
@@ -43,12 +48,18 @@ impl DealingState {
 impl Classroom {
     /// Begins to deal, if `lesson` is a cluster for drills, or a drill that was dealt earlier.
     pub(super) fn open_dealing(&mut self, lesson: &Lesson) -> Option<PageRequest> {
-        let dealer = match lesson.drill_cluster() {
-            Some(cluster) => self.new_dealer(cluster),
-            None => Dealer::reopen(lesson.scenario(0).ok()?)?,
+        let (dealer, fallback) = match (self.course_dealers(lesson), lesson.drill_cluster()) {
+            (Some(dealers), _) => dealers,
+            (None, Some(cluster)) => (self.new_dealer(cluster), None),
+            (None, None) => (Dealer::reopen(lesson.scenario(0).ok()?)?, None),
         };
-        let state =
-            DealingState { dealer, has_no_drill: false, start: None, view_to_restore: None };
+        let state = DealingState {
+            dealer,
+            fallback,
+            has_no_drill: false,
+            start: None,
+            view_to_restore: None,
+        };
         self.page = Some(CoursePage::Dealing(Box::new(state)));
         Some(PageRequest::Pause(vec![Effect::SendNextTurn(DrillMsg::DealSlice.into())]))
     }
@@ -71,11 +82,21 @@ impl Classroom {
     /// drill. A course keeps its own address.
     pub(crate) fn put_drill_in_address(&mut self, dealt: &Scenario) -> Option<Effect> {
         if self.is_own_course {
-            return None;
+            return self.put_course_deal_in_address(dealt);
         }
         self.address.fragment = Lesson::from_dealt(dealt)?.to_link().ok()?;
         self.address.query.clear();
         Some(Effect::SetAddress(format!("{}#{}", self.address.page, self.address.fragment)))
+    }
+
+    /// The address at which a trainer adds drills on the cluster of `dealt` to a course. `None`
+    /// inside a course.
+    pub(crate) fn add_to_course_href(&self, dealt: &Scenario) -> Option<String> {
+        if self.is_own_course {
+            return None;
+        }
+        let link = Lesson::from_drill_cluster(&dealt.deal.as_ref()?.cluster).to_link().ok()?;
+        Some(format!("?page=trainer#{link}"))
     }
 
     /// The address of another drill on the cluster of `dealt`.

@@ -36,6 +36,8 @@ pub struct DrillState {
     pub skipped: Vec<SkippedDrill>,
     /// The address of the drill to offer after the debrief.
     pub next_href: Option<String>,
+    /// The address at which a trainer adds drills on this one's cluster to a course.
+    pub add_to_course_href: Option<String>,
 }
 
 /// The moment at which the student takes over.
@@ -61,6 +63,7 @@ impl DrillState {
             start: start.record,
             skipped: Vec::new(),
             next_href,
+            add_to_course_href: None,
         }
     }
 

@@ -1,6 +1,8 @@
 //! The trainer's page. The trainer chooses what the class gets as a link, arranges the lessons of
 //! an own course, and has the students' answers judged. A *handout* is an own lesson or course.
 
+mod cluster_drills;
+
 use course::class::{AcceptedLessons, ClassScores, ResultRow};
 use course::drill::DrillKey;
 use course::{Course, DEFAULT_PASS_MARK, Handout, Lesson, OutlineEntry, ScoredExercise};
@@ -13,6 +15,7 @@ use super::own_lessons::{OwnLessons, is_same_text};
 use super::{Classroom, CoursePage};
 use crate::choices::file::FileText;
 use crate::messages::{Effect, Update};
+use cluster_drills::AddedDrills;
 
 /// The ID of the section with the table, which may be below the window's edge.
 pub const RESULTS_ID: &str = "class-results";
@@ -44,6 +47,10 @@ pub enum TrainerMsg {
     /// Select the lesson that "Add" appends to the course.
     Pick(HandoutChoice),
     Add,
+    /// Add drills on the cluster in this link or file to the course.
+    AddDrills(FileText),
+    /// Do a slice of the work of trying those drills.
+    SurveySlice,
     /// Exchange two lessons, and keep the focus on the button of this ID.
     Swap(usize, usize, String),
     Remove(usize),
@@ -98,6 +105,7 @@ pub struct TrainerPage {
     pub own: Option<OwnHandout>,
     /// The lesson that "Add" would append to the course.
     pub picked: HandoutChoice,
+    drills: AddedDrills,
     /// Why a lesson or course was not opened or not added.
     pub error: Option<Text>,
     pub answers: CollectedAnswers,
@@ -220,10 +228,24 @@ impl TrainerPage {
         }
     }
 
-    /// Adds a lesson or course to the own ones, and chooses it.
+    /// Adds a lesson or course to the own ones, and chooses it. A cluster for drills goes into a
+    /// course instead.
     fn import_handout(&mut self, text: FileText, own_lessons: &mut OwnLessons) -> Result<(), Text> {
-        let id = own_lessons.add(Handout::from_file_or_link(&text?)?.to_file());
+        let handout = Handout::from_file_or_link(&text?)?;
+        if let Handout::Lesson(lesson) = &handout
+            && let Some(cluster) = lesson.drill_cluster()
+        {
+            self.add_drills_on(cluster, own_lessons);
+            return Ok(());
+        }
+        let id = own_lessons.add(handout.to_file());
         self.choose(HandoutChoice::Own(id), own_lessons)
+    }
+
+    fn new_course(&mut self, own_lessons: &mut OwnLessons) {
+        let id = own_lessons.new_course_id();
+        own_lessons.set_open(Some(id));
+        self.set_course(Course::default(), own_lessons);
     }
 
     fn set_course(&mut self, course: Course, own_lessons: &mut OwnLessons) {
@@ -374,6 +396,7 @@ impl Classroom {
             trainer.check_answers(ReplayBudget::Usual, &self.own_lessons);
             trainer.schedule_judging(&mut effects);
         }
+        trainer.schedule_survey(&self.own_lessons, &mut effects);
         self.page = Some(CoursePage::Trainer(trainer));
         effects.extend(self.keep_handed_out());
         Update { redraw: true, effects }
@@ -415,9 +438,7 @@ impl Classroom {
                 }
             }
             TrainerMsg::NewCourse => {
-                let id = own_lessons.new_course_id();
-                own_lessons.set_open(Some(id));
-                trainer.set_course(Course::default(), own_lessons);
+                trainer.new_course(own_lessons);
                 effects.push(Effect::Focus("own-course-title".into()));
             }
             TrainerMsg::SetTitle(title) => {
@@ -425,6 +446,8 @@ impl Classroom {
             }
             TrainerMsg::Pick(choice) => trainer.picked = choice,
             TrainerMsg::Add => trainer.error = trainer.add_picked(own_lessons).err(),
+            TrainerMsg::AddDrills(text) => trainer.add_drills(text, own_lessons),
+            TrainerMsg::SurveySlice => return trainer.survey_slice(own_lessons),
             TrainerMsg::Swap(first, second, button) => {
                 trainer.edit_course(own_lessons, |course| {
                     if first.max(second) < course.lessons.len() {
@@ -498,6 +521,7 @@ impl Classroom {
             }
         }
 
+        trainer.schedule_survey(own_lessons, &mut effects);
         trainer.schedule_judging(&mut effects);
         if trainer.link("") != old_link {
             *copied = None;
