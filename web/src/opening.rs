@@ -81,7 +81,13 @@ fn replay_then_show(mut opened: StartedPage, deadline: f64) {
         if !model.is_replaying() || start > deadline {
             return show_app(opened);
         }
-        while model.work_slice() && effects::now_ms() < start + TURN_MS {}
+        while model.work_slice() && model.is_replaying() {
+            if effects::now_ms() >= start + TURN_MS {
+                // Nobody sees this frame, so it need not end. Each further turn would cost the
+                // 4 ms that browsers put between nested timeouts.
+                return replay_then_show(opened, deadline);
+            }
+        }
         // Ending the frame updates the views, which gets a turn of its own.
         next_turn(move || {
             opened.effects.extend(opened.model.end_frame().effects);
