@@ -20,7 +20,7 @@ chart-latency = 99%
 chart-errors = failed statements a minute
 chart-line = { $label } is { $now }, and was from { $lowest } to { $highest }
 chart-no-data = No data
-chart-all-zero = None
+chart-all-zero = All zero
 
 alert-store-is-down = The node's port accepts no connection. Check its process, its machine and its log.
 alert-pd-is-down = The port of this PD member accepts no connection. PD needs a majority of its members: check `pd-ctl health`.

@@ -142,7 +142,7 @@ fn a_lost_majority_shows_as_errors_and_retries() {
     let mut rig = started("store 1,2,3 tikv\ntable test.t regions 60\n");
     rig.ask("load all 6/min");
     rig.wait(15 * SECOND);
-    assert_eq!(legend(&dashboard(&rig).errors), ["None"]);
+    assert_eq!(legend(&dashboard(&rig).errors), ["All zero"]);
     rig.ask("stop store 1,2");
     rig.wait(130 * SECOND);
     assert_eq!(legend(&dashboard(&rig).errors), ["ERROR 9005 60"]);
