@@ -269,9 +269,15 @@ impl TrainerPage {
             HandoutChoice::Lesson(id) => Lesson::built_in(id).into_iter().collect::<Vec<_>>(),
             HandoutChoice::BuiltInCourse | HandoutChoice::Drill(_) => Vec::new(),
         };
-        self.edit_course(own_lessons, |course| {
-            lessons.into_iter().for_each(|lesson| course.add(lesson))
-        });
+        for lesson in lessons {
+            match lesson.drill_cluster() {
+                // A cluster that was opened by itself has not been tried yet.
+                Some(cluster) if lesson.causes().is_empty() => {
+                    self.add_drills_on(cluster, own_lessons);
+                }
+                Some(_) | None => self.edit_course(own_lessons, |course| course.add(lesson)),
+            }
+        }
         Ok(())
     }
 
@@ -350,6 +356,10 @@ impl TrainerPage {
 /// A course holds copies of its lessons. Returns the text of the own lesson that `lesson` is a copy
 /// of, if that has been edited since.
 pub fn newer_text<'a>(lesson: &Lesson, own_lessons: &'a OwnLessons) -> Option<&'a str> {
+    // All clusters for drills have the same ID.
+    if !lesson.causes().is_empty() {
+        return None;
+    }
     let id_line = format!("scenario {}", lesson.id());
     let texts =
         own_lessons.items().iter().filter(|item| !item.is_course()).map(|item| item.text.as_str());
