@@ -9,10 +9,11 @@ use std::path::Path;
 
 use anyhow::{Context, Result, anyhow, bail};
 use clap::Args;
-use course::drill::{Dealer, DrillKey};
+use course::drill::{Dealer, DrillKey, SURVEY_NUMBER};
 use course::{Course, Lesson};
-use scenario::deal::DrillCluster;
+use scenario::deal::{self, DrillCluster};
 use scenario::{Run, library};
+use view::Lang;
 
 use crate::terminal::{self, BAD, GOOD};
 use crate::transcript::Transcript;
@@ -76,6 +77,21 @@ pub(crate) fn check(options: &Options) -> Result<ExitReason> {
     Ok(ExitReason::from_expectation(all_work))
 }
 
+/// The drill of each cause that a course lists for its cluster, as [`Options::open_selected`]
+/// returns lessons.
+fn place_causes(lesson: &Lesson) -> Result<Vec<(String, Lesson, Vec<u32>)>> {
+    let cluster = lesson.drill_cluster().expect("only a cluster has causes");
+    let mut placed = Vec::new();
+    for id in lesson.causes() {
+        let scenario = deal::deal(&cluster, id, SURVEY_NUMBER).map_err(|misfit| {
+            anyhow!("{id} does not fit the course's cluster: {}", misfit.text(Lang::En))
+        })?;
+        let drill = Lesson::from_dealt(&scenario).expect("it was just dealt");
+        placed.push(((*id).to_owned(), drill, vec![SURVEY_NUMBER]));
+    }
+    Ok(placed)
+}
+
 /// Deals every drill on the cluster in a file or link. Prints the skipped ones with their reasons,
 /// and returns the others as [`Options::open_selected`] does.
 fn deal_drills(
@@ -136,7 +152,11 @@ impl Options {
                 bail!("the course has no lessons");
             }
             for lesson in course.lessons {
-                lessons.push((lesson.id().to_owned(), lesson, variants.clone()));
+                if lesson.causes().is_empty() {
+                    lessons.push((lesson.id().to_owned(), lesson, variants.clone()));
+                } else {
+                    lessons.extend(place_causes(&lesson)?);
+                }
             }
         }
         Ok(lessons)

@@ -149,12 +149,28 @@ fn verify_takes_a_course_as_file_or_link_and_does_not_check_what_it_lacks() -> R
     Ok(())
 }
 
+const DRILLS_COURSE: &str = "\
+    regionscope course 2\n== drills drill-stores-crashed drill-pd-member-lost\n\
+    scenario drills-on-cluster\nreleases 8.5.8\nnames hosts\nsample\n\
+    store 1,2,3 tikv\ntable card.ledger\n";
+
+#[test]
+fn check_plays_each_cause_of_a_course_and_refuses_one_that_does_not_fit() {
+    let check = |course: &str| {
+        let link = scenario::course_to_link(course).expect("it is short");
+        outcome(&mut regionscope(CAPS, &format!("check {link}"), ""))
+    };
+    let (status, text) = check(&DRILLS_COURSE.replace("drill-stores-crashed ", ""));
+    assert!(status == Some(0) && text.contains("drill-pd-member-lost"), "{text}");
+
+    let (status, error) = check(&DRILLS_COURSE.replace("stores-crashed", "tiflash-stopped"));
+    assert!(status == Some(64) && error.contains("does not fit the course's cluster"), "{error}");
+}
+
 #[test]
 fn verify_lists_each_student_by_the_causes_on_the_courses_cluster() -> Result<()> {
-    let course = "regionscope course 2\n== drills drill-stores-crashed drill-pd-member-lost\n\
-                  scenario drills-on-cluster\nreleases 8.5.8\nnames hosts\nsample\n\
-                  store 1,2,3 tikv\ntable card.ledger\n";
-    let lessons = Course::from_file_or_link(course).and_then(Result::ok).expect("it opens").lessons;
+    let lessons =
+        Course::from_file_or_link(DRILLS_COURSE).and_then(Result::ok).expect("it opens").lessons;
     let cluster = lessons[0].drill_cluster().expect("it has host names");
     let dealt = deal::deal(&cluster, "drill-stores-crashed", 7).expect("it fits");
     let mut run = Run::at_exercise_start(dealt.clone());
@@ -168,7 +184,7 @@ fn verify_lists_each_student_by_the_causes_on_the_courses_cluster() -> Result<()
     let link = course::answer_link(&saved, &hand_in).expect("it is short");
     let verify = |flags: &str| {
         let arguments = format!("verify --exercise - --by-student {flags} '{link}'");
-        outcome(&mut regionscope(CAPS, &arguments, course))
+        outcome(&mut regionscope(CAPS, &arguments, DRILLS_COURSE))
     };
 
     let (status, text) = verify("");
