@@ -243,3 +243,31 @@ fn only_files_in_unicode_are_opened() -> Result<()> {
     }
     Ok(())
 }
+
+#[test]
+fn drills_on_a_cluster_go_out_with_a_course_and_come_back_by_causes() -> Result<()> {
+    let cluster = "scenario pay\nreleases 8.5.8\nnames hosts\nsample\nstore 1,2,3 tikv\n\
+                   table card.ledger\n";
+    let browser = Browser::blank()?;
+    browser.visit(TRAINER)?;
+    browser.test_id("new-course")?.click()?;
+    browser.find("[data-testid=add-drills] summary")?.click()?;
+    choose_file(&browser, "cluster-file", "pay.scn", cluster.as_bytes())?;
+    wait_for_text(&browser, &id("course-lessons"), "Drills on this cluster")?;
+
+    browser.go(&link(&browser)?)?;
+    browser.test_id("student")?.send_keys(&format!("Ann{ENTER}"))?;
+    browser.test_id("continue")?.click()?;
+    choose_option(&browser, "cause", "partitioned")?;
+    browser.test_id("finish-drill")?.click()?;
+    browser.test_id("debrief")?;
+    browser.test_id("all-lessons")?.click()?;
+    browser.test_id("hand-in-all")?.click()?;
+    let answers = download(&browser, &id("save-all"))?;
+
+    browser.visit(TRAINER)?;
+    browser.type_all("answers", &answers)?;
+    browser.test_id("check-answers")?.click()?;
+    wait_for_text(&browser, &id("readiness"), "not yet (failed)")?;
+    ensure_no_errors(&browser)
+}
