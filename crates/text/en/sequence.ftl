@@ -97,7 +97,8 @@ message-topic-lookups = lookups
 message-topic-recovery = recovery
 message-topic-others = others
 message-count = { $label } · { $count } times
-message-repeated = { $label } (again and again)
+message-repeated = sent again and again
+message-repeated-with-fate = sent again and again; { $fate }
 message-count-ongoing = { $label } · { $count } times so far
 
 ## Why a message had no effect
@@ -158,9 +159,10 @@ sequence-refused = Refused
 sequence-refused-recovering = Refused: a recovery is still running
 sequence-refused-tombstone = Refused: the store is a Tombstone
 sequence-refused-few-stores = Refused: too few stores would remain
-sequence-not-sent = Not sent: “{ $label }”
-sequence-not-sent-again = Not sent again: “{ $label }”
-sequence-undecided = Has nothing to decide
+sequence-not-sent = { $sender } does not send
+sequence-not-sent-again = { $sender } stops sending
+sequence-quoted = “{ $label }”
+sequence-undecided = { $actor } has nothing to decide
 sequence-read-all = Read all messages in the lab
 sequence-spoken-note = { $time }, { $words }
 

@@ -93,7 +93,8 @@ message-topic-lookups = 地址查询
 message-topic-recovery = 恢复
 message-topic-others = 其他
 message-count = { $label } · { $count } 次
-message-repeated = { $label }（反复发送）
+message-repeated = 反复发送
+message-repeated-with-fate = 反复发送；{ $fate }
 message-count-ongoing = { $label } · 已 { $count } 次，仍在继续
 
 ## Why a message had no effect
@@ -145,9 +146,10 @@ sequence-refused = 被拒绝
 sequence-refused-recovering = 被拒绝：仍有恢复在进行
 sequence-refused-tombstone = 被拒绝：该 store 已是 Tombstone
 sequence-refused-few-stores = 被拒绝：剩下的 store 太少
-sequence-not-sent = 没有发送：“{ $label }”
-sequence-not-sent-again = 不再发送：“{ $label }”
-sequence-undecided = 无需做出决定
+sequence-not-sent = { $sender } 没有发送
+sequence-not-sent-again = { $sender } 不再发送
+sequence-quoted = “{ $label }”
+sequence-undecided = { $actor } 无需做出决定
 sequence-read-all = 在实验室中查看全部消息
 sequence-spoken-note = { $time }，{ $words }
 

@@ -328,25 +328,27 @@ fn draw_list_item(
     let [from, to] = words::ends(arrow, &page.sequence, lang);
     let time = format_minutes(arrow.at.0);
 
-    // The fate stands on the first line if it can, and leaves the second to the label.
+    // The fate stands on the first line if it can, and leaves the second to the label. An excerpt
+    // has room for a third line.
+    let remark = if page.sequence.is_excerpt { words::remark(arrow, lang) } else { None };
+    let middle = band.middle() - if remark.is_some() { 0.52 * em } else { 0.0 };
     let font = Font::small(Color::Soft).align_left();
     let route = format!("{time} · {from} → {to}");
     let short_route = route.replace("TiKV ", "").replace("TiFlash ", "");
     let mut routes = vec![route, short_route];
-    if let Some(fate) = words::fate(arrow, lang) {
+    if let Some(remark) = &remark {
+        let font = Font::small(style.font.color).align_left();
+        let remark = pen.ellipsized(remark, font, width);
+        pen.draw_text(("arrow-remark", place, 0), &remark, (left, middle + 1.56 * em), font);
+    } else if let Some(fate) = words::fate(arrow, lang) {
         let sign = if arrow.drop_reason.is_some() { '✕' } else { '…' };
         routes.iter_mut().for_each(|route| *route += &format!(" {sign} {fate}"));
     }
     let route = pen.fitting_or_ellipsized(&routes, font, width);
-    pen.draw_text(("arrow-time", place, 0), &route, (left, band.middle() - 0.52 * em), font);
+    pen.draw_text(("arrow-time", place, 0), &route, (left, middle - 0.52 * em), font);
 
     let (label, font) = pen.fitted(&words::label(arrow, pen.naming()), style.font, width);
-    pen.draw_text(
-        ("arrow-label", place, 0),
-        &label,
-        (left, band.middle() + 0.52 * em),
-        font.align_left(),
-    );
+    pen.draw_text(("arrow-label", place, 0), &label, (left, middle + 0.52 * em), font.align_left());
 }
 
 fn draw_between_lanes(
@@ -357,8 +359,13 @@ fn draw_between_lanes(
     place: u64,
     band: Band,
 ) {
-    let Pen { em, layout, .. } = *pen;
-    let y = band.middle() + 0.52 * em;
+    let Pen { em, layout, lang, .. } = *pen;
+    // An excerpt has room for the fate below the line.
+    let (label, remark, y) = if page.sequence.is_excerpt {
+        (words::label(arrow, pen.naming()), words::remark(arrow, lang), band.middle() + 0.2 * em)
+    } else {
+        (words::label_with_fate(arrow, pen.naming()), None, band.middle() + 0.52 * em)
+    };
     let time = format_minutes(arrow.at.0);
     let time_font = Font::small(Color::Soft).align_left();
     pen.draw_text(("arrow-time", place, 0), &time, (layout.content.left, y - 0.3 * em), time_font);
@@ -407,8 +414,14 @@ fn draw_between_lanes(
     // The label stands above the line's middle, and may reach beyond its ends.
     let room_left = layout.content.left + pen.text_width(&time, time_font) + 0.9 * em;
     let room = layout.content.right() - room_left;
-    let (label, font) = pen.fitted(&words::label_with_fate(arrow, pen.naming()), style.font, room);
-    let half = pen.text_width(&label, font) / 2.0;
-    let x = ((left + right) / 2.0).min(layout.content.right() - half).max(room_left + half);
-    pen.draw_text(("arrow-label", place, 0), &label, (x, y - 0.8 * em), font);
+    let mut draw_centered = |part: &'static str, text: &str, font: Font, y: f64| {
+        let (text, font) = pen.fitted(text, font, room);
+        let half = pen.text_width(&text, font) / 2.0;
+        let x = ((left + right) / 2.0).min(layout.content.right() - half).max(room_left + half);
+        pen.draw_text((part, place, 0), &text, (x, y), font);
+    };
+    draw_centered("arrow-label", &label, style.font, y - 0.8 * em);
+    if let Some(remark) = remark {
+        draw_centered("arrow-remark", &remark, Font::small(style.font.color), y + 0.8 * em);
+    }
 }

@@ -41,7 +41,7 @@ pub(super) fn describe(item: &RowItem, page: &SequencePage, naming: Naming<'_>) 
         RowItem::Decision { decision, .. } => {
             decisions::describe(DecisionLine::Recorded(*decision), naming)
         }
-        _ => words::note(item, &page.sequence, lang).join(" "),
+        _ => words::note(item, &page.sequence, lang).join(": "),
     };
     match item.at() {
         Some(at) => text!(lang, "sequence-spoken-note", time = format_minutes(at.0), words),
@@ -126,7 +126,7 @@ fn box_text(pen: &Pen<'_>, line: DecisionLine, room: Area, color: Color) -> (Vec
     (vec![pen.ellipsized(&sentences[1], small, room.span.width)], small)
 }
 
-/// Draws a gray line that says what the note is about, and below it what happened.
+/// Draws the lines of a note. The one that tells the releases apart is bold.
 fn draw_note(
     pen: &mut Pen<'_>,
     page: &SequencePage,
@@ -136,9 +136,13 @@ fn draw_note(
 ) {
     let em = pen.em;
     let lines = words::note(item, &page.sequence, pen.lang);
-    let last_font =
-        if item.differs() { Font::normal(color).bold() } else { Font::normal(Color::Soft) };
-    let fonts = [Font::small(Color::Soft), last_font].map(Font::align_left);
+    let (bold, gray) = (Font::normal(color).bold(), Font::small(Color::Soft));
+    let fonts = match item {
+        RowItem::Command { .. } => [gray, Font::normal(Color::Soft)],
+        RowItem::Answer { .. } => [gray, bold],
+        _ => [bold, Font::normal(color)],
+    };
+    let fonts = fonts.map(Font::align_left);
 
     // A note begins right of the first lane, unless it needs more room.
     let widths = lines.iter().zip(fonts).map(|(line, font)| pen.text_width(line, font));
@@ -148,7 +152,7 @@ fn draw_note(
 
     for (number, (line, font)) in (0..).zip(lines.iter().zip(fonts)) {
         let (words, font) = pen.fitted(line, font, room.right() - left);
-        let y = band.middle() + (number as f64 - 0.5) * LINE_HEIGHT * em;
+        let y = band.middle() + (number as f64 + 0.5 - lines.len() as f64 / 2.0) * LINE_HEIGHT * em;
         pen.draw_text(("row-note", index, number), &words, (left, y), font);
     }
 }

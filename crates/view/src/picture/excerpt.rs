@@ -8,8 +8,9 @@ use super::{Band, Grid, Heading, Panel, PanelLayout, Picture, SequencePage, Sequ
 use crate::scene::{Grade, Scene, ZoomLevel};
 use crate::sequence::Sequence;
 
-/// The height of a row in ems, which has room for a box with two lines.
+/// The height of a row in ems: between lanes, and in a list, where an arrow has three lines.
 const ROW_HEIGHT: f64 = 3.2;
+const ITEM_HEIGHT: f64 = 3.6;
 
 /// The picture of an `excerpt` whose first side has the bug, and whose second has the fix. Its
 /// smallest text has the size `font`. In a narrow picture, the panels are stacked.
@@ -30,7 +31,8 @@ pub fn compose_excerpt(
 
     let head = Band { top: PADDING * em, height: HEAD_HEIGHT * em };
     let names = head.next_below(if lanes.is_empty() { 0.0 } else { (NAMES_HEIGHT + PADDING) * em });
-    let all_rows = names.next_below(excerpt.rows.len() as f64 * ROW_HEIGHT * em);
+    let row_height = if lanes.is_empty() { ITEM_HEIGHT * em } else { ROW_HEIGHT * em };
+    let all_rows = names.next_below(excerpt.rows.len() as f64 * row_height);
     let footer = all_rows.next_below(0.0);
     let height = footer.top + PADDING * em;
     let grid = grid.with_panel_height(height);
@@ -55,7 +57,7 @@ pub fn compose_excerpt(
             lanes: lanes.clone(),
             names,
             earlier: names.next_below(0.0),
-            first_row: names.next_below(ROW_HEIGHT * em),
+            first_row: names.next_below(row_height),
             footer,
         };
         panels.push(Panel {

@@ -19,7 +19,6 @@ use crate::words::names::Naming;
 pub fn label(arrow: &Arrow, naming: Naming<'_>) -> String {
     let label = gist_label(&arrow.gist, naming);
     match arrow.count() {
-        _ if arrow.is_repeated => text!(naming, "message-repeated", label),
         count if arrow.is_ongoing => text!(naming, "message-count-ongoing", label, count),
         count @ 2.. => text!(naming, "message-count", label, count),
         _ => label,
@@ -34,9 +33,18 @@ pub fn fate(arrow: &Arrow, lang: Lang) -> Option<&'static str> {
     arrow.drop_reason.map(|reason| drop_reason(reason, lang))
 }
 
+/// Whether an arrow's message is repeated, and its [`fate`]. `None` if neither is worth saying.
+pub fn remark(arrow: &Arrow, lang: Lang) -> Option<String> {
+    match (arrow.is_repeated, fate(arrow, lang)) {
+        (false, fate) => fate.map(str::to_owned),
+        (true, None) => Some(text!(lang, "message-repeated")),
+        (true, Some(fate)) => Some(text!(lang, "message-repeated-with-fate", fate)),
+    }
+}
+
 pub fn label_with_fate(arrow: &Arrow, naming: Naming<'_>) -> String {
     let label = label(arrow, naming);
-    match fate(arrow, naming.lang) {
+    match remark(arrow, naming.lang) {
         Some(fate) => text!(naming, "sequence-with-fate", label, fate),
         None => label,
     }
@@ -61,8 +69,7 @@ pub fn spoken(arrow: &Arrow, sequence: &Sequence, lang: Lang) -> String {
     if arrow.differs { text!(lang, "sequence-spoken-differs", message) } else { message }
 }
 
-/// The two lines of an item that is neither an arrow nor a decision: what it is about, and what
-/// happened. Arrows and decisions have none.
+/// The one or two lines of an item. Arrows and decisions have none.
 pub fn note(item: &RowItem, sequence: &Sequence, lang: Lang) -> Vec<String> {
     let typed = |command: &Command| Request::Command(command.clone()).to_string();
     match item {
@@ -73,14 +80,17 @@ pub fn note(item: &RowItem, sequence: &Sequence, lang: Lang) -> Vec<String> {
             answer(refusal.as_ref(), lang).to_owned(),
         ],
         RowItem::Unsent { arrow, was_sent_before } => {
-            let [from, to] = ends(arrow, sequence, lang);
+            let [sender, _] = ends(arrow, sequence, lang);
+            let silence = if *was_sent_before {
+                text!(lang, "sequence-not-sent-again", sender)
+            } else {
+                text!(lang, "sequence-not-sent", sender)
+            };
             let label = gist_label(&arrow.gist, sequence.hosts.naming(lang));
-            let key =
-                if *was_sent_before { "sequence-not-sent-again" } else { "sequence-not-sent" };
-            vec![format!("{from} → {to}"), lang.format(key, &[("label", &label)])]
+            vec![silence, text!(lang, "sequence-quoted", label)]
         }
         RowItem::Undecided(actor) => {
-            vec![sequence.name_of(*actor), text!(lang, "sequence-undecided")]
+            vec![text!(lang, "sequence-undecided", actor = sequence.name_of(*actor))]
         }
     }
 }

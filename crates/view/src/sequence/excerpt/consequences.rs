@@ -7,6 +7,7 @@
 use sim::Millis;
 use sim::decision::Decision;
 use sim::fault::Node;
+use sim::ids::SECOND;
 use sim::recorded::Fate;
 use sim::sorted::StableSort;
 
@@ -19,6 +20,9 @@ const MAX_CONSEQUENCES: usize = 3;
 
 /// News that is sent this often is sent "again and again". Less can be an ordinary retry.
 const MIN_REPETITIONS: usize = 4;
+
+/// Messages of the two releases share a row only if they are sent within this time of each other.
+const MAX_GAP_MS: u64 = 60 * SECOND;
 
 #[derive(Clone, Copy, PartialEq)]
 struct Channel {
@@ -69,11 +73,28 @@ pub(super) fn rows(
 
     // An answer is what the operator sees, so it comes before any message.
     let later_commands = commands.iter().filter(|command| command.at >= decisions[0].at);
-    let mut rows: Vec<SequenceRow> = later_commands.filter_map(answer_row).collect();
-    rows.extend(differences.iter().map(|difference| difference.row(causes)));
-    rows.truncate(MAX_CONSEQUENCES);
-    rows.stable_sort_by_key(start_of);
+    let answers = later_commands.filter_map(answer_row);
+    let mut rows = Vec::new();
+    for row in answers.chain(differences.iter().map(|difference| difference.row(causes))) {
+        if rows.len() < MAX_CONSEQUENCES
+            && let Some(index) = place_in_order(&rows, &row)
+        {
+            rows.insert(index, row);
+        }
+    }
     rows
+}
+
+/// The index at which `new` keeps both sides of `rows` in the order of time, if there is one.
+fn place_in_order(rows: &[SequenceRow], new: &SequenceRow) -> Option<usize> {
+    let keeps_order = |index: &usize| {
+        [0, 1].into_iter().all(|side| {
+            let with_new = rows[..*index].iter().chain([new]).chain(&rows[*index..]);
+            with_new.filter_map(|row| row[side].as_ref()?.at()).is_sorted()
+        })
+    };
+    let by_start = rows.iter().take_while(|row| start_of(row) <= start_of(new)).count();
+    [by_start].into_iter().chain(0..=rows.len()).find(keeps_order)
 }
 
 /// `None` unless one cluster has accepted the command, and the other has refused it.
@@ -113,12 +134,14 @@ fn channel_of(message: &Classified<'_>, decisions: &[Decision; 2], side: usize) 
     let store = named_store(decisions);
     let (from, to) = message.link();
     let is_party = |node: Node| node == decision.actor || Some(node) == store;
-    let is_lost_elsewhere = matches!(message.fate, Fate::Lost(..)) && !is_party(to);
+    let is_lost_elsewhere = message.fate.drop_reason().is_some() && !is_party(to);
     if message.fate == Fate::Underway || is_lost_elsewhere {
         return None;
     }
 
     let exchange = match &message.gist {
+        // A timer sends it, ten minutes after a failure.
+        Gist::DownPeers(_) => return None,
         // The repeated question already shows that the answer stays the same.
         Gist::Address(_, Some(_)) => return None,
         Gist::Lookup(_) | Gist::Address(..) if is_lookup_of_subject(message, decision) => {
@@ -165,10 +188,22 @@ impl<'a> Difference<'a> {
         let [left, right] = statements.each_ref().map(|own| -> Vec<&Statement<'_>> {
             own.iter().filter(|statement| statement.channel == channel).collect()
         });
-        let statements = match (first_unique(&left, &right), first_unique(&right, &left)) {
+        // Of two messages that are far apart, the later one does not stand in for the earlier one.
+        let mut uniques = (first_unique(&left, &right), first_unique(&right, &left));
+        if let (Some(in_left), Some(in_right)) = uniques {
+            let left_at = left[in_left].first.message.sent_at;
+            let right_at = right[in_right].first.message.sent_at;
+            if left_at.after(MAX_GAP_MS) < right_at {
+                uniques = (Some(in_left), None);
+            } else if right_at.after(MAX_GAP_MS) < left_at {
+                uniques = (None, Some(in_right));
+            }
+        }
+
+        let statements = match uniques {
             (None, None) => return None,
-            (Some(index), None) => [Some(left[index]), counterpart(left[index], index, &right)],
-            (None, Some(index)) => [counterpart(right[index], index, &left), Some(right[index])],
+            (Some(index), None) => [Some(left[index]), counterpart(left[index], &right)],
+            (None, Some(index)) => [counterpart(right[index], &left), Some(right[index])],
             (Some(in_left), Some(in_right)) => [Some(left[in_left]), Some(right[in_right])],
         };
         Some(Difference { statements })
@@ -200,18 +235,19 @@ fn first_unique(own: &[&Statement<'_>], other: &[&Statement<'_>]) -> Option<usiz
     (0..own.len()).filter(is_unique).min_by_key(|index| own[*index].first.is_routine)
 }
 
-/// What the `other` side says in place of the `unique` statement, which is at `index` in its
-/// channel: the same with another fate, or one of its kind at the same point. In pd#10924, both
-/// releases add a learner on the TiKV store, but the fix adds one on TiFlash first.
+/// What the `other` side says in place of the `unique` statement: the same with another fate, or
+/// one of its kind within a second. In pd#10924, both releases add a learner on the TiKV store,
+/// but the fix adds one on TiFlash first.
 fn counterpart<'a>(
     unique: &Statement<'_>,
-    index: usize,
     other: &[&'a Statement<'a>],
 ) -> Option<&'a Statement<'a>> {
     let gist = &unique.first.gist;
-    let says_same =
-        |other: &&Statement<'_>| other.has_same_ends(unique) && other.first.gist.is_alike(gist);
-    let is_same_kind =
-        |other: &&Statement<'_>| other.has_same_ends(unique) && other.first.gist.is_same_kind(gist);
-    other.iter().copied().find(says_same).or(other.get(index).copied().filter(is_same_kind))
+    let is_simultaneous = |other: &Statement<'_>| {
+        other.first.message.sent_at.0.abs_diff(unique.first.message.sent_at.0) <= SECOND
+    };
+    let candidates = || other.iter().copied().filter(|other| other.has_same_ends(unique));
+    candidates().find(|other| other.first.gist.is_alike(gist)).or_else(|| {
+        candidates().find(|other| other.first.gist.is_same_kind(gist) && is_simultaneous(other))
+    })
 }
