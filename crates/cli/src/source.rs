@@ -377,7 +377,7 @@ pub(crate) fn parse_release(name: &str) -> Result<Release, String> {
 }
 
 /// Like [`parse_release`], but keeps the number of a later patch release for the output.
-pub(crate) fn parse_cluster(name: &str) -> Result<ClusterConfig, String> {
+pub(crate) fn parse_typed_release(name: &str) -> Result<ClusterConfig, String> {
     parse_release(name)?;
     Ok(ClusterConfig::from_name(name).expect("it is the name of a release"))
 }

@@ -48,11 +48,11 @@ pub(crate) struct Options {
     source: ScenarioSource,
     /// The first release to compare [default: the scenario's first release, which in an incident
     /// has the bug]
-    #[arg(long, value_name = "RELEASE", value_parser = source::parse_cluster)]
+    #[arg(long, value_name = "RELEASE", value_parser = source::parse_typed_release)]
     a: Option<ClusterConfig>,
     /// The second release to compare [default: the scenario's second release, which in an incident
     /// has the fix; if it has only one, another recent release]
-    #[arg(long, value_name = "RELEASE", value_parser = source::parse_cluster)]
+    #[arg(long, value_name = "RELEASE", value_parser = source::parse_typed_release)]
     b: Option<ClusterConfig>,
     /// Stop at this simulated time, such as 90s or 1h30m [default: the end of the scenario]
     #[arg(long, value_name = "TIME", value_parser = source::parse_time)]

@@ -63,7 +63,7 @@ pub(crate) struct Options {
     region: Option<u64>,
     /// The release of TiKV and PD to show [default: the scenario's first release; the steps of a
     /// story show both of its releases]
-    #[arg(long, value_name = "RELEASE", value_parser = source::parse_cluster)]
+    #[arg(long, value_name = "RELEASE", value_parser = source::parse_typed_release)]
     tikv: Option<ClusterConfig>,
     /// The language of the output
     #[arg(long, value_enum, default_value = "en")]

@@ -225,7 +225,7 @@ fn unknown_release_failures(run: &Run, options: &Options) -> Vec<String> {
 
 /// Parses a release for clap, and keeps the name as it was typed.
 fn parse_named_release(name: &str) -> Result<(ClusterConfig, String), String> {
-    Ok((source::parse_cluster(name)?, name.to_owned()))
+    Ok((source::parse_typed_release(name)?, name.to_owned()))
 }
 
 /// Whether the run's scenario has any `expect` or `check` line.

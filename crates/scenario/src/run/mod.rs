@@ -94,7 +94,7 @@ impl SimulatedCluster {
         ClusterConfig { release: self.release, behaviors: self.cluster.behaviors(), version }
     }
 
-    /// Calls the release of a typed `version` by that name from now on.
+    /// From now on, shows `version` (7.5.6) in place of the name of its simulated release (7.5.5).
     fn adopt_version(&mut self, version: Option<Version>) {
         let versions = version.iter().chain(self.cluster.versions()).copied().collect();
         self.cluster.set_names(self.cluster.name().map(str::to_owned), versions);

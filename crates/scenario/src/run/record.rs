@@ -43,11 +43,11 @@ pub struct ClusterConfig {
     /// `None` if the behaviors are a mixture that is not named after a release.
     pub release: Option<Release>,
     pub behaviors: ReleaseBehaviors,
-    /// The later patch release that the user has typed, such as 7.5.6 for the release 7.5.5.
+    /// The patch release that the user has typed, such as 7.5.6 for the release 7.5.5.
     pub version: Option<Version>,
 }
 
-/// The typed version is only displayed, so clusters that are simulated alike are equal.
+/// The typed version does not change the simulation, so equality ignores it.
 impl PartialEq for ClusterConfig {
     fn eq(&self, other: &ClusterConfig) -> bool {
         self.release == other.release && self.behaviors == other.behaviors
@@ -57,8 +57,12 @@ impl PartialEq for ClusterConfig {
 impl ClusterConfig {
     /// The release that is simulated for a name in an address or a flag.
     pub fn from_name(name: &str) -> Option<ClusterConfig> {
-        let config = ClusterConfig::from_release(release_named(name)?);
-        Some(ClusterConfig { version: Release::later_patch(name), ..config })
+        let release = release_named(name)?;
+        // A typed 7.5.5 also wins over a scenario that says 7.5.6.
+        let first_patch =
+            Version::parse_plain(name).filter(|typed| typed.to_string() == release.name());
+        let version = Release::later_patch(name).or(first_patch);
+        Some(ClusterConfig { version, ..ClusterConfig::from_release(release) })
     }
 
     /// A release with its own behaviors.
