@@ -138,9 +138,19 @@ fn a_drill_whose_texts_would_be_untrue_is_skipped() {
         reason_to_skip(pay(2, "pd-members 5\n"), "drill-pd-member-lost"),
         "Its texts assume exactly 3 members of PD, and this cluster has 5."
     );
+    let raised = pay(2, "step\n    pd-ctl config set max-replicas 5\n");
+    assert!(reason_to_skip(raised, "drill-stores-crashed").ends_with("this cluster has 5."));
     let with_stopped_store = pay(2, "store 50 tikv zone a address kv-a9.example:20171 stopped\n");
     let reason = reason_to_skip(with_stopped_store, "drill-stores-crashed");
     assert!(reason.contains("already has a fault"), "{reason}");
+}
+
+#[test]
+fn a_drill_takes_the_release_that_the_run_has() -> Result<()> {
+    let file = format!("{}\nrun\n    cluster 8.5.2\n    until 0s\n", pay(2, "").file());
+    let cluster = SavedRun::from_file("run", &file)?.drill_cluster().context("it has names")?;
+    assert_eq!(placed(&cluster, "partition").releases.names(), ["8.5.2"]);
+    Ok(())
 }
 
 #[test]
@@ -275,7 +285,7 @@ mod random {
 
     #[test]
     fn a_dealt_drill_passes_its_check_and_guessing_does_not_pass_it() -> Result<()> {
-        for seed in seeds::sample(3, 150) {
+        for seed in seeds::sample(2, 150) {
             let mut prng = Prng::new(seed);
             let number = seed as u32;
             let causes = Dealer::shuffled(library::DRILLS, number);

@@ -11,7 +11,7 @@ use anyhow::{Context, Result, anyhow, bail};
 use clap::Args;
 use course::drill::{Dealer, DrillKey, SURVEY_NUMBER};
 use course::{Course, Lesson};
-use scenario::deal::{self, DrillCluster};
+use scenario::deal;
 use scenario::{Run, library};
 use view::Lang;
 
@@ -99,7 +99,9 @@ fn deal_drills(
     number: u32,
     out: &mut impl Write,
 ) -> Result<Vec<(String, Lesson, Vec<u32>)>> {
-    let cluster = DrillCluster::from_scenario(&source::open(name)?.saved.scenario)
+    let cluster = source::open(name)?
+        .saved
+        .drill_cluster()
         .with_context(|| format!("{name} is no topology, and has no line `names hosts`"))?;
     let mut dealt = Vec::new();
     for id in library::DRILLS {

@@ -2,7 +2,6 @@
 //! *Help* is hints and the sight of the solution; a drill that is passed with help counts for less.
 
 use course::{Drill, Lesson, ProgressStatus};
-use scenario::deal::DrillCluster;
 use scenario::{Run, RunInput, Text};
 
 use crate::Model;
@@ -77,7 +76,7 @@ impl Model {
     /// The link that deals a drill on the cluster with which the current run began. `None` if its
     /// nodes have no host names.
     fn link_to_drills(&self) -> Option<Result<String, Text>> {
-        let cluster = DrillCluster::from_scenario(self.runs.run().scenario())?;
+        let cluster = self.runs.saved_run().drill_cluster()?;
         Some(Lesson::from_drill_cluster(&cluster).to_link())
     }
 

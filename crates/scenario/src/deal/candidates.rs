@@ -31,7 +31,7 @@ pub(super) fn check_needs(cluster: &Scenario, roles: &Roles) -> Result<(), Misfi
         match *need {
             Need::Count(counted, wanted) => {
                 let found = match counted {
-                    Counted::Voters => setup.max_replicas,
+                    Counted::Voters => configured_voters(cluster)?,
                     Counted::TikvStores => setup.usable_stores(Engine::TiKv).len() as u64,
                     Counted::TiflashStores => setup.usable_stores(Engine::TiFlash).len() as u64,
                     Counted::PdMembers => setup.pd_member_count(),
@@ -50,6 +50,28 @@ pub(super) fn check_needs(cluster: &Scenario, roles: &Roles) -> Result<(), Misfi
         }
     }
     Ok(())
+}
+
+/// The commands that configure the cluster's PD before a drill begins.
+fn settings(cluster: &Scenario) -> impl Iterator<Item = &PdCommand> {
+    let lines = cluster.steps.iter().flat_map(|step| &step.lines);
+    lines.filter_map(|line| match &line.request {
+        Request::Command(Command::Pd(command)) => Some(command),
+        Request::Command(_) | Request::Query(_) | Request::Wait(_) => None,
+    })
+}
+
+/// The voters that PD keeps of each Region, once it is configured.
+fn configured_voters(cluster: &Scenario) -> Result<u64, Misfit> {
+    let mut count = cluster.setup.max_replicas;
+    for command in settings(cluster) {
+        if let PdCommand::SetMaxReplicas(configured) = command {
+            count = *configured;
+        } else if let PdCommand::Rules(_) = command {
+            return Err(Misfit::PlacementRules);
+        }
+    }
+    Ok(count)
 }
 
 /// Whether the drill's fault would be the cluster's only one.
@@ -86,16 +108,20 @@ pub(super) fn tables(setup: &Setup, roles: &Roles) -> Result<Vec<String>, Misfit
 }
 
 /// A user's cluster with the Regions on which a drill is played.
-pub(super) struct Stage {
+pub(super) struct PreparedCluster {
     pub(super) cluster: Scenario,
     table: TableId,
     table_name: String,
 }
 
-impl Stage {
+impl PreparedCluster {
     /// The Regions of a sample only stand for the many of a real cluster, so the drill's table gets
     /// as many as its fault needs, and each other table one. Any other cluster keeps its own.
-    pub(super) fn new(mut cluster: Scenario, roles: &Roles, name: &str) -> Result<Stage, Misfit> {
+    pub(super) fn new(
+        mut cluster: Scenario,
+        roles: &Roles,
+        name: &str,
+    ) -> Result<PreparedCluster, Misfit> {
         let setup = &mut cluster.setup;
         let position = setup.tables.iter().position(|table| table.name == name);
         let position = position.ok_or(Misfit::NoTable)?;
@@ -115,7 +141,7 @@ impl Stage {
             generate_regions(setup, &counts, &SortedMap::new())
                 .map_err(|_| Misfit::TooLarge { stores: MAX_STORES, regions: MAX_REGIONS })?;
         }
-        Ok(Stage { cluster, table, table_name: name.to_owned() })
+        Ok(PreparedCluster { cluster, table, table_name: name.to_owned() })
     }
 
     /// All victims that fit the roles. The list is not empty.
@@ -211,10 +237,8 @@ impl Stage {
     fn isolated_labels(&self) -> &[String] {
         let labels = &self.cluster.setup.location_labels;
         let mut count = 0;
-        for line in self.cluster.steps.iter().flat_map(|step| &step.lines) {
-            if let Request::Command(Command::Pd(PdCommand::SetIsolationLevel(level))) =
-                &line.request
-            {
+        for command in settings(&self.cluster) {
+            if let PdCommand::SetIsolationLevel(level) = command {
                 count = labels.iter().position(|label| label == level).map_or(0, |index| index + 1);
             }
         }

@@ -25,6 +25,8 @@ pub enum Misfit {
     ReleaseBefore(Release),
     /// The drill needs one of these releases.
     ReleaseAmong(Vec<Release>),
+    /// The cluster has placement rules of its own, so its Regions may differ in their replicas.
+    PlacementRules,
     NoTable,
     /// No table has this number of TiFlash replicas.
     NoTableWithTiflash(Bound),
@@ -59,6 +61,8 @@ impl Misfit {
                     releases.iter().flat_map(|release| release.patches()).collect();
                 text!(lang, "deal-needs-releases", releases = lang.list(&names))
             }
+            Misfit::PlacementRules => text!(lang, "deal-placement-rules"),
+            Misfit::NoTableWithTiflash(Bound::Exactly(0)) => text!(lang, "deal-no-plain-table"),
             Misfit::NoTable => text!(lang, "deal-no-table"),
             Misfit::NoTableWithTiflash(wanted) => {
                 text!(lang, "deal-no-tiflash-table", wanted = bound_text(*wanted, lang))

@@ -15,7 +15,7 @@ use crate::file::Scenario;
 pub use crate::file::deal::{CLUSTER_ID, Deal, DrillCluster, Victims};
 use crate::file::variant::split_mix64;
 use crate::revision;
-use candidates::Stage;
+use candidates::PreparedCluster;
 pub use format::{is_file, parse_file, print_file};
 pub use misfit::Misfit;
 pub use roles::Counted;
@@ -40,9 +40,15 @@ pub fn deal(cluster: &DrillCluster, id: &str, number: u32) -> Result<Scenario, M
     candidates::check_needs(&scenario, &roles)?;
 
     let table = choose(candidates::tables(&scenario.setup, &roles)?, number);
-    let stage = Stage::new(scenario, &roles, &table)?;
-    let victims = choose(stage.candidates(&roles)?, number);
-    script::build(id, number, Deal { revision, cluster: cluster.clone(), victims }, &roles, &stage)
+    let prepared = PreparedCluster::new(scenario, &roles, &table)?;
+    let victims = choose(prepared.candidates(&roles)?, number);
+    script::build(
+        id,
+        number,
+        Deal { revision, cluster: cluster.clone(), victims },
+        &roles,
+        &prepared,
+    )
 }
 
 /// Whether a dealt drill has victims that [`deal`] can choose. Those in an edited link may share no
@@ -55,8 +61,8 @@ pub fn has_fitting_victims(scenario: &Scenario) -> bool {
     let is_table_fit = candidates::check_needs(&cluster, &roles).is_ok()
         && candidates::tables(&cluster.setup, &roles).is_ok_and(|tables| tables.contains(table));
     is_table_fit
-        && Stage::new(cluster, &roles, table)
-            .and_then(|stage| stage.candidates(&roles))
+        && PreparedCluster::new(cluster, &roles, table)
+            .and_then(|prepared| prepared.candidates(&roles))
             .is_ok_and(|candidates| candidates.contains(&deal.victims))
 }
 
@@ -64,11 +70,12 @@ pub fn has_fitting_victims(scenario: &Scenario) -> bool {
 /// cluster lacks those victims.
 fn rebuild(id: &str, number: u32, deal: Deal) -> Option<Scenario> {
     let roles = Roles::of_drill(id, deal.revision)?;
-    let stage = Stage::new(deal.cluster.scenario(), &roles, &deal.victims.table).ok()?;
-    if !stage.has_victims(&roles, &deal.victims) {
+    let prepared =
+        PreparedCluster::new(deal.cluster.scenario(), &roles, &deal.victims.table).ok()?;
+    if !prepared.has_victims(&roles, &deal.victims) {
         return None;
     }
-    script::build(id, number, deal, &roles, &stage).ok()
+    script::build(id, number, deal, &roles, &prepared).ok()
 }
 
 /// One of the `options`, which must not be empty.

@@ -7,7 +7,7 @@ use sim::store::Engine;
 use sim::tiup::node_id;
 use sim::{Places, StoreId};
 
-use super::candidates::Stage;
+use super::candidates::PreparedCluster;
 use super::misfit::Misfit;
 use super::roles::{Roles, name_to_replace};
 use crate::file::deal::{Deal, Victims};
@@ -20,9 +20,9 @@ pub(super) fn build(
     number: u32,
     deal: Deal,
     roles: &Roles,
-    stage: &Stage,
+    prepared: &PreparedCluster,
 ) -> Result<Scenario, Misfit> {
-    let cluster = &stage.cluster;
+    let cluster = &prepared.cluster;
     let head = Scenario {
         title: revision::load(id, deal.revision).map(|drill| drill.title).unwrap_or_default(),
         seed: number.into(),
@@ -37,8 +37,8 @@ pub(super) fn build(
         file += &format!("    {}\n", line.request);
     }
 
-    let substitutions = Substitutions::new(roles, &deal.victims, stage);
-    let mut lines: Vec<String> = fitting_lines(roles, &deal.victims, stage)
+    let substitutions = Substitutions::new(roles, &deal.victims, prepared);
+    let mut lines: Vec<String> = fitting_lines(roles, &deal.victims, prepared)
         .map(|line| cluster.with_cluster_name(substitutions.apply(line)))
         .collect();
     // Two names of Regions can stand for the same one, which then needs its command only once.
@@ -60,11 +60,12 @@ pub(super) fn build(
 fn fitting_lines(
     roles: &Roles,
     victims: &Victims,
-    stage: &Stage,
+    prepared: &PreparedCluster,
 ) -> impl Iterator<Item = &'static str> {
     let lacks_replacement = |line: &&str| {
         let mut named = roles.tikv.names.iter().zip(&victims.tikv);
-        named.any(|(name, id)| name_to_replace(line) == Some(*name) && !stage.can_replace(&[*id]))
+        named
+            .any(|(name, id)| name_to_replace(line) == Some(*name) && !prepared.can_replace(&[*id]))
     };
     let body = roles.source.lines().skip_while(|line| *line != "step").skip(1);
     let body: Vec<&str> = body.collect();
@@ -88,46 +89,46 @@ struct Substitutions {
 }
 
 impl Substitutions {
-    fn new(roles: &Roles, victims: &Victims, stage: &Stage) -> Substitutions {
+    fn new(roles: &Roles, victims: &Victims, prepared: &PreparedCluster) -> Substitutions {
         let mut all = Substitutions::default();
         all.in_commands.push((placeholder(roles.table.name), victims.table.clone()));
         all.in_prose.clone_from(&all.in_commands);
-        all.add_stores(roles, victims, stage);
+        all.add_stores(roles, victims, prepared);
 
-        let places = Places::from_setup(&stage.cluster.setup);
+        let places = Places::from_setup(&prepared.cluster.setup);
         for (name, member) in roles.pd.iter().zip(&victims.pd) {
             all.in_commands.push((placeholder(name), member.to_string()));
             all.in_prose.push((placeholder(name), places.pd_names().name(*member)));
         }
-        let regions = stage.regions_led_by(&victims.tikv);
+        let regions = prepared.regions_led_by(&victims.tikv);
         for (name, region) in roles.regions.iter().zip(regions.iter().cycle()) {
             all.in_commands.push((placeholder(name), region.to_string()));
         }
         for (number, store) in (1..).zip(&victims.tikv) {
-            all.add_spare_host(&format!("new-{number}"), *store, stage);
+            all.add_spare_host(&format!("new-{number}"), *store, prepared);
         }
         all
     }
 
-    fn add_stores(&mut self, roles: &Roles, victims: &Victims, stage: &Stage) {
+    fn add_stores(&mut self, roles: &Roles, victims: &Victims, prepared: &PreparedCluster) {
         let names = roles.tikv.names.iter().chain(&roles.tiflash);
         let struck = [victims.tikv.as_slice(), &victims.tiflash].concat();
-        let node_names = stage.cluster.node_names();
+        let node_names = prepared.cluster.node_names();
         for (name, id) in names.zip(&struck) {
             let name = placeholder(name);
-            let store = stage.store(*id);
+            let store = prepared.store(*id);
             let node = node_id(store.engine, &store.address);
             self.in_commands.extend([
                 (format!("tikv-{name}:20160"), node.clone()),
                 (format!("tiflash-{name}:9000"), node),
-                (format!("tikv-{name}"), stage.host(*id).to_owned()),
+                (format!("tikv-{name}"), prepared.host(*id).to_owned()),
                 (name.clone(), id.to_string()),
             ]);
             self.in_prose.push((name, node_names.store_with_id(*id)));
         }
 
         if !roles.others.is_empty() {
-            let setup = &stage.cluster.setup;
+            let setup = &prepared.cluster.setup;
             let mut stores = setup.usable_stores(Engine::TiKv);
             if !roles.are_others_only_tikv {
                 stores.extend(setup.usable_stores(Engine::TiFlash));
@@ -140,10 +141,10 @@ impl Substitutions {
     }
 
     /// Gives a spare host the location of the store that it replaces, as an operator would.
-    fn add_spare_host(&mut self, host: &str, replaced: StoreId, stage: &Stage) {
+    fn add_spare_host(&mut self, host: &str, replaced: StoreId, prepared: &PreparedCluster) {
         let mut labels = Vec::new();
-        for key in &stage.cluster.setup.location_labels {
-            let value = label_value(&stage.store(replaced).labels, key);
+        for key in &prepared.cluster.setup.location_labels {
+            let value = label_value(&prepared.store(replaced).labels, key);
             if !value.is_empty() {
                 labels
                     .push(format!("{key}: \"{}\"", if is_host_label(key) { host } else { value }));

@@ -106,9 +106,15 @@ fn preparation(scenario: &Scenario) -> Vec<StepLine> {
                 !scenario.setup.is_sample
             }
             Request::Command(Command::Pd(
-                PdCommand::Rules(_) | PdCommand::SetStoreLimit { .. },
+                PdCommand::Rules(_)
+                | PdCommand::SetMaxReplicas(_)
+                | PdCommand::SetLocationLabels(_)
+                | PdCommand::SetIsolationLevel(_)
+                | PdCommand::SetReplication(_)
+                | PdCommand::SetHaltScheduling(_)
+                | PdCommand::Set(_)
+                | PdCommand::SetStoreLimit { .. },
             )) => true,
-            request if request.to_string().starts_with("pd-ctl config set") => true,
             Request::Command(_) | Request::Query(_) | Request::Wait(_) => break,
         };
         if is_kept {

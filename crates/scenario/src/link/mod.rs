@@ -29,8 +29,9 @@ use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_zlib_with_limit};
 use sim::Millis;
 
 use crate::bilingual::Text;
+use crate::file::deal::DrillCluster;
 use crate::file::names::{gives_names, uses_names};
-use crate::file::{Scenario, has_omissions, is_sample};
+use crate::file::{Releases, Scenario, has_omissions, is_sample};
 use crate::run::Run;
 use crate::run::record::{ClusterConfig, RecordedInput, RunInput, RunRecord};
 use crate::{deal, migration};
@@ -96,6 +97,21 @@ impl SavedRun {
     pub fn at_exercise_start(scenario: Scenario) -> SavedRun {
         let run = Run::at_exercise_start(scenario.clone());
         SavedRun { scenario, record: run.record().clone(), viewed_at: None }
+    }
+
+    /// The cluster for drills, in the release with which the run's first cluster began. `None` if
+    /// its nodes have no host names.
+    pub fn drill_cluster(&self) -> Option<DrillCluster> {
+        let mut scenario = self.scenario.clone();
+        if let Some(ClusterConfig { release: Some(release), version, .. }) =
+            self.record.clusters.first()
+        {
+            scenario.releases = Releases::one(*release);
+            if let Some(version) = version {
+                scenario.versions = vec![*version];
+            }
+        }
+        DrillCluster::from_scenario(&scenario)
     }
 
     /// The link without an outcome, starting at `v2.`: the fragment of a URL. It may be too long

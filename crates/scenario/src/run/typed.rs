@@ -61,8 +61,8 @@ impl Run {
 
     /// The scenario with the cluster's name from a typed TiUP command, for [`Run::reword`]. A
     /// topology does not say what its cluster is called, so the user's first command does. `None`
-    /// if the cluster has a name already or is not the user's own, and in a drill, which has to stay
-    /// as it was dealt.
+    /// if the cluster has a name already or is not the user's own, and in a drill, which has to
+    /// stay as it was dealt.
     pub fn scenario_named_by(&self, line: &str) -> Option<Scenario> {
         let Scenario { setup, cluster_name, deal, .. } = &self.scenario;
         if !setup.names_hosts || cluster_name.is_some() || deal.is_some() {

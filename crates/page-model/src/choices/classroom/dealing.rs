@@ -105,7 +105,7 @@ impl Classroom {
         if self.is_own_course {
             return Some(self.href(Some(&cluster.key())));
         }
-        // A page that has dealt this drill has used up its own seed.
+        // `drill_seed` may have dealt this drill, so take the next number.
         let number = self.stored.drill_seed + 1;
         let link = cluster.to_link().ok()?;
         Some(format!("?ticket={number}&{PREVIOUS_CAUSE}={}#{link}", dealt.id))
