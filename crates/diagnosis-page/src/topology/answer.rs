@@ -83,7 +83,9 @@ pub(super) fn details(check: &TopologyCheck, lang: Lang) -> Html {
                 <button type="button" class="go" data-try="">
                     { lang.text("topology-break") }
                 </button>
-                <button type="button" data-do="drill">{ lang.text("deal-page-me") }</button>
+                <button type="button" class="second-choice" data-do="drill">
+                    { lang.text("deal-page-me") }
+                </button>
                 <output></output>
             </div>
             { nodes::picture(&check.survival.nodes, lang) }
