@@ -1,5 +1,6 @@
 //! Drills on a user's cluster: which fit, what they say, their links, and how answers are checked.
 
+use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
 use anyhow::{Context, Result, ensure};
@@ -151,6 +152,21 @@ fn a_drill_takes_the_release_that_the_run_has() -> Result<()> {
     let cluster = SavedRun::from_file("run", &file)?.drill_cluster().context("it has names")?;
     assert_eq!(placed(&cluster, "partition").releases.names(), ["8.5.2"]);
     Ok(())
+}
+
+#[test]
+fn the_regions_of_a_drill_mix_the_stores_of_different_zones() {
+    let setup = placed(&pay(4, ISOLATES_ZONES), "stores-crashed").setup;
+    let mut pairs = BTreeSet::new();
+    for region in &setup.regions {
+        // Here, the tens of a store's ID are its zone, and those of TiFlash are above 90.
+        let stores = region.region.peers.iter().map(|peer| peer.store.0);
+        let voters: BTreeSet<u64> = stores.filter(|id| *id < 90).collect();
+        assert_eq!(voters.iter().map(|id| id / 10).collect::<Vec<_>>(), [0, 1, 2]);
+        pairs.extend(voters.iter().flat_map(|a| voters.range(a + 1..).map(move |b| (*a, *b))));
+    }
+    // Fixed sets of three stores would give 12 of the 48 possible pairs.
+    assert!(pairs.len() > 24, "{}", pairs.len());
 }
 
 #[test]

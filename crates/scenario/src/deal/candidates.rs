@@ -9,6 +9,7 @@ use sim::{Command, PdCommand, RegionId, Setup, StoreId, TableId};
 
 use super::MAX_STORES;
 use super::misfit::Misfit;
+use super::mixing::mix_voters;
 use super::roles::{Counted, Need, Roles, TableTiflash, TikvRole};
 use crate::file::Scenario;
 use crate::file::deal::{Victims, has_all_voters, voters};
@@ -140,6 +141,7 @@ impl PreparedCluster {
             setup.regions.clear();
             generate_regions(setup, &counts, &SortedMap::new())
                 .map_err(|_| Misfit::TooLarge { stores: MAX_STORES, regions: MAX_REGIONS })?;
+            mix_voters(setup);
         }
         Ok(PreparedCluster { cluster, table, table_name: name.to_owned() })
     }

@@ -8,6 +8,7 @@
 mod candidates;
 mod format;
 mod misfit;
+mod mixing;
 mod roles;
 mod script;
 
