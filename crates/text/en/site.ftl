@@ -41,7 +41,10 @@ affected-not-known = { $count ->
    *[other] { $count } more incidents cannot be simulated in { $release }, so their answers are not known.
 }
 affected-no-fix = No fix is released
-affected-other-bug = In this release, another bug also strikes in the story:
+affected-other-bug = { $count ->
+    [one] In this release, another bug also strikes in the story:
+   *[other] In this release, other bugs also strike in the story:
+}
 affected-other-bugs-short = Also strikes in this story:
 affected-caveat = These are simulated results for these incidents, and not a list of all known bugs.
 figure-more = More

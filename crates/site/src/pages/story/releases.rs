@@ -59,6 +59,9 @@ fn answer_box(
     };
     let outage = question.reverted_fix().filter(|_| place.has_library);
     let outage = outage.map(|(_, id)| place.link_to(lang, &format!("incidents/{id}.html")));
+    let other_link = |other: &&Scenario| {
+        html! { <a href={place.link_to(lang, &story_path(other))}>{ other.title.get(lang) }</a> }
+    };
     html! {
         <div class="release-answer">
             <p class="release-headline">{ question.named_answer(release, &report.name, lang) }</p>
@@ -70,12 +73,12 @@ fn answer_box(
                     }
                 </p>
             }
-            { for others.iter().map(|other| html! {
+            if !others.is_empty() {
                 <p class="release-note">
-                    { text!(lang, "affected-other-bug") }{ " " }
-                    <a href={place.link_to(lang, &story_path(other))}>{ other.title.get(lang) }</a>
+                    { text!(lang, "affected-other-bug", count = others.len()) }
+                    { for others.iter().map(other_link) }
                 </p>
-            }) }
+            }
         </div>
     }
 }
