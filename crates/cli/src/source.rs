@@ -382,6 +382,11 @@ pub(crate) fn parse_typed_release(name: &str) -> Result<ClusterConfig, String> {
     Ok(ClusterConfig::from_name(name).expect("it is the name of a release"))
 }
 
+/// Like [`parse_typed_release`], and also returns the name, which can be that of no known release.
+pub(crate) fn parse_named_release(name: &str) -> Result<(ClusterConfig, String), String> {
+    Ok((parse_typed_release(name)?, name.to_owned()))
+}
+
 /// Parses a simulated time such as `90s` or `1h30m`, for clap.
 pub(crate) fn parse_time(text: &str) -> Result<Millis, String> {
     scenario::parse_moment(text).map_err(|error| error.to_string())

@@ -55,9 +55,9 @@ impl AffectedStatus {
 
     pub fn text(self, lang: Lang) -> &'static str {
         lang.text(match self {
-            AffectedStatus::Affected => "answer-no",
-            AffectedStatus::NotAffected => "answer-yes",
-            AffectedStatus::NotKnown => "answer-not-playable",
+            AffectedStatus::Affected => "answer-affected",
+            AffectedStatus::NotAffected => "answer-not-affected",
+            AffectedStatus::NotKnown => "answer-not-known",
         })
     }
 }
@@ -156,7 +156,7 @@ impl ReleaseReport {
         // A preview after the newest LTS release can lack fixes that the LTS release has.
         let count = self.incidents.iter().filter(|answer| answer.lacks_lts_fix()).count();
         if count > 0 && release <= Release::latest() {
-            sentences.push(text!(lang, "affected-without-fix", count));
+            sentences.push(text!(lang, "affected-without-fix", count, release = &self.name));
         }
         sentences.extend(self.upgrades.iter().filter_map(|upgrade| upgrade.warning(lang)));
         let count = self.count(AffectedStatus::NotKnown);
@@ -331,7 +331,7 @@ mod tests {
             [
                 "The newest patch release, 7.5.8, fixes 1 of them.",
                 "The newest LTS release, 8.5.8, fixes 4 of them.",
-                "For 6 of them, no LTS release has a fix.",
+                "Of the incidents that affect 7.5.6, 6 have no fix in any LTS release.",
             ]
         );
         assert_eq!(ids(&report.upgrades[0].fixes), ["tikv-18197"]);
@@ -359,10 +359,7 @@ mod tests {
         assert_eq!(ids(&report.upgrades[0].fixes), ["tikv-19980"]);
         assert_eq!(ids(&report.upgrades[0].brings), ["tikv-17875", "cache-masks-the-change"]);
         let warning = &report.details(Lang::En)[2];
-        assert!(
-            warning.starts_with("Note that 8.5.8 is affected by 2 other incidents"),
-            "{warning}"
-        );
+        assert!(warning.starts_with("Upgrading to 8.5.8 brings 2 other incidents"), "{warning}");
     }
 
     #[test]

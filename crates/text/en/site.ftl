@@ -32,20 +32,23 @@ affected-lts-fixes = { $count ->
    *[other] The newest LTS release, { $release }, fixes { $count } of them.
 }
 affected-upgrade-brings = { $count ->
-    [one] Note that { $release } is affected by another incident: { $titles }.
-   *[other] Note that { $release } is affected by { $count } other incidents: { $titles }.
+    [one] Upgrading to { $release } brings another incident: { $titles }.
+   *[other] Upgrading to { $release } brings { $count } other incidents: { $titles }.
 }
-affected-without-fix = For { $count } of them, no LTS release has a fix.
+affected-without-fix = { $count ->
+    [one] One of the incidents that affect { $release } has no fix in any LTS release.
+   *[other] Of the incidents that affect { $release }, { $count } have no fix in any LTS release.
+}
 affected-not-known = { $count ->
     [one] One more incident cannot be simulated in { $release }, so its answer is not known.
    *[other] { $count } more incidents cannot be simulated in { $release }, so their answers are not known.
 }
 affected-no-fix = No fix is released
 affected-other-bug = { $count ->
-    [one] In this release, another bug also strikes in the story:
-   *[other] In this release, other bugs also strike in the story:
+    [one] In this release, the story runs into another bug:
+   *[other] In this release, the story runs into other bugs:
 }
-affected-other-bugs-short = Also strikes in this story:
+affected-other-bugs-short = The story runs into
 affected-caveat = These are simulated results for these incidents, and not a list of all known bugs.
 figure-more = More
 figure-why = Why?

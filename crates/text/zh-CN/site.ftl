@@ -31,12 +31,12 @@ affected-lts-fixes = { $count ->
     [0] 最新的 LTS 版本 { $release } 没有修复其中任何一个。
    *[other] 最新的 LTS 版本 { $release } 修复了其中 { $count } 个。
 }
-affected-upgrade-brings = 注意，{ $release } 还受另外 { $count } 个案例影响：{ $titles }。
-affected-without-fix = 其中 { $count } 个还没有任何 LTS 版本修复。
+affected-upgrade-brings = 升级到 { $release } 会带来另外 { $count } 个案例：{ $titles }。
+affected-without-fix = 影响 { $release } 的案例中，有 { $count } 个还没有任何 LTS 版本修复。
 affected-not-known = 另有 { $count } 个案例无法在 { $release } 上模拟，结果未知。
 affected-no-fix = 修复尚未发布
-affected-other-bug = 在该版本中，这个故事还会触发另外 { $count } 个 bug：
-affected-other-bugs-short = 故事中还会触发
+affected-other-bug = 在该版本中，这个故事会遇到另外 { $count } 个 bug：
+affected-other-bugs-short = 故事中会遇到
 affected-caveat = 以上只是这些案例的模拟结果，并非所有已知 bug 的清单。
 figure-more = 详细说明
 figure-why = 为什么？

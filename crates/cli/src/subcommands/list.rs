@@ -1,5 +1,5 @@
-//! `regionscope list`: prints the library's incidents and clusters, and the simulated releases. With
-//! `--tikv`, it says which incidents affect that release.
+//! `regionscope list`: prints the library's incidents and clusters, and the simulated releases.
+//! With `--tikv`, it says which incidents affect that release.
 
 mod affected;
 

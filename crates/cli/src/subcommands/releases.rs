@@ -14,6 +14,7 @@ use explore::{
     Comparison, HarmQuestion, OutcomeFact, ReleaseGroup, Rerun, RunOutcome, is_lts, known_release,
     unknown_release_text,
 };
+use scenario::{ClusterConfig, Scenario};
 use serde_json::{Value, json};
 use sim::ids::MINUTE;
 use sim::{Millis, Release};
@@ -35,43 +36,30 @@ pub(crate) struct Options {
     source: ScenarioSource,
     /// The release that you run. The report says which upgrade from this release helps [default:
     /// the scenario's first release]
-    #[arg(long, value_name = "RELEASE", value_parser = TypedRelease::parse)]
-    tikv: Option<TypedRelease>,
+    #[arg(long, value_name = "RELEASE", value_parser = source::parse_named_release)]
+    tikv: Option<(ClusterConfig, String)>,
     /// Print the result as JSON
     #[arg(long)]
     json: bool,
 }
 
-/// The value of `--tikv`: the name as it was typed, and the release that is simulated for it.
-#[derive(Clone)]
-struct TypedRelease {
-    name: String,
-    simulated: Release,
-}
-
-impl TypedRelease {
-    fn parse(name: &str) -> Result<TypedRelease, String> {
-        Ok(TypedRelease { name: name.to_owned(), simulated: source::parse_release(name)? })
-    }
-}
-
 /// Plays the run in every release, and prints the answer for the user's release first.
 pub(crate) fn releases(options: &Options) -> Result<ExitReason> {
     let saved = options.source.load()?;
-    let recorded_release = saved.record.clusters.first().and_then(|config| config.release);
-    let mut user_release = recorded_release.unwrap_or(saved.scenario.releases[0]);
-
-    // The answers take their names from the scenario: 7.5.6, although 7.5.5 is simulated.
     let mut scenario = saved.scenario.clone();
-    scenario.versions.splice(0..0, saved.record.clusters.first().and_then(|config| config.version));
+    let mut user_cluster = saved.record.clusters.first();
     let mut unknown_name = None;
-    if let Some(TypedRelease { name, simulated }) = &options.tikv {
-        user_release = *simulated;
-        scenario.versions = Release::later_patch(name).into_iter().collect();
+    if let Some((cluster, name)) = &options.tikv {
+        user_cluster = Some(cluster);
+        scenario.versions.clear();
         if known_release(name).is_none() {
-            unknown_name = Some(name.as_str());
+            unknown_name = Some(name.strip_prefix('v').unwrap_or(name));
         }
     }
+    let user_release =
+        user_cluster.and_then(|cluster| cluster.release).unwrap_or(scenario.releases[0]);
+    // The answers take their names from the scenario: 7.5.6, although 7.5.5 is simulated.
+    scenario.versions.splice(0..0, user_cluster.and_then(|cluster| cluster.version));
 
     // Warn before a long wait, and then play the run in all releases.
     let mut rerun = Rerun::from_saved(saved);
@@ -93,7 +81,8 @@ pub(crate) fn releases(options: &Options) -> Result<ExitReason> {
 
     let mut out = terminal::stdout();
     if options.json {
-        let report = comparison_json(&scenario.id, &comparison, main_question, user_release);
+        let report =
+            comparison_json(&scenario, &comparison, main_question, user_release, unknown_name);
         serde_json::to_writer_pretty(&mut out, &report)?;
         writeln!(out)?;
     } else {
@@ -202,10 +191,11 @@ fn print_boundaries(out: &mut impl Write, question: &HarmQuestion<'_>) -> io::Re
 /// The output of `--json`: the releases grouped by outcome, the boundaries, and the upgrades that
 /// help the user's release.
 fn comparison_json(
-    scenario_id: &str,
+    scenario: &Scenario,
     comparison: &Comparison,
     question: &HarmQuestion<'_>,
     user_release: Release,
+    unknown_name: Option<&str>,
 ) -> Value {
     let common_facts = comparison.common_facts();
     let is_common = |fact: &OutcomeFact| common_facts.contains(fact);
@@ -221,10 +211,12 @@ fn comparison_json(
     });
     json!({
         "format": JSON_FORMAT,
-        "scenario": scenario_id,
+        "scenario": scenario.id,
         "groups": groups.collect::<Vec<_>>(),
         "boundaries": boundaries.collect::<Vec<_>>(),
-        "release": user_release.name(),
+        "release": unknown_name.map_or_else(|| scenario.release_name(user_release), str::to_owned),
+        "simulated_release": user_release.name(),
+        "is_known": unknown_name.is_none(),
         "upgrades": release_names(&comparison.helpful_upgrades(user_release)),
         "question": question.text(Lang::En),
         "advised": question.advised_upgrade(user_release).map(Release::last_patch),

@@ -28,7 +28,7 @@ pub(crate) struct Options {
     source: ScenarioSource,
     /// The release of TiKV and PD to simulate [default: the scenario's first release, which in an
     /// incident has the bug]
-    #[arg(long, value_name = "RELEASE", value_parser = parse_named_release)]
+    #[arg(long, value_name = "RELEASE", value_parser = source::parse_named_release)]
     tikv: Option<(ClusterConfig, String)>,
     /// Stop at this simulated time, such as 90s or 1h30m [default: the end of the scenario]
     #[arg(long, value_name = "TIME", value_parser = source::parse_time)]
@@ -221,11 +221,6 @@ fn unknown_release_failures(run: &Run, options: &Options) -> Vec<String> {
         }
     }
     failures
-}
-
-/// Parses a release for clap, and keeps the name as it was typed.
-fn parse_named_release(name: &str) -> Result<(ClusterConfig, String), String> {
-    Ok((source::parse_typed_release(name)?, name.to_owned()))
 }
 
 /// Whether the run's scenario has any `expect` or `check` line.

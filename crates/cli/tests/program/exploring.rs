@@ -73,6 +73,13 @@ mod slow {
         let (_, text) = outcome(&mut regionscope(CAPS, "releases - --tikv v7.5.6", SCALE_IN));
         assert!(text.contains("Not affected: 7.5.6 does not have this problem."), "{text}");
 
+        for (name, simulated, is_known) in [("7.5.6", "7.5.5", true), ("7.5.99", "7.5.7", false)] {
+            let (_, report) = json(&format!("releases - --json --tikv {name}"), SCALE_IN);
+            assert_eq!(report["release"], name);
+            assert_eq!(report["simulated_release"], simulated);
+            assert_eq!(report["is_known"], is_known);
+        }
+
         let (_, text) = outcome(&mut regionscope(CAPS, "releases - --tikv 7.5.99", SCALE_IN));
         let answer = "avoided?\nNot known: there are no simulated results for 7.5.99.\n";
         assert!(text.contains(answer), "{text}");

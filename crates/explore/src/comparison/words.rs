@@ -15,17 +15,17 @@ impl ReleaseAnswer {
     /// A few words, such as "Affected, and writes fail".
     pub fn text(self, lang: Lang) -> String {
         match self {
-            ReleaseAnswer::Yes => text!(lang, "answer-yes"),
+            ReleaseAnswer::Yes => text!(lang, "answer-not-affected"),
             ReleaseAnswer::YesBut(worse) => {
-                text!(lang, "answer-yes-but", harm = worse.short_text(lang))
+                text!(lang, "answer-not-affected-but", harm = worse.short_text(lang))
             }
             ReleaseAnswer::Reverted => text!(lang, "answer-taken-back"),
             ReleaseAnswer::Sometimes => text!(lang, "answer-sometimes"),
-            ReleaseAnswer::No => text!(lang, "answer-no"),
+            ReleaseAnswer::No => text!(lang, "answer-affected"),
             ReleaseAnswer::NoAnd(worse) => {
-                text!(lang, "answer-no-and", harm = worse.short_text(lang))
+                text!(lang, "answer-affected-and", harm = worse.short_text(lang))
             }
-            ReleaseAnswer::NotPlayable => text!(lang, "answer-not-playable"),
+            ReleaseAnswer::NotPlayable => text!(lang, "answer-not-known"),
         }
     }
 

@@ -150,7 +150,8 @@ fn featured_card(story: &Scenario, place: PageContext<'_>) -> Html {
 }
 
 /// A story's row: its title and opening, its GitHub issue, a release with its bug and the first one
-/// with the fix, and whether the bug was reproduced. The reader's release replaces those two.
+/// with the fix, and whether the bug was reproduced. Once the reader types a release, its answer
+/// replaces the two releases.
 fn row(story: &Scenario, place: PageContext<'_>) -> Html {
     let lang = place.lang;
     let href = place.link_to(lang, &story_path(story));

@@ -1,7 +1,7 @@
 //! The field "Your release", and the parts of a page that follow it.
 //!
 //! Such a part has a `<template>` for each of its answers, which lists the releases that get that
-//! answer. `your-release.js` only chooses among them, so it decides nothing about a release.
+//! answer. `your-release.js` only chooses one, and tells a version number from other text.
 
 use std::sync::LazyLock;
 

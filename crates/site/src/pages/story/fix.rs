@@ -26,7 +26,7 @@ pub(super) fn fix_section(
     let release = release_name(fix.faulty, lang);
     let address = format!("#{}", fix.trial_run(&story.scenario).to_link());
     html! {
-        <section class="fix" id="fix">
+        <section id="fix">
             <h2>{ heading(&fix, lang) }</h2>
             <p class="fix-row fix-status">
                 <span>{ fix_status(&story.scenario, &fix, lang) }</span>
