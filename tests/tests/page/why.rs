@@ -25,7 +25,7 @@ fn lost_records_follow_from_what_deleted_them_and_an_election_from_the_start() -
         ([PdCommand::RecoverPd, PdCommand::StopPd, PdCommand::StartPd], PdCommand::RecoverPd),
         ([PdCommand::StopPd, PdCommand::LosePdDisks, PdCommand::StartPd], PdCommand::LosePdDisks),
     ] {
-        let lines = commands.map(|it| scenario::Request::Command(it.into()).to_string());
+        let lines = commands.map(|command| scenario::Request::Command(command.into()).to_string());
         let run = played(&format!("{}; wait 6s", lines.join("; ")))?;
         let events = run.clusters()[0].cluster.events();
         let deletion = Command::Pd(deletion);
@@ -37,6 +37,25 @@ fn lost_records_follow_from_what_deleted_them_and_an_election_from_the_start() -
             assert_eq!(causes, [&EventKind::Commanded(root.clone())], "{question:?}");
         }
     }
+    Ok(())
+}
+
+#[test]
+fn the_bug_stays_the_same_when_the_store_of_its_learner_stops() -> Result<()> {
+    let run = played(
+        "stop store 1,2,502; wait 30s; pd-ctl unsafe remove-failed-stores 1,2,502; wait 2m; \
+         stop store 503; wait 1s",
+    )?;
+    let cluster = &run.clusters()[0].cluster;
+    let (events, names) = (cluster.events(), TableNames::from_cluster(cluster));
+    let view = view::Projector::default().project(cluster);
+    let question = Question::Member(RegionId(60), StoreId(503));
+    let event = question.answer(events).context("it has an answer")?;
+    let path = CausePath::new(events, event, &cluster.behaviors(), &names, Lang::En);
+
+    let root = WhySummary::new(question, &path, events, &view, Lang::En).root_cause;
+
+    assert!(root.contains("unsafe recovery deleted a TiFlash replica"), "{root}");
     Ok(())
 }
 

@@ -46,13 +46,14 @@ impl WhySummary {
                 .unwrap_or_else(|| event_clause(answer, names, lang))
         };
 
-        // The explanation says what the store that the chain leads to still suffers from. It knows
-        // only the present, so a question about the past gets the bug that its event reports.
-        let bug = match chain.iter().find_map(|event| RecoveryBug::from_event(&event.kind)) {
-            Some((reported, _)) if question.is_about_past(view) => Some(reported),
-            Some((_, store)) => Explanation::recovery_bug(view, store),
-            None => None,
-        };
+        // An event of the chain says which bug has struck. For a question about the present, the
+        // explanation decides whether that bug still does harm.
+        let bug = chain.iter().find_map(|event| {
+            let (bug, store) = RecoveryBug::from_event(&event.kind)?;
+            let is_cause =
+                question.is_about_past(view) || Explanation::blames_left_learner(view, store);
+            is_cause.then_some(bug)
+        });
         let last = chain[chain.len() - 1];
         let root = match bug {
             Some(RecoveryBug::KeptDestroyedLearner) => text!(lang, "why-root-destroyed-learner"),

@@ -26,19 +26,16 @@ impl RecoveryBug {
 }
 
 impl Explanation {
-    /// The bug among the present causes of a `store` on which a recovery has left a learner.
-    pub(crate) fn recovery_bug(view: &ClusterView, store: StoreId) -> Option<RecoveryBug> {
-        Explanation::store_faults(view, store).iter().find_map(|cause| {
-            if matches!(cause, Cause::Store(T::DeadLearners, _)) {
-                return Some(RecoveryBug::KeptDestroyedLearner);
-            }
-            let has_failed = matches!(
+    /// Whether a learner that a recovery has left on `store` can be behind a present cause. Of a
+    /// stopped store, the causes do not say which of the bugs has left it.
+    pub(crate) fn blames_left_learner(view: &ClusterView, store: StoreId) -> bool {
+        Explanation::store_faults(view, store).iter().any(|cause| {
+            matches!(
                 cause,
-                Cause::Store(T::MachineLost | T::DiskLost | T::Removed | T::Stopped, _)
-                    | Cause::Store(T::AwaitedLearner, _)
+                Cause::Store(T::DeadLearners | T::AwaitedLearner, _)
+                    | Cause::Store(T::MachineLost | T::DiskLost | T::Removed | T::Stopped, _)
                     | Cause::LookupFails { .. }
-            );
-            has_failed.then_some(RecoveryBug::KeptFailedLearner)
+            )
         })
     }
 }
