@@ -71,7 +71,9 @@ impl CureTranslator<'_> {
             // An offline recovery begins by marking the lost stores as destroyed.
             Step::DestroyStore { .. } => CureAction::RecoverOffline,
             Step::DeleteStore(..) => CureAction::GiveUpStores,
-            Step::FreeDisk(stores) | Step::EnlargeDisk(stores) if self.is_filled(stores[0]) => {
+            Step::FreeDisk(stores) | Step::EnlargeDisk(stores)
+                if stores.iter().any(|id| self.is_filled(*id)) =>
+            {
                 CureAction::FreeDisks(
                     stores.iter().copied().filter(|id| self.is_filled(*id)).collect(),
                 )
