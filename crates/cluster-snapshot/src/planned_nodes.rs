@@ -1,5 +1,7 @@
-//! Where a topology file puts the nodes of a running cluster. PD's answers do not say that, and a
-//! masked file has no topology. It stores the names of the fields in this module instead.
+//! Where a topology file puts the nodes of a running cluster, which PD's answers do not say.
+//!
+//! A masked file has no topology, and stores [`PlannedNodes`] instead. Renaming a field changes the
+//! format of that file.
 
 use std::collections::BTreeMap;
 

@@ -54,7 +54,8 @@ pub struct Snapshot {
     pub topology: Topology,
     /// TiUP's topology files. Masking removes them.
     pub topology_files: TopologyFiles,
-    /// What the chosen one of those says about the places of nodes. Masking keeps that.
+    /// The machines and labels of nodes, from the topology file that is used. Masking keeps them,
+    /// with placeholders.
     pub planned_nodes: PlannedNodes,
     /// The nodes that TiUP does not show as Up, by their IDs, unless PD's list of stores was given.
     pub nodes: BTreeMap<String, StoreStatus>,

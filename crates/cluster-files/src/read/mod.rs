@@ -136,7 +136,7 @@ impl Reader {
         snapshot.topology_files.are_only_input = self.used_files == 0
             && snapshot.problems.is_empty()
             && !snapshot.topology_files.files.is_empty();
-        // A masked file has its own, and no topology would match its placeholders.
+        // Keep a masked file's planned nodes: a topology's hosts would not match its placeholders.
         if snapshot.planned_nodes.is_empty()
             && let Some(topology) = snapshot.topology_files.topology()
         {

@@ -25,7 +25,8 @@ pub enum CureAction {
     Reload,
     FreeDisks(Vec<StoreId>),
     RestoreLinks,
-    /// Adds a store with each of these sets of labels. Those of another engine may follow.
+    /// Adds a store of this engine for each set of labels. If the cure also adds stores of the
+    /// other engine, they are left out here.
     AddStores(Engine, Vec<Labels>),
     CancelScaleIn,
     ResumeScheduling,

@@ -182,7 +182,8 @@ impl<'a> Search<'a> {
         let Search { view, troubles, reporters, others } = self;
         let mut causes = Vec::new();
         for (trouble, mut stores) in troubles {
-            // A loss of machines is one cause as a whole. A part of it would read as the total.
+            // Name all lost stores, and not only those behind this harm: "3 stores are lost" would
+            // read as the total.
             let lost = stores_on_lost_machines(trouble, view);
             if lost.iter().any(|id| stores.contains(id)) {
                 stores.extend(lost);
