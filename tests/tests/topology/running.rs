@@ -108,8 +108,8 @@ fn a_masked_pod_is_no_machine_either() {
 fn a_masked_cluster_keeps_the_places_from_its_topology() {
     let stores = answers([("node-1", "zone=east"), ("node-2", "zone=west"), ("node-3", "zone=up")]);
     let apart = "tikv_servers: [{ host: node-1 }, { host: node-2 }, { host: node-3 }]\n";
-    let shared = "tikv_servers: [{ host: node-1, manage_host: node-m }, \
-                  { host: node-2, manage_host: node-m }, { host: node-3 }]\n";
+    let shared = "tikv_servers: [{ host: node-1, port: 20161, manage_host: node-m }, \
+                  { host: node-2, port: 20162, manage_host: node-m }, { host: node-3 }]\n";
     let on_stores = "pd_servers: [{ host: node-1 }, { host: node-2 }, { host: node-3 }]\n";
     let in_one_zone = "pd_servers: [{ host: node-4, config: { labels: { zone: east } } }, \
                        { host: node-1 }, { host: node-3 }]\n";
@@ -122,7 +122,8 @@ fn a_masked_cluster_keeps_the_places_from_its_topology() {
     // The marks of TiKV and PD, for any one machine and for any one zone.
     for (topology, expected) in [
         (format!("{apart}{on_stores}"), ["✓✓", "✓✓"]),
-        (format!("{shared}{on_stores}"), ["✕✕", "✓✓"]),
+        // The stores on the shared machine are in two zones, so that of its members is not known.
+        (format!("{shared}{on_stores}"), ["✕✕", "✓?"]),
         (format!("{apart}{in_one_zone}"), ["✓✓", "✓✕"]),
         (format!("{apart}{on_stores}{one_tso}"), ["✓✕", "✓?"]),
     ] {

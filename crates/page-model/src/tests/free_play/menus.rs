@@ -51,7 +51,7 @@ fn pds_menu_begins_with_the_repair_that_fits() {
         (&["switch 1"][..], "Stop PD"),
         (&["switch 1", "switch 2"], "Run unsafe recovery"),
         // A recovery needs a survivor.
-        (&["switch 1", "switch 2", "switch 3"], "Stop PD"),
+        (&["switch 1", "switch 2", "switch 5"], "Stop PD"),
         (&["switch 1", "switch 2", "type stop pd 3"], "Start pd-3"),
         (&["type lose pd machine 1,2"], "Rebuild PD from its surviving member"),
     ] {
