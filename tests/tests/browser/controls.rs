@@ -277,9 +277,11 @@ fn runs_are_saved_exported_copied_and_opened_from_a_file() -> Result<()> {
     in_the_lab(|page| {
         three_seconds(&page.browser)?;
         page.browser.execute(KEEP_FILES, &[])?;
-        page.press_id("view-messages")?;
+        // The diagram has the arrows that Messages shows of the chosen release.
+        show_whole_clusters(&page.browser)?;
+        page.browser.click_at("[data-touch='distance:messages']")?;
         page.press_id("open-share")?;
-        page.press_id("export-world-0")?;
+        page.press_id("export-world-1")?;
         for (at, (button, ending, begins)) in FILES.into_iter().enumerate() {
             page.press_id(button)?;
             let file = format!("return window.saved[{at}] ?? {{}}");

@@ -18,7 +18,7 @@ fn a_decision_leads_to_messages_that_the_keyboard_selects() -> Result<()> {
     browser.click_at(&part(1, "decision:0"))?;
     wait_for_text(&browser, DRAWN, "Plan: demote failed members on 1, 2, 502, 503")?;
 
-    // The plans that differ are in the fifth row.
+    // The plans that differ are in the sixth row, below the box of PD's decision.
     browser.focus("[data-world='1'] [data-target^='message:3:']")?;
     browser.press(DOWN)?;
     browser.press(ENTER)?;
@@ -28,7 +28,7 @@ fn a_decision_leads_to_messages_that_the_keyboard_selects() -> Result<()> {
     browser.focus("#why-message")?;
     browser.press(ESCAPE)?;
     browser.wait_for_count(CARD, 0)?;
-    let is_back = "return document.activeElement.dataset.target?.startsWith('message:4:')";
+    let is_back = "return document.activeElement.dataset.target?.startsWith('message:5:')";
     ensure!(browser.execute(is_back, &[])? == json!(true), "the focus has not returned");
     ensure_no_errors(&browser)
 }
