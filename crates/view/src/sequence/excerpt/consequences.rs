@@ -236,18 +236,18 @@ fn first_unique(own: &[&Statement<'_>], other: &[&Statement<'_>]) -> Option<usiz
 }
 
 /// What the `other` side says in place of the `unique` statement: the same with another fate, or
-/// one of its kind within a second. In pd#10924, both releases add a learner on the TiKV store,
-/// but the fix adds one on TiFlash first.
+/// the nearest one of its kind within a second. In pd#10924, both releases add a learner on the
+/// TiKV store, but the fix adds one on TiFlash first.
 fn counterpart<'a>(
     unique: &Statement<'_>,
     other: &[&'a Statement<'a>],
 ) -> Option<&'a Statement<'a>> {
     let gist = &unique.first.gist;
-    let is_simultaneous = |other: &Statement<'_>| {
-        other.first.message.sent_at.0.abs_diff(unique.first.message.sent_at.0) <= SECOND
+    let gap = |other: &&Statement<'_>| {
+        other.first.message.sent_at.0.abs_diff(unique.first.message.sent_at.0)
     };
     let candidates = || other.iter().copied().filter(|other| other.has_same_ends(unique));
-    candidates().find(|other| other.first.gist.is_alike(gist)).or_else(|| {
-        candidates().find(|other| other.first.gist.is_same_kind(gist) && is_simultaneous(other))
-    })
+    let of_kind = candidates().filter(|other| other.first.gist.is_same_kind(gist));
+    let nearest = of_kind.min_by_key(gap).filter(|other| gap(other) <= SECOND);
+    candidates().find(|other| other.first.gist.is_alike(gist)).or(nearest)
 }
