@@ -78,7 +78,7 @@ foul-steps = The steps before the exercise were not played as given
 
 # Checking a lesson
 check-no-goal = The lesson needs an `exercise` with at least one goal
-handout-no-goal = The task of “{ $title }” has no goal, so it would solve itself. Give it a goal before you hand it out.
+handout-no-goal = The task of “{ $title }” has no goal, so every student would pass without doing anything. Give it a goal before you hand it out.
 check-no-solution = The exercise needs a `solution`
 check-placeholder = No `vary` line declares { $name }
 check-term = The glossary has no term `{ $term }`. It has: { $known }

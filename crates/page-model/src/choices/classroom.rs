@@ -71,7 +71,7 @@ pub enum ClassroomMsg {
     Refresh,
     /// Copy this text to the clipboard.
     Copy(String),
-    /// The open lesson goes out in a way that needs no other message, such as a selected link.
+    /// Keep this version of the open lesson: its link was copied by hand, or is being embedded.
     KeepHandedOut,
 }
 

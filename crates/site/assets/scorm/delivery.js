@@ -23,7 +23,7 @@ export class Delivery {
   #onResult;
   /** Whether a commit may have been lost, so that the next one has to carry all values. */
   #needsResend = false;
-  /** Tells a late answer of the server that a commit has failed meanwhile. */
+  /** Lets `send` notice a failure that happened while it waited for the server. */
   #failureCount = 0;
   #isFinished = false;
   /** @type {number | undefined} */

@@ -81,8 +81,8 @@ const connect = (session) => {
   // A page that the Back button restores has finished its session.
   addEventListener("pageshow", ({ persisted }) => persisted && location.reload());
 
-  // A later visit would report what the attempt's storage holds. Only a review, which is of a
-  // finished attempt, may use that storage without credit.
+  // A visit without credit gets its own storage, or the next visit would report its results. A
+  // review may share the attempt's, because that attempt is over.
   const folder = session.hasCredit || session.isReview ? session.attempt : `${session.attempt}-no-credit`;
   return {
     get attributes() {

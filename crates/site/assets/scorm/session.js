@@ -22,7 +22,7 @@ import { EXIT, ID_SUFFIX, LOCATION, MAX_CHARS, SCORE, STATUS, SUSPEND_DATA, stan
  * @property {string} location The query of the open page.
  */
 
-/** How long the stand-in for a result is on its way before the result follows: see `resend`. */
+/** How long the stand-ins are on their way before the values follow: see `resend`. */
 const HEAD_START_MS = 200;
 
 /**
@@ -231,16 +231,13 @@ export class Session {
    */
   resend() {
     const values = [...this.#values].filter(([name, value]) => value !== this.#atLaunch.get(name));
-    const status = this.#values.get(STATUS);
     for (const [name, value] of values) this.#set(name, standIn(name, value));
     succeeds(() => this.#api.LMSCommit(""));
 
-    // While a page closes, its requests do not wait for each other, and no timer fires. A result
+    // While a page closes, its requests do not wait for each other, and no timer fires. A value
     // that overtook its stand-in would be overwritten by it.
-    if (this.#values.get(STATUS) !== status) {
-      const end = performance.now() + HEAD_START_MS;
-      while (performance.now() < end);
-    }
+    const end = performance.now() + HEAD_START_MS;
+    while (performance.now() < end);
 
     for (const [name, value] of values) this.#set(name, value);
     return this.commit();

@@ -47,8 +47,8 @@ impl HandedOutVersions {
         versions.filter_map(|version| Lesson::parse(&version.file).ok()).collect()
     }
 
-    /// Reads the versions of other tabs, and leaves those in the storage whose item is stored. The
-    /// others stay in this tab, because the removal of their item can be undone.
+    /// Reads the versions of other tabs, and writes those whose item is stored. The others are
+    /// removed from the storage, but stay in this tab, because their item's removal can be undone.
     pub(super) fn sync(&mut self, area: &impl StorageArea, is_item_stored: impl Fn(&str) -> bool) {
         for key in area.keys() {
             if let Some(names) = key.strip_prefix(KEY_PREFIX)
