@@ -167,6 +167,13 @@ impl NodeNames {
         })
     }
 
+    /// The whole name of the stores' host that the screen calls `word`.
+    pub(crate) fn host_called(&self, word: &str) -> Option<&str> {
+        let mut stores = self.nodes.iter().filter(|node| matches!(node.id, NodeId::Store(_)));
+        let (host, _port) = host_and_port(&stores.find(|node| node.is_on_host(word))?.address);
+        Some(host)
+    }
+
     /// The store of this name or address. Of two that have had it, that is the later one.
     pub(crate) fn store(&self, word: &str) -> Option<StoreId> {
         self.nodes.iter().rev().find_map(|node| match node.id {

@@ -78,7 +78,7 @@ impl NodeNames {
         line: &str,
         releases: &[Release],
     ) -> Result<Vec<Request>, ParseError> {
-        let line = self.with_pd_n(line);
+        let line = self.with_pd_n(&self.with_full_host(line));
         let error = match parse_for_releases(line_number, &line, releases) {
             Ok(request) => return Ok(vec![self.narrow_to_members(request, &line)]),
             Err(error) => error,
@@ -231,6 +231,21 @@ impl NodeNames {
     fn means(&self, line: &str, request: &Request) -> bool {
         self.parse(1, line, &[Release::latest()])
             .is_ok_and(|read| read == std::slice::from_ref(request))
+    }
+
+    /// Puts a machine's whole host name in place of its short one after `ssh`, as a search domain
+    /// would. A file keeps its meaning.
+    fn with_full_host(&self, line: &str) -> String {
+        let words: Vec<Word<'_>> = Words::new(1, line).rest().collect();
+        let word = match words[..] {
+            [ssh, host, ..] if ssh.text == "ssh" && !self.is_for_file => host.unquoted(),
+            _ => return line.to_owned(),
+        };
+        let name = word.text.rsplit_once('@').map_or(word.text, |(_user, host)| host);
+        let Some(host) = self.host_called(name) else { return line.to_owned() };
+        let before: String = line.chars().take(word.column - 1).collect();
+        let user = &word.text[..word.text.len() - name.len()];
+        format!("{before}{user}{host}{}", &line[before.len() + word.text.len()..])
     }
 
     /// Puts `pd-N` in place of the user's word for a member of PD, in the two commands of real
