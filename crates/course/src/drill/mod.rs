@@ -133,7 +133,7 @@ pub fn name(scenario: &Scenario, lang: Lang) -> String {
 
 /// Each cause on a user's cluster is an exercise of its own. `cluster_key` is the
 /// [`Lesson::key`](crate::Lesson::key) of that cluster.
-pub(crate) fn cause_key(cluster_key: &str, cause: &str) -> String {
+pub fn cause_key(cluster_key: &str, cause: &str) -> String {
     format!("{cluster_key}/{cause}")
 }
 

@@ -62,7 +62,10 @@ fn the_lab_pages_on_a_cluster_with_host_names() {
     assert_eq!(drill(&tab).drill.scenario.setup.stores, scenario(CLUSTER).setup.stores);
     let skipped = drill(&tab).skipped.iter().find(|skipped| skipped.id == "drill-tiflash-stopped");
     let reason = &skipped.expect("the cluster has no TiFlash").reason.en;
-    assert_eq!(reason, "It needs exactly 2 TiFlash stores, and this cluster has 0.");
+    assert_eq!(
+        reason,
+        "The drill is written for exactly 2 TiFlash stores, and this cluster has 0."
+    );
 }
 
 #[test]
@@ -78,6 +81,18 @@ fn a_reload_continues_the_dealt_drill_and_the_next_has_another_cause() {
     let next = tab.at(drill(&tab).next_href.as_ref().expect("the cluster fits into a link"));
     assert_eq!(drill(&next).drill.scenario.setup.stores, first.setup.stores);
     assert_ne!(drill(&next).drill.scenario.id, first.id);
+}
+
+#[test]
+fn no_cause_comes_again_before_the_others() {
+    let mut tab = tab_paged_on(CLUSTER);
+    let mut causes = SortedSet::new();
+    // Five drills fit this cluster.
+    for _ in 0..5 {
+        assert!(causes.insert(drill(&tab).drill.scenario.id.clone()), "{causes:?}");
+        tab.send(DebriefMsg::Open);
+        tab = tab.at(drill(&tab).next_href.as_ref().expect("the cluster fits into a link"));
+    }
 }
 
 #[test]
@@ -107,6 +122,8 @@ fn a_member_of_pd_is_started_by_its_own_address() {
 #[test]
 fn a_passed_drill_is_recorded_and_shows_its_cluster() {
     let mut tab = tab_with_drill("stores-crashed");
+    type_line(&mut tab.model, "ssh kv-a df -h");
+    assert!(last_answer(&tab.model).contains("Filesystem"), "{}", last_answer(&tab.model));
     tab.send(DrillMsg::NameCause("drill-stores-crashed"));
     solve(&mut tab.model);
 

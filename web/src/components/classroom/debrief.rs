@@ -48,10 +48,13 @@ pub(super) fn debrief(model: &Model, state: &DebriefState, send: &Callback<Msg>)
                 <>
                     <h2>{ lang.text(if index == 0 { "oncall-known" } else { "oncall-other" }) }</h2>
                     <p>{ with_inline_code(solution.explanation.get(lang)) }</p>
-                    { reality_fold(model, &solution.reality) }
                     <pre>{ solution.listing.get(lang) }</pre>
+                    { reality_fold(model, &solution.reality) }
                 </>
             }) }
+            if debrief.solutions.iter().any(|solution| solution.listing.en.contains("\nwait ")) {
+                <p class="mute">{ with_inline_code(lang.text("oncall-wait-is-simulated")) }</p>
+            }
         </>
     }
 }

@@ -137,6 +137,7 @@ fn attempt_controls(model: &Model, state: &DrillState, send: &Callback<Msg>) -> 
                 <details class="to-try">
                     <summary>{ lang.text("oncall-how-title") }</summary>
                     <p>{ with_inline_code(&how_to_look) }</p>
+                    if state.drill.key.is_none() { <p>{ lang.text("deal-stand-ins") }</p> }
                 </details>
                 { skipped_fold(&state.skipped, &state.causes, lang) }
             </div>

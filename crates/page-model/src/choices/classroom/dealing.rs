@@ -1,10 +1,11 @@
 //! The page on which a student waits while a drill is dealt on their own cluster. It opens for a
 //! link to a cluster, and for a link to a drill that was dealt earlier.
 
-use course::drill::{DealStatus, Dealer};
-use course::{Drill, Lesson};
+use course::drill::{DealStatus, Dealer, cause_key};
+use course::{Drill, Lesson, ProgressStatus};
 use scenario::deal::DrillCluster;
 use scenario::{Scenario, library};
+use sim::sorted::StableSort;
 
 use super::drill::{DrillMsg, DrillStart};
 use super::{Classroom, CoursePage, PageRequest};
@@ -69,12 +70,17 @@ impl Classroom {
         let number = self.query_parameter("ticket").and_then(|number| number.parse().ok());
         let number = number.unwrap_or(self.stored.drill_seed);
 
-        // The previous cause comes again only if no other fits.
-        let mut causes = Dealer::shuffled(library::DRILLS, number);
+        // The causes that the student has not met on this cluster come first, and the previous
+        // one comes last.
+        let cluster_key = Lesson::from_drill_cluster(&cluster).key();
+        let progress = self.students.progress();
         let previous = self.query_parameter(PREVIOUS_CAUSE);
-        if let Some(index) = causes.iter().position(|id| Some(*id) == previous) {
-            causes[index..].rotate_left(1);
-        }
+        let mut causes = Dealer::shuffled(library::DRILLS, number);
+        causes.stable_sort_by_key(|id| {
+            let is_met =
+                progress.lesson(&cause_key(&cluster_key, id)).status != ProgressStatus::New;
+            (Some(*id) == previous, is_met)
+        });
         Dealer::new(cluster, number, &causes)
     }
 
