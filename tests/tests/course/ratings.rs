@@ -126,6 +126,15 @@ fn destroying_a_working_store_fails_a_drill_even_if_it_is_stopped_first() {
 }
 
 #[test]
+fn giving_up_a_working_store_with_tikv_ctl_is_a_harm() {
+    let remove = "tikv-ctl --data-dir /tikv/3/data unsafe-recover remove-fail-stores -s 2 \
+                  --all-regions";
+    let run = drills::played("pd-member-lost", &format!("stop store 3; {remove}; wait 1s"));
+    let harms = run.attempt(0).expect("it has begun").harms;
+    assert!(harms.contains(&scenario::Harm::DestroyedReplicas(vec![sim::StoreId(2)])), "{harms:?}");
+}
+
+#[test]
 fn a_store_that_is_drained_or_has_not_come_back_may_be_destroyed() {
     let drain = "pd-ctl store delete 2; wait until store 2 is Tombstone";
     let drained = format!("start pd 1; {drain}; {SCALE_IN} --force");

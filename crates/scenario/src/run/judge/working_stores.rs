@@ -75,6 +75,7 @@ impl Destruction {
                 cluster.stores().filter(|store| !store.is_running()).map(Store::id).collect()
             }
             Command::Pd(PdCommand::RemoveFailedStores { stores, .. }) => stores.clone(),
+            Command::Machine(MachineCommand::RemoveFailStores(removal)) => removal.failed.clone(),
             Command::Machine(MachineCommand::Tombstone { store, regions, .. }) => {
                 named_regions = Some(regions);
                 vec![*store]
