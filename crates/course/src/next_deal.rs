@@ -9,14 +9,16 @@ use sim::sorted::StableSort;
 use crate::drill::{Dealer, cause_key};
 use crate::{Lesson, Progress, variant_for_name};
 
-/// A deal's number ends in its round. A learning platform stores no higher step.
+/// A deal's number is `series * ROUNDS + round`. A round is stored as a step, and a learning
+/// platform's record holds steps below 1,000.
 const ROUNDS: u32 = 1_000;
-/// The number of different beginnings of a deal's number, of which a student's name selects one.
+/// The number of series. A student's name selects one, so that students get different drills.
 const SERIES: u32 = 100;
 
-/// The arguments for a [`Dealer`].
+/// A student's next round, and the arguments for its [`Dealer`].
 #[derive(Debug, PartialEq, Eq)]
 pub struct NextDeal {
+    pub round: usize,
     pub number: u32,
     /// The causes that the student has not passed, or all for practice once none is left. One that
     /// the student has never had comes first, and the latest one last.
@@ -37,11 +39,6 @@ impl NextDeal {
             causes.retain(|cause| !entry(cause).status.is_solved());
         }
         causes.stable_sort_by_key(|cause| entry(cause).step);
-        Some(NextDeal { number, causes })
-    }
-
-    /// The round of the deal with this number.
-    pub fn round_of(number: u32) -> usize {
-        (number % ROUNDS) as usize
+        Some(NextDeal { round: round as usize, number, causes })
     }
 }

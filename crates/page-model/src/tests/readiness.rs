@@ -178,6 +178,18 @@ fn a_student_is_dealt_the_causes_that_are_not_passed_and_the_trainer_sees_them()
     assert_eq!(scores.students[0].score.percent(), 50);
 }
 
+/// A drill has another number than its round's if the causes have failed their trials with that.
+#[test]
+fn finishing_a_drill_ends_its_round_whatever_its_number() {
+    let first = first_drill_of("Ann");
+    let mut later = first.at(&first.address.replace("deal=1-", "deal=7-"));
+    assert_eq!(dealt(&later), dealt(&first));
+
+    give_up(&mut later);
+
+    assert!(next_drill(&later).address.contains("deal=8-"));
+}
+
 /// A page of the course's package, in a new browser.
 fn package_with(record: &str) -> Classroom {
     let enrollment = Enrollment {

@@ -3,7 +3,7 @@
 //! *claimed* for a student, so that no other student in this browser continues it.
 
 use course::drill::DrillKey;
-use course::{HandIn, NextDeal, Progress, ProgressStatus, stable_hash};
+use course::{HandIn, Progress, ProgressStatus, stable_hash};
 use scenario::{RunInput, RunRecord, Scenario};
 use sim::Millis;
 
@@ -207,8 +207,7 @@ impl Classroom {
         if let Some(drill_key) = self.drill_key() {
             self.students.update_progress(|progress| progress.finish_drill(drill_key, status));
         } else if let Some(key) = self.lesson_key().map(str::to_owned) {
-            let dealt = self.drill().filter(|_| self.is_own_course);
-            let round = dealt.map(|state| NextDeal::round_of(state.drill.scenario.variant));
+            let round = self.drill().and(self.round_in_address());
             self.students.update_progress(|progress| {
                 progress.finish_lesson(&key, status);
                 if let Some(round) = round {
