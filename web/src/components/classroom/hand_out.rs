@@ -7,7 +7,7 @@ use text::text;
 use yew::{Callback, Event, Html, InputEvent, html};
 
 use super::class_scores::pass_mark_field;
-use super::readiness::add_drills_controls;
+use super::readiness::{add_drills_controls, added_drills};
 use super::{dropdown, file_button};
 use crate::components::links::link_field;
 use crate::components::{send_if_some, send_on_event, send_on_single_click, with_inline_code};
@@ -41,6 +41,7 @@ pub(super) fn hand_out_section(model: &Model, trainer: &TrainerPage, send: &Call
                     { course_editor(model, trainer, course, &own.entries, send) }
                 }
             }
+            { added_drills(model, trainer) }
             <div class="button-row">
                 if let Ok(link) = &link {
                     <button type="button" class="primary" data-testid="copy-class-link"
@@ -187,7 +188,7 @@ fn course_editor(
                     { lang.text("trainer-add") }
                 </button>
             </div>
-            { add_drills_controls(model, trainer, send) }
+            { add_drills_controls(lang, send) }
         </div>
     }
 }

@@ -16,39 +16,33 @@ use page_model::Model;
 use page_model::choices::classroom::trainer::{TrainerMsg, TrainerPage};
 use page_model::messages::Msg;
 
-/// Takes a cluster as a link or a file, and says how its trials go.
-pub(super) fn add_drills_controls(
-    model: &Model,
-    trainer: &TrainerPage,
-    send: &Callback<Msg>,
-) -> Html {
-    let lang = model.choices.lang;
+/// Takes a cluster as a link or a file.
+pub(super) fn add_drills_controls(lang: Lang, send: &Callback<Msg>) -> Html {
     let on_paste =
         send.reform(|event: Event| TrainerMsg::AddDrills(Ok(effects::target_value(&event))).into());
     let on_file = send.reform(|(_name, text)| TrainerMsg::AddDrills(text).into());
     let allows_several = false;
-    let open_file = file_button(lang.text("editor-open"), "cluster-file", allows_several, on_file);
-    let survey = trainer.survey(&model.choices.classroom.own_lessons);
     html! {
-        <>
-            <details class="add-drills" data-testid="add-drills">
-                <summary>{ lang.text("trainer-drills") }</summary>
-                <p class="mute">{ lang.text("trainer-drills-hint") }</p>
-                <div class="button-row">
-                    <input type="text" onchange={on_paste} data-testid="cluster-link"
-                        aria-label={lang.text("trainer-drills-link")}
-                        placeholder={lang.text("trainer-drills-link")} />
-                    { open_file }
-                </div>
-            </details>
-            { match survey {
-                Some(Ok(survey)) => survey_status(survey, lang),
-                Some(Err(error)) => html! {
-                    <p class="problem" role="alert">{ error.get(lang) }</p>
-                },
-                None => Html::default(),
-            } }
-        </>
+        <details class="add-drills" data-testid="add-drills">
+            <summary>{ lang.text("trainer-drills") }</summary>
+            <p class="mute">{ lang.text("trainer-drills-hint") }</p>
+            <div class="button-row">
+                <input type="text" onchange={on_paste} data-testid="cluster-link"
+                    aria-label={lang.text("trainer-drills-link")}
+                    placeholder={lang.text("trainer-drills-link")} />
+                { file_button(lang.text("editor-open"), "cluster-file", allows_several, on_file) }
+            </div>
+        </details>
+    }
+}
+
+/// How the trials of the added drills go, or why there are none.
+pub(super) fn added_drills(model: &Model, trainer: &TrainerPage) -> Html {
+    let lang = model.choices.lang;
+    match trainer.survey(&model.choices.classroom.own_lessons) {
+        Some(Ok(survey)) => survey_status(survey, lang),
+        Some(Err(error)) => html! { <p class="problem" role="alert">{ error.get(lang) }</p> },
+        None => Html::default(),
     }
 }
 
@@ -64,14 +58,14 @@ fn survey_status(survey: &CauseSurvey, lang: Lang) -> Html {
         text!(lang, "trainer-drills-added", count, all)
     };
     html! {
-        <>
+        <div class="own-note survey">
             <p role="status" data-testid="survey">{ status }</p>
             if survey.is_done() {
                 { skipped_fold(survey.skipped(), &course::drill::causes(), lang) }
             } else {
                 <progress max={all.to_string()} value={done.to_string()} aria-hidden="true" />
             }
-        </>
+        </div>
     }
 }
 

@@ -15,7 +15,8 @@ use crate::messages::{Effect, Update};
 /// The drills that the trainer has last added to a course, or is adding.
 #[derive(Default)]
 pub(super) struct AddedDrills {
-    /// The ID of the own course that they are for.
+    /// The ID of the own course that they are for. `None` for a new course, which is made only
+    /// after the trials: until then, the address keeps the cluster for a reload.
     course_id: Option<String>,
     /// Their trials, or why the trainer's link or file has no cluster to try them on.
     survey: Option<Result<CauseSurvey, Text>>,
@@ -24,10 +25,16 @@ pub(super) struct AddedDrills {
     is_scheduled: bool,
 }
 
+impl AddedDrills {
+    fn are_for_chosen_course(&self, own_lessons: &OwnLessons) -> bool {
+        self.course_id.is_none() || self.course_id == own_lessons.open_id
+    }
+}
+
 impl TrainerPage {
     /// The trials of the drills for the chosen course, or why there are none.
     pub fn survey(&self, own_lessons: &OwnLessons) -> Option<&Result<CauseSurvey, Text>> {
-        self.drills.survey.as_ref().filter(|_| self.drills.course_id == own_lessons.open_id)
+        self.drills.survey.as_ref().filter(|_| self.drills.are_for_chosen_course(own_lessons))
     }
 
     /// Begins to add drills on the cluster in a link or file to the chosen course.
@@ -37,11 +44,10 @@ impl TrainerPage {
     }
 
     /// Begins to add drills on `cluster` to the chosen own course, or else to a new one.
-    pub(super) fn add_drills_on(&mut self, cluster: DrillCluster, own_lessons: &mut OwnLessons) {
-        if !self.own.as_ref().is_some_and(|own| matches!(own.handout, Handout::Course(_))) {
-            self.new_course(own_lessons);
-        }
-        self.drills.course_id.clone_from(&own_lessons.open_id);
+    pub(super) fn add_drills_on(&mut self, cluster: DrillCluster, own_lessons: &OwnLessons) {
+        let is_course =
+            self.own.as_ref().is_some_and(|own| matches!(own.handout, Handout::Course(_)));
+        self.drills.course_id = own_lessons.open_id.clone().filter(|_| is_course);
         self.drills.survey = Some(Ok(CauseSurvey::new(cluster)));
     }
 
@@ -58,8 +64,9 @@ impl TrainerPage {
     /// while something else is chosen.
     pub(super) fn survey_slice(&mut self, own_lessons: &mut OwnLessons) -> Update {
         self.drills.is_scheduled = false;
+        let is_resting = !self.drills.are_for_chosen_course(own_lessons);
         let Some(Ok(survey)) = &mut self.drills.survey else { return Update::nothing() };
-        if self.drills.course_id != own_lessons.open_id || survey.is_done() {
+        if is_resting || survey.is_done() {
             return Update::nothing();
         }
 
@@ -69,6 +76,10 @@ impl TrainerPage {
         if survey.is_done()
             && let Some(lesson) = survey.to_lesson()
         {
+            if self.drills.course_id.is_none() {
+                self.new_course(own_lessons);
+                self.drills.course_id.clone_from(&own_lessons.open_id);
+            }
             self.edit_course(own_lessons, |course| course.add(lesson));
             update.effects = vec![Effect::SyncOwnLessons, Effect::PersistClass];
         }
