@@ -166,7 +166,7 @@ oncall-unrated-why = Only a run that passes shows which commands help. A command
 oncall-open-goals = These goals were not reached:
 oncall-precaution-why = The repair also works without it, but a known solution has it, and it did no harm.
 oncall-needless-why = A replay without it ended no worse.
-oncall-needless-together-why = It only served other commands that the repair did not need.
+oncall-needless-together-why = Only other commands needed it, and the repair did not need those.
 oncall-mistake-why = It did not help the repair, and had to be undone.
 oncall-correction-why = It was needed to undo an earlier mistake.
 oncall-caused-warning = It caused the warning above.
@@ -255,7 +255,7 @@ ready-causes = { $count ->
 }
 ready-causes-passed = Causes passed: { $passed } of { $all }
 ready-title = Students by causes
-ready-hint = When each student passed each cause on your cluster. Times are simulated, in minutes and seconds. Only a first attempt counts for the score.
+ready-hint = For each cause on your cluster: whether the student passed it on the first attempt, later, or not yet. Times are simulated, in minutes and seconds. Only a first attempt counts for the score.
 ready-cell-repair = repair { $time }
 ready-cell-downtime = downtime { $time }
 trainer-earlier = Move “{ $title }” up

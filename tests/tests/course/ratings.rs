@@ -165,7 +165,7 @@ fn commands_that_only_need_each_other_get_no_praise() {
 
     let (ratings, reasons) = review(&run);
     assert_eq!(ratings, [Useful, Needless, Harmful]);
-    assert_eq!(reasons[1], "It only served other commands that the repair did not need.");
+    assert_eq!(reasons[1], "Only other commands needed it, and the repair did not need those.");
     assert!(reasons[2].starts_with(DESTROYED), "{reasons:?}");
 
     let same_in_solution = repaired_lesson(&format!("start store 5\n{SCALE_IN} --force"), &lines);

@@ -152,7 +152,7 @@ impl CauseResult {
 }
 
 /// The name of each cause, given with its cluster's key. If a course has several clusters, the name
-/// also has the place of its cluster among them.
+/// also has the number of its cluster among them.
 fn cause_names(columns: &[(&str, &str)]) -> Vec<Text> {
     let titles = drill::causes();
     let cluster_count = columns.iter().map(|(key, _)| *key).collect::<SortedSet<_>>().len();
@@ -162,11 +162,13 @@ fn cause_names(columns: &[(&str, &str)]) -> Vec<Text> {
     for (cluster_key, cause) in columns {
         let (_, title) = titles.iter().find(|(id, _)| id == cause).expect("a cause is a drill");
         seen_clusters.insert(*cluster_key);
-        let place = seen_clusters.len();
+        let number = seen_clusters.len();
         names.push(if cluster_count == 1 {
             title.clone()
         } else {
-            Text::from_fn(|lang| text!(lang, "ready-cluster-cause", place, cause = title.get(lang)))
+            Text::from_fn(|lang| {
+                text!(lang, "ready-cluster-cause", number, cause = title.get(lang))
+            })
         });
     }
     names
