@@ -189,12 +189,18 @@ fn verify_lists_each_student_by_the_causes_on_the_courses_cluster() -> Result<()
 
     let (status, text) = verify("");
     assert_eq!(status, Some(1), "{text}");
-    expect![[""]].assert_eq(text.split_once("\n\n").expect("it has two tables").1);
+    expect![[r#"
+        Name  Cause                                          Passed         Time to repair  Downtime
+        Ann   Stores were stopped, and their data is intact  first attempt  02:02           02:02
+        Ann   A member of PD is not running                  not yet
+    "#]]
+    .assert_eq(text.split_once("\n\n").expect("it has two tables").1);
 
     let (status, csv) = verify("--pass 50 --csv");
     assert_eq!(status, Some(0), "{csv}");
-    let readiness = csv.lines().map(|line| line.splitn(9, ',').last().unwrap_or_default());
-    expect![[""]].assert_eq(&readiness.collect::<Vec<_>>().join("\n"));
+    let [headings, row] = csv.lines().collect::<Vec<_>>()[..] else { panic!("{csv}") };
+    assert!(headings.ends_with("PD is not running: downtime in seconds\""), "{headings}");
+    assert!(row.ends_with(r#"Z","first attempt",122,122,"not yet","","""#), "{row}");
     Ok(())
 }
 
