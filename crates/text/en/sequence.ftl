@@ -153,7 +153,7 @@ sequence-later-rows = Later
 
 ## The picture of a decision
 sequence-command = The operator's command
-sequence-answer-to = Operator: { $command }
+sequence-answer-to = Answer to { $command }
 sequence-accepted = Accepted
 sequence-refused = Refused
 sequence-refused-recovering = Refused: a recovery is still running

@@ -140,7 +140,7 @@ sequence-later-rows = 更晚
 
 ## The picture of a decision
 sequence-command = 运维人员的命令
-sequence-answer-to = 运维人员：{ $command }
+sequence-answer-to = { $command } 的结果
 sequence-accepted = 已接受
 sequence-refused = 被拒绝
 sequence-refused-recovering = 被拒绝：仍有恢复在进行

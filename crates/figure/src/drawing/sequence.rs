@@ -21,6 +21,8 @@ use super::sequence_notes::{self, RowPlace};
 /// How far before its receiver's lane an arrow ends: in a cross, and in the air.
 const CROSS_GAP: f64 = 0.75;
 const AIR_GAP: f64 = 1.7;
+/// How far from the middle of a text the line of a lane ends.
+const TEXT_GAP: f64 = 0.62;
 /// The length of the strokes of an arrow's head, and of its cross.
 const TIP_SIZE: f64 = 0.26;
 
@@ -41,15 +43,16 @@ pub(super) fn draw(pen: &mut Pen<'_>, panel: &SequencePanel) {
         return draw_note(pen, pen.lang.text("sequence-recording"));
     };
 
-    for (index, lane) in (0..).zip(&page.lanes) {
-        draw_lane(pen, page, lane, index);
-    }
     draw_earlier(pen, page);
     for (place, band, item) in page.items() {
         match item {
             RowItem::Arrow(arrow) => draw_row(pen, page, arrow, place, band),
             _ => draw_other_row(pen, page, item, place as u64, band),
         }
+    }
+    // The lanes follow the rows, whose texts their lines avoid.
+    for (index, lane) in (0..).zip(&page.lanes) {
+        draw_lane(pen, page, lane, index);
     }
     if page.sequence.rows.is_empty() && page.sequence.sides[page.side].routine == 0 {
         draw_note(
@@ -149,9 +152,17 @@ fn draw_lane(pen: &mut Pen<'_>, page: &SequencePage, lane: &Lane, index: u64) {
     pen.draw_rect(("lane", index, 0), Depth::Card, area, 0.45, paint);
     pen.draw_text(("lane", index, 1), &name, area.center(), font);
 
+    // The line leaves a gap for each text. In a live picture, the gaps would move with every row.
+    let texts = if page.sequence.is_excerpt { pen.texts_across(x) } else { Vec::new() };
+    let gaps = texts.into_iter().map(|middle| (middle - TEXT_GAP * em, middle + TEXT_GAP * em));
     let line = Paint::outline(Color::Dim, Stroke::Thin);
-    pen.draw_line(("lane", index, 2), (x, area.band.bottom()), (x, page.footer.top), line)
-        .opacity = 0.35;
+    let mut top = area.band.bottom();
+    for (part, (gap_top, gap_bottom)) in (2..).zip(gaps.chain([(page.footer.top, 0.0)])) {
+        if gap_top > top {
+            pen.draw_line(("lane", index, part), (x, top), (x, gap_top), line).opacity = 0.35;
+        }
+        top = top.max(gap_bottom);
+    }
 }
 
 fn draw_earlier(pen: &mut Pen<'_>, page: &SequencePage) {

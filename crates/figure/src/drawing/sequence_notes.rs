@@ -22,7 +22,7 @@ const BOX_PADDING: (f64, f64) = (0.6, 0.15);
 /// A box that has room for two lines is at most this wide, so that it stays near its lane.
 const NARROW_BOX: f64 = 20.0;
 
-/// How far left of its lane a box begins.
+/// How far left of its lane a box or a note begins.
 const BOX_OVERHANG: f64 = 3.0;
 
 /// A row's index from the top, its band, and the width that the times leave of it.
@@ -144,10 +144,14 @@ fn draw_note(
     };
     let fonts = fonts.map(Font::align_left);
 
-    // A note begins right of the first lane, unless it needs more room.
+    // What a node does not do stands on its lane. A command begins right of the first lane.
     let widths = lines.iter().zip(fonts).map(|(line, font)| pen.text_width(line, font));
     let width = widths.fold(0.0, f64::max);
-    let wanted_left = page.lanes.first().map_or(room.left, |lane| lane.span.middle() + 0.6 * em);
+    let wanted_left = match (page.lanes.first(), item.nodes().first()) {
+        (None, _) => room.left,
+        (Some(_), Some(node)) => page.lane_x(*node) - BOX_OVERHANG * em,
+        (Some(first), None) => first.span.middle() + 0.6 * em,
+    };
     let left = wanted_left.min(room.right() - width).max(room.left);
 
     for (number, (line, font)) in (0..).zip(lines.iter().zip(fonts)) {

@@ -163,7 +163,10 @@ fn a_decision_has_a_box_above_the_message_that_carries_it_out() {
     click_picture(&mut model, 0, ClickTarget::Decision(0));
     for (panel, choice) in [(0, Choice::OmittedOrphan), (1, Choice::NamedOrphan)] {
         let items = shown_page(&model, panel).items();
-        let is_box = |item: &RowItem| matches!(item, RowItem::Decision { decision, .. } if decision.choice == choice);
+        let is_box = |item: &RowItem| {
+            let RowItem::Decision { decision, .. } = item else { return false };
+            decision.choice == choice
+        };
         let index = items.iter().position(|(.., item)| is_box(item)).expect("it has the box");
         let (.., next) = items[index + 1];
         let label = words::label(next.arrow().expect("an arrow follows"), Lang::En.into());

@@ -98,7 +98,10 @@ fn mark_differences(rows: &mut [SequenceRow]) {
         let nearby = index.saturating_sub(NEARBY_ROWS)..rows.len().min(index + NEARBY_ROWS + 1);
         for side in 0..rows[index].len() {
             let Some(RowItem::Arrow(arrow)) = &rows[index][side] else { continue };
-            let has_it = |row: &SequenceRow, place: usize| matches!(&row[place], Some(RowItem::Arrow(other)) if other.is_alike(arrow));
+            let has_it = |row: &SequenceRow, place: usize| {
+                let other = row[place].as_ref().and_then(RowItem::arrow);
+                other.is_some_and(|other| other.is_alike(arrow))
+            };
             // An equal arrow in another row counts only if it has no partner there.
             let is_sent_in = |other_side: usize| {
                 has_it(&rows[index], other_side)

@@ -8,6 +8,7 @@
 
 use std::rc::Rc;
 
+use sim::sorted::StableSort;
 use view::Lang;
 use view::export::sanitize_name;
 use view::picture::{ClickTarget, Column, Grid, Panel, PanelLayout, Part, Picture, Span};
@@ -326,6 +327,24 @@ impl<'a> Pen<'a> {
             _ => None,
         });
         texts.collect()
+    }
+
+    /// The middles of the texts drawn so far that a vertical line at `x` would cross, from the top.
+    pub(crate) fn texts_across(&self, x: f64) -> Vec<f64> {
+        let (left, top) = self.corner;
+        let mut middles = Vec::new();
+        for item in &self.drawing.items {
+            if let Shape::Text(text) = &item.shape
+                && item.key.panel_index == self.panel_index
+            {
+                let Area { span, band } = text.area();
+                if (span.left..span.right()).contains(&(left + x)) {
+                    middles.push(band.middle() - top);
+                }
+            }
+        }
+        middles.stable_sort_by(f64::total_cmp);
+        middles
     }
 
     /// Whether this panel has an item of this kind already.
