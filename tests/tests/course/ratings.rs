@@ -129,7 +129,7 @@ fn destroying_a_working_store_fails_a_drill_even_if_it_is_stopped_first() {
 fn giving_up_a_working_store_with_tikv_ctl_is_a_harm() {
     let remove = "tikv-ctl --data-dir /tikv/3/data unsafe-recover remove-fail-stores -s 2 \
                   --all-regions";
-    let run = drills::played("pd-member-lost", &format!("stop store 3; {remove}; wait 1s"));
+    let run = drills::played("pd-member-lost", &format!("stop store 2,3; {remove}; wait 1s"));
     let harms = run.attempt(0).expect("it has begun").harms;
     assert!(harms.contains(&scenario::Harm::DestroyedReplicas(vec![sim::StoreId(2)])), "{harms:?}");
 }
