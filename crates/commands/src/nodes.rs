@@ -160,6 +160,11 @@ impl NodeNames {
         name.map_or_else(|| id.to_string(), |name| format!("{name} ({id})"))
     }
 
+    /// [`NodeNames::store_with_id`] for several stores, with commas between them.
+    pub fn stores_with_ids(&self, ids: &[StoreId]) -> String {
+        ids.iter().map(|id| self.store_with_id(*id)).collect::<Vec<_>>().join(",")
+    }
+
     pub(crate) fn store_ids(&self) -> impl Iterator<Item = StoreId> {
         self.nodes.iter().filter_map(|node| match node.id {
             NodeId::Store(id) => Some(id),

@@ -109,7 +109,7 @@ fn limits_count_from_the_start_of_the_task() {
 fn a_broken_ban_stays_broken() {
     let texts = |rule, lines: &str| {
         let harms = harms(rule, &format!("{REPAIR}; {lines}"));
-        harms.iter().map(|harm| harm.text(Lang::En)).collect::<Vec<_>>()
+        harms.iter().map(|harm| harm.text(&scenario().node_names(), Lang::En)).collect::<Vec<_>>()
     };
     let restart = "stop store 3; wait 5s; start store 3";
     assert_eq!(texts("never not running 3\ntext en Keep it up.", restart), ["Keep it up."]);

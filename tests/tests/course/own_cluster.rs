@@ -130,6 +130,17 @@ fn a_dealt_drill_has_only_the_names_of_its_cluster() {
 }
 
 #[test]
+fn a_harm_calls_a_store_by_its_host() -> Result<()> {
+    let mut run = Run::at_exercise_start(placed(&pay(2, ""), "pd-member-lost"));
+    tests::console::enter(&mut run, "tiup cluster scale-in pay -N kv-b1.example:20171 --force");
+    let harms = run.attempt(0).context("it has begun")?.harms;
+    let harm = harms.first().context("the store had working replicas")?;
+    let explanation = run.explain_harm(0, harm, Lang::En);
+    assert!(explanation.contains("on store kv-b1 (11)"), "{explanation}");
+    Ok(())
+}
+
+#[test]
 fn a_drill_whose_texts_would_be_untrue_is_skipped() {
     assert_eq!(
         reason_to_skip(pay(2, "max-replicas 5\n"), "drill-stores-crashed"),

@@ -104,7 +104,7 @@ fn a_lesson_warns_of_a_setting_that_is_left_changed() {
 
 const EVICT: &str = "pd-ctl scheduler add evict-leader-scheduler 2; wait 1m";
 const SCALE_IN: &str = "tiup cluster scale-in prod -N tikv-2:20160";
-const DESTROYED: &str = "Working replicas were destroyed before PD had replaced them (store 2)";
+const DESTROYED: &str = "Working replicas on store 2 were destroyed before PD had replaced them";
 
 #[test]
 fn destroying_a_working_store_fails_a_drill_even_if_it_is_stopped_first() {

@@ -6,10 +6,10 @@
 
 use std::cell::LazyCell;
 
-use commands::words::List;
+use commands::NodeNames;
 use scenario::story::Exercise;
 use scenario::{
-    ConsoleOutcome, Harm, Hazard, Request, RequestOrigin, Run, RunInput, Step, Text,
+    ClusterTarget, ConsoleOutcome, Harm, Hazard, Request, RequestOrigin, Run, RunInput, Step, Text,
     changes_cluster,
 };
 use sim::sorted::SortedSet;
@@ -104,6 +104,8 @@ pub(super) struct StudentCommand {
     /// Each harm that it caused, with the explanation.
     harms: Vec<(Harm, Text)>,
     hazards: Vec<Hazard>,
+    /// The names by which the explanations of its hazards call the stores.
+    names: NodeNames,
     /// The author's explanation, if a `mistake` step lists this command and no solution does.
     listed_mistake: Option<Text>,
 }
@@ -119,6 +121,7 @@ impl StudentCommand {
         let blamed_harms: Vec<_> =
             harms.filter_map(|harm| Some((run.blame(0, harm)?.request_index, harm))).collect();
         let warnings = warnings(run);
+        let names = run.node_names(ClusterTarget::One(0));
         let requests = with_file_contents(run.issued().iter().map(|issued| &issued.request));
         let precedents = LazyCell::new(|| solution_commands(scenario));
 
@@ -138,7 +141,7 @@ impl StudentCommand {
             let hazards = run.hazards(0, request_index);
             let mut harms = Vec::new();
             for (_, harm) in blamed_harms.iter().filter(|(index, _)| *index == request_index) {
-                harms.push(((*harm).clone(), explain_harm(run, harm)));
+                harms.push(((*harm).clone(), explain_harm(run, harm, &names)));
             }
 
             let mut steps = scenario.steps.iter().filter(|step| has_request(step, request));
@@ -174,6 +177,7 @@ impl StudentCommand {
                 resolved.map(|command| stores_named_by(command, &run.clusters()[0].cluster));
             commands.push(StudentCommand {
                 input_index,
+                names: names.clone(),
                 stores: stores.unwrap_or_default(),
                 trial,
                 was_needed: false,
@@ -296,16 +300,17 @@ impl StudentCommand {
 
     fn reasons(&self, rating: CommandRating, exercise: &Exercise) -> Vec<Text> {
         let sentence = |key: &'static str| Text::from_fn(|lang| lang.text(key).to_owned());
+        let explain = |hazard| explain_hazard(hazard, &self.names);
         let mut reasons = Vec::new();
         match rating {
             CommandRating::Harmful => {
                 reasons.extend(self.counted_harms().cloned());
                 let losses = self.counted_hazards().filter(|hazard| hazard.is_loss());
-                reasons.extend(losses.map(explain_hazard));
+                reasons.extend(losses.map(explain));
                 reasons.extend(self.listed_mistake.clone());
             }
             CommandRating::Mistake => {
-                reasons.extend(self.counted_hazards().map(explain_hazard));
+                reasons.extend(self.counted_hazards().map(explain));
                 if !self.undone_goals.is_empty() {
                     reasons.push(explain_undone_goals(&self.undone_goals, exercise));
                 }
@@ -347,18 +352,24 @@ fn explanation_of(mistake: &Step) -> Text {
 
 /// Describes a harm below the command that caused it, which therefore need not be named. Only an
 /// outage needs the judge's account of how the command led to it.
-fn explain_harm(run: &Run, harm: &Harm) -> Text {
+fn explain_harm(run: &Run, harm: &Harm, names: &NodeNames) -> Text {
     let is_outage = matches!(harm, Harm::Outage(_));
-    Text::from_fn(|lang| if is_outage { run.explain_harm(0, harm, lang) } else { harm.text(lang) })
+    Text::from_fn(
+        |lang| if is_outage { run.explain_harm(0, harm, lang) } else { harm.text(names, lang) },
+    )
 }
 
-fn explain_hazard(hazard: &Hazard) -> Text {
+fn explain_hazard(hazard: &Hazard, names: &NodeNames) -> Text {
     Text::from_fn(|lang| match hazard {
-        Hazard::TriedGivenUp(stores) => text!(lang, "oncall-tried-given-up", stores = List(stores)),
+        Hazard::TriedGivenUp(stores) => {
+            text!(lang, "oncall-tried-given-up", stores = names.stores_with_ids(stores))
+        }
         Hazard::RemovedReplicas { regions, .. } => {
             text!(lang, "oncall-removed-replicas", count = regions.len())
         }
-        Hazard::DestroyedReplicas(stores) => Harm::DestroyedReplicas(stores.clone()).text(lang),
+        Hazard::DestroyedReplicas(stores) => {
+            Harm::DestroyedReplicas(stores.clone()).text(names, lang)
+        }
         Hazard::DestroyedLastCopy(ids) => {
             text!(lang, "oncall-last-copy", count = ids.len(), regions = list_regions(ids, lang))
         }

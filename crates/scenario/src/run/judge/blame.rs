@@ -11,7 +11,7 @@ use super::Harm;
 use super::given_up::request_that_gave_up;
 use super::outage::Disruption;
 use crate::file::Ban;
-use crate::run::Run;
+use crate::run::{ClusterTarget, Run};
 
 /// The student's command that caused a harm.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -173,7 +173,8 @@ impl Run {
 
     /// Describes a harm for the student, with the command that caused it, if there is one.
     pub fn explain_harm(&self, cluster_index: usize, harm: &Harm, lang: Lang) -> String {
-        let description = harm.text(lang);
+        let names = self.node_names(ClusterTarget::One(cluster_index));
+        let description = harm.text(&names, lang);
         let Some(blame) = self.blame(cluster_index, harm) else { return description };
         // The default text of a `forbid` rule already names the command.
         if matches!(harm, Harm::Banned(Ban::Command(_), reason) if reason.is_empty()) {
@@ -187,15 +188,19 @@ impl Run {
             None => text!(lang, "blame-command", harm, command),
             Some(Disruption::Pd) => text!(lang, "blame-pd", harm, command),
             Some(Disruption::Election(store, region)) => {
+                let store = names.store_with_id(store);
                 text!(lang, "blame-election", harm, command, store, region)
             }
             Some(Disruption::Majority(store, region)) => {
+                let store = names.store_with_id(store);
                 text!(lang, "blame-majority", harm, command, store, region)
             }
             Some(Disruption::Network(region)) => {
                 text!(lang, "blame-network", harm, command, region)
             }
-            Some(Disruption::Space(store)) => text!(lang, "blame-space", harm, command, store),
+            Some(Disruption::Space(store)) => {
+                text!(lang, "blame-space", harm, command, store = names.store_with_id(store))
+            }
         }
     }
 }

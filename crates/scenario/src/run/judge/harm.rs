@@ -1,7 +1,8 @@
 //! The reasons, other than an unmet goal, why an exercise is not solved: the student did damage, or
 //! the run did not start as prescribed.
 
-use commands::words::{List, Span};
+use commands::NodeNames;
+use commands::words::Span;
 use sim::{Release, StoreId};
 use text::{Lang, text};
 
@@ -55,8 +56,8 @@ impl Harm {
         )
     }
 
-    /// A sentence for the student.
-    pub fn text(&self, lang: Lang) -> String {
+    /// A sentence for the student, which calls the stores by their `names`.
+    pub fn text(&self, names: &NodeNames, lang: Lang) -> String {
         match self {
             Harm::DroppedTable(table) => text!(lang, "harm-dropped", table),
             Harm::LostWrites => text!(lang, "exercise-lost-writes"),
@@ -67,12 +68,18 @@ impl Harm {
             Harm::Downtime(ms) => text!(lang, "harm-downtime", time = Span(*ms)),
             Harm::Outage(ms) => text!(lang, "harm-outage", time = Span(*ms)),
             Harm::Failures(most) => text!(lang, "harm-failures", most),
-            Harm::StartedGivenUp(stores) => text!(lang, "harm-given-up", stores = List(stores)),
-            Harm::GaveUpNeeded(store) => text!(lang, "harm-gave-up-needed", store),
-            Harm::DestroyedReplicas(stores) => {
-                text!(lang, "harm-destroyed-replicas", stores = List(stores))
+            Harm::StartedGivenUp(stores) => {
+                text!(lang, "harm-given-up", stores = names.stores_with_ids(stores))
             }
-            Harm::StoppedStore(store) => text!(lang, "exercise-stopped", store),
+            Harm::GaveUpNeeded(store) => {
+                text!(lang, "harm-gave-up-needed", store = names.store_with_id(*store))
+            }
+            Harm::DestroyedReplicas(stores) => {
+                text!(lang, "harm-destroyed-replicas", stores = names.stores_with_ids(stores))
+            }
+            Harm::StoppedStore(store) => {
+                text!(lang, "exercise-stopped", store = names.store_with_id(*store))
+            }
             Harm::StoppedWrites => text!(lang, "harm-stopped-writes"),
             Harm::Unwritable(table) => text!(lang, "harm-unwritable", table),
             Harm::FewReplicas(KeptReplicas { kind, at_least: count }) => match kind {
