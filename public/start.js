@@ -112,7 +112,9 @@ const wasm = new URL("./regionscope_bg.wasm", import.meta.url);
 const loading = init({ module_or_path: wasm }).catch(async () =>
   init({ module_or_path: await (await download(wasm)).arrayBuffer() }),
 );
-const precompiling = dataset.mode === "playground" ? precompileStart(loading.then(page.compiledModule)) : undefined;
+// The worker rehearses the tour. Another run, such as that of a link, would only wait for it.
+const opensTour = dataset.mode === "playground" && dataset.asked !== "";
+const precompiling = opensTour ? precompileStart(loading.then(page.compiledModule)) : undefined;
 await Promise.all([loading, precompiling, isFirstVisit() ? undefined : fetchLibrary()]);
 // Another tab may have stored a run meanwhile.
 if (!isFirstVisit()) await loadLibrary();
