@@ -2,9 +2,8 @@
 //! or `stop zone b`. The names are resolved as a line is read. A [`Request`] has only IDs, so a
 //! saved run needs no names to be played.
 
-use sim::command::{MachineCommand, MemberKey, TiupAction, TiupCommand};
+use sim::command::{MachineCommand, MemberKey};
 use sim::location::HOST_LABEL;
-use sim::tiup::NodeSelector;
 use sim::{Cluster, Command, PdCommand, PdMemberId, PdNames, Release, StoreId};
 
 use crate::families::tiup::with_cluster_name;
@@ -146,9 +145,8 @@ impl NodeNames {
         if members.is_empty() {
             return request;
         }
-        let action = if is_stop { TiupAction::Stop } else { TiupAction::Start };
-        let nodes = NodeSelector::At(members.iter().map(|member| member.address()).collect());
-        Request::Command(Command::Tiup(TiupCommand { action, nodes }))
+        let verb = if is_stop { GroupVerb::Stop } else { GroupVerb::Start };
+        Request::Command(verb.for_members(members).into())
     }
 
     /// Prints a request with the names that the screen shows. [`NodeNames::parse`] reads it back.

@@ -2,7 +2,7 @@
 
 use commands::{NodeNames, ParseError, Request};
 use sim::tiup::{NodeSelector, TiupAction, TiupRole};
-use sim::{PdCommand, Release};
+use sim::{Command, PdCommand, Release};
 
 use super::{ClusterTarget, Run, SimulatedCluster};
 use crate::file::Scenario;
@@ -30,7 +30,11 @@ impl Run {
         let releases = targeted.map(|(_, SimulatedCluster { release, cluster })| {
             release.unwrap_or_else(|| Release::closest_to_behaviors(&cluster.behaviors()))
         });
-        names.parse(1, line, &releases.collect::<Vec<_>>())
+        let requests = names.parse(1, line, &releases.collect::<Vec<_>>())?;
+        if self.has_only_real_tools() && commands::is_real(line) {
+            return Ok(requests.into_iter().map(with_members_through_tiup).collect());
+        }
+        Ok(requests)
     }
 
     /// A request as the user would type it, with the names that the screen shows.
@@ -42,7 +46,6 @@ impl Run {
     /// The grammar reads TiUP's commands for the whole of PD as `start pd` and `stop pd`. A student
     /// on call has only the real tools, so for that student this gives TiUP's command back.
     fn as_typed_on_call(&self, request: &Request) -> Option<Request> {
-        let exercise = self.scenario.exercise.as_ref()?;
         let action = if *request == Request::Command(PdCommand::StartPd.into()) {
             TiupAction::Start
         } else if *request == Request::Command(PdCommand::StopPd.into()) {
@@ -50,13 +53,17 @@ impl Run {
         } else {
             return None;
         };
-        let has_only_real_tools = self.is_drill()
+        let command = action.on(NodeSelector::Roles(vec![TiupRole::Pd]));
+        self.has_only_real_tools().then_some(Request::Command(command))
+    }
+
+    /// Whether a student is on call, and so cannot use the simulator's own commands.
+    fn has_only_real_tools(&self) -> bool {
+        let Some(exercise) = &self.scenario.exercise else { return false };
+        let is_on_call = self.is_drill()
             || exercise.cause_drill.is_some()
             || (exercise.has_debrief && exercise.is_without_picture);
-        if !has_only_real_tools || self.exercise_start().is_none() {
-            return None;
-        }
-        Some(Request::Command(action.on(NodeSelector::Roles(vec![TiupRole::Pd]))))
+        is_on_call && self.exercise_start().is_some()
     }
 
     /// The scenario with the cluster's name from a typed TiUP command, for [`Run::reword`]. A
@@ -71,4 +78,16 @@ impl Run {
         let name = commands::cluster_name(line).filter(|_| commands::parse(line).is_ok())?;
         Some(Scenario { cluster_name: Some(name.to_owned()), ..self.scenario.clone() })
     }
+}
+
+/// The grammar reads TiUP's commands for single members of PD as `start pd N` and `stop pd N`,
+/// which a drill would refuse. This gives TiUP's command back. Any other request is unchanged.
+fn with_members_through_tiup(request: Request) -> Request {
+    let (action, members) = match &request {
+        Request::Command(Command::Pd(PdCommand::StartMembers(ids))) => (TiupAction::Start, ids),
+        Request::Command(Command::Pd(PdCommand::StopMembers(ids))) => (TiupAction::Stop, ids),
+        Request::Command(_) | Request::Wait(_) | Request::Query(_) => return request,
+    };
+    let addresses = members.iter().map(|member| member.address()).collect();
+    Request::Command(action.on(NodeSelector::At(addresses)))
 }

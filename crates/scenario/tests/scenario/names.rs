@@ -42,7 +42,7 @@ fn hosts_and_groups_are_recorded_as_ids() {
         ("stop kv-b2:20161,kv-a1", "stop store 1,4"),
         ("lose machine of zone b", "lose machine of 2,3,4; lose pd machine 2,3"),
         ("lose machine of kv-b1", "lose machine of 2; lose pd machine 2"),
-        ("tiup cluster stop prod -N kv-b1:2379", "tiup cluster stop regionscope -N pd-2:2379"),
+        ("tiup cluster stop prod -N kv-b1:2379", "stop pd 2"),
         ("heal 1 all", "heal 1 2,3,4,pd"),
         ("stop pd KV-B1", "stop pd 2"),
         ("stop store kv-b1", "stop store 2"),
@@ -85,7 +85,7 @@ fn a_file_reads_a_printed_line_as_the_same_request() {
         ("fill disk of 3 to 3%", "fill disk of kv-b2:20160 to 3%"),
         ("add store 1 tikv address kv-a1:20160", "add store 1 tikv address kv-a1:20160"),
         ("stop pd 1,2", "stop pd pd-3,kv-b1"),
-        ("tiup cluster stop x -N pd-2:2379", "tiup cluster stop regionscope -N pd-2:2379"),
+        ("tiup cluster stop x -N pd-2:2379", "stop pd 2"),
     ] {
         let request = parse(line).expect(line);
         assert_eq!(scenario.node_names().print(&request), printed);
