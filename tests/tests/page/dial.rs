@@ -255,9 +255,9 @@ mod slow {
     #[test]
     fn a_storys_page_has_its_sections_in_order_and_one_picture_below_its_steps() {
         let page = str::from_utf8(&SITE["incidents/tikv-18440.html"]).expect("it is text");
-        let (_, below) = page.split_once("</article>").expect("the page has a story");
-        let ids =
-            ["dial", "fix", "causes", "cures", "exercise", "real-cluster", "releases", "embed"];
+        let (story, below) = page.split_once("</article>").expect("the page has a story");
+        assert!(story.contains(" id=\"embed\""));
+        let ids = ["causes", "fix", "releases", "dial", "cures", "exercise", "real-cluster"];
         let places = ids.map(|id| below.find(&format!(" id=\"{id}\"")).expect(id));
         assert!(places.is_sorted(), "{places:?}");
         // The one picture has the messages of the fix.
