@@ -128,6 +128,18 @@ fn a_trainer_adds_the_drills_that_work_on_a_cluster() {
 }
 
 #[test]
+fn the_drills_of_a_run_get_the_release_that_it_was_played_in() {
+    let mut tab = CourseTab::new(&MemoryArea::default(), "?page=trainer");
+    tab.send(TrainerMsg::NewCourse);
+
+    let run_file = format!("{CLUSTER}\nrun\n    cluster 7.5.7\n    until 0s\n");
+    tab.send(TrainerMsg::AddDrills(Ok(run_file)));
+
+    let course = tab.trainer().own.as_ref().expect("it is chosen").handout.to_file();
+    assert!(course.contains("releases 7.5.7\n"), "{course}");
+}
+
+#[test]
 fn a_file_without_a_named_cluster_adds_no_drills() {
     let mut tab = CourseTab::new(&MemoryArea::default(), "?page=trainer");
     tab.send(TrainerMsg::NewCourse);

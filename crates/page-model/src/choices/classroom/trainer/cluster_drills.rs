@@ -1,10 +1,10 @@
 //! Adds "Drills on this cluster" to a trainer's course. Every drill is tried on the cluster first,
 //! in slices, and the course gets the causes that work there.
 
+use course::Handout;
 use course::drill::CauseSurvey;
-use course::{FileKind, Handout};
-use scenario::Text;
 use scenario::deal::DrillCluster;
+use scenario::{OpenedRun, Text};
 use text::text;
 
 use super::{TrainerMsg, TrainerPage};
@@ -92,11 +92,10 @@ impl TrainerPage {
 fn read_cluster(text: FileText) -> Result<DrillCluster, Text> {
     let text = text?;
     let no_cluster = || Text::from_fn(|lang| text!(lang, "trainer-drills-no-cluster"));
-    let lesson = match Handout::from_file_or_link(&text) {
-        Ok(Handout::Lesson(lesson)) => lesson,
+    let opened = match OpenedRun::from_address(&text) {
         // The reason for a link that is cut off helps. That for a topology's first line would not.
-        Err(error) if matches!(FileKind::from_text(&text), FileKind::Link(_)) => return Err(error),
-        Ok(Handout::Course(_)) | Err(_) => return Err(no_cluster()),
+        Some(from_link) => from_link?,
+        None => OpenedRun::from_file("", &text).map_err(|_| no_cluster())?,
     };
-    lesson.scenario(0).ok().as_ref().and_then(DrillCluster::from_scenario).ok_or_else(no_cluster)
+    opened.saved.drill_cluster().ok_or_else(no_cluster)
 }
