@@ -232,7 +232,7 @@ impl PreparedCluster {
         let staying = setup.usable_stores(Engine::TiKv).into_iter();
         let groups: SortedSet<String> =
             staying.filter(|store| !leaving.contains(&store.id)).map(group).collect();
-        groups.len() as u64 >= setup.max_replicas
+        configured_voters(&self.cluster).is_ok_and(|voters| groups.len() as u64 >= voters)
     }
 
     /// PD's `location-labels` down to its `isolation-level`; empty if it has none.
