@@ -63,7 +63,7 @@ impl Played {
             Reading { selected: Some(MessageRef { cluster: 0, id }), ..Reading::default() };
         let now = self.rig.cluster.now();
         let sequence = self.sequence_at(now, reading);
-        MessageCard::new(&sequence, &self.inputs(), self.rig.cluster.events(), now, Lang::En)
+        MessageCard::new(&sequence, &self.inputs(), |_| self.rig.cluster.events(), now, Lang::En)
             .expect("it is selected")
     }
 

@@ -77,8 +77,8 @@ impl ShownSequence {
         let sequence = Sequence::new(&sides, &inputs.episodes, until, choices.reading());
 
         let card = choices.selection().and_then(|selection| {
-            let events = state.runs.on_screen().events(selection.message.cluster);
-            let message = MessageCard::new(&sequence, &sides, events, until, lang)?;
+            let events_of = |cluster| state.runs.on_screen().events(cluster);
+            let message = MessageCard::new(&sequence, &sides, events_of, until, lang)?;
             Some(Rc::new(ShownCard { message, is_at_top: selection.is_low }))
         });
         ShownSequence { sequence: Some(Rc::new(sequence)), until, card }

@@ -35,11 +35,11 @@ pub struct MessageCard {
 
 impl MessageCard {
     /// The card of the message that is selected in `sequence`, which was made from `inputs` for the
-    /// moment `until`. `events` are those of the message's cluster.
-    pub fn new(
+    /// moment `until`. `events_of` gives the events of the cluster with an index.
+    pub fn new<'e>(
         sequence: &Sequence,
         inputs: &[SideInput<'_>],
-        events: &[Event],
+        events_of: impl Fn(usize) -> &'e [Event],
         until: Millis,
         lang: Lang,
     ) -> Option<MessageCard> {
@@ -52,6 +52,7 @@ impl MessageCard {
         let index = arrow.messages.iter().position(|id| *id == selected.id)?;
 
         // Fields are compared only with those of the same kind of message in the same row.
+        let events = events_of(selected.cluster);
         let mut own_fields = fields(message, sequence.region, events);
         let counterpart = |(other, input): (&Option<RowItem>, &SideInput<'_>)| {
             let other =
@@ -59,7 +60,8 @@ impl MessageCard {
             let mut messages = other.messages.iter().filter_map(|id| input.recording.get(*id));
             let other =
                 messages.find(|other| (other.from, other.to) == (message.from, message.to))?;
-            (input.cluster != selected.cluster).then(|| fields(other, sequence.region, events))
+            (input.cluster != selected.cluster)
+                .then(|| fields(other, sequence.region, events_of(input.cluster)))
         };
         if arrow.differs
             && let Some(other_fields) = row.iter().zip(inputs).find_map(counterpart)

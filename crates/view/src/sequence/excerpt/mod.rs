@@ -136,6 +136,7 @@ fn causes(
     let store = named_store(&decisions);
     let [left, right] = [0, 1].map(|side| last_arrows(&messages[side], &decisions[side], store));
 
+    // A cause needs its counterpart in the other release, so a message without one is left out.
     let mut rows: Vec<SequenceRow> = Vec::new();
     for (mut left, mut right) in left.into_iter().zip(right) {
         left.differs = !left.is_alike(&right);
