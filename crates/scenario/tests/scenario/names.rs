@@ -85,7 +85,7 @@ fn a_file_reads_a_printed_line_as_the_same_request() {
         ("fill disk of 3 to 3%", "fill disk of kv-b2:20160 to 3%"),
         ("add store 1 tikv address kv-a1:20160", "add store 1 tikv address kv-a1:20160"),
         ("stop pd 1,2", "stop pd pd-3,kv-b1"),
-        ("tiup cluster stop x -N pd-2:2379", "stop pd 2"),
+        ("tiup cluster stop x -N pd-2:2379", "tiup cluster stop regionscope -N pd-2:2379"),
     ] {
         let request = parse(line).expect(line);
         assert_eq!(scenario.node_names().print(&request), printed);
