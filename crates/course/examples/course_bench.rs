@@ -97,14 +97,19 @@ fn course_on_cluster(store_count: usize) -> [f64; 2] {
     }
 
     let begin = Instant::now();
-    let exercises = ScoredExercise::from_lessons(&lessons);
-    let mut table = ResultsTable::new(AcceptedLessons::Only(lessons));
-    for file in &files {
-        table.add(&Submission::from_file("", file));
-    }
-    let scores = ClassScores::new(table.rows(), &exercises, course::DEFAULT_PASS_MARK, 0);
+    let scores = score_answers(lessons, &files);
     assert!(scores.readiness.students[0].results.iter().all(|result| result.times().is_some()));
     [survey_seconds, begin.elapsed().as_secs_f64()]
+}
+
+/// Checks the answer `files` to these lessons, and scores their students.
+fn score_answers(lessons: Vec<Lesson>, files: &[String]) -> ClassScores {
+    let exercises = ScoredExercise::from_lessons(&lessons);
+    let mut table = ResultsTable::new(AcceptedLessons::Only(lessons));
+    for file in files {
+        table.add(&Submission::from_file("", file));
+    }
+    ClassScores::new(table.rows(), &exercises, course::DEFAULT_PASS_MARK, 0)
 }
 
 /// The seconds from the answers to the first five lessons until each student has a score.
@@ -122,12 +127,7 @@ fn score_class(student_count: usize) -> f64 {
     }
 
     let begin = Instant::now();
-    let exercises = ScoredExercise::from_lessons(&lessons);
-    let mut table = ResultsTable::new(AcceptedLessons::Only(lessons));
-    for file in &files {
-        table.add(&Submission::from_file("", file));
-    }
-    let scores = ClassScores::new(table.rows(), &exercises, course::DEFAULT_PASS_MARK, 0);
+    let scores = score_answers(lessons, &files);
     assert_eq!(scores.students.len(), student_count);
     begin.elapsed().as_secs_f64()
 }
