@@ -491,7 +491,7 @@ fn parse_cluster(words: &mut Words<'_>) -> Result<ClusterConfig, ParseError> {
             Ok(_) | Err(_) => return Err(value_word.expected(expected)),
         }
     }
-    let version = Release::later_patch(release_word.text).filter(|_| is_release);
+    let version = if is_release { Release::later_patch(release_word.text) } else { None };
     Ok(ClusterConfig { version, ..resolve_cluster(&ClusterSpec { is_release, base, overrides }) })
 }
 

@@ -37,7 +37,8 @@ pub(super) fn drill_panel(model: &Model, state: &DrillState, send: &Callback<Msg
         Some(key) => key.name(lang),
         None => course::drill::name(&state.drill.scenario, lang),
     };
-    let add_to_course_href = state.add_to_course_href.clone().filter(|_| can_link_to_site(model));
+    let add_to_course_href =
+        if can_link_to_site(model) { state.add_to_course_href.clone() } else { None };
     html! {
         <aside class="lesson drill" aria-labelledby="course-title" data-testid="lesson">
             <p class="kicker">{ name }</p>
@@ -76,7 +77,7 @@ pub(super) fn drill_panel(model: &Model, state: &DrillState, send: &Callback<Msg
 
 /// "Hand in", and the link to the next drill.
 fn after_debrief(model: &Model, state: &DrillState, send: &Callback<Msg>) -> Html {
-    let next_href = state.next_href.clone().filter(|_| can_link_to_site(model));
+    let next_href = if can_link_to_site(model) { state.next_href.clone() } else { None };
     html! {
         <div class="in-sight after-debrief">
             { hand_in_controls(model, send) }

@@ -49,8 +49,8 @@ pub(crate) fn exercise_task(model: &Model, send: &Callback<Msg>) -> Html {
     let explains_solution = is_solved
         && model.state().activity().is_course()
         && !model.choices.classroom.is_without_credit();
-    let solution =
-        scenario.solution_step().filter(|_| explains_solution).map(|step| &scenario.steps[step]);
+    let solution_step = if explains_solution { scenario.solution_step() } else { None };
+    let solution = solution_step.map(|step| &scenario.steps[step]);
     let text = solution.map_or(&exercise.text, |solution| &solution.text);
     html! {
         <div class="turn">

@@ -57,7 +57,7 @@ fn answer_box(
             </div>
         };
     };
-    let outage = question.reverted_fix().filter(|_| place.has_library);
+    let outage = if place.has_library { question.reverted_fix() } else { None };
     let outage = outage.map(|(_, id)| place.link_to(lang, &format!("incidents/{id}.html")));
     let other_link = |other: &&Scenario| {
         html! { <a href={place.link_to(lang, &story_path(other))}>{ other.title.get(lang) }</a> }

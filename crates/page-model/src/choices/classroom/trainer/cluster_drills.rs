@@ -34,7 +34,10 @@ impl AddedDrills {
 impl TrainerPage {
     /// The trials of the drills for the chosen course, or why there are none.
     pub fn survey(&self, own_lessons: &OwnLessons) -> Option<&Result<CauseSurvey, Text>> {
-        self.drills.survey.as_ref().filter(|_| self.drills.are_for_chosen_course(own_lessons))
+        if !self.drills.are_for_chosen_course(own_lessons) {
+            return None;
+        }
+        self.drills.survey.as_ref()
     }
 
     /// Begins to add drills on the cluster in a link or file to the chosen course.
@@ -47,7 +50,7 @@ impl TrainerPage {
     pub(super) fn add_drills_on(&mut self, cluster: DrillCluster, own_lessons: &OwnLessons) {
         let is_course =
             self.own.as_ref().is_some_and(|own| matches!(own.handout, Handout::Course(_)));
-        self.drills.course_id = own_lessons.open_id.clone().filter(|_| is_course);
+        self.drills.course_id = if is_course { own_lessons.open_id.clone() } else { None };
         self.drills.survey = Some(Ok(CauseSurvey::new(cluster)));
     }
 
