@@ -86,7 +86,7 @@ pub struct IncidentAnswer {
     pub other_incidents: Vec<&'static Scenario>,
 }
 
-/// What an upgrade changes.
+/// The effect of an upgrade on the incidents that affect a cluster.
 #[derive(Clone, Debug)]
 pub struct UpgradeEffect {
     pub target: Release,

@@ -20,7 +20,7 @@ use crate::terminal::{self, BOLD, HEADING};
 /// Text is wrapped at this width even on a wider terminal, as longer lines are hard to read.
 const MAX_TEXT_WIDTH: usize = 100;
 
-/// What to print, and how.
+/// The flags of `regionscope list`.
 #[derive(Args)]
 pub(crate) struct Options {
     /// Say which incidents affect this release, and which of them an upgrade fixes

@@ -1,4 +1,4 @@
-//! What a playable cure does. The playground names and ranks the cure by that.
+//! The main action of a playable cure, by which the playground names and ranks that cure.
 
 use sim::StoreId;
 use sim::health::Code;

@@ -131,7 +131,7 @@ impl HarmQuestion<'_> {
         sentences.join(if lang == Lang::Zh { "" } else { " " })
     }
 
-    /// What to install in place of `present`, or why no upgrade helps.
+    /// A sentence that names the release to replace `present`, or says why no upgrade helps.
     pub fn advice(&self, present: Release, lang: Lang) -> Option<String> {
         if let Some(advised) = self.advised_upgrade(present) {
             let yes = self.yes_range_text(advised, lang);

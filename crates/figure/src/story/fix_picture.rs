@@ -14,7 +14,7 @@ use view::{ClusterView, Projector};
 use super::{Story, new_run, staging};
 use crate::drawing::Drawing;
 
-/// Who decides what in the release with the bug and in the one with the fix, and what follows.
+/// The picture of an incident's decision and its consequences, with the bug and with the fix.
 #[derive(Clone)]
 pub struct FixPicture {
     pub excerpt: Rc<Sequence>,

@@ -1,4 +1,4 @@
-//! What a drill on a user's cluster is made from: the [`DrillCluster`], and the [`Deal`] that says
+//! The inputs of a drill on a user's cluster: the [`DrillCluster`], and the [`Deal`] that says
 //! whom the fault strikes there. The folder `deal` builds the drill from these.
 
 use commands::{Request, Wait};

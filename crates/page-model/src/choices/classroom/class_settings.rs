@@ -1,4 +1,4 @@
-//! What a trainer has chosen for a class. The tab's `sessionStorage` keeps it beside the answers,
+//! A trainer's settings for a class. The tab's `sessionStorage` keeps them beside the answers,
 //! so that a reload gives each student the same result.
 //!
 //! ```text

@@ -23,7 +23,7 @@ pub struct DealingState {
     pub has_no_drill: bool,
     /// The start of the drill that is being tried, once its story has been played.
     start: Option<DrillStart>,
-    /// What a reloaded tab was showing. It is restored once the drill is open.
+    /// The view that the tab had before a reload. It is restored once the drill is open.
     pub(crate) view_to_restore: Option<TabView>,
 }
 
