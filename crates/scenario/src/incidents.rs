@@ -199,7 +199,7 @@ pub const INCIDENTS: &[Incident] = &[
             (
                 "pd-ctl store remove-tombstone",
                 CostIsTold(
-                    "Go on only when stores 1 and 2 are confirmed disabled or off the network",
+                    "Go on only when TiKV 1 and 2 are confirmed disabled or off the network",
                 ),
             ),
             ("tiup cluster scale-in", REMOVES_DEAD_NODE),

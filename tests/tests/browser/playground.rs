@@ -108,18 +108,18 @@ fn ending_names_three_causes_and_leads_through_the_other_acts() -> Result<()> {
     browser.wait_for_count(".tour-ending li:has(img, p)", 3)?;
 
     browser.test_id("act-1")?.click()?;
-    for words in ["Remove store 502", "newest release", "proposed fix"] {
+    for words in ["Remove TiFlash 502", "newest release", "proposed fix"] {
         playground::take_step(&browser, words)?;
     }
     wait_for_text(&browser, DRAWN, "unreleased")?;
     playground::take_step(&browser, "Restart TiKV 5")?;
 
     browser.test_id("act-3")?.click()?;
-    for words in ["Rebuild PD", "Ask for a TiFlash replica", "Remove the members"] {
+    for words in ["Rebuild PD", "Ask for a TiFlash replica", "Remove both dead members"] {
         playground::take_step(&browser, words)?;
     }
     wait_for_text(&browser, ".tour-ending", view::Lang::En.text("tour-seen-all"))?;
-    wait_for_text(&browser, ".tour-releases", "so install 8.5.8")?;
+    wait_for_text(&browser, ".tour-releases", "Upgrade to 8.5.8")?;
     ensure!(browser.count(".tour-ending .strip")? == 0, "the chart is not folded");
     browser.find(".tour-ending summary")?.send_keys(tests::page::ENTER)?;
     wait_for_text(&browser, ".tour-ending .says-yes mark", "avoid 8.5.7")?;
@@ -148,7 +148,7 @@ fn on_a_phone_the_ending_shows_the_next_card_with_its_button() -> Result<()> {
         browser.tap(button)
     };
     goes_to("[data-testid=act-1].primary")?;
-    for words in ["Remove store 502", "newest release", "proposed fix", "Restart TiKV 5"] {
+    for words in ["Remove TiFlash 502", "newest release", "proposed fix", "Restart TiKV 5"] {
         playground::take_step(&browser, words)?;
     }
     goes_to("[data-testid=act-3].primary")

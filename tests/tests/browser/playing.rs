@@ -72,7 +72,7 @@ fn a_playing_step_names_what_runs_in_both_releases_and_then_gives_its_result() -
     }
     let at_rest = browser.execute("return sample()", &[])?;
     ensure!(at_rest["isGray"] == false && at_rest["canReplay"] == true, "{at_rest}");
-    ensure!(has(&at_rest, "words", "not the old rows") && has(&at_rest, "picture", "100%"));
+    ensure!(has(&at_rest, "words", "but lost the rows") && has(&at_rest, "picture", "100%"));
     Ok(())
 }
 

@@ -215,7 +215,7 @@ mod slow {
     #[test]
     fn converging_first_heals_8_5_2_even_afterwards() {
         let mut run = play_through(REPORTED.behaviors(), None);
-        start_and_finish(&mut run, "Set 0 TiFlash replicas, wait, then set 1");
+        start_and_finish(&mut run, "Set TiFlash replicas to 0, wait, then set them to 1");
         assert_all_went_well(&run);
         assert_healed(cluster(&run), "after the cure");
     }
@@ -256,7 +256,7 @@ mod slow {
         loops.retain(|_, tries| tries.last().is_some_and(|(at, _)| cured.0 - 6 * SECOND < at.0));
         assert!(!loops.is_empty(), "nobody is left to send to, and 502 is asked for all the same");
 
-        start_and_finish(&mut run, "Restart the stores, to quiet the logs");
+        start_and_finish(&mut run, "Restart the stores to quiet the logs");
         // One by one; the last one four minutes ago.
         let restarted = run.now().0 - 4 * MINUTE;
         let mut loops = failures(cluster(&run), GetStoreError::NotFound);
@@ -268,7 +268,7 @@ mod slow {
     fn after_a_restart_every_leader_of_a_stuck_region_asks_for_502() {
         let mut run = play_through(REPORTED.behaviors(), None);
         let restarted = run.now();
-        start_and_finish(&mut run, "Restart the stores, to quiet the logs");
+        start_and_finish(&mut run, "Restart the stores to quiet the logs");
         let cluster = cluster(&run);
         let leaders: BTreeSet<StoreId> = regions_with_dead_peers(cluster)
             .into_iter()

@@ -51,7 +51,7 @@ mod slow {
         let wanted = model.state().replicas_to_fix(0);
         assert!(wanted.iter().all(|(_, store)| store.0 == 503), "{wanted:?}");
         assert_eq!(wanted.len(), 9, "one replica of each written Region");
-        let cure = offered(&model, "Set 0 TiFlash");
+        let cure = offered(&model, "Set TiFlash replicas to 0");
         for line in model.runs.run().scenario().steps[cure].lines.clone() {
             type_line(&mut model, &line.request.to_string());
             watch(&mut model, |model| model.runs.run().is_idle());
@@ -168,7 +168,7 @@ mod slow {
     #[test]
     fn each_cure_begins_where_the_story_ended() {
         let mut model = page();
-        let cure = offered(&model, "Set 0 TiFlash");
+        let cure = offered(&model, "Set TiFlash replicas to 0");
         send(&mut model, Msg::PlayStep(Some(cure)));
         assert!(
             !model.wants_frames() && !model.runs.run().is_step_started(cure),
@@ -176,7 +176,7 @@ mod slow {
         );
         let mut model = broken();
         let start = model.runs.run().now();
-        for words in ["Set 0 TiFlash", "Restart the stores"] {
+        for words in ["Set TiFlash replicas to 0", "Restart the stores"] {
             let cure = offered(&model, words);
             send(&mut model, Msg::PlayStep(Some(cure)));
             play(&mut model);
