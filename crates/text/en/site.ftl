@@ -8,15 +8,15 @@ figure-proposed = Proposed fix
 figure-unreleased = unreleased
 figure-said-of = { $release }: { $sentence }
 figure-your-release = Your release, { $asked }, behaves like { $release } here.
-figure-line-fixed = In your release, { $line }, this is fixed from { $patch } on.
-figure-line-changes = Your release, { $line }, behaves like { $release } here from { $patch } on.
+figure-line-fixed = For your release series, { $line }, this bug is fixed in { $patch } and later.
+figure-line-changes = In your release series, { $line }, { $patch } and later behave like { $release } here.
 incidents-start-here = Start here
 incidents-recovery = Unsafe recovery goes wrong
-incidents-tiflash = TiFlash replicas stay away
+incidents-tiflash = TiFlash replicas go missing
 incidents-lookups = Stores cannot find each other
-incidents-records = Replicas and records get stuck
+incidents-records = Replicas and stores get stuck
 incidents-other = Other stories
-incidents-fixed-from = from { $release }
+incidents-fixed-from = { $release } and later
 affected-field = Your release
 affected-field-example = such as { $release }
 affected-field-hint = Type a whole version number, such as { $release }.
@@ -32,8 +32,8 @@ affected-lts-fixes = { $count ->
    *[other] The newest LTS release, { $release }, fixes { $count } of them.
 }
 affected-upgrade-brings = { $count ->
-    [one] Upgrading to { $release } brings another incident: { $titles }.
-   *[other] Upgrading to { $release } brings { $count } other incidents: { $titles }.
+    [one] But { $release } is affected by one other incident: { $titles }.
+   *[other] But { $release } is affected by { $count } other incidents: { $titles }.
 }
 affected-without-fix = { $count ->
     [one] One of the incidents that affect { $release } has no fix in any LTS release.
@@ -45,14 +45,14 @@ affected-not-known = { $count ->
 }
 affected-no-fix = No fix is released
 affected-other-bug = { $count ->
-    [one] In this release, the story runs into another bug:
-   *[other] In this release, the story runs into other bugs:
+    [one] In this release, the story hits another bug:
+   *[other] In this release, the story hits other bugs:
 }
-affected-other-bugs-short = The story runs into
-affected-caveat = These are simulated results for these incidents, and not a list of all known bugs.
+affected-other-bugs-short = The same steps also trigger
+affected-caveat = These results are simulated and cover only these incidents, not all known bugs.
 figure-more = More
 figure-why = Why?
-figure-what-happened = In order:
+figure-what-happened = What happened, in order:
 figure-simulation = Simulation
 figure-steps = Steps
 figure-step-count = { $count ->
@@ -63,13 +63,13 @@ figure-live = Try it live
 figure-live-cluster = Live cluster
 figure-live-loading = Starting the simulation…
 figure-live-unavailable = The simulation could not be loaded.
-figure-show-sentence = Show the step’s sentence
+figure-show-sentence = Show the step’s caption
 figure-shown-release = Release shown
 figure-live-return = Back to the story (Esc)
 figure-back = Back
 figure-next = Next
 figure-begin = Start the story
-figure-unknown = The address asks for { $asked }. Available: { $known }
+figure-unknown = The address asks for { $asked }, which does not exist. Available: { $known }
 figure-step = Step { $step } of { $count }
 figure-full-screen = Full screen
 figure-lab = Open in the lab
@@ -84,12 +84,12 @@ cure-commands = Commands
 cure-watch = Watch it
 cure-wait-seconds = Wait { $count } s
 cure-wait-minutes = Wait { $count } min
-cure-load-off = Pause the writes of the clients
+cure-load-off = Pause the clients' writes
 cure-load-on = Let the clients write again
 cure-add-stores = Scale out: add store { $stores }
-cure-metrics = See the metrics of the address lookups
+cure-metrics = Check the address lookup metrics
 cure-wait-until = Wait until { $goal }
-cure-wait-for = Wait for this number. { $goal }
+cure-wait-for = Wait until this is true. { $goal }
 cure-wait-running = { $count ->
     [one] Wait until store { $stores } runs
    *[other] Wait until stores { $stores } run
@@ -115,28 +115,28 @@ site-fix-link = Fix
 site-fix-heading = The fix: { $change }
 site-fix-heading-proposed = The proposed fix: { $change }
 fix-dead-learners = unsafe recovery removes the dead learners
-fix-tiflash-reports = unsafe recovery asks the TiFlash stores, too
+fix-tiflash-reports = unsafe recovery also asks TiFlash stores for their replicas
 fix-forced-commit = a forced leader waits only for the voters
 fix-tombstone-answer = TiKV stops asking for a Tombstone store
 fix-needless-lookups = TiKV stops asking for a store that it no longer needs
 fix-blacklist = TiKV keeps asking for a store that PD does not know yet
 fix-residual-joint = a store reports even if it has no voter left to demote
-fix-store-delete-check = PD counts only TiKV stores before it lets one leave
-fix-empty-store = PD waits until it knows all Regions before it takes a store for empty
-fix-stored-regions = PD believes the leader, and drops its stored Region
+fix-store-delete-check = PD counts only TiKV stores before it agrees to remove one
+fix-empty-store = PD waits until it knows all Regions before it treats a store as empty
+fix-stored-regions = PD trusts the leader's report over the Region that it had saved
 fix-snapshot-cancel = new writes no longer cancel a snapshot
 fix-missing-learner = PD adds the missing TiFlash replica first
-fix-recovery-timeout = the timeout ends the recovery
+fix-recovery-timeout = a recovery that times out now ends
 site-fix-before = a build before { $next }
 site-fix-pull-request = Pull request { $name }
-site-fix-proposed = This fix is our proposal, and is not in any release.
-site-fix-unreleased = Fixed in the master branch, and not yet in any release.
+site-fix-proposed = This fix is our proposal and is not in any release.
+site-fix-unreleased = Fixed in the master branch, but not yet in any release.
 site-fix-released = Fixed in { $release }.
 site-fix-also-in = Fixed in { $release }. The story shows { $shown }, which has the same fix.
 site-fix-also-in-master = Fixed in { $release }. The story shows the master branch, which has the same fix.
 site-fix-simulated = { $count ->
-    [one] Simulated: with this change alone, the release with the bug ends like the one with the fix.
-   *[other] Simulated: the release with the bug needs both changes to end like the one with the fix.
+    [one] In the simulation, this change alone is enough to fix the bug.
+   *[other] In the simulation, both changes are needed to fix the bug.
 }
 site-fix-play = { $count ->
     [one] Play { $release } with only this change
@@ -151,10 +151,10 @@ closing-address = Try it yourself
 closing-qr-code = QR code of the address
 closing-simulated-on = Simulated on { $release }
 site-show-moment = Show this moment
-site-simulated = All pictures and their numbers are simulated, with TiKV’s own Raft library and models of PD, TiKV and TiDB that were checked against PD.
+site-simulated = All pictures and numbers are simulated. The simulation uses TiKV’s own Raft library, and models of PD, TiKV and TiDB that were checked against a real PD.
 site-repair = Repair the cluster
 site-prevent = Prevent the failure
-site-own-cluster = Or stop the stores of a healthy cluster, one by one
+site-own-cluster = Or start with a healthy cluster and stop its stores one by one
 notes-as-expected = ✓ The simulation still does what this step says
 notes-not-as-expected = ✕ The simulation no longer does what this step says
 site-offline = Make available offline
@@ -162,8 +162,8 @@ site-is-offline = Available offline
 site-downloading = Downloading…
 site-offline-failed = The download failed. Try again
 site-not-kept = This page is not available offline
-site-not-kept-how = The site cannot be reached, and your browser has not stored this page. When you are online again, select “Make available offline” at the foot of an incident or of the manual. That stores all pages.
-site-planner-not-loaded = The planner could not be downloaded. Check the network and choose the files again. If the site was updated meanwhile, reload the page.
+site-not-kept-how = The site cannot be reached, and your browser has not stored this page. When you are online again, select “Make available offline” at the bottom of an incident or of the manual. That stores all pages.
+site-planner-not-loaded = The code that checks your files could not be downloaded. Check the network and choose the files again. If the site was updated meanwhile, reload the page.
 site-planner-no-worker = This browser did not start the web worker that reads your files. An extension or a policy may block it: allow workers for this site, use another browser, or run regionscope diagnose.
 site-planner-no-wasm = This browser has no WebAssembly, which this page needs to read your files. A security setting or a policy may have turned it off: allow it for this site, use another browser, or run regionscope diagnose.
 site-not-copied = The browser does not allow copying here
@@ -182,10 +182,10 @@ dial-story = (story)
 dial-run-title = { $label }: { $value }
 dial-release-and = { $release }, { $words }
 dial-at-end = at the end
-dial-result = It happens in { $count } of { $runs } runs
-dial-legend = Five simulated runs for each value: ✕ it happens, ✓ it does not.
-dial-pictured = The underlined run is pictured.
-dial-caveat = A real cluster can have other thresholds, so do not take any value here as a safe setting.
+dial-result = The bug appears in { $count } of { $runs } runs
+dial-legend = Five simulated runs for each value: ✕ the bug appears, ✓ it does not.
+dial-pictured = The picture shows the underlined run.
+dial-caveat = A real cluster can have different thresholds, so do not treat any value here as a safe setting.
 dial-play = Play this run
 dial-not-loaded = The pictures could not be downloaded. Move the slider to try again.
 
@@ -196,40 +196,40 @@ real-reproduced = Bug reproduced on real TiKV and PD
 real-reproduced-short = Bug seen on real TiKV
 real-other-timing = Bug reproduced on real TiKV and PD, with other timing
 real-other-timing-short = Bug seen on real TiKV, with other timing
-real-modelled = Modelled from the source
-real-modelled-short = From the source
-real-held = Held on a real cluster
+real-modelled = Simulated only, based on the source code
+real-modelled-short = Simulated only
+real-held = Fix confirmed on a real cluster
 real-absent-later = Bug absent in a later release
 real-absent-why = Since we have not reproduced the bug, this does not show that the fix is the reason.
 real-worked = Worked on a real cluster
 real-worked-in-part = Worked in part on a real cluster
 real-failed-too = Failed on a real cluster too
-real-agreed = A real run agreed
-real-contradicted = A real run disagreed
-real-only-simulated = Only simulated
+real-agreed = A real cluster gave the same result
+real-contradicted = A real cluster gave a different result
+real-only-simulated = Simulated only
 real-bug = The bug
 real-bug-not-tried = We have not tried to reproduce this bug on real programs.
 real-fix = The fix
-real-cures = The cures
+real-cures = The repairs
 real-cures-tried = { $tried } of { $count } tried
-real-cures-show = Show each cure with its result
+real-cures-show = Show each repair with its result
 real-tried-on = Tried on { $programs }
-real-limits = Each result is from one run on one machine, with long waits shortened. No real TiFlash or TiDB took part, and TiUP only where it is named.
-real-limits-bug = The bug ({ $programs }) was tested on one machine only, without real TiFlash, TiDB or TiUP, and the fix is only simulated.
+real-limits = Each result is from one run on one machine, with long waits shortened. No real TiFlash or TiDB was used. TiUP was used only where it is named.
+real-limits-bug = The bug ({ $programs }) was tested on one machine only, without real TiFlash, TiDB or TiUP. The fix is simulated only.
 real-limits-both = The bug ({ $programs }) and the fix ({ $fixed }) were tested on one machine only, without real TiFlash, TiDB or TiUP.
-real-limits-modelled = This story is simulated: we have not reproduced its bug on a real release.
+real-limits-modelled = This story is simulated only: we have not reproduced its bug on a real release.
 real-method = Method and recordings
 real-finding = This project found the bug: steps and cause
-real-found-here = Found here
-real-legend = “Bug seen on real TiKV”: we reproduced it on real TiKV and PD, without TiFlash or TiDB, and not always with the story’s release. “With other timing”: the story’s own steps did not show it there. “From the source”: it is modelled after the source code. Each story has the details.
+real-found-here = Found by this project
+real-legend = “Bug seen on real TiKV”: we reproduced it on real TiKV and PD, without TiFlash or TiDB, and not always with the story’s release. “With other timing”: the bug appeared only when we changed the timing of the story’s steps. “Simulated only”: the story is based on the source code, and we have not reproduced the bug. Each story has the details.
 
 ## Glossary
 
 term-tikv = The distributed key-value store that holds the data of the TiDB database. It splits the data into Regions and replicates each with Raft.
-term-tiflash-engine = The columnar storage of the TiDB database. It keeps copies of chosen tables from TiKV, for analytical queries.
-term-raft = The protocol that keeps the replicas of a Region equal. The leader appends each write to a log; the write is committed once a majority of the voters has it.
-term-follower = A voter that is not the leader. It copies the leader’s log, and can be elected if the leader fails.
-term-address-cache = The addresses of other stores that a store has received from PD. An entry is valid for 60 s; after that, a new connection needs a new lookup.
+term-tiflash-engine = The columnar storage of the TiDB database. It keeps replicas of chosen tables from TiKV, for analytical queries.
+term-raft = The protocol that keeps the replicas of a Region identical. The leader appends each write to a log. The write is committed once a majority of the voters has it.
+term-follower = A voter that is not the leader. It copies the leader’s log and can be elected if the leader fails.
+term-address-cache = The addresses of other stores that a store has received from PD. An entry is valid for 60 s. After that, a new connection needs a new lookup.
 name-address-cache = address cache
 name-blacklist = blacklist
 
@@ -257,10 +257,10 @@ running-lose-disk = { $count ->
     [one] { $stores } loses its disk
    *[other] { $stores } lose their disks
 }
-running-recover = unsafe recovery runs, and gives up { $stores }
-running-recover-detected = unsafe recovery runs, and gives up the stores that PD does not know or has removed
+running-recover = unsafe recovery removes { $stores }
+running-recover-detected = unsafe recovery removes the stores that PD does not know or has marked as Tombstone
 running-pd-new-cluster = one member of PD starts alone, as a new cluster
-running-pd-recover = `pd-recover` repairs PD, for its next start
+running-pd-recover = `pd-recover` repairs PD's data, which takes effect at PD's next start
 running-pd-rebuild = PD is rebuilt with `pd-recover`
 running-max-replicas = PD's `max-replicas` is set to { $count }
 running-writes = clients write to { $tables }
@@ -281,12 +281,12 @@ work-awaits = recovery waits for a report from store { $store }
 work-collect = recovery collects the stores' reports
 work-destroy = recovery destroys the TiFlash learners that have the newest log
 work-force = recovery forces a surviving replica to lead
-work-demote = recovery takes the votes from the failed members
+work-demote = recovery turns the failed voters into learners
 work-create-empty = recovery creates empty Regions for the rows that are lost
-work-exit = recovery ends the forced leadership
+work-exit = recovery returns the Regions to normal elections
 work-pd-election = PD elects its leader
 work-blacklisting = PD does not find store { $target }, so store { $owner } blacklists it
-work-lookups = address lookups fail, and are retried
+work-lookups = address lookups fail and are retried
 work-election = the voters elect a leader
 work-reports = PD waits for a leader's report
 work-adding = PD is adding replicas
@@ -303,14 +303,14 @@ site-plan = Check your cluster
 
 basics-review = Review the terms
 basics-ending = You can now follow a real TiKV bug.
-basics-ending-hint = A short tour replays it next. Select a term to see its step again.
+basics-ending-hint = A short tour replays that bug next. To review a term, select it.
 basics-tour = Take the tour
 basics-store = Store
-basics-store-means = What the other pages call a server
+basics-store-means = The other pages call a server a store
 basics-replica = Replica
-basics-replica-means = What the other pages call a copy
+basics-replica-means = The other pages call a copy a replica
 basics-leader-means = The copy that takes the writes
-basics-follower-means = A copy that gets each write from the leader, and votes
+basics-follower-means = A copy that gets each write from the leader and can vote
 basics-majority = Majority
 basics-majority-means = More than half of the voting copies. Writes and elections need it
 basics-region = Region
@@ -319,4 +319,4 @@ basics-pd = PD
 basics-pd-means = The coordinator. It lists copies and replaces lost ones
 basics-cache-means = The addresses that a server got from PD
 basics-learner-means = A copy that has no vote and cannot lead
-basics-recovery-means = A last resort to go on without a majority. It can lose writes
+basics-recovery-means = The last resort when the majority is lost. It can lose writes

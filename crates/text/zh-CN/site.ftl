@@ -172,8 +172,8 @@ real-reproduced = Bug 已在真实的 TiKV 和 PD 上复现
 real-reproduced-short = Bug 已实测复现
 real-other-timing = Bug 已在真实的 TiKV 和 PD 上复现，但时序不同
 real-other-timing-short = Bug 已实测复现，但时序不同
-real-modelled = 依据源码建模
-real-modelled-short = 依据源码
+real-modelled = 仅经过模拟，依据源码建模
+real-modelled-short = 仅经过模拟
 real-held = 在真实集群上有效
 real-absent-later = 较新的版本中未出现该 bug
 real-absent-why = 我们没有复现过这个 bug，所以这不能说明是该修复起了作用。
@@ -197,7 +197,7 @@ real-limits-modelled = 这个故事是模拟的：我们没有在真实发布的
 real-method = 方法与实测记录（英文）
 real-finding = 本项目发现的 bug：复现步骤与原因（英文）
 real-found-here = 本项目发现
-real-legend = “Bug 已实测复现”：我们在真实的 TiKV 和 PD 上复现了这个 bug，未使用 TiFlash 和 TiDB，版本也不一定与故事相同。“时序不同”：完全按故事的步骤实测时没有出现。“依据源码”：参照源码建模。详情见各个故事。
+real-legend = “Bug 已实测复现”：我们在真实的 TiKV 和 PD 上复现了这个 bug，未使用 TiFlash 和 TiDB，版本也不一定与故事相同。“时序不同”：完全按故事的步骤实测时没有出现。“仅经过模拟”：参照源码建模，尚未实测复现。详情见各个故事。
 
 ## 术语表
 
@@ -228,8 +228,8 @@ running-join = { $count ->
 running-lose-disk = { $count ->
    *[other] { $stores } 的磁盘丢失
 }
-running-recover = 执行 unsafe recovery，放弃 { $stores }
-running-recover-detected = 执行 unsafe recovery，放弃 PD 没有记录或已移除的 store
+running-recover = 执行 unsafe recovery，移除 { $stores }
+running-recover-detected = 执行 unsafe recovery，移除 PD 没有记录或已是 Tombstone 的 store
 running-pd-new-cluster = PD 的一个成员单独启动，成为新集群
 running-pd-recover = `pd-recover` 修复 PD，下次启动时生效
 running-pd-rebuild = 用 `pd-recover` 重建 PD

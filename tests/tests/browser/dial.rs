@@ -29,7 +29,7 @@ fn marks_pictures_and_link_follow_the_slider_without_the_simulation() -> Result<
 
     let spoken =
         browser.execute("return document.querySelector('#dial input').ariaValueText", &[])?;
-    let expected = "1 ms. TiKV 8.5.2, with the bug: It happens in 0 of 5 runs";
+    let expected = "1 ms. TiKV 8.5.2, with the bug: The bug appears in 0 of 5 runs";
     ensure!(spoken.as_str().is_some_and(|text| text.starts_with(expected)), "it says {spoken}");
     ensure!(browser.find("#dial th.chosen")?.text()? == "1 ms");
     // Only Chromium logs its requests.

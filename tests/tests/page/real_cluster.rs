@@ -39,8 +39,8 @@ mod slow {
             [
                 "Worked on a real cluster",
                 "Worked on a real cluster",
-                "Only simulated",
-                "Only simulated"
+                "Simulated only",
+                "Simulated only"
             ]
         );
         for words in ["<p>TiKV and PD 8.5.2</p>", "A TiKV stood in for TiFlash.", "2 of 4 tried"] {
@@ -67,15 +67,18 @@ mod slow {
     #[test]
     fn a_story_without_a_claim_on_its_bug_is_modelled() {
         let story = page("incidents/pd-5044.html");
-        assert_eq!(texts_after(story, "\"real-long")[0], "Modelled from the source");
-        assert_eq!(texts_after(story, "\"real-mark"), ["Only simulated"; 3]);
+        assert_eq!(
+            texts_after(story, "\"real-long")[0],
+            "Simulated only, based on the source code"
+        );
+        assert_eq!(texts_after(story, "\"real-mark"), ["Simulated only"; 3]);
         assert!(texts_after(story, "\"real-limits")[0].contains("we have not reproduced its bug"));
         assert!(story.contains("does not show that the fix is the reason"));
         assert!(!story.contains("Bug reproduced") && !story.to_lowercase().contains("tried on"));
 
         let list = page("incidents/index.html");
         assert!(list.contains("from 6.1.0</span>"));
-        assert!(list.contains("<span>From the source</span>"));
+        assert!(list.contains("<span>Simulated only</span>"));
         assert!(list.contains("tikv#18440 · Bug reproduced on real TiKV and PD"));
     }
 
@@ -89,7 +92,7 @@ mod slow {
         assert_eq!(labels.len(), 6, "above the story, in a frame, and on the closing slide");
         assert!(labels.iter().all(|label| label.ends_with(", with other timing")), "{labels:?}");
         let limits = texts_after(&file, "\"real-limits")[0];
-        assert!(limits.ends_with("and the fix is only simulated."), "{limits}");
+        assert!(limits.ends_with("The fix is simulated only."), "{limits}");
     }
 
     #[test]

@@ -179,7 +179,7 @@ mod slow {
         let (story, comparison) =
             (library::load("pd-6107").expect("it is one"), recorded("pd-6107"));
         let summary = comparison.question(&story).summary(Release::V6_1_4, Lang::En);
-        assert!(summary.contains("6.1.7") && !summary.contains("from 6.1.6 on"), "{summary}");
+        assert!(summary.contains("6.1.7") && !summary.contains("in 6.1.6 and later"), "{summary}");
     }
 
     #[test]

@@ -62,8 +62,9 @@ mod slow {
     #[test]
     fn releases_begins_with_the_answer_for_the_users_release() {
         let (_, text) = outcome(&mut regionscope(CAPS, "releases - --tikv 5.4.3", SCALE_IN));
-        let start = "Is a stuck scale-in avoided?\n\
-                     Affected: in 5.4.3, a store stays Offline. This is fixed from 6.1.0 on";
+        let start = "Does every scale-in finish?\n\
+                     Affected: in 5.4.3, a store stays Offline. \
+                     The bug is fixed in 6.1.0 and later";
         assert!(text.starts_with(start), "{text}");
         assert!(!text.contains("Provisional"), "a pipe gets only the final answer: {text}");
     }
@@ -95,7 +96,7 @@ mod slow {
 
         let (_, screen) = outcome(&mut terminal);
 
-        let answer = "Provisional: Is a stuck scale-in avoided?\r\n\
+        let answer = "Provisional: Does every scale-in finish?\r\n\
                       Affected: in 5.4.3, a store stays Offline.\r\n";
         assert_eq!(screen.matches(answer).count(), 1, "{screen}");
         assert!(!screen.contains("8.5"), "{screen}");

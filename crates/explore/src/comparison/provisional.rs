@@ -67,7 +67,7 @@ impl ProvisionalComparison {
         };
 
         // Other lines can have further harms. Those that the question's words cover make the answer
-        // No, as any harm does for "Does the cluster end without harm?".
+        // No, as any harm does for "Is the cluster unharmed at the end?".
         let mut new_harms =
             self.played.harms().difference(&self.own_line.harms()).copied().collect();
         if let Some(kind) = question.harm_kind {
@@ -109,7 +109,7 @@ mod tests {
         let other = "group 7.5.2\nfact unavailable a.c";
         assert_eq!(
             chart("group 8.5.2", other),
-            ["Does the cluster end without harm?", "Not affected", "Affected"]
+            ["Is the cluster unharmed at the end?", "Not affected", "Affected"]
         );
 
         let fixed = "group 8.5.2 8.5.4\nfact unavailable a.b\ngroup 8.5.5 8.5.7 8.5.8";
@@ -124,7 +124,7 @@ mod tests {
         let own_line = "group 8.5.2 8.5.8\nfact failing-lookups\ngroup 8.5.7";
         assert_eq!(
             chart(own_line, "")[1..],
-            ["Affected", "Not affected, but the fix is unsafe", "Affected"]
+            ["Affected", "Not affected, but this release's fix is unsafe", "Affected"]
         );
     }
 }

@@ -145,7 +145,7 @@ impl HarmQuestion<'_> {
         self.answer(present).is_affected().then(|| self.why_no_upgrade(present, lang))
     }
 
-    /// "This is fixed from 8.5.5 on": the range of releases up to `newest` that share its answer.
+    /// "The bug is fixed in 8.5.5 and later": the releases up to `newest` that share its answer.
     fn yes_range_text(&self, newest: Release, lang: Lang) -> String {
         let has_same_answer = |release: &Release| self.answer(*release) == self.answer(newest);
         let first = self.first_with_same_answer(newest);

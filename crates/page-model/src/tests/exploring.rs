@@ -96,7 +96,7 @@ mod slow {
         assert_eq!(first_rows, ["5.4"]);
         assert!(charts[charts.len() - 1].rows[0].name.starts_with("8.5"));
         for chart in &charts {
-            assert_eq!(chart.text, "Is a stuck scale-in avoided?");
+            assert_eq!(chart.text, "Does every scale-in finish?");
             assert_eq!(chart.summary, "Affected: in 5.4.3, a store stays Offline.");
         }
     }

@@ -94,7 +94,7 @@ mod slow {
             regions.dedup();
             assert!(matches!(regions[..], [Some(_)]), "{id}: {regions:?}");
             let sentence = &steps[steps.len() - 1].scenes[0].sentence.en;
-            assert!(sentence.contains("dead learners stay listed (TiFlash 50"), "{id}: {sentence}");
+            assert!(sentence.contains("dead learners on TiFlash 50"), "{id}: {sentence}");
         }
     }
 }

@@ -129,7 +129,7 @@ fn a_wait_says_what_the_cluster_in_the_picture_is_doing() {
     for (words, stage) in [
         ("destroys the TiFlash learners", RecoveryStage::TombstoneTiFlashLearner),
         ("forces a surviving replica", RecoveryStage::ForceLeader),
-        ("takes the votes", RecoveryStage::DemoteFailedVoter),
+        ("turns the failed voters into learners", RecoveryStage::DemoteFailedVoter),
     ] {
         let line = lines.iter().find(|line| line.text.contains(words));
         let line = line.unwrap_or_else(|| panic!("no “{words}” in {texts:#?}"));

@@ -196,8 +196,9 @@ mod tests {
             let story = library::load(id).expect("it is in the library");
             let json = line_notes_json(&story, &comparison_for(&story), Lang::En);
             let notes: BTreeMap<String, String> = serde_json::from_str(&json).expect("it is JSON");
-            let expected = patch
-                .map(|patch| format!("In your release, {line}, this is fixed from {patch} on."));
+            let expected = patch.map(|patch| {
+                format!("For your release series, {line}, this bug is fixed in {patch} and later.")
+            });
             assert_eq!(notes.get(line), expected.as_ref(), "{id}");
         }
     }

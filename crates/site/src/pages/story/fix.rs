@@ -130,7 +130,7 @@ mod tests {
                 "pd-10924",
                 "Fixed in 26.9.0. The story shows the master branch, which has the same fix.",
             ),
-            ("tikv-17875", "This fix is our proposal, and is not in any release."),
+            ("tikv-17875", "This fix is our proposal and is not in any release."),
         ] {
             let story = library::load(id).expect("it is in the library");
             let fix = sides::recorded_fix(&story).expect("it has a fix");
