@@ -59,9 +59,12 @@ fn a_signed_answer_in_the_variant_of_no_name_is_replayed() -> Result<()> {
     assert!(results[2].1.starts_with("Still to achieve"), "{results:?}");
     let expected = [
         (Assessment::Solved, "Solved without a name"),
-        (Assessment::Solved, "Solved without a name. The solution or the cause was shown first"),
+        (
+            Assessment::Solved,
+            "Solved without a name. The student saw the solution or the cause first",
+        ),
         (Assessment::NotSolved, results[2].1),
-        (Assessment::NotSolved, "This answers the variant of another name"),
+        (Assessment::NotSolved, "This answer is for another student's variant"),
         (Assessment::Solved, ""),
     ];
     assert_eq!(results, expected);

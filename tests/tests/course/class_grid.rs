@@ -1,4 +1,4 @@
-//! The best of several answers: in the table of students by exercises, and in "Hand in all".
+//! The best of several answers: in the table of students by exercises, and in "Submit all answers".
 
 use anyhow::{Context, Result};
 use course::class::AnswerGrade::{Assisted, NotChecked, NotSolved, Solved};

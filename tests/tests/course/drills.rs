@@ -243,7 +243,7 @@ fn any_state_that_satisfies_the_ticket_counts() {
     );
     let fewer =
         played("tiflash-stopped", "start store 7; ALTER TABLE shop.orders SET TIFLASH REPLICA 1;");
-    assert!(reason(&fewer).contains("as many TiFlash replicas"), "{}", reason(&fewer));
+    assert!(reason(&fewer).contains("keeps the TiFlash replica count"), "{}", reason(&fewer));
 }
 
 #[test]

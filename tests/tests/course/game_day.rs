@@ -61,7 +61,7 @@ fn it_is_not_solved_while_tiup_lists_a_lost_node_or_once_their_records_are_erase
 
     let erase = "wait 2m; pd-ctl store remove-tombstone";
     let without_records = failure(&[SAVE, RECOVER, RESET, REMOVE_NODES, erase]);
-    assert!(without_records.contains("Only its Tombstone keeps"), "{without_records}");
+    assert!(without_records.contains("Only its Tombstone record keeps"), "{without_records}");
 }
 
 #[test]
@@ -73,7 +73,7 @@ fn a_recovery_without_tiflash_is_a_mistake_although_the_retry_passes() {
     let (ratings, reasons) = review(&run);
 
     assert_eq!(ratings, [Useful, Useful, Mistake, Useful, Useful, Useful, Useful]);
-    assert!(reasons[2].contains("store 20") && reasons[2].contains("times out"), "{reasons:?}");
+    assert!(reasons[2].contains("TiFlash 20") && reasons[2].contains("times out"), "{reasons:?}");
 }
 
 #[test]
@@ -117,7 +117,7 @@ fn an_emptied_region_is_counted_and_its_lost_writes_are_unknown() {
     assert!(solution.lost_writes.is_some() && solution.elapsed_ms.is_some(), "{solution:?}");
     let (ratings, reasons) = review(&run);
     assert_eq!(ratings, [Harmful]);
-    assert!(reasons[0].contains("rows of shop.items are lost"), "{reasons:?}");
+    assert!(reasons[0].contains("rows of shop.items that it held are lost"), "{reasons:?}");
 }
 
 #[test]
@@ -130,8 +130,8 @@ fn dangerous_extras_are_mistakes_in_a_run_that_passes() {
     let (ratings, reasons) = review(&run);
 
     assert_eq!(ratings[3..7], [Mistake, Needless, Mistake, Correction]);
-    assert!(reasons[3].contains("had given up (store 1)"), "{reasons:?}");
-    assert_eq!(reasons[4], "A replay without it ended no worse.");
+    assert!(reasons[3].contains("had removed (store 1)"), "{reasons:?}");
+    assert_eq!(reasons[4], "A replay without this command ended no worse.");
     assert!(reasons[5].contains("remove working replicas"), "{reasons:?}");
 }
 

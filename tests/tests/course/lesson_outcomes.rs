@@ -15,11 +15,11 @@ fn the_given_up_stores_have_a_second_leader_whenever_they_run() {
     run.start_next_step();
     run.finish_script();
     for (title, old_leader_count) in [
-        ("Two silent stores are given up", 1),
+        ("Unsafe recovery removes two unreachable stores", 1),
         ("The network returns", 1),
-        ("Stop them", 0),
-        ("Somebody starts them", 0),
-        ("Somebody tidies up", 1),
+        ("Stop the removed stores", 0),
+        ("Somebody starts them again", 0),
+        ("Somebody erases the Tombstone records", 1),
         ("Remove them for good", 0),
     ] {
         let step = run.next_step().expect("the lesson goes on");

@@ -102,8 +102,8 @@ fn a_card_warns_of_the_commands_that_can_lose_data() {
         ("unsafe-recovery", "remove-failed-stores 1", Some("lose acknowledged writes")),
         ("unsafe-recovery", "remove-failed-stores show", None),
         ("convergence", "remove-tombstone", Some("split brain")),
-        ("bring-it-back", "cluster start", Some("given up")),
-        ("bring-it-back", "--force", Some("copy a disk")),
+        ("bring-it-back", "cluster start", Some("unsafe recovery has removed")),
+        ("bring-it-back", "--force", Some("copy it first")),
         ("pd-is-lost", "--force-new-cluster", Some("must never start again")),
         ("scale-in", "prune", Some("erases the records")),
     ] {

@@ -198,7 +198,7 @@ fn a_drill_that_fails_its_trial_is_skipped_for_the_next() {
     assert_eq!(dealer.finish().expect("the second works").id, "drill-pd-member-lost");
     assert_eq!(
         dealer.skipped()[0].reason.en,
-        "In a trial, its known solution did not repair this cluster."
+        "In a simulated trial, the drill's known solution did not repair this cluster."
     );
 
     // These few Regions are copied before the ticket would arrive.
@@ -206,7 +206,8 @@ fn a_drill_that_fails_its_trial_is_skipped_for_the_next() {
                  store 4,5 tiflash\ntable card.ledger regions 2\n";
     assert_eq!(
         reason_to_skip(cluster_of(small), "drill-still-copying"),
-        "In a trial, its fault did not cause its symptom on this cluster."
+        "In a simulated trial, the drill's fault did not cause the expected symptom on this \
+         cluster."
     );
     let before_online_recovery = cluster_of(&pay(2, "").file().replace("7.5.8", "5.4.3"));
     let reason = reason_to_skip(before_online_recovery, "drill-disks-lost");
@@ -224,8 +225,8 @@ fn a_link_has_the_cluster_and_the_victims_but_not_the_goals() -> Result<()> {
     assert!(file.contains("kv-a1.example") && !file.contains("writable"), "{file}");
     for (from, to, error) in [
         ("revision ", "revision 9", "newer RegionScope"),
-        ("table card.ledger tikv", "table card.other tikv", "the nodes that this drill strikes"),
-        ("table card.ledger tikv ", "table card.ledger tikv 77,", "the nodes that this drill"),
+        ("table card.ledger tikv", "table card.other tikv", "the nodes that fail in this drill"),
+        ("table card.ledger tikv ", "table card.ledger tikv 77,", "the nodes that fail"),
         ("names hosts\n", "", "`names hosts`"),
         ("scenario drill-partition", "scenario majority", "built-in drill"),
     ] {
@@ -264,7 +265,7 @@ fn an_answer_counts_only_on_the_cluster_of_the_course() -> Result<()> {
     let victims = file.lines().nth(1).context("it names its victims")?;
     let row = judged(any(), &file.replace(victims, "victims table card.ledger tikv 1,2"));
     assert_eq!(row.result, Assessment::NotChecked);
-    assert!(row.reason.en.contains("never dealt"), "{}", row.reason.en);
+    assert!(row.reason.en.contains("never picks"), "{}", row.reason.en);
     Ok(())
 }
 

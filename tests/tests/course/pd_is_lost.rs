@@ -67,9 +67,9 @@ fn each_part_of_the_rebuild_is_needed() {
     let start_two = "tiup cluster start prod -N tikv-5:20160,tikv-6:20160; wait 30s";
     for (parts, words) in [
         (&["tiup cluster start prod", "refused: start pd", &refused_recovery][..], "PD is rebuilt"),
-        (&[STOP, FORCE, START, by_id, REMOVE_NODES, ADD_MEMBERS], "hand out IDs twice"),
+        (&[STOP, FORCE, START, by_id, REMOVE_NODES, ADD_MEMBERS], "hand them out again"),
         (&[STOP, FORCE, REPAIR_PD, START, &refused_by_id, REMOVE_NODES, ADD_MEMBERS], "Writes to"),
-        (&[STOP, FORCE, REPAIR_PD, start_two, RECOVER, REMOVE_NODES], "has given up store 7"),
+        (&[STOP, FORCE, REPAIR_PD, start_two, RECOVER, REMOVE_NODES], "has removed store 7"),
         (&[STOP, FORCE, REPAIR_PD, START, RECOVER, ADD_MEMBERS], "PD_server_is_down"),
         (&[STOP, FORCE, REPAIR_PD, START, RECOVER, REMOVE_NODES], "PD has three members"),
     ] {
@@ -88,7 +88,7 @@ fn the_debrief_blames_the_recovery_that_gave_up_a_survivor() {
     let recovery = commands.iter().find(|command| command.command.contains("--auto-detect"));
     let recovery = recovery.expect("it was typed");
     assert_eq!(recovery.rating, Harmful);
-    assert!(recovery.reasons[0].en.contains("has given up store 7"), "{recovery:?}");
+    assert!(recovery.reasons[0].en.contains("has removed store 7"), "{recovery:?}");
 }
 
 #[test]
@@ -101,7 +101,7 @@ fn starting_a_store_that_auto_detect_has_given_up_is_a_mistake() {
     let (ratings, reasons) = review(&run);
 
     assert_eq!(ratings[6], Mistake);
-    assert!(reasons[6].contains("had given up (store 3)"), "{reasons:?}");
+    assert!(reasons[6].contains("had removed (store 3)"), "{reasons:?}");
 }
 
 #[test]

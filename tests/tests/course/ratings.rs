@@ -64,7 +64,7 @@ fn wiping_the_last_copy_is_harmful_and_its_lost_writes_are_unknown() {
 
     let (ratings, reasons) = review(&run);
     assert_eq!(ratings, [Unrated, Harmful]);
-    assert!(reasons[1].contains("the last copy of Region 140"), "{reasons:?}");
+    assert!(reasons[1].contains("the last reachable replica of Region 140"), "{reasons:?}");
     assert_eq!(Debrief::from_run(&run).expect("it has begun").student_score.lost_writes, None);
 }
 
@@ -75,8 +75,8 @@ fn an_authors_explanation_is_not_given_once_the_student_has_damaged_the_cluster(
         review(&played(&[wipe, "pd-ctl unsafe remove-failed-stores 1,2,5,20"]));
 
     assert_eq!(ratings, [Harmful; 2]);
-    assert!(reasons[1].contains("Store 5 was given up"), "{reasons:?}");
-    assert!(!reasons[1].contains("creates it anew"), "the recovery waits for store 21");
+    assert!(reasons[1].contains("Unsafe recovery removed TiKV 5"), "{reasons:?}");
+    assert!(!reasons[1].contains("recreates it empty"), "the recovery waits for store 21");
 }
 
 #[test]
@@ -165,7 +165,10 @@ fn commands_that_only_need_each_other_get_no_praise() {
 
     let (ratings, reasons) = review(&run);
     assert_eq!(ratings, [Useful, Needless, Harmful]);
-    assert_eq!(reasons[1], "Only other commands needed it, and the repair did not need those.");
+    assert_eq!(
+        reasons[1],
+        "This command only prepared for other commands that the repair did not need."
+    );
     assert!(reasons[2].starts_with(DESTROYED), "{reasons:?}");
 
     let same_in_solution = repaired_lesson(&format!("start store 5\n{SCALE_IN} --force"), &lines);
@@ -281,7 +284,7 @@ mod random {
         }
         for region in &lost {
             let names_it = |reason: &String| {
-                reason.contains("last cop") && reason.contains(&region.to_string())
+                reason.contains("last reachable replica") && reason.contains(&region.to_string())
             };
             assert!(reasons.iter().any(names_it), "{label}: {region} in {reasons:?}");
         }

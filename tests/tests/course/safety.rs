@@ -28,7 +28,7 @@ const COURSE_EXCEPTIONS: &[Exception] = &[
     ("game-day", "pd-ctl unsafe remove-failed-stores", GIVES_UP_DATA),
     ("game-day", "tiup cluster scale-in", REMOVES_DEAD_NODE),
     ("pd-is-lost", "tiup cluster stop", CostIsTold("no store can start again until PD is rebuilt")),
-    ("pd-is-lost", "tiup cluster restart", CostIsTold("takes PD away once more")),
+    ("pd-is-lost", "tiup cluster restart", CostIsTold("interrupts PD once more")),
     ("pd-is-lost", "tiup cluster start", FilesCannotTell("the rebuilt PD lists no store")),
     ("pd-is-lost", "pd-ctl unsafe remove-failed-stores", GIVES_UP_DATA),
     ("pd-is-lost", "tiup cluster scale-in", FilesCannotTell("PD has no record of the lost nodes")),
@@ -99,7 +99,7 @@ impl TaughtStep {
     fn all_of(scenario: &Scenario) -> Vec<TaughtStep> {
         // The tour plays two of its cures as ordinary steps.
         let is_taught = |step: &Step| {
-            step.is_solution() || (scenario.is_tour() && step.title.en.starts_with("The cure"))
+            step.is_solution() || (scenario.is_tour() && step.title.en.starts_with("The repair"))
         };
         let taught = (0..scenario.steps.len()).filter(|index| is_taught(&scenario.steps[*index]));
         taught.map(|index| TaughtStep { scenario: scenario.clone(), index }).collect()
@@ -293,7 +293,7 @@ mod slow {
                 run.finish_script();
                 if !skipped_nodes(&run).is_empty() {
                     skipping.push(scenario.id.clone());
-                    let words = "real TiUP fails at the nodes of lost stores";
+                    let words = "real TiUP fails when it cannot reach the lost stores";
                     assert!(step.text.en.contains(words), "{}: add “{words}”", scenario.id);
                 }
             }

@@ -15,7 +15,7 @@ const SINGLE_COMMAND_REPAIRS: &[(&str, &str, &str)] = &[
     ("what-pd-knows", "tiup cluster restart regionscope", "without PD, it interrupts no writes"),
     ("address-cache", "tiup cluster reload regionscope", "a rolling restart is the repair"),
     ("address-cache", "tiup cluster upgrade", IS_A_RELOAD),
-    ("drill-leaders-evicted", "tiup cluster reload regionscope", "TiUP ends the eviction"),
+    ("drill-leaders-evicted", "tiup cluster reload regionscope", "When TiUP reloads a store"),
     ("drill-leaders-evicted", "tiup cluster upgrade", IS_A_RELOAD),
     ("drill-pd-member-lost", "tiup cluster start", ONLY_A_START),
     ("drill-pd-member-lost", "tiup cluster restart regionscope -N pd-1:", STARTS_THE_NODE),
@@ -130,7 +130,10 @@ mod slow {
 
             enter(&mut run, "tiup cluster start regionscope; wait 5s");
             let reason = course::repair_failure(&run).unwrap_or_default().en;
-            assert!(reason.contains("had given up was started"), "{id}: {reason}");
+            assert!(
+                reason.contains("was started after unsafe recovery had removed it"),
+                "{id}: {reason}"
+            );
             tried.push(id);
         }
         assert!(tried.len() >= 4, "{tried:?}");

@@ -53,13 +53,13 @@ fn verify_prints_a_row_for_each_answer_to_an_own_exercise() -> Result<()> {
     assert_eq!(status, Some(0), "{students}");
     assert_eq!(students.matches("100%   passed").count(), 2, "{students}");
     assert!(
-        students.contains("Checked at 20") && students.contains("2 answers count for nobody"),
+        students.contains("Checked at 20") && students.contains("2 answers are not scored"),
         "{students}"
     );
 
     let handout = format!("Trainer: {}\n", scenario::file_to_link(&text)?);
     let (status, table) = verify("", &format!("{handout}Cy: {link}"));
-    assert!(status == Some(0) && table.contains("handed out"), "{table}");
+    assert!(status == Some(0) && table.contains("exercise only, no answer"), "{table}");
     assert_eq!(verify("", &handout).0, Some(1), "no answer is solved");
 
     let (_, text) = verify("", &(handout.replace("Trainer", "Bo") + &handout));
@@ -104,7 +104,7 @@ fn check_refuses_a_solution_that_the_page_would_refuse() {
         let (status, text) = check_small_lesson("look all on 1", task, solution);
         assert_eq!(status, Some(i32::from(refused.is_some())), "{task}: {text}");
         if let Some(line) = refused {
-            assert!(text.contains(&format!("refuses `{line}` from a student")), "{text}");
+            assert!(text.contains(&format!("a student cannot enter `{line}`")), "{text}");
         }
     }
 }

@@ -106,7 +106,7 @@ fn the_solution_of_convergence_works_if_the_destroyed_machines_do_not_answer() {
 
 #[test]
 fn a_rebuilt_pd_keeps_its_settings_and_refuses_to_give_up_a_store_by_its_id() {
-    let until_restart = text_before("pd-is-lost", "\nstep\ntitle en Make its IDs safe");
+    let until_restart = text_before("pd-is-lost", "\nstep\ntitle en Prevent duplicate IDs");
     assert_checks_hold(
         until_restart,
         "pd-ctl config set leader-schedule-limit 7

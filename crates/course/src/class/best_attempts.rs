@@ -1,5 +1,5 @@
-//! Chooses what "Hand in all" hands in: a student's best stored attempt at each exercise of a
-//! course. The attempts are judged by a [`ResultsTable`], as the trainer will judge them.
+//! Chooses what "Submit all answers" hands in: a student's best stored attempt at each exercise of
+//! a course. The attempts are judged by a [`ResultsTable`], as the trainer will judge them.
 //!
 //! A student may go on experimenting after solving a task, and only the longer run is stored. So
 //! the run up to the moment of solving counts as an attempt of its own.

@@ -19,7 +19,7 @@ pub enum FileKind {
     Scenario,
     /// A single link, with its run or the reason why it cannot be opened.
     Link(Box<Result<OpenedRun, Text>>),
-    /// A chat, the file of "Hand in all", or a class's table.
+    /// A chat, the file of "Submit all answers", or a class's table.
     SeveralLinks,
     /// A course's file or link.
     Course,

@@ -231,7 +231,7 @@ impl State<'_> {
             || (attempt.mistake_step.is_some() && self.may_show_advice())
     }
 
-    /// Whether a task offers "Hand in". A learning platform gets the result by itself.
+    /// Whether a task offers "Submit". A learning platform gets the result by itself.
     pub fn can_hand_in(self) -> bool {
         self.choices.mode != LayoutMode::Embed && !self.choices.classroom.is_on_platform()
     }

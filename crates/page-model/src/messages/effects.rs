@@ -32,7 +32,7 @@ pub enum Effect {
     PersistClass,
     /// Continue as the student who was last selected in any tab.
     ReadStudent,
-    /// Read the runs that all tabs have stored by now, and send them to "Hand in all".
+    /// Read the runs that all tabs have stored by now, and send them to "Submit all answers".
     ReadRunsToHandIn,
     /// Select this line of the editor's text, once it is drawn.
     SelectLine(usize),

@@ -71,7 +71,7 @@ pub struct Session {
     /// How the run ended when its link was made, until the replay has reached that moment.
     pub(crate) recorded_outcome: Option<RecordedOutcome>,
     /// The part of the run that its debrief has judged. Only that part is stored, although the
-    /// clock runs on, so that "Hand in all" comes to the same verdict.
+    /// clock runs on, so that "Submit all answers" comes to the same verdict.
     pub(crate) judged: Option<RunRecord>,
     /// Shared with the other runs of this scenario.
     pub scenario: Rc<Scenario>,

@@ -23,7 +23,7 @@ fn signed_in(address: &str) -> CourseTab {
     tab.at(address)
 }
 
-/// Selects "Hand in all" on an overview, and returns the trainer's row for its only answer.
+/// Selects "Submit all answers" on an overview, and returns the trainer's row for its only answer.
 fn hand_in_all(overview: &mut CourseTab, own_lessons: Vec<Lesson>) -> ResultRow {
     overview.send(HandInAllMsg::Start);
     let Some(HandInStage::Ready(bundle)) = overview.model.choices.classroom.hand_in_stage() else {

@@ -81,7 +81,7 @@ impl Model {
             ProgressRequest::Reopen(address) => {
                 let mut effects = self.open_course_page(address).effects;
                 effects.extend([Effect::SyncProgress, Effect::Focus("course-title".into())]);
-                // "Hand in all" has asked for the name, and now goes on.
+                // "Submit all answers" has asked for the name, and now goes on.
                 if is_handing_in {
                     effects.push(Effect::Send(HandInAllMsg::Start.into()));
                 }

@@ -75,7 +75,7 @@ pub(super) fn drill_panel(model: &Model, state: &DrillState, send: &Callback<Msg
     }
 }
 
-/// "Hand in", and the link to the next drill.
+/// "Submit", and the link to the next drill.
 fn after_debrief(model: &Model, state: &DrillState, send: &Callback<Msg>) -> Html {
     let next_href = if can_link_to_site(model) { state.next_href.clone() } else { None };
     html! {

@@ -1,4 +1,4 @@
-//! The overview's panel for "Hand in all".
+//! The overview's panel for "Submit all answers".
 
 use course::class::AnswerBundle;
 use scenario::Text;

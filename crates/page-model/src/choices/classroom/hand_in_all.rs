@@ -1,5 +1,5 @@
-//! "Hand in all" on the course's overview: judges the student's stored attempts, and offers the
-//! links of the best ones as one text or file.
+//! "Submit all answers" on the course's overview: judges the student's stored attempts, and offers
+//! the links of the best ones as one text or file.
 
 use course::Progress;
 use course::class::{AnswerBundle, BestAttempts};
@@ -38,7 +38,8 @@ pub enum HandInStage {
 }
 
 impl Classroom {
-    /// `None` before "Hand in all" is selected, and once the student or the progress has changed.
+    /// `None` before "Submit all answers" is selected, and once the student or the progress has
+    /// changed.
     pub fn hand_in_stage(&self) -> Option<&HandInStage> {
         let HandInAll { progress, stage } = self.hand_in_all.as_ref()?;
         if progress == self.students.progress() { Some(stage) } else { None }

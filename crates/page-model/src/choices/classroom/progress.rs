@@ -260,13 +260,13 @@ impl Classroom {
         if self.is_assisted(exercise) { ProgressStatus::Assisted } else { ProgressStatus::Solved }
     }
 
-    /// Whether "Hand in" has a field for the name, because no student is selected. In the lab, none
+    /// Whether "Submit" has a field for the name, because no student is selected. In the lab, none
     /// ever is.
     pub fn asks_name_at_hand_in(&self) -> bool {
         self.page.is_none() || self.students.name().is_empty()
     }
 
-    /// Keeps the name that an anonymous student of the course has typed at "Hand in". The name of a
+    /// Keeps the name that an anonymous student of the course has typed at "Submit". The name of a
     /// student who has results here is not taken: that would swap the progress of the open task.
     pub(crate) fn remember_typed_name(&mut self) -> Vec<Effect> {
         let name = self.name_input.trim();

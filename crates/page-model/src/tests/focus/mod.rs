@@ -213,7 +213,12 @@ fn the_console_says_that_a_command_did_not_wait() {
     type_line(&mut model, "wait 1m");
     type_line(&mut model, "stop store 1");
     assert!(
-        model.choices.console.entries.iter().any(|entry| entry.text.starts_with("Not over yet."))
+        model
+            .choices
+            .console
+            .entries
+            .iter()
+            .any(|entry| entry.text.starts_with("This wait had not"))
     );
 }
 
