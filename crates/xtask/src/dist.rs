@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 use std::{env, fs, process::Command};
 
 use anyhow::{Context, Result};
+use zip_writer::{ZipCompression, zip_archive};
 
 use crate::{
     browser_tests,
@@ -12,7 +13,6 @@ use crate::{
     folder, licences, old_glibc, tools,
     workspace::{self, WASM, Workspace},
     zig::ZigToolchain,
-    zip,
 };
 
 const PROGRAM: &str = "regionscope";
@@ -130,7 +130,8 @@ fn pack(workspace: &Workspace, program: &Path, notices: &str, out: &Path) -> Res
 fn compress_folder(workspace: &Workspace, parent: &Path, name: &str) -> Result<PathBuf> {
     if cfg!(windows) {
         let archive = parent.join(format!("{name}.zip"));
-        zip::pack(parent, name, &archive)?;
+        let files = read_folder(parent, name)?;
+        fs::write(&archive, zip_archive(files, ZipCompression::Deflate)?)?;
         return Ok(archive);
     }
     let archive = format!("{name}.tar.gz");
@@ -138,6 +139,34 @@ fn compress_folder(workspace: &Workspace, parent: &Path, name: &str) -> Result<P
     Ok(parent.join(archive))
 }
 
+/// Reads the files in the folder `name` of `parent`. Their paths begin with that name, so that
+/// unpacking them creates the folder.
+fn read_folder(parent: &Path, name: &str) -> Result<Vec<(String, Vec<u8>)>> {
+    let mut files = Vec::new();
+    for file in folder::files(&parent.join(name))? {
+        files.push((folder::relative_path(&file, parent)?, fs::read(&file)?));
+    }
+    Ok(files)
+}
+
 fn program_in(folder: &Path) -> PathBuf {
     folder.join(PROGRAM).with_extension(env::consts::EXE_EXTENSION)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn files_unpack_into_one_folder_and_have_forward_slashes() -> Result<()> {
+        let parent = tempfile::tempdir()?;
+        let docs = parent.path().join("release").join("docs");
+        fs::create_dir_all(&docs)?;
+        fs::write(docs.join("index.md"), "the manual")?;
+
+        let files = read_folder(parent.path(), "release")?;
+
+        assert_eq!(files, [("release/docs/index.md".to_owned(), b"the manual".to_vec())]);
+        Ok(())
+    }
 }

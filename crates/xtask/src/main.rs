@@ -36,7 +36,6 @@ mod test_program;
 mod tools;
 mod workspace;
 mod zig;
-mod zip;
 
 use std::process::ExitCode;
 

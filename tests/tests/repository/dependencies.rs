@@ -7,9 +7,10 @@ use serde_json::Value;
 use tests::project::{cargo, metadata};
 
 /// Our crates and which of ours each may know. What is absent here is the architecture.
-const MAY_KNOW: [(&str, &[&str]); 27] = [
+const MAY_KNOW: [(&str, &[&str]); 28] = [
     ("server", &[]),
     ("page-template", &[]),
+    ("zip-writer", &[]),
     ("wasm", &["diagnosis-page", "jq", "scenario", "sim-checks", "web"]),
     ("jq", &[]),
     ("seeds", &[]),
@@ -35,6 +36,7 @@ const MAY_KNOW: [(&str, &[&str]); 27] = [
             "text",
             "tool-output",
             "view",
+            "zip-writer",
         ],
     ),
     ("figure", &["scenario", "sim", "text", "tool-output", "view"]),
@@ -99,9 +101,10 @@ const MAY_KNOW: [(&str, &[&str]); 27] = [
             "text",
             "tool-output",
             "view",
+            "zip-writer",
         ],
     ),
-    ("xtask", &["page-template", "server"]),
+    ("xtask", &["page-template", "server", "zip-writer"]),
     (
         "tests",
         &[

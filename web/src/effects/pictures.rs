@@ -1,13 +1,11 @@
 //! Turns SVG pictures into PNG files with the browser's canvas, and offers them as downloads.
 
-use std::io::Write;
-
 use js_sys::{Array, ArrayBuffer, Uint8Array};
-use rawzip::ZipArchiveWriter;
 use wasm_bindgen::prelude::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Blob, CanvasRenderingContext2d, Event, HtmlCanvasElement, HtmlImageElement};
 use yew::Callback;
+use zip_writer::{ZipCompression, zip_archive};
 
 use super::share::download_blob;
 use super::when_settled;
@@ -41,7 +39,7 @@ fn render_remaining(
     on_failure: Callback<()>,
 ) {
     let Some((file_name, svg)) = remaining.next() else {
-        let archive = zip(&files).expect("writing to memory does not fail");
+        let archive = zip_archive(files, ZipCompression::Store).expect("the names are short");
         let parts = Array::of1(&Uint8Array::from(archive.as_slice()));
         if let Ok(blob) = Blob::new_with_u8_array_sequence(&parts) {
             download_blob(&archive_name, &blob);
@@ -56,19 +54,6 @@ fn render_remaining(
             render_remaining(archive_name, remaining, files, on_failure);
         });
     });
-}
-
-/// A zip archive of `files`. They are not compressed again, because PNG files are already.
-fn zip(files: &[(String, Vec<u8>)]) -> Result<Vec<u8>, rawzip::Error> {
-    let mut archive = ZipArchiveWriter::new(Vec::new());
-    for (name, bytes) in files {
-        let (entry, checksummer) = archive.new_file(name.as_str()).start()?;
-        let mut content = checksummer.wrap(entry);
-        content.write_all(bytes)?;
-        let (entry, size_and_checksum) = content.finish()?;
-        entry.finish(size_and_checksum)?;
-    }
-    archive.finish()
 }
 
 /// Renders an SVG picture, and calls back with the PNG file, or with `None` if that fails.

@@ -3,14 +3,11 @@
 //! The platform opens the *launcher*, `index.html`, which talks to it and shows `course/index.html`
 //! in a frame. Its scripts are in `assets/scorm`. Every address is relative and names a file.
 
-use std::io::Write;
-
 use anyhow::Result;
-use flate2::{Compression, write::DeflateEncoder};
 use page_template::{AppMode, COURSE, LAB, PageVariant, fill_slots, page_references};
 use pulldown_cmark_escape::escape_html;
-use rawzip::{CompressionMethod, ZipArchiveWriter, time::UtcDateTime};
 use text::Lang;
+use zip_writer::{ZipCompression, zip_archive};
 
 use crate::assets::{Assets, LAB_PAGE};
 use crate::{Bundle, Files};
@@ -75,7 +72,7 @@ pub fn scorm_package(course: &ScormCourse, bundle: &Bundle) -> Result<Vec<u8>> {
         template.replacen(" data-mode=", " data-package data-mode=", 1).into(),
     );
     files.insert(MANIFEST.to_owned(), manifest(course, &files).into());
-    zip(&files)
+    Ok(zip_archive(files, ZipCompression::Deflate)?)
 }
 
 /// Escapes text for an element or a quoted attribute, in HTML or XML.
@@ -163,20 +160,4 @@ fn manifest(ScormCourse { id, title, .. }: &ScormCourse, files: &Files) -> Strin
 /// Whether XML 1.0 has no way to write this character: see its production `Char`.
 fn is_forbidden_in_xml(c: char) -> bool {
     !matches!(c, '\t' | '\n' | '\r' | ' '..='\u{FFFD}' | '\u{10000}'..)
-}
-
-fn zip(files: &Files) -> Result<Vec<u8>> {
-    // A fixed date keeps the package reproducible. With none, the files would be of the month 0.
-    let date = UtcDateTime::from_unix(1_700_000_000);
-    let mut zip = ZipArchiveWriter::new(Vec::new());
-    for (path, content) in files {
-        let header = zip.new_file(path.as_str()).compression_method(CompressionMethod::DEFLATE);
-        let (entry, checksummer) = header.last_modified(date).start()?;
-
-        let mut writer = checksummer.wrap(DeflateEncoder::new(entry, Compression::default()));
-        writer.write_all(content)?;
-        let (deflater, size_and_checksum) = writer.finish()?;
-        deflater.finish()?.finish(size_and_checksum)?;
-    }
-    Ok(zip.finish()?)
 }
